@@ -2,9 +2,11 @@
  * Reads the nodes of a real cluster, and adds up the requests and host ports of its Pods, one page at a time. Nothing else of a Pod is kept, so the
  * memory grows with the nodes and with the workloads of the checked namespaces, and not with the Pods.
  */
+
 import type { KubeObject } from '../../engine/api/object.ts'
 import { addAmounts } from '../../engine/api/quantity-strings.ts'
 import type { Node, Pod, ResourceQuota } from '../../engine/api/types.generated.ts'
+import { POD_TEMPLATE_HASH_LABEL } from '../../engine/api/well-known-names.ts'
 import type { ObjectName } from '../../engine/check/model/cluster-listing.ts'
 import type {
   ClusterSnapshot,
@@ -60,7 +62,7 @@ function workloadOf({ metadata }: Pod): Required<ObjectName> {
   const { namespace = '', name = '', labels, ownerReferences } = metadata
   const owner = ownerReferences?.find(({ controller }) => controller)
   if (!owner) return { kind: 'Pod', namespace, name }
-  const suffix = `-${labels?.['pod-template-hash']}`
+  const suffix = `-${labels?.[POD_TEMPLATE_HASH_LABEL]}`
   const isOfDeployment = owner.kind === 'ReplicaSet' && owner.name.endsWith(suffix)
   return isOfDeployment
     ? { kind: 'Deployment', namespace, name: owner.name.slice(0, -suffix.length) }

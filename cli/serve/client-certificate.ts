@@ -4,8 +4,10 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/authentication/request/x509
  * Left out: the UID attribute; a certificate that expires while its connection is open.
  */
+
 import type { IncomingMessage } from 'node:http'
 import type { TLSSocket } from 'node:tls'
+import { CREDENTIAL_ID_KEY } from '../../engine/api/well-known-names.ts'
 import type { User } from '../../engine/apiserver/request.ts'
 
 /** `rejected`: the client CA did not sign the certificate for clients, or it has expired or names no user. */
@@ -25,7 +27,7 @@ function readIdentity(socket: TLSSocket): Identity {
   return {
     name,
     groups: groups.includes(AUTHENTICATED) ? groups : [...groups, AUTHENTICATED],
-    extra: { 'authentication.kubernetes.io/credential-id': [credential] },
+    extra: { [CREDENTIAL_ID_KEY]: [credential] },
   }
 }
 

@@ -3,8 +3,10 @@
  * an index rule, `values` gives the strings that an object is found by, and `source` gives the field that they depend
  * on, so that reindexing is skipped while it is unchanged.
  */
+
 import { controllerOf, type KubeObject, type OwnerReference, type ResourceName } from '../api/object.ts'
 import type { PodSpec, Service } from '../api/types.generated.ts'
+import { SERVICE_NAME_LABEL } from '../api/well-known-names.ts'
 import type { IndexRule, IndexRules } from '../etcd/store.ts'
 import { claimNameOf } from '../kinds/core/persistentvolumeclaim/claim-name.ts'
 import { nodePortsOf } from '../kinds/core/service/types.ts'
@@ -53,7 +55,7 @@ const service: IndexRule = {
   name: 'service',
   source: (object) => object.metadata.labels,
   values: ({ metadata }) => {
-    const name = metadata.labels?.['kubernetes.io/service-name']
+    const name = metadata.labels?.[SERVICE_NAME_LABEL]
     return name ? [`${metadata.namespace}/${name}`] : []
   },
 }

@@ -4,8 +4,10 @@
  * Upstream: pkg/registry/core/service/ipallocator/ipallocator.go, storage/alloc.go
  * Left out: the repair controller for leaked addresses.
  */
+
 import { type KubeObject, keyOf, type ManagedFieldsEntry } from '../api/object.ts'
 import type { Service } from '../api/types.generated.ts'
+import { IP_FAMILY_LABEL, IP_MANAGED_BY_LABEL } from '../api/well-known-names.ts'
 import { getObject, put, remove, type Store } from '../etcd/store.ts'
 import { nodePortsOf } from '../kinds/core/service/types.ts'
 import type { SimulationContext } from '../std/at.ts'
@@ -53,8 +55,8 @@ function addressObject(address: string, service: KubeObject, at: SimulationConte
       resourceVersion: '',
       creationTimestamp: timestamp(at.now),
       labels: {
-        'ipaddress.kubernetes.io/ip-family': address.includes(':') ? 'IPv6' : 'IPv4',
-        'ipaddress.kubernetes.io/managed-by': 'ipallocator.k8s.io',
+        [IP_FAMILY_LABEL]: address.includes(':') ? 'IPv6' : 'IPv4',
+        [IP_MANAGED_BY_LABEL]: 'ipallocator.k8s.io',
       },
       managedFields: [ownedSince(timestamp(at.now))],
     },

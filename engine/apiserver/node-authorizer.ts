@@ -8,9 +8,9 @@
 import { parseFieldSelector } from '../api/field-selector.ts'
 import type { KubeObject } from '../api/object.ts'
 import type { PersistentVolume, Pod, ResourceSlice, VolumeAttachment } from '../api/types.generated.ts'
+import { MIRROR_POD_ANNOTATION } from '../api/well-known-names.ts'
 import { getObject, listObjects, objectsByIndex, type Store } from '../etcd/store.ts'
 import { claimNameOf } from '../kinds/core/persistentvolumeclaim/claim-name.ts'
-import { MIRROR } from '../kinds/core/pod/pod-state.ts'
 import { getOwn } from '../std/own.ts'
 import type { Attributes } from './rbac.ts'
 import type { User } from './request.ts'
@@ -50,7 +50,8 @@ function references(value: unknown, fields: Readonly<Record<string, string>>, na
 export const refersTo = (spec: Pod['spec'], resource: string): boolean => references(spec, REFERENCE_FIELDS[resource]!)
 
 /** Whether the Pod mirrors a static Pod. */
-export const isMirror = ({ metadata }: KubeObject): boolean => metadata.annotations?.[MIRROR] !== undefined
+export const isMirror = ({ metadata }: KubeObject): boolean =>
+  metadata.annotations?.[MIRROR_POD_ANNOTATION] !== undefined
 
 const podsOf = (store: Store, node: string): readonly Pod[] =>
   objectsByIndex(store, 'pods', 'node', node) as readonly KubeObject[] as readonly Pod[]

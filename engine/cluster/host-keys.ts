@@ -2,8 +2,10 @@
  * Installs the signing keys of the real process that serves the simulated cluster (the host) in the simulation's state
  * (the World). ServiceAccount tokens that were signed with other keys are then issued again.
  */
+
 import type { Draft } from '../api/object.ts'
 import type { Pod, Secret } from '../api/types.generated.ts'
+import { ACCOUNT_NAME_ANNOTATION, ACCOUNT_TOKEN_SECRET_TYPE, ACCOUNT_UID_ANNOTATION } from '../api/well-known-names.ts'
 import { claimsOf, legacyToken, unverifiedClaims } from '../apiserver/service-account-claims.ts'
 import { listObjects } from '../etcd/store.ts'
 import { isServiceAccountVolume } from '../node/kubelet/volumes/volume-manager.ts'
@@ -27,8 +29,8 @@ function reissueToken(world: World, secret: Secret): World {
   const claimed = unverifiedClaims(token)?.['kubernetes.io']
   if (claimed?.secret?.name !== name || claimed.namespace !== namespace) return world
   const { serviceaccount: account } = claimed
-  if (account.uid !== annotations['kubernetes.io/service-account.uid']) return world
-  if (account.name !== annotations['kubernetes.io/service-account.name']) return world
+  if (account.uid !== annotations[ACCOUNT_UID_ANNOTATION]) return world
+  if (account.name !== annotations[ACCOUNT_NAME_ANNOTATION]) return world
   if (claimsOf(token, { ...at, isExternal: true })) return world
   const data = { ...secret.data, token: base64OfText(legacyToken({ namespace, ...account }, name, at)) }
   const body = { ...secret, data } as Draft
@@ -39,7 +41,7 @@ function reissueToken(world: World, secret: Secret): World {
 /** Replaces the tokens in ServiceAccount token Secrets that another key has signed. They would never expire or be renewed. */
 export const withCurrentTokens = (world: World): World =>
   (listObjects(storeOf(world), 'secrets') as readonly Secret[])
-    .filter(({ type }) => type === 'kubernetes.io/service-account-token')
+    .filter(({ type }) => type === ACCOUNT_TOKEN_SECRET_TYPE)
     .reduce(reissueToken, world)
 
 /**

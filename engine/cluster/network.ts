@@ -6,12 +6,12 @@
  */
 
 import type { Pod, ServiceCIDR } from '../api/types.generated.ts'
+import { ZONE_LABEL } from '../api/well-known-names.ts'
 import { SERVER_HOST, SERVER_PORT } from '../apiserver/address.ts'
 import { getObject, listObjects } from '../etcd/store.ts'
 import type { DnsResponse, Query } from '../images/dns/message.ts'
 import { lookUp, parseResolvConf, type ResolverConfig } from '../images/dns/resolver.ts'
 import type { FetchFailure } from '../images/program.ts'
-import { ZONE } from '../kinds/core/node/topology.ts'
 import { FIRST_BLOCK } from '../kinds/core/service/ip-allocator.ts'
 import { daemonAt, PROXY_HEALTHZ_PORT } from '../node/daemons.ts'
 import type { Upstream } from '../node/dns/coredns.ts'
@@ -136,7 +136,7 @@ function programmedOn(world: World, machine: Machine): readonly [ProxyConfig, Pr
 /** The zone by which kube-proxy follows the topology hints of endpoints. */
 function proxyZoneOf(world: World, node: string): string | undefined {
   if (isReplayingWith(world, 'ignored-zone-hints')) return undefined
-  return getObject(sharedInformerOf(world, 'kube-proxies').seen, 'nodes', node)?.metadata.labels?.[ZONE]
+  return getObject(sharedInformerOf(world, 'kube-proxies').seen, 'nodes', node)?.metadata.labels?.[ZONE_LABEL]
 }
 
 /** kube-proxy's mode and cached view on a machine. Only nftables mode needs the Service CIDRs. */

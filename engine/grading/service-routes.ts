@@ -2,7 +2,9 @@
  * Grades a task of a course exercise: a Service must forward to all ready Pods that the task selects, and to nothing
  * else. A `CheckFailure` holds the key (`says`) and the arguments (`facts`) of the feedback message.
  */
+
 import type { EndpointSlice, Pod, Service } from '../api/types.generated.ts'
+import { SERVICE_NAME_LABEL } from '../api/well-known-names.ts'
 import type { World } from '../cluster/world.ts'
 import type { Check } from './exercise.ts'
 import type { CheckFailure } from './grade.ts'
@@ -21,7 +23,7 @@ export function checkRoutes(
   if (port !== undefined && ports.length === 0) return { says: 'no-port', facts: { object, wanted: String(port) } }
   const subject = { namespace, ...to, resource: 'pods' }
   const pods = objectsOf(world, subject) as readonly Pod[]
-  const labels = { 'kubernetes.io/service-name': object }
+  const labels = { [SERVICE_NAME_LABEL]: object }
   const slices = objectsOf(world, {
     resource: 'endpointslices.discovery.k8s.io',
     namespace,

@@ -5,6 +5,12 @@
  * Upstream: helm.sh/helm/v4/pkg/kube/client.go, pkg/action/validate.go
  * Left out: client-side apply, `--force-replace`.
  */
+import {
+  APP_MANAGED_BY_LABEL,
+  HELM_RELEASE_NAME_ANNOTATION,
+  HELM_RELEASE_NAMESPACE_ANNOTATION,
+  HELM_RESOURCE_POLICY_ANNOTATION,
+} from '../api/well-known-names.ts'
 import { pathOf, type Resource, resourceForKind } from '../kubectl/discovery.ts'
 import { isKubectlError, isNotFound, type KubectlError, messageOf } from '../kubectl/errors.ts'
 import { requestObject } from '../kubectl/session.ts'
@@ -66,16 +72,12 @@ interface Owner {
   readonly namespace: string
 }
 
-const MANAGED_BY = 'app.kubernetes.io/managed-by'
-const RELEASE_NAME = 'meta.helm.sh/release-name'
-const RELEASE_NAMESPACE = 'meta.helm.sh/release-namespace'
-
 export function withOwner(object: JsonObject, { name, namespace }: Owner): JsonObject {
-  const labels = { ...((jsonAtPath(object, 'metadata', 'labels') ?? {}) as JsonObject), [MANAGED_BY]: 'Helm' }
+  const labels = { ...((jsonAtPath(object, 'metadata', 'labels') ?? {}) as JsonObject), [APP_MANAGED_BY_LABEL]: 'Helm' }
   const annotations = {
     ...((jsonAtPath(object, 'metadata', 'annotations') ?? {}) as JsonObject),
-    [RELEASE_NAME]: name,
-    [RELEASE_NAMESPACE]: namespace,
+    [HELM_RELEASE_NAME_ANNOTATION]: name,
+    [HELM_RELEASE_NAMESPACE_ANNOTATION]: namespace,
   }
   const metadata = { ...((object.metadata ?? {}) as JsonObject), labels, annotations }
   return { ...object, metadata }
@@ -104,9 +106,9 @@ function requireValue(
 /** Empty if the object belongs to the release. */
 export const ownershipErrors = (live: JsonObject, owner: Owner): readonly string[] =>
   [
-    requireValue(live, 'labels', MANAGED_BY, 'Helm'),
-    requireValue(live, 'annotations', RELEASE_NAME, owner.name),
-    requireValue(live, 'annotations', RELEASE_NAMESPACE, owner.namespace),
+    requireValue(live, 'labels', APP_MANAGED_BY_LABEL, 'Helm'),
+    requireValue(live, 'annotations', HELM_RELEASE_NAME_ANNOTATION, owner.name),
+    requireValue(live, 'annotations', HELM_RELEASE_NAMESPACE_ANNOTATION, owner.namespace),
   ].filter((error) => error !== undefined)
 
 /** Fails if an existing object does not belong to the release. */
@@ -162,7 +164,7 @@ export function deleteResource(
 
 /** Objects annotated with `helm.sh/resource-policy: keep` are not deleted with their release. */
 export const hasKeepPolicy = (object: JsonObject): boolean =>
-  jsonAtPath(object, 'metadata', 'annotations', 'helm.sh/resource-policy') === 'keep'
+  jsonAtPath(object, 'metadata', 'annotations', HELM_RESOURCE_POLICY_ANNOTATION) === 'keep'
 
 /** Applies the desired objects and deletes those that were removed. Update errors are reported together. */
 export function updateResources(

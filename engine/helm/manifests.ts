@@ -4,6 +4,7 @@
  * Upstream: helm.sh/helm/v4/pkg/release/v1/util
  */
 
+import { HELM_HOOK_ANNOTATION } from '../api/well-known-names.ts'
 import { fail } from '../lang/go-template/errors.ts'
 import { type Limit, limitMessage } from '../std/budget.ts'
 import { type Cache, sizedCache, weakCache } from '../std/cache.ts'
@@ -133,7 +134,7 @@ function hookOf(manifest: Manifest): Hook | undefined {
 }
 
 export const isHook = ({ object }: Manifest): boolean =>
-  typeof jsonAtPath(object, 'metadata', 'annotations', 'helm.sh/hook') === 'string'
+  typeof jsonAtPath(object, 'metadata', 'annotations', HELM_HOOK_ANNOTATION) === 'string'
 
 export interface SortedManifests {
   readonly manifests: readonly Manifest[]

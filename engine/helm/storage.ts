@@ -6,6 +6,7 @@
  * Left out: the other storage drivers (ConfigMaps, SQL, memory).
  */
 
+import { HELM_RELEASE_SECRET_TYPE } from '../api/well-known-names.ts'
 import { isKubectlError, messageOf } from '../kubectl/errors.ts'
 import { requestObject } from '../kubectl/session.ts'
 import { fail } from '../lang/go-template/errors.ts'
@@ -129,7 +130,7 @@ export function releaseSecret(
     apiVersion: 'v1',
     kind: 'Secret',
     metadata: { name: secretName(release), namespace, labels },
-    type: 'helm.sh/release.v1',
+    type: HELM_RELEASE_SECRET_TYPE,
     data: { release: encodeRelease(release) },
   }
 }

@@ -41,6 +41,7 @@ import type {
   VolumeAttributesClass,
 } from '../api/types.generated.ts'
 import { longName } from '../api/validate/formats.ts'
+import { VAC_PROTECTION_FINALIZER } from '../api/well-known-names.ts'
 import { humanDuration } from '../std/human-duration.ts'
 import { jsonEquals } from '../std/json-value.ts'
 import { lazyFunction, lazyPart } from '../std/part.ts'
@@ -178,8 +179,6 @@ const volumeAttachment = {
     ],
   ),
 }
-
-const VAC_PROTECTION_FINALIZER = 'kubernetes.io/vac-protection'
 
 const volumeAttributesClass = {
   prepareCreate: (object: VolumeAttributesClass) => {

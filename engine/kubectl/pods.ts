@@ -6,6 +6,7 @@
  */
 
 import { selectorOf, selectorOfLabels, selectorText } from '../api/selector.ts'
+import { DEFAULT_CONTAINER_ANNOTATION } from '../api/well-known-names.ts'
 import { isList, isMap, type JsonObject, jsonAtPath } from '../std/json-value.ts'
 import { getOwn } from '../std/own.ts'
 import type { Invocation } from './command.ts'
@@ -22,8 +23,6 @@ export const validatePodTimeout = ({ flags, path }: Invocation): KubectlError | 
   flags.number('pod-running-timeout') <= 0
     ? usageError(path, '--pod-running-timeout must be higher than zero')
     : undefined
-
-const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container'
 
 const namesIn = (pod: JsonObject, list: string): readonly string[] => {
   const containers = jsonAtPath(pod, 'spec', list)
@@ -59,7 +58,7 @@ export function chooseContainer(
     return allNames.includes(requested)
       ? requested
       : kubectlError(`container ${requested} is not valid for pod ${podName} out of: ${allContainersText(pod)}`)
-  const annotated = jsonAtPath(pod, 'metadata', 'annotations', DEFAULT_CONTAINER)
+  const annotated = jsonAtPath(pod, 'metadata', 'annotations', DEFAULT_CONTAINER_ANNOTATION)
   if (typeof annotated === 'string' && annotated) {
     if (allNames.includes(annotated)) return annotated
     writeStderr(session, `Default container name "${annotated}" not found in pod ${podName}\n`)

@@ -2,6 +2,7 @@
  * Adds a warning to the response to a write for each setting that kubefold does not act on. This is done in the client,
  * so that other clients get exactly the responses of a real API server.
  */
+import { APP_MANAGED_BY_LABEL } from '../api/well-known-names.ts'
 import { settingName, type UnmodelledSetting, unmodelledSettings } from '../kinds/unmodelled-settings.ts'
 import { isMap, type JsonValue, jsonAtPath } from '../std/json-value.ts'
 import type { HttpRequest, HttpResponse } from './client.ts'
@@ -21,7 +22,7 @@ function addWarnings({ method, body }: HttpRequest, response: HttpResponse): Htt
   const object = response.body as JsonValue
   if (method === 'GET' || method === 'DELETE' || response.code >= 300 || !isMap(object)) return response
   // `kubectl debug node` sets hostIPC on its own.
-  if (jsonAtPath(object, 'metadata', 'labels', 'app.kubernetes.io/managed-by') === 'kubectl-debug') return response
+  if (jsonAtPath(object, 'metadata', 'labels', APP_MANAGED_BY_LABEL) === 'kubectl-debug') return response
   const added = unmodelledSettings(object)
     .filter((setting) => method !== 'PATCH' || isNamedIn(bodyText(body), setting))
     .map((setting) => `${PREFIX}${settingName(setting)}: ${setting.effect}`)

@@ -7,6 +7,14 @@
 
 import type { Draft, KubeObject } from '../api/object.ts'
 import type { Node, Pod, PodStatus } from '../api/types.generated.ts'
+import {
+  ARCH_LABEL,
+  BETA_ARCH_LABEL,
+  BETA_OS_LABEL,
+  HOSTNAME_LABEL,
+  NOT_READY_TAINT,
+  OS_LABEL,
+} from '../api/well-known-names.ts'
 import type { PrecomputedStatus } from '../apiserver/request.ts'
 import type { ClientFact } from '../client/component.ts'
 import type { ApiRequest, Change } from '../client/controller.ts'
@@ -114,14 +122,14 @@ export function kubeletStopped(ctx: NodeContext): void {
 }
 
 export const defaultLabels = (name: string): Readonly<Record<string, string>> => ({
-  'beta.kubernetes.io/arch': 'amd64',
-  'beta.kubernetes.io/os': 'linux',
-  'kubernetes.io/arch': 'amd64',
-  'kubernetes.io/hostname': name,
-  'kubernetes.io/os': 'linux',
+  [BETA_ARCH_LABEL]: 'amd64',
+  [BETA_OS_LABEL]: 'linux',
+  [ARCH_LABEL]: 'amd64',
+  [HOSTNAME_LABEL]: name,
+  [OS_LABEL]: 'linux',
 })
 
-const NOT_READY = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' }
+const NOT_READY = { key: NOT_READY_TAINT, effect: 'NoSchedule' }
 
 function nodeBody(ctx: NodeContext): Draft {
   const { machine, env } = ctx

@@ -8,6 +8,7 @@
 
 import { cpuQuantity } from '../api/quantity-units.ts'
 import type { Node } from '../api/types.generated.ts'
+import { ARCH_LABEL, OS_LABEL } from '../api/well-known-names.ts'
 import { UNINITIALIZED } from '../kinds/core/node/node.ts'
 import { memoize } from '../std/cache.ts'
 import { KUBERNETES_VERSION } from '../std/kubernetes-version.ts'
@@ -158,8 +159,8 @@ export const mutableStatus = ({
     containerRuntimeVersion: `${runtime}://${RUNTIMES[runtime].version}`,
     kubeletVersion: kubelet.version ?? KUBERNETES_VERSION,
     kubeProxyVersion: '',
-    operatingSystem: labels['kubernetes.io/os'] ?? 'linux',
-    architecture: labels['kubernetes.io/arch'] ?? 'amd64',
+    operatingSystem: labels[OS_LABEL] ?? 'linux',
+    architecture: labels[ARCH_LABEL] ?? 'amd64',
   },
   ...((images.size > 0 || eviction) && { images: imagesBySize(images).map(imageStatus) }),
 })

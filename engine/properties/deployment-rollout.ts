@@ -4,8 +4,10 @@
  *
  * Upstream: pkg/controller/deployment/rolling.go
  */
+
 import type { Deployment, ReplicaSet } from '../api/types.generated.ts'
-import { annotatedNumber, DEPLOYMENTS, DESIRED_REPLICAS, REPLICA_SETS } from '../controllers/deployment/deployment.ts'
+import { DESIRED_REPLICAS_ANNOTATION } from '../api/well-known-names.ts'
+import { annotatedNumber, DEPLOYMENTS, REPLICA_SETS } from '../controllers/deployment/deployment.ts'
 import type { Property } from '../search/property.ts'
 import { scaledIntOrString } from '../std/int-or-string.ts'
 import { hasNodes } from './preconditions.ts'
@@ -29,7 +31,8 @@ const total = (counts: readonly number[]): number => counts.reduce((sum, count) 
 
 /** A change of `spec.replicas` is spread over the ReplicaSets in proportion, whichever Pods are available. */
 const isRescaled = ({ spec }: Deployment, replicaSet: ReplicaSet): boolean =>
-  sizeOf(replicaSet) > 0 && (annotatedNumber(replicaSet, DESIRED_REPLICAS) ?? spec.replicas) !== spec.replicas
+  sizeOf(replicaSet) > 0 &&
+  (annotatedNumber(replicaSet, DESIRED_REPLICAS_ANNOTATION) ?? spec.replicas) !== spec.replicas
 
 function rolloutStepOf(reconcile: Reconcile<Deployment>): RolloutStep {
   const { owner, requests } = reconcile

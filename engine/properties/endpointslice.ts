@@ -6,6 +6,7 @@
 
 import type { KubeObject } from '../api/object.ts'
 import type { EndpointSlice, Service } from '../api/types.generated.ts'
+import { SERVICE_NAME_LABEL } from '../api/well-known-names.ts'
 import { storeOf, type World } from '../cluster/world.ts'
 import { getObject, listObjects, objectsByIndex } from '../etcd/store.ts'
 import { isPodReady } from '../kinds/core/pod/pod-state.ts'
@@ -79,7 +80,7 @@ export const endpointSliceProperties: readonly Property[] = [
     check: (world) =>
       listObjects(storeOf(world), 'endpointslices.discovery.k8s.io')
         .filter(({ metadata }) => {
-          const name = metadata.labels?.['kubernetes.io/service-name']
+          const name = metadata.labels?.[SERVICE_NAME_LABEL]
           return name !== undefined && !getObject(storeOf(world), 'services', `${metadata.namespace}/${name}`)
         })
         .map(({ metadata }) => ({

@@ -3,8 +3,10 @@
  * explore`) checks them on a simulated cluster (`World`). In a property, `of` is the resource to watch, `check` returns the violations, and
  * `exercised` says whether the case occurred, for the coverage report.
  */
+
 import type { KubeObject } from '../api/object.ts'
 import type { Pod, Service } from '../api/types.generated.ts'
+import { SERVICE_NAME_LABEL } from '../api/well-known-names.ts'
 import { machinesOf } from '../cluster/network.ts'
 import { storeOf, type World } from '../cluster/world.ts'
 import { getObject, listObjects, objectsByIndex } from '../etcd/store.ts'
@@ -68,7 +70,7 @@ const hasReadyPods = (world: World, { metadata }: Service): boolean =>
   )
 
 const serviceOf = (world: World, { metadata }: KubeObject): Service | undefined =>
-  getObject(storeOf(world), 'services', `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`)
+  getObject(storeOf(world), 'services', `${metadata.namespace}/${metadata.labels?.[SERVICE_NAME_LABEL]}`)
 
 function unreachableFromNodes(world: World, service: Service): readonly Violation[] {
   const port = service.spec.ports?.find(({ protocol }) => (protocol ?? 'TCP') === 'TCP')?.port

@@ -6,6 +6,7 @@
 
 import { isDeleting, type KubeObject } from '../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, VolumeAttachment } from '../api/types.generated.ts'
+import { PVC_PROTECTION_FINALIZER } from '../api/well-known-names.ts'
 import type { Fact } from '../cluster/fact.ts'
 import { storeOf, type World } from '../cluster/world.ts'
 import { getObject, type LoggedChange, objectsByIndex } from '../etcd/store.ts'
@@ -32,7 +33,7 @@ function leaked({ spec }: PersistentVolume, world: World): string | undefined {
 }
 
 const isProtected = (claim: KubeObject | undefined): boolean =>
-  claim?.metadata.finalizers?.includes('kubernetes.io/pvc-protection') === true
+  claim?.metadata.finalizers?.includes(PVC_PROTECTION_FINALIZER) === true
 
 /** A Pending Pod may have been bound just after the controller looked, and a force-deleted one may count as stopped. */
 const podRunningWith = (world: World, claimKey: string): Pod | undefined =>

@@ -9,6 +9,7 @@
 
 import { type Draft, type Key, type KubeObject, keyOf, type ResourceName } from '../api/object.ts'
 import type { PersistentVolumeClaim, Pod, ResourceClaim } from '../api/types.generated.ts'
+import { SELECTED_NODE_ANNOTATION } from '../api/well-known-names.ts'
 import type { View } from '../client/controller.ts'
 import { bindVolumeToClaim, withMissingAnnotations } from '../kinds/core/persistentvolume/match.ts'
 import { isProtected, protectedClaim } from '../kinds/resource/protection.ts'
@@ -30,7 +31,7 @@ import {
 } from './plugins/devices.ts'
 import { hasResourceClaims, NOTHING_TO_DEALLOCATE } from './plugins/dynamic-resources.ts'
 import { buildExtendedClaim, draBackedResources, findExtendedClaim } from './plugins/extended-resources.ts'
-import { isBound, type PodVolumes, podVolumesFor, SELECTED_NODE } from './plugins/volume-binding.ts'
+import { isBound, type PodVolumes, podVolumesFor } from './plugins/volume-binding.ts'
 import type { PodInfo } from './pod-info.ts'
 import type { AssumedObject, Reservation } from './reservation.ts'
 import type { FitError } from './schedule-pod.ts'
@@ -56,7 +57,7 @@ const volumeWrites = ({ bound, provisions: created }: PodVolumes, node: string):
   ...bound.map(([claim, volume]) => ({ resource: 'persistentvolumes', object: bindVolumeToClaim(volume, claim) })),
   ...created.map((claim) => ({
     resource: 'persistentvolumeclaims',
-    object: withMissingAnnotations(claim, [SELECTED_NODE], node),
+    object: withMissingAnnotations(claim, [SELECTED_NODE_ANNOTATION], node),
   })),
 ]
 
@@ -138,7 +139,7 @@ const forget = (slice: Scheduler, key: Key): Scheduler => ({
 })
 
 const hasLostSelectedNode = ({ metadata, spec }: PersistentVolumeClaim): boolean =>
-  !spec?.volumeName && metadata.annotations?.[SELECTED_NODE] === undefined
+  !spec?.volumeName && metadata.annotations?.[SELECTED_NODE_ANNOTATION] === undefined
 
 /** Returns the error if volume binding failed or timed out. */
 function volumeBindingError({ since, written }: Reservation, pod: Pod, view: View): string | undefined {

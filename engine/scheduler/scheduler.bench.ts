@@ -6,6 +6,7 @@
 
 import type { Key, KubeObject } from '../api/object.ts'
 import type { Node, Pod, Toleration } from '../api/types.generated.ts'
+import { HOSTNAME_LABEL, OS_LABEL, POD_TEMPLATE_HASH_LABEL, ZONE_LABEL } from '../api/well-known-names.ts'
 import type { Change, View } from '../client/controller.ts'
 import { drawForSeed } from '../std/draw.ts'
 import type { Effects } from './effects.ts'
@@ -35,8 +36,8 @@ const metadata = (name: string, namespace?: string) => ({
 
 function makeNode(index: number): Node {
   const name = `node-${index}`
-  const zone = ZONES > 0 ? { 'topology.kubernetes.io/zone': `zone-${index % ZONES}` } : {}
-  const labels = { 'kubernetes.io/hostname': name, 'kubernetes.io/os': 'linux', ...zone }
+  const zone = ZONES > 0 ? { [ZONE_LABEL]: `zone-${index % ZONES}` } : {}
+  const labels = { [HOSTNAME_LABEL]: name, [OS_LABEL]: 'linux', ...zone }
   const allocatable = { cpu: '16', memory: '64Gi', 'ephemeral-storage': '100Gi', pods: '110' }
   return {
     apiVersion: 'v1',
@@ -51,7 +52,7 @@ const replicaSet = (index: number): KubeObject & { readonly spec: unknown } => (
   apiVersion: 'apps/v1',
   kind: 'ReplicaSet',
   metadata: metadata(`web-${index}`, 'default'),
-  spec: { selector: { matchLabels: { app: `web-${index}`, 'pod-template-hash': 'abc' } } },
+  spec: { selector: { matchLabels: { app: `web-${index}`, [POD_TEMPLATE_HASH_LABEL]: 'abc' } } },
 })
 
 const tolerations: readonly Toleration[] = ['not-ready', 'unreachable'].map((what) => ({
@@ -63,7 +64,7 @@ const tolerations: readonly Toleration[] = ['not-ready', 'unreachable'].map((wha
 
 /** The objects that the Pods of each Deployment share. */
 const templates = Array.from({ length: DEPLOYMENTS }, (_, owner) => ({
-  labels: { app: `web-${owner}`, 'pod-template-hash': 'abc' },
+  labels: { app: `web-${owner}`, [POD_TEMPLATE_HASH_LABEL]: 'abc' },
   ownerReferences: [
     { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: `web-${owner}`, uid: `uid-web-${owner}`, controller: true },
   ],

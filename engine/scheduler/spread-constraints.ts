@@ -16,6 +16,7 @@ import {
   selectorText,
 } from '../api/selector.ts'
 import type { Pod, TopologySpreadConstraint } from '../api/types.generated.ts'
+import { HOSTNAME_LABEL, ZONE_LABEL } from '../api/well-known-names.ts'
 import type { View } from '../client/controller.ts'
 import { boundedWeakCache, cacheSlot, memoizeWithDependency } from '../std/cache.ts'
 import { getOwn } from '../std/own.ts'
@@ -26,8 +27,6 @@ import { matchesRequiredNodeAffinity, nodeAffinityKey } from './node-selector.ts
 import type { Handle } from './plugin.ts'
 import { type Services, serviceSelector } from './services.ts'
 import { hasUntolerated } from './tolerations.ts'
-
-export const HOSTNAME = 'kubernetes.io/hostname'
 
 export interface Constraint {
   readonly maxSkew: number
@@ -43,8 +42,8 @@ export type Mode = 'DoNotSchedule' | 'ScheduleAnyway'
 
 /** The system default constraints. */
 export const SYSTEM_DEFAULTS: readonly TopologySpreadConstraint[] = [
-  { maxSkew: 3, topologyKey: HOSTNAME, whenUnsatisfiable: 'ScheduleAnyway' },
-  { maxSkew: 5, topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'ScheduleAnyway' },
+  { maxSkew: 3, topologyKey: HOSTNAME_LABEL, whenUnsatisfiable: 'ScheduleAnyway' },
+  { maxSkew: 5, topologyKey: ZONE_LABEL, whenUnsatisfiable: 'ScheduleAnyway' },
 ]
 
 const NO_LABELS: Labels = {}

@@ -1,7 +1,9 @@
 /** What the learner must keep. Each constraint is stated in the standing rules (text.ts, and each application's own). */
+
 import type { KubeObject } from '../../engine/api/object.ts'
 import { matchesSelector } from '../../engine/api/selector.ts'
 import type { Container, NetworkPolicy, Node, Pod, Probe, Service } from '../../engine/api/types.generated.ts'
+import { POD_SECURITY_ENFORCE_LABEL } from '../../engine/api/well-known-names.ts'
 import { machineOf, type World } from '../../engine/cluster/world.ts'
 import { isSameImage } from '../../engine/grading/containers.ts'
 import type { CheckFailure } from '../../engine/grading/grade.ts'
@@ -165,7 +167,7 @@ export const keepsPermissions =
 
 const keepsPodSecurity: Constraint = (world, app) => {
   const [namespace] = objectsOf(world, { resource: 'namespaces', name: app.namespace })
-  const level = namespace?.metadata.labels?.['pod-security.kubernetes.io/enforce'] ?? ''
+  const level = namespace?.metadata.labels?.[POD_SECURITY_ENFORCE_LABEL] ?? ''
   return !has(app, 'pod-security') || ['baseline', 'restricted'].includes(level)
     ? undefined
     : failure('pod-security-lowered')

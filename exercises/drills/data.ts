@@ -1,4 +1,5 @@
 /** The data of a drill's database, and the local volumes that hold it. */
+import { HOSTNAME_LABEL, NO_PROVISIONER } from '../../engine/api/well-known-names.ts'
 import type { Manifest, Manifests } from './manifest-types.ts'
 import { manifest } from './objects.ts'
 
@@ -48,7 +49,7 @@ export const claimSpec = (): Manifests['db']['claim']['spec'] => ({
 
 export const localStorageClass = (): Manifest =>
   manifest('storage.k8s.io/v1', 'StorageClass', undefined, STORAGE_CLASS, {
-    provisioner: 'kubernetes.io/no-provisioner',
+    provisioner: NO_PROVISIONER,
     volumeBindingMode: 'WaitForFirstConsumer',
   })
 
@@ -61,7 +62,7 @@ export function localVolume(name: string, node: string, path = DATA_PATH): Manif
     local: { path },
     nodeAffinity: {
       required: {
-        nodeSelectorTerms: [{ matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: [node] }] }],
+        nodeSelectorTerms: [{ matchExpressions: [{ key: HOSTNAME_LABEL, operator: 'In', values: [node] }] }],
       },
     },
   }

@@ -1,5 +1,6 @@
 /** Sends the monitor's requests through the simulated network, on a copy of the world. */
 
+import { SERVICE_NAME_LABEL } from '../../engine/api/well-known-names.ts'
 import { destinationOf } from '../../engine/cluster/network.ts'
 import { backendsIn } from '../../engine/cluster/traffic/observer/backends.ts'
 import { sendSingleRequest } from '../../engine/cluster/traffic/observer/single-request.ts'
@@ -13,7 +14,7 @@ import { readyPods } from './health.ts'
 
 /** The ready endpoints of a tier's Service, as `IP:PORT`. */
 export function endpointsOf(world: World, { service }: Component): readonly string[] {
-  const labels = { 'kubernetes.io/service-name': service.name! }
+  const labels = { [SERVICE_NAME_LABEL]: service.name! }
   const slices = objectsOf(world, {
     resource: 'endpointslices.discovery.k8s.io',
     namespace: service.namespace!,

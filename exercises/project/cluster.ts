@@ -5,14 +5,15 @@
  * Another team keeps the only node of zone b busy. The scheduler therefore prefers zone a, and a small shop does not
  * end up in both zones by chance.
  */
+
 import { cpuQuantity } from '../../engine/api/quantity-units.ts'
+import { ZONE_LABEL } from '../../engine/api/well-known-names.ts'
 import { ADD_ONS, PATCH_METRICS_SERVER } from '../../engine/cluster/presets/add-ons.ts'
 import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
 import { act, run, settle } from '../../engine/cluster/run.ts'
 import { HOME, newTerminal } from '../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World, withTerminal } from '../../engine/cluster/world.ts'
 import { applyManifest, typeLine } from '../../engine/grading/setup.ts'
-import { ZONE } from '../../engine/kinds/core/node/topology.ts'
 import { lazy } from '../../engine/std/cache.ts'
 import { sortedEntries } from '../../engine/std/sorted.ts'
 import { minutes } from '../../engine/std/time.ts'
@@ -26,7 +27,7 @@ const ZONE_OF_NODE = ['a', 'a', 'a', 'b']
 const ALL_MACHINES = nodes(2 * ZONE_OF_NODE.length, { milliCpu: 4000, memoryBytes: 8 * 1024 ** 3 }).map(
   (machine, index) => ({
     ...machine,
-    labels: { [ZONE]: ZONE_OF_NODE[index % ZONE_OF_NODE.length]! },
+    labels: { [ZONE_LABEL]: ZONE_OF_NODE[index % ZONE_OF_NODE.length]! },
   }),
 )
 
@@ -70,7 +71,7 @@ spec:
     metadata:
       labels: {app: reports}
     spec:
-      nodeSelector: {${ZONE}: b}
+      nodeSelector: {${ZONE_LABEL}: b}
       terminationGracePeriodSeconds: 1
       containers:
       - name: reports

@@ -1,5 +1,7 @@
 /** Applies the shop's NetworkPolicies to a visit as if it came from the Pod with which the trials visit the shop. */
+
 import type { NetworkPolicy, Node, Pod } from '../../engine/api/types.generated.ts'
+import { NAMESPACE_NAME_LABEL } from '../../engine/api/well-known-names.ts'
 import { isEnforcing } from '../../engine/cluster/network-policies.ts'
 import { machineOf, storeOf, type World } from '../../engine/cluster/world.ts'
 import { getObject } from '../../engine/etcd/store.ts'
@@ -12,7 +14,7 @@ const labelsOf = (pairs: string): Readonly<Record<string, string>> =>
 
 const CUSTOMER_POD: PodWithPolicies = {
   pod: { metadata: { name: CUSTOMER.pod, namespace: CUSTOMER.namespace, labels: labelsOf(CUSTOMER.labels) } } as Pod,
-  namespaceLabels: { 'kubernetes.io/metadata.name': CUSTOMER.namespace },
+  namespaceLabels: { [NAMESPACE_NAME_LABEL]: CUSTOMER.namespace },
   policies: [],
 }
 

@@ -1,5 +1,11 @@
 /** Reads what Flux or Argo CD applied and pruned from the audit log of the real API server. */
+
 import { readFileSync } from 'node:fs'
+import {
+  HELM_HOOK_ANNOTATION,
+  HELM_RELEASE_SECRET_TYPE,
+  LAST_APPLIED_ANNOTATION,
+} from '../../engine/api/well-known-names.ts'
 import {
   isMap,
   type JsonObject,
@@ -25,8 +31,7 @@ interface AppliedObject {
   readonly isHook: boolean
 }
 
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
-const HOOK_ANNOTATIONS = ['helm.sh/hook', 'argocd.argoproj.io/hook']
+const HOOK_ANNOTATIONS = [HELM_HOOK_ANNOTATION, 'argocd.argoproj.io/hook']
 
 export const auditPolicy = (user: string): JsonObject => ({
   apiVersion: 'audit.k8s.io/v1',
@@ -53,7 +58,7 @@ function storedWrites(path: string): readonly AuditEvent[] {
 
 /** The manifest of a server-side or a client-side apply. The log has other requests only as patches, or with defaults. */
 function appliedContent({ verb, requestObject }: AuditEvent): JsonObject | null {
-  const lastApplied = jsonTextAt(requestObject, 'metadata', 'annotations', LAST_APPLIED)
+  const lastApplied = jsonTextAt(requestObject, 'metadata', 'annotations', LAST_APPLIED_ANNOTATION)
   if (lastApplied) return JSON.parse(lastApplied)
   return verb === 'patch' && isMap(requestObject) && requestObject.kind ? requestObject : null
 }
@@ -61,7 +66,7 @@ function appliedContent({ verb, requestObject }: AuditEvent): JsonObject | null 
 /** The tools also store Helm releases, generate HelmCharts, and patch finalizers and field managers. */
 function isBookkeeping(event: AuditEvent): boolean {
   const { objectRef, requestObject, responseObject } = event
-  if (responseObject?.type === 'helm.sh/release.v1' || Array.isArray(requestObject)) return true
+  if (responseObject?.type === HELM_RELEASE_SECRET_TYPE || Array.isArray(requestObject)) return true
   const owners = jsonListAt(responseObject, 'metadata', 'ownerReferences')
   if (owners.some((owner) => jsonTextAt(owner, 'kind') === 'ApplicationSet')) return event.verb !== 'create'
   if (objectRef.resource === 'helmcharts' && !event.requestURI.includes('fieldManager=kustomize-controller'))

@@ -1,4 +1,5 @@
 /** Starts a real control plane with nodes that exist only in the API, and the programs around it. They all end with the PID namespace. */
+
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { openSync, readFileSync, writeFileSync } from 'node:fs'
@@ -8,6 +9,7 @@ import { join, resolve } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
+import { DEFAULT_STORAGE_CLASS_ANNOTATION, NO_PROVISIONER } from '../../engine/api/well-known-names.ts'
 import type { JsonObject } from '../../engine/std/json-value.ts'
 import { auditPolicy } from './audit-log.ts'
 
@@ -104,8 +106,8 @@ export const startNodes = (): void =>
 /** Like a cloud's default class, it binds a claim only when a Pod uses it. The volumes exist already, because nothing provisions them. */
 export async function createDefaultStorage(): Promise<void> {
   await callApi('POST', '/apis/storage.k8s.io/v1/storageclasses', {
-    metadata: { name: 'standard', annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } },
-    provisioner: 'kubernetes.io/no-provisioner',
+    metadata: { name: 'standard', annotations: { [DEFAULT_STORAGE_CLASS_ANNOTATION]: 'true' } },
+    provisioner: NO_PROVISIONER,
     volumeBindingMode: 'WaitForFirstConsumer',
   })
   for (const name of ['disk-1', 'disk-2', 'disk-3', 'disk-4'])

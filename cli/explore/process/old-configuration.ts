@@ -1,7 +1,9 @@
 /** Finds the Pods whose containers started before a ConfigMap or a Secret that they read got its current data. No object shows this. */
+
 import { isDeleting, type KubeObject, keyOf } from '../../../engine/api/object.ts'
 import { allContainers } from '../../../engine/api/pod-template.ts'
 import type { ContainerStatus, Pod } from '../../../engine/api/types.generated.ts'
+import { POD_TEMPLATE_HASH_LABEL } from '../../../engine/api/well-known-names.ts'
 import { containerUses, storedDataOf } from '../../../engine/check/rules/effects/config-data.ts'
 import { storeOf, type World } from '../../../engine/cluster/world.ts'
 import { statusesOf } from '../../../engine/diagnosis/readiness/pod-problems.ts'
@@ -40,7 +42,7 @@ export function noteContainerStarts(step: StepRecord, pod: Pod, store: Store): v
 
 /** Without the parts that differ between runs. */
 function podTitle({ metadata }: Pod): string {
-  const prefix = metadata.generateName?.replace(`${metadata.labels?.['pod-template-hash']}-`, '')
+  const prefix = metadata.generateName?.replace(`${metadata.labels?.[POD_TEMPLATE_HASH_LABEL]}-`, '')
   return `Pod ${metadata.namespace}/${isGenerated(metadata) ? `${prefix}*` : metadata.name}`
 }
 

@@ -1,4 +1,5 @@
 /** Finds the Deployment or StatefulSet that the process stands for, and reads its ServiceAccount and environment. */
+import { DEFAULT_CONTAINER_ANNOTATION } from '../../../engine/api/well-known-names.ts'
 import { isBuiltIn, nameOf, namespaceOf, titleOf } from '../../../engine/check/model/identity.ts'
 import type { Manifest } from '../../../engine/check/model/manifest.ts'
 import { didYouMean } from '../../../engine/check/schema/did-you-mean.ts'
@@ -53,7 +54,7 @@ export const itemsOf = (value: JsonValue | undefined): readonly JsonValue[] => (
 /** The container that kubectl would choose, or kubebuilder's, whose first one may be a proxy. */
 function mainContainer(workload: Manifest): JsonValue | undefined {
   const containers = itemsOf(podField(workload, 'spec', 'containers'))
-  const name = podField(workload, 'metadata', 'annotations', 'kubectl.kubernetes.io/default-container') ?? 'manager'
+  const name = podField(workload, 'metadata', 'annotations', DEFAULT_CONTAINER_ANNOTATION) ?? 'manager'
   return containers.find((one) => jsonAtPath(one, 'name') === name) ?? containers[0]
 }
 

@@ -1,5 +1,7 @@
 /** Notes about objects that nothing in this cluster acts on, although the cluster of a tutorial usually has such a controller. */
+
 import type { Ingress, IngressClass, StorageClass } from '../../../engine/api/types.generated.ts'
+import { HOSTNAME_LABEL, INGRESS_CLASS_ANNOTATION, NO_PROVISIONER } from '../../../engine/api/well-known-names.ts'
 import { isPublicHost } from '../../../engine/cluster/internet.ts'
 import { hasUnenforcedPolicies } from '../../../engine/cluster/policy-agents.ts'
 import { addOnLocation, PATCH_METRICS_SERVER } from '../../../engine/cluster/presets/add-ons.ts'
@@ -7,7 +9,6 @@ import { START_LAPTOP } from '../../../engine/cluster/presets/how-to-start.ts'
 import { storeOf, type World } from '../../../engine/cluster/world.ts'
 import { CONTROLLER as GATEWAY_CONTROLLER } from '../../../engine/controllers/gateway/objects.ts'
 import {
-  CLASS_ANNOTATION,
   CLASSES,
   INGRESSES,
   NGINX_CONTROLLER,
@@ -30,7 +31,7 @@ const install = (addOn: string): string => `kubectl apply -f ${addOnLocation(add
 const objectNames = (store: Store, resource: string): readonly string[] =>
   listObjects(store, resource).map(({ metadata }) => metadata.name)
 
-const MODELLED_PROVISIONERS = ['rancher.io/local-path', 'disk.csi.example.com', 'kubernetes.io/no-provisioner']
+const MODELLED_PROVISIONERS = ['rancher.io/local-path', 'disk.csi.example.com', NO_PROVISIONER]
 
 const MAKE_DEFAULT = 'kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class=true'
 
@@ -81,7 +82,7 @@ const externalNameNotes: NoteSource = (store) =>
 /** A manifest of a tutorial often names one of its author's nodes. */
 const nodeNameNotes: NoteSource = (store, { machines }) =>
   listObjects(store, 'pods')
-    .flatMap(({ spec }) => spec.nodeName ?? spec.nodeSelector?.['kubernetes.io/hostname'] ?? [])
+    .flatMap(({ spec }) => spec.nodeName ?? spec.nodeSelector?.[HOSTNAME_LABEL] ?? [])
     .filter((name) => !hasSorted(machines, name) && !getObject(store, 'nodes', name))
     .map((name) => `kubefold does not model a node named ${name} in this preset. "kubectl get nodes" lists the names.`)
 
@@ -96,7 +97,7 @@ const emptyHostPathNotes: NoteSource = (store) =>
 
 const ingressNotes: NoteSource = (store, { isLaptop }) =>
   (listObjects(store, INGRESSES) as readonly Ingress[]).flatMap(({ metadata, spec }) => {
-    const name = spec.ingressClassName ?? metadata.annotations?.[CLASS_ANNOTATION]
+    const name = spec.ingressClassName ?? metadata.annotations?.[INGRESS_CLASS_ANNOTATION]
     const controller = (getObject(store, CLASSES, name ?? '') as IngressClass | undefined)?.spec.controller
     if (controller === OWN_CONTROLLER || controller === NGINX_CONTROLLER) return []
     const classes = objectNames(store, CLASSES)

@@ -6,6 +6,7 @@
  */
 
 import type { CertificateSigningRequest } from '../../api/types.generated.ts'
+import { CLIENT_SIGNER } from '../../api/well-known-names.ts'
 import { readRequest } from '../../kinds/certificates/request.ts'
 import { jsonEquals } from '../../std/json-value.ts'
 import { isAllowed } from '../authorizer.ts'
@@ -50,7 +51,6 @@ export const checkSigning: Stage = (ctx, server, env) => {
   return isSame('certificate') && isSame('conditions') ? ctx : checkSigner(ctx, server, env)
 }
 
-const CLIENT_SIGNER = 'kubernetes.io/kube-apiserver-client'
 const MASTERS = 'system:masters'
 
 export const checkSubject: Stage = (ctx) => {

@@ -7,8 +7,12 @@
 
 import { withField } from '../../api/defaulting.ts'
 import type { KubeObject, ResourceName } from '../../api/object.ts'
+import {
+  BETA_STORAGE_CLASS_ANNOTATION,
+  DEFAULT_INGRESS_CLASS_ANNOTATION,
+  INGRESS_CLASS_ANNOTATION,
+} from '../../api/well-known-names.ts'
 import { listObjects } from '../../etcd/store.ts'
-import { BETA_CLASS_ANNOTATION } from '../../kinds/core/persistentvolume/storage-class.ts'
 import { isDefaultStorageClass, newestClass } from '../../kinds/storage/storageclass/default-class.ts'
 import { objectOf, type Stage } from '../request-context.ts'
 
@@ -25,13 +29,13 @@ const CLASSES: Readonly<Record<ResourceName, ClassConfig>> = {
     classes: 'storageclasses.storage.k8s.io',
     isDefault: isDefaultStorageClass,
     field: 'storageClassName',
-    formerly: BETA_CLASS_ANNOTATION,
+    formerly: BETA_STORAGE_CLASS_ANNOTATION,
   },
   'ingresses.networking.k8s.io': {
     classes: 'ingressclasses.networking.k8s.io',
-    isDefault: ({ metadata }) => metadata.annotations?.['ingressclass.kubernetes.io/is-default-class'] === 'true',
+    isDefault: ({ metadata }) => metadata.annotations?.[DEFAULT_INGRESS_CLASS_ANNOTATION] === 'true',
     field: 'ingressClassName',
-    formerly: 'kubernetes.io/ingress.class',
+    formerly: INGRESS_CLASS_ANNOTATION,
   },
 }
 

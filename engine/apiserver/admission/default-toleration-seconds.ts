@@ -4,7 +4,9 @@
  *
  * Upstream: plugin/pkg/admission/defaulttolerationseconds
  */
+
 import type { Pod, PodSpec, Toleration } from '../../api/types.generated.ts'
+import { NOT_READY_TAINT, UNREACHABLE_TAINT } from '../../api/well-known-names.ts'
 import { memoize } from '../../std/cache.ts'
 import type { Stage } from '../request-context.ts'
 import type { AdmissionPlugin } from './admission.ts'
@@ -19,10 +21,7 @@ const defaultToleration = (key: string): Toleration => ({
   tolerationSeconds: TOLERATION_SECONDS,
 })
 
-const DEFAULTS = [
-  defaultToleration('node.kubernetes.io/not-ready'),
-  defaultToleration('node.kubernetes.io/unreachable'),
-]
+const DEFAULTS = [defaultToleration(NOT_READY_TAINT), defaultToleration(UNREACHABLE_TAINT)]
 
 const coversTaint = ({ key, effect }: Toleration, taint: string): boolean =>
   (!key || key === taint) && (!effect || effect === 'NoExecute')

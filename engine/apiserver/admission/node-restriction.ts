@@ -9,6 +9,7 @@
 import type { KubeObject } from '../../api/object.ts'
 import type { Status } from '../../api/status.ts'
 import type { CertificateSigningRequest, Node, Pod, ResourceSlice } from '../../api/types.generated.ts'
+import { KUBELET_CLIENT_SIGNER, KUBELET_SERVING_SIGNER } from '../../api/well-known-names.ts'
 import { getObject } from '../../etcd/store.ts'
 import { readRequest } from '../../kinds/certificates/request.ts'
 import { isReservedLabel } from '../../kinds/core/node/kubelet-labels.ts'
@@ -86,7 +87,7 @@ function admitPod(node: string, ctx: RequestContext): Denial {
 }
 
 const SIGNING_REQUESTS = 'certificatesigningrequests.certificates.k8s.io'
-const KUBELET_SIGNERS = ['kubernetes.io/kubelet-serving', 'kubernetes.io/kube-apiserver-client-kubelet']
+const KUBELET_SIGNERS = [KUBELET_SERVING_SIGNER, KUBELET_CLIENT_SIGNER]
 
 function admitSigningRequest(node: string, { object, old }: RequestContext): Denial {
   const spec = old ? undefined : (object as CertificateSigningRequest | undefined)?.spec

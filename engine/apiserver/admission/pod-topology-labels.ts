@@ -3,18 +3,20 @@
  *
  * Upstream: plugin/pkg/admission/podtopologylabels
  */
+
 import type { Labels } from '../../api/selector.ts'
 import type { Pod } from '../../api/types.generated.ts'
+import { REGION_LABEL, ZONE_LABEL } from '../../api/well-known-names.ts'
 import { collectionOf, type Store } from '../../etcd/store.ts'
-import { clusterTopologyOf, REGION, ZONE } from '../../kinds/core/node/topology.ts'
+import { clusterTopologyOf } from '../../kinds/core/node/topology.ts'
 import type { Stage } from '../request-context.ts'
 import type { AdmissionPlugin } from './admission.ts'
 
 /** Returns the same reference if the node has no topology labels. */
 export function withTopologyLabels(store: Store, node: string, labels: Labels | undefined): Labels | undefined {
   const { zone, region } = clusterTopologyOf(collectionOf(store, 'nodes').objects).ofNodes.get(node) ?? {}
-  const zoned = zone === undefined ? labels : { ...labels, [ZONE]: zone }
-  return region === undefined ? zoned : { ...zoned, [REGION]: region }
+  const zoned = zone === undefined ? labels : { ...labels, [ZONE_LABEL]: zone }
+  return region === undefined ? zoned : { ...zoned, [REGION_LABEL]: region }
 }
 
 const mutate: Stage = (ctx) => {

@@ -11,8 +11,8 @@ import type { ResourceAmounts } from '../../api/pod-resources.ts'
 import { addAmounts, compareAmounts, isPositiveAmount } from '../../api/quantity-strings.ts'
 import type { Status } from '../../api/status.ts'
 import type { Container, Pod, ResourceQuota } from '../../api/types.generated.ts'
+import { BETA_STORAGE_CLASS_ANNOTATION } from '../../api/well-known-names.ts'
 import { listObjects, put } from '../../etcd/store.ts'
-import { BETA_CLASS_ANNOTATION } from '../../kinds/core/persistentvolume/storage-class.ts'
 import { countedBy, matchesQuotaScopes, podComputeUsage, usageOf } from '../../kinds/core/resourcequota/usage.ts'
 import { getOwn } from '../../std/own.ts'
 import { quantityOf, quantityText, subtractQuantities } from '../../std/quantity.ts'
@@ -116,7 +116,7 @@ const quotaError = ({ resource, object }: RequestContext, reason: string): Statu
 function wasExempt({ resource, object }: RequestContext, { quota: { spec }, names }: QuotaMatch): boolean {
   if (resource.name !== 'persistentvolumeclaims') return false
   if (spec?.scopes?.length || spec?.scopeSelector) return true
-  const className = object!.metadata.annotations?.[BETA_CLASS_ANNOTATION]
+  const className = object!.metadata.annotations?.[BETA_STORAGE_CLASS_ANNOTATION]
   return className !== undefined && names.some((name) => name.startsWith(`${className}.storageclass.`))
 }
 

@@ -6,12 +6,13 @@
  * Upstream: plugin/pkg/admission/serviceaccount
  * Left out: kubernetes.io/enforce-mountable-secrets for ephemeral containers.
  */
+
 import { pathSegment } from '../../api/path-segment.ts'
 import type { Status } from '../../api/status.ts'
 import type { Container, Pod, PodSpec, ServiceAccount, Volume } from '../../api/types.generated.ts'
+import { MIRROR_POD_ANNOTATION, MOUNTABLE_SECRETS_ANNOTATION } from '../../api/well-known-names.ts'
 import { getObject } from '../../etcd/store.ts'
 import { UNNAMED_VOLUME } from '../../kinds/core/pod/derived-names.ts'
-import { MIRROR } from '../../kinds/core/pod/pod-state.ts'
 import { memoizeWithDependency } from '../../std/cache.ts'
 import { isGoTrue } from '../../std/go-bool.ts'
 import type { RequestContext, Stage } from '../request-context.ts'
@@ -21,7 +22,6 @@ import type { AdmissionPlugin } from './admission.ts'
 import { withSpec } from './with-spec.ts'
 
 const TOKEN_PATH = '/var/run/secrets/kubernetes.io/serviceaccount'
-const ENFORCE = 'kubernetes.io/enforce-mountable-secrets'
 
 const SOURCES = [
   { serviceAccountToken: { expirationSeconds: 3607, path: 'token' } },
@@ -121,14 +121,14 @@ function lookupError(name: string): string {
 }
 
 const mutate: Stage = (ctx, server, { now }): RequestContext | Status => {
-  if (ctx.object!.metadata.annotations?.[MIRROR]) return ctx
+  if (ctx.object!.metadata.annotations?.[MIRROR_POD_ANNOTATION]) return ctx
   const { spec } = ctx.object as Pod
   const { namespace = '' } = ctx.request
   const name = spec?.serviceAccountName || 'default'
   const deny = (reason: string) => forbidden(ctx.resource, nameOrGenerateName(ctx.object!), reason)
   const account = getObject(ctx.store, 'serviceaccounts', `${namespace}/${name}`) as ServiceAccount | undefined
   if (!spec || !account) return deny(`error looking up service account ${namespace}/${name}: ${lookupError(name)}`)
-  const enforce = account.metadata.annotations?.[ENFORCE]
+  const enforce = account.metadata.annotations?.[MOUNTABLE_SECRETS_ANNOTATION]
   const error = wasRecordedWith(server, 'mountable-secrets-in-volumes', now)
     ? enforce === 'true' && unlistedSecretError({ volumes: spec.volumes ?? [] }, account)
     : isGoTrue(enforce) && unlistedSecretError(spec, account)

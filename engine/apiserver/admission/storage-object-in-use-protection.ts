@@ -4,15 +4,21 @@
  *
  * Upstream: plugin/pkg/admission/storage/storageobjectinuseprotection
  */
+
 import type { ResourceName } from '../../api/object.ts'
+import {
+  PV_PROTECTION_FINALIZER,
+  PVC_PROTECTION_FINALIZER,
+  VAC_PROTECTION_FINALIZER,
+} from '../../api/well-known-names.ts'
 import { objectOf, type Stage } from '../request-context.ts'
 import { withMetadata } from '../with-metadata.ts'
 import type { AdmissionPlugin } from './admission.ts'
 
 const FINALIZERS: Readonly<Record<ResourceName, string>> = {
-  persistentvolumes: 'kubernetes.io/pv-protection',
-  persistentvolumeclaims: 'kubernetes.io/pvc-protection',
-  'volumeattributesclasses.storage.k8s.io': 'kubernetes.io/vac-protection',
+  persistentvolumes: PV_PROTECTION_FINALIZER,
+  persistentvolumeclaims: PVC_PROTECTION_FINALIZER,
+  'volumeattributesclasses.storage.k8s.io': VAC_PROTECTION_FINALIZER,
 }
 
 const mutate: Stage = (ctx) => {

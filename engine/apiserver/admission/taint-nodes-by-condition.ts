@@ -4,12 +4,14 @@
  *
  * Upstream: plugin/pkg/admission/nodetaint
  */
+
 import type { KubeObject } from '../../api/object.ts'
 import type { Node } from '../../api/types.generated.ts'
+import { NOT_READY_TAINT } from '../../api/well-known-names.ts'
 import type { Stage } from '../request-context.ts'
 import type { AdmissionPlugin } from './admission.ts'
 
-const NOT_READY = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' } as const
+const NOT_READY = { key: NOT_READY_TAINT, effect: 'NoSchedule' } as const
 
 const mutate: Stage = (ctx) => {
   const node = ctx.object as Node

@@ -4,8 +4,10 @@
  *
  * Upstream: plugin/pkg/auth/authorizer/rbac/bootstrappolicy/{policy,controller_policy,namespace_policy}.go
  */
+
 import type { Draft } from '../../api/object.ts'
 import type { ClusterRole } from '../../api/types.generated.ts'
+import { BOOTSTRAPPING_LABEL, RBAC_AUTOUPDATE_ANNOTATION } from '../../api/well-known-names.ts'
 import { aggregatedRulesOf, aggregationApplyConfig } from '../../kinds/rbac/role/aggregation.ts'
 import type { PolicyRule } from '../rbac.ts'
 
@@ -492,8 +494,8 @@ const metadata = (qualifiedName: string, labels: Draft = {}): Draft => {
   return {
     name,
     ...(namespace !== undefined && { namespace }),
-    labels: { 'kubernetes.io/bootstrapping': 'rbac-defaults', ...labels },
-    annotations: { 'rbac.authorization.kubernetes.io/autoupdate': 'true' },
+    labels: { [BOOTSTRAPPING_LABEL]: 'rbac-defaults', ...labels },
+    annotations: { [RBAC_AUTOUPDATE_ANNOTATION]: 'true' },
   }
 }
 

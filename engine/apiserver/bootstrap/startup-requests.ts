@@ -5,7 +5,9 @@
  * Upstream: pkg/controlplane/instance.go (post-start hooks), cmd/kube-controller-manager/app/controllermanager.go
  * Left out: objects created on first use of a feature (storage versions, resource pools).
  */
+
 import type { Draft, ResourceName } from '../../api/object.ts'
+import { AUTO_MANAGED_LABEL, HOSTNAME_LABEL, SERVICE_CIDR_FINALIZER } from '../../api/well-known-names.ts'
 import { DEFAULT_SERVICE_SUBNET } from '../../kinds/core/service/ip-allocator.ts'
 import { CERTIFICATE } from '../../kinds/core/serviceaccount/certificate.ts'
 import { AGGREGATOR } from '../../kinds/rbac/role/aggregation.ts'
@@ -86,7 +88,7 @@ const identityLease = ({ now, draw }: SimulationContext): Draft =>
       renewTime: microTimestamp(now),
     },
     {
-      labels: { 'apiserver.kubernetes.io/identity': API_SERVER, 'kubernetes.io/hostname': 'control-plane' },
+      labels: { 'apiserver.kubernetes.io/identity': API_SERVER, [HOSTNAME_LABEL]: 'control-plane' },
       annotations: { 'kubernetes.io/peer-advertise-address': '172.18.0.2:6443' },
     },
   )
@@ -189,7 +191,7 @@ function apiService(line: string): Draft {
   return {
     apiVersion: 'apiregistration.k8s.io/v1',
     kind: 'APIService',
-    metadata: { name: `${version}.${group}`, labels: { 'kube-aggregator.kubernetes.io/automanaged': 'onstart' } },
+    metadata: { name: `${version}.${group}`, labels: { [AUTO_MANAGED_LABEL]: 'onstart' } },
     spec: {
       ...(group && { group }),
       version,
@@ -208,8 +210,6 @@ const readyServiceCidr = (since: Millis, more: object): Draft => ({
   status: { conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: timestamp(since), ...more }] },
 })
 
-const FINALIZER = 'networking.k8s.io/service-cidr-finalizer'
-
 const serviceCidrRequests = ({ now }: SimulationContext, cidr: string): readonly StartupRequest[] => [
   createRequest(API_SERVER)({ ...serviceCidr, spec: { cidrs: [cidr] } }),
   applyRequest(
@@ -221,7 +221,7 @@ const serviceCidrRequests = ({ now }: SimulationContext, cidr: string): readonly
     patchType: 'merge',
     resource: RESOURCES.ServiceCIDR!,
     name: 'kubernetes',
-    body: { metadata: { finalizers: [FINALIZER] } },
+    body: { metadata: { finalizers: [SERVICE_CIDR_FINALIZER] } },
     userAgent: MANAGER,
   },
   applyRequest(

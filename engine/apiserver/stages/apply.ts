@@ -13,6 +13,7 @@ import { difference, type FieldSet } from '../../api/apply/field-set.ts'
 import { type Entries, managedAfterUpdate } from '../../api/apply/managed-fields.ts'
 import type { Draft, KubeObject } from '../../api/object.ts'
 import { isStatus, type Status } from '../../api/status.ts'
+import { LAST_APPLIED_ANNOTATION } from '../../api/well-known-names.ts'
 import { zeroValueOf } from '../../api/zero-value.ts'
 import { stringifyJson } from '../../std/int64.ts'
 import { parsePlainJson } from '../../std/json.ts'
@@ -64,12 +65,11 @@ function entriesOf(ctx: RequestContext, configuration: Configuration, time: stri
   return managedAfterUpdate([], versions, manager, time, undefined)
 }
 
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
-
 /** The manager that takes over from client-side apply. */
 const KUBECTL = 'kubectl'
 
-const lastApplied = (old: KubeObject | undefined): string | undefined => old?.metadata.annotations?.[LAST_APPLIED]
+const lastApplied = (old: KubeObject | undefined): string | undefined =>
+  old?.metadata.annotations?.[LAST_APPLIED_ANNOTATION]
 
 /** Fields that are unchanged since the last client-side apply. kubectl may take them over without a conflict. */
 function allowedConflictsOf({ old, request }: RequestContext, { shape, ownedShape }: Configuration): FieldSet {
@@ -96,7 +96,7 @@ function inKeyOrder(value: unknown): unknown {
 function withAnnotation(ctx: RequestContext, value: KubeObject, config: Draft): KubeObject {
   if (ctx.request.options?.fieldManager !== KUBECTL || lastApplied(value) === undefined) return value
   const annotation = `${stringifyJson(inKeyOrder(config))}\n`
-  return withMetadata(value, { annotations: { ...value.metadata.annotations, [LAST_APPLIED]: annotation } })
+  return withMetadata(value, { annotations: { ...value.metadata.annotations, [LAST_APPLIED_ANNOTATION]: annotation } })
 }
 
 function configurationOf(ctx: RequestContext, config: Draft): Configuration {

@@ -9,6 +9,7 @@ import type { Draft, KubeObject } from '../../api/object.ts'
 import type { Status } from '../../api/status.ts'
 import { itemsOf } from '../../api/validate/check.ts'
 import { invalid as invalidField } from '../../api/validate/field-errors.ts'
+import { CREDENTIAL_ID_KEY } from '../../api/well-known-names.ts'
 import { getObject, type Store } from '../../etcd/store.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { getOwn } from '../../std/own.ts'
@@ -73,7 +74,7 @@ function boundObjectsExist(store: Store, claims: Claims, now: Millis): boolean {
 }
 
 const extraOf = ({ jti, 'kubernetes.io': { pod, node } }: Claims): NonNullable<User['extra']> => ({
-  ...(jti && { 'authentication.kubernetes.io/credential-id': [`JTI=${jti}`] }),
+  ...(jti && { [CREDENTIAL_ID_KEY]: [`JTI=${jti}`] }),
   ...(pod && {
     'authentication.kubernetes.io/pod-name': [pod.name],
     'authentication.kubernetes.io/pod-uid': [pod.uid],

@@ -1,6 +1,8 @@
 /** The schema of `cluster.nodes` in `kubefold.yaml`. */
+
 import * as z from 'zod'
 import { labelValue, qualifiedName } from '../../api/validate/formats.ts'
+import { ARCH_LABEL } from '../../api/well-known-names.ts'
 import { MAX_NODES } from '../../cluster/max-nodes.ts'
 import { AUTOSCALE_DEFAULTS } from '../../cluster/node-pools/state.ts'
 import { formatDuration } from '../../std/duration.ts'
@@ -166,7 +168,7 @@ const nodePool = z
       .optional()
       .meta({
         description: 'Labels that each node has, for node selectors and node affinity.',
-        examples: [{ 'kubernetes.io/arch': 'arm64' }],
+        examples: [{ [ARCH_LABEL]: 'arm64' }],
       }),
     taints: z
       .array(taint)

@@ -2,6 +2,7 @@
  * Resources from which an operator creates a Secret or a ConfigMap. The cluster gets a placeholder for each such object, and references to
  * it are not reported as missing.
  */
+import { TLS_ACME_ANNOTATION } from '../../api/well-known-names.ts'
 import { type JsonObject, type JsonValue, jsonAtPath, jsonKeysAt, jsonListAt } from '../../std/json-value.ts'
 import { writtenAnnotation } from '../model/metadata.ts'
 import type { KindRow } from './row.ts'
@@ -54,7 +55,7 @@ const certificateKeys = ({ spec }: JsonObject): Keys =>
 
 const targetsConfigMap = ({ spec }: JsonObject): boolean => Boolean(jsonAtPath(spec, 'target', 'configMap'))
 
-const ISSUER_ANNOTATIONS = ['cert-manager.io/issuer', 'cert-manager.io/cluster-issuer', 'kubernetes.io/tls-acme']
+const ISSUER_ANNOTATIONS = ['cert-manager.io/issuer', 'cert-manager.io/cluster-issuer', TLS_ACME_ANNOTATION]
 
 /** cert-manager creates a Certificate for each TLS Secret of an annotated Ingress or Gateway. */
 const hasIssuerAnnotation = ({ metadata }: JsonObject): boolean =>

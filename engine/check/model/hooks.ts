@@ -2,13 +2,14 @@
  * Recognises Helm and Argo CD hooks. An application holds only the hooks of a first installation. The others are
  * rendered when an upgrade or another operation on the release is simulated.
  */
+import { HELM_HOOK_ANNOTATION, HELM_HOOK_DELETE_POLICY_ANNOTATION } from '../../api/well-known-names.ts'
 import { type JsonObject, withJsonAtPath } from '../../std/json-value.ts'
 import { writtenAnnotation, writtenMetadata } from './metadata.ts'
 
 const INSTALL_EVENT = /^(pre-install|post-install|crd-install|presync|sync|postsync)$/
 
 export function hookEvents(object: JsonObject): readonly string[] {
-  const events = writtenAnnotation(object, 'argocd.argoproj.io/hook') ?? writtenAnnotation(object, 'helm.sh/hook')
+  const events = writtenAnnotation(object, 'argocd.argoproj.io/hook') ?? writtenAnnotation(object, HELM_HOOK_ANNOTATION)
   return typeof events === 'string' ? events.split(',').map((event) => event.trim().toLowerCase()) : []
 }
 
@@ -16,7 +17,7 @@ export const runsOnInstall = (events: readonly string[]): boolean => events.some
 
 /** A hook that Helm or Argo CD deletes once the installation has succeeded. */
 export function isDeletedAfterInstall(object: JsonObject): boolean {
-  const policies = ['argocd.argoproj.io/hook-delete-policy', 'helm.sh/hook-delete-policy'].map((key) =>
+  const policies = ['argocd.argoproj.io/hook-delete-policy', HELM_HOOK_DELETE_POLICY_ANNOTATION].map((key) =>
     writtenAnnotation(object, key),
   )
   return hookEvents(object).length > 0 && /hook-?succeeded/i.test(policies.join())

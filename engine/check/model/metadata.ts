@@ -25,6 +25,3 @@ export const annotationText = (object: unknown, key: string): string | undefined
 
 export const ownerReferencesOf = (object: unknown): readonly JsonObject[] =>
   jsonListAt(object, 'metadata', 'ownerReferences').filter(isMap)
-
-/** Client-side apply stores the applied object here, as JSON. */
-export const LAST_APPLIED_ANNOTATION = 'kubectl.kubernetes.io/last-applied-configuration'

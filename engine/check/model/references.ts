@@ -9,6 +9,7 @@ import type {
   StatefulSet,
   Volume,
 } from '../../api/types.generated.ts'
+import { ACCOUNT_NAME_ANNOTATION, ACCOUNT_TOKEN_SECRET_TYPE } from '../../api/well-known-names.ts'
 import { storageClassNameOf } from '../../kinds/core/persistentvolume/storage-class.ts'
 import { builtInKindOf, type FieldPath, kindOf } from './identity.ts'
 import type { ManifestIndex } from './inventory.ts'
@@ -209,16 +210,14 @@ function namespaceReference(manifest: Manifest): readonly Reference[] {
   return toReferences({ manifest, namespace: '' }, [{ kind: 'Namespace', name, path: ['metadata', 'namespace'] }])
 }
 
-const ACCOUNT_NAME = 'kubernetes.io/service-account.name'
-
 /** The tokens controller deletes a token Secret whose ServiceAccount does not exist. */
 const tokenTargets = ({ type, metadata }: Secret): readonly Target[] =>
-  type === 'kubernetes.io/service-account-token'
+  type === ACCOUNT_TOKEN_SECRET_TYPE
     ? [
         {
           kind: 'ServiceAccount',
-          name: metadata?.annotations?.[ACCOUNT_NAME],
-          path: ['metadata', 'annotations', ACCOUNT_NAME],
+          name: metadata?.annotations?.[ACCOUNT_NAME_ANNOTATION],
+          path: ['metadata', 'annotations', ACCOUNT_NAME_ANNOTATION],
         },
       ]
     : []

@@ -2,10 +2,9 @@
  * The cloud provider's side of a node pool: it starts instances, and replaces those that are deleted or reclaimed.
  * A removed machine stays in the world, switched off, so that its name is not used again.
  */
+import { HOSTNAME_LABEL, ZONE_LABEL } from '../../api/well-known-names.ts'
 import { newInstance } from '../../controllers/cloud/provider.ts'
 import { UNINITIALIZED } from '../../kinds/core/node/node.ts'
-import { ZONE } from '../../kinds/core/node/topology.ts'
-import { HOSTNAME } from '../../scheduler/spread-constraints.ts'
 import { unique } from '../../std/lists.ts'
 import { deleteSorted, getSorted, hasSorted, setSorted, sortedEntries, sortedValues } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
@@ -38,7 +37,7 @@ export function isAboveMinimum({ members, removals, pools }: Autoscaler, pool: n
 export function inZonesOfCloud({ cloud }: World, pool: AutoscaledPool): AutoscaledPool {
   const zones = cloud ? unique(pool.initialMachines.flatMap((name) => getSorted(cloud.machines, name)?.zone ?? [])) : []
   const template = pool.templates[0]!
-  const templates = zones.map((zone) => ({ ...template, labels: { ...template.labels, [ZONE]: zone } }))
+  const templates = zones.map((zone) => ({ ...template, labels: { ...template.labels, [ZONE_LABEL]: zone } }))
   return zones.length > 0 ? { ...pool, templates } : pool
 }
 
@@ -53,7 +52,7 @@ function launchInstance(world: World, template: MachineTemplate, startup: Millis
   const instance = newInstance(name, specification.address, index, simulationContextOf(world).draw)
   const machines = setSorted(world.cloud.machines, name, {
     ...instance,
-    zone: template.labels?.[ZONE] ?? instance.zone,
+    zone: template.labels?.[ZONE_LABEL] ?? instance.zone,
   })
   return [
     addMachine({ ...world, cloud: { ...world.cloud, machines } }, withUninitializedTaint(specification), startup),
@@ -83,11 +82,11 @@ export function withoutMember(world: World, node: string): World {
 function templateOfMachine(world: World, name: string): MachineTemplate {
   const { capacity, labels, taints, mirror, runtime, isStandIn, hasKnownSize } = machineOf(world, name)
   const { extended, ...size } = capacity
-  const { [HOSTNAME]: _hostname, ...sharedLabels } = labels
+  const { [HOSTNAME_LABEL]: _hostname, ...sharedLabels } = labels
   const zone = world.cloud && getSorted(world.cloud.machines, name)?.zone
   return {
     ...size,
-    labels: { ...sharedLabels, ...(zone && { [ZONE]: zone }) },
+    labels: { ...sharedLabels, ...(zone && { [ZONE_LABEL]: zone }) },
     taints: taints.filter(({ key }) => key !== UNINITIALIZED),
     mirror,
     ...(extended && { extendedResources: extended }),

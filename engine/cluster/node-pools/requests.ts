@@ -1,12 +1,14 @@
 /** The reads and API requests that the node autoscaler and node upgrades share. */
+
 import { controllerOf, type Draft, type KubeObject } from '../../api/object.ts'
 import { isFailure } from '../../api/status.ts'
 import type { Node, Pod } from '../../api/types.generated.ts'
+import { MIRROR_POD_ANNOTATION, NOT_READY_TAINT } from '../../api/well-known-names.ts'
 import type { View } from '../../client/controller.ts'
 import { viewOf } from '../../client/view.ts'
 import { getObject } from '../../etcd/store.ts'
-import { isNodeReady, NOT_READY, taintsOf, UNINITIALIZED } from '../../kinds/core/node/node.ts'
-import { isPodTerminal, MIRROR } from '../../kinds/core/pod/pod-state.ts'
+import { isNodeReady, taintsOf, UNINITIALIZED } from '../../kinds/core/node/node.ts'
+import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { PROXY_MIN_SYNC_PERIOD } from '../latency.ts'
 import { type ClientIdentity, recordEvent, sendAs } from '../send.ts'
 import { machineOf, simulationContextOf, storeOf, type World } from '../world.ts'
@@ -32,7 +34,7 @@ export function hasStarted(world: World, name: string): boolean {
   return (
     node !== undefined &&
     isNodeReady(node) &&
-    !taintsOf(node).some(({ key }) => key === NOT_READY || key === UNINITIALIZED)
+    !taintsOf(node).some(({ key }) => key === NOT_READY_TAINT || key === UNINITIALIZED)
   )
 }
 
@@ -45,7 +47,8 @@ export function hasJoined(world: World, name: string): boolean {
 export const isDaemonPod = (pod: Pod): boolean => controllerOf(pod)?.kind === 'DaemonSet'
 
 /** Whether a drain has to move the Pod. The Pods of DaemonSets and mirror Pods belong to their node. */
-export const needsEviction = (pod: Pod): boolean => !isDaemonPod(pod) && !pod.metadata.annotations?.[MIRROR]
+export const needsEviction = (pod: Pod): boolean =>
+  !isDaemonPod(pod) && !pod.metadata.annotations?.[MIRROR_POD_ANNOTATION]
 
 export const unfinishedPodsOn = (world: World, node: string): readonly Pod[] =>
   currentView(world)

@@ -4,8 +4,10 @@
  *
  * Left out: kube-proxy and Flannel as DaemonSets (they are built into each machine).
  */
+
 import type { Draft } from '../../api/object.ts'
 import { isFailure } from '../../api/status.ts'
+import { SERVICE_NAME_LABEL, SKIP_MIRROR_LABEL } from '../../api/well-known-names.ts'
 import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
 import type { User } from '../../apiserver/request.ts'
 import { type ApiServer, newApiServer } from '../../apiserver/server.ts'
@@ -164,14 +166,14 @@ const SERVER_PORTS = [{ name: 'https', port: SERVER_PORT, protocol: 'TCP' }]
 const kubernetesEndpoints: Draft = {
   apiVersion: 'v1',
   kind: 'Endpoints',
-  metadata: { name: 'kubernetes', labels: { 'endpointslice.kubernetes.io/skip-mirror': 'true' } },
+  metadata: { name: 'kubernetes', labels: { [SKIP_MIRROR_LABEL]: 'true' } },
   subsets: [{ addresses: [{ ip: SERVER_HOST }], ports: SERVER_PORTS }],
 }
 
 const kubernetesSlice: Draft = {
   apiVersion: 'discovery.k8s.io/v1',
   kind: 'EndpointSlice',
-  metadata: { name: 'kubernetes', labels: { 'kubernetes.io/service-name': 'kubernetes' } },
+  metadata: { name: 'kubernetes', labels: { [SERVICE_NAME_LABEL]: 'kubernetes' } },
   addressType: 'IPv4',
   endpoints: [{ addresses: [SERVER_HOST], conditions: { ready: true } }],
   ports: SERVER_PORTS,

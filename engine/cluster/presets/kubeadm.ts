@@ -4,8 +4,10 @@
  *
  * Upstream: cmd/kubeadm/app/phases
  */
+
 import type { Draft } from '../../api/object.ts'
 import { isFailure } from '../../api/status.ts'
+import { CONTROL_PLANE_NODE_ROLE, EXCLUDE_FROM_BALANCERS_LABEL } from '../../api/well-known-names.ts'
 import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
 import { installedTexts } from '../../node/host/packages.ts'
 import { kubeProxy } from '../../node/kubeadm/add-ons.ts'
@@ -24,9 +26,8 @@ import { scheduleFact, type World, withMachine } from '../world.ts'
 import { FLANNEL } from './add-ons.ts'
 import { type ClusterOptions, newCluster, nodes } from './cluster.ts'
 
-const ROLE = 'node-role.kubernetes.io/control-plane'
 const POD_SUBNET = '10.244.0.0/16'
-const LABELS = { [ROLE]: '', 'node.kubernetes.io/exclude-from-external-load-balancers': '' }
+const LABELS = { [CONTROL_PLANE_NODE_ROLE]: '', [EXCLUDE_FROM_BALANCERS_LABEL]: '' }
 
 /**
  * The control plane machines, then the workers. A single control plane node has the API server's address; with several,
@@ -116,7 +117,7 @@ function initialWorld({
       ? {
           ...machineSpec,
           labels: LABELS,
-          taints: [{ key: ROLE, effect: 'NoSchedule' }],
+          taints: [{ key: CONTROL_PLANE_NODE_ROLE, effect: 'NoSchedule' }],
           files: {
             ...machineSpec.files,
             ...manifestsFor(machineSpec, controlPlaneNodes.slice(0, i), config),

@@ -3,14 +3,14 @@
  *
  * Upstream: pkg/controlplane/controller/crdregistration, kube-aggregator/pkg/controllers/autoregister
  */
+
 import type { KubeObject } from '../../api/object.ts'
 import type { CustomResourceDefinition } from '../../api/types.generated.ts'
+import { AUTO_MANAGED_LABEL } from '../../api/well-known-names.ts'
 import type { Command, View } from '../../client/controller.ts'
 import { create, remove } from '../requests.ts'
 
 const RESOURCE = 'apiservices.apiregistration.k8s.io'
-
-const AUTO_MANAGED_LABEL = 'kube-aggregator.kubernetes.io/automanaged'
 
 type ApiService = KubeObject & { readonly spec?: { readonly group?: string } }
 

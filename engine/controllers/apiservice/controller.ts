@@ -6,8 +6,10 @@
  * Left out: sending five discovery requests in parallel, of which one must succeed. Upstream repeats the check every 30
  * seconds; here it is repeated when a NetworkPolicy, a firewall or a partition changes.
  */
+
 import { type Key, namespaceOf } from '../../api/object.ts'
 import type { APIService, EndpointSlice, Service } from '../../api/types.generated.ts'
+import { SERVICE_NAME_LABEL } from '../../api/well-known-names.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { timestamp } from '../../std/time.ts'
 import { updateStatus } from '../requests.ts'
@@ -85,7 +87,7 @@ const apiServicesFor =
 
 function serviceOfSlice({ before, after }: Change): string {
   const { namespace, labels } = (after ?? before)!.metadata
-  return `${namespace}/${labels?.['kubernetes.io/service-name']}`
+  return `${namespace}/${labels?.[SERVICE_NAME_LABEL]}`
 }
 
 export const availabilityController: Controller = {

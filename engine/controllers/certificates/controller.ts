@@ -7,6 +7,12 @@
 
 import type { Key } from '../../api/object.ts'
 import type { CertificateSigningRequest } from '../../api/types.generated.ts'
+import {
+  CLIENT_SIGNER,
+  KUBELET_CLIENT_SIGNER,
+  KUBELET_SERVING_SIGNER,
+  LEGACY_UNKNOWN_SIGNER,
+} from '../../api/well-known-names.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { type RequestedCertificate, readRequest } from '../../kinds/certificates/request.ts'
 import { CERTIFICATE } from '../../kinds/core/serviceaccount/certificate.ts'
@@ -62,13 +68,11 @@ const validateKubeletServingCsr: CsrValidator = (requested, usages) => {
   return uris.length > 0 ? 'URI subjectAltNames are not allowed' : validateUsages(usages, 'server auth')
 }
 
-const KUBELET_CLIENT = 'kubernetes.io/kube-apiserver-client-kubelet'
-
 const SIGNERS: Readonly<Record<string, CsrValidator>> = {
-  'kubernetes.io/kube-apiserver-client': validateClientCsr,
-  [KUBELET_CLIENT]: validateKubeletClientCsr,
-  'kubernetes.io/kubelet-serving': validateKubeletServingCsr,
-  'kubernetes.io/legacy-unknown': () => undefined,
+  [CLIENT_SIGNER]: validateClientCsr,
+  [KUBELET_CLIENT_SIGNER]: validateKubeletClientCsr,
+  [KUBELET_SERVING_SIGNER]: validateKubeletServingCsr,
+  [LEGACY_UNKNOWN_SIGNER]: () => undefined,
 }
 
 function needsSigning({ status }: CertificateSigningRequest): boolean {
@@ -110,7 +114,7 @@ function sign(request: CertificateSigningRequest, validate: CsrValidator, now: M
 /** Whether this is a pending, valid request for a kubelet client certificate. */
 function isPendingKubeletCsr({ spec, status }: CertificateSigningRequest, requested: RequestedCertificate): boolean {
   const isNew = !status?.certificate && !status?.conditions?.length
-  return isNew && spec.signerName === KUBELET_CLIENT && !validateKubeletClientCsr(requested, spec.usages ?? [])
+  return isNew && spec.signerName === KUBELET_CLIENT_SIGNER && !validateKubeletClientCsr(requested, spec.usages ?? [])
 }
 
 function reconcile(view: View, name: Key): readonly Command[] {

@@ -5,8 +5,17 @@
  * Upstream: staging/src/k8s.io/cloud-provider/controllers/node
  * Left out: address changes on running instances, and node IPs configured on the kubelet.
  */
+
 import type { Key } from '../../api/object.ts'
 import type { Node } from '../../api/types.generated.ts'
+import {
+  BETA_INSTANCE_TYPE_LABEL,
+  BETA_REGION_LABEL,
+  BETA_ZONE_LABEL,
+  INSTANCE_TYPE_LABEL,
+  REGION_LABEL,
+  ZONE_LABEL,
+} from '../../api/well-known-names.ts'
 import type { Command, View } from '../../client/controller.ts'
 import { UNINITIALIZED } from '../../kinds/core/node/node.ts'
 import { patchStatus, record, update } from '../requests.ts'
@@ -16,9 +25,9 @@ import { getFromCloud, whenRunning } from './provider-client.ts'
 
 /** Pairs of the deprecated beta label and its replacement. */
 const LABELS = {
-  type: ['beta.kubernetes.io/instance-type', 'node.kubernetes.io/instance-type'],
-  zone: ['failure-domain.beta.kubernetes.io/zone', 'topology.kubernetes.io/zone'],
-  region: ['failure-domain.beta.kubernetes.io/region', 'topology.kubernetes.io/region'],
+  type: [BETA_INSTANCE_TYPE_LABEL, INSTANCE_TYPE_LABEL],
+  zone: [BETA_ZONE_LABEL, ZONE_LABEL],
+  region: [BETA_REGION_LABEL, REGION_LABEL],
 } as const
 
 function labelsFor({ type, zone }: CloudInstance): Readonly<Record<string, string>> {

@@ -10,9 +10,9 @@ import type {
   StorageClass,
   VolumeAttachment,
 } from '../../api/types.generated.ts'
+import { ZONE_LABEL } from '../../api/well-known-names.ts'
 import type { Command, View } from '../../client/controller.ts'
 import { isNodeReady } from '../../kinds/core/node/node.ts'
-import { ZONE } from '../../kinds/core/node/topology.ts'
 import { isPodReady, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
 import { create, patchStatus, record, remove, update, updateStatus } from '../requests.ts'
@@ -234,7 +234,7 @@ function syncCsiNode(view: View, node: Node): readonly Command[] {
       ? []
       : [update(NODES, { ...current, spec: { drivers: others } } as CSINode)]
   if (!isStandIn(view) && !pods.some(isPodReady)) return []
-  const limits = { topologyKeys: [ZONE], allocatable: { count: MAX_VOLUMES_PER_NODE } }
+  const limits = { topologyKeys: [ZONE_LABEL], allocatable: { count: MAX_VOLUMES_PER_NODE } }
   const driver = { name: NAME, nodeID: name, ...(!isStandIn(view) && limits) }
   if (current) return [update(NODES, { ...current, spec: { drivers: [...others, driver] } } as CSINode)]
   const ownerReferences = [{ apiVersion: 'v1', kind: 'Node', name, uid }]

@@ -8,6 +8,7 @@ import type {
   Pod,
   StorageClass,
 } from '../../api/types.generated.ts'
+import { HOSTNAME_LABEL, SELECTED_NODE_ANNOTATION } from '../../api/well-known-names.ts'
 import type { Command, View } from '../../client/controller.ts'
 import { quantityOf, valueOfQuantity } from '../../std/quantity.ts'
 import { instantOf, seconds } from '../../std/time.ts'
@@ -23,7 +24,6 @@ import {
   REQUEUE_SOON,
   recordProvisioned,
   recordProvisioning,
-  SELECTED_NODE,
   shouldDelete,
   VOLUMES,
   volumeFor,
@@ -122,7 +122,7 @@ function validateClaim(
 }
 
 function volumeAt(claim: PersistentVolumeClaim, storageClass: StorageClass, { node, path }: VolumeLocation): NewVolume {
-  const onNode = { key: 'kubernetes.io/hostname', operator: 'In' as const, values: [node] }
+  const onNode = { key: HOSTNAME_LABEL, operator: 'In' as const, values: [node] }
   return volumeFor(
     claim,
     storageClass,
@@ -137,7 +137,7 @@ function volumeAt(claim: PersistentVolumeClaim, storageClass: StorageClass, { no
 
 function provision(view: View, claim: PersistentVolumeClaim, storageClass: StorageClass): readonly Command[] {
   const { name, namespace, annotations } = claim.metadata
-  const node = annotations?.[SELECTED_NODE]
+  const node = annotations?.[SELECTED_NODE_ANNOTATION]
   const reason = validateClaim(claim, storageClass, node)
   const base = reason ?? basePathOn(node!, configuration(view)['config.json'])
   if (typeof base === 'string') return [recordProvisioning(claim), ...provisioningFailed(claim, base)]

@@ -6,11 +6,12 @@
  * Left out: shared file systems, path patterns, multiple configurations, and installation in another namespace.
  */
 
+import { PROVISIONED_BY_ANNOTATION, STORAGE_PROVISIONER_ANNOTATION } from '../../api/well-known-names.ts'
 import type { Controller } from '../../client/controller.ts'
 import { claimAndVolumeReconciler, keyOfVolume } from '../volume/persistentvolume/controller-base.ts'
 import { NAME, NAMESPACE } from './local-path-names.ts'
 import { syncClaim, syncVolume } from './local-path-sync.ts'
-import { CLAIMS, PROVISIONED_BY, STORAGE_PROVISIONER, VOLUMES } from './provisioning.ts'
+import { CLAIMS, VOLUMES } from './provisioning.ts'
 
 export const localPathProvisioner: Controller = {
   name: 'local-path-provisioner',
@@ -18,8 +19,9 @@ export const localPathProvisioner: Controller = {
   eventSource: `${NAME}_local-path-provisioner`,
   workers: 4,
   watches: {
-    [CLAIMS]: ({ key, after }) => (after?.metadata.annotations?.[STORAGE_PROVISIONER] === NAME ? [key] : []),
-    [VOLUMES]: ({ key, after }) => (after?.metadata.annotations?.[PROVISIONED_BY] === NAME ? [keyOfVolume(key)] : []),
+    [CLAIMS]: ({ key, after }) => (after?.metadata.annotations?.[STORAGE_PROVISIONER_ANNOTATION] === NAME ? [key] : []),
+    [VOLUMES]: ({ key, after }) =>
+      after?.metadata.annotations?.[PROVISIONED_BY_ANNOTATION] === NAME ? [keyOfVolume(key)] : [],
   },
   reconcile: claimAndVolumeReconciler(syncClaim, syncVolume),
 }

@@ -5,8 +5,14 @@
  * Upstream: sigs.k8s.io/sig-storage-lib-external-provisioner/controller
  * Left out: the instance ID in the Event source, and multiple replicas.
  */
+
 import { keyOf } from '../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../api/types.generated.ts'
+import {
+  PROVISIONED_BY_ANNOTATION,
+  SELECTED_NODE_ANNOTATION,
+  STORAGE_PROVISIONER_ANNOTATION,
+} from '../../api/well-known-names.ts'
 import { wasRecordedWith } from '../../apiserver/session-upgrades.ts'
 import type { Command, View } from '../../client/controller.ts'
 import { storageClassNameOf } from '../../kinds/core/persistentvolume/storage-class.ts'
@@ -16,10 +22,6 @@ import { record } from '../requests.ts'
 
 export const CLAIMS = 'persistentvolumeclaims'
 export const VOLUMES = 'persistentvolumes'
-
-export const STORAGE_PROVISIONER = 'volume.kubernetes.io/storage-provisioner'
-export const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by'
-export const SELECTED_NODE = 'volume.kubernetes.io/selected-node'
 
 /** The poll interval for an operation in progress. */
 export const REQUEUE_SOON: Command = { kind: 'requeueAfter', after: seconds(1) }
@@ -43,16 +45,18 @@ export function classToProvision(
   provisioner: string,
 ): StorageClass | undefined {
   const { annotations = {} } = claim.metadata
-  if (annotations[STORAGE_PROVISIONER] !== provisioner || claim.spec?.volumeName) return undefined
+  if (annotations[STORAGE_PROVISIONER_ANNOTATION] !== provisioner || claim.spec?.volumeName) return undefined
   const className = storageClassNameOf(claim, wasRecordedWith(view, 'ignored-beta-annotations', view.now))
   const found = view.get<StorageClass>('storageclasses.storage.k8s.io', className ?? '')
   if (found?.provisioner !== provisioner) return undefined
-  return found.volumeBindingMode === 'WaitForFirstConsumer' && !annotations[SELECTED_NODE] ? undefined : found
+  return found.volumeBindingMode === 'WaitForFirstConsumer' && !annotations[SELECTED_NODE_ANNOTATION]
+    ? undefined
+    : found
 }
 
 /** Whether the volume belongs to this provisioner, is Released, and has reclaim policy Delete. */
 export const shouldDelete = ({ metadata, spec, status }: PersistentVolume, provisioner: string): boolean =>
-  metadata.annotations?.[PROVISIONED_BY] === provisioner &&
+  metadata.annotations?.[PROVISIONED_BY_ANNOTATION] === provisioner &&
   spec?.persistentVolumeReclaimPolicy === 'Delete' &&
   status?.phase === 'Released'
 
@@ -89,7 +93,7 @@ export function volumeFor(
   return {
     apiVersion: 'v1',
     kind: 'PersistentVolume',
-    metadata: { name: volumeNameFor(claim), annotations: { ...annotations, [PROVISIONED_BY]: provisioner } },
+    metadata: { name: volumeNameFor(claim), annotations: { ...annotations, [PROVISIONED_BY_ANNOTATION]: provisioner } },
     spec: {
       capacity: { storage: claim.spec?.resources?.requests?.storage ?? '0' },
       ...(accessModes && { accessModes }),

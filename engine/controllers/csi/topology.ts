@@ -4,6 +4,7 @@
  * Upstream: github.com/kubernetes-csi/external-provisioner/pkg/controller/topology.go
  * Left out: the failure of immediate provisioning when no node is in `allowedTopologies`.
  */
+
 import type { KubeObject } from '../../api/object.ts'
 import type {
   NodeSelectorTerm,
@@ -12,12 +13,12 @@ import type {
   StorageClass,
   VolumeAttachment,
 } from '../../api/types.generated.ts'
+import { SELECTED_NODE_ANNOTATION, ZONE_LABEL } from '../../api/well-known-names.ts'
 import { wasRecordedWith } from '../../apiserver/session-upgrades.ts'
 import type { Command, View } from '../../client/controller.ts'
-import { ZONE } from '../../kinds/core/node/topology.ts'
 import { getOwn } from '../../std/own.ts'
 import { update } from '../requests.ts'
-import { SELECTED_NODE, VOLUMES } from './provisioning.ts'
+import { VOLUMES } from './provisioning.ts'
 
 /** An annotation of a StorageClass of the stand-in driver: the node label to whose value each volume is tied. */
 export const TOPOLOGY_KEY = 'kubefold/topology-key'
@@ -57,14 +58,14 @@ export function diskAffinity(
   { metadata }: PersistentVolumeClaim,
   storageClass: StorageClass,
 ): VolumeAffinity {
-  const selected = metadata.annotations?.[SELECTED_NODE]
-  if (selected) return affinityTo(ZONE, nodeLabel(view.get('nodes', selected), ZONE))
+  const selected = metadata.annotations?.[SELECTED_NODE_ANNOTATION]
+  if (selected) return affinityTo(ZONE_LABEL, nodeLabel(view.get('nodes', selected), ZONE_LABEL))
   const ignoresTopologies = wasRecordedWith(view, 'ignored-allowed-topologies', view.now)
   const allowed = ignoresTopologies ? [] : nodesInAllowedTopologies(view, storageClass)
   const candidates = allowed.length > 0 ? allowed : view.list<KubeObject>('nodes')
-  const zonesOfNodes = candidates.flatMap((node) => nodeLabel(node, ZONE) ?? [])
+  const zonesOfNodes = candidates.flatMap((node) => nodeLabel(node, ZONE_LABEL) ?? [])
   const zones = [...new Set(zonesOfNodes)].sort()
-  return affinityTo(ZONE, zones[Math.floor(view.draw('disk zone', metadata.uid) * zones.length)])
+  return affinityTo(ZONE_LABEL, zones[Math.floor(view.draw('disk zone', metadata.uid) * zones.length)])
 }
 
 /**
@@ -78,7 +79,7 @@ export function standInAffinity(
 ): VolumeAffinity {
   const key = storageClass.metadata.annotations?.[TOPOLOGY_KEY]
   if (!key || isShared(spec?.accessModes)) return undefined
-  const selected = metadata.annotations?.[SELECTED_NODE]
+  const selected = metadata.annotations?.[SELECTED_NODE_ANNOTATION]
   if (selected) return affinityTo(key, nodeLabel(view.get('nodes', selected), key))
   if (nodesInAllowedTopologies(view, storageClass).length === 0) return undefined
   return { required: { nodeSelectorTerms: allowedTopologyTerms(storageClass) } }

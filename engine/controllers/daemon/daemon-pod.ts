@@ -15,14 +15,13 @@ import type {
   Taint,
   Toleration,
 } from '../../api/types.generated.ts'
+import { POD_TEMPLATE_GENERATION_LABEL, REVISION_HASH_LABEL } from '../../api/well-known-names.ts'
 import { nodeInfoOf } from '../../scheduler/cache/node-info.ts'
 import { matchesRequiredNodeAffinity } from '../../scheduler/node-selector.ts'
 import { hasUntolerated } from '../../scheduler/tolerations.ts'
 import { memoize } from '../../std/cache.ts'
 import { inheritedMetadata } from '../pod-template.ts'
-import { HASH_LABEL } from './history.ts'
 
-const GENERATION_LABEL = 'pod-template-generation'
 const GENERATION_ANNOTATION = 'deprecated.daemonset.template.generation'
 
 const tolerate = (condition: string, effect: 'NoExecute' | 'NoSchedule'): Toleration => ({
@@ -72,8 +71,8 @@ export function daemonPod(set: DaemonSet, hash: string, node: string): Record<st
   const generation = generationOf(set)
   const labels = {
     ...template.metadata?.labels,
-    ...(generation !== undefined && { [GENERATION_LABEL]: generation }),
-    [HASH_LABEL]: hash,
+    ...(generation !== undefined && { [POD_TEMPLATE_GENERATION_LABEL]: generation }),
+    [REVISION_HASH_LABEL]: hash,
   }
   const spec = template.spec!
   return {
@@ -94,7 +93,10 @@ export function daemonPod(set: DaemonSet, hash: string, node: string): Record<st
 export function isUpdated(set: DaemonSet, pod: Pod, hash: string): boolean {
   const { labels = {} } = pod.metadata
   const generation = generationOf(set)
-  return labels[HASH_LABEL] === hash || (generation !== undefined && labels[GENERATION_LABEL] === generation)
+  return (
+    labels[REVISION_HASH_LABEL] === hash ||
+    (generation !== undefined && labels[POD_TEMPLATE_GENERATION_LABEL] === generation)
+  )
 }
 
 const namesIn = (terms: readonly NodeSelectorTerm[]): readonly string[] =>

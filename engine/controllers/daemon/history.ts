@@ -8,6 +8,7 @@
 
 import { keyFor } from '../../api/object.ts'
 import type { ControllerRevision, DaemonSet, Pod } from '../../api/types.generated.ts'
+import { REVISION_HASH_LABEL } from '../../api/well-known-names.ts'
 import type { Command, View } from '../../client/controller.ts'
 import { jsonEquals } from '../../std/json-value.ts'
 import { templateHash } from '../deployment/hash.ts'
@@ -15,8 +16,6 @@ import { newControllerRevision, REVISIONS, revisionPatchOf, revisionWithTemplate
 import { claimObjects } from '../replicaset/controller-ref.ts'
 import { create, remove, update, updateStatus } from '../requests.ts'
 import { isNamespaceTerminating } from '../terminating-namespace.ts'
-
-export const HASH_LABEL = 'controller-revision-hash'
 
 export interface History {
   readonly current: ControllerRevision | undefined
@@ -37,7 +36,7 @@ function snapshot(view: View, set: DaemonSet, revision: number): Command {
   // In a terminating namespace the creation is forbidden, so no collision shows.
   if (view.get(REVISIONS, keyFor(namespace, `${name}-${hash}`)) && !isNamespaceTerminating(view, set))
     return countCollision(set)
-  return create(REVISIONS, namespace, newControllerRevision(set, HASH_LABEL, hash, revision))
+  return create(REVISIONS, namespace, newControllerRevision(set, REVISION_HASH_LABEL, hash, revision))
 }
 
 function unownedRevision(view: View, set: DaemonSet): ControllerRevision | undefined {
@@ -59,7 +58,8 @@ export function constructHistory(view: View, set: DaemonSet): History {
   return { current, old, commands }
 }
 
-export const hashOf = ({ metadata }: ControllerRevision | Pod): string | undefined => metadata.labels?.[HASH_LABEL]
+export const hashOf = ({ metadata }: ControllerRevision | Pod): string | undefined =>
+  metadata.labels?.[REVISION_HASH_LABEL]
 
 /** Deletes the oldest revisions that no Pod uses, down to `revisionHistoryLimit`. */
 export function cleanupHistory(

@@ -5,7 +5,9 @@
  * Upstream: pkg/controller/deployment/{deployment_controller,sync,rollback}.go
  * Left out: the `deprecated.deployment.rollback.to` annotation of the old extensions API.
  */
+
 import { controllerOf, isDeleting, type Key, keyFor } from '../../api/object.ts'
+import { REVISION_ANNOTATION } from '../../api/well-known-names.ts'
 import { EXISTENCE } from '../../client/change-mask.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { claimObjects, isAppsKind, keysOfDependent, selectingOwners } from '../replicaset/controller-ref.ts'
@@ -18,7 +20,6 @@ import {
   type Deployment,
   hasDeadline,
   REPLICA_SETS,
-  REVISION,
   specReplicas,
   sumOf,
   usesRecreate,
@@ -36,8 +37,8 @@ import { TIMED_OUT } from './status.ts'
 import { type DeploymentSync, syncDeploymentStatus, withCommands, writeStatus } from './sync.ts'
 
 function withRevision(deployment: Deployment, revision: string): Deployment {
-  if (deployment.metadata.annotations?.[REVISION] === revision) return deployment
-  const annotations = { ...deployment.metadata.annotations, [REVISION]: revision }
+  if (deployment.metadata.annotations?.[REVISION_ANNOTATION] === revision) return deployment
+  const annotations = { ...deployment.metadata.annotations, [REVISION_ANNOTATION]: revision }
   return { ...deployment, metadata: { ...deployment.metadata, annotations } }
 }
 
@@ -69,7 +70,7 @@ function renumbered({ current, deployment, old }: DeploymentSync): ReplicaSet | 
 function syncRevision(sync: DeploymentSync): DeploymentSync {
   const { current, deployment, view } = sync
   if (!current) return sync
-  const revised = withRevision(deployment, current.metadata.annotations?.[REVISION] ?? '')
+  const revised = withRevision(deployment, current.metadata.annotations?.[REVISION_ANNOTATION] ?? '')
   if (!hasDeadline(deployment) || findCondition(deployment.status, 'Progressing')) return withDeployment(sync, revised)
   const found = `Found new replica set "${current.metadata.name}"`
   return withDeployment(sync, withProgress(revised, 'True', 'FoundNewReplicaSet', found, view.now))

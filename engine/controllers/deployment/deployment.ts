@@ -3,8 +3,10 @@
  *
  * Upstream: staging/src/k8s.io/api/apps/v1/types.go, pkg/controller/deployment/util/deployment_util.go
  */
+
 import type { KubeObject } from '../../api/object.ts'
 import type { LabelSelector } from '../../api/selector.ts'
+import { REVISION_ANNOTATION } from '../../api/well-known-names.ts'
 import { memoize, memoizeByString } from '../../std/cache.ts'
 import { instantOf } from '../../std/time.ts'
 import type { PodTemplate, ReplicaSet } from '../replicaset/replicaset.ts'
@@ -49,12 +51,6 @@ export interface Deployment extends KubeObject {
 
 export const DEPLOYMENTS = 'deployments.apps'
 export const REPLICA_SETS = 'replicasets.apps'
-
-export const REVISION = 'deployment.kubernetes.io/revision'
-export const REVISION_HISTORY = 'deployment.kubernetes.io/revision-history'
-export const DESIRED_REPLICAS = 'deployment.kubernetes.io/desired-replicas'
-export const MAX_REPLICAS = 'deployment.kubernetes.io/max-replicas'
-export const HASH_LABEL = 'pod-template-hash'
 
 /** Resolves an integer or a percentage of `total`. */
 function scaled(value: number | string | undefined, total: number, round: (share: number) => number): number {
@@ -128,6 +124,6 @@ export function annotatedNumber({ metadata }: KubeObject, annotation: string): n
 
 /** Users can write this annotation, so it is parsed as a 64-bit integer. */
 export function revisionOf({ metadata }: KubeObject): bigint {
-  const text = metadata.annotations?.[REVISION]
+  const text = metadata.annotations?.[REVISION_ANNOTATION]
   return text !== undefined && INTEGER.test(text) ? BigInt(text) : 0n
 }

@@ -4,12 +4,12 @@
  *
  * Upstream: pkg/controller/deployment/sync.go (scale), util/deployment_util.go (GetReplicaSetProportion)
  */
+import { MAX_REPLICAS_ANNOTATION } from '../../api/well-known-names.ts'
 import type { ReplicaSet } from '../replicaset/replicaset.ts'
 import {
   annotatedNumber,
   type Deployment,
   isActive,
-  MAX_REPLICAS,
   maxReplicas,
   oldestFirst,
   specReplicas,
@@ -24,7 +24,7 @@ const rounded = (value: number): number => Math.trunc(value < 0 ? value - 0.5 : 
 function replicaSetFraction(replicaSet: ReplicaSet, deployment: Deployment): number {
   const size = replicaSet.spec.replicas
   if (deployment.spec.replicas === 0) return -size
-  const before = annotatedNumber(replicaSet, MAX_REPLICAS) || (deployment.status.replicas ?? 0)
+  const before = annotatedNumber(replicaSet, MAX_REPLICAS_ANNOTATION) || (deployment.status.replicas ?? 0)
   return rounded((size * maxReplicas(deployment)) / before) - size
 }
 

@@ -6,34 +6,30 @@
  */
 
 import { controllerReference } from '../../api/object.ts'
+import {
+  DESIRED_REPLICAS_ANNOTATION,
+  LAST_APPLIED_ANNOTATION,
+  MAX_REPLICAS_ANNOTATION,
+  POD_TEMPLATE_HASH_LABEL,
+  REVISION_ANNOTATION,
+  REVISION_HISTORY_ANNOTATION,
+} from '../../api/well-known-names.ts'
 import { boundedWeakCache } from '../../std/cache.ts'
 import { jsonEquals } from '../../std/json-value.ts'
 import { getOwn } from '../../std/own.ts'
 import type { PodTemplate, ReplicaSet } from '../replicaset/replicaset.ts'
-import {
-  annotatedNumber,
-  DESIRED_REPLICAS,
-  type Deployment,
-  HASH_LABEL,
-  INTEGER,
-  MAX_REPLICAS,
-  maxReplicas,
-  oldestFirst,
-  REVISION,
-  REVISION_HISTORY,
-  revisionOf,
-} from './deployment.ts'
+import { annotatedNumber, type Deployment, INTEGER, maxReplicas, oldestFirst, revisionOf } from './deployment.ts'
 import { templateHash } from './hash.ts'
 
 export type Annotations = Readonly<Record<string, string>>
 
 /** Annotations that are not copied from the Deployment to its ReplicaSet. */
 const NOT_COPIED: ReadonlySet<string> = new Set([
-  'kubectl.kubernetes.io/last-applied-configuration',
-  REVISION,
-  REVISION_HISTORY,
-  DESIRED_REPLICAS,
-  MAX_REPLICAS,
+  LAST_APPLIED_ANNOTATION,
+  REVISION_ANNOTATION,
+  REVISION_HISTORY_ANNOTATION,
+  DESIRED_REPLICAS_ANNOTATION,
+  MAX_REPLICAS_ANNOTATION,
   'deprecated.deployment.rollback.to',
 ])
 
@@ -46,7 +42,7 @@ const hashlessTemplates = boundedWeakCache<PodTemplate, PodTemplate>()
 function withoutHash(template: PodTemplate): PodTemplate {
   let cached = hashlessTemplates.get(template)
   if (!cached) {
-    const { [HASH_LABEL]: _, ...labels } = template.metadata?.labels ?? {}
+    const { [POD_TEMPLATE_HASH_LABEL]: _, ...labels } = template.metadata?.labels ?? {}
     const { labels: __, ...metadata } = template.metadata ?? {}
     cached = { ...template, metadata: Object.keys(labels).length > 0 ? { ...metadata, labels } : metadata }
     hashlessTemplates.set(template, cached)
@@ -92,10 +88,13 @@ function historyWith(history: string, revision: string): string {
 
 /** A ReplicaSet that becomes current again gets a new revision, and the old one moves to its history. */
 function renumbered(annotations: Annotations, next: string): Annotations {
-  const old = annotations[REVISION]
+  const old = annotations[REVISION_ANNOTATION]
   if (old === next || (old && !(INTEGER.test(old) && BigInt(old) < BigInt(next)))) return annotations
-  const history = old === undefined ? {} : { [REVISION_HISTORY]: historyWith(annotations[REVISION_HISTORY] ?? '', old) }
-  return { ...annotations, [REVISION]: next, ...history }
+  const history =
+    old === undefined
+      ? {}
+      : { [REVISION_HISTORY_ANNOTATION]: historyWith(annotations[REVISION_HISTORY_ANNOTATION] ?? '', old) }
+  return { ...annotations, [REVISION_ANNOTATION]: next, ...history }
 }
 
 const NO_ANNOTATIONS: Annotations = {}
@@ -112,13 +111,13 @@ function copyAnnotations(deployment: Deployment, annotations: Annotations): Anno
 }
 
 export const replicasAnnotations = (deployment: Deployment): Annotations => ({
-  [DESIRED_REPLICAS]: String(deployment.spec.replicas),
-  [MAX_REPLICAS]: String(maxReplicas(deployment)),
+  [DESIRED_REPLICAS_ANNOTATION]: String(deployment.spec.replicas),
+  [MAX_REPLICAS_ANNOTATION]: String(maxReplicas(deployment)),
 })
 
 export const hasCurrentReplicasAnnotations = (replicaSet: ReplicaSet, deployment: Deployment): boolean =>
-  annotatedNumber(replicaSet, DESIRED_REPLICAS) === deployment.spec.replicas &&
-  annotatedNumber(replicaSet, MAX_REPLICAS) === maxReplicas(deployment)
+  annotatedNumber(replicaSet, DESIRED_REPLICAS_ANNOTATION) === deployment.spec.replicas &&
+  annotatedNumber(replicaSet, MAX_REPLICAS_ANNOTATION) === maxReplicas(deployment)
 
 /** Syncs annotations and `minReadySeconds`. Returns the same object if nothing changes. */
 export function syncNewReplicaSet(deployment: Deployment, replicaSet: ReplicaSet, revision: string): ReplicaSet {
@@ -142,7 +141,7 @@ export type NewReplicaSet = Pick<ReplicaSet, 'apiVersion' | 'kind' | 'spec'> & {
 export function newReplicaSet(deployment: Deployment, revision: string, replicas: number): NewReplicaSet {
   const { metadata, spec, status } = deployment
   const hash = templateHash(spec.template, status.collisionCount)
-  const labels = { ...spec.template.metadata?.labels, [HASH_LABEL]: hash }
+  const labels = { ...spec.template.metadata?.labels, [POD_TEMPLATE_HASH_LABEL]: hash }
   const annotations = renumbered(copyAnnotations(deployment, NO_ANNOTATIONS), revision)
   return {
     apiVersion: 'apps/v1',
@@ -157,7 +156,7 @@ export function newReplicaSet(deployment: Deployment, revision: string, replicas
     spec: {
       replicas,
       ...(spec.minReadySeconds && { minReadySeconds: spec.minReadySeconds }),
-      selector: { ...spec.selector, matchLabels: { ...spec.selector.matchLabels, [HASH_LABEL]: hash } },
+      selector: { ...spec.selector, matchLabels: { ...spec.selector.matchLabels, [POD_TEMPLATE_HASH_LABEL]: hash } },
       template: { ...spec.template, metadata: { ...spec.template.metadata, labels } },
     },
   }

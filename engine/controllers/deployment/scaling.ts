@@ -5,11 +5,11 @@
  * Upstream: pkg/controller/deployment/sync.go (scale, isScalingEvent)
  */
 
+import { DESIRED_REPLICAS_ANNOTATION } from '../../api/well-known-names.ts'
 import type { ReplicaSet } from '../replicaset/replicaset.ts'
 import {
   annotatedNumber,
   availableReplicasOf,
-  DESIRED_REPLICAS,
   type Deployment,
   isActive,
   oldestFirst,
@@ -28,7 +28,7 @@ function findActiveOrLatest(sync: DeploymentSync): ReplicaSet | undefined {
 const isSaturated = (current: ReplicaSet | undefined, { spec }: Deployment): boolean =>
   current !== undefined &&
   current.spec.replicas === spec.replicas &&
-  annotatedNumber(current, DESIRED_REPLICAS) === spec.replicas &&
+  annotatedNumber(current, DESIRED_REPLICAS_ANNOTATION) === spec.replicas &&
   availableReplicasOf(current) === spec.replicas
 
 /** Distributes the desired replicas over the active ReplicaSets. */
@@ -44,6 +44,6 @@ export function scaleDeployment(sync: DeploymentSync): DeploymentSync {
 /** Whether `spec.replicas` differs from the desired-replicas annotation of an active ReplicaSet. */
 export const isScalingEvent = (sync: DeploymentSync): boolean =>
   allReplicaSets(sync).some((replicaSet) => {
-    const annotated = annotatedNumber(replicaSet, DESIRED_REPLICAS)
+    const annotated = annotatedNumber(replicaSet, DESIRED_REPLICAS_ANNOTATION)
     return isActive(replicaSet) && annotated !== undefined && annotated !== sync.deployment.spec.replicas
   })

@@ -4,8 +4,10 @@
  *
  * Upstream: pkg/controller/endpointslice/endpointslice_controller.go, staging/src/k8s.io/endpointslice/reconciler.go
  */
+
 import { controllerOf, isDeleting, type Key, type KubeObject, keyFor } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
+import { SERVICE_NAME_LABEL, SLICE_MANAGED_BY_LABEL } from '../../api/well-known-names.ts'
 import {
   ADDRESSES,
   DELETION,
@@ -21,14 +23,7 @@ import { conditionOf } from '../../kinds/core/pod/pod-state.ts'
 import { create, record, remove, updateNormalized } from '../requests.ts'
 import { desiredEndpointsOf } from './desired-endpoints.ts'
 import { podEndpointsChanged, shouldPodBeInEndpoints } from './endpoint.ts'
-import {
-  ENDPOINT_SLICES,
-  type EndpointSlice,
-  MANAGED_BY,
-  MANAGER,
-  SERVICE_NAME,
-  type Service,
-} from './endpointslice.ts'
+import { ENDPOINT_SLICES, type EndpointSlice, MANAGER, type Service } from './endpointslice.ts'
 import { reconcileHints } from './hints.ts'
 import {
   type DirtyPods,
@@ -112,7 +107,7 @@ const NOT_HINTED: readonly string[] = []
 function slicesOf(view: View, key: Key): readonly EndpointSlice[] {
   return view
     .byIndex<EndpointSlice>(ENDPOINT_SLICES, 'service', key)
-    .filter((slice) => slice.metadata.labels?.[MANAGED_BY] === MANAGER && !isDeleting(slice))
+    .filter((slice) => slice.metadata.labels?.[SLICE_MANAGED_BY_LABEL] === MANAGER && !isDeleting(slice))
 }
 
 /** The Pods to process: all of them, or only those that changed since the last sync. */
@@ -208,8 +203,8 @@ function keysOfSlice({ before, after }: Change): readonly Key[] {
   if (before?.metadata.generation === after?.metadata.generation && !isDeleting((after ?? before)!)) return NO_KEYS
   const slice: KubeObject = (after ?? before)!
   const { labels, namespace } = slice.metadata
-  const service = labels?.[SERVICE_NAME]
-  return service && labels[MANAGED_BY] === MANAGER ? [keyFor(namespace, service)] : []
+  const service = labels?.[SERVICE_NAME_LABEL]
+  return service && labels[SLICE_MANAGED_BY_LABEL] === MANAGER ? [keyFor(namespace, service)] : []
 }
 
 /** A node change enqueues only the Services of the Pods on that node. */

@@ -59,8 +59,6 @@ export interface EndpointSlice extends KubeObject {
 }
 
 export const ENDPOINT_SLICES = 'endpointslices.discovery.k8s.io'
-export const SERVICE_NAME = 'kubernetes.io/service-name'
-export const MANAGED_BY = 'endpointslice.kubernetes.io/managed-by'
 export const HEADLESS = 'service.kubernetes.io/headless'
 export const TRIGGER_TIME = 'endpoints.kubernetes.io/last-change-trigger-time'
 export const MANAGER = 'endpointslice-controller.k8s.io'

@@ -6,6 +6,7 @@
  * Left out: removing a Service's hints when the zones' CPU changes. That happens only at its next endpoint change.
  */
 
+import { TOPOLOGY_HINTS_ANNOTATION, TOPOLOGY_MODE_ANNOTATION } from '../../api/well-known-names.ts'
 import type { View } from '../../client/controller.ts'
 import { applyHints, type HintEvent, type HintFunction, type HintResult, isReady, noHints } from './apply-hints.ts'
 import type { Service } from './endpointslice.ts'
@@ -14,12 +15,9 @@ import { addProportionalHints } from './zone-hints.ts'
 
 const LOCAL_DISTRIBUTIONS: ReadonlySet<string> = new Set(['PreferClose', 'PreferSameZone', 'PreferSameNode'])
 
-const MODE = 'service.kubernetes.io/topology-mode'
-const OLD_MODE = 'service.kubernetes.io/topology-aware-hints'
-
 /** Whether the annotation enables Topology Aware Routing. */
 function isAutomatic({ metadata }: Service): boolean {
-  const mode = metadata.annotations?.[OLD_MODE] ?? metadata.annotations?.[MODE]
+  const mode = metadata.annotations?.[TOPOLOGY_HINTS_ANNOTATION] ?? metadata.annotations?.[TOPOLOGY_MODE_ANNOTATION]
   return mode === 'Auto' || mode === 'auto'
 }
 

@@ -7,6 +7,7 @@
  */
 
 import { controllerOf, controllerReference } from '../../api/object.ts'
+import { SERVICE_NAME_LABEL, SLICE_MANAGED_BY_LABEL } from '../../api/well-known-names.ts'
 import { memoize } from '../../std/cache.ts'
 import { jsonEquals } from '../../std/json-value.ts'
 import {
@@ -15,9 +16,7 @@ import {
   type EndpointSlice,
   HEADLESS,
   isHeadless,
-  MANAGED_BY,
   MANAGER,
-  SERVICE_NAME,
   type Service,
 } from './endpointslice.ts'
 
@@ -57,15 +56,15 @@ const idOfPorts = memoize((ports: readonly EndpointPort[]): string =>
 
 export const portsId = (ports: readonly EndpointPort[] | null): string => (ports ? idOfPorts(ports) : '')
 
-const RESERVED: ReadonlySet<string> = new Set([SERVICE_NAME, MANAGED_BY, HEADLESS])
+const RESERVED: ReadonlySet<string> = new Set([SERVICE_NAME_LABEL, SLICE_MANAGED_BY_LABEL, HEADLESS])
 
 /** The Service's labels, plus the reserved slice labels. */
 export const labelsFor = memoize((service: Service): Readonly<Record<string, string>> => {
   const own = Object.entries(service.metadata.labels ?? {}).filter(([name]) => !RESERVED.has(name))
   return {
     ...Object.fromEntries(own),
-    [MANAGED_BY]: MANAGER,
-    [SERVICE_NAME]: service.metadata.name,
+    [SLICE_MANAGED_BY_LABEL]: MANAGER,
+    [SERVICE_NAME_LABEL]: service.metadata.name,
     ...(isHeadless(service) && { [HEADLESS]: '' }),
   }
 })

@@ -5,8 +5,8 @@
  */
 
 import type { KubeObject } from '../../api/object.ts'
+import { CONTROL_PLANE_NODE_ROLE, MASTER_NODE_ROLE, ZONE_LABEL } from '../../api/well-known-names.ts'
 import type { View } from '../../client/controller.ts'
-import { ZONE } from '../../kinds/core/node/topology.ts'
 import { getOwn } from '../../std/own.ts'
 import {
   applyHints,
@@ -33,7 +33,7 @@ interface Node extends KubeObject {
   }
 }
 
-const CONTROL_PLANE = ['node-role.kubernetes.io/control-plane', 'node-role.kubernetes.io/master']
+const CONTROL_PLANE = [CONTROL_PLANE_NODE_ROLE, MASTER_NODE_ROLE]
 
 const isEligibleNode = ({ metadata, status }: Node): boolean =>
   !CONTROL_PLANE.some((label) => getOwn(metadata.labels, label) !== undefined) &&
@@ -47,7 +47,7 @@ function zoneShares(view: View): ReadonlyMap<string, number> | undefined {
   let total = 0
   for (const node of view.list<Node>('nodes')) {
     if (!isEligibleNode(node)) continue
-    const zone = node.metadata.labels?.[ZONE]
+    const zone = node.metadata.labels?.[ZONE_LABEL]
     const cpu = milliCpus(node.status?.allocatable?.cpu ?? '0')
     if (!zone || !cpu) return undefined
     cpus.set(zone, (cpus.get(zone) ?? 0) + cpu)

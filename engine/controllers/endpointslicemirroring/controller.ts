@@ -6,20 +6,13 @@
  */
 
 import { type Key, type KubeObject, keyFor } from '../../api/object.ts'
+import { SERVICE_NAME_LABEL, SKIP_MIRROR_LABEL, SLICE_MANAGED_BY_LABEL } from '../../api/well-known-names.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import type { Endpoints } from '../endpoint/controller.ts'
-import {
-  ENDPOINT_SLICES,
-  type EndpointSlice,
-  MANAGED_BY,
-  SERVICE_NAME,
-  type Service,
-} from '../endpointslice/endpointslice.ts'
+import { ENDPOINT_SLICES, type EndpointSlice, type Service } from '../endpointslice/endpointslice.ts'
 import { MIRRORING_CONTROLLER, mirror } from './reconciler.ts'
 
 const NO_KEYS: readonly Key[] = []
-
-const SKIP_MIRROR = 'endpointslice.kubernetes.io/skip-mirror'
 
 const selectorOf = (service: KubeObject | undefined) => (service as Service | undefined)?.spec.selector
 
@@ -27,10 +20,11 @@ const selectorOf = (service: KubeObject | undefined) => (service as Service | un
 function endpointsToMirror(view: View, key: Key): Endpoints | undefined {
   const service = view.get('services', key)
   const endpoints = service && !selectorOf(service) ? view.get<Endpoints>('endpoints', key) : undefined
-  return endpoints?.metadata.labels?.[SKIP_MIRROR] === 'true' ? undefined : endpoints
+  return endpoints?.metadata.labels?.[SKIP_MIRROR_LABEL] === 'true' ? undefined : endpoints
 }
 
-const isMirror = (slice: KubeObject): boolean => slice.metadata.labels?.[MANAGED_BY] === MIRRORING_CONTROLLER
+const isMirror = (slice: KubeObject): boolean =>
+  slice.metadata.labels?.[SLICE_MANAGED_BY_LABEL] === MIRRORING_CONTROLLER
 
 function reconcile(view: View, key: Key): readonly Command[] {
   const endpoints = endpointsToMirror(view, key)
@@ -47,7 +41,9 @@ const keysOfService = ({ key, before, after }: Change): readonly Key[] =>
   selectorOf(before ?? after) && selectorOf(after ?? before) ? NO_KEYS : [key]
 
 const keysOfSlice = ({ before, after }: Change): readonly Key[] =>
-  [after ?? before!].filter(isMirror).map(({ metadata }) => keyFor(metadata.namespace, metadata.labels![SERVICE_NAME]!))
+  [after ?? before!]
+    .filter(isMirror)
+    .map(({ metadata }) => keyFor(metadata.namespace, metadata.labels![SERVICE_NAME_LABEL]!))
 
 export const endpointSliceMirroringController: Controller = {
   name: 'endpointslicemirroring-controller',

@@ -6,28 +6,22 @@
 
 import { controllerReference, isDeleting } from '../../api/object.ts'
 import { familyOf } from '../../api/validate/ip-families.ts'
+import {
+  LAST_APPLIED_ANNOTATION,
+  LEADER_ELECTION_ANNOTATION,
+  SERVICE_NAME_LABEL,
+  SLICE_MANAGED_BY_LABEL,
+} from '../../api/well-known-names.ts'
 import type { Command, View } from '../../client/controller.ts'
 import { jsonEquals } from '../../std/json-value.ts'
 import type { Endpoints } from '../endpoint/controller.ts'
 import { repackSubsets } from '../endpoint/repack.ts'
 import type { EndpointAddress, Subset } from '../endpoint/subsets.ts'
-import {
-  ENDPOINT_SLICES,
-  type Endpoint,
-  type EndpointSlice,
-  MANAGED_BY,
-  SERVICE_NAME,
-  TRIGGER_TIME,
-} from '../endpointslice/endpointslice.ts'
+import { ENDPOINT_SLICES, type Endpoint, type EndpointSlice, TRIGGER_TIME } from '../endpointslice/endpointslice.ts'
 import { portsId, type SliceDraft } from '../endpointslice/reconciler.ts'
 import { create, record, remove, requestCommand } from '../requests.ts'
 
 export const MIRRORING_CONTROLLER = 'endpointslicemirroring-controller.k8s.io'
-
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
-
-/** Endpoints that serve as leader election locks are not mirrored. */
-const LEADER_ELECTION_ANNOTATION = 'control-plane.alpha.kubernetes.io/leader'
 
 /** The maximum number of addresses mirrored per subset. */
 const MAX_ENDPOINTS_PER_SUBSET = 1000
@@ -44,11 +38,11 @@ const endpointFrom =
 
 function metadataFor(endpoints: Endpoints): SliceDraft['metadata'] {
   const { name, namespace = '', labels, annotations = {} } = endpoints.metadata
-  const { [TRIGGER_TIME]: _, [LAST_APPLIED]: __, ...copied } = annotations
+  const { [TRIGGER_TIME]: _, [LAST_APPLIED_ANNOTATION]: __, ...copied } = annotations
   return {
     generateName: `${name}-`,
     namespace,
-    labels: { ...labels, [SERVICE_NAME]: name, [MANAGED_BY]: MIRRORING_CONTROLLER },
+    labels: { ...labels, [SERVICE_NAME_LABEL]: name, [SLICE_MANAGED_BY_LABEL]: MIRRORING_CONTROLLER },
     ...(Object.keys(copied).length > 0 && { annotations: copied }),
     ownerReferences: [controllerReference({ ...endpoints, apiVersion: 'v1', kind: 'Endpoints' })],
   }

@@ -1,5 +1,7 @@
 /** Matches Ingresses to controllers through their IngressClass. */
+
 import type { Ingress, IngressClass, Pod } from '../../api/types.generated.ts'
+import { INGRESS_CLASS_ANNOTATION } from '../../api/well-known-names.ts'
 import type { View } from '../../client/controller.ts'
 
 export const INGRESSES = 'ingresses.networking.k8s.io'
@@ -14,10 +16,8 @@ export const OWN_CONFIG_MAP = 'kube-system/ingress-controller'
 /** The `spec.controller` of ingress-nginx. */
 export const NGINX_CONTROLLER = 'k8s.io/ingress-nginx'
 
-export const CLASS_ANNOTATION = 'kubernetes.io/ingress.class'
-
 export const classNameOf = ({ metadata, spec }: Ingress): string | undefined =>
-  spec.ingressClassName ?? metadata.annotations?.[CLASS_ANNOTATION]
+  spec.ingressClassName ?? metadata.annotations?.[INGRESS_CLASS_ANNOTATION]
 
 /** The label of the Pods of ingress-nginx, as a key of the index. */
 export const NGINX_PODS = 'ingress-nginx/app.kubernetes.io/component=controller'

@@ -9,16 +9,19 @@
 
 import { controllerOf, type Key, keyFor } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
+import { JOB_NAME_LABEL } from '../../api/well-known-names.ts'
 import type { Change, Controller } from '../../client/controller.ts'
 import { lazyFunction, lazyPart } from '../../std/part.ts'
-import { isTracked, JOB_NAME, JOBS } from './job.ts'
+import { isTracked, JOBS } from './job.ts'
 
 const reconciler = lazyPart<typeof import('./reconcile.ts')>('programs')
 
 function keysOfPod({ before, after }: Change): readonly Key[] {
   const pod = (after ?? before)!
   const owner = controllerOf(pod) ?? (before && controllerOf(before))
-  const name = owner ? owner.kind === 'Job' && owner.name : isTracked(pod as Pod) && pod.metadata.labels?.[JOB_NAME]
+  const name = owner
+    ? owner.kind === 'Job' && owner.name
+    : isTracked(pod as Pod) && pod.metadata.labels?.[JOB_NAME_LABEL]
   return name ? [keyFor(pod.metadata.namespace, name)] : []
 }
 

@@ -3,19 +3,16 @@
  *
  * Upstream: pkg/controller/job/{job_controller,utils}.go
  */
+
 import type { Job, JobCondition, JobStatus, Pod } from '../../api/types.generated.ts'
+import { JOB_TRACKING_FINALIZER } from '../../api/well-known-names.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 
 export const JOBS = 'jobs.batch'
 
 export const CRON_JOBS = 'cronjobs.batch'
 
-export const JOB_NAME = 'batch.kubernetes.io/job-name'
-
-/** The finalizer that keeps a Pod until the Job has counted it. */
-export const TRACKING_FINALIZER = 'batch.kubernetes.io/job-tracking'
-
-export const isTracked = ({ metadata }: Pod): boolean => metadata.finalizers?.includes(TRACKING_FINALIZER) ?? false
+export const isTracked = ({ metadata }: Pod): boolean => metadata.finalizers?.includes(JOB_TRACKING_FINALIZER) ?? false
 
 export const isIndexed = ({ spec }: Job): boolean => spec.completionMode === 'Indexed'
 

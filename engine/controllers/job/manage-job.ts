@@ -6,16 +6,17 @@
 
 import { controllerReference, isDeleting } from '../../api/object.ts'
 import type { Container, Job, Pod, PodTemplateSpec } from '../../api/types.generated.ts'
+import { JOB_COMPLETION_INDEX, JOB_TRACKING_FINALIZER } from '../../api/well-known-names.ts'
 import { wasRecordedWith } from '../../apiserver/session-upgrades.ts'
 import type { Command } from '../../client/controller.ts'
-import { allIndexes, freeIndexes, INDEX, withIndexes } from '../../kinds/batch/job/indexes.ts'
+import { allIndexes, freeIndexes, withIndexes } from '../../kinds/batch/job/indexes.ts'
 import type { Millis } from '../../std/time.ts'
 import { inheritedMetadata } from '../pod-template.ts'
 import { getPodsToDelete } from '../replicaset/scale-down.ts'
 import { create, eventSpec, patch, remove, slowStartBatch } from '../requests.ts'
 import { isNamespaceTerminating } from '../terminating-namespace.ts'
 import { podFinishedTime, remainingBackoff } from './backoff.ts'
-import { isIndexed, isSuspended, replacesOnlyFailed, TRACKING_FINALIZER } from './job.ts'
+import { isIndexed, isSuspended, replacesOnlyFailed } from './job.ts'
 import {
   failuresOf,
   indexFailureAnnotations,
@@ -40,7 +41,7 @@ const REMOVALS = 0
 /** The most Pods that one sync creates, or deletes as excess. */
 const MAX_PODS_PER_SYNC = 500
 
-const RELEASE = { metadata: { [`$deleteFromPrimitiveList/finalizers`]: [TRACKING_FINALIZER] } }
+const RELEASE = { metadata: { [`$deleteFromPrimitiveList/finalizers`]: [JOB_TRACKING_FINALIZER] } }
 
 export const removeTrackingFinalizer = (pod: Pod, batch: number): Command =>
   patch('pods', pod, 'strategic', RELEASE, { batch, ignoredErrors: ['NotFound'] })
@@ -107,12 +108,12 @@ const INDEX_ENV = 'JOB_COMPLETION_INDEX'
 /** Injects JOB_COMPLETION_INDEX into a container of an Indexed Job. */
 function withCompletionIndexEnv(container: Container): Container {
   if (container.env?.some(({ name }) => name === INDEX_ENV)) return container
-  const valueFrom = { fieldRef: { fieldPath: `metadata.labels['${INDEX}']` } }
+  const valueFrom = { fieldRef: { fieldPath: `metadata.labels['${JOB_COMPLETION_INDEX}']` } }
   return { ...container, env: [...(container.env ?? []), { name: INDEX_ENV, valueFrom }] }
 }
 
 function indexedTemplate({ metadata, spec }: PodTemplateSpec, job: Job, index: number): PodTemplateSpec {
-  const indexEntry = { [INDEX]: String(index) }
+  const indexEntry = { [JOB_COMPLETION_INDEX]: String(index) }
   return {
     metadata: {
       ...metadata,
@@ -150,7 +151,7 @@ function buildPod({ job, podsWithDelayedDeletion }: JobSyncState, index: number 
       generateName: index === undefined ? `${job.metadata.name}-` : `${job.metadata.name}-${index}-`,
       namespace: job.metadata.namespace,
       ownerReferences: [controllerReference(job)],
-      finalizers: [...(metadata?.finalizers ?? []), TRACKING_FINALIZER],
+      finalizers: [...(metadata?.finalizers ?? []), JOB_TRACKING_FINALIZER],
     },
     spec,
   }

@@ -6,6 +6,7 @@
 
 import { controllerOf, isDeleting, type Key, nameOf, namespaceOf } from '../../api/object.ts'
 import type { Job, JobStatus, OwnerReference, Pod } from '../../api/types.generated.ts'
+import { JOB_NAME_LABEL, JOB_TRACKING_FINALIZER } from '../../api/well-known-names.ts'
 import { wasRecordedWith } from '../../apiserver/session-upgrades.ts'
 import type { Command, View } from '../../client/controller.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
@@ -13,17 +14,7 @@ import { claimObjects } from '../replicaset/controller-ref.ts'
 import { createsPod, record } from '../requests.ts'
 import type { BackoffRecord } from './backoff.ts'
 import { completionCondition, deadlineIn, finishedConditionOf } from './finished-condition.ts'
-import {
-  conditionFor,
-  conditionIn,
-  isFinishedJob,
-  isSuspended,
-  isTracked,
-  JOB_NAME,
-  JOBS,
-  TRACKING_FINALIZER,
-  withCondition,
-} from './job.ts'
+import { conditionFor, conditionIn, isFinishedJob, isSuspended, isTracked, JOBS, withCondition } from './job.ts'
 import { deleteActivePods, type ManageResult, manageJob, removeTrackingFinalizer } from './manage-job.ts'
 import { type JobSyncState, jobSyncStateOf } from './sync-state.ts'
 import { trackJobStatusAndRemoveFinalizers } from './tracking.ts'
@@ -48,7 +39,7 @@ function releaseOrphanPods(view: View, key: Key, running?: Job): readonly Comman
   const isOrphan = (owner: OwnerReference | undefined): boolean =>
     !owner || (owner.kind === 'Job' && (!running || (owner.name === nameOf(key) && owner.uid !== running.metadata.uid)))
   return view
-    .byIndex<Pod>('pods', 'label', `${namespaceOf(key)}/${JOB_NAME}=${nameOf(key)}`)
+    .byIndex<Pod>('pods', 'label', `${namespaceOf(key)}/${JOB_NAME_LABEL}=${nameOf(key)}`)
     .filter((pod) => isTracked(pod) && isOrphan(controllerOf(pod)))
     .map((pod) => removeTrackingFinalizer(pod, 0))
 }
@@ -166,7 +157,7 @@ export function reconcileJob(view: View, key: Key, saved: unknown): readonly Com
     return releaseOrphanPods(view, key, job)
   const deferred = deferSync(job, savedState, view.now)
   if (deferred) return deferred
-  const claimed = claimObjects<Pod>(view, 'pods', job, job.spec.selector!, () => true, [TRACKING_FINALIZER])
+  const claimed = claimObjects<Pod>(view, 'pods', job, job.spec.selector!, () => true, [JOB_TRACKING_FINALIZER])
   if (claimed.commands.length > 0) return [...claimed.commands, { kind: 'requeueAfter', after: 0 }]
   const state = jobSyncStateOf(view, job, claimed.owned, savedState?.backoffRecord)
   const pods = state.pods.length

@@ -11,6 +11,7 @@
  */
 
 import { type Key, type KubeObject, keyFor } from '../../api/object.ts'
+import { ARCH_LABEL, BETA_ARCH_LABEL, BETA_OS_LABEL, OS_LABEL } from '../../api/well-known-names.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { resourceAggregate } from '../../client/incremental-aggregate.ts'
 import {
@@ -41,8 +42,8 @@ function lastHeartbeat(view: View, node: Node): Millis | undefined {
 
 /** Each deprecated beta label is kept equal to its stable label. */
 const LABEL_PAIRS = [
-  ['kubernetes.io/os', 'beta.kubernetes.io/os'],
-  ['kubernetes.io/arch', 'beta.kubernetes.io/arch'],
+  [OS_LABEL, BETA_OS_LABEL],
+  [ARCH_LABEL, BETA_ARCH_LABEL],
 ] as const
 
 function reconcileNodeLabels(node: Node): readonly Command[] {

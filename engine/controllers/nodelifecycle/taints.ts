@@ -5,39 +5,39 @@
  * Upstream: pkg/controller/nodelifecycle/node_lifecycle_controller.go (doNoScheduleTaintingPass,
  * doNoExecuteTaintingPass)
  */
-import type { Command } from '../../client/controller.ts'
 import {
-  NOT_READY,
-  type Node,
-  readyConditionOf,
-  type Taint,
-  taintsOf,
-  UNREACHABLE,
-} from '../../kinds/core/node/node.ts'
+  DISK_PRESSURE_TAINT,
+  MEMORY_PRESSURE_TAINT,
+  NETWORK_UNAVAILABLE_TAINT,
+  NOT_READY_TAINT,
+  PID_PRESSURE_TAINT,
+  UNREACHABLE_TAINT,
+  UNSCHEDULABLE_TAINT,
+} from '../../api/well-known-names.ts'
+import type { Command } from '../../client/controller.ts'
+import { type Node, readyConditionOf, type Taint, taintsOf } from '../../kinds/core/node/node.ts'
 import { memoize } from '../../std/cache.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import { patch } from '../requests.ts'
 
 /** The NoSchedule taint for each condition and status. */
 const CONDITION_TAINTS: readonly (readonly [type: string, status: string, key: string])[] = [
-  ['Ready', 'False', NOT_READY],
-  ['Ready', 'Unknown', UNREACHABLE],
-  ['MemoryPressure', 'True', 'node.kubernetes.io/memory-pressure'],
-  ['DiskPressure', 'True', 'node.kubernetes.io/disk-pressure'],
-  ['NetworkUnavailable', 'True', 'node.kubernetes.io/network-unavailable'],
-  ['PIDPressure', 'True', 'node.kubernetes.io/pid-pressure'],
+  ['Ready', 'False', NOT_READY_TAINT],
+  ['Ready', 'Unknown', UNREACHABLE_TAINT],
+  ['MemoryPressure', 'True', MEMORY_PRESSURE_TAINT],
+  ['DiskPressure', 'True', DISK_PRESSURE_TAINT],
+  ['NetworkUnavailable', 'True', NETWORK_UNAVAILABLE_TAINT],
+  ['PIDPressure', 'True', PID_PRESSURE_TAINT],
 ]
 
-const UNSCHEDULABLE = 'node.kubernetes.io/unschedulable'
-
-const MANAGED_KEYS: ReadonlySet<string> = new Set([...CONDITION_TAINTS.map(([, , key]) => key), UNSCHEDULABLE])
+const MANAGED_KEYS: ReadonlySet<string> = new Set([...CONDITION_TAINTS.map(([, , key]) => key), UNSCHEDULABLE_TAINT])
 
 function desiredKeys({ spec, status }: Node): ReadonlySet<string> {
   const desired = new Set<string>()
   for (const { type, status: conditionStatus } of status?.conditions ?? [])
     for (const [condition, value, key] of CONDITION_TAINTS)
       if (type === condition && conditionStatus === value) desired.add(key)
-  if (spec?.unschedulable) desired.add(UNSCHEDULABLE)
+  if (spec?.unschedulable) desired.add(UNSCHEDULABLE_TAINT)
   return desired
 }
 
@@ -68,11 +68,11 @@ export function syncNoScheduleTaints(node: Node, now: Millis): Command | undefin
 /** The NoExecute taint key for the node's Ready status. Undefined if it is Ready. */
 export function noExecuteTaintKey(node: Node): string | undefined {
   const status = readyConditionOf(node)?.status
-  if (status === 'Unknown') return UNREACHABLE
-  return status === 'False' ? NOT_READY : undefined
+  if (status === 'Unknown') return UNREACHABLE_TAINT
+  return status === 'False' ? NOT_READY_TAINT : undefined
 }
 
-const NO_EXECUTE_KEYS: ReadonlySet<string> = new Set([UNREACHABLE, NOT_READY])
+const NO_EXECUTE_KEYS: ReadonlySet<string> = new Set([UNREACHABLE_TAINT, NOT_READY_TAINT])
 
 const isNoExecuteTaint = ({ key, effect }: Taint): boolean => effect === 'NoExecute' && NO_EXECUTE_KEYS.has(key)
 

@@ -4,6 +4,7 @@
  *
  * Upstream: pkg/controller/controller_ref_manager.go
  */
+
 import {
   controllerOf,
   isDeleting,
@@ -15,6 +16,7 @@ import {
   type ResourceName,
 } from '../../api/object.ts'
 import { type LabelSelector, type Labels, matchesSelector } from '../../api/selector.ts'
+import { POD_TEMPLATE_HASH_LABEL } from '../../api/well-known-names.ts'
 import type { Change, Command, View } from '../../client/controller.ts'
 import { adopt, release } from '../requests.ts'
 
@@ -24,13 +26,11 @@ export interface Claimed<T extends KubeObject> {
   readonly commands: readonly Command[]
 }
 
-const HASH_LABEL = 'pod-template-hash'
-
 /** The selector label that is likely to match the fewest objects. */
 function narrowestLabel(labels: Labels | undefined): readonly [string, string] | undefined {
   if (!labels) return undefined
-  const hash = labels[HASH_LABEL]
-  return hash === undefined ? Object.entries(labels)[0] : [HASH_LABEL, hash]
+  const hash = labels[POD_TEMPLATE_HASH_LABEL]
+  return hash === undefined ? Object.entries(labels)[0] : [POD_TEMPLATE_HASH_LABEL, hash]
 }
 
 /** A superset of the selector's matches, from the label index where possible. */

@@ -7,18 +7,17 @@
  */
 
 import type { ContainerStatus, Pod } from '../../api/types.generated.ts'
+import { DELETION_COST_ANNOTATION } from '../../api/well-known-names.ts'
 import { isPodReady, readySince } from '../../kinds/core/pod/pod-state.ts'
 import type { Draw } from '../../std/draw.ts'
 import { instantOf, type Millis } from '../../std/time.ts'
 
 const PHASES: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, Running: 2 }
 
-const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost'
-
 const COST = /^(?:0|-?[1-9]\d*)$/
 
 function deletionCost(pod: Pod): number {
-  const text = pod.metadata.annotations?.[DELETION_COST] ?? ''
+  const text = pod.metadata.annotations?.[DELETION_COST_ANNOTATION] ?? ''
   return COST.test(text) ? Number(text) : 0
 }
 

@@ -8,6 +8,11 @@
 
 import type { Key, KubeObject } from '../../api/object.ts'
 import type { Secret, ServiceAccount } from '../../api/types.generated.ts'
+import {
+  ACCOUNT_NAME_ANNOTATION,
+  ACCOUNT_TOKEN_SECRET_TYPE,
+  ACCOUNT_UID_ANNOTATION,
+} from '../../api/well-known-names.ts'
 import { legacyToken } from '../../apiserver/service-account-claims.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { CERTIFICATE } from '../../kinds/core/serviceaccount/certificate.ts'
@@ -15,11 +20,8 @@ import { base64OfText } from '../../std/base64.ts'
 import { getOwn } from '../../std/own.ts'
 import { remove, update } from '../requests.ts'
 
-const ACCOUNT = 'kubernetes.io/service-account.name'
-const ACCOUNT_UID = 'kubernetes.io/service-account.uid'
-
 const isTokenSecret = (secret: KubeObject | undefined): boolean =>
-  (secret as Secret | undefined)?.type === 'kubernetes.io/service-account-token'
+  (secret as Secret | undefined)?.type === ACCOUNT_TOKEN_SECRET_TYPE
 
 function withTokenData(secret: Secret, account: ServiceAccount, view: View): Secret {
   const { namespace = '', name, annotations } = secret.metadata
@@ -30,7 +32,11 @@ function withTokenData(secret: Secret, account: ServiceAccount, view: View): Sec
     token: base64OfText(legacyToken({ namespace, name: accountName, uid }, name, view)),
     ...secret.data,
   }
-  return { ...secret, data, metadata: { ...secret.metadata, annotations: { ...annotations, [ACCOUNT_UID]: uid } } }
+  return {
+    ...secret,
+    data,
+    metadata: { ...secret.metadata, annotations: { ...annotations, [ACCOUNT_UID_ANNOTATION]: uid } },
+  }
 }
 
 const isPopulated = ({ data = {} }: Secret): boolean =>
@@ -40,8 +46,8 @@ function reconcile(view: View, key: Key): readonly Command[] {
   const secret = view.get<Secret>('secrets', key)
   if (!secret || !isTokenSecret(secret)) return []
   const { namespace, annotations = {} } = secret.metadata
-  const account = view.get<ServiceAccount>('serviceaccounts', `${namespace}/${annotations[ACCOUNT]}`)
-  const uid = annotations[ACCOUNT_UID] ?? account?.metadata.uid
+  const account = view.get<ServiceAccount>('serviceaccounts', `${namespace}/${annotations[ACCOUNT_NAME_ANNOTATION]}`)
+  const uid = annotations[ACCOUNT_UID_ANNOTATION] ?? account?.metadata.uid
   if (account?.metadata.uid !== uid || !account) return [remove('secrets', secret)]
   return isPopulated(secret) ? [] : [update('secrets', withTokenData(secret, account, view))]
 }
@@ -52,7 +58,7 @@ const keysOfServiceAccount = ({ after, before }: Change, view: View): readonly K
   const { name, namespace } = (after ?? before)!.metadata
   return view
     .list<Secret>('secrets', namespace)
-    .filter((secret) => isTokenSecret(secret) && secret.metadata.annotations?.[ACCOUNT] === name)
+    .filter((secret) => isTokenSecret(secret) && secret.metadata.annotations?.[ACCOUNT_NAME_ANNOTATION] === name)
     .map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)
 }
 

@@ -5,9 +5,11 @@
  * Upstream: pkg/controller/servicecidrs/servicecidrs_controller.go
  * Left out: checking IPv6 addresses, which never block deletion.
  */
+
 import { isDeleting, type Key } from '../../api/object.ts'
 import type { IPAddress, ServiceCIDR } from '../../api/types.generated.ts'
 import { isIPv4 } from '../../api/validate/ip-families.ts'
+import { SERVICE_CIDR_FINALIZER } from '../../api/well-known-names.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { contains, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
 import { instantOf, seconds, timestamp } from '../../std/time.ts'
@@ -15,7 +17,6 @@ import { patch, requestCommand } from '../requests.ts'
 
 const SERVICE_CIDRS = 'servicecidrs.networking.k8s.io'
 const ADDRESSES = 'ipaddresses.networking.k8s.io'
-const FINALIZER = 'networking.k8s.io/service-cidr-finalizer'
 
 /** Gives the API servers time to stop allocating from the CIDR. */
 const DELETION_GRACE_PERIOD = seconds(10)
@@ -66,12 +67,12 @@ function updateConditionIfNeeded(range: ServiceCIDR, [status, reason, message]: 
 }
 
 const patchFinalizer = (range: ServiceCIDR, field: string): Command =>
-  patch(SERVICE_CIDRS, range, 'strategic', { metadata: { [field]: [FINALIZER] } })
+  patch(SERVICE_CIDRS, range, 'strategic', { metadata: { [field]: [SERVICE_CIDR_FINALIZER] } })
 
 function reconcile(view: View, name: Key): readonly Command[] {
   const range = view.get<ServiceCIDR>(SERVICE_CIDRS, name)
   if (!range) return []
-  const hasFinalizer = range.metadata.finalizers?.includes(FINALIZER) ?? false
+  const hasFinalizer = range.metadata.finalizers?.includes(SERVICE_CIDR_FINALIZER) ?? false
   if (!isDeleting(range))
     return [
       ...(hasFinalizer ? [] : [patchFinalizer(range, 'finalizers')]),

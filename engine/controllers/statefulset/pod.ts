@@ -6,21 +6,18 @@
 
 import { controllerReference } from '../../api/object.ts'
 import type { Pod, PodTemplateSpec, StatefulSet } from '../../api/types.generated.ts'
+import { POD_INDEX_LABEL, POD_NAME_LABEL, REVISION_HASH_LABEL } from '../../api/well-known-names.ts'
 import { inheritedMetadata } from '../pod-template.ts'
 import { volumesFor } from './claims.ts'
 import { podName } from './identity.ts'
-import { REVISION_LABEL } from './revisions.ts'
-
-const POD_NAME = 'statefulset.kubernetes.io/pod-name'
-const POD_INDEX = 'apps.kubernetes.io/pod-index'
 
 /** Restores the identity labels if the pod-name label was removed or changed. */
 export function withIdentityLabels(pod: Pod, ordinal: number): Pod {
   const { name, labels = {} } = pod.metadata
-  if (labels[POD_NAME] === name) return pod
+  if (labels[POD_NAME_LABEL] === name) return pod
   return {
     ...pod,
-    metadata: { ...pod.metadata, labels: { ...labels, [POD_INDEX]: String(ordinal), [POD_NAME]: name } },
+    metadata: { ...pod.metadata, labels: { ...labels, [POD_INDEX_LABEL]: String(ordinal), [POD_NAME_LABEL]: name } },
   }
 }
 
@@ -32,7 +29,7 @@ export function newStatefulSetPod(
 ): Record<string, unknown> {
   const name = podName(set, ordinal)
   const volumes = volumesFor({ ...set, spec: { ...set.spec, template } }, name)
-  const identityLabels = { [POD_INDEX]: String(ordinal), [REVISION_LABEL]: revision, [POD_NAME]: name }
+  const identityLabels = { [POD_INDEX_LABEL]: String(ordinal), [REVISION_HASH_LABEL]: revision, [POD_NAME_LABEL]: name }
   return {
     apiVersion: 'v1',
     kind: 'Pod',

@@ -9,6 +9,7 @@
 import { keyFor } from '../../api/object.ts'
 import { matchesSelector } from '../../api/selector.ts'
 import type { ControllerRevision, Pod, PodTemplateSpec, StatefulSet } from '../../api/types.generated.ts'
+import { CONTROLLER_HASH_LABEL, REVISION_HASH_LABEL } from '../../api/well-known-names.ts'
 import type { Command, View } from '../../client/controller.ts'
 import { utf8Bytes } from '../../std/base64.ts'
 import { goJson } from '../../std/go-text.ts'
@@ -17,11 +18,6 @@ import { safeEncodeString } from '../deployment/hash.ts'
 import { newControllerRevision, REVISIONS, revisionPatchOf, revisionWithTemplate } from '../history/revision.ts'
 import { claimObjects } from '../replicaset/controller-ref.ts'
 import { create, remove, update } from '../requests.ts'
-
-/** The Pod label that names its revision. */
-export const REVISION_LABEL = 'controller-revision-hash'
-
-const HASH_LABEL = 'controller.kubernetes.io/hash'
 
 export interface Revisions {
   readonly all: readonly ControllerRevision[]
@@ -41,7 +37,7 @@ function newRevision(view: View, set: StatefulSet, revision: number): Record<str
   const data = revisionPatchOf(set)
   let collisions = set.status?.collisionCount ?? 0
   while (view.get(REVISIONS, keyFor(namespace, `${name}-${revisionHash(data, collisions)}`))) collisions++
-  return newControllerRevision(set, HASH_LABEL, revisionHash(data, collisions), revision)
+  return newControllerRevision(set, CONTROLLER_HASH_LABEL, revisionHash(data, collisions), revision)
 }
 
 function unlistedRevision(view: View, set: StatefulSet): ControllerRevision | undefined {
@@ -87,7 +83,7 @@ export const templateIn = ({ data }: ControllerRevision): PodTemplateSpec => {
   return template
 }
 
-export const revisionOf = ({ metadata }: Pod): string | undefined => metadata.labels?.[REVISION_LABEL]
+export const revisionOf = ({ metadata }: Pod): string | undefined => metadata.labels?.[REVISION_HASH_LABEL]
 
 /** Deletes the oldest unused revisions, down to `revisionHistoryLimit`. */
 export function truncateHistory(set: StatefulSet, revisions: Revisions, pods: readonly Pod[]): readonly Command[] {

@@ -4,9 +4,15 @@
  *
  * Upstream: pkg/controller/volume/{pvcprotection,pvprotection}
  */
+
 import type { Key, KubeObject, ResourceName } from '../../api/object.ts'
 import { isDeleting, keyFor, keyOf } from '../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/types.generated.ts'
+import {
+  PV_PROTECTION_FINALIZER,
+  PVC_PROTECTION_FINALIZER,
+  VAC_PROTECTION_FINALIZER,
+} from '../../api/well-known-names.ts'
 import { EXISTENCE } from '../../client/change-mask.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
@@ -66,14 +72,14 @@ export const claimProtectionController: Controller = {
   workers: 1,
   predicates: { pods: EXISTENCE },
   watches: { [CLAIMS]: whenDeleting, pods: claimsOfDeletedPod },
-  reconcile: protectionReconciler(CLAIMS, 'kubernetes.io/pvc-protection', isClaimUsed),
+  reconcile: protectionReconciler(CLAIMS, PVC_PROTECTION_FINALIZER, isClaimUsed),
 }
 
 export const volumeProtectionController: Controller = {
   name: 'pv-protection-controller',
   workers: 1,
   watches: { [VOLUMES]: whenDeleting },
-  reconcile: protectionReconciler(VOLUMES, 'kubernetes.io/pv-protection', isVolumeUsed),
+  reconcile: protectionReconciler(VOLUMES, PV_PROTECTION_FINALIZER, isVolumeUsed),
 }
 
 /** Enqueues the classes that the object no longer references. */
@@ -86,5 +92,5 @@ export const attributesProtectionController: Controller = {
   name: 'volumeattributesclass-protection-controller',
   workers: 1,
   watches: { [CLASSES]: whenDeleting, [VOLUMES]: releasedClasses, [CLAIMS]: releasedClasses },
-  reconcile: protectionReconciler(CLASSES, 'kubernetes.io/vac-protection', isClassUsed),
+  reconcile: protectionReconciler(CLASSES, VAC_PROTECTION_FINALIZER, isClassUsed),
 }

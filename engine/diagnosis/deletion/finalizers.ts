@@ -2,6 +2,7 @@
 
 import { isDeleting, type KubeObject, keyFor } from '../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim } from '../../api/types.generated.ts'
+import { PV_PROTECTION_FINALIZER, PVC_PROTECTION_FINALIZER } from '../../api/well-known-names.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { fieldShows } from '../lookup/recorded-events.ts'
@@ -62,9 +63,9 @@ export function finalizerChains(
 ): readonly Chain[] {
   const evidence = [fieldShows(reference, '.metadata.finalizers', finalizer)]
   switch (finalizer) {
-    case 'kubernetes.io/pvc-protection':
+    case PVC_PROTECTION_FINALIZER:
       return claimInUseChains(inquiry, object as PersistentVolumeClaim, reference)
-    case 'kubernetes.io/pv-protection':
+    case PV_PROTECTION_FINALIZER:
       return volumeInUseChains(inquiry, object as PersistentVolume, reference)
     case 'foregroundDeletion': {
       const dependents = storedObjects(inquiry.world, reference.namespace).filter(({ stored }) =>

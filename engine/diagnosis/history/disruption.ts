@@ -2,8 +2,8 @@
 
 import { controllerOf, keyFor } from '../../api/object.ts'
 import type { ControllerRevision, Deployment, Event, Pod, ReplicaSet } from '../../api/types.generated.ts'
+import { REVISION_HASH_LABEL } from '../../api/well-known-names.ts'
 import { revisionOf } from '../../controllers/deployment/deployment.ts'
-import { REVISION_LABEL } from '../../controllers/statefulset/revisions.ts'
 import { getObject, listObjects, type Store } from '../../etcd/store.ts'
 import { conditionOf } from '../../kinds/core/pod/pod-state.ts'
 import { parsePreemptorUid } from '../reports/symptoms.ts'
@@ -27,7 +27,7 @@ function isOfOldControllerRevision(store: Store, pod: Pod): boolean {
   const [newest] = all
     .filter((revision) => controllerOf(revision)?.uid === controllerOf(pod)?.uid)
     .sort((one, other) => other.revision - one.revision)
-  return newest !== undefined && !newest.metadata.name.endsWith(pod.metadata.labels?.[REVISION_LABEL] ?? '')
+  return newest !== undefined && !newest.metadata.name.endsWith(pod.metadata.labels?.[REVISION_HASH_LABEL] ?? '')
 }
 
 /** Whether the Pod's workload has a newer template, so that its controller deletes it in a rollout. */

@@ -2,9 +2,9 @@
 
 import { controllerOf } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
+import { MIRROR_POD_ANNOTATION } from '../../api/well-known-names.ts'
 import { explainPodScheduling } from '../../cluster/scheduling-explanation.ts'
 import type { World } from '../../cluster/world.ts'
-import { MIRROR } from '../../kinds/core/pod/pod-state.ts'
 import { podSpecField } from '../lookup/pod-origin.ts'
 import { eventShows, fieldShows, latestEventOf } from '../lookup/recorded-events.ts'
 import type { HistoryCause } from '../model/causes/history.ts'
@@ -35,8 +35,10 @@ const hasOwnNodeName = ({ metadata }: Pod): boolean =>
 export function placementChain(world: World, pod: Pod, node: string): Chain {
   const object = referenceTo('pods', pod)
   const owner = controllerOf(pod)
-  if (pod.metadata.annotations?.[MIRROR])
-    return [{ cause: { type: 'placed-by-manifest', node }, object, evidence: [describeShows(object, MIRROR)] }]
+  if (pod.metadata.annotations?.[MIRROR_POD_ANNOTATION])
+    return [
+      { cause: { type: 'placed-by-manifest', node }, object, evidence: [describeShows(object, MIRROR_POD_ANNOTATION)] },
+    ]
   if (owner?.kind === 'DaemonSet') {
     const evidence = [describeShows(object, `DaemonSet/${owner.name}`)]
     return [{ cause: { type: 'placed-by-daemon-set', node, daemonSet: owner.name }, object, evidence }]

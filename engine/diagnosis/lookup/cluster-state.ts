@@ -1,9 +1,10 @@
 /** Reads Nodes, volumes and Events from a cluster: where the Pods of a workload may run, and what they mount. */
+
 import { type KubeObject, keyFor } from '../../api/object.ts'
 import type { Event, Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/types.generated.ts'
+import { ZONE_LABEL } from '../../api/well-known-names.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
-import { ZONE } from '../../kinds/core/node/topology.ts'
 import { matchesRequiredNodeAffinity, selectsNode } from '../../scheduler/node-selector.ts'
 import { tolerates } from '../../scheduler/tolerations.ts'
 import { hasSorted } from '../../std/sorted.ts'
@@ -12,7 +13,7 @@ export const clusterNodes = (world: World): readonly Node[] => listObjects(store
 
 export const isNodeUp = ({ faults }: World, node: string): boolean => !hasSorted(faults.down, node)
 
-export const zoneOf = ({ metadata }: KubeObject): string | undefined => metadata.labels?.[ZONE]
+export const zoneOf = ({ metadata }: KubeObject): string | undefined => metadata.labels?.[ZONE_LABEL]
 
 const nameAndLabelsOf = ({ metadata }: Node) => ({ name: metadata.name, labels: metadata.labels ?? {} })
 

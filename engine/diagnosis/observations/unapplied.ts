@@ -1,6 +1,7 @@
 /** A manifest file that differs from what was last applied for its object, or from the live object. */
 
 import type { KubeObject } from '../../api/object.ts'
+import { LAST_APPLIED_ANNOTATION } from '../../api/well-known-names.ts'
 import { HOME_FILES } from '../../cluster/presets/presets.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { isList, isMap, jsonAtPath, jsonEquals, jsonTextAt } from '../../std/json-value.ts'
@@ -12,7 +13,6 @@ import type { CommandSubject, ObjectReference } from '../model/subject.ts'
 import { referenceOfKind, servedKindNamed, storedObject } from '../refusals/sender.ts'
 import { autoscaledReplicas } from './workloads.ts'
 
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 const COMPARED: readonly (readonly string[])[] = [
   ['spec'],
   ['data'],
@@ -76,7 +76,7 @@ function compare(world: World, namespace: string, path: string, written: unknown
   const served = servedKindNamed(storeOf(world), jsonTextAt(written, 'kind'))
   const name = jsonTextAt(written, 'metadata', 'name')
   const object = served && referenceOfKind(served, jsonTextAt(written, 'metadata', 'namespace') || namespace, name)
-  const annotation = object && storedObject(storeOf(world), object)?.metadata.annotations?.[LAST_APPLIED]
+  const annotation = object && storedObject(storeOf(world), object)?.metadata.annotations?.[LAST_APPLIED_ANNOTATION]
   if (!object || !annotation) return []
   const applied = valueOf(annotation)
   const difference = COMPARED.map((field) =>

@@ -1,5 +1,6 @@
 /** The causes for which a workload does not survive a disruption, such as a rollout, a drain or the loss of a node. */
 
+import { HOSTNAME_LABEL, ZONE_LABEL } from '../../api/well-known-names.ts'
 import type { Millis } from '../../std/time.ts'
 
 /** A terminating Pod stops listening while requests are still sent to it. */
@@ -68,8 +69,8 @@ export interface DependsOnDns {
 export type DomainType = 'node' | 'zone'
 
 export const TOPOLOGY_KEY_OF_DOMAIN: Readonly<Record<DomainType, string>> = {
-  node: 'kubernetes.io/hostname',
-  zone: 'topology.kubernetes.io/zone',
+  node: HOSTNAME_LABEL,
+  zone: ZONE_LABEL,
 }
 
 export interface SingleReplica {

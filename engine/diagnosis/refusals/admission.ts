@@ -1,5 +1,6 @@
 /** Explains the refusals of admission plugins. Each function returns nothing if the world shows that the obstacle is gone. */
 
+import { POD_SECURITY_ENFORCE_LABEL } from '../../api/well-known-names.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects, type Store } from '../../etcd/store.ts'
 import { getOwn } from '../../std/own.ts'
@@ -26,7 +27,7 @@ export function podSecurityLink(
   const { level, checks, remedies, isWarning } = refusal
   const namespace = namespaceOfRefusal(subject)
   const labels = getObject(store, 'namespaces', namespace)?.metadata.labels ?? {}
-  const enforced = labels['pod-security.kubernetes.io/enforce']
+  const enforced = labels[POD_SECURITY_ENFORCE_LABEL]
   // Without a label, the level comes from the configuration of the API server.
   if (!isWarning && enforced !== undefined && enforced !== level) return undefined
   const label = Object.keys(labels).find(

@@ -1,5 +1,6 @@
 /** Finds the binding, the role or the ServiceAccount to change when RBAC denies a request. The authorizer decides what is allowed. */
 
+import { BOOTSTRAPPING_LABEL } from '../../api/well-known-names.ts'
 import { isAllowed } from '../../apiserver/authorizer.ts'
 import { groupsOf } from '../../apiserver/implicit-groups.ts'
 import {
@@ -41,7 +42,7 @@ interface Denial {
 }
 
 const isBuiltIn = ({ metadata }: RoleObject): boolean =>
-  metadata.labels?.['kubernetes.io/bootstrapping'] !== undefined || /^(?:system|kubeadm):/.test(metadata.name)
+  metadata.labels?.[BOOTSTRAPPING_LABEL] !== undefined || /^(?:system|kubeadm):/.test(metadata.name)
 
 const bindingReference = (binding: BindingObject): ObjectReference =>
   referenceTo(binding.metadata.namespace ? ROLE_BINDINGS : CLUSTER_ROLE_BINDINGS, binding)

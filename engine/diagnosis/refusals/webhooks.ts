@@ -2,6 +2,7 @@
 
 import type { KubeObject } from '../../api/object.ts'
 import type { ValidatingWebhook } from '../../api/types.generated.ts'
+import { SERVICE_NAME_LABEL } from '../../api/well-known-names.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { getObject, listObjects, type Store } from '../../etcd/store.ts'
 import type { Chain, Inquiry } from '../model/chain.ts'
@@ -34,7 +35,7 @@ export const configuredWebhooks = (store: Store): readonly ConfiguredWebhook[] =
 
 const hasReadyEndpoint = (store: Store, namespace: string, service: string): boolean =>
   listObjects(store, 'endpointslices.discovery.k8s.io', namespace)
-    .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === service)
+    .filter(({ metadata }) => metadata.labels?.[SERVICE_NAME_LABEL] === service)
     .some(({ endpoints }) => endpoints?.some(({ conditions }) => conditions?.ready !== false))
 
 /** Undefined if the webhook has a URL, or its Service has a ready endpoint. */

@@ -3,6 +3,7 @@
  * It diagnoses that copy again at intervals. A proposal also fails if it loses data or widens access (`harms.ts`).
  */
 
+import { HELM_HOOK_ANNOTATION } from '../../api/well-known-names.ts'
 import { run } from '../../cluster/run.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
@@ -102,7 +103,8 @@ function isUnproven(world: World, object: ObjectReference): boolean {
 /** Only Helm can run a hook as part of its release, so a trial without Helm refutes no change to one. */
 const changesHook = (world: World, proposal: Proposal): boolean =>
   proposal.some(
-    (step) => step.type === 'set' && storedObject(storeOf(world), step.target)?.metadata.annotations?.['helm.sh/hook'],
+    (step) =>
+      step.type === 'set' && storedObject(storeOf(world), step.target)?.metadata.annotations?.[HELM_HOOK_ANNOTATION],
   )
 
 /** @param isControl A cure must then last to the final checkpoint, and the first relapse ends the trial. */

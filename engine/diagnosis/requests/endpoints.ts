@@ -3,6 +3,7 @@
 import { type KubeObject, keyOf } from '../../api/object.ts'
 import { type Labels, matchesLabels, selectorOfLabels } from '../../api/selector.ts'
 import type { EndpointSlice, Pod, Service } from '../../api/types.generated.ts'
+import { POD_NAME_LABEL } from '../../api/well-known-names.ts'
 import { workloadOf } from '../../cluster/traffic/workload.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { objectsByIndex } from '../../etcd/store.ts'
@@ -100,7 +101,7 @@ const specOf = (workload: KubeObject): WorkloadSpec => (jsonAtPath(workload, 'sp
 
 /** The workloads whose Pods the Service would select. A StatefulSet's Pods also have a label with their own name. */
 function workloadsBehind(world: World, { metadata, spec }: Service): readonly KubeObject[] {
-  const { 'statefulset.kubernetes.io/pod-name': podName, ...selector } = spec.selector ?? {}
+  const { [POD_NAME_LABEL]: podName, ...selector } = spec.selector ?? {}
   return workloadsIn(world, metadata.namespace!).filter((workload) => {
     const { template, jobTemplate } = specOf(workload)
     const labels = (template ?? jobTemplate?.spec?.template)?.metadata?.labels

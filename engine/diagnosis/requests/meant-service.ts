@@ -5,6 +5,7 @@
 
 import { type Labels, matchesLabels, selectorOfLabels } from '../../api/selector.ts'
 import type { Service, ServicePort } from '../../api/types.generated.ts'
+import { APP_INSTANCE_LABEL } from '../../api/well-known-names.ts'
 import { getOwn } from '../../std/own.ts'
 import { isMisspelling } from '../../std/similar-name.ts'
 
@@ -114,7 +115,7 @@ function renamedService(question: HostQuestion, local: readonly KnownService[]):
   const stem = withoutRole(requested.name)
 
   const acceptsAnyPort = port === undefined || isDefaultPort
-  const release = getOwn(client?.labels, 'app.kubernetes.io/instance') ?? getOwn(client?.labels, 'release')
+  const release = getOwn(client?.labels, APP_INSTANCE_LABEL) ?? getOwn(client?.labels, 'release')
   // `orders-db` may not be the missing `db` if it has clients of its own, unless `orders` is the release of this client.
   const isRenamed = (service: KnownService): boolean => {
     const name = withoutRole(service.name)

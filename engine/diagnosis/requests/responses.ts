@@ -1,6 +1,7 @@
 /** Follows a request into the program that receives it, and from there to the requests that the program sends. */
 
 import type { Pod } from '../../api/types.generated.ts'
+import { POD_TEMPLATE_HASH_LABEL } from '../../api/well-known-names.ts'
 import { hasPolicies } from '../../cluster/network.ts'
 import { askProgram, type Callee, isSuccess, REFUSED, type Reply } from '../../cluster/traffic/graph/ask-program.ts'
 import {
@@ -251,7 +252,7 @@ function answerOf(walk: Walk, listener: Listener, port: number, request: HttpReq
 
 /** The replicas of one revision answer alike. */
 const revisionOf = ({ record: { pod } }: Listener): string =>
-  pod.metadata.labels?.['pod-template-hash'] ? (pod.metadata.generateName ?? pod.metadata.uid) : pod.metadata.uid
+  pod.metadata.labels?.[POD_TEMPLATE_HASH_LABEL] ? (pod.metadata.generateName ?? pod.metadata.uid) : pod.metadata.uid
 
 /** Gives the request to each server that the connections reach. Without a request, only the connections count. */
 export function deliver(walk: Walk, { reached, via, chains }: Connections, request: HttpRequest | undefined): Outcome {

@@ -2,6 +2,16 @@
 
 import type { KubeObject } from '../../api/object.ts'
 import type { Deployment, Node, Pod, Taint } from '../../api/types.generated.ts'
+import {
+  CONTROL_PLANE_NODE_ROLE,
+  DISK_PRESSURE_TAINT,
+  MEMORY_PRESSURE_TAINT,
+  NETWORK_UNAVAILABLE_TAINT,
+  NOT_READY_TAINT,
+  PID_PRESSURE_TAINT,
+  UNREACHABLE_TAINT,
+  UNSCHEDULABLE_TAINT,
+} from '../../api/well-known-names.ts'
 import type { World } from '../../cluster/world.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
@@ -14,18 +24,15 @@ import { workloadReference } from '../model/pod-owner.ts'
 import { referenceTo } from '../model/subject.ts'
 import type { RejectedPod } from './rejected-pod.ts'
 
-const CORDON = 'node.kubernetes.io/unschedulable'
-const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane'
-
 /** The taints that Kubernetes derives from the state of a node. A toleration is not the cure for them. */
 export const CONDITION_TAINTS: readonly string[] = [
-  CORDON,
-  'node.kubernetes.io/not-ready',
-  'node.kubernetes.io/unreachable',
-  'node.kubernetes.io/disk-pressure',
-  'node.kubernetes.io/memory-pressure',
-  'node.kubernetes.io/pid-pressure',
-  'node.kubernetes.io/network-unavailable',
+  UNSCHEDULABLE_TAINT,
+  NOT_READY_TAINT,
+  UNREACHABLE_TAINT,
+  DISK_PRESSURE_TAINT,
+  MEMORY_PRESSURE_TAINT,
+  PID_PRESSURE_TAINT,
+  NETWORK_UNAVAILABLE_TAINT,
 ]
 
 const taintText = ({ key, value, effect }: Taint): string => `${key}${value ? `=${value}` : ''}:${effect}`
@@ -40,7 +47,7 @@ export function nodeStateChains(inquiry: Inquiry, pod: Pod, nodes: readonly Node
   const cordoned: Node[] = []
   const unhealthy: Chain[] = []
   for (const node of nodes) {
-    const taint = untoleratedTaints(pod, node).find(({ key }) => key !== CORDON)
+    const taint = untoleratedTaints(pod, node).find(({ key }) => key !== UNSCHEDULABLE_TAINT)
     if (node.spec?.unschedulable && !taint) cordoned.push(node)
     if (!taint) continue
     const object = referenceTo('nodes', node)
@@ -73,7 +80,8 @@ export function taintLink({ world, pod }: RejectedPod, tainted: readonly Node[])
       group.nodes.push(node)
       groups.set(taintText(taint), group)
     }
-  const weightOf = (taint: Taint, nodes: readonly Node[]): number => (taint.key === CONTROL_PLANE ? 0 : nodes.length)
+  const weightOf = (taint: Taint, nodes: readonly Node[]): number =>
+    taint.key === CONTROL_PLANE_NODE_ROLE ? 0 : nodes.length
   const [widest] = [...groups.values()].sort((a, b) => weightOf(b.taint, b.nodes) - weightOf(a.taint, a.nodes))
   if (!widest) return undefined
   const { taint, nodes } = widest

@@ -2,6 +2,7 @@
 
 import { isDeleting } from '../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../api/types.generated.ts'
+import { NO_PROVISIONER, SELECTED_NODE_ANNOTATION } from '../../api/well-known-names.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { DISK_DRIVER } from '../../controllers/csi/disks.ts'
 import { listObjects } from '../../etcd/store.ts'
@@ -18,9 +19,7 @@ import { podsUsingClaim } from './pod-volumes.ts'
 import { classNameOf, closestVolumeLinks } from './volume-match.ts'
 
 const CLASSES = 'storageclasses.storage.k8s.io'
-const NO_PROVISIONER = 'kubernetes.io/no-provisioner'
 const MODELLED_PROVISIONERS = ['rancher.io/local-path', DISK_DRIVER]
-const SELECTED_NODE = 'volume.kubernetes.io/selected-node'
 const PROVISIONING_TIME = seconds(45)
 const LOCAL_PATH_PROVISIONER: ObjectReference = {
   resource: 'deployments.apps',
@@ -126,7 +125,7 @@ function obstacleLinks(world: World, claim: PersistentVolumeClaim): readonly Lin
   const storageClass = classes.find(({ metadata }) => metadata.name === classNameOf(claim))
   const isDelayed = storageClass?.volumeBindingMode === 'WaitForFirstConsumer'
   if (storageClass && storageClass.provisioner !== NO_PROVISIONER)
-    return isDelayed && !claim.metadata.annotations?.[SELECTED_NODE]
+    return isDelayed && !claim.metadata.annotations?.[SELECTED_NODE_ANNOTATION]
       ? unscheduledConsumerLinks(world, claim)
       : [provisioningLink(world, claim, storageClass)]
   if (isDelayed && !podsUsingClaim(world, claim).some((pod: Pod) => !pod.spec.nodeName))

@@ -3,6 +3,7 @@
 import { keyFor, keyOf } from '../../api/object.ts'
 import { matchesSelector } from '../../api/selector.ts'
 import type { PersistentVolume, PersistentVolumeClaim } from '../../api/types.generated.ts'
+import { BETA_STORAGE_CLASS_ANNOTATION } from '../../api/well-known-names.ts'
 import { wholeUnits } from '../../scheduler/resources.ts'
 import { fieldShows } from '../lookup/recorded-events.ts'
 import type { VolumeProperty } from '../model/causes/storage.ts'
@@ -19,7 +20,7 @@ const CLAIM_FIELDS: Readonly<Record<VolumeProperty, readonly string[]>> = {
 }
 
 export const classNameOf = ({ metadata, spec }: PersistentVolume | PersistentVolumeClaim): string =>
-  metadata.annotations?.['volume.beta.kubernetes.io/storage-class'] ?? spec?.storageClassName ?? ''
+  metadata.annotations?.[BETA_STORAGE_CLASS_ANNOTATION] ?? spec?.storageClassName ?? ''
 
 function propertyLinks(claim: PersistentVolumeClaim, volume: PersistentVolume): readonly Link[] {
   const links: Link[] = []

@@ -3,9 +3,10 @@
 import type { KubeObject, ResourceName } from '../../api/object.ts'
 import { podTemplatePathOf } from '../../api/pod-template.ts'
 import type { PodSpec, Service } from '../../api/types.generated.ts'
+import { MIRROR_POD_ANNOTATION } from '../../api/well-known-names.ts'
 import type { World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
-import { isPodReady, MIRROR } from '../../kinds/core/pod/pod-state.ts'
+import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 import { programChains } from '../applications/container.ts'
@@ -67,7 +68,7 @@ function positionOf(world: World, graph: CallGraph, resource: ResourceName, obje
 }
 
 const isControlPlanePod = ({ metadata }: KubeObject): boolean =>
-  metadata.annotations?.[MIRROR] !== undefined && metadata.labels?.tier === 'control-plane'
+  metadata.annotations?.[MIRROR_POD_ANNOTATION] !== undefined && metadata.labels?.tier === 'control-plane'
 
 /** A workload answers for its Pods, unless they do not go away. Nodes and the control plane are asked as a whole. */
 function isSubject(world: World, resource: ResourceName, object: KubeObject): boolean {

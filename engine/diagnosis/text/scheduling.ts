@@ -1,5 +1,6 @@
 /** The words for why a Pod has no node. */
 
+import { HOSTNAME_LABEL } from '../../api/well-known-names.ts'
 import type { SchedulingCause } from '../model/causes/scheduling.ts'
 import type { ObjectReference } from '../model/subject.ts'
 import { type CauseTexts, code, fullCode, named } from './cause-text.ts'
@@ -7,8 +8,6 @@ import { didYouMean, didYouMeanZh, listEn, listZh, placeOf, recreateEn, recreate
 
 const labelText = (key: string, values: readonly string[]): string =>
   code(values.length > 1 ? `${key} in (${values.join(', ')})` : [key, ...values].join('='))
-
-const HOSTNAME = 'kubernetes.io/hostname'
 
 const OLD_RULE_EN =
   ' Running Pods keep their required rule, which blocks new Pods too. After a change of the rule, replace them, for example by scaling their workload to 0 and back, which interrupts its service.'
@@ -215,11 +214,11 @@ export const SCHEDULING_TEXTS: CauseTexts<SchedulingCause> = {
     lesson: 'scheduling/where-pods-may-go',
     en: ({ key, domains, isMutual }, link) => ({
       statement: `The required Pod anti-affinity of ${named(link.object!)} rules out each ${code(key)} that has a matching Pod, and ${domains === 1 ? 'the only one that it can use has one' : `all ${domains} that it can use have one`}.`,
-      fix: `Add nodes with another value of ${code(key)}, or make ${placeOf(link)} a preferred rule${key === HOSTNAME ? '' : ' or give it a narrower topology key'}.${isMutual ? OLD_RULE_EN : ''}${recreateEn(link)}`,
+      fix: `Add nodes with another value of ${code(key)}, or make ${placeOf(link)} a preferred rule${key === HOSTNAME_LABEL ? '' : ' or give it a narrower topology key'}.${isMutual ? OLD_RULE_EN : ''}${recreateEn(link)}`,
     }),
     'zh-cn': ({ key, domains, isMutual }, link) => ({
       statement: `${named(link.object!)} 必需的 Pod 反亲和性排除了已有匹配 Pod 的每个 ${code(key)} 拓扑域，而它可用的 ${domains} 个拓扑域都已有这样的 Pod。`,
-      fix: `添加 ${code(key)} 取值不同的节点，或把 ${placeOf(link)} 改为首选规则${key === HOSTNAME ? '' : '或改用范围更小的拓扑键'}。${isMutual ? OLD_RULE_ZH : ''}${recreateZh(link)}`,
+      fix: `添加 ${code(key)} 取值不同的节点，或把 ${placeOf(link)} 改为首选规则${key === HOSTNAME_LABEL ? '' : '或改用范围更小的拓扑键'}。${isMutual ? OLD_RULE_ZH : ''}${recreateZh(link)}`,
     }),
   },
   'anti-affinity-blocks-rollout': {

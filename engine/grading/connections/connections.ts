@@ -3,8 +3,10 @@
  * that the task requires and allows. The policies of the other end play no part, and neither does enforcement, which
  * `reach` tests.
  */
+
 import { type Labels, selectorOf, selectorOfLabels, selectorText } from '../../api/selector.ts'
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, PolicyType } from '../../api/types.generated.ts'
+import { NAMESPACE_NAME_LABEL } from '../../api/well-known-names.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { allowingRuleIndex, type NewConnection, selectsPod } from '../../node/network/network-policy.ts'
@@ -12,7 +14,7 @@ import type { Packet } from '../../node/network/packet.ts'
 import type { Connections, ConnectionsCheck } from '../exercise.ts'
 import type { CheckFailure } from '../grade.ts'
 import { failingPaths } from '../selection.ts'
-import { type Distinctions, type End, existingPodEnds, NAME_LABEL, possibleEnds } from './ends.ts'
+import { type Distinctions, type End, existingPodEnds, possibleEnds } from './ends.ts'
 import { includesPeer, includesPort, type Port, portRangeOf, sharesLabel, writtenSelector } from './traffic.ts'
 
 const PROTOCOLS = ['TCP', 'UDP', 'SCTP']
@@ -75,7 +77,7 @@ function peerDistinctions({ rules, allowed, pods }: Comparison): Distinctions {
     ],
     namespaceSelectors: [
       ...peers.map(({ namespaceSelector }) => selectorOf(namespaceSelector) ?? []),
-      ...namespaces.map((name) => selectorOfLabels({ [NAME_LABEL]: name })),
+      ...namespaces.map((name) => selectorOfLabels({ [NAMESPACE_NAME_LABEL]: name })),
     ],
     cidrs: blocks.flatMap(({ cidr, except = [] }) => (cidr === undefined ? [] : [cidr, ...except])),
   }

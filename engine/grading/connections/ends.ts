@@ -4,8 +4,10 @@
  *
  * Left out: IPv6, because clusters are single-stack.
  */
+
 import { type Labels, type Selector, selectorOfLabels } from '../../api/selector.ts'
 import type { Pod, Service } from '../../api/types.generated.ts'
+import { NAMESPACE_NAME_LABEL } from '../../api/well-known-names.ts'
 import { listObjects, type Store } from '../../etcd/store.ts'
 import { contains, formatIpv4, lastOf, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
 import { getOwn } from '../../std/own.ts'
@@ -27,15 +29,16 @@ export interface Distinctions {
   readonly cidrs: readonly string[]
 }
 
-export const NAME_LABEL = 'kubernetes.io/metadata.name'
-
 const MAX_ENDS = 20_000
 const DEFAULT_POD_ADDRESS = '10.244.0.0'
 /** From a range that is reserved for documentation. It is tried first, because it reads better than 0.0.0.0. */
 const EXTERNAL_ADDRESS = '203.0.113.1'
 
 const namespaceLabelsIn = (store: Store): readonly Labels[] =>
-  listObjects(store, 'namespaces').map(({ metadata }) => ({ ...metadata.labels, [NAME_LABEL]: metadata.name }))
+  listObjects(store, 'namespaces').map(({ metadata }) => ({
+    ...metadata.labels,
+    [NAMESPACE_NAME_LABEL]: metadata.name,
+  }))
 
 /** Policies see a Pod on the host's network only as the address of its node. */
 export function existingPodEnds(store: Store): readonly End[] {
@@ -46,17 +49,17 @@ export function existingPodEnds(store: Store): readonly End[] {
       kind: 'pod',
       address: pod.status?.podIP ?? DEFAULT_POD_ADDRESS,
       pod,
-      namespaceLabels: namespaces.find((labels) => labels[NAME_LABEL] === pod.metadata.namespace) ?? {},
+      namespaceLabels: namespaces.find((labels) => labels[NAMESPACE_NAME_LABEL] === pod.metadata.namespace) ?? {},
     }))
 }
 
 /** A label of an existing namespace is a usual way to name it, so no new namespace has that label. */
 function newNamespaces(existing: readonly Labels[], selectors: readonly Selector[]): readonly Labels[] | undefined {
-  const byName = selectorOfLabels({ [NAME_LABEL]: 'default' })
+  const byName = selectorOfLabels({ [NAMESPACE_NAME_LABEL]: 'default' })
   return distinctLabelSets([byName, ...selectors], (key, named) => {
     const taken = existing.flatMap((labels) => getOwn(labels, key) ?? [])
     const values = [unusedValue([...named, ...taken]), ...named.filter((value) => !taken.includes(value))]
-    return key === NAME_LABEL ? values : [undefined, ...values]
+    return key === NAMESPACE_NAME_LABEL ? values : [undefined, ...values]
   })
 }
 
@@ -83,7 +86,7 @@ function exampleAddresses(store: Store, pods: readonly End[], cidrs: readonly st
 
 /** A new Pod names its ports as the Pods do with which it shares a label, or else as any Pod does. */
 function newPodEnd(end: Required<Omit<End, 'pod'>>, labels: Labels, existing: readonly End[]): End {
-  const pod = { metadata: { name: '', namespace: end.namespaceLabels[NAME_LABEL], labels } } as Pod
+  const pod = { metadata: { name: '', namespace: end.namespaceLabels[NAMESPACE_NAME_LABEL], labels } } as Pod
   const similar = existing.filter((other) => sharesLabel({ ...end, pod }, other))
   const containers = (similar.length > 0 ? similar : existing).flatMap((other) => other.pod!.spec.containers)
   return { ...end, pod: { ...pod, spec: { ...pod.spec, containers } } }

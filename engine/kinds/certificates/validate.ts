@@ -4,11 +4,13 @@
  * Upstream: pkg/apis/certificates/validation/validation.go
  * Left out: validating `spec.request` beyond its PEM header.
  */
+
 import type { FieldError } from '../../api/field-error.ts'
 import type { CertificateSigningRequest, CertificateSigningRequestSpec } from '../../api/types.generated.ts'
 import { all, type Check, each, ifSet, itemsOf, must, NO_ERRORS, oneOf } from '../../api/validate/check.ts'
 import { duplicate, forbidden, invalid, required } from '../../api/validate/field-errors.ts'
 import { dnsSubdomain } from '../../api/validate/formats.ts'
+import { LEGACY_UNKNOWN_SIGNER } from '../../api/well-known-names.ts'
 import { textOfBase64 } from '../../std/base64.ts'
 
 const USAGES = [
@@ -58,7 +60,7 @@ const validateUsages: Check<CertificateSigningRequestSpec> = ({ usages: list }, 
 
 function validateSignerName(name: string, path: string): readonly FieldError[] {
   if (name === '') return [required(path)]
-  if (name === 'kubernetes.io/legacy-unknown')
+  if (name === LEGACY_UNKNOWN_SIGNER)
     return [invalid(path, name, 'the legacy signerName is not allowed via this API version')]
   const [domain = '', label = '', ...more] = name.split('/')
   if (more.length > 0 || !name.includes('/'))

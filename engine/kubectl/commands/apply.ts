@@ -6,6 +6,7 @@
  */
 
 import { kindOfObject } from '../../api/schema-table.ts'
+import { LAST_APPLIED_ANNOTATION } from '../../api/well-known-names.ts'
 import { goJsonOf } from '../../std/go-value.ts'
 import { parsePlainJson } from '../../std/json.ts'
 import {
@@ -60,23 +61,23 @@ import { deleteOptionsOf } from './apply/delete-options.ts'
 import { editLastApplied, setLastApplied, viewLastApplied } from './apply/last-applied.ts'
 import { migrateToServerSideApply } from './apply/migration.ts'
 import { kindsToPrune, prune, type Visited } from './apply/prune.ts'
-import { fieldValidationOf, LAST_APPLIED, managerOf, VALIDATE_FLAG } from './create/generator.ts'
+import { fieldValidationOf, managerOf, VALIDATE_FLAG } from './create/generator.ts'
 
 /** Returns the object without its last-applied-configuration annotation. */
 export function withoutLastApplied(object: JsonObject): JsonObject {
   const metadata = isMap(object.metadata) ? object.metadata : {}
-  const annotations = isMap(metadata.annotations) ? withoutKey(metadata.annotations, LAST_APPLIED) : {}
+  const annotations = isMap(metadata.annotations) ? withoutKey(metadata.annotations, LAST_APPLIED_ANNOTATION) : {}
   return { ...object, metadata: { ...metadata, annotations } }
 }
 
 /** Returns the manifest with the last-applied-configuration annotation that the next apply compares against. */
 export function withAppliedConfiguration(object: JsonObject): JsonObject {
   const bare = withoutLastApplied(object)
-  return withJsonAtPath(bare, ['metadata', 'annotations', LAST_APPLIED], `${goJsonOf(bare)}\n`) as JsonObject
+  return withJsonAtPath(bare, ['metadata', 'annotations', LAST_APPLIED_ANNOTATION], `${goJsonOf(bare)}\n`) as JsonObject
 }
 
 export function lastAppliedOf(object: JsonObject): JsonObject | undefined {
-  const text = jsonAtPath(object, 'metadata', 'annotations', LAST_APPLIED)
+  const text = jsonAtPath(object, 'metadata', 'annotations', LAST_APPLIED_ANNOTATION)
   if (typeof text !== 'string') return undefined
   const parsed = parsePlainJson(text)
   return isMap(parsed) ? parsed : undefined

@@ -6,6 +6,7 @@
  */
 
 import { inServerFieldOrder } from '../../api/typed.ts'
+import { CLUSTER_SERVICE_NAME_LABEL } from '../../api/well-known-names.ts'
 import type { JsonObject } from '../../std/json-value.ts'
 import { getOwn } from '../../std/own.ts'
 import type { HttpResponse } from '../client.ts'
@@ -55,7 +56,7 @@ function showServices(invocation: Invocation): KubectlError | undefined {
   for (const { object } of found.targets)
     writeStdout(
       session,
-      `${textAt(object, 'metadata', 'labels', 'kubernetes.io/name') || textAt(object, 'metadata', 'name')} is running at ${serviceUrl(object, connection.server)}\n`,
+      `${textAt(object, 'metadata', 'labels', CLUSTER_SERVICE_NAME_LABEL) || textAt(object, 'metadata', 'name')} is running at ${serviceUrl(object, connection.server)}\n`,
     )
   return undefined
 }

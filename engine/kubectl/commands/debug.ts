@@ -5,6 +5,7 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/debug
  */
 
+import { APP_MANAGED_BY_LABEL } from '../../api/well-known-names.ts'
 import { randomSuffix } from '../../std/draw.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { type JsonObject, jsonAtPath, withoutKey } from '../../std/json-value.ts'
@@ -292,7 +293,7 @@ function debugNode(options: DebugOptions, { name: node }: Target): CommandResult
   const pod = {
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata: { name, labels: { 'app.kubernetes.io/managed-by': 'kubectl-debug' } },
+    metadata: { name, labels: { [APP_MANAGED_BY_LABEL]: 'kubectl-debug' } },
     spec: {
       containers: [debugContainer],
       nodeName: node,

@@ -3,6 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/drain/filters.go
  */
+import { MIRROR_POD_ANNOTATION } from '../../api/well-known-names.ts'
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
 import { isList, type JsonObject, jsonAtPath, jsonTextAt } from '../../std/json-value.ts'
 import type { Invocation } from '../command.ts'
@@ -53,8 +54,7 @@ function filterPod(invocation: Invocation, pod: JsonObject): PodDeleteStatus {
   if (deleted && flags.number('skip-wait-for-delete-timeout') > 0) return { shouldDelete: false }
   const owner = controllerOf(pod)
   if (owner?.kind === 'DaemonSet' && !isFinished(pod)) return daemonSetFilter(invocation, pod, owner)
-  if (jsonAtPath(pod, 'metadata', 'annotations', 'kubernetes.io/config.mirror') !== undefined)
-    return { shouldDelete: false }
+  if (jsonAtPath(pod, 'metadata', 'annotations', MIRROR_POD_ANNOTATION) !== undefined) return { shouldDelete: false }
   const local = hasEmptyDir(pod) && !isFinished(pod)
   if (local && !flags.on('delete-emptydir-data'))
     return {

@@ -7,6 +7,7 @@
  * Left out: the panic in v1.36.3 when the server rejects one of several objects. The error is printed instead.
  */
 
+import { RBAC_AUTOUPDATE_ANNOTATION } from '../../api/well-known-names.ts'
 import { goValue } from '../../std/go-value.ts'
 import { type JsonObject, type JsonValue, jsonEquals, withoutKey } from '../../std/json-value.ts'
 import { getOwn } from '../../std/own.ts'
@@ -129,15 +130,13 @@ function mergeAggregationRule(role: JsonObject, { expected, existing, removesExt
   return { ...role, aggregationRule: { [SELECTORS]: removesExtra ? requested : [...granted, ...missing] } }
 }
 
-const AUTOUPDATE = 'rbac.authorization.kubernetes.io/autoupdate'
-
 function buildResult(
   { existing }: ReconcileOptions,
   object: JsonObject,
   missing: readonly string[],
   extra: readonly string[],
 ): ReconcileResult {
-  const isProtected = mapAt(existing, 'metadata', 'annotations')[AUTOUPDATE] === 'false'
+  const isProtected = mapAt(existing, 'metadata', 'annotations')[RBAC_AUTOUPDATE_ANNOTATION] === 'false'
   return { operation: jsonEquals(object, existing) ? 'none' : 'update', object, isProtected, missing, extra }
 }
 
@@ -238,7 +237,7 @@ function applyResult(
 
 const REMOVE_EXTRA_FLAGS = { rules: 'remove-extra-permissions', subjects: 'remove-extra-subjects' } as const
 
-const CAVEAT = `, but object opted out (${AUTOUPDATE}: false)`
+const CAVEAT = `, but object opted out (${RBAC_AUTOUPDATE_ANNOTATION}: false)`
 
 const formatSection = (head: string, items: readonly string[]): readonly string[] =>
   items.length > 0 ? [`${head}:`, ...items.map((item) => `\t${item}`)] : []

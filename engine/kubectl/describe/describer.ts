@@ -2,7 +2,7 @@
  * The interface of a describer, which turns an object and related API data into text, and the lookup of an object's
  * Events.
  */
-import { MIRROR } from '../../kinds/core/pod/pod-state.ts'
+import { MIRROR_POD_ANNOTATION } from '../../api/well-known-names.ts'
 import { isList, type JsonObject, jsonAtPath } from '../../std/json-value.ts'
 import type { Millis } from '../../std/time.ts'
 import { isKubectlError, type KubectlError } from '../errors.ts'
@@ -32,7 +32,7 @@ function eventSelector(object: JsonObject, withKind: boolean): string {
     `involvedObject.name=${String(jsonAtPath(metadata, 'name'))}`,
     `involvedObject.namespace=${String(jsonAtPath(metadata, 'namespace') ?? '')}`,
     ...(withKind ? [`involvedObject.kind=${String(object.kind)}`] : []),
-    `involvedObject.uid=${String(jsonAtPath(metadata, 'annotations', MIRROR) ?? jsonAtPath(metadata, 'uid') ?? '')}`,
+    `involvedObject.uid=${String(jsonAtPath(metadata, 'annotations', MIRROR_POD_ANNOTATION) ?? jsonAtPath(metadata, 'uid') ?? '')}`,
   ]
   return parts.join(',')
 }

@@ -6,6 +6,7 @@
  */
 
 import { type LabelSelector, selectorOf, selectorText } from '../../api/selector.ts'
+import { LAST_APPLIED_ANNOTATION } from '../../api/well-known-names.ts'
 import { byteLength } from '../../std/byte-length.ts'
 import { humanDuration } from '../../std/human-duration.ts'
 import { isMap, type JsonObject, jsonAtPath, sortedKeysOf } from '../../std/json-value.ts'
@@ -58,7 +59,6 @@ export function labelLines(title: string, labels: unknown): string {
   return `${title}:${keys.map((key) => `\t${key}=${String(getOwn(map, key))}\n`).join('')}`
 }
 
-const SKIPPED_ANNOTATION = 'kubectl.kubernetes.io/last-applied-configuration'
 const MAX_ANNOTATION_LENGTH = 140
 
 const truncate = (text: string, length: number): string =>
@@ -76,7 +76,7 @@ function annotationLines(key: string, raw: string): string {
 
 export function annotationsText(title: string, annotations: unknown): string {
   const map = isMap(annotations) ? annotations : {}
-  const keys = sortedKeysOf(map).filter((key) => key !== SKIPPED_ANNOTATION)
+  const keys = sortedKeysOf(map).filter((key) => key !== LAST_APPLIED_ANNOTATION)
   if (keys.length === 0) return `${title}:\t<none>\n`
   return `${title}:${keys.map((key) => `\t${annotationLines(key, String(map[key]))}`).join('')}`
 }

@@ -3,6 +3,7 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/types/kustomization.go (buildMetadata), api/resource/origin.go
  */
+import { APP_MANAGED_BY_LABEL, LOCAL_CONFIG_ANNOTATION } from '../../api/well-known-names.ts'
 import { isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../std/json-value.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import type { Resource } from './resource.ts'
@@ -29,12 +30,12 @@ export function withBuildMetadata(
       : { ...object, metadata: withoutKey(object.metadata as JsonObject, 'annotations') }
   return (
     options.includes('managedByLabel')
-      ? withJsonAtPath(withOrigin, ['metadata', 'labels', 'app.kubernetes.io/managed-by'], 'kustomize-v5.8.1')
+      ? withJsonAtPath(withOrigin, ['metadata', 'labels', APP_MANAGED_BY_LABEL], 'kustomize-v5.8.1')
       : withOrigin
   ) as JsonObject
 }
 
-const LOCAL_CONFIG = ['metadata', 'annotations', 'config.kubernetes.io/local-config']
+const LOCAL_CONFIG = ['metadata', 'annotations', LOCAL_CONFIG_ANNOTATION]
 
 /** Resources annotated as local configuration are not printed. */
 export const isLocalConfig = ({ object }: Resource): boolean =>

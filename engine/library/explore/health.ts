@@ -1,6 +1,8 @@
 /** Judges the fault-free run, which has no other run to be compared with: deletions finish, and Pods start. */
+
 import { controllerOf, isDeleting, type KubeObject, keyFor, keyOf, type ResourceName } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
+import { PV_PROTECTION_FINALIZER, PVC_PROTECTION_FINALIZER } from '../../api/well-known-names.ts'
 import { machineOf, storeOf, type World } from '../../cluster/world.ts'
 import { explainPods, statusesOf } from '../../diagnosis/readiness/pod-problems.ts'
 import { changesByListing, getObject, listObjects, type Store } from '../../etcd/store.ts'
@@ -12,7 +14,7 @@ import type { HealthChecks } from './types.ts'
 import { isRemoval, type ObservedWrite, type Problem } from './writes.ts'
 
 /** These keep an object for as long as it is in use, by design. */
-const PROTECTIONS: readonly string[] = ['kubernetes.io/pvc-protection', 'kubernetes.io/pv-protection']
+const PROTECTIONS: readonly string[] = [PVC_PROTECTION_FINALIZER, PV_PROTECTION_FINALIZER]
 
 const isBuiltInFinalizer = (name: string): boolean =>
   [...PROTECTIONS, 'foregroundDeletion', 'orphan'].includes(name) ||

@@ -1,6 +1,12 @@
 /** The built-in masks: replaces or removes what legitimately differs between two runs, such as UIDs and node names. */
+
 import { type KubeObject, keyOf, type ResourceName } from '../../api/object.ts'
 import { servedKind } from '../../api/schema-table.ts'
+import {
+  BOUND_BY_CONTROLLER_ANNOTATION,
+  REVISION_ANNOTATION,
+  SELECTED_NODE_ANNOTATION,
+} from '../../api/well-known-names.ts'
 import { listObjects, type Store } from '../../etcd/store.ts'
 import { isRecord } from '../../std/json-value.ts'
 import type { KubernetesObject } from '../resource-types.ts'
@@ -16,8 +22,8 @@ const VOLATILE: readonly string[] = [
 /** What the cluster allocates or counts for a built-in kind. */
 const ALLOCATED: readonly string[] = [
   ...['nodeName', 'nodePort', 'healthCheckNodePort', 'nodeAffinity'],
-  ...['deployment.kubernetes.io/revision', 'deprecated.daemonset.template.generation'],
-  ...['volume.kubernetes.io/selected-node', 'pv.kubernetes.io/bound-by-controller'],
+  ...[REVISION_ANNOTATION, 'deprecated.daemonset.template.generation'],
+  ...[SELECTED_NODE_ANNOTATION, BOUND_BY_CONTROLLER_ANNOTATION],
 ]
 
 const BUILT_IN_STATUS: readonly string[] = ['phase', 'readyReplicas', 'numberReady', 'succeeded']

@@ -4,8 +4,10 @@
  * Upstream: cmd/kube-controller-manager, pkg/controller, staging/src/k8s.io/client-go/util/workqueue
  * Left out: latencies; secondary workqueues.
  */
+
 import type { KubeObject } from '../../api/object.ts'
 import type { EndpointSlice, Node } from '../../api/types.generated.ts'
+import { SERVICE_NAME_LABEL, SLICE_MANAGED_BY_LABEL } from '../../api/well-known-names.ts'
 import { zoneName } from '../../scheduler/cache/node-tree.ts'
 import type { ObjectLister } from './api-server.ts'
 import { byLabel, counter, gauge, type MetricFamily } from './prometheus.ts'
@@ -105,12 +107,10 @@ const CONTROLLED = 'endpointslice-controller.k8s.io'
 const MAX_ENDPOINTS_PER_SLICE = 100
 
 function sliceMetrics(slices: readonly EndpointSlice[]): readonly MetricFamily[] {
-  const managed = slices.filter(
-    ({ metadata }) => metadata?.labels?.['endpointslice.kubernetes.io/managed-by'] === CONTROLLED,
-  )
+  const managed = slices.filter(({ metadata }) => metadata?.labels?.[SLICE_MANAGED_BY_LABEL] === CONTROLLED)
   const counts = new Map<string, number>()
   for (const { metadata, endpoints } of managed) {
-    const service = `${metadata!.namespace}/${metadata!.labels!['kubernetes.io/service-name']}`
+    const service = `${metadata!.namespace}/${metadata!.labels![SERVICE_NAME_LABEL]}`
     counts.set(service, (counts.get(service) ?? 0) + (endpoints?.length ?? 0))
   }
   const desiredSlices = [...counts.values()].reduce(

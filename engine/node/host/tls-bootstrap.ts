@@ -4,7 +4,9 @@
  *
  * Upstream: pkg/kubelet/certificate/bootstrap
  */
+
 import type { CertificateSigningRequest } from '../../api/types.generated.ts'
+import { KUBELET_CLIENT_SIGNER } from '../../api/well-known-names.ts'
 import { withTextFile } from '../../images/file-tree.ts'
 import { base64OfText, textOfBase64, utf8Bytes } from '../../std/base64.ts'
 import { certificateRequestText, pemText } from '../../std/certificate.ts'
@@ -39,7 +41,7 @@ const buildCsr = (node: string) => ({
     request: base64OfText(
       certificateRequestText({ commonName: `system:node:${node}`, organization: 'system:nodes', key: keyOf(node) }),
     ),
-    signerName: 'kubernetes.io/kube-apiserver-client-kubelet',
+    signerName: KUBELET_CLIENT_SIGNER,
     usages: ['digital signature', 'client auth'],
   },
 })

@@ -4,7 +4,9 @@
  * Upstream: cmd/kubeadm/app/phases/addons
  * Left out: migrating an edited Corefile to a new version of CoreDNS.
  */
+
 import type { Draft } from '../../api/object.ts'
+import { HOSTNAME_LABEL, OS_LABEL } from '../../api/well-known-names.ts'
 import { COREDNS_POLICY } from '../../apiserver/bootstrap/coredns-policy.ts'
 import { type JsonObject, withJsonAtPath } from '../../std/json-value.ts'
 import { formatYaml } from '../../std/yaml.ts'
@@ -44,7 +46,7 @@ const ANTI_AFFINITY: Draft = {
         weight: 100,
         podAffinityTerm: {
           labelSelector: { matchExpressions: [{ key: 'k8s-app', operator: 'In', values: [LABELS['k8s-app']] }] },
-          topologyKey: 'kubernetes.io/hostname',
+          topologyKey: HOSTNAME_LABEL,
         },
       },
     ],
@@ -136,7 +138,7 @@ const proxyPod = (image: string): Draft => ({
     },
   ],
   hostNetwork: true,
-  nodeSelector: { 'kubernetes.io/os': 'linux' },
+  nodeSelector: { [OS_LABEL]: 'linux' },
   priorityClassName: 'system-node-critical',
   serviceAccountName: PROXY,
   tolerations: [{ operator: 'Exists' }],

@@ -3,6 +3,7 @@
  *
  * Upstream: cmd/kubeadm/app/phases/{certs,kubeconfig,markcontrolplane}, cmd/kubeadm/app/util/apiclient/wait.go
  */
+import { CONTROL_PLANE_NODE_ROLE, EXCLUDE_FROM_BALANCERS_LABEL } from '../../api/well-known-names.ts'
 import { SERVER_PORT } from '../../apiserver/address.ts'
 import { isFetchFailure } from '../../images/program.ts'
 import { formatDuration } from '../../std/duration.ts'
@@ -113,9 +114,6 @@ export const waitControlPlaneSteps: readonly Step[] = [
   ...['kube-scheduler', 'kube-controller-manager', 'kube-apiserver'].map(waitForComponent),
 ]
 
-const ROLE = 'node-role.kubernetes.io/control-plane'
-const EXCLUDED = 'node.kubernetes.io/exclude-from-external-load-balancers'
-
 interface NodeLike {
   readonly spec?: { readonly taints?: readonly { readonly key: string }[] }
 }
@@ -125,12 +123,16 @@ export const markControlPlane: Step = (ctx): StepResult => {
   const path = `/api/v1/nodes/${machineName(ctx)}`
   const { code, body } = callAsAdmin(ctx, ['GET', path])
   if (code !== 200) return { duration: seconds(0.5), retry: true }
-  const added = configuredTaints(ctx) ?? [{ key: ROLE, effect: 'NoSchedule' }]
+  const added = configuredTaints(ctx) ?? [{ key: CONTROL_PLANE_NODE_ROLE, effect: 'NoSchedule' }]
   const others = ((body as NodeLike).spec?.taints ?? []).filter(({ key }) => !added.some((taint) => taint.key === key))
   const taints = [...others, ...added]
-  callAsAdmin(ctx, ['PATCH', path, { metadata: { labels: { [ROLE]: '', [EXCLUDED]: '' } }, spec: { taints } }])
+  callAsAdmin(ctx, [
+    'PATCH',
+    path,
+    { metadata: { labels: { [CONTROL_PLANE_NODE_ROLE]: '', [EXCLUDE_FROM_BALANCERS_LABEL]: '' } }, spec: { taints } },
+  ])
   const marking = `[mark-control-plane] Marking the node ${machineName(ctx)} as control-plane by adding the`
   const texts = added.map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`)
   const tainted = texts.length > 0 ? `${marking} taints [${texts.join(' ')}]\n` : ''
-  return { out: `${marking} labels: [${ROLE} ${EXCLUDED}]\n${tainted}` }
+  return { out: `${marking} labels: [${CONTROL_PLANE_NODE_ROLE} ${EXCLUDE_FROM_BALANCERS_LABEL}]\n${tainted}` }
 }

@@ -4,7 +4,9 @@
  *
  * Upstream: cmd/kubeadm/app/phases/addons/dns/manifests.go
  */
+
 import type { Draft } from '../../api/object.ts'
+import { CLUSTER_SERVICE_NAME_LABEL, CONTROL_PLANE_NODE_ROLE, OS_LABEL } from '../../api/well-known-names.ts'
 
 const NAMESPACE = 'kube-system'
 export const LABELS = { 'k8s-app': 'kube-dns' }
@@ -49,7 +51,7 @@ const service: Draft = {
   metadata: {
     name: 'kube-dns',
     namespace: NAMESPACE,
-    labels: { ...LABELS, 'kubernetes.io/cluster-service': 'true', 'kubernetes.io/name': 'CoreDNS' },
+    labels: { ...LABELS, 'kubernetes.io/cluster-service': 'true', [CLUSTER_SERVICE_NAME_LABEL]: 'CoreDNS' },
     annotations: { 'prometheus.io/port': '9153', 'prometheus.io/scrape': 'true' },
   },
   spec: {
@@ -104,10 +106,10 @@ export const deployment: Draft = {
         priorityClassName: 'system-cluster-critical',
         serviceAccountName: 'coredns',
         dnsPolicy: 'Default',
-        nodeSelector: { 'kubernetes.io/os': 'linux' },
+        nodeSelector: { [OS_LABEL]: 'linux' },
         tolerations: [
           { key: 'CriticalAddonsOnly', operator: 'Exists' },
-          { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' },
+          { key: CONTROL_PLANE_NODE_ROLE, effect: 'NoSchedule' },
         ],
         containers: [container],
         volumes: [

@@ -4,7 +4,9 @@
  *
  * Upstream: cmd/kubeadm/app/phases/etcd/local.go, cmd/kubeadm/app/util/etcd
  */
+
 import type { Pod } from '../../api/types.generated.ts'
+import { ETCD_CLIENT_URLS_ANNOTATION } from '../../api/well-known-names.ts'
 import { isFetchFailure } from '../../images/program.ts'
 import { minutes, seconds } from '../../std/time.ts'
 import { localNodeOf } from './control-plane.ts'
@@ -25,11 +27,9 @@ interface MemberResponse {
   readonly error?: string
 }
 
-const URLS = 'kubeadm.kubernetes.io/etcd.advertise-client-urls'
-
 /** `https://172.18.0.3:2379` */
 const endpointsOf = (pods: readonly Pod[]): readonly string[] =>
-  pods.flatMap(({ metadata }) => metadata.annotations?.[URLS] ?? [])
+  pods.flatMap(({ metadata }) => metadata.annotations?.[ETCD_CLIENT_URLS_ANNOTATION] ?? [])
 
 function callEndpoint(ctx: KubeadmContext, endpoint: string, path: string, body: object): MemberResponse | undefined {
   const authority = endpoint.replace('https://', '')

@@ -4,6 +4,7 @@
  * Upstream: cmd/kubeadm/app/phases/{controlplane,etcd}, cmd/kubeadm/app/util/staticpod
  */
 
+import { ETCD_CLIENT_URLS_ANNOTATION } from '../../api/well-known-names.ts'
 import type { JsonValue } from '../../std/json-value.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import {
@@ -123,7 +124,7 @@ function etcd(node: ControlPlaneNode, peers: readonly ControlPlaneNode[], option
   return {
     name: 'etcd',
     image: imageOf(options, 'etcd'),
-    annotations: { 'kubeadm.kubernetes.io/etcd.advertise-client-urls': client },
+    annotations: { [ETCD_CLIENT_URLS_ANNOTATION]: client },
     flags: {
       'advertise-client-urls': client,
       ...tlsFlags('', 'server'),

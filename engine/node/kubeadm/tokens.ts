@@ -3,7 +3,9 @@
  *
  * Upstream: cmd/kubeadm/app/cmd/token.go, cmd/kubeadm/app/phases/bootstraptoken/node/token.go
  */
+
 import type { Secret } from '../../api/types.generated.ts'
+import { BOOTSTRAP_TOKEN_SECRET_TYPE } from '../../api/well-known-names.ts'
 import { derivedSecret, isBootstrapToken, TOKEN_ALPHABET, tokenField } from '../../kinds/core/secret/bootstrap-token.ts'
 import { base64OfText } from '../../std/base64.ts'
 import { publicKeyIn } from '../../std/certificate.ts'
@@ -83,7 +85,7 @@ export const createToken = (ctx: KubeadmContext, spec: TokenSpec): StepResult =>
       apiVersion: 'v1',
       kind: 'Secret',
       metadata: { name: `bootstrap-token-${id}`, namespace: 'kube-system' },
-      type: 'bootstrap.kubernetes.io/token',
+      type: BOOTSTRAP_TOKEN_SECRET_TYPE,
       data: dataOf(spec, ctx.now),
     },
   ])

@@ -1,8 +1,9 @@
 /** A test fixture: two machines with a client Pod, web Pods and Services. */
+import { SERVICE_NAME_LABEL } from '../../api/well-known-names.ts'
 import { drawForSeed } from '../../std/draw.ts'
 import { emptySorted } from '../../std/sorted.ts'
 import { iptablesRules } from '../proxy/iptables.ts'
-import { type EndpointSlice, SERVICE_NAME_LABEL, type Service } from '../proxy/objects.ts'
+import { type EndpointSlice, type Service } from '../proxy/objects.ts'
 import {
   type FlannelLeases,
   type FlannelNode,

@@ -5,9 +5,10 @@
  * Upstream: pkg/proxy/healthcheck/service_health.go
  * Left out: an unhealthy proxy (serviceProxyHealthy is always true), and the port in the output of `ss` and `netstat`.
  */
+import { SERVICE_NAME_LABEL } from '../../api/well-known-names.ts'
 import type { HttpResponse } from '../../std/http.ts'
 import { endpointsOf, usableEndpoints } from './endpoints.ts'
-import { type ProxyNode, type ProxyView, SERVICE_NAME_LABEL } from './objects.ts'
+import { type ProxyNode, type ProxyView } from './objects.ts'
 import { servicePorts } from './service-port.ts'
 
 export function localEndpointCount({ services, endpointSlices }: ProxyView, key: string, node: ProxyNode): number {

@@ -61,8 +61,6 @@ export interface EndpointSlice extends KubeObject {
   readonly endpoints?: readonly SliceEndpoint[] | null
 }
 
-export const SERVICE_NAME_LABEL = 'kubernetes.io/service-name'
-
 /** kube-proxy's informer cache. The lists are compared by identity. */
 export interface ProxyView {
   readonly services: readonly Service[]

@@ -1,7 +1,8 @@
 /** Finds a Service's EndpointSlices by their service-name label. */
+import { SERVICE_NAME_LABEL } from '../../api/well-known-names.ts'
 import { weakCache } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
-import { type EndpointSlice, SERVICE_NAME_LABEL, type Service } from './objects.ts'
+import { type EndpointSlice, type Service } from './objects.ts'
 
 const NONE: readonly EndpointSlice[] = []
 

@@ -4,16 +4,18 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/nodeunschedulable
  */
+
 import type { Pod, Taint } from '../../api/types.generated.ts'
+import { UNSCHEDULABLE_TAINT } from '../../api/well-known-names.ts'
 import type { Plugin } from '../plugin.ts'
 import { unresolvable } from '../status.ts'
 import { isTolerated } from '../tolerations.ts'
 
 const CORDONED = unresolvable('node(s) were unschedulable')
 
-const UNSCHEDULABLE_TAINT: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }
+const CORDON: Taint = { key: UNSCHEDULABLE_TAINT, effect: 'NoSchedule' }
 
-const toleratesUnschedulable = ({ spec }: Pod): boolean => isTolerated(UNSCHEDULABLE_TAINT, spec.tolerations)
+const toleratesUnschedulable = ({ spec }: Pod): boolean => isTolerated(CORDON, spec.tolerations)
 
 export const nodeUnschedulable: Plugin = {
   name: 'NodeUnschedulable',

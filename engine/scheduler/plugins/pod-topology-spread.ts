@@ -7,6 +7,7 @@
  */
 
 import type { Pod, TopologySpreadConstraint } from '../../api/types.generated.ts'
+import { HOSTNAME_LABEL } from '../../api/well-known-names.ts'
 import { boundedWeakCache } from '../../std/cache.ts'
 import { type Domains, domainsOf, NO_DOMAIN } from '../cache/domains.ts'
 import type { PodCounts } from '../cache/pod-counts.ts'
@@ -15,7 +16,6 @@ import { type ByCount, type Cluster, type Handle, MAX_NODE_SCORE, type Plugin, t
 import {
   type Constraint,
   defaultConstraints,
-  HOSTNAME,
   hasLabels,
   type Mode,
   ownConstraints,
@@ -94,7 +94,7 @@ function softConstraintOf(
 ): SoftConstraint {
   const { topologyKey, nodeMatcher, podMatcher, maxSkew } = constraint
   const selectorCounts = podCounter(podMatcher)
-  const ownDomain = topologyKey === HOSTNAME
+  const ownDomain = topologyKey === HOSTNAME_LABEL
   const domainCount = ownDomain ? feasible.length - ignored.size : countDomains(domains, feasible, ignored)
   return {
     allowance: maxSkew - 1,
@@ -156,7 +156,7 @@ function byCount({ activeConstraints, everyLabelNeeded }: PreScoreState): ByCoun
   const [only] = activeConstraints
   if (!only || activeConstraints.length > 1 || everyLabelNeeded) return undefined
   const { constraint, domains } = only
-  if (constraint.topologyKey !== HOSTNAME || domains.incomplete) return undefined
+  if (constraint.topologyKey !== HOSTNAME_LABEL || domains.incomplete) return undefined
   return {
     matcher: constraint.podMatcher,
     scorerFor(feasible, min, max) {

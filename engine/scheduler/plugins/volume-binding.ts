@@ -16,6 +16,7 @@ import type {
   PersistentVolumeClaim,
   StorageClass,
 } from '../../api/types.generated.ts'
+import { BIND_COMPLETED_ANNOTATION, NO_PROVISIONER, SELECTED_NODE_ANNOTATION } from '../../api/well-known-names.ts'
 import { wasRecordedWith } from '../../apiserver/session-upgrades.ts'
 import type { View } from '../../client/controller.ts'
 import { bySize, findAvailableVolumes, findPreBoundVolume } from '../../kinds/core/persistentvolume/match.ts'
@@ -35,9 +36,6 @@ import {
   volumeOf,
 } from './claims.ts'
 import type { VolumePlugin } from './volume-plugin.ts'
-
-export const SELECTED_NODE = 'volume.kubernetes.io/selected-node'
-const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed'
 
 const UNBOUND = unresolvable('pod has unbound immediate PersistentVolumeClaims')
 
@@ -61,7 +59,7 @@ function validateClaim({ name, claim, isEphemeral }: NamedClaim, pod: KubeObject
 
 /** Whether the PersistentVolume controller has completed the binding. */
 export const isBound = ({ metadata, spec }: PersistentVolumeClaim): boolean =>
-  Boolean(spec?.volumeName) && metadata.annotations?.[BIND_COMPLETED] !== undefined
+  Boolean(spec?.volumeName) && metadata.annotations?.[BIND_COMPLETED_ANNOTATION] !== undefined
 
 const isDelayBinding = (view: View, claim: PersistentVolumeClaim): boolean =>
   !claim.spec?.volumeName && classOf(view, claim)?.volumeBindingMode === 'WaitForFirstConsumer'
@@ -114,8 +112,6 @@ function hasEnoughCapacity(
   })
 }
 
-const NO_PROVISIONER = 'kubernetes.io/no-provisioner'
-
 /** Returns the reason if a volume cannot be provisioned on the node. */
 function checkVolumeProvision(view: View, claim: PersistentVolumeClaim, node: NodeInfo): string | undefined {
   const storageClass = classOf(view, claim)
@@ -141,7 +137,7 @@ function findPodVolumes(
   const bound: [PersistentVolumeClaim, PersistentVolume][] = []
   const provisions: PersistentVolumeClaim[] = []
   for (const claim of [...unbound].sort(byRequestedSize)) {
-    const selected = claim.metadata.annotations?.[SELECTED_NODE]
+    const selected = claim.metadata.annotations?.[SELECTED_NODE_ANNOTATION]
     if (selected !== undefined && selected !== node.name) return BIND_CONFLICT
     const available = volumes.filter((volume) => !bound.some(([, taken]) => taken === volume))
     const volume = selected === undefined ? findMatchingVolume(view, claim, node, available) : undefined

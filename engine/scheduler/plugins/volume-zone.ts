@@ -6,6 +6,7 @@
  */
 
 import type { PersistentVolume } from '../../api/types.generated.ts'
+import { BETA_REGION_LABEL, BETA_ZONE_LABEL, REGION_LABEL, ZONE_LABEL } from '../../api/well-known-names.ts'
 import { getOwn, hasOwn } from '../../std/own.ts'
 import { unresolvable } from '../status.ts'
 import { claimsOf, isEventForPodClaim, isNodeAddOrLabelChange, volumeOf } from './claims.ts'
@@ -15,10 +16,10 @@ const ZONE_CONFLICT = unresolvable('node(s) had no available volume zone')
 
 /** Maps the deprecated beta labels to the current ones. */
 const LABELS: Readonly<Record<string, string>> = {
-  'failure-domain.beta.kubernetes.io/zone': 'topology.kubernetes.io/zone',
-  'failure-domain.beta.kubernetes.io/region': 'topology.kubernetes.io/region',
-  'topology.kubernetes.io/zone': 'topology.kubernetes.io/zone',
-  'topology.kubernetes.io/region': 'topology.kubernetes.io/region',
+  [BETA_ZONE_LABEL]: ZONE_LABEL,
+  [BETA_REGION_LABEL]: REGION_LABEL,
+  [ZONE_LABEL]: ZONE_LABEL,
+  [REGION_LABEL]: REGION_LABEL,
 }
 
 interface VolumeTopology {

@@ -1,4 +1,5 @@
 /** The manifests that the applications have in common. */
+import { HOSTNAME_LABEL, POD_SECURITY_ENFORCE_LABEL } from '../../../engine/api/well-known-names.ts'
 import { type Application, type Component, has, MONITOR } from '../application.ts'
 import { claimSpec } from '../data.ts'
 import type { Container, Manifest, ManifestSet, PodSpec, PodTemplate, Service, StatefulSet } from '../manifest-types.ts'
@@ -6,7 +7,7 @@ import { deployment, manifest, podTemplate, resources } from '../objects.ts'
 
 export function namespaceManifest(app: Application): Manifest {
   const namespace = manifest('v1', 'Namespace', undefined, app.namespace, {})
-  if (has(app, 'pod-security')) namespace.metadata.labels = { 'pod-security.kubernetes.io/enforce': 'baseline' }
+  if (has(app, 'pod-security')) namespace.metadata.labels = { [POD_SECURITY_ENFORCE_LABEL]: 'baseline' }
   return namespace
 }
 
@@ -20,7 +21,7 @@ function client(namespace: string, name: string, image: string, spec: Partial<Po
 export function clientManifests(app: Application, monitorImage: string): readonly Manifest[] {
   // The monitor stays on the first worker, so that a fault of another node does not take the learner's client away.
   const pinned = {
-    nodeSelector: { 'kubernetes.io/hostname': app.workers[0]! },
+    nodeSelector: { [HOSTNAME_LABEL]: app.workers[0]! },
     tolerations: [{ operator: 'Exists' as const }],
   }
   return [

@@ -1,4 +1,5 @@
 /** Builds the NetworkPolicies of the applications. */
+import { NAMESPACE_NAME_LABEL } from '../../../engine/api/well-known-names.ts'
 import type { Application, Component } from '../application.ts'
 import type { NetworkPolicy } from '../manifest-types.ts'
 import { manifest } from '../objects.ts'
@@ -14,7 +15,7 @@ export const podsOf = ({ name }: Component): { podSelector: { matchLabels: Recor
 })
 
 export const podsIn = (namespace: string, labels: Readonly<Record<string, string>>): Peer => ({
-  namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': namespace } },
+  namespaceSelector: { matchLabels: { [NAMESPACE_NAME_LABEL]: namespace } },
   podSelector: { matchLabels: { ...labels } },
 })
 

@@ -1,8 +1,8 @@
 /** The room in zone b, where another team requests most of the only node. */
 
+import { ZONE_LABEL } from '../../../engine/api/well-known-names.ts'
 import { nodeOf } from '../../../engine/check/deploy/monitor/workload.ts'
 import { allPods, type World } from '../../../engine/cluster/world.ts'
-import { ZONE } from '../../../engine/kinds/core/node/topology.ts'
 import { sum } from '../../../engine/std/lists.ts'
 import { MACHINES } from '../cluster.ts'
 import type { TrialCause } from '../result.ts'
@@ -10,7 +10,7 @@ import { BUDGET } from '../sale-settings.ts'
 import { requestedCpu } from '../trials/sale-usage.ts'
 import { podsBehind } from '../trials/shop.ts'
 
-const NODE_OF_ZONE_B = MACHINES.find(({ labels }) => labels[ZONE] === 'b')!
+const NODE_OF_ZONE_B = MACHINES.find(({ labels }) => labels[ZONE_LABEL] === 'b')!
 
 /** A CPU request for `web` that fits into zone b, and into the budget after the sale. */
 export const SUGGESTED_REQUEST = BUDGET.milliCpu / BUDGET.pods
@@ -24,7 +24,7 @@ export function freeCpuInZoneB(world: World): number {
 export function noRoomInZone(world: World): TrialCause | undefined {
   const pods = podsBehind(world, 'web')
   const prefersSpread = pods[0]?.spec.topologySpreadConstraints?.some(
-    ({ topologyKey, whenUnsatisfiable }) => topologyKey === ZONE && whenUnsatisfiable === 'ScheduleAnyway',
+    ({ topologyKey, whenUnsatisfiable }) => topologyKey === ZONE_LABEL && whenUnsatisfiable === 'ScheduleAnyway',
   )
   if (!prefersSpread || pods.some((pod) => nodeOf(pod) === NODE_OF_ZONE_B.name)) return undefined
   const values = { request: requestedCpu(pods[0]!), free: freeCpuInZoneB(world), suggested: SUGGESTED_REQUEST }

@@ -2,14 +2,15 @@
  * The trials that take Pods away: a deletion, a drain and the loss of a zone. `web` must stay available. The database
  * has one replica, so it only has to come back.
  */
+
 import { controllerOf, isDeleting } from '../../../engine/api/object.ts'
 import type { Pod } from '../../../engine/api/types.generated.ts'
+import { ZONE_LABEL } from '../../../engine/api/well-known-names.ts'
 import { evict, setUnschedulable } from '../../../engine/check/deploy/monitor/requests.ts'
 import { intervene, liveReplicas, runMonitored } from '../../../engine/check/deploy/monitor/tracks.ts'
 import { nodeOf, ownerTitle } from '../../../engine/check/deploy/monitor/workload.ts'
 import { act, run } from '../../../engine/cluster/run.ts'
 import type { World } from '../../../engine/cluster/world.ts'
-import { ZONE } from '../../../engine/kinds/core/node/topology.ts'
 import { clusterFrom } from '../../../engine/library/cluster.ts'
 import { deleteObject } from '../../../engine/library/objects.ts'
 import { minutes, seconds } from '../../../engine/std/time.ts'
@@ -107,7 +108,7 @@ function switchNodes({ monitor }: ShopWatch, nodes: readonly string[], action: '
 function survivesLossOf(world: World, zone: string): TrialFailure | undefined {
   const watch = watchShop(world)
   const { monitor, tracks } = watch
-  const nodes = MACHINES.filter(({ labels }) => labels[ZONE] === zone).map(({ name }) => name)
+  const nodes = MACHINES.filter(({ labels }) => labels[ZONE_LABEL] === zone).map(({ name }) => name)
   noteStep(watch, 'zone-fails', { zone, nodes: nodes.join(', ') })
   switchNodes(watch, nodes, 'crashNode')
   const hasSurvivor = tracks.web.some((track) => liveReplicas(monitor.world, track).length > 0)

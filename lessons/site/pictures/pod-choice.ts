@@ -1,6 +1,7 @@
 /** Lists and finds the Pods that a lesson's diagrams can show. */
 
 import type { Pod } from '../../../engine/api/types.generated.ts'
+import { POD_TEMPLATE_HASH_LABEL } from '../../../engine/api/well-known-names.ts'
 import { storeOf, type World } from '../../../engine/cluster/world.ts'
 import { listObjects } from '../../../engine/etcd/store.ts'
 import { isSystemNamespace } from '../system-namespaces.ts'
@@ -37,13 +38,13 @@ export function findPod(pods: readonly Pod[], wanted: string | undefined, namesp
 /** The name of the Deployment or other controller that owns a Pod, or else the Pod's own name. */
 export function workloadOf({ metadata }: Pod): string {
   const owner = metadata.ownerReferences?.find(({ controller, kind }) => controller && kind !== 'Node')
-  const hash = metadata.labels?.['pod-template-hash']
+  const hash = metadata.labels?.[POD_TEMPLATE_HASH_LABEL]
   if (!owner) return metadata.name
   return hash && owner.name.endsWith(`-${hash}`) ? owner.name.slice(0, -hash.length - 1) : owner.name
 }
 
 /** `web-7d876db474-9sgqj` → `web-9sgqj`, and for a CronJob `backup-29460061-778m5` → `backup-778m5` */
 export function shortNameOf({ metadata: { name, labels } }: Pod): string {
-  const hash = labels?.['pod-template-hash']
+  const hash = labels?.[POD_TEMPLATE_HASH_LABEL]
   return hash === undefined ? name.replace(/-\d{8}-(?=\w{5}$)/, '-') : name.replace(`-${hash}-`, '-')
 }

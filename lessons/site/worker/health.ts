@@ -2,6 +2,7 @@
  * Decides which objects the map and the tables mark as unhealthy. It runs for every scene, so it reads only statuses and
  * latest Events. It names no cause: that is the job of the diagnosis, which is loaded when the user asks why.
  */
+
 import { matchesSelector } from '../../../engine/api/selector.ts'
 import type {
   Deployment,
@@ -13,6 +14,7 @@ import type {
   Service,
   StatefulSet,
 } from '../../../engine/api/types.generated.ts'
+import { JOB_TRACKING_FINALIZER } from '../../../engine/api/well-known-names.ts'
 import { getObject, listObjects, objectsByIndex, type Store } from '../../../engine/etcd/store.ts'
 import { eventsAbout } from './object-events.ts'
 
@@ -30,11 +32,8 @@ export const isNodeUnhealthy = ({ status }: Node): boolean =>
 export const isStartStuck = (restarts: number, latest: Event | undefined): boolean =>
   restarts > 0 || latest?.type === 'Warning'
 
-/** The Job controller removes this finalizer from each of its Pods at once. */
-const JOB_TRACKING = 'batch.kubernetes.io/job-tracking'
-
 export function isDeletionStuck(store: Store, { metadata, spec }: Pod): boolean {
-  if (metadata.finalizers?.some((finalizer) => finalizer !== JOB_TRACKING)) return true
+  if (metadata.finalizers?.some((finalizer) => finalizer !== JOB_TRACKING_FINALIZER)) return true
   const node = getObject(store, 'nodes', spec?.nodeName ?? '') as Node | undefined
   return node !== undefined && !hasCondition(node.status?.conditions, 'Ready')
 }

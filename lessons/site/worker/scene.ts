@@ -14,6 +14,7 @@ import type {
   ReplicaSet,
   Service,
 } from '../../../engine/api/types.generated.ts'
+import { CONTROL_PLANE_NODE_ROLE, REVISION_ANNOTATION, ZONE_LABEL } from '../../../engine/api/well-known-names.ts'
 import { viewOf } from '../../../engine/client/view.ts'
 import { SHARED_INFORMERS } from '../../../engine/cluster/watch-dispatch.ts'
 import { simulationContextOf, type World } from '../../../engine/cluster/world.ts'
@@ -223,7 +224,7 @@ function makeReplicaSetView(set: ReplicaSet): ReplicaSetView {
     key: keyOf(set),
     name: set.metadata.name,
     owner: ownerName(set, 'Deployment'),
-    revision: set.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? '',
+    revision: set.metadata.annotations?.[REVISION_ANNOTATION] ?? '',
     image: set.spec?.template?.spec?.containers?.[0]?.image ?? '',
     desired: set.spec?.replicas ?? 0,
     current: set.status?.replicas ?? 0,
@@ -298,9 +299,9 @@ export function nodeView(node: Node, world: World): NodeView {
     name,
     ready: hasCondition(node.status?.conditions, 'Ready'),
     isUnhealthy: isNodeUnhealthy(node),
-    isControlPlane: node.metadata.labels?.['node-role.kubernetes.io/control-plane'] !== undefined,
+    isControlPlane: node.metadata.labels?.[CONTROL_PLANE_NODE_ROLE] !== undefined,
     cordoned: node.spec?.unschedulable ?? false,
-    zone: node.metadata.labels?.['topology.kubernetes.io/zone'],
+    zone: node.metadata.labels?.[ZONE_LABEL],
     powered: !hasSorted(world.faults.down, name),
     address: node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '',
     taints: (node.spec?.taints ?? [])

@@ -1,4 +1,5 @@
 /** The manifests of an application, which both clusters get. */
+import { HOSTNAME_LABEL, UNREACHABLE_TAINT } from '../../../engine/api/well-known-names.ts'
 import type { Features, Outage, Placement, Probe } from './outage.ts'
 
 /** What differs between the clusters. */
@@ -14,18 +15,16 @@ export interface Site {
 export const PORT = 80
 const GRPC_PORT = 9000
 
-const HOSTNAME = 'kubernetes.io/hostname'
-
 /** The gaps outweigh the other scores of the scheduler, which depend on the neighbours in a real cluster. */
 const NODE_WEIGHTS: readonly number[] = [100, 25, 1]
 
 const onNodes = (values: readonly string[]): object => ({
-  matchExpressions: [{ key: HOSTNAME, operator: 'In', values }],
+  matchExpressions: [{ key: HOSTNAME_LABEL, operator: 'In', values }],
 })
 
 function schedulingOf({ type, nodes }: Placement, site: Site): object {
   const names = nodes.map((index) => site.nodes[index]!)
-  const byNode = { topologyKey: HOSTNAME, labelSelector: { matchLabels: { app: site.name } } }
+  const byNode = { topologyKey: HOSTNAME_LABEL, labelSelector: { matchLabels: { app: site.name } } }
   return {
     affinity: {
       nodeAffinity: {
@@ -83,7 +82,7 @@ function containerOf(features: Features, image: string): object {
 function deploymentOf({ replicas, placement, features }: Outage, site: Site): object {
   const { strategy, minReadySeconds, gracePeriod, tolerationSeconds } = features
   const labels = { app: site.name }
-  const toleration = { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute' }
+  const toleration = { key: UNREACHABLE_TAINT, operator: 'Exists', effect: 'NoExecute' }
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',

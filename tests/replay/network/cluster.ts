@@ -2,6 +2,7 @@
  * Builds the simulator's network state for the recorded cluster: three machines, with Pods at their recorded IP
  * addresses.
  */
+import { SERVICE_NAME_LABEL } from '../../../engine/api/well-known-names.ts'
 import {
   type FlannelLeases,
   flannelAnnotations,
@@ -15,13 +16,7 @@ import type { NetworkLocation } from '../../../engine/node/network/packet.ts'
 import type { Protocol } from '../../../engine/node/network/rule.ts'
 import type { NetworkTopology } from '../../../engine/node/network/topology.ts'
 import { type ProxyMode, proxyTables } from '../../../engine/node/proxy/mode.ts'
-import {
-  type EndpointSlice,
-  type ProxyNode,
-  type ProxyView,
-  SERVICE_NAME_LABEL,
-  type Service,
-} from '../../../engine/node/proxy/objects.ts'
+import { type EndpointSlice, type ProxyNode, type ProxyView, type Service } from '../../../engine/node/proxy/objects.ts'
 import { drawForSeed } from '../../../engine/std/draw.ts'
 import { formatIpv4, parseIpv4 } from '../../../engine/std/ipv4.ts'
 import { emptySorted } from '../../../engine/std/sorted.ts'

@@ -1,5 +1,7 @@
 /** Finds the container that recorded the spans of each traced service. */
+
 import type { Container } from '../../../api/types.generated.ts'
+import { APP_NAME_LABEL } from '../../../api/well-known-names.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
 import type { TracedService } from '../../model/traces.ts'
 import type { Workload } from '../../model/workload.ts'
@@ -32,7 +34,7 @@ function testsFor({ name, workloadName }: TracedService): readonly ((workload: W
   return [
     declaresName,
     (workload) => workload.name === name || `${workload.name}.${workload.namespace}` === name,
-    ({ labels }) => labels['app.kubernetes.io/name'] === name || labels.app === name,
+    ({ labels }) => labels[APP_NAME_LABEL] === name || labels.app === name,
     (workload) => stemOf(workload.name) === stemOf(name),
   ]
 }

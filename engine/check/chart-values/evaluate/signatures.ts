@@ -7,6 +7,11 @@
 
 import { allContainers } from '../../../api/pod-template.ts'
 import type { Container, Deployment, PersistentVolumeClaim } from '../../../api/types.generated.ts'
+import {
+  HELM_HOOK_ANNOTATION,
+  HELM_HOOK_DELETE_POLICY_ANNOTATION,
+  HELM_HOOK_WEIGHT_ANNOTATION,
+} from '../../../api/well-known-names.ts'
 import { stringifyJson } from '../../../std/int64.ts'
 import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { hooksAwaitedBy } from '../../deploy/delivery/awaited-hooks.ts'
@@ -36,9 +41,9 @@ const signatureOf = (subject: Manifest, traits: readonly unknown[]): Signature =
 })
 
 const ORDER_ANNOTATIONS = [
-  'helm.sh/hook',
-  'helm.sh/hook-weight',
-  'helm.sh/hook-delete-policy',
+  HELM_HOOK_ANNOTATION,
+  HELM_HOOK_WEIGHT_ANNOTATION,
+  HELM_HOOK_DELETE_POLICY_ANNOTATION,
   'argocd.argoproj.io/hook',
   'argocd.argoproj.io/hook-delete-policy',
   'argocd.argoproj.io/sync-wave',

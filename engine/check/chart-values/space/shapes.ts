@@ -3,6 +3,7 @@
  * would hide a missing separator. Names and ports contain `id`, which is unique to the key, so that several samples can be set
  * together.
  */
+import { ARCH_LABEL, HOSTNAME_LABEL, OS_LABEL, ZONE_LABEL } from '../../../api/well-known-names.ts'
 import type { JsonValue } from '../../../std/json-value.ts'
 
 /** The forms that charts use for a name, the commonest first. */
@@ -20,7 +21,7 @@ const pairs = (id: number, key: (name: string) => string) => Object.fromEntries(
 const labels = (id: number) => pairs(id, (name) => `example.com/${name}`)
 const selector = (id: number) => ({ matchLabels: labels(id) })
 const AMOUNTS = { cpu: '100m', memory: '128Mi' }
-const LINUX = { key: 'kubernetes.io/os', operator: 'In', values: ['linux'] }
+const LINUX = { key: OS_LABEL, operator: 'In', values: ['linux'] }
 const NODE_AFFINITY = {
   preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, preference: { matchExpressions: [LINUX] } }],
 }
@@ -43,13 +44,13 @@ const POD_SAMPLES: readonly Sample[] = [
   [/^containerPorts$/, (id) => [two(id, (name, containerPort) => ({ name, containerPort }))]],
   [/^pullSecrets$/, (id) => [namedItems(id), names(id)]],
   [/^tolerations$/, (id) => [two(id, (key) => ({ key, operator: 'Exists', effect: 'NoSchedule' }))]],
-  [/^nodeSelector$/, () => [{ 'kubernetes.io/os': 'linux', 'kubernetes.io/arch': 'amd64' }]],
+  [/^nodeSelector$/, () => [{ [OS_LABEL]: 'linux', [ARCH_LABEL]: 'amd64' }]],
   [/^nodeAffinity$/, () => [NODE_AFFINITY]],
   [/^affinity$/, () => [{ nodeAffinity: NODE_AFFINITY }]],
   [
     /^topologySpreadConstraints$/,
     (id) => [
-      ['kubernetes.io/hostname', 'topology.kubernetes.io/zone'].map((topologyKey) => ({
+      [HOSTNAME_LABEL, ZONE_LABEL].map((topologyKey) => ({
         maxSkew: 1,
         topologyKey,
         whenUnsatisfiable: 'ScheduleAnyway',

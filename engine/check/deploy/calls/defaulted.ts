@@ -2,12 +2,14 @@
  * Puts a manifest into the form in which the API server stores it: decoded and defaulted. For comparing two versions, it also removes
  * what the server and the deployment tools add.
  */
+
 import type { Shape } from '../../../api/apply/shape.ts'
 import { coerceToSchema, schemaOf } from '../../../api/custom/coerce.ts'
 import { decode } from '../../../api/decode.ts'
 import type { Draft, KubeObject } from '../../../api/object.ts'
 import type { ServedKind } from '../../../api/schema.ts'
 import { kindOfObject, resourceNameOf } from '../../../api/schema-table.ts'
+import { APP_MANAGED_BY_LABEL } from '../../../api/well-known-names.ts'
 import { wholeShapeOf } from '../../../apiserver/resources.ts'
 import { strategyFor } from '../../../kinds/index.ts'
 import { memoize } from '../../../std/cache.ts'
@@ -37,7 +39,7 @@ const filteredMap = (map: JsonValue | undefined, keeps: (key: string, value: Jso
   Object.fromEntries(Object.entries(isMap(map) ? map : {}).filter(([key, value]) => keeps(key, value)))
 
 const isUsersKey = (key: string, value: JsonValue): boolean =>
-  !TOOL_KEY.test(key) && !(key === 'app.kubernetes.io/managed-by' && value === 'Helm')
+  !TOOL_KEY.test(key) && !(key === APP_MANAGED_BY_LABEL && value === 'Helm')
 
 const usersMetadata = (metadata: JsonValue | undefined): JsonObject => ({
   ...filteredMap(metadata, (key) => key === 'finalizers' || key === 'ownerReferences'),

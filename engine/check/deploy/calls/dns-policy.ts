@@ -1,11 +1,13 @@
 /** Decides whether a NetworkPolicy allows DNS lookups, without depending on how a particular cluster runs its DNS. */
+
 import { matchesSelector } from '../../../api/selector.ts'
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../../../api/types.generated.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../api/well-known-names.ts'
 import { DNS_POD_LABELS } from '../../../diagnosis/requests/policies/addition.ts'
 import { restricts } from '../../../diagnosis/requests/policies/denials.ts'
 import { DNS_POD_PORTS } from '../../knowledge/dns-ports.ts'
 
-export const DNS_NAMESPACE_LABELS = { 'kubernetes.io/metadata.name': 'kube-system', name: 'kube-system' }
+export const DNS_NAMESPACE_LABELS = { [NAMESPACE_NAME_LABEL]: 'kube-system', name: 'kube-system' }
 
 function isDnsPort({ protocol, port, endPort }: NetworkPolicyPort): boolean {
   if (protocol !== 'UDP') return false

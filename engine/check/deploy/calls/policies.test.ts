@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { NAME_LABEL } from '../../../diagnosis/requests/policies/denials.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../api/well-known-names.ts'
 import { apiObject, core, deployment, inventoryOf, networkPolicy, selecting } from '../fixtures.ts'
 import { certainDenials } from './policies.ts'
 import '../../../parts/index.ts'
@@ -19,7 +19,7 @@ test.each([
   [{ podSelector: { matchLabels: { 'job-name': 'a' } } }, []],
   [{ podSelector: { matchExpressions: [{ key: 'security.istio.io/tlsMode', operator: 'Exists' }] } }, []],
   [{ namespaceSelector: selecting('shop') }, []],
-  [{ namespaceSelector: { matchLabels: { [NAME_LABEL]: 'shop' } } }, ['Ingress']],
+  [{ namespaceSelector: { matchLabels: { [NAMESPACE_NAME_LABEL]: 'shop' } } }, ['Ingress']],
   [{ ipBlock: { cidr: '192.168.0.0/16' } }, []],
   [{ ipBlock: { cidr: '203.0.113.0/24' } }, ['Ingress']],
 ])('a policy that allows %j certainly denies %j', (peer, expected) => {

@@ -2,9 +2,11 @@
  * Describes a connection between two workloads to the diagnosis of NetworkPolicies, from manifests alone. What the manifests cannot
  * decide counts as allowed.
  */
+
 import type { KubeObject } from '../../../api/object.ts'
 import type { LabelSelector } from '../../../api/selector.ts'
 import type { NetworkPolicy, NetworkPolicyPeer, Pod } from '../../../api/types.generated.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../api/well-known-names.ts'
 import { DNS_PORT } from '../../../cluster/traffic/routes/dns-answers.ts'
 import type { PodPort } from '../../../diagnosis/model/causes/requests.ts'
 import { declaredPorts } from '../../../diagnosis/requests/pods.ts'
@@ -14,7 +16,6 @@ import {
   decisionAt,
   denialsOf,
   type EndDecision,
-  NAME_LABEL,
   type PolicyConnection,
   type PolicyEnd,
 } from '../../../diagnosis/requests/policies/denials.ts'
@@ -50,7 +51,10 @@ function endOfWorkload(workload: Workload, inventories: Inventories): PolicyEnd 
   )
   return {
     pod,
-    namespaceLabels: { ...namespaceObjectOf(workload, inventories)?.metadata?.labels, [NAME_LABEL]: namespace },
+    namespaceLabels: {
+      ...namespaceObjectOf(workload, inventories)?.metadata?.labels,
+      [NAMESPACE_NAME_LABEL]: namespace,
+    },
     policies: [...policies].filter((policy) => selectsPod(policy, pod)),
     workload: { ...object, metadata: { ...object.metadata, name, namespace } },
     openPorts: () => declaredPorts(pod).flatMap((port) => port?.containerPort ?? []),
@@ -86,7 +90,7 @@ function withoutUndecidableConditions(peer: NetworkPolicyPeer, knowsNamespace: b
   return {
     ...(podSelector && { podSelector: withKeys(podSelector, (key) => !isAddedLabel(key)) }),
     ...(namespaceSelector && {
-      namespaceSelector: withKeys(namespaceSelector, (key) => knowsNamespace || key === NAME_LABEL),
+      namespaceSelector: withKeys(namespaceSelector, (key) => knowsNamespace || key === NAMESPACE_NAME_LABEL),
     }),
   }
 }

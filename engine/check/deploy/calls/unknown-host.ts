@@ -1,5 +1,7 @@
 /** For a host name that does not resolve, decides whether it stands for a Service, and asks the diagnosis which one was meant. */
+
 import type { Service } from '../../../api/types.generated.ts'
+import { APP_INSTANCE_LABEL } from '../../../api/well-known-names.ts'
 import {
   COMMON_PORTS,
   hostOfService,
@@ -114,7 +116,7 @@ function isUnrelatedNamesake({ call, requested, inventories }: HostLookup, servi
 
 /** A name that starts with that of the Helm release belongs to the release: `shop-redis` in the release `shop`. */
 function belongsToSameRelease({ call: { from, isGuess }, requested }: HostLookup): boolean {
-  const release = getOwn(from.labels, 'app.kubernetes.io/instance') ?? getOwn(from.labels, 'release')
+  const release = getOwn(from.labels, APP_INSTANCE_LABEL) ?? getOwn(from.labels, 'release')
   if (!release || isGuess) return false
   return requested.namespace === from.namespace && requested.name.startsWith(`${release}-`)
 }

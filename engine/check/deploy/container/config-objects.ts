@@ -1,6 +1,7 @@
 /** What the manifests say about the keys and values of a ConfigMap or Secret. An object that kubefold only assumes has neither. */
 
 import type { ConfigMap, Secret } from '../../../api/types.generated.ts'
+import { ACCOUNT_TOKEN_SECRET_TYPE } from '../../../api/well-known-names.ts'
 import { textOfBase64 } from '../../../std/base64.ts'
 import { memoize } from '../../../std/cache.ts'
 import { DECRYPTED_STAND_IN, isCiphertext } from '../../load/files/sops.ts'
@@ -32,7 +33,7 @@ const UNKNOWN_OBJECT: ConfigObject = { values: new Map(), keys: [], isComplete: 
 const ASKS_FOR_KEYS = /inject|replicate-from|reflects|generat/
 
 const getsMoreKeys = ({ metadata, type }: ConfigData): boolean =>
-  type === 'kubernetes.io/service-account-token' ||
+  type === ACCOUNT_TOKEN_SECRET_TYPE ||
   Object.keys({ ...metadata?.labels, ...metadata?.annotations }).some((key) => ASKS_FOR_KEYS.test(key))
 
 const writtenObjectOf = memoize(({ manifest, object, name }: DecodedManifest<ConfigData>): ConfigObject => {

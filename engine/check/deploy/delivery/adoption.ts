@@ -3,6 +3,7 @@
  *
  * Upstream: helm.sh/helm/v4/pkg/action/validate.go
  */
+import { HELM_RELEASE_NAME_ANNOTATION } from '../../../api/well-known-names.ts'
 import { ownershipErrors } from '../../../helm/kube-client.ts'
 import type { DeliveryFailure } from '../../model/delivered.ts'
 import type { ReleaseOwner } from '../../model/delivery.ts'
@@ -21,7 +22,7 @@ export function checkAdoption(
   const live = getLive(run, item)
   const errors = live ? ownershipErrors(live, owner) : []
   if (errors.length === 0) return []
-  const otherRelease = writtenAnnotation(live, 'meta.helm.sh/release-name')
+  const otherRelease = writtenAnnotation(live, HELM_RELEASE_NAME_ANNOTATION)
   const placeholders = run.options.setup?.placeholders ?? []
   const isAssumedToExist = placeholders.some((placeholder) => objectIdOf(placeholder) === objectIdOf(manifest))
   const failure = failureAt('adoption', manifest, ['metadata', 'name'], {

@@ -1,5 +1,7 @@
 /** Turns the API server's refusal of a write by kubectl, Helm, Flux or Argo CD during an upgrade into failures, each with its finding. */
+
 import type { Status } from '../../../api/status.ts'
+import { HELM_HOOK_DELETE_POLICY_ANNOTATION } from '../../../api/well-known-names.ts'
 import type { HttpResponse } from '../../../apiserver/http/message.ts'
 import type { JsonObject } from '../../../std/json-value.ts'
 import {
@@ -80,7 +82,9 @@ export function rejectedWriteFailures(
   // A Helm hook that is created instead of applied collides with one that an earlier release left in the cluster.
   if (status.reason === 'AlreadyExists')
     return [
-      failureAt('hook', manifest, ['metadata', 'annotations', 'helm.sh/hook-delete-policy'], { type: 'hook-exists' }),
+      failureAt('hook', manifest, ['metadata', 'annotations', HELM_HOOK_DELETE_POLICY_ANNOTATION], {
+        type: 'hook-exists',
+      }),
     ]
 
   const asFailure = (finding: Finding): DeliveryFailure => ({ cause: 'invalid', manifest, finding })

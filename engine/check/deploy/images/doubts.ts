@@ -7,6 +7,7 @@
  */
 
 import type { EndpointSlice, Secret, Service } from '../../../api/types.generated.ts'
+import { SERVICE_NAME_LABEL } from '../../../api/well-known-names.ts'
 import { loopbackListenersOf, probedListener } from '../../../diagnosis/readiness/loopback-listeners.ts'
 import { diagnoseMount } from '../../../diagnosis/readiness/mount-diagnosis.ts'
 import { getObject, listObjects } from '../../../etcd/store.ts'
@@ -102,9 +103,7 @@ function namesBackedService({ world, script, checks, container }: FailingContain
   )
   const slices = listObjects(store, 'endpointslices.discovery.k8s.io') as readonly EndpointSlice[]
   const isBacked = ({ metadata }: Service) =>
-    slices.some(
-      (slice) => slice.metadata.labels?.['kubernetes.io/service-name'] === metadata.name && slice.endpoints?.length,
-    )
+    slices.some((slice) => slice.metadata.labels?.[SERVICE_NAME_LABEL] === metadata.name && slice.endpoints?.length)
   return (listObjects(store, 'services') as readonly Service[]).some(
     (one) => hosts.has(one.metadata.name) && isBacked(one),
   )

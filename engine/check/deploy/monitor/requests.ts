@@ -1,6 +1,8 @@
 /** Sends the API requests of an administrator or a GitOps tool to the simulated cluster. Each returns the cluster's new state. */
+
 import type { Status } from '../../../api/status.ts'
 import type { Pod } from '../../../api/types.generated.ts'
+import { RESTARTED_AT_ANNOTATION } from '../../../api/well-known-names.ts'
 import { answerHttp } from '../../../cluster/api-endpoint.ts'
 import type { World } from '../../../cluster/world.ts'
 import { timestamp } from '../../../std/time.ts'
@@ -50,7 +52,7 @@ export const evict = (world: World, { metadata: { namespace, name } }: Pod): Rep
 
 /** `kubectl rollout restart` */
 export function restartRollout(world: World, { applied }: DeployedWorkload): Reply {
-  const annotations = { 'kubectl.kubernetes.io/restartedAt': timestamp(world.now) }
+  const annotations = { [RESTARTED_AT_ANNOTATION]: timestamp(world.now) }
   return mergePatch(world, objectUrlPath(applied), { spec: { template: { metadata: { annotations } } } })
 }
 

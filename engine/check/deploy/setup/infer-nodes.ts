@@ -1,8 +1,13 @@
 /** Chooses nodes on which a set of manifests fits, for when the user has not described any. */
 
 import type { NodeSelectorRequirement, PersistentVolume } from '../../../api/types.generated.ts'
-import { ZONE } from '../../../kinds/core/node/topology.ts'
-import { HOSTNAME } from '../../../scheduler/spread-constraints.ts'
+import {
+  BETA_REGION_LABEL,
+  BETA_ZONE_LABEL,
+  HOSTNAME_LABEL,
+  REGION_LABEL,
+  ZONE_LABEL,
+} from '../../../api/well-known-names.ts'
 import type { Limit } from '../../../std/budget.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { sum, unique } from '../../../std/lists.ts'
@@ -48,8 +53,8 @@ interface PoolMembers {
   readonly placements: Placement[]
 }
 
-const ZONE_KEYS = [ZONE, 'failure-domain.beta.kubernetes.io/zone']
-const NAME_KEYS = [HOSTNAME, NODE_NAME]
+const ZONE_KEYS = [ZONE_LABEL, BETA_ZONE_LABEL]
+const NAME_KEYS = [HOSTNAME_LABEL, NODE_NAME]
 
 /** The zones or nodes that requirements name. Pools that differ in them are not merged, so that the others can spread. */
 const namedLocation = (requirements: readonly NodeSelectorRequirement[]): string =>
@@ -165,7 +170,7 @@ const domainCount = (placements: readonly Placement[], keys: readonly string[]):
 const numbered = (prefix: string, count: number): readonly string[] =>
   Array.from({ length: count }, (_item, index) => `${prefix}-${index < 26 ? String.fromCharCode(97 + index) : index}`)
 
-const REGION_KEYS = ['topology.kubernetes.io/region', 'failure-domain.beta.kubernetes.io/region']
+const REGION_KEYS = [REGION_LABEL, BETA_REGION_LABEL]
 
 /** The values that the requirements name for these labels. A label that may be absent has none. */
 function namedValues(choices: LabelChoices, keys: readonly string[]): readonly string[] {
@@ -187,7 +192,7 @@ function poolOfGroup({ requirements, placements }: PoolMembers, options: Omit<Si
   const zones = namedValues(choices, ZONE_KEYS).filter((zone) => zone !== ANY_VALUE)
   const names = namedValues(choices, NAME_KEYS).filter((name) => name !== ANY_VALUE)
   const topologyKeys = unique(placements.flatMap(({ domains }) => [...domains.keys()]))
-  const spreadKeys = topologyKeys.filter((key) => key !== '' && ![...ZONE_KEYS, HOSTNAME].includes(key))
+  const spreadKeys = topologyKeys.filter((key) => key !== '' && ![...ZONE_KEYS, HOSTNAME_LABEL].includes(key))
   const spread = Object.fromEntries(spreadKeys.map((key) => [key, topologyValues(key, choices, placements)]))
 
   const pods = sum(placements.map((placement) => podCount(placement, options)))

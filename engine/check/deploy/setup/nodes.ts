@@ -5,10 +5,9 @@
 
 import { byteQuantity, cpuQuantity } from '../../../api/quantity-units.ts'
 import type { Node } from '../../../api/types.generated.ts'
+import { BETA_ZONE_LABEL, HOSTNAME_LABEL, ZONE_LABEL } from '../../../api/well-known-names.ts'
 import { nodes as numberedMachines } from '../../../cluster/presets/cluster.ts'
-import { ZONE } from '../../../kinds/core/node/topology.ts'
 import type { MachineSpecification } from '../../../node/machine-state.ts'
-import { HOSTNAME } from '../../../scheduler/spread-constraints.ts'
 import type { Assumption } from '../../model/assumption.ts'
 import type { Environment } from '../../model/environment.ts'
 import type { Place } from '../../model/finding.ts'
@@ -59,8 +58,8 @@ function nodeLabelsInPool({ zones, labels, spread = {}, names }: InferredPool, i
   const zone = zones[index % zones.length]
   const spreadLabels = Object.entries(spread).map(([key, values]) => [key, values[index % values.length]!])
   return {
-    ...(zone !== undefined && { [ZONE]: zone, 'failure-domain.beta.kubernetes.io/zone': zone }),
-    ...(names && { [HOSTNAME]: names[index]! }),
+    ...(zone !== undefined && { [ZONE_LABEL]: zone, [BETA_ZONE_LABEL]: zone }),
+    ...(names && { [HOSTNAME_LABEL]: names[index]! }),
     ...Object.fromEntries(spreadLabels),
     ...labels,
   }

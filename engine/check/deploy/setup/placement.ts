@@ -9,8 +9,8 @@ import type {
   PodAffinityTerm,
   RuntimeClass,
 } from '../../../api/types.generated.ts'
+import { HOSTNAME_LABEL, OS_LABEL } from '../../../api/well-known-names.ts'
 import { allowedTopologyTerms } from '../../../controllers/csi/topology.ts'
-import { HOSTNAME } from '../../../scheduler/spread-constraints.ts'
 import { milliValueOfQuantity, parseQuantity, valueOfQuantity } from '../../../std/quantity.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
 import type { Workload } from '../../model/workload.ts'
@@ -65,7 +65,7 @@ function nodeRequirementsOf(inventory: ManifestIndex, workload: Workload): reado
   const ofPod = [
     ...labelRequirements(nodeSelector),
     ...labelRequirements(runtimeClass?.scheduling?.nodeSelector),
-    ...(os?.name ? [labelRequirement('kubernetes.io/os', os.name)] : []),
+    ...(os?.name ? [labelRequirement(OS_LABEL, os.name)] : []),
     ...(nodeName ? [labelRequirement(NODE_NAME, nodeName)] : []),
     ...(term?.matchExpressions ?? []),
     ...(term?.matchFields ?? []),
@@ -136,7 +136,7 @@ function neededDomains(inventory: ManifestIndex, workload: Workload): ReadonlyMa
     ...(affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []).map(
       (term) => [term.topologyKey, domainsForAntiAffinity(inventory, workload, term)] as const,
     ),
-    ...(ports.length > 0 ? [[HOSTNAME, countPods(inventory.workloads.filter(sharesPort))] as const] : []),
+    ...(ports.length > 0 ? [[HOSTNAME_LABEL, countPods(inventory.workloads.filter(sharesPort))] as const] : []),
   ]
   // The largest count of each key comes last, so the map keeps it.
   return new Map([...needs].sort(([, first], [, second]) => first - second))

@@ -7,13 +7,18 @@
  */
 
 import type { PersistentVolume, StorageClass } from '../../../api/types.generated.ts'
+import {
+  BETA_STORAGE_CLASS_ANNOTATION,
+  DEFAULT_STORAGE_CLASS_ANNOTATION,
+  HOSTNAME_LABEL,
+  NO_PROVISIONER,
+  ZONE_LABEL,
+} from '../../../api/well-known-names.ts'
 import { STAND_IN } from '../../../controllers/csi/disk-driver-names.ts'
 import { DISK_DRIVER } from '../../../controllers/csi/disks.ts'
 import { TOPOLOGY_KEY } from '../../../controllers/csi/topology.ts'
-import { ZONE } from '../../../kinds/core/node/topology.ts'
-import { BETA_CLASS_ANNOTATION, storageClassNameOf } from '../../../kinds/core/persistentvolume/storage-class.ts'
-import { DEFAULT_CLASS_ANNOTATION, isDefaultStorageClass } from '../../../kinds/storage/storageclass/default-class.ts'
-import { HOSTNAME } from '../../../scheduler/spread-constraints.ts'
+import { storageClassNameOf } from '../../../kinds/core/persistentvolume/storage-class.ts'
+import { isDefaultStorageClass } from '../../../kinds/storage/storageclass/default-class.ts'
 import { isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../../std/json-value.ts'
 import { missingObjectRule } from '../../findings/cluster/missing-object.ts'
 import { createFinding } from '../../findings/rule.ts'
@@ -72,7 +77,7 @@ function withScope(storageClass: JsonObject, scope: VolumeScope | undefined): Js
   const { metadata } = storageClass
   if (!scope || !isMap(metadata)) return storageClass
   const written = isMap(metadata.annotations) ? metadata.annotations : {}
-  const annotations = { ...written, [TOPOLOGY_KEY]: scope === 'zone' ? ZONE : HOSTNAME }
+  const annotations = { ...written, [TOPOLOGY_KEY]: scope === 'zone' ? ZONE_LABEL : HOSTNAME_LABEL }
   return { ...storageClass, metadata: { ...metadata, annotations } }
 }
 
@@ -91,8 +96,7 @@ function copyScopesOfPeers({ placeholders }: ClusterSetup, peers: ObjectQueries)
 function replaceProvisioners(setup: ClusterSetup, peers: ObjectQueries | undefined): void {
   const replaced: string[] = []
   for (const { manifest, object, name } of setup.knownObjects.all<StorageClass>('StorageClass')) {
-    const isStatic =
-      object.provisioner === 'kubernetes.io/no-provisioner' && hasVolumesOfClass(setup.knownObjects, name)
+    const isStatic = object.provisioner === NO_PROVISIONER && hasVolumesOfClass(setup.knownObjects, name)
     if (isStatic || object.provisioner === DISK_DRIVER) continue
     replaced.push(object.provisioner)
     const scope = volumeScopeOf(object, setup.knownObjects, peers)
@@ -122,7 +126,7 @@ function provisionInstead(setup: ClusterSetup, { owner, path }: Claim): void {
     const spec = jsonAtPath(object, ...specPath)
     if (!isMap(spec)) return object
     const dynamic = { ...withoutKey(withoutKey(spec, 'volumeName'), 'selector'), storageClassName: DEFAULT_CLASS }
-    const annotationPath = [...path, 'metadata', 'annotations', BETA_CLASS_ANNOTATION]
+    const annotationPath = [...path, 'metadata', 'annotations', BETA_STORAGE_CLASS_ANNOTATION]
     const isAnnotated = jsonAtPath(object, ...annotationPath) !== undefined
     const reclassified = isAnnotated ? withJsonAtPath(object, annotationPath, DEFAULT_CLASS) : object
     return withJsonAtPath(reclassified, specPath, dynamic) as JsonObject
@@ -182,7 +186,7 @@ export function planStorage(setup: ClusterSetup, peers?: ObjectQueries): void {
   for (const object of STAND_IN_DRIVER) addPlaceholder(setup, object, first.owner.manifest, first.path)
   addPlaceholder(
     setup,
-    standInClass(DEFAULT_CLASS, { [DEFAULT_CLASS_ANNOTATION]: String(lacksDefaultClass) }),
+    standInClass(DEFAULT_CLASS, { [DEFAULT_STORAGE_CLASS_ANNOTATION]: String(lacksDefaultClass) }),
     first.owner.manifest,
     first.path,
   )

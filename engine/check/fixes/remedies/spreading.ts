@@ -3,6 +3,7 @@
  * last. A domain is a node or a zone. `addresses` says for which symptoms of a failed scenario a proposal is tried. A
  * Check tries them by `rank`, the lowest first.
  */
+import { POD_TEMPLATE_HASH_LABEL } from '../../../api/well-known-names.ts'
 import { type DomainType, TOPOLOGY_KEY_OF_DOMAIN } from '../../../diagnosis/outages/causes.ts'
 import { isMap, type JsonObject, jsonEquals, jsonListAt, jsonMapAt } from '../../../std/json-value.ts'
 import { setField } from '../../model/remedy.ts'
@@ -38,7 +39,7 @@ function constraintFor({ kind, manifest }: Workload, domain: DomainType, isRequi
     whenUnsatisfiable: isRequired ? 'DoNotSchedule' : 'ScheduleAnyway',
     labelSelector: jsonMapAt(manifest.object, 'spec', 'selector'),
     // Otherwise the old Pods of a rollout count, and the new ones can end up together.
-    ...(kind === 'Deployment' && { matchLabelKeys: ['pod-template-hash'] }),
+    ...(kind === 'Deployment' && { matchLabelKeys: [POD_TEMPLATE_HASH_LABEL] }),
     // Otherwise a cordoned or lost node counts as empty, and replacements stay Pending.
     ...(isRequired && { nodeTaintsPolicy: 'Honor' }),
   }

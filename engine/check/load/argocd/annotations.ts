@@ -4,6 +4,11 @@
  *
  * Upstream: github.com/argoproj/argo-cd/gitops-engine/pkg/sync (hook, syncwaves)
  */
+import {
+  HELM_HOOK_ANNOTATION,
+  HELM_HOOK_DELETE_POLICY_ANNOTATION,
+  HELM_HOOK_WEIGHT_ANNOTATION,
+} from '../../../api/well-known-names.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { annotationText } from '../../model/metadata.ts'
 
@@ -32,13 +37,14 @@ const HELM_EVENTS: ReadonlyMap<string, string> = new Map([
 /** Helm 2's `crd-install` does not make an object a hook. */
 export const isHook = (manifest: Manifest): boolean =>
   annotationItems(manifest, HOOK).length > 0 ||
-  !['', 'crd-install'].includes(annotationItems(manifest, 'helm.sh/hook').join())
+  !['', 'crd-install'].includes(annotationItems(manifest, HELM_HOOK_ANNOTATION).join())
 
 /** Empty for an object that a successful sync does not apply. */
 export function phasesOf(manifest: Manifest): readonly string[] {
   if (!isHook(manifest)) return ['Sync']
   const own = annotationItems(manifest, HOOK).filter((type) => HOOK_TYPES.includes(type))
-  const types = own.length > 0 ? own : annotationItems(manifest, 'helm.sh/hook').map((event) => HELM_EVENTS.get(event))
+  const types =
+    own.length > 0 ? own : annotationItems(manifest, HELM_HOOK_ANNOTATION).map((event) => HELM_EVENTS.get(event))
   return PHASES.filter((phase) => types.includes(phase))
 }
 
@@ -51,12 +57,12 @@ const HELM_DELETE_EVENTS: ReadonlyMap<string, string> = new Map([
 export const otherHookTypesOf = (manifest: Manifest): readonly string[] => [
   ...new Set([
     ...annotationItems(manifest, HOOK).filter((type) => OTHER_HOOK_TYPES.includes(type)),
-    ...annotationItems(manifest, 'helm.sh/hook').flatMap((event) => HELM_DELETE_EVENTS.get(event) ?? []),
+    ...annotationItems(manifest, HELM_HOOK_ANNOTATION).flatMap((event) => HELM_DELETE_EVENTS.get(event) ?? []),
   ]),
 ]
 
 export function waveOf(manifest: Manifest): number {
-  const texts = ['argocd.argoproj.io/sync-wave', 'helm.sh/hook-weight'].map((key) =>
+  const texts = ['argocd.argoproj.io/sync-wave', HELM_HOOK_WEIGHT_ANNOTATION].map((key) =>
     annotationItems(manifest, key).join(),
   )
   return Number(texts.find((text) => /^[+-]?\d+$/.test(text)) ?? 0)
@@ -72,7 +78,7 @@ export function deletePoliciesOf(hook: Manifest): readonly string[] {
   const known = [...DELETE_POLICIES.values()]
   const policies = [
     ...annotationItems(hook, 'argocd.argoproj.io/hook-delete-policy').filter((policy) => known.includes(policy)),
-    ...annotationItems(hook, 'helm.sh/hook-delete-policy').flatMap((policy) => DELETE_POLICIES.get(policy) ?? []),
+    ...annotationItems(hook, HELM_HOOK_DELETE_POLICY_ANNOTATION).flatMap((policy) => DELETE_POLICIES.get(policy) ?? []),
   ]
   return policies.length > 0 ? policies : ['BeforeHookCreation']
 }

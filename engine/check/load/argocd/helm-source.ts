@@ -4,6 +4,7 @@
  *
  * Upstream: github.com/argoproj/argo-cd/reposerver/repository, util/helm
  */
+import { HELM_HOOK_ANNOTATION } from '../../../api/well-known-names.ts'
 import { readValues } from '../../../helm/chart/chart.ts'
 import { mergeMaps } from '../../../helm/chart/coalesce.ts'
 import { parseInto, typedValue, type ValueParser } from '../../../helm/chart/strvals.ts'
@@ -131,7 +132,7 @@ function ignoredValuesFindings({ title }: ArgoSource, helm: LocatedField): reado
 
 /** Argo CD never runs a test, so `skipTests` matters only for a test that is also another kind of hook. */
 function isSkippedTest(helm: LocatedField, { object }: Manifest): boolean {
-  const events = String(writtenAnnotation(object, 'helm.sh/hook')).split(',')
+  const events = String(writtenAnnotation(object, HELM_HOOK_ANNOTATION)).split(',')
   return isTrueAt(helm, 'skipTests') && events.some((event) => ['test', 'test-success'].includes(event.trim()))
 }
 

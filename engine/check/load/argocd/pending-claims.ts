@@ -6,7 +6,7 @@
  */
 
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../api/types.generated.ts'
-import { BETA_CLASS_ANNOTATION } from '../../../kinds/core/persistentvolume/storage-class.ts'
+import { BETA_STORAGE_CLASS_ANNOTATION, SELECTED_NODE_ANNOTATION } from '../../../api/well-known-names.ts'
 import { isDefaultStorageClass } from '../../../kinds/storage/storageclass/default-class.ts'
 import { stringifyJson } from '../../../std/int64.ts'
 import { syncBlockedRule } from '../../findings/gitops/sync-blocked.ts'
@@ -32,11 +32,11 @@ const hasCustomHealthCheck = (scope: RenderScope): boolean =>
 /** Undefined if the input does not have the StorageClass. */
 function waitsForConsumer(scope: RenderScope, claim: Manifest): boolean | undefined {
   const { spec } = asWritten<PersistentVolumeClaim>(claim.object)
-  const className = annotationText(claim.object, BETA_CLASS_ANNOTATION) ?? spec?.storageClassName
+  const className = annotationText(claim.object, BETA_STORAGE_CLASS_ANNOTATION) ?? spec?.storageClassName
   const isReserved = scope
     .deployedOfKind('PersistentVolume')
     .some(({ object }) => asWritten<PersistentVolume>(object).spec?.claimRef?.name === nameOf(claim))
-  const hasNode = annotationText(claim.object, 'volume.kubernetes.io/selected-node') !== undefined
+  const hasNode = annotationText(claim.object, SELECTED_NODE_ANNOTATION) !== undefined
   if (spec?.volumeName || className === '' || isReserved || hasNode) return false
   const classes = scope
     .deployedOfKind('StorageClass')

@@ -6,6 +6,7 @@
  * Left out: SyncFail, PreDelete and PostDelete hooks, retries, the delay between waves, and the sync options that `MODELLED` lacks.
  */
 
+import { HELM_RESOURCE_POLICY_ANNOTATION } from '../../../api/well-known-names.ts'
 import { jsonEquals } from '../../../std/json-value.ts'
 import { inApplyOrder } from '../../model/apply-order.ts'
 import { argoWriteType, syncOptionsOn } from '../../model/argocd-apply.ts'
@@ -181,7 +182,7 @@ function reasonNotToDelete(policy: SyncPolicy, manifest: Manifest): string | und
   )
   if (!finalizers.includes(RESOURCES_FINALIZER)) return `${policy.title} lacks the finalizer ${RESOURCES_FINALIZER}`
   if (isBuiltIn(manifest, 'CustomResourceDefinition')) return 'Argo CD does not delete a CRD with its Application'
-  if (annotationItems(manifest, 'helm.sh/resource-policy').includes('keep'))
+  if (annotationItems(manifest, HELM_RESOURCE_POLICY_ANNOTATION).includes('keep'))
     return 'it has the annotation helm.sh/resource-policy: keep'
   const option = optionFor(policy, manifest, 'Delete')
   return option === 'false' || option === 'confirm'

@@ -3,6 +3,7 @@
  *
  * Upstream: github.com/argoproj/argo-cd/util/settings/resources_filter.go, reposerver/repository, controller/state.go
  */
+import { APP_INSTANCE_LABEL } from '../../../api/well-known-names.ts'
 import type { ExcludedResourceCause } from '../../findings/gitops/excluded-resource.ts'
 import { ARGOCD_EXCLUSIONS } from '../../knowledge/argocd-exclusions.ts'
 import type { Assumption } from '../../model/assumption.ts'
@@ -53,7 +54,7 @@ export function resourceTracking(scope: RenderScope, gitOpsObject: GitOpsObject)
   const exclusions = filtersOf('resource.exclusions')
   const inclusions = filtersOf('resource.inclusions') ?? []
   const method = argoSetting(scope, 'application.resourceTrackingMethod').text || (isVersion3 ? 'annotation' : 'label')
-  const instanceLabel = argoSetting(scope, 'application.instanceLabelKey').text || 'app.kubernetes.io/instance'
+  const instanceLabel = argoSetting(scope, 'application.instanceLabelKey').text || APP_INSTANCE_LABEL
 
   const exclusionOf: ResourceTracking['exclusionOf'] = (manifest) => {
     const known = ARGOCD_EXCLUSIONS.find(

@@ -2,6 +2,7 @@
 
 import { POD_TEMPLATE_PATH } from '../../../api/pod-template.ts'
 import { allServed } from '../../../api/schema-table.ts'
+import { LOCAL_CONFIG_ANNOTATION } from '../../../api/well-known-names.ts'
 import { isMap, type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import { distinctBy } from '../../../std/lists.ts'
 import { TOOL_DOCUMENTS } from '../../knowledge/tool-documents.ts'
@@ -64,7 +65,7 @@ function toolReason(object: JsonObject): SkipReason | undefined {
   if (apiVersion === 'v1' && kind === 'Config') return unrelated('a kubeconfig file')
   const forTool = TOOL_DOCUMENTS.find((one) => one.kind === kind && one.matches(object))
   if (forTool) return { reason: forTool.description }
-  const isLocal = writtenAnnotation(object, 'config.kubernetes.io/local-config') === 'true'
+  const isLocal = writtenAnnotation(object, LOCAL_CONFIG_ANNOTATION) === 'true'
   const isForTool = isLocal || TOOL_GROUP.test(String(apiVersion))
   return isForTool ? unrelated(`configuration of another tool (${apiVersion})`) : undefined
 }

@@ -2,12 +2,19 @@
  * Reduces a live object from `kubectl get -o yaml` to the fields that an apply can change: those that the old or the new manifest sets.
  * The others were set by the cluster or by someone else. A mask is a JSON value whose keys select the fields to keep.
  */
+import {
+  APP_MANAGED_BY_LABEL,
+  HELM_RELEASE_NAME_ANNOTATION,
+  HELM_RELEASE_NAMESPACE_ANNOTATION,
+  HELM_RESOURCE_POLICY_ANNOTATION,
+  LAST_APPLIED_ANNOTATION,
+} from '../../../api/well-known-names.ts'
 import { parsePlainJson } from '../../../std/json.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, withJsonAtPath } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
 import { builtInKindOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import { annotationText, LAST_APPLIED_ANNOTATION, writtenMetadata } from '../../model/metadata.ts'
+import { annotationText, writtenMetadata } from '../../model/metadata.ts'
 import { withoutServerFields } from '../files/dumps.ts'
 
 /** The lists whose items are merged one by one, and the fields that identify an item. */
@@ -144,13 +151,17 @@ const ALWAYS_KEPT: JsonObject = {
   metadata: {
     name: true,
     namespace: true,
-    labels: { 'app.kubernetes.io/managed-by': true },
-    annotations: { 'meta.helm.sh/release-name': true, 'meta.helm.sh/release-namespace': true },
+    labels: { [APP_MANAGED_BY_LABEL]: true },
+    annotations: { [HELM_RELEASE_NAME_ANNOTATION]: true, [HELM_RELEASE_NAMESPACE_ANNOTATION]: true },
   },
 }
 
 /** These protect an object from deletion, also if they were added by hand. */
-const POLICIES = ['helm.sh/resource-policy', 'kustomize.toolkit.fluxcd.io/prune', 'argocd.argoproj.io/sync-options']
+const POLICIES = [
+  HELM_RESOURCE_POLICY_ANNOTATION,
+  'kustomize.toolkit.fluxcd.io/prune',
+  'argocd.argoproj.io/sync-options',
+]
 
 const PROTECTION = Object.fromEntries(POLICIES.map((key) => [key, true]))
 

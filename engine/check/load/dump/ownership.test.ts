@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { LAST_APPLIED_ANNOTATION } from '../../model/metadata.ts'
+import { LAST_APPLIED_ANNOTATION } from '../../../api/well-known-names.ts'
 import { manifest } from '../fixtures.ts'
 import { isManagedBy, releaseOwning } from './ownership.ts'
 

@@ -3,19 +3,24 @@
  * Kustomization or Argo CD Application has deployed it.
  */
 
+import {
+  HELM_RELEASE_NAME_ANNOTATION,
+  HELM_RELEASE_NAMESPACE_ANNOTATION,
+  LAST_APPLIED_ANNOTATION,
+} from '../../../api/well-known-names.ts'
 import type { Application } from '../../model/application.ts'
 import type { ReleaseOwner } from '../../model/delivery.ts'
 import { kindOf, nameOf, namespaceOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import { annotationText, LAST_APPLIED_ANNOTATION, labelText, ownerReferencesOf } from '../../model/metadata.ts'
+import { annotationText, labelText, ownerReferencesOf } from '../../model/metadata.ts'
 
 /** Controllers copy the labels and annotations of an owner to the objects that they create. */
 export const hasController = ({ object }: Manifest): boolean =>
   ownerReferencesOf(object).some(({ controller }) => controller === true)
 
 export function releaseOwning(live: Manifest): ReleaseOwner | undefined {
-  const name = annotationText(live.object, 'meta.helm.sh/release-name')
-  const namespace = annotationText(live.object, 'meta.helm.sh/release-namespace')
+  const name = annotationText(live.object, HELM_RELEASE_NAME_ANNOTATION)
+  const namespace = annotationText(live.object, HELM_RELEASE_NAMESPACE_ANNOTATION)
   return name === undefined || hasController(live) ? undefined : { name, namespace: namespace ?? namespaceOf(live) }
 }
 

@@ -3,6 +3,7 @@
  * `kubectl get -o yaml` from a real cluster, given as `--base`.
  */
 
+import { HELM_CHART_LABEL, HELM_RELEASE_SECRET_TYPE } from '../../../api/well-known-names.ts'
 import { decodeRelease } from '../../../helm/storage.ts'
 import { catchTemplateOrLimitError, isTemplateError } from '../../../lang/go-template/errors.ts'
 import { groupBy } from '../../../std/group-by.ts'
@@ -26,7 +27,7 @@ export interface DumpedRelease extends InstalledRelease {
 /** Decodes the Secret in which Helm stores the current revision of a release. Undefined for any other object. */
 function storedRelease(secret: Manifest): DumpedRelease | undefined {
   const { object } = secret
-  if (object.type !== 'helm.sh/release.v1' || labelText(secret.object, 'status') !== 'deployed') return undefined
+  if (object.type !== HELM_RELEASE_SECRET_TYPE || labelText(secret.object, 'status') !== 'deployed') return undefined
   const release = catchTemplateOrLimitError(() => decodeRelease(jsonAtPath(object, 'data', 'release')))
   if (!release || isTemplateError(release)) return undefined
   const { manifests } = readManifests(String(release.manifest), secret.place.file)
@@ -40,7 +41,7 @@ function storedRelease(secret: Manifest): DumpedRelease | undefined {
 
 /** `web` for the label `helm.sh/chart: web-1.2.3`. */
 const chartNamesInLabels = (manifest: Manifest): readonly string[] =>
-  ['helm.sh/chart', 'chart'].flatMap(
+  [HELM_CHART_LABEL, 'chart'].flatMap(
     (label) => labelText(manifest.object, label)?.replace(/-v?\d+\.\d+\.\d.*$/, '') ?? [],
   )
 

@@ -3,6 +3,7 @@
 import { CONTAINER_LISTS, POD_TEMPLATE_PATH } from '../../../api/pod-template.ts'
 import { kindOfObject } from '../../../api/schema-table.ts'
 import type { Job, PersistentVolumeClaim, Service } from '../../../api/types.generated.ts'
+import { PROVISIONED_BY_ANNOTATION } from '../../../api/well-known-names.ts'
 import {
   isList,
   isMap,
@@ -71,7 +72,7 @@ const STATE_KIND =
   /^(Event|Node|CSINode|ComponentStatus|ControllerRevision|VolumeAttachment|IPAddress|(Pod|Node)Metrics)$/
 
 const isProvisioned = (volume: JsonObject): boolean =>
-  writtenAnnotation(volume, 'pv.kubernetes.io/provisioned-by') !== undefined
+  writtenAnnotation(volume, PROVISIONED_BY_ANNOTATION) !== undefined
 
 /** Whether a cluster creates this dumped object automatically. */
 export function isCreatedByCluster(object: JsonObject, find: DumpLookup): boolean {

@@ -3,6 +3,13 @@
  * ConfigMaps and Secrets that are generated from one are marked as having unknown data.
  */
 
+import {
+  BASIC_AUTH_SECRET_TYPE,
+  DOCKER_CONFIG_SECRET_TYPE,
+  DOCKERCFG_SECRET_TYPE,
+  SSH_AUTH_SECRET_TYPE,
+  TLS_SECRET_TYPE,
+} from '../../../api/well-known-names.ts'
 import { base64OfText, textOfBase64 } from '../../../std/base64.ts'
 import { type JsonObject, jsonMapAt } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
@@ -37,11 +44,11 @@ export const isIgnoredGeneratorFile = (
 
 /** The data that the API server requires of a Secret of each type. */
 const REQUIRED_DATA: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  'kubernetes.io/basic-auth': { password: DECRYPTED_STAND_IN },
-  'kubernetes.io/dockercfg': { '.dockercfg': '{}' },
-  'kubernetes.io/dockerconfigjson': { '.dockerconfigjson': '{"auths":{}}' },
-  'kubernetes.io/ssh-auth': { 'ssh-privatekey': DECRYPTED_STAND_IN },
-  'kubernetes.io/tls': { 'tls.crt': DECRYPTED_STAND_IN, 'tls.key': DECRYPTED_STAND_IN },
+  [BASIC_AUTH_SECRET_TYPE]: { password: DECRYPTED_STAND_IN },
+  [DOCKERCFG_SECRET_TYPE]: { '.dockercfg': '{}' },
+  [DOCKER_CONFIG_SECRET_TYPE]: { '.dockerconfigjson': '{"auths":{}}' },
+  [SSH_AUTH_SECRET_TYPE]: { 'ssh-privatekey': DECRYPTED_STAND_IN },
+  [TLS_SECRET_TYPE]: { 'tls.crt': DECRYPTED_STAND_IN, 'tls.key': DECRYPTED_STAND_IN },
 }
 
 /** Drops the keys that come from a stand-in, and gives its values the text that no rule judges. */

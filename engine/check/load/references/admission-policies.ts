@@ -7,6 +7,7 @@ import type {
   ValidatingAdmissionPolicy,
   ValidatingAdmissionPolicyBinding,
 } from '../../../api/types.generated.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../api/well-known-names.ts'
 import { stringifyJson } from '../../../std/int64.ts'
 import type { PolicyObstacle } from '../../findings/gitops/policy-not-evaluated.ts'
 import { isBuiltIn } from '../../model/identity.ts'
@@ -76,7 +77,7 @@ function selectsNamespacesByLabel(policy: Policy, binding: Binding): boolean {
     ...Object.keys(match?.namespaceSelector?.matchLabels ?? {}),
     ...(match?.namespaceSelector?.matchExpressions ?? []).map(({ key }) => key),
   ])
-  return keys.some((key) => key !== 'kubernetes.io/metadata.name')
+  return keys.some((key) => key !== NAMESPACE_NAME_LABEL)
 }
 
 function boundPolicy(policy: Policy, binding: Binding, environment: ObjectQueries): BoundPolicy {

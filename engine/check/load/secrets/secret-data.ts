@@ -4,10 +4,11 @@
  * The values are collected so that reports can mask them, so input with mistakes is searched too. A value without a name gets the empty
  * `key`.
  */
+import { LAST_APPLIED_ANNOTATION } from '../../../api/well-known-names.ts'
 import { textOfBase64 } from '../../../std/base64.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonTextAt } from '../../../std/json-value.ts'
 import { isMisspelling } from '../../../std/similar-name.ts'
-import { LAST_APPLIED_ANNOTATION, writtenAnnotation, writtenLabel } from '../../model/metadata.ts'
+import { writtenAnnotation, writtenLabel } from '../../model/metadata.ts'
 import { collectionsIn, type ScalarAtPath, scalarsIn } from './scalars.ts'
 
 /** One value of a Secret, or a part of one. */

@@ -2,10 +2,10 @@
  * Chooses the nodes of a snapshot on which an application is simulated, and works out the room on each. The Pods of others are not
  * simulated: their requests are taken off what is allocatable.
  */
+
 import type { Pod, PriorityClass } from '../../../api/types.generated.ts'
-import { ZONE } from '../../../kinds/core/node/topology.ts'
+import { HOSTNAME_LABEL, OS_LABEL, ZONE_LABEL } from '../../../api/well-known-names.ts'
 import { podRequests } from '../../../scheduler/pod-requests.ts'
-import { HOSTNAME } from '../../../scheduler/spread-constraints.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { stringifyJson } from '../../../std/int64.ts'
 import { interleave, sum } from '../../../std/lists.ts'
@@ -88,7 +88,7 @@ function interchangeable(nodes: readonly FreeNode[], known: ManifestIndex): read
   ]
   const words = new Set(stringifyJson(selecting).split('"'))
   const isVisible = ([key, value]: readonly [string, string]): boolean =>
-    key === HOSTNAME ? words.has(value) : key === ZONE || key === 'kubernetes.io/os' || words.has(key)
+    key === HOSTNAME_LABEL ? words.has(value) : key === ZONE_LABEL || key === OS_LABEL || words.has(key)
   const keyOf = ({ name, labels, taints, heldPorts }: FreeNode): string =>
     JSON.stringify([words.has(name) && name, Object.entries(labels).filter(isVisible).sort(), taints, heldPorts])
   return [...groupBy(nodes, keyOf).values()]

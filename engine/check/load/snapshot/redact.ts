@@ -2,6 +2,7 @@
  * Removes the secret values from an object that was read from a real cluster, and fills them in again for the simulation. The values of
  * a Secret and all that looks like a credential become `MASK`. Keys stay, so that a missing one is found.
  */
+import { LAST_APPLIED_ANNOTATION } from '../../../api/well-known-names.ts'
 import { base64OfText } from '../../../std/base64.ts'
 import { parsePlainJson } from '../../../std/json.ts'
 import {
@@ -14,7 +15,7 @@ import {
   jsonMapAt,
 } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
-import { annotationText, LAST_APPLIED_ANNOTATION } from '../../model/metadata.ts'
+import { annotationText } from '../../model/metadata.ts'
 import { MASK } from '../../model/secrets.ts'
 import { mapCredentials, maskCredentials } from '../secrets/credentials.ts'
 

@@ -1,6 +1,6 @@
 /** Masks the copies of secrets in the objects of a snapshot, such as a password in the arguments of a container, as a report would. */
+import { LAST_APPLIED_ANNOTATION } from '../../../api/well-known-names.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../../../std/json-value.ts'
-import { LAST_APPLIED_ANNOTATION } from '../../model/metadata.ts'
 import type { Secrets } from '../../model/secrets.ts'
 import { generatedWordsIn } from '../secrets/copies.ts'
 import { isInlineValue } from '../secrets/inline-values.ts'

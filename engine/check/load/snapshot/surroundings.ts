@@ -4,6 +4,7 @@
  */
 
 import { podTemplatePathOf } from '../../../api/pod-template.ts'
+import { ACCOUNT_TOKEN_SECRET_TYPE } from '../../../api/well-known-names.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { jsonAtPath, jsonMapAt, withoutKey } from '../../../std/json-value.ts'
 import { distinctBy, unique } from '../../../std/lists.ts'
@@ -71,7 +72,7 @@ function asDeployed(live: Manifest, { definitions }: SharedFacts): Manifest {
 /** A claim is bound in the real cluster, also if its class provisions nothing or is gone. A token is not issued again. */
 function asProvided(manifest: Manifest, snapshot: ClusterSnapshot): Manifest {
   const { object } = manifest
-  if (object.type === 'kubernetes.io/service-account-token') return withObject(manifest, withoutKey(object, 'type'))
+  if (object.type === ACCOUNT_TOKEN_SECRET_TYPE) return withObject(manifest, withoutKey(object, 'type'))
   if (!isBuiltIn(manifest, 'PersistentVolumeClaim')) return manifest
   const spec = ['selector', 'dataSource', 'dataSourceRef', 'volumeName'].reduce(withoutKey, jsonMapAt(object, 'spec'))
   const hasClass = liveObjectsOf(snapshot).some(

@@ -2,7 +2,9 @@
  * Renders a Helm chart again for an upgrade or a rollback, with Helm's `lookup` function reading the simulated cluster (the `World`).
  * The first render, made when the chart was loaded, is reused if the result cannot differ.
  */
+
 import { joinGroupVersion } from '../../../api/schema-table.ts'
+import { HELM_RELEASE_NAME_ANNOTATION } from '../../../api/well-known-names.ts'
 import { kindsIn } from '../../../apiserver/resources.ts'
 import { readerFor } from '../../../cluster/api-endpoint.ts'
 import type { World } from '../../../cluster/world.ts'
@@ -106,4 +108,4 @@ export function renderRevision(release: RenderedRelease, revision: Revision, rea
   }
 }
 
-export const releaseNameIn = (object: JsonObject): unknown => writtenAnnotation(object, 'meta.helm.sh/release-name')
+export const releaseNameIn = (object: JsonObject): unknown => writtenAnnotation(object, HELM_RELEASE_NAME_ANNOTATION)

@@ -2,6 +2,7 @@
  * Lets `kubefold check` report the objects of a Helm release that stay in the release namespace although the user sets
  * `namespaceOverride`.
  */
+import { HELM_HOOK_ANNOTATION } from '../../../api/well-known-names.ts'
 import { valueAt } from '../../../helm/chart/coalesce.ts'
 import { isMap } from '../../../std/json-value.ts'
 import type { Finding } from '../../model/finding.ts'
@@ -21,7 +22,8 @@ function withReleaseNamespace(manifest: Manifest, namespace: string): Manifest {
   return withObject(manifest, { ...manifest.object, metadata: { ...metadata, namespace } })
 }
 
-const isTest = ({ object }: Manifest): boolean => String(writtenAnnotation(object, 'helm.sh/hook')).startsWith('test')
+const isTest = ({ object }: Manifest): boolean =>
+  String(writtenAnnotation(object, HELM_HOOK_ANNOTATION)).startsWith('test')
 
 export function namespaceOverrideFindings({ values, namespace, first }: RenderedRelease): readonly Finding[] {
   return NAMESPACE_OVERRIDE_KEYS.flatMap((key) => {

@@ -1,8 +1,8 @@
 /** Masks the secrets in a whole object, for `kubefold render`. Other tools read the result, so it keeps its identity and its types. */
+import { LAST_APPLIED_ANNOTATION } from '../../../api/well-known-names.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonTextAt } from '../../../std/json-value.ts'
 import { holdsSecret, isSecret } from '../../load/secrets/secret-data.ts'
 import { withheldFieldTest } from '../../load/secrets/withheld-fields.ts'
-import { LAST_APPLIED_ANNOTATION } from '../../model/metadata.ts'
 import { MASK, type Secrets } from '../../model/secrets.ts'
 
 /** `MASK` in base64, which the `data` of a Secret must be. */

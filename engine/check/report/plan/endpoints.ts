@@ -5,6 +5,7 @@
 
 import { type Labels, matchesSelector } from '../../../api/selector.ts'
 import type { Namespace, NetworkPolicy, NetworkPolicyPeer, Pod, Service } from '../../../api/types.generated.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../api/well-known-names.ts'
 import { ANY_POD_ADDRESS } from '../../../diagnosis/requests/policies/denials.ts'
 import { type PodWithPolicies, selectsPod } from '../../../node/network/network-policy.ts'
 import { groupBy } from '../../../std/group-by.ts'
@@ -106,7 +107,7 @@ export function networkPeersOf(state: DesiredState): ReadonlyMap<string, Network
       )
       const podWithPolicies = {
         pod,
-        namespaceLabels: { ...namespaces.get(namespace), 'kubernetes.io/metadata.name': namespace },
+        namespaceLabels: { ...namespaces.get(namespace), [NAMESPACE_NAME_LABEL]: namespace },
         policies: (policies.get(namespace) ?? []).filter((policy) => selectsPod(policy, pod)),
       }
       return {

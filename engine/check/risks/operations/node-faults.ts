@@ -1,7 +1,8 @@
 /** The loss of a node, of a zone and of spot nodes. Requests to the lost Pods fail whatever the manifests say, so those have no suspect. */
+
 import type { Node } from '../../../api/types.generated.ts'
+import { ZONE_LABEL } from '../../../api/well-known-names.ts'
 import { clusterNodes, eligibleNodes, zoneOf } from '../../../diagnosis/lookup/cluster-state.ts'
-import { ZONE } from '../../../kinds/core/node/topology.ts'
 import { SPOT_LABELS } from '../../../search/faults/targets.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import type { RunningWorkload } from '../experiment/dependents.ts'
@@ -63,7 +64,7 @@ export const crowdedNodeLosses: ExperimentFamily = (subject) => {
 const speaksOfZones = ({ config, index }: Subject): boolean =>
   (config.nodes ?? []).some(({ zones }) => zones.length > 1) ||
   index.workloads.some(({ spec }) =>
-    JSON.stringify([spec.nodeSelector, spec.affinity, spec.topologySpreadConstraints]).includes(ZONE),
+    JSON.stringify([spec.nodeSelector, spec.affinity, spec.topologySpreadConstraints]).includes(ZONE_LABEL),
   )
 
 /** A single replica is already lost with its node. */
@@ -79,7 +80,7 @@ export const zoneLosses: ExperimentFamily = (subject) => {
       trigger: 'a zone fails',
       category: 'the loss of any zone',
       targets: titlesOf(hit),
-      steps: [{ fault: 'NodeCrash', target: `${ZONE}=${zone}`, all: true, duration: LOSS_DURATION }],
+      steps: [{ fault: 'NodeCrash', target: `${ZONE_LABEL}=${zone}`, all: true, duration: LOSS_DURATION }],
       watches: lossWatches(subject, hit),
     }
   })

@@ -1,4 +1,5 @@
 /** Rollouts: of a good version, without a spare node, and with a volume that has to move. */
+import { HOSTNAME_LABEL } from '../../../api/well-known-names.ts'
 import { clusterNodes, isExclusive, mountedClaimsOf } from '../../../diagnosis/lookup/cluster-state.ts'
 import { explainOutage } from '../../../diagnosis/outages/explain.ts'
 import { jsonTextAt } from '../../../std/json-value.ts'
@@ -36,7 +37,7 @@ const surgingDeploymentsOf = (subject: Subject): readonly RunningWorkload[] =>
 function whyOnePodForEachNode({ pods: [pod] }: RunningWorkload): string | undefined {
   const { affinity, containers } = pod!.spec
   const terms = affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []
-  if (terms.some(({ topologyKey }) => topologyKey === 'kubernetes.io/hostname'))
+  if (terms.some(({ topologyKey }) => topologyKey === HOSTNAME_LABEL))
     return 'its podAntiAffinity allows one Pod on each node'
   const hasHostPort = containers.some(({ ports = [] }) => ports.some(({ hostPort }) => hostPort))
   return hasHostPort ? 'its hostPort allows one Pod on each node' : undefined

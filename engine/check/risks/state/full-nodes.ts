@@ -1,7 +1,8 @@
 /** Fills nodes with Pods that stand for the other workloads of a cluster. */
+
 import type { Node, Pod } from '../../../api/types.generated.ts'
+import { HOSTNAME_LABEL } from '../../../api/well-known-names.ts'
 import { podRequests } from '../../../scheduler/pod-requests.ts'
-import { HOSTNAME } from '../../../scheduler/spread-constraints.ts'
 import type { JsonObject } from '../../../std/json-value.ts'
 import { sum } from '../../../std/lists.ts'
 import { milliValueOfQuantity, quantityOf, valueOfQuantity } from '../../../std/quantity.ts'
@@ -35,7 +36,7 @@ export function fillerOf({ metadata }: Node, requests: JsonObject, priorityClass
     metadata: { name: `fills-${metadata.name}` },
     spec: {
       ...(priorityClassName && { priorityClassName }),
-      nodeSelector: { [HOSTNAME]: metadata.labels?.[HOSTNAME] ?? metadata.name },
+      nodeSelector: { [HOSTNAME_LABEL]: metadata.labels?.[HOSTNAME_LABEL] ?? metadata.name },
       tolerations: [{ operator: 'Exists' }],
       containers: [{ name: 'filler', image: FILLER_IMAGE, resources: { requests } }],
     },

@@ -1,4 +1,5 @@
 /** The reasons for which too many members of a cluster, such as etcd, can be down at once. */
+import { HOSTNAME_LABEL } from '../../../api/well-known-names.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { probePortsOf } from '../../fixes/remedies/readiness-probe.ts'
 import { budgetsOf } from '../../fixes/remedies/related-objects.ts'
@@ -60,7 +61,7 @@ export function sharedDomainSuspect(ensemble: Ensemble, domain: 'node' | 'zone')
   const antiAffinity = [...specPath, 'affinity', 'podAntiAffinity', 'requiredDuringSchedulingIgnoredDuringExecution']
   const term = {
     labelSelector: jsonAtPath(manifest.object, 'spec', 'selector')!,
-    topologyKey: 'kubernetes.io/hostname',
+    topologyKey: HOSTNAME_LABEL,
   }
   const separation = {
     summary: 'require a node of its own for each member, with podAntiAffinity',

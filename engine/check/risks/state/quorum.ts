@@ -1,7 +1,8 @@
 /** Experiments that show whether most members of a cluster, such as etcd, stay up during drains, rollouts and the loss of a node or a zone. */
+
 import type { Pod } from '../../../api/types.generated.ts'
+import { ZONE_LABEL } from '../../../api/well-known-names.ts'
 import { clusterNodes, zoneOf } from '../../../diagnosis/lookup/cluster-state.ts'
-import { ZONE } from '../../../kinds/core/node/topology.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { type JsonObject, jsonAtPath, jsonTextAt } from '../../../std/json-value.ts'
 import type { Quorum } from '../../model/application-model.ts'
@@ -80,7 +81,7 @@ function zoneLoss(ensemble: Ensemble): readonly Threat[] {
     {
       trigger: `the zone ${zone} is lost`,
       category: 'the loss of any zone',
-      steps: [{ fault: 'NodeCrash', target: `${ZONE}=${zone}`, all: true, duration: '3m' }],
+      steps: [{ fault: 'NodeCrash', target: `${ZONE_LABEL}=${zone}`, all: true, duration: '3m' }],
       suspects: [sharedDomainSuspect(ensemble, 'zone')],
     },
   ]

@@ -1,22 +1,19 @@
 /** Compares the zones or nodes that two revisions of a workload allow. It reads only the manifests, so no inferred node affects the result. */
+
 import type { NodeSelectorRequirement, NodeSelectorTerm } from '../../../api/types.generated.ts'
-import { ZONE } from '../../../kinds/core/node/topology.ts'
+import { BETA_ZONE_LABEL, HOSTNAME_LABEL, ZONE_LABEL } from '../../../api/well-known-names.ts'
 import { matchesRequirement } from '../../../node/kubelet/lifecycle/admission-predicates.ts'
-import { HOSTNAME } from '../../../scheduler/spread-constraints.ts'
 import { unique } from '../../../std/lists.ts'
 import { NODE_NAME } from '../../deploy/setup/placement.ts'
 import { VOLUME_PROVISIONERS } from '../../knowledge/volume-provisioners.ts'
 import type { FieldPath } from '../../model/identity.ts'
 import type { Workload } from '../../model/workload.ts'
 
-const ZONE_ALIASES = [
-  'failure-domain.beta.kubernetes.io/zone',
-  ...VOLUME_PROVISIONERS.flatMap(({ zoneLabel }) => zoneLabel ?? []),
-]
+const ZONE_ALIASES = [BETA_ZONE_LABEL, ...VOLUME_PROVISIONERS.flatMap(({ zoneLabel }) => zoneLabel ?? [])]
 
 function standardLabel(key: string): string {
-  if (key === NODE_NAME) return HOSTNAME
-  return ZONE_ALIASES.includes(key) ? ZONE : key
+  if (key === NODE_NAME) return HOSTNAME_LABEL
+  return ZONE_ALIASES.includes(key) ? ZONE_LABEL : key
 }
 
 interface LocatedRequirement extends NodeSelectorRequirement {

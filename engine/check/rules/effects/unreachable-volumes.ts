@@ -5,12 +5,11 @@
  * guessed to be zonal, although every simulated node can reach it.
  */
 
+import { HOSTNAME_LABEL, REGION_LABEL, ZONE_LABEL } from '../../../api/well-known-names.ts'
 import { allPods, type World } from '../../../cluster/world.ts'
 import { mountedClaimsOf } from '../../../diagnosis/lookup/cluster-state.ts'
 import { parseSchedulerMessage } from '../../../diagnosis/reports/symptoms.ts'
-import { ZONE } from '../../../kinds/core/node/topology.ts'
 import { conditionOf } from '../../../kinds/core/pod/pod-state.ts'
-import { HOSTNAME } from '../../../scheduler/spread-constraints.ts'
 import { unique } from '../../../std/lists.ts'
 import { claimTemplatesOf, findClaim } from '../../deploy/setup/storage-classes.ts'
 import { type MovedFromVolume, volumeUnreachableRule } from '../../findings/changes/volume-unreachable.ts'
@@ -59,8 +58,6 @@ export interface MoveFromVolume {
   readonly cause: MovedFromVolume
 }
 
-const REGION = 'topology.kubernetes.io/region'
-
 /**
  * The kept claims whose volume may be in a zone or on a node that the new revision of the workload no longer allows.
  * @param indexes The objects of the cluster before the change.
@@ -79,9 +76,9 @@ export function movesFromVolumes(
     const tie = volumeTieOf(claim, name, indexes)
     if (!tie) return []
     const { scope, origin, locations } = tie
-    const scopeLabel = scope === 'zone' ? ZONE : HOSTNAME
+    const scopeLabel = scope === 'zone' ? ZONE_LABEL : HOSTNAME_LABEL
     // A zone is also excluded by another region. A single node is excluded by any of its labels.
-    const labels = unique([scopeLabel, ...(scope === 'zone' ? [REGION] : constrainedLabels)])
+    const labels = unique([scopeLabel, ...(scope === 'zone' ? [REGION_LABEL] : constrainedLabels)])
     // The volume is somewhere that both the old revision and its own topology allow.
     const exclusions = labels.flatMap((key) => excludedLocations(key, [allowedBefore, locations], allowedAfter) ?? [])
     // If only some of those places are excluded, the volume may still be reachable. That is reported only for the zone or the hostname

@@ -1,9 +1,9 @@
 /** Decides from the manifests whether the volume of a claim is tied to a zone or a node. */
+
 import type { PersistentVolume } from '../../../api/types.generated.ts'
+import { HOSTNAME_LABEL, NO_PROVISIONER, ZONE_LABEL } from '../../../api/well-known-names.ts'
 import { allowedTopologyTerms, isShared } from '../../../controllers/csi/topology.ts'
-import { ZONE } from '../../../kinds/core/node/topology.ts'
 import { storageClassNameOf } from '../../../kinds/core/persistentvolume/storage-class.ts'
-import { HOSTNAME } from '../../../scheduler/spread-constraints.ts'
 import { findStorageClass, type VolumeScope, volumeScopeOf } from '../../deploy/setup/storage-classes.ts'
 import type { VolumeOrigin } from '../../findings/changes/volume-unreachable.ts'
 import { STORAGE_CLASS_NAMES } from '../../knowledge/storage-class-names.ts'
@@ -25,8 +25,8 @@ function tieOfDeclared(volumes: readonly PersistentVolume[]): VolumeTie | undefi
     locations.length === volumes.length &&
     locations.every((term) => term.some((one) => one.key === key && one.operator === 'In' && one.values?.length === 1))
   const origin = { from: 'declared-volume' } as const
-  if (isEachInOnePlace(HOSTNAME)) return { scope: 'node', origin, locations }
-  return isEachInOnePlace(ZONE) ? { scope: 'zone', origin, locations } : undefined
+  if (isEachInOnePlace(HOSTNAME_LABEL)) return { scope: 'node', origin, locations }
+  return isEachInOnePlace(ZONE_LABEL) ? { scope: 'zone', origin, locations } : undefined
 }
 
 function guessedTie({ className }: Claim): VolumeTie | undefined {
@@ -52,7 +52,7 @@ function withoutReserved(
 export function volumeTieOf(claim: Claim, claimName: string, indexes: readonly ManifestIndex[]): VolumeTie | undefined {
   const { className, spec } = claim
   const storageClass = findStorageClass(className, ...indexes)
-  const isProvisioned = storageClass !== undefined && storageClass.provisioner !== 'kubernetes.io/no-provisioner'
+  const isProvisioned = storageClass !== undefined && storageClass.provisioner !== NO_PROVISIONER
   const isCandidate = (volume: PersistentVolume): boolean =>
     spec.volumeName
       ? volume.metadata?.name === spec.volumeName

@@ -1,6 +1,7 @@
 /** Lints about staying available through drains, rollouts, node failures and autoscaling. */
 
 import type { Deployment, PodDisruptionBudget, PodSpec } from '../../../api/types.generated.ts'
+import { HOSTNAME_LABEL } from '../../../api/well-known-names.ts'
 import { hasLimit } from '../../../kinds/policy/poddisruptionbudget/limit.ts'
 import { getOwn } from '../../../std/own.ts'
 import { counted } from '../../../std/plural.ts'
@@ -39,14 +40,12 @@ function blockedDrainAtMinimum(budget: PodDisruptionBudget, { lintInput }: LintC
   return `${budgetSetting(budget)} allows no eviction once the HorizontalPodAutoscaler has scaled down to ${replicas}`
 }
 
-const NODE_HOSTNAME_LABEL = 'kubernetes.io/hostname'
-
 /** The node that a Pod template names, if it names exactly one. */
 function pinnedNodeOf({ nodeName, nodeSelector, affinity }: PodSpec): string | undefined {
   const terms = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? []
   const required = terms.length === 1 ? (terms[0]?.matchExpressions ?? []) : []
-  const hosts = required.find(({ key, operator }) => key === NODE_HOSTNAME_LABEL && operator === 'In')?.values
-  return nodeName ?? nodeSelector?.[NODE_HOSTNAME_LABEL] ?? (hosts?.length === 1 ? hosts[0] : undefined)
+  const hosts = required.find(({ key, operator }) => key === HOSTNAME_LABEL && operator === 'In')?.values
+  return nodeName ?? nodeSelector?.[HOSTNAME_LABEL] ?? (hosts?.length === 1 ? hosts[0] : undefined)
 }
 
 const hasSeveralReplicas = ({ spec }: ReplicatedObject): boolean => (spec.replicas ?? 1) > 1

@@ -3,14 +3,15 @@
  *
  * Upstream: helm.sh/helm/pkg/action/hooks.go, github.com/argoproj/argo-cd/gitops-engine/pkg/sync
  */
+
 import type { Job } from '../../../api/types.generated.ts'
+import { HELM_HOOK_DELETE_POLICY_ANNOTATION } from '../../../api/well-known-names.ts'
 import { deletePoliciesOf, isHook, phasesOf } from '../../load/argocd/annotations.ts'
 import { annotationText, writtenMetadata } from '../../model/metadata.ts'
 import type { LintContext, LintResult, Lints } from './input/lint.ts'
 import { hasTimeToLive } from './lifecycle.ts'
 
 const ARGO_CD_POLICY = 'argocd.argoproj.io/hook-delete-policy'
-const HELM_POLICY = 'helm.sh/hook-delete-policy'
 
 /** A revision, a version or a hash, which gives the next run another name. */
 const CHANGING_PART = /-v?\d+(?:[-.]|$)|-[a-z]*\d[a-z\d]*$/
@@ -22,11 +23,12 @@ function leftoverHook({ metadata }: Job, { manifest }: LintContext): LintResult 
   const isDeletedOnFailure = policies.includes('HookFailed')
   if (policies.includes('BeforeHookCreation') || (isDeletedOnFailure && policies.includes('HookSucceeded')))
     return undefined
-  const key = annotationText(manifest.object, ARGO_CD_POLICY) === undefined ? HELM_POLICY : ARGO_CD_POLICY
+  const key =
+    annotationText(manifest.object, ARGO_CD_POLICY) === undefined ? HELM_HOOK_DELETE_POLICY_ANNOTATION : ARGO_CD_POLICY
   return {
     message: `${key} keeps the Job after it has ${isDeletedOnFailure ? 'succeeded' : 'failed'}, and the next run needs the same name`,
     path: ['metadata', 'annotations', key],
-    fix: `Add ${key === HELM_POLICY ? 'before-hook-creation' : 'BeforeHookCreation'} to the annotation.`,
+    fix: `Add ${key === HELM_HOOK_DELETE_POLICY_ANNOTATION ? 'before-hook-creation' : 'BeforeHookCreation'} to the annotation.`,
   }
 }
 

@@ -1,5 +1,7 @@
 /** Checks the routes and certificates of Ingresses. */
+
 import type { Ingress, Secret, Service } from '../../../api/types.generated.ts'
+import { INGRESS_CLASS_ANNOTATION } from '../../../api/well-known-names.ts'
 import type { World } from '../../../cluster/world.ts'
 import { locationsOf } from '../../../controllers/ingress/routes.ts'
 import { textOfBase64 } from '../../../std/base64.ts'
@@ -17,7 +19,7 @@ const ingressPathsOf = ({ spec }: Ingress) =>
   (spec?.rules ?? []).flatMap(({ host = '*', http }) => (http?.paths ?? []).map((path) => ({ host, ...path })))
 
 export function exclusiveRoutesOf(ingress: Ingress): readonly { host: string; path: string; key: string }[] {
-  const controller = ingress.spec?.ingressClassName ?? ingress.metadata.annotations?.['kubernetes.io/ingress.class']
+  const controller = ingress.spec?.ingressClassName ?? ingress.metadata.annotations?.[INGRESS_CLASS_ANNOTATION]
   // Without a host, each Ingress may have a load balancer of its own.
   return (sharesRoutes(ingress) ? [] : ingressPathsOf(ingress))
     .filter(({ host }) => host !== '*')

@@ -1,14 +1,14 @@
 /** A lint about the peers of a NetworkPolicy that select nothing, although the manifests show what was meant. */
+
 import { type LabelSelector, matchesSelector } from '../../../api/selector.ts'
 import type { Namespace, NetworkPolicy, NetworkPolicyPeer } from '../../../api/types.generated.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../api/well-known-names.ts'
 import { formatSelector } from '../../findings/wording.ts'
 import { matchesExceptForTypos } from '../../load/absence/near-misses.ts'
 import { clusterInventoriesOf } from './input/cluster-index.ts'
 import type { IndexedLintInput } from './input/indexed-input.ts'
 import type { LintContext, LintProblem, LintResult, Lints } from './input/lint.ts'
 import { lookupsOf } from './references/view.ts'
-
-const NAME_LABEL = 'kubernetes.io/metadata.name'
 
 function misspeltPods(selector: LabelSelector, lintInput: IndexedLintInput): LintProblem | undefined {
   const { matchLabels = {} } = selector
@@ -38,7 +38,7 @@ function unlabelledNamespace({ matchLabels }: LabelSelector, lintInput: IndexedL
   return {
     message: `the namespaceSelector of a rule needs the label name=${name}, which Namespace "${name}" does not have`,
     value: name,
-    fix: `Select it by the label ${NAME_LABEL}, which every Namespace has.`,
+    fix: `Select it by the label ${NAMESPACE_NAME_LABEL}, which every Namespace has.`,
   }
 }
 

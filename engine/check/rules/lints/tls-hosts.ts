@@ -5,6 +5,7 @@
  */
 
 import type { Ingress, IngressTLS } from '../../../api/types.generated.ts'
+import { TLS_ACME_ANNOTATION } from '../../../api/well-known-names.ts'
 import { memoize } from '../../../std/cache.ts'
 import { wildcardOf } from '../../../std/host.ts'
 import { jsonListAt } from '../../../std/json-value.ts'
@@ -132,7 +133,7 @@ const issuerAnnotationOf = ({ metadata }: Ingress): string | undefined =>
 
 /** With `kubernetes.io/tls-acme`, the default issuer provides the certificate anyway. */
 function misspeltIssuerAnnotation({ metadata: { annotations = {} } }: Ingress): LintResult {
-  if (annotations['kubernetes.io/tls-acme'] === 'true') return undefined
+  if (annotations[TLS_ACME_ANNOTATION] === 'true') return undefined
   return Object.keys(annotations).flatMap((key) => {
     const current = key.replace(FORMER_PREFIX, `${CERT_MANAGER}/`)
     const meant = ISSUER_ANNOTATIONS.find((known) => known === current || isMisspelling(known, current))

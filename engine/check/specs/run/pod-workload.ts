@@ -1,6 +1,8 @@
 /** Says which workload a Pod belongs to, and whether the other Pods of that workload can stand for it. */
+
 import { controllerOf, keyFor, keyOf } from '../../../api/object.ts'
 import type { Pod } from '../../../api/types.generated.ts'
+import { JOB_COMPLETION_INDEX } from '../../../api/well-known-names.ts'
 import type { World } from '../../../cluster/world.ts'
 import { getObject } from '../../../etcd/store.ts'
 import { ownerTitle } from '../../deploy/monitor/workload.ts'
@@ -22,6 +24,6 @@ export function workloadOfPod(world: World, pod: Pod): string {
 export function identityOfPod(world: World, pod: Pod): string {
   if (controllerOf(pod)?.kind === 'StatefulSet') return `Pod ${keyOf(pod)}`
   const workload = workloadOfPod(world, pod)
-  const index = pod.metadata.annotations?.['batch.kubernetes.io/job-completion-index']
+  const index = pod.metadata.annotations?.[JOB_COMPLETION_INDEX]
   return index === undefined ? workload : `index ${index} of ${workload}`
 }

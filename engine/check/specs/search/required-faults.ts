@@ -4,6 +4,7 @@
  * and workloads. A period is a time in which a Pod stayed in one stage (created, running or ready) on one node.
  * Interchangeable Pods have the same identity.
  */
+import { HOSTNAME_LABEL } from '../../../api/well-known-names.ts'
 import type { World } from '../../../cluster/world.ts'
 import { getObject } from '../../../etcd/store.ts'
 import { type FaultKind, targetsOf, targetTypeOf } from '../../../search/faults/catalogue.ts'
@@ -86,7 +87,7 @@ function podCandidates({ at, pods }: Moment, kind: FaultKind): readonly Candidat
 
 function sharedNodeLabels(world: World, node: string): readonly string[] {
   const labels = getObject(world.server.store, 'nodes', node)?.metadata.labels ?? {}
-  return Object.entries(labels).flatMap(([key, value]) => (key === 'kubernetes.io/hostname' ? [] : `${key}=${value}`))
+  return Object.entries(labels).flatMap(([key, value]) => (key === HOSTNAME_LABEL ? [] : `${key}=${value}`))
 }
 
 /** `targets` are nodes, or pairs such as `node-1 node-2`. */

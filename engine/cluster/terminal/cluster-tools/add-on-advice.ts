@@ -1,4 +1,5 @@
 /** The answers to `minikube addons` and `microk8s enable`, which depend on the add-ons that the cluster has. */
+import { DEFAULT_STORAGE_CLASS_ANNOTATION } from '../../../api/well-known-names.ts'
 import { getObject, listObjects, type Store } from '../../../etcd/store.ts'
 import { PATCH_METRICS_SERVER } from '../../presets/add-ons.ts'
 import { START_LAPTOP } from '../../presets/how-to-start.ts'
@@ -16,8 +17,6 @@ interface AddOn {
 }
 
 const hasDeployment = (store: Store, key: string): boolean => getObject(store, 'deployments.apps', key) !== undefined
-
-const DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class'
 
 const ADD_ONS: readonly AddOn[] = [
   {
@@ -47,9 +46,9 @@ const ADD_ONS: readonly AddOn[] = [
     description: 'a default StorageClass',
     isInstalled: (store) =>
       listObjects(store, 'storageclasses.storage.k8s.io').some(
-        ({ metadata }) => metadata.annotations?.[DEFAULT_CLASS] === 'true',
+        ({ metadata }) => metadata.annotations?.[DEFAULT_STORAGE_CLASS_ANNOTATION] === 'true',
       ),
-    installation: `run \`kubectl apply -f add-ons/local-path-storage.yaml\`, and then \`kubectl annotate storageclass local-path ${DEFAULT_CLASS}=true\``,
+    installation: `run \`kubectl apply -f add-ons/local-path-storage.yaml\`, and then \`kubectl annotate storageclass local-path ${DEFAULT_STORAGE_CLASS_ANNOTATION}=true\``,
   },
   {
     names: ['metallb'],
@@ -87,7 +86,7 @@ function adviceForOne(world: World, name: string): Advice {
 /** As in minikube, the add-on creates the class `standard` again, or makes it the default again. */
 function restoresStandardClass(world: World, names: readonly string[]): boolean {
   const standard = getObject(storeOf(world), 'storageclasses.storage.k8s.io', 'standard')
-  const isDefault = standard?.metadata.annotations?.[DEFAULT_CLASS] === 'true'
+  const isDefault = standard?.metadata.annotations?.[DEFAULT_STORAGE_CLASS_ANNOTATION] === 'true'
   return world.isLaptop === true && names.join() === 'default-storageclass' && !isDefault
 }
 

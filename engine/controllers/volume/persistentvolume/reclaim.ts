@@ -4,10 +4,12 @@
  * Upstream: pkg/controller/volume/persistentvolume/pv_controller.go (reclaimVolume), pkg/volume/util/recyclerclient
  * Left out: removing a deleted hostPath volume's files from the control plane's disk.
  */
+
 import { type Draft, isDeleting, type Key, keyFor, keyOf } from '../../../api/object.ts'
 import type { PersistentVolume, Pod } from '../../../api/types.generated.ts'
+import { BOUND_BY_CONTROLLER_ANNOTATION, PROVISIONED_BY_ANNOTATION } from '../../../api/well-known-names.ts'
 import type { Command, View } from '../../../client/controller.ts'
-import { BOUND_BY_CONTROLLER, withoutAnnotation } from '../../../kinds/core/persistentvolume/match.ts'
+import { withoutAnnotation } from '../../../kinds/core/persistentvolume/match.ts'
 import { isPodTerminal } from '../../../kinds/core/pod/pod-state.ts'
 import { quantityOf, valueOfQuantity } from '../../../std/quantity.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
@@ -18,18 +20,18 @@ import { failVolume, untilResync, updateVolumePhase, VOLUMES } from './controlle
 /** Clears the binding. A volume that a user pre-bound keeps its `claimRef`, without the uid. */
 export function unbindVolume(volume: PersistentVolume): PersistentVolume {
   const { claimRef, ...spec } = volume.spec ?? {}
-  if (volume.metadata.annotations?.[BOUND_BY_CONTROLLER] !== undefined)
-    return withoutAnnotation({ ...volume, spec } as PersistentVolume, BOUND_BY_CONTROLLER)
+  if (volume.metadata.annotations?.[BOUND_BY_CONTROLLER_ANNOTATION] !== undefined)
+    return withoutAnnotation({ ...volume, spec } as PersistentVolume, BOUND_BY_CONTROLLER_ANNOTATION)
   const { uid: _, ...preBinding } = claimRef ?? {}
   return { ...volume, spec: { ...spec, claimRef: preBinding } } as PersistentVolume
 }
 
-const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by'
 const DELETABLE = /^\/tmp\/.+/
 
 /** Whether an external provisioner is responsible for deleting the volume. */
 const isExternallyProvisioned = ({ metadata, spec }: PersistentVolume): boolean =>
-  spec?.csi !== undefined || !(metadata.annotations?.[PROVISIONED_BY] ?? 'kubernetes.io/').startsWith('kubernetes.io/')
+  spec?.csi !== undefined ||
+  !(metadata.annotations?.[PROVISIONED_BY_ANNOTATION] ?? 'kubernetes.io/').startsWith('kubernetes.io/')
 
 function deleteVolume(volume: PersistentVolume): readonly Command[] {
   if (isExternallyProvisioned(volume) || isDeleting(volume)) return []

@@ -2,10 +2,16 @@
 
 import { type KubeObject, keyFor, keyOf } from '../../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../../api/types.generated.ts'
+import {
+  BIND_COMPLETED_ANNOTATION,
+  BOUND_BY_CONTROLLER_ANNOTATION,
+  PROVISIONED_BY_ANNOTATION,
+  SELECTED_NODE_ANNOTATION,
+  STORAGE_PROVISIONER_ANNOTATION,
+} from '../../../api/well-known-names.ts'
 import { wasRecordedWith } from '../../../apiserver/session-upgrades.ts'
 import type { Command, View } from '../../../client/controller.ts'
 import {
-  BOUND_BY_CONTROLLER,
   bindVolumeToClaim,
   checkVolumeSatisfiesClaim,
   findAvailableVolumes,
@@ -24,15 +30,13 @@ import { reclaimVolume, unbindVolume } from './reclaim.ts'
 
 const CLASSES = 'storageclasses.storage.k8s.io'
 
-const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed'
-const PROVISIONER = ['volume.beta.kubernetes.io/storage-provisioner', 'volume.kubernetes.io/storage-provisioner']
-const SELECTED_NODE = 'volume.kubernetes.io/selected-node'
+const PROVISIONER = ['volume.beta.kubernetes.io/storage-provisioner', STORAGE_PROVISIONER_ANNOTATION]
 const PRE_RESIZE_CAPACITY = 'volume.alpha.kubernetes.io/pre-resize-capacity'
 
 /** The volume's claim is bound to a different volume. */
 function handleClaimBoundElsewhere(view: View, volume: PersistentVolume, savedState: unknown): readonly Command[] {
   const { persistentVolumeReclaimPolicy: policy } = volume.spec ?? {}
-  const isProvisioned = volume.metadata.annotations?.['pv.kubernetes.io/provisioned-by'] !== undefined
+  const isProvisioned = volume.metadata.annotations?.[PROVISIONED_BY_ANNOTATION] !== undefined
   return isProvisioned && policy === 'Delete'
     ? reclaimVolume(view, volume, savedState)
     : writeAndRequeue(update(VOLUMES, unbindVolume(volume)))
@@ -45,7 +49,10 @@ function syncUnboundVolume(view: View, volume: PersistentVolume): readonly Comma
     return phaseUpdate
   const claim = view
     .list<PersistentVolumeClaim>(CLAIMS)
-    .find(({ metadata, spec }) => spec?.volumeName === volume.metadata.name && metadata.annotations?.[BIND_COMPLETED])
+    .find(
+      ({ metadata, spec }) =>
+        spec?.volumeName === volume.metadata.name && metadata.annotations?.[BIND_COMPLETED_ANNOTATION],
+    )
   if (!claim) return []
   return isResync(view) ? bind(volume, claim) : [{ kind: 'requeueAfter', after: untilResync(view) }]
 }
@@ -80,9 +87,9 @@ export function syncVolume(view: View, volume: PersistentVolume, savedState: unk
 }
 
 function withVolume(claim: PersistentVolumeClaim, { metadata }: PersistentVolume): PersistentVolumeClaim {
-  if (claim.spec?.volumeName) return withMissingAnnotations(claim, [BIND_COMPLETED])
+  if (claim.spec?.volumeName) return withMissingAnnotations(claim, [BIND_COMPLETED_ANNOTATION])
   const named = { ...claim, spec: { ...claim.spec, volumeName: metadata.name } } as PersistentVolumeClaim
-  return withMissingAnnotations(named, [BIND_COMPLETED, BOUND_BY_CONTROLLER])
+  return withMissingAnnotations(named, [BIND_COMPLETED_ANNOTATION, BOUND_BY_CONTROLLER_ANNOTATION])
 }
 
 /** Performs the next of the four writes: volume spec, volume status, claim spec, claim status. */
@@ -206,13 +213,13 @@ function findVolume(view: View, claim: PersistentVolumeClaim, isNew: boolean): r
     findPreBoundVolume(volumes, claim) ??
     (waits ? undefined : findBestMatch(findAvailableVolumes(volumes, claim, ignoresBetaAnnotations)))
   if (volume) return bind(volume, claim)
-  return waits && annotations?.[SELECTED_NODE] === undefined
+  return waits && annotations?.[SELECTED_NODE_ANNOTATION] === undefined
     ? recordDelayedBinding(view, claim, isNew)
     : handleNoMatch(view, claim)
 }
 
 export function syncClaim(view: View, claim: PersistentVolumeClaim, waitingUid: unknown): readonly Command[] {
-  if (claim.metadata.annotations?.[BIND_COMPLETED] !== undefined) return syncBoundClaim(view, claim)
+  if (claim.metadata.annotations?.[BIND_COMPLETED_ANNOTATION] !== undefined) return syncBoundClaim(view, claim)
   const { volumeName } = claim.spec ?? {}
   const plan = volumeName
     ? bindRequestedVolume(view, claim, volumeName)

@@ -2,6 +2,7 @@
 
 import { allContainers, type FieldPath, podTemplatePathOf } from '../../../api/pod-template.ts'
 import type { Container } from '../../../api/types.generated.ts'
+import { POD_NAME_LABEL } from '../../../api/well-known-names.ts'
 import { allPods } from '../../../cluster/world.ts'
 import { baseName, parentOf } from '../../../images/file-tree.ts'
 import { similarName } from '../../../std/similar-name.ts'
@@ -154,5 +155,5 @@ export const APPLICATION_PROPOSERS: Proposers = {
     return field.at(-1) === 'subPath' ? setToEach(problem, [cause.withData.slice(1)]) : restoreField(problem)
   },
   'app-writes-reach-replica': (problem) =>
-    setToEach(problem, [problem.cause.primary], ['spec', 'selector', 'statefulset.kubernetes.io/pod-name']),
+    setToEach(problem, [problem.cause.primary], ['spec', 'selector', POD_NAME_LABEL]),
 }

@@ -1,5 +1,6 @@
 /** Proposals for an image that cannot be pulled. */
 
+import { DOCKER_CONFIG_SECRET_TYPE } from '../../../api/well-known-names.ts'
 import { storeOf } from '../../../cluster/world.ts'
 import { listObjects } from '../../../etcd/store.ts'
 import { earlierValue, restoreField } from '../earlier-value.ts'
@@ -12,7 +13,7 @@ const similarOrEarlier = (problem: Problem, similar: string | undefined): readon
 function addPullSecret(problem: Problem, used: readonly string[]): readonly Proposal[] {
   const { world, object, field = [] } = problem
   return listObjects(storeOf(world), 'secrets', object?.namespace)
-    .filter(({ type, metadata }) => type === 'kubernetes.io/dockerconfigjson' && !used.includes(metadata.name))
+    .filter(({ type, metadata }) => type === DOCKER_CONFIG_SECRET_TYPE && !used.includes(metadata.name))
     .map(({ metadata: { name } }) => setFields(problem, appending(problem, field, { name })))
 }
 

@@ -3,6 +3,7 @@
 import { type KubeObject, keyFor } from '../../../api/object.ts'
 import type { Labels } from '../../../api/selector.ts'
 import type { NetworkPolicy, NetworkPolicyPort, Pod } from '../../../api/types.generated.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../api/well-known-names.ts'
 import { storeOf } from '../../../cluster/world.ts'
 import { getObject } from '../../../etcd/store.ts'
 import { selectsPod } from '../../../node/network/network-policy.ts'
@@ -12,7 +13,7 @@ import { selectedPods } from '../../lookup/selected-pods.ts'
 import type { NetworkPolicyCause } from '../../model/causes/requests.ts'
 import { servicesIn } from '../../requests/names.ts'
 import { activePods, declaredPorts, listeningPorts } from '../../requests/pods.ts'
-import { NAME_LABEL, POLICIES } from '../../requests/policies/denials.ts'
+import { POLICIES } from '../../requests/policies/denials.ts'
 import { denialsIn } from '../../requests/policies/side-effects.ts'
 import { targetPortOn } from '../../requests/ports.ts'
 import {
@@ -107,7 +108,7 @@ function correctNamespaceLabel(
   const written = Object.entries((fieldValue(problem, path) ?? {}) as Labels)
   const isMistaken = ([key, value]: readonly [string, string]): boolean =>
     key === cause.missingKey && value === cause.namespace
-  const corrected = written.map((label) => (isMistaken(label) ? [NAME_LABEL, cause.namespace] : label))
+  const corrected = written.map((label) => (isMistaken(label) ? [NAMESPACE_NAME_LABEL, cause.namespace] : label))
   return written.some(isMistaken) ? setToEach(problem, [Object.fromEntries(corrected)], path) : []
 }
 

@@ -2,6 +2,7 @@
 
 import { keyFor } from '../../../api/object.ts'
 import type { Service } from '../../../api/types.generated.ts'
+import { TLS_SECRET_TYPE } from '../../../api/well-known-names.ts'
 import { storeOf } from '../../../cluster/world.ts'
 import { getObject, listObjects } from '../../../etcd/store.ts'
 import { similarName } from '../../../std/similar-name.ts'
@@ -48,7 +49,7 @@ export const ROUTE_PROPOSERS: Proposers = {
   'route-certificate-missing': (problem) => {
     const { world, cause, field = [] } = problem
     const certificates = listObjects(storeOf(world), 'secrets', cause.namespace)
-      .filter(({ type }) => type === 'kubernetes.io/tls')
+      .filter(({ type }) => type === TLS_SECRET_TYPE)
       .map(({ metadata }) => metadata.name)
     return setToEach(
       problem,

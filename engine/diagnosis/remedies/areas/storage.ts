@@ -2,6 +2,7 @@
 
 import { keyFor } from '../../../api/object.ts'
 import type { PersistentVolumeClaim } from '../../../api/types.generated.ts'
+import { HOSTNAME_LABEL } from '../../../api/well-known-names.ts'
 import { storeOf } from '../../../cluster/world.ts'
 import { listObjects } from '../../../etcd/store.ts'
 import { jsonAtPath, jsonEquals, jsonListAt, jsonMapAt, jsonTextAt } from '../../../std/json-value.ts'
@@ -45,7 +46,7 @@ export const STORAGE_PROPOSERS: Proposers = {
   'claim-consumer-skips-scheduler': (problem) => {
     const { field = [], cause } = problem
     const path = field.with(-1, 'nodeSelector')
-    const selector = { ...jsonMapAt(objectOf(problem), ...path), 'kubernetes.io/hostname': cause.node }
+    const selector = { ...jsonMapAt(objectOf(problem), ...path), [HOSTNAME_LABEL]: cause.node }
     return [setFields(problem, [path, selector], [field, undefined])]
   },
   'claim-volume-missing': (problem) => changeClaim(problem, [problem.cause.similar]),

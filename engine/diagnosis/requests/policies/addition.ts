@@ -3,12 +3,18 @@
 import { podTemplatePathOf } from '../../../api/pod-template.ts'
 import { type Labels, matchesSelector } from '../../../api/selector.ts'
 import type { NetworkPolicy } from '../../../api/types.generated.ts'
+import {
+  APP_VERSION_LABEL,
+  HELM_CHART_LABEL,
+  JOB_NAME_LABEL,
+  NAMESPACE_NAME_LABEL,
+} from '../../../api/well-known-names.ts'
 import { DNS_PORT } from '../../../cluster/traffic/routes/dns-answers.ts'
 import { isMap, type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
 import type { PodPort, PolicyAddition } from '../../model/causes/requests.ts'
 import { withoutGeneratedLabels } from '../label-near-miss.ts'
-import { type EndDecision, NAME_LABEL, type PolicyEnd, peerOf } from './denials.ts'
+import { type EndDecision, type PolicyEnd, peerOf } from './denials.ts'
 
 export const DNS_POD_LABELS: Labels = { 'k8s-app': 'kube-dns' }
 
@@ -19,7 +25,7 @@ const DNS_PORTS: readonly JsonObject[] = ['UDP', 'TCP'].map((protocol) => ({ por
 export const DNS_EGRESS_RULE: JsonObject = {
   to: [
     {
-      namespaceSelector: { matchLabels: { [NAME_LABEL]: 'kube-system' } },
+      namespaceSelector: { matchLabels: { [NAMESPACE_NAME_LABEL]: 'kube-system' } },
       podSelector: { matchLabels: DNS_POD_LABELS },
     },
   ],
@@ -27,7 +33,7 @@ export const DNS_EGRESS_RULE: JsonObject = {
 }
 
 /** Labels whose value changes with each release. */
-export const RELEASE_LABELS = ['version', 'app.kubernetes.io/version', 'chart', 'helm.sh/chart']
+export const RELEASE_LABELS = ['version', APP_VERSION_LABEL, 'chart', HELM_CHART_LABEL]
 
 const isEmpty = (labels: Labels): boolean => Object.keys(labels).length === 0
 
@@ -44,7 +50,7 @@ export function stableLabelsOf({ workload, pod }: Pick<PolicyEnd, 'workload' | '
   const candidates: readonly Labels[] = [
     withoutGeneratedLabels(isMap(selected) ? (selected as Labels) : {}),
     Object.fromEntries(Object.entries(written).filter(([key]) => !RELEASE_LABELS.includes(key))),
-    workload.kind === 'Job' ? { 'batch.kubernetes.io/job-name': workload.metadata.name } : {},
+    workload.kind === 'Job' ? { [JOB_NAME_LABEL]: workload.metadata.name } : {},
   ]
   return candidates.find((labels) => !isEmpty(labels))
 }
@@ -58,7 +64,7 @@ function peerItem(denial: EndDecision): JsonObject | undefined {
   if (!matchLabels) return undefined
   const { namespace = '' } = peer.pod.metadata
   if (namespace === isolated.pod.metadata.namespace) return { podSelector: { matchLabels } }
-  return { namespaceSelector: { matchLabels: { [NAME_LABEL]: namespace } }, podSelector: { matchLabels } }
+  return { namespaceSelector: { matchLabels: { [NAMESPACE_NAME_LABEL]: namespace } }, podSelector: { matchLabels } }
 }
 
 export const isClusterDns = (end: PolicyEnd | undefined): boolean =>

@@ -10,9 +10,6 @@ import { type ObjectReference, referenceTo } from '../../model/subject.ts'
 
 export const POLICIES = 'networkpolicies.networking.k8s.io'
 
-/** The API server gives every Namespace this label, with its name. */
-export const NAME_LABEL = 'kubernetes.io/metadata.name'
-
 /** Stands for the address of a Pod that does not exist yet. */
 export const ANY_POD_ADDRESS = '10.244.0.1'
 

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
+import { NAMESPACE_NAME_LABEL } from '../../../api/well-known-names.ts'
 import { selectsPod } from '../../../node/network/network-policy.ts'
 import { stableLabelsOf } from './addition.ts'
-import { denialsOf, NAME_LABEL } from './denials.ts'
+import { denialsOf } from './denials.ts'
 import { denialChain } from './near-miss.ts'
 import { sideEffectOfAdditions } from './side-effects.ts'
 
@@ -24,7 +25,7 @@ function endOf(object, policies) {
   return {
     pod,
     workload: object,
-    namespaceLabels: { [NAME_LABEL]: namespace },
+    namespaceLabels: { [NAMESPACE_NAME_LABEL]: namespace },
     policies: policies.filter((one) => one.metadata.namespace === namespace && selectsPod(one, pod)),
     openPorts: () => [],
     idlePolicies: () => [],
@@ -60,7 +61,7 @@ test.each([
 
 test('a peer in another namespace is selected with its namespace', () => {
   const { additions } = advice([WEB, workload('api', { namespace: 'shop' })], [policy('deny', {}, 'Egress')])
-  const to = [{ namespaceSelector: { matchLabels: { [NAME_LABEL]: 'shop' } }, ...selecting({ app: 'api' }) }]
+  const to = [{ namespaceSelector: { matchLabels: { [NAMESPACE_NAME_LABEL]: 'shop' } }, ...selecting({ app: 'api' }) }]
   expect(additions).toMatchObject([{ policy: policy('web-to-api-in-shop-80', { app: 'web' }, 'Egress', [{ to }]) }])
 })
 

@@ -1,5 +1,6 @@
 /** The texts of the causes in Services. */
 
+import { POD_TEMPLATE_HASH_LABEL } from '../../../api/well-known-names.ts'
 import type { ServiceCause } from '../../model/causes/requests.ts'
 import { type CauseTexts, code } from '../cause-text.ts'
 import { listEn, listZh } from '../places.ts'
@@ -38,13 +39,13 @@ export const SERVICE_TEXTS: CauseTexts<ServiceCause> = {
       statement: `The selector ${code(selector)} of Service ${code(service)} also matches Pod ${code(pod)}${owner ? ` of ${owner.kind} ${code(owner.name)}` : ''}, which does not serve its requests.`,
       fix: label
         ? `Add ${code(label)} to the selector. Pod ${code(intendedPod)} has this label, and Pod ${code(pod)} does not.`
-        : `No stable label selects Pod ${code(intendedPod)} without Pod ${code(pod)}. First add one to ${code(intendedPod)}, in the Pod template if it has one, and wait until the Pods have it. Then add it to the selector of the Service. Do not select a version or ${code('pod-template-hash')}, which changes with a rollout.`,
+        : `No stable label selects Pod ${code(intendedPod)} without Pod ${code(pod)}. First add one to ${code(intendedPod)}, in the Pod template if it has one, and wait until the Pods have it. Then add it to the selector of the Service. Do not select a version or ${code(POD_TEMPLATE_HASH_LABEL)}, which changes with a rollout.`,
     }),
     'zh-cn': ({ service, selector, pod, owner, intendedPod, label }) => ({
       statement: `Service ${code(service)} 的选择算符 ${code(selector)} 还匹配了${owner ? ` ${owner.kind} ${code(owner.name)} 的` : ''} Pod ${code(pod)}，而它不处理这些请求。`,
       fix: label
         ? `请把 ${code(label)} 加入选择算符。Pod ${code(intendedPod)} 有这个标签，而 Pod ${code(pod)} 没有。`
-        : `没有稳定的标签能只选中 Pod ${code(intendedPod)} 而不选中 Pod ${code(pod)}。请先给 ${code(intendedPod)} 添加一个（如果有 Pod 模板，就加在模板中），等这些 Pod 带上它之后，再把它加入 Service 的选择算符。不要选择版本号或 ${code('pod-template-hash')}，它们会随滚动更新而变化。`,
+        : `没有稳定的标签能只选中 Pod ${code(intendedPod)} 而不选中 Pod ${code(pod)}。请先给 ${code(intendedPod)} 添加一个（如果有 Pod 模板，就加在模板中），等这些 Pod 带上它之后，再把它加入 Service 的选择算符。不要选择版本号或 ${code(POD_TEMPLATE_HASH_LABEL)}，它们会随滚动更新而变化。`,
     }),
   },
   'service-without-selector': {

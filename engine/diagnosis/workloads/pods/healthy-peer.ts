@@ -1,6 +1,7 @@
 /** A probe is not at fault while another Pod with the same template passes it. */
 
 import type { Container, Pod } from '../../../api/types.generated.ts'
+import { REVISION_HASH_LABEL } from '../../../api/well-known-names.ts'
 import { stringifyJson } from '../../../std/int64.ts'
 import { secondsAllowedBy } from '../../lookup/container-kills.ts'
 import { secondsSince } from '../../lookup/recorded-events.ts'
@@ -30,7 +31,7 @@ const SAME_IN_EVERY_POD: readonly Cause['type'][] = [
 /** A peer whose probe has failed more recently may be about to show the same fault. */
 const QUIET_SECONDS = 30
 
-const revisionOf = (pod: Pod): string | undefined => pod.metadata.labels?.['controller-revision-hash']
+const revisionOf = (pod: Pod): string | undefined => pod.metadata.labels?.[REVISION_HASH_LABEL]
 
 /** The mount of the ServiceAccount's token has another name in each Pod. */
 const settingsOf = ({ volumeMounts: _, ...settings }: Container): string => stringifyJson(settings)

@@ -4,20 +4,20 @@
  *
  * Upstream: pkg/controller/job/indexed_job_utils.go
  */
+
 import type { Pod } from '../../../api/types.generated.ts'
+import { JOB_COMPLETION_INDEX } from '../../../api/well-known-names.ts'
 
 type Interval = readonly [first: number, last: number]
 
 /** Sorted, non-adjacent intervals. */
 export type Indexes = readonly Interval[]
 
-export const INDEX = 'batch.kubernetes.io/job-completion-index'
-
 const DIGITS = /^\d+$/
 
 /** A Pod's completion index; undefined if it is missing or out of range. */
 export function indexOf({ metadata }: Pod, completions: number): number | undefined {
-  const text = metadata.annotations?.[INDEX] ?? ''
+  const text = metadata.annotations?.[JOB_COMPLETION_INDEX] ?? ''
   const index = Number(text)
   return DIGITS.test(text) && index < completions ? index : undefined
 }

@@ -3,9 +3,11 @@
  *
  * Upstream: pkg/registry/batch/job/strategy.go
  */
+
 import { composeDefaulters } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { Job } from '../../../api/types.generated.ts'
+import { JOB_NAME_LABEL } from '../../../api/well-known-names.ts'
 import { generationChanged, namingWarnings } from '../../apps/template-warnings.ts'
 import { workloadWithoutDisabled } from '../../core/pod/disabled-fields.ts'
 import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../status-strategy.ts'
@@ -28,7 +30,7 @@ function generateSelector(job: Job): Job {
     'controller-uid': uid,
     'job-name': metadata.name ?? '',
     [UID]: uid,
-    'batch.kubernetes.io/job-name': metadata.name ?? '',
+    [JOB_NAME_LABEL]: metadata.name ?? '',
   }
   const template = spec.template
   const labels = { ...generated, ...template.metadata?.labels }

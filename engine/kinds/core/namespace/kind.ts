@@ -9,16 +9,15 @@ import { defaulter, withField } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { Namespace } from '../../../api/types.generated.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../api/well-known-names.ts'
 import { AGE, age, NAME, text } from '../../columns.ts'
 import { validateNamespace, validateNamespaceUpdate } from './validate.ts'
-
-const NAME_LABEL = 'kubernetes.io/metadata.name'
 
 /** Adds the name as a label, so that namespace selectors can match it. */
 function withNameLabel(namespace: Namespace): Namespace {
   const { name, labels } = namespace.metadata
-  if (!name || labels?.[NAME_LABEL] === name) return namespace
-  const metadata = withField(namespace.metadata, 'labels', { ...labels, [NAME_LABEL]: name })
+  if (!name || labels?.[NAMESPACE_NAME_LABEL] === name) return namespace
+  const metadata = withField(namespace.metadata, 'labels', { ...labels, [NAMESPACE_NAME_LABEL]: name })
   return withField(namespace, 'metadata', metadata)
 }
 

@@ -3,7 +3,9 @@
  *
  * Upstream: staging/src/k8s.io/api/core/v1/types.go, staging/src/k8s.io/component-helpers/node
  */
+
 import type { KubeObject } from '../../../api/object.ts'
+import { REGION_LABEL, ZONE_LABEL } from '../../../api/well-known-names.ts'
 
 export interface Taint {
   readonly key: string
@@ -39,8 +41,6 @@ export interface NodeLease extends KubeObject {
 export const LEASES = 'leases.coordination.k8s.io'
 export const LEASE_NAMESPACE = 'kube-node-lease'
 
-export const NOT_READY = 'node.kubernetes.io/not-ready'
-export const UNREACHABLE = 'node.kubernetes.io/unreachable'
 export const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service'
 
 /** The taint with which a cloud node registers. */
@@ -56,5 +56,5 @@ export const isNodeReady = (node: Node): boolean => readyConditionOf(node)?.stat
 /** The region and zone as one key. Nodes without these labels share one zone. */
 export function zoneOf({ metadata }: Node): string {
   const labels = metadata.labels ?? {}
-  return `${labels['topology.kubernetes.io/region'] ?? ''}:${labels['topology.kubernetes.io/zone'] ?? ''}`
+  return `${labels[REGION_LABEL] ?? ''}:${labels[ZONE_LABEL] ?? ''}`
 }

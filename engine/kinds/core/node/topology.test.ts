@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import type { KubeObject } from '../../../api/object.ts'
+import { REGION_LABEL, ZONE_LABEL } from '../../../api/well-known-names.ts'
 import { deleteSorted, setSorted, sortedFrom } from '../../../std/sorted.ts'
-import { clusterTopologyOf, REGION, ZONE } from './topology.ts'
+import { clusterTopologyOf } from './topology.ts'
 
 const node = (name: string, labels: Record<string, string> = {}): KubeObject => ({
   apiVersion: 'v1',
@@ -9,7 +10,7 @@ const node = (name: string, labels: Record<string, string> = {}): KubeObject => 
   metadata: { name, uid: name, resourceVersion: '1', creationTimestamp: '', labels },
 })
 
-const WEST = { [ZONE]: 'west-1a', [REGION]: 'west-1' }
+const WEST = { [ZONE_LABEL]: 'west-1a', [REGION_LABEL]: 'west-1' }
 
 const nodes = sortedFrom([
   ['one', node('one', WEST)],

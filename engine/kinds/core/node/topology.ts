@@ -6,12 +6,10 @@
  */
 
 import type { KubeObject } from '../../../api/object.ts'
+import { REGION_LABEL, ZONE_LABEL } from '../../../api/well-known-names.ts'
 import { cacheSlot } from '../../../std/cache.ts'
 import { emptySorted, type Sorted } from '../../../std/sorted.ts'
 import { visitDifferences } from '../../../std/sorted-differences.ts'
-
-export const ZONE = 'topology.kubernetes.io/zone'
-export const REGION = 'topology.kubernetes.io/region'
 
 export interface NodeTopology {
   readonly zone: string | undefined
@@ -21,7 +19,7 @@ export interface NodeTopology {
 const NO_TOPOLOGY: NodeTopology = { zone: undefined, region: undefined }
 
 function topologyOfNode({ metadata: { labels } }: KubeObject): NodeTopology {
-  const topology = { zone: labels?.[ZONE], region: labels?.[REGION] }
+  const topology = { zone: labels?.[ZONE_LABEL], region: labels?.[REGION_LABEL] }
   return isSame(topology, NO_TOPOLOGY) ? NO_TOPOLOGY : topology
 }
 

@@ -8,6 +8,7 @@ import { defaulter, type NestedDefaulters } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import { roundedAmounts } from '../../../api/quantity-strings.ts'
 import type { PersistentVolume, PersistentVolumeSpec } from '../../../api/types.generated.ts'
+import { BETA_STORAGE_CLASS_ANNOTATION } from '../../../api/well-known-names.ts'
 import { type Millis, timestamp } from '../../../std/time.ts'
 import { AGE, age, NAME, text, UNSET, wide } from '../../columns.ts'
 import { preserveSpecOrStatus, withoutStatus } from '../../status-strategy.ts'
@@ -16,7 +17,7 @@ import { VOLUME_SOURCE_DEFAULTS } from '../pod/defaults.ts'
 import { deprecatedSourceWarnings } from '../pod/volume-warnings.ts'
 import { accessModesText } from './access-modes.ts'
 import { MOUNT_OPTIONS_ANNOTATION } from './annotations.ts'
-import { BETA_CLASS_ANNOTATION, storageClassNameOf } from './storage-class.ts'
+import { storageClassNameOf } from './storage-class.ts'
 import { validateMountOptionsAnnotation, validateVolume, validateVolumeUpdate } from './validate.ts'
 
 /** Volume source defaults, also used for the inline volume of a VolumeAttachment. */
@@ -34,7 +35,7 @@ const RECYCLE_WARNING =
   'spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic provisioning.'
 
 const DEPRECATED_ANNOTATIONS = [
-  [BETA_CLASS_ANNOTATION, '1.8', 'storageClassName'],
+  [BETA_STORAGE_CLASS_ANNOTATION, '1.8', 'storageClassName'],
   [MOUNT_OPTIONS_ANNOTATION, '1.31', 'mountOptions'],
 ] as const
 

@@ -9,6 +9,7 @@
 import { isDeleting, type KubeObject } from '../../../api/object.ts'
 import { matchesSelector } from '../../../api/selector.ts'
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/types.generated.ts'
+import { BOUND_BY_CONTROLLER_ANNOTATION } from '../../../api/well-known-names.ts'
 import { getOwn } from '../../../std/own.ts'
 import { compareQuantities, quantityOf } from '../../../std/quantity.ts'
 import { storageClassNameOf } from './storage-class.ts'
@@ -22,8 +23,6 @@ export function isVolumeBoundToClaim({ spec }: PersistentVolume, { metadata }: P
   const { namespace, name, uid } = spec?.claimRef ?? {}
   return namespace === metadata.namespace && name === metadata.name && (!uid || uid === metadata.uid)
 }
-
-export const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller'
 
 /** Adds the annotations that are missing. */
 export function withMissingAnnotations<T extends KubeObject>(object: T, names: readonly string[], value = 'yes'): T {
@@ -51,7 +50,7 @@ export function bindVolumeToClaim(volume: PersistentVolume, { metadata }: Persis
   if (volume.spec?.claimRef?.uid === uid) return volume
   const claimRef = { kind: 'PersistentVolumeClaim', namespace, name, uid, apiVersion: 'v1', resourceVersion }
   const bound = { ...volume, spec: { ...volume.spec, claimRef } } as PersistentVolume
-  return volume.spec?.claimRef ? bound : withMissingAnnotations(bound, [BOUND_BY_CONTROLLER])
+  return volume.spec?.claimRef ? bound : withMissingAnnotations(bound, [BOUND_BY_CONTROLLER_ANNOTATION])
 }
 
 const isTooSmall = (volume: PersistentVolume, claim: PersistentVolumeClaim): boolean =>

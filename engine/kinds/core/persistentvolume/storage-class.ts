@@ -3,8 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/component-helpers/storage/volume/helpers.go
  */
-
-export const BETA_CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class'
+import { BETA_STORAGE_CLASS_ANNOTATION } from '../../../api/well-known-names.ts'
 
 interface ClassSpec {
   readonly storageClassName?: string
@@ -21,7 +20,7 @@ export function storageClassNameOf(
   { metadata, spec }: WithStorageClass,
   ignoresBetaAnnotations = false,
 ): string | undefined {
-  const annotated = ignoresBetaAnnotations ? undefined : metadata?.annotations?.[BETA_CLASS_ANNOTATION]
+  const annotated = ignoresBetaAnnotations ? undefined : metadata?.annotations?.[BETA_STORAGE_CLASS_ANNOTATION]
   return annotated ?? spec?.storageClassName
 }
 

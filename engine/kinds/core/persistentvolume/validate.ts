@@ -40,6 +40,18 @@ import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
 import { noBacksteps } from '../../../api/validate/paths.ts'
 import { validateBasicQuantity } from '../../../api/validate/resource-names.ts'
+import {
+  ARCH_LABEL,
+  BETA_ARCH_LABEL,
+  BETA_INSTANCE_TYPE_LABEL,
+  BETA_OS_LABEL,
+  BETA_REGION_LABEL,
+  BETA_ZONE_LABEL,
+  INSTANCE_TYPE_LABEL,
+  OS_LABEL,
+  REGION_LABEL,
+  ZONE_LABEL,
+} from '../../../api/well-known-names.ts'
 import { goJson } from '../../../std/go-text.ts'
 import { jsonEquals } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
@@ -260,11 +272,11 @@ const validateSourceImmutable = (
 const AFFINITY_IMMUTABLE = 'field is immutable, except for updating from beta label to GA'
 
 const GA_LABELS: Readonly<Record<string, string>> = {
-  'beta.kubernetes.io/arch': 'kubernetes.io/arch',
-  'beta.kubernetes.io/instance-type': 'node.kubernetes.io/instance-type',
-  'beta.kubernetes.io/os': 'kubernetes.io/os',
-  'failure-domain.beta.kubernetes.io/region': 'topology.kubernetes.io/region',
-  'failure-domain.beta.kubernetes.io/zone': 'topology.kubernetes.io/zone',
+  [BETA_ARCH_LABEL]: ARCH_LABEL,
+  [BETA_INSTANCE_TYPE_LABEL]: INSTANCE_TYPE_LABEL,
+  [BETA_OS_LABEL]: OS_LABEL,
+  [BETA_REGION_LABEL]: REGION_LABEL,
+  [BETA_ZONE_LABEL]: ZONE_LABEL,
 }
 
 /** Applies allowed changes from beta to GA label keys. As upstream, a label without a GA name maps to the empty key. */

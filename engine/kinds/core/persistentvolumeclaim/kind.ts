@@ -3,13 +3,15 @@
  *
  * Upstream: pkg/registry/core/persistentvolumeclaim
  */
+
 import { composeDefaulters, type Defaulter, defaulter } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { PersistentVolumeClaim } from '../../../api/types.generated.ts'
+import { BETA_STORAGE_CLASS_ANNOTATION } from '../../../api/well-known-names.ts'
 import { AGE, age, NAME, text, UNSET, wide } from '../../columns.ts'
 import { preserveSpecOrStatus, withoutStatus } from '../../status-strategy.ts'
 import { accessModesText } from '../persistentvolume/access-modes.ts'
-import { BETA_CLASS_ANNOTATION, storageClassNameOf } from '../persistentvolume/storage-class.ts'
+import { storageClassNameOf } from '../persistentvolume/storage-class.ts'
 import { claimWarnings } from '../pod/warnings.ts'
 import { defaultClaimSpec, normalizeDataSources } from './defaults.ts'
 import { validateClaim, validateClaimUpdate, validateClassAnnotation } from './validate.ts'
@@ -17,7 +19,7 @@ import { validateClaim, validateClaimUpdate, validateClassAnnotation } from './v
 const withSources = (old?: PersistentVolumeClaim): Defaulter<PersistentVolumeClaim> =>
   defaulter<PersistentVolumeClaim>({}, { spec: normalizeDataSources(old?.spec) })
 
-const BETA_CLASS_WARNING = `metadata.annotations[${BETA_CLASS_ANNOTATION}]: deprecated since v1.8; use "storageClassName" attribute instead`
+const BETA_CLASS_WARNING = `metadata.annotations[${BETA_STORAGE_CLASS_ANNOTATION}]: deprecated since v1.8; use "storageClassName" attribute instead`
 
 export const persistentVolumeClaimKind = defineKind<PersistentVolumeClaim>({
   resource: 'persistentvolumeclaims',
@@ -31,7 +33,7 @@ export const persistentVolumeClaimKind = defineKind<PersistentVolumeClaim>({
   validate: validateClaim,
   validateUpdate: validateClaimUpdate,
   warnings: ({ metadata, spec }) => [
-    ...(metadata.annotations?.[BETA_CLASS_ANNOTATION] === undefined ? [] : [BETA_CLASS_WARNING]),
+    ...(metadata.annotations?.[BETA_STORAGE_CLASS_ANNOTATION] === undefined ? [] : [BETA_CLASS_WARNING]),
     ...claimWarnings(spec, 'spec'),
   ],
   columns: [

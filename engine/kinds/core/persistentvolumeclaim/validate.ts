@@ -21,10 +21,10 @@ import { qualifiedName } from '../../../api/validate/formats.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
 import { isNative, validateBasicQuantity } from '../../../api/validate/resource-names.ts'
+import { BETA_STORAGE_CLASS_ANNOTATION } from '../../../api/well-known-names.ts'
 import { goJson } from '../../../std/go-text.ts'
 import { jsonEquals } from '../../../std/json-value.ts'
 import { unifiedDiff } from '../../../std/unified-diff.ts'
-import { BETA_CLASS_ANNOTATION } from '../persistentvolume/storage-class.ts'
 import { validateClaimSpec } from './validate-spec.ts'
 
 const NO_SPEC: PersistentVolumeClaimSpec = {}
@@ -149,7 +149,7 @@ export function validateClaimUpdate(
 /** An unset `storageClassName` may only be set to the class in the annotation, if there is one. */
 function validateAddedClass({ spec }: PersistentVolumeClaim, old: PersistentVolumeClaim): readonly FieldError[] {
   const { metadata, spec: before = NO_SPEC } = old
-  const annotated = metadata.annotations?.[BETA_CLASS_ANNOTATION]
+  const annotated = metadata.annotations?.[BETA_STORAGE_CLASS_ANNOTATION]
   const added = before.storageClassName === undefined ? spec?.storageClassName : undefined
   if (annotated === undefined || added === undefined || added === annotated) return NO_ERRORS
   return [specChangedError(before, { ...before, storageClassName: added })]
@@ -163,12 +163,12 @@ export function validateClassAnnotation(
 ): readonly FieldError[] {
   const old = subresource === '' && context.get<PersistentVolumeClaim>('persistentvolumeclaims', keyOf(claim))
   if (!old || context.isReplayingWith?.('ignored-beta-annotations')) return NO_ERRORS
-  const before = old.metadata.annotations?.[BETA_CLASS_ANNOTATION] ?? ''
-  const after = claim.metadata.annotations?.[BETA_CLASS_ANNOTATION] ?? ''
+  const before = old.metadata.annotations?.[BETA_STORAGE_CLASS_ANNOTATION] ?? ''
+  const after = claim.metadata.annotations?.[BETA_STORAGE_CLASS_ANNOTATION] ?? ''
   const isMoved = after === '' && old.spec?.storageClassName === undefined && claim.spec?.storageClassName === before
   if (isMoved) return NO_ERRORS
   return [
-    ...validateImmutableField(`metadata.annotations.${BETA_CLASS_ANNOTATION}`, after, before),
+    ...validateImmutableField(`metadata.annotations.${BETA_STORAGE_CLASS_ANNOTATION}`, after, before),
     ...validateAddedClass(claim, old),
   ]
 }

@@ -6,6 +6,7 @@
 
 import type { KubeObject } from '../../../api/object.ts'
 import type { Pod, PodCondition } from '../../../api/types.generated.ts'
+import { MIRROR_POD_ANNOTATION } from '../../../api/well-known-names.ts'
 import { instantOf, type Millis, seconds } from '../../../std/time.ts'
 
 interface WithConditions<Condition> {
@@ -28,11 +29,9 @@ export const isTerminalPhase = (phase: string | undefined): boolean => phase ===
 
 export const isPodTerminal = ({ status }: WithPhase): boolean => isTerminalPhase(status?.phase)
 
-/** The annotation of a mirror Pod, which holds the static Pod's UID. */
-export const MIRROR = 'kubernetes.io/config.mirror'
-
 /** The UID by which the kubelet knows the Pod: the static Pod's UID for a mirror Pod, and otherwise `metadata.uid`. */
-export const uidOnMachine = ({ metadata }: KubeObject): string => metadata.annotations?.[MIRROR] ?? metadata.uid
+export const uidOnMachine = ({ metadata }: KubeObject): string =>
+  metadata.annotations?.[MIRROR_POD_ANNOTATION] ?? metadata.uid
 
 /** Whether the Pod counts as a replica. */
 export const isPodActive = (pod: WithPhase & Pick<KubeObject, 'metadata'>): boolean =>

@@ -12,22 +12,21 @@ import type { PodSpec, SeccompProfile } from '../../../api/types.generated.ts'
 import { NO_ERRORS } from '../../../api/validate/check.ts'
 import { forbidden, invalid } from '../../../api/validate/field-errors.ts'
 import { localPath } from '../../../api/validate/paths.ts'
+import { DELETION_COST_ANNOTATION, MIRROR_POD_ANNOTATION } from '../../../api/well-known-names.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import { getOwn } from '../../../std/own.ts'
 import { APP_ARMOR } from './app-armor.ts'
-import { MIRROR } from './pod-state.ts'
 import { type Visit, visitContainers } from './visit-containers.ts'
 
 type Annotations = Readonly<Record<string, string>>
 
-const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost'
 export const SECCOMP_POD = 'seccomp.security.alpha.kubernetes.io/pod'
 export const SECCOMP_CONTAINER = 'container.seccomp.security.alpha.kubernetes.io/'
 
 function validateDeletionCost(annotations: Annotations, path: string): readonly FieldError[] {
-  const cost = annotations[DELETION_COST]
+  const cost = annotations[DELETION_COST_ANNOTATION]
   if (cost === undefined || (/^(0|-?[1-9]\d*)$/.test(cost) && Math.abs(Number(cost)) <= 2 ** 31 - 1)) return NO_ERRORS
-  return [invalid(`${path}[${DELETION_COST}]`, cost, 'must be a 32bit integer')]
+  return [invalid(`${path}[${DELETION_COST_ANNOTATION}]`, cost, 'must be a 32bit integer')]
 }
 
 function validateSeccompValue(profile: string, path: string): readonly FieldError[] {
@@ -65,11 +64,11 @@ const validateAppArmor = (annotations: Annotations, spec: PodSpec, path: string)
     })
 
 export function validatePodAnnotations(annotations: Annotations, spec: PodSpec, path: string): readonly FieldError[] {
-  const mirror = annotations[MIRROR]
+  const mirror = annotations[MIRROR_POD_ANNOTATION]
   const lacksNodeName = mirror !== undefined && !spec.nodeName
   return [
     ...(lacksNodeName
-      ? [invalid(`${path}[${MIRROR}]`, mirror, 'must set spec.nodeName if mirror pod annotation is set')]
+      ? [invalid(`${path}[${MIRROR_POD_ANNOTATION}]`, mirror, 'must set spec.nodeName if mirror pod annotation is set')]
       : NO_ERRORS),
     ...validateDeletionCost(annotations, path),
     ...validateSeccomp(annotations, path),

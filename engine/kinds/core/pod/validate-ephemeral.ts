@@ -9,10 +9,10 @@ import type { EphemeralContainer, Pod } from '../../../api/types.generated.ts'
 import { NO_ERRORS } from '../../../api/validate/check.ts'
 import { forbidden } from '../../../api/validate/field-errors.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
+import { MIRROR_POD_ANNOTATION } from '../../../api/well-known-names.ts'
 import { goJson, goQuote } from '../../../std/go-text.ts'
 import { jsonEquals } from '../../../std/json-value.ts'
 import { unifiedDiff } from '../../../std/unified-diff.ts'
-import { MIRROR } from './pod-state.ts'
 import { validatePodMetadataAndSpec } from './validate.ts'
 
 const PATH = 'spec.ephemeralContainers'
@@ -29,7 +29,7 @@ function validateUnchanged(old: EphemeralContainer, list: readonly EphemeralCont
 }
 
 export function validateEphemeralContainers(pod: Pod, old: Pod): readonly FieldError[] {
-  if (old.metadata.annotations?.[MIRROR] !== undefined) {
+  if (old.metadata.annotations?.[MIRROR_POD_ANNOTATION] !== undefined) {
     return [forbidden('', 'static pods do not support ephemeral containers')]
   }
   const list = pod.spec?.ephemeralContainers ?? []

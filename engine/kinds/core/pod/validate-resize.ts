@@ -9,9 +9,9 @@ import type { FieldError } from '../../../api/field-error.ts'
 import type { Container, Pod, PodSpec, ResourceRequirements } from '../../../api/types.generated.ts'
 import { NO_ERRORS } from '../../../api/validate/check.ts'
 import { forbidden, invalid } from '../../../api/validate/field-errors.ts'
+import { MIRROR_POD_ANNOTATION } from '../../../api/well-known-names.ts'
 import { jsonEquals } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
-import { MIRROR } from './pod-state.ts'
 import { qualityOfService } from './qos.ts'
 import { validatePodMetadataAndSpec } from './validate.ts'
 
@@ -21,7 +21,7 @@ type ResourceList = Readonly<Record<string, string>>
 
 /** Static Pods and Windows Pods cannot be resized. */
 function unsupportedResize({ metadata, spec = NO_SPEC }: Pod): FieldError | undefined {
-  if (metadata.annotations?.[MIRROR] !== undefined) return forbidden('', 'static pods cannot be resized')
+  if (metadata.annotations?.[MIRROR_POD_ANNOTATION] !== undefined) return forbidden('', 'static pods cannot be resized')
   return spec.os?.name === 'windows' ? forbidden('', 'windows pods cannot be resized') : undefined
 }
 

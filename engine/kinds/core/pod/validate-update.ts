@@ -20,13 +20,13 @@ import type {
 import { between, NO_ERRORS } from '../../../api/validate/check.ts'
 import { forbidden, invalid, required } from '../../../api/validate/field-errors.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
+import { MIRROR_POD_ANNOTATION } from '../../../api/well-known-names.ts'
 import { goJson } from '../../../std/go-text.ts'
 import { jsonEquals } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
 import { unifiedDiff } from '../../../std/unified-diff.ts'
 import { APP_ARMOR } from './app-armor.ts'
 import { internalPodSpec } from './internal-spec.ts'
-import { MIRROR } from './pod-state.ts'
 import { validatePodMetadataAndSpec } from './validate.ts'
 import { validateTolerations } from './validate-affinity.ts'
 import { validatePodAnnotations } from './validate-annotations.ts'
@@ -43,7 +43,7 @@ function validateAnnotationChanges(after: Annotations, before: Annotations): rea
   const detail = (key: string, action: string): readonly FieldError[] => {
     const field = `metadata.annotations[${key}]`
     if (key.startsWith(APP_ARMOR)) return [forbidden(field, `may not ${action} AppArmor annotations`)]
-    return key === MIRROR ? [forbidden(field, `may not ${action} mirror pod annotation`)] : NO_ERRORS
+    return key === MIRROR_POD_ANNOTATION ? [forbidden(field, `may not ${action} mirror pod annotation`)] : NO_ERRORS
   }
   const changed = Object.keys(before).filter((key) => getOwn(after, key) !== before[key])
   const added = Object.keys(after).filter((key) => before[key] === undefined)

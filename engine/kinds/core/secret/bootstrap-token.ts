@@ -7,17 +7,17 @@
 
 import type { KubeObject } from '../../../api/object.ts'
 import type { Secret } from '../../../api/types.generated.ts'
+import { BOOTSTRAP_TOKEN_SECRET_TYPE } from '../../../api/well-known-names.ts'
 import { base64OfText, encodeBase64, textOfBase64 } from '../../../std/base64.ts'
 import { hmacSha256 } from '../../../std/digests.ts'
 import type { HostKeys } from '../../../std/host-keys.ts'
 import { getOwn } from '../../../std/own.ts'
 import { instantOf, type Millis } from '../../../std/time.ts'
 
-const TYPE = 'bootstrap.kubernetes.io/token'
 const NAME = /^bootstrap-token-([a-z0-9]{6})$/
 
 export const isBootstrapToken = (secret: KubeObject | undefined): secret is Secret =>
-  (secret as Secret | undefined)?.type === TYPE && secret!.metadata.namespace === 'kube-system'
+  (secret as Secret | undefined)?.type === BOOTSTRAP_TOKEN_SECRET_TYPE && secret!.metadata.namespace === 'kube-system'
 
 export const tokenField = ({ data }: Secret, field: string): string => textOfBase64(getOwn(data, field) ?? '')
 

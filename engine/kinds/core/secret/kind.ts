@@ -10,6 +10,7 @@
 import { composeDefaulters, defaulter, withField } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { Secret } from '../../../api/types.generated.ts'
+import { TLS_SECRET_TYPE } from '../../../api/well-known-names.ts'
 import { base64OfText, textOfBase64 } from '../../../std/base64.ts'
 import { AGE, age, NAME, text } from '../../columns.ts'
 import { validateSecret, validateSecretUpdate } from './validate.ts'
@@ -26,7 +27,7 @@ const PEM = '-----BEGIN '
 
 /** Warns about a TLS Secret without PEM data. */
 function secretWarnings({ type, data }: Secret): readonly string[] {
-  if (type !== 'kubernetes.io/tls') return []
+  if (type !== TLS_SECRET_TYPE) return []
   const parts = [
     ['certificate', data?.['tls.crt']],
     ['key', data?.['tls.key']],

@@ -6,6 +6,15 @@ import { all, type Check, ifSet, join, NO_ERRORS } from '../../../api/validate/c
 import { invalid, required, tooLong } from '../../../api/validate/field-errors.ts'
 import { validateImmutableData, validateImmutableField } from '../../../api/validate/immutable.ts'
 import { jsonObjectErrorOf } from '../../../api/validate/json-text.ts'
+import {
+  ACCOUNT_NAME_ANNOTATION,
+  ACCOUNT_TOKEN_SECRET_TYPE,
+  BASIC_AUTH_SECRET_TYPE,
+  DOCKER_CONFIG_SECRET_TYPE,
+  DOCKERCFG_SECRET_TYPE,
+  SSH_AUTH_SECRET_TYPE,
+  TLS_SECRET_TYPE,
+} from '../../../api/well-known-names.ts'
 import { base64Length, textOfBase64 } from '../../../std/base64.ts'
 import { getOwn } from '../../../std/own.ts'
 import { MAX_DATA_BYTES, sizeOf, validateDataKeys } from '../configmap/validate.ts'
@@ -44,18 +53,18 @@ const validateJsonKey =
     return error === undefined ? NO_ERRORS : [invalid(`data[${key}]`, '<secret contents redacted>', error)]
   }
 
-const ACCOUNT = 'kubernetes.io/service-account.name'
-
 const validateServiceAccountAnnotation: Check<Secret> = ({ metadata }) =>
-  metadata.annotations?.[ACCOUNT] ? NO_ERRORS : [required(`metadata.annotations[${ACCOUNT}]`)]
+  metadata.annotations?.[ACCOUNT_NAME_ANNOTATION]
+    ? NO_ERRORS
+    : [required(`metadata.annotations[${ACCOUNT_NAME_ANNOTATION}]`)]
 
 const BY_TYPE: Readonly<Record<string, Check<Secret>>> = {
-  'kubernetes.io/service-account-token': validateServiceAccountAnnotation,
-  'kubernetes.io/dockercfg': validateJsonKey('.dockercfg'),
-  'kubernetes.io/dockerconfigjson': validateJsonKey('.dockerconfigjson'),
-  'kubernetes.io/basic-auth': validateAnyKey('username', 'password'),
-  'kubernetes.io/ssh-auth': validateFilledKey('ssh-privatekey'),
-  'kubernetes.io/tls': validateRequiredKeys('tls.crt', 'tls.key'),
+  [ACCOUNT_TOKEN_SECRET_TYPE]: validateServiceAccountAnnotation,
+  [DOCKERCFG_SECRET_TYPE]: validateJsonKey('.dockercfg'),
+  [DOCKER_CONFIG_SECRET_TYPE]: validateJsonKey('.dockerconfigjson'),
+  [BASIC_AUTH_SECRET_TYPE]: validateAnyKey('username', 'password'),
+  [SSH_AUTH_SECRET_TYPE]: validateFilledKey('ssh-privatekey'),
+  [TLS_SECRET_TYPE]: validateRequiredKeys('tls.crt', 'tls.key'),
 }
 
 const validateSecretData = all<Secret>(

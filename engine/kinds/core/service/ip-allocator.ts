@@ -4,6 +4,7 @@
  *
  * Upstream: pkg/registry/core/service/ipallocator
  */
+
 import ipaddr from 'ipaddr.js'
 import type { FieldError } from '../../../api/field-error.ts'
 import type { KindContext } from '../../../api/kind.ts'
@@ -11,6 +12,7 @@ import type { KubeObject } from '../../../api/object.ts'
 import type { IPFamily, Service, ServiceCIDR, ServiceSpec } from '../../../api/types.generated.ts'
 import { internalFieldError, invalid } from '../../../api/validate/field-errors.ts'
 import { familyOf, familyOfCidr } from '../../../api/validate/ip-families.ts'
+import { IP_FAMILY_LABEL, IP_MANAGED_BY_LABEL } from '../../../api/well-known-names.ts'
 import { contains, nth, parseCidr, parseIpv4 } from '../../../std/ipv4.ts'
 import type { ClusterFamilies } from './ip-families.ts'
 import { isHeadless, needsClusterIP } from './types.ts'
@@ -166,8 +168,8 @@ export function ipAddressObjectsOf(service: Service): readonly KubeObject[] {
       metadata: {
         name: address,
         labels: {
-          'ipaddress.kubernetes.io/ip-family': ipFamilies[index] ?? 'IPv4',
-          'ipaddress.kubernetes.io/managed-by': 'ipallocator.k8s.io',
+          [IP_FAMILY_LABEL]: ipFamilies[index] ?? 'IPv4',
+          [IP_MANAGED_BY_LABEL]: 'ipallocator.k8s.io',
         },
       },
       spec: { parentRef: { resource: 'services', namespace, name } },

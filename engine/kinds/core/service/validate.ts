@@ -3,6 +3,7 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateService, ValidateServiceUpdate)
  */
+
 import type { FieldError } from '../../../api/field-error.ts'
 import type { LoadBalancerIngress, Service, ServicePort, ServiceSpec } from '../../../api/types.generated.ts'
 import { cidrCheck, nonSpecialIP } from '../../../api/validate/addresses.ts'
@@ -23,6 +24,7 @@ import { internalForm } from '../../../api/validate/internal-form.ts'
 import { familyOf, ip } from '../../../api/validate/ip-families.ts'
 import { PROTOCOLS, portNumber, portNumberOrName } from '../../../api/validate/ports.ts'
 import { labels } from '../../../api/validate/selectors.ts'
+import { TOPOLOGY_HINTS_ANNOTATION, TOPOLOGY_MODE_ANNOTATION } from '../../../api/well-known-names.ts'
 import {
   isExternal,
   isExternalName,
@@ -205,15 +207,18 @@ const validateFieldsAfterSourceRanges = all<ServiceSpec>(
   ifSet('trafficDistribution', oneOf('PreferClose', 'PreferSameZone', 'PreferSameNode')),
 )
 
-const HINTS = 'service.kubernetes.io/topology-aware-hints'
-const MODE = 'service.kubernetes.io/topology-mode'
-
 /** The deprecated and the current topology annotation must agree. */
 function validateTopology({ metadata: { annotations = {} } }: Service): readonly FieldError[] {
-  const hints = annotations[HINTS]
-  const mode = annotations[MODE]
+  const hints = annotations[TOPOLOGY_HINTS_ANNOTATION]
+  const mode = annotations[TOPOLOGY_MODE_ANNOTATION]
   return mode !== undefined && hints !== undefined && mode !== hints
-    ? [invalid(`metadata.annotations[${MODE}]`, mode, `must match annotations[${HINTS}] when both are specified`)]
+    ? [
+        invalid(
+          `metadata.annotations[${TOPOLOGY_MODE_ANNOTATION}]`,
+          mode,
+          `must match annotations[${TOPOLOGY_HINTS_ANNOTATION}] when both are specified`,
+        ),
+      ]
     : NO_ERRORS
 }
 

@@ -7,6 +7,7 @@
 import { defaultEach, defaulter } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { ServiceAccount } from '../../../api/types.generated.ts'
+import { MOUNTABLE_SECRETS_ANNOTATION } from '../../../api/well-known-names.ts'
 import { AGE, age, NAME } from '../../columns.ts'
 
 /** Keeps only the names in `secrets`. */
@@ -20,15 +21,15 @@ const namesOnly = defaulter<ServiceAccount>(
   },
 )
 
-const MOUNTABLE = 'kubernetes.io/enforce-mountable-secrets'
-const MOUNTABLE_WARNING = `metadata.annotations[${MOUNTABLE}]: deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets`
+const MOUNTABLE_WARNING = `metadata.annotations[${MOUNTABLE_SECRETS_ANNOTATION}]: deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets`
 
 export const serviceAccountKind = defineKind<ServiceAccount>({
   resource: 'serviceaccounts',
   prepareCreate: namesOnly,
   prepareUpdate: namesOnly,
   warnings: ({ metadata }, old) =>
-    metadata.annotations?.[MOUNTABLE] === undefined || old?.metadata.annotations?.[MOUNTABLE] !== undefined
+    metadata.annotations?.[MOUNTABLE_SECRETS_ANNOTATION] === undefined ||
+    old?.metadata.annotations?.[MOUNTABLE_SECRETS_ANNOTATION] !== undefined
       ? []
       : [MOUNTABLE_WARNING],
   columns: [NAME, AGE],

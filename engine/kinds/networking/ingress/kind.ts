@@ -3,9 +3,11 @@
  *
  * Upstream: pkg/registry/networking/ingress
  */
+
 import { defineKind } from '../../../api/kind.ts'
 import type { Ingress, IngressRule, IngressStatus } from '../../../api/types.generated.ts'
 import { loadBalancerWarnings } from '../../../api/validate/ip-warnings.ts'
+import { INGRESS_CLASS_ANNOTATION } from '../../../api/well-known-names.ts'
 import { AGE, age, NAME, NONE, text } from '../../columns.ts'
 import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../status-strategy.ts'
 import { validateIngress, validateIngressUpdate } from './validate.ts'
@@ -23,8 +25,7 @@ function hosts(rules: readonly IngressRule[]): string {
 const addresses = (status: IngressStatus | undefined): string =>
   (status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip || hostname || '').join(',')
 
-const CLASS_ANNOTATION = 'kubernetes.io/ingress.class'
-const CLASS_ANNOTATION_WARNING = `annotation "${CLASS_ANNOTATION}" is deprecated, please use 'spec.ingressClassName' instead`
+const CLASS_ANNOTATION_WARNING = `annotation "${INGRESS_CLASS_ANNOTATION}" is deprecated, please use 'spec.ingressClassName' instead`
 
 export const ingressKind = defineKind<Ingress>({
   resource: 'ingresses.networking.k8s.io',
@@ -34,7 +35,7 @@ export const ingressKind = defineKind<Ingress>({
   validateUpdate: validateIngressUpdate,
   statusWarnings: loadBalancerWarnings,
   warnings: ({ metadata, spec }, old) =>
-    !old && metadata.annotations?.[CLASS_ANNOTATION] !== undefined && spec?.ingressClassName === undefined
+    !old && metadata.annotations?.[INGRESS_CLASS_ANNOTATION] !== undefined && spec?.ingressClassName === undefined
       ? [CLASS_ANNOTATION_WARNING]
       : [],
   bumpsGeneration: specChanged,

@@ -4,6 +4,7 @@
  *
  * Upstream: pkg/apis/networking/validation/validation.go (ValidateIngressCreate)
  */
+
 import type { FieldError } from '../../../api/field-error.ts'
 import type {
   HTTPIngressPath,
@@ -30,6 +31,7 @@ import { invalid, notSupported, required } from '../../../api/validate/field-err
 import { dnsLabel, dnsSubdomain, portName, wildcardSubdomain } from '../../../api/validate/formats.ts'
 import { familyOf, ip } from '../../../api/validate/ip-families.ts'
 import { portNumber } from '../../../api/validate/ports.ts'
+import { INGRESS_CLASS_ANNOTATION } from '../../../api/well-known-names.ts'
 import { validateTypedReference } from '../ingressclass/validate.ts'
 
 const validateHostName: Check<string> = (host, path) =>
@@ -115,17 +117,15 @@ const validateSpec = all<IngressSpec>(
   ifSet('ingressClassName', matchesFormat(dnsSubdomain)),
 )
 
-const CLASS_ANNOTATION = 'kubernetes.io/ingress.class'
-
 export function validateIngress(ingress: Ingress): readonly FieldError[] {
   const { spec: ingressSpec = {}, metadata } = ingress
-  const old = metadata.annotations?.[CLASS_ANNOTATION]
+  const old = metadata.annotations?.[INGRESS_CLASS_ANNOTATION]
   const differs =
     old !== undefined && ingressSpec.ingressClassName !== undefined && old !== ingressSpec.ingressClassName
   const detail = 'must match `ingressClassName` when both are specified'
   return [
     ...validateSpec(ingressSpec, 'spec'),
-    ...(differs ? [invalid(`annotations.${CLASS_ANNOTATION}`, old, detail)] : NO_ERRORS),
+    ...(differs ? [invalid(`annotations.${INGRESS_CLASS_ANNOTATION}`, old, detail)] : NO_ERRORS),
   ]
 }
 

@@ -5,11 +5,10 @@
  */
 
 import type { KubeObject } from '../../../api/object.ts'
+import { DEFAULT_STORAGE_CLASS_ANNOTATION } from '../../../api/well-known-names.ts'
 import { jsonTextAt } from '../../../std/json-value.ts'
 
-export const DEFAULT_CLASS_ANNOTATION = 'storageclass.kubernetes.io/is-default-class'
-
-const DEFAULT_CLASS_ANNOTATIONS = [DEFAULT_CLASS_ANNOTATION, 'storageclass.beta.kubernetes.io/is-default-class']
+const DEFAULT_CLASS_ANNOTATIONS = [DEFAULT_STORAGE_CLASS_ANNOTATION, 'storageclass.beta.kubernetes.io/is-default-class']
 
 /** Also accepts a manifest that has not been validated. */
 export const isDefaultStorageClass = (storageClass: unknown): boolean =>

@@ -3,6 +3,7 @@
  * last-applied-configuration annotation.
  */
 
+import { LAST_APPLIED_ANNOTATION } from '../../../api/well-known-names.ts'
 import { goJsonOf } from '../../../std/go-value.ts'
 import { parseJson, parsePlainJson, withPlainNumbers } from '../../../std/json.ts'
 import { type JsonObject, jsonAtPath, withJsonAtPath } from '../../../std/json-value.ts'
@@ -24,10 +25,10 @@ import {
 } from '../../resource-builder.ts'
 import { requestObject, writeStdout } from '../../session.ts'
 import { createJsonMergePatch } from '../../strategic-diff.ts'
-import { fieldManagerFlag, fieldValidationOf, LAST_APPLIED, managerOf } from '../create/generator.ts'
+import { fieldManagerFlag, fieldValidationOf, managerOf } from '../create/generator.ts'
 
 const annotationOf = (object: JsonObject): string | undefined => {
-  const text = jsonAtPath(object, 'metadata', 'annotations', LAST_APPLIED)
+  const text = jsonAtPath(object, 'metadata', 'annotations', LAST_APPLIED_ANNOTATION)
   return typeof text === 'string' ? text : undefined
 }
 
@@ -96,7 +97,7 @@ function setAnnotation(
   const text = `${goJsonOf(target.object)}\n`
   const patch = createJsonMergePatch(
     live,
-    withJsonAtPath(live, ['metadata', 'annotations', LAST_APPLIED], text) as JsonObject,
+    withJsonAtPath(live, ['metadata', 'annotations', LAST_APPLIED_ANNOTATION], text) as JsonObject,
   )
   if (Object.keys(patch).length === 0) {
     writeStdout(session, `set-last-applied ${target.name}: no changes required.\n`)
@@ -171,7 +172,7 @@ function saveAnnotations(invocation: Invocation, edited: readonly Target[]): Kub
       path: targetPath(target),
       query: { ...managerOf(flags), fieldValidation },
       contentType: 'application/merge-patch+json',
-      body: { metadata: { annotations: { [LAST_APPLIED]: `${goJsonOf(configuration)}\n` } } },
+      body: { metadata: { annotations: { [LAST_APPLIED_ANNOTATION]: `${goJsonOf(configuration)}\n` } } },
     })
     const error = isKubectlError(patched) ? patched : printer.print(configuration)
     if (error) return error

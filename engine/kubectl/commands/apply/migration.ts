@@ -4,11 +4,11 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/apply/apply.go, staging/src/k8s.io/client-go/util/csaupgrade
  */
+import { LAST_APPLIED_ANNOTATION } from '../../../api/well-known-names.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { isKubectlError, type KubectlError, messageOf } from '../../errors.ts'
 import { type Target, targetPath } from '../../resource-builder.ts'
 import { requestObject, type Session, warn } from '../../session.ts'
-import { LAST_APPLIED } from '../create/generator.ts'
 
 const SERVER_SIDE = 'kubectl'
 const LAST_APPLIED_MANAGER = 'kubectl-last-applied'
@@ -33,7 +33,7 @@ const lastAppliedOwners = (object: JsonObject, operation: 'Apply' | 'Update'): r
   entriesOf(object).filter(
     (entry) =>
       entry.operation === operation &&
-      jsonAtPath(entry, 'fieldsV1', 'f:metadata', 'f:annotations', `f:${LAST_APPLIED}`) !== undefined,
+      jsonAtPath(entry, 'fieldsV1', 'f:metadata', 'f:annotations', `f:${LAST_APPLIED_ANNOTATION}`) !== undefined,
   )
 
 const union = (a: JsonValue | undefined, b: JsonValue | undefined): JsonValue =>
@@ -68,11 +68,11 @@ function saveLastAppliedAnnotation(
   { session, target, manager, query }: Migration,
   object: JsonObject,
 ): JsonObject | KubectlError {
-  const annotation = jsonAtPath(object, 'metadata', 'annotations', LAST_APPLIED)
+  const annotation = jsonAtPath(object, 'metadata', 'annotations', LAST_APPLIED_ANNOTATION)
   if (manager !== SERVER_SIDE || annotation === undefined || lastAppliedOwners(object, 'Apply').length > 0)
     return object
   const { name, namespace, resource } = target
-  const metadata = { annotations: { [LAST_APPLIED]: annotation }, name, ...(namespace && { namespace }) }
+  const metadata = { annotations: { [LAST_APPLIED_ANNOTATION]: annotation }, name, ...(namespace && { namespace }) }
   return requestObject(session, {
     method: 'PATCH',
     path: targetPath(target),
@@ -117,7 +117,7 @@ export function migrateToServerSideApply(migration: Migration, applied: JsonObje
     return applied
   }
   const saved = saveLastAppliedAnnotation(migration, applied)
-  if (isKubectlError(saved)) return failed(`failed to migrate ${LAST_APPLIED} for Server-Side Apply`, saved)
+  if (isKubectlError(saved)) return failed(`failed to migrate ${LAST_APPLIED_ANNOTATION} for Server-Side Apply`, saved)
   const upgraded = upgradeManagedFields(migration, saved)
   if (upgraded === undefined) return saved
   if (isKubectlError(upgraded)) return failed('server rejected managed fields migration to Server-Side Apply', upgraded)

@@ -4,6 +4,7 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/apply/prune.go
  */
+import { LAST_APPLIED_ANNOTATION } from '../../../api/well-known-names.ts'
 import { type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import type { Invocation } from '../../command.ts'
 import { klog, type Resource, resourceForKind } from '../../discovery.ts'
@@ -11,7 +12,6 @@ import { isKubectlError, type KubectlError, kubectlError, messageOf } from '../.
 import { type DryRun, dryRunSuffix, printerFor } from '../../printers/output.ts'
 import { itemsOf, listObjects, type Target, targetOf, targetPath } from '../../resource-builder.ts'
 import { requestObject } from '../../session.ts'
-import { LAST_APPLIED } from '../create/generator.ts'
 import { deleteOptionsOf } from './delete-options.ts'
 
 /** The objects and namespaces that an apply visited. Visited objects are not pruned. */
@@ -55,7 +55,7 @@ export function kindsToPrune({ flags, session }: Invocation): readonly Resource[
 }
 
 const wasApplied = (object: JsonObject): boolean =>
-  jsonAtPath(object, 'metadata', 'annotations', LAST_APPLIED) !== undefined
+  jsonAtPath(object, 'metadata', 'annotations', LAST_APPLIED_ANNOTATION) !== undefined
 
 export function deletePruned(invocation: Invocation, target: Target, dryRun: DryRun): KubectlError | undefined {
   if (dryRun === 'client') return undefined

@@ -6,6 +6,7 @@
  */
 
 import { typedObject } from '../../../api/typed.ts'
+import { LAST_APPLIED_ANNOTATION } from '../../../api/well-known-names.ts'
 import { goJsonOf } from '../../../std/go-value.ts'
 import { isMap, type JsonObject } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
@@ -15,8 +16,6 @@ import type { Flags, FlagValues } from '../../flags.ts'
 import { connectionOf } from '../../kubeconfig.ts'
 import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix, PRINT_FLAGS, printerFor } from '../../printers/output.ts'
 import { ACCEPT_TYPED, requestObject, type Session } from '../../session.ts'
-
-export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 
 export const VALIDATE_FLAG: Flags = {
   validate: {
@@ -67,10 +66,10 @@ export function fieldValidationOf(flags: FlagValues): string | KubectlError {
 /** Adds the last-applied-configuration annotation, for --save-config. */
 export function withLastApplied(object: JsonObject, keepOrder: boolean): JsonObject {
   const metadata = isMap(object.metadata) ? object.metadata : {}
-  const { [LAST_APPLIED]: _old, ...annotations } = isMap(metadata.annotations) ? metadata.annotations : {}
+  const { [LAST_APPLIED_ANNOTATION]: _old, ...annotations } = isMap(metadata.annotations) ? metadata.annotations : {}
   const bare = { ...object, metadata: { ...metadata, ...(isMap(metadata.annotations) && { annotations }) } }
   const text = `${goJsonOf(bare, { keepOrder })}\n`
-  return { ...object, metadata: { ...metadata, annotations: { ...annotations, [LAST_APPLIED]: text } } }
+  return { ...object, metadata: { ...metadata, annotations: { ...annotations, [LAST_APPLIED_ANNOTATION]: text } } }
 }
 
 /** Requires exactly one NAME argument. */

@@ -3,6 +3,7 @@
  *
  * Left out: the check that a TLS key matches its certificate covers only RSA keys.
  */
+import { DOCKER_CONFIG_SECRET_TYPE, TLS_SECRET_TYPE } from '../../../api/well-known-names.ts'
 import { base64OfText } from '../../../std/base64.ts'
 import { isKeyOf } from '../../../std/certificate.ts'
 import { goQuote } from '../../../std/go-text.ts'
@@ -92,7 +93,7 @@ function buildDockerRegistrySecret(invocation: Invocation, name: string): JsonOb
       'either --from-file or the combination of --docker-username, --docker-password and --docker-server is required',
     )
   if (files.length === 0)
-    return buildSecret(invocation, name, 'kubernetes.io/dockerconfigjson', {
+    return buildSecret(invocation, name, DOCKER_CONFIG_SECRET_TYPE, {
       [DOCKER_CONFIG]: base64OfText(dockerConfigOf(flags)),
     })
   const entries: Entry[] = []
@@ -102,7 +103,7 @@ function buildDockerRegistrySecret(invocation: Invocation, name: string): JsonOb
     if (content === undefined) return kubectlError(`error reading ${path}: no such file or directory`)
     entries.push({ key: source.includes('=') ? source.slice(0, source.indexOf('=')) : DOCKER_CONFIG, content })
   }
-  return validateKeys(entries) ?? buildSecret(invocation, name, 'kubernetes.io/dockerconfigjson', dataOf(entries))
+  return validateKeys(entries) ?? buildSecret(invocation, name, DOCKER_CONFIG_SECRET_TYPE, dataOf(entries))
 }
 
 const createDockerRegistry = generatorCommand({
@@ -154,7 +155,7 @@ function buildTlsSecret(invocation: Invocation, name: string): JsonObject | Kube
   const error = validateKeyPair(contents[0]!, contents[1]!)
   if (error) return kubectlError(error)
   const data = { 'tls.crt': base64OfText(contents[0]!), 'tls.key': base64OfText(contents[1]!) }
-  return buildSecret(invocation, name, 'kubernetes.io/tls', data)
+  return buildSecret(invocation, name, TLS_SECRET_TYPE, data)
 }
 
 const createTls = generatorCommand({

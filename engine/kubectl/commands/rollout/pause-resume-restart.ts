@@ -4,6 +4,7 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/rollout, pkg/polymorphichelpers/objectpauser.go, objectrestarter.go
  */
 
+import { RESTARTED_AT_ANNOTATION } from '../../../api/well-known-names.ts'
 import type { JsonObject } from '../../../std/json-value.ts'
 import { unixTimestamp } from '../../../std/time.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
@@ -32,15 +33,13 @@ const buildResumePatch: PatchBuilder = (target) => {
   return isPaused(target) ? { spec: { paused: null } } : 'is not paused'
 }
 
-const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt'
-
 const buildRestartPatch: PatchBuilder = (target, { session }) => {
   if (!['Deployment.apps', 'DaemonSet.apps', 'StatefulSet.apps'].includes(groupKind(target.resource)))
     return 'restarting is not supported'
   if (isPaused(target)) return "can't restart paused deployment (run rollout resume first)"
   const now = unixTimestamp(session.client.nowUnix)
-  if (textAt(target.object, 'spec', 'template', 'metadata', 'annotations', RESTARTED_AT) === now) return {}
-  return { spec: { template: { metadata: { annotations: { [RESTARTED_AT]: now } } } } }
+  if (textAt(target.object, 'spec', 'template', 'metadata', 'annotations', RESTARTED_AT_ANNOTATION) === now) return {}
+  return { spec: { template: { metadata: { annotations: { [RESTARTED_AT_ANNOTATION]: now } } } } }
 }
 
 function sendPatch(

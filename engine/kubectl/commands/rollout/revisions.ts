@@ -5,6 +5,7 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/polymorphichelpers/history.go
  */
 
+import { REVISION_ANNOTATION } from '../../../api/well-known-names.ts'
 import { isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../../std/json-value.ts'
 import { getTyped, itemsIn } from '../../describe/describer.ts'
 import { labelSelectorText } from '../../describe/format.ts'
@@ -33,8 +34,6 @@ export interface History {
   readonly revisions: readonly Revision[]
 }
 
-export const REVISION = 'deployment.kubernetes.io/revision'
-
 function replicaSetRevision(set: JsonObject): Revision {
   const template = mapAt(set, 'spec', 'template')
   const changeCause = textAt(set, 'metadata', 'annotations', CHANGE_CAUSE)
@@ -42,7 +41,7 @@ function replicaSetRevision(set: JsonObject): Revision {
     ? (withJsonAtPath(template, ['metadata', 'annotations', CHANGE_CAUSE], changeCause) as JsonObject)
     : template
   return {
-    number: Number(textAt(set, 'metadata', 'annotations', REVISION)),
+    number: Number(textAt(set, 'metadata', 'annotations', REVISION_ANNOTATION)),
     template: annotated,
     changeCause,
     source: set,

@@ -4,6 +4,7 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/rollout/rollout_status.go, pkg/polymorphichelpers/rollout_status.go
  */
 
+import { REVISION_ANNOTATION } from '../../../api/well-known-names.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import { isMap, type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import { hasOwn } from '../../../std/own.ts'
@@ -32,7 +33,7 @@ const nameOf = (object: JsonObject): string => goQuote(String(jsonAtPath(object,
 const waiting = (text: string): RolloutStatus => ({ text: `${text}\n`, done: false })
 const finished = (text: string): RolloutStatus => ({ text: `${text}\n`, done: true })
 
-const REVISION = ['metadata', 'annotations', 'deployment.kubernetes.io/revision']
+const REVISION = ['metadata', 'annotations', REVISION_ANNOTATION]
 
 function deploymentStatus(object: JsonObject, revision: number): RolloutStatus | KubectlError {
   const running = Number(jsonAtPath(object, ...REVISION) ?? 0)

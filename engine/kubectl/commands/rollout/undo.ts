@@ -4,6 +4,14 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/rollout/rollout_undo.go, pkg/polymorphichelpers/rollback.go
  */
 
+import {
+  DESIRED_REPLICAS_ANNOTATION,
+  LAST_APPLIED_ANNOTATION,
+  MAX_REPLICAS_ANNOTATION,
+  POD_TEMPLATE_HASH_LABEL,
+  REVISION_ANNOTATION,
+  REVISION_HISTORY_ANNOTATION,
+} from '../../../api/well-known-names.ts'
 import { type JsonObject, type JsonValue, jsonEquals, withoutKey } from '../../../std/json-value.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
 import { allowedTypesThenNames } from '../../complete-values.ts'
@@ -13,22 +21,24 @@ import { mapAt, textAt } from '../../object-fields.ts'
 import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix, PRINT_FLAGS, printerFor } from '../../printers/output.ts'
 import { type Target, targetPath } from '../../resource-builder.ts'
 import { ACCEPT_TYPED, requestObject, writeStderr } from '../../session.ts'
-import { LAST_APPLIED } from '../create/generator.ts'
-import { type History, historyOf, REVISION, type Revision } from './revisions.ts'
+import { type History, historyOf, type Revision } from './revisions.ts'
 import { findRollouts, missingResource, ROLLOUT_FLAGS } from './targets.ts'
 
 const ANNOTATIONS_TO_SKIP = [
-  LAST_APPLIED,
-  REVISION,
-  'deployment.kubernetes.io/revision-history',
-  'deployment.kubernetes.io/desired-replicas',
-  'deployment.kubernetes.io/max-replicas',
+  LAST_APPLIED_ANNOTATION,
+  REVISION_ANNOTATION,
+  REVISION_HISTORY_ANNOTATION,
+  DESIRED_REPLICAS_ANNOTATION,
+  MAX_REPLICAS_ANNOTATION,
   'deprecated.deployment.rollback.to',
 ]
 
 const withoutHash = (template: JsonObject): JsonObject => {
   const metadata = mapAt(template, 'metadata')
-  return { ...template, metadata: { ...metadata, labels: withoutKey(mapAt(metadata, 'labels'), 'pod-template-hash') } }
+  return {
+    ...template,
+    metadata: { ...metadata, labels: withoutKey(mapAt(metadata, 'labels'), POD_TEMPLATE_HASH_LABEL) },
+  }
 }
 
 const noRevision = (number: number): KubectlError =>
@@ -102,10 +112,10 @@ function rollBack({ flags, session }: Invocation, target: Target, dryRun: DryRun
 
 function undo(invocation: Invocation, target: Target, dryRun: DryRun): KubectlError | undefined {
   const { flags, session } = invocation
-  if (LAST_APPLIED in mapAt(target.object, 'metadata', 'annotations'))
+  if (LAST_APPLIED_ANNOTATION in mapAt(target.object, 'metadata', 'annotations'))
     writeStderr(
       session,
-      `Warning: resource ${target.resource.plural}/${target.name} was previously managed with 'kubectl apply'. Rolling back will not update the ${LAST_APPLIED} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.\n`,
+      `Warning: resource ${target.resource.plural}/${target.name} was previously managed with 'kubectl apply'. Rolling back will not update the ${LAST_APPLIED_ANNOTATION} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.\n`,
     )
   const result = rollBack(invocation, target, dryRun)
   if (isKubectlError(result)) return result

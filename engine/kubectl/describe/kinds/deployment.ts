@@ -4,6 +4,7 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go, pkg/util/deployment
  */
 
+import { POD_TEMPLATE_HASH_LABEL } from '../../../api/well-known-names.ts'
 import { type JsonObject, jsonAtPath, jsonEquals, withoutKey } from '../../../std/json-value.ts'
 import { listAt, mapAt, textAt } from '../../object-fields.ts'
 import { type DescribeRequest, type Describer, getTyped, itemsIn, searchEvents } from '../describer.ts'
@@ -18,12 +19,13 @@ import {
 } from '../format.ts'
 import { podTemplateText } from '../pod-template.ts'
 
-const HASH = 'pod-template-hash'
-
 const templateWithoutHash = (object: JsonObject): JsonObject => {
   const template = mapAt(object, 'spec', 'template')
   const metadata = mapAt(template, 'metadata')
-  return { ...template, metadata: { ...metadata, labels: withoutKey(mapAt(metadata, 'labels'), HASH) } }
+  return {
+    ...template,
+    metadata: { ...metadata, labels: withoutKey(mapAt(metadata, 'labels'), POD_TEMPLATE_HASH_LABEL) },
+  }
 }
 
 const byAge = (a: JsonObject, b: JsonObject): number => {

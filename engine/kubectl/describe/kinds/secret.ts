@@ -4,16 +4,15 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
+import { ACCOUNT_TOKEN_SECRET_TYPE } from '../../../api/well-known-names.ts'
 import { base64Length, textOfBase64 } from '../../../std/base64.ts'
 import { mapAt, textAt } from '../../object-fields.ts'
 import type { Describer } from '../describer.ts'
 import { field, headText } from '../format.ts'
 
-const TOKEN_TYPE = 'kubernetes.io/service-account-token'
-
 export const describeSecret: Describer = ({ object }) => {
   const data = mapAt(object, 'data')
-  const isToken = object.type === TOKEN_TYPE
+  const isToken = object.type === ACCOUNT_TOKEN_SECRET_TYPE
   const rows = Object.keys(data)
     .sort()
     .map((key) => {

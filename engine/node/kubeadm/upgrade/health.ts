@@ -4,8 +4,10 @@
  *
  * Upstream: cmd/kubeadm/app/phases/upgrade/health.go
  */
+
 import type { Draft } from '../../../api/object.ts'
 import type { Job, Node } from '../../../api/types.generated.ts'
+import { CONTROL_PLANE_NODE_ROLE } from '../../../api/well-known-names.ts'
 import { componentVersionsOf } from '../../../images/registry/releases.ts'
 import { EPOCH, seconds } from '../../../std/time.ts'
 import { type Check, runChecks } from '../preflight.ts'
@@ -14,7 +16,6 @@ import { listObjects } from './versions.ts'
 
 const NAME = 'upgrade-health-check'
 const JOBS = '/apis/batch/v1/namespaces/kube-system/jobs'
-const ROLE = 'node-role.kubernetes.io/control-plane'
 
 const jobFor = (name: string, version: string): Draft => ({
   apiVersion: 'batch/v1',
@@ -28,7 +29,7 @@ const jobFor = (name: string, version: string): Draft => ({
       spec: {
         restartPolicy: 'Never',
         securityContext: { runAsUser: 999, runAsGroup: 999, runAsNonRoot: true },
-        tolerations: [{ key: ROLE, effect: 'NoSchedule' }],
+        tolerations: [{ key: CONTROL_PLANE_NODE_ROLE, effect: 'NoSchedule' }],
         containers: [
           { name: NAME, image: `registry.k8s.io/pause:${componentVersionsOf(version).pause}`, args: ['-v'] },
         ],
@@ -61,7 +62,7 @@ const isReady = ({ status }: Node): boolean =>
 
 function notReadyError(ctx: KubeadmContext): string | undefined {
   const names = nodesOf(ctx)
-    .filter((node) => node.metadata.labels?.[ROLE] !== undefined && !isReady(node))
+    .filter((node) => node.metadata.labels?.[CONTROL_PLANE_NODE_ROLE] !== undefined && !isReady(node))
     .map(({ metadata }) => metadata.name)
   return names.length > 0 ? `there are NotReady control-planes in the cluster: [${names.join(' ')}]` : undefined
 }

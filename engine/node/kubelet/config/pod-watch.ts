@@ -1,8 +1,8 @@
 /** Dispatches the events of the kubelet's Pod watch. A `PodRecord` is the kubelet's state for one Pod. */
 
 import type { Pod } from '../../../api/types.generated.ts'
+import { MIRROR_POD_ANNOTATION } from '../../../api/well-known-names.ts'
 import type { Change } from '../../../client/controller.ts'
-import { MIRROR } from '../../../kinds/core/pod/pod-state.ts'
 import { getSorted } from '../../../std/sorted.ts'
 import { type NodeContext, storeRecord } from '../../node-context.ts'
 import { latestPodOf } from '../allocation/allocation.ts'
@@ -22,7 +22,7 @@ export function isRelevantToKubelets({ before, after }: Change): boolean {
 export function onPodChange(ctx: NodeContext, { before, after }: Change): void {
   const pod = after as Pod | undefined
   const old = before as Pod | undefined
-  if ((pod ?? old)?.metadata.annotations?.[MIRROR]) {
+  if ((pod ?? old)?.metadata.annotations?.[MIRROR_POD_ANNOTATION]) {
     onMirrorChange(ctx, (pod ?? old)!)
     return
   }

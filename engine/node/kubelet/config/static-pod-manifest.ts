@@ -5,10 +5,12 @@
  * Upstream: pkg/kubelet/config/{file,common}.go
  * Left out: manifests from a URL, PodLists.
  */
+
 import { decodeAs } from '../../../api/decode-body.ts'
 import type { FieldError } from '../../../api/field-error.ts'
 import type { Draft } from '../../../api/object.ts'
 import type { Pod } from '../../../api/types.generated.ts'
+import { CONFIG_SEEN_ANNOTATION, CONFIG_SOURCE_ANNOTATION } from '../../../api/well-known-names.ts'
 import { refersTo } from '../../../apiserver/node-authorizer.ts'
 import { podKind } from '../../../kinds/core/pod/kind.ts'
 import { memoizeByString } from '../../../std/cache.ts'
@@ -49,8 +51,8 @@ function applyDefaults(ctx: ManifestContext, path: string, draft: Draft): Pod {
   const annotations = {
     ...metadata?.annotations,
     [CONFIG_HASH]: uid,
-    'kubernetes.io/config.seen': timestamp(ctx.env.now),
-    'kubernetes.io/config.source': 'file',
+    [CONFIG_SEEN_ANNOTATION]: timestamp(ctx.env.now),
+    [CONFIG_SOURCE_ANNOTATION]: 'file',
   }
   const pod = {
     apiVersion: 'v1',

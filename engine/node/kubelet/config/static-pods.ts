@@ -4,10 +4,12 @@
  *
  * Upstream: pkg/kubelet/kubelet.go (SyncPod, for static pods), pkg/kubelet/pod/mirror_client.go
  */
+
 import { keyFor } from '../../../api/object.ts'
 import type { Node, Pod } from '../../../api/types.generated.ts'
+import { MIRROR_POD_ANNOTATION } from '../../../api/well-known-names.ts'
 import type { ClientFact } from '../../../client/component.ts'
-import { MIRROR, uidOnMachine } from '../../../kinds/core/pod/pod-state.ts'
+import { uidOnMachine } from '../../../kinds/core/pod/pod-state.ts'
 import { seconds } from '../../../std/time.ts'
 import { type NodeContext, recordOf, scheduleAfter, storeRecord } from '../../node-context.ts'
 import { recordsIn } from '../compact-pod.ts'
@@ -22,7 +24,7 @@ const manifestsIn = ({ machine }: NodeContext): readonly Pod[] => machine.static
 
 /** The Pods that the kubelet should run: bound Pods other than mirrors, and static Pods that it has already started. */
 export const withStaticPods = (ctx: NodeContext, bound: readonly Pod[]): readonly Pod[] => [
-  ...bound.filter(({ metadata }) => !metadata.annotations?.[MIRROR]),
+  ...bound.filter(({ metadata }) => !metadata.annotations?.[MIRROR_POD_ANNOTATION]),
   ...manifestsIn(ctx).filter(({ metadata }) => recordOf(ctx, metadata.uid)),
 ]
 
@@ -68,7 +70,7 @@ export function onStaticPodCleanedUp(ctx: NodeContext, pod: Pod): void {
 
 function mirrorOf(ctx: NodeContext, pod: Pod): Pod | undefined {
   const mirror = ctx.env.view.get<Pod>('pods', nameOf(pod))
-  return mirror?.metadata.annotations?.[MIRROR] ? mirror : undefined
+  return mirror?.metadata.annotations?.[MIRROR_POD_ANNOTATION] ? mirror : undefined
 }
 
 function deleteMirror(ctx: NodeContext, mirror: Pod | undefined): void {
@@ -86,7 +88,7 @@ const MIRROR_TAG_PREFIX = 'mirror '
 function createMirror(ctx: NodeContext, { metadata, spec }: Pod, node: Node): void {
   const { uid, namespace, name, ...others } = metadata
   const owner = { apiVersion: 'v1', kind: 'Node', name: node.metadata.name, uid: node.metadata.uid, controller: true }
-  const annotations = { ...metadata.annotations, [MIRROR]: uid }
+  const annotations = { ...metadata.annotations, [MIRROR_POD_ANNOTATION]: uid }
   const body = {
     apiVersion: 'v1',
     kind: 'Pod',

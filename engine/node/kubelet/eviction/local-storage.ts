@@ -9,6 +9,7 @@
 import { effectivePodResources } from '../../../api/pod-resources.ts'
 import { amountOf } from '../../../api/quantity-units.ts'
 import type { Pod } from '../../../api/types.generated.ts'
+import { CONFIG_SOURCE_ANNOTATION } from '../../../api/well-known-names.ts'
 import { type FileNode, type Files, noFiles } from '../../../images/file-tree.ts'
 import { imageFiles } from '../../../images/registry/image-files.ts'
 import { getOwn } from '../../../std/own.ts'
@@ -32,7 +33,7 @@ const CRITICAL_PRIORITY = 2_000_000_000
 /** Static Pods and Pods with a system PriorityClass are never evicted. */
 export const isCritical = ({ pod, mirrorUid }: Pick<PodRecord, 'pod' | 'mirrorUid'>): boolean =>
   mirrorUid !== undefined ||
-  pod.metadata.annotations?.['kubernetes.io/config.source'] === 'file' ||
+  pod.metadata.annotations?.[CONFIG_SOURCE_ANNOTATION] === 'file' ||
   (pod.spec.priority ?? 0) >= CRITICAL_PRIORITY
 
 export const sizeOf = ({ kind, size, text }: FileNode): number => (kind === 'file' ? (size ?? text.length) : 0)

@@ -8,6 +8,7 @@
  */
 
 import type { Pod } from '../../../api/types.generated.ts'
+import { MEMORY_PRESSURE_TAINT } from '../../../api/well-known-names.ts'
 import type { RegistryImage } from '../../../images/registry/image-content.ts'
 import { qualityOfService } from '../../../kinds/core/pod/qos.ts'
 import { jsonEquals } from '../../../std/json-value.ts'
@@ -155,7 +156,7 @@ const typesOf = (conditions: readonly Pressure[]): string => conditions.map(({ t
 const toleratesMemoryPressure = ({ spec }: Pod): boolean =>
   (spec.tolerations ?? []).some(
     ({ key, effect, operator, value }) =>
-      (!key || key === 'node.kubernetes.io/memory-pressure') &&
+      (!key || key === MEMORY_PRESSURE_TAINT) &&
       (!effect || effect === 'NoSchedule') &&
       (operator === 'Exists' || !value),
   )

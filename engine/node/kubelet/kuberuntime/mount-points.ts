@@ -5,7 +5,9 @@
  * Upstream: runc's libcontainer/rootfs_linux.go; pkg/volume/util/nested_volumes.go
  * Left out: new paths in /sys, mount points in read-only claims and host paths, and symlinks other than /var/run.
  */
+
 import type { Container, Pod, Volume, VolumeMount } from '../../../api/types.generated.ts'
+import { OS_LABEL } from '../../../api/well-known-names.ts'
 import { normalizePath } from '../../../images/file-tree.ts'
 import { hasSubPath } from '../volumes/sub-path-snapshots.ts'
 import { isRendered } from '../volumes/volume-manager.ts'
@@ -120,7 +122,7 @@ function refusalOf(context: MountContext, mount: VolumeMount): RefusedMount | un
 
 export function findRefusedMount(pod: Pod, container: Container, known: KnownFiles): RefusedMount | undefined {
   const { volumeMounts: mounts = [] } = container
-  if ((pod.spec.os?.name ?? pod.spec.nodeSelector?.['kubernetes.io/os']) === 'windows') return undefined
+  if ((pod.spec.os?.name ?? pod.spec.nodeSelector?.[OS_LABEL]) === 'windows') return undefined
   for (const mount of mounts) {
     const obstacle = reservedPathObstacle(normalizePath(mount.mountPath), mountedVolume(pod, mount))
     if (obstacle) return { obstacle, mount }

@@ -2,7 +2,9 @@
  * The arguments, environment, working directory and filesystem of a container's process. Each is computed lazily,
  * because most inputs, such as probes, need none of them.
  */
+
 import type { Container } from '../../../api/types.generated.ts'
+import { OS_LABEL } from '../../../api/well-known-names.ts'
 import { type FileTree, normalizePath } from '../../../images/file-tree.ts'
 import { type ImageContent, resolveCommandLine } from '../../../images/registry/image-content.ts'
 import { installedCommands } from '../../../images/registry/image-files.ts'
@@ -190,7 +192,7 @@ function isAssumedBySession(context: ContainerContext, argv: readonly string[]):
 /** No Linux image has an executable that is named like a whole command line. */
 function hasUnsplitCommand({ ctx, record, container }: ContainerContext): boolean {
   const { os, nodeSelector } = record.pod.spec
-  if ((os?.name ?? nodeSelector?.['kubernetes.io/os']) === 'windows') return false
+  if ((os?.name ?? nodeSelector?.[OS_LABEL]) === 'windows') return false
   return (
     isCommandLine(container.command?.[0] ?? '') && !ctx.env.cluster?.().isReplayingWith('stand-ins-run-any-command')
   )

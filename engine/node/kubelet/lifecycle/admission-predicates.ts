@@ -5,6 +5,7 @@
  */
 
 import type { NodeSelectorRequirement, NodeSelectorTerm, Pod } from '../../../api/types.generated.ts'
+import { OS_LABEL } from '../../../api/well-known-names.ts'
 import { isTerminalPhase } from '../../../kinds/core/pod/pod-state.ts'
 import { getOwn } from '../../../std/own.ts'
 import type { PortMapping } from '../../network/cni/host-local.ts'
@@ -14,7 +15,7 @@ import { hostPortsOf } from '../kuberuntime/container-ports.ts'
 import { type Failure, isFinished, type PodRecord } from '../pod-record.ts'
 
 export const podOsFailure = ({ machine }: NodeContext, { spec }: Pod): Failure | undefined =>
-  spec.os?.name && spec.os.name !== (machine.labels['kubernetes.io/os'] ?? 'linux')
+  spec.os?.name && spec.os.name !== (machine.labels[OS_LABEL] ?? 'linux')
     ? { reason: 'PodOSNotSupported', message: "Failed to admit pod as the OS field doesn't match node OS" }
     : undefined
 

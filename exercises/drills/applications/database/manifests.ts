@@ -1,5 +1,6 @@
 /** The manifests and the data of the healthy replicated database. */
 
+import { POD_NAME_LABEL } from '../../../../engine/api/well-known-names.ts'
 import { MONITOR } from '../../application.ts'
 import { claimOn, dataFile, localStorageClass, localVolume, type NodeFile, tablesOf } from '../../data.ts'
 import type { ManifestSet, NetworkPolicy, PodTemplate, Service, StatefulSet } from '../../manifest-types.ts'
@@ -13,8 +14,6 @@ export interface DatabaseManifests extends ManifestSet {
   write: Service
   policy: NetworkPolicy
 }
-
-export const POD_NAME_LABEL = 'statefulset.kubernetes.io/pod-name'
 
 const CONFIGURE = `ordinal=\${HOSTNAME##*-}
 printf '[mysqld]\\nserver-id=%s\\n' $((100 + ordinal)) > /etc/mysql/conf.d/member.cnf

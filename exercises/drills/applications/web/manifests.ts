@@ -1,5 +1,6 @@
 /** The manifests of the healthy web application: nginx in front of an API, which reads from PostgreSQL. */
 
+import { APP_VERSION_LABEL, HOSTNAME_LABEL } from '../../../../engine/api/well-known-names.ts'
 import { type Component, has } from '../../application.ts'
 import { claimOn, localStorageClass, localVolume } from '../../data.ts'
 import type { Container, Deployment, Manifest, Manifests, PodSpec, PodTemplate, Service } from '../../manifest-types.ts'
@@ -28,7 +29,7 @@ function spreadDeployment(
 ): Deployment {
   const labelSelector = { matchLabels: { app: part.name } }
   const topologySpreadConstraints: PodSpec['topologySpreadConstraints'] = [
-    { maxSkew: 1, topologyKey: 'kubernetes.io/hostname', whenUnsatisfiable: 'ScheduleAnyway', labelSelector },
+    { maxSkew: 1, topologyKey: HOSTNAME_LABEL, whenUnsatisfiable: 'ScheduleAnyway', labelSelector },
   ]
   const workload = deployment(
     namespace,
@@ -36,7 +37,7 @@ function spreadDeployment(
     template(part, fields, { ...spec, topologySpreadConstraints }),
     part.replicas,
   )
-  workload.metadata.labels = { app: part.name, 'app.kubernetes.io/version': part.image.split(':')[1]! }
+  workload.metadata.labels = { app: part.name, [APP_VERSION_LABEL]: part.image.split(':')[1]! }
   return workload
 }
 

@@ -1,5 +1,6 @@
 /** An uninstalled injector left its admission webhook behind, so the API server rejects new Pods. */
 
+import { NAMESPACE_NAME_LABEL } from '../../../../engine/api/well-known-names.ts'
 import { TIERS } from '../../applications/web/application.ts'
 import type { Cause } from '../../cause.ts'
 import { kubectl } from '../../commands.ts'
@@ -28,7 +29,7 @@ export const orphanedWebhook: Cause = {
       failurePolicy: 'Fail',
       clientConfig: { service: { namespace: `${product}-trial`, name: injector, path: '/mutate' } },
       namespaceSelector: {
-        matchExpressions: [{ key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: ['kube-system'] }],
+        matchExpressions: [{ key: NAMESPACE_NAME_LABEL, operator: 'NotIn', values: ['kube-system'] }],
       },
       rules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }],
     }

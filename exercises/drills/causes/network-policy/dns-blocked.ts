@@ -1,8 +1,9 @@
 /** The egress rule for DNS does not match the queries. */
+import { NAMESPACE_NAME_LABEL } from '../../../../engine/api/well-known-names.ts'
 import type { Cause } from '../../cause.ts'
 import { kubectl, logs, patch } from '../../commands.ts'
 
-const SYSTEM = { matchLabels: { 'kubernetes.io/metadata.name': 'kube-system' } }
+const SYSTEM = { matchLabels: { [NAMESPACE_NAME_LABEL]: 'kube-system' } }
 const podsLabelled = (name: string): object => ({ matchLabels: { 'k8s-app': name } })
 const TO = [{ namespaceSelector: SYSTEM, podSelector: podsLabelled('kube-dns') }]
 const PORTS = ['UDP', 'TCP'].map((protocol) => ({ protocol, port: 53 }))

@@ -1,4 +1,5 @@
 /** A nodeSelector or a required node affinity asks for a label value that no node has. */
+import { INSTANCE_TYPE_LABEL } from '../../../../engine/api/well-known-names.ts'
 import type { Cause } from '../../cause.ts'
 import { describePods, kubectl, patchPodSpec } from '../../commands.ts'
 import type { PodSpec } from '../../manifest-types.ts'
@@ -7,7 +8,7 @@ import { labelNode, podSpecOf } from '../../objects.ts'
 const LABELS = [
   ['node-pool', 'general', 'general-purpose'],
   ['disktype', 'ssd', 'SSD'],
-  ['node.kubernetes.io/instance-type', 'm6i.large', 'm5.large'],
+  [INSTANCE_TYPE_LABEL, 'm6i.large', 'm5.large'],
 ] as const
 
 const AFFINITY_VALUE =

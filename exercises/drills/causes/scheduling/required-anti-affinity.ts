@@ -1,5 +1,6 @@
 /** Required Pod anti-affinity asks for one zone or rack per replica, and all nodes share one. */
 
+import { ZONE_LABEL } from '../../../../engine/api/well-known-names.ts'
 import type { Cause } from '../../cause.ts'
 import { describePods, kubectl, patchPodSpec } from '../../commands.ts'
 import { labelNode, podSpecOf } from '../../objects.ts'
@@ -19,7 +20,7 @@ export const requiredAntiAffinity: Cause = {
     const part = app[choose('tier', ['front', 'api'])]
     const { tier, name, ref } = part
     const [topologyKey, domain] = choose('topology', [
-      ['topology.kubernetes.io/zone', 'eu-west-1a'],
+      [ZONE_LABEL, 'eu-west-1a'],
       ['example.com/rack', 'rack-12'],
     ])
     const term = { topologyKey, labelSelector: { matchLabels: { app: name } } }

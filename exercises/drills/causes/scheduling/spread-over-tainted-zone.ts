@@ -1,10 +1,9 @@
 /** A topology spread constraint counts a zone whose only node is reserved for the database. */
 
+import { ZONE_LABEL } from '../../../../engine/api/well-known-names.ts'
 import { type Cause, isBefore } from '../../cause.ts'
 import { describePods, patchPodSpec } from '../../commands.ts'
 import { labelNode, podSpecOf } from '../../objects.ts'
-
-const ZONE = 'topology.kubernetes.io/zone'
 
 export const spreadOverTaintedZone: Cause = {
   id: 'scheduling/spread-over-tainted-zone',
@@ -24,9 +23,9 @@ export const spreadOverTaintedZone: Cause = {
       ['eu-west-1a', 'eu-west-1b'],
       ['us-east-2c', 'us-east-2a'],
     ])
-    const constraint = `spec.template.spec.topologySpreadConstraints[topologyKey=${ZONE}]`
+    const constraint = `spec.template.spec.topologySpreadConstraints[topologyKey=${ZONE_LABEL}]`
     const change = (fields: object): string =>
-      patchPodSpec(app, part, { topologySpreadConstraints: [{ topologyKey: ZONE, ...fields }] })
+      patchPodSpec(app, part, { topologySpreadConstraints: [{ topologyKey: ZONE_LABEL, ...fields }] })
     return {
       tier,
       touches: [`${tier}.placement`, app.dbNode],
@@ -36,13 +35,13 @@ export const spreadOverTaintedZone: Cause = {
         later.some((other) => (other.tier ?? tier) === tier && isBefore(other.cause.stage, 'ingress')),
       symptom: 'stuck-rollout',
       before: (manifests) => {
-        for (const node of app.nodes) labelNode(manifests, node, { [ZONE]: node === app.dbNode ? dbZone : zone })
+        for (const node of app.nodes) labelNode(manifests, node, { [ZONE_LABEL]: node === app.dbNode ? dbZone : zone })
       },
       after: (manifests) => {
         const labelSelector = { matchLabels: { app: name } }
         podSpecOf(manifests, tier).topologySpreadConstraints!.push({
           maxSkew: 1,
-          topologyKey: ZONE,
+          topologyKey: ZONE_LABEL,
           whenUnsatisfiable: 'DoNotSchedule',
           labelSelector,
         })
@@ -54,7 +53,7 @@ export const spreadOverTaintedZone: Cause = {
       },
       diagnosis: [
         { command: describePods(app, part), shows: "didn't match pod topology spread constraints" },
-        { command: `kubectl get nodes -L ${ZONE}`, shows: dbZone },
+        { command: `kubectl get nodes -L ${ZONE_LABEL}`, shows: dbZone },
         { command: `kubectl describe node ${app.dbNode}`, shows: 'dedicated=database:NoSchedule' },
       ],
       fix: [change({ nodeTaintsPolicy: 'Honor' })],

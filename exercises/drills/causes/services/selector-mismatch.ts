@@ -1,4 +1,5 @@
 /** The API's Service selects a label that its Pods do not have. */
+import { APP_NAME_LABEL } from '../../../../engine/api/well-known-names.ts'
 import type { Cause } from '../../cause.ts'
 import { kubectl, patch } from '../../commands.ts'
 
@@ -14,7 +15,7 @@ export const selectorMismatch: Cause = {
   incident: (app, choose) => {
     const { name, service, pods } = app.api
     const [key, value] = choose('label', [
-      ['app.kubernetes.io/name', name],
+      [APP_NAME_LABEL, name],
       ['component', 'api'],
       ['track', 'stable'],
     ])

@@ -1,4 +1,5 @@
 /** A Service also selects the Pods of a background worker, which serve no requests. */
+import { HOSTNAME_LABEL } from '../../../../engine/api/well-known-names.ts'
 import type { Cause } from '../../cause.ts'
 import { kubectl, patch } from '../../commands.ts'
 import { deployment, podTemplate } from '../../objects.ts'
@@ -22,7 +23,7 @@ export const selectorTooBroad: Cause = {
       symptom: 'errors',
       after: (manifests) => {
         // On the first worker, a fault of another node cannot take the Pod out of the Service.
-        const nodeSelector = { 'kubernetes.io/hostname': app.workers[0]! }
+        const nodeSelector = { [HOSTNAME_LABEL]: app.workers[0]! }
         const container = { image: 'busybox:1.37', command: ['sleep', 'infinity'] }
         const template = podTemplate(other, container, { nodeSelector, terminationGracePeriodSeconds: 1 })
         template.metadata.labels.tier = tier

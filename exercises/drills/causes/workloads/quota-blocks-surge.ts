@@ -1,4 +1,5 @@
 /** The ResourceQuota fits the running Pods exactly, so a rolling update cannot create its extra Pod. */
+import { RESTARTED_AT_ANNOTATION } from '../../../../engine/api/well-known-names.ts'
 import { minutes } from '../../../../engine/std/time.ts'
 import type { Component } from '../../application.ts'
 import { TIERS, type WebApplication } from '../../applications/web/application.ts'
@@ -14,7 +15,7 @@ const canRollOut = (app: WebApplication, { name }: Component): Guard => ({
     evaluate: (world) => {
       const session = { world, problems: [] }
       const workload = manifest('apps/v1', 'Deployment', app.namespace, name, {})
-      const spec = { template: { metadata: { annotations: { 'kubectl.kubernetes.io/restartedAt': 'now' } } } }
+      const spec = { template: { metadata: { annotations: { [RESTARTED_AT_ANNOTATION]: 'now' } } } }
       applyDifference(session, [workload], [{ ...workload, spec }])
       return checkHealth(runUntilRolledOut(session.world, app, minutes(6)), app)
     },

@@ -1,4 +1,5 @@
 /** Builds a figure's cluster from a preset by facts alone, and applies its manifests. */
+import { ZONE_LABEL } from '../../../../engine/api/well-known-names.ts'
 import type { Fact } from '../../../../engine/cluster/fact.ts'
 import { advanceHistory, applyAction, beginHistory, type History } from '../../../../engine/cluster/history.ts'
 import { addOnLocation, PATCH_METRICS_SERVER } from '../../../../engine/cluster/presets/add-ons.ts'
@@ -15,8 +16,6 @@ import type { Choices } from '../protocol.ts'
 import { startSources } from './load.ts'
 import { completeSteps, targetPod } from './steps.ts'
 import { saveFile } from './terminals.ts'
-
-export const ZONE_LABEL = 'topology.kubernetes.io/zone'
 
 type Cluster = Figure['cluster']
 

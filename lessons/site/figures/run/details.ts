@@ -1,6 +1,8 @@
 /** The lines of text and the meters that a figure shows on its Pods and nodes. */
+
 import { effectivePodResources, type RequirementKind } from '../../../../engine/api/pod-resources.ts'
 import type { Node, PersistentVolume, Pod } from '../../../../engine/api/types.generated.ts'
+import { ZONE_LABEL } from '../../../../engine/api/well-known-names.ts'
 import { storeOf, type World } from '../../../../engine/cluster/world.ts'
 import { listObjects } from '../../../../engine/etcd/store.ts'
 import { valueAt } from '../../../../engine/grading/selection.ts'
@@ -13,7 +15,6 @@ import { activePods } from '../../pictures/pod-choice.ts'
 import { nodeView, podView } from '../../worker/scene.ts'
 import { lineInPod, volumeAt } from '../../worker/stored-files.ts'
 import type { Detail, Meter } from '../protocol.ts'
-import { ZONE_LABEL } from './cluster.ts'
 import { probeText, shutdownText } from './kubelet-details.ts'
 import type { FigureRun } from './state.ts'
 

@@ -1,11 +1,12 @@
 /** Finds the Pods, nodes and endpoints that a figure is about. */
+
 import { keyOf } from '../../../../engine/api/object.ts'
 import { matchesLabels } from '../../../../engine/api/selector.ts'
 import { isSelectorError, parseSelector } from '../../../../engine/api/selector-parser.ts'
 import type { Node, Pod, Service } from '../../../../engine/api/types.generated.ts'
+import { MIRROR_POD_ANNOTATION, POD_NAME_LABEL } from '../../../../engine/api/well-known-names.ts'
 import { allPods, linkName, storeOf, type World } from '../../../../engine/cluster/world.ts'
 import { getObject, listObjects } from '../../../../engine/etcd/store.ts'
-import { MIRROR } from '../../../../engine/kinds/core/pod/pod-state.ts'
 import { hasSorted } from '../../../../engine/std/sorted.ts'
 import { type MemberView, membersOf } from '../../worker/etcd-members.ts'
 import { endpointsOf, type NodeView, nodeView, podView } from '../../worker/scene.ts'
@@ -24,12 +25,10 @@ export function podsMatching(pods: readonly Pod[], selectorText: string): readon
   return isSelectorError(selector) ? [] : pods.filter(({ metadata }) => matchesLabels(selector, metadata.labels))
 }
 
-const MEMBER_LABEL = 'statefulset.kubernetes.io/pod-name'
-
 /** The members of a StatefulSet come first, by name, so that they keep their places when they are replaced. */
 function comparePods(a: Pod, b: Pod): number {
-  const first = a.metadata.labels?.[MEMBER_LABEL]
-  const second = b.metadata.labels?.[MEMBER_LABEL]
+  const first = a.metadata.labels?.[POD_NAME_LABEL]
+  const second = b.metadata.labels?.[POD_NAME_LABEL]
   if (first !== undefined && second !== undefined) return first.localeCompare(second, 'en', { numeric: true })
   if (first !== second) return first === undefined ? 1 : -1
   return podView(a).created - podView(b).created
@@ -37,7 +36,7 @@ function comparePods(a: Pod, b: Pod): number {
 
 /** A node shows the static Pod that its kubelet runs, whatever the status of the mirror Pod in the API. */
 function asOnNode(world: World, pod: Pod): Pod {
-  const record = pod.metadata.annotations?.[MIRROR] ? recordOf(world, pod) : undefined
+  const record = pod.metadata.annotations?.[MIRROR_POD_ANNOTATION] ? recordOf(world, pod) : undefined
   if (!record) return pod
   const { deletionTimestamp: _, ...metadata } = pod.metadata
   return { ...pod, metadata, status: record.status }

@@ -1,4 +1,5 @@
 /** Groups the Pods by the workload that a person manages, and within it by ReplicaSet, Job or revision. */
+
 import { type KubeObject, keyOf } from '../../../../engine/api/object.ts'
 import type {
   CronJob,
@@ -9,6 +10,11 @@ import type {
   ReplicaSet,
   StatefulSet,
 } from '../../../../engine/api/types.generated.ts'
+import {
+  POD_TEMPLATE_GENERATION_LABEL,
+  REVISION_ANNOTATION,
+  REVISION_HASH_LABEL,
+} from '../../../../engine/api/well-known-names.ts'
 import type { World } from '../../../../engine/cluster/world.ts'
 import { WORKLOAD_RESOURCES } from '../../../../engine/diagnosis/model/pod-owner.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'
@@ -83,8 +89,7 @@ const ofReplicaSet = (owners: Owners, set: ReplicaSet): Replicas => ({
   isPaused: false,
 })
 
-const revisionOf = ({ metadata }: KubeObject): number =>
-  Number(metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0)
+const revisionOf = ({ metadata }: KubeObject): number => Number(metadata.annotations?.[REVISION_ANNOTATION] ?? 0)
 
 const ageAmong = (count: number, isNew: boolean): PodGroup['age'] => (count < 2 ? undefined : isNew ? 'new' : 'old')
 
@@ -130,13 +135,13 @@ const byName = (a: KubeObject, b: KubeObject): number =>
 
 function ofStatefulSet(owners: Owners, set: StatefulSet): Replicas {
   const isNew = ({ metadata }: KubeObject): boolean =>
-    metadata.labels?.['controller-revision-hash'] === set.status?.updateRevision
+    metadata.labels?.[REVISION_HASH_LABEL] === set.status?.updateRevision
   return { ...ofRevisions(owners, set, set.spec.replicas ?? 0, isNew), ready: set.status?.readyReplicas ?? 0 }
 }
 
 function ofDaemonSet(owners: Owners, set: DaemonSet): Replicas {
   const generation = set.metadata.annotations?.['deprecated.daemonset.template.generation']
-  const isNew = ({ metadata }: KubeObject): boolean => metadata.labels?.['pod-template-generation'] === generation
+  const isNew = ({ metadata }: KubeObject): boolean => metadata.labels?.[POD_TEMPLATE_GENERATION_LABEL] === generation
   const desired = set.status?.desiredNumberScheduled ?? 0
   return { ...ofRevisions(owners, set, desired, isNew), ready: set.status?.numberReady ?? 0 }
 }

@@ -4,12 +4,12 @@
  */
 
 import type { KubeObject } from '../../../../engine/api/object.ts'
+import { LAST_APPLIED_ANNOTATION } from '../../../../engine/api/well-known-names.ts'
 import { expandForClient } from '../../../../engine/apiserver/compact-form.ts'
 import { resourceIn, servedIn } from '../../../../engine/apiserver/resources.ts'
 import { storeOf, type World } from '../../../../engine/cluster/world.ts'
 import { getObject } from '../../../../engine/etcd/store.ts'
 import { valueTypeOf } from '../../../../engine/grading/values.ts'
-import { LAST_APPLIED } from '../../../../engine/kubectl/commands/create/generator.ts'
 import { jsonAtPath, jsonTextAt } from '../../../../engine/std/json-value.ts'
 import { compareQuantities, parseQuantity } from '../../../../engine/std/quantity.ts'
 import { sortedKeys } from '../../../../engine/std/sorted.ts'
@@ -81,7 +81,8 @@ function shownPaths(choice: string | undefined, file: Leaves, lastApplied: Leave
   return [...new Set([...labels, ...file.keys(), ...lastApplied.keys()])].filter((path) => !UNINTERESTING.test(path))
 }
 
-const annotationOf = (object: KubeObject): unknown => jsonAtPath(object, 'metadata', 'annotations', LAST_APPLIED)
+const annotationOf = (object: KubeObject): unknown =>
+  jsonAtPath(object, 'metadata', 'annotations', LAST_APPLIED_ANNOTATION)
 
 const lastAppliedOf = (object: KubeObject): Leaves => new Map(leavesOf(documentOf(String(annotationOf(object) ?? ''))))
 

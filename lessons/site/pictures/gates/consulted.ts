@@ -1,5 +1,7 @@
 /** Describes the objects that a gate consults, such as the RoleBindings of authorization or the quota of a namespace. */
+
 import type { KubeObject } from '../../../../engine/api/object.ts'
+import { POD_SECURITY_ENFORCE_LABEL } from '../../../../engine/api/well-known-names.ts'
 import {
   type BindingObject,
   bindsUser,
@@ -29,7 +31,6 @@ interface Sender {
 type Consult = (store: Store, sender: Sender) => readonly Card[]
 
 const ADMISSION = 'admissionregistration.k8s.io'
-const ENFORCE = 'pod-security.kubernetes.io/enforce'
 
 const orNone = (kind: string, cards: readonly Card[]): readonly Card[] =>
   cards.length > 0 ? cards : [{ kind, name: '', lines: [] }]
@@ -65,7 +66,7 @@ const quotas: Consult = (store, { namespace }) => {
 }
 
 const enforcedLevel: Consult = (store, { namespace }) => {
-  const level = getObject(store, 'namespaces', namespace)?.metadata.labels?.[ENFORCE]
+  const level = getObject(store, 'namespaces', namespace)?.metadata.labels?.[POD_SECURITY_ENFORCE_LABEL]
   return [{ kind: 'Namespace', name: namespace, lines: [`enforce: ${level ?? '–'}`] }]
 }
 

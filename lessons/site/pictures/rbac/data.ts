@@ -4,6 +4,7 @@
  */
 
 import type { KubeObject } from '../../../../engine/api/object.ts'
+import { BOOTSTRAPPING_LABEL } from '../../../../engine/api/well-known-names.ts'
 import { groupsOf } from '../../../../engine/apiserver/implicit-groups.ts'
 import {
   type Attributes,
@@ -114,7 +115,7 @@ const isSame = (a: Subject, b: Subject): boolean => a.kind === b.kind && nameOf(
 
 const isBuiltIn = ({ metadata }: KubeObject): boolean =>
   /^(system|kubeadm):/.test(metadata.name) ||
-  metadata.labels?.['kubernetes.io/bootstrapping'] !== undefined ||
+  metadata.labels?.[BOOTSTRAPPING_LABEL] !== undefined ||
   (metadata.namespace?.startsWith('kube-') ?? false)
 
 const isSystemAccount = ({ kind, namespace = '' }: Subject): boolean =>

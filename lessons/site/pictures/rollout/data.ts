@@ -2,7 +2,9 @@
  * Samples one rollout of a Deployment: its Pods, its surge and availability limits, and the share of requests to its
  * Service that fail. `pictureData` computes this from the World for a live diagram in a lesson.
  */
+
 import { isDeleting, type KubeObject, keyOf } from '../../../../engine/api/object.ts'
+import { REVISION_ANNOTATION } from '../../../../engine/api/well-known-names.ts'
 import { serviceRoutesOf } from '../../../../engine/check/deploy/monitor/routes.ts'
 import { proxyBackendsOf } from '../../../../engine/cluster/traffic/observer/backends.ts'
 import { requestFailuresAt } from '../../../../engine/cluster/traffic/observer/failures.ts'
@@ -11,7 +13,6 @@ import {
   type Deployment,
   maxSurge,
   maxUnavailable,
-  REVISION,
   usesRecreate,
 } from '../../../../engine/controllers/deployment/deployment.ts'
 import { findNewReplicaSet } from '../../../../engine/controllers/deployment/revision.ts'
@@ -78,7 +79,7 @@ function trafficOf(world: World, { metadata, spec }: Deployment): Traffic | unde
   return { service: route.service.metadata.name, endpoints: backends.length, refusing, failing }
 }
 
-const revisionOf = ({ metadata }: KubeObject): number => Number(metadata.annotations?.[REVISION] ?? 0)
+const revisionOf = ({ metadata }: KubeObject): number => Number(metadata.annotations?.[REVISION_ANNOTATION] ?? 0)
 
 function stateOf(world: World, key: string): RolloutState | undefined {
   const store = storeOf(world)

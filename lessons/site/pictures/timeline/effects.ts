@@ -2,8 +2,10 @@
  * Derives the Effects of one simulation event for the timeline diagram: who acted, on which object, and in reaction to
  * which other objects. A Transition is a Fact with the Worlds before and after it.
  */
+
 import { type KubeObject, keyFor, keyOf } from '../../../../engine/api/object.ts'
 import type { Event, Pod } from '../../../../engine/api/types.generated.ts'
+import { SERVICE_NAME_LABEL } from '../../../../engine/api/well-known-names.ts'
 import type { Fact } from '../../../../engine/cluster/fact.ts'
 import { sharedInformerOf, storeOf, type World } from '../../../../engine/cluster/world.ts'
 import { changesSince, collectionOf, type LoggedChange } from '../../../../engine/etcd/store.ts'
@@ -100,7 +102,7 @@ function proxyEffects({ before, after }: Transition): readonly Effect[] {
       detail: String(readyPodsIn(is).length),
       actor: { role: 'proxy', name: 'kube-proxy' },
       kind: 'Service',
-      key: keyFor(namespace, labels?.['kubernetes.io/service-name'] ?? ''),
+      key: keyFor(namespace, labels?.[SERVICE_NAME_LABEL] ?? ''),
       reactsTo: [`EndpointSlice ${sliceKey}`],
       concerns: [],
     })

@@ -1,5 +1,7 @@
 /** Derives from a trial's recording what the board and a customer show at each moment. */
+
 import type { Pod } from '../../../../engine/api/types.generated.ts'
+import { POD_TEMPLATE_HASH_LABEL, REVISION_HASH_LABEL } from '../../../../engine/api/well-known-names.ts'
 import { type PodBackend, proxyBackendsOf } from '../../../../engine/cluster/traffic/observer/backends.ts'
 import { requestFailuresAt } from '../../../../engine/cluster/traffic/observer/failures.ts'
 import { withProxyCache } from '../../../../engine/cluster/traffic/observer/slowest-proxy.ts'
@@ -21,7 +23,7 @@ import { type Destination, type Scene, TONES } from './replay.ts'
 /** Enough to meet a failing Pod among a few. */
 const SAMPLED_VISITS = 12
 const DATABASE_IMAGE = /mysql|mariadb/
-const REVISION_LABELS = ['pod-template-hash', 'controller-revision-hash']
+const REVISION_LABELS = [POD_TEMPLATE_HASH_LABEL, REVISION_HASH_LABEL]
 
 function webBackends({ world, proxyCache = storeOf(world) }: Moment): readonly PodBackend[] {
   const service = shopService(world, 'web') as Service | undefined

@@ -1,8 +1,13 @@
 /** Replaces the values that differ in every run: UIDs, times, addresses, generated names and what depends on the run's id. */
+import {
+  CONTROLLER_HASH_LABEL,
+  POD_TEMPLATE_HASH_LABEL,
+  REVISION_HASH_LABEL,
+} from '../../../../engine/api/well-known-names.ts'
 import { minutes } from '../../../../engine/std/time.ts'
 import { RUN, type Run } from '../history.ts'
 
-const HASH_LABELS = ['pod-template-hash', 'controller-revision-hash', 'controller.kubernetes.io/hash']
+const HASH_LABELS = [POD_TEMPLATE_HASH_LABEL, REVISION_HASH_LABEL, CONTROLLER_HASH_LABEL]
 
 const UID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/g
 

@@ -1,5 +1,7 @@
 /** What a user does to each sort of object. */
+
 import fc, { type Arbitrary } from 'fast-check'
+import { DELETION_COST_ANNOTATION } from '../../../../engine/api/well-known-names.ts'
 import type { PodCommand } from '../../../../tests/replay/fakelet.ts'
 import { between, weighted } from '../../choices.ts'
 import type { Kind } from '../../resources.ts'
@@ -83,11 +85,7 @@ const podCommand: Arbitrary<PodCommand> = fc.oneof(
 )
 
 const podAnnotations = fc
-  .constantFrom<object>(
-    { 'fakelet/stuck': 'true' },
-    { 'fakelet/stuck': null },
-    { 'controller.kubernetes.io/pod-deletion-cost': '-5' },
-  )
+  .constantFrom<object>({ 'fakelet/stuck': 'true' }, { 'fakelet/stuck': null }, { [DELETION_COST_ANNOTATION]: '-5' })
   .map((annotations) => ({ metadata: { annotations } }))
 
 export const podAction: Arbitrary<Action> = weighted<Action>(

@@ -1,5 +1,7 @@
 /** Pod templates. The annotations `fakelet/…` tell the fake kubelet how the containers behave. */
+
 import fc, { type Arbitrary } from 'fast-check'
+import { HOSTNAME_LABEL } from '../../../../engine/api/well-known-names.ts'
 import { sometimes, weighted } from '../../choices.ts'
 import { HOLD_FINALIZER, NODES } from '../history.ts'
 
@@ -19,7 +21,7 @@ const nodeAffinity = fc.constantFrom(...NODES).map((preferred) => ({
 
 const onePerNode = (app: string): object => ({
   requiredDuringSchedulingIgnoredDuringExecution: [
-    { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app } } },
+    { topologyKey: HOSTNAME_LABEL, labelSelector: { matchLabels: { app } } },
   ],
 })
 

@@ -1,5 +1,7 @@
 /** Volumes and claims. The control plane has no provisioner, so a history creates its own volumes. */
+
 import fc, { type Arbitrary } from 'fast-check'
+import { NO_PROVISIONER } from '../../../../engine/api/well-known-names.ts'
 import { type Manifest, RUN } from '../history.ts'
 
 const accessModes = ['ReadWriteOnce']
@@ -20,7 +22,7 @@ const volume = (gibibytes: number): Manifest => ({
 export const classAndVolumes: Arbitrary<readonly Manifest[]> = fc
   .constantFrom('Immediate', 'WaitForFirstConsumer')
   .map((volumeBindingMode) => [
-    { kind: 'StorageClass', metadata: { name: RUN }, provisioner: 'kubernetes.io/no-provisioner', volumeBindingMode },
+    { kind: 'StorageClass', metadata: { name: RUN }, provisioner: NO_PROVISIONER, volumeBindingMode },
     volume(1),
     volume(2),
   ])

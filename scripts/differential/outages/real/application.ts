@@ -1,7 +1,9 @@
 /** Deploys one application on the real cluster, sends its requests, acts on it, and removes it. */
+
 import { randomBytes } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Pod, Service } from '../../../../engine/api/types.generated.ts'
+import { RESTARTED_AT_ANNOTATION } from '../../../../engine/api/well-known-names.ts'
 import { type Millis, seconds } from '../../../../engine/std/time.ts'
 import type { Connection } from '../../clusters/connection.ts'
 import { signalContainer } from '../../clusters/processes.ts'
@@ -99,7 +101,7 @@ async function operate(application: Application, until: Millis): Promise<unknown
     case 'drain':
       return Promise.all(podsOn(application, DISRUPTED_NODE).map((pod) => evict(application, pod, until)))
     case 'rollout': {
-      const annotations = { 'kubectl.kubernetes.io/restartedAt': new Date().toISOString() }
+      const annotations = { [RESTARTED_AT_ANNOTATION]: new Date().toISOString() }
       const body = { spec: { template: { metadata: { annotations } } } }
       return sendOrThrow(connection, { method: 'PATCH', path: pathOf(testbed, 'apps', `deployments/${name}`), body })
     }

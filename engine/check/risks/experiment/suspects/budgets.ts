@@ -1,5 +1,7 @@
 /** The suspects for a drain that a PodDisruptionBudget blocks. */
+
 import { matchesSelector } from '../../../../api/selector.ts'
+import { JOB_NAME_LABEL } from '../../../../api/well-known-names.ts'
 import { jsonListAt } from '../../../../std/json-value.ts'
 import { joinWords } from '../../../../std/sentences.ts'
 import { budgetsOf } from '../../../fixes/remedies/related-objects.ts'
@@ -19,7 +21,7 @@ export const jobsUnderBudgetOf = (target: Target): readonly Workload[] =>
       .filter(({ labels }) => matchesSelector(object.spec?.selector, labels)),
   )
 
-const NO_JOB = { key: 'batch.kubernetes.io/job-name', operator: 'DoesNotExist' }
+const NO_JOB = { key: JOB_NAME_LABEL, operator: 'DoesNotExist' }
 
 /** A Job has no scale subresource, so the disruption controller cannot compute a budget that is relative to the replicas. */
 function jobSuspects({ target, at: { manifest } }: Blame, budget: string): readonly Suspect[] {

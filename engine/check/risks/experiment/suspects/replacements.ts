@@ -1,6 +1,8 @@
 /** The suspects for a workload that does not get its new Pods. */
+
 import { matchesSelector } from '../../../../api/selector.ts'
 import type { Service } from '../../../../api/types.generated.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../../api/well-known-names.ts'
 import type { SchedulingObstacle } from '../../../../diagnosis/outages/causes.ts'
 import { jsonListAt, jsonTextAt } from '../../../../std/json-value.ts'
 import { unique } from '../../../../std/lists.ts'
@@ -17,7 +19,7 @@ export function namespaceExemption(manifest: Manifest, webhook: FieldPath): Cand
   const own = jsonTextAt(manifest.object, ...webhook, 'clientConfig', 'service', 'namespace')
   const values = [...unique([own || 'kube-system', 'kube-system'])]
   const path = [...webhook, 'namespaceSelector', 'matchExpressions']
-  const exemption = { key: 'kubernetes.io/metadata.name', operator: 'NotIn', values }
+  const exemption = { key: NAMESPACE_NAME_LABEL, operator: 'NotIn', values }
   return {
     summary: `exempt ${joinWords(values, 'and')} from the webhook, with a namespaceSelector`,
     changes: [setField(manifest, path, [...jsonListAt(manifest.object, ...path), exemption])],

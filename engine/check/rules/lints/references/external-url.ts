@@ -4,6 +4,7 @@
  * Upstream: the CRDs of the Prometheus Operator (spec.externalUrl)
  */
 
+import { APP_MANAGED_BY_LABEL } from '../../../../api/well-known-names.ts'
 import { mayBeMeant } from '../../../findings/doubts.ts'
 import { PUBLISHED_SERVERS } from '../../../knowledge/published-servers.ts'
 import { specFieldOf } from '../../../load/references/built-in-edges.ts'
@@ -48,7 +49,7 @@ export function internalExternalUrl(resource: Manifest, { lintInput }: LintConte
     message,
     `Set it to the address of the route, such as https://${route.hostsAndPaths![0]}.`,
   )
-  const isFromChart = writtenLabelsOf(resource)['app.kubernetes.io/managed-by'] === 'Helm'
+  const isFromChart = writtenLabelsOf(resource)[APP_MANAGED_BY_LABEL] === 'Helm'
   return {
     ...problem,
     doubt: isFromChart && mayBeMeant('the address is the default of the chart, and the links may be unused'),

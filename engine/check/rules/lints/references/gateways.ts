@@ -5,7 +5,7 @@
  */
 
 import { matchesSelector } from '../../../../api/selector.ts'
-import { NAME_LABEL } from '../../../../diagnosis/requests/policies/denials.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../../api/well-known-names.ts'
 import { unique } from '../../../../std/lists.ts'
 import { joinNames, quote } from '../../../findings/wording.ts'
 import { writtenLabelsOf } from '../../../load/references/cluster-queries.ts'
@@ -41,8 +41,8 @@ function allowsNamespace(lintInput: LintInput, listener: UntypedField, { from, t
     ...(selector?.matchExpressions ?? []).map(({ key }) => key),
   ]
   // Of a Namespace that is not in the input, only the label with its name is known.
-  if (!selector || (defined.length === 0 && keys.some((key) => key !== NAME_LABEL))) return true
-  return matchesSelector(selector, Object.assign({}, ...defined.map(writtenLabelsOf), { [NAME_LABEL]: name }))
+  if (!selector || (defined.length === 0 && keys.some((key) => key !== NAMESPACE_NAME_LABEL))) return true
+  return matchesSelector(selector, Object.assign({}, ...defined.map(writtenLabelsOf), { [NAMESPACE_NAME_LABEL]: name }))
 }
 
 /** Implementations choose the kinds for their other protocols. */

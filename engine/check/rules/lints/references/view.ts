@@ -3,6 +3,7 @@
  * what may share it.
  */
 
+import { APP_INSTANCE_LABEL } from '../../../../api/well-known-names.ts'
 import { memoize } from '../../../../std/cache.ts'
 import { namespaceOrEmptyOf, queriesOf } from '../../../load/references/cluster-queries.ts'
 import { lookupIn, type ObjectLookup } from '../../../load/references/lookup.ts'
@@ -48,7 +49,7 @@ export const mayHaveUnreadObjects = (lintInput: LintInput, namespace: string): b
   lintInput.hasUnreadInput === true || (lintInput.unrenderedDeployersIn?.(namespace).length ?? 0) > 0
 
 /** The labels in which charts put the name of their release. */
-export const RELEASE_LABELS = ['app.kubernetes.io/instance', 'release']
+export const RELEASE_LABELS = [APP_INSTANCE_LABEL, 'release']
 
 export const lintProblemAt = (
   path: FieldPath,

@@ -10,6 +10,7 @@
  */
 
 import { controllerOf, type KubeObject, keyOf } from '../../../../api/object.ts'
+import { HOSTNAME_LABEL } from '../../../../api/well-known-names.ts'
 import { machineOf, storeOf, type World } from '../../../../cluster/world.ts'
 import { getObject, listObjects } from '../../../../etcd/store.ts'
 import { memoize } from '../../../../std/cache.ts'
@@ -66,7 +67,7 @@ function mentionedNames(trace: Trace): ReadonlySet<string> {
 
 function nodeText(world: World, name: string): string {
   const node = getObject(storeOf(world), 'nodes', name)
-  const { 'kubernetes.io/hostname': _hostname, ...labels } = node?.metadata.labels ?? {}
+  const { [HOSTNAME_LABEL]: _hostname, ...labels } = node?.metadata.labels ?? {}
   const conditions = node?.status?.conditions?.map(({ type, status }) => `${type}=${status}`)
   const taints = node?.spec?.taints?.map(({ key, value, effect }) => [key, value, effect])
   const machine = hasSorted(world.machines, name) ? machineOf(world, name) : undefined

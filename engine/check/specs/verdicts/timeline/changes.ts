@@ -5,6 +5,7 @@
 
 import type { KubeObject } from '../../../../api/object.ts'
 import type { ContainerStatus, Deployment, EndpointSlice, Node, Pod } from '../../../../api/types.generated.ts'
+import { SERVICE_NAME_LABEL } from '../../../../api/well-known-names.ts'
 import type { PodTermination } from '../../../../diagnosis/outages/traffic/stages.ts'
 import { counted } from '../../../../std/plural.ts'
 import { terminationPhrase } from '../../../findings/checks/missing-pods.ts'
@@ -107,7 +108,7 @@ const readyCount = ({ endpoints }: EndpointSlice): number =>
   (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false).length
 
 function sliceChange(before: EndpointSlice, after: EndpointSlice): Change | undefined {
-  const service = after.metadata.labels?.['kubernetes.io/service-name']
+  const service = after.metadata.labels?.[SERVICE_NAME_LABEL]
   const count = readyCount(after)
   return count === readyCount(before)
     ? undefined
