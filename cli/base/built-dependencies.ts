@@ -12,8 +12,9 @@ import { toPlatformPath } from '../../engine/check/load/files/read-gate.ts'
 import { isChart } from '../../engine/check/load/files/source-folders.ts'
 import { fileText } from '../../engine/check/load/files/text.ts'
 import { type FileTree, isFolder } from '../../engine/check/model/file-tree.ts'
-import { baseName, isWithin, join, parentOf } from '../../engine/check/model/paths.ts'
+import { baseName, join, parentOf } from '../../engine/check/model/paths.ts'
 import { parseConstraint, parseSemver, satisfies } from '../../engine/helm/chart/semver.ts'
+import { isWithin } from '../../engine/std/paths.ts'
 import type { CommitTree } from './commit-tree.ts'
 
 /** `NAME-VERSION` of an archive or an unpacked chart. */
@@ -50,7 +51,7 @@ export function withBuiltDependencies(base: CommitTree, disk: FileTree, root: st
   const cache = new Map<string, readonly string[] | undefined>()
   /** Undefined unless the path is the `charts` folder of a chart. */
   const namesAt = (path: string): readonly string[] | undefined => {
-    if (baseName(path) !== 'charts' || !isWithin(root, base.realPath(path))) return undefined
+    if (baseName(path) !== 'charts' || !isWithin(base.realPath(path), root)) return undefined
     const folder = toPlatformPath(base.realPath(path))
     const isOfChart = (): boolean => isChart(base, parentOf(folder)) && !base.isIgnored(parentOf(folder))
     if (!cache.has(folder)) cache.set(folder, isOfChart() ? subchartNames(base, disk, folder) : undefined)

@@ -5,8 +5,9 @@
 
 import { isInGitFolder, toPlatformPath } from '../../engine/check/load/files/read-gate.ts'
 import { type FileInfo, type FileTree, isFolder } from '../../engine/check/model/file-tree.ts'
-import { baseName, isWithin, join, parentOf } from '../../engine/check/model/paths.ts'
+import { baseName, join, parentOf } from '../../engine/check/model/paths.ts'
 import { lazy } from '../../engine/std/cache.ts'
+import { isWithin } from '../../engine/std/paths.ts'
 import { unlessFailing } from '../../engine/std/unless-failing.ts'
 import { MAX_LINKS, withLeadingSlash } from '../check/files.ts'
 import { UsageError } from '../command.ts'
@@ -104,9 +105,9 @@ function locator(nodes: Nodes, disk: FileTree, root: string): (path: string) => 
   const step = ({ realPath, node: parent }: Location, name: string, links: number): Location => {
     if (name === '..') return locate(parentOf(realPath), links)
     const path = realPath === '/' ? `/${name}` : `${realPath}/${name}`
-    if (!isWithin(root, realPath) || parent?.type === 'untracked') {
+    if (!isWithin(realPath, root) || parent?.type === 'untracked') {
       const target = disk.realPath(toPlatformPath(path))
-      if (target !== path && isWithin(root, target) && links < MAX_LINKS) return locate(target, links + 1)
+      if (target !== path && isWithin(target, root) && links < MAX_LINKS) return locate(target, links + 1)
       return { realPath: target, node: target === root ? nodes.get(root) : ON_DISK }
     }
     if (parent?.type === 'folder') parent.load?.()
@@ -170,7 +171,7 @@ export function commitTree(disk: FileTree, tree: WorkTree, commit: string): Comm
     return node?.type === 'file' ? node.read() : node?.type === 'untracked' ? disk.read(diskPath(path)) : missing(path)
   }
   const realPath = (path: string): string => locate(path).realPath
-  const isIgnored = (path: string): boolean => locate(path).node === ON_DISK && isWithin(tree.root, realPath(path))
+  const isIgnored = (path: string): boolean => locate(path).node === ON_DISK && isWithin(realPath(path), tree.root)
   const withNewAttributes: CommitTree['withNewAttributes'] = (path, current) => {
     // A submodule may lack its old commit, which is an error only if the base reads from it.
     if (!nodes.has(path)) unlessFailing(() => locate(path))

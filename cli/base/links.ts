@@ -3,11 +3,13 @@
  *
  * They are followed only when the base is a git ref. Any other run reads them as the text files that they are.
  */
+
 import { lstatSync } from 'node:fs'
 import { mayNameShare } from '../../engine/check/load/files/network-shares.ts'
 import { toPlatformPath } from '../../engine/check/load/files/read-gate.ts'
 import type { FileTree } from '../../engine/check/model/file-tree.ts'
-import { isWithin, join, parentOf, relative } from '../../engine/check/model/paths.ts'
+import { join, parentOf, relative } from '../../engine/check/model/paths.ts'
+import { isWithin } from '../../engine/std/paths.ts'
 import { unlessFailing } from '../../engine/std/unless-failing.ts'
 import { MAX_LINKS } from '../check/files.ts'
 import { gitAnswer, recordsOf, runGit, splitAtTab } from './git.ts'
@@ -53,7 +55,7 @@ export function withTextLinksFollowed(disk: FileTree, root: string, links: Reado
   if (links.size === 0) return disk
 
   function linkOn(realPath: string): string | undefined {
-    if (realPath === root || !isWithin(root, realPath)) return undefined
+    if (realPath === root || !isWithin(realPath, root)) return undefined
     return links.has(realPath) ? realPath : linkOn(parentOf(realPath))
   }
 

@@ -7,12 +7,14 @@
  * Config. `file-mentions.ts` lists the objects that may read any file. The shortcut is not taken if no file changed, in a sparse checkout,
  * with `--allow-path`, or with the options that `touchesNoInput` in `engine/check/run.ts` excludes.
  */
+
 import { type Dirent, readdirSync } from 'node:fs'
 import { toPlatformPath } from '../../engine/check/load/files/read-gate.ts'
 import { fileText } from '../../engine/check/load/files/text.ts'
 import { fileTypesIn } from '../../engine/check/load/pipeline/file-types.ts'
 import { type FileTree, isFile, isFolder } from '../../engine/check/model/file-tree.ts'
-import { baseName, isWithin, join, parentOf } from '../../engine/check/model/paths.ts'
+import { baseName, join, parentOf } from '../../engine/check/model/paths.ts'
+import { isWithin } from '../../engine/std/paths.ts'
 import { UsageError } from '../command.ts'
 import { changedFiles } from './changed-files.ts'
 import { mayReferTo } from './file-mentions.ts'
@@ -70,11 +72,11 @@ function nothingLeadsTo(changed: readonly string[], { disk, textLinks, root, pat
   const names = [...new Set(changed.map(baseName))]
   const realPaths = changed.map(disk.realPath)
   const checked = paths.map(disk.realPath)
-  const holdsChange = (path: string): boolean => realPaths.some((file) => isWithin(disk.realPath(path), file))
+  const holdsChange = (path: string): boolean => realPaths.some((file) => isWithin(file, disk.realPath(path)))
   const textLinkFiles = new Set([...textLinks].map(toPlatformPath))
   // A broken link may have led to a file that the change removes.
   const mayLinkToChange = (link: string): boolean =>
-    !disk.stat(link) || holdsChange(link) || !isWithin(root, disk.realPath(link))
+    !disk.stat(link) || holdsChange(link) || !isWithin(disk.realPath(link), root)
   // A path without any manifest may be a usage error, which only loading reports.
   let withoutManifest = checked
   for (const [path, entry] of workTreeEntries(disk, toPlatformPath(root)) ?? []) {
@@ -85,7 +87,7 @@ function nothingLeadsTo(changed: readonly string[], { disk, textLinks, root, pat
     const text = fileText(disk, path)
     if (mayReferTo(text, names)) return false
     if (text.includes('apiVersion'))
-      withoutManifest = withoutManifest.filter((one) => !isWithin(one, disk.realPath(path)))
+      withoutManifest = withoutManifest.filter((one) => !isWithin(disk.realPath(path), one))
   }
   return checked.length > 0 && withoutManifest.length === 0
 }

@@ -2,11 +2,13 @@
  * Reads and validates the folder of a course exercise. It has exercise.yaml (the graded tasks), scene/ (the manifests of the starting
  * cluster), the prose (texts for the learner), solution.sh, and scripts with other solutions (alternatives/) and wrong ones (mistakes/).
  */
+
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Exercise, readExercise, type Task } from '../../engine/grading/exercise.ts'
 import { frontMatterOf, introductionOf, type ProseFields } from '../../engine/grading/prose.ts'
 import { variantCount, variantFiles } from '../../engine/grading/variants.ts'
+import { isWithin } from '../../engine/std/paths.ts'
 import { parseYaml } from '../../engine/std/yaml.ts'
 import { UsageError } from '../command.ts'
 import { unknownName } from '../suggest.ts'
@@ -61,7 +63,7 @@ function readDefinition(file: string, text: string, scene: Files): Exercise {
   const exists = (path: string): boolean =>
     path.startsWith('add-ons/') ||
     path.includes('://') ||
-    Object.keys(scene).some((name) => `${name}/`.startsWith(`${path.replace(/\/$/, '')}/`))
+    Object.keys(scene).some((name) => isWithin(name, path.replace(/\/$/, '')))
   const missing = (field: string, paths: readonly string[]): readonly string[] =>
     paths
       .filter((path) => !exists(path))

@@ -5,9 +5,9 @@
  */
 
 import type { FileInfo, FileTree } from '../../engine/check/model/file-tree.ts'
-import { isWithin } from '../../engine/check/model/paths.ts'
 import { isRemotePath, type Located, REMOTE_ROOT, type RemoteSource } from '../../engine/check/model/remote-source.ts'
 import { cleanPath } from '../../engine/kubectl/paths.ts'
+import { isWithin } from '../../engine/std/paths.ts'
 import { type Absence, type Copy, formerKeyOf, keyOf, readEntry, sha256 } from './cache.ts'
 
 /** The sources that this run failed to fetch, by key. */
@@ -54,7 +54,7 @@ function followLinks(entries: ReadonlyMap<string, Entry>, path: string, links = 
     if (entry === undefined) break
     if ('target' in entry) {
       const target = cleanPath(`${current}/${entry.target}`)
-      if (links === MAX_LINKS || entry.target.startsWith('/') || !isWithin(entry.root, target)) return undefined
+      if (links === MAX_LINKS || entry.target.startsWith('/') || !isWithin(target, entry.root)) return undefined
       return followLinks(entries, [target, ...names.slice(index + 1)].join('/'), links + 1)
     }
     current = `${current}/${name}`
@@ -135,7 +135,7 @@ export function withCache(files: FileTree, folder: string, failures: Failures = 
   const refusal = (path: string): string | undefined => {
     const target = followLinks(entries, path)
     if (!target) return 'is a symbolic link that leads outside its remote source, so it is not read'
-    const isUnfetched = missingSubmodules.some((submodule) => isWithin(submodule, target))
+    const isUnfetched = missingSubmodules.some((submodule) => isWithin(target, submodule))
     return isUnfetched ? 'is in a git submodule that could not be fetched' : undefined
   }
   return {

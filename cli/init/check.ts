@@ -1,4 +1,5 @@
 /** `kubefold init --check`: chooses an application and a file for its first Check, writes it, and says what to do next. */
+
 import { existsSync, lstatSync, readdirSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path'
@@ -9,10 +10,10 @@ import { loadEnvironment } from '../../engine/check/load/revision.ts'
 import type { Application } from '../../engine/check/model/application.ts'
 import type { SourceConfig } from '../../engine/check/model/config.ts'
 import { isFolder } from '../../engine/check/model/file-tree.ts'
-import { isWithin } from '../../engine/check/model/paths.ts'
 import { checkNameFrom, rankApplications, sourcesOf } from '../../engine/check/starter-spec/sources.ts'
 import { generateStarter, starterNotes } from '../../engine/check/starter-spec/starter-check.ts'
 import { unique } from '../../engine/std/lists.ts'
+import { isWithin } from '../../engine/std/paths.ts'
 import { counted } from '../../engine/std/plural.ts'
 import { shellWord } from '../../engine/std/shell-word.ts'
 import { configLoader } from '../check/config.ts'
@@ -29,7 +30,7 @@ const CHECKS_FOLDER = 'checks'
 const MAX_LISTED_APPLICATIONS = 5
 
 const contains = (folder: string, path: string): boolean =>
-  isWithin(diskFiles.realPath(folder), diskFiles.realPath(path))
+  isWithin(diskFiles.realPath(path), diskFiles.realPath(folder))
 const folderOf = (path: string): string => (isFolder(diskFiles, path) ? path : dirname(path))
 const workTreeAt = (path: string): string | undefined => workTreeOf(diskFiles, diskFiles.realPath(path))
 const pathFrom = (folder: string, path: string): string => relative(folder, path).split(sep).join('/') || '.'

@@ -19,7 +19,7 @@ import { recordIn } from '../node/kubelet/compact-pod.ts'
 import { hostsFile, resolvConf } from '../node/kubelet/network/pod-dns.ts'
 import type { PodRecord } from '../node/kubelet/pod-record.ts'
 import { HOST, type Machine } from '../node/machine-state.ts'
-import { isWithin } from '../node/network/cni/calico.ts'
+import { cidrContains } from '../node/network/cni/calico.ts'
 import { type Echo, echo } from '../node/network/echo.ts'
 import { type MachineNetwork, NODE_NETWORK } from '../node/network/machine-network.ts'
 import type { NetworkLocation } from '../node/network/packet.ts'
@@ -163,7 +163,7 @@ export function machinesOf(world: World): NetworkTopology {
     isNeighbour: (address) => address === SERVER_HOST,
     isServiceAddress: (address) =>
       !isReplayingWith(world, 'refused-service-addresses') &&
-      serviceCidrsOf(world).some((cidr) => !cidr.includes(':') && isWithin(cidr, address)),
+      serviceCidrsOf(world).some((cidr) => !cidr.includes(':') && cidrContains(cidr, address)),
     listens: (place, _protocol, address, port) =>
       place.kind === 'outside' ? isApiServer(address, port) : serverAt(world, place, address, port) !== undefined,
     isPartitioned: (from, to) => hasSorted(world.faults.cutLinks, linkName([from, to])),

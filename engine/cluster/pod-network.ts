@@ -8,7 +8,7 @@
 import { collectionOf, listObjects } from '../etcd/store.ts'
 import { recordIn } from '../node/kubelet/compact-pod.ts'
 import type { Machine } from '../node/machine-state.ts'
-import { addressOf, BGP_PORT, isWithin } from '../node/network/cni/calico.ts'
+import { addressOf, BGP_PORT, cidrContains } from '../node/network/cni/calico.ts'
 import { IP_POOLS, poolSettings, validPools } from '../node/network/cni/calico-ipam.ts'
 import type { CalicoNetwork } from '../node/network/cni/cni-state.ts'
 import { leasesOf, withFlannelLeases } from '../node/network/cni/flannel.ts'
@@ -51,7 +51,7 @@ function canPeer(world: World, a: MachineNetwork, b: MachineNetwork): boolean {
 /** Adds the IPPools, and a route for each block of another node. Blocks outside every pool are not advertised. */
 function learnedByCalico(world: World, local: MachineNetwork, calico: CalicoNetwork): CalicoNetwork {
   const pools = validPools(listObjects(storeOf(world), IP_POOLS)).map(({ spec }) => poolSettings(spec))
-  const poolOf = (block: string) => pools.find(({ cidr }) => isWithin(cidr, addressOf(block)))
+  const poolOf = (block: string) => pools.find(({ cidr }) => cidrContains(cidr, addressOf(block)))
   const peers = sortedValues(world.machines).flatMap(({ network }) =>
     network.calico && network.node !== local.node ? network : [],
   )

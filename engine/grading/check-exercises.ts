@@ -7,6 +7,7 @@ import { type FileCheckResult, runChecksWith } from '../check/specs/each.ts'
 import type { TextFile } from '../check/specs/inputs/inputs.ts'
 import { HOME } from '../cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../cluster/world.ts'
+import { isWithin } from '../std/paths.ts'
 import { sortedEntries } from '../std/sorted.ts'
 import type { Check } from './exercise.ts'
 import type { CheckFailure } from './grade.ts'
@@ -30,7 +31,7 @@ function feedbackFor(
 function filesAt(world: World, name: string): readonly TextFile[] {
   const root = `${HOME}/${name}`
   return sortedEntries(terminalOf(world, 'main').files, root)
-    .filter(([path, { kind }]) => kind === 'file' && (path === root || path.startsWith(`${root}/`)))
+    .filter(([path, { kind }]) => kind === 'file' && isWithin(path, root))
     .map(([path, { text }]) => ({ path: path.slice(HOME.length + 1), text }))
 }
 

@@ -6,6 +6,7 @@
  *
  * Left out: hard links, access times, quotas.
  */
+import { isWithin } from '../std/paths.ts'
 import { deleteSorted, emptySorted, getSorted, type Sorted, setSorted, visitSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
 import {
@@ -156,6 +157,10 @@ export function normalizePath(path: string): string {
   return parts.length === 0 ? '' : `/${parts.join('/')}`
 }
 
+/** `isWithin` for paths as a user wrote them, such as the mount path `/data/`. */
+export const isWithinNormalized = (path: string, directory: string): boolean =>
+  isWithin(normalizePath(path), normalizePath(directory))
+
 export const parentOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('/')))
 
 /** All directories above a path, from the top, and the path itself. */
@@ -176,8 +181,7 @@ const ROOT = directory()
 /** The mount that contains a path. */
 export function mountFor(mounts: readonly Mount[], path: string): Mount {
   let best = mounts[0]!
-  for (const mount of mounts)
-    if (mount.at.length >= best.at.length && (path === mount.at || path.startsWith(`${mount.at}/`))) best = mount
+  for (const mount of mounts) if (mount.at.length >= best.at.length && isWithin(path, mount.at)) best = mount
   return best
 }
 

@@ -13,6 +13,7 @@ import { matchesPattern } from '../shell/pattern.ts'
 import { textOfUtf8 } from '../std/base64.ts'
 import { newBudget } from '../std/budget.ts'
 import { gunzip, gzip, isGzip } from '../std/gzip.ts'
+import { isWithin } from '../std/paths.ts'
 import {
   ARCHIVE_END,
   binaryStringOf,
@@ -124,7 +125,7 @@ function parseTarOptions({ argv, directory }: CommandHost): TarOptions | undefin
 const isExcluded = ({ excluded }: TarOptions, name: string): boolean =>
   excluded.some((pattern) => matchesPattern(`/${name}/`, `*/${pattern}/*`))
 
-const isAtOrBelow = (name: string, requested: string): boolean => `${name}/`.startsWith(requested.replace(/\/*$/, '/'))
+const isRequested = (name: string, requested: string): boolean => isWithin(name, requested.replace(/\/*$/, ''))
 
 const FILE_TYPES = ['0', '\0', '7', HARD_LINK, SYMLINK]
 /** PAX records for the whole archive, which `git archive` writes. */
@@ -254,13 +255,13 @@ function unpackNamed(files: FileTree, tarOptions: TarOptions, archive: string): 
   const plain = decompress(archive)
   if (plain === undefined) return { err: 'tar: the gzip data is corrupt or truncated\n', code: 1 }
   const all = membersOf(plain)
-  const isNamed = ({ name }: Member) => names.length === 0 || names.some((requested) => isAtOrBelow(name, requested))
+  const isNamed = ({ name }: Member) => names.length === 0 || names.some((requested) => isRequested(name, requested))
   const done = unpack(
     files,
     tarOptions,
     all.filter((entry) => isNamed(entry) && !isExcluded(tarOptions, entry.name)),
   )
-  const absent = names.filter((requested) => !all.some(({ name }) => isAtOrBelow(name, requested)))
+  const absent = names.filter((requested) => !all.some(({ name }) => isRequested(name, requested)))
   const err = (done.err ?? '') + joinLines(absent.map((name) => `tar: ${name}: not found in archive`))
   return absent.length > 0 ? { ...done, err, code: 1 } : done
 }

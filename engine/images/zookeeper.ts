@@ -12,6 +12,7 @@ import { strftime } from '../shell/commands/strftime.ts'
 import { expectObject, tryObject } from '../std/foreign-data.ts'
 import type { HttpRequest } from '../std/http.ts'
 import { getOwn } from '../std/own.ts'
+import { isWithin } from '../std/paths.ts'
 import type { Millis } from '../std/time.ts'
 import { makeDirectories } from './entrypoint.ts'
 import { ancestors, isFileError } from './file-tree.ts'
@@ -242,7 +243,7 @@ function start(host: ProgramHost): readonly [Settings | undefined, ProgramOutput
   write(host, `${directory}/zoo.cfg`, configuration(argv, members.length > 1 ? members : []))
   write(host, `${directory}/log4j.properties`, LOGGING)
   const denied = makeDirectories(host.files(), settings.dataDirectory)
-  if (denied && host.files().mounts.some(({ at }) => at !== '' && `${settings.dataDirectory}/`.startsWith(`${at}/`)))
+  if (denied && host.files().mounts.some(({ at }) => at !== '' && isWithin(settings.dataDirectory, at)))
     return [undefined, { stderr: denied, exit: 1 }]
   write(host, `${settings.dataDirectory}/myid`, `${id}\n`)
   saveTree(host, settings, ensembleOf(host, settings).latest)

@@ -132,7 +132,7 @@ async function tryMutant(mutant: Mutant, tests: readonly RecordedTest[], budget:
   return false
 }
 
-const isWithin = (path: string, { file }: Mutant): boolean => file === path || file.startsWith(normalize(`${path}/`))
+const holdsMutant = (path: string, { file }: Mutant): boolean => file === path || file.startsWith(normalize(`${path}/`))
 
 function printUnreached(mutants: readonly Mutant[], tests: readonly RecordedTest[]): void {
   const unreached = mutants.filter(({ id }) => !tests.some((test) => reachesWithSetup(test, id)))
@@ -145,7 +145,7 @@ export async function mutateFolders(options: Options): Promise<void> {
   const { mutants, digest } = installMutants(options.folders)
   const unknown = options.ids.find((id) => id >= mutants.length)
   if (unknown !== undefined) fail(`--id ${unknown} is not one of the ${mutants.length} mutants of these folders.`)
-  const selected = mutants.filter((mutant) => options.only.some((path) => isWithin(path, mutant)))
+  const selected = mutants.filter((mutant) => options.only.some((path) => holdsMutant(path, mutant)))
   if (selected.length === 0) fail(`There is no mutant in ${options.only.join(', ')}.`)
   isolateTests()
   // Loaded first, so that its cost is not taken for that of the first test file.
@@ -154,7 +154,7 @@ export async function mutateFolders(options: Options): Promise<void> {
   if (options.listsUnreached) return printUnreached(selected, tests)
   const summary: string[] = []
   for (const folder of options.folders) {
-    const inFolder = selected.filter((mutant) => isWithin(folder, mutant))
+    const inFolder = selected.filter((mutant) => holdsMutant(folder, mutant))
     const drawn = draw(inFolder, options)
     let caught = 0
     for (const [index, mutant] of drawn.entries()) {

@@ -1,4 +1,5 @@
 /** Writes the patches of `kubefold check --fix` into a repository that may be untrusted. */
+
 import { accessSync, constants, lstatSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { encodeLike, isSameBytes } from '../../../engine/check/fixes/patch/encoding.ts'
@@ -11,9 +12,9 @@ import {
 import { isChart } from '../../../engine/check/load/files/source-folders.ts'
 import { decodeText } from '../../../engine/check/load/files/text.ts'
 import { isFile } from '../../../engine/check/model/file-tree.ts'
-import { isWithin } from '../../../engine/check/model/paths.ts'
 import type { FileChange } from '../../../engine/check/model/remedy.ts'
 import { isRemotePath } from '../../../engine/check/model/remote-source.ts'
+import { isWithin } from '../../../engine/std/paths.ts'
 import { pathArgument } from '../../../engine/std/shell-word.ts'
 import { cacheFolder } from '../../fetch/cache.ts'
 import { diskFiles } from '../files.ts'
@@ -45,7 +46,7 @@ const isInChartTemplatesOrDependencies = (realPath: string): boolean =>
   )
 
 const isChecked = (path: string, checkedPaths: readonly string[]): boolean =>
-  checkedPaths.some((root) => root !== '-' && isWithin(diskFiles.realPath(root), diskFiles.realPath(path)))
+  checkedPaths.some((root) => root !== '-' && isWithin(diskFiles.realPath(path), diskFiles.realPath(root)))
 
 function uncheckedRefusal(changes: readonly FileChange[], { checkedPaths }: WriteOptions): WriteOutcome | undefined {
   const outside = changes.map(({ path }) => path).filter((path) => !isChecked(path, checkedPaths))
@@ -61,7 +62,7 @@ function uncheckedRefusal(changes: readonly FileChange[], { checkedPaths }: Writ
 /** Why nothing is ever written at this path, as the rest of a sentence about it. */
 function forbiddenLocation(path: string, { checkedPaths, cache }: WriteOptions): string | undefined {
   const realPath = diskFiles.realPath(path)
-  if (isRemotePath(path) || isWithin(diskFiles.realPath(cacheFolder(cache)), realPath)) return 'is a download'
+  if (isRemotePath(path) || isWithin(realPath, diskFiles.realPath(cacheFolder(cache)))) return 'is a download'
   if (leavesWorkTree(diskFiles, path)) return 'is behind a symbolic link that leaves the git work tree'
   const isUnreadable =
     isChecked(path, checkedPaths) && restrictedFiles(diskFiles, { paths: checkedPaths }).refusal?.(path)

@@ -5,12 +5,14 @@
  * A note is a line that `kubefold shell` and the playground print after a command, to say that its result comes from a
  * gap in kubefold.
  */
+
 import { isPublicHost } from '../../../engine/cluster/internet.ts'
 import { START_CONTROL_PLANE, START_LAPTOP } from '../../../engine/cluster/presets/how-to-start.ts'
 import { forwardedPorts } from '../../../engine/cluster/terminal/port-forward.ts'
 import { resolveOnWorkstation } from '../../../engine/cluster/workstation-names.ts'
 import { storeOf, terminalOf, type World } from '../../../engine/cluster/world.ts'
 import { getObject, listObjects } from '../../../engine/etcd/store.ts'
+import { isWithin } from '../../../engine/std/paths.ts'
 import { quotedNotice } from '../../../engine/std/quoted-notice.ts'
 import { getSorted, sortedValues } from '../../../engine/std/sorted.ts'
 import { type EnteredCommand, MAX_SEARCHED } from './command-reader.ts'
@@ -113,7 +115,7 @@ function isAboutOwnFile(error: string, world: World): boolean {
     .map(({ mountPath }) => mountPath.replace(/(?<=.)\/$/, ''))
   const directories = [...DATA_DIRECTORIES, ...mountPaths]
   return matchesIn(error, /(?<![\w.~])\/[\w./-]+/g).some((path) =>
-    directories.some((directory) => `${path}/`.startsWith(`${directory}/`)),
+    directories.some((directory) => isWithin(path, directory)),
   )
 }
 

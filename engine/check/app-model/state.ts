@@ -1,6 +1,7 @@
 /** Infers which containers keep data, and which workloads need a quorum. */
+
 import type { PersistentVolumeClaim, StatefulSet, VolumeMount } from '../../api/types.generated.ts'
-import { normalizePath } from '../../images/file-tree.ts'
+import { isWithinNormalized } from '../../images/file-tree.ts'
 import { imageNameOf, knownImageOf } from '../../images/products/recognize.ts'
 import { traitsOf } from '../../images/products/traits.ts'
 import type { ImageRule } from '../../images/registry/image-settings.ts'
@@ -26,9 +27,6 @@ const SCRATCH_WORD =
 /** These products often hold only what can be rebuilt or may be lost. */
 const DISPOSABLE_PRODUCT = /^(?:redis|grafana|prometheus|alertmanager|loki)$/
 
-const isWithin = (path: string, directory: string): boolean =>
-  `${normalizePath(path)}/`.startsWith(`${normalizePath(directory)}/`)
-
 /** Volumes that a program cannot write, such as a ConfigMap, are left out. The deepest mount comes first. */
 function writableMountsOf({ owner, spec }: Member): readonly Mounted[] {
   const templates = (owner.object as StatefulSet).spec?.volumeClaimTemplates ?? []
@@ -46,10 +44,12 @@ function writableMountsOf({ owner, spec }: Member): readonly Mounted[] {
 }
 
 function mountHolding({ spec }: Member, mounts: readonly Mounted[], directory: string): Mounted | undefined {
-  const inside = mounts.find(({ mount }) => isWithin(mount.mountPath, directory))
+  const inside = mounts.find(({ mount }) => isWithinNormalized(mount.mountPath, directory))
   // The runtime puts an anonymous volume at an image's VOLUME, which hides a mount above it.
-  const isHidden = volumesBelowMounts(serverImageOf(spec)?.volumes ?? [], spec).some((one) => isWithin(directory, one))
-  return (isHidden ? undefined : mounts.find(({ mount }) => isWithin(directory, mount.mountPath))) ?? inside
+  const isHidden = volumesBelowMounts(serverImageOf(spec)?.volumes ?? [], spec).some((one) =>
+    isWithinNormalized(directory, one),
+  )
+  return (isHidden ? undefined : mounts.find(({ mount }) => isWithinNormalized(directory, mount.mountPath))) ?? inside
 }
 
 /** Such a claim is a file system for all replicas, so it does not make one of them a store. */

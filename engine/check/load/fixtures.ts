@@ -1,7 +1,9 @@
 /** Builders for the tests of loading: objects, applications, charts and file trees. */
+
 import { allServed } from '../../api/schema-table.ts'
 import { loadChart } from '../../helm/chart/chart.ts'
 import type { JsonObject } from '../../std/json-value.ts'
+import { isWithin } from '../../std/paths.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import type { Application } from '../model/application.ts'
 import { type FileTree, memoryFiles } from '../model/file-tree.ts'
@@ -79,7 +81,7 @@ export function tree(contents: Contents = {}, links: Readonly<Record<string, str
   const files = memoryFiles({ ...contents, ...links }, '/repo')
   const realPath = (path: string): string => {
     const absolute = files.realPath(path)
-    const link = Object.keys(links).find((one) => `${absolute}/`.startsWith(`${files.realPath(one)}/`))
+    const link = Object.keys(links).find((one) => isWithin(absolute, files.realPath(one)))
     return link ? realPath(links[link] + absolute.slice(files.realPath(link).length)) : absolute
   }
   return {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { commonFolder, isWithin, join, relative } from './paths.ts'
+import { commonFolder, join, relative } from './paths.ts'
 
 test.each([
   ['/', 'a', '/a'],
@@ -8,14 +8,6 @@ test.each([
   ['//host/a', '../b', '//host/b'],
 ])('an absolute path replaces the folder (case %#)', (folder, path, expected) => {
   expect(join(folder, path)).toEqual(expected)
-})
-
-test.each([
-  ['/', '/a', true],
-  ['/a', '/a', true],
-  ['/a', '/ab', false],
-])('a folder contains itself and what is below it (case %#)', (folder, path, expected) => {
-  expect(isWithin(folder, path)).toEqual(expected)
 })
 
 test.each([

@@ -1,5 +1,7 @@
 /** Operations on paths with forward slashes. None of them touches a file. */
+
 import { cleanPath, isPlainPath } from '../../kubectl/paths.ts'
+import { isWithin } from '../../std/paths.ts'
 
 /** Removes `.`, `..` and repeated slashes, but keeps the two slashes that start a Windows network path. */
 export const clean = (path: string): string => (/^\/\/[^/]/.test(path) ? `/${cleanPath(path)}` : cleanPath(path))
@@ -22,10 +24,6 @@ export const baseName = (path: string): string => path.slice(path.lastIndexOf('/
 export const segmentsOf = (path: string): readonly string[] =>
   path.split('/').filter((segment) => segment !== '' && segment !== '.')
 
-/** Whether an absolute path is this folder or lies below it. */
-export const isWithin = (folder: string, path: string): boolean =>
-  (path.length === folder.length || path[folder.length] === '/' || folder === '/') && path.startsWith(folder)
-
 /** The number of leading segments that two paths share. */
 export function sharedDepth(one: readonly string[], other: readonly string[]): number {
   const index = one.findIndex((segment, at) => segment !== other[at])
@@ -34,7 +32,7 @@ export function sharedDepth(one: readonly string[], other: readonly string[]): n
 
 /** The path that leads from one absolute path to another; empty if they are the same. */
 export function relative(from: string, to: string): string {
-  if (from.length > 1 && isWithin(from, to) && isPlainPath(to)) return to.slice(from.length + 1)
+  if (from.length > 1 && isWithin(to, from) && isPlainPath(to)) return to.slice(from.length + 1)
   const start = segmentsOf(from)
   const end = segmentsOf(to)
   const depth = sharedDepth(start, end)

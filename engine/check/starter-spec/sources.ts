@@ -1,10 +1,11 @@
 /** Chooses the application for a first Check, and the entries of `spec.manifests` that load it. */
+
 import { unique } from '../../std/lists.ts'
+import { isWithin } from '../../std/paths.ts'
 import { type Application, leavesInputUnread } from '../model/application.ts'
 import type { SourceConfig } from '../model/config.ts'
 import type { FileTree } from '../model/file-tree.ts'
 import { indexManifests } from '../model/inventory.ts'
-import { isWithin } from '../model/paths.ts'
 import { namedFlag } from '../model/set-flags.ts'
 
 /**
@@ -31,7 +32,7 @@ export function rankApplications(files: FileTree, applications: readonly Applica
 /** A folder stands for all manifests below it, so it is named only if those are exactly the application's. */
 function plainPathsOf(files: FileTree, application: Application, all: readonly Application[]): readonly string[] {
   const filesOf = ({ manifests }: Application) => unique(manifests.map(({ place }) => place.file))
-  const isBelow = (path: string): boolean => isWithin(files.realPath(application.path), files.realPath(path))
+  const isBelow = (path: string): boolean => isWithin(files.realPath(path), files.realPath(application.path))
   const own = filesOf(application)
   const others = all.filter((other) => other !== application).flatMap((other) => [other.path, ...filesOf(other)])
   return own.every(isBelow) && !others.some(isBelow) ? [application.path] : own

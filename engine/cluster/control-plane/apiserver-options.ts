@@ -16,6 +16,7 @@ import { withOutput } from '../../node/log.ts'
 import type { Machine } from '../../node/machine-state.ts'
 import { textOfUtf8 } from '../../std/base64.ts'
 import { type CommandFlag, commandFlags } from '../../std/command-flags.ts'
+import { isWithin } from '../../std/paths.ts'
 import { getSorted, sortedKeys } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import { storeOf, type World, withMachine } from '../world.ts'
@@ -100,7 +101,7 @@ export function onApiServerStarted(before: World, name: string): World {
 function hostPathOf({ spec }: Pod, path: string): string | undefined {
   const [mount] = (spec.containers[0]?.volumeMounts ?? [])
     .map((written) => ({ ...written, mountPath: normalizePath(written.mountPath) }))
-    .filter(({ mountPath }) => `${path}/`.startsWith(`${mountPath}/`))
+    .filter(({ mountPath }) => isWithin(path, mountPath))
     .sort((a, b) => b.mountPath.length - a.mountPath.length)
   const base = spec.volumes?.find(({ name }) => name === mount?.name)?.hostPath?.path
   if (!mount || base === undefined) return undefined

@@ -1,6 +1,7 @@
 /** Explains a program's complaints about files by the mounts of its container. */
 
 import { baseName, parentOf } from '../../images/file-tree.ts'
+import { isWithin } from '../../std/paths.ts'
 import { isMisspelling } from '../../std/similar-name.ts'
 import { instantOf } from '../../std/time.ts'
 import type { Link } from '../model/chain.ts'
@@ -21,7 +22,6 @@ import {
   type DataSource,
   fileSettings,
   isSecret,
-  isWithin,
   type MountedVolume,
   mountedVolumes,
   revealsOwnSecret,

@@ -4,6 +4,7 @@ import type { KubeObject } from '../../api/object.ts'
 import type { Volume, VolumeMount } from '../../api/types.generated.ts'
 import { textOfBase64 } from '../../std/base64.ts'
 import { getOwn } from '../../std/own.ts'
+import { isWithin } from '../../std/paths.ts'
 import { repeatsSecretValue } from '../lookup/secret-values.ts'
 import type { Link } from '../model/chain.ts'
 import { type ObjectReference, referenceTo } from '../model/subject.ts'
@@ -97,9 +98,6 @@ export const mountedVolumes = (program: Program): readonly MountedVolume[] =>
     const keys = new Map(items.map(({ key, path }) => [path, key]))
     return { mount, index, path: mount.mountPath.replace(/\/+$/, ''), volume, source, keys }
   })
-
-export const isWithin = (path: string, directory: string): boolean =>
-  path === directory || path.startsWith(`${directory}/`)
 
 /** The innermost mount that contains the path. */
 export const volumeAt = (volumes: readonly MountedVolume[], path: string): MountedVolume | undefined =>

@@ -7,6 +7,7 @@
 
 import { matchesPattern } from '../../shell/pattern.ts'
 import { type Budget, enforce, type Limit, NESTING_DEPTH, newBudget, spend } from '../../std/budget.ts'
+import { isWithin } from '../../std/paths.ts'
 import { MAIN_LOG_FORMAT } from '../access-log.ts'
 import { type FileError, type FileTree, isFileError, parentOf } from '../file-tree.ts'
 import { UNMODELLED_CONTENTS } from '../registry/base-images.ts'
@@ -184,7 +185,7 @@ http {
 }
 
 function withDefaultFiles(files: FileTree): FileTree {
-  const isUnderMount = (path: string) => files.mounts.some(({ at }) => at !== '' && `${path}/`.startsWith(`${at}/`))
+  const isUnderMount = (path: string) => files.mounts.some(({ at }) => at !== '' && isWithin(path, at))
   const defaults = Object.keys(DEFAULT_FILES).filter(
     (path) => !isUnderMount(path) && !files.stat(path) && !hasWhiteout(files, path),
   )

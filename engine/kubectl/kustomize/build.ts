@@ -5,9 +5,11 @@
  * Upstream: sigs.k8s.io/kustomize/api/internal/target/kusttarget.go, api/krusty/kustomizer.go
  * Left out: git repositories outside GitHub, which produce an error.
  */
+
 import { enforce, isLimitError, spend } from '../../std/budget.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { isWithin } from '../../std/paths.ts'
 import { formatYaml, parseYaml } from '../../std/yaml.ts'
 import { klog } from '../discovery.ts'
 import { isKubectlError, type KubectlError, kubectlError, reduceUntilError, withContext } from '../errors.ts'
@@ -22,7 +24,6 @@ import type { ChartOptions } from './helm-charts.ts'
 import { readKustomization } from './kustomization.ts'
 import { type BuildBudget, enforceAddedValues, KUSTOMIZE_DEPTH, newBuildBudget, spendOnObjects } from './limits.ts'
 import {
-  isWithin,
   type Loader,
   type LocalCopies,
   loadFile,
@@ -150,7 +151,7 @@ function accumulateBase(ctx: BuildContext, path: string, all: Accumulator): Accu
   const child = enterDirectory(ctx, path)
   const { directory } = child
   const context = `accumulation err='accumulating resources from '${path}': '${directory}' must resolve to a file': `
-  const existing = child.visited.find((item) => item === directory || isWithin(item, directory))
+  const existing = child.visited.find((item) => isWithin(item, directory))
   if (existing)
     return kubectlError(`${context}cycle detected: candidate root '${directory}' contains visited root '${existing}'`)
   const accumulated = accumulateDirectory(child, EMPTY_ACCUMULATOR)

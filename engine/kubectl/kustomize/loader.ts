@@ -8,6 +8,7 @@
 import { sizedCache } from '../../std/cache.ts'
 import { goValue } from '../../std/go-value.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { isWithin } from '../../std/paths.ts'
 import { type AliasUse, newAliasUse } from '../../std/yaml/decode.ts'
 import { parseYaml, splitYaml } from '../../std/yaml.ts'
 import type { Client, FileContent } from '../client.ts'
@@ -55,9 +56,6 @@ export function missingPathError(client: Client, path: string): string {
   const missing = prefixes[lastExisting + 1] ?? prefixes.at(-1)
   return `evalsymlink failure on '${path}' : lstat ${missing}: no such file or directory`
 }
-
-export const isWithin = (path: string, directory: string): boolean =>
-  path.startsWith(`${directory === '/' ? '' : directory}/`)
 
 export function loadFile(loader: Loader, path: string): FileContent | KubectlError {
   const { client, directory, isFree, onLeavingRoot, copies } = loader

@@ -12,6 +12,7 @@ import { LATEST } from '../../images/registry/releases.ts'
 import { base64OfText, utf8Bytes } from '../../std/base64.ts'
 import { memoizeWithDependency } from '../../std/cache.ts'
 import { certificateText, pemText } from '../../std/certificate.ts'
+import { isWithin } from '../../std/paths.ts'
 import { deleteSorted, getSorted, hasSorted, setSorted, sortedKeys, visitSorted } from '../../std/sorted.ts'
 import type { Machine, MachineIdentity } from '../machine-state.ts'
 import { RUNTIMES, type RuntimeName } from '../runtime/runtimes.ts'
@@ -246,8 +247,6 @@ function baseLayerOf({ name, identity, bare, runtime }: Machine): Files {
 
 /** Whether `machine.files` is the complete filesystem rather than an overlay on the base layer. */
 const isFlattened = ({ files }: Machine): boolean => hasSorted(files, '')
-
-const isWithin = (path: string, top: string): boolean => path === top || path.startsWith(`${top}/`)
 
 /** The file at a path of a machine's file system. */
 export const fileOn = (machine: Machine, path: string): FileNode | undefined =>

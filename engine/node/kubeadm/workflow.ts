@@ -9,6 +9,7 @@ import type { Draft } from '../../api/object.ts'
 import type { FlagValues } from '../../kubectl/flags.ts'
 import { absolutePath, type Command, type CommandOutput, isFileFailure, type ShellFiles } from '../../shell/command.ts'
 import { getOwn } from '../../std/own.ts'
+import { isWithin } from '../../std/paths.ts'
 import type { Millis } from '../../std/time.ts'
 import { type Connection, callApi, parseConnection, type RestRequest, type RestResponse } from '../host/api-client.ts'
 import { installedVersion } from '../host/packages.ts'
@@ -48,10 +49,7 @@ export type Step = (ctx: KubeadmContext) => StepResult
 
 /** Leaves out steps if `--skip-phases` names their phase or its parent. */
 export const inPhase = (phase: string, ...steps: readonly Step[]): readonly Step[] =>
-  steps.map(
-    (step) => (ctx) =>
-      ctx.flags.list('skip-phases').some((name) => `${phase}/`.startsWith(`${name}/`)) ? {} : step(ctx),
-  )
+  steps.map((step) => (ctx) => (ctx.flags.list('skip-phases').some((name) => isWithin(phase, name)) ? {} : step(ctx)))
 
 /** A step that only prints lines. */
 export const printStep =

@@ -7,7 +7,7 @@
  */
 import { contains, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
 import { arpFromBridge, arpFromPod } from './arp.ts'
-import { isWithin, poolOf } from './cni/calico.ts'
+import { cidrContains, poolOf } from './cni/calico.ts'
 import { gatewayOf } from './cni/flannel.ts'
 import { rewriteSource } from './conntrack.ts'
 import { filtersBridgedPackets, forwardsPackets, IP_FORWARD } from './kernel-settings.ts'
@@ -255,7 +255,7 @@ function intoMachine(state: TraceState, node: string, packet: Packet): Arrival {
 }
 
 const isPodAddress = (network: MachineNetwork, address: string): boolean =>
-  (network.overlay && isWithin(network.clusterCidr, address)) || poolOf(network, address) !== undefined
+  (network.overlay && cidrContains(network.clusterCidr, address)) || poolOf(network, address) !== undefined
 
 function overUplink(state: TraceState, current: PacketState, { nextHop }: Route): Arrival {
   const { node, packet, network } = current

@@ -7,7 +7,7 @@
 
 import { parseCidr } from '../../std/ipv4.ts'
 import { sortedValues } from '../../std/sorted.ts'
-import { calicoRouteFor, isWithin, poolOf } from './cni/calico.ts'
+import { calicoRouteFor, cidrContains, poolOf } from './cni/calico.ts'
 import type { CalicoRoute, FlannelLease } from './cni/cni-state.ts'
 import { gatewayOf, leaseFor, vtepAddress } from './cni/flannel.ts'
 import { lostRoutesOf } from './lost-routes.ts'
@@ -92,9 +92,10 @@ function tunRoute(network: MachineNetwork, destination: string): Route | undefin
 
 function flannelRoute(network: MachineNetwork, destination: string): Route | undefined {
   const { podCidr, clusterCidr } = network
-  if (podCidr !== undefined && network.bridged && isWithin(podCidr, destination))
+  if (podCidr !== undefined && network.bridged && cidrContains(podCidr, destination))
     return bridgeRoute(network, podCidr, destination)
-  if (network.backend === 'udp') return isWithin(clusterCidr, destination) ? tunRoute(network, destination) : undefined
+  if (network.backend === 'udp')
+    return cidrContains(clusterCidr, destination) ? tunRoute(network, destination) : undefined
   const lease = leaseFor(network, destination)
   return lease && leaseRoute(network, lease)
 }
@@ -131,7 +132,7 @@ function peerRoute(network: MachineNetwork, peer: CalicoRoute): Route {
 function calicoRoute(network: MachineNetwork, destination: string): Route | undefined {
   const pod = podAt(network, destination)
   if (pod?.cali && !lostRoutesOf(network, pod.cali)) return podRoute(network, pod)
-  const block = network.calico!.blocks.find((own) => isWithin(own, destination))
+  const block = network.calico!.blocks.find((own) => cidrContains(own, destination))
   if (block) return blackholeRoute(network, block, destination)
   const peer = calicoRouteFor(network, destination)
   return peer && peerRoute(network, peer)
@@ -156,7 +157,7 @@ export function routeTo(network: MachineNetwork, destination: string): Route {
   // Calico's blocks are smaller than Flannel's subnets, so they match first.
   const toPods = (network.calico && calicoRoute(network, destination)) ?? flannelRoute(network, destination)
   if (toPods && !isRouteLost(network, toPods)) return toPods
-  return isWithin(network.uplink.cidr, destination) ? uplinkRoute(network, destination) : defaultRoute(network)
+  return cidrContains(network.uplink.cidr, destination) ? uplinkRoute(network, destination) : defaultRoute(network)
 }
 
 function prefixOf({ text }: Route): { readonly base: number; readonly length: number } {
@@ -189,5 +190,5 @@ export function podHasRouteTo(network: MachineNetwork, uid: string, destination:
   const lost = lostRoutesOf(network, 'eth0', uid)
   if (!lost) return true
   const subnet = podLink(network, uid)?.cali ? undefined : network.podCidr
-  return lost === 'added' && subnet !== undefined && isWithin(subnet, destination)
+  return lost === 'added' && subnet !== undefined && cidrContains(subnet, destination)
 }

@@ -18,6 +18,7 @@ import {
 import { matchesRe2 } from '../../lang/regexp/lazy-re2.ts'
 import { isFileFailure, type ShellFiles } from '../../shell/command.ts'
 import { matchesPattern } from '../../shell/pattern.ts'
+import { isBelow } from '../../std/paths.ts'
 import { getSorted, setSorted, sortedEntries, sortedFrom } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 
@@ -93,8 +94,6 @@ function expandSource(from: Files, source: string): readonly string[] {
   })
 }
 
-const isWithin = (path: string, root: string): boolean => path.startsWith(`${root}/`)
-
 /** Copies files, or returns the first missing source. `moved` maps source to target paths, for tracking executables. */
 export function copyFiles(
   into: Files,
@@ -123,7 +122,7 @@ export function copyFiles(
     else if (to !== '' && !getSorted(files, to)) put(to, node, path)
     if (node.kind === 'directory')
       for (const [inner, one] of sortedEntries(from))
-        if (isWithin(inner, path)) put(`${to}${inner.slice(path.length)}`, one, inner)
+        if (isBelow(inner, path)) put(`${to}${inner.slice(path.length)}`, one, inner)
   }
   return { files, moved }
 }

@@ -11,6 +11,7 @@ import {
 } from '../../images/file-tree.ts'
 import type { ImageContent } from '../../images/registry/image-content.ts'
 import { editDistance } from '../../std/edit-distance.ts'
+import { isWithin } from '../../std/paths.ts'
 import { getSorted, setSorted, sortedEntries } from '../../std/sorted.ts'
 
 export const withDirectory = (files: Files, path: string): Files =>
@@ -54,8 +55,6 @@ export interface SkippedProgram {
   readonly name: string
   readonly directory: string
 }
-
-const isWithin = (path: string, root: string): boolean => `${path}/`.startsWith(`${root}/`)
 
 /** The latest one that ran in the build context, or in a project that contains it. */
 export const skippedProgramFor = (

@@ -13,7 +13,7 @@ import { type HttpRequest, type HttpResponse, pathOf } from '../../std/http.ts'
 import { parseCidr } from '../../std/ipv4.ts'
 import { klogLine, type LogLevel } from '../../std/klog.ts'
 import { EPOCH } from '../../std/time.ts'
-import { addressOf, isWithin } from '../network/cni/calico.ts'
+import { addressOf, cidrContains } from '../network/cni/calico.ts'
 import { VNI } from '../network/cni/flannel.ts'
 import { withFlannelRoutesRestored } from '../network/lost-routes.ts'
 import type { MachineNetwork } from '../network/machine-network.ts'
@@ -65,7 +65,8 @@ function interfaceErrors({ address }: MachineNetwork, flags: Flags): readonly Lo
 
 function leaseError(name: string, podCidr: string | undefined, network: string): string | undefined {
   if (podCidr === undefined) return `node "${name}" pod cidr not assigned`
-  if (isWithin(network, addressOf(podCidr)) && parseCidr(network).length <= parseCidr(podCidr).length) return undefined
+  if (cidrContains(network, addressOf(podCidr)) && parseCidr(network).length <= parseCidr(podCidr).length)
+    return undefined
   return `subnet "${network}" specified in the flannel net config doesn't contain "${podCidr}" PodCIDR of the "${name}" node`
 }
 

@@ -45,6 +45,7 @@ import type { Script } from '../../shell/syntax.ts'
 import { notModelledMessage } from '../../shell/unmodelled-programs.ts'
 import { END_OF_INPUT, INTERRUPT, unescapeControlKeys } from '../../std/control-keys.ts'
 import { getOwn } from '../../std/own.ts'
+import { isWithin } from '../../std/paths.ts'
 import { shellQuote } from '../../std/shell-word.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import { PATH } from '../kubelet/kuberuntime/executable.ts'
@@ -416,7 +417,7 @@ function promptOf({ shell, unfinished }: ShellState, host: NodeHost): string {
   const mark = host.user.uid === 0 ? '#' : '$'
   if (baseName(host.argv[0] ?? 'sh') !== 'bash') return `${directory} ${mark} `
   const home = getEnv(host, 'HOME') ?? '/'
-  const shown = home !== '/' && `${directory}/`.startsWith(`${home}/`) ? `~${directory.slice(home.length)}` : directory
+  const shown = home !== '/' && isWithin(directory, home) ? `~${directory.slice(home.length)}` : directory
   return `${host.user.uid === 0 ? 'root' : host.user.uid}@${host.hostname}:${shown}${mark} `
 }
 

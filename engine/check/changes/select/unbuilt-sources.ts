@@ -3,9 +3,10 @@
  * source holds, so it groups the repository differently, and objects seem to be added or removed. A GitOps object is
  * the Flux or Argo CD object that deploys an application. A root is a folder that no other GitOps object deploys.
  */
+import { isWithin } from '../../../std/paths.ts'
 import type { Application } from '../../model/application.ts'
 import { type FileTree, isFile } from '../../model/file-tree.ts'
-import { isWithin, join, relative } from '../../model/paths.ts'
+import { join, relative } from '../../model/paths.ts'
 import { type ApplicationPair, objectKey } from './pairs.ts'
 import { lacksObjects } from './unrendered.ts'
 
@@ -20,13 +21,13 @@ const deploysItself = ({ deployedBy, manifests }: Application): boolean =>
 /** A folder that another GitOps object deployed does not count: that object is really gone, and the folder need not build alone. */
 function isSameRoot(unbuilt: Application, built: Application): boolean {
   if (!built.deployedBy) return built.path === unbuilt.path
-  return deploysItself(built) && (built.path === unbuilt.path || isWithin(unbuilt.path, built.deployedBy.place.file))
+  return deploysItself(built) && (built.path === unbuilt.path || isWithin(built.deployedBy.place.file, unbuilt.path))
 }
 
 /** A folder that is renamed by the change that breaks it is recognised by the names of its files. */
 function isMovedRoot(unbuilt: Application, built: Application, files: FileTree): boolean {
   if (unbuilt.manifests.length > 0 || (built.deployedBy && !deploysItself(built))) return false
-  const ownFiles = built.manifests.map(({ place }) => place.file).filter((file) => isWithin(built.path, file))
+  const ownFiles = built.manifests.map(({ place }) => place.file).filter((file) => isWithin(file, built.path))
   return ownFiles.length > 0 && ownFiles.every((file) => isFile(files, join(unbuilt.path, relative(built.path, file))))
 }
 

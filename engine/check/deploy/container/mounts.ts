@@ -1,8 +1,9 @@
 /** Works out the files that ConfigMap, Secret, downward API and projected volumes give a container, and where it sees them. */
+
 import type { Container, PodSpec, Volume, VolumeMount, VolumeProjection } from '../../../api/types.generated.ts'
 import { normalizePath } from '../../../images/file-tree.ts'
 import { DEFAULT_MODE, objectSourceOf, projectedItems } from '../../../node/kubelet/volumes/projection.ts'
-import { isWithin } from '../../model/paths.ts'
+import { isWithin } from '../../../std/paths.ts'
 import type { ConfigLookup } from './config-objects.ts'
 import type { ReceivedText } from './received-text.ts'
 
@@ -63,7 +64,7 @@ function receivedMount(mount: VolumeMount, volume: Volume | undefined, lookUp: C
   const subPath = pathInVolume(mount.subPath ?? '')
   const mounted = files.flatMap((file) => {
     const inVolume = pathInVolume(file.path ?? '')
-    return isWithin(subPath, inVolume) ? { ...file, path: path + inVolume.slice(subPath.length) } : []
+    return isWithin(inVolume, subPath) ? { ...file, path: path + inVolume.slice(subPath.length) } : []
   })
   return { mount, path, files: mounted, isComplete }
 }
@@ -83,4 +84,4 @@ export const receivedMountsOf = (
 
 /** The mount that a path is in. A mount hides what the mounts above it have at its path. */
 export const mountAt = (mounts: readonly ReceivedMount[], path: string): ReceivedMount | undefined =>
-  mounts.filter((mount) => isWithin(mount.path, path)).toSorted((one, other) => other.path.length - one.path.length)[0]
+  mounts.filter((mount) => isWithin(path, mount.path)).toSorted((one, other) => other.path.length - one.path.length)[0]

@@ -1,8 +1,9 @@
 /** A draft is a file tree with edits that have not been written. */
+import { isWithin } from '../../../std/paths.ts'
 import { isEncrypted } from '../../load/files/sops.ts'
 import { decodeText } from '../../load/files/text.ts'
 import { type FileTree, isFile } from '../../model/file-tree.ts'
-import { baseName, isWithin, parentOf } from '../../model/paths.ts'
+import { baseName, parentOf } from '../../model/paths.ts'
 import type { FileChange } from '../../model/remedy.ts'
 import { isRemotePath } from '../../model/remote-source.ts'
 import { objectsIn } from './edit-file.ts'
@@ -54,7 +55,7 @@ export const exists = (draft: Draft, path: string): boolean =>
 export const isEditable = ({ files, editable }: Draft, path: string): boolean =>
   !isRemotePath(path) &&
   files.refusal?.(path) === undefined &&
-  (editable?.some((root) => isWithin(root, files.realPath(path))) ?? true)
+  (editable?.some((root) => isWithin(files.realPath(path), root)) ?? true)
 
 const outsideCheckedPaths = (path: string): Error =>
   notEditable(`${path} is outside the checked paths (to let --fix write it, check its folder too)`)

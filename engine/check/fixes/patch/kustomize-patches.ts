@@ -13,6 +13,7 @@ import {
   jsonListAt,
   jsonTextAt,
 } from '../../../std/json-value.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { parseYaml } from '../../../std/yaml.ts'
 import { pathStepsOf } from '../../load/files/positions.ts'
 import { kustomizationFile } from '../../load/files/source-folders.ts'
@@ -132,7 +133,7 @@ function jsonPatchSites(
 ): readonly Site[] {
   return operations.flatMap((operation, index) => {
     const pointer = jsonTextAt(operation, 'path')
-    if (!isMap(operation) || !('value' in operation) || !`${pointerOf(edit.path)}/`.startsWith(`${pointer}/`)) return []
+    if (!isMap(operation) || !('value' in operation) || !isWithin(pointerOf(edit.path), pointer)) return []
     const path = ['value', ...edit.path.slice(pointer.split('/').length - 1)]
     const editText = (text: string, inner: FieldEdit): string => {
       const parsed = parseText(text)

@@ -6,11 +6,11 @@
 
 import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import { lazy } from '../../../std/cache.ts'
+import { isWithin } from '../../../std/paths.ts'
 import type { ApplicationOptions } from '../../deploy/cluster/installation.ts'
 import type { Application } from '../../model/application.ts'
 import { isDeployed } from '../../model/deployment-evidence.ts'
 import type { FileTree } from '../../model/file-tree.ts'
-import { isWithin } from '../../model/paths.ts'
 import type { ObjectChange, PatchSource } from '../../model/remedy.ts'
 import type { ApplicationResult } from '../../model/report.ts'
 import type { Secrets } from '../../model/secrets.ts'
@@ -51,7 +51,7 @@ export function pathsInScope(
   scope: PatchScope,
 ): readonly string[] {
   if (scope === 'shared' || type !== 'kustomize' || path === undefined) return checkedPaths
-  const isChecked = checkedPaths.some((root) => isWithin(files.realPath(root), files.realPath(path)))
+  const isChecked = checkedPaths.some((root) => isWithin(files.realPath(path), files.realPath(root)))
   return isChecked ? [path] : checkedPaths
 }
 

@@ -1,12 +1,14 @@
 /** Finds the kustomizations of the repository that are outside the checked paths, and yet include a file that a fix edits. */
+
 import { lazy } from '../../../std/cache.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { loadManifests } from '../../load/discovery/discover.ts'
 import { repositoryRoot } from '../../load/entry-points/entry-points.ts'
 import { referenceFinder } from '../../load/files/kustomize-references.ts'
 import { kustomizationFile } from '../../load/files/source-folders.ts'
 import type { Config } from '../../model/config.ts'
 import { type FileTree, isFolder } from '../../model/file-tree.ts'
-import { isWithin, join, parentOf } from '../../model/paths.ts'
+import { join, parentOf } from '../../model/paths.ts'
 import { targetsIn } from '../remedies/catalogue.ts'
 import type { WorkloadSource } from './subject.ts'
 
@@ -34,7 +36,7 @@ export function uncheckedOverlayFinder(
   config: Config,
 ): (edited: readonly string[]) => readonly WorkloadSource[] {
   const isChecked = (folder: string): boolean =>
-    checkedPaths.some((path) => isWithin(files.realPath(path), files.realPath(folder)))
+    checkedPaths.some((path) => isWithin(files.realPath(folder), files.realPath(path)))
   const unchecked = lazy(() => {
     const roots = checkedPaths.map((path) => repositoryRoot(files, isFolder(files, path) ? path : parentOf(path)))
     const visited = new Set(checkedPaths.map((path) => files.realPath(path)))

@@ -4,12 +4,13 @@
  *
  * Upstream: github.com/argoproj/argo-cd/reposerver/repository
  */
+import { isWithin } from '../../../std/paths.ts'
 import { invalidSourceRule } from '../../findings/gitops/invalid-source.ts'
 import { notRenderedRule } from '../../findings/gitops/not-rendered.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { isFile } from '../../model/file-tree.ts'
 import type { Finding } from '../../model/finding.ts'
-import { clean, isWithin, join, parentOf, relative } from '../../model/paths.ts'
+import { clean, join, parentOf, relative } from '../../model/paths.ts'
 import { locateRemote } from '../files/remote-copies.ts'
 import {
   fieldPlace,
@@ -107,7 +108,7 @@ export function resolveFiles(
   const path = join(folder, `./${written}`)
   const top = files.realPath(root)
   const absolute = clean(`${files.realPath(folder)}/${written}`)
-  if (!isWithin(top, absolute))
+  if (!isWithin(absolute, top))
     return [
       createFinding(invalidSourceRule, locationOfField(entry), {
         type: 'file-outside-repository',

@@ -2,10 +2,12 @@
  * Implements `--base FOLDER`: builds a virtual file system in which the old revision of a folder, a file or a chart archive (`before`)
  * appears at the path of the new revision (`after`), so that both load with the same paths.
  */
+
 import { catchTemplateOrLimitError, isTemplateError } from '../../../lang/go-template/errors.ts'
+import { isWithin } from '../../../std/paths.ts'
 import type { SourceBase } from '../../model/base.ts'
 import { type FileTree, isFile, isFolder, memoryFiles } from '../../model/file-tree.ts'
-import { baseName, clean, isWithin, join, parentOf, relative, segmentsOf } from '../../model/paths.ts'
+import { baseName, clean, join, parentOf, relative, segmentsOf } from '../../model/paths.ts'
 import { readArchive } from '../charts/chart-files.ts'
 import { isInGitFolder } from '../files/read-gate.ts'
 
@@ -35,7 +37,7 @@ export function rootsOf(files: FileTree, before: string, paths: readonly string[
     return { before, after: isFile(files, join(before, baseName(path))) ? parentOf(path) : path }
   }
   if (!isFolder(files, before)) files.reject(`--base "${before}" is a file, so it can be compared with only one path`)
-  const outside = paths.find((one) => !isWithin(files.realPath('.'), files.realPath(one)))
+  const outside = paths.find((one) => !isWithin(files.realPath(one), files.realPath('.')))
   if (outside !== undefined)
     files.reject(
       `with several paths, --base "${before}" stands for the working directory, but "${outside}" is outside it. Check one path at a time`,
@@ -54,7 +56,7 @@ function unpacked(files: FileTree, archive: string): FileTree {
   const root = files.realPath(archive)
   const contents = [...chart].map(([name, { text }]) => [root + clean(`/${name}`), text])
   const members = memoryFiles(Object.fromEntries(contents), files.realPath('.'))
-  const treeOf = (path: string): FileTree => (isWithin(root, files.realPath(path)) ? members : files)
+  const treeOf = (path: string): FileTree => (isWithin(files.realPath(path), root) ? members : files)
   return {
     ...files,
     stat: (path) => treeOf(path).stat(files.realPath(path)),
@@ -76,7 +78,7 @@ export function mountFolder(disk: FileTree, roots: Roots): Mounted {
   const absolute = (path: string): string => join(here, path).replace(/^(?=[A-Za-z]:)/, '/')
   const oldPath = (path: string): string | undefined => {
     // The new root may be a link, so a path can start with it as it was typed or as it resolves.
-    const from = [absolute(roots.after), after].find((root) => isWithin(root, absolute(path))) ?? after
+    const from = [absolute(roots.after), after].find((root) => isWithin(absolute(path), root)) ?? after
     const steps = relative(from, absolute(path))
     // `../common` in `../common/base/web.yaml`.
     const sibling = /^(\.\.\/)+(?!\.\.$)[^/]+/.exec(steps)?.[0]

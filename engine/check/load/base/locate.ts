@@ -6,12 +6,13 @@
  * as those of the new revision.
  */
 
+import { isWithin } from '../../../std/paths.ts'
 import type { DumpBase, SourceBase } from '../../model/base.ts'
 import type { BaseInfo } from '../../model/change-result.ts'
 import { type FileTree, isFile, isFolder, requireAllowed } from '../../model/file-tree.ts'
 import { placeText } from '../../model/finding.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import { baseName, clean, isWithin, join, parentOf } from '../../model/paths.ts'
+import { baseName, clean, join, parentOf } from '../../model/paths.ts'
 import { isDumped } from '../files/dumps.ts'
 import { type AllowedPaths, leavesWorkTree, restrictedFiles } from '../files/read-gate.ts'
 import { readManifests } from '../files/read-manifests.ts'
@@ -75,7 +76,7 @@ function openRef(request: BaseRequest): LocatedBase {
     // With `--allow-path`, a source outside the work tree could refer to any changed file, so the shortcut is not safe.
     touchesNoInput: access.allowed?.length ? undefined : touchesNoInput,
     files: gate(request, files, { ...access, paths: [root] }),
-    reportedName: (path) => (isWithin(root, files.realPath(path)) ? prefix + path : path),
+    reportedName: (path) => (isWithin(files.realPath(path), root) ? prefix + path : path),
     pathOf: (file) => (file.startsWith(prefix) ? file.slice(prefix.length) : undefined),
   }
 }
@@ -174,7 +175,7 @@ export function locateBase(request: BaseRequest): LocatedBase {
 export function besideBase(disk: FileTree, base: LocatedBase, paths: readonly string[]): FileTree {
   const { type, name } = base.info
   const path = disk.normalize(name)
-  const isInCheckedPaths = paths.some((one) => isWithin(disk.realPath(one), disk.realPath(path)))
+  const isInCheckedPaths = paths.some((one) => isWithin(disk.realPath(path), disk.realPath(one)))
   const files = type === 'dump' || (type === 'folder' && isInCheckedPaths) ? withoutPath(disk, path) : disk
   if ('dump' in base) return files
   const removedPaths = paths.filter((one) => !(base.workTree ?? disk).stat(one) && base.files.stat(one))

@@ -1,6 +1,7 @@
 /** What the user asked to check, and what the names of folders say about their use. */
+import { isWithin } from '../../../std/paths.ts'
 import { type FileTree, isFolder } from '../../model/file-tree.ts'
-import { clean, isWithin, join, relative } from '../../model/paths.ts'
+import { clean, join, relative } from '../../model/paths.ts'
 import { isExamplePath, isStageName, stageFolderOf, stageIn } from '../../model/stage.ts'
 import type { SourceOptions } from '../files/discovery-context.ts'
 
@@ -49,7 +50,7 @@ export function scopeOf(files: FileTree, { paths, config }: SourceOptions): Scop
   return {
     roots,
     isWholeRepository: roots.every(isRepository),
-    isNamed: (path) => roots.some((root) => isWithin(files.realPath(path), files.realPath(root))),
+    isNamed: (path) => roots.some((root) => isWithin(files.realPath(root), files.realPath(path))),
     isExample,
     isHidden: (path) => /(?:^|\/)\.\w/.test(belowRoot(path)),
     isBootstrap,

@@ -7,6 +7,7 @@
  * may not affect it.
  */
 
+import { isWithin } from '../../../std/paths.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { unusedValuesRule } from '../../findings/values/unused-values.ts'
 import { type Application, mergeLoaded, type Skipped, type SourceLoadResult } from '../../model/application.ts'
@@ -266,7 +267,7 @@ function loadConfigured(
   const holds = (path: string, source: SourceConfig): boolean =>
     path !== '-' &&
     (files.realPath(path) === files.realPath(files.normalize(config.directory)) ||
-      `${files.realPath(sourcePath(files, source))}/`.startsWith(`${files.realPath(path)}/`))
+      isWithin(files.realPath(sourcePath(files, source)), files.realPath(path)))
   const selected = sources.filter((source) => options.paths.length === 0 || paths.some((path) => holds(path, source)))
   const others =
     options.paths.length === 0 ? [] : paths.filter((path) => !sources.some((source) => holds(path, source)))

@@ -1,8 +1,9 @@
 /** Resolves the paths that the user gave to charts, kustomizations and files. */
 
+import { isWithin } from '../../../std/paths.ts'
 import { clusterPathsOf, DEFAULT_CONFIG } from '../../model/config.ts'
 import { type FileTree, isFolder, requireAllowed } from '../../model/file-tree.ts'
-import { baseName, isWithin, parentOf } from '../../model/paths.ts'
+import { baseName, parentOf } from '../../model/paths.ts'
 import { type DiscoveryContext, STDIN_NAME } from '../files/discovery-context.ts'
 import { gitignoreIn, gitignoresAbove, type IgnoreRules, ignoreRulesOf, matches } from '../files/exclusions.ts'
 import { isChart, KUSTOMIZATION_FILES, kustomizationFile, owningChart } from '../files/source-folders.ts'
@@ -99,7 +100,7 @@ function addHiddenSources(context: DiscoveryContext, found: FoundSources): void 
   const { files, options } = context
   for (const path of options.hiddenSources ?? []) {
     const realPath = files.realPath(path)
-    const root = found.roots.find((one) => isWithin(files.realPath(one), realPath))
+    const root = found.roots.find((one) => isWithin(realPath, files.realPath(one)))
     if (root === undefined || files.refusal?.(path)) continue
     const excludes = excludesOf(context, root)
     const gitignores = [...gitignoresAbove(files, parentOf(path)), ...gitignoreIn(files, parentOf(path))]

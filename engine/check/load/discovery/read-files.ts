@@ -1,8 +1,9 @@
 /** Reads the files that may hold plain manifests or Checks. */
 
+import { isWithin } from '../../../std/paths.ts'
 import { YAML_LIMIT } from '../../../std/yaml.ts'
 import { isFile, isFolder } from '../../model/file-tree.ts'
-import { baseName, isWithin, parentOf } from '../../model/paths.ts'
+import { baseName, parentOf } from '../../model/paths.ts'
 import { type DiscoveryContext, STDIN_NAME } from '../files/discovery-context.ts'
 import { type KustomizationReference, RESOURCE_FIELDS } from '../files/kustomize-references.ts'
 import { load, loadQuery } from '../files/load-query.ts'
@@ -115,7 +116,7 @@ export function readLooseFiles(
   const kustomizations = found.kustomizations.map(files.realPath)
   const isInKustomization = (path: string): boolean => {
     const realPath = files.realPath(path)
-    return kustomizations.some((folder) => isWithin(folder, realPath))
+    return kustomizations.some((folder) => isWithin(realPath, folder))
   }
   const isPatch = patchDetector(read, isInKustomization)
   return withoutForeignFiles(read).map((file) =>

@@ -2,6 +2,7 @@
 
 import { lazy } from '../../../std/cache.ts'
 import { isMap, jsonListAt } from '../../../std/json-value.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { parseYaml } from '../../../std/yaml.ts'
 import { type MissingObject, unlistedFileRule } from '../../findings/gitops/unlisted-file.ts'
 import { createFinding } from '../../findings/rule.ts'
@@ -10,7 +11,7 @@ import type { FileTree } from '../../model/file-tree.ts'
 import type { Finding } from '../../model/finding.ts'
 import { kindOf, nameOf, titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import { baseName, isWithin, join, parentOf } from '../../model/paths.ts'
+import { baseName, join, parentOf } from '../../model/paths.ts'
 import type { SourceCommand } from '../../model/pipeline.ts'
 import { readKustomization } from '../files/kustomize-references.ts'
 import { writtenNamespace } from '../files/links.ts'
@@ -62,7 +63,7 @@ export function missingObjectFinder(
     // Without a namespace of its own, the object would get that of the applications that are built from its folder.
     const isInReach = (namespace: string): boolean =>
       [writtenNamespace(manifest.object), ''].includes(namespace) ||
-      manifests.some(({ place }) => isWithin(folder, files.realPath(place.file)))
+      manifests.some(({ place }) => isWithin(files.realPath(place.file), folder))
     return edges
       .filter(
         ({ target, isOptional }) => !isOptional && target.kind === kindOf(manifest) && target.name === nameOf(manifest),

@@ -1,5 +1,6 @@
 /** Walks a folder and lists the charts, the kustomizations and the YAML and JSON files in it. */
 
+import { isWithin } from '../../../std/paths.ts'
 import { type FileTree, isFile, sortedNames } from '../../model/file-tree.ts'
 import { join } from '../../model/paths.ts'
 import { gitignoreIn, gitignoresAbove, type IgnoreRules, matches } from '../files/exclusions.ts'
@@ -134,7 +135,7 @@ function visitEntry(walk: Walk, folder: Folder, name: string): void {
   const isLink = target !== join(folder.realPath, name)
   if (!isLink) return visit()
   // A link to this folder or to one above it is not followed.
-  const leadsUpwards = `${folder.realPath}/`.startsWith(`${target.replace(/\/$/, '')}/`)
+  const leadsUpwards = isWithin(folder.realPath, target.replace(/\/$/, ''))
   if (!leadsUpwards) walk.links.push(visit)
 }
 

@@ -4,9 +4,10 @@
  */
 
 import type { JsonObject } from '../../../std/json-value.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { type FileTree, isFolder } from '../../model/file-tree.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import { baseName, isWithin, join, relative } from '../../model/paths.ts'
+import { baseName, join, relative } from '../../model/paths.ts'
 import { LOCAL_SERVER } from '../argocd/clusters.ts'
 import { locatedAt, locatedManifest, textItemsAt, textOrEmptyAt } from '../argocd/field.ts'
 import { isApplicationOrSet, sourcesOf, THIS_REPOSITORY } from '../argocd/repositories.ts'
@@ -67,7 +68,7 @@ export function commonValuesOf(
   if (stated) {
     const folder = files.realPath(chart)
     return {
-      common: stated.filter((path) => isWithin(folder, path)).map((path) => relative(folder, path)),
+      common: stated.filter((path) => isWithin(path, folder)).map((path) => relative(folder, path)),
       uncertain: [],
     }
   }

@@ -4,8 +4,9 @@ import { withDeprecatedChartsConverted } from '../../../kubectl/kustomize/deprec
 import { parseKustomizationYaml } from '../../../kubectl/kustomize/kustomization.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { type FileTree, isFolder } from '../../model/file-tree.ts'
-import { isWithin, join } from '../../model/paths.ts'
+import { join } from '../../model/paths.ts'
 import { type ChartSource, isRemotePath, type RemoteSource } from '../../model/remote-source.ts'
 import { ask, type Query } from '../../queries/store.ts'
 import { type RemoteAddress, remoteAddressesOf } from './kustomize-addresses.ts'
@@ -96,7 +97,7 @@ function remoteTarget(files: FileTree, path: string, [address, ...others]: reado
     return remoteTarget(files, path, others)
   if (located.state !== 'present') return { path, state: 'remote', source }
   const copy = join(located.path, `./${inner}`)
-  if (!isWithin(located.path, copy)) return { path, state: 'outside', source }
+  if (!isWithin(copy, located.path)) return { path, state: 'outside', source }
   return { path: copy, state: files.stat(copy) ? 'fetched' : 'missing', source }
 }
 
@@ -111,7 +112,7 @@ function ownReferences(files: FileTree, folder: string): readonly KustomizationR
     addresses: readonly RemoteAddress[],
   ): KustomizationReference => {
     const written = { file, folder, field, entry }
-    if (isRemotePath(folder) && !isWithin(downloadOf(folder), path))
+    if (isRemotePath(folder) && !isWithin(path, downloadOf(folder)))
       return { ...written, path: folder, state: 'outside' }
     return { ...written, ...(files.stat(path) ? { path, state: 'present' } : remoteTarget(files, path, addresses)) }
   }

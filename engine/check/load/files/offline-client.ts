@@ -1,10 +1,12 @@
 /** Creates the environment in which kustomize and Helm run for the checker. It has a file tree, but no cluster and no network. */
+
 import { helm } from '../../../helm/helm.ts'
 import type { Client, FileContent } from '../../../kubectl/client.ts'
 import { drawForSeed } from '../../../std/draw.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { minutes } from '../../../std/time.ts'
 import { type FileTree, isFile, isFolder, sortedNames } from '../../model/file-tree.ts'
-import { isWithin, join, relative } from '../../model/paths.ts'
+import { join, relative } from '../../model/paths.ts'
 import { isRemotePath } from '../../model/remote-source.ts'
 import { decodeText } from './text.ts'
 
@@ -45,7 +47,7 @@ export function offlineClient(files: FileTree, folder: string, seed = 1): Offlin
     if (inMemory.has(path)) return inMemory.get(path)
     if (!isFile(files, shownPath(path))) return undefined
     // Reading a file marks it as used, except in a scan. A file of a chart is read whether or not the chart needs it.
-    const bytes = files.read(shownPath(path), charts.some((chart) => isWithin(chart, path)) ? 'scan' : undefined)
+    const bytes = files.read(shownPath(path), charts.some((chart) => isWithin(path, chart)) ? 'scan' : undefined)
     return decodeText(bytes) ?? [...bytes]
   }
   const client: OfflineClient = {

@@ -1,11 +1,12 @@
 /** Finds the commands of a pipeline that name an application. */
 
 import { groupBy } from '../../../std/group-by.ts'
+import { isWithin } from '../../../std/paths.ts'
 import type { Application } from '../../model/application.ts'
 import type { DeploymentEvidence } from '../../model/deployment-evidence.ts'
 import type { FileTree } from '../../model/file-tree.ts'
 import type { Place } from '../../model/finding.ts'
-import { isWithin, parentOf } from '../../model/paths.ts'
+import { parentOf } from '../../model/paths.ts'
 import type { SourceCommand } from '../../model/pipeline.ts'
 import { referenceFinder } from './kustomize-references.ts'
 
@@ -42,7 +43,7 @@ export function commandFinder(files: FileTree, commands: readonly SourceCommand[
     return [
       ...naming(path, 'manifests'),
       ...naming(parentOf(path), 'manifests'),
-      ...recursive.filter((folder) => isWithin(folder.path, path)).map(({ command }) => command),
+      ...recursive.filter((folder) => isWithin(path, folder.path)).map(({ command }) => command),
     ]
   }
   return (source) => {

@@ -5,9 +5,10 @@
  */
 
 import { optimizationsEnabled } from '../../../std/cache.ts'
+import { isWithin } from '../../../std/paths.ts'
 import type { Config } from '../../model/config.ts'
 import { type FileTree, isFile, isFolder } from '../../model/file-tree.ts'
-import { baseName, clean, isWithin, join, parentOf, segmentsOf } from '../../model/paths.ts'
+import { baseName, clean, join, parentOf, segmentsOf } from '../../model/paths.ts'
 import { realPathWithinShares } from './network-shares.ts'
 import { isChart, kustomizationFile, owningChart } from './source-folders.ts'
 import { fileText } from './text.ts'
@@ -45,7 +46,7 @@ export function leavesWorkTree(files: FileTree, path: string): boolean {
     if (name === '' || name === '..' || /^[A-Za-z]:$/.test(name)) return false
     const folder = depth === 0 ? '.' : `${names.slice(0, depth).join('/')}/`
     const tree = workTreeOf(files, files.realPath(folder))
-    return tree !== undefined && !isWithin(tree, files.realPath(join(folder, name)))
+    return tree !== undefined && !isWithin(files.realPath(join(folder, name)), tree)
   })
 }
 
@@ -114,17 +115,17 @@ function refusalFinder(files: FileTree, access: AllowedPaths): (path: string) =>
   // An overlay's `../base` and a chart's `file://../common` are outside the path that the user named. So if a path
   // without a work tree is in the working directory, every chart and kustomization in that directory may be read.
   const isInLocalChartOrKustomization = (realPath: string): boolean =>
-    pathsOutsideGit.some((path) => isWithin(files.realPath('.'), files.realPath(path))) &&
+    pathsOutsideGit.some((path) => isWithin(files.realPath(path), files.realPath('.'))) &&
     ancestorsOf(realPath)
-      .filter((folder) => isWithin(files.realPath('.'), folder))
+      .filter((folder) => isWithin(folder, files.realPath('.')))
       .some((folder) => isChart(files, toPlatformPath(folder)) || kustomizationFile(files, toPlatformPath(folder)))
   return (path) => {
     const realPath = files.realPath(path)
-    if (isInGitFolder(realPath) || gitFolders.some((folder) => isWithin(folder, realPath)))
+    if (isInGitFolder(realPath) || gitFolders.some((folder) => isWithin(realPath, folder)))
       return "is in git's own folder, which may hold credentials and is never read"
     if (
       named.has(realPath) ||
-      openFolders.some((root) => isWithin(root, realPath)) ||
+      openFolders.some((root) => isWithin(realPath, root)) ||
       isInLocalChartOrKustomization(realPath)
     )
       return undefined

@@ -3,10 +3,10 @@
  * within its own folder.
  */
 
+import { isWithin } from '../../../std/paths.ts'
 import type { SourceLoadResult } from '../../model/application.ts'
 import type { FileTree } from '../../model/file-tree.ts'
 import type { Place } from '../../model/finding.ts'
-import { isWithin } from '../../model/paths.ts'
 import { isRemotePath, type RemoteSource } from '../../model/remote-source.ts'
 import { withPlaces } from './positions.ts'
 
@@ -20,7 +20,7 @@ export const downloadOf = (path: string): string => /^[^@]*@[^/]*/.exec(path)?.[
 
 /** A tree in which only these folders exist. The list is read on each access, so it may grow. */
 export function confinedTo(files: FileTree, folders: readonly string[]): FileTree {
-  const isInside = (path: string): boolean => folders.some((folder) => isWithin(folder, files.realPath(path)))
+  const isInside = (path: string): boolean => folders.some((folder) => isWithin(files.realPath(path), folder))
   return {
     ...files,
     stat: (path) => (isInside(path) ? files.stat(path) : undefined),

@@ -1,9 +1,10 @@
 /** Reports a path that is missing because its git submodule is not checked out. */
+import { isWithin } from '../../../std/paths.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { pathNotAllowedRule } from '../../findings/sources/path-not-allowed.ts'
 import { type FileTree, isFolder } from '../../model/file-tree.ts'
 import type { Finding, Place } from '../../model/finding.ts'
-import { isWithin, join, relative } from '../../model/paths.ts'
+import { join, relative } from '../../model/paths.ts'
 import { toPlatformPath, workTreeOf } from './read-gate.ts'
 import { fileText } from './text.ts'
 
@@ -11,7 +12,7 @@ import { fileText } from './text.ts'
 function gitmodulesPath(files: FileTree, workTree: string): string {
   const here = files.realPath('.')
   const file = join(workTree, '.gitmodules')
-  return isWithin(workTree, here) || isWithin(here, workTree) ? relative(here, file) : toPlatformPath(file)
+  return isWithin(here, workTree) || isWithin(workTree, here) ? relative(here, file) : toPlatformPath(file)
 }
 
 const declaredSubmodules = (files: FileTree, workTree: string): readonly string[] =>
@@ -27,7 +28,7 @@ export function uninitializedSubmoduleFinding(files: FileTree, place: Place, pat
   const isEmptyFolder = (folder: string): boolean => isFolder(files, folder) && files.list(folder).length === 0
   const submodule = declaredSubmodules(files, workTree).find((name) => {
     const folder = join(workTree, name)
-    return isWithin(folder, realPath) && isEmptyFolder(toPlatformPath(folder))
+    return isWithin(realPath, folder) && isEmptyFolder(toPlatformPath(folder))
   })
   if (submodule === undefined) return undefined
   return createFinding(pathNotAllowedRule, { place }, { type: 'uninitialized-submodule', path, submodule })

@@ -3,11 +3,13 @@
  *
  * Upstream: github.com/fluxcd/pkg/artifact/storage, github.com/fluxcd/source-controller/internal/controller
  */
+
 import { lazy, memoizeByString } from '../../../std/cache.ts'
+import { isWithin } from '../../../std/paths.ts'
 import type { ArtifactOmission } from '../../findings/gitops/flux-build.ts'
 import { type FileTree, isFolder } from '../../model/file-tree.ts'
 import type { Finding } from '../../model/finding.ts'
-import { baseName, isWithin, join, parentOf, relative, segmentsOf } from '../../model/paths.ts'
+import { baseName, join, parentOf, relative, segmentsOf } from '../../model/paths.ts'
 import { isRemotePath } from '../../model/remote-source.ts'
 import { fileText } from '../files/text.ts'
 import {
@@ -48,7 +50,7 @@ export function namesBelow(files: FileTree, folder: string, path: string): reado
   const workingDirectory = files.realPath('.')
   const start = join(workingDirectory, folder)
   const end = join(workingDirectory, path)
-  return isWithin(start, end) ? segmentsOf(relative(start, end)) : undefined
+  return isWithin(end, start) ? segmentsOf(relative(start, end)) : undefined
 }
 
 export const pathOfNames = (folder: string, names: readonly string[]): string => join(folder, `./${names.join('/')}`)

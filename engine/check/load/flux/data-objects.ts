@@ -3,8 +3,10 @@
  * or whether it is created outside the repository. A cluster is fully rendered if every Kustomization that Flux applies to it is in the
  * input and was built. Only then does it certainly lack an object that is not among the deployed ones.
  */
+
 import { textOfBase64 } from '../../../std/base64.ts'
 import { jsonAtPath, jsonMapAt } from '../../../std/json-value.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { type FluxMistake, missingObjectRule } from '../../findings/cluster/missing-object.ts'
 import { isValuesRejection } from '../../findings/helm/helm-render.ts'
 import { createFinding } from '../../findings/rule.ts'
@@ -14,7 +16,6 @@ import type { Doubt } from '../../model/doubt.ts'
 import { type Finding, placeText } from '../../model/finding.ts'
 import { kindOf, locationIn, nameOf, namespaceOf, pathText, withoutHashSuffix } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import { isWithin } from '../../model/paths.ts'
 import { type AbsenceVerdict, judgeAbsence } from '../absence/verdict.ts'
 import { DECRYPTED_STAND_IN, isCiphertext } from '../files/sops.ts'
 import type { RenderScope } from '../gitops/tool.ts'
@@ -102,7 +103,7 @@ function evidenceOfMistake(scope: RenderScope, reference: FluxReference): FluxMi
 /** Whether `cluster.existing` has an object of the kind. `context.existing` also holds those in the files of `cluster.assume`. */
 function listsKind({ context: { config, existing } }: RenderScope, kind: string): boolean {
   const isAssumed = ({ place }: Manifest): boolean =>
-    config.assumedPaths?.some(({ path }) => isWithin(path, place.file)) === true
+    config.assumedPaths?.some(({ path }) => isWithin(place.file, path)) === true
   return config.existing !== undefined && existing.some((manifest) => kindOf(manifest) === kind && !isAssumed(manifest))
 }
 

@@ -3,12 +3,12 @@
  * cycles. A cluster root is the Kustomization at which Flux starts for a cluster: `flux-system`, or one below `clusters/` that nothing
  * applies. If an object is not reached from one, a Kustomization outside the input may deploy its dependencies.
  */
+import { isWithin } from '../../../std/paths.ts'
 import { dependencyCycleRule } from '../../findings/gitops/dependency-cycle.ts'
 import { missingDependencyRule } from '../../findings/gitops/missing-dependency.ts'
 import { createFinding } from '../../findings/rule.ts'
 import type { Finding } from '../../model/finding.ts'
 import { kindOf, locationIn, nameOf, pathText } from '../../model/identity.ts'
-import { isWithin } from '../../model/paths.ts'
 import { judgeAbsence } from '../absence/verdict.ts'
 import { pathInSource } from '../gitops/repository.ts'
 import type { GitOpsObject, RenderScope } from '../gitops/tool.ts'
@@ -46,7 +46,7 @@ function appliesItself({ context: { files }, root }: RenderScope, fluxObject: Gi
   // Only an object that another Kustomization has applied has this property.
   if ('isReachedFromClusterRoot' in fluxObject) return false
   const path = optionalTextAt(fluxObject, 'spec', 'path')
-  return path !== undefined && isWithin(files.realPath(pathInSource(root, path)), files.realPath(fluxObject.place.file))
+  return path !== undefined && isWithin(files.realPath(fluxObject.place.file), files.realPath(pathInSource(root, path)))
 }
 
 /** Whether its source and the objects of `substituteFrom` are deployed. The bootstrap source and a generated artifact are in no file. */

@@ -4,11 +4,11 @@
  */
 
 import type { ChartRender } from '../../../kubectl/kustomize/helm-charts.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { type KustomizeBuildCause, kustomizeBuildRule } from '../../findings/sources/kustomize-build.ts'
 import { type FileTree, isFile } from '../../model/file-tree.ts'
 import type { Finding, Place } from '../../model/finding.ts'
-import { isWithin } from '../../model/paths.ts'
 import { isRemotePath } from '../../model/remote-source.ts'
 import { isGitIgnored } from '../files/exclusions.ts'
 import type { KustomizationReference } from '../files/kustomize-references.ts'
@@ -123,8 +123,8 @@ export function failedBuildFindings(
 export function placeOfRemote(files: FileTree, references: readonly KustomizationReference[], remote: Place): Place {
   const entries = references.filter(({ state }) => state === 'fetched')
   const leading =
-    entries.find(({ path }) => isWithin(path, remote.file)) ??
-    entries.find(({ path }) => isWithin(downloadOf(path), remote.file))
+    entries.find(({ path }) => isWithin(remote.file, path)) ??
+    entries.find(({ path }) => isWithin(remote.file, downloadOf(path)))
   if (!leading) return remote
   // References are listed depth first, so the nearest local one before an entry is the one that led to it.
   const entry = references.slice(0, references.indexOf(leading) + 1).findLast(({ file }) => !isRemotePath(file))

@@ -2,9 +2,11 @@
  * Keeps what the commands of one job may have done to the files of the repository, so that a later deploy command knows whether it reads them as they
  * are committed. A job is what runs in one checkout: a CI job, a recipe with its prerequisites, or a script, each with all that it calls.
  */
+
 import { spend } from '../../../std/budget.ts'
+import { isWithin } from '../../../std/paths.ts'
 import type { Doubt } from '../../model/doubt.ts'
-import { baseName, isWithin, join, segmentsOf } from '../../model/paths.ts'
+import { baseName, join, segmentsOf } from '../../model/paths.ts'
 import { isChart, kustomizationFile } from '../files/source-folders.ts'
 import { type Call, doubtAt, type NamedSource, withDoubt } from './reading.ts'
 import { CHECKOUT, foldersAbove, isFolderAt, isGlob, treePath } from './repository.ts'
@@ -47,7 +49,7 @@ export function noteWrite(call: Call, path: string): void {
   const segments = segmentsOf(absolute)
   const end = segments.findIndex((segment) => hasUnknown(segment) || isGlob(segment))
   const fixed = end === 0 ? CHECKOUT : `/${segments.slice(0, end < 0 ? undefined : end).join('/')}`
-  if (isWithin(CHECKOUT, fixed)) noteChange(call, fixed, doubtAt(call, 'an earlier command changes the files'))
+  if (isWithin(fixed, CHECKOUT)) noteChange(call, fixed, doubtAt(call, 'an earlier command changes the files'))
 }
 
 /** The first change that may reach a source with these paths and values files. A chart or a kustomization may include any other one. */
@@ -63,7 +65,7 @@ export function earlierChange(
       : kustomizationFile(files, treePath(repository, folder)) !== undefined
   const mayReach = (changed: string): boolean =>
     changed === CHECKOUT ||
-    paths.some((path) => isWithin(path, changed) || isWithin(changed, path)) ||
+    paths.some((path) => isWithin(changed, path) || isWithin(path, changed)) ||
     (type !== 'manifests' &&
       [changed, ...foldersAbove(changed)].some((folder) => isFolderAt(repository, folder) && isOfSameType(folder)))
   spend(budget, (job.changes.length * (8 + paths.length)) / 16)

@@ -1,8 +1,9 @@
 /** Follows manifests through pipes, temporary files and copies, so that a command that applies them knows where they came from. */
 
 import { spend } from '../../../std/budget.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { matchesWildcard } from '../../../std/wildcard.ts'
-import { isWithin, join, parentOf } from '../../model/paths.ts'
+import { join, parentOf } from '../../model/paths.ts'
 import { noteWrite } from './jobs.ts'
 import { type Call, doubtAt, type NamedSource, type Output, originOf, placeOf, withDoubt } from './reading.ts'
 import { isFolderAt } from './repository.ts'
@@ -49,7 +50,7 @@ function writtenTo(call: Call, path: string): readonly Output[] {
   const glob = target.includes('*') ? asGlob(target) : undefined
   return [...written].flatMap(([file, outputs]) => {
     if (parentOf(file) === target || (glob && matchesWildcard(file, glob))) return outputs
-    if (!isWithin(file, target)) return []
+    if (!isWithin(target, file)) return []
     return mapSources(outputs, (source) => ({ ...source, path: source.path + target.slice(file.length) }))
   })
 }
@@ -59,7 +60,7 @@ export function contentsOf(call: Call, path: string): readonly Output[] {
   if (isStandardInput(path)) return call.input
   if (isUrl(path)) return [{ type: 'download' }]
   const target = absolutePath(call, path)
-  const isEdited = [...call.reading.edited].some((edited) => isWithin(target, edited))
+  const isEdited = [...call.reading.edited].some((edited) => isWithin(edited, target))
   const written = writtenTo(call, path)
   const copies = isEdited ? asEdited(call, written) : written
   const hasOwnFiles = written.length === 0 || path.includes('*') || isFolderAt(call.reading.repository, target)

@@ -2,12 +2,14 @@
  * Finds the files that a path in a script may name. Scripts are read as if the repository were checked out at `CHECKOUT`, so `$(pwd)` has a
  * value, and no path of a script reaches a file outside the repository.
  */
+
 import { matchesPattern } from '../../../shell/pattern.ts'
 import { type Budget, spend } from '../../../std/budget.ts'
 import { unique } from '../../../std/lists.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { matchesWildcard } from '../../../std/wildcard.ts'
 import { type FileTree, isFolder, sortedNames } from '../../model/file-tree.ts'
-import { baseName, clean, isWithin, join, parentOf, relative, segmentsOf } from '../../model/paths.ts'
+import { baseName, clean, join, parentOf, relative, segmentsOf } from '../../model/paths.ts'
 import { isGitIgnored } from '../files/exclusions.ts'
 import { fileText } from '../files/text.ts'
 import { asGlob, hasUnknown, replaceUnknowns } from './unknowns.ts'
@@ -45,7 +47,7 @@ const MAX_PATH_LENGTH = 1000
 
 /** On Windows, a backslash or a colon could lead out of it. */
 const isInCheckout = (path: string): boolean =>
-  isWithin(CHECKOUT, path) && path.length <= MAX_PATH_LENGTH && !/[\uE000\\:\0]/.test(path)
+  isWithin(path, CHECKOUT) && path.length <= MAX_PATH_LENGTH && !/[\uE000\\:\0]/.test(path)
 
 export const exists = (repository: Repository, path: string): boolean =>
   isInCheckout(path) && repository.files.stat(treePath(repository, path)) !== undefined
@@ -100,7 +102,7 @@ function matchSegment(repository: Repository, folder: string, segment: string): 
 /** The existing paths that an absolute pattern matches. An unknown matches any part of one name. */
 export function expandGlob(repository: Repository, pattern: string): readonly string[] {
   spend(repository.budget)
-  if (!isWithin(CHECKOUT, pattern) || pattern.length > MAX_PATH_LENGTH) return []
+  if (!isWithin(pattern, CHECKOUT) || pattern.length > MAX_PATH_LENGTH) return []
   let paths: readonly string[] = [CHECKOUT]
   for (const segment of segmentsOf(asGlob(pattern)).slice(1))
     paths = paths.flatMap((folder) => matchSegment(repository, folder, segment))
@@ -113,7 +115,7 @@ const hasLiteralName = (path: string): boolean =>
 
 export function foldersAbove(path: string): readonly string[] {
   const folder = parentOf(path)
-  return isWithin(CHECKOUT, folder) ? [folder, ...foldersAbove(folder)] : []
+  return isWithin(folder, CHECKOUT) ? [folder, ...foldersAbove(folder)] : []
 }
 
 /** The discovered sources that match. Here a wildcard also matches slashes. */

@@ -1,9 +1,11 @@
 /** Finds the manifests that a program other than a shell script names and fills in. Only the programs near such a file are read. */
+
 import { spend } from '../../../std/budget.ts'
 import { memoizeByString } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
-import { baseName, isWithin, join, parentOf } from '../../model/paths.ts'
+import { isWithin } from '../../../std/paths.ts'
+import { baseName, join, parentOf } from '../../model/paths.ts'
 import type { Pipeline } from '../../model/pipeline.ts'
 import { resemblesManifest } from '../discovery/classify.ts'
 import { startOf } from '../files/positions.ts'
@@ -40,7 +42,7 @@ const isProgram = (folder: string, name: string): boolean =>
 function foldersNear(repository: Repository, folder: string): readonly string[] {
   const above = Array.from({ length: LEVELS_ABOVE + 1 }, (_, level) => join(folder, `.${'/..'.repeat(level)}`))
   return above
-    .filter((path) => isWithin(CHECKOUT, path))
+    .filter((path) => isWithin(path, CHECKOUT))
     .flatMap((path) => [
       path,
       ...namesIn(repository, path).flatMap((name) => (PROGRAM_FOLDER.test(name) ? join(path, name) : [])),

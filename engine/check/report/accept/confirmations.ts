@@ -1,11 +1,12 @@
 /** The Config's `confirm`, by which the user says that paths are deployed as kubefold reads them, and the questions that it answers. */
 
+import { isWithin } from '../../../std/paths.ts'
 import { pathArgument } from '../../../std/shell-word.ts'
 import { isHelmfile } from '../../load/files/helmfiles.ts'
 import type { Application } from '../../model/application.ts'
 import type { Doubt, Question } from '../../model/doubt.ts'
 import { type FileTree, isFolder } from '../../model/file-tree.ts'
-import { isWithin, relative } from '../../model/paths.ts'
+import { relative } from '../../model/paths.ts'
 import type { AcceptOptions } from './accept-options.ts'
 
 export interface Confirmations {
@@ -41,7 +42,7 @@ export function confirmationsOf(files: FileTree, { config, paths }: AcceptOption
       config.file === undefined
         ? paths.filter((one) => one !== '-' && exists(one) && isFolder(files, one)).map(real)
         : []
-    const folder = folders.find((one) => isWithin(one, real(path))) ?? real(config.directory)
+    const folder = folders.find((one) => isWithin(real(path), one)) ?? real(config.directory)
     return yamlString(relative(folder, real(path)) || '.')
   }
   const confirmLine = (confirmed: readonly string[]): string => `confirm: [${confirmed.map(asInConfig).join(', ')}]`
@@ -53,7 +54,7 @@ export function confirmationsOf(files: FileTree, { config, paths }: AcceptOption
   }
   return {
     lists: (path) => entries.length > 0 && exists(path) && entries.includes(real(path)),
-    covers: (path) => entries.length > 0 && exists(path) && entries.some((entry) => isWithin(entry, real(path))),
+    covers: (path) => entries.length > 0 && exists(path) && entries.some((entry) => isWithin(real(path), entry)),
     pathOf: ({ path, deployedBy }) => (deployedBy && !exists(path) ? deployedBy.place.file : path),
     lineFor: (confirmed) => (confirmed.every(exists) ? confirmLine(confirmed) : undefined),
     questionFor({ about }, application, path) {

@@ -2,11 +2,12 @@
  * Records which paths and rules a run of `kubefold check` has examined. An entry that suppresses a finding, in `ignore`
  * of the Config or in a baseline file, is reported as unused only if its finding could have appeared in this run.
  */
+import { isWithin } from '../../../std/paths.ts'
 import { matchesWildcard } from '../../../std/wildcard.ts'
 import { workTreeOf } from '../../load/files/read-gate.ts'
 import type { FileTree } from '../../model/file-tree.ts'
 import { levelOf } from '../../model/finding-level.ts'
-import { baseName, isWithin, join, relative } from '../../model/paths.ts'
+import { baseName, join, relative } from '../../model/paths.ts'
 import { REMOTE_ROOT } from '../../model/remote-source.ts'
 import type { Report } from '../../model/report.ts'
 import { isScenarioRule, scenarioRuleName } from '../../model/scenario-rule.ts'
@@ -62,10 +63,10 @@ export function runScopeOf(files: FileTree, report: Report, options: AcceptOptio
   return {
     paths: paths.map((path) => relative(root, path) || '.').sort(),
     pathOf: (file) =>
-      isWithin(REMOTE_ROOT, file) ? `<remote>/${baseName(file)}` : relative(root, files.realPath(file)) || '.',
+      isWithin(file, REMOTE_ROOT) ? `<remote>/${baseName(file)}` : relative(root, files.realPath(file)) || '.',
     // `isNarrowed` means that flags select a part of the input or change it.
     covers: (wanted) =>
-      !options.isNarrowed && wanted.every((one) => paths.some((path) => isWithin(path, join(root, one)))),
+      !options.isNarrowed && wanted.every((one) => paths.some((path) => isWithin(join(root, one), path))),
     hasExamined: (rule, object) =>
       hasRun(rule, report, options) && (!isIncomplete || (object !== undefined && wasChecked(object))),
   }

@@ -1,10 +1,11 @@
 /** Turns the tried fixes of risks into edits of the user's files. */
+
 import { isSameList } from '../../../std/lists.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { mergeFileChanges } from '../../fixes/patch/merge.ts'
 import { patchFor } from '../../fixes/patch/patch-for.ts'
 import type { Application } from '../../model/application.ts'
 import type { FileTree } from '../../model/file-tree.ts'
-import { isWithin } from '../../model/paths.ts'
 import { changedManifestOf, type FileChange, type ObjectChange, type Patch } from '../../model/remedy.ts'
 import type { Risk } from '../../model/risk-report.ts'
 import type { Secrets } from '../../model/secrets.ts'
@@ -41,7 +42,7 @@ function patchesFor(context: PatchContext, changes: readonly ObjectChange[]): re
     const own = changes.filter((change) => manifests.includes(changedManifestOf(change)))
     if (own.length === 0) return []
     const isOverlay =
-      type === 'kustomize' && context.checkedPaths.some((root) => isWithin(files.realPath(root), files.realPath(path)))
+      type === 'kustomize' && context.checkedPaths.some((root) => isWithin(files.realPath(path), files.realPath(root)))
     return patchFor(files, { ...application, checkedPaths: isOverlay ? [path] : context.checkedPaths, secrets }, own)
   })
 }

@@ -5,6 +5,7 @@ import type { Container, Volume } from '../../../api/types.generated.ts'
 import { base64OfText } from '../../../std/base64.ts'
 import { isMap, jsonAtPath } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
+import { isWithin } from '../../../std/paths.ts'
 import type { ConfigUseType } from '../../findings/changes/stale-config.ts'
 import { type FieldPath, kindOf } from '../../model/identity.ts'
 import type { DecodedManifest, Workload } from '../../model/workload.ts'
@@ -97,7 +98,7 @@ export function containerUses(
       spec.volumes?.find((volume) => volume.name === name),
       changed,
     )
-    const visible = files.filter(([, path]) => !subPath || `${path}/`.startsWith(`${subPath}/`))
+    const visible = files.filter(([, path]) => !subPath || isWithin(path, subPath))
     return { type: subPath || subPathExpr ? 'subPath' : 'file', container, keys: visible.map(([key]) => key) }
   })
   return [{ type: 'env', container, keys: named }, { type: 'envFrom', container, keys: imported }, ...mounted]

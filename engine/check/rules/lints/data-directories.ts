@@ -1,7 +1,7 @@
 /** Lints about a volume that is mounted where a well-known database cannot initialize it, or where a server does not keep its data. */
 
 import type { Container, Pod } from '../../../api/types.generated.ts'
-import { normalizePath } from '../../../images/file-tree.ts'
+import { isWithinNormalized, normalizePath } from '../../../images/file-tree.ts'
 import type { DataDirectory } from '../../../images/products/profile.ts'
 import { knownImageOf } from '../../../images/products/recognize.ts'
 import { traitsOf } from '../../../images/products/traits.ts'
@@ -72,9 +72,6 @@ function dataDirectoryAtDiskRoot(container: Container, context: LintContext): Li
   }
 }
 
-const isWithin = (path: string, directory: string): boolean =>
-  `${normalizePath(path)}/`.startsWith(`${normalizePath(directory)}/`)
-
 /** `datadir = /data` in a file of options for MySQL. */
 const DATADIR_SETTING = /^[ \t]*datadir/m
 
@@ -141,10 +138,11 @@ function mountAboveImageVolume(
   { imageVolume, directory }: DataLocation,
 ): LintProblem | undefined {
   const { volumeMounts = [] } = container
-  if (!isWithin(directory, imageVolume) || volumesBelowMounts([imageVolume], container).length === 0) return undefined
+  if (!isWithinNormalized(directory, imageVolume) || volumesBelowMounts([imageVolume], container).length === 0)
+    return undefined
   // A second mount inside the VOLUME may hold the data.
-  if (volumeMounts.some(({ mountPath }) => isWithin(mountPath, imageVolume))) return undefined
-  const mount = volumeMounts.findLast(({ mountPath }) => isWithin(imageVolume, mountPath))!
+  if (volumeMounts.some(({ mountPath }) => isWithinNormalized(mountPath, imageVolume))) return undefined
+  const mount = volumeMounts.findLast(({ mountPath }) => isWithinNormalized(imageVolume, mountPath))!
   // The data of an emptyDir is not meant to last either.
   if (volumeOfMount(pod, mount)?.emptyDir) return undefined
   return {
@@ -173,7 +171,11 @@ function mountBesideStatedDirectory(container: Container, context: LintContext):
   const dataDirectory = statedDirectoryOf(container, context)
   if (!dataDirectory) return undefined
   const { volumeMounts = [] } = container
-  if (volumeMounts.some(({ mountPath }) => isWithin(dataDirectory, mountPath) || isWithin(mountPath, dataDirectory)))
+  if (
+    volumeMounts.some(
+      ({ mountPath }) => isWithinNormalized(dataDirectory, mountPath) || isWithinNormalized(mountPath, dataDirectory),
+    )
+  )
     return undefined
   const mount = volumeMounts.find((one) => !one.readOnly && claimBehind(one, context.pod!, context))
   if (!mount) return undefined

@@ -5,6 +5,7 @@ import type { Container, Pod, Volume, VolumeMount } from '../../../api/types.gen
 import type { DataDirectory } from '../../../images/products/profile.ts'
 import { knownImageOf } from '../../../images/products/recognize.ts'
 import { traitsOf } from '../../../images/products/traits.ts'
+import { isWithin } from '../../../std/paths.ts'
 import type { LintContext, LintProblem, Lints } from './input/lint.ts'
 import { claimBehind, isNewDisk, volumeOfMount } from './mounted-claims.ts'
 
@@ -82,7 +83,7 @@ function modesOf({ secret, configMap, downwardAPI, projected }: Volume, { subPat
   const sources: readonly { readonly items?: readonly VolumeItem[] }[] = single
     ? [single]
     : (projected?.sources ?? []).flatMap((source) => source.secret ?? source.configMap ?? source.downwardAPI ?? [])
-  const isShown = ({ path }: VolumeItem): boolean => !subPath || `${path}/`.startsWith(`${subPath}/`)
+  const isShown = ({ path }: VolumeItem): boolean => !subPath || isWithin(path, subPath)
   return sources.flatMap(({ items }) => items?.filter(isShown).map(({ mode }) => mode ?? defaultMode) ?? defaultMode)
 }
 

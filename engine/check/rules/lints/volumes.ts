@@ -3,11 +3,11 @@
 import { allContainers } from '../../../api/pod-template.ts'
 import type { Container, Pod, StatefulSet, Volume } from '../../../api/types.generated.ts'
 import { objectSourceOf } from '../../../node/kubelet/volumes/projection.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { configLookupIn } from '../../deploy/container/config-objects.ts'
 import { pathInVolume, projectedFilesOf } from '../../deploy/container/mounts.ts'
 import { mayBeMeant } from '../../findings/doubts.ts'
 import { joinNames, quote } from '../../findings/wording.ts'
-import { isWithin } from '../../model/paths.ts'
 import { didYouMean } from '../../schema/did-you-mean.ts'
 import { clusterInventoriesOf } from './input/cluster-index.ts'
 import type { LintContext, LintResult, Lints } from './input/lint.ts'
@@ -29,7 +29,7 @@ const unknownSubPaths = (
   volumeMounts.flatMap(({ name, subPath }) => {
     const volume = subPath && pod?.spec.volumes?.find((candidate) => candidate.name === name)
     const files = volume && filesOfVolume(lintInput, pod?.metadata.namespace ?? 'default', volume)
-    if (!subPath || !files || files.some((file) => isWithin(pathInVolume(subPath), pathInVolume(file)))) return []
+    if (!subPath || !files || files.some((file) => isWithin(pathInVolume(file), pathInVolume(subPath)))) return []
     const available = joinNames(files.map(quote))
     const message = `container "${container}" mounts subPath "${subPath}" of volume "${name}", which has only ${available}`
     return [{ message, value: subPath, fix: didYouMean(subPath, files) }]

@@ -2,10 +2,12 @@
  * Reads the files that the shell commands in the steps of a Check use, so that they can be copied into the simulated
  * terminal.
  */
+
 import { HOME_FILES } from '../../../cluster/presets/presets.ts'
 import { catchTemplateOrLimitError, isTemplateError } from '../../../lang/go-template/errors.ts'
 import { textOfUtf8 } from '../../../std/base64.ts'
 import { isGzip } from '../../../std/gzip.ts'
+import { isWithin } from '../../../std/paths.ts'
 import type { CheckInputCause } from '../../findings/checks/invalid-check-input.ts'
 import { localDependencies, readChart } from '../../load/charts/chart-files.ts'
 import { MANIFEST_NAME } from '../../load/discovery/walk.ts'
@@ -13,7 +15,7 @@ import { referenceFinder } from '../../load/files/kustomize-references.ts'
 import { isChart } from '../../load/files/source-folders.ts'
 import { decodeText } from '../../load/files/text.ts'
 import { type FileTree, isFile, isFolder, sortedNames } from '../../model/file-tree.ts'
-import { baseName, isWithin, join, parentOf, relative } from '../../model/paths.ts'
+import { baseName, join, parentOf, relative } from '../../model/paths.ts'
 import { closestName } from '../../schema/did-you-mean.ts'
 import type { CheckFile } from '../file/check-file.ts'
 import type { InputSource, StepFileProblem, StepFiles } from './inputs.ts'
@@ -92,7 +94,7 @@ function whyUnreadable(copy: CopyState, path: string): CheckInputCause | undefin
   const source = pathInTree(copy, path)
   const refusal = tree.refusal?.(source)
   if (refusal) return { type: 'step-file-refused', source, refusal }
-  if (tree.stat(source) || Object.keys(HOME_FILES).some((sample) => isWithin(path, sample))) return undefined
+  if (tree.stat(source) || Object.keys(HOME_FILES).some((sample) => isWithin(sample, path))) return undefined
   const siblings = isFolder(tree, parentOf(source)) ? sortedNames(tree, parentOf(source)) : []
   return { type: 'step-file-missing', path, source, suggestion: closestName(baseName(source), siblings) }
 }

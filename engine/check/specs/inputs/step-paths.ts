@@ -1,7 +1,9 @@
 /** Finds the files and folders that the shell scripts in the steps of a Check name, without running the scripts. */
+
 import { parseScript } from '../../../shell/parse.ts'
 import type { Node, Redirect, Word } from '../../../shell/syntax.ts'
-import { clean, isWithin, join } from '../../model/paths.ts'
+import { isWithin } from '../../../std/paths.ts'
+import { clean, join } from '../../model/paths.ts'
 import type { CheckFile, CommandStep } from '../file/check-file.ts'
 
 /** The arguments of `helm install` or `helm upgrade` that decide what is rendered. */
@@ -163,7 +165,7 @@ function pathsOfNode(node: Node, mustSucceed: boolean, shell: ShellState): reado
     .flatMap((argument) =>
       folders.map((folder) => {
         const path = join(folder, argument.path)
-        const isWritten = [...shell.written].some((output) => path === '.' || isWithin(path, output))
+        const isWritten = [...shell.written].some((output) => path === '.' || isWithin(output, path))
         return {
           ...argument,
           path,

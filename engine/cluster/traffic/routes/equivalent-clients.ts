@@ -1,6 +1,6 @@
 /** Lets the Pods of a node that the network cannot tell apart share their traces. */
 import type { NetworkPolicy } from '../../../api/types.generated.ts'
-import { isWithin } from '../../../node/network/cni/calico.ts'
+import { cidrContains } from '../../../node/network/cni/calico.ts'
 import { filtersBridgedPackets } from '../../../node/network/kernel-settings.ts'
 import type { PodLink } from '../../../node/network/machine-network.ts'
 import { getSorted, sortedValues } from '../../../std/sorted.ts'
@@ -30,7 +30,7 @@ const representativesOn = derived((scope, node: string): Readonly<Record<string,
   const ranges = sourceRangesIn(policies)
   const seenByPolicies = ({ address }: PodLink): string => {
     const identity = podsWithAddress(scope, address).find((pod) => pod.node === node)?.identity
-    return JSON.stringify([identity?.namespace, identity?.labels, ranges.map((cidr) => isWithin(cidr, address))])
+    return JSON.stringify([identity?.namespace, identity?.labels, ranges.map((cidr) => cidrContains(cidr, address))])
   }
   const oldest = new Map<string, string>()
   const representatives: Record<string, string> = {}

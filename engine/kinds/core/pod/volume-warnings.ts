@@ -3,6 +3,7 @@
  *
  * Upstream: pkg/api/pod/warnings.go
  */
+
 import type {
   ConfigMapVolumeSource,
   DownwardAPIVolumeSource,
@@ -11,6 +12,7 @@ import type {
   VolumeProjection,
 } from '../../../api/types.generated.ts'
 import { goQuote } from '../../../std/go-text.ts'
+import { isWithin } from '../../../std/paths.ts'
 
 type Warnings = readonly string[]
 
@@ -54,7 +56,7 @@ function filesOf(source: VolumeProjection): readonly VolumeFile[] {
   ]
 }
 
-const overlaps = (a: string, b: string): boolean => a === b || a.startsWith(`${b}/`) || b.startsWith(`${a}/`)
+const overlaps = (a: string, b: string): boolean => isWithin(a, b) || isWithin(b, a)
 
 /** Warns about each file that overlaps with a file of an earlier source. */
 function findOverlaps(volume: string, sources: readonly (readonly VolumeFile[])[], kind = ''): Warnings {

@@ -21,6 +21,7 @@ import type { ImageContent } from '../../../images/registry/image-content.ts'
 import { imageFiles } from '../../../images/registry/image-files.ts'
 import { lazy } from '../../../std/cache.ts'
 import { getOwn } from '../../../std/own.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { getSorted, hasSorted, setSorted } from '../../../std/sorted.ts'
 import type { Millis } from '../../../std/time.ts'
 import { HOST } from '../../machine-state.ts'
@@ -172,8 +173,7 @@ function imageVolumeMounts(
   { id, volumesBelowMounts = [] }: ContainerRecord,
   content?: ImageContent,
 ): Mount[] {
-  const isMounted = (at: string) =>
-    volumeMounts.some(({ mountPath }) => `${at}/`.startsWith(`${normalizePath(mountPath)}/`))
+  const isMounted = (at: string) => volumeMounts.some(({ mountPath }) => isWithin(at, normalizePath(mountPath)))
   const inReadOnlyRoot = securityContext?.readOnlyRootFilesystem
     ? (content?.volumes ?? []).filter((at) => !isMounted(at))
     : []

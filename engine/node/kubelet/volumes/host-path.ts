@@ -6,8 +6,10 @@
  * Left out: block devices, and symbolic links other than those of the base system. A socket or a character device is
  * mounted as an empty file.
  */
+
 import type { Volume } from '../../../api/types.generated.ts'
 import { ancestors, directory, type FileNode, type Files, normalizePath, textFile } from '../../../images/file-tree.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { getSorted, setSorted } from '../../../std/sorted.ts'
 import { socketFiles } from '../../host/cri-sockets.ts'
 import { fileOn, filesBelow, KUBELET_CONFIG, replaceSubtree } from '../../host/files.ts'
@@ -83,8 +85,6 @@ export const STATIC_POD_PATH = '/etc/kubernetes/manifests'
 
 /** The host paths whose changes trigger `files/changed`. */
 const WATCHED_PATHS = ['/etc', KUBELET_CONFIG]
-
-const isWithin = (path: string, top: string): boolean => `${path}/`.startsWith(`${top}/`)
 
 /** Writes a changed subtree back to the host, and signals configuration changes. */
 export function persistHostFiles(ctx: NodeContext, path: string, part: Files): void {

@@ -4,8 +4,10 @@
  *
  * Upstream: pkg/volume/util/subpath
  */
+
 import type { VolumeMount } from '../../../api/types.generated.ts'
 import { type Files, fileTree, type Mount, noFiles, normalizePath } from '../../../images/file-tree.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { setSorted, visitSorted } from '../../../std/sorted.ts'
 import { expand } from '../envvars/environment.ts'
 
@@ -15,7 +17,7 @@ export function subtreeAt(files: Files, path: string): Files {
   visitSorted(
     files,
     (node, key) => {
-      if (key === path || key.startsWith(`${path}/`)) subtree = setSorted(subtree, key.slice(path.length), node)
+      if (isWithin(key, path)) subtree = setSorted(subtree, key.slice(path.length), node)
       return true
     },
     path,

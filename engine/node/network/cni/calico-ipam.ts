@@ -11,7 +11,7 @@ import { draw } from '../../../std/draw.ts'
 import { formatIpv4, nth, parseCidr } from '../../../std/ipv4.ts'
 import type { NodeContext } from '../../node-context.ts'
 import { podAt } from '../machine-network.ts'
-import { addressOf, isWithin } from './calico.ts'
+import { addressOf, cidrContains } from './calico.ts'
 import type { CalicoNetwork, CalicoPool } from './cni-state.ts'
 
 export const CALICO_API = 'crd.projectcalico.org/v1'
@@ -60,7 +60,7 @@ export function requestAsCalico(ctx: NodeContext, request: ApiRequest): void {
 }
 
 export const blocksIn = ({ machine }: NodeContext, { cidr }: IpPoolSpec): readonly string[] =>
-  machine.network.calico!.blocks.filter((block) => isWithin(cidr, addressOf(block)))
+  machine.network.calico!.blocks.filter((block) => cidrContains(cidr, addressOf(block)))
 
 /** Writes the BlockAffinity object that assigns an address block to this node. */
 export function recordAffinity(ctx: NodeContext, cidr: string): void {
@@ -81,7 +81,7 @@ export function claimBlock(ctx: NodeContext, pool: IpPoolSpec): string | undefin
   const first = Math.floor(draw(0, 'calico block', ctx.machine.name) * count)
   for (let step = 0; step < count; step++) {
     const block = `${formatIpv4(base + ((first + step) % count) * 2 ** (32 - size))}/${size}`
-    if (taken.some((other) => isWithin(other, addressOf(block)) || isWithin(block, addressOf(other)))) continue
+    if (taken.some((other) => cidrContains(other, addressOf(block)) || cidrContains(block, addressOf(other)))) continue
     updateCalico(ctx, { blocks: [...blocks, block] })
     recordAffinity(ctx, block)
     return block

@@ -21,16 +21,17 @@ export const CALICO_MAC = 'ee:ee:ee:ee:ee:ee'
 
 export const addressOf = (cidr: string): string => cidr.split('/')[0]!
 
-export const isWithin = (cidr: string, address: string): boolean => contains(parseCidr(cidr), parseIpv4(address) ?? 0)
+export const cidrContains = (cidr: string, address: string): boolean =>
+  contains(parseCidr(cidr), parseIpv4(address) ?? 0)
 
 /** A node's tunnel device has the first address of its first block. */
 export const tunnelAddressOf = ({ blocks }: CalicoNetwork): string => addressOf(blocks[0] ?? '')
 
 export const poolOf = ({ calico }: MachineNetwork, block: string): CalicoPool | undefined =>
-  calico?.pools?.find(({ cidr }) => isWithin(cidr, addressOf(block)))
+  calico?.pools?.find(({ cidr }) => cidrContains(cidr, addressOf(block)))
 
 export const calicoRouteFor = ({ calico }: MachineNetwork, address: string): CalicoRoute | undefined =>
-  calico?.routes?.find(({ block }) => isWithin(block, address))
+  calico?.routes?.find(({ block }) => cidrContains(block, address))
 
 const OUTGOING = 'cali-nat-outgoing'
 

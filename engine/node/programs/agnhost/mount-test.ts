@@ -8,6 +8,7 @@
 import { type Errno, type FileNode, isFileError, type Mount } from '../../../images/file-tree.ts'
 import type { Program, ProgramHost, ProgramOutput } from '../../../images/program.ts'
 import { getOwn } from '../../../std/own.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { seconds } from '../../../std/time.ts'
 import { flagNumber, flagText } from './flags.ts'
 
@@ -43,7 +44,7 @@ function formatMode({ kind, mode }: FileNode): string {
 const FILE_SYSTEM_MAGIC: Readonly<Record<string, string>> = { ext4: '61267', overlay: '2035054128' }
 
 function fileSystemOf({ files }: ProgramHost, path: string): string {
-  const containsPath = ({ at }: Mount) => path === at || path.startsWith(`${at}/`)
+  const containsPath = ({ at }: Mount) => isWithin(path, at)
   const mount = files()
     .mounts.filter(containsPath)
     .reduce((best, one) => (one.at.length >= best.at.length ? one : best))

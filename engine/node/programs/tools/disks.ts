@@ -9,6 +9,7 @@
 import { type FileTree, isFileError, type Mount } from '../../../images/file-tree.ts'
 import { absolutePath, type CommandHost, type CommandResult } from '../../../shell/command.ts'
 import { parseArguments } from '../../../shell/commands/arguments.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { sortedValues } from '../../../std/sorted.ts'
 import { recordsIn } from '../../kubelet/compact-pod.ts'
 import { writableLayerBytes } from '../../kubelet/eviction/local-storage.ts'
@@ -101,9 +102,7 @@ function formatBusyboxDf(disks: readonly Disk[], isHuman: boolean, unit: number)
 
 /** Returns the mount that contains a path. */
 const diskAt = (disks: readonly Disk[], path: string): Disk =>
-  disks
-    .filter(({ at }) => at === '/' || path === at || path.startsWith(`${at}/`))
-    .toSorted((a, b) => b.at.length - a.at.length)[0]!
+  disks.filter(({ at }) => isWithin(path, at)).toSorted((a, b) => b.at.length - a.at.length)[0]!
 
 export function df(host: NodeHost, { argv, directory }: CommandHost): CommandResult {
   const parsed = parseArguments(argv, { flags: 'PkmhTai', values: 'Bt' })

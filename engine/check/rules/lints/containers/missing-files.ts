@@ -1,12 +1,13 @@
 /** The lint for a path in a command or a variable at which the container's mounts put no file. */
 
 import { absolutePath } from '../../../../shell/command.ts'
+import { isWithin } from '../../../../std/paths.ts'
 import type { ReceivedCommand } from '../../../deploy/container/commands.ts'
 import { mountAt, type ReceivedMount } from '../../../deploy/container/mounts.ts'
 import type { ReceivedContainer } from '../../../deploy/container/received-container.ts'
 import { unseen } from '../../../findings/doubts.ts'
 import { joinNames, quote } from '../../../findings/wording.ts'
-import { baseName, isWithin } from '../../../model/paths.ts'
+import { baseName } from '../../../model/paths.ts'
 import { closestName } from '../../../schema/did-you-mean.ts'
 import type { Lints } from '../input/lint.ts'
 import {
@@ -126,7 +127,7 @@ function misplacedFileProblem(named: NamedPath, received: ReceivedContainer): Om
   const mount = FILE_EXTENSION.test(name) ? received.mounts.find(({ files }) => files.some(isSameName)) : undefined
   if (!mount || mount.path.startsWith('/var/run/secrets/')) return undefined
   // An entrypoint may write a file there, with the mounted one as its template.
-  if (isWithin('/tmp', named.path)) return undefined
+  if (isWithin(named.path, '/tmp')) return undefined
   const isMentioned = allTextsOf(received).some((text) => text.replaceAll(named.path, '').includes(mount.path))
   if (isMentioned) return undefined
   const { path } = mount.files.find(isSameName)!
@@ -140,7 +141,7 @@ function misplacedFileProblem(named: NamedPath, received: ReceivedContainer): Om
 function problemOfPath(named: NamedPath, received: ReceivedContainer): Omit<ContainerProblem, 'at'> | undefined {
   const { mounts } = received
   const { path } = named
-  const exists = mounts.some((mount) => [mount, ...mount.files].some((one) => isWithin(path, one.path)))
+  const exists = mounts.some((mount) => [mount, ...mount.files].some((one) => isWithin(one.path, path)))
   if (exists || path.includes('/..') || NOT_AN_INPUT.test(wordsOfName(named.name))) return undefined
   const mount = mountAt(mounts, path)
   if (!mount) return misplacedFileProblem(named, received)

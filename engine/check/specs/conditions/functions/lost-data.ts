@@ -1,4 +1,5 @@
 /** Decides `lostData`: whether the storage that held a directory of a workload at the start of a run is gone. No files are compared. */
+
 import { type KubeObject, keyFor, keyOf } from '../../../../api/object.ts'
 import type {
   Container,
@@ -9,7 +10,7 @@ import type {
 } from '../../../../api/types.generated.ts'
 import type { World } from '../../../../cluster/world.ts'
 import { getObject } from '../../../../etcd/store.ts'
-import { normalizePath } from '../../../../images/file-tree.ts'
+import { isWithinNormalized } from '../../../../images/file-tree.ts'
 import { volumesBelowMounts } from '../../../../images/registry/image-volumes.ts'
 import { memoize } from '../../../../std/cache.ts'
 import { podsByWorkload } from '../../../deploy/monitor/workload.ts'
@@ -23,17 +24,16 @@ export type Storage =
   | { readonly medium: 'hostPath'; readonly mount: VolumeMount; readonly claim?: PersistentVolumeClaim }
   | { readonly medium: 'claim'; readonly mount: VolumeMount; readonly claim: PersistentVolumeClaim }
 
-const isWithin = (path: string, directory: string): boolean =>
-  `${normalizePath(path)}/`.startsWith(`${normalizePath(directory)}/`)
-
 /** The innermost mount that contains the directory, unless the anonymous volume of a VOLUME in the image hides it there. */
 function mountHolding(container: Container, directory: string): VolumeMount | undefined {
   const [mount] = (container.volumeMounts ?? [])
-    .filter(({ mountPath }) => isWithin(directory, mountPath))
+    .filter(({ mountPath }) => isWithinNormalized(directory, mountPath))
     .sort((one, other) => other.mountPath.length - one.mountPath.length)
   if (!mount) return undefined
   const anonymous = volumesBelowMounts(serverImageOf(container)?.volumes ?? [], container)
-  return anonymous.some((path) => isWithin(directory, path) && isWithin(path, mount.mountPath)) ? undefined : mount
+  return anonymous.some((path) => isWithinNormalized(directory, path) && isWithinNormalized(path, mount.mountPath))
+    ? undefined
+    : mount
 }
 
 /** Undefined if the Pod has no such container. */
