@@ -3,15 +3,15 @@
  * cluster (`World`). In a property, `of` is the resource to watch, `check` returns the violations, and `exercised` says whether the case
  * occurred, for the coverage report.
  */
+
 import { keyFor } from '../api/object.ts'
+import { AUTOSCALERS } from '../api/scale-target.ts'
 import type { HorizontalPodAutoscaler } from '../api/types.generated.ts'
 import { storeOf, type World } from '../cluster/world.ts'
 import { getObject, type LoggedChange } from '../etcd/store.ts'
 import { eachStep, eventually, type Property } from '../search/property.ts'
 import { minutes } from '../std/time.ts'
 import { forEach } from './violations.ts'
-
-const AUTOSCALERS = 'horizontalpodautoscalers.autoscaling'
 
 const lastScaleOf = (scaler: unknown) => (scaler as HorizontalPodAutoscaler | undefined)?.status?.lastScaleTime
 

@@ -1,6 +1,8 @@
 /** The workloads among a set of objects, each with its Pod template and its number of replicas. */
+
 import type { KubeObject } from '../../api/object.ts'
 import { podTemplatePathOf } from '../../api/pod-template.ts'
+import { scaleTargetTitle } from '../../api/scale-target.ts'
 import type { Labels } from '../../api/selector.ts'
 import type { HorizontalPodAutoscaler, PodSpec, PodTemplateSpec } from '../../api/types.generated.ts'
 import { groupBy } from '../../std/group-by.ts'
@@ -55,8 +57,7 @@ export function workloadsAmong<Entry extends DecodedManifest>(
 ): readonly (Entry & Workload)[] {
   const autoscalersByTarget = groupBy(
     (entries as readonly DecodedManifest[]).filter(isAutoscaler),
-    ({ namespace, object }) =>
-      lookupKey(object.spec?.scaleTargetRef?.kind, namespace, object.spec?.scaleTargetRef?.name),
+    ({ namespace, object }) => scaleTargetTitle(object, namespace),
   )
   return entries.flatMap((entry) => {
     const { kind, namespace, name, object } = entry

@@ -2,6 +2,7 @@
  * Splits a large application into parts that do not affect each other. An experiment then simulates only its own part, so the time grows
  * with the number of workloads and not with its square.
  */
+import { scaleTargetTitle } from '../../api/scale-target.ts'
 import type { HorizontalPodAutoscaler, PodDisruptionBudget, Service } from '../../api/types.generated.ts'
 import type { ApplicationModel } from '../model/application-model.ts'
 import type { Config } from '../model/config.ts'
@@ -38,10 +39,9 @@ function attachedObjects(index: ManifestIndex): ReadonlyMap<Manifest, readonly s
       ({ manifest, namespace, object }) =>
         [manifest, titlesOf(index.selected(namespace, object.spec?.selector))] as const,
     )
-  const autoscalers = index.all<HorizontalPodAutoscaler>('HorizontalPodAutoscaler').map((entry) => {
-    const target = entry.object.spec?.scaleTargetRef
-    return [entry.manifest, [lookupKey(target?.kind, entry.namespace, target?.name)]] as const
-  })
+  const autoscalers = index
+    .all<HorizontalPodAutoscaler>('HorizontalPodAutoscaler')
+    .map(({ manifest, object, namespace }) => [manifest, [scaleTargetTitle(object, namespace)]] as const)
   return new Map<Manifest, readonly string[]>([...services, ...budgets, ...autoscalers])
 }
 

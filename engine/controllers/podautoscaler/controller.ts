@@ -6,12 +6,12 @@
  */
 
 import type { Key } from '../../api/object.ts'
+import { AUTOSCALERS } from '../../api/scale-target.ts'
 import type { HorizontalPodAutoscaler } from '../../api/types.generated.ts'
 import type { Change, Command, Controller } from '../../client/controller.ts'
 import { lazyPart } from '../../std/part.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import type { ScalingHistory } from './behavior.ts'
-import { AUTOSCALERS } from './sync.ts'
 
 const reconciler = lazyPart<typeof import('./reconcile.ts')>('programs')
 

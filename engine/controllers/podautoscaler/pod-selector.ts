@@ -3,11 +3,13 @@
  *
  * Upstream: pkg/controller/podautoscaler/horizontal.go (validateAndParseSelector)
  */
+
 import { type Key, keyOf } from '../../api/object.ts'
+import { AUTOSCALERS } from '../../api/scale-target.ts'
 import { matchesLabels, type Selector } from '../../api/selector.ts'
 import type { HorizontalPodAutoscaler, Pod } from '../../api/types.generated.ts'
 import { type ErrorMessage, isErrorMessage } from './metrics-client.ts'
-import { AUTOSCALERS, type HpaSync, withCondition, withWarning } from './sync.ts'
+import { type HpaSync, withCondition, withWarning } from './sync.ts'
 import { listPodsBySelector, type ScaleTarget, selectorIn, targetOf } from './target.ts'
 
 type Hpa = HorizontalPodAutoscaler

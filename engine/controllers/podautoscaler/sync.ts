@@ -4,6 +4,7 @@
  * Upstream: pkg/controller/podautoscaler/horizontal.go (setCondition, setStatus, updateStatusIfNeeded)
  */
 
+import { AUTOSCALERS } from '../../api/scale-target.ts'
 import type {
   HorizontalPodAutoscaler,
   HorizontalPodAutoscalerCondition,
@@ -15,8 +16,6 @@ import { jsonEquals } from '../../std/json-value.ts'
 import { timestamp } from '../../std/time.ts'
 import { record, updateStatus } from '../requests.ts'
 import type { ScalingHistory } from './behavior.ts'
-
-export const AUTOSCALERS = 'horizontalpodautoscalers.autoscaling'
 
 export interface HpaSync {
   readonly view: View

@@ -2,11 +2,10 @@
 
 import type { Key, KubeObject } from '../../api/object.ts'
 import type { PodSpecWithPath } from '../../api/pod-template.ts'
+import { AUTOSCALERS, findAutoscaler } from '../../api/scale-target.ts'
 import type { HorizontalPodAutoscaler, PodTemplateSpec } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
-
-export const AUTOSCALERS = 'horizontalpodautoscalers.autoscaling'
 
 /** A workload as it was stored at some time. It may have been changed or deleted since. */
 export interface KnownWorkload extends PodSpecWithPath {
@@ -55,12 +54,5 @@ export function desiredReplicas(world: World, workload: KnownWorkload): number {
   return workload.kind === 'DaemonSet' ? (status?.desiredNumberScheduled ?? 0) : (spec.replicas ?? 1)
 }
 
-export function autoscalerOf(
-  world: World,
-  { kind, name, namespace }: KnownWorkload,
-): HorizontalPodAutoscaler | undefined {
-  const all = listObjects(storeOf(world), AUTOSCALERS, namespace)
-  return (all as readonly HorizontalPodAutoscaler[]).find(
-    ({ spec }) => spec.scaleTargetRef.kind === kind && spec.scaleTargetRef.name === name,
-  )
-}
+export const autoscalerOf = (world: World, workload: KnownWorkload): HorizontalPodAutoscaler | undefined =>
+  findAutoscaler(listObjects(storeOf(world), AUTOSCALERS, workload.namespace), workload)

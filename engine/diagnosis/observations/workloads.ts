@@ -1,6 +1,7 @@
 /** Why a healthy workload has other Pods, or another number of them, than its user may expect. */
 
 import type { KubeObject } from '../../api/object.ts'
+import { AUTOSCALERS, findAutoscaler } from '../../api/scale-target.ts'
 import type { CronJob, DaemonSet, HorizontalPodAutoscaler, Node, StatefulSet } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { nodeShouldRunDaemonPod } from '../../controllers/daemon/daemon-pod.ts'
@@ -12,8 +13,6 @@ import { describeShows, getShows } from '../model/evidence.ts'
 import { type ObjectReference, referenceTo } from '../model/subject.ts'
 
 export type Observer = (world: World, stored: KubeObject, object: ObjectReference) => Link | undefined
-
-const AUTOSCALERS = 'horizontalpodautoscalers.autoscaling'
 
 /** A StatefulSet or a DaemonSet whose update strategy keeps Pods of an old template. */
 export const heldUpdate: Observer = (_, stored, object) => {
@@ -48,9 +47,7 @@ export const skippedNode: Observer = (world, stored, object) => {
 }
 
 export const autoscaledReplicas: Observer = (world, _, object) => {
-  const autoscaler = (
-    listObjects(storeOf(world), AUTOSCALERS, object.namespace) as readonly HorizontalPodAutoscaler[]
-  ).find(({ spec }) => spec.scaleTargetRef.kind === object.kind && spec.scaleTargetRef.name === object.name)
+  const autoscaler = findAutoscaler(listObjects(storeOf(world), AUTOSCALERS, object.namespace), object)
   if (!autoscaler) return undefined
   const { minReplicas: min = 1, maxReplicas: max } = autoscaler.spec
   const reference = referenceTo(AUTOSCALERS, autoscaler)

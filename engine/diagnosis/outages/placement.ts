@@ -1,6 +1,7 @@
 /** Explains why a drain, or the loss of a Pod, a node or a zone, left a workload without replicas. */
 
 import type { FieldPath } from '../../api/pod-template.ts'
+import { AUTOSCALERS } from '../../api/scale-target.ts'
 import type { Node, Pod, PodAffinityTerm, PodSpec } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import {
@@ -11,13 +12,7 @@ import {
   mountedClaimsOf,
   zoneOf,
 } from '../lookup/cluster-state.ts'
-import {
-  AUTOSCALERS,
-  autoscalerOf,
-  desiredReplicas,
-  type KnownWorkload,
-  storedWorkloadOf,
-} from '../lookup/stored-workload.ts'
+import { autoscalerOf, desiredReplicas, type KnownWorkload, storedWorkloadOf } from '../lookup/stored-workload.ts'
 import { referenceTo } from '../model/subject.ts'
 import { type Confinement, type SingleReplica, TOPOLOGY_KEY_OF_DOMAIN } from './causes.ts'
 import { atPodSpec, atWorkload, type Domain, type Moment, type OutageCause, type WorkloadOutage } from './outage.ts'

@@ -1,7 +1,7 @@
 /** Traffic and reports name an object by its title, such as `Deployment default/web`. */
 
 import { keyFor } from '../../api/object.ts'
-import { AUTOSCALERS } from '../lookup/stored-workload.ts'
+import { AUTOSCALERS } from '../../api/scale-target.ts'
 import { WORKLOAD_RESOURCES } from '../model/pod-owner.ts'
 import type { ObjectReference } from '../model/subject.ts'
 

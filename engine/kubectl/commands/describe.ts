@@ -4,6 +4,7 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/describe
  */
 
+import { AUTOSCALERS } from '../../api/scale-target.ts'
 import type { JsonObject } from '../../std/json-value.ts'
 import { getOwn } from '../../std/own.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
@@ -30,8 +31,6 @@ import { ACCEPT_TYPED, requestObject, type Session, writeStderr, writeStdout } f
 
 const chunkSizeOf = ({ flags }: Invocation): string | undefined =>
   flags.number('chunk-size') === 0 ? undefined : String(flags.number('chunk-size'))
-
-const AUTOSCALERS = 'horizontalpodautoscalers.autoscaling'
 
 /** A HorizontalPodAutoscaler is fetched as autoscaling/v2 first, whichever version was requested. */
 function fetchObject(session: Session, target: Target, isTyped: boolean): JsonObject | KubectlError {

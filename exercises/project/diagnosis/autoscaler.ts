@@ -1,18 +1,17 @@
 /** Reads the autoscaler of `web`. */
 
 import { milliOf } from '../../../engine/api/quantity-units.ts'
+import { AUTOSCALERS, scaleTargetTitle } from '../../../engine/api/scale-target.ts'
 import type { HorizontalPodAutoscaler, MetricTarget, Pod } from '../../../engine/api/types.generated.ts'
 import { ownerTitle } from '../../../engine/check/deploy/monitor/workload.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { requestedCpu } from '../trials/sale-usage.ts'
 import { podsBehind, shopObjects } from '../trials/shop.ts'
 
-export const AUTOSCALERS = 'horizontalpodautoscalers.autoscaling'
-
 export function webAutoscaler(world: World): HorizontalPodAutoscaler | undefined {
   const owners = podsBehind(world, 'web').map((pod) => ownerTitle(world, pod))
-  return shopObjects<HorizontalPodAutoscaler>(world, AUTOSCALERS).find(({ spec: { scaleTargetRef } }) =>
-    owners.includes(`${scaleTargetRef.kind} default/${scaleTargetRef.name}`),
+  return shopObjects<HorizontalPodAutoscaler>(world, AUTOSCALERS).find((autoscaler) =>
+    owners.includes(scaleTargetTitle(autoscaler)),
   )
 }
 

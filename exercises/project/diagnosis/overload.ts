@@ -4,6 +4,7 @@
  */
 
 import { milliOf } from '../../../engine/api/quantity-units.ts'
+import { AUTOSCALERS } from '../../../engine/api/scale-target.ts'
 import type { Container, HorizontalPodAutoscaler, Pod } from '../../../engine/api/types.generated.ts'
 import { isReadyReplica, nodeOf } from '../../../engine/check/deploy/monitor/workload.ts'
 import { workloadOf } from '../../../engine/cluster/traffic/workload.ts'
@@ -15,7 +16,7 @@ import { MAX_MILLI_CPU, QUERY, SALE, STARTUP } from '../sale-settings.ts'
 import { requestedCpu } from '../trials/sale-usage.ts'
 import { kubectl, podsBehind, type ShopService, webContainer } from '../trials/shop.ts'
 import { workloadsBehind } from '../trials/watch.ts'
-import { AUTOSCALERS, cpuTargetOf, targetMilliCpu, webAutoscaler } from './autoscaler.ts'
+import { cpuTargetOf, targetMilliCpu, webAutoscaler } from './autoscaler.ts'
 import { about, faultIn, firstCause } from './general.ts'
 import { freeCpuInZoneB, SUGGESTED_REQUEST } from './zones.ts'
 

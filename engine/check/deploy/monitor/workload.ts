@@ -1,10 +1,10 @@
 /** Finds the workloads that scenarios test, and reads their current state from the simulated cluster. */
 
 import { controllerOf, isDeleting, type Key, keyFor, keyOf } from '../../../api/object.ts'
+import { AUTOSCALERS } from '../../../api/scale-target.ts'
 import { resourceNameOf } from '../../../api/schema-table.ts'
 import type { Pod } from '../../../api/types.generated.ts'
 import { allPods, storeOf, type World } from '../../../cluster/world.ts'
-import { AUTOSCALERS } from '../../../diagnosis/lookup/stored-workload.ts'
 import { getObject } from '../../../etcd/store.ts'
 import { isPodReady, isPodTerminal } from '../../../kinds/core/pod/pod-state.ts'
 import { groupBy } from '../../../std/group-by.ts'

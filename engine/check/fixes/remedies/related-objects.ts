@@ -1,4 +1,6 @@
 /** The objects that belong to a workload: its autoscaler, budgets and Services. */
+
+import { scaleTargetTitle } from '../../../api/scale-target.ts'
 import { matchesSelector } from '../../../api/selector.ts'
 import type {
   HorizontalPodAutoscaler,
@@ -8,13 +10,16 @@ import type {
 } from '../../../api/types.generated.ts'
 import { isForMetrics } from '../../deploy/monitor/routes.ts'
 import type { DecodedManifest, Workload } from '../../model/workload.ts'
+import { lookupKey } from '../../model/workload.ts'
 import type { Target } from './remedy.ts'
 
 export const autoscalerOf = ({ workload, index }: Target): DecodedManifest<HorizontalPodAutoscaler> | undefined =>
-  index.all<HorizontalPodAutoscaler>('HorizontalPodAutoscaler').find(({ namespace, object }) => {
-    const { kind, name } = object.spec?.scaleTargetRef ?? {}
-    return namespace === workload.namespace && kind === workload.kind && name === workload.name
-  })
+  index
+    .all<HorizontalPodAutoscaler>('HorizontalPodAutoscaler')
+    .find(
+      ({ namespace, object }) =>
+        scaleTargetTitle(object, namespace) === lookupKey(workload.kind, workload.namespace, workload.name),
+    )
 
 /** An autoscaler overrides `spec.replicas`. */
 export function minReplicasOf(target: Target): number {

@@ -1,9 +1,11 @@
 /** Varies an integer field of one manifest, such as the replicas of a workload. */
+
 import { keyFor } from '../../../api/object.ts'
+import { scaleTargetTitle } from '../../../api/scale-target.ts'
 import { fieldAt } from '../../../api/schema-table.ts'
 import type { World } from '../../../cluster/world.ts'
 import { getObject } from '../../../etcd/store.ts'
-import { isMap, type JsonObject, jsonAtPath, jsonTextAt, withJsonAtPath } from '../../../std/json-value.ts'
+import { isMap, type JsonObject, jsonAtPath, withJsonAtPath } from '../../../std/json-value.ts'
 import { sortedKeys } from '../../../std/sorted.ts'
 import type { Application } from '../../model/application.ts'
 import {
@@ -17,6 +19,7 @@ import {
 } from '../../model/identity.ts'
 import type { VariedSubject } from '../../model/limit.ts'
 import { fieldPath, type Manifest } from '../../model/manifest.ts'
+import { lookupKey } from '../../model/workload.ts'
 import { closestName } from '../../schema/did-you-mean.ts'
 import type { LoadedInputs } from '../inputs/inputs.ts'
 import type { CheckSetup, ResolvedTarget } from './target.ts'
@@ -34,12 +37,12 @@ function matchesReference(manifest: Manifest, reference: string): boolean {
 
 const shortReference = (manifest: Manifest): string => `${kindOf(manifest).toLowerCase()}/${nameOf(manifest)}`
 
-/** A HorizontalPodAutoscaler, or a ScaledObject of KEDA, whose target is a Deployment by default. */
 function scales(autoscaler: Manifest, workload: Manifest): boolean {
   if (!['HorizontalPodAutoscaler', 'ScaledObject'].includes(kindOf(autoscaler))) return false
-  const target = (field: string): string => jsonTextAt(autoscaler.object, 'spec', 'scaleTargetRef', field)
-  const isSameKind = (target('kind') || 'Deployment') === kindOf(workload)
-  return isSameKind && target('name') === nameOf(workload) && namespaceOf(autoscaler) === namespaceOf(workload)
+  return (
+    scaleTargetTitle(autoscaler.object, namespaceOf(autoscaler)) ===
+    lookupKey(kindOf(workload), namespaceOf(workload), nameOf(workload))
+  )
 }
 
 const integerAt = ({ object }: Manifest, path: FieldPath): number | undefined => {

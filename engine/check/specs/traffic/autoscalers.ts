@@ -1,10 +1,9 @@
 /** Finds the autoscalers that would follow the traffic in a real cluster, by a metric that the simulation does not have. */
+import { scaleTargetTitle } from '../../../api/scale-target.ts'
 import type { HorizontalPodAutoscaler } from '../../../api/types.generated.ts'
-import { jsonAtPath } from '../../../std/json-value.ts'
 import { kindOf, namespaceOf, titleOf } from '../../model/identity.ts'
 import { indexManifests } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import { lookupKey } from '../../model/workload.ts'
 
 export interface UnmodelledAutoscaler {
   readonly title: string
@@ -12,13 +11,10 @@ export interface UnmodelledAutoscaler {
   readonly workload: string
 }
 
-function unmodelledAutoscaler(manifest: Manifest): UnmodelledAutoscaler {
-  const target = (field: string) => jsonAtPath(manifest.object, 'spec', 'scaleTargetRef', field)
-  return {
-    title: titleOf(manifest),
-    workload: lookupKey(String(target('kind') ?? 'Deployment'), namespaceOf(manifest), String(target('name'))),
-  }
-}
+const unmodelledAutoscaler = (manifest: Manifest): UnmodelledAutoscaler => ({
+  title: titleOf(manifest),
+  workload: scaleTargetTitle(manifest.object, namespaceOf(manifest)),
+})
 
 /** A ScaledObject is KEDA's. With the add-on metrics-adapter, the user has chosen where custom metrics come from. */
 export function unmodelledAutoscalers(

@@ -1,12 +1,12 @@
 /** Finds an expectation on a number of replicas that a HorizontalPodAutoscaler chose by the guessed CPU cost of requests. */
+
 import type { KubeObject } from '../../../api/object.ts'
+import { AUTOSCALERS, scaleTargetTitle } from '../../../api/scale-target.ts'
 import type { HorizontalPodAutoscaler, Pod } from '../../../api/types.generated.ts'
 import { objectTitle } from '../../../cluster/traffic/graph/entries.ts'
 import { workloadOf } from '../../../cluster/traffic/workload.ts'
-import { AUTOSCALERS } from '../../../controllers/podautoscaler/sync.ts'
 import { listObjects } from '../../../etcd/store.ts'
 import type { UnmodelledDependency } from '../../findings/checks/unmodelled.ts'
-import { lookupKey } from '../../model/workload.ts'
 import type { Snapshot } from '../conditions/functions/objects.ts'
 import { conditionsOf, type Expectation } from '../file/check-file.ts'
 import { hasGuessedCpu, usedHandlers } from './used-handlers.ts'
@@ -15,11 +15,8 @@ const scalesOnCpu = ({ spec }: HorizontalPodAutoscaler): boolean =>
   spec.minReplicas !== spec.maxReplicas &&
   (spec.metrics ?? []).some(({ resource, containerResource }) => (resource ?? containerResource)?.name === 'cpu')
 
-const scaleTargetOf = ({ metadata, spec: { scaleTargetRef } }: HorizontalPodAutoscaler): string =>
-  lookupKey(scaleTargetRef.kind, metadata.namespace!, scaleTargetRef.name)
-
 function workloadCountedBy(object: KubeObject): string {
-  if (object.kind === 'HorizontalPodAutoscaler') return scaleTargetOf(object as HorizontalPodAutoscaler)
+  if (object.kind === 'HorizontalPodAutoscaler') return scaleTargetTitle(object as HorizontalPodAutoscaler)
   return object.kind === 'Pod' ? workloadOf(object as Pod) : objectTitle(object)
 }
 
@@ -31,7 +28,7 @@ export function guessedReplicasIn(snapshot: Snapshot, expectation: Expectation):
   const autoscalers = listObjects(world.server.store, AUTOSCALERS) as readonly HorizontalPodAutoscaler[]
   const scaled = autoscalers
     .filter(scalesOnCpu)
-    .map(scaleTargetOf)
+    .map((autoscaler) => scaleTargetTitle(autoscaler))
     .filter((workload) => counted.includes(workload))
   const guessed = usedHandlers(world, world.traffic!.graph).find(
     (used) => scaled.includes(used.server.workload) && hasGuessedCpu(used),

@@ -1,6 +1,7 @@
 /** Finds why the HorizontalPodAutoscaler of an overloaded workload did not relieve it. */
 
-import { keyFor, keyOf } from '../../../api/object.ts'
+import { keyOf } from '../../../api/object.ts'
+import { scaleTargetTitle } from '../../../api/scale-target.ts'
 import type { HorizontalPodAutoscaler } from '../../../api/types.generated.ts'
 import { conditionOf } from '../../../kinds/core/pod/pod-state.ts'
 import { type Millis, minutes } from '../../../std/time.ts'
@@ -13,9 +14,6 @@ export interface AutoscalerVersion {
 
 /** A shorter overload can end before the metrics show it. */
 const REACTION_TIME: Millis = minutes(1)
-
-const scaleTargetTitle = ({ metadata, spec: { scaleTargetRef } }: HorizontalPodAutoscaler): string =>
-  `${scaleTargetRef.kind} ${keyFor(metadata.namespace, scaleTargetRef.name)}`
 
 function observedUtilizations(versions: readonly AutoscalerVersion[]): readonly ObservedUtilization[] {
   const readings = versions.flatMap(({ autoscaler }) => autoscaler.status?.currentMetrics ?? [])

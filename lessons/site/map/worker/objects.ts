@@ -1,7 +1,9 @@
 /** Answers the map's query for the objects of the cluster. It reads statuses and Events, and sends no request. */
+
 import { type KubeObject, keyOf } from '../../../../engine/api/object.ts'
 import { podTemplatePathOf } from '../../../../engine/api/pod-template.ts'
 import { milliOf } from '../../../../engine/api/quantity-units.ts'
+import { AUTOSCALERS, findAutoscaler } from '../../../../engine/api/scale-target.ts'
 import { type Labels, matchesSelector } from '../../../../engine/api/selector.ts'
 import type { HorizontalPodAutoscaler, Pod } from '../../../../engine/api/types.generated.ts'
 import type { World } from '../../../../engine/cluster/world.ts'
@@ -20,12 +22,9 @@ import { type Owners, objectNameOf, replicasOf } from './workloads.ts'
 
 const controlPlane = lazyPart<typeof import('../../../../engine/cluster/control-plane/index.ts')>('control-plane')
 
-const AUTOSCALERS = 'horizontalpodautoscalers.autoscaling'
-
 function autoscalerFor({ server: { store } }: World, object: KubeObject): HorizontalPodAutoscaler | undefined {
   const { name, namespace } = object.metadata
-  const autoscalers = listObjects(store, AUTOSCALERS, namespace) as readonly HorizontalPodAutoscaler[]
-  return autoscalers.find(({ spec }) => spec.scaleTargetRef.kind === object.kind && spec.scaleTargetRef.name === name)
+  return findAutoscaler(listObjects(store, AUTOSCALERS, namespace), { kind: object.kind, name, namespace })
 }
 
 const autoscalerView = (autoscaler: HorizontalPodAutoscaler): Autoscaler => ({

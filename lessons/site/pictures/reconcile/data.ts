@@ -2,7 +2,9 @@
  * Samples a workload's desired and observed number of Pods over time, and the decisions of its autoscaler.
  * `pictureData` computes this from the World for a live diagram in a lesson.
  */
+
 import { isDeleting, type KubeObject, keyFor, keyOf, type ResourceName } from '../../../../engine/api/object.ts'
+import { AUTOSCALERS } from '../../../../engine/api/scale-target.ts'
 import type { HorizontalPodAutoscaler } from '../../../../engine/api/types.generated.ts'
 import { startTimeOf } from '../../../../engine/cluster/history.ts'
 import { storeOf, type World } from '../../../../engine/cluster/world.ts'
@@ -29,7 +31,6 @@ export interface ReconcileData {
   readonly earlier: ReconcileState | undefined
 }
 
-const AUTOSCALERS = 'horizontalpodautoscalers.autoscaling'
 const WORKLOADS: Readonly<Record<string, ResourceName>> = {
   Deployment: 'deployments.apps',
   StatefulSet: 'statefulsets.apps',

@@ -4,6 +4,7 @@
  */
 
 import type { KubeObject } from '../../../../api/object.ts'
+import { AUTOSCALERS, scaleTargetTitle } from '../../../../api/scale-target.ts'
 import type { LabelSelector } from '../../../../api/selector.ts'
 import type {
   Deployment,
@@ -64,10 +65,10 @@ function bySelectedPod<T extends KubeObject>(
 
 function indexAutoscalers({ world }: LintInput): IndexedLintInput['autoscalerOf'] {
   const byTarget = new Map(
-    storedObjects<HorizontalPodAutoscaler>(world, 'horizontalpodautoscalers.autoscaling').map((autoscaler) => {
-      const { kind, name } = autoscaler.spec.scaleTargetRef
-      return [`${kind} ${autoscaler.metadata.namespace}/${name}`, autoscaler]
-    }),
+    storedObjects<HorizontalPodAutoscaler>(world, AUTOSCALERS).map((autoscaler) => [
+      scaleTargetTitle(autoscaler),
+      autoscaler,
+    ]),
   )
   return ({ kind, metadata }) => byTarget.get(`${kind} ${metadata.namespace}/${metadata.name}`)
 }
