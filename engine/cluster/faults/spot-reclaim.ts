@@ -4,13 +4,13 @@
  *
  * Left out: the kubelet's graceful node shutdown; a replacement that is started during the notice.
  */
-import { isDeleting } from '../../api/object.ts'
+
 import { deleteSorted, emptySorted, getSorted, hasSorted, setSorted, sortedEntries } from '../../std/sorted.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
+import { evictPods, needsEviction } from '../evict-pods.ts'
 import { launchReplacement } from '../node-pools/instances.ts'
 import {
   hasJoined,
-  needsEviction,
   patchNodeSpec,
   providerIdentity,
   requestEviction,
@@ -38,9 +38,11 @@ const scheduleNextStep = (world: World, machine: string, delay: Millis): World =
   scheduleFact(world, delay, { type: 'machine/reclaimDue', machine })
 
 function drainDuringNotice(start: World, node: string, { removedAt }: Reclaim): World {
-  let world = patchNodeSpec(start, HANDLER, node, { unschedulable: true })
-  for (const pod of unfinishedPodsOn(world, node))
-    if (needsEviction(pod) && !isDeleting(pod)) [world] = requestEviction(world, HANDLER, pod, Number.POSITIVE_INFINITY)
+  const cordoned = patchNodeSpec(start, HANDLER, node, { unschedulable: true })
+  const pods = unfinishedPodsOn(cordoned, node).filter(needsEviction)
+  const { world } = evictPods(cordoned, pods, (current, pod) =>
+    requestEviction(current, HANDLER, pod, Number.POSITIVE_INFINITY),
+  )
   return scheduleNextStep(world, node, Math.min(EVICTION_RETRY, removedAt - world.now))
 }
 

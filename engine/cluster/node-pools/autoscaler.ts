@@ -9,6 +9,7 @@
  * Left out: the status ConfigMap and its Events; ProvisioningRequests; startup and status taints, which count as ordinary
  * taints; the removal of instances without a Node.
  */
+
 import { isDeleting } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { listObjects } from '../../etcd/store.ts'
@@ -25,11 +26,12 @@ import {
   sortedValues,
 } from '../../std/sorted.ts'
 import { instantOf, type Millis, minutes, seconds } from '../../std/time.ts'
+import { isDaemonPod } from '../evict-pods.ts'
 import { isRemoved } from '../faults/machine-faults.ts'
 import { scheduleFact, storeOf, type World } from '../world.ts'
 import { autoscalerAnnotation } from './drainability.ts'
 import { inZonesOfCloud, replaceLostInstances, withAutoscaler } from './instances.ts'
-import { hasJoined, hasStarted, isDaemonPod } from './requests.ts'
+import { hasJoined, hasStarted } from './requests.ts'
 import { removalTime, scaleDown } from './scale-down.ts'
 import { scaleUp } from './scale-up.ts'
 import { clusterSnapshot, countsForAutoscaling, placePods } from './simulation.ts'

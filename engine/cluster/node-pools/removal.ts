@@ -3,11 +3,13 @@
  *
  * Upstream: kubernetes/autoscaler, cluster-autoscaler/core/scaledown/actuation
  */
+
 import { isDeleting } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { type Taint, taintsOf } from '../../kinds/core/node/node.ts'
 import { deleteSorted, getSorted, setSorted } from '../../std/sorted.ts'
 import { EPOCH, minutes, seconds } from '../../std/time.ts'
+import { isDaemonPod, needsEviction } from '../evict-pods.ts'
 import { isRemoved } from '../faults/machine-faults.ts'
 import { scheduleFact, type World } from '../world.ts'
 import { podListText, withDecision } from './decisions.ts'
@@ -15,8 +17,6 @@ import { autoscalerAnnotation } from './drainability.ts'
 import { withAutoscaler, withoutMember } from './instances.ts'
 import {
   AUTOSCALER,
-  isDaemonPod,
-  needsEviction,
   patchNodeSpec,
   recordAutoscalerEvent,
   requestEviction,

@@ -1,9 +1,9 @@
 /** The reads and API requests that the node autoscaler and node upgrades share. */
 
-import { controllerOf, type Draft, type KubeObject } from '../../api/object.ts'
+import { type Draft, type KubeObject } from '../../api/object.ts'
 import { isFailure } from '../../api/status.ts'
 import type { Node, Pod } from '../../api/types.generated.ts'
-import { MIRROR_POD_ANNOTATION, NOT_READY_TAINT } from '../../api/well-known-names.ts'
+import { NOT_READY_TAINT } from '../../api/well-known-names.ts'
 import type { View } from '../../client/controller.ts'
 import { viewOf } from '../../client/view.ts'
 import { getObject } from '../../etcd/store.ts'
@@ -43,12 +43,6 @@ export function hasJoined(world: World, name: string): boolean {
   const { readyAt } = machineOf(world, name).kubelet
   return hasStarted(world, name) && readyAt !== null && world.now - readyAt > 2 * PROXY_MIN_SYNC_PERIOD
 }
-
-export const isDaemonPod = (pod: Pod): boolean => controllerOf(pod)?.kind === 'DaemonSet'
-
-/** Whether a drain has to move the Pod. The Pods of DaemonSets and mirror Pods belong to their node. */
-export const needsEviction = (pod: Pod): boolean =>
-  !isDaemonPod(pod) && !pod.metadata.annotations?.[MIRROR_POD_ANNOTATION]
 
 export const unfinishedPodsOn = (world: World, node: string): readonly Pod[] =>
   currentView(world)

@@ -5,6 +5,7 @@
  * Upstream: kubernetes/autoscaler, cluster-autoscaler/core/scaledown/{eligibility,planner,unneeded}
  * Left out: the limits on the number of candidates in one scan.
  */
+
 import { controllerOf, isDeleting, keyOf } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { listObjects } from '../../etcd/store.ts'
@@ -15,13 +16,14 @@ import { formatDuration } from '../../std/duration.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { getSorted, hasSorted, sortedEntries, sortedFrom, sortedKeys, sortedValues } from '../../std/sorted.ts'
 import { type Millis, minutes } from '../../std/time.ts'
+import { needsEviction } from '../evict-pods.ts'
 import { storeOf, type World } from '../world.ts'
 import { isCorednsPod } from './coredns.ts'
 import { podListText, withDecision } from './decisions.ts'
 import { autoscalerAnnotation, blocksScaleDown } from './drainability.ts'
 import { isAboveMinimum, poolOfMember, withAutoscaler } from './instances.ts'
 import { DELETION_CANDIDATE, podsToDrain, setTaint, startRemoval, TO_BE_DELETED } from './removal.ts'
-import { currentView, hasStarted, needsEviction, storedNode } from './requests.ts'
+import { currentView, hasStarted, storedNode } from './requests.ts'
 import { nodeStateIn, type Placement, placePods } from './simulation.ts'
 import { isUpgrading } from './upgrade.ts'
 

@@ -5,18 +5,20 @@
  *
  * Left out: a change of the kubelet's version; deleting Pods by force when their evictions are refused.
  */
-import { isDeleting, keyOf } from '../../api/object.ts'
+
+import { keyOf } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { unique } from '../../std/lists.ts'
 import { emptySorted, getSorted, hasSorted, setSorted } from '../../std/sorted.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
+import { evictPods, needsEviction } from '../evict-pods.ts'
 import { isRemoved } from '../faults/machine-faults.ts'
 import { removeMachine } from '../faults/remove-machine.ts'
 import { sendAs } from '../send.ts'
 import { scheduleFact, type World } from '../world.ts'
 import { withDecision } from './decisions.ts'
 import { launchReplacement } from './instances.ts'
-import { hasJoined, needsEviction, patchNodeSpec, requestEviction, UPGRADER, unfinishedPodsOn } from './requests.ts'
+import { hasJoined, patchNodeSpec, requestEviction, UPGRADER, unfinishedPodsOn } from './requests.ts'
 import { AUTOSCALE_DEFAULTS, type NodeUpgrade, poolStartupOf } from './state.ts'
 
 const POLL_INTERVAL = seconds(5)
@@ -77,16 +79,15 @@ function drainOldNode(start: World, upgrade: NodeUpgrade): World {
     const [deleted] = sendAs(start, UPGRADER, { verb: 'delete', resource: 'nodes', name: node })
     return continueWith(deleted, { ...upgrade, phase: 'deleting' })
   }
-  let world = start
-  let { deadline } = upgrade
+  const { world, evicted, refused } = evictPods(start, pods, (current, pod) =>
+    requestEviction(current, UPGRADER, pod, MAX_GRACE_SECONDS),
+  )
+  const gracePeriods = evicted.map(({ spec }) =>
+    seconds(Math.min(spec.terminationGracePeriodSeconds ?? 30, MAX_GRACE_SECONDS)),
+  )
+  const deadline = Math.max(upgrade.deadline, ...gracePeriods.map((period) => world.now + period + UPGRADE_TIMEOUT))
   let refusals: NodeUpgrade['refusals'] = emptySorted()
-  for (const pod of pods.filter((one) => !isDeleting(one))) {
-    const [next, refusal] = requestEviction(world, UPGRADER, pod, MAX_GRACE_SECONDS)
-    const gracePeriod = seconds(Math.min(pod.spec.terminationGracePeriodSeconds ?? 30, MAX_GRACE_SECONDS))
-    if (refusal === undefined) deadline = Math.max(deadline, world.now + gracePeriod + UPGRADE_TIMEOUT)
-    else refusals = setSorted(refusals, keyOf(pod), refusal)
-    world = next
-  }
+  for (const [pod, reason] of refused) refusals = setSorted(refusals, keyOf(pod), reason)
   const updated = { ...upgrade, deadline, refusals }
   if (world.now < deadline) return continueWith(world, updated)
   const stuck = keyOf(pods[0]!)

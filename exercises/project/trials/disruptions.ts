@@ -3,17 +3,18 @@
  * has one replica, so it only has to come back.
  */
 
-import { controllerOf, isDeleting } from '../../../engine/api/object.ts'
 import type { Pod } from '../../../engine/api/types.generated.ts'
 import { ZONE_LABEL } from '../../../engine/api/well-known-names.ts'
+import { evictWithRetries } from '../../../engine/check/deploy/monitor/evictions.ts'
 import { evict, setUnschedulable } from '../../../engine/check/deploy/monitor/requests.ts'
 import { intervene, liveReplicas, runMonitored } from '../../../engine/check/deploy/monitor/tracks.ts'
 import { nodeOf, ownerTitle } from '../../../engine/check/deploy/monitor/workload.ts'
+import { needsEviction } from '../../../engine/cluster/evict-pods.ts'
 import { act, run } from '../../../engine/cluster/run.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { clusterFrom } from '../../../engine/library/cluster.ts'
 import { deleteObject } from '../../../engine/library/objects.ts'
-import { minutes, seconds } from '../../../engine/std/time.ts'
+import { minutes } from '../../../engine/std/time.ts'
 import { MACHINES, NEW_MACHINES } from '../cluster.ts'
 import type { TrialFailure } from '../result.ts'
 import { PATIENCE, podsBehind, shopPods, unreadyPod, whyUnready } from './shop.ts'
@@ -27,8 +28,6 @@ import {
   whyNotRecovered,
 } from './watch.ts'
 
-/** How long kubectl waits before it repeats a refused eviction. */
-const EVICTION_RETRY = seconds(5)
 const DRAIN_TIMEOUT = 3 * PATIENCE
 
 export function deleteAndWait(watch: ShopWatch, { metadata: { name } }: Pod): void {
@@ -65,19 +64,14 @@ export const withNewNodes = (world: World): World =>
 /** Cordons the nodes, and evicts the shop's Pods until none is left on them. */
 export function drainAndWait(watch: ShopWatch, nodes: readonly string[]): TrialFailure | undefined {
   const { monitor } = watch
-  const podsLeft = () =>
-    shopPods(monitor.world).filter((pod) => nodes.includes(nodeOf(pod)) && controllerOf(pod)?.kind !== 'DaemonSet')
+  const podsLeft = () => shopPods(monitor.world).filter((pod) => nodes.includes(nodeOf(pod)) && needsEviction(pod))
   noteStep(watch, 'drain', { nodes: nodes.join(', ') })
   for (const node of nodes) intervene(monitor, setUnschedulable(monitor.world, node, true))
-  const deadline = monitor.world.now + DRAIN_TIMEOUT
-  // As in kubectl, a Pod that arrives on a cordoned node is not evicted.
-  const targets = new Set(podsLeft().map(({ metadata }) => metadata.uid))
-  const targetsLeft = () => podsLeft().filter(({ metadata }) => targets.has(metadata.uid))
-  while (targetsLeft().length > 0 && monitor.world.now < deadline) {
-    for (const pod of targetsLeft()) if (!isDeleting(pod)) intervene(monitor, evict(monitor.world, pod).world)
-    runMonitored(monitor, monitor.world.now + EVICTION_RETRY)
-  }
-  if (targetsLeft().length === 0) waitForRecovery(watch)
+  const targets = podsLeft()
+  const hasTargetsLeft = (): boolean =>
+    podsLeft().some((pod) => targets.some(({ metadata }) => metadata.uid === pod.metadata.uid))
+  evictWithRetries(monitor, targets, { timeout: DRAIN_TIMEOUT, keepsTrying: hasTargetsLeft })
+  if (!hasTargetsLeft()) waitForRecovery(watch)
   const [stuck] = podsLeft()
   return stuck && blockedDrain(watch, stuck)
 }
@@ -85,7 +79,7 @@ export function drainAndWait(watch: ShopWatch, nodes: readonly string[]): TrialF
 function blockedDrain(watch: ShopWatch, pod: Pod): TrialFailure {
   const { world } = watch.monitor
   const values = { pod: pod.metadata.name, node: nodeOf(pod) }
-  const refusal = evict(world, pod).failure?.message
+  const [, refusal] = evict(world, pod)
   noteStep(watch, refusal ? 'eviction-refused' : 'gives-up', values)
   const replacement = unreadyPod(world)
   const output = [refusal, replacement && whyUnready(world, replacement)].filter(Boolean).join('\n')

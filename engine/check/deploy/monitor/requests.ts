@@ -1,9 +1,9 @@
 /** Sends the API requests of an administrator or a GitOps tool to the simulated cluster. Each returns the cluster's new state. */
 
 import type { Status } from '../../../api/status.ts'
-import type { Pod } from '../../../api/types.generated.ts'
 import { RESTARTED_AT_ANNOTATION } from '../../../api/well-known-names.ts'
 import { answerHttp } from '../../../cluster/api-endpoint.ts'
+import type { Evictor } from '../../../cluster/evict-pods.ts'
 import type { World } from '../../../cluster/world.ts'
 import { timestamp } from '../../../std/time.ts'
 import { ADMINISTRATOR, collectionPath } from '../../model/api-access.ts'
@@ -43,12 +43,12 @@ export const deleteApplied = (world: World, applied: AppliedManifest): World =>
 export const setUnschedulable = (world: World, node: string, unschedulable: boolean): World =>
   mergePatch(world, `/api/v1/nodes/${node}`, { spec: { unschedulable } }).world
 
-export const evict = (world: World, { metadata: { namespace, name } }: Pod): Reply =>
-  sendAsAdministrator(world, 'POST', `/api/v1/namespaces/${namespace}/pods/${name}/eviction`, 'application/json', {
-    apiVersion: 'policy/v1',
-    kind: 'Eviction',
-    metadata: { namespace, name },
-  })
+export const evict: Evictor = (before, { metadata: { namespace, name } }) => {
+  const path = `/api/v1/namespaces/${namespace}/pods/${name}/eviction`
+  const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { namespace, name } }
+  const { world, failure } = sendAsAdministrator(before, 'POST', path, 'application/json', body)
+  return [world, failure && (failure.message ?? '')]
+}
 
 /** `kubectl rollout restart` */
 export function restartRollout(world: World, { applied }: DeployedWorkload): Reply {

@@ -5,13 +5,14 @@
  * Upstream: k8s.io/kubectl/pkg/drain, with --ignore-daemonsets --delete-emptydir-data --force
  */
 
-import { controllerOf, isDeleting } from '../../../api/object.ts'
 import type { Pod } from '../../../api/types.generated.ts'
+import { needsEviction } from '../../../cluster/evict-pods.ts'
 import { allPods } from '../../../cluster/world.ts'
 import type { Domain } from '../../../diagnosis/outages/outage.ts'
 import { counted } from '../../../std/plural.ts'
-import { type Millis, seconds } from '../../../std/time.ts'
-import { evict, setUnschedulable } from '../../deploy/monitor/requests.ts'
+import { type Millis } from '../../../std/time.ts'
+import { EVICTION_RETRY, evictWithRetries } from '../../deploy/monitor/evictions.ts'
+import { setUnschedulable } from '../../deploy/monitor/requests.ts'
 import {
   intervene,
   isRecovered,
@@ -34,16 +35,11 @@ import {
 } from './experiment.ts'
 import { locateCause } from './locate.ts'
 
-/** How long kubectl waits before it repeats a refused eviction. */
-const RETRY_INTERVAL = seconds(5)
-
-/** kubectl skips the Pods of DaemonSets, and mirror Pods, whose owner is the Node. */
-const isEvictable = (pod: Pod): boolean => !['DaemonSet', 'Node'].includes(controllerOf(pod)?.kind ?? '')
-
 /** The Pods that the drain found on the node and that are still there. */
 const podsLeftOnNode = ({ initialPods, pods }: Track, node: string): readonly Pod[] =>
   initialPods.filter(
-    (pod) => nodeOf(pod) === node && isEvictable(pod) && pods.some(({ metadata }) => metadata.uid === pod.metadata.uid),
+    (pod) =>
+      nodeOf(pod) === node && needsEviction(pod) && pods.some(({ metadata }) => metadata.uid === pod.metadata.uid),
   )
 
 /**
@@ -55,25 +51,14 @@ function evictAll(
   monitor: WorkloadMonitor,
   node: string,
 ): ReadonlyMap<string, string> {
-  const targets = new Set(
-    allPods(monitor.world).flatMap((pod) => (nodeOf(pod) === node && isEvictable(pod) ? pod.metadata.uid : [])),
-  )
-  const failures = new Map<string, string>()
+  const targets = allPods(monitor.world).filter((pod) => nodeOf(pod) === node && needsEviction(pod))
   const unfinished = (): readonly Track[] => monitor.tracks.filter((track) => podsLeftOnNode(track, node).length > 0)
-  const deadline = monitor.world.now + stallTimeout * (targets.size + 1)
   const isProgressing = ({ progressAt }: Track): boolean => monitor.world.now - progressAt < stallTimeout
-  while (unfinished().some(isProgressing) && monitor.world.now < deadline) {
-    let { world } = monitor
-    const remaining = allPods(world).filter((pod) => targets.has(pod.metadata.uid) && !isDeleting(pod))
-    for (const pod of remaining) {
-      const reply = evict(world, pod)
-      world = reply.world
-      if (reply.failure) failures.set(pod.metadata.uid, reply.failure.message ?? '')
-    }
-    intervene(monitor, world)
-    runMonitored(monitor, world.now + RETRY_INTERVAL, () => unfinished().length === 0)
-  }
-  return failures
+  return evictWithRetries(monitor, targets, {
+    timeout: stallTimeout * (targets.length + 1),
+    keepsTrying: () => unfinished().some(isProgressing),
+    isDone: () => unfinished().length === 0,
+  })
 }
 
 /** `pods` are still on the node, and `refusal` is the API server's answer to the eviction of the first. */
@@ -112,7 +97,7 @@ function drainNode(baseline: ScenarioBaseline, domain: Domain): readonly Observa
     blocked.set(track, blockedProblems(experiment, track, domain, pods, refusal))
   }
   // Replacements that can run elsewhere are scheduled before the node returns.
-  runMonitored(monitor, monitor.world.now + RETRY_INTERVAL)
+  runMonitored(monitor, monitor.world.now + EVICTION_RETRY)
   intervene(monitor, setUnschedulable(monitor.world, node, false))
   runToCompletion(monitor, baseline.stallTimeout, (track) => isRecovered(monitor, track))
   return monitor.tracks.map((track) => {

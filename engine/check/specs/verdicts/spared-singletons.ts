@@ -1,8 +1,8 @@
 /** Finds the workloads whose only Pod the node autoscaler may evict, but did not. Which nodes it removes is partly chance. */
 
 import type { Pod } from '../../../api/types.generated.ts'
+import { needsEviction } from '../../../cluster/evict-pods.ts'
 import { blocksScaleDown, SYSTEM_POD_TIMEOUT } from '../../../cluster/node-pools/drainability.ts'
-import { needsEviction } from '../../../cluster/node-pools/requests.ts'
 import { allPods, type World } from '../../../cluster/world.ts'
 import { isPodActive } from '../../../kinds/core/pod/pod-state.ts'
 import { groupBy } from '../../../std/group-by.ts'
