@@ -1,8 +1,9 @@
+import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { replayControllers } from './controllers.ts'
 import '../../engine/parts/index.ts'
 
-const testdata = new URL('testdata/controllers', import.meta.url).pathname
+const testdata = fileURLToPath(new URL('testdata/controllers', import.meta.url))
 
 test('controllers make the same writes as the recorded ones, in the same order', () => {
   const items = [...replayControllers(testdata)]

@@ -1,8 +1,9 @@
+import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { replayObjects } from './objects.ts'
 import '../../engine/parts/index.ts'
 
-const testdata = new URL('testdata/objects', import.meta.url).pathname
+const testdata = fileURLToPath(new URL('testdata/objects', import.meta.url))
 
 test('defaulting, validation, updates and table output match the recordings', () => {
   const items = [...replayObjects(testdata)]

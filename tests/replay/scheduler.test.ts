@@ -1,8 +1,9 @@
+import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { replayScheduler } from './scheduler.ts'
 import '../../engine/parts/index.ts'
 
-const testdata = new URL('testdata/scheduler', import.meta.url).pathname
+const testdata = fileURLToPath(new URL('testdata/scheduler', import.meta.url))
 
 test('the scheduler matches the recorded placements, scores and filter failures', () => {
   const items = [...replayScheduler(testdata)]

@@ -79,7 +79,7 @@ interface Recorded {
   readonly builds: Readonly<Record<string, { files: Record<string, string>; out: (string | number)[]; err: string }>>
 }
 
-const recorded = JSON.parse(readFileSync(new URL('testdata/builds.json', import.meta.url).pathname, 'utf8')) as Recorded
+const recorded = JSON.parse(readFileSync(new URL('testdata/builds.json', import.meta.url), 'utf8')) as Recorded
 
 test('transformers, generators, validators, replacements and settings work as those of a real kubectl v1.36.3', () => {
   const { common, documents, builds } = recorded
@@ -119,9 +119,7 @@ interface Overlays {
   readonly builds: Readonly<Record<string, { kustomization: string; out: number[] }>>
 }
 
-const overlays = JSON.parse(
-  readFileSync(new URL('testdata/overlays.json', import.meta.url).pathname, 'utf8'),
-) as Overlays
+const overlays = JSON.parse(readFileSync(new URL('testdata/overlays.json', import.meta.url), 'utf8')) as Overlays
 
 test.each(Object.entries(overlays.builds))('%s agrees with kustomize v5.8.1', (_name, { kustomization, out }) => {
   const files = Object.entries({ ...overlays.files, 'kustomization.yaml': kustomization })
