@@ -9,12 +9,12 @@ const PATTERNS = [
   'lessons/shop/*',
 ]
 
-/** By path from `root`. */
+/** By path from `root`. An editor may have saved a file with CRLF, which must not change its scene. */
 export const readCourseFiles = (root: string): Files =>
   Object.fromEntries(
     globSync(PATTERNS, { cwd: root })
       .filter((path) => statSync(join(root, path)).isFile())
-      .map((path) => [path.replaceAll('\\', '/'), readFileSync(join(root, path), 'utf8')]),
+      .map((path) => [path.replaceAll('\\', '/'), readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n')]),
   )
 
 export const readSources = (root: string): Sources => sourcesFrom(readCourseFiles(root))
