@@ -10,6 +10,7 @@ import { nextDue } from '../engine/std/agenda.ts'
 import type { Millis } from '../engine/std/time.ts'
 import { type Guard, newGuard } from './guard.ts'
 
+/** Holds the current World, and advances it with the clock. */
 export interface LiveWorld {
   readonly now: () => World
   /** The world as it is, without processing the facts that are due. */

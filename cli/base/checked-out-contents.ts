@@ -3,7 +3,7 @@
  * blob, under any name, these are the bytes of that file, so no filter can make the two differ. Otherwise git converts the blob.
  * A file whose attributes the change alters is converted with those of each revision.
  *
- * The base is the commit that `--base` compares with, and an Entry is one of its files.
+ * An Entry is one file of the base commit.
  *
  * Left out: filter drivers, which are programs that the repository chooses. Only their earlier results are used.
  */

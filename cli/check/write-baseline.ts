@@ -1,4 +1,4 @@
-/** Implements `kubefold check --write-baseline`. A baseline is a file of known findings that later runs accept. */
+/** Implements `kubefold check --write-baseline`. */
 
 import { fileText } from '../../engine/check/load/files/text.ts'
 import type { Report } from '../../engine/check/model/report.ts'

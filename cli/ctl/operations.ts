@@ -1,7 +1,4 @@
-/**
- * Implements the server side of `kubefold ctl`: the clock, fault injection, snapshots and restores. A LiveWorld holds
- * the current World and advances it with the clock.
- */
+/** Implements the server side of `kubefold ctl`: the clock, fault injection, snapshots and restores. */
 import { setImmediate } from 'node:timers/promises'
 import type { Status } from '../../engine/api/status.ts'
 import { badRequest } from '../../engine/apiserver/status-errors.ts'

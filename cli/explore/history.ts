@@ -2,7 +2,7 @@
  * Converts a counterexample of `kubefold explore` to the content of a share link, which the browser playground replays.
  * Its plan is a timed list of facts, `broken` lists the violations, and the `recovery` facts undo the faults.
  *
- * A fact is one event of the simulation. The `after` of each entry of the plan is the delay since the previous one.
+ * The `after` of each entry of the plan is the delay since the previous one.
  */
 
 import type { Fact } from '../../engine/cluster/fact.ts'

@@ -1,7 +1,6 @@
 /**
  * Implements `kubefold explore FILE`, which tests a user's controllers in many simulated runs with injected faults. FILE is a module whose
- * default export is the options of the library's `explore`. A plan is the replayable record of one run, and a shard is one part of a
- * search that was split with `--shard`.
+ * default export is the options of the library's `explore`. A plan is the replayable record of one run.
  */
 import type { Executor } from '../../engine/check/model/executor.ts'
 import type { ExploreOptions, ExploreReport } from '../../engine/index.ts'

@@ -1,6 +1,6 @@
 /**
  * Prints the result of a search as text or JSON, and returns the exit code. `kubefold explore` runs random simulations to find violations
- * of properties (invariants). A fact is one simulation event, and `shared` is the content of a link that replays the counterexample.
+ * of properties (invariants).
  */
 import { coverageGaps } from '../../engine/properties/coverage.ts'
 import { type Counterexample, formatCounterexample } from '../../engine/properties/search.ts'

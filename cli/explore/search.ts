@@ -1,7 +1,6 @@
 /**
- * Runs a range of the random simulations of `kubefold explore`, and shrinks the first one that violates a property to a counterexample.
- * The executor decides which thread computes each run. A fact is one event of the simulation, and `Shared` is the content of a replay
- * link.
+ * Runs a range of the random simulations of `kubefold explore`, and shrinks the first one that violates a property to a counterexample. The
+ * executor decides which thread computes each run.
  */
 import type { Executor } from '../../engine/check/model/executor.ts'
 import type { ReplayRecording } from '../../engine/cluster/history.ts'

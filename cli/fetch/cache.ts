@@ -14,6 +14,7 @@ import { isExactVersion } from './versions.ts'
 /** By relative path: the contents of a file, or the target of a symbolic link. */
 export type Contents = ReadonlyMap<string, Uint8Array | string>
 
+/** A downloaded source as the cache stores it. */
 export interface Copy {
   /** What the source resolved to, for people: a version, a tag or a short commit. */
   readonly version: string

@@ -1,7 +1,4 @@
-/**
- * Downloads a remote source with the fetcher for its type. A remote source is a chart, an OCI artifact, a git repository or a URL that the
- * checked manifests refer to. A Copy is a downloaded source as the cache stores it.
- */
+/** Downloads a remote source with the fetcher for its type. */
 import type { RemoteSource, UrlSource } from '../../engine/check/model/remote-source.ts'
 import { type Copy, sha256 } from './cache.ts'
 import { authOfUrl } from './connect.ts'

@@ -1,8 +1,4 @@
-/**
- * Loads the input, downloads the remote sources that it asks for, and repeats, because a remote source can name others. A remote source is
- * a chart, an OCI artifact, a git repository or a URL that the checked manifests refer to. A Copy is a downloaded source as the cache
- * stores it.
- */
+/** Loads the input, downloads the remote sources that it asks for, and repeats, because a remote source can name others. */
 import { tmpdir } from 'node:os'
 import type { FileTree } from '../../engine/check/model/file-tree.ts'
 import { type RemoteSource, sourceText } from '../../engine/check/model/remote-source.ts'

@@ -1,4 +1,4 @@
-/** Downloads a chart from a Helm repository or an OCI registry. A Copy is a downloaded source as the cache stores it. */
+/** Downloads a chart from a Helm repository or an OCI registry. */
 import type { ChartSource } from '../../engine/check/model/remote-source.ts'
 import { unpackChart } from './archive.ts'
 import { type Copy, sha256 } from './cache.ts'

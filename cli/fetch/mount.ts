@@ -1,7 +1,6 @@
 /**
- * Mounts the download cache into a FileTree (the file system interface of `kubefold check`) below REMOTE_ROOT. A remote source is a chart,
- * an OCI artifact, a git repository or a URL that the checked manifests refer to. Its cached Copy becomes visible once `locate` has been
- * called for it.
+ * Mounts the download cache into a FileTree (the file system interface of `kubefold check`) below REMOTE_ROOT. The cached Copy of a remote
+ * source becomes visible once `locate` has been called for it.
  */
 
 import type { FileInfo, FileTree } from '../../engine/check/model/file-tree.ts'

@@ -1,7 +1,4 @@
-/**
- * Downloads Helm charts and other artifacts from an OCI registry. Every digest is verified. A Copy is a downloaded source as the cache
- * stores it.
- */
+/** Downloads Helm charts and other artifacts from an OCI registry. Every digest is verified. */
 import type { ChartSource, OciSource } from '../../engine/check/model/remote-source.ts'
 import { compileRe2 } from '../../engine/lang/regexp/re2.ts'
 import { isGzip, unpack, unpackChart } from './archive.ts'

@@ -1,7 +1,4 @@
-/**
- * Fetches what a run of `kubefold check` needs, and reports on standard error. The network code is loaded only with this module. A remote
- * source is a chart, an OCI artifact, a git repository or a URL that the checked manifests refer to.
- */
+/** Fetches what a run of `kubefold check` needs, and reports on standard error. The network code is loaded only with this module. */
 import { leavesWorkTree } from '../../engine/check/load/files/read-gate.ts'
 import type { Config } from '../../engine/check/model/config.ts'
 import type { ImageAnswer, ImageFacts } from '../../engine/check/model/image-facts.ts'

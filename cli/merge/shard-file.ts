@@ -1,6 +1,6 @@
 /**
- * Writes, finds and validates the result of a shard: one line of JSON, which may be among the other lines of a log. A shard is one part of
- * a search that was split with `--shard`; `kubefold merge` combines the parts. docs/compatibility.md lists the format version.
+ * Writes, finds and validates the result of a shard: one line of JSON, which may be among the other lines of a log. docs/compatibility.md
+ * lists the format version.
  *
  * For a version before 6, the merge tries the candidates of `--search-values` again, on one thread. For one before 10,
  * it repeats the runs of a Check that have faults.

@@ -1,6 +1,6 @@
 /**
- * Keeps the counters in shared memory with which threads divide work. A batch is a numbered list of independent items, such as simulation
- * runs. A thread claims the next item by incrementing the batch's counter, until the batch is closed.
+ * Keeps the counters in shared memory with which threads divide work. A thread claims the next item by incrementing the batch's counter,
+ * until the batch is closed.
  */
 
 /** Further batches are not shared: each thread sees them as closed to workers. */

@@ -1,8 +1,7 @@
 /**
- * Implements the thread pool behind `--jobs` and `--time`. A batch is a numbered list of independent work items, such as simulation runs,
- * and an executor computes their results. The main thread claims items like a worker, yields the results in order and recomputes any that
- * a worker fails to deliver, so threads affect only the speed.
- * The worker threads run the same command, and claim their items from shared memory.
+ * Implements the thread pool behind `--jobs` and `--time`. The main thread claims items like a worker, yields the results in order and
+ * recomputes any that a worker fails to deliver, so threads affect only the speed. The worker threads run the same command, and claim their
+ * items from shared memory.
  */
 
 import { getHeapSpaceStatistics } from 'node:v8'

@@ -1,7 +1,6 @@
 /**
- * Decides which item of a batch a thread computes next. A batch is a numbered list of independent items, such as simulation runs. Items are
- * normally claimed in order. If they have groups, each thread has a lane, which is its share of the groups, so that what the items of a
- * group have in common is prepared by one thread only.
+ * Decides which item of a batch a thread computes next. Items are normally claimed in order. If they have groups, each thread has
+ * a lane, which is its share of the groups, so that what the items of a group have in common is prepared by one thread only.
  * `queue.test.ts` compares both modes.
  */
 import type { Batch } from '../../engine/check/model/executor.ts'

@@ -1,8 +1,4 @@
-/**
- * Wraps an executor so that it computes only every n-th item of each batch, and records the results. A batch is a numbered list of
- * independent work items, such as simulation runs, and an executor computes their results. A shard is one part of a search that was split
- * with `--shard`; `kubefold merge` combines the parts.
- */
+/** Wraps an executor so that it computes only every n-th item of each batch, and records the results. */
 import type { Executor } from '../../engine/check/model/executor.ts'
 import type { Shard } from './flags.ts'
 

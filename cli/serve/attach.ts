@@ -1,7 +1,6 @@
 /**
- * The attach stream, for `kubectl attach`, `kubectl run -it` and `kubectl debug -it`. It relays new output of the
- * container's main process, and forwards stdin if the container has it open. A LiveWorld holds the current World and
- * advances it with the clock.
+ * The attach stream, for `kubectl attach`, `kubectl run -it` and `kubectl debug -it`. It relays new output of the container's main process,
+ * and forwards stdin if the container has it open.
  *
  * Upstream: pkg/kubelet/server, staging/src/k8s.io/kubelet/pkg/cri/streaming
  */

@@ -1,6 +1,5 @@
 /**
- * The exec stream: connects a client to a session in a container. A LiveWorld holds the current World and advances it
- * with the clock. A machine is a simulated node.
+ * The exec stream: connects a client to a session in a container.
  *
  * Upstream: staging/src/k8s.io/kubelet/pkg/cri/streaming/remotecommand
  * Left out: terminal resizing.

@@ -1,7 +1,6 @@
 /**
- * The HTTP request handler, which passes requests to the simulated API server one at a time. Bad input gets a Status
- * error, and neither that nor a client disconnect affects the simulation. A LiveWorld holds the current World and
- * advances it with the clock. A `question` is a request that the API server proxies to a kubelet.
+ * The HTTP request handler, which passes requests to the simulated API server one at a time. Bad input gets a Status error, and neither
+ * that nor a client disconnect affects the simulation. A `question` is a request that the API server proxies to a kubelet.
  */
 
 import type { IncomingMessage, ServerResponse } from 'node:http'

@@ -1,7 +1,4 @@
-/**
- * Serves container logs over HTTP, either once or followed until the container exits. A LiveWorld holds the current
- * World and advances it with the clock.
- */
+/** Serves container logs over HTTP, either once or followed until the container exits. */
 import type { ServerResponse } from 'node:http'
 import type { Writable } from 'node:stream'
 import { isStatus } from '../../engine/api/status.ts'

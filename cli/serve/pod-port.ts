@@ -1,6 +1,6 @@
 /**
  * Connects a port-forwarded TCP connection to the simulated program that listens on that port of a Pod, and speaks HTTP
- * or the Redis protocol for it. A LiveWorld holds the current World and advances it with the clock.
+ * or the Redis protocol for it.
  *
  * Left out: TLS, and the wire protocols of other databases and brokers. The client gets an error that says so.
  */

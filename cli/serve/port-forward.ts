@@ -1,7 +1,6 @@
 /**
- * The two port-forward protocols. Over SPDY, the client opens a data stream and an error stream for each connection.
- * Over WebSocket channels, each port in the request has one connection, with a data channel and an error channel. A
- * LiveWorld holds the current World and advances it with the clock.
+ * The two port-forward protocols. Over SPDY, the client opens a data stream and an error stream for each connection. Over WebSocket
+ * channels, each port in the request has one connection, with a data channel and an error channel.
  *
  * Upstream: staging/src/k8s.io/cri-streaming/pkg/streaming/portforward
  */

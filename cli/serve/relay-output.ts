@@ -1,7 +1,4 @@
-/**
- * Sends the output of a process to the channels that the client of an exec or an attach has asked for. A LiveWorld
- * holds the current World and advances it with the clock.
- */
+/** Sends the output of a process to the channels that the client of an exec or an attach has asked for. */
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
 import { isOn } from '../../engine/cluster/kubelet-logs.ts'
 import type { Machine } from '../../engine/node/machine-state.ts'

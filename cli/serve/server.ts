@@ -1,7 +1,4 @@
-/**
- * Starts the HTTPS API server of a simulated cluster, for the `serve` and `envtest` commands and the library's
- * `listen`. A LiveWorld holds the current World and advances it with the clock.
- */
+/** Starts the HTTPS API server of a simulated cluster, for the `serve` and `envtest` commands and the library's `listen`. */
 
 import { withHostKeys } from '../../engine/cluster/host-keys.ts'
 import type { World } from '../../engine/cluster/world.ts'

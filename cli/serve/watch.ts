@@ -1,6 +1,5 @@
 /**
- * Streams a watch over HTTP or WebSocket, in JSON or protobuf. With backpressure the watch pauses, and later catches up
- * or expires. A LiveWorld holds the current World and advances it with the clock.
+ * Streams a watch over HTTP or WebSocket, in JSON or protobuf. With backpressure the watch pauses, and later catches up or expires.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/watch.go
  */

@@ -1,7 +1,6 @@
 /**
- * Calls real admission and conversion webhooks for the simulated API server. The simulation is synchronous, so a
- * request that needs a webhook is attempted again once the answer has arrived. A LiveWorld holds the current World and
- * advances it with the clock.
+ * Calls real admission and conversion webhooks for the simulated API server. The simulation is synchronous, so a request that needs a
+ * webhook is attempted again once the answer has arrived.
  */
 
 import { randomUUID } from 'node:crypto'

@@ -2,7 +2,7 @@
  * Runs a script for `kubefold shell` in the simulated terminal as fast as possible, and prints the transcript. The
  * World advances by facts, which the Guard runs.
  *
- * A fact is one event of the simulation. The Guard reports an internal error in one, and goes on without it.
+ * The Guard reports an internal error in a fact, and goes on without it.
  */
 
 import { hasReached, nextStop } from '../../engine/cluster/terminal/next-stop.ts'

@@ -1,6 +1,7 @@
 /** The card for an API object. */
 import { type ComponentChildren, h } from 'preact'
 
+/** A status color. */
 export type Tone = 'good' | 'warning' | 'bad' | 'neutral' | 'changed'
 
 export interface CardProps {

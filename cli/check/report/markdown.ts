@@ -1,7 +1,6 @@
 /**
- * Formats the report of `kubefold check` as GitHub Flavored Markdown for job summaries and pull request comments,
- * shortened to fit a comment. A cause is a group of findings with one explanation. A plan lists what an application's
- * change from the old revision (`--base`) would create, update, delete and restart.
+ * Formats the report of `kubefold check` as GitHub Flavored Markdown for job summaries and pull request comments, shortened to fit a
+ * comment. A cause is a group of findings with one explanation.
  */
 
 import { faultCoverageLines } from '../../../engine/check/findings/checks/fault-coverage-text.ts'

@@ -1,7 +1,4 @@
-/**
- * Turns a plan into diff-like lines, which the text and Markdown reports escape and print. A plan lists what an application's change from
- * the old revision (`--base`) would create, update, delete and restart.
- */
+/** Turns a plan into diff-like lines, which the text and Markdown reports escape and print. */
 
 import type { ChangeResult, FieldChange, ObjectChange } from '../../../engine/check/model/change-result.ts'
 import { closesNeededConnection } from '../../../engine/check/report/plan/connection-order.ts'

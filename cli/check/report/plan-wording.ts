@@ -1,7 +1,4 @@
-/**
- * Builds the phrases that describe a plan, which each report format then escapes. A plan lists what an application's
- * change from the old revision (`--base`) would create, update, delete and restart.
- */
+/** Builds the phrases that describe a plan, which each report format then escapes. */
 
 import type {
   ChangePlan,

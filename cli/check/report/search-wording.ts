@@ -1,7 +1,7 @@
 /**
  * Builds the phrases about `--search-values`, which each report format then escapes.
  *
- * That flag renders a chart with generated values to find some that fail. A candidate is one such set of values.
+ * That flag renders a chart with generated values to find some that fail.
  */
 import type { Report } from '../../../engine/check/model/report.ts'
 import type { ValuesSearch } from '../../../engine/check/model/values-result.ts'

@@ -1,7 +1,6 @@
 /**
- * Generates mutants that append commands, which grant extra permissions, change an object of the solution or damage a bystander:
- * an object of the scene that the solution leaves unchanged. A mutant is a deliberately wrong variant of an
- * exercise's solution.sh, which the grader should reject.
+ * Generates mutants that append commands, which grant extra permissions, change an object of the solution or damage a bystander: an object
+ * of the scene that the solution leaves unchanged.
  */
 import type { Deployment, RoleBinding, Service } from '../../../engine/api/types.generated.ts'
 import { shellWord } from '../../../engine/std/shell-word.ts'

@@ -1,7 +1,4 @@
-/**
- * Generates mutants that drop a command, change a value or add an unsafe flag. A mutant is a deliberately wrong variant of an exercise's
- * solution.sh, which the grader should reject. A Step is one command of the solution.
- */
+/** Generates mutants that drop a command, change a value or add an unsafe flag. A Step is one command of the solution. */
 import { lookalikesOf, neighborOf } from './neighbors.ts'
 import { type Mutant, type Step, textsOf } from './reference.ts'
 import { mentions, valuesIn, wordPattern } from './wording.ts'

@@ -1,6 +1,6 @@
 /**
- * Parses markers: the comments `# allow-mutant ID because REASON` in an exercise's solution.sh. A mutant is a generated variant of the
- * solution that the grader should reject, and a marker declares that one is in fact correct.
+ * Parses markers: the comments `# allow-mutant ID because REASON` in an exercise's solution.sh. A marker declares that
+ * a mutant is in fact correct.
  */
 import type { Mutant, Step } from './reference.ts'
 

@@ -1,7 +1,6 @@
 /**
- * Runs mutation testing on an exercise, and reports the mutants that still meet every task. A mutant is a deliberately
- * wrong variant of an exercise's solution.sh, which the grader should reject. It also reports equal spellings of the
- * solution that the grader rejects.
+ * Runs mutation testing on an exercise, and reports the mutants that still meet every task. It also reports equal spellings of
+ * the solution that the grader rejects.
  *
  * A marker is a comment `# allow-mutant ID because REASON` in solution.sh, which excuses one mutant.
  */

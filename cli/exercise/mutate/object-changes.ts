@@ -2,8 +2,7 @@
  * Generates changes to one object of a solution: wrong ones that look right at first sight, such as a sidecar that loses
  * lines, and equal spellings of its selectors.
  *
- * The changes become mutants, which test the grader of an exercise. The scene is the cluster in which the exercise
- * starts.
+ * The changes become mutants, which test the grader of an exercise.
  */
 import type { KubeObject } from '../../../engine/api/object.ts'
 import type { LabelSelector } from '../../../engine/api/selector.ts'

@@ -1,7 +1,4 @@
-/**
- * Runs an exercise's reference solution once, and keeps the World before each command, so that a mutant can start
- * there. A mutant is a deliberately wrong variant of an exercise's solution.sh, which the grader should reject.
- */
+/** Runs an exercise's reference solution once, and keeps the World before each command, so that a mutant can start there. */
 
 import { act, runUntil } from '../../../engine/cluster/run.ts'
 import { terminalOf, type World } from '../../../engine/cluster/world.ts'
@@ -28,6 +25,7 @@ export interface Reference {
   readonly end: World
 }
 
+/** A deliberately wrong variant of an exercise's solution.sh, which the grader should reject. */
 export interface Mutant {
   /** Such as `drop` or `value:nginx:1.27`. A comment `# allow-mutant ID because REASON` in solution.sh refers to it. */
   readonly id: string

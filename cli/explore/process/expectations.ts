@@ -2,8 +2,8 @@
  * Evaluates the expectations of an Exploration. Those about every state are evaluated after each change. The simulated clock jumps, and
  * the process does not follow it, so those with a deadline are decided when the run is quiet.
  *
- * An Exploration tests a controller that runs as a real process. A run is quiet when neither that process nor the
- * cluster has anything left to do. A monitor holds the state of one expectation during a run.
+ * A run is quiet when neither the controller's process nor the cluster has anything left to do. A monitor holds the state of one
+ * expectation during a run.
  */
 
 import type { ViolationExplanation } from '../../../engine/check/specs/conditions/explain/explanation.ts'

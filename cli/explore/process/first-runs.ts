@@ -2,8 +2,8 @@
  * Decides which fault points the next run of a search tries, and which run each point is judged by. That run is the point's first run,
  * as opposed to the repetitions that later confirm a failure (see `schedule.ts`).
  *
- * A fault point is one fault at one moment of a run. When time is short, several points share a run. `roleIn` says what a run shows
- * about one of its points, and that role decides what happens to the point:
+ * When time is short, several points share a run. `roleIn` says what a run shows about one of its points, and that role
+ * decides what happens to the point:
  * - `alone`: no other fault was injected, so the point is judged by this run.
  * - `passed`: the shared run passed with this fault. The point goes to `onSharedPass`.
  * - `suspected`: the shared run failed after this fault and another, so the point is tried alone.

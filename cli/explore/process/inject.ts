@@ -1,9 +1,8 @@
 /**
  * Injects the fault of a run at its fault point.
  *
- * A fault point names a fault and when it happens. One with `verb` hits a write of the controller's process, one with
- * `cacheStep` restarts the process with a stale cache after a step, and any other begins before a step and lasts. A
- * shared run injects the points of several steps, one after another.
+ * A fault point with `verb` hits a write of the controller's process, one with `cacheStep` restarts the process with a stale cache after a
+ * step, and any other begins before a step and lasts.
  */
 import { storedName } from '../../../engine/apiserver/resources.ts'
 import type { FaultPoint, NamedWrite } from '../../../engine/library/process-types.ts'

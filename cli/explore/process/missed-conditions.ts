@@ -1,8 +1,7 @@
 /**
  * Conditions that came and went while the process could not see the cluster. No operator can react to those.
  *
- * These are the `status.conditions` of objects, and the process is the operator under test. They must not count as
- * differences from the fault-free run.
+ * These are the `status.conditions` of objects. They must not count as differences from the fault-free run.
  */
 import { type KubeObject, keyOf } from '../../../engine/api/object.ts'
 import { getObject, type Store } from '../../../engine/etcd/store.ts'

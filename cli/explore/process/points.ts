@@ -2,8 +2,7 @@
  * Derives the fault points of an Exploration from its fault-free runs, and orders them so that those that are likeliest
  * to show a new bug come first.
  *
- * An Exploration tests a controller that runs as a real process. A fault point is one fault at one moment of a run,
- * such as a crash after a certain write.
+ * A fault point is one fault at one moment of a run, such as a crash after a certain write.
  */
 import { createHash } from 'node:crypto'
 import { storedName } from '../../../engine/apiserver/resources.ts'

@@ -2,8 +2,7 @@
  * Drives a run until the cluster and the process have nothing left to do. The simulated clock stands still while the process reacts, and
  * then jumps to the cluster's next change. The timers of the process run on the real clock, so only waiting shows what they do.
  *
- * The process is the controller under test, which runs as a real program. It is idle when it has stopped making
- * requests, and the run is quiet when the cluster has no further change either.
+ * The process is idle when it has stopped making requests, and the run is quiet when the cluster has no further change either.
  */
 import { setImmediate, setTimeout } from 'node:timers/promises'
 import { changedObject } from '../../../engine/check/specs/run/convergence.ts'

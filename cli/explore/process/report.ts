@@ -1,8 +1,7 @@
 /**
  * The report of an Exploration, from the result of its search or of all its shards: as data, as text and as JUnit XML.
  *
- * A fault point is one fault at one moment of a run. A shared run injects several points. A failure is unconfirmed if
- * no repetition of its run showed it again.
+ * A failure is unconfirmed if no repetition of its run showed it again.
  */
 import type { PointResult, ProcessFailure, ProcessReport } from '../../../engine/library/process-types.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'

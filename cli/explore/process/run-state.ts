@@ -1,8 +1,7 @@
 /**
  * What one run of an Exploration records. Real times are from `performance.now()`.
  *
- * The process is the controller under test. A fault point is one fault at one moment of a run, and fires when it is
- * injected. A shared run injects the points of several steps, one after another.
+ * A fault point fires when it is injected. A shared run injects the points of several steps, one after another.
  */
 import type { World } from '../../../engine/cluster/world.ts'
 import type { Store } from '../../../engine/etcd/store.ts'

@@ -1,9 +1,6 @@
 /**
  * One run of an Exploration: starts the process, performs the steps with at most one fault at a time, and judges the
  * state after each.
- *
- * The process is the controller under test. A fault point is one fault at one moment of a run. The reference is the
- * result of the fault-free runs, with which every other run is compared.
  */
 import { START_POINTS } from '../../../engine/check/specs/file/check-file.ts'
 import { run as runWorld } from '../../../engine/cluster/run.ts'

@@ -1,9 +1,6 @@
 /**
  * The order of a search's runs: every fault point once, and then the repetitions, unless those would no longer fit in
  * the time.
- *
- * A fault point is one fault at one moment of a run. A suspect is a first run that failed, which repetitions must
- * confirm.
  */
 import { groupBy } from '../../../engine/std/group-by.ts'
 import type { Millis } from '../../../engine/std/time.ts'

@@ -2,9 +2,7 @@
  * The search of an Exploration: several fault-free runs, and then a run for each fault point. A run that fails is repeated with longer
  * waits, beside a fault-free run that waits as long. Runs mostly wait for their process, so they share one thread.
  *
- * A fault point is one fault at one moment of a run. A suspect is a failed run that has not been confirmed, and a
- * control is the fault-free run beside its repetitions. The reference is the result of the fault-free runs, with which
- * the others are compared.
+ * A suspect is a failed run that has not been confirmed, and a control is the fault-free run beside its repetitions.
  *
  * A real process is not deterministic, so a failure is repeated instead of shrunk. The search shares the catalogue of faults and the
  * timeline with the other searches, and its judges with `engine/library/explore/`.

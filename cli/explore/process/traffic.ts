@@ -1,8 +1,4 @@
-/**
- * Records the requests of the process and the changes in the cluster during a run.
- *
- * The process is the controller that an Exploration tests, which runs as a real program.
- */
+/** Records the requests of the process and the changes in the cluster during a run. */
 import type { KubeObject } from '../../../engine/api/object.ts'
 import type { Pod } from '../../../engine/api/types.generated.ts'
 import { ownerDenial } from '../../../engine/apiserver/admission/owner-references.ts'

@@ -1,9 +1,4 @@
-/**
- * Notes about containers whose status comes from a gap in kubefold's images, which `kubectl get pods` cannot show.
- *
- * A note is a line that `kubefold shell` and the playground print to explain such a gap. A model is kubefold's
- * simulation of an image, and a stand-in is the generic program that runs where there is no model.
- */
+/** Notes about containers whose status comes from a gap in kubefold's images, which `kubectl get pods` cannot show. */
 
 import type { Container, ContainerStatus, Pod } from '../../../engine/api/types.generated.ts'
 import { isAddOnImage } from '../../../engine/cluster/presets/add-on-images.ts'

@@ -1,7 +1,4 @@
-/**
- * Renders the Applications section of the HTML report: each application with its graph and objects, grouped by
- * environment. A Tone is a status color.
- */
+/** Renders the Applications section of the HTML report: each application with its graph and objects, grouped by environment. */
 import type { ComponentChildren } from 'preact'
 import type { GraphNode } from '../../../../engine/check/model/graph-result.ts'
 import type { ApplicationResult, ObjectResult, Report } from '../../../../engine/check/model/report.ts'

@@ -1,7 +1,4 @@
-/**
- * Draws the objects of an application and their references as SVG for the HTML report. A card is the box of an object, a wire is the line
- * of a reference, and a Tone is a status color.
- */
+/** Draws the objects of an application and their references as SVG for the HTML report. */
 import { type ComponentChildren, h } from 'preact'
 import type { ApplicationGraph, GraphEdge, GraphNode, Presence } from '../../../../engine/check/model/graph-result.ts'
 import { counted } from '../../../../engine/std/plural.ts'

@@ -2,8 +2,7 @@
  * Renders the limit of a Check in the HTML report: the boundary, the result at each value, and the counterexample just
  * beyond it.
  *
- * A Check can vary one value of the manifests. Its limit is the value at which it stops holding, and a trial is its
- * result with one value.
+ * A Check can vary one value of the manifests. Its limit is the value at which it stops holding.
  */
 import type { ComponentChildren } from 'preact'
 import { limitFailureLines, limitLines, variedValueText } from '../../../../engine/check/findings/checks/limit-text.ts'

@@ -1,7 +1,4 @@
-/**
- * Renders the Plan section of the HTML report of `kubefold check`. A plan lists what an application's change from the old revision
- * (`--base`) would create, update, delete and restart.
- */
+/** Renders the Plan section of the HTML report of `kubefold check`. */
 import type { ComponentChildren } from 'preact'
 import type { ChangePlan, FieldChange, ObjectChange } from '../../../../engine/check/model/change-result.ts'
 import type { Report } from '../../../../engine/check/model/report.ts'

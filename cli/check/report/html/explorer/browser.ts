@@ -1,9 +1,6 @@
 /**
  * The only script of the HTML report. It moves each explorer of a counterexample to the frame that the reader chooses, and
  * writes every string as text. `scripts/build/report-script.js` bundles it.
- *
- * An explorer is a figure with a slider that steps through a failed run. A frame is one moment of that run, given by
- * its index.
  */
 import { captionOf, type ExplorerData, markedFrameOf } from './explorer-data.ts'
 import { frameView, type ViewElement } from './frame-view.ts'

@@ -1,9 +1,4 @@
-/**
- * What the explorer of a counterexample hands to the script of the page, and what both derive from it for a frame.
- *
- * The explorer is the slider of the HTML report that steps through a failed run. A frame is one moment of that run,
- * given by its index.
- */
+/** What the explorer of a counterexample hands to the script of the page, and what both derive from it for a frame. */
 import type { RunFrames } from '../../../../../engine/check/model/run-frames.ts'
 import { changesText } from './frame-wording.ts'
 

@@ -1,8 +1,6 @@
 /**
  * Renders the explorer of a counterexample: a slider, the cluster at the chosen moment, and the timeline. The markup shows the
  * violation, and `browser.ts` shows the other moments.
- *
- * A counterexample is a run that violates a Check. A frame is one moment of it, given by its index.
  */
 import { type ComponentChildren, h } from 'preact'
 import type { Counterexample, TimelineEntry } from '../../../../../engine/check/model/check-result.ts'

@@ -1,9 +1,6 @@
 /**
  * Draws one frame of a counterexample: its faults, requests, nodes and Pods. The command draws the violation with it, and the
  * script of the page draws the other frames, so it depends on neither Preact nor the DOM.
- *
- * A frame is one moment of the failed run, given by its index. A Track is the history of one node, Pod, fault, Service
- * port or traffic source.
  */
 import { amountText, latencyText, percentText } from '../../../../../engine/check/findings/checks/traffic-results.ts'
 import {

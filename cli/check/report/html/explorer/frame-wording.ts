@@ -1,9 +1,4 @@
-/**
- * The words for the states in a frame of a counterexample, and for what has changed since the frame before.
- *
- * A frame is one moment of the failed run, given by its index. A Track is the history of one node, Pod, fault, Service
- * port or traffic source.
- */
+/** The words for the states in a frame of a counterexample, and for what has changed since the frame before. */
 import { percentText } from '../../../../../engine/check/findings/checks/traffic-results.ts'
 import {
   type NodeState,

@@ -2,8 +2,7 @@
  * The slider of a counterexample's explorer, with one stop for each frame. Above it are the faults, the failing
  * requests and the violation.
  *
- * A frame is one moment of the failed run, given by its index. A band is a horizontal stripe that marks the frames in
- * which something holds.
+ * A band is a horizontal stripe that marks the frames in which something holds.
  */
 import { type ComponentChildren, h } from 'preact'
 import { type RunFrames, stateAt } from '../../../../../engine/check/model/run-frames.ts'
