@@ -1,8 +1,4 @@
-/**
- * Builds the `helm template` and `kubefold check` commands that reproduce a finding of `--search-values`. A candidate
- * is the set of changes with which the chart was rendered, and an override is one Helm value among them. A deployer is
- * the Flux or Argo CD object that installs the chart.
- */
+/** Builds the `helm template` and `kubefold check` commands that reproduce a finding of `--search-values`. */
 
 import { shellWord } from '../../std/shell-word.ts'
 import { DEPLOYER_VALUES, REMOTE_CHART, reproductionIntroduction } from '../findings/values/search-text.ts'

@@ -1,7 +1,6 @@
 /**
- * Reduces a failing candidate to the fewest changes that cause one of its failures. Most failures show in one template,
- * so the search renders only that, and the whole chart confirms the result. A candidate is a list of changes, each of
- * which is a Helm value (an override), the release name or an API version.
+ * Reduces a failing candidate to the fewest changes that cause one of its failures. Most failures show in one template, so the search
+ * renders only that, and the whole chart confirms the result.
  */
 import { type Fails, fewest, withBudget } from '../../search/shrink.ts'
 import type { CandidateFailure } from './evaluate/failure.ts'

@@ -1,8 +1,7 @@
 /**
- * Turns failing candidates into bugs of the chart. Each distinct failure is reduced to the fewest changes that cause
- * it, and the candidate is then retried without them to reveal the failures that they hid. A change is one Helm value,
- * release name or API version of a candidate. Here, a cause is such a smallest set of changes, and the id of a failure
- * is the same in every candidate that has it.
+ * Turns failing candidates into bugs of the chart. Each distinct failure is reduced to the fewest changes that cause it, and the candidate
+ * is then retried without them to reveal the failures that they hid. Here, a cause is such a smallest set of changes, and the id of a
+ * failure is the same in every candidate that has it.
  */
 
 import { withBudget } from '../../search/shrink.ts'

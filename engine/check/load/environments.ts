@@ -1,7 +1,4 @@
-/**
- * Groups applications into environments. An environment is the set of applications that go to the same cluster. A GitOps object is a Flux
- * Kustomization or HelmRelease, or an Argo CD Application or ApplicationSet.
- */
+/** Groups applications into environments. */
 import { lazy } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { similarName } from '../../std/similar-name.ts'

@@ -3,6 +3,7 @@
  * independent work as batches and reads their results in order, so its report does not depend on which thread computed them.
  */
 
+/** A numbered list of independent work items, such as simulation runs. An executor computes their results. */
 export interface Batch<Result> {
   /** Names the batch in every thread and shard. Batches run in the order of their ids. */
   readonly id: number

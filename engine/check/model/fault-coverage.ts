@@ -1,8 +1,7 @@
 /**
  * What the runs of a Check or a scenario have tried, and what they have left out. A verdict claims no more than this.
  *
- * A fault is a failure that a run injects, such as the crash of a node. A "generated" fault is chosen by the search, at random or
- * exhaustively, and is not written in the steps of the Check.
+ * A "generated" fault is chosen by the search, at random or exhaustively, and is not written in the steps of the Check.
  */
 import type { FaultKind } from '../../search/faults/definitions.ts'
 import type { Millis } from '../../std/time.ts'

@@ -1,8 +1,7 @@
 /**
  * The result of the search for verified fixes: for each failed application or Check, the remedies that passed and what still fails.
  *
- * A remedy is one change to a workload, such as more replicas. A trial simulates the application with some remedies, and a fix is the set
- * of remedies that passed, with the patches that make those changes in the user's files.
+ * A fix is the set of remedies that passed a trial, with the patches that make those changes in the user's files.
  */
 import type { Millis } from '../../std/time.ts'
 import type { Assumption } from './assumption.ts'

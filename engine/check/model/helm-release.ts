@@ -21,6 +21,7 @@ export interface ChartFile {
   readonly binary?: Uint8Array
 }
 
+/** One source of values, such as a values file or a `--set` flag. */
 export interface ValuesLayer {
   readonly values: ValueMap
   /** The line that sets a value, given its path in `values`. */

@@ -45,6 +45,7 @@ export interface UrlSource {
   readonly url: string
 }
 
+/** A chart, an OCI artifact, a git repository or a URL that the checked manifests refer to. */
 export type RemoteSource = ChartSource | OciSource | GitSource | UrlSource
 
 /** What a source with `isForFlux` resolved to. */

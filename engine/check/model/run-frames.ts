@@ -1,7 +1,6 @@
 /**
- * The nodes, Pods, faults and requests at each moment of a counterexample, which the HTML report lets a reader step through.
- * A counterexample is a simulated run that violates an expectation of a Check, and a frame is one moment of it, referred to by its index
- * in `RunFrames.times`. Text from the input is only in fields in which the report masks secrets.
+ * The nodes, Pods, faults and requests at each moment of a counterexample, which the HTML report lets a reader step through. A frame is one
+ * such moment, referred to by its index in `RunFrames.times`. Text from the input is only in fields in which the report masks secrets.
  */
 import type { Millis } from '../../std/time.ts'
 

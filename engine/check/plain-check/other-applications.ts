@@ -1,7 +1,6 @@
 /**
- * Decides which objects of the other applications each application may refer to. Its `peers` are the applications of its environment. Its
- * `neighbours` are the objects that may share its cluster: those of its peers or, without an environment, possibly those of the whole
- * repository.
+ * Decides which objects of the other applications each application may refer to. An application's `neighbours` are the objects that may
+ * share its cluster: those of its peers or, without an environment, possibly those of the whole repository.
  */
 
 import { selectorOf } from '../../api/selector.ts'

@@ -1,7 +1,4 @@
-/**
- * Runs the enabled lints on every subject, and turns their results into findings. A subject is the part of a manifest that a lint inspects,
- * such as a container, a Pod or a Service.
- */
+/** Runs the enabled lints on every subject, and turns their results into findings. */
 
 import type { KubeObject } from '../../api/object.ts'
 import { groupBy } from '../../std/group-by.ts'

@@ -1,7 +1,4 @@
-/**
- * Collects what the result of checking an application depends on, apart from its own objects, so that an unchanged one
- * can be skipped. A GitOps object is a Flux Kustomization or HelmRelease, or an Argo CD Application or ApplicationSet.
- */
+/** Collects what the result of checking an application depends on, apart from its own objects, so that an unchanged one can be skipped. */
 
 import { POD_TEMPLATE_PATH } from '../../../api/pod-template.ts'
 import type { Service } from '../../../api/types.generated.ts'

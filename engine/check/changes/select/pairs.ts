@@ -1,7 +1,4 @@
-/**
- * Pairs each application with its old revision, so that a moved folder is not mistaken for a deletion. A GitOps object
- * is the Flux or Argo CD object that deploys an application.
- */
+/** Pairs each application with its old revision, so that a moved folder is not mistaken for a deletion. */
 import { groupBy } from '../../../std/group-by.ts'
 import { objectLinkKey } from '../../load/files/links.ts'
 import type { Application } from '../../model/application.ts'

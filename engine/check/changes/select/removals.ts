@@ -1,7 +1,6 @@
 /**
- * Filters out applications that only seem to be removed by a change, because a file is unreadable, a GitOps object now
- * reads their files, or their own GitOps object is not pruned. A GitOps object is a Flux Kustomization or HelmRelease,
- * or an Argo CD Application or ApplicationSet.
+ * Filters out applications that only seem to be removed by a change, because a file is unreadable, a GitOps object now reads their files,
+ * or their own GitOps object is not pruned.
  */
 import { lazy } from '../../../std/cache.ts'
 import type { Application } from '../../model/application.ts'

@@ -1,7 +1,6 @@
 /**
- * Corrects the pairs of applications where a source does not build in one revision. Discovery cannot see what such a
- * source holds, so it groups the repository differently, and objects seem to be added or removed. A GitOps object is
- * the Flux or Argo CD object that deploys an application. A root is a folder that no other GitOps object deploys.
+ * Corrects the pairs of applications where a source does not build in one revision. Discovery cannot see what such a source holds, so it
+ * groups the repository differently, and objects seem to be added or removed. A root is a folder that no other GitOps object deploys.
  */
 import { isWithin } from '../../../std/paths.ts'
 import type { Application } from '../../model/application.ts'

@@ -1,6 +1,5 @@
 /**
  * Decides whether a change can affect an application: through its objects, its deployment options or its dependencies.
- * A GitOps object is a Flux Kustomization or HelmRelease, or an Argo CD Application or ApplicationSet.
  *
  * A chart that uses `lookup`, `.Release.Revision`, random functions or the time can render the same objects and still upgrade differently.
  * Any change to its files or values therefore counts.

@@ -1,7 +1,4 @@
-/**
- * Recognises settings that are incomplete: a user would set one more value (a companion), or would supply the object
- * that they disabled. An override is one value that a candidate sets.
- */
+/** Recognises settings that are incomplete: a user would set one more value (a companion), or would supply the object that they disabled. */
 
 import { toJson } from '../../../lang/go-template/values.ts'
 import { isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'

@@ -1,7 +1,6 @@
 /**
- * Evaluates one candidate: renders the chart, validates the objects and simulates new workloads, and returns the
- * failures that the user's own values do not have. A candidate is a set of changes to the Helm values or the release
- * name. One with `onlyTemplates` renders only a part of the chart.
+ * Evaluates one candidate: renders the chart, validates the objects and simulates new workloads, and returns the failures that the user's
+ * own values do not have. A candidate with `onlyTemplates` renders only a part of the chart.
  */
 import { boundedCache, lazy } from '../../../std/cache.ts'
 import type { JsonObject } from '../../../std/json-value.ts'

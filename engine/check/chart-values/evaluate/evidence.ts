@@ -1,7 +1,6 @@
 /**
- * Looks for evidence that the text of a template is at fault, whatever content the user supplies. The causes are the
- * overrides without which the failure does not occur. An override is a Helm value that the search has set, and a use is
- * a place where a template reads a value.
+ * Looks for evidence that the text of a template is at fault, whatever content the user supplies. The causes are the overrides without
+ * which the failure does not occur.
  */
 import { isList, isMap, jsonAtPath } from '../../../std/json-value.ts'
 import { helmFailureOf } from '../../findings/helm/helm-render.ts'

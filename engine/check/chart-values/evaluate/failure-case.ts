@@ -1,8 +1,4 @@
-/**
- * A failure together with the candidate that causes it, and the test of whether another candidate avoids it. `grade.ts`
- * works on this. A candidate is a set of changes to the Helm values or the release name with which the search renders a
- * chart.
- */
+/** A failure together with the candidate that causes it, and the test of whether another candidate avoids it. `grade.ts` works on this. */
 
 import type { Chart } from '../../../helm/chart/chart.ts'
 import type { JsonObject } from '../../../std/json-value.ts'

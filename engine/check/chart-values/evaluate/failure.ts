@@ -1,8 +1,4 @@
-/**
- * Decides which findings make a candidate fail, and gives each failure a key that identifies the same bug in other
- * candidates. A candidate is a set of changes to the Helm values or the release name with which the search renders a
- * chart.
- */
+/** Decides which findings make a candidate fail, and gives each failure a key that identifies the same bug in other candidates. */
 
 import { helmFailureOf } from '../../findings/helm/helm-render.ts'
 import { apiErrorOf } from '../../findings/manifests/api-errors.ts'

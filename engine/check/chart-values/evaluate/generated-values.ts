@@ -1,7 +1,4 @@
-/**
- * Traces a failure back to the content of a value that the search supplied, and that the chart only passed on. An override is one
- * value that a candidate sets. Its `origin` is `generated` if kubefold made it up, and its `alternatives` are just as plausible.
- */
+/** Traces a failure back to the content of a value that the search supplied, and that the chart only passed on. */
 import { isList, isMap, type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import { helmFailureOf } from '../../findings/helm/helm-render.ts'
 import { lintCauseOf } from '../../findings/lints/lint-cause.ts'

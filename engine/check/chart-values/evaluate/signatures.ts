@@ -1,8 +1,7 @@
 /**
- * Describes what decides how the objects of a candidate install and upgrade. Names and most other fields change with
- * almost any value, so they are left out. An object has several small signatures, so that a new combination of known
- * settings needs no new run. A candidate is a set of changes to the Helm values of a chart. A signature is a text made
- * of a few traits of one object, and the search simulates an object only if one of its signatures has not passed yet.
+ * Describes what decides how the objects of a candidate install and upgrade. Names and most other fields change with almost any value, so
+ * they are left out. An object has several small signatures, so that a new combination of known settings needs no new run. A signature is a
+ * text made of a few traits of one object, and the search simulates an object only if one of its signatures has not passed yet.
  */
 
 import { allContainers } from '../../../api/pod-template.ts'

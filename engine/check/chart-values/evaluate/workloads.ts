@@ -1,9 +1,7 @@
 /**
- * Decides which objects of a candidate are installed and upgraded in a simulated cluster. A signature that has passed
- * is not run again. One that has failed is run for each distinct content, so that shrinking finds the values that
- * really cause the failure. A candidate is a set of changes to the Helm values of a chart. A signature sums up what
- * decides how one object behaves in a stage, which is the installation or the upgrade. A part is the subset of the
- * release that is simulated.
+ * Decides which objects of a candidate are installed and upgraded in a simulated cluster. A signature that has passed is not run again. One
+ * that has failed is run for each distinct content, so that shrinking finds the values that really cause the failure. A signature belongs
+ * to one stage, which is the installation or the upgrade. A part is the subset of the release that is simulated.
  */
 import { boundedCache, lazy } from '../../../std/cache.ts'
 import { stringifyJson } from '../../../std/int64.ts'

@@ -1,8 +1,4 @@
-/**
- * Tests whether a failure comes from a value that the failing template writes although the user has left it blank. A
- * candidate is the set of Helm values (overrides) that the search has changed. A use is a place where a template reads
- * a value, and its guards are the conditions around it.
- */
+/** Tests whether a failure comes from a value that the failing template writes although the user has left it blank. */
 import { isList, isMap, type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import { distinctBy } from '../../../std/lists.ts'
 import { mayEvaluateTo, type ValueTest } from '../../load/template-analysis/conditions.ts'

@@ -1,8 +1,6 @@
 /**
- * A small greedy constraint solver that picks Helm values which make the `if`, `with` and `range` conditions of
- * templates true. An assignment pins each value that a goal relies on, even at its default, and refuses a later goal
- * that needs a different value. An override is a new value for one key, and guards are the conditions around a place in
- * a template.
+ * A small greedy constraint solver that picks Helm values which make the `if`, `with` and `range` conditions of templates true. An
+ * assignment pins each value that a goal relies on, even at its default, and refuses a later goal that needs a different value.
  */
 import { isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { ANY_KEY, type Condition } from '../../load/template-analysis/use.ts'

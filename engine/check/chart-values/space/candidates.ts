@@ -1,7 +1,7 @@
 /**
- * Lists the candidates for a chart, the most promising first. They are built from goals (template branches to reach and
- * values to try). A combination is a list of overrides that meets many goals in one render. An override is a new value
- * for one key. It is excluded from combinations if it stops the chart from rendering or renames every object.
+ * Lists the candidates for a chart, the most promising first. They are built from goals (template branches to reach and values to try). A
+ * combination is a list of overrides that meets many goals in one render. An override is excluded from combinations if it stops the chart
+ * from rendering or renames every object.
  */
 
 import { groupBy } from '../../../std/group-by.ts'

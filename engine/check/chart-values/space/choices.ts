@@ -1,8 +1,6 @@
 /**
- * Chooses the overrides to try for one Helm value, such as the opposite of a boolean or content for an empty list, and
- * says which other values each of them requires. An override is a new value for one key (a `ValueNode`). Its origin is
- * `switch` for a flipped boolean, `chart` for a value that the chart names, and `generated` for an invented one. A use
- * is a place where a template reads the value, and a word is one value of an enumeration.
+ * Chooses the overrides to try for one Helm value, such as the opposite of a boolean or content for an empty list, and says which other
+ * values each of them requires. A word is one value of an enumeration.
  */
 import { isList, isMap, type JsonValue, jsonEquals } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'

@@ -1,7 +1,6 @@
 /**
- * Lists what `--search-values` should cover in a chart. A goal is a template branch to reach, or an override to try at a place
- * where a template reads the value. Its guards are the `if`, `with` and `range` conditions around that place. An
- * override is a new value for one key, and a use is a place where a template reads it.
+ * Lists what `--search-values` should cover in a chart. A goal is a template branch to reach, or an override to try at a place where a
+ * template reads the value.
  */
 import { distinctBy } from '../../../std/lists.ts'
 import type { BranchEntry, Condition, ValueUse } from '../../load/template-analysis/use.ts'

@@ -1,8 +1,4 @@
-/**
- * Packs as many goals as possible (template branches to reach and values to try) into each candidate, so that few
- * renders cover a chart. An override is a new value for one key. An assignment collects overrides, and pins each value
- * that a goal relies on. The guards of a goal are the template conditions around it.
- */
+/** Packs as many goals as possible (template branches to reach and values to try) into each candidate, so that few renders cover a chart. */
 import type { Candidate, ValueOverride } from '../../model/values-candidate.ts'
 import {
   type CoverageGoal,

@@ -1,7 +1,6 @@
 /**
- * Renders a chart a few times before the search starts, to find the custom APIs that its templates test for, and the
- * overrides that stop it from rendering. Those overrides are left out of large candidates, where they would hide all
- * other bugs. An override is a new value for one key.
+ * Renders a chart a few times before the search starts, to find the custom APIs that its templates test for, and the overrides that stop it
+ * from rendering. Those overrides are left out of large candidates, where they would hide all other bugs.
  */
 
 import { least } from '../../../search/shrink.ts'

@@ -1,8 +1,7 @@
 /**
- * Decides how far the chart vouches for a value that the search tries. A use is a place where a template reads the
- * value. The result is `switch` for a flipped boolean, `word` for a value of an enumeration, `example` for one of the
- * chart's examples, `typed` for an invented value of the right type, `removal` for a cleared default, and otherwise
- * `guess`.
+ * Decides how far the chart vouches for a value that the search tries. The result is `switch` for a flipped boolean, `word` for a value of
+ * an enumeration, `example` for one of the chart's examples, `typed` for an invented value of the right type, `removal` for a cleared
+ * default, and otherwise `guess`.
  */
 import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
 import { ANY_KEY } from '../../load/template-analysis/use.ts'

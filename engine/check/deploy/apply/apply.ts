@@ -1,7 +1,6 @@
 /**
- * Sends manifests to the API server of a simulated cluster, as strictly as `kubectl apply --validate=strict` does, and
- * turns rejections into findings. Each write is recorded as a fact in the cluster's replayable History. A substitute is a modified copy
- * of a manifest that the simulation stores in its place.
+ * Sends manifests to the API server of a simulated cluster, as strictly as `kubectl apply --validate=strict` does, and turns rejections
+ * into findings. Each write is recorded as a fact in the cluster's replayable History.
  */
 
 import {

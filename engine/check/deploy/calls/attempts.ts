@@ -1,4 +1,4 @@
-/** Pairs each call of a workload with its predicted outcome. A call is a connection to an address in the workload's configuration. */
+/** Pairs each call of a workload with its predicted outcome. */
 import type { Service } from '../../../api/types.generated.ts'
 import type { DecodedManifest, Workload } from '../../model/workload.ts'
 import { type ExpectedConnection, expectedConnectionsOf } from './calls.ts'

@@ -1,7 +1,4 @@
-/**
- * Turns the predicted failure of a call into the data that a finding reports, and finds the place of its address. A call is a connection
- * to an address in a workload's configuration.
- */
+/** Turns the predicted failure of a call into the data that a finding reports, and finds the place of its address. */
 import type { Service } from '../../../api/types.generated.ts'
 import { forwardingPortOf, ordinalIn, type ServiceName } from '../../../diagnosis/requests/meant-service.ts'
 import type { EndDecision } from '../../../diagnosis/requests/policies/denials.ts'

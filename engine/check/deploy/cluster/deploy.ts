@@ -1,7 +1,4 @@
-/**
- * Starts a simulated cluster for a set of manifests, applies them, and runs it until they are ready. A preset is a
- * predefined cluster, which a Check may name.
- */
+/** Starts a simulated cluster for a set of manifests, applies them, and runs it until they are ready. */
 
 import {
   applyAction,

@@ -1,8 +1,4 @@
-/**
- * Replaces kubefold's model of an image with a stand-in if the model fails for a reason that may not apply to the real
- * image. A model imitates the programs of one well-known image. A stand-in is the generic program that runs for any
- * image without a model. A placeholder is a made-up object in place of one that the input lacks.
- */
+/** Replaces kubefold's model of an image with a stand-in if the model fails for a reason that may not apply to the real image. */
 
 import type { Container, Pod } from '../../../api/types.generated.ts'
 import type { World } from '../../../cluster/world.ts'

@@ -1,7 +1,6 @@
 /**
- * Applies the checked manifests to a simulated cluster, after the objects that the user lists under `cluster.existing` and the
- * placeholders. A placeholder is a made-up object in place of one that the input lacks. A substitute is a modified copy of a manifest that
- * the simulation stores instead.
+ * Applies the checked manifests to a simulated cluster, after the objects that the user lists under
+ * `cluster.existing` and the placeholders.
  */
 
 import type { History } from '../../../cluster/history.ts'

@@ -1,7 +1,6 @@
 /**
- * Makes the admission webhooks of an installed cluster follow their failurePolicy while their Pods are unreachable. The
- * answer of an assumed webhook is always "admit". Until this step, it is also assumed to be reachable. A fact is a
- * recorded input of the simulation.
+ * Makes the admission webhooks of an installed cluster follow their failurePolicy while their Pods are unreachable. The answer of an
+ * assumed webhook is always "admit". Until this step, it is also assumed to be reachable.
  */
 import { keyFor } from '../../../api/object.ts'
 import { resourceNameOf } from '../../../api/schema-table.ts'

@@ -2,8 +2,7 @@
  * Runs the simulated cluster (the `World`) until a hook succeeds or a workload rolls out, as Helm, Flux and Argo CD
  * wait for them, and explains a failure.
  *
- * A placeholder is a made-up object in place of one that the input lacks. A stand-in is the generic program that runs
- * for an image of which kubefold has no model. An image is untrusted if its model may fail where the real image works.
+ * An image is untrusted if its model may fail where the real image works.
  *
  * Left out: the health of other kinds, such as claims, Ingresses and custom resources. They count as ready.
  */

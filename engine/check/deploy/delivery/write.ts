@@ -1,7 +1,6 @@
 /**
  * Writes one object to the simulated API server as kubectl, Helm, Flux or Argo CD does, and ignores rejections that only the simulation
- * causes. A substitute is a modified copy of a manifest that the simulation runs in its place; the original is still validated by a dry
- * run.
+ * causes. If a manifest has a substitute, the original is still validated by a dry run.
  */
 
 import type { KubeObject } from '../../../api/object.ts'

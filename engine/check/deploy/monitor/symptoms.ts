@@ -1,8 +1,7 @@
 /**
- * Turns the failed requests to a workload into symptoms, which are distinguished by what the user has to change. A
- * `Route` is a Service port that leads to the workload, and a backend is one of its endpoints. A `path` is a URL path
- * that the user has described under `images[].paths`, with the calls that it makes. A failure without a path affects
- * every request.
+ * Turns the failed requests to a workload into symptoms, which are distinguished by what the user has to change. A backend is one endpoint
+ * of a route. A `path` is a URL path that the user has described under `images[].paths`, with the calls that it makes. A failure without a
+ * path affects every request.
  */
 
 import { isDeleting } from '../../../api/object.ts'

@@ -1,6 +1,6 @@
 /**
  * Samples the simulated cluster during a scenario or an upgrade. For each workload, the monitor fills a `Track` with what happens to its
- * Pods and when it is unavailable. A `Route` is a Service port that leads to the workload.
+ * Pods and when it is unavailable.
  *
  * Left out: established connections, client retries, and the slower updates of cloud load balancers.
  */

@@ -1,7 +1,4 @@
-/**
- * Finds the objects that fail only because another one does, so that reports name just the root cause. A title is a name such as `Service
- * default/web`. Image rules are the user's descriptions of images in kubefold.yaml.
- */
+/** Finds the objects that fail only because another one does, so that reports name just the root cause. */
 
 import { containersOf } from '../../../api/pod-template.ts'
 import type { PersistentVolume, Service } from '../../../api/types.generated.ts'

@@ -1,7 +1,4 @@
-/**
- * What the stages that set up a cluster know about an object that the input lacks, whatever its kind. Peers are the applications that are
- * known to share the cluster, and neighbours those of the same repository that may share it.
- */
+/** What the stages that set up a cluster know about an object that the input lacks, whatever its kind. */
 
 import type { AbsenceProof } from '../../findings/cluster/absence-proof.ts'
 import { isKnownToExist, isListedAsAbsent, pipelineCreatorOf } from '../../load/absence/presence.ts'

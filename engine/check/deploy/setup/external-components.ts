@@ -1,7 +1,7 @@
 /**
- * Handles manifests that depend on a component or a setting of the real cluster, such as conversion webhooks, another scheduler or the Service CIDR.
- * The simulation stores a substitute without that dependency, and reports an assumption. The results are added to the `ClusterSetup`. A
- * substitute is a modified copy of a manifest.
+ * Handles manifests that depend on a component or a setting of the real cluster, such as conversion webhooks, another scheduler
+ * or the Service CIDR. The simulation stores a substitute without that dependency, and reports an assumption. The results are
+ * added to the `ClusterSetup`.
  */
 
 import { containersOf } from '../../../api/pod-template.ts'

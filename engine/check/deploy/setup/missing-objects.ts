@@ -1,8 +1,7 @@
 /**
- * Handles objects that manifests refer to and the input lacks: each is reported or assumed to exist, and gets a placeholder
- * with made-up content. The results are added to the `ClusterSetup`. Peers are the applications that are known to share the cluster, and
- * neighbours those of the same repository that may share it. A generated object, or producer, is a ConfigMap or Secret that is created at
- * run time for a manifest, as by an operator.
+ * Handles objects that manifests refer to and the input lacks: each is reported or assumed to exist, and gets a placeholder with made-up
+ * content. The results are added to the `ClusterSetup`. A generated object, or producer, is a ConfigMap or Secret that is created at run
+ * time for a manifest, as by an operator.
  */
 
 import type { KubeObject } from '../../../api/object.ts'

@@ -1,7 +1,6 @@
 /**
- * Runs the stages that prepare a simulated cluster for a set of manifests, before any of them is applied. The results are added to the
- * `ClusterSetup`. A placeholder is a made-up object in place of one that the input lacks. Peers are the applications that share the
- * cluster.
+ * Runs the stages that prepare a simulated cluster for a set of manifests, before any of them is applied. The results
+ * are added to the `ClusterSetup`.
  */
 
 import type { World } from '../../../cluster/world.ts'

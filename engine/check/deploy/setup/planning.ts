@@ -1,7 +1,6 @@
 /**
  * A `ClusterSetup` collects what is decided before manifests are applied to a simulated cluster: findings, assumptions, placeholders and
- * substitutes. A placeholder is a made-up object in place of one that the input lacks. A substitute is a modified copy of a manifest that
- * the simulation stores instead.
+ * substitutes. A placeholder is a made-up object in place of one that the input lacks.
  */
 import type { JsonObject } from '../../../std/json-value.ts'
 import type { Substitute } from '../../model/applied-manifest.ts'

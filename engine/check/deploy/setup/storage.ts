@@ -1,9 +1,6 @@
 /**
- * Provides storage for the PersistentVolumeClaims of the checked manifests. One simulated CSI driver, the stand-in
- * driver, replaces every provisioner. The results are added to the `ClusterSetup`.
- * A placeholder is a made-up object in place of one that the input lacks, and
- * `peers` are the objects of the other applications in the cluster. The scope of a class says whether its volumes are
- * tied to a zone or to a node.
+ * Provides storage for the PersistentVolumeClaims of the checked manifests. One simulated CSI driver, the stand-in driver, replaces every
+ * provisioner. The results are added to the `ClusterSetup`. The scope of a class says whether its volumes are tied to a zone or to a node.
  */
 
 import type { PersistentVolume, StorageClass } from '../../../api/types.generated.ts'

@@ -3,8 +3,8 @@
  * once the first installation is over, if its Service and Pods are in the input. During that installation it admits everything, because
  * the webhook arrives together with its Pods, and the outcome in a real cluster is a matter of timing and retries.
  *
- * The exception is a preset, a predefined cluster that a Check names. There, a webhook is really called if kubefold has
- * a model of its server, or if the call must fail. A fact is a recorded input of the simulation.
+ * The exception is a preset, a predefined cluster that a Check names. There, a webhook is really called if kubefold has a model of its
+ * server, or if the call must fail.
  */
 import type { Service, ValidatingWebhookConfiguration, WebhookClientConfig } from '../../../api/types.generated.ts'
 import { type WebhookAssumption, webhookBackendOf } from '../../../apiserver/admission/policies/assumed-webhooks.ts'

@@ -1,6 +1,6 @@
 /**
  * Simulates an upgrade, a removal or a rollback as the deployment tool would perform it, and records what happens. If kubefold's model of
- * an image fails, the operation is repeated with a stand-in. A placeholder is a made-up object in place of one that the input lacks.
+ * an image fails, the operation is repeated with a stand-in.
  *
  * Rejections, outages, stuck rollouts and the rollback are judged from the `SimulatedUpgrade`. Lost data, stale configuration and the plan
  * are judged from its `AppliedChange`, which is the steady cluster before and after.
@@ -35,7 +35,7 @@ import { preparePrerequisites } from './prerequisites.ts'
 import { failingObjectsIn, type InstalledRevision } from './revision.ts'
 import { type UpgradeObservations, watchDelivery } from './watch.ts'
 
-/** An upgrade, a removal or a rollback, as the steps of a deployment tool. */
+/** An upgrade, a removal or a rollback, as the steps of a deployment tool. `from` and `to` are the old and the new revision. */
 export interface UpgradeRequest {
   readonly isRollback: boolean
   readonly from: InstalledRevision & { readonly installation: Installation }

@@ -1,6 +1,6 @@
 /**
- * Prepares the simulated cluster of one revision for the deployment of another: adds the nodes, existing objects and placeholders that it
- * needs. A placeholder is a made-up object in place of one that the input lacks. A title is a name such as `Secret default/db`.
+ * Prepares the simulated cluster of one revision for the deployment of another: adds the nodes, existing objects and
+ * placeholders that it needs.
  */
 import { keyFor } from '../../../api/object.ts'
 import { resourceNameOf } from '../../../api/schema-table.ts'

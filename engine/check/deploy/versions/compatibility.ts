@@ -1,8 +1,4 @@
-/**
- * Works out for `kubefold check` what the API server of the target version would do with a manifest: reject it, drop
- * fields or warn. The target version is the Kubernetes version of the user's cluster, which may differ from the one
- * that kubefold simulates.
- */
+/** Works out for `kubefold check` what the API server of the target version would do with a manifest: reject it, drop fields or warn. */
 import { lazy } from '../../../std/cache.ts'
 import { isList, isMap, type JsonObject, type JsonValue, withoutKey } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'

@@ -1,10 +1,7 @@
 /**
- * Makes `kubefold check` validate manifests against the target version, and plans substitutes that the simulated API
- * server accepts. The target version is the Kubernetes version of the user's cluster, which may differ from the one
- * that kubefold simulates. Only the command and the library import this file, so that the browser course does not
- * download the version table.
- * A substitute lacks the fields that the target version drops, and those that the simulated version does not have. `run.ts` puts this stage
- * into the Config.
+ * Makes `kubefold check` validate manifests against the target version, and plans substitutes that the simulated API server accepts. Only
+ * the command and the library import this file, so that the browser course does not download the version table. A substitute lacks the
+ * fields that the target version drops, and those that the simulated version does not have. `run.ts` puts this stage into the Config.
  */
 
 import { lazyTable } from '../../../std/cache.ts'

@@ -1,7 +1,6 @@
 /**
  * The data of a call that fails: the address, the setting that names it, and the reason. The lints about addresses and the rules
  * `not-ready` and `connection-closed` report it. Objects are given by their titles, such as `Service shop/db`.
- * A call is a connection that a workload is expected to open, because its configuration has the address.
  */
 import type { PodPort } from '../../../diagnosis/model/causes/requests.ts'
 import type { Finding } from '../../model/finding.ts'

@@ -1,8 +1,7 @@
 /**
- * The wording for what the runs of a Check have tried and left out. Every format of the report uses it. The search
- * generates faults in addition to the Check's own steps, at random or exhaustively. A moment is the time at which a
- * fault begins. A case of an exhaustive search is a list of faults, each with a target, a moment and a duration. It is
- * decided once it, or an equivalent case, has been run, or once the search has chosen to skip it.
+ * The wording for what the runs of a Check have tried and left out. Every format of the report uses it. The search generates faults in
+ * addition to the Check's own steps, at random or exhaustively. A case of an exhaustive search is a list of faults, each with a target, a
+ * moment and a duration. It is decided once it, or an equivalent case, has been run, or once the search has chosen to skip it.
  */
 
 import { formatDuration } from '../../../std/duration.ts'

@@ -1,7 +1,4 @@
-/**
- * The wording for a condition of a Check that is written as a partial object, and that no object could match. A partial
- * object is a manifest with only the fields that must match, as in the assertions of the test tool Chainsaw.
- */
+/** The wording for a condition of a Check that is written as a partial object, and that no object could match. */
 import { withArticle } from '../../../std/sentences.ts'
 import { suggestionFix } from '../suggestion.ts'
 import { type CheckProblemText, checkProblemText } from './check-wording.ts'

@@ -1,7 +1,6 @@
 /**
- * The wording for the limit of a Check. With `spec.vary`, the Check is run at several values of one number, such as the
- * replicas. A trial is the result at one value, the boundary says where the Check stops holding, and `written` is the
- * value that the user's files have. Every format of the report uses this wording.
+ * The wording for the limit of a Check. With `spec.vary`, the Check is run at several values of one number, such as the replicas. `written`
+ * is the value that the user's files have. Every format of the report uses this wording.
  */
 import { groupBy } from '../../../std/group-by.ts'
 import { counted } from '../../../std/plural.ts'

@@ -1,7 +1,4 @@
-/**
- * The sentences that say what happened to the requests of a Check's traffic. A source is an entry of the Check's
- * `traffic`, and a counterexample is a run that breaks the Check.
- */
+/** The sentences that say what happened to the requests of a Check's traffic. */
 
 import type { Millis } from '../../../std/time.ts'
 import type { CheckResult } from '../../model/check-result.ts'

@@ -1,8 +1,4 @@
-/**
- * The wording for a source of traffic, a call or an image rule that does not fit the manifests. An image rule is an
- * entry of `images` in kubefold.yaml or a Check, which says how the containers of an image behave. Its `paths` are the
- * URL paths that they serve, each with the calls that it makes. A source is an entry of a Check's `traffic`.
- */
+/** The wording for a source of traffic, a call or an image rule that does not fit the manifests. */
 
 import type { FindingText } from '../rule.ts'
 import { suggestionFix } from '../suggestion.ts'

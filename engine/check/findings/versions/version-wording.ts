@@ -1,7 +1,4 @@
-/**
- * Phrases about the versions of Kubernetes that have an API, a field or a value. A history has one character for each minor version: `-`
- * absent, `g` behind a feature gate that is off by default, `+` available, `d` deprecated.
- */
+/** Phrases about the versions of Kubernetes that have an API, a field or a value. */
 import { type AvailabilityByVersion, availabilityIn, minorsWith } from '../../model/availability.ts'
 import { minorText, NEWEST_MINOR, OLDEST_MINOR, SIMULATED_MINOR } from '../../model/kubernetes-version.ts'
 import type { FindingText } from '../rule.ts'

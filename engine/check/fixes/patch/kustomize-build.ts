@@ -1,7 +1,4 @@
-/**
- * Builds a kustomization with the edits of a draft, to find the first edit that has exactly the wanted effect. A draft
- * is the file tree with edits that have not been written.
- */
+/** Builds a kustomization with the edits of a draft, to find the first edit that has exactly the wanted effect. */
 import type { JsonObject } from '../../../std/json-value.ts'
 import { type KustomizationReference, referenceFinder } from '../../load/files/kustomize-references.ts'
 import { kustomizationFile } from '../../load/files/source-folders.ts'

@@ -1,8 +1,7 @@
 /**
- * Changes a field of an object that a kustomization builds: where it takes effect, or else with a new patch in the
- * overlay. The overlay is the kustomization that is built, as opposed to its bases. An attempt is one way to make the
- * edit, and the first whose build gives exactly the wanted objects is kept. A site is an existing patch in which the
- * edit can be made.
+ * Changes a field of an object that a kustomization builds: where it takes effect, or else with a new patch in the overlay. An
+ * attempt is one way to make the edit, and the first whose build gives exactly the wanted objects is kept. A site is an existing
+ * patch in which the edit can be made.
  */
 import { type JsonObject, type JsonValue, jsonAtPath, jsonListAt, jsonTextAt } from '../../../std/json-value.ts'
 import type { Manifest } from '../../model/manifest.ts'

@@ -1,6 +1,6 @@
 /**
  * Adds an object to a kustomization: beside its workload, or else to the overlay. The overlay is the kustomization that
- * is built, as opposed to its bases. A draft is the file tree with edits that have not been written.
+ * is built, as opposed to its bases.
  */
 import { type JsonObject, jsonAtPath, jsonListAt, jsonMapAt } from '../../../std/json-value.ts'
 import { RESOURCE_FIELDS } from '../../load/files/kustomize-references.ts'

@@ -1,7 +1,4 @@
-/**
- * Finds the patches of a kustomization and of its bases, in files and inline, and edits a field in one of them. A draft
- * is the file tree with edits that have not been written.
- */
+/** Finds the patches of a kustomization and of its bases, in files and inline, and edits a field in one of them. */
 
 import { isScalar, type Scalar } from 'yaml'
 import {

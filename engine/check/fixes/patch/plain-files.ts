@@ -1,6 +1,4 @@
-/**
- * Makes changes in plain manifest files. A draft is the file tree with edits that have not been written.
- */
+/** Makes changes in plain manifest files. */
 import { groupBy } from '../../../std/group-by.ts'
 import { type JsonObject, jsonEquals } from '../../../std/json-value.ts'
 import { kustomizationFile } from '../../load/files/source-folders.ts'

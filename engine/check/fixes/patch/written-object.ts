@@ -1,7 +1,6 @@
 /**
- * Finds an object as it is written in its file, and translates changes of the deployed object into changes of that
- * text. The two differ where kustomize or a GitOps tool adds labels, a namespace or a name prefix, or fills in
- * variables. A draft is the file tree with edits that have not been written.
+ * Finds an object as it is written in its file, and translates changes of the deployed object into changes of that text. The two differ
+ * where kustomize or a GitOps tool adds labels, a namespace or a name prefix, or fills in variables.
  */
 import { groupBy } from '../../../std/group-by.ts'
 import {

@@ -1,8 +1,4 @@
-/**
- * The remedies that add a PodDisruptionBudget, or relax one that blocks evictions. A proposal is a change that the
- * search for a fix may try. `addresses` says for which symptoms of a failed scenario it is tried, and for a Check,
- * lower ranks are tried first.
- */
+/** The remedies that add a PodDisruptionBudget, or relax one that blocks evictions. */
 
 import { type JsonObject, jsonAtPath, jsonMapAt } from '../../../std/json-value.ts'
 import type { Manifest } from '../../model/manifest.ts'

@@ -1,8 +1,4 @@
-/**
- * Lists the remedies that may be tried on each workload. A remedy is a change that may fix a failure, such as a second
- * replica, and a symptom is the cause of that failure. Remedies with the same slot change the same fields, and so
- * exclude each other.
- */
+/** Lists the remedies that may be tried on each workload. */
 import { indexManifests } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { hasRollouts } from '../../model/workload.ts'

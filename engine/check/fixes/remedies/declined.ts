@@ -1,7 +1,4 @@
-/**
- * Says why the catalogue withholds a remedy from a workload. The catalogue lists the remedies, which are changes that
- * may fix a failure, such as a second replica. A target is a workload among the objects that are deployed with it.
- */
+/** Says why the catalogue withholds a remedy from a workload. */
 
 import { unique } from '../../../std/lists.ts'
 import type { RemedyName } from '../../model/fix-result.ts'

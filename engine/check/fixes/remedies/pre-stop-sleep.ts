@@ -1,7 +1,4 @@
-/**
- * The remedy that keeps a terminating container serving until its endpoint is removed. `addresses` says for which
- * symptoms of a failed scenario a proposal is tried. A Check tries those with a `rank`, the lowest first.
- */
+/** The remedy that keeps a terminating container serving until its endpoint is removed. */
 import { setField } from '../../model/remedy.ts'
 import { servesRequests } from './related-objects.ts'
 import { appContainersOf, type Proposal, type Target } from './remedy.ts'

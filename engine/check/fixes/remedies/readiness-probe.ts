@@ -1,7 +1,4 @@
-/**
- * The remedy that gives a container a readiness probe on a port that it or its Service declares. `addresses` says for
- * which symptoms of a failed scenario a proposal is tried. A Check tries those with a `rank`, the lowest first.
- */
+/** The remedy that gives a container a readiness probe on a port that it or its Service declares. */
 
 import type { Container, ContainerPort } from '../../../api/types.generated.ts'
 import { type JsonObject, jsonMapAt } from '../../../std/json-value.ts'

@@ -1,7 +1,4 @@
-/**
- * The remedies that run more replicas, and that leave their number to a HorizontalPodAutoscaler. `addresses` says for
- * which symptoms of a failed scenario a proposal is tried. A Check tries them by `rank`, the lowest first.
- */
+/** The remedies that run more replicas, and that leave their number to a HorizontalPodAutoscaler. */
 
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { isVersionOf } from '../../model/identity.ts'

@@ -1,7 +1,6 @@
 /**
- * The remedies that spread the replicas with topologySpreadConstraints: as a preference first, and as a requirement
- * last. A domain is a node or a zone. `addresses` says for which symptoms of a failed scenario a proposal is tried. A
- * Check tries them by `rank`, the lowest first.
+ * The remedies that spread the replicas with topologySpreadConstraints: as a preference first, and as a requirement last. A
+ * domain is a node or a zone.
  */
 import { POD_TEMPLATE_HASH_LABEL } from '../../../api/well-known-names.ts'
 import { type DomainType, TOPOLOGY_KEY_OF_DOMAIN } from '../../../diagnosis/outages/causes.ts'

@@ -1,7 +1,4 @@
-/**
- * The remedies that change how a Deployment replaces its Pods. `addresses` says for which symptoms of a failed scenario
- * a proposal is tried. A Check tries them by `rank`, the lowest first.
- */
+/** The remedies that change how a Deployment replaces its Pods. */
 
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { setField } from '../../model/remedy.ts'

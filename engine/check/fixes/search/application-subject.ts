@@ -1,8 +1,4 @@
-/**
- * The trials of an application: its changed objects are deployed in a new cluster, and go through the same scenarios. A
- * trial simulates the application with some remedies, which are changes such as a second replica. A `Subject` is what
- * the search for fixes needs of an application or a Check.
- */
+/** The trials of an application: its changed objects are deployed in a new cluster, and go through the same scenarios. */
 
 import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import { lazy } from '../../../std/cache.ts'

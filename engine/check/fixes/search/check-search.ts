@@ -1,9 +1,7 @@
 /**
- * Searches for the remedies with which a Check holds. Its counterexample suggests the first sets, and ever stronger
- * ones follow. The first set that passes then loses every remedy that it does not need, changes to better remedies, and
- * gains what a slow start needs. A remedy is a change such as a second replica, and a higher rank means a stronger one.
- * Remedies with the same slot change the same fields, so a set has only one of them. A slow start is an assumed
- * start-up time for a container whose real one is unknown.
+ * Searches for the remedies with which a Check holds. Its counterexample suggests the first sets, and ever stronger ones follow. The first
+ * set that passes then loses every remedy that it does not need, changes to better remedies, and gains what a slow start needs. A higher
+ * rank means a stronger remedy. A slow start is an assumed start-up time for a container whose real one is unknown.
  */
 import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import { groupBy } from '../../../std/group-by.ts'

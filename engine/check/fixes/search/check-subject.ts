@@ -1,8 +1,4 @@
-/**
- * The trials of a Check. If its steps read files, a trial runs on the patched files, so that a step cannot apply the
- * old ones again. A trial runs the Check with some remedies, which are changes such as a second replica. A `Subject` is
- * what the search for fixes needs of an application or a Check.
- */
+/** The trials of a Check. If its steps read files, a trial runs on the patched files, so that a step cannot apply the old ones again. */
 import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import { lazy } from '../../../std/cache.ts'
 import { type JsonValue, jsonMapAt, withoutKey } from '../../../std/json-value.ts'

@@ -1,7 +1,4 @@
-/**
- * Says what the remedies of an application achieve in its scenarios, and why the other failures remain. A remedy is a
- * change such as a second replica, and a scenario is a built-in disruption such as a node drain.
- */
+/** Says what the remedies of an application achieve in its scenarios, and why the other failures remain. */
 
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'

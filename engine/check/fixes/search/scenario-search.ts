@@ -1,9 +1,6 @@
 /**
- * Searches for the remedies with which an application passes its scenarios. Workloads are mostly independent, so each
- * trial tests a remedy for every one of them. The set first grows by the symptoms of each trial, then loses what does
- * harm, and then what is not needed. A remedy is a change such as a second replica, a trial simulates one set of them,
- * and a symptom is the cause of a problem. Remedies with the same slot change the same fields, so a set has only one of
- * them.
+ * Searches for the remedies with which an application passes its scenarios. Workloads are mostly independent, so each trial tests a remedy
+ * for every one of them. The set first grows by the symptoms of each trial, then loses what does harm, and then what is not needed.
  */
 import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import { groupBy } from '../../../std/group-by.ts'

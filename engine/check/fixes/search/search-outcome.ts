@@ -1,7 +1,6 @@
 /**
- * What the two searches have in common: their seeds, their sets of remedies and their result. One search is for
- * applications with failed scenarios, and the other for broken Checks. A remedy is a change that may fix them, such as
- * a second replica.
+ * What the two searches have in common: their seeds, their sets of remedies and their result. One search is for applications with failed
+ * scenarios, and the other for broken Checks.
  */
 import type { Fix } from '../../model/fix-result.ts'
 import type { ObjectChange } from '../../model/remedy.ts'

@@ -2,8 +2,7 @@
  * Finds the folder that the `repoURL` of an Argo CD source refers to: the repository that is being checked, or the local copy of a remote
  * one.
  *
- * The `RenderScope` has the rest of the input, and collects guesses. A guess is an assumption that may be wrong, and its `mayCause`
- * selects the findings that a wrong guess would explain.
+ * The `RenderScope` has the rest of the input, and collects guesses.
  */
 import { LIST_GENERATION, memoize } from '../../../std/cache.ts'
 import { pathNotFoundRule } from '../../findings/gitops/path-not-found.ts'

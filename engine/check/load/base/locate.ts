@@ -2,8 +2,7 @@
  * Opens the value of `kubefold check --base`, the old revision to compare with: a git ref, a folder, or a dump (the output of `kubectl
  * get -o yaml`). The read gate is a wrapper around the file system that refuses paths which the user has not allowed.
  *
- * The "base" is that old revision, and the "new revision" is the checked files. A base is mounted so that its files have the same paths
- * as those of the new revision.
+ * The "new revision" is the checked files. A base is mounted so that its files have the same paths as those of the new revision.
  */
 
 import { isWithin } from '../../../std/paths.ts'

@@ -1,7 +1,6 @@
 /**
  * Finds the Helm value that a rendered field or a Helm error is about, so that a finding points at the line to edit. Templates move and
- * rename values freely, so values are matched by their content, and ranked by the words that their path shares with the field's. A layer is
- * one source of values, such as a values file.
+ * rename values freely, so values are matched by their content, and ranked by the words that their path shares with the field's.
  */
 import { toJson, type ValueMap } from '../../../lang/go-template/values.ts'
 import { memoize, memoizeByString } from '../../../std/cache.ts'

@@ -1,6 +1,5 @@
 /**
- * A chart keeps the values of its own tests in `ci/*-values.yaml`. Each file gives one more application. A draft is an application with its
- * manifests as they were rendered, before variables, hooks and the namespace are handled.
+ * A chart keeps the values of its own tests in `ci/*-values.yaml`. Each file gives one more application.
  *
  * Upstream: github.com/helm/chart-testing
  */

@@ -2,9 +2,7 @@
  * Finds the applications in files and folders, or loads paths as one set of manifests. These are the entry points of
  * this folder.
  *
- * A deployer is a Flux or Argo CD object that deploys an application. A draft is an `UnpreparedApplication`: it has its manifests as they
- * were read, built or rendered. An outline takes the place of a chart or kustomization that `--base` does not render, because the change
- * may not affect it.
+ * An outline takes the place of a chart or kustomization that `--base` does not render, because the change may not affect it.
  */
 
 import { isWithin } from '../../../std/paths.ts'

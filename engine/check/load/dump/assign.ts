@@ -1,7 +1,4 @@
-/**
- * Reconstructs the running (old) revision of each application from a dump, so that an upgrade to the checked files can
- * be simulated. A dump is the output of `kubectl get -o yaml` from a real cluster, given as `--base`.
- */
+/** Reconstructs the running (old) revision of each application from a dump, so that an upgrade to the checked files can be simulated. */
 
 import { withOwner } from '../../../helm/kube-client.ts'
 import { distinctBy } from '../../../std/lists.ts'

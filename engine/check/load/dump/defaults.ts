@@ -1,7 +1,4 @@
-/**
- * Infers the default namespace and the Helm release names from a dump, for checked files that name neither. A dump is the output of
- * `kubectl get -o yaml` from a real cluster, given as `--base`.
- */
+/** Infers the default namespace and the Helm release names from a dump, for checked files that name neither. */
 
 import { builtInKindOf, namespaceOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'

@@ -1,7 +1,6 @@
 /**
  * Builds the steps that load the objects of a dump into the simulated cluster with the field managers that they have in the real one, so
- * that a simulated upgrade merges fields in the same way. A dump is the output of `kubectl get -o yaml` from a real cluster, given as
- * `--base`.
+ * that a simulated upgrade merges fields in the same way.
  */
 
 import type { Application } from '../../model/application.ts'

@@ -1,6 +1,6 @@
 /**
- * Selects the objects of a dump that the checked manifests do not define, but refer to or are affected by. They are added to the
- * simulated cluster. A dump is the output of `kubectl get -o yaml` from a real cluster, given as `--base`.
+ * Selects the objects of a dump that the checked manifests do not define, but refer to or are affected by. They are
+ * added to the simulated cluster.
  */
 import { groupBy } from '../../../std/group-by.ts'
 import { kindOf, nameOf, namespaceOf } from '../../model/identity.ts'

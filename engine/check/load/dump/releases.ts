@@ -1,7 +1,4 @@
-/**
- * Finds the Helm releases in a dump, which tell under which name and in which namespace a chart is installed. A dump is the output of
- * `kubectl get -o yaml` from a real cluster, given as `--base`.
- */
+/** Finds the Helm releases in a dump, which tell under which name and in which namespace a chart is installed. */
 
 import { HELM_CHART_LABEL, HELM_RELEASE_SECRET_TYPE } from '../../../api/well-known-names.ts'
 import { decodeRelease } from '../../../helm/storage.ts'

@@ -1,8 +1,4 @@
-/**
- * Defines the options and the shared state of discovery, which is the search for applications in the user's files.
- *
- * A deployer is a Flux or Argo CD object that deploys an application.
- */
+/** Defines the options and the shared state of discovery, which is the search for applications in the user's files. */
 
 import type { Config, SourceConfig } from '../../model/config.ts'
 import type { ReleaseOwner } from '../../model/delivery.ts'

@@ -1,7 +1,6 @@
 /**
  * Finds Flux and Argo CD objects in a saved output of `kubectl get` that nothing deploys. Such a file may only record a past state, so it
- * is a guess that its objects still apply, and an error in it is lowered to a warning. A deployer is the Flux or Argo CD object that
- * deploys an application.
+ * is a guess that its objects still apply, and an error in it is lowered to a warning.
  */
 import type { Application } from '../../model/application.ts'
 import type { FileTree } from '../../model/file-tree.ts'

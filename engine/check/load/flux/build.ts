@@ -2,8 +2,7 @@
  * Builds `spec.path` of a Flux Kustomization as Flux does: it adds the object's settings to the folder's kustomization file, or generates
  * that file from the YAML files in the folder.
  *
- * The artifact is the set of files that Flux takes from the source. A `Setting` is one field or list item to add to the kustomization,
- * with the place where the user wrote it.
+ * A `Setting` is one field or list item to add to the kustomization, with the place where the user wrote it.
  *
  * Upstream: github.com/fluxcd/pkg/kustomize
  */

@@ -1,7 +1,6 @@
 /**
  * Handles `dependsOn` of Flux's Kustomizations and HelmReleases: chooses which one to render next, and reports missing dependencies and
- * cycles. A cluster root is the Kustomization at which Flux starts for a cluster: `flux-system`, or one below `clusters/` that nothing
- * applies. If an object is not reached from one, a Kustomization outside the input may deploy its dependencies.
+ * cycles. If an object is not reached from a cluster root, a Kustomization outside the input may deploy its dependencies.
  */
 import { isWithin } from '../../../std/paths.ts'
 import { dependencyCycleRule } from '../../findings/gitops/dependency-cycle.ts'

@@ -1,7 +1,7 @@
 /**
  * Assembles the artifact of a GitRepository or an OCIRepository in Flux's order: the checkout, `spec.include`, and the ignore patterns.
  *
- * The artifact is the set of files that Flux takes from a source. Here it is a view of the repository, and nothing is copied.
+ * The artifact is a view of the repository, and nothing is copied.
  *
  * Upstream: github.com/fluxcd/source-controller/internal/controller
  * Left out: the failure of an include whose `toPath` exists.

@@ -2,11 +2,9 @@
  * Resolves the `sourceRef` of a Flux object to a folder: the repository that is being checked, or the local copy of a remote source.
  *
  * A cluster root is the folder from which Flux starts, such as `clusters/prod`. A cluster is fully rendered if all its Kustomizations were
- * reached from that root and built; only then is a source that none of them deploys known to be missing. An artifact is the set of files
- * that Flux takes from a source.
+ * reached from that root and built; only then is a source that none of them deploys known to be missing.
  *
- * A guess is an assumption that may be wrong, and its `mayCause` selects the findings that a wrong guess would explain. With
- * `isConfirmedByBase`, it counts as a fact if the old revision of `--base` makes the same guess and has no such finding.
+ * With `isConfirmedByBase`, a guess counts as a fact if the old revision of `--base` makes the same guess and has no such finding.
  */
 
 import { type Limit, newBudget, spend } from '../../../std/budget.ts'

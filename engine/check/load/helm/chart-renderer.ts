@@ -1,6 +1,6 @@
 /**
  * Renders a Helm chart once for each candidate of `kubefold check --search-values`, as `helm install` would, and
- * records which template branches ran. A candidate is one set of overrides to try. An override sets one value, as one `--set` flag does.
+ * records which template branches ran.
  */
 
 import type { Chart } from '../../../helm/chart/chart.ts'

@@ -1,7 +1,7 @@
 /**
  * Loads a chart as `helm install` would: reads it, merges its values, renders it, and reports the values that it does not use.
  *
- * A layer is one source of values, such as a file. A `Revision` is a revision of the Helm release, not of the repository.
+ * A `Revision` is a revision of the Helm release, not of the repository.
  */
 
 import { type Chart, isLibrary } from '../../../helm/chart/chart.ts'

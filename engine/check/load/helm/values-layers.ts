@@ -1,4 +1,4 @@
-/** Reads and merges the values that the user gives a release. A layer is one source of values, such as a file. */
+/** Reads and merges the values that the user gives a release. */
 
 import { readValues } from '../../../helm/chart/chart.ts'
 import { deepCopy, mergeMaps, type Table } from '../../../helm/chart/coalesce.ts'

@@ -1,7 +1,4 @@
-/**
- * Explains why a kustomization cannot be built, as findings at the line that caused it. A reference is an entry of a kustomization that
- * names a file, a folder or a remote source. `kustomize.ts` lists its states.
- */
+/** Explains why a kustomization cannot be built, as findings at the line that caused it. `kustomize.ts` lists the states of a reference. */
 
 import type { ChartRender } from '../../../kubectl/kustomize/helm-charts.ts'
 import { isWithin } from '../../../std/paths.ts'

@@ -1,8 +1,7 @@
 /**
  * Records the guesses on which the admission policies of an environment may deny an object that the real cluster admits.
  *
- * A guess is an assumption that may be wrong. Its `mayCause` selects the findings that a wrong guess would explain, and such an error is
- * lowered to a warning. An environment is the set of applications that go to the same cluster.
+ * An error that a wrong guess would explain is lowered to a warning.
  */
 import { groupBy } from '../../../std/group-by.ts'
 import type { Application } from '../../model/application.ts'

@@ -1,7 +1,4 @@
-/**
- * Reads the edges of built-in kinds, apart from Ingresses and the dependencies of Pods. An edge is a field that names another object or
- * selects objects by label.
- */
+/** Reads the edges of built-in kinds, apart from Ingresses and the dependencies of Pods. */
 import type { LabelSelector } from '../../../api/selector.ts'
 import { kindOf, namespaceOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'

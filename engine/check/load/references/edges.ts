@@ -1,7 +1,4 @@
-/**
- * Lists the edges that start at a manifest. An edge is a field that names another object or selects objects by label. Lints, `--base` and
- * the HTML report use them.
- */
+/** Lists the edges that start at a manifest. Lints, `--base` and the HTML report use them. */
 import { memoize } from '../../../std/cache.ts'
 import { groupOf, kindOf } from '../../model/identity.ts'
 import { indexManifests } from '../../model/inventory.ts'

@@ -1,7 +1,4 @@
-/**
- * Reads the fields of a manifest that may not have been validated, and keeps their paths; a field of the wrong type
- * counts as absent. An edge is a field that names another object or selects objects by label.
- */
+/** Reads the fields of a manifest that may not have been validated, and keeps their paths; a field of the wrong type counts as absent. */
 import type { LabelSelector } from '../../../api/selector.ts'
 import { isList, isMap, jsonAtPath, jsonTextAt } from '../../../std/json-value.ts'
 import type { FieldPath } from '../../model/identity.ts'

@@ -1,4 +1,4 @@
-/** Finds the objects that edges point to. An edge is a field that names another object or selects objects by label. */
+/** Finds the objects that edges point to. */
 
 import { unique } from '../../../std/lists.ts'
 import { builtInKindOf, groupOf, kindOf, nameOf, namespaceOf } from '../../model/identity.ts'

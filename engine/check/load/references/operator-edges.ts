@@ -1,6 +1,5 @@
 /**
- * Reads the edges of the custom resources and annotations of well-known operators. An edge is a field that names another object or selects
- * objects by label.
+ * Reads the edges of the custom resources and annotations of well-known operators.
  *
  * Upstream: the CRDs of cert-manager, the Prometheus Operator, the Vertical Pod Autoscaler, KEDA and the External Secrets Operator
  */

@@ -1,5 +1,5 @@
 /**
- * Reads the edges of Ingresses, Gateways and Gateway API routes. An edge is a field that names another object or selects objects by label.
+ * Reads the edges of Ingresses, Gateways and Gateway API routes.
  *
  * Upstream: sigs.k8s.io/gateway-api (apis/v1)
  */

@@ -2,8 +2,7 @@
  * Decides which values of a Helm release can end up in a Secret. It follows each value through the templates without rendering them, so
  * it also works for a chart that fails, and for a value that is hashed or encoded on its way.
  *
- * A use is one place where a template reads a value. Its `target` is the field of a manifest to which the value is written, if the
- * analysis can tell.
+ * The `target` of a use is the field of a manifest to which the value is written, if the analysis can tell.
  */
 import { allCharts, type Chart } from '../../../helm/chart/chart.ts'
 import { isPartial } from '../../../helm/chart/render.ts'

@@ -1,8 +1,6 @@
 /**
  * Masks what parsers and build tools quote in their errors. Input that does not build has no Secret, so its secrets are found in the
  * tool's input: the values that the chart would write to a Secret, and what kustomize would generate one from.
- *
- * The copies of a secret are the texts by which it is recognised: its value, its parts and their encodings.
  */
 
 import { allCharts, type Chart } from '../../../helm/chart/chart.ts'

@@ -1,12 +1,9 @@
 /**
- * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This
- * file models Helm's template functions on symbolic values. A `SymbolicValue` is the list of alternatives that a
- * template expression may evaluate to.
+ * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This file models Helm's
+ * template functions on symbolic values.
  *
- * An alternative is, for example, a `reference` to a chart value, a `text` that is computed from its `pieces`, or `opaque`, which is
- * unknown. A use is one read of a chart value. An indirect use decides something that the analysis does not follow, and a shallow use
- * reads a value but nothing below it. `NIL` is Go's `nil`, also for a missing argument. `spend` counts steps against the limit of the
- * analysis.
+ * An alternative of a symbolic value is, for example, a `reference` to a chart value, a `text` that is computed from its `pieces`, or
+ * `opaque`, which is unknown. A shallow use reads a value but nothing below it.
  */
 import { spend } from '../../../std/budget.ts'
 import { getOwn } from '../../../std/own.ts'

@@ -1,12 +1,10 @@
 /**
- * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This
- * file is an abstract interpreter: it runs Go templates on symbolic values, and takes both sides of a branch unless its
- * condition is constant. A `SymbolicValue` lists the alternatives that an expression may evaluate to, and guards are
- * the conditions around the current action.
+ * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This file is an abstract
+ * interpreter: it runs Go templates on symbolic values, and takes both sides of a branch unless its condition is constant.
  *
- * A use is one read of a chart value. An indirect use decides something that the analysis does not follow. A value escapes if unknown code
- * gets it, so all of it counts as read. `spend` counts steps against the limit of the analysis; a shift such as `>> 3` discounts cheap
- * work.
+ * An indirect use decides something that the analysis does not follow, such as a key. A value escapes if the analysis loses track
+ * of it, as when unknown code gets it, so all of it counts as read. `spend` counts steps against the limit of the analysis; a
+ * shift such as `>> 3` discounts cheap work.
  *
  * Upstream: text/template/exec.go
  */

@@ -1,12 +1,8 @@
 /**
- * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This
- * file models the functions that build, read and change maps, such as `dict`, `index` and `merge`. A `SymbolicValue` is
- * the list of alternatives that a template expression may evaluate to.
+ * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This file models the
+ * functions that build, read and change maps, such as `dict`, `index` and `merge`.
  *
- * `NIL` is Go's `nil`, which stands for a missing argument or key. The analysis records each use (read) of a chart value. An indirect use
- * decides something that the analysis does not follow, such as a key. A value escapes if it goes where the analysis loses track of it, so
- * all of it counts as read. `spend` counts steps against the limit of the analysis. The count is also a clock: `createdAtStep` tells
- * whether a map is older than the loop that changes it.
+ * The count of steps that `spend` keeps is also a clock: `createdAtStep` tells whether a map is older than the loop that changes it.
  */
 import { spend } from '../../../std/budget.ts'
 import { unknownIfConstant } from './conditions.ts'

@@ -1,10 +1,7 @@
 /**
- * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This
- * file builds a scope for the chart and for each subchart: its root context `$`, the path of its values, and its
- * guards, which are the `condition` and `tags` that enable it. A `SymbolicValue` is the list of alternatives that a
- * template expression may evaluate to.
- *
- * `spend` counts steps against the limit of the analysis. A shift such as `>> 6` discounts cheap work.
+ * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This file builds a
+ * scope for the chart and for each subchart: its root context `$`, the path of its values, and its guards, which are the
+ * `condition` and `tags` that enable it.
  */
 import type { Chart, Dependency } from '../../../helm/chart/chart.ts'
 import { spend } from '../../../std/budget.ts'

@@ -1,11 +1,9 @@
 /**
- * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This
- * file models field access, `index` and `range` on symbolic values. A `SymbolicValue` is the list of alternatives that
- * a template expression may evaluate to.
+ * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This file models field
+ * access, `index` and `range` on symbolic values.
  *
  * `ANY_KEY` stands for every key or index, and `NIL` for a missing one. A `reference` is a chart value; once it `isConverted` to a string
- * or a number, it has no keys. An indirect use is a read whose result the analysis does not follow. `seen` holds the maps that were
- * visited, because a map can contain itself.
+ * or a number, it has no keys. `seen` holds the maps that were visited, because a map can contain itself.
  */
 import { spend } from '../../../std/budget.ts'
 import { type Analysis, isFirstVisit, recordIndirectUse, recordUse, withDepthLimit } from './recorder.ts'

@@ -99,6 +99,7 @@ export const UNKNOWN_VALUE: SymbolicValue = symbolicValueOf({ type: 'opaque' })
 
 export const literal = (value: Literal): SymbolicValue => symbolicValueOf({ type: 'literal', value })
 
+/** Go's `nil`, which also stands for a missing argument or key. */
 export const NIL: SymbolicValue = literal(null)
 
 export const booleanOf = (condition: ConditionOrConstant): SymbolicValue =>

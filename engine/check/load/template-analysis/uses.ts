@@ -1,7 +1,6 @@
 /**
- * The entry point of the static analysis with which `kubefold check` finds the values that a Helm chart's templates
- * read, without rendering them. A use is one place where a value is read, and a scope is the chart or one of its
- * subcharts.
+ * The entry point of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read, without rendering
+ * them. A scope is the chart or one of its subcharts.
  */
 import { type Chart, isLibrary } from '../../../helm/chart/chart.ts'
 import { missingDependencies } from '../../../helm/chart/dependencies.ts'

@@ -1,7 +1,6 @@
 /**
- * Lets `kubefold check` report a Helm value that the user sets and that some template reads, but not the rendered
- * template that should. A suspect is a value for which static analysis suggests this. A layer is one values file or
- * `--set` flag.
+ * Lets `kubefold check` report a Helm value that the user sets and that some template reads, but not the rendered template that should. A
+ * suspect is a value for which static analysis suggests this.
  */
 import { toJson } from '../../../lang/go-template/values.ts'
 import { type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'

@@ -1,8 +1,6 @@
 /**
  * Lets `kubefold check` report a value of values.yaml that changes nothing although its feature is enabled. A suspect
  * is a value that static analysis says is ignored, and this file confirms it by comparing two renders.
- *
- * An override sets one value of a candidate. Its `origin` is `switch` for a flipped boolean, and `generated` for an invented value.
  */
 
 import { isList, isMap, type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'

@@ -2,8 +2,7 @@
  * Lets `kubefold check` report a Helm chart that honours `namespaceOverride` only in part: some objects, or references
  * to them, keep the release namespace.
  *
- * An override sets one value of a candidate. A move is the effect of the value `key`: objects go `from` the release namespace `to` another
- * one.
+ * A move is the effect of the value `key`: objects go `from` the release namespace `to` another one.
  */
 
 import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'

@@ -1,7 +1,6 @@
 /**
- * Finds misspelt keys in the user's Helm values by their spelling alone. `kubefold check` falls back on this if it
- * cannot tell which values a chart reads. `KnownKeys` holds what the chart's defaults, schema and templates say about
- * one map of the values.
+ * Finds misspelt keys in the user's Helm values by their spelling alone. `kubefold check` falls back on this if it cannot tell
+ * which values a chart reads.
  */
 import type { Chart } from '../../../helm/chart/chart.ts'
 import { lazy, memoize } from '../../../std/cache.ts'

@@ -1,6 +1,6 @@
 /**
  * Explains from static analysis why a value that the user gives does not reach the manifests: each use of it is behind a guard that is
- * false with the values of the release. A use is one place where a template reads a value, and its guards are the conditions around it.
+ * false with the values of the release.
  *
  * A guard that the user has closed, or that is the switch of a feature, is meant to keep values out. Only another one is an obstacle.
  */

@@ -1,7 +1,4 @@
-/**
- * Edits and inspects the candidates of `kubefold check --search-values`. An override sets one value, as one `--set`
- * flag does.
- */
+/** Edits and inspects the candidates of `kubefold check --search-values`. */
 import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
 import type { Candidate, ValueOverride, ValuePath } from '../../model/values-candidate.ts'
 

@@ -1,7 +1,6 @@
 /**
- * Stores the paths of the values that a Helm chart reads as a tree, in which `kubefold check` looks up the user's keys
- * to find unused ones. A use is one place where a template reads a value, and the key `ANY_KEY` matches every key or
- * index.
+ * Stores the paths of the values that a Helm chart reads as a tree, in which `kubefold check` looks up the user's keys to find unused ones.
+ * The key `ANY_KEY` matches every key or index.
  */
 import type { ValuePath } from '../../model/values-candidate.ts'
 import { ANY_KEY, type ValueUse } from '../template-analysis/use.ts'

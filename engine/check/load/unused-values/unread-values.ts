@@ -1,8 +1,4 @@
-/**
- * Lets `kubefold check` warn about keys in the user's Helm values that no template of the chart reads, whatever the
- * other values are. A layer is one source of values, such as a file or a `--set` flag. `KnownKeys` holds what the
- * chart's defaults and schema say about one map of the values.
- */
+/** Lets `kubefold check` warn about keys in the user's Helm values that no template of the chart reads, whatever the other values are. */
 
 import { toJson } from '../../../lang/go-template/values.ts'
 import { memoizeByString, memoizeByText } from '../../../std/cache.ts'

@@ -1,7 +1,6 @@
 /**
- * Matches findings against the `ignore` entries in the Config and the `ignore.kubefold/RULE` annotations, and reports
- * those that match nothing. A deployer is the Flux or Argo CD object that deploys a set of manifests (an application);
- * its ignores apply to all of them.
+ * Matches findings against the `ignore` entries in the Config and the `ignore.kubefold/RULE` annotations, and reports those that match
+ * nothing. A deployer's ignores apply to all the manifests that it deploys.
  */
 import { groupBy } from '../../../std/group-by.ts'
 import { isMap, type JsonValue } from '../../../std/json-value.ts'

@@ -1,7 +1,4 @@
-/**
- * Finds the calls that work before a change and fail after it, although the caller still has the same address. A call is a connection
- * from a workload to an address in its configuration.
- */
+/** Finds the calls that work before a change and fail after it, although the caller still has the same address. */
 import {
   calledService,
   isUsedByOtherWorkload,

@@ -1,7 +1,4 @@
-/**
- * Sums the CPU, memory and storage requests of an application, without Jobs and CronJobs. A `DesiredState` holds its
- * objects before or after a change.
- */
+/** Sums the CPU, memory and storage requests of an application, without Jobs and CronJobs. */
 import { resourceNameOf } from '../../../api/schema-table.ts'
 import type {
   LimitRange,

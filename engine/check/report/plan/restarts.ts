@@ -1,6 +1,4 @@
-/**
- * Lists the workloads whose running Pods a change replaces, with the reason. A `DesiredState` holds the objects before or after the change.
- */
+/** Lists the workloads whose running Pods a change replaces, with the reason. */
 import { groupBy } from '../../../std/group-by.ts'
 import type { AppliedChange } from '../../model/applied-change.ts'
 import type { Restart } from '../../model/change-result.ts'

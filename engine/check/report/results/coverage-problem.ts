@@ -1,7 +1,6 @@
 /**
- * Decides whether a run of `kubefold check` has examined too little to pass, even without a finding. A gap (an entry of
- * `leftOut`) is something that was not checked. A search is a run of `--search-values` on one chart, and `base` is the
- * old revision that `--base` names.
+ * Decides whether a run of `kubefold check` has examined too little to pass, even without a finding. A gap (an entry of `leftOut`) is
+ * something that was not checked. A search is a run of `--search-values` on one chart.
  */
 import type { Finding } from '../../model/finding.ts'
 import type { ObjectResult, Report } from '../../model/report.ts'

@@ -1,8 +1,7 @@
 /**
- * The words in which every format of the report describes the result of `--find-fixes` and `--fix`. A remedy is one
- * change to a workload, such as a second replica. A fix is the set of remedies for one application or Check, verified
- * by simulating it again. Its effects compare each scenario or expectation before and after, and `unfixed` lists what
- * still fails.
+ * The words in which every format of the report describes the result of `--find-fixes` and `--fix`. A fix is the set of remedies
+ * for one application or Check, verified by simulating it again. Its effects compare each scenario or expectation before and
+ * after, and `unfixed` lists what still fails.
  */
 
 import { groupBy } from '../../../std/group-by.ts'

@@ -1,7 +1,4 @@
-/**
- * The containers of an application with their image rules, and where a URL leads among them, whether or not they run.
- * An image rule is an entry of `images` in kubefold.yaml or a Check, which says how the containers of an image behave.
- */
+/** The containers of an application with their image rules, and where a URL leads among them, whether or not they run. */
 
 import { allContainers } from '../../../api/pod-template.ts'
 import type { Labels } from '../../../api/selector.ts'

@@ -1,8 +1,7 @@
 /**
  * Finds mistakes in the `calls` of image rules: a call that requests an unknown path, a cycle of calls, or too long a
- * chain. An image rule is an entry of `images` in kubefold.yaml or a Check, which says how the containers of an image
- * behave. Its `paths` map each URL path that they serve to the calls that it makes. A written call is one entry of such
- * a list, in one container.
+ * chain. A rule's `paths` map each URL path that its containers serve to the calls that it makes. A written call is one
+ * entry of such a list, in one container.
  */
 import type { World } from '../../../cluster/world.ts'
 import type { ImageRule } from '../../../images/registry/image-settings.ts'

@@ -1,7 +1,6 @@
 /**
- * Lints about addresses in a workload's configuration that do not resolve, lack their port, or are blocked by
- * NetworkPolicies. A call is such an address, with the workload that has it. An environment is a set of applications
- * that are known to be deployed to one cluster.
+ * Lints about addresses in a workload's configuration that do not resolve, lack their port, or are blocked by NetworkPolicies. A call is
+ * such an address, with the workload that has it.
  */
 
 import type { Ingress, NetworkPolicy, Pod } from '../../../api/types.generated.ts'

@@ -1,6 +1,6 @@
 /**
  * Decides whether a workload stayed available during an experiment (one run of a scenario, such as the drain of one node), and finds the
- * root cause of each outage. A `Track` records the Pods and outages of one workload.
+ * root cause of each outage.
  *
  * An endpoint answers if it accepts connections, does not hang, has its mesh proxy, and the calls of its `paths` succeed. A path that a
  * probe requests does not count, unless it is `/` or a pattern. After a node loss or a crash, failing calls count only if they fail every

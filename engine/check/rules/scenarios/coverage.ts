@@ -1,7 +1,6 @@
 /**
- * Says which of its possible targets a scenario has tried, such as 2 of 3 nodes. It calls the same functions with which
- * the scenarios choose their targets. `baseline` is the healthy cluster before the scenario, and its `subjects` are the
- * workloads under test.
+ * Says which of its possible targets a scenario has tried, such as 2 of 3 nodes. It calls the same functions with which the
+ * scenarios choose their targets.
  */
 import { clusterNodes } from '../../../diagnosis/lookup/cluster-state.ts'
 import { type FaultKind, isFaultKind, targetsOf, targetTypeOf } from '../../../search/faults/catalogue.ts'

@@ -1,7 +1,4 @@
-/**
- * Chooses the failure domains, which are nodes or zones, that a scenario drains or powers off. `baseline` is the healthy cluster
- * before the scenario, and its `subjects` are the workloads under test.
- */
+/** Chooses the failure domains, which are nodes or zones, that a scenario drains or powers off. */
 import { clusterNodes, zoneOf } from '../../../diagnosis/lookup/cluster-state.ts'
 import type { Domain } from '../../../diagnosis/outages/outage.ts'
 import { groupBy } from '../../../std/group-by.ts'

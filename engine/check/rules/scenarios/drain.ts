@@ -1,6 +1,5 @@
 /**
  * The `drain` scenario: it cordons a simulated node, evicts its Pods through the Eviction API until they are gone, and uncordons it.
- * `baseline` is the healthy cluster before the scenario, and a `Track` records the Pods and outages of one workload.
  *
  * Upstream: k8s.io/kubectl/pkg/drain, with --ignore-daemonsets --delete-emptydir-data --force
  */

@@ -1,6 +1,5 @@
 /**
- * The scenarios that are named after a fault, such as `PodDeletion`. Each injects its fault into one target at a time. `baseline`
- * is the healthy cluster before the scenario, and a `Track` records the Pods and outages of one workload.
+ * The scenarios that are named after a fault, such as `PodDeletion`. Each injects its fault into one target at a time.
  *
  * A fault with a duration lasts two minutes. A controller's fault comes with a rollout, and `RegistryOutage` with a container crash. A
  * partition, `NetworkDelay` and `DnsOutage` count only if Pods or their calls fail. `ContainerHang` also fails if the hung Pod stays Ready

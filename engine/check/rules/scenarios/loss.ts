@@ -1,7 +1,4 @@
-/**
- * The `node-loss` and `zone-loss` scenarios: the simulated nodes of one failure domain lose power and do not return. `baseline`
- * is the healthy cluster before the scenario, and a `Track` records the Pods and outages of one workload.
- */
+/** The `node-loss` and `zone-loss` scenarios: the simulated nodes of one failure domain lose power and do not return. */
 
 import { act } from '../../../cluster/run.ts'
 import { clusterNodes, isReachableFrom, mountedClaimsOf } from '../../../diagnosis/lookup/cluster-state.ts'

@@ -1,7 +1,6 @@
 /**
- * The `node-upgrade` scenario: it replaces every node with a surge of one, and judges each drain of that upgrade. Unlike in
- * `drain`, a drain begins with what the previous one has left, and no node returns. `baseline` is the healthy cluster before the
- * scenario, and a `Track` records the Pods and outages of one workload.
+ * The `node-upgrade` scenario: it replaces every node with a surge of one, and judges each drain of that upgrade. Unlike in `drain`, a
+ * drain begins with what the previous one has left, and no node returns.
  */
 
 import { isDeleting, keyOf } from '../../../api/object.ts'

@@ -1,7 +1,6 @@
 /**
- * The `re-apply` scenario: after each autoscaler has scaled, the unchanged manifests are applied again, as a GitOps tool does, to
- * see whether that resets the replicas. `baseline` is the healthy cluster before the scenario, and a `Track` records the Pods and
- * outages of one workload.
+ * The `re-apply` scenario: after each autoscaler has scaled, the unchanged manifests are applied again, as a GitOps tool does, to see
+ * whether that resets the replicas.
  */
 
 import type { World } from '../../../cluster/world.ts'

@@ -1,7 +1,6 @@
 /**
  * The `rollout` scenario: it simulates `kubectl rollout restart` of every Deployment, StatefulSet and DaemonSet, and reports
- * downtime and stuck rollouts. `baseline` is the healthy cluster before the scenario, and a `Track` records the Pods and outages
- * of one workload.
+ * downtime and stuck rollouts.
  */
 
 import type { World } from '../../../cluster/world.ts'

@@ -1,8 +1,4 @@
-/**
- * Runs the scenarios against the deployed manifests. Returns a table of outcomes for each, and one finding for each root cause.
- * `baseline` is the healthy cluster before a scenario. An experiment is one run of a scenario, such as the drain of one node, and
- * gives an `Observation` for each workload.
- */
+/** Runs the scenarios against the deployed manifests. Returns a table of outcomes for each, and one finding for each root cause. */
 
 import { type FaultKind, isFaultKind } from '../../../search/faults/catalogue.ts'
 import { limitMessage } from '../../../std/budget.ts'

@@ -1,6 +1,6 @@
 /**
- * Collects the findings of a simulated upgrade, and merges them with those of a plain check (a first installation) of the new
- * revision, so that each problem is reported once. In a `SimulatedUpgrade`, `from` and `to` are the old and the new revision.
+ * Collects the findings of a simulated upgrade, and merges them with those of a plain check (a first installation) of the new revision, so
+ * that each problem is reported once.
  */
 import type { SimulatedUpgrade } from '../../deploy/upgrade/attempt.ts'
 import { failingObjectsInBoth, rejectedObjectsIn } from '../../deploy/upgrade/revision.ts'

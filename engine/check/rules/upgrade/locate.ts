@@ -1,6 +1,6 @@
 /**
  * Asks the diagnosis why a workload or an address was unavailable during a simulated upgrade, adds what only the tool's deletions tell, and
- * finds the field in the manifests. An address is a Service port, or a route (a host and path), at which clients reach the application.
+ * finds the field in the manifests.
  */
 
 import type { World } from '../../../cluster/world.ts'

@@ -1,8 +1,4 @@
-/**
- * Builds the `upgrade-outage` findings of a simulated upgrade, one for each cause, and the data for the chart of available
- * replicas. In a `SimulatedUpgrade`, `from` and `to` are the old and the new revision. A `Track` records the Pods and outages of
- * one workload. An address is a Service port, or a route (a host and path), at which clients reach the application.
- */
+/** Builds the `upgrade-outage` findings of a simulated upgrade, one for each cause, and the data for the chart of available replicas. */
 
 import { serviceTitleOf } from '../../../diagnosis/lookup/service-ports.ts'
 import { desiredReplicas, isStored } from '../../../diagnosis/lookup/stored-workload.ts'

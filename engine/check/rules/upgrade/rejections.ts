@@ -1,7 +1,6 @@
 /**
- * Builds the `upgrade-rejected` findings for a simulated upgrade that the API server or the deployment tool refuses. If a plain
- * check of the new revision already explains the refusal, its finding is reused. A plain check simulates a first installation. In
- * a `SimulatedUpgrade`, `from` and `to` are the old and the new revision.
+ * Builds the `upgrade-rejected` findings for a simulated upgrade that the API server or the deployment tool refuses. If a plain check of
+ * the new revision already explains the refusal, its finding is reused. A plain check simulates a first installation.
  */
 
 import type { SimulatedUpgrade } from '../../deploy/upgrade/attempt.ts'

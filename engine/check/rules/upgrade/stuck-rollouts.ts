@@ -1,8 +1,4 @@
-/**
- * Reports workloads that become ready in a first installation, but whose rollout never finishes in an upgrade of a running
- * cluster. In a `SimulatedUpgrade`, `from` and `to` are the old and the new revision. A `Track` records the Pods and outages of
- * one workload.
- */
+/** Reports workloads that become ready in a first installation, but whose rollout never finishes in an upgrade of a running cluster. */
 
 import { isDeleting } from '../../../api/object.ts'
 import type { Pod } from '../../../api/types.generated.ts'

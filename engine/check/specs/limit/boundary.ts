@@ -1,7 +1,4 @@
-/**
- * Reads the boundary from the results at the values that were tried, which ascend. A trial is the result of a Check
- * with one value of `spec.vary`. The boundary says where in the range the Check holds, such as from 4 replicas on.
- */
+/** Reads the boundary from the results at the values that were tried, which ascend. */
 import { type Boundary, failsToHold, holds, type LimitTrial } from '../../model/limit.ts'
 
 const decidedTrials = (trials: readonly LimitTrial[]): readonly LimitTrial[] =>

@@ -1,6 +1,6 @@
 /**
- * Watches the first run with a value, so that a trial claims nothing about a value that was replaced or never used. The
- * value is that of `spec.vary`, such as a number of replicas, and a trial is the result of the Check with it.
+ * Watches the first run with a value, so that a trial claims nothing about a value that was replaced or never used. The value is that of
+ * `spec.vary`, such as a number of replicas.
  */
 import type { World } from '../../../cluster/world.ts'
 import { holds, type LimitTrial } from '../../model/limit.ts'

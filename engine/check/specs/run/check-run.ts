@@ -1,7 +1,4 @@
-/**
- * The state of one run of a Check, and the callbacks with which others follow it. A fact is one event of the simulated
- * cluster, and a monitor tracks one expectation during the run.
- */
+/** The state of one run of a Check, and the callbacks with which others follow it. */
 import type { Fact } from '../../../cluster/fact.ts'
 import type { ReplayRecording, UserAction } from '../../../cluster/history.ts'
 import type { World } from '../../../cluster/world.ts'

@@ -1,7 +1,4 @@
-/**
- * Keeps an expectation from holding only because a source with `from` had no Pod to send its requests. A source is an
- * entry of `spec.traffic`, and its `from` selects the client Pods. A monitor tracks one expectation during a run.
- */
+/** Keeps an expectation from holding only because a source with `from` had no Pod to send its requests. Its `from` selects the client Pods. */
 import type { World } from '../../../cluster/world.ts'
 import { hasOwn } from '../../../std/own.ts'
 import { rateAt } from '../../../traffic/state.ts'

@@ -1,8 +1,4 @@
-/**
- * Connects the exhaustive search of a Check, which enumerates cases, with the runs and the result of the search. A case
- * is a seed, the start-up times of images and a list of faults. An item is a group of cases that one thread or shard
- * runs.
- */
+/** Connects the exhaustive search of a Check, which enumerates cases, with the runs and the result of the search. */
 import { BATCH_IDS, IN_ORDER } from '../../model/executor.ts'
 import type { CheckRun } from '../run/check-run.ts'
 import { failsUnderFaults } from '../run/failure.ts'

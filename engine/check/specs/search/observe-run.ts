@@ -1,7 +1,4 @@
-/**
- * Performs the runs of a search from their plans, and adds what each one shows to the result of the search. A plan
- * gives the seed, the generated faults and the start-up times of one run.
- */
+/** Performs the runs of a search from their plans, and adds what each one shows to the result of the search. */
 import type { Fact } from '../../../cluster/fact.ts'
 import type { World } from '../../../cluster/world.ts'
 import { listObjects } from '../../../etcd/store.ts'

@@ -1,7 +1,4 @@
-/**
- * What the runs of a search have shown about the expectations of a Check. The verdicts are made from it. A required
- * fault is one that must be tried before an expectation can hold: each kind of fault on each distinct target.
- */
+/** What the runs of a search have shown about the expectations of a Check. The verdicts are made from it. */
 import type { World } from '../../../cluster/world.ts'
 import type { FaultKind } from '../../../search/faults/catalogue.ts'
 import type { CheckProblemText, MisleadingReadiness } from '../../findings/checks/check-wording.ts'

@@ -1,7 +1,4 @@
-/**
- * Counts what the runs of a random search have tried. It reads only plain data, so that threads and shards give the
- * same count. The required faults are those that the search must try: each kind of fault on each distinct target.
- */
+/** Counts what the runs of a random search have tried. It reads only plain data, so that threads and shards give the same count. */
 
 import { type FaultKind, hasDuration } from '../../../search/faults/catalogue.ts'
 import { unique, uniqueSorted } from '../../../std/lists.ts'

@@ -1,7 +1,6 @@
 /**
- * Lists what the traffic of a Check used and the user did not supply. A stand-in is the generic program that runs for
- * an image of which kubefold has no model. An assumed proxy takes the place of an Ingress or Gateway controller that
- * the simulated cluster does not run.
+ * Lists what the traffic of a Check used and the user did not supply. An assumed proxy takes the place of an Ingress or Gateway controller
+ * that the simulated cluster does not run.
  */
 
 import { isAddress } from '../../../cluster/network.ts'

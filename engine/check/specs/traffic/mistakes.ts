@@ -1,8 +1,7 @@
 /**
- * Finds the sources, calls and image rules of a Check that do not fit its manifests, so that a typo cannot decide a
- * verdict. A source is an entry of `spec.traffic`, and an image rule describes how the containers of an image behave,
- * including the calls that they make. A handler answers one path of a server. Its path key is '' if the rule does not
- * list that path, and undefined for a proxy or another modelled program.
+ * Finds the sources, calls and image rules of a Check that do not fit its manifests, so that a typo cannot decide a verdict. A
+ * source is an entry of `spec.traffic`. A handler's path key is '' if the image rule does not list its path, and undefined for a
+ * proxy or another modelled program.
  */
 import { callersMatching } from '../../../cluster/traffic/graph/arrivals.ts'
 import { callGraphOf } from '../../../cluster/traffic/graph/call-graph.ts'

@@ -1,8 +1,6 @@
 /**
- * Finds the handlers of a call graph that requests reach, and what the user has said about each. A handler is the part
- * of a server that answers one kind of request, such as one path, and a route lists the handlers that a request may be
- * sent to. A stand-in is the generic program that runs for an image of which kubefold has no model. An assumed proxy
- * takes the place of an Ingress or Gateway controller that the simulated cluster does not run.
+ * Finds the handlers of a call graph that requests reach, and what the user has said about each. A handler is the part of a server that
+ * answers one kind of request, such as one path, and a route lists the handlers that a request may be sent to.
  */
 import { allListeners, currentRuleOf, type Listener } from '../../../cluster/traffic/graph/listeners.ts'
 import type { World } from '../../../cluster/world.ts'

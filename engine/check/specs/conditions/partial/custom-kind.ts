@@ -1,7 +1,4 @@
-/**
- * Finds the CustomResourceDefinition of a partial object in the simulated cluster, and checks its fields against it. A
- * partial object is a condition that lists only the fields that an object must have.
- */
+/** Finds the CustomResourceDefinition of a partial object in the simulated cluster, and checks its fields against it. */
 import { splitGroupVersion } from '../../../../api/schema-table.ts'
 import type { CustomResourceDefinition } from '../../../../api/types.generated.ts'
 import { CRD_RESOURCE } from '../../../../apiserver/resources.ts'

@@ -1,7 +1,4 @@
-/**
- * Compares an object with a partial object, and finds the first field in which they differ. A partial object is a
- * condition that lists only the fields that an object must have.
- */
+/** Compares an object with a partial object, and finds the first field in which they differ. */
 import type { Field, FieldType } from '../../../../api/schema.ts'
 import { typeOf } from '../../../../api/schema-table.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../../../std/json-value.ts'

@@ -1,7 +1,4 @@
-/**
- * Writes a partial object, and how an object differs from it, without the values of a Secret or other credentials. A
- * partial object is a condition that lists only the fields that an object must have.
- */
+/** Writes a partial object, and how an object differs from it, without the values of a Secret or other credentials. */
 import type { KubeObject } from '../../../../api/object.ts'
 import { flowYaml } from '../../../../std/flow-yaml.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../../../../std/json-value.ts'

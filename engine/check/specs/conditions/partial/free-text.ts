@@ -1,7 +1,6 @@
 /**
- * Finds likely typos in the values of a partial object that the API schema does not restrict: the name of a container,
- * the type and status of a condition, a reason, and the namespace. If such a value never occurs, the expectation is not
- * reached. A partial object is a condition that lists only the fields that an object must have.
+ * Finds likely typos in the values of a partial object that the API schema does not restrict: the name of a container, the type and status
+ * of a condition, a reason, and the namespace. If such a value never occurs, the expectation is not reached.
  */
 import type { KubeObject } from '../../../../api/object.ts'
 import { listObjects } from '../../../../etcd/store.ts'

@@ -1,7 +1,4 @@
-/**
- * Finds the fields and values of a partial object that its kind cannot have, so that no expectation holds because of a
- * typo. A partial object is a condition that lists only the fields that an object must have.
- */
+/** Finds the fields and values of a partial object that its kind cannot have, so that no expectation holds because of a typo. */
 import type { FieldType, Scalar, TypeName } from '../../../../api/schema.ts'
 import { typeOf } from '../../../../api/schema-table.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../../../../std/json-value.ts'

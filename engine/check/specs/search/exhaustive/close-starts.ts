@@ -1,6 +1,6 @@
 /**
- * Far from every deadline, the last fault of a case begins only once a second on each target. A trace records what
- * happened at each instant of a run, and the instants of a rollout are often a few milliseconds apart.
+ * Far from every deadline, the last fault of a case begins only once a second on each target. The instants of a rollout are often
+ * a few milliseconds apart.
  *
  * Unlike the reductions, this skips cases that are not equivalent, so the report counts them. It rests on this: if all
  * expectations only limit how long something takes, a start that is less than a second later changes that time by

@@ -1,7 +1,6 @@
 /**
- * Adds up what the items of an exhaustive search have decided. A case is one combination of faults, and an item is a
- * group of cases that one thread or shard runs. A case is decided once it, or an equivalent one, has been run, or once it
- * has been skipped as a close start. A level holds the cases with the same number of faults.
+ * Adds up what the items of an exhaustive search have decided. A case is decided once it, or an equivalent one, has been run, or once it
+ * has been skipped as a close start.
  */
 
 import { type FaultKind, hasDuration } from '../../../../search/faults/catalogue.ts'

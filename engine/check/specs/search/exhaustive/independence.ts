@@ -1,7 +1,5 @@
 /**
- * Reduction: workloads that have nothing to do with each other are searched apart. A reduction lets the exhaustive
- * search skip cases that are equivalent to others. A trace records what happened at each instant of a run, and a link
- * selects Pods whose workloads belong together.
+ * Reduction: workloads that have nothing to do with each other are searched apart. A link selects Pods whose workloads belong together.
  *
  * If no condition, selector, call, command or lack of room connects two workloads, the run is the product of their
  * separate runs, and a violation is one of either. So the moments of one do not matter for a fault on a Pod of the

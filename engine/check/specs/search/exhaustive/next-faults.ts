@@ -1,8 +1,7 @@
 /**
- * Enumerates the faults that can follow those of a trace: every kind, target, moment and duration. With the reductions,
- * it returns one fault for several that are equivalent. A trace records what happened at each instant of a run, and a
- * moment is a time at which a fault may begin. The reductions are the rules by which the exhaustive search skips
- * equivalent faults, and the plain enumeration uses none.
+ * Enumerates the faults that can follow those of a trace: every kind, target, moment and duration. With the reductions, it
+ * returns one fault for several that are equivalent. The reductions are the rules by which the exhaustive search skips equivalent
+ * faults, and the plain enumeration uses none.
  */
 import {
   type FaultKind,

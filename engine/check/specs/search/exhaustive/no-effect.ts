@@ -1,7 +1,5 @@
 /**
- * Reduction: faults that cannot have an effect count once. A reduction lets the exhaustive search skip cases that are
- * equivalent to others. A trace records what happened at each instant of a run, and a client is a controller or the
- * scheduler.
+ * Reduction: faults that cannot have an effect count once. A client is a controller or the scheduler.
  *
  * A controller that gets no event and has no work while the fault lasts misses nothing, and one that also holds no
  * state and no timer loses nothing by a restart. A fault of the network needs a connection. One such fault is still run

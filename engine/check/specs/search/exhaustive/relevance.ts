@@ -1,7 +1,5 @@
 /**
- * Reduction: a moment counts for a fault only if something that the fault can affect has changed since the last one. A
- * reduction lets the exhaustive search skip cases that are equivalent to others. A moment is a time at which a fault
- * may begin, and a trace records the changes at each instant of a run.
+ * Reduction: a moment counts for a fault only if something that the fault can affect has changed since the last one.
  *
  * Between two such changes the fault finds its target, and all that depends on it, in the same state. The moments in
  * between differ only in how long it is until the next change, so the first and the last of them are the extremes.

@@ -1,6 +1,5 @@
 /**
- * Reduction: further faults are explored once from a settled state, however many cases lead to it. A reduction lets the
- * exhaustive search skip cases that are equivalent to others. A trace records what happened at each instant of a run.
+ * Reduction: further faults are explored once from a settled state, however many cases lead to it.
  *
  * A state is settled if every Pod is ready or finished, and nothing changes until the next step or the end of the run.
  * Its fingerprint leaves out names and timestamps. It has the objects, the placement and restart counts of the Pods,

@@ -1,9 +1,7 @@
 /**
- * Divides the cases of an exhaustive search into numbered items for threads and shards. Cases with fewer faults come
- * first. The cases of an item depend only on its number, so the counts are the same however the items are divided. A
- * case is a seed, start-up times and a list of faults. A trace records a run, and gives the faults that can follow. The
- * plain enumeration lists every case, whereas the search runs one for several equivalent ones, whose number is its
- * weight.
+ * Divides the cases of an exhaustive search into numbered items for threads and shards. Cases with fewer faults come first. The cases of an
+ * item depend only on its number, so the counts are the same however the items are divided. The plain enumeration lists every case, whereas
+ * the search runs one for several equivalent ones, whose number is its weight.
  */
 import type { Limit } from '../../../../std/budget.ts'
 import { cacheSlot } from '../../../../std/cache.ts'
@@ -39,6 +37,7 @@ export interface WeightedCase {
   readonly closeStarts?: readonly WeightedCase[]
 }
 
+/** A group of cases that one thread or shard runs. */
 export interface Item {
   /** The number of faults in its cases. */
   readonly faults: number

@@ -1,7 +1,5 @@
 /**
- * Reduction: interchangeable Pods and nodes count once. A reduction lets the exhaustive search skip cases that are
- * equivalent to others. A trace records the state at each instant of a run, and a class is a text that is equal for
- * interchangeable targets.
+ * Reduction: interchangeable Pods and nodes count once. A class is a text that is equal for interchangeable targets.
  *
  * Two targets are interchangeable if exchanging their names turns the cluster into itself, and no step, condition or
  * selector can tell them apart. A run with a fault on one is then the run with the fault on the other, under other

@@ -1,6 +1,6 @@
 /**
- * Records what happens at each instant of a run. The moments and targets of a further fault are taken from this trace.
- * The exhaustive search uses it. A fact is one event of the simulated cluster, and a monitor tracks one expectation.
+ * Records what happens at each instant of a run. The moments and targets of a further fault are taken from this trace. The
+ * exhaustive search uses it.
  */
 
 import { isDeleting, keyOf } from '../../../../api/object.ts'

@@ -1,7 +1,6 @@
 /**
- * Reads what a frame shows from the cluster: the state of each node, Pod and Service port, by its label. A frame is one
- * moment of a counterexample, as the HTML report shows it. A label is the name under which it shows an object: `web`,
- * `shop/web`, or `shop/web:80` for a Service port.
+ * Reads what a frame shows from the cluster: the state of each node, Pod and Service port, by its label. A label is the name under which
+ * the HTML report shows an object: `web`, `shop/web`, or `shop/web:80` for a Service port.
  *
  * Left out: for a Service, NetworkPolicies and traffic policies, which depend on the client.
  */

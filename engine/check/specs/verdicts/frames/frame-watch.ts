@@ -1,7 +1,6 @@
 /**
- * Observes the replay of a counterexample, and records each change of what a frame shows. An observation is the state
- * at the end of an instant. The start and the violation are observations of their own. A frame is one moment of the
- * counterexample in the HTML report, and a subject is a node, a Pod, a fault or a Service port in it.
+ * Observes the replay of a counterexample, and records each change of what a frame shows. An observation is the state at the end of an
+ * instant. The start and the violation are observations of their own. A subject is a node, a Pod, a fault or a Service port in a frame.
  */
 import { sharedInformerOf, storeOf, type World } from '../../../../cluster/world.ts'
 import { collectionOf } from '../../../../etcd/store.ts'

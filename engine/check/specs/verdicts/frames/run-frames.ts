@@ -1,8 +1,4 @@
-/**
- * Builds the frames of a counterexample from what its replay has observed. Beyond a limit, it keeps what is nearest to
- * the violation. A frame is one moment that the HTML report can show. An observation is a recorded state of the replay,
- * and a track is the history of one node, Pod, fault, Service port or source of traffic.
- */
+/** Builds the frames of a counterexample from what its replay has observed. Beyond a limit, it keeps what is nearest to the violation. */
 import { unique } from '../../../../std/lists.ts'
 import type { Millis } from '../../../../std/time.ts'
 import type { TimelineEntry } from '../../../model/check-result.ts'

@@ -1,6 +1,6 @@
 /**
- * Measures the requests of a traffic source for a frame, as a dashboard would show them at that moment. A frame is one
- * moment of a counterexample in the HTML report, and its numbers cover the `WINDOW` before it.
+ * Measures the requests of a traffic source for a frame, as a dashboard would show them at that moment. The numbers of a frame
+ * cover the `WINDOW` before it.
  */
 import { type Millis, seconds } from '../../../../std/time.ts'
 import { latencyQuantile, type TrafficPeriod } from '../../../../traffic/statistics.ts'
