@@ -1,8 +1,4 @@
-/**
- * Routes a request to the stages of its verb or subresource, and builds the response. A stage is one step of request
- * handling, which returns the updated context or a Status that rejects the request. A trusted request is one from a
- * built-in component, such as a controller.
- */
+/** Routes a request to the stages of its verb or subresource, and builds the response. */
 
 import { type KubeObject, keyFor } from '../api/object.ts'
 import { isStatus, type Status } from '../api/status.ts'

@@ -1,6 +1,5 @@
 /**
- * The handler pipeline of each verb, as a list of stages. A stage that returns a Status ends the request. A trusted
- * request is one from a built-in component, such as a controller.
+ * The handler pipeline of each verb, as a list of stages. A stage that returns a Status ends the request.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/installer.go
  */

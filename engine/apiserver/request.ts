@@ -1,7 +1,4 @@
-/**
- * The API server's request and response types. Built-in components use them directly; the HTTP layer translates to and
- * from them. A `Draft` is a JSON object that may not be valid yet.
- */
+/** The API server's request and response types. Built-in components use them directly; the HTTP layer translates to and from them. */
 import type { Draft, KubeObject, ResourceName } from '../api/object.ts'
 import type { Status } from '../api/status.ts'
 import type { Watch } from './watch.ts'

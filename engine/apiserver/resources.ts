@@ -1,7 +1,6 @@
 /**
- * The registry of served resources, with their versions and strategies. Built-in resources come from the schema and
- * custom resources from stored CRDs. A `ServedKind` describes a kind in one API version, and a `Shape` is the schema
- * that server-side apply merges by.
+ * The registry of served resources, with their versions and strategies. Built-in resources come from the schema and custom
+ * resources from stored CRDs.
  *
  * Upstream: pkg/controlplane/instance.go
  */

@@ -1,7 +1,6 @@
 /**
- * The API server's state as plain data, and the `ServerContext` through which it reaches the rest of the simulation.
- * The state holds the object store and a counter per generateName prefix, which makes generated names and uids
- * independent of unrelated objects. A trusted request is one from a built-in component, such as a controller.
+ * The API server's state as plain data, and the `ServerContext` through which it reaches the rest of the simulation. The state holds the
+ * object store and a counter per generateName prefix, which makes generated names and uids independent of unrelated objects.
  */
 
 import { type Draft, type KubeObject, keyFor, type ResourceName } from '../api/object.ts'

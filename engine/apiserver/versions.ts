@@ -1,6 +1,5 @@
 /**
- * Converts between a resource's storage version and the requested version. Pipeline stages see only the requested
- * version. A `ServedKind` describes a kind in one API version.
+ * Converts between a resource's storage version and the requested version. Pipeline stages see only the requested version.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/runtime/serializer/versioning
  */

@@ -1,7 +1,6 @@
 /**
- * The event recorder. It creates an Event on the first occurrence and increments it on repeats. The scheduler uses
- * events.k8s.io `series`; other components use `count`. A compact Event is the small stored record from which an Event
- * object is built, and its template holds the fields that Events share.
+ * The event recorder. It creates an Event on the first occurrence and increments it on repeats. The scheduler uses events.k8s.io `series`;
+ * other components use `count`.
  *
  * Upstream: staging/src/k8s.io/client-go/tools/record/{event,events_cache}.go, tools/events/event_recorder.go
  * Left out: the recorder's cache. Earlier Events are read from the API server, so an Event is incremented as long as it

@@ -1,7 +1,6 @@
 /**
- * The API server's HTTP entry point for external clients such as a real kubectl or a test. Each request is a fact, so
- * it can be saved, shared and replayed. The World is the simulation's immutable state, and "the host" is the real
- * process that runs the simulation.
+ * The API server's HTTP entry point for external clients such as a real kubectl or a test. Each request is a fact, so it can be saved,
+ * shared and replayed. "The host" is the real process that runs the simulation.
  */
 
 import type { DescribeColumn } from '../api/table.ts'

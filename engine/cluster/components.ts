@@ -1,7 +1,4 @@
-/**
- * Delivers facts, watch events and API responses to the scheduler and the machines, and executes their API requests.
- * `lazyPart()` returns an accessor for a module that is bundled separately and loaded on demand.
- */
+/** Delivers facts, watch events and API responses to the scheduler and the machines, and executes their API requests. */
 
 import { isStatus } from '../api/status.ts'
 import type { Response } from '../apiserver/request.ts'

@@ -1,8 +1,6 @@
 /**
- * Runs controllers: delivers watch events, lets workers take keys from the workqueue and compute plans, and sends each
- * plan's requests in order. A plan is the list of commands (API requests, Events, requeues) that one reconcile returns,
- * and `client` is the controller's name. Each step is a fact, so other facts, including a crash, can occur between any
- * two steps.
+ * Runs controllers: delivers watch events, lets workers take keys from the workqueue and compute plans, and sends each plan's requests in
+ * order. `client` is the controller's name. Each step is a fact, so other facts, including a crash, can occur between any two steps.
  */
 
 import { ACCOUNT_LOOKUP_INTERVAL, ACCOUNT_LOOKUP_RETRIES, lacksDefaultAccount } from '../api/default-account-wait.ts'

@@ -1,7 +1,6 @@
 /**
- * Stores each machine's packet log: the record of its traffic that tools such as conntrack and tcpdump show. The logs
- * are kept outside the machines' state, because traffic can pass through a machine whose state is being updated. A
- * trace is the computed path of a connection's packets.
+ * Stores each machine's packet log: the record of its traffic that tools such as conntrack and tcpdump show. The logs are kept outside the
+ * machines' state, because traffic can pass through a machine whose state is being updated.
  */
 
 import { emptyPacketLog, type PacketLog, recordTrace } from '../node/network/packet-log.ts'

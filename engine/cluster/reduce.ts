@@ -1,7 +1,6 @@
 /**
- * The simulation's reducer: takes the state (the World) and an input event (a fact), and returns the next state. After
- * every fact, it dispatches watch events for the writes that the fact caused. `lazyPart()` returns an accessor for a module
- * that is bundled separately and loaded on demand.
+ * The simulation's reducer: takes the state (the World) and an input event (a fact), and returns the next state. After every fact, it
+ * dispatches watch events for the writes that the fact caused.
  */
 
 import { lazyPart } from '../std/part.ts'

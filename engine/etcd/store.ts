@@ -1,7 +1,6 @@
 /**
- * The versioned object store: objects by resource and key, one revision per write, secondary indexes, and a change log
- * that serves watches. Stores are immutable, so an old store serves as a stale informer cache. `Sorted` is an immutable
- * sorted map, and a compact Event is a small record from which the Event object is built on read.
+ * The versioned object store: objects by resource and key, one revision per write, secondary indexes, and a change log that serves watches.
+ * Stores are immutable, so an old store serves as a stale informer cache. `Sorted` is an immutable sorted map.
  *
  * Upstream: etcd's server/storage/mvcc and kube-apiserver's watch cache
  * (staging/src/k8s.io/apiserver/pkg/storage/cacher)

@@ -1,7 +1,4 @@
-/**
- * Checks that a learner has not deleted or damaged a bystander: an object that existed when the exercise began and that
- * no task mentions. A `CheckFailure` holds the key (`says`) and the arguments (`facts`) of the feedback message.
- */
+/** Checks that a learner has not deleted or damaged a bystander: an object that existed when the exercise began and that no task mentions. */
 import type { KubeObject } from '../api/object.ts'
 import { storeOf, type World } from '../cluster/world.ts'
 import { listObjects } from '../etcd/store.ts'

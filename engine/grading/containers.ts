@@ -1,7 +1,6 @@
 /**
- * Grades the image and the command of a container in a course exercise. Equivalent spellings are accepted, such as `sh
- * -c "sleep 5"` for `sleep 5`. A `CheckFailure` holds the key (`says`) and the arguments (`facts`) of the feedback
- * message.
+ * Grades the image and the command of a container in a course exercise. Equivalent spellings are accepted, such as
+ * `sh -c "sleep 5"` for `sleep 5`.
  */
 import type { KubeObject } from '../api/object.ts'
 import type { Container } from '../api/types.generated.ts'

@@ -1,7 +1,6 @@
 /**
- * Checks that, in a course exercise, Pods left their nodes through the Eviction API, with their PodDisruptionBudgets in
- * place. It reads the log of API writes since the `initial` state. A `CheckFailure` holds the key (`says`) and the
- * arguments (`facts`) of the feedback message.
+ * Checks that, in a course exercise, Pods left their nodes through the Eviction API, with their PodDisruptionBudgets in place. It reads the
+ * log of API writes since the `initial` state.
  */
 
 import { controllerOf, type KubeObject } from '../api/object.ts'

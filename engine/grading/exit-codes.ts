@@ -1,7 +1,6 @@
 /**
- * Verifies that every command in a solution, lesson or transcript of the course exits with 0, unless a comment such as
- * `# exit 1` ends one of its lines. This covers each stage of a pipeline, substitutions, scripts, and the shells of
- * `ssh` and `kubectl exec`. A `World` is the state of the simulated cluster and its terminals.
+ * Verifies that every command in a solution, lesson or transcript of the course exits with 0, unless a comment such as `# exit 1` ends one
+ * of its lines. This covers each stage of a pipeline, substitutions, scripts, and the shells of `ssh` and `kubectl exec`.
  */
 import { isAtPrompt } from '../cluster/terminal/terminal.ts'
 import { terminalOf, type World, withMachine, withTerminal } from '../cluster/world.ts'

@@ -1,7 +1,6 @@
 /**
  * Grades a task of a course exercise by sending a simulated HTTP request from outside the cluster to the first Gateway
- * or to the Ingress controller. A `CheckFailure` holds the key (`says`) and the arguments (`facts`) of the feedback
- * message. `lazyPart` gives access to a module that is loaded separately.
+ * or to the Ingress controller.
  */
 import { storeOf, type World } from '../cluster/world.ts'
 import { GATEWAYS, type Gateway } from '../controllers/gateway/objects.ts'

@@ -1,7 +1,6 @@
 /**
- * Grades a course exercise: each task's check runs against the `World` (the state of the simulated cluster), the
- * history of API writes, a simulated future or the learner's answer. A check returns undefined if it passes, and its
- * `Subject` selects the objects that it examines. `lazyPart` gives access to a module that is loaded separately.
+ * Grades a course exercise: each task's check runs against the `World` (the state of the simulated cluster), the history of API writes, a
+ * simulated future or the learner's answer. A check returns undefined if it passes, and its `Subject` selects the objects that it examines.
  *
  * Left out: checks over several seeds; history that the store has compacted.
  */

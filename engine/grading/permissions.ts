@@ -1,7 +1,6 @@
 /**
- * Grades an RBAC task of a course exercise: it compares the effective permissions of a user, group or ServiceAccount
- * with those that the task requires and allows. A `CheckFailure` holds the key (`says`) and the arguments (`facts`) of
- * the feedback message.
+ * Grades an RBAC task of a course exercise: it compares the effective permissions of a user, group or ServiceAccount with those that the
+ * task requires and allows.
  */
 
 import { groupsOf } from '../apiserver/implicit-groups.ts'

@@ -1,7 +1,4 @@
-/**
- * Grades a task of a course exercise by testing whether a Pod can connect to a host and port through the simulated DNS
- * and network. A `CheckFailure` holds the key (`says`) and the arguments (`facts`) of the feedback message.
- */
+/** Grades a task of a course exercise by testing whether a Pod can connect to a host and port through the simulated DNS and network. */
 import type { Pod, Service } from '../api/types.generated.ts'
 import { isAddress, resolveHost } from '../cluster/network.ts'
 import { connectionsOf } from '../cluster/traffic/routes/connections.ts'

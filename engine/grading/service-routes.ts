@@ -1,7 +1,4 @@
-/**
- * Grades a task of a course exercise: a Service must forward to all ready Pods that the task selects, and to nothing
- * else. A `CheckFailure` holds the key (`says`) and the arguments (`facts`) of the feedback message.
- */
+/** Grades a task of a course exercise: a Service must forward to all ready Pods that the task selects, and to nothing else. */
 
 import type { EndpointSlice, Pod, Service } from '../api/types.generated.ts'
 import { SERVICE_NAME_LABEL } from '../api/well-known-names.ts'

@@ -1,6 +1,6 @@
 /**
- * Builds the simulated cluster (a `World`) in which a learner starts a course exercise, by applying the exercise's
- * scene: its manifests and setup commands. `lazyPart` gives access to a module that is loaded separately.
+ * Builds the simulated cluster (a `World`) in which a learner starts a course exercise, by applying the exercise's scene: its
+ * manifests and setup commands.
  */
 
 import { ADD_ONS, addOnLocation } from '../cluster/presets/add-ons.ts'

@@ -1,7 +1,6 @@
 /**
- * Grades tasks of a course exercise by running a command and advancing time in a copy of the simulated cluster (the
- * `World`), for example to test whether a rollout causes downtime. The learner's cluster is unchanged. A `CheckFailure`
- * holds the key (`says`) and the arguments (`facts`) of the feedback message.
+ * Grades tasks of a course exercise by running a command and advancing time in a copy of the simulated cluster (the `World`), for example
+ * to test whether a rollout causes downtime. The learner's cluster is unchanged.
  */
 
 import { act, run, runUntil } from '../cluster/run.ts'

@@ -1,7 +1,6 @@
 /**
- * Creates the context in which a machine handles one simulation event, and supplies the kubelet's dependencies: the pod
- * worker, the simulated programs, the host's operating system and the eviction manager. `lazyPart()` returns an accessor
- * for a module that is bundled separately and loaded on demand.
+ * Creates the context in which a machine handles one simulation event, and supplies the kubelet's dependencies: the pod worker, the
+ * simulated programs, the host's operating system and the eviction manager.
  */
 
 import { lazyPart } from '../std/part.ts'

@@ -1,6 +1,6 @@
 /**
- * fast-check generators for the actions of a search: faults, recoveries and kubectl commands. They are weighted so that faults and user
- * changes often overlap. A Fact is one input event of the simulated cluster (`World`), and a machine is the host of a node.
+ * fast-check generators for the actions of a search: faults, recoveries and kubectl commands. They are weighted so that faults
+ * and user changes often overlap.
  */
 import fc from 'fast-check'
 import type { Fact } from '../cluster/fact.ts'

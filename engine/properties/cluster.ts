@@ -1,8 +1,4 @@
-/**
- * Cluster-wide invariants and liveness properties, and the list of all built-in properties. The random fault search (`kubefold explore`)
- * checks them on a simulated cluster (`World`). In a property, `of` is the resource to watch, `check` returns the violations, and
- * `exercised` says whether the case occurred, for the coverage report.
- */
+/** Cluster-wide invariants and liveness properties, and the list of all built-in properties. */
 
 import type { KubeObject } from '../api/object.ts'
 import { storeOf } from '../cluster/world.ts'

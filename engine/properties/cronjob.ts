@@ -1,8 +1,4 @@
-/**
- * Invariants and liveness properties of CronJobs. The random fault search (`kubefold explore`) checks them on a simulated cluster
- * (`World`). In a property, `of` is the resource to watch, `check` returns the violations, and `exercised` says whether the case occurred,
- * for the coverage report.
- */
+/** Invariants and liveness properties of CronJobs. */
 
 import { isDeleting } from '../api/object.ts'
 import type { CronJob, Job } from '../api/types.generated.ts'

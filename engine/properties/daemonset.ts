@@ -1,8 +1,4 @@
-/**
- * Liveness properties of DaemonSets. The random fault search (`kubefold explore`) checks them on a simulated cluster (`World`). In a
- * property, `of` is the resource to watch, `check` returns the violations, and `exercised` says whether the case occurred, for the coverage
- * report.
- */
+/** Liveness properties of DaemonSets. */
 import type { DaemonSet } from '../api/types.generated.ts'
 import { storeOf, type World } from '../cluster/world.ts'
 import { nodeShouldRunDaemonPod, targetNodeName } from '../controllers/daemon/daemon-pod.ts'

@@ -1,8 +1,4 @@
-/**
- * Properties of garbage collection and of the deletion of namespaces. The random fault search (`kubefold explore`) checks them on a
- * simulated cluster (`World`). In a property, `of` is the resource to watch, `check` returns the violations, and `exercised` says whether
- * the case occurred, for the coverage report.
- */
+/** Properties of garbage collection and of the deletion of namespaces. */
 
 import { isDeleting, type KubeObject, keyFor, type OwnerReference } from '../api/object.ts'
 import type { Fact } from '../cluster/fact.ts'

@@ -1,8 +1,4 @@
-/**
- * Invariants and liveness properties of HorizontalPodAutoscalers. The random fault search (`kubefold explore`) checks them on a simulated
- * cluster (`World`). In a property, `of` is the resource to watch, `check` returns the violations, and `exercised` says whether the case
- * occurred, for the coverage report.
- */
+/** Invariants and liveness properties of HorizontalPodAutoscalers. */
 
 import { keyFor } from '../api/object.ts'
 import { AUTOSCALERS } from '../api/scale-target.ts'

@@ -1,8 +1,4 @@
-/**
- * Properties of the actual state of machines and their network, independent of what the API reports. The random fault search (`kubefold
- * explore`) checks them on a simulated cluster (`World`). In a property, `of` is the resource to watch, `check` returns the violations, and
- * `exercised` says whether the case occurred, for the coverage report.
- */
+/** Properties of the actual state of machines and their network, independent of what the API reports. */
 
 import type { KubeObject } from '../api/object.ts'
 import type { Pod, Service } from '../api/types.generated.ts'

@@ -1,8 +1,4 @@
-/**
- * Invariants and liveness properties of Pods. The random fault search (`kubefold explore`) checks them on a simulated cluster (`World`). In
- * a property, `of` is the resource to watch, `check` returns the violations, and `exercised` says whether the case occurred, for the
- * coverage report.
- */
+/** Invariants and liveness properties of Pods. */
 
 import type { KubeObject } from '../api/object.ts'
 import type { Node, Pod } from '../api/types.generated.ts'

@@ -1,8 +1,4 @@
-/**
- * Properties of priority and preemption. The random fault search (`kubefold explore`) checks them on a simulated cluster (`World`). In a
- * property, `of` is the resource to watch, `check` returns the violations, and `exercised` says whether the case occurred, for the coverage
- * report.
- */
+/** Properties of priority and preemption. */
 import type { Node, Pod } from '../api/types.generated.ts'
 import { storeOf, type World } from '../cluster/world.ts'
 import { changesSince, compactedTo, type LoggedChange, listObjects } from '../etcd/store.ts'

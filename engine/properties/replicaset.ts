@@ -1,8 +1,4 @@
-/**
- * Invariants and liveness properties of ReplicaSets. The random fault search (`kubefold explore`) checks them on a simulated cluster
- * (`World`). In a property, `of` is the resource to watch, `check` returns the violations, and `exercised` says whether the case occurred,
- * for the coverage report.
- */
+/** Invariants and liveness properties of ReplicaSets. */
 
 import type { Pod, ReplicaSet } from '../api/types.generated.ts'
 import { isUnconfirmedCreation } from '../cluster/faults/lost-requests.ts'

@@ -1,8 +1,4 @@
-/**
- * Invariants and liveness properties of ResourceQuotas that limit the number of Pods. The random fault search (`kubefold explore`) checks
- * them on a simulated cluster (`World`). In a property, `of` is the resource to watch, `check` returns the violations, and `exercised` says
- * whether the case occurred, for the coverage report.
- */
+/** Invariants and liveness properties of ResourceQuotas that limit the number of Pods. */
 import type { ResourceQuota } from '../api/types.generated.ts'
 import { storeOf, type World } from '../cluster/world.ts'
 import { type LoggedChange, listObjects } from '../etcd/store.ts'

@@ -1,8 +1,4 @@
-/**
- * Properties of Service addresses and of load balancers. The random fault search (`kubefold explore`) checks them on a simulated cluster
- * (`World`). In a property, `of` is the resource to watch, `check` returns the violations, and `exercised` says whether the case occurred,
- * for the coverage report.
- */
+/** Properties of Service addresses and of load balancers. */
 import { keyOf } from '../api/object.ts'
 import type { Service } from '../api/types.generated.ts'
 import { storeOf, type World } from '../cluster/world.ts'

@@ -1,7 +1,6 @@
 /**
- * Reserve and PreBind for volumes and devices: binds or provisions volumes, writes device allocations, and delays the
- * Pod's binding until they are ready. Pending writes are assumed to have succeeded. `slice` is the scheduler's
- * immutable state, and `view` reads API objects from its informer cache.
+ * Reserve and PreBind for volumes and devices: binds or provisions volumes, writes device allocations, and delays the Pod's binding until
+ * they are ready. Pending writes are assumed to have succeeded.
  *
  * Upstream: pkg/scheduler/schedule_one.go (bindingCycle), pkg/scheduler/framework/plugins/volumebinding/binder.go
  * (BindPodVolumes)

@@ -1,8 +1,7 @@
 /**
- * A node evaluator that caches plugin results. A result is reused for Pods with the same signature until the node or
- * its Pods change. The cache is not simulation state: clearing it changes no result, and a property test compares it
- * with the reference implementation. A slot is the integer index of a node in the scheduler's cache. A Pod's signature
- * is a string made of its requests, node constraints and images.
+ * A node evaluator that caches plugin results. A result is reused for Pods with the same signature until the node or its Pods change. The
+ * cache is not simulation state: clearing it changes no result, and a property test compares it with the reference implementation. A Pod's
+ * signature is a string made of its requests, node constraints and images.
  */
 
 import { memoize } from '../std/cache.ts'

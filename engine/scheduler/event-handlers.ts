@@ -1,6 +1,5 @@
 /**
- * Applies watch events to the scheduling queue and the cache, and requeues the unschedulable Pods that an event may
- * help. `slice` is the scheduler's immutable state, and `view` reads API objects from its informer cache.
+ * Applies watch events to the scheduling queue and the cache, and requeues the unschedulable Pods that an event may help.
  *
  * Upstream: pkg/scheduler/eventhandlers.go
  */

@@ -1,7 +1,6 @@
 /**
- * Evicts preemption victims. All but the last victim are deleted in parallel while the preemptor is gated. The deletion
- * of the last victim then requeues the preemptor. `slice` is the scheduler's immutable state, and `view` reads API
- * objects from its informer cache.
+ * Evicts preemption victims. All but the last victim are deleted in parallel while the preemptor is gated. The deletion of the last victim
+ * then requeues the preemptor.
  *
  * Upstream: pkg/scheduler/framework/preemption/preemption.go (prepareCandidateAsync)
  */

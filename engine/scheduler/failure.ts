@@ -1,7 +1,4 @@
-/**
- * Handles a failed scheduling or binding attempt: reports it on the Pod and puts the Pod back in the queue. `slice` is
- * the scheduler's immutable state, and `view` reads API objects from its informer cache.
- */
+/** Handles a failed scheduling or binding attempt: reports it on the Pod and puts the Pod back in the queue. */
 
 import type { Key } from '../api/object.ts'
 import type { Pod } from '../api/types.generated.ts'

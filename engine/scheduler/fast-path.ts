@@ -1,7 +1,6 @@
 /**
- * Selects a node in a single pass. It applies to most Pods: those whose score depends only on cached per-node results
- * and on the number of matching Pods on each node. A property test compares it with the reference implementation. A
- * slot is the integer index of a node in the scheduler's cache.
+ * Selects a node in a single pass. It applies to most Pods: those whose score depends only on cached per-node results and on the number of
+ * matching Pods on each node. A property test compares it with the reference implementation.
  */
 
 import { cacheSlot } from '../std/cache.ts'

@@ -1,6 +1,6 @@
 /**
- * Runs the Filter and Score plugins of a profile. This is the reference implementation, which calls every plugin for
- * every node. `cachedEvaluator` is the fast path. A slot is the integer index of a node in the scheduler's cache.
+ * Runs the Filter and Score plugins of a profile. This is the reference implementation, which calls every plugin for every node.
+ * `cachedEvaluator` is the fast path.
  */
 
 import type { NodeState } from './cache/node-list.ts'

@@ -1,6 +1,6 @@
 /**
- * Nominated Pods: preemptors that wait for their victims to terminate. Pods of equal or lower priority are filtered as
- * if the nominated Pods were already on the node. A slot is the integer index of a node in the scheduler's cache.
+ * Nominated Pods: preemptors that wait for their victims to terminate. Pods of equal or lower priority are filtered as if the nominated
+ * Pods were already on the node.
  *
  * Upstream: pkg/scheduler/backend/queue/nominator.go, framework/runtime/framework.go
  * (RunFilterPluginsWithNominatedPods)

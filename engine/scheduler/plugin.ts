@@ -1,6 +1,6 @@
 /**
- * The scheduler plugin interface. Every scheduling rule is a plugin, which can filter nodes, score them, and give
- * queueing hints for the Pods it rejected. A slot is the integer index of a node in the scheduler's cache.
+ * The scheduler plugin interface. Every scheduling rule is a plugin, which can filter nodes, score them, and give queueing hints
+ * for the Pods it rejected.
  *
  * Upstream: staging/src/k8s.io/kube-scheduler/framework/interface.go
  * Left out: Permit and PostBind. Reserve and PreBind are not plugin hooks here; `reserve` implements them for volumes

@@ -1,7 +1,4 @@
-/**
- * A node on which preemption would make room for a Pod, and the Pods that it would evict. A slot is the integer index
- * of a node in the scheduler's cache.
- */
+/** A node on which preemption would make room for a Pod, and the Pods that it would evict. */
 
 import type { Key } from '../api/object.ts'
 import type { Pod } from '../api/types.generated.ts'

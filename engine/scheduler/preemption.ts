@@ -1,6 +1,5 @@
 /**
- * Preemption: finds the nodes on which evicting lower-priority Pods would make a Pod fit, selects the victims, and
- * picks the cheapest node. A slot is the integer index of a node in the scheduler's cache.
+ * Preemption: finds the nodes on which evicting lower-priority Pods would make a Pod fit, selects the victims, and picks the cheapest node.
  *
  * Upstream: pkg/scheduler/framework/preemption, plugins/defaultpreemption
  * Left out: configuring the number of candidate nodes. It is always 10%, and at least 100.

@@ -1,7 +1,6 @@
 /**
- * Requeues unschedulable Pods on cluster events. If the queueing hint of any plugin that rejected a Pod matches the
- * event, the Pod moves to the active queue, or to the backoff queue if it failed recently. `slice` is the scheduler's
- * immutable state, and `view` reads API objects from its informer cache.
+ * Requeues unschedulable Pods on cluster events. If the queueing hint of any plugin that rejected a Pod matches the event, the Pod moves to
+ * the active queue, or to the backoff queue if it failed recently.
  *
  * Upstream: pkg/scheduler/backend/queue/scheduling_queue.go
  */

@@ -1,7 +1,5 @@
 /**
- * One scheduling cycle: pops a Pod from the queue and binds it, starts preemption for it, or requeues it with the
- * failure in its status. `slice` is the scheduler's immutable state, and `view` reads API objects from its informer
- * cache.
+ * One scheduling cycle: pops a Pod from the queue and binds it, starts preemption for it, or requeues it with the failure in its status.
  *
  * Upstream: pkg/scheduler/schedule_one.go
  */

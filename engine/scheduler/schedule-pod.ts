@@ -1,6 +1,6 @@
 /**
- * Runs filtering and scoring for one Pod, and returns either the selected node or the reason each node was rejected. It
- * has no side effects. A slot is the integer index of a node in the scheduler's cache.
+ * Runs filtering and scoring for one Pod, and returns either the selected node or the reason each node was
+ * rejected. It has no side effects.
  *
  * Upstream: pkg/scheduler/schedule_one.go (schedulePod)
  */

@@ -1,8 +1,7 @@
 /**
  * kube-scheduler. It schedules one Pod at a time and sends a Binding to the API server. The Pod is assumed to be on its
- * node in the meantime, so the next cycle does not wait for the response. `slice` is the scheduler's immutable state,
- * and `view` reads API objects from its informer cache. A fact is a simulation event, and an effect is a request or
- * timer that a handler returns for the simulator to carry out.
+ * node in the meantime, so the next cycle does not wait for the response. An effect is a request or timer that a
+ * handler returns for the simulator to carry out.
  *
  * Upstream: pkg/scheduler
  */

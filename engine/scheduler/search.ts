@@ -1,6 +1,6 @@
 /**
- * Finds feasible nodes and selects the best. In a large cluster the search stops early (`percentageOfNodesToScore`),
- * and the next one resumes where it stopped. A slot is the integer index of a node in the scheduler's cache.
+ * Finds feasible nodes and selects the best. In a large cluster the search stops early (`percentageOfNodesToScore`), and the next one
+ * resumes where it stopped.
  *
  * Upstream: pkg/scheduler/schedule_one.go
  */

@@ -1,4 +1,7 @@
-/** The scheduler's serializable state: its cache, queue, nominations and reservations. */
+/**
+ * The scheduler's serializable state: its cache, queue, nominations and reservations. It is immutable, and its handlers call it `slice`.
+ * They read API objects from the informer cache through `view`.
+ */
 
 import type { Key } from '../api/object.ts'
 import { emptySorted, type Sorted } from '../std/sorted.ts'

@@ -1,6 +1,6 @@
 /**
- * Properties that every working cluster must satisfy, each with a rationale. Tests, graders, manifest checks and the
- * live display all use them.
+ * Properties that every working cluster must satisfy, each with a rationale. Tests, graders, manifest checks, the random fault search
+ * (`kubefold explore`) and the live display all use them.
  *
  * `check` describes a violation, and returns nothing if the property holds. Most are defined per object,
  * so that only changed objects are checked after each fact.

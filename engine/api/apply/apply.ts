@@ -1,7 +1,6 @@
 /**
- * The server-side apply algorithm. The manager owns the fields in its configuration and releases those it omits.
- * Changing another manager's field is a conflict unless forced. A shape is the merge schema of a type: it says whether
- * a value is atomic, a struct, a map, a set or a list with keys.
+ * The server-side apply algorithm. The manager owns the fields in its configuration and releases those it omits. Changing another manager's
+ * field is a conflict unless forced.
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/merge/update.go, apimachinery/pkg/util/managedfields
  */

@@ -1,6 +1,5 @@
 /**
- * Type-checks an apply configuration: it rejects undeclared fields, wrong types and duplicate list keys. A shape is the
- * merge schema of a type: it says whether a value is atomic, a struct, a map, a set or a list with keys.
+ * Type-checks an apply configuration: it rejects undeclared fields, wrong types and duplicate list keys.
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/typed/validate.go
  */

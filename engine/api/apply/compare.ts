@@ -1,8 +1,6 @@
 /**
- * Compares two versions of an object and returns the changed paths as a field set, the FieldsV1 tree of
- * `managedFields`. A shape is the merge schema of a type: it says whether a value is atomic, a struct, a map, a set or
- * a list with keys. Subtrees that are the same reference are skipped, and a `Step` builds a field set one entry at a
- * time.
+ * Compares two versions of an object and returns the changed paths as a field set, the FieldsV1 tree of `managedFields`. Subtrees that are
+ * the same reference are skipped, and a `Step` builds a field set one entry at a time.
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/typed/compare.go
  */

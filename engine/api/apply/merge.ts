@@ -1,6 +1,5 @@
 /**
- * Merges an apply configuration into the live value and prunes fields that its manager no longer specifies. A shape is
- * the merge schema of a type: it says whether a value is atomic, a struct, a map, a set or a list with keys.
+ * Merges an apply configuration into the live value and prunes fields that its manager no longer specifies.
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/{typed,merge}
  */

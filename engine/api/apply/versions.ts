@@ -1,7 +1,5 @@
 /**
- * Each managedFields entry names its paths in one API version. To use such an entry, the object is converted to that
- * version. A shape is the merge schema of a type: it says whether a value is atomic, a struct, a map, a set or a list
- * with keys.
+ * Each managedFields entry names its paths in one API version. To use such an entry, the object is converted to that version.
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/{merge/update,typed/reconcile_schema}.go
  */

@@ -1,12 +1,10 @@
-/**
- * Validation combinators. A check returns the field errors of one value. A kind's checks are listed in the order in
- * which upstream reports errors.
- */
+/** Validation combinators. A kind's checks are listed in the order in which upstream reports errors. */
 import { byteLength } from '../../std/byte-length.ts'
 import { boundedWeakCache } from '../../std/cache.ts'
 import type { FieldError } from '../field-error.ts'
 import { invalid, notSupported, required, tooLong, tooMany } from './field-errors.ts'
 
+/** A validator: it takes a value and its field path, and returns field errors. */
 export type Check<T> = (value: T, path: string) => readonly FieldError[]
 
 export const NO_ERRORS: readonly FieldError[] = []

@@ -1,7 +1,4 @@
-/**
- * The admission plugin interface: the requests a plugin handles, and its mutating and validating stages. A stage is one
- * step of request handling, which returns the updated context or a Status that rejects the request.
- */
+/** The admission plugin interface: the requests a plugin handles, and its mutating and validating stages. */
 import type { KubeObject, ResourceName } from '../../api/object.ts'
 import type { Stage } from '../request-context.ts'
 

@@ -1,7 +1,5 @@
 /**
- * Lists the built-in admission plugins in the order in which they run. A stage is one step of request handling, which
- * returns the updated context or a Status that rejects the request. A trusted request is one from a built-in component,
- * such as a controller.
+ * Lists the built-in admission plugins in the order in which they run.
  *
  * Upstream: pkg/kubeapiserver/options/plugins.go
  * Left out: most plugins that are disabled by default.

@@ -1,7 +1,5 @@
 /**
- * The mutating and validating admission stages, which run the plugins that handle a request. A stage is one step of
- * request handling, which returns the updated context or a Status that rejects the request. A trusted request is one
- * from a built-in component, such as a controller.
+ * The mutating and validating admission stages, which run the plugins that handle a request.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission, pkg/kubeapiserver/options/plugins.go
  */

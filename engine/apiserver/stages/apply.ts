@@ -1,6 +1,6 @@
 /**
- * Server-side apply: type-checks the configuration, merges it into the live object and updates managedFields. A shape
- * is the schema that says how fields are merged; `ownedShape` leaves out the fields that no manager can own.
+ * Server-side apply: type-checks the configuration, merges it into the live object and updates managedFields. `ownedShape` leaves out the
+ * fields that no manager can own.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/patch.go (applyPatcher),
  * apimachinery/pkg/util/managedfields/internal/{structuredmerge,lastapplied*,skipnonapplied}.go

@@ -1,6 +1,5 @@
 /**
- * Optimistic concurrency control: an update with a stale resourceVersion conflicts. Most kinds also allow unconditional
- * updates. A trusted request is one from a built-in component, such as a controller.
+ * Optimistic concurrency control: an update with a stale resourceVersion conflicts. Most kinds also allow unconditional updates.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go (Update)
  */

@@ -1,7 +1,6 @@
 /**
- * Decodes an external client's body or patch result, and reports unknown and duplicate fields according to
- * fieldValidation. A `Draft` is a JSON object that may not be valid yet, and `served` is the kind in the requested API
- * version.
+ * Decodes an external client's body or patch result, and reports unknown and duplicate fields according to fieldValidation. `served` is the
+ * kind in the requested API version.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/{create,update,patch}.go, pkg/runtime/serializer
  */

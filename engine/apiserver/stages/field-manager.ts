@@ -1,7 +1,6 @@
 /**
- * The field manager stage updates managedFields, before admission and the strategy run, so fields that the server adds
- * have no owner. Writes from built-in components (trusted requests) may store compact entries, whose field sets are
- * computed only when needed. A shape is the schema that says how an object's fields are compared and merged.
+ * The field manager stage updates managedFields, before admission and the strategy run, so fields that the server adds have no owner.
+ * Writes from built-in components (trusted requests) may store compact entries, whose field sets are computed only when needed.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/managedfields/internal/managedfieldsupdater.go
  */

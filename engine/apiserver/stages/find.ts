@@ -1,6 +1,6 @@
 /**
  * Stages that load the stored object for a request. `lookUp` puts it in `ctx.old` if it exists, and `find` also fails
- * with NotFound if it does not. A trusted request is one from a built-in component, such as a controller.
+ * with NotFound if it does not.
  */
 import type { KubeObject } from '../../api/object.ts'
 import { pathSegment } from '../../api/path-segment.ts'

@@ -1,6 +1,5 @@
 /**
- * Applies a JSON, merge or strategic merge patch. The result is then decoded and validated like the body of a PUT. A
- * trusted request is one from a built-in component, such as a controller.
+ * Applies a JSON, merge or strategic merge patch. The result is then decoded and validated like the body of a PUT.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/patch.go
  */

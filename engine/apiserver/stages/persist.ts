@@ -1,6 +1,6 @@
 /**
  * Writes to the store, except on a dry run. A no-op update keeps the resourceVersion. Removing the last finalizer of a
- * terminating object deletes it. A trusted request is one from a built-in component, such as a controller.
+ * terminating object deletes it.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go
  */

@@ -1,7 +1,4 @@
-/**
- * The `/metrics` endpoints of components that run in Pods: kube-controller-manager, kube-scheduler, etcd and CoreDNS.
- * `lazyPart()` returns an accessor for a module that is bundled separately and loaded on demand.
- */
+/** The `/metrics` endpoints of components that run in Pods: kube-controller-manager, kube-scheduler, etcd and CoreDNS. */
 import type { KubeObject } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { componentMetrics, leaderMetrics, processMetrics } from '../../metrics/exposition/component.ts'

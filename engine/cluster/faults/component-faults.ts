@@ -1,7 +1,6 @@
 /**
- * Injects faults into cluster components (crashes, stalled or dropped watches, lost requests), and recovers from them.
- * A `client` is the name of a controller, the scheduler, a shared informer, or the machine of a kubelet. `lazyPart()`
- * returns an accessor for a module that is bundled separately and loaded on demand.
+ * Injects faults into cluster components (crashes, stalled or dropped watches, lost requests), and recovers from them. A `client` is the
+ * name of a controller, the scheduler, a shared informer, or the machine of a kubelet.
  *
  * Upstream: no counterpart; these are the failures that its components are designed to tolerate.
  */

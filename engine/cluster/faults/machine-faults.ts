@@ -1,7 +1,4 @@
-/**
- * Crashes and boots machines, and cancels the scheduled facts of a crashed machine or component. The agenda is the
- * queue of those facts.
- */
+/** Crashes and boots machines, and cancels the scheduled facts of a crashed machine or component. */
 
 import { bootMachine, crashMachine } from '../../node/boot.ts'
 import { leaseRenewTime } from '../../node/heartbeat.ts'

@@ -1,6 +1,6 @@
 /**
  * Starts the built-in controllers that were added after a world was saved, and creates their roles. It runs for every format, so a new
- * controller needs no migration of its own. A world is the state of a simulated cluster, and `faults.down` lists its stopped components.
+ * controller needs no migration of its own. `faults.down` lists the world's stopped components.
  *
  * Upstream: an upgraded API server creates missing default roles in pkg/registry/rbac/rest/storage_rbac.go
  */

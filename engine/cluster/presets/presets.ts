@@ -1,7 +1,6 @@
 /**
- * The presets: named, predefined clusters that share links, the CLI and lessons refer to. The same name and seed always
- * give the same initial simulation state (a World). `lazyPart()` returns an accessor for a module that is bundled
- * separately and loaded on demand.
+ * The presets: named, predefined clusters that share links, the CLI and lessons refer to. The same name and seed always give the same
+ * initial simulation state (a World).
  */
 
 import type { RuntimeName } from '../../node/runtime/runtimes.ts'

@@ -1,7 +1,6 @@
 /**
- * Registers kubectl and helm as commands of the user's terminal. `LastStart` records when the user last started one of
- * them, so that consecutive commands can be spaced in simulated time. `lazyPart()` returns an accessor for a module that is
- * bundled separately and loaded on demand.
+ * Registers kubectl and helm as commands of the user's terminal. `LastStart` records when the user last started one of them, so that
+ * consecutive commands can be spaced in simulated time.
  */
 
 import type { Client } from '../../kubectl/client.ts'

@@ -1,7 +1,4 @@
-/**
- * Helps a caller run the simulation until a terminal command ends, without advancing the simulated clock past that
- * moment. The agenda is the queue of scheduled simulation events.
- */
+/** Helps a caller run the simulation until a terminal command ends, without advancing the simulated clock past that moment. */
 import { nextDue } from '../../std/agenda.ts'
 import type { Millis } from '../../std/time.ts'
 import { terminalOf, type World } from '../world.ts'

@@ -1,7 +1,6 @@
 /**
- * Handles user input at a terminal: entered lines, interrupts and saved files. The shell runs until all its tasks
- * block. kubectl's requests reach the API server synchronously, with the user's credentials. `lazyPart()` returns an
- * accessor for a module that is bundled separately and loaded on demand.
+ * Handles user input at a terminal: entered lines, interrupts and saved files. The shell runs until all its tasks block. kubectl's requests
+ * reach the API server synchronously, with the user's credentials.
  */
 
 import { isStatus } from '../../api/status.ts'

@@ -1,7 +1,6 @@
 /**
- * Runs the Raft members of an etcd cluster and carries messages between them. Heartbeats are simulated only while they
- * carry new information; instead, a member is told when it loses or regains contact with its leader. A fact is one
- * input to a member, such as a message or a timeout, and an effect is an action that it asks for.
+ * Runs the Raft members of an etcd cluster and carries messages between them. Heartbeats are simulated only while they carry new
+ * information; instead, a member is told when it loses or regains contact with its leader.
  *
  * Upstream: go.etcd.io/etcd, server/etcdserver/api/rafthttp
  */

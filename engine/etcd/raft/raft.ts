@@ -1,7 +1,6 @@
 /**
- * The Raft state machine of one etcd member: it takes a message or timeout and returns the new state and effects.
- * Routine heartbeats are not simulated; see group.ts. A fact is one input to a member, such as a message or a timeout,
- * and an effect is an action that it asks for.
+ * The Raft state machine of one etcd member: it takes a message or timeout and returns the new state and effects. Routine heartbeats are
+ * not simulated; see group.ts.
  *
  * Upstream: go.etcd.io/raft, raft.go (Step)
  */

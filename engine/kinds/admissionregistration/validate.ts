@@ -1,6 +1,5 @@
 /**
- * Validation of admission webhook configurations, admission policies and their bindings. A `Check` is a validator: it
- * takes a value and its field path, and returns field errors.
+ * Validation of admission webhook configurations, admission policies and their bindings.
  *
  * Upstream: pkg/apis/admissionregistration/validation/validation.go
  */

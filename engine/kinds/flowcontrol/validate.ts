@@ -1,6 +1,5 @@
 /**
- * Validation of FlowSchemas and PriorityLevelConfigurations (API Priority and Fairness). A `Check` is a validator: it
- * takes a value and its field path, and returns field errors.
+ * Validation of FlowSchemas and PriorityLevelConfigurations (API Priority and Fairness).
  *
  * Upstream: pkg/apis/flowcontrol/validation/validation.go
  */

@@ -1,6 +1,6 @@
 /**
- * Validation of ResourceSlices, in which a Dynamic Resource Allocation (DRA) driver publishes its devices, and their
- * preparation for storage. A `Check` is a validator: it takes a value and its field path, and returns field errors.
+ * Validation of ResourceSlices, in which a Dynamic Resource Allocation (DRA) driver publishes its devices,
+ * and their preparation for storage.
  *
  * Upstream: pkg/apis/resource/validation/validation.go (validateResourceSliceSpec)
  */

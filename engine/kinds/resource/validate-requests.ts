@@ -1,6 +1,5 @@
 /**
- * Validation of Dynamic Resource Allocation (DRA) device requests, shared by ResourceClaims, their templates and
- * DeviceClasses. A `Check` is a validator: it takes a value and its field path, and returns field errors.
+ * Validation of Dynamic Resource Allocation (DRA) device requests, shared by ResourceClaims, their templates and DeviceClasses.
  *
  * Upstream: pkg/apis/resource/validation/validation.go
  */

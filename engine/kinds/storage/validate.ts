@@ -1,6 +1,5 @@
 /**
- * Validation of CSIDrivers, CSINodes, CSIStorageCapacities, VolumeAttachments and VolumeAttributesClasses. A `Check` is
- * a validator: it takes a value and its field path, and returns field errors.
+ * Validation of CSIDrivers, CSINodes, CSIStorageCapacities, VolumeAttachments and VolumeAttributesClasses.
  *
  * Upstream: pkg/apis/storage/validation/validation.go
  */

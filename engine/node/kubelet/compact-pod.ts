@@ -1,8 +1,6 @@
 /**
- * Compact state for Pods that are running and idle, as most are. It holds only the stored Pod, a few timestamps and
- * interned container templates. The full PodRecord is rebuilt on demand. A `PodRecord` is the kubelet's state for one
- * Pod.
- * `tests/world/optimizations.test.ts` compares both modes.
+ * Compact state for Pods that are running and idle, as most are. It holds only the stored Pod, a few timestamps and interned container
+ * templates. The full PodRecord is rebuilt on demand. `tests/world/optimizations.test.ts` compares both modes.
  */
 
 import type { Pod } from '../../api/types.generated.ts'

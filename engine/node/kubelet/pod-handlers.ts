@@ -1,6 +1,5 @@
 /**
- * The kubelet's handlers for Pod watch events: additions, updates, graceful deletions and removals. A `PodRecord` is
- * the kubelet's state for one Pod.
+ * The kubelet's handlers for Pod watch events: additions, updates, graceful deletions and removals.
  *
  * Upstream: pkg/kubelet/kubelet.go (syncLoopIteration, HandlePodAdditions and related handlers)
  */

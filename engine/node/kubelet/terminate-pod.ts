@@ -1,7 +1,5 @@
 /**
- * Pod termination: stops the containers and the sandbox, reports the final status, cleans up the node, and completes a
- * pending deletion. The pod worker is the kubelet's loop for one Pod, and `record.worker.step` stores what it is
- * waiting for.
+ * Pod termination: stops the containers and the sandbox, reports the final status, cleans up the node, and completes a pending deletion.
  *
  * Upstream: pkg/kubelet/kubelet.go (SyncTerminatingPod, SyncTerminatedPod)
  */

@@ -1,6 +1,5 @@
 /**
- * ARP resolution before the first packet to an address. The bridge floods the request to every Pod on the machine. A
- * trace is the simulated path of a request and its reply, and a hop is one recorded step of it.
+ * ARP resolution before the first packet to an address. The bridge floods the request to every Pod on the machine.
  *
  * Upstream: the kernel's neighbor table
  * Left out: ARP between machines, whose entries are assumed present; the reachability probe after five seconds.

@@ -1,6 +1,5 @@
 /**
- * Derives `ping` and `traceroute` results from a packet trace. A trace is the simulated path of a request and its
- * reply, and a hop is one recorded step of it.
+ * Derives `ping` and `traceroute` results from a packet trace.
  *
  * Left out: the ICMP error that a sender's own kernel generates when ARP fails.
  */

@@ -1,7 +1,6 @@
 /**
- * Runs one iptables table at one hook for a packet: supplies the fields that rules match, applies LOG, TCPMSS and
- * NOTRACK, and notes the matching rules for the trace and the counters. A trace is the simulated path of a request and
- * its reply, and a hop is one recorded step of it.
+ * Runs one iptables table at one hook for a packet: supplies the fields that rules match, applies LOG, TCPMSS and NOTRACK, and notes the
+ * matching rules for the trace and the counters.
  *
  * Upstream: the kernel's netfilter hooks, xt_LOG, xt_TCPMSS
  * Left out: the MAC, TOS, ID and WINDOW fields of a LOG line.

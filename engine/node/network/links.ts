@@ -1,7 +1,6 @@
 /**
- * The effect of interfaces on a packet: one that is down passes nothing, and none passes more than its MTU. A sender or
- * router fragments a larger packet, or reports the MTU if the packet must not be fragmented. A receiver or bridge port
- * drops it silently. A trace is the simulated path of a request and its reply, and a hop is one recorded step of it.
+ * The effect of interfaces on a packet: one that is down passes nothing, and none passes more than its MTU. A sender or router fragments a
+ * larger packet, or reports the MTU if the packet must not be fragmented. A receiver or bridge port drops it silently.
  *
  * Upstream: the kernel's ip_forward, ip_fragment and is_skb_forwardable
  * Left out: the fragments after the first; the route cache, so the path MTU is discovered again for each exchange.

@@ -1,7 +1,6 @@
 /**
- * What traffic leaves behind on a machine: conntrack entries, rule counters, kernel messages and, while tcpdump runs,
- * the packets themselves. Entries expire when they are read, so no timer is needed. A trace is the simulated path of a
- * request and its reply, and a hop is one recorded step of it.
+ * What traffic leaves behind on a machine: conntrack entries, rule counters, kernel messages and, while tcpdump runs, the packets
+ * themselves. Entries expire when they are read, so no timer is needed.
  *
  * Upstream: the kernel's nf_conntrack_core.c and the default timeouts of its protocols
  * Left out: the traffic of cluster components and of SSH sessions; connections that stay open; entries beyond the

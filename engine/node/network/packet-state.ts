@@ -1,6 +1,5 @@
 /**
- * A packet's passage through one machine: conntrack, the netfilter hooks, NetworkPolicy checks, and the hops recorded
- * for the trace. A trace is the simulated path of a request and its reply, and a hop is one recorded step of it.
+ * A packet's passage through one machine: conntrack, the netfilter hooks, NetworkPolicy checks, and the hops recorded for the trace.
  *
  * Upstream: the kernel's netfilter hooks and nf_conntrack
  */

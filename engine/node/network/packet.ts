@@ -91,6 +91,7 @@ export interface RouteHop {
   readonly route: string
 }
 
+/** One recorded step of a trace. */
 export type Hop = InterfaceHop | ArpHop | RulesHop | RouteHop | ProcessHop
 
 export type Outcome =

@@ -1,7 +1,6 @@
 /**
- * The data of an exchange, as far as its size matters: the length of a datagram or a ping, and the segments of a TCP
- * connection after its handshake. Small messages can pass where full-sized segments do not. A trace is the simulated
- * path of a request and its reply, and a hop is one recorded step of it.
+ * The data of an exchange, as far as its size matters: the length of a datagram or a ping, and the segments of a TCP connection after its
+ * handshake. Small messages can pass where full-sized segments do not.
  *
  * Upstream: RFC 9293 (the maximum segment size), RFC 1191 (path MTU discovery)
  * Left out: retransmissions; segments after the first few of each direction; the TLS handshake.

@@ -1,7 +1,6 @@
 /**
- * The two ends of a tunnel. The kernel encapsulates VXLAN and IP-in-IP. With Flannel's udp backend, flanneld does it in
- * user space, and counts as one more router at each end. A trace is the simulated path of a request and its reply, and
- * a hop is one recorded step of it.
+ * The two ends of a tunnel. The kernel encapsulates VXLAN and IP-in-IP. With Flannel's udp backend, flanneld does it in user space, and
+ * counts as one more router at each end.
  *
  * Upstream: the kernel's vxlan, ipip and tun drivers; flannel-io/flannel, pkg/backend/udp/proxy_amd64.c
  */

@@ -1,7 +1,6 @@
 /**
- * The memory and disk that a machine uses. The eviction manager, the metrics, `df` and `free` all read them here.
- * Images, writable layers, logs, emptyDir volumes and host files share one disk. A machine with `isStandIn` represents
- * a node of the user's real cluster, whose configuration is unknown.
+ * The memory and disk that a machine uses. The eviction manager, the metrics, `df` and `free` all read them here. Images, writable layers,
+ * logs, emptyDir volumes and host files share one disk.
  *
  * Left out: inodes, PIDs, a separate image filesystem, blocks reserved for root, layers that images share.
  */

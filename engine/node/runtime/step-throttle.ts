@@ -1,7 +1,6 @@
 /**
- * Bounds the real work that a container causes per second of simulated time. A program's steps take no simulated time,
- * so a loop with a short sleep would otherwise do more work than any CPU can. A program is kubefold's simulation of an
- * executable, and a step is a unit of work of its interpreter.
+ * Bounds the real work that a container causes per second of simulated time. A program's steps take no simulated time, so a loop with a
+ * short sleep would otherwise do more work than any CPU can.
  *
  * This is a leaky bucket. Each step adds to the load of a process, and sleeping drains it. Above the limit, timers fire late.
  */

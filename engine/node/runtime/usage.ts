@@ -1,6 +1,6 @@
 /**
  * The memory that a container uses and its CPU demand, computed on demand from each program's baseline, its arguments
- * and the requests that it served. A program is kubefold's simulation of an executable.
+ * and the requests that it served.
  *
  * Left out: page cache and kernel memory; which container wrote to a shared memory-backed volume.
  */

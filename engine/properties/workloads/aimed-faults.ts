@@ -1,7 +1,7 @@
 /**
  * Aims faults of the random fault search at the writes of controllers. A fault at a random time mostly hits an idle controller or a common
  * write, such as a status update. An aimed fault comes with a command that is known to cause a certain write, and every kind of write is
- * chosen about equally often, however rarely random actions reach it. A Fact is one injected action.
+ * chosen about equally often, however rarely random actions reach it.
  */
 import fc from 'fast-check'
 import type { Fact } from '../../cluster/fact.ts'

@@ -1,6 +1,6 @@
 /**
- * Generates bursts, which are short runs of the random fault search: a few commands on one workload, while some of its components have
- * the same type of fault. A Fact is one injected action.
+ * Generates bursts, which are short runs of the random fault search: a few commands on one workload, while some of its components
+ * have the same type of fault.
  */
 import fc from 'fast-check'
 import type { Fact } from '../../cluster/fact.ts'

@@ -1,4 +1,4 @@
-/** Turns the commands of sample workloads into random actions of the fault search. A Fact is one injected action. */
+/** Turns the commands of sample workloads into random actions of the fault search. */
 import fc from 'fast-check'
 import type { Fact } from '../../cluster/fact.ts'
 import { type ActionTargets, IMAGES } from '../arbitraries.ts'

@@ -1,8 +1,8 @@
 /**
  * Configures the random fault search of `kubefold explore` for a preset, which is a predefined simulated cluster. It uses swarm testing:
- * each long run deploys up to three sample workloads, so that its few commands and faults hit the same controllers. Some begin with a
- * fault that is aimed at one write (aimed-faults.ts). A Fact is one injected action, `world` is the seed of an initial cluster, and
- * `focus` is a random number that picks the component to disturb. Short runs have one workload.
+ * each long run deploys up to three sample workloads, so that its few commands and faults hit the same controllers. Some begin with a fault
+ * that is aimed at one write (aimed-faults.ts). `world` is the seed of an initial cluster, and `focus` is a random number that picks the
+ * component to disturb. Short runs have one workload.
  */
 import fc from 'fast-check'
 import type { Fact } from '../../cluster/fact.ts'

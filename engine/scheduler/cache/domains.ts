@@ -1,6 +1,6 @@
 /**
- * Topology domains: a node label partitions nodes into zones, racks or hosts. Domains are numbered so that plugins can
- * count in typed arrays. A slot is the integer index of a node in the scheduler's cache.
+ * Topology domains: a node label partitions nodes into zones, racks or hosts. Domains are numbered so that
+ * plugins can count in typed arrays.
  */
 
 import { cacheSlot } from '../../std/cache.ts'

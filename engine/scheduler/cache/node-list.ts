@@ -1,7 +1,6 @@
 /**
- * The nodes of a snapshot as a flat array, for fast iteration. An entry stays reference-equal until the node or its
- * Pods change, so per-node results can be cached until the change log lists the slot. A slot is the integer index of a
- * node in the scheduler's cache.
+ * The nodes of a snapshot as a flat array, for fast iteration. An entry stays reference-equal until the node or its Pods change, so
+ * per-node results can be cached until the change log lists the slot.
  */
 import { cacheSlot } from '../../std/cache.ts'
 import { emptySorted, getSorted, type Sorted } from '../../std/sorted.ts'

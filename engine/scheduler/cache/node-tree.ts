@@ -1,6 +1,6 @@
 /**
- * The order in which nodes are evaluated: round-robin across zones, so a search that stops early still covers every
- * zone. Zones and nodes keep their insertion order. A slot is the integer index of a node in the scheduler's cache.
+ * The order in which nodes are evaluated: round-robin across zones, so a search that stops early still covers every zone. Zones and nodes
+ * keep their insertion order.
  *
  * Upstream: pkg/scheduler/backend/cache/node_tree.go
  */

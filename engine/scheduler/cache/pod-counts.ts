@@ -1,7 +1,6 @@
 /**
- * Counts matching Pods per node and per topology domain. The reference implementation scans all Pods; the cached one
- * updates its counts incrementally. A property test compares the two. A slot is the integer index of a node in the
- * scheduler's cache.
+ * Counts matching Pods per node and per topology domain. The reference implementation scans all Pods; the cached one updates its counts
+ * incrementally. A property test compares the two.
  */
 import { cacheSlot } from '../../std/cache.ts'
 import { emptySorted, type Sorted, visitSorted } from '../../std/sorted.ts'

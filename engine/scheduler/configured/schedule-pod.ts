@@ -1,8 +1,6 @@
 /**
- * `schedulePod` for a configured scheduler. Extenders filter and score the nodes that passed the plugins. Without
- * extenders, a Pod with the same signature as the previous one may take the next node of its ranking (opportunistic
- * batching). A slot is the integer index of a node in the scheduler's cache. A signature is a string that is equal for
- * Pods that fit the same nodes.
+ * `schedulePod` for a configured scheduler. Extenders filter and score the nodes that passed the plugins. Without extenders, a Pod with the
+ * same signature as the previous one may take the next node of its ranking (opportunistic batching).
  *
  * Upstream: pkg/scheduler/schedule_one.go (findNodesThatPassExtenders, prioritizeNodes)
  * Left out: nodes in an extender's response that were not in the request.

@@ -1,6 +1,5 @@
 /**
- * Wraps the default scheduler with extender calls and keeps the batching state between Pods. `slice` is the scheduler's
- * immutable state, and `view` reads API objects from its informer cache.
+ * Wraps the default scheduler with extender calls and keeps the batching state between Pods.
  *
  * Upstream: pkg/scheduler/schedule_one.go (extendersBinding), pkg/scheduler/framework/preemption/preemption.go
  * (callExtenders)

@@ -1,6 +1,5 @@
 /**
- * Filtering, scoring and queueing hints for the InterPodAffinity plugin. A slot is the integer index of a node in the
- * scheduler's cache.
+ * Filtering, scoring and queueing hints for the InterPodAffinity plugin.
  *
  * Upstream: pkg/scheduler/framework/plugins/interpodaffinity
  */

@@ -1,7 +1,6 @@
 /**
- * The PodTopologySpread plugin spreads matching Pods across topology domains such as nodes and zones. A Pod without
- * constraints gets the default ones if it belongs to a Service or a workload. A slot is the integer index of a node in
- * the scheduler's cache.
+ * The PodTopologySpread plugin spreads matching Pods across topology domains such as nodes and zones. A Pod without constraints gets the
+ * default ones if it belongs to a Service or a workload.
  *
  * Upstream: pkg/scheduler/framework/plugins/podtopologyspread
  */

@@ -1,6 +1,5 @@
 /**
- * The filter and the queueing hints for `DoNotSchedule` topology spread constraints. A slot is the integer index of a
- * node in the scheduler's cache.
+ * The filter and the queueing hints for `DoNotSchedule` topology spread constraints.
  *
  * Upstream: pkg/scheduler/framework/plugins/podtopologyspread/{filtering,plugin}.go
  */

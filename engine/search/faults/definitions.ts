@@ -1,6 +1,6 @@
 /**
- * Defines each fault that can be injected into a simulated cluster: its type of target, and the facts that start and
- * end it. A search repeats a test with generated faults. The type `FaultKind` and docs/faults.md follow from this table.
+ * Defines each fault that can be injected into a simulated cluster: its type of target, and the facts that start and end it. The type
+ * `FaultKind` and docs/faults.md follow from this table.
  */
 import type { Component } from '../../cluster/control-plane/state.ts'
 import type { CloudOperation, Fact } from '../../cluster/fact.ts'

@@ -1,6 +1,5 @@
 /**
- * Applies mutations from policies and webhooks. The result is decoded and defaulted like a request body. A `Draft` is a
- * JSON object that may not be valid yet.
+ * Applies mutations from policies and webhooks. The result is decoded and defaulted like a request body.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go
  */

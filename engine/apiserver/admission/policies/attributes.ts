@@ -1,6 +1,5 @@
 /**
- * Admission attributes and the AdmissionRequest that policies and webhooks receive. A `ServedKind` describes a kind in
- * one API version.
+ * Admission attributes and the AdmissionRequest that policies and webhooks receive.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/{attributes.go,plugin/webhook/request/admissionreview.go}
  */

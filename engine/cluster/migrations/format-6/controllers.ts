@@ -1,8 +1,4 @@
-/**
- * Lists the keys that format 6 of a saved simulated cluster renamed in controllers, their clients, the API server and etcd. A `Renaming`
- * selects saved objects by the keys that they have (`has`), by field values (`where`) or by their parent's key (`under`), and maps old
- * `keys` and `values` to new ones.
- */
+/** Lists the keys that format 6 of a saved simulated cluster renamed in controllers, their clients, the API server and etcd. */
 import type { Renaming } from '../rename-keys.ts'
 
 const COMMANDS: readonly Renaming[] = [

@@ -1,7 +1,6 @@
 /**
  * Maps the former names of facts, the input events of the simulation, to the current ones. Saved clusters and share links contain the
- * former names, and callers of the library may still use them. A `Renaming` selects saved objects by the keys that they have (`has`), by
- * field values (`where`) or by their parent's key (`under`), and maps old `keys` and `values` to new ones.
+ * former names, and callers of the library may still use them.
  */
 
 import type { Key } from '../../../api/object.ts'

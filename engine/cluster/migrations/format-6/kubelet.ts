@@ -1,8 +1,4 @@
-/**
- * Lists the keys that format 6 of a saved simulated cluster renamed in machines, kubelets and container runtimes. A `Renaming` selects
- * saved objects by the keys that they have (`has`), by field values (`where`) or by their parent's key (`under`), and maps old `keys` and
- * `values` to new ones.
- */
+/** Lists the keys that format 6 of a saved simulated cluster renamed in machines, kubelets and container runtimes. */
 import type { Renaming } from '../rename-keys.ts'
 
 const MACHINES: readonly Renaming[] = [

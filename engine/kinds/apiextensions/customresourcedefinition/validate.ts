@@ -1,7 +1,6 @@
 /**
- * Validation of CustomResourceDefinitions. Errors in fields that all versions share are reported at the top level of
- * the spec, where upstream's internal type keeps them. A `Check` is a validator: it takes a value and its field path,
- * and returns field errors.
+ * Validation of CustomResourceDefinitions. Errors in fields that all versions share are reported at the top level of the spec, where
+ * upstream's internal type keeps them.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go
  * Left out: checking that printer column and scale paths exist in the schema.

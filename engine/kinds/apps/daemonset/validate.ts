@@ -1,6 +1,5 @@
 /**
- * Validation of DaemonSets. A rolling update uses exactly one of `maxUnavailable` and `maxSurge`. A `Check` is a
- * validator: it takes a value and its field path, and returns field errors.
+ * Validation of DaemonSets. A rolling update uses exactly one of `maxUnavailable` and `maxSurge`.
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidateDaemonSet)
  */

@@ -1,5 +1,5 @@
 /**
- * Validation of Deployments. A `Check` is a validator: it takes a value and its field path, and returns field errors.
+ * Validation of Deployments.
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidateDeployment)
  */

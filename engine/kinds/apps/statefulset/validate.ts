@@ -1,6 +1,6 @@
 /**
  * Validation of StatefulSets. The set's name and `serviceName` become host names, and its claim templates count as
- * volumes of the Pod template. A `Check` is a validator: it takes a value and its field path, and returns field errors.
+ * volumes of the Pod template.
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidateStatefulSet)
  */

@@ -1,6 +1,5 @@
 /**
- * Validation of HorizontalPodAutoscalers: scale target, replica bounds, metrics and behavior. A `Check` is a validator:
- * it takes a value and its field path, and returns field errors.
+ * Validation of HorizontalPodAutoscalers: scale target, replica bounds, metrics and behavior.
  *
  * Upstream: pkg/apis/autoscaling/validation/validation.go
  */

@@ -1,6 +1,5 @@
 /**
- * Validation of CronJobs: schedule, time zone and Job template. A `Check` is a validator: it takes a value and its
- * field path, and returns field errors.
+ * Validation of CronJobs: schedule, time zone and Job template.
  *
  * Upstream: pkg/apis/batch/validation/validation.go (ValidateCronJobCreate)
  */

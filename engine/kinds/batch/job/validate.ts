@@ -1,6 +1,5 @@
 /**
- * Validation of Jobs: restart policy, generated selector, completion mode and immutable fields. A `Check` is a
- * validator: it takes a value and its field path, and returns field errors.
+ * Validation of Jobs: restart policy, generated selector, completion mode and immutable fields.
  *
  * Upstream: pkg/apis/batch/validation/validation.go (ValidateJob)
  */

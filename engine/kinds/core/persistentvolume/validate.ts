@@ -1,6 +1,5 @@
 /**
- * Validation of PersistentVolumes: volume source, capacity, access modes and node affinity. A `Check` is a validator:
- * it takes a value and its field path, and returns field errors.
+ * Validation of PersistentVolumes: volume source, capacity, access modes and node affinity.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePersistentVolumeSpec)
  */

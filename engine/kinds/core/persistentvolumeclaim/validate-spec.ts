@@ -1,6 +1,5 @@
 /**
- * Validation of a PersistentVolumeClaim's spec, also used for claim templates. A `Check` is a validator: it takes a
- * value and its field path, and returns field errors.
+ * Validation of a PersistentVolumeClaim's spec, also used for claim templates.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePersistentVolumeClaimSpec)
  */

@@ -1,6 +1,5 @@
 /**
- * Validation of scheduling constraints: node selectors, affinity, tolerations and topology spread. A `Check` is a
- * validator: it takes a value and its field path, and returns field errors.
+ * Validation of scheduling constraints: node selectors, affinity, tolerations and topology spread.
  *
  * Upstream: pkg/apis/core/validation/validation.go (validateAffinity, ValidateTolerations,
  * validateTopologySpreadConstraints)

@@ -1,6 +1,5 @@
 /**
- * Validation of regular, init and ephemeral containers. A `Check` is a validator: it takes a value and its field path,
- * and returns field errors.
+ * Validation of regular, init and ephemeral containers.
  *
  * Upstream: pkg/apis/core/validation/validation.go (validateContainerCommon, validateContainers,
  * validateInitContainers)

@@ -1,6 +1,5 @@
 /**
- * Validation of a container's `env` and `envFrom`, including the downward API. A `Check` is a validator: it takes a
- * value and its field path, and returns field errors.
+ * Validation of a container's `env` and `envFrom`, including the downward API.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateEnv, ValidateEnvFrom)
  */

@@ -1,6 +1,5 @@
 /**
- * Validation of probes and lifecycle hooks. A `Check` is a validator: it takes a value and its field path, and returns
- * field errors.
+ * Validation of probes and lifecycle hooks.
  *
  * Upstream: pkg/apis/core/validation/validation.go (validateProbe, validateLifecycle)
  */

@@ -1,6 +1,5 @@
 /**
- * Validation of Pod and container security contexts: user IDs, privileges, seccomp, AppArmor and sysctls. A `Check` is
- * a validator: it takes a value and its field path, and returns field errors.
+ * Validation of Pod and container security contexts: user IDs, privileges, seccomp, AppArmor and sysctls.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateSecurityContext, validatePodSpecSecurityContext)
  */

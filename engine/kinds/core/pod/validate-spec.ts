@@ -1,6 +1,5 @@
 /**
- * Validation of a PodSpec, in a Pod or in a template. A `Check` is a validator: it takes a value and its field path,
- * and returns field errors.
+ * Validation of a PodSpec, in a Pod or in a template.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePodSpec)
  */

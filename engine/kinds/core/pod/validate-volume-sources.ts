@@ -1,6 +1,5 @@
 /**
- * Validation of each volume source type. PersistentVolumes share many of these checks. A `Check` is a validator: it
- * takes a value and its field path, and returns field errors.
+ * Validation of each volume source type. PersistentVolumes share many of these checks.
  *
  * Upstream: pkg/apis/core/validation/validation.go (validate…VolumeSource)
  */

@@ -1,6 +1,5 @@
 /**
- * Validation of OS-specific Pod fields: Windows user names, HostProcess containers and `spec.os`. A `Check` is a
- * validator: it takes a value and its field path, and returns field errors.
+ * Validation of OS-specific Pod fields: Windows user names, HostProcess containers and `spec.os`.
  *
  * Upstream: pkg/apis/core/validation/validation.go (validateWindows…, validateLinux)
  */

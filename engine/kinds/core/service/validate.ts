@@ -1,5 +1,5 @@
 /**
- * Validation of Services. A `Check` is a validator: it takes a value and its field path, and returns field errors.
+ * Validation of Services.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateService, ValidateServiceUpdate)
  */

@@ -1,6 +1,5 @@
 /**
- * Validation of Ingresses: hosts, paths, backends and TLS. A `Check` is a validator: it takes a value and its field
- * path, and returns field errors.
+ * Validation of Ingresses: hosts, paths, backends and TLS.
  *
  * Upstream: pkg/apis/networking/validation/validation.go (ValidateIngressCreate)
  */

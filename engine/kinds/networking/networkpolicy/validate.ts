@@ -1,6 +1,5 @@
 /**
- * Validation of NetworkPolicies: peers, IP blocks, ports and policy types. A `Check` is a validator: it takes a value
- * and its field path, and returns field errors.
+ * Validation of NetworkPolicies: peers, IP blocks, ports and policy types.
  *
  * Upstream: pkg/apis/networking/validation/validation.go (ValidateNetworkPolicySpec)
  */

@@ -1,6 +1,5 @@
 /**
- * Validation of StorageClasses. The provisioner, parameters, reclaim policy and binding mode are immutable. A `Check`
- * is a validator: it takes a value and its field path, and returns field errors.
+ * Validation of StorageClasses. The provisioner, parameters, reclaim policy and binding mode are immutable.
  *
  * Upstream: pkg/apis/storage/validation/validation.go
  */

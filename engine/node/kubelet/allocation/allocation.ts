@@ -1,6 +1,5 @@
 /**
- * Detects in-place resizes and reports their conditions. resize.ts performs them. A `PodRecord` is the kubelet's state
- * for one Pod.
+ * Detects in-place resizes and reports their conditions. resize.ts performs them.
  *
  * Upstream: pkg/kubelet/allocation
  */

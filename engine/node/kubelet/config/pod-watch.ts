@@ -1,4 +1,4 @@
-/** Dispatches the events of the kubelet's Pod watch. A `PodRecord` is the kubelet's state for one Pod. */
+/** Dispatches the events of the kubelet's Pod watch. */
 
 import type { Pod } from '../../../api/types.generated.ts'
 import { MIRROR_POD_ANNOTATION } from '../../../api/well-known-names.ts'

@@ -1,7 +1,4 @@
-/**
- * Handles the end of an image pull: the waiting container is created or fails, and the next pull begins. A `PodRecord`
- * is the kubelet's state for one Pod.
- */
+/** Handles the end of an image pull: the waiting container is created or fails, and the next pull begins. */
 
 import { wasRecordedWith } from '../../../apiserver/session-upgrades.ts'
 import { type ImageReference, parseImage } from '../../../images/registry/image-reference.ts'

@@ -1,7 +1,4 @@
-/**
- * Resumes the pod worker's pending step once all the containers that it is stopping have exited. The pod worker is the
- * kubelet's loop for one Pod, and `record.worker.step` stores what it is waiting for.
- */
+/** Resumes the pod worker's pending step once all the containers that it is stopping have exited. */
 
 import type { NodeContext } from '../../node-context.ts'
 import type { PodRecord } from '../pod-record.ts'

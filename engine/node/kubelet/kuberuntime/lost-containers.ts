@@ -1,7 +1,4 @@
-/**
- * Marks a machine's containers as lost, after a reboot or when the kubelet connects to another container runtime. A
- * `PodRecord` is the kubelet's state for one Pod.
- */
+/** Marks a machine's containers as lost, after a reboot or when the kubelet connects to another container runtime. */
 import type { SimulationContext } from '../../../std/at.ts'
 import { setSorted, sortedKeys } from '../../../std/sorted.ts'
 import type { Millis } from '../../../std/time.ts'

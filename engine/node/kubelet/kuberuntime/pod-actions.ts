@@ -1,7 +1,6 @@
 /**
- * Computes what a sync must do, from the last observed runtime state: create a sandbox, kill changed or unhealthy
- * containers, and start the next init container or the regular ones. `record.observed` is the state of the Pod's
- * containers when the kubelet last listed them (the PLEG relist).
+ * Computes what a sync must do, from the last observed runtime state: create a sandbox, kill changed or unhealthy containers, and start the
+ * next init container or the regular ones.
  *
  * Upstream: pkg/kubelet/kuberuntime/kuberuntime_manager.go (computePodActions)
  */

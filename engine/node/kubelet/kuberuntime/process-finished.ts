@@ -1,7 +1,4 @@
-/**
- * Handles the exit of a process other than the main one, by passing the result to its probe or hook. A `PodRecord` is
- * the kubelet's state for one Pod.
- */
+/** Handles the exit of a process other than the main one, by passing the result to its probe or hook. */
 
 import type { Millis } from '../../../std/time.ts'
 import type { NodeContext } from '../../node-context.ts'

@@ -1,7 +1,6 @@
 /**
- * The RestartAllContainers rule action. The kubelet kills and removes all containers and starts again from the init
- * containers, keeping the sandbox, IP address and volumes. `record.observed` is the state of the Pod's containers when
- * the kubelet last listed them (the PLEG relist).
+ * The RestartAllContainers rule action. The kubelet kills and removes all containers and starts again from the init containers, keeping the
+ * sandbox, IP address and volumes.
  *
  * Upstream: pkg/kubelet/status/generate.go (GenerateAllContainersRestartingCondition), pkg/kubelet/container/helpers.go
  */

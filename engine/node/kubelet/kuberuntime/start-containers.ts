@@ -1,7 +1,6 @@
 /**
- * Starts containers in sequence: checks the backoff, ensures the image, validates the configuration, creates and starts
- * the container, and runs its postStart hook. One container's failure does not block the next. The pod worker is the
- * kubelet's loop for one Pod, and `record.worker.step` stores what it is waiting for.
+ * Starts containers in sequence: checks the backoff, ensures the image, validates the configuration, creates and starts the container, and
+ * runs its postStart hook. One container's failure does not block the next.
  *
  * Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go (startContainer)
  */

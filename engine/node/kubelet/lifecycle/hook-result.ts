@@ -1,7 +1,4 @@
-/**
- * Continues starting or stopping a container when its lifecycle hook has finished. The pod worker is the kubelet's loop
- * for one Pod, and `record.worker.step` stores what it is waiting for.
- */
+/** Continues starting or stopping a container when its lifecycle hook has finished. */
 import type { HookName } from '../../fact.ts'
 import type { NodeContext } from '../../node-context.ts'
 import type { ContainerRecord } from '../../runtime/cri.ts'

@@ -1,6 +1,5 @@
 /**
- * Exec, TCP and gRPC probes, and probe results that arrive asynchronously. `isRepeatable` marks a result that stays the
- * same until something changes in the Pod.
+ * Exec, TCP and gRPC probes, and probe results that arrive asynchronously.
  *
  * Upstream: pkg/probe/{exec,tcp}, pkg/kubelet/prober/prober.go
  */

@@ -1,7 +1,6 @@
 /**
- * The prober: schedules liveness, readiness and startup probes, runs HTTP probes and applies the results. A successful
- * probe whose result cannot change is suspended until something happens in its Pod, so an idle machine costs nothing.
- * `isRepeatable` marks a result that stays the same until something changes in the Pod.
+ * The prober: schedules liveness, readiness and startup probes, runs HTTP probes and applies the results. A successful probe whose result
+ * cannot change is suspended until something happens in its Pod, so an idle machine costs nothing.
  *
  * Upstream: pkg/kubelet/prober
  * Left out: TLS for HTTPS probes, redirects to other hosts.

@@ -1,7 +1,6 @@
 /**
- * The status manager, which reports Pod status to the API server. One request per Pod is in flight at a time, and
- * changes in the meantime are coalesced. A terminated Pod that is being deleted is removed once its final status is
- * reported. A `PodRecord` is the kubelet's state for one Pod.
+ * The status manager, which reports Pod status to the API server. One request per Pod is in flight at a time, and changes in the meantime
+ * are coalesced. A terminated Pod that is being deleted is removed once its final status is reported.
  *
  * Upstream: pkg/kubelet/status/status_manager.go
  */

@@ -1,7 +1,6 @@
 /**
- * Resolves a PersistentVolumeClaim volume to its PersistentVolume, and stages CSI and local volumes on the node. A
- * machine with `isStandIn` represents a node of the user's real cluster, whose configuration is unknown. On such a
- * machine every local path is assumed to exist, and an emptyDir replaces a volume of an unknown CSI driver.
+ * Resolves a PersistentVolumeClaim volume to its PersistentVolume, and stages CSI and local volumes on the node. On a machine with
+ * `isStandIn`, every local path is assumed to exist, and an emptyDir replaces a volume of an unknown CSI driver.
  *
  * Upstream: pkg/kubelet/volumemanager/populator (createVolumeSpec), pkg/volume/local, pkg/volume/csi
  * Left out: checking the volume's node affinity (the scheduler does); the two-minute mount timeout Event; drivers that

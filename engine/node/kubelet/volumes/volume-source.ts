@@ -1,7 +1,6 @@
 /**
- * Resolves a volume of a Pod to the source that the kubelet mounts. A machine with `isStandIn` represents a node of the
- * user's real cluster, whose configuration is unknown. On such a machine an emptyDir replaces a source that kubefold
- * does not simulate, so that the Pod can start.
+ * Resolves a volume of a Pod to the source that the kubelet mounts. On a machine with `isStandIn`, an emptyDir replaces a source that
+ * kubefold does not simulate, so that the Pod can start.
  */
 
 import type { Pod, Volume } from '../../../api/types.generated.ts'
