@@ -1,7 +1,6 @@
 /**
- * The stage, which is the interactive panel next to a lesson: cluster map, terminal, files, pictures (live diagrams)
- * and time controls. All of them show one simulated cluster, which runs in a web worker. A preset is the name of an
- * initial cluster, and a frame is a state update from the worker.
+ * The stage, which is the interactive panel next to a lesson: cluster map, terminal, files, pictures (live diagrams) and time controls. All
+ * of them show one simulated cluster, which runs in a web worker. A frame is a state update from the worker.
  */
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import { sessionInUrl } from '../../../cli/ui/share-link.ts'

@@ -1,7 +1,4 @@
-/**
- * Renders the contents of a `<kube-fold>` element's iframe: the stage, and the tasks if the element has an exercise.
- * The stage is the panel with the simulated cluster and its terminal.
- */
+/** Renders the contents of a `<kube-fold>` element's iframe: the stage, and the tasks if the element has an exercise. */
 import { useEffect, useState } from 'preact/hooks'
 import { ExercisePanel } from '../components/ExercisePanel.tsx'
 import { Explanation } from '../components/Explanation.tsx'

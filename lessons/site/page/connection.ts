@@ -1,7 +1,6 @@
 /**
- * The page's connection to the web worker that simulates the cluster: it sends commands, receives frames (state
- * updates), holds the UI state and saves the user's actions. A stage is the page's cluster panel, and a picture is a
- * live diagram. A `ReplayRecording` is a replayable recording: a preset, a seed and the user's actions.
+ * The page's connection to the web worker that simulates the cluster: it sends commands, receives frames (state updates), holds the UI
+ * state and saves the user's actions. A stage is the page's cluster panel.
  */
 
 import type { ReplayRecording } from '../../../engine/cluster/history.ts'

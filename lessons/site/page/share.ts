@@ -1,7 +1,4 @@
-/**
- * Copies the link that replays a session, and tells the user which files it contains. A `ReplayRecording` is a
- * replayable recording: a preset, a seed and the user's actions.
- */
+/** Copies the link that replays a session, and tells the user which files it contains. */
 
 import { linkFor } from '../../../cli/ui/share-link.ts'
 import type { ReplayRecording } from '../../../engine/cluster/history.ts'

@@ -1,7 +1,4 @@
-/**
- * Loads the code of the Pictures tab when the tab is first shown. A picture is a live diagram of the simulated cluster
- * in a lesson.
- */
+/** Loads the code of the Pictures tab when the tab is first shown. */
 
 import type { Language } from '../page/strings.ts'
 import { useLazyModule } from '../page/use-lazy-module.ts'

@@ -1,7 +1,4 @@
-/**
- * The Pictures tab of the cluster panel, which shows one picture and a drop-down list to choose it. A picture is a live
- * diagram of the simulated cluster in a lesson.
- */
+/** The Pictures tab of the cluster panel, which shows one picture and a drop-down list to choose it. */
 import { useEffect, useRef } from 'preact/hooks'
 import { getState, showPicture } from '../page/connection.ts'
 import { isEarlyLesson } from '../page/early-lesson.ts'

@@ -1,4 +1,4 @@
-/** The names of all pictures. A picture is a live diagram of the simulated cluster in a lesson. */
+/** The names of all pictures. */
 export const PICTURE_NAMES = [
   'timeline',
   'packet-path',

@@ -18,6 +18,7 @@ export interface PictureOptions extends Readonly<Partial<Record<PictureOptionNam
   readonly system?: boolean
 }
 
+/** An entry of a picture's drop-down list. */
 export interface Subject {
   /** The value of the option `subject` that selects it. */
   readonly value: string

@@ -9,6 +9,7 @@ import type { World } from '../../../engine/cluster/world.ts'
 import { sortedEntries } from '../../../engine/std/sorted.ts'
 import { type Millis, minutes } from '../../../engine/std/time.ts'
 
+/** A fact with the Worlds before and after it. */
 export interface Transition {
   readonly before: World
   readonly fact: Fact

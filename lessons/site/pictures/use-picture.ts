@@ -1,7 +1,6 @@
 /**
- * Hooks that keep a picture's data current while it is on the screen. A picture is a live diagram of the simulated
- * cluster in a lesson. Its data is queried from the simulator's web worker whenever a frame (a state update from that
- * worker) reports a change.
+ * Hooks that keep a picture's data current while it is on the screen. The data is queried from the simulator's web worker whenever a frame
+ * (a state update from that worker) reports a change.
  */
 import type { RefObject } from 'preact'
 import { useEffect, useState } from 'preact/hooks'

@@ -1,4 +1,4 @@
-/** Loads the components of a picture on demand. A picture is a live diagram of the simulated cluster in a lesson. */
+/** Loads the components of a picture on demand. */
 import { PICTURE_NAMES, type PictureName } from './names.ts'
 import type { PictureView } from './picture.ts'
 

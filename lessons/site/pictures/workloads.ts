@@ -1,7 +1,4 @@
-/**
- * Finds the workloads that a chart can show, and their Pods. A `Subject` is an entry of the chart's drop-down list, and
- * `options.subject` names the selected one.
- */
+/** Finds the workloads that a chart can show, and their Pods. `options.subject` names the selected workload. */
 
 import { shortKey } from '../../../cli/ui/format.ts'
 import { type KubeObject, keyOf, type ResourceName } from '../../../engine/api/object.ts'

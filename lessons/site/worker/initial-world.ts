@@ -1,8 +1,4 @@
-/**
- * Creates the initial World for a preset, which names a built-in cluster or the scene of a lesson or an exercise. A
- * `ReplayRecording` is a recorded session with its preset and seed. A part is a lazily loaded module: `part(name)`
- * returns a getter that throws until the module is registered.
- */
+/** Creates the initial World for a preset, which names a built-in cluster or the scene of a lesson or an exercise. */
 import type { ReplayRecording } from '../../../engine/cluster/history.ts'
 import { presetWorld } from '../../../engine/cluster/presets/presets.ts'
 import type { World } from '../../../engine/cluster/world.ts'

@@ -1,7 +1,6 @@
 /**
  * The protocol between the page and the web worker that holds all simulated cluster state: the page sends commands and
- * displays frames (state updates). A stage is the page's cluster panel, and a picture is a live diagram. A
- * `ReplayRecording` is a replayable recording: a preset, a seed and the user's actions.
+ * displays frames (state updates).
  */
 
 import type { Fact } from '../../../engine/cluster/fact.ts'

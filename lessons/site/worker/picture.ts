@@ -1,7 +1,4 @@
-/**
- * Loads the function that computes the data of a picture (a live diagram in a lesson) when it is first needed. A part
- * is a lazily loaded module: `part(name)` returns a getter that throws until the module is registered.
- */
+/** Loads the function that computes the data of a picture (a live diagram in a lesson) when it is first needed. */
 import { lazyPart, registerPart } from '../../../engine/std/part.ts'
 import type { PictureName } from '../pictures/names.ts'
 import type { PictureData, PictureInFigure } from '../pictures/picture.ts'

@@ -1,8 +1,4 @@
-/**
- * The web worker's features that the first render does not need: completion, inspection, manifest validation,
- * invariants and exercises. A part is a lazily loaded module: `part(name)` returns a getter that throws until the
- * module is registered.
- */
+/** The web worker's features that the first render does not need: completion, inspection, manifest validation, invariants and exercises. */
 import type { World } from '../../../engine/cluster/world.ts'
 import { lazyPart } from '../../../engine/std/part.ts'
 import { isDrill } from '../../../exercises/scene-names.ts'

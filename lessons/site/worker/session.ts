@@ -1,6 +1,6 @@
 /**
- * Pure functions for the user's operations on a simulation session: enter commands, advance, step, seek, branch and
- * undo. The agenda is the queue of future Facts; serve.ts owns the clock and the messaging.
+ * Pure functions for the user's operations on a simulation session: enter commands, advance, step, seek, branch and undo.
+ * serve.ts owns the clock and the messaging.
  */
 import type { Fact } from '../../../engine/cluster/fact.ts'
 import {

@@ -1,4 +1,4 @@
-/** A lifecycle is a Pod and what happens to it, as plain data. A run is what one cluster did with it. */
+/** A lifecycle is a Pod and what happens to it, as plain data. */
 import type { KubeObject } from '../../../engine/api/object.ts'
 import type { Container, PodSpec } from '../../../engine/api/types.generated.ts'
 import type { Millis } from '../../../engine/std/time.ts'

@@ -1,6 +1,6 @@
 /**
- * Sums the requests, limits and usage of the Pods on each node, with CPU in millicores and memory in bytes.
- * `pictureData` computes this from the World for a live diagram in a lesson. A machine is the simulated host of a Node.
+ * Sums the requests, limits and usage of the Pods on each node, with CPU in millicores and memory in bytes. `pictureData` computes this
+ * from the World for a live diagram in a lesson.
  */
 import { effectivePodResources } from '../../../../engine/api/pod-resources.ts'
 import { amountOf, milliOf } from '../../../../engine/api/quantity-units.ts'

@@ -1,7 +1,6 @@
 /**
- * Traces one TCP connection through the simulated network, and lists the sources and targets that the user can choose.
- * `pictureData` computes this from the World for a live diagram in a lesson. A `Subject` is an entry of a drop-down
- * list.
+ * Traces one TCP connection through the simulated network, and lists the sources and targets that the user can choose. `pictureData`
+ * computes this from the World for a live diagram in a lesson.
  */
 
 import type { Node, Pod, Service } from '../../../../engine/api/types.generated.ts'

@@ -1,8 +1,6 @@
 /**
- * Builds the data of the timeline diagram: the chain of steps that components took after each of the user's commands. A
- * step belongs to the same command as its cause, so commands that overlap in time are kept apart. A Transition is one
- * simulation event (a fact) with the cluster state (World) before and after it, and an Effect is what that event did to
- * one object.
+ * Builds the data of the timeline diagram: the chain of steps that components took after each of the user's commands. A step belongs to the
+ * same command as its cause, so commands that overlap in time are kept apart.
  */
 
 import { storeOf } from '../../../../engine/cluster/world.ts'

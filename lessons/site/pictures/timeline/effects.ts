@@ -1,6 +1,5 @@
 /**
- * Derives the Effects of one simulation event for the timeline diagram: who acted, on which object, and in reaction to
- * which other objects. A Transition is a Fact with the Worlds before and after it.
+ * Derives the Effects of one simulation event for the timeline diagram: who acted, on which object, and in reaction to which other objects.
  */
 
 import { type KubeObject, keyFor, keyOf } from '../../../../engine/api/object.ts'
