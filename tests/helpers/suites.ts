@@ -131,4 +131,4 @@ export const TRANSFORMED = [
 /** A file that cannot share its modules loads the engine again, which takes several seconds. */
 const UNSHARED = [...OWN_ENGINE, ...ISOLATED, ...TRANSFORMED]
 
-export const LONG = [...PROCESSES, ...SEARCHES, ...RUNAWAYS, ...SURVEYS, ...CLIENTS, ...UNSHARED]
+export const LONG = ['**/*.long.test.ts', ...PROCESSES, ...SEARCHES, ...RUNAWAYS, ...SURVEYS, ...CLIENTS, ...UNSHARED]
