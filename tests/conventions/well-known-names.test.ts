@@ -8,7 +8,9 @@ const WELL_KNOWN = /^(?!registry\.)([a-z0-9.-]+\.)?(kubernetes\.io|k8s\.io|helm\
 const SHARED = new Set<string>(Object.values(shared))
 
 function namesIn(file: string) {
-  const strings = new Set(readFileSync(file, 'utf8').match(/(?<=')[\w./-]{12,}(?=')/g))
+  // The examples in doc comments are for users, who have no constants.
+  const code = readFileSync(file, 'utf8').replace(/^ *\/?\*.*/gm, '')
+  const strings = new Set(code.match(/(?<=')[\w./-]{12,}(?=')/g))
   return [...strings].filter((name) => SHARED.has(name) || WELL_KNOWN.test(name)).map((name) => ({ file, name }))
 }
 
