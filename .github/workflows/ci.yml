@@ -1,4 +1,4 @@
-# Runs the stages of .ci/run in parallel, and tries the tarball on each platform. release.yml calls it for a tag.
+# Runs the stages of .ci/run in parallel, and tries README's commands and the tarball on each platform. release.yml calls it for a tag.
 name: CI
 on:
   push:
@@ -31,9 +31,44 @@ jobs:
         uses: azure/setup-helm@v4
         with:
           version: v4.2.0
+      - if: matrix.stage == 'remote'
+        name: Provide micromamba, with which .ci/run installs a control plane
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       - run: .ci/run "$STAGE"
         env:
           STAGE: ${{ matrix.stage }}
+
+  readme:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+      - run: npm ci
+      # The runner ends the server with the job.
+      - name: npm start
+        run: |
+          npm start -- --port 4321 &
+          until curl --silent --fail --output "$RUNNER_TEMP/home.html" http://127.0.0.1:4321/; do
+            kill -0 $!
+            sleep 2
+          done
+          grep --quiet kubefold "$RUNNER_TEMP/home.html"
+      - run: npm test
 
   tarball:
     runs-on: ubuntu-latest
