@@ -10,6 +10,7 @@ interface LockedPackage {
   readonly optionalDependencies?: Readonly<Record<string, string>>
   readonly cpu?: readonly string[]
   readonly os?: readonly string[]
+  readonly libc?: readonly string[]
   readonly optional?: boolean
   readonly dev?: boolean
   readonly engines?: unknown
@@ -61,12 +62,18 @@ function findMissingPackages(packages: Readonly<Record<string, LockedPackage>>):
 
 const withoutEngines = ({ engines: _engines, ...rest }: LockedPackage): LockedPackage => rest
 
+/** Without `libc`, npm installs the binaries for musl on every Linux, which is 96 MB for Biome alone. */
+const withLibc = (path: string, one: LockedPackage): LockedPackage =>
+  one.optional && /-(linux)?musl/.test(path) ? { ...one, libc: ['musl'] } : one
+
 const file = process.argv[2] ?? 'package-lock.json'
 const lock = JSON.parse(readFileSync(file, 'utf8')) as { packages: Record<string, LockedPackage> }
 const added = findMissingPackages(lock.packages)
 const packages = Object.entries({ ...lock.packages, ...Object.fromEntries(added) })
 lock.packages = Object.fromEntries(
-  packages.sort(([a], [b]) => (a < b ? -1 : 1)).map(([path, one]) => [path, one.dev ? withoutEngines(one) : one]),
+  packages
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([path, one]) => [path, withLibc(path, one.dev ? withoutEngines(one) : one)]),
 )
 writeFileSync(file, `${JSON.stringify(lock, null, 2)}\n`)
 console.log(`fix-lock: ${added.length} packages added`)

@@ -1,4 +1,5 @@
 /** The benchmark goals of the engine and of the course's first load. Each runs a script of tests/bench/ in a child process. */
+
 import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
@@ -6,6 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { buildSync } from 'esbuild'
 import { LONG_RUNS } from '../../tests/bench/long-run-workloads.ts'
 import { build } from '../build/main.ts'
+import { installTools } from '../tools/install.ts'
 import type { Goal, Measured, OnProgress, Settings } from './goal.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
@@ -75,7 +77,7 @@ const REQUIRE =
   "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);"
 
 /** Bundles a benchmark, because the CLI, the library and the site also run bundled. */
-export function bundled(entry: string): string {
+export function bundled(entry: string, packages: string = join(ROOT, 'node_modules')): string {
   const outfile = join(ROOT, 'dist/bench', `${basename(entry).replace(/\.\w+$/, '')}.mjs`)
   buildSync({
     entryPoints: [entry],
@@ -85,7 +87,7 @@ export function bundled(entry: string): string {
     format: 'esm',
     // The UMD build of jsonc-parser requires its files in a way that cannot be bundled.
     mainFields: ['module', 'main'],
-    nodePaths: [join(ROOT, 'node_modules')],
+    nodePaths: [packages],
     banner: { js: REQUIRE },
     logLevel: 'error',
   })
@@ -168,7 +170,7 @@ const PEER_PODS = 400
 async function compareWithPeer({ rounds }: Settings, onProgress: OnProgress): Promise<Measured> {
   if (!existsSync(PEER)) return missingBaseline(PEER)
   const ours = bundled(bench('small-cluster'))
-  const peer = bundled(PEER)
+  const peer = bundled(PEER, await installTools('peer'))
   const candidates: readonly Candidate[] = [
     { name: 'kubefold: 400 Pods', args: [ours, String(PEER_NODES), String(PEER_PODS)], cost: metric('cpuMs') },
     {

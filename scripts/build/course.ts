@@ -1,6 +1,8 @@
 /** The build target of the course, which Astro writes to dist/site. */
+
 import { PAGES_IN_ROOT } from '../../lessons/site/manual/files.ts'
 import { PREVIEW_FOLDER, previewName } from '../../lessons/site/previews/tags.ts'
+import { installTools } from '../tools/install.ts'
 import { descriptions } from './bundle.js'
 import { runNode } from './run-node.ts'
 import type { Target } from './targets.js'
@@ -32,6 +34,7 @@ export const course = ({ verbose = false, previews = true }: CourseOptions): Tar
     ...PAGES_IN_ROOT,
     'scripts/build',
     'scripts/site-simulations',
+    'scripts/tools/previews',
     'astro.config.mjs',
     'ec.config.mjs',
     'package-lock.json',
@@ -39,5 +42,8 @@ export const course = ({ verbose = false, previews = true }: CourseOptions): Tar
   ],
   settings: `${process.env.SITE_URL ?? ''}${process.env.SITE_BASE ?? ''}`,
   output: previews ? `dist/site/${PREVIEW_FOLDER}${previewName('en', '')}.png` : 'dist/site/index.html',
-  build: () => runNode(ASTRO_BUILD, verbose, { SITE_PREVIEWS: String(previews) }),
+  async build() {
+    if (previews) await installTools('previews')
+    await runNode(ASTRO_BUILD, verbose, { SITE_PREVIEWS: String(previews) })
+  },
 })

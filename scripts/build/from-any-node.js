@@ -9,10 +9,31 @@ import { fromRoot } from './targets.js'
  * @param {readonly string[]} args
  * @param {import('node:child_process').SpawnSyncOptions} [options]
  */
-export function runOrExit(command, args, options) {
+function runOrExit(command, args, options) {
   const { status, error } = spawnSync(command, args, { cwd: fromRoot(), stdio: ['ignore', 2, 2], ...options })
   if (error) console.error(`cannot run ${command}: ${error.message}`)
   if (status !== 0) process.exit(status ?? 1)
+}
+
+/** These override the settings that a surrounding npm command passes down in the environment. */
+const LOCAL_INSTALL = [
+  '--global=false',
+  '--location=project',
+  '--install-links=false',
+  '--dry-run=false',
+  '--include=dev',
+  '--include=optional',
+  '--prefix=.',
+]
+
+/**
+ * Installs the packages of a folder's lock file, without their scripts.
+ * @param {string} folder
+ */
+export function installOrExit(folder) {
+  // On Windows, only a shell can start npm.
+  const command = ['npm ci --ignore-scripts --no-audit --no-fund', ...LOCAL_INSTALL].join(' ')
+  runOrExit(command, [], { cwd: folder, shell: true })
 }
 
 /**

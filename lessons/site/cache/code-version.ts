@@ -11,7 +11,8 @@ const CODE_FILES = [
   'tsconfig.json',
   'lessons/glossary.yaml',
   'package-lock.json',
-  // npm's record of the installed packages, which include the fonts. Other package managers do not write it.
+  'scripts/tools/previews/package-lock.json',
+  // npm's record of the installed packages. Other package managers do not write it.
   'node_modules/.package-lock.json',
 ]
 

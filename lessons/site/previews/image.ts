@@ -3,8 +3,9 @@
  * The build draws one for each page, from the first frame of a figure. `npm start` builds the site without these images and their tags.
  */
 import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { resolve } from 'node:path'
 import { h, type VNode } from 'preact'
-import satori, { type Font } from 'satori'
 import sharp from 'sharp'
 import { lazy } from '../../../engine/std/cache.ts'
 import { COLOURS, type Drawing, type Label } from './drawing.ts'
@@ -17,12 +18,18 @@ export interface Preview {
   readonly drawing: Drawing
 }
 
-/** The build runs in the project's root. */
-const fonts = lazy((): Font[] =>
+/** The build runs in the project's root, and installs `scripts/tools/previews` here. */
+const TOOLS = resolve('dist/tools/previews/node_modules')
+
+type Satori = (element: VNode, options: object) => Promise<string>
+
+const loadSatori = lazy((): Satori => createRequire(TOOLS)('satori').default)
+
+const fonts = lazy((): readonly object[] =>
   ['latin', 'chinese-simplified'].map((subset) => ({
     name: subset,
     weight: 700,
-    data: readFileSync(`node_modules/@fontsource/noto-sans-sc/files/noto-sans-sc-${subset}-700-normal.woff`),
+    data: readFileSync(`${TOOLS}/@fontsource/noto-sans-sc/files/noto-sans-sc-${subset}-700-normal.woff`),
   })),
 )
 
@@ -81,10 +88,10 @@ function textOf({ title, chapter, drawing }: Preview): VNode {
 
 /** A palette keeps the PNG small. */
 export async function renderPreview(preview: Preview): Promise<Buffer<ArrayBuffer>> {
-  const text = await satori(textOf(preview), {
+  const text = await loadSatori()(textOf(preview), {
     ...PREVIEW_SIZE,
     fonts: fonts(),
-    loadAdditionalAsset: (_script, characters) => {
+    loadAdditionalAsset: (_script: string, characters: string) => {
       throw new Error(`The preview image of "${preview.title}": Noto Sans SC has no "${characters}". Reword the title.`)
     },
   })

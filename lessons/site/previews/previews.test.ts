@@ -1,6 +1,8 @@
 /** Preview images: their addresses, their drawings and their titles. */
+
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { installTools } from '../../../scripts/tools/install.ts'
 import { figureFileNamed } from '../figures/catalogue.ts'
 import { loadFigure } from '../figures/load.ts'
 import { firstFrame } from '../figures/still.ts'
@@ -38,5 +40,6 @@ test('a title breaks between words, and keeps its punctuation with them', () => 
 })
 
 test('a character that the font lacks is an error, not an empty box', async () => {
+  await installTools('previews')
   await expect(renderPreview({ title: '网络 ก', chapter: '', drawing })).rejects.toThrow('Noto Sans SC has no "ก"')
 })
