@@ -1,15 +1,15 @@
 import { globSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
-import { matchesGlob, sep } from 'node:path'
+import { sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
-import { ALL_FILES, COURSE, ISOLATED, LONG, OTHER_SUITES, OWN_ENGINE, TRANSFORMED } from './tests/helpers/suites.ts'
+import { ALL_FILES, ISOLATED, OWN_ENGINE, suiteOf, TRANSFORMED } from './tests/helpers/suites.ts'
 
 const fromRoot = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
 /** These files take the longest. A fresh clone has no record of that, and one that started last would leave the other cores idle. */
-const LONGEST_FILES = /transcripts\.test|cache-operator|seeded-bugs|course\/(?:1[0-5]-|drill-)/
+const LONGEST_FILES = /transcripts|cache-operator|seeded-bugs|course\/(?:1[0-5]-|drill-)/
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -18,8 +18,8 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-const isIn = (patterns: readonly string[], file: string): boolean =>
-  patterns.some((pattern) => matchesGlob(file, pattern))
+/** The other suites have configurations of their own. */
+const SUITES = ['quick', 'long', 'course']
 
 /** Node loads the engine, also where Vite loads the test. */
 const server = { deps: { external: [/\/engine\/.*\.ts$/] } }
@@ -38,16 +38,11 @@ function loaderOf(file: string): keyof typeof LOADERS {
   return OWN_ENGINE.includes(file) ? 'own engine' : 'shared'
 }
 
-function suiteOf(file: string): string {
-  if (isIn(COURSE, file)) return 'course'
-  return isIn(LONG, file) ? 'long' : 'quick'
-}
-
 /** One project for each suite and loader, such as `quick: shared`. The npm scripts select a suite by that name. */
 function projects(): TestProjectInlineConfiguration[] {
   const files = globSync(ALL_FILES, { cwd: fromRoot('.') })
     .map((file) => file.replaceAll(sep, '/'))
-    .filter((file) => !isIn(OTHER_SUITES, file))
+    .filter((file) => SUITES.includes(suiteOf(file)))
   const nameOfProject = (file: string): string => `${suiteOf(file)}: ${loaderOf(file)}`
   return [...new Set(files.map(nameOfProject))].map((name) => {
     const include = files.filter((file) => nameOfProject(file) === name)

@@ -3,7 +3,7 @@
  * endpoint updates. If the writer's copy is still current, decoding, defaulting and admission are skipped; other
  * requests take the full pipeline, which gives the same result. Compact managedFields are entries whose field sets are
  * computed only when needed.
- * `tests/world/optimizations.test.ts` compares both paths.
+ * `tests/world/optimizations.long.test.ts` compares both paths.
  *
  * Upstream: none
  */

@@ -163,7 +163,7 @@ function parseStream(text: string): ParsedStream {
 const CACHED_CHARACTERS = 250_000
 
 /**
- * A fault search applies the same few files in many runs. `engine/properties/optimizations.test.ts` compares both
+ * A fault search applies the same few files in many runs. `engine/properties/optimizations.long.test.ts` compares both
  * modes.
  */
 const parsedStreams = sizedCache<string, ParsedStream>(CACHED_CHARACTERS, ({ characters }) => characters)

@@ -2,7 +2,7 @@
  * Runs a simulated cluster (a `World`) and checks properties: safety properties after each `Fact` (one simulation
  * event), and liveness properties when the injected faults have ended. A property is exercised, or covered, if the run
  * had a situation to which it applies.
- * A wait for liveness checks only the properties that can change its result. `engine/properties/optimizations.test.ts`
+ * A wait for liveness checks only the properties that can change its result. `engine/properties/optimizations.long.test.ts`
  * compares both modes.
  */
 import type { Fact } from '../cluster/fact.ts'

@@ -4,7 +4,7 @@
  * A cache holds only what a pure function would compute again, so it never changes a result. Objects are immutable, so
  * results can be cached by reference. With optimisations off, every lookup here is a miss, and the code that writes compact
  * forms or takes fast paths uses its reference path instead.
- * `tests/world/optimizations.test.ts` checks that clients see the same in both modes.
+ * `tests/world/optimizations.long.test.ts` checks that clients see the same in both modes.
  *
  * Each optimisation is described in the file where it lives. Some economies are part of the model, and stay on in both modes: per-Pod names
  * and Events are stored packed, heartbeats and steady probes are computed when they are read, idle controllers get no watch events, Events

@@ -83,6 +83,6 @@ test('the checker is tested with its own tests and those of the command that run
   expect(files).toContain(join('cli', 'check.test.ts'))
   expect(files).toContain(join('engine', 'library', 'cluster.test.ts'))
   expect(files).toContain(join('tests', 'rules', 'check.test.ts'))
-  expect(files).not.toContain(join('cli', 'main.test.ts'))
-  expect(files).not.toContain(join('tests', 'transcripts.test.ts'))
+  expect(files).not.toContain(join('cli', 'main.long.test.ts'))
+  expect(files).not.toContain(join('tests', 'transcripts', 'transcripts.long.test.ts'))
 })

@@ -1,30 +1,31 @@
 /** The test files that `npm run mutate` uses without `--tests`. Lessons and exercises would take too long. */
 import { globSync } from 'node:fs'
 import { join, matchesGlob, sep } from 'node:path'
-import { ISOLATED, OWN_ENGINE, PROCESSES, TRANSFORMED } from '../../tests/helpers/suites.ts'
+import { ISOLATED, OWN_ENGINE, TRANSFORMED } from '../../tests/helpers/suites.ts'
 
 const CHECKER_TESTS = [
   'engine/check/**/*.test.ts',
-  'engine/library/cluster.test.ts',
+  'engine/library/cluster{,.long}.test.ts',
   'cli/check/**/*.test.ts',
   'cli/*.test.ts',
-  'tests/faults/{checks,webhook-failures}.test.ts',
-  'tests/shortcuts/{queries,summaries}.test.ts',
+  'tests/faults/{checks,webhook-failures}{,.long}.test.ts',
+  'tests/shortcuts/{queries,summaries}{,.long}.test.ts',
   'tests/gitops/*.test.ts',
   'tests/rules/check*.test.ts',
 ]
 
 const ENGINE_TESTS = [
   'engine/**/*.test.ts',
-  'tests/{world/node-pressure,transcripts/transcripts}.test.ts',
-  'tests/replay/{controllers,node,scheduler}.test.ts',
+  'tests/{world/node-pressure,transcripts/transcripts}{,.long}.test.ts',
+  'tests/replay/{controllers,node,scheduler}{,.long}.test.ts',
   'tests/{rules,settings}/*.test.ts',
 ]
 
 /** A mutant is active in this process only, and the runner has no module mocks, fake timers, `expect.poll` or loader of Vite. */
 const UNUSABLE = [
-  ...PROCESSES,
-  'cli/{ctl,internet,live-world,usage}.test.ts',
+  'cli/{completion,drill,init,main,merge}.long.test.ts',
+  'cli/check/watch/session.long.test.ts',
+  'cli/{ctl,internet,live-world,usage}{,.long}.test.ts',
   ...ISOLATED,
   ...OWN_ENGINE,
   ...TRANSFORMED,

@@ -5,7 +5,7 @@ import type { Documented, Member } from './declarations.ts'
 
 const INTRODUCTION = `# Library reference
 
-<!-- Generated from the doc comments in engine/library. To update it, run: npx vitest run tests/library-reference/library-docs.test.ts --update -->
+<!-- Generated from the doc comments in engine/library. To update it, run: npx vitest run tests/library-reference/library-docs.long.test.ts --update -->
 
 This page describes every function, method and option of the library. Your editor shows the same descriptions. If you have not used the library
 before, start with [the guide](library.md).

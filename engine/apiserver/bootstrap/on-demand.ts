@@ -1,7 +1,7 @@
 /**
  * Bootstrap objects are those that a real control plane creates at startup, such as the default RBAC roles. kubefold creates them on first
  * access, and this file decides which of them a request needs. With optimisations off, the first request creates them all.
- * `tests/world/optimizations.test.ts` compares both modes.
+ * `tests/world/optimizations.long.test.ts` compares both modes.
  */
 
 import type { ResourceName } from '../../api/object.ts'

@@ -51,7 +51,7 @@ const persistEvent: Stage = (ctx) => {
 /**
  * Fast path, which needs no request. Returns undefined if authorization or admission might reject the Event. The server
  * must have no dynamic admission.
- * `tests/world/optimizations.test.ts` compares both paths.
+ * `tests/world/optimizations.long.test.ts` compares both paths.
  */
 export function storeEventDirectly(server: ApiServer, user: User, body: CompactEventBody): ApiServer | undefined {
   const { store } = server

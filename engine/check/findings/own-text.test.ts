@@ -1,6 +1,6 @@
 /**
  * No logic of the checker looks for words in a message, except in the files that parse the text of Helm, the API server and other
- * components. `cli/check/rule-examples.test.ts` also runs each rule's example with all texts written backwards.
+ * components. `cli/check/rule-examples.long.test.ts` also runs each rule's example with all texts written backwards.
  */
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -24,7 +24,7 @@ const isOpaque = (kind: string): boolean => kind === 'CustomResourceDefinition'
 
 /**
  * Every stage of a check indexes the manifests again, so the cache must hold all those of a large application. `LIST_GENERATION` is the
- * cache size for that. `engine/check/plain-check/optimizations.test.ts` checks that a result is the same with the caches and
+ * cache size for that. `engine/check/plain-check/optimizations.long.test.ts` checks that a result is the same with the caches and
  * without them (`withoutOptimizations`).
  */
 const entriesOf = memoize((manifest: Manifest): readonly DecodedManifest[] => {

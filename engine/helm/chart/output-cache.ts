@@ -1,6 +1,6 @@
 /**
  * Reuses the output of a template in later renders of a chart, for as long as everything that the template read is the
- * same. A search of a chart's values depends on this for its speed. `engine/check/load/helm/reuse.test.ts` compares
+ * same. A search of a chart's values depends on this for its speed. `engine/check/load/helm/reuse.long.test.ts` compares
  * both modes.
  */
 import { type BranchObserver, execute, type TemplateSet } from '../../lang/go-template/execute.ts'

@@ -1,6 +1,6 @@
 /**
  * Compact state for Pods that are running and idle, as most are. It holds only the stored Pod, a few timestamps and interned container
- * templates. The full PodRecord is rebuilt on demand. `tests/world/optimizations.test.ts` compares both modes.
+ * templates. The full PodRecord is rebuilt on demand. `tests/world/optimizations.long.test.ts` compares both modes.
  */
 
 import type { Pod } from '../../api/types.generated.ts'

@@ -1,6 +1,6 @@
 /**
  * The empty cluster in which a check begins. Starting it takes longer than validating a small application, so the build
- * stores it. `cli/main.test.ts` compares the built command with the sources, which start that cluster.
+ * stores it. `cli/main.long.test.ts` compares the built command with the sources, which start that cluster.
  */
 
 /**

@@ -68,7 +68,7 @@ const externalIpsIn = memoize(
 /**
  * Fast path: a connection to a Pod's own address is not refused if the Pod listens and no Service claims that address.
  * A packet trace would first compute the rules of every Service on the Pod's node.
- * `engine/check/plain-check/optimizations.test.ts` compares both modes.
+ * `engine/check/plain-check/optimizations.long.test.ts` compares both modes.
  */
 function listensAtOwnAddress(world: World, { metadata, spec, status }: Pod, port: number): boolean {
   const node = spec.nodeName ?? ''

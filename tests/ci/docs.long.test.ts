@@ -20,7 +20,7 @@ interface Workflow {
 const PAGE = readFileSync(join(ROOT, 'docs/ci.md'), 'utf8')
 const HOOKS: readonly Hook[] = parse(readFileSync(join(ROOT, '.pre-commit-hooks.yaml'), 'utf8'))
 
-/** Each example starts with a comment that names its file. tests/manual/pages.test.ts follows the blocks that have a title. */
+/** Each example starts with a comment that names its file. tests/manual/pages.long.test.ts follows the blocks that have a title. */
 const EXAMPLES = [...PAGE.matchAll(/^```yaml\n(.*?)^```/gms)].map(([, text = '']) => ({
   file: /^# (\S+)/.exec(text)?.[1] ?? '',
   text,

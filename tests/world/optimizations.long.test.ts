@@ -2,7 +2,7 @@
  * Caches, compact forms and fast paths must not be observable. Each scenario runs with and without them, and clients must
  * see the same watch events at the same times, and the same command output.
  *
- * For a longer search: OPTIMIZATIONS_SEED=7 OPTIMIZATIONS_RUNS=50 vitest run tests/world/optimizations.test.ts
+ * For a longer search: OPTIMIZATIONS_SEED=7 OPTIMIZATIONS_RUNS=50 vitest run tests/world/optimizations.long.test.ts
  */
 
 import fc from 'fast-check'
