@@ -41,7 +41,7 @@ function scales(autoscaler: Manifest, workload: Manifest): boolean {
   if (!['HorizontalPodAutoscaler', 'ScaledObject'].includes(kindOf(autoscaler))) return false
   return (
     scaleTargetTitle(autoscaler.object, namespaceOf(autoscaler)) ===
-    lookupKey(kindOf(workload), namespaceOf(workload), nameOf(workload))
+    lookupKey(kindOf(workload), namespaceOf(workload), nameOf(workload) ?? '')
   )
 }
 
