@@ -10,6 +10,38 @@ import type { Target } from './targets.js'
 /** A larger young generation saves time in the garbage collector. */
 const ASTRO_BUILD = ['--max-semi-space-size=64', 'node_modules/astro/bin/astro.mjs', 'build']
 
+const SOURCES = [
+  'engine',
+  'exercises',
+  'lessons',
+  'cli/ui',
+  'docs',
+  'tests/checks',
+  'README.md',
+  ...PAGES_IN_ROOT,
+  'scripts/build',
+  'scripts/site-simulations',
+  'scripts/tools/previews',
+  'astro.config.mjs',
+  'ec.config.mjs',
+  'package-lock.json',
+  descriptions.output,
+]
+
+/** What Astro prints when each phase begins. */
+const PHASES: readonly (readonly [marker: string, phase: string])[] = [
+  ['', 'reading the lessons'],
+  ['Building static entrypoints', 'compiling the pages'],
+  ['built in', 'bundling, and simulating the figures'],
+  ['generating static routes', 'writing the pages'],
+  ['Building search index', 'indexing for the search'],
+]
+
+function phaseAfter(output: string): string {
+  const index = PHASES.findLastIndex(([marker]) => output.includes(marker))
+  return `${index + 1}/${PHASES.length}: ${PHASES[index]![1]}`
+}
+
 export interface CourseOptions {
   /** Shows the output of Astro. */
   readonly verbose?: boolean | undefined
@@ -21,29 +53,18 @@ export interface CourseOptions {
  * The sites with and without previews share one stamp, and differ in the file that must exist. A whole site is therefore
  * up to date for both, and a site without previews is out of date for a build that needs them.
  */
-export const course = ({ verbose = false, previews = true }: CourseOptions): Target => ({
-  name: 'course',
-  sources: [
-    'engine',
-    'exercises',
-    'lessons',
-    'cli/ui',
-    'docs',
-    'tests/checks',
-    'README.md',
-    ...PAGES_IN_ROOT,
-    'scripts/build',
-    'scripts/site-simulations',
-    'scripts/tools/previews',
-    'astro.config.mjs',
-    'ec.config.mjs',
-    'package-lock.json',
-    descriptions.output,
-  ],
-  settings: `${process.env.SITE_URL ?? ''}${process.env.SITE_BASE ?? ''}`,
-  output: previews ? `dist/site/${PREVIEW_FOLDER}${previewName('en', '')}.png` : 'dist/site/index.html',
-  async build() {
-    if (previews) await installTools('previews')
-    await runNode(ASTRO_BUILD, verbose, { SITE_PREVIEWS: String(previews) })
-  },
-})
+export function course({ verbose = false, previews = true }: CourseOptions): Target {
+  let printed = ''
+  return {
+    name: 'course',
+    sources: SOURCES,
+    settings: `${process.env.SITE_URL ?? ''}${process.env.SITE_BASE ?? ''}`,
+    output: previews ? `dist/site/${PREVIEW_FOLDER}${previewName('en', '')}.png` : 'dist/site/index.html',
+    phase: () => phaseAfter(printed),
+    async build() {
+      if (previews) await installTools('previews')
+      const variables = { SITE_PREVIEWS: String(previews) }
+      await runNode(ASTRO_BUILD, { verbose, variables, onOutput: (output) => (printed = output) })
+    },
+  }
+}

@@ -1,8 +1,10 @@
 /** `npm run build`, which `prepare` also runs: builds what the package ships, and skips what is up to date. */
+
 import { cpSync, rmSync, writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { command, descriptions, library } from './bundle.js'
 import { type CourseOptions, course } from './course.ts'
+import { withProgress } from './progress.ts'
 import { fromRoot, type Target, update } from './targets.js'
 
 const HELP = `usage: npm run build [-- [TARGET...] [--verbose]]
@@ -41,17 +43,6 @@ const licenses: Target = {
   output: 'dist/THIRD-PARTY-LICENSES.txt',
   build: async () => writeFileSync(fromRoot(licenses.output), (await import('./licenses.ts')).licenseNotices()),
 }
-
-/** Progress goes to stderr, because programs parse the stdout of `npm pack`. */
-const withProgress = (target: Target): Target => ({
-  ...target,
-  async build() {
-    const start = Date.now()
-    console.error(`Building ${target.name}...`)
-    await target.build()
-    console.error(`Built ${target.name} in ${Math.round((Date.now() - start) / 1000)} s`)
-  },
-})
 
 /** Builds the named targets, or all of them. */
 export async function build(names: readonly string[], options: CourseOptions = {}): Promise<void> {

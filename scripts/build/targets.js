@@ -11,6 +11,7 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url))
  * @property {readonly string[]} sources Files and folders, relative to the project root.
  * @property {string} output A file that exists once the target is built.
  * @property {string} [settings] Anything else that the output depends on.
+ * @property {() => string} [phase] How far the build of a slow target has come.
  * @property {() => Promise<void> | void} build
  */
 

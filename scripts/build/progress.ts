@@ -1,0 +1,37 @@
+/** Shows what the build is doing. It writes to stderr, because programs parse the stdout of `npm pack`. */
+import { startProgress } from '../../cli/progress.ts'
+import type { Target } from './targets.js'
+
+/** Targets are built at the same time, and share one line. */
+const line = startProgress()
+const running = new Map<Target, number>()
+
+const secondsSince = (start: number): number => Math.round((Date.now() - start) / 1000)
+
+function statusText(): string {
+  const parts = [...running].map(([{ name, phase }]) => (phase ? `${name} (${phase()})` : name))
+  return `  ${secondsSince(Math.min(...running.values()))} s: ${parts.join(', ')}`
+}
+
+function log(text: string): void {
+  line.end()
+  console.error(text)
+}
+
+export const withProgress = (target: Target): Target => ({
+  ...target,
+  async build() {
+    const start = Date.now()
+    log(`Building ${target.name}...`)
+    running.set(target, start)
+    const timer = setInterval(() => line.update(statusText), 1000)
+    try {
+      await target.build()
+    } finally {
+      clearInterval(timer)
+      running.delete(target)
+      line.end()
+    }
+    log(`Built ${target.name} in ${secondsSince(start)} s`)
+  },
+})
