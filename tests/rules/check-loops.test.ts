@@ -1,13 +1,15 @@
 /** The loops of containers in hooks, upgrades, scenarios and Checks: what is skipped changes no result, and a limit causes no error. */
-import { expect, onTestFinished, test } from 'vitest'
-import { RUN_WAKE_UPS } from '../../engine/check/deploy/readiness/pacing.ts'
+
+import { expect, test } from 'vitest'
+import { RUN_WAKE_UPS, WAKE_UPS } from '../../engine/check/deploy/readiness/pacing.ts'
 import { type CheckOptions, check } from '../../engine/index.ts'
 import { withoutOptimizations } from '../../engine/std/cache.ts'
+import { lowerLimit } from '../helpers/limits.ts'
 
 type Files = Readonly<Record<string, string>>
 
 const WAIT = 'until nc -z db 5432; do sleep 2; done'
-const BUSY = 'i=0; while true; do i=$((i+1)); sleep 0.01; done'
+const BUSY = 'i=0; while true; do i=$((i+1)); sleep 0.1; done'
 
 const shell = (name: string, script: string): string =>
   `{name: ${name}, image: 'busybox:1.36', command: [sh, -c, ${JSON.stringify(script)}]}`
@@ -82,11 +84,13 @@ const expectNotChecked = ({ findings }: ReturnType<typeof run>, message: string)
 }
 
 test('a hook that exceeds the limit is not checked', () => {
+  lowerLimit(WAKE_UPS, 1000)
   expectNotChecked(run(chart('app', job(BUSY, HOOK))), 'whether it becomes ready was not checked')
 })
 
 test('the client of a server that was stopped at the limit is not checked', () => {
-  const count = 'i=0; while [ $i -lt 11000 ]; do i=$((i+1)); sleep 0.01; done; httpd -f -p 5432'
+  lowerLimit(WAKE_UPS, 1000)
+  const count = 'i=0; while [ $i -lt 1100 ]; do i=$((i+1)); sleep 0.1; done; httpd -f -p 5432'
   const server = DATABASE.replace(/containers: \[.*\]/, () => `containers: [${shell('db', count)}]`)
   expectNotChecked(run({ 'app/all.yaml': server + WEB }), 'whether it becomes ready was not checked')
 })
@@ -108,8 +112,7 @@ test.each<[string, Files, CheckOptions]>([
   ['a run was ended early', checkOf(WORKER), {}],
   ['whether it becomes ready was not checked', checkOf(DATABASE + WORKER), {}],
 ])('at the limit of a run, the report says: %s', (message, files, options) => {
-  const { max } = RUN_WAKE_UPS
-  Object.assign(RUN_WAKE_UPS, { max: 2000 })
-  onTestFinished(() => void Object.assign(RUN_WAKE_UPS, { max }))
+  lowerLimit(WAKE_UPS, 1000)
+  lowerLimit(RUN_WAKE_UPS, 200)
   expectNotChecked(run(files, options), message)
 })

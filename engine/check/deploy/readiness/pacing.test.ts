@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
+import { lowerLimit } from '../../../../tests/helpers/limits.ts'
 import { check, cluster, clusterFrom } from '../../../index.ts'
 import { withoutOptimizations } from '../../../std/cache.ts'
-import { createPacer } from './pacing.ts'
+import { createPacer, WAKE_UPS } from './pacing.ts'
 
 const WAIT = 'until nc -z db 5432; do echo waiting; sleep 2; done'
 
@@ -82,7 +83,8 @@ test('a loop with a counter runs every round', () =>
   expect(roundsOf('i=0; while true; do i=$((i+1)); echo waiting; sleep 2; done')).toBeGreaterThan(290))
 
 test('a loop that exceeds the limit is not checked, and another fault is still reported', () => {
-  const busy = waitingJob('i=0; while true; do i=$((i+1)); sleep 0.01; done')
+  lowerLimit(WAKE_UPS, 1000)
+  const busy = waitingJob('i=0; while true; do i=$((i+1)); sleep 0.1; done')
   const missingImage =
     "{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: 'ngnix:1.27'}]}}"
   expect(run(`${busy}---\n${missingImage}`, '15m').findings).toMatchObject([
@@ -92,7 +94,8 @@ test('a loop that exceeds the limit is not checked, and another fault is still r
 })
 
 test('a loop that exceeds the limit while it waits for an unknown host is tried again with a stand-in', () => {
-  const report = run(waitingJob('nc -z db 5432; i=0; while true; do i=$((i+1)); sleep 0.01; done'))
+  lowerLimit(WAKE_UPS, 1000)
+  const report = run(waitingJob('nc -z db 5432; i=0; while true; do i=$((i+1)); sleep 0.1; done'))
   expect(report.exit).toBe(0)
   expect(report.assumptions.map(({ subject }) => subject)).toContain('busybox:1.36')
 })
