@@ -1,8 +1,11 @@
 /** Compares rendering with the recorded output and errors of Helm 4.2.0. */
+
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { lowerLimit } from '../../../tests/helpers/limits.ts'
 import { catchTemplateError, isTemplateError } from '../../lang/go-template/errors.ts'
+import { TEMPLATE_STEPS } from '../../lang/go-template/meter.ts'
 import { KNOWN_VERSIONS } from '../known-versions.ts'
 import { capabilitiesWith } from '../render-release.ts'
 import { loadChart } from './chart.ts'
@@ -73,6 +76,7 @@ test.each([
   ['{{ indent -1 "a" }}', 'negative Repeat count'],
   ['{{ urlParse "http://a/%zz" }}', 'invalid URL escape "%zz"'],
 ])('%s fails with the file and line', (template, cause) => {
+  if (cause === 'steps of a Go template') lowerLimit(TEMPLATE_STEPS, 100_000)
   const output = renderTemplate(`\n${template}`)
   expect(output).toMatch(/^Error: .*t\/templates\/x\.yaml:2:/)
   expect(output).toContain(cause)
