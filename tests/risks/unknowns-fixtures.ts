@@ -1,8 +1,18 @@
 /** Tiny applications for the questions of `kubefold risks`, and a test of the answers that it offers. */
+
 import { expect } from 'vitest'
 import type { Risk } from '../../engine/check/model/risk-report.ts'
+import type { ExperimentFamily } from '../../engine/check/risks/experiment/experiment.ts'
 import type { FoundRisks } from '../../engine/check/risks/search-risks.ts'
-import { UNKNOWN_FAMILIES as families } from '../../engine/check/risks/unknowns/experiments.ts'
+import { connectionLimits } from '../../engine/check/risks/unknowns/connection-limit.ts'
+import { UNKNOWN_FAMILIES } from '../../engine/check/risks/unknowns/experiments.ts'
+import { growingLoad } from '../../engine/check/risks/unknowns/growing-load.ts'
+import { fullHeaps } from '../../engine/check/risks/unknowns/heap.ts'
+import { probeDependencies } from '../../engine/check/risks/unknowns/probe-dependencies.ts'
+import { slowShutdowns } from '../../engine/check/risks/unknowns/slow-shutdown.ts'
+import { slowStarts } from '../../engine/check/risks/unknowns/slow-start.ts'
+import { startupCpu } from '../../engine/check/risks/unknowns/startup-cpu.ts'
+import { strictProbes } from '../../engine/check/risks/unknowns/strict-probes.ts'
 import { expectSavedCheckToProve, risksIn } from './fixtures.ts'
 
 interface Server {
@@ -61,12 +71,32 @@ export const filesOf = (...objects: readonly object[]): Files => ({
 const riskOfType = ({ report }: FoundRisks, type: string): Risk | undefined =>
   report.risks.find((one) => one.type === type)
 
+/** Each of these types of risk comes from one family, so the others need not run. */
+const FAMILY_BY_TYPE: Readonly<Record<string, ExperimentFamily>> = {
+  'connection-limit': connectionLimits,
+  capacity: growingLoad,
+  'quota-blocks-autoscaler': growingLoad,
+  memory: fullHeaps,
+  'probe-calls-dependency': probeDependencies,
+  'readiness-calls-dependency': probeDependencies,
+  'slow-shutdown': slowShutdowns,
+  'slow-start': slowStarts,
+  'startup-cpu': startupCpu,
+  'strict-liveness-probe': strictProbes,
+}
+
+function familiesFor(type: string): readonly ExperimentFamily[] {
+  const family = FAMILY_BY_TYPE[type]!
+  expect(UNKNOWN_FAMILIES).toContain(family)
+  return [family]
+}
+
 export const untriedRisk = async (files: Files, type: string): Promise<Risk | undefined> =>
-  riskOfType(await risksIn(files, { families, skipsFixTrials: true }), type)
+  riskOfType(await risksIn(files, { families: familiesFor(type), skipsFixTrials: true }), type)
 
 /** The risk is shown, and its saved Check holds only with its fix. */
 export async function provenRisk(files: Files, type: string): Promise<Risk> {
-  const found = await risksIn(files, { families, showsAll: true })
+  const found = await risksIn(files, { families: familiesFor(type), showsAll: true })
   const risk = riskOfType(found, type)
   const conditional = found.report.experiments.filter(({ condition, verdict }) => condition || verdict === 'undecided')
   const results = conditional.map(({ trigger, verdict, reason = '' }) => `${trigger}: ${verdict} ${reason}`)
