@@ -3,6 +3,7 @@
  * nondeterministic, so the search backtracks over them. The execution must make exactly the recorded writes, in order,
  * and must be idle wherever the real cluster was. Recorded Conflict errors are injected as faults.
  */
+
 import { type Key, type KubeObject, keyFor, type ResourceName } from '../../../engine/api/object.ts'
 import { isFailure, type Status } from '../../../engine/api/status.ts'
 import { indexRules } from '../../../engine/apiserver/indexes.ts'
@@ -14,6 +15,7 @@ import { buildStatusRetry, controllerUser, requestOf, substitute } from '../../.
 import { changesSince, getObject, type LoggedChange, put, type Store } from '../../../engine/etcd/store.ts'
 import type { SimulationContext } from '../../../engine/std/at.ts'
 import type { Draw } from '../../../engine/std/draw.ts'
+import { jsonEquals } from '../../../engine/std/json-value.ts'
 import type { Millis } from '../../../engine/std/time.ts'
 import { versionDifference } from './compare.ts'
 import { drawsOf, type RecordedRandomness } from './die.ts'
@@ -438,6 +440,10 @@ const advanceStates = (
     ? limitBranches(states.flatMap((controllerState) => pollingStates(search, controllerState, index, until)))
     : states
 
+/** Plans share most of their objects, so comparing them is much faster than serialising them. */
+const isSameOutcome = (one: ReplayedControllerState, other: ReplayedControllerState, key: Key): boolean =>
+  jsonEquals(one.plans.get(key), other.plans.get(key)) && jsonEquals(one.memory.get(key), other.memory.get(key))
+
 /** Yields every execution in which the controller has synced a key and is about to send a request. */
 function* candidateSyncs(
   search: Search,
@@ -447,7 +453,7 @@ function* candidateSyncs(
 ): Generator<readonly [ReplayedControllerState, Key]> {
   const { tape: timeline, controller } = search
   const latest = timeline.revisions[index]!
-  const plans = new Map<string, readonly [ReplayedControllerState, Key]>()
+  const distinct: (readonly [ReplayedControllerState, Key])[] = []
   let states: readonly ReplayedControllerState[] = [controllerState]
   for (let revision = controllerState.seen; revision <= latest; revision++) {
     const at = Math.min(timeline.times[revision] ?? 0, now)
@@ -460,12 +466,12 @@ function* candidateSyncs(
     for (const [branch, time] of [...late].reverse().flatMap((candidate) => times(candidate, at, now)))
       for (const key of pendingKeys(branch))
         for (const synced of syncOutcomes(search, branch, key, index, time)) {
-          const plan = synced.plans.get(key)
-          const id = JSON.stringify([key, plan, synced.memory.get(key)])
-          if (plan && !plans.has(id)) plans.set(id, [synced, key])
+          const isRepeated = ([other, otherKey]: (typeof distinct)[number]): boolean =>
+            otherKey === key && isSameOutcome(other, synced, key)
+          if (synced.plans.has(key) && !distinct.some(isRepeated)) distinct.push([synced, key])
         }
   }
-  yield* [...plans.values()].reverse()
+  yield* distinct.reverse()
 }
 
 /** Yields every execution that produces the recorded write. */
