@@ -1,9 +1,8 @@
-import { globSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
-import { sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
+import { globWithSlashes } from './tests/helpers/glob.ts'
 import { ALL_FILES, ISOLATED, OWN_ENGINE, suiteOf, TRANSFORMED } from './tests/helpers/suites.ts'
 
 const fromRoot = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
@@ -40,9 +39,7 @@ function loaderOf(file: string): keyof typeof LOADERS {
 
 /** One project for each suite and loader, such as `quick: shared`. The npm scripts select a suite by that name. */
 function projects(): TestProjectInlineConfiguration[] {
-  const files = globSync(ALL_FILES, { cwd: fromRoot('.') })
-    .map((file) => file.replaceAll(sep, '/'))
-    .filter((file) => SUITES.includes(suiteOf(file)))
+  const files = globWithSlashes(ALL_FILES, { cwd: fromRoot('.') }).filter((file) => SUITES.includes(suiteOf(file)))
   const nameOfProject = (file: string): string => `${suiteOf(file)}: ${loaderOf(file)}`
   return [...new Set(files.map(nameOfProject))].map((name) => {
     const include = files.filter((file) => nameOfProject(file) === name)

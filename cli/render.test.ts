@@ -111,7 +111,8 @@ test('the manifest of a Secret in a text is masked, and a mere mention is not', 
   expect(objects[0].data).toEqual({ file: '***', hint: 'use stringData' })
 })
 
-test('only their owner can read files that show secrets', async () => {
+// Windows has no such mode bits.
+test.skipIf(process.platform === 'win32')('only their owner can read files that show secrets', async () => {
   await renderIn(WITH_SECRET, '--show-secrets', '--output', 'out')
   expect(statSync('out/app.yaml').mode & 0o777).toBe(0o600)
 })

@@ -1,22 +1,24 @@
 /** Every exam competency is taught and tested, and nothing is examined that no lesson teaches. */
-import { globSync, readFileSync } from 'node:fs'
+
+import { readFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
+import { globWithSlashes } from '../tests/helpers/glob.ts'
 import { DOMAINS } from './site/components/competencies.ts'
 
 const read = (path: string) => readFileSync(path, 'utf8')
 
 const lessons = new Map(
-  globSync('[0-9]*/*/en.mdx', { cwd: 'lessons' }).map((file) => [
+  globWithSlashes('[0-9]*/*/en.mdx', { cwd: 'lessons' }).map((file) => [
     dirname(file).replace(/(^|\/)\d+-/g, '$1'),
     read(`lessons/${file}`),
   ]),
 )
 
-const exercises = globSync('exercises/*/*/exercise.yaml').map((file) => {
+const exercises = globWithSlashes('exercises/*/*/exercise.yaml').map((file) => {
   const { id, exam } = parse(read(file))
-  const scene = globSync(`${dirname(file)}/scene/*.yaml`).map(read)
+  const scene = globWithSlashes(`${dirname(file)}/scene/*.yaml`).map(read)
   const customKinds = scene.filter((text) => text.includes('kind: CustomResourceDefinition')).join('\n')
   return { id: id as string, exam, customKinds, solution: read(`${dirname(file)}/solution.sh`) }
 })

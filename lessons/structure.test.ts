@@ -1,8 +1,10 @@
 /** Every lesson has the same parts, in both languages, and its links to other pages resolve. */
-import { globSync, readFileSync } from 'node:fs'
+
+import { readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
+import { globWithSlashes } from '../tests/helpers/glob.ts'
 
 const ROOT = import.meta.dirname
 
@@ -11,10 +13,10 @@ const HEADINGS: Record<string, string[]> = {
   'zh-cn.mdx': ['小结', '自测', '延伸阅读'],
 }
 
-const lessons = globSync('[0-9]*/*/*.mdx', { cwd: ROOT }).sort()
+const lessons = globWithSlashes('[0-9]*/*/*.mdx', { cwd: ROOT }).sort()
 
 const paths = new Set(
-  globSync(['[0-9]*/*', 'exams/*', 'pages/*', 'project/*'], { cwd: ROOT }).map(
+  globWithSlashes(['[0-9]*/*', 'exams/*', 'pages/*', 'project/*'], { cwd: ROOT }).map(
     (folder) => `/${folder.replace(/^pages\//, '').replace(/(^|\/)\d+-/g, '$1')}/`,
   ),
 )

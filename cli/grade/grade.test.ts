@@ -305,7 +305,10 @@ test('the command reads a folder, names what it skips, and still writes the CSV'
   await expect(runCommand(grade, join(root, 'missing'))).rejects.toThrow('it does not exist')
 })
 
-test('a symbolic link in a folder is followed only if the command line names it', async () => {
+// On Windows, an ordinary user cannot create one.
+const withLinks = test.skipIf(process.platform === 'win32')
+
+withLinks('a symbolic link in a folder is followed only if the command line names it', async () => {
   const inbox = join(root, 'linked')
   const ada = join(inbox, 'ada.json')
   const eve = join(inbox, 'eve.json')

@@ -1,8 +1,10 @@
 /** Codes, the choice of causes, and what each cause must declare. No cluster is built. */
-import { globSync, readFileSync } from 'node:fs'
-import { join, sep } from 'node:path'
+
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { globWithSlashes } from '../../tests/helpers/glob.ts'
 import { pageIdOf } from '../versions/sources.ts'
 import { webApplicationOf } from './applications/web/application.ts'
 import { CAUSES } from './causes/index.ts'
@@ -11,7 +13,7 @@ import { applicationDigest, causeDigest } from './digests.ts'
 import { APPLICATIONS, buildDrill, chooseDrill, LEVELS, TOPICS } from './index.ts'
 
 const ROOT = import.meta.dirname
-const found = (pattern, cwd) => globSync(pattern, { cwd }).map((path) => path.split(sep).join('/'))
+const found = (pattern, cwd) => globWithSlashes(pattern, { cwd })
 const recorded = (path) => JSON.parse(readFileSync(join(ROOT, path), 'utf8'))
 const topics = TOPICS.filter((topic) => CAUSES.some((cause) => cause.topic === topic))
 

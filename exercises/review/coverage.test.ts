@@ -1,10 +1,11 @@
 /** Every lesson has review tasks, and the placement test has enough of them. */
-import { globSync } from 'node:fs'
+
 import { expect, test } from 'vitest'
+import { globWithSlashes } from '../../tests/helpers/glob.ts'
 import { pageIdOf } from '../versions/sources.ts'
 import { readReviewFile, reviewFilesOf } from './read.ts'
 
-const lessons = globSync('lessons/[0-9]*/*/en.mdx').map((path) => pageIdOf(path.replace('/en.mdx', '')))
+const lessons = globWithSlashes('lessons/[0-9]*/*/en.mdx').map((path) => pageIdOf(path.replace('/en.mdx', '')))
 const tasks = reviewFilesOf().flatMap(readReviewFile)
 
 test('every lesson has at least two tasks, and every task a lesson and an id of its own', () => {
@@ -14,7 +15,7 @@ test('every lesson has at least two tasks, and every task a lesson and an id of 
 })
 
 test('every chapter up to troubleshooting has a task for the placement test', () => {
-  const chapters = globSync('[0-9]*', { cwd: 'lessons' }).filter((chapter) => chapter !== '12-beyond')
+  const chapters = globWithSlashes('[0-9]*', { cwd: 'lessons' }).filter((chapter) => chapter !== '12-beyond')
   const isTested = (chapter) =>
     reviewFilesOf(chapter)
       .flatMap(readReviewFile)

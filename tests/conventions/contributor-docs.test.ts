@@ -1,8 +1,10 @@
 /** The files, folders and npm scripts that the pages for contributors name all exist. */
-import { globSync, readFileSync } from 'node:fs'
-import { join, sep } from 'node:path'
+
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import manifest from '../../package.json' with { type: 'json' }
+import { globWithSlashes } from '../helpers/glob.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 
@@ -17,8 +19,8 @@ const PAGES = [
 const FOLDERS = ['.ci', '.github', 'cli', 'docs', 'engine', 'exercises', 'lessons', 'scripts', 'tests']
 
 /** One line for each file and folder. Each starts and ends with a slash. */
-const PATHS = globSync(['*', ...FOLDERS.map((folder) => `${folder}/**`)], { cwd: ROOT })
-  .map((path) => `/${path.split(sep).join('/')}/`)
+const PATHS = globWithSlashes(['*', ...FOLDERS.map((folder) => `${folder}/**`)], { cwd: ROOT })
+  .map((path) => `/${path}/`)
   .join('\n')
 
 const isFromRoot = (path: string): boolean => path.includes('/') && FOLDERS.includes(path.split('/')[0]!)

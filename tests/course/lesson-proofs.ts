@@ -1,5 +1,6 @@
 /** Declares the tests of a lesson: its transcripts match the simulator's output, and only marked commands fail. */
-import { globSync, readFileSync } from 'node:fs'
+
+import { readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
@@ -9,12 +10,13 @@ import { readSources } from '../../exercises/versions/disk.ts'
 import { loadScene, pageIdOf } from '../../exercises/versions/sources.ts'
 import { exerciseWorld } from '../../lessons/site/worker/exercise.ts'
 import { countBlocks, parseSteps, type Replay, replaceOutputs, runSteps } from '../../lessons/transcript.ts'
+import { globWithSlashes } from '../helpers/glob.ts'
 import '../../engine/parts/index.ts'
 
 const LESSONS = fileURLToPath(new URL('../../lessons', import.meta.url))
 
 /** Exam pages have no `stage`, and so no cluster to replay against. */
-const FILES = globSync(['[0-9]*/*/*.mdx', 'exams/*/*.mdx'], { cwd: LESSONS })
+const FILES = globWithSlashes(['[0-9]*/*/*.mdx', 'exams/*/*.mdx'], { cwd: LESSONS })
   .filter((file) => /^stage:/m.test(readFileSync(resolve(LESSONS, file), 'utf8')))
   .sort()
 

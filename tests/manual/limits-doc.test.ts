@@ -1,12 +1,14 @@
 /** `docs/limits.md` lists every `Limit` that the source declares. Update it with `vitest run limits-doc --update`. */
-import { globSync, readFileSync } from 'node:fs'
+
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { globWithSlashes } from '../helpers/glob.ts'
 
 const DECLARATION = /: Limit = \{\s*what: (['"`])(.*?)\1,\s*max: ([\d_ *e+-]+?),?\s*\}/gs
 
-const sources = globSync(['engine/**/*.ts', 'cli/**/*.ts'])
+const sources = globWithSlashes(['engine/**/*.ts', 'cli/**/*.ts'])
   .filter((path) => !path.endsWith('.test.ts'))
-  .map((path) => path.replaceAll('\\', '/'))
+
   .sort()
   .map((path) => ({ path, text: readFileSync(path, 'utf8') }))
 

@@ -1,7 +1,8 @@
 /** Glossary terms are found in the forms that lessons use, and each names an existing lesson. */
-import { globSync } from 'node:fs'
+
 import { markdownToHtml } from 'satteri'
 import { expect, test } from 'vitest'
+import { globWithSlashes } from '../../../tests/helpers/glob.ts'
 import { findTerm, GLOSSARY } from './glossary.ts'
 import { linkPlugin } from './links.ts'
 
@@ -13,7 +14,7 @@ test.each([
 ])('%s is the term %s', (text, term) => expect(findTerm(text)?.term).toBe(term))
 
 test('every term names a lesson', () => {
-  const ids = globSync('[0-9]*/*', { cwd: 'lessons' }).map((folder) => folder.replace(/(^|\/)\d+-/g, '$1'))
+  const ids = globWithSlashes('[0-9]*/*', { cwd: 'lessons' }).map((folder) => folder.replace(/(^|\/)\d+-/g, '$1'))
   expect(GLOSSARY.filter(({ lesson }) => !ids.includes(lesson))).toEqual([])
 })
 
