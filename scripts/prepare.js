@@ -1,10 +1,10 @@
 // npm's `prepare` and `prepack` scripts: run the build, after installing the build tools if npm has not. It does not install them for
 // `npm install --global git+URL`, which pre-commit uses, or for `npm pack` in a fresh clone. Plain JavaScript, for any supported Node.
 import { existsSync } from 'node:fs'
-import { buildOrExit, installOrExit } from './build/from-any-node.js'
+import { buildOrExit, INSTALL_COMMAND, runOrExit } from './build/from-any-node.js'
 import { targetsToPrepare } from './build/prepared-targets.js'
 import { fromRoot } from './build/targets.js'
 
-if (!existsSync(fromRoot('node_modules/astro'))) installOrExit(fromRoot())
+if (!existsSync(fromRoot('node_modules/astro'))) runOrExit(INSTALL_COMMAND, [], { shell: true })
 
 buildOrExit(targetsToPrepare(process.env))

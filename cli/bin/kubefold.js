@@ -25,7 +25,8 @@ if (existsSync(bundler)) {
     console.error(`kubefold: cannot build the command from its sources: ${error.message}${fix}`)
     process.exit(EXIT_INTERNAL)
   }
-  if (lacksCourse(process.argv.slice(2))) (await import('../../scripts/build/from-any-node.js')).buildOrExit(['course'])
+  if (lacksCourse(process.argv.slice(2)))
+    (await import('../../scripts/build/from-any-node.js')).buildOrExit(['course', '--no-previews'])
 }
 
 await import('../../dist/cli/main.js')

@@ -9,7 +9,7 @@ import { fromRoot } from './targets.js'
  * @param {readonly string[]} args
  * @param {import('node:child_process').SpawnSyncOptions} [options]
  */
-function runOrExit(command, args, options) {
+export function runOrExit(command, args, options) {
   const { status, error } = spawnSync(command, args, { cwd: fromRoot(), stdio: ['ignore', 2, 2], ...options })
   if (error) console.error(`cannot run ${command}: ${error.message}`)
   if (status !== 0) process.exit(status ?? 1)
@@ -26,22 +26,14 @@ const LOCAL_INSTALL = [
   '--prefix=.',
 ]
 
-/**
- * Installs the packages of a folder's lock file, without their scripts.
- * @param {string} folder
- */
-export function installOrExit(folder) {
-  // On Windows, only a shell can start npm.
-  const command = ['npm ci --ignore-scripts --no-audit --no-fund', ...LOCAL_INSTALL].join(' ')
-  runOrExit(command, [], { cwd: folder, shell: true })
-}
+/** Installs the packages of the working directory's lock file. It is a line for a shell, because only that can start npm on Windows. */
+export const INSTALL_COMMAND = ['npm ci --ignore-scripts --no-audit --no-fund', ...LOCAL_INSTALL].join(' ')
 
 /**
- * Builds the named targets, or all of them.
- * @param {readonly string[]} targets
+ * @param {readonly string[]} args Those of `npm run build`.
  */
-export function buildOrExit(targets) {
+export function buildOrExit(args) {
   // The shell finds the clone's own Node first, also on Windows, where npm links it as node.cmd.
   process.env.PATH = `${fromRoot('node_modules/.bin')}${delimiter}${process.env.PATH}`
-  runOrExit(['node scripts/build/main.ts', ...targets].join(' '), [], { shell: true })
+  runOrExit(['node scripts/build/main.ts', ...args].join(' '), [], { shell: true })
 }

@@ -7,7 +7,7 @@ import { type CourseOptions, course } from './course.ts'
 import { withProgress } from './progress.ts'
 import { fromRoot, type Target, update } from './targets.js'
 
-const HELP = `usage: npm run build [-- [TARGET...] [--verbose]]
+const HELP = `usage: npm run build [-- [TARGET...] [--no-previews] [--verbose]]
 
 Builds the targets that are out of date; all of them by default. Remove dist/ to force a rebuild.
   course      dist/site
@@ -16,7 +16,9 @@ Builds the targets that are out of date; all of them by default. Remove dist/ to
   types       dist/types
   schemas     schemas/
   licenses    dist/THIRD-PARTY-LICENSES.txt
-  --verbose   Show the output of the site generator.
+
+  --no-previews   Leave out the course's link previews, whose tools have to be downloaded once.
+  --verbose       Show the output of the site generator.
 `
 
 const types: Target = {
@@ -56,10 +58,14 @@ export async function build(names: readonly string[], options: CourseOptions = {
 
 if (import.meta.main) {
   try {
-    const options = { help: { type: 'boolean' }, verbose: { type: 'boolean' } } as const
+    const options = {
+      help: { type: 'boolean' },
+      verbose: { type: 'boolean' },
+      'no-previews': { type: 'boolean' },
+    } as const
     const { values, positionals } = parseArgs({ options, allowPositionals: true })
     if (values.help) console.log(HELP)
-    else await build(positionals, { verbose: values.verbose })
+    else await build(positionals, { verbose: values.verbose, previews: !values['no-previews'] })
   } catch (error) {
     console.error((error as Error).message)
     process.exitCode = 1

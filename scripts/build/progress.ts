@@ -8,9 +8,13 @@ const running = new Map<Target, number>()
 
 const secondsSince = (start: number): number => Math.round((Date.now() - start) / 1000)
 
+/** A terminal cannot clear a line that has wrapped. */
 function statusText(): string {
   const parts = [...running].map(([{ name, phase }]) => (phase ? `${name} (${phase()})` : name))
-  return `  ${secondsSince(Math.min(...running.values()))} s: ${parts.join(', ')}`
+  return `  ${secondsSince(Math.min(...running.values()))} s: ${parts.join(', ')}`.slice(
+    0,
+    process.stderr.columns || undefined,
+  )
 }
 
 function log(text: string): void {

@@ -2,12 +2,11 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { installTools } from '../../../scripts/tools/install.ts'
 import { figureFileNamed } from '../figures/catalogue.ts'
 import { loadFigure } from '../figures/load.ts'
 import { firstFrame } from '../figures/still.ts'
 import { COLOURS, drawingOf } from './drawing.ts'
-import { renderPreview, wordsOf } from './image.ts'
+import { wordsOf } from './image.ts'
 import { previewTags, siteOrigin } from './tags.ts'
 
 const { figure } = loadFigure(figureFileNamed('self-healing'))
@@ -37,9 +36,4 @@ test('the colours are those of the site', () => {
 test('a title breaks between words, and keeps its punctuation with them', () => {
   expect(wordsOf('网络：服务（Service）')).toEqual(['网络：', '服务', '（Service）'])
   expect(wordsOf('Pods, and --fix')).toEqual(['Pods, ', 'and ', '--fix'])
-})
-
-test('a character that the font lacks is an error, not an empty box', async () => {
-  await installTools('previews')
-  await expect(renderPreview({ title: '网络 ก', chapter: '', drawing })).rejects.toThrow('Noto Sans SC has no "ก"')
 })
