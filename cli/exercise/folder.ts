@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { type Exercise, readExercise, type Task } from '../../engine/grading/exercise.ts'
 import { frontMatterOf, introductionOf, type ProseFields } from '../../engine/grading/prose.ts'
 import { variantCount, variantFiles } from '../../engine/grading/variants.ts'
-import { isWithin } from '../../engine/std/paths.ts'
+import { isBelow, isWithin } from '../../engine/std/paths.ts'
 import { parseYaml } from '../../engine/std/yaml.ts'
 import { UsageError } from '../command.ts'
 import { unknownName } from '../suggest.ts'
@@ -49,7 +49,7 @@ const pathsIn = (root: string, folder: string): readonly string[] =>
     .flatMap((path) => (isFolder(join(root, path)) ? pathsIn(root, path) : [path]))
 
 const filesIn = (files: Files, folder: string): Files =>
-  Object.fromEntries(Object.entries(files).filter(([path]) => path.startsWith(`${folder}/`)))
+  Object.fromEntries(Object.entries(files).filter(([path]) => isBelow(path, folder)))
 
 function reject(file: string, problems: readonly string[]): void {
   if (problems.length > 0) throw new UsageError(problems.map((problem) => `${file}: ${problem}`).join('\n'))

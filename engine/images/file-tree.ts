@@ -6,7 +6,7 @@
  *
  * Left out: hard links, access times, quotas.
  */
-import { isWithin } from '../std/paths.ts'
+import { isBelow, isWithin } from '../std/paths.ts'
 import { deleteSorted, emptySorted, getSorted, type Sorted, setSorted, visitSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
 import {
@@ -194,7 +194,7 @@ function nodeAt(mounts: readonly Mount[], path: string): FileNode | undefined {
 
 /** A directory that exists only because something is mounted below it. */
 const mountParent = (mounts: readonly Mount[], path: string): FileNode | undefined =>
-  mounts.some((mount) => mount.at.startsWith(`${path}/`)) ? ROOT : undefined
+  mounts.some((mount) => isBelow(mount.at, path)) ? ROOT : undefined
 
 const MAX_SYMLINKS = 20
 
@@ -234,7 +234,7 @@ function entriesOf(mounts: readonly Mount[], path: string): string[] {
     from,
     `${from}\uffff`,
   )
-  for (const { at } of mounts) if (at.startsWith(`${path}/`)) names.add(at.slice(path.length + 1).split('/', 1)[0]!)
+  for (const { at } of mounts) if (isBelow(at, path)) names.add(at.slice(path.length + 1).split('/', 1)[0]!)
   return [...names].sort()
 }
 

@@ -1,6 +1,6 @@
 /** Whether one path contains another. The paths have forward slashes and are compared as text, so normalise them first. */
 
-/** Whether the path is this folder or lies below it. The root may be written as `/` or as the empty string. */
+/** Whether the path is this folder or lies below it. The folders `/` and `''` contain every absolute path. */
 export const isWithin = (path: string, folder: string): boolean =>
   (path.length === folder.length || path[folder.length] === '/' || folder === '/') && path.startsWith(folder)
 

@@ -32,10 +32,10 @@ export function rankApplications(files: FileTree, applications: readonly Applica
 /** A folder stands for all manifests below it, so it is named only if those are exactly the application's. */
 function plainPathsOf(files: FileTree, application: Application, all: readonly Application[]): readonly string[] {
   const filesOf = ({ manifests }: Application) => unique(manifests.map(({ place }) => place.file))
-  const isBelow = (path: string): boolean => isWithin(files.realPath(path), files.realPath(application.path))
+  const isInApplication = (path: string): boolean => isWithin(files.realPath(path), files.realPath(application.path))
   const own = filesOf(application)
   const others = all.filter((other) => other !== application).flatMap((other) => [other.path, ...filesOf(other)])
-  return own.every(isBelow) && !others.some(isBelow) ? [application.path] : own
+  return own.every(isInApplication) && !others.some(isInApplication) ? [application.path] : own
 }
 
 /**

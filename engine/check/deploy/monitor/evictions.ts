@@ -13,7 +13,7 @@ import { intervene, runMonitored, type WorkloadMonitor } from './tracks.ts'
 /** How long kubectl waits before it repeats a refused eviction. */
 export const EVICTION_RETRY: Millis = seconds(5)
 
-interface Patience {
+interface RetryOptions {
   readonly timeout: Millis
   /** Asked before each round of evictions. */
   readonly keepsTrying: () => boolean
@@ -25,7 +25,7 @@ interface Patience {
 export function evictWithRetries(
   monitor: WorkloadMonitor,
   pods: readonly Pod[],
-  { timeout, keepsTrying, isDone }: Patience,
+  { timeout, keepsTrying, isDone }: RetryOptions,
 ): ReadonlyMap<string, string> {
   const targets = new Set(pods.map(({ metadata }) => metadata.uid))
   const refusals = new Map<string, string>()

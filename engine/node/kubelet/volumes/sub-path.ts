@@ -64,7 +64,7 @@ export function resolveSubPath(
 export function graftSubtree(files: Files, path: string, subtree: Files): Files {
   let result = noFiles
   visitSorted(files, (node, key) => {
-    if (key !== path && !key.startsWith(`${path}/`)) result = setSorted(result, key, node)
+    if (!isWithin(key, path)) result = setSorted(result, key, node)
     return true
   })
   visitSorted(subtree, (node, key) => {
