@@ -1,5 +1,5 @@
 /**
- * The front end of `kubefold check --base`: checks the applications and Checks that differ between two revisions.
+ * The top level of `kubefold check --base`: checks the applications and Checks that differ between two revisions.
  *
  * `reach/` decides which entry points, charts and kustomizations must be rendered, and `select/` pairs the applications of the two
  * revisions. A pair whose objects and environment are the same is not simulated.

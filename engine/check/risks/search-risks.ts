@@ -1,7 +1,7 @@
 /**
  * Finds the risks of one application: it infers the model, performs the experiments, ranks their causes, and tries the fixes.
  *
- * It has no runner of its own, because each experiment is a generated Check (`../spec/generated-checks.ts`). The stages are:
+ * It has no runner of its own, because each experiment is a generated Check (`../specs/generated-checks.ts`). The stages are:
  * - `../app-model/` infers the entry points, calls, stores and quorums, and states them as image rules and traffic. A `TraceSummary` from
  *   `cli/risks/traces/` corrects that model.
  * - `parts.ts` splits a large application into independent parts.

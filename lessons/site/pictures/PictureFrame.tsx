@@ -1,7 +1,6 @@
 /**
- * Renders the frame around a picture (a live diagram of the simulated cluster): the title, the graphic/text toggle, the
- * selector of the subject (the object shown), the empty state and the caption. A picture appears either in the lesson's
- * text or on the stage, the cluster panel next to it.
+ * Renders the frame around a picture: the title, the graphic/text toggle, the selector of the subject (the object shown), the empty state
+ * and the caption. A picture appears either in the lesson's text or on the stage, the cluster panel next to it.
  */
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'

@@ -1,4 +1,4 @@
-/** Loads the function that computes the data of a picture (a live diagram in a lesson) when it is first needed. */
+/** Loads the function that computes the data of a picture when it is first needed. */
 import { lazyPart, registerPart } from '../../../engine/std/part.ts'
 import type { PictureName } from '../pictures/names.ts'
 import type { PictureData, PictureInFigure } from '../pictures/picture.ts'

@@ -1,7 +1,6 @@
 /**
- * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This
- * file combines the conditions of `if`, `with` and `range` actions, such as "`.Values.ingress.enabled` is truthy", with
- * `and`, `or` and `not`, and simplifies constants away.
+ * Combines the conditions of `if`, `with` and `range` actions, such as "`.Values.ingress.enabled` is truthy", with `and`, `or` and `not`,
+ * and simplifies constants away.
  */
 import { ANY_KEY, type Condition } from './use.ts'
 

@@ -1,7 +1,4 @@
-/**
- * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This file holds the state of
- * the analysis and records each use (read) of a value, with its guards, which are the conditions around it.
- */
+/** Holds the state of the analysis and records each use (read) of a value, with its guards, which are the conditions around it. */
 import type { Source } from '../../../lang/go-template/lexer.ts'
 import type { Definition, Operand } from '../../../lang/go-template/parser.ts'
 import { type Budget, enforce, type Limit, spend } from '../../../std/budget.ts'

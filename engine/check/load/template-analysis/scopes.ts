@@ -1,6 +1,5 @@
 /**
- * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This file builds a
- * scope for the chart and for each subchart: its root context `$`, the path of its values, and its guards, which are the
+ * Builds a scope for the chart and for each subchart: its root context `$`, the path of its values, and its guards, which are the
  * `condition` and `tags` that enable it.
  */
 import type { Chart, Dependency } from '../../../helm/chart/chart.ts'

@@ -1,8 +1,4 @@
-/**
- * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This
- * file defines symbolic values. A `SymbolicValue` is the list of alternatives that a template expression may evaluate
- * to.
- */
+/** Defines symbolic values. A `SymbolicValue` is the list of alternatives that a template expression may evaluate to. */
 import type { Files } from '../../../helm/chart/chart.ts'
 import type { Source } from '../../../lang/go-template/lexer.ts'
 import type { ValuePath } from '../../model/values-candidate.ts'

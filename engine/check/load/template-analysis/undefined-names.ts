@@ -1,7 +1,6 @@
 /**
- * Part of the static analysis of a Helm chart's templates. This file records the fields and named templates that an action asks for and
- * that cannot exist, whatever the values are. The root context is Helm's `$`, and a built-in object is that or one of its fixed parts,
- * such as `.Release`.
+ * Records the fields and named templates that an action asks for and that cannot exist, whatever the values are. The root context is
+ * Helm's `$`, and a built-in object is that or one of its fixed parts, such as `.Release`.
  */
 import type { Operand } from '../../../lang/go-template/parser.ts'
 import type { Analysis } from './recorder.ts'

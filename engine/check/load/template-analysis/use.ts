@@ -1,7 +1,6 @@
 /**
- * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This
- * file declares its result: a use is one place where a template reads a value, with how it reads it and its guards,
- * which are the `if`, `with` and `range` conditions around it.
+ * Declares its result: a use is one place where a template reads a value, with how it reads it and its guards, which are the `if`, `with`
+ * and `range` conditions around it.
  */
 import type { JsonValue } from '../../../std/json-value.ts'
 import type { ValuePath } from '../../model/values-candidate.ts'

@@ -1,7 +1,6 @@
 /**
- * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This
- * file follows the indentation of a template's literal text, to tell under which YAML keys an action such as `{{
- * .Values.port }}` writes its output.
+ * Follows the indentation of a template's literal text, to tell under which YAML keys an action such as `{{ .Values.port }}` writes its
+ * output.
  */
 import { ANY_KEY, type ManifestField } from './use.ts'
 

@@ -141,7 +141,7 @@ function byUsefulness(questions: readonly OpenQuestion[]): readonly OpenQuestion
     .map(({ question }) => question)
 }
 
-/** The questions of the findings alone, for a front end that has no report. */
+/** The questions of the findings alone, for a caller that has no report. */
 export const questionsAbout = (findings: readonly Finding[]): readonly OpenQuestion[] =>
   byUsefulness(merged(findings.flatMap(askingsOf)))
 

@@ -1,4 +1,4 @@
-/** Keeps an expectation from holding only because a source with `from` had no Pod to send its requests. Its `from` selects the client Pods. */
+/** Keeps an expectation from holding only because the `from` of a source selected no Pod to send its requests. */
 import type { World } from '../../../cluster/world.ts'
 import { hasOwn } from '../../../std/own.ts'
 import { rateAt } from '../../../traffic/state.ts'

@@ -1,7 +1,4 @@
-/**
- * Determines which Pods may connect to which, and the NetworkPolicy rule that decides each direction. `pictureData`
- * computes this from the World for a live diagram in a lesson.
- */
+/** Determines which Pods may connect to which, and the NetworkPolicy rule that decides each direction. */
 import type { NetworkPolicy, Pod, PolicyType } from '../../../../engine/api/types.generated.ts'
 import { policySelectedIps } from '../../../../engine/cluster/network-policies.ts'
 import { storeOf, type World } from '../../../../engine/cluster/world.ts'

@@ -1,8 +1,4 @@
-/**
- * Draws a matrix of the connections that NetworkPolicies allow. Selecting a cell shows its egress and ingress
- * decisions. This is the view of a picture (a live diagram in a lesson): `Graphic` draws the result of data.ts, and
- * `Text` lists it as a table.
- */
+/** Draws a matrix of the connections that NetworkPolicies allow. Selecting a cell shows its egress and ingress decisions. */
 import { useState } from 'preact/hooks'
 import { Scroll, Table } from '../../../../cli/ui/table.ts'
 import { Choice } from '../Choice.tsx'

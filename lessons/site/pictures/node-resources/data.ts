@@ -1,7 +1,4 @@
-/**
- * Sums the requests, limits and usage of the Pods on each node, with CPU in millicores and memory in bytes. `pictureData` computes this
- * from the World for a live diagram in a lesson.
- */
+/** Sums the requests, limits and usage of the Pods on each node, with CPU in millicores and memory in bytes. */
 import { effectivePodResources } from '../../../../engine/api/pod-resources.ts'
 import { amountOf, milliOf } from '../../../../engine/api/quantity-units.ts'
 import type { Node, Pod } from '../../../../engine/api/types.generated.ts'

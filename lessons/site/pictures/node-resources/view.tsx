@@ -1,8 +1,4 @@
-/**
- * Draws stacked bars of requests, limits and usage for each node, against its allocatable CPU and memory. This is the
- * view of a picture (a live diagram in a lesson): `Graphic` draws the result of data.ts, and `Text` lists it as a
- * table.
- */
+/** Draws stacked bars of requests, limits and usage for each node, against its allocatable CPU and memory. */
 
 import { useState } from 'preact/hooks'
 import { Table } from '../../../../cli/ui/table.ts'

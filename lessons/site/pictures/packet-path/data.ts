@@ -1,7 +1,4 @@
-/**
- * Traces one TCP connection through the simulated network, and lists the sources and targets that the user can choose. `pictureData`
- * computes this from the World for a live diagram in a lesson.
- */
+/** Traces one TCP connection through the simulated network, and lists the sources and targets that the user can choose. */
 
 import type { Node, Pod, Service } from '../../../../engine/api/types.generated.ts'
 import { isAddress, machinesOf, placeOfPod, resolveHost, serverAt } from '../../../../engine/cluster/network.ts'

@@ -1,8 +1,4 @@
-/**
- * Draws the path of a packet: its steps on each host, and its headers at the current step.
- * This is the view of a picture (a live diagram in a lesson): `Graphic` draws the result of data.ts, and
- * `Text` lists it as a table.
- */
+/** Draws the path of a packet: its steps on each host, and its headers at the current step. */
 import { useEffect, useState } from 'preact/hooks'
 import { Table } from '../../../../cli/ui/table.ts'
 import { Choice } from '../Choice.tsx'

@@ -1,7 +1,4 @@
-/**
- * Determines which subjects may use which verbs on a resource, and the bindings and rules that grant it. `pictureData`
- * computes this from the World for a live diagram in a lesson.
- */
+/** Determines which subjects may use which verbs on a resource, and the bindings and rules that grant it. */
 
 import type { KubeObject } from '../../../../engine/api/object.ts'
 import { BOOTSTRAPPING_LABEL } from '../../../../engine/api/well-known-names.ts'

@@ -1,8 +1,4 @@
-/**
- * Draws a grid of RBAC subjects and verbs. Selecting a cell shows the chain from the subject through a binding to a
- * role's rule. This is the view of a picture (a live diagram in a lesson): `Graphic` draws the result of data.ts, and
- * `Text` lists it as a table.
- */
+/** Draws a grid of RBAC subjects and verbs. Selecting a cell shows the chain from the subject through a binding to a role's rule. */
 import { useState } from 'preact/hooks'
 import { Scroll, Table } from '../../../../cli/ui/table.ts'
 import { Choice } from '../Choice.tsx'

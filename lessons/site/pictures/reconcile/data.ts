@@ -1,7 +1,4 @@
-/**
- * Samples a workload's desired and observed number of Pods over time, and the decisions of its autoscaler.
- * `pictureData` computes this from the World for a live diagram in a lesson.
- */
+/** Samples a workload's desired and observed number of Pods over time, and the decisions of its autoscaler. */
 
 import { isDeleting, type KubeObject, keyFor, keyOf, type ResourceName } from '../../../../engine/api/object.ts'
 import { AUTOSCALERS } from '../../../../engine/api/scale-target.ts'

@@ -1,7 +1,6 @@
 /**
- * Charts desired against observed Pods, with the controller's actions and, for an autoscaler, its metric and formula. A
- * span is the horizontal extent of one sample. This is the view of a picture (a live diagram in a lesson): `Graphic`
- * draws the result of data.ts, and `Text` lists it as a table.
+ * Charts desired against observed Pods, with the controller's actions and, for an autoscaler, its metric and formula. A span is the
+ * horizontal extent of one sample.
  */
 
 import { CountAxis, Legend, type Span, stepArea, stepLine } from '../../../../cli/ui/chart.ts'

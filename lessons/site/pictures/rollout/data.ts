@@ -1,7 +1,4 @@
-/**
- * Samples one rollout of a Deployment: its Pods, its surge and availability limits, and the share of requests to its
- * Service that fail. `pictureData` computes this from the World for a live diagram in a lesson.
- */
+/** Samples one rollout of a Deployment: its Pods, its surge and availability limits, and the share of requests to its Service that fail. */
 
 import { isDeleting, type KubeObject, keyOf } from '../../../../engine/api/object.ts'
 import { REVISION_ANNOTATION } from '../../../../engine/api/well-known-names.ts'

@@ -1,8 +1,4 @@
-/**
- * Charts a rollout: old and new Pods stacked between the Deployment's limits, and failing requests below. This is the
- * view of a picture (a live diagram in a lesson): `Graphic` draws the result of data.ts, and `Text` lists it as a
- * table.
- */
+/** Charts a rollout: old and new Pods stacked between the Deployment's limits, and failing requests below. */
 
 import { CountAxis, Legend, type Span, stepArea, stepLine } from '../../../../cli/ui/chart.ts'
 import { shortDuration, timeTicks } from '../../../../cli/ui/format.ts'

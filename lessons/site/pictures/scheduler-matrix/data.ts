@@ -1,7 +1,4 @@
-/**
- * Collects the scheduler's filter results and scores for one Pod. `pictureData` computes this from the World for a live
- * diagram in a lesson.
- */
+/** Collects the scheduler's filter results and scores for one Pod. */
 import type { Pod } from '../../../../engine/api/types.generated.ts'
 import { explainPodScheduling, type SchedulingExplanation } from '../../../../engine/cluster/scheduling-explanation.ts'
 import type { PictureData, PictureInFigure } from '../picture.ts'

@@ -1,8 +1,4 @@
-/**
- * Draws a matrix with a column for each node, and a row for each Filter and Score plugin of the scheduler. This is the
- * view of a picture (a live diagram in a lesson): `Graphic` draws the result of data.ts, and `Text` lists it as a
- * table.
- */
+/** Draws a matrix with a column for each node, and a row for each Filter and Score plugin of the scheduler. */
 
 import { Scroll, Table } from '../../../../cli/ui/table.ts'
 import { sum } from '../../../../engine/std/lists.ts'

@@ -1,8 +1,4 @@
-/**
- * Draws the steps that followed a command, in one lane per component, with arrows for writes to the API server and
- * watch events from it. This is the view of a picture (a live diagram in a lesson): `Graphic` draws the result of
- * data.ts, and `Text` lists it as a table. Steps have no numbers, which would compete with those of the lesson's lists.
- */
+/** Draws the steps that followed a command, in one lane per component, with arrows for writes to the API server and watch events from it. */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { Legend } from '../../../../cli/ui/chart.ts'
 import { shortDuration } from '../../../../cli/ui/format.ts'

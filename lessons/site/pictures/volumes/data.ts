@@ -1,7 +1,4 @@
-/**
- * Follows each chain from Pods through a PersistentVolumeClaim and a PersistentVolume to the storage, and lists the
- * Pods' other volumes. `pictureData` computes this from the World for a live diagram in a lesson.
- */
+/** Follows each chain from Pods through a PersistentVolumeClaim and a PersistentVolume to the storage, and lists the Pods' other volumes. */
 import { amountOf } from '../../../../engine/api/quantity-units.ts'
 import type {
   Event,

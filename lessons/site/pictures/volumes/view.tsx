@@ -1,8 +1,4 @@
-/**
- * Draws volumes as chains of cards: Pod, PersistentVolumeClaim, PersistentVolume and the storage behind it. This is the
- * view of a picture (a live diagram in a lesson): `Graphic` draws the result of data.ts, and `Text` lists it as a
- * table.
- */
+/** Draws volumes as chains of cards: Pod, PersistentVolumeClaim, PersistentVolume and the storage behind it. */
 
 import { Table } from '../../../../cli/ui/table.ts'
 import { KindIcon } from '../../components/KindIcon.tsx'
