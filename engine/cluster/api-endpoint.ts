@@ -6,6 +6,7 @@
 import type { DescribeColumn } from '../api/table.ts'
 import { nextConvertedEvents } from '../apiserver/admission/policies/conversion-webhook.ts'
 import type { WebhookCall } from '../apiserver/admission/policies/webhooks.ts'
+import { serverForReading } from '../apiserver/bootstrap/for-reading.ts'
 import { jsonText } from '../apiserver/http/json-text.ts'
 import { type HttpRequest, type HttpResponse, header } from '../apiserver/http/message.ts'
 import { serveHttp, type Tokens } from '../apiserver/http/serve-http.ts'
@@ -82,10 +83,11 @@ const NO_WATCH = { code: 501, body: 'kubefold does not model watches from inside
  */
 export const readerFor =
   (world: World, user: User) =>
-  (path: string): { readonly code: number; readonly body: unknown } | undefined =>
-    path.startsWith(CLOUD_API)
-      ? world.cloud && readCloud(world.cloud, path.slice(CLOUD_API.length))
-      : serve(world, { request: { method: 'GET', path, headers: {}, body: '' }, user })[1]
+  (path: string): { readonly code: number; readonly body: unknown } | undefined => {
+    if (path.startsWith(CLOUD_API)) return world.cloud && readCloud(world.cloud, path.slice(CLOUD_API.length))
+    const server = serverForReading(world.server, user, simulationContextOf(world))
+    return serve(withServer(world, server), { request: { method: 'GET', path, headers: {}, body: '' }, user })[1]
+  }
 
 /** The context in which a watch calls conversion webhooks. Reading events leaves the called Pod as it was. */
 export const watchContextOf = (world: World): ServerContext => ({
