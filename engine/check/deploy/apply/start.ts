@@ -11,7 +11,7 @@ import { HOME, isAtPrompt } from '../../../cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../../cluster/world.ts'
 import type { MachineSpecification } from '../../../node/machine-state.ts'
 import { absolutePath } from '../../../shell/command.ts'
-import { memoizeByString, optimizationsEnabled } from '../../../std/cache.ts'
+import { memoize, memoizeByString, memoizeWithDependency, optimizationsEnabled } from '../../../std/cache.ts'
 import { shellQuote } from '../../../std/shell-word.ts'
 import { minutes, seconds } from '../../../std/time.ts'
 import { storedWorld } from './stored-world.ts'
@@ -66,10 +66,23 @@ export function runCommand(history: History, line: string): History {
 
 const METRICS_SERVER_SETUP = [PATCH_METRICS_SERVER, 'kubectl rollout status deployment metrics-server -n kube-system']
 
-export function installAddOn(history: History, name: string): History {
+const CACHED_INSTALLATIONS = 4
+
+/** The trials of a search install the same add-ons in the same cached cluster. */
+export const installAddOn = memoizeWithDependency((history: History, name: string): History => {
   const setup = name === 'metrics-server' ? METRICS_SERVER_SETUP : []
   return [`kubectl apply -f ${addOnLocation(name)}`, ...setup].reduce(runCommand, history)
-}
+}, CACHED_INSTALLATIONS)
+
+const DEFAULT_STORAGE = [
+  'kubectl apply -f add-ons/local-path-storage.yaml',
+  'kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class=true',
+]
+
+export const installDefaultStorage = memoize(
+  (history: History): History => DEFAULT_STORAGE.reduce(runCommand, history),
+  CACHED_INSTALLATIONS,
+)
 
 /** Writes files, by their paths below the home folder of the terminal. */
 export function saveFiles(history: History, files: Readonly<Record<string, string>>): History {

@@ -24,7 +24,7 @@ import { indexManifests, type ManifestIndex } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { ObjectQueries } from '../../model/object-queries.ts'
 import { claimsOf } from '../../model/references.ts'
-import { installAddOn, NO_NODES, runCommand, saveFiles, startCluster } from '../apply/start.ts'
+import { installAddOn, installDefaultStorage, NO_NODES, saveFiles, startCluster } from '../apply/start.ts'
 import { blockedCallOf, unknownHostsOf } from '../calls/blocked-container.ts'
 import { imageAssumptions } from '../images/assumptions.ts'
 import { type BlockedCallOf, notReadyFinding, type UnreadHostsOf } from '../readiness/diagnosis.ts'
@@ -107,11 +107,6 @@ const withFilesAndAddOns = (
   { files = {}, addOns = [] }: Pick<DeployOptions, 'files' | 'addOns'>,
 ): History => addOns.reduce(installAddOn, saveFiles(history, files))
 
-const DEFAULT_STORAGE = [
-  'kubectl apply -f add-ons/local-path-storage.yaml',
-  'kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class=true',
-]
-
 function presetCluster(preset: string, inventory: ManifestIndex, options: DeployOptions): EmptyCluster {
   const needsAgent = inventory.all('NetworkPolicy').length > 0 && !options.addOns?.includes(POLICY_AGENT)
   const addOns = [...(options.addOns ?? []), ...(needsAgent ? [POLICY_AGENT] : [])]
@@ -121,7 +116,7 @@ function presetCluster(preset: string, inventory: ManifestIndex, options: Deploy
     addOns,
   })
   const needsStorage = claimsOf(inventory).length > 0
-  const history = needsStorage ? DEFAULT_STORAGE.reduce(runCommand, started) : started
+  const history = needsStorage ? installDefaultStorage(started) : started
   const installed = needsStorage ? [...addOns, 'local-path-storage'] : addOns
   const [first] = inventory.workloads
   const message = `Not used or autoscaled, because the cluster "${preset}" keeps its own nodes. Remove spec.cluster to use them.`
