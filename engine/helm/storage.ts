@@ -13,6 +13,7 @@ import { fail } from '../lang/go-template/errors.ts'
 import { toJson, type ValueMap } from '../lang/go-template/values.ts'
 import { decodeBase64, encodeBase64, textOfUtf8, utf8Bytes } from '../std/base64.ts'
 import { type Limit, newBudget } from '../std/budget.ts'
+import { cacheSlot } from '../std/cache.ts'
 import { gunzip, gzip, isGzip } from '../std/gzip.ts'
 import { isMap, type JsonObject, type JsonValue, jsonAtPath, toPlainJson } from '../std/json-value.ts'
 import { parseStandardJson } from '../std/standard-json.ts'
@@ -101,11 +102,21 @@ function releaseOf(value: JsonValue): Release | undefined {
   return isRelease ? ({ manifest: '', ...(value as JsonObject) } as unknown as Release) : undefined
 }
 
+/** A command that waits reads the same release at every poll. */
+const lastUnpacked = cacheSlot<{ readonly data: string; readonly text: string }>()
+
+function unpack(data: string): string {
+  const last = lastUnpacked.get()
+  if (last?.data === data) return last.text
+  const bytes = decodeBase64(textOfUtf8(decodeBase64(data)))
+  const text = textOfUtf8((isGzip(bytes) ? gunzip(bytes, newBudget(RELEASE_BYTES)) : bytes) ?? [])
+  return lastUnpacked.set({ data, text }).text
+}
+
 /** Returns undefined if the data is not a release, since any client can write to the Secret. */
 export function decodeRelease(data: unknown): Release | undefined {
   if (typeof data !== 'string') return undefined
-  const bytes = decodeBase64(textOfUtf8(decodeBase64(data)))
-  const text = textOfUtf8((isGzip(bytes) ? gunzip(bytes, newBudget(RELEASE_BYTES)) : bytes) ?? [])
+  const text = unpack(data)
   try {
     return releaseOf(parseStandardJson(text))
   } catch {
