@@ -17,6 +17,7 @@ import { act, settle } from '../cluster/run.ts'
 import type { World } from '../cluster/world.ts'
 import type { ImageRule, ImageSettings } from '../images/registry/image-settings.ts'
 import { ALL_SERIES, isSeries, LATEST, seriesOf } from '../images/registry/releases.ts'
+import { sizedCache } from '../std/cache.ts'
 import { minutes } from '../std/time.ts'
 import { installAddOns, unknownAddOn, withAddOnFiles } from './add-ons.ts'
 import {
@@ -158,7 +159,9 @@ export function planOf(options: ClusterOptions): Plan {
   return plan
 }
 
-function startNodes(plan: Plan): World {
+type NodePlan = Omit<Plan, 'addOns' | 'images' | 'unknownImages'>
+
+function startNodes(plan: NodePlan): World {
   const { nodes, components, controlPlanes, version, bare, cloud, seed, files } = plan
   const machines = typeof nodes === 'number' ? numberedMachines(nodes) : machinesOf(withKnownSize(nodes))
   const workers = machines.length
@@ -169,8 +172,21 @@ function startNodes(plan: Plan): World {
   return settle((cloud ? bareCloudCluster : newCluster)({ seed, files, machines }), minutes(5))
 }
 
+/** In machines, so that no large cluster is kept. */
+const STARTED_GENERATION = 50
+
+const startedWorlds = sizedCache<string, World>(STARTED_GENERATION, ({ machines }) => machines.size + 1)
+
+/** Tests alternate between a few sets of nodes, and often differ only in their images or add-ons. */
+function startedNodes({ addOns, images, unknownImages, ...plan }: Plan): World {
+  const key = JSON.stringify(plan)
+  const world = startedWorlds.get(key) ?? startNodes(plan)
+  startedWorlds.set(key, world)
+  return world
+}
+
 export function initialWorld(plan: Plan): World {
-  const installed = installAddOns(withAddOnFiles(startNodes(plan), Object.values(plan.files)), plan.addOns)
+  const installed = installAddOns(withAddOnFiles(startedNodes(plan), Object.values(plan.files)), plan.addOns)
   if (typeof installed === 'string') return fail(`cluster: the option "addOns" cannot take effect: ${installed}.`)
   const world = autoscalerFacts(typeof plan.nodes === 'number' ? [] : withKnownSize(plan.nodes)).reduce(act, installed)
   if (!plan.images && !plan.unknownImages) return world
