@@ -39,6 +39,9 @@ test('a new exercise passes its tests, also with Windows line endings', () => {
 
 test('a scene that is not as described gets the cause', () => {
   edit('scene/web.yaml', 'nginx:1.27', 'registry.example/shop/web:1')
+  // These scripts would wait for ten minutes, because the image cannot be pulled.
+  for (const name of ['solution.sh', 'alternatives/patch.sh'])
+    edit(name, 'rollout status', 'rollout status --timeout=5s')
   expect(prove().out).toMatch(/scene\.verify: .* but must be 1\. .*registry\.example/)
 })
 

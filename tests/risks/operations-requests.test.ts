@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { rollouts } from '../../engine/check/risks/operations/rollouts.ts'
 import { expectSavedCheckToProve, risksIn } from './fixtures.ts'
 import { budget, deployment, filesOf, fixesOfType, riskOfType, SERVER, service } from './operations-fixtures.ts'
 
@@ -35,6 +36,7 @@ test('a sidecar without a preStop hook exits while the server still calls it thr
     { name: 'proxy', image: 'ghcr.io/acme/sqlproxy:1', ports: [{ containerPort: 5432 }] },
     { name: 'logs', image: 'ghcr.io/acme/logs:1' },
   ]
-  const found = await risksIn(filesOf(deployment('web', { pod: { containers } }), service('web'), budget('web')))
+  const files = filesOf(deployment('web', { pod: { containers } }), service('web'), budget('web'))
+  const found = await risksIn(files, { families: [rollouts] })
   expect(fixesOfType(found, 'sidecar-exits-first')).toEqual({ web: 'give container "proxy" a preStop sleep of 10s' })
 })

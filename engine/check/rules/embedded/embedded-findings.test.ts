@@ -17,10 +17,12 @@ const groups = (query) => `groups:\n- name: web\n  rules:\n  - alert: Down\n    
 const prometheusRule = (query) =>
   `apiVersion: monitoring.coreos.com/v1\nkind: PrometheusRule\nmetadata: {name: app}\nspec:\n${indented(groups(query), 2)}\n`
 
-async function found(files, ...args) {
-  const report = await checkFiles(files, '--static', ...(args.length > 0 ? args : ['.']))
-  return allFindings(report).filter(({ rule }) => /^(invalid-embedded-file|invalid-promql|internal-error)$/.test(rule))
-}
+const findingsIn = async (files, ...args) =>
+  allFindings(await checkFiles(files, '--static', ...(args.length > 0 ? args : ['.'])))
+
+const isProblem = ({ rule }) => /^(invalid-embedded-file|invalid-promql|internal-error)$/.test(rule)
+
+const found = async (files, ...args) => (await findingsIn(files, ...args)).filter(isProblem)
 
 const places = async (files, ...args) => (await found(files, ...args)).map(({ place }) => `${place.file}:${place.line}`)
 
@@ -208,14 +210,13 @@ test('a query is reported in a dashboard that is nested too deeply to locate it'
 const chain = (count, operator) => Array.from({ length: count }, (_, at) => `absent(up{job="j${at}"})`).join(operator)
 const nested = (open, inner, close, depth) => open.repeat(depth) + inner + close.repeat(depth)
 
-const gapsIn = async (files) =>
-  allFindings(await checkFiles(files, '--static', '.')).filter(({ rule }) => rule === 'too-large')
+const isGap = ({ rule }) => rule === 'too-large'
 
 test.each([' or ', ' + ', ' ^ ', ' * on(a) group_left(b) '])(
   '550 terms joined by "%s" are checked',
   async (operator) => {
     const valid = { 'app.yaml': prometheusRule(chain(550, operator)) }
-    expect([...(await found(valid)), ...(await gapsIn(valid))]).toEqual([])
+    expect((await findingsIn(valid)).filter((one) => isProblem(one) || isGap(one))).toEqual([])
     const invalid = { 'app.yaml': prometheusRule(`${chain(550, operator)}${operator}rate(up)`) }
     expect(await found(invalid)).toMatchObject([{ message: expect.stringContaining('needs a range vector') }])
   },
@@ -232,11 +233,11 @@ test.each([
   ['XML', configMap('a.xml', nested('<a>', '1', '</a>', 50_000))],
   ['JSON with a comment', configMap('a.json', `// why\n${nested('[', '1', ']', 50_000)}`)],
 ])("beyond the parser's limit, %s is a gap", async (_, manifest) => {
-  const files = { 'app.yaml': manifest }
-  expect(await gapsIn(files)).toMatchObject([
+  const findings = await findingsIn({ 'app.yaml': manifest })
+  expect(findings.filter(isGap)).toMatchObject([
     { severity: 'note', message: expect.stringContaining("kubefold's limit of"), gap: {} },
   ])
-  expect(await found(files)).toEqual([])
+  expect(findings.filter(isProblem)).toEqual([])
 })
 
 test.each([`{{ ${'x '.repeat(2000)}}}`, `\${A:-${'x'.repeat(2000)}}`])(
