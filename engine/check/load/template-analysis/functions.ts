@@ -1,6 +1,5 @@
 /**
- * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This file models Helm's
- * template functions on symbolic values.
+ * Models Helm's template functions on symbolic values.
  *
  * An alternative of a symbolic value is, for example, a `reference` to a chart value, a `text` that is computed from its `pieces`, or
  * `opaque`, which is unknown. A shallow use reads a value but nothing below it.

@@ -1,6 +1,5 @@
 /**
- * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This file models the
- * functions that build, read and change maps, such as `dict`, `index` and `merge`.
+ * Models the functions that build, read and change maps, such as `dict`, `index` and `merge`.
  *
  * The count of steps that `spend` keeps is also a clock: `createdAtStep` tells whether a map is older than the loop that changes it.
  */

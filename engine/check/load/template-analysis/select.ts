@@ -1,6 +1,5 @@
 /**
- * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This file models field
- * access, `index` and `range` on symbolic values.
+ * Models field access, `index` and `range` on symbolic values.
  *
  * `ANY_KEY` stands for every key or index, and `NIL` for a missing one. A `reference` is a chart value; once it `isConverted` to a string
  * or a number, it has no keys. `seen` holds the maps that were visited, because a map can contain itself.

@@ -1,5 +1,5 @@
 /**
- * Declares its result: a use is one place where a template reads a value, with how it reads it and its guards, which are the `if`, `with`
+ * The result of the analysis: a use is one place where a template reads a value, with how it reads it and its guards, which are the `if`, `with`
  * and `range` conditions around it.
  */
 import type { JsonValue } from '../../../std/json-value.ts'
