@@ -5,11 +5,12 @@
 
 import { ADD_ONS, addOnLocation } from '../cluster/presets/add-ons.ts'
 import { bareCloudCluster } from '../cluster/presets/cloud.ts'
-import { type ClusterOptions, newCluster, nodes } from '../cluster/presets/cluster.ts'
+import { newCluster, nodes } from '../cluster/presets/cluster.ts'
 import { act, run, runUntil, settle } from '../cluster/run.ts'
 import { answerPath } from '../cluster/terminal/teaching-commands.ts'
-import { isAtPrompt } from '../cluster/terminal/terminal.ts'
+import { isAtPrompt, newTerminal } from '../cluster/terminal/terminal.ts'
 import { terminalOf, type World, withTerminal } from '../cluster/world.ts'
+import { sizedCache } from '../std/cache.ts'
 import { lazyPart } from '../std/part.ts'
 import { emptySorted, getSorted } from '../std/sorted.ts'
 import { hours, type Millis, minutes } from '../std/time.ts'
@@ -39,20 +40,35 @@ export function applyManifest(world: World, path: string): World {
   return settle(applied, applied.now + minutes(10))
 }
 
-/** A cluster with ready machines and no workloads. */
-function emptyWorld(exercise: Exercise, clusterOptions: Omit<ClusterOptions, 'machines'>): World {
-  const { cloud, controlPlanes, bare, version, nodes: workers } = exercise
-  if (bare) return kubeadm().bareMachines({ ...clusterOptions, workers, ...(controlPlanes && { controlPlanes }) })
+type ClusterShape = Pick<Exercise, 'cloud' | 'controlPlanes' | 'version' | 'nodes' | 'seed'>
+
+function bootCluster({ cloud, controlPlanes, version, nodes: workers, seed }: ClusterShape): World {
   if (controlPlanes > 0)
     return kubeadm().stackedCluster({
-      ...clusterOptions,
+      seed,
       controlPlanes,
       workers,
       hasBuiltInNetwork: true,
       ...(version && { version }),
     })
   const make = cloud ? bareCloudCluster : newCluster
-  return settle(make({ ...clusterOptions, machines: nodes(workers) }), minutes(5))
+  return settle(make({ seed, machines: nodes(workers) }), minutes(5))
+}
+
+const RECENT_CLUSTERS = 32
+
+/** Many exercises and review tasks start from the same cluster, and differ only in the learner's files. */
+const bootedClusters = sizedCache<string, World>(RECENT_CLUSTERS, () => 1)
+
+/** A cluster with ready machines and no workloads. */
+function emptyWorld(exercise: Exercise, seed: number, files: Readonly<Record<string, string>>): World {
+  const { cloud, controlPlanes, bare, version, nodes: workers } = exercise
+  if (bare) return kubeadm().bareMachines({ seed, files, workers, ...(controlPlanes && { controlPlanes }) })
+  const shape: ClusterShape = { cloud, controlPlanes, version, nodes: workers, seed }
+  const key = JSON.stringify(shape)
+  const booted = bootedClusters.get(key) ?? bootCluster(shape)
+  bootedClusters.set(key, booted)
+  return withTerminal(booted, TERMINAL, newTerminal(files))
 }
 
 /**
@@ -64,7 +80,7 @@ export function beginExercise(
   files: Readonly<Record<string, string>>,
   seed = exercise.seed,
 ): World {
-  const world = emptyWorld(exercise, { seed, files: { ...ADD_ONS, ...files } })
+  const world = emptyWorld(exercise, seed, { ...ADD_ONS, ...files })
   const manifests = [...exercise.addOns.map(addOnLocation), ...exercise.scene]
   const ready = manifests.reduce(applyManifest, world)
   const aged = exercise.elapsedDays ? run(ready, ready.now + hours(24 * exercise.elapsedDays)) : ready
