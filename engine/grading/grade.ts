@@ -98,9 +98,20 @@ function mismatchFailure(object: KubeObject, where: Where): CheckFailure {
 const withMessageKey = (failure: CheckFailure | undefined, says: string | undefined): CheckFailure | undefined =>
   failure && says !== undefined ? { ...failure, says } : failure
 
+/** A check may run a command or a whole search, so those after the first failure are skipped. */
+function firstFailure<Item>(
+  items: readonly Item[],
+  check: (item: Item) => CheckFailure | undefined,
+): CheckFailure | undefined {
+  for (const item of items) {
+    const failure = check(item)
+    if (failure) return failure
+  }
+  return undefined
+}
+
 export function checkNow(world: World, initial: World, check: Check): CheckFailure | undefined {
-  if ('all' in check)
-    return check.all.map((part) => checkNow(world, initial, part)).find((failure) => failure !== undefined)
+  if ('all' in check) return firstFailure(check.all, (part) => checkNow(world, initial, part))
   if ('any' in check) {
     const failures = check.any.map((part) => checkNow(world, initial, part))
     return failures.includes(undefined) ? undefined : withMessageKey(failures[0], check.message)
@@ -187,7 +198,7 @@ function checkPodsReach(world: World, check: Extract<Check, { reach: unknown }>)
   const subject = { ...check.from, resource: 'pods' }
   const pods = objectsOf(world, subject) as readonly Pod[]
   if (pods.length === 0) return notFoundFailure(world, subject)
-  return pods.map((pod) => network().checkReachability(world, pod, check)).find((failure) => failure !== undefined)
+  return firstFailure(pods, (pod) => network().checkReachability(world, pod, check))
 }
 
 function checkCount(
@@ -223,8 +234,7 @@ function checkEver(
   changes: readonly LoggedChange[],
   check: Check,
 ): CheckFailure | undefined {
-  if ('all' in check)
-    return check.all.map((part) => checkEver(world, initial, changes, part)).find((failure) => failure !== undefined)
+  if ('all' in check) return firstFailure(check.all, (part) => checkEver(world, initial, changes, part))
   if (changes.some((change) => satisfiedBy(change, check))) return undefined
   if ('deleted' in check)
     return withMessageKey({ says: 'not-deleted', facts: { object: subjectName(check.deleted) } }, check.message)
@@ -233,8 +243,7 @@ function checkEver(
 
 /** Reports the first change that violated the check. */
 function checkAlways(changes: readonly LoggedChange[], check: Check): CheckFailure | undefined {
-  if ('all' in check)
-    return check.all.map((part) => checkAlways(changes, part)).find((failure) => failure !== undefined)
+  if ('all' in check) return firstFailure(check.all, (part) => checkAlways(changes, part))
   if ('skew' in check) return withMessageKey(checkVersionSkew(changes), check.message)
   if (!('object' in check)) return undefined
   const { object: subject, where = {} } = check
@@ -348,4 +357,4 @@ export function gradeWorld(exercise: Exercise, world: World, { initial, answers 
 
 /** Runs the `verify` checks, which test the setup of the exercise, and returns the first failure. */
 export const verifyScene = (exercise: Exercise, world: World): CheckFailure | undefined =>
-  exercise.verify.map((check) => checkNow(world, world, check)).find((failure) => failure !== undefined)
+  firstFailure(exercise.verify, (check) => checkNow(world, world, check))

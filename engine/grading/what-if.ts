@@ -47,8 +47,7 @@ const endOf = (world: World, { within = DEFAULT_SECONDS }: Task): number => worl
 
 /** The check must hold when the time is up. */
 export function checkEventually(world: World, task: Task, evaluate: Evaluate): CheckFailure | undefined {
-  const now = evaluate(world)
-  if (!now && task.when === undefined) return undefined
+  if (task.when === undefined && !evaluate(world)) return undefined
   return evaluate(run(afterTrigger(world, task), endOf(world, task)))
 }
 
