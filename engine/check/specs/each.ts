@@ -3,10 +3,13 @@
  * manifests pass.
  */
 import { memoizeByString } from '../../std/cache.ts'
+import { jsonEquals } from '../../std/json-value.ts'
 import { readManifests } from '../load/files/read-manifests.ts'
 import type { CheckResult } from '../model/check-result.ts'
 import type { Environment } from '../model/environment.ts'
 import { isCheck } from '../model/kinds.ts'
+import type { Manifest } from '../model/manifest.ts'
+import { readCheckFile } from './file/read-check.ts'
 import { type InputSource, inputsFor, manifestsIn, NO_STEP_FILES, type TextFile } from './inputs/inputs.ts'
 import { runCheck } from './run-check.ts'
 
@@ -44,6 +47,9 @@ function toFileCheckResult({ name, expectations, findings }: CheckResult): FileC
   }
 }
 
+const checksIn = ({ text, path }: TextFile): readonly Manifest[] =>
+  readManifests(text, path).manifests.filter(({ object }) => isCheck(object))
+
 function runAll(
   checks: TextFile,
   file: TextFile,
@@ -51,18 +57,27 @@ function runAll(
 ): readonly FileCheckResult[] {
   const source: InputSource = { own: manifestsIn([file]), load: () => manifestsIn([]), find }
   const inputsOf: Parameters<typeof runCheck>[0]['inputsOf'] = (check) => inputsFor({ ...check, manifests: [] }, source)
-  return readManifests(checks.text, checks.path)
-    .manifests.filter(({ object }) => isCheck(object))
-    .map((manifest) => toFileCheckResult(runCheck({ manifest, inputsOf, isVerdictsOnly: true, ...options })))
+  return checksIn(checks).map((manifest) =>
+    toFileCheckResult(runCheck({ manifest, inputsOf, isVerdictsOnly: true, ...options })),
+  )
 }
 
 /** Exercises are graded again after every edit, and most of their files stay the same. */
 const cached = memoizeByString((key) => runAll(...(JSON.parse(key) as Parameters<typeof runAll>)))
 
+const usesStepFiles = (checks: TextFile, find: InputSource['find']): boolean =>
+  checksIn(checks).some(({ object }) => {
+    const { check } = readCheckFile(object)
+    return check !== undefined && !jsonEquals(find(check), NO_STEP_FILES)
+  })
+
 /** Runs each Check in `checks` with the manifests of `file`. */
-export const runChecksWith = (checks: TextFile, file: TextFile, options: EachOptions): readonly FileCheckResult[] =>
-  // These two options can hold functions, which the JSON key of the cache would lose.
-  options.environment || options.find ? runAll(checks, file, options) : cached(JSON.stringify([checks, file, options]))
+export function runChecksWith(checks: TextFile, file: TextFile, options: EachOptions): readonly FileCheckResult[] {
+  const { environment, find, seed, runs } = options
+  // The JSON key of the cache has neither the functions of an environment nor the files that steps use.
+  if (environment || (find && usesStepFiles(checks, find))) return runAll(checks, file, options)
+  return cached(JSON.stringify([checks, file, { seed, runs }]))
+}
 
 const resultText = ({ is, text }: FileCheckResult): string => (text === '' ? is : `${is}: ${text}`)
 
