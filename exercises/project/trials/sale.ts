@@ -20,8 +20,10 @@ import { noteStep, type ShopWatch, watchRecording, watchShop } from './watch.ts'
 
 type SaleTrial = (world: World, files: ShopFiles) => TrialFailure | undefined
 
+const watchPods = (world: World): ShopWatch => watchShop(world, { samplesRequests: false })
+
 function runSale(deployed: World): { readonly watch: ShopWatch; readonly failsAfter: Millis } {
-  const watch = watchShop(beforeSale(deployed))
+  const watch = watchPods(beforeSale(deployed))
   const { monitor } = watch
   noteStep(watch, 'sale-starts', { from: SALE.usualRate, to: SALE.peakRate })
   changeRate(watch, SALE.peakRate, SALE.climb)
@@ -59,7 +61,7 @@ const fromPeak =
   (trial: (watch: ShopWatch) => TrialFailure | undefined): SaleTrial =>
   (_world, files) => {
     const sale = watchedSale(files)
-    return 'reason' in sale ? { reason: 'sale-first' } : trial(watchShop(sale.monitor.world))
+    return 'reason' in sale ? { reason: 'sale-first' } : trial(watchPods(sale.monitor.world))
   }
 
 const afterSaleTrial = fromPeak((watch) => {
@@ -95,7 +97,7 @@ const hungPodTrial: SaleTrial = (_world, files) => {
   const deployed = shopInSaleCluster(files)
   if ('reason' in deployed) return { reason: 'sale-first' }
   const world = beforeSale(deployed)
-  const watch = watchShop(world)
+  const watch = watchPods(world)
   const { monitor } = watch
   const pod = podsBehind(world, 'web')[0]!
   const { name, uid } = pod.metadata

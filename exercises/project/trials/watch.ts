@@ -51,7 +51,8 @@ export function workloadsBehind(world: World, service: ShopService): readonly De
   return deployedWorkloadsOf(applied).filter(({ title }) => owners.has(title))
 }
 
-export function watchShop(world: World): ShopWatch {
+/** Sampling the requests to `web` is costly. A trial that sends traffic of its own, and does not ask for `webOutage`, can do without. */
+export function watchShop(world: World, { samplesRequests = true } = {}): ShopWatch {
   const web = workloadsBehind(world, 'web').map((workload) => ({
     workload,
     routes: serviceRoutesOf(world, workload).filter(
@@ -59,7 +60,11 @@ export function watchShop(world: World): ShopWatch {
     ),
   }))
   const db = workloadsBehind(world, 'db').map((workload) => ({ workload, routes: [] }))
-  const monitor = startMonitor(world, [...web, ...db])
+  const started = startMonitor(world, [...web, ...db])
+  // The routes also decide at which moments the monitor observes, so they are dropped only after its start.
+  const monitor: WorkloadMonitor = samplesRequests
+    ? started
+    : { ...started, tracks: started.tracks.map((track) => ({ ...track, routes: [] })) }
   const pods = new Map<string, Pod>()
   const moments: Moment[] = []
   monitor.onObserve = (observed) => {
