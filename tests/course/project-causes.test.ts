@@ -2,8 +2,7 @@
 import { expect, test } from 'vitest'
 import { causeText, outcomeOf } from '../../exercises/project/result.ts'
 import { type TrialId, trialsUpTo } from '../../exercises/project/stages.ts'
-import { runTrials } from '../../exercises/project/trials/run.ts'
-import { type Edit, edited, failuresOf, replace, set } from './project-edits.ts'
+import { type Edit, edited, failuresOf, replace, resultsOf, set } from './project-edits.ts'
 import { filesAfter } from './project-files.ts'
 
 const web = (path: string, value?: unknown): Edit => set('web.yaml', `spec.template.spec.containers.0.${path}`, value)
@@ -149,7 +148,7 @@ test.each<[string, Edit[]]>([
 })
 
 test('the trials that need the sale to pass have not failed', () => {
-  const results = [...runTrials(filesWith([autoscaler('maxReplicas', 5)]), trialsUpTo('sale').slice(-4))]
+  const results = resultsOf(filesWith([autoscaler('maxReplicas', 5)]), trialsUpTo('sale').slice(-4))
   expect(results.map(outcomeOf)).toEqual(['met', 'failed', 'skipped', 'met', 'skipped'])
 })
 

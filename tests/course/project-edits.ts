@@ -1,7 +1,9 @@
 /** Changes the reference files of the project, and runs trials on the result. */
 import { expect } from 'vitest'
 import { parseAllDocuments } from 'yaml'
+import { sizedCache } from '../../engine/std/cache.ts'
 import { fillMessage, REASONS, STEPS } from '../../exercises/project/messages.ts'
+import type { TrialResult } from '../../exercises/project/result.ts'
 import type { ShopFiles, StageId, TrialId } from '../../exercises/project/stages.ts'
 import { runTrials } from '../../exercises/project/trials/run.ts'
 import { filesAfter } from './project-files.ts'
@@ -37,8 +39,22 @@ export const remove =
 export const edited = (stage: StageId, edits: readonly Edit[]) =>
   edits.reduce((files, edit) => edit(files), filesAfter(stage))
 
+/**
+ * Different edits often lead to the same files, as when a fix undoes a mistake. The trials share a sale only for the same object, so that
+ * is kept too. A recording holds many worlds, which is why only the recent shops stay.
+ */
+const recentShops = sizedCache<string, { files: ShopFiles; results: Map<string, TrialResult[]> }>(12, () => 1)
+
+export function resultsOf(files: ShopFiles, trials: readonly TrialId[]): readonly TrialResult[] {
+  const key = JSON.stringify(files)
+  const shop = recentShops.get(key) ?? { files, results: new Map() }
+  recentShops.set(key, shop)
+  if (!shop.results.has(trials.join())) shop.results.set(trials.join(), [...runTrials(shop.files, trials)])
+  return shop.results.get(trials.join())
+}
+
 export const failuresOf = (files: ShopFiles, trials: readonly TrialId[]) =>
-  [...runTrials(files, trials)].filter(({ failure }) => failure)
+  resultsOf(files, trials).filter(({ failure }) => failure)
 
 /** Also checks that each failure can be told briefly and completely in both languages. */
 export function reasonsOf(files: ShopFiles, trials: readonly TrialId[]): string[] {
