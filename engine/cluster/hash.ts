@@ -19,6 +19,9 @@ const hexOf = (text: string): string => checksumOf(text).toString(16).padStart(8
 /** Two differently prefixed checksums give 64 bits, which makes collisions unlikely. */
 const digestOf = (text: string): string => hexOf(text) + hexOf(`~${text}`)
 
+/** Enough for the nodes of a small cluster. */
+const CACHED_DIGESTS = 20_000
+
 /** Memoized, so shared nodes are hashed once. */
 const nodeDigest: (node: Node) => string = memoize((node: Node): string => {
   const convertChild = (value: unknown) => (isNode(value) ? nodeDigest(value) : JSON.stringify(value ?? null))
@@ -30,7 +33,7 @@ const nodeDigest: (node: Node) => string = memoize((node: Node): string => {
           .map(([name, value]) => `${JSON.stringify(name)}:${convertChild(value)}`)
           .join()}}`,
   )
-})
+}, CACHED_DIGESTS)
 
 /**
  * Returns a digest of the state of a cluster, with which you can tell whether two runs ended in the same state. Two states with equal
