@@ -147,13 +147,19 @@ export const isFileError = (value: unknown): value is FileError =>
 
 const problem = (found: Errno): FileError => ({ problem: found })
 
-/** `/a/./b/../c/` → `/a/c`; the root is ''. */
-export function normalizePath(path: string): string {
+/** `/a/./b/../c/` → `['a', 'c']` */
+function segmentsOf(path: string): string[] {
   const parts: string[] = []
   for (const part of path.split('/')) {
     if (part === '..') parts.pop()
     else if (part !== '' && part !== '.') parts.push(part)
   }
+  return parts
+}
+
+/** `/a/./b/../c/` → `/a/c`; the root is ''. */
+export function normalizePath(path: string): string {
+  const parts = segmentsOf(path)
   return parts.length === 0 ? '' : `/${parts.join('/')}`
 }
 
@@ -206,19 +212,19 @@ export function resolvePath(
   user: Credentials,
 ): string | FileError {
   let current = ''
-  let rest = normalizePath(path).split('/').slice(1)
+  let rest = segmentsOf(path)
   for (let links = 0; rest.length > 0; ) {
     const next = `${current}/${rest[0]}`
     const node = nodeAt(mounts, next)
     if (node?.kind === 'link' && (followLast || rest.length > 1)) {
       if (++links > MAX_SYMLINKS) return problem('ENOENT')
       const target = node.text.startsWith('/') ? node.text : `${current}/${node.text}`
-      rest = [...normalizePath(target).split('/').slice(1), ...rest.slice(1)]
+      rest = [...segmentsOf(target), ...rest.slice(1)]
       current = ''
     } else {
       if (rest.length > 1 && node?.kind === 'directory' && !permits(user, node, EXECUTE)) return problem('EACCES')
       current = next
-      rest = rest.slice(1)
+      rest.shift()
     }
   }
   return current

@@ -14,6 +14,8 @@ const DATA_FILE = /\/member\/(?:snap\/db|wal\/0{16}-0{16}\.wal)$/
 /** etcd allocates each log file in advance. */
 const WAL_SIZE = 64_000_000
 
+const mayBeDataFile = (path: string): boolean => path.endsWith('.wal') || path.endsWith('/db')
+
 function withCurrentData(
   ctx: NodeContext,
   { mounts }: FileTree,
@@ -21,7 +23,7 @@ function withCurrentData(
   node: FileNode | undefined,
 ): FileNode | undefined {
   const isLog = given.endsWith('.wal')
-  if (node?.kind !== 'file' || !(isLog || given.endsWith('/db'))) return node
+  if (node?.kind !== 'file' || !mayBeDataFile(given)) return node
   const path = normalizePath(given)
   const mount = mountFor(mounts, path)
   const hostPath = hostPathOfMount(mount)?.concat(path.slice(mount.at.length)) ?? ''
@@ -47,7 +49,7 @@ export function withEtcdFiles(base: FileTree, ctx: NodeContext): FileTree {
     lstat: (path) => withCurrentData(ctx, base, path, base.lstat(path)),
     read: (path) => {
       const stored = base.read(path)
-      return isFileError(stored) ? stored : (stat(path)?.text ?? stored)
+      return isFileError(stored) || !mayBeDataFile(path) ? stored : (stat(path)?.text ?? stored)
     },
   }
 }
