@@ -3,6 +3,7 @@
  *
  * Upstream: pkg/proxy/iptables/proxier.go
  */
+import { memoizeByString } from '../../std/cache.ts'
 import { sha256 } from '../../std/digests.ts'
 import type { Endpoint } from './endpoints.ts'
 import type { ServicePort } from './service-port.ts'
@@ -16,8 +17,8 @@ export interface ServiceChains {
 
 const BASE32_ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'
 
-/** The first 16 base32 characters (80 bits) of the SHA-256 hash. */
-export function hash(text: string): string {
+/** The first 16 base32 characters (80 bits) of the SHA-256 hash. Every node needs the same names. */
+export const hash = memoizeByString((text: string): string => {
   const digits = sha256(text).slice(0, 20)
   let encoded = ''
   for (let at = 0; at < 20; at += 5) {
@@ -25,7 +26,7 @@ export function hash(text: string): string {
     for (let shift = 15; shift >= 0; shift -= 5) encoded += BASE32_ALPHABET.charAt((bits >> shift) & 31)
   }
   return encoded
-}
+})
 
 export function serviceChains({ name, protocol }: ServicePort): ServiceChains {
   const encoded = hash(name + protocol)
