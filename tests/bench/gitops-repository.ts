@@ -2,12 +2,14 @@
  * A generated Flux repository in which every environment deploys the same services. Three in five have a kustomize base and an overlay
  * for each environment, and the others are releases of one shared chart. Each service calls the one before it.
  */
-import { CHART } from './releases.ts'
+import { chartFiles } from './releases.ts'
 
 export interface RepositorySize {
   /** In all environments together, without the two of each that deploy the others. */
   readonly applications: number
   readonly environments: number
+  /** The named templates of the chart that nothing includes. By default as many as in a large library chart. */
+  readonly unusedHelpers?: number
 }
 
 export const FULL_SIZE: RepositorySize = { applications: 1000, environments: 20 }
@@ -202,9 +204,9 @@ function environmentFiles(services: readonly number[], environment: number): Fil
 }
 
 /** The files of the repository, by their paths. */
-export function gitopsRepository({ applications, environments }: RepositorySize = FULL_SIZE): Files {
+export function gitopsRepository({ applications, environments, unusedHelpers }: RepositorySize = FULL_SIZE): Files {
   const services = Array.from({ length: Math.ceil(applications / environments) }, (_, service) => service)
-  const files = { 'README.md': '# Deployments\n', ...inFolder('charts/shop', CHART) }
+  const files = { 'README.md': '# Deployments\n', ...inFolder('charts/shop', chartFiles(unusedHelpers)) }
   for (const service of services.filter((one) => !isRelease(one)))
     Object.assign(files, inFolder(`apps/service-${service}/base`, baseFiles(service)))
   for (let environment = 0; environment < environments; environment++)

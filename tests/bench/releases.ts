@@ -14,12 +14,14 @@ const unusedHelper = (index: number): string => `{{- define "shop.option${index}
 `
 
 /** The files of the chart, by their paths in it. */
-export const CHART: Readonly<Record<string, string>> = {
+export const chartFiles = (unusedHelpers: number = HELPERS): Readonly<Record<string, string>> => ({
   'Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
   'values.yaml': 'replicas: 1\nport: 8080\nimage: {}\nsettings: {}\nresources: {requests: {cpu: 50m, memory: 64Mi}}\n',
   'values.schema.json': '{"required": ["image"], "properties": {"replicas": {"type": "integer", "minimum": 0}}}',
   'templates/_labels.tpl': '{{- define "shop.labels" -}}\napp.kubernetes.io/name: {{ .Release.Name }}\n{{- end -}}\n',
-  ...Object.fromEntries(Array.from({ length: HELPERS }, (_, at) => [`templates/_option${at}.tpl`, unusedHelper(at)])),
+  ...Object.fromEntries(
+    Array.from({ length: unusedHelpers }, (_, at) => [`templates/_option${at}.tpl`, unusedHelper(at)]),
+  ),
   'templates/settings.yaml': `apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -62,7 +64,7 @@ spec:
           tcpSocket: {port: http}
         resources: {{- toYaml .Values.resources | nindent 10 }}
 `,
-}
+})
 
 const CLUSTER = `apiVersion: source.toolkit.fluxcd.io/v1
 kind: GitRepository
@@ -97,7 +99,7 @@ spec:
 /** The files of the repository, by their paths. */
 export const releases = (count: number): Readonly<Record<string, string>> => ({
   'clusters/production/apps.yaml': CLUSTER,
-  ...Object.fromEntries(Object.entries(CHART).map(([path, text]) => [`charts/shop/${path}`, text])),
+  ...Object.fromEntries(Object.entries(chartFiles()).map(([path, text]) => [`charts/shop/${path}`, text])),
   ...Object.fromEntries(Array.from({ length: count }, (_, index) => [`apps/shop-${index}.yaml`, release(index)])),
 })
 

@@ -5,7 +5,7 @@ import { check as command, optionsOf } from '../../cli/check.ts'
 import { parseFlags } from '../../cli/command.ts'
 import { loadChange } from '../../engine/check/changes/load-base.ts'
 import { withKubernetesVersion } from '../../engine/check/deploy/versions/with-target.ts'
-import { MIN_FILES_TO_OUTLINE } from '../../engine/check/load/discovery/scan.ts'
+import { OUTLINE_THRESHOLD } from '../../engine/check/load/discovery/scan.ts'
 import { DEFAULT_CONFIG } from '../../engine/check/model/config.ts'
 import { memoryFiles } from '../../engine/check/model/file-tree.ts'
 import type { ResultCache } from '../../engine/check/model/query-store.ts'
@@ -21,8 +21,19 @@ import { memoryCache } from '../helpers/memory-cache.ts'
 /** `undefined` stands for an absent file. */
 export type Files = Readonly<Record<string, string | undefined>>
 
-/** Only a large repository is outlined. */
-const PADDING = Array.from({ length: MIN_FILES_TO_OUTLINE }, (_, index) => [`padding/${index}.json`, '{}'])
+/** Only a repository with enough files is outlined. These are more than one chart counts for. */
+const PADDING = Array.from({ length: 11 }, (_, index) => [`padding/${index}.json`, '{}'])
+
+/** Runs `body` with a threshold for outlines that the padding reaches. */
+function asLargeRepository<Result>(body: () => Result): Result {
+  const { files } = OUTLINE_THRESHOLD
+  Object.assign(OUTLINE_THRESHOLD, { files: PADDING.length })
+  try {
+    return body()
+  } finally {
+    Object.assign(OUTLINE_THRESHOLD, { files })
+  }
+}
 
 function repositoryIn(folder: string, files: Files) {
   const present = Object.entries({ '.git/HEAD': '', ...files }).filter(([, text]) => text !== undefined)
@@ -52,29 +63,43 @@ export async function checkWithCache(before: Files, after: Files, cache?: Result
     onCompute: (name, subject) => computed.push(`${name} ${subject}`),
   })
   const files = { ...memoryFiles({ ...repositoryIn('old', before), ...repositoryIn('new', after) }, '/work'), queries }
-  const args = parseFlags(command, ['new', '--base=old', '--json', ...flags])
+  // Without the slash, git would be asked whether `old` is a ref.
+  const args = parseFlags(command, ['new', '--base=old/', '--json', ...flags])
   const opened = await optionsOf(args, { files, findConfig: () => after['kubefold.yaml'] && 'new/kubefold.yaml' })
   const options = { ...opened, ...(cache && startRecording(opened, cache)) }
-  return { json: reportJson(checkSources(options.files, options), 0), computed }
+  const report = asLargeRepository(() => checkSources(options.files, options))
+  return { json: reportJson(report, 0), computed }
 }
 
-/** The summaries come from the base, from the new revision, and then from both. Each report must equal that of `--render-all`. */
-export async function expectSameWithSummaries(before: Files, after: Files, flags = ['--static']): Promise<void> {
+const entriesByCheck = new Map<string, Map<string, unknown>>()
+
+/** A new cache with the entries that a check of the unchanged files leaves. */
+export async function warmCache(files: Files, ...flags: string[]): Promise<ResultCache> {
+  const key = JSON.stringify([files, flags])
+  if (!entriesByCheck.has(key)) {
+    const entries = new Map<string, unknown>()
+    await checkWithCache(files, files, memoryCache(entries), ...flags)
+    entriesByCheck.set(key, entries)
+  }
+  return memoryCache(new Map(entriesByCheck.get(key)))
+}
+
+/** The summaries come from the base, from the new revision, and then from both. Each report must equal that of `--render-all`, which it returns. */
+export async function expectSameWithSummaries(before: Files, after: Files, flags = ['--static']) {
   const reportWith = async (cache?: ResultCache, ...more: string[]) =>
     (await checkWithCache(before, after, cache, ...flags, ...more)).json
   const reference = await reportWith(undefined, '--render-all')
-  const ofBase = memoryCache()
-  const ofChange = memoryCache()
-  await checkWithCache(before, before, ofBase, ...flags)
-  await checkWithCache(after, after, ofChange, ...flags)
+  const ofBase = await warmCache(before, ...flags)
+  const ofChange = await warmCache(after, ...flags)
   expect(await reportWith(ofBase), 'with summaries of the base').toEqual(reference)
   expect(await reportWith(ofChange), 'with summaries of the change').toEqual(reference)
   expect(await reportWith(ofBase), 'with both').toEqual(reference)
+  return reference
 }
 
 export function expectSameWithOutlines(before: Files, after: Files, options = {}) {
   const files = { ...repositoryIn('old', before), ...repositoryIn('new', after) }
-  const run = () => check({ files, paths: ['new'] }, { base: 'old', static: true, ...options })
+  const run = () => asLargeRepository(() => check({ files, paths: ['new'] }, { base: 'old', static: true, ...options }))
   const reference = withoutOptimizations(run)
   const report = run()
   const skipped = reference.skipped.map(({ file }) => file)
@@ -88,7 +113,8 @@ export function outlinedIn(before: Files, after: Files): readonly string[] {
   const options = { config: withKubernetesVersion(DEFAULT_CONFIG, undefined), paths: ['.'], values: [] }
   const base = { ...options, files: memoryFiles(repositoryIn('.', before)) }
   const applicationOptionsOf = ({ environment }) => ({ environment })
-  const { revision } = loadChange(memoryFiles(repositoryIn('.', after)), options, { base, applicationOptionsOf })
+  const files = memoryFiles(repositoryIn('.', after))
+  const { revision } = asLargeRepository(() => loadChange(files, options, { base, applicationOptionsOf }))
   const outlined = revision.applications.filter(({ outline }) => outline)
   return [...new Set(outlined.map(({ environment, path }) => environment ?? path))].sort()
 }

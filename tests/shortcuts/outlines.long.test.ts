@@ -57,7 +57,7 @@ function expectSame(before: Files, edits: Files, options: { static?: boolean } =
 }
 
 describe('with Flux', () => {
-  const FILES = gitopsRepository({ applications: 4, environments: 2 })
+  const FILES = gitopsRepository({ applications: 4, environments: 2, unusedHelpers: 2 })
   const FIRST = 'clusters/env-0'
   const SECOND = 'clusters/env-1'
   const replaced = (file, from, to) => ({ [file]: FILES[file].replace(from, to) })
@@ -392,7 +392,7 @@ describe('without environments', () => {
 test('random changes give the same report with outlines, with summaries and with neither', {
   timeout: 60_000 + RUNS * 30_000,
 }, async () => {
-  let outlinedChanges = 0
+  let hasOutlined = false
   const property = fc.asyncProperty(histories, async ({ layout, initial, steps }) => {
     const withEdit = (files, edit) => ({ ...files, ...editedFiles(layout, edit, files[edit[0]]) })
     const edited = (files, edits) => edits.reduce(withEdit, files)
@@ -404,10 +404,10 @@ test('random changes give the same report with outlines, with summaries and with
       const after = withoutConfig(edited(before, step))
       expectSameWithOutlines(before, after)
       await expectSameWithSummaries(before, after)
-      if (outlinedIn(before, after).length > 0) outlinedChanges++
+      hasOutlined ||= outlinedIn(before, after).length > 0
       before = after
     }
   })
   await fc.assert(property, { seed: SEED, numRuns: RUNS * 3 })
-  expect(outlinedChanges).toBeGreaterThan(0)
+  expect(hasOutlined).toBe(true)
 })

@@ -8,17 +8,30 @@ import { startRecording } from '../../engine/check/queries/recording.ts'
 import { beginRun, newQueryStore } from '../../engine/check/queries/store.ts'
 import { reportJson } from '../../engine/check/report/results/json.ts'
 import { checkSources } from '../../engine/check/run.ts'
-import { withoutOptimizations } from '../../engine/std/cache.ts'
+import { lazyTable, withoutOptimizations } from '../../engine/std/cache.ts'
 import { gitopsRepository, IMAGE_EDIT } from '../bench/gitops-repository.ts'
 import { memoryCache } from '../helpers/memory-cache.ts'
 import { checkWithCache } from './outlined-change.ts'
 
-const FILES = gitopsRepository({ applications: 8, environments: 2 })
+const FILES = gitopsRepository({ applications: 8, environments: 2, unusedHelpers: 2 })
 const RELEASE = 'releases/env-0/service-1.yaml'
 const replaced = (file, from, to) => ({ [file]: FILES[file].replace(from, to) })
 const NEW_IMAGE = replaced(IMAGE_EDIT.file, IMAGE_EDIT.from, 'newTag: next')
 const secret = (value) =>
   `{apiVersion: v1, kind: Secret, metadata: {name: other, namespace: vault}, stringData: {key: ${value}}}`
+
+const open = (files) =>
+  optionsOf(parseFlags(check, ['.', '--static']), {
+    files,
+    findConfig: () => files.stat('kubefold.yaml') && 'kubefold.yaml',
+  })
+
+/** The report without optimizations, for the files in a JSON text. Most tests begin with the same files. */
+const referenceOf = lazyTable(async (json: string) => {
+  const options = await open(memoryFiles(JSON.parse(json), '/repository'))
+  const report = withoutOptimizations(() => checkSources(options.files, options))
+  return reportJson(report, 0)
+})
 
 /** Returns a function that checks its files as `--watch` does after a save, and gives the queries that were computed. */
 function watching() {
@@ -28,24 +41,13 @@ function watching() {
     onCompute: (name, subject) => computed.push(`${name} ${subject}`),
   })
   const cache = memoryCache()
-  const open = (files) =>
-    optionsOf(parseFlags(check, ['.', '--static']), {
-      files,
-      findConfig: () => files.stat('kubefold.yaml') && 'kubefold.yaml',
-    })
   const save = async (contents) => {
     beginRun(queries)
     const files = memoryFiles(contents, '/repository')
     const opened = await open({ ...files, queries })
     const options = { ...opened, ...startRecording(opened, cache) }
     const report = checkSources(options.files, options)
-    const plain = await open(files)
-    expect(reportJson(report, 0)).toEqual(
-      reportJson(
-        withoutOptimizations(() => checkSources(plain.files, plain)),
-        0,
-      ),
-    )
+    expect(reportJson(report, 0)).toEqual(await referenceOf(JSON.stringify(contents)))
     return computed.splice(0)
   }
   return { save, queries }

@@ -4,10 +4,10 @@ import { expect, test } from 'vitest'
 import { digestOf } from '../../cli/cache/fingerprint.ts'
 import { gitopsRepository, IMAGE_EDIT } from '../bench/gitops-repository.ts'
 import { memoryCache } from '../helpers/memory-cache.ts'
-import { checkWithCache, expectSameWithSummaries, type Files } from './outlined-change.ts'
+import { checkWithCache, expectSameWithSummaries, type Files, warmCache } from './outlined-change.ts'
 import { argoApplication, fluxKustomization } from './repositories.ts'
 
-const FILES = gitopsRepository({ applications: 4, environments: 2 })
+const FILES = gitopsRepository({ applications: 4, environments: 2, unusedHelpers: 2 })
 const NEW_IMAGE = { [IMAGE_EDIT.file]: FILES[IMAGE_EDIT.file].replace(IMAGE_EDIT.from, 'newTag: next') }
 const PASSWORD = 'correct-horse-4711'
 
@@ -43,8 +43,7 @@ const READING_CHART = chart('other', configMap('', `a: '{{ .Values.color }}'`))
 
 /** The entry points that a warm cache leaves to be rendered, in either revision. */
 async function renderedEntryPoints(before: Files, edits: Files): Promise<readonly string[]> {
-  const cache = memoryCache()
-  await checkWithCache(before, before, cache, '--static')
+  const cache = await warmCache(before, '--static')
   const { computed } = await checkWithCache(before, { ...before, ...edits }, cache, '--static')
   return [...new Set(computed.flatMap((query) => /^entry point new\/clusters\/(.*)/.exec(query)?.[1] ?? []))]
 }
@@ -84,9 +83,8 @@ test.each([
 ])('another environment has %s', async (_, others, edits, rendered, acceptedRules) => {
   const before = { ...FILES, ...others }
   const after = { ...before, ...edits }
-  await expectSameWithSummaries(before, after)
+  const json = await expectSameWithSummaries(before, after)
   expect(await renderedEntryPoints(before, edits)).toEqual(rendered)
-  const { json } = await checkWithCache(before, after, undefined, '--static', '--render-all')
   if (acceptedRules) expect(json.accepted.map(({ rule }) => rule)).toEqual(acceptedRules)
 })
 
@@ -113,9 +111,8 @@ spec:
     'other/Chart.yaml': undefined,
     'other/templates/a.yaml': undefined,
   }
-  await expectSameWithSummaries(before, after)
+  const json = await expectSameWithSummaries(before, after)
   await expectSameWithSummaries(after, before)
-  const { json } = await checkWithCache(before, after, undefined, '--static', '--render-all')
   expect(json.findings).toContainEqual(expect.objectContaining({ rule: 'unread-value', file: 'new/shared.yaml' }))
 })
 
@@ -128,8 +125,7 @@ test('a skipped environment confirms that a source is this repository', async ()
     ...kustomization('apps/web', configMap()),
   }
   const after = { ...before, 'clusters/new/web.yaml': fluxKustomization('web', 'apps/wbe') }
-  await expectSameWithSummaries(before, after)
-  const { json } = await checkWithCache(before, after, undefined, '--static', '--render-all')
+  const json = await expectSameWithSummaries(before, after)
   expect(json.findings).toMatchObject([{ rule: 'path-not-found', severity: 'error' }])
 })
 
@@ -158,8 +154,7 @@ test('whether a chart needs values depends on the files that .helmignore hides',
   })
   const earlier = withValues('image: {name: web}')
   const files = withValues('replicas: 2')
-  const cache = memoryCache()
-  await checkWithCache(earlier, earlier, cache, '--static')
+  const cache = await warmCache(earlier, '--static')
   const { json } = await checkWithCache(files, files, cache, '--static')
   expect(json).toEqual((await checkWithCache(files, files, undefined, '--static', '--render-all')).json)
 })
@@ -217,7 +212,6 @@ test.each([
     'reader/own.yaml': `color: ${color}`,
   }
   const after = { ...before, 'blind/own.yaml': 'color: red\nsize: 2' }
-  await expectSameWithSummaries(before, after)
-  const { json } = await checkWithCache(before, after, undefined, '--static', '--render-all')
+  const json = await expectSameWithSummaries(before, after)
   expect(json.accepted.map(({ rule }) => rule)).toEqual(rules)
 })

@@ -7,7 +7,7 @@ import { check, watchedCommand } from '../../check.ts'
 import { parseFlags } from '../../command.ts'
 import type { WatchedCommand } from './session.ts'
 
-const FILES = gitopsRepository({ applications: 8, environments: 2 })
+const FILES = gitopsRepository({ applications: 8, environments: 2, unusedHelpers: 2 })
 const OVERLAY = FILES[IMAGE_EDIT.file]!
 const NEW_IMAGE = { [IMAGE_EDIT.file]: OVERLAY.replace(IMAGE_EDIT.from, 'newTag: latest') }
 const INVALID = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: extra}\ndata: {not a key: x}\n'

@@ -43,8 +43,9 @@ export const scanOf = (context: DiscoveryContext, paths: readonly string[]): Sca
 /**
  * With `--base`, sources can first be loaded as outlines, without rendering, to find those that the change affects. That costs a second
  * load, which pays only from about this many files on.
+ * @internal Tests lower it.
  */
-export const MIN_FILES_TO_OUTLINE = 100
+export const OUTLINE_THRESHOLD: { readonly files: number } = { files: 100 }
 /** The scan does not list the files of a chart, so each chart counts as this many. */
 const FILES_PER_CHART = 10
 
@@ -54,5 +55,5 @@ export function isWorthOutlining(
   { files, kustomizations, charts }: FoundSources,
 ): boolean {
   const chartCount = charts.length + (config.sources?.length ?? 0)
-  return files.length + kustomizations.length + FILES_PER_CHART * chartCount >= MIN_FILES_TO_OUTLINE
+  return files.length + kustomizations.length + FILES_PER_CHART * chartCount >= OUTLINE_THRESHOLD.files
 }
