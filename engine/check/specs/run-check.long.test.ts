@@ -461,12 +461,13 @@ test('three healthy replicas survive every kind of fault', () => {
   expect(check(`faults: {}, ${expectations}`)).toMatchObject({ text: '', verdicts: ['held', 'held', 'held'] })
 })
 
-// The reference path traces a DNS lookup after every fact: about 45 s of CPU, and over three times as long beside other suites.
-test('the search and its counterexample are the same without optimisations', { timeout: 400_000 }, () => {
+test('the search and its counterexample are the same without optimisations', () => {
+  // The reference path traces a DNS lookup after every fact, and would repeat that of a short name for each search domain.
+  const reaches = "reaches('app=client', 'web.default.svc.cluster.local.')"
   const spec = `cluster: two-nodes, runs: 3, faults: {kinds: [PodDeletion, NodeCrash]},
     steps: [{run: kubectl scale deploy web --replicas=2}],
     expect: [{always: "pods.ready().size() >= 1"}, {eventually: "rolledOut()"},
-      {when: "!reaches('app=client', 'web')", then: "reaches('app=client', 'web')", within: 20s}]`
+      {when: "!${reaches}", then: "${reaches}", within: 20s}]`
   const search = () => {
     const { verdicts, runs, text, shared } = check(spec, deployment('web', 1) + service() + CLIENT)
     return { verdicts, runs, text, shared }

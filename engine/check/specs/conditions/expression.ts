@@ -176,7 +176,10 @@ function cachedEvaluator(
     const inputs = readInputs(snapshot)
     const isCurrent = (entry: CachedValue) =>
       isSameList(entry.inputs, inputs) &&
-      entry.traffic.every(([connectionTester, result]) => connectionTester(snapshot.world) === result)
+      // With optimizations off, a tester does all its work and returns a new object, so asking it is in vain.
+      entry.traffic.every(
+        ([connectionTester, result]) => optimizationsEnabled() && connectionTester(snapshot.world) === result,
+      )
     if (!cached || !isCurrent(cached))
       cached = { inputs, ...evaluateNow(root, celEnvironment, snapshot, findAssumedField(snapshot)) }
     return cached.evaluation
