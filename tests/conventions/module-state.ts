@@ -1,5 +1,5 @@
 /** Finds mutable state at the top level of a module, by its syntax. */
-import { type ESTree, parseSync, Visitor } from 'vite'
+import { type ESTree, Visitor } from 'vite'
 
 const COLLECTIONS = ['Map', 'Set', 'WeakMap', 'WeakSet']
 /** An inferred type, or the type of a mutable collection. */
@@ -64,8 +64,7 @@ function mutatedNames(program: ESTree.Program): ReadonlySet<string | undefined> 
 }
 
 /** The names of the top-level variables that are reassignable, start as an empty writable collection, or are mutated. */
-export function mutableHolders(path: string, text: string): readonly string[] {
-  const { program } = parseSync(path, text)
+export function mutableHolders(program: ESTree.Program, text: string): readonly string[] {
   const mutated = mutatedNames(program)
   return topLevelVariables(program).flatMap(({ id, init, kind }) => {
     const [name = '', type = ''] = text.slice(id.start, id.end).split(': ')

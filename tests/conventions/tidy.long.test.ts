@@ -1,8 +1,10 @@
 /** Conventions of the code base: determinism of the engine, function length, file headers and file names. */
+
 import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, normalize, relative, sep } from 'node:path'
 import { type ESTree, parseSync, Visitor } from 'vite'
 import { expect, test } from 'vitest'
+import { lazyTable } from '../../engine/std/cache.ts'
 import { mutableHolders } from './module-state.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
@@ -64,9 +66,11 @@ const withoutComments = (source: string): string =>
 
 test('the engine has no clock, randomness, promise, class or locale', () => {
   const found: string[] = []
-  for (const [path, source] of sources)
+  for (const [path, source] of sources) {
+    const code = withoutComments(source)
     for (const [pattern, instead, exemptFile] of BANNED)
-      if (path !== exemptFile && pattern.test(withoutComments(source))) found.push(`${path}: ${instead}`)
+      if (path !== exemptFile && pattern.test(code)) found.push(`${path}: ${instead}`)
+  }
   expect(sources.size).toBeGreaterThan(10)
   expect(found).toEqual([])
 })
@@ -105,12 +109,44 @@ test('user input never becomes a JavaScript regular expression, which can take e
   expect(unlisted, 'use engine/lang/regexp, or a glob of engine/shell/pattern.ts').toEqual([])
 })
 
+interface Measured {
+  readonly place: () => string
+  readonly lines: number
+}
+
+const linesOf = (text: string): number => text.split('\n').length
+
+function functionsOf(path: string, program: ESTree.Program, text: string): Measured[] {
+  const measured: Measured[] = []
+  const measure = ({ start, end, body }: ESTree.Function | ESTree.ArrowFunctionExpression) => {
+    const place = () => `${path}:${linesOf(text.slice(0, start))}`
+    if (body) measured.push({ place, lines: linesOf(text.slice(start, end)) })
+  }
+  new Visitor({
+    FunctionDeclaration: measure,
+    FunctionExpression: measure,
+    ArrowFunctionExpression: measure,
+  }).visit(program)
+  return measured
+}
+
+/** What the tests need from the syntax tree of a file, which is slow to build and too large to keep. */
+const syntaxOf = lazyTable((path: string) => {
+  const text = readFileSync(join(ROOT, path), 'utf8')
+  const { program, errors } = parseSync(path, text)
+  expect(errors).toEqual([])
+  return {
+    functions: functionsOf(path, program, text),
+    holders: sources.has(path) ? mutableHolders(program, text) : [],
+  }
+})
+
 const STATEFUL_FILES = ['engine/std/cache.ts', 'engine/std/part.ts']
 
 test('only the cache module and the registry of parts have module-level mutable state', () => {
-  const found = [...sources]
-    .filter(([path]) => !STATEFUL_FILES.includes(path))
-    .flatMap(([path, source]) => mutableHolders(path, source).map((name) => `${path}: ${name}`))
+  const found = engine
+    .filter((path) => !STATEFUL_FILES.includes(path))
+    .flatMap((path) => syntaxOf(path).holders.map((name) => `${path}: ${name}`))
   expect(found, 'use a cache from engine/std/cache.ts, or pass the value as an argument').toEqual([])
 })
 
@@ -124,38 +160,14 @@ test.each([
   ['const NONE: ReadonlySet<string> = new Set(); const TABLE = new Map([[1, 2]])', []],
   ['const cache = weakCache(); function put(key: object) { let value = 1; cache.set(key, value) }', []],
 ])('the mutable holders in `%s` are %j', (source, names) => {
-  expect(mutableHolders('example.ts', source)).toEqual(names)
+  expect(mutableHolders(parseSync('example.ts', source).program, source)).toEqual(names)
 })
-
-interface Measured {
-  readonly place: () => string
-  readonly lines: number
-}
-
-const linesOf = (text: string): number => text.split('\n').length
-
-function functionsOf(path: string): Measured[] {
-  const text = readFileSync(join(ROOT, path), 'utf8')
-  const measured: Measured[] = []
-  const measure = ({ start, end, body }: ESTree.Function | ESTree.ArrowFunctionExpression) => {
-    const place = () => `${path}:${linesOf(text.slice(0, start))}`
-    if (body) measured.push({ place, lines: linesOf(text.slice(start, end)) })
-  }
-  const { program, errors } = parseSync(path, text)
-  expect(errors).toEqual([])
-  new Visitor({
-    FunctionDeclaration: measure,
-    FunctionExpression: measure,
-    ArrowFunctionExpression: measure,
-  }).visit(program)
-  return measured
-}
 
 const MAX_LINES = 70
 
 test('functions are short: the median under six lines, none over seventy', () => {
   const all = ['engine', 'cli', 'scripts', 'lessons', 'tests', 'exercises'].flatMap((folder) => files(folder, isSource))
-  const functions = all.flatMap(functionsOf)
+  const functions = all.flatMap((path) => syntaxOf(path).functions)
   const lengths = functions.map(({ lines }) => lines).sort((a, b) => a - b)
   console.log(
     `tidy: read ${all.length} files with ${functions.length} functions, median ${lengths[lengths.length >> 1]} lines`,
