@@ -1,6 +1,8 @@
 /** Properties of the traffic model's solver, on random call graphs. */
+
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { boundedCache } from '../../engine/std/cache.ts'
 import { type Millis, seconds } from '../../engine/std/time.ts'
 import { TRAFFIC_DEFAULTS, type TrafficSource } from '../../engine/traffic/settings.ts'
 import { type TrafficState, withRate } from '../../engine/traffic/state.ts'
@@ -48,6 +50,16 @@ function play({ services, source, phases }: History, betweenPhases = (state: Tra
   return { state, now, sent }
 }
 
+const plays = boundedCache<string, ReturnType<typeof play>>(500)
+
+/** The properties have one seed, so they get the same histories. */
+function played(history: History) {
+  const key = fc.stringify(history)
+  const result = plays.get(key) ?? play(history)
+  plays.set(key, result)
+  return result
+}
+
 const errorRate = (state: TrafficState, from: Millis, until: Millis) => summarize(state, 'users', from, until).errorRate
 
 const numbersIn = (value: unknown): number[] => {
@@ -56,14 +68,14 @@ const numbersIn = (value: unknown): number[] => {
 }
 
 fuzz('every request is served, failed or in flight', histories, (history) => {
-  const { state, now, sent } = play(history)
+  const { state, now, sent } = played(history)
   const { served, failed, inFlight } = totalsOf(state, 'users', now)
   expect(Math.min(served, failed, inFlight)).toBeGreaterThanOrEqual(0)
   expect(Math.abs(served + failed + inFlight - sent)).toBeLessThanOrEqual(1e-9 * sent)
 })
 
 fuzz('no number is negative, infinite or NaN, and every failure has a cause', histories, (history) => {
-  const { state, now } = play(history)
+  const { state, now } = played(history)
   const summary = summarize(state, 'users', 0, now)
   const numbers = numbersIn([state, summary, latencyQuantile(state, 'users', 0.99, 0, now)])
   expect(numbers.filter((number) => !Number.isFinite(number) || number < 0)).toEqual([])
@@ -72,7 +84,7 @@ fuzz('no number is negative, infinite or NaN, and every failure has a cause', hi
 
 fuzz('saving and loading changes nothing', histories, (history) => {
   const reloaded = play(history, (state) => JSON.parse(JSON.stringify(state)))
-  expect(JSON.stringify(reloaded)).toBe(JSON.stringify(play(history)))
+  expect(JSON.stringify(reloaded)).toBe(JSON.stringify(played(history)))
 })
 
 /** A few connections are placed by chance, which depends on the time and on the number of Pods. */
