@@ -2,12 +2,12 @@
 
 import { hashWorld } from '../../../engine/cluster/hash.ts'
 import { openShared, sharedFrom } from '../../../engine/cluster/history.ts'
-import { presetWorld } from '../../../engine/cluster/presets/presets.ts'
 import { isValidFact } from '../../../engine/library/facts.ts'
 import { type PlayedClaim, playClaim } from './claims.ts'
 import { type Figure, optionName, textIn } from './file/figure.ts'
 import type { FigureWithClaims } from './file/read.ts'
 import type { Frame } from './protocol.ts'
+import { sharedPresetWorld } from './run/cluster.ts'
 import type { FigureRun } from './run/state.ts'
 
 /** A reader does not act at the first instant, and a claim must not depend on that. */
@@ -42,7 +42,7 @@ function misquotations({ figure, claims }: FigureWithClaims, lesson: string): re
 }
 
 function opensInTerminal({ history }: FigureRun): boolean {
-  const opened = openShared(sharedFrom(history), presetWorld(history.preset, history.seed)!, isValidFact)
+  const opened = openShared(sharedFrom(history), sharedPresetWorld(history.preset, history.seed), isValidFact)
   return opened !== 'edited' && hashWorld(opened.world) === hashWorld(history.world)
 }
 

@@ -6,8 +6,8 @@ import { addOnLocation, PATCH_METRICS_SERVER } from '../../../../engine/cluster/
 import { nodes } from '../../../../engine/cluster/presets/cluster.ts'
 import { presetWorld } from '../../../../engine/cluster/presets/presets.ts'
 import { settle } from '../../../../engine/cluster/run.ts'
-import { allPods } from '../../../../engine/cluster/world.ts'
-import { memoize } from '../../../../engine/std/cache.ts'
+import { allPods, type World } from '../../../../engine/cluster/world.ts'
+import { boundedCache, memoize } from '../../../../engine/std/cache.ts'
 import { type Millis, minutes, seconds } from '../../../../engine/std/time.ts'
 import type { Figure } from '../file/figure.ts'
 import { chosenObjects, manifestText } from '../file/manifest.ts'
@@ -43,12 +43,24 @@ const settled = (history: History): History => ({
   world: settle(history.world, history.world.now + minutes(5)),
 })
 
+const MAX_PRESET_WORLDS = 32
+
+const presetWorlds = boundedCache<string, World>(MAX_PRESET_WORLDS)
+
+/** A preset with a control plane is slow to boot, and many figures start from the same one. */
+export function sharedPresetWorld(preset: string, seed: number): World {
+  const key = `${preset} ${seed}`
+  const world = presetWorlds.get(key) ?? presetWorld(preset, seed)!
+  presetWorlds.set(key, world)
+  return world
+}
+
 /** Each restart of a figure begins here. */
 const emptyCluster = memoize((cluster: Cluster): History => {
   const { preset = 'no-nodes', seed, images, addOns, setup } = cluster
   const facts = cluster.preset ? [] : [...machineFacts(cluster)]
   if (images.length > 0) facts.push({ type: 'images/configured', settings: { unknownImages: 'fail', rules: images } })
-  const booted = settled(facts.reduce(applyAction, beginHistory(preset, seed, presetWorld(preset, seed)!)))
+  const booted = settled(facts.reduce(applyAction, beginHistory(preset, seed, sharedPresetWorld(preset, seed))))
   return settled(completeSteps(booted, [...addOns.flatMap(installCommands), ...setup]))
 })
 
