@@ -44,7 +44,8 @@ const MUTANTS = [
 
 test.each(MUTANTS)('in the stage $stage, $id passes: $passes', ({ stage, passes, files }) => {
   const trials = PROJECT_STAGES.find(({ id }) => id === stage).trials.filter((trial) => trial !== 'check')
-  const failed = [...runTrials(files, trials)].filter(({ failure }) => failure).map(({ trial }) => trial)
-  expect(failed).not.toContain('opens')
-  expect(failed.length === 0).toBe(passes)
+  // `opens` comes first, and the trials after a failure need not run.
+  const failed = runTrials(files, trials).find(({ failure }) => failure)
+  expect(failed?.trial).not.toBe('opens')
+  expect(failed === undefined).toBe(passes)
 })
