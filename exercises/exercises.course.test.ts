@@ -1,8 +1,8 @@
-/** Proves a sample of the exercises with one seed. `npm run test:course` proves all of them. */
+/** The files in tests/course prove every exercise, and the message of every mistake. */
 import { globSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import { exercisesOf, proveExercise } from '../tests/course/exercise-proofs.ts'
+import { exercisesOf } from '../tests/course/exercise-proofs.ts'
 import { lessonsOf } from '../tests/course/lesson-proofs.ts'
 
 const chaptersOf = (folders: string[]) => [...new Set(folders.map(dirname))]
@@ -21,5 +21,3 @@ test("every mistake of the course names its message, which a teacher's may leave
   expect(files.length).toBeGreaterThan(100)
   expect(files.filter((file) => !/^# message: \S/m.test(readFileSync(file, 'utf8')))).toEqual([])
 })
-
-for (const chapter of ['01-pods', '06-networking', '08-security', '13-cka']) proveExercise(exercisesOf(chapter)[0], 1)

@@ -25,13 +25,13 @@ export const exercisesOf = (chapter: string): string[] =>
   globSync(`${chapter}/*/exercise.yaml`, { cwd: ROOT }).map(dirname).sort()
 
 /** An invalid folder fails one test, so that the other exercises still run. */
-export function proveExercise(path: string, seeds?: number): void {
+export function proveExercise(path: string): void {
   try {
     const folder = readExerciseFolder(join(ROOT, path))
     if (folder.exercise.exam)
       test(`${folder.exercise.id}: each task earns its points independently`, () =>
         expect(folder.exercise.tasks.flatMap(({ needs }) => needs)).toEqual([]))
-    for (const { title, run } of proofsOf(folder, seeds ?? seedsFor(folder.exercise)))
+    for (const { title, run } of proofsOf(folder, seedsFor(folder.exercise)))
       test(`${folder.exercise.id}: ${title}`, () => {
         const { problems, exitProblems = [], solved } = run()
         expect([...problems, ...exitProblems]).toEqual([])
