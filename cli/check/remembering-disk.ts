@@ -1,7 +1,7 @@
 /**
  * The disk for one run. It asks for the type and the entries of a path once, and reads a small file once for both revisions. Resolving a path costs a
  * system call for each of its segments, so real paths are derived from listings.
- * `remembering-disk.test.ts` compares it with the plain disk.
+ * `remembering-disk.long.test.ts` compares it with the plain disk.
  */
 import { lstatSync, readdirSync } from 'node:fs'
 import { onceForEachPath } from '../../engine/check/load/files/read-gate.ts'

@@ -130,7 +130,7 @@ const parsedFiles = sizedCache<string, { readonly resources: readonly Resource[]
 
 /**
  * Like `parseResources`, for a text that many builds load. They get the same objects. Each build still reads the file.
- * `shared-files.test.ts` compares both modes.
+ * `shared-files.long.test.ts` compares both modes.
  */
 export function parseSharedResources(text: string, file: string): readonly Resource[] | KubectlError {
   const cached = parsedFiles.get(text)
