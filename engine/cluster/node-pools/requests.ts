@@ -1,6 +1,6 @@
 /** The reads and API requests that the node autoscaler and node upgrades share. */
 
-import { type Draft, type KubeObject } from '../../api/object.ts'
+import type { Draft, KubeObject } from '../../api/object.ts'
 import { isFailure } from '../../api/status.ts'
 import type { Node, Pod } from '../../api/types.generated.ts'
 import { NOT_READY_TAINT } from '../../api/well-known-names.ts'

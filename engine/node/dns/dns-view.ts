@@ -3,7 +3,7 @@
 import { SERVICE_NAME_LABEL } from '../../api/well-known-names.ts'
 import { weakCache } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
-import { type EndpointSlice, type Service } from '../proxy/objects.ts'
+import type { EndpointSlice, Service } from '../proxy/objects.ts'
 import { isProxied } from '../proxy/service-port.ts'
 
 export interface DnsView {

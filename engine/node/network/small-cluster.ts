@@ -3,7 +3,7 @@ import { SERVICE_NAME_LABEL } from '../../api/well-known-names.ts'
 import { drawForSeed } from '../../std/draw.ts'
 import { emptySorted } from '../../std/sorted.ts'
 import { iptablesRules } from '../proxy/iptables.ts'
-import { type EndpointSlice, type Service } from '../proxy/objects.ts'
+import type { EndpointSlice, Service } from '../proxy/objects.ts'
 import {
   type FlannelLeases,
   type FlannelNode,

@@ -8,7 +8,7 @@
 import { SERVICE_NAME_LABEL } from '../../api/well-known-names.ts'
 import type { HttpResponse } from '../../std/http.ts'
 import { endpointsOf, usableEndpoints } from './endpoints.ts'
-import { type ProxyNode, type ProxyView } from './objects.ts'
+import type { ProxyNode, ProxyView } from './objects.ts'
 import { servicePorts } from './service-port.ts'
 
 export function localEndpointCount({ services, endpointSlices }: ProxyView, key: string, node: ProxyNode): number {

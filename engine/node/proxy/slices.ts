@@ -2,7 +2,7 @@
 import { SERVICE_NAME_LABEL } from '../../api/well-known-names.ts'
 import { weakCache } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
-import { type EndpointSlice, type Service } from './objects.ts'
+import type { EndpointSlice, Service } from './objects.ts'
 
 const NONE: readonly EndpointSlice[] = []
 

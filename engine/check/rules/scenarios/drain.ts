@@ -9,7 +9,7 @@ import { needsEviction } from '../../../cluster/evict-pods.ts'
 import { allPods } from '../../../cluster/world.ts'
 import type { Domain } from '../../../diagnosis/outages/outage.ts'
 import { counted } from '../../../std/plural.ts'
-import { type Millis } from '../../../std/time.ts'
+import type { Millis } from '../../../std/time.ts'
 import { EVICTION_RETRY, evictWithRetries } from '../../deploy/monitor/evictions.ts'
 import { setUnschedulable } from '../../deploy/monitor/requests.ts'
 import {

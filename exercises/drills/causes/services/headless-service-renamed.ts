@@ -1,7 +1,7 @@
 /** The headless Service is renamed, so the Pods of the StatefulSet lose their DNS names. */
 import { POD_NAME_LABEL } from '../../../../engine/api/well-known-names.ts'
 import type { DatabaseApplication } from '../../applications/database/application.ts'
-import { type DatabaseManifests } from '../../applications/database/manifests.ts'
+import type { DatabaseManifests } from '../../applications/database/manifests.ts'
 import { queryPrimaryFromReplica } from '../../applications/database/replication.ts'
 import type { Cause } from '../../cause.ts'
 import { kubectl, patch } from '../../commands.ts'

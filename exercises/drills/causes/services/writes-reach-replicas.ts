@@ -1,7 +1,7 @@
 /** The Service for writes selects the read-only replicas as well as the primary. */
 import { POD_INDEX_LABEL, POD_NAME_LABEL } from '../../../../engine/api/well-known-names.ts'
 import type { DatabaseApplication } from '../../applications/database/application.ts'
-import { type DatabaseManifests } from '../../applications/database/manifests.ts'
+import type { DatabaseManifests } from '../../applications/database/manifests.ts'
 import type { Cause } from '../../cause.ts'
 import { fromMonitor, kubectl, patch, patchPodSpec } from '../../commands.ts'
 
