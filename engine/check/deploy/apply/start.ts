@@ -11,7 +11,7 @@ import { HOME, isAtPrompt } from '../../../cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../../cluster/world.ts'
 import type { MachineSpecification } from '../../../node/machine-state.ts'
 import { absolutePath } from '../../../shell/command.ts'
-import { lazyTable, memoize, memoizeByString, memoizeWithDependency, optimizationsEnabled } from '../../../std/cache.ts'
+import { memoize, memoizeByString, memoizeWithDependency, optimizationsEnabled } from '../../../std/cache.ts'
 import { shellQuote } from '../../../std/shell-word.ts'
 import { minutes, seconds } from '../../../std/time.ts'
 import { storedWorld } from './stored-world.ts'
@@ -30,14 +30,9 @@ export function withMachines(start: History, machines: readonly MachineSpecifica
   return { ...added, world: settle(added.world, added.world.now + minutes(5)) }
 }
 
-/** With optimizations off, every application would start this world anew. It is built in that mode, and only used there. */
-const referenceWorldWithoutNodes = lazyTable((seed: number): World => presetWorld(NO_NODES, seed)!)
-
 /** The build stores the most common initial world, to save the time of starting it. */
 function firstWorld(preset: string, seed: number): World {
-  if (!optimizationsEnabled())
-    return preset === NO_NODES ? referenceWorldWithoutNodes(seed) : presetWorld(preset, seed)!
-  const stored = storedWorld(preset, seed)
+  const stored = optimizationsEnabled() ? storedWorld(preset, seed) : undefined
   return stored === undefined ? presetWorld(preset, seed)! : loadOwnWorld(stored)
 }
 
