@@ -1,4 +1,4 @@
-/** The files in tests/course prove every exercise, and the message of every mistake. */
+/** Each chapter has a file in tests/course that proves its exercises, and each mistake names its message. */
 import { globSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'

@@ -19,7 +19,7 @@ const hexOf = (text: string): string => checksumOf(text).toString(16).padStart(8
 /** Two differently prefixed checksums give 64 bits, which makes collisions unlikely. */
 const digestOf = (text: string): string => hexOf(text) + hexOf(`~${text}`)
 
-/** Enough for the nodes of a small cluster. */
+/** Enough for the objects and arrays of a small world. */
 const CACHED_DIGESTS = 20_000
 
 /** Memoized, so shared nodes are hashed once. */

@@ -10,7 +10,7 @@ import { act, run, runUntil, settle } from '../cluster/run.ts'
 import { answerPath } from '../cluster/terminal/teaching-commands.ts'
 import { isAtPrompt, newTerminal } from '../cluster/terminal/terminal.ts'
 import { terminalOf, type World, withTerminal } from '../cluster/world.ts'
-import { sizedCache } from '../std/cache.ts'
+import { getOrCompute, sizedCache } from '../std/cache.ts'
 import { lazyPart } from '../std/part.ts'
 import { emptySorted, getSorted } from '../std/sorted.ts'
 import { hours, type Millis, minutes } from '../std/time.ts'
@@ -55,10 +55,10 @@ function bootCluster({ cloud, controlPlanes, version, nodes: workers, seed }: Cl
   return settle(make({ seed, machines: nodes(workers) }), minutes(5))
 }
 
-const RECENT_CLUSTERS = 32
+const CACHED_MACHINES = 64
 
 /** Many exercises and review tasks start from the same cluster, and differ only in the learner's files. */
-const bootedClusters = sizedCache<string, World>(RECENT_CLUSTERS, () => 1)
+const bootedClusters = sizedCache<string, World>(CACHED_MACHINES, ({ machines }) => machines.size + 1)
 
 /** A cluster with ready machines and no workloads. */
 function emptyWorld(exercise: Exercise, seed: number, files: Readonly<Record<string, string>>): World {
@@ -66,8 +66,7 @@ function emptyWorld(exercise: Exercise, seed: number, files: Readonly<Record<str
   if (bare) return kubeadm().bareMachines({ seed, files, workers, ...(controlPlanes && { controlPlanes }) })
   const shape: ClusterShape = { cloud, controlPlanes, version, nodes: workers, seed }
   const key = JSON.stringify(shape)
-  const booted = bootedClusters.get(key) ?? bootCluster(shape)
-  bootedClusters.set(key, booted)
+  const booted = getOrCompute(bootedClusters, key, () => bootCluster(shape))
   return withTerminal(booted, TERMINAL, newTerminal(files))
 }
 

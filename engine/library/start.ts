@@ -17,7 +17,7 @@ import { act, settle } from '../cluster/run.ts'
 import type { World } from '../cluster/world.ts'
 import type { ImageRule, ImageSettings } from '../images/registry/image-settings.ts'
 import { ALL_SERIES, isSeries, LATEST, seriesOf } from '../images/registry/releases.ts'
-import { sizedCache } from '../std/cache.ts'
+import { getOrCompute, sizedCache } from '../std/cache.ts'
 import { minutes } from '../std/time.ts'
 import { installAddOns, unknownAddOn, withAddOnFiles } from './add-ons.ts'
 import {
@@ -172,21 +172,19 @@ function startNodes(plan: NodePlan): World {
   return settle((cloud ? bareCloudCluster : newCluster)({ seed, files, machines }), minutes(5))
 }
 
-/** In machines, so that no large cluster is kept. */
-const STARTED_GENERATION = 50
+/** The cache counts machines and not worlds, so that it keeps no large cluster. */
+const CACHED_MACHINES = 50
 
-const startedWorlds = sizedCache<string, World>(STARTED_GENERATION, ({ machines }) => machines.size + 1)
+const startedWorlds = sizedCache<string, World>(CACHED_MACHINES, ({ machines }) => machines.size + 1)
 
 /** Tests alternate between a few sets of nodes, and often differ only in their images or add-ons. */
-function startedNodes({ addOns, images, unknownImages, ...plan }: Plan): World {
+function startNodesOnce({ addOns, images, unknownImages, ...plan }: Plan): World {
   const key = JSON.stringify(plan)
-  const world = startedWorlds.get(key) ?? startNodes(plan)
-  startedWorlds.set(key, world)
-  return world
+  return getOrCompute(startedWorlds, key, () => startNodes(plan))
 }
 
 export function initialWorld(plan: Plan): World {
-  const installed = installAddOns(withAddOnFiles(startedNodes(plan), Object.values(plan.files)), plan.addOns)
+  const installed = installAddOns(withAddOnFiles(startNodesOnce(plan), Object.values(plan.files)), plan.addOns)
   if (typeof installed === 'string') return fail(`cluster: the option "addOns" cannot take effect: ${installed}.`)
   const world = autoscalerFacts(typeof plan.nodes === 'number' ? [] : withKnownSize(plan.nodes)).reduce(act, installed)
   if (!plan.images && !plan.unknownImages) return world

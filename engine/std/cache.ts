@@ -35,6 +35,14 @@ export interface Cache<Key, Value> {
   readonly set: (key: Key, value: Value) => void
 }
 
+export function getOrCompute<Key, Value>(cache: Cache<Key, Value>, key: Key, compute: () => Value): Value {
+  const cached = cache.get(key)
+  if (cached !== undefined) return cached
+  const value = compute()
+  cache.set(key, value)
+  return value
+}
+
 /** Keeps an entry for as long as its key is reachable. */
 export function weakCache<Key extends object, Value>(): Cache<Key, Value> {
   const entries = new WeakMap<Key, Value>()

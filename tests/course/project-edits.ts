@@ -1,7 +1,8 @@
 /** Changes the reference files of the project, and runs trials on the result. */
+
 import { expect } from 'vitest'
 import { parseAllDocuments } from 'yaml'
-import { sizedCache } from '../../engine/std/cache.ts'
+import { getOrCompute, sizedCache } from '../../engine/std/cache.ts'
 import { fillMessage, REASONS, STEPS } from '../../exercises/project/messages.ts'
 import type { TrialResult } from '../../exercises/project/result.ts'
 import type { ShopFiles, StageId, TrialId } from '../../exercises/project/stages.ts'
@@ -47,8 +48,7 @@ const recentShops = sizedCache<string, { files: ShopFiles; results: Map<string, 
 
 export function resultsOf(files: ShopFiles, trials: readonly TrialId[]): readonly TrialResult[] {
   const key = JSON.stringify(files)
-  const shop = recentShops.get(key) ?? { files, results: new Map() }
-  recentShops.set(key, shop)
+  const shop = getOrCompute(recentShops, key, () => ({ files, results: new Map() }))
   if (!shop.results.has(trials.join())) shop.results.set(trials.join(), [...runTrials(shop.files, trials)])
   return shop.results.get(trials.join())
 }

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { boundedCache } from '../../engine/std/cache.ts'
+import { boundedCache, getOrCompute } from '../../engine/std/cache.ts'
 import { type Millis, seconds } from '../../engine/std/time.ts'
 import { TRAFFIC_DEFAULTS, type TrafficSource } from '../../engine/traffic/settings.ts'
 import { type TrafficState, withRate } from '../../engine/traffic/state.ts'
@@ -55,9 +55,7 @@ const plays = boundedCache<string, ReturnType<typeof play>>(500)
 /** The properties have one seed, so they get the same histories. */
 function played(history: History) {
   const key = fc.stringify(history)
-  const result = plays.get(key) ?? play(history)
-  plays.set(key, result)
-  return result
+  return getOrCompute(plays, key, () => play(history))
 }
 
 const errorRate = (state: TrafficState, from: Millis, until: Millis) => summarize(state, 'users', from, until).errorRate

@@ -8,7 +8,6 @@ const DECLARATION = /: Limit = \{\s*what: (['"`])(.*?)\1,\s*max: ([\d_ *e+-]+?),
 
 const sources = globWithSlashes(['engine/**/*.ts', 'cli/**/*.ts'])
   .filter((path) => !path.endsWith('.test.ts'))
-
   .sort()
   .map((path) => ({ path, text: readFileSync(path, 'utf8') }))
 

@@ -17,10 +17,10 @@ import { COREDNS_REQUESTS, type StartupRequest, startupRequests } from './startu
 const API_SERVER: User = { name: 'system:apiserver', groups: ['system:masters'] }
 
 /** Roles and bindings are created together. */
-export const POLICY: readonly ResourceName[] = [CLUSTER_ROLES, CLUSTER_ROLE_BINDINGS, ROLES, ROLE_BINDINGS]
+export const RBAC_RESOURCES: readonly ResourceName[] = [CLUSTER_ROLES, CLUSTER_ROLE_BINDINGS, ROLES, ROLE_BINDINGS]
 
 const relatedResources = (resource: ResourceName): readonly ResourceName[] =>
-  POLICY.includes(resource) ? POLICY : [resource]
+  RBAC_RESOURCES.includes(resource) ? RBAC_RESOURCES : [resource]
 
 const TRUSTED = { trusted: true } as const
 

@@ -61,7 +61,7 @@ export function watchShop(world: World, { samplesRequests = true } = {}): ShopWa
   }))
   const db = workloadsBehind(world, 'db').map((workload) => ({ workload, routes: [] }))
   const started = startMonitor(world, [...web, ...db])
-  // The routes also decide at which moments the monitor observes, so they are dropped only after its start.
+  // A route through an Ingress adds moments at which the monitor observes, so the routes are dropped only after its start.
   const monitor: WorkloadMonitor = samplesRequests
     ? started
     : { ...started, tracks: started.tracks.map((track) => ({ ...track, routes: [] })) }

@@ -1,4 +1,5 @@
 /** Builds a figure's cluster from a preset by facts alone, and applies its manifests. */
+
 import { ZONE_LABEL } from '../../../../engine/api/well-known-names.ts'
 import type { Fact } from '../../../../engine/cluster/fact.ts'
 import { advanceHistory, applyAction, beginHistory, type History } from '../../../../engine/cluster/history.ts'
@@ -7,7 +8,7 @@ import { nodes } from '../../../../engine/cluster/presets/cluster.ts'
 import { presetWorld } from '../../../../engine/cluster/presets/presets.ts'
 import { settle } from '../../../../engine/cluster/run.ts'
 import { allPods, type World } from '../../../../engine/cluster/world.ts'
-import { boundedCache, memoize } from '../../../../engine/std/cache.ts'
+import { boundedCache, getOrCompute, memoize } from '../../../../engine/std/cache.ts'
 import { type Millis, minutes, seconds } from '../../../../engine/std/time.ts'
 import type { Figure } from '../file/figure.ts'
 import { chosenObjects, manifestText } from '../file/manifest.ts'
@@ -50,9 +51,7 @@ const presetWorlds = boundedCache<string, World>(MAX_PRESET_WORLDS)
 /** A preset with a control plane is slow to boot, and many figures start from the same one. */
 export function sharedPresetWorld(preset: string, seed: number): World {
   const key = `${preset} ${seed}`
-  const world = presetWorlds.get(key) ?? presetWorld(preset, seed)!
-  presetWorlds.set(key, world)
-  return world
+  return getOrCompute(presetWorlds, key, () => presetWorld(preset, seed)!)
 }
 
 /** Each restart of a figure begins here. */
