@@ -1,9 +1,5 @@
 /** Valid manifests on which a search must neither stop nor claim too much. */
-
 import { expect, test } from 'vitest'
-import { drains } from '../../engine/check/risks/operations/drains.ts'
-import { podDeletions } from '../../engine/check/risks/operations/pod-faults.ts'
-import { reApplies } from '../../engine/check/risks/operations/scaling.ts'
 import { risksIn } from './fixtures.ts'
 import { deployment, filesOf, object, riskOfType, SERVER, service } from './operations-fixtures.ts'
 
@@ -31,14 +27,12 @@ spec:
 {apiVersion: v1, kind: Service, metadata: {name: web, namespace: ${namespace}}, spec: {selector: {app: web}, ports: [{port: 80}]}}`
 
 test('a fault that hits a namesake in another namespace is not survived', async () => {
-  const files = { 'app.yaml': ['a', 'b'].map(webIn).join('\n---\n') }
-  const { report } = await risksIn(files, { families: [podDeletions], skipsFixTrials: true })
+  const { report } = await risksIn({ 'app.yaml': ['a', 'b'].map(webIn).join('\n---\n') }, { skipsFixTrials: true })
   const reasons = report.experiments.map(({ reason }) => reason)
   expect(reasons).toContain('the fault hit Deployment a/web, whose Pods have the same labels')
 })
 
-const untriedRisksIn = (family, ...objects) =>
-  risksIn(filesOf(...objects), { families: [family], skipsFixTrials: true })
+const untriedRisksIn = (...objects) => risksIn(filesOf(...objects), { skipsFixTrials: true })
 
 const withVolume = (mountPath, volume) =>
   deployment('web', {
@@ -50,7 +44,6 @@ const withVolume = (mountPath, volume) =>
 test('a drain is undecided if only the assumed StorageClass keeps a Pod from moving', async () => {
   const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
   const { report } = await untriedRisksIn(
-    drains,
     withVolume('/data', { persistentVolumeClaim: { claimName: 'data' } }),
     object('v1', 'PersistentVolumeClaim', 'data', { spec }),
     service('web'),
@@ -74,7 +67,6 @@ test('spec.replicas overrides an autoscaler whatever a request costs', async () 
   ]
   const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' }
   const found = await untriedRisksIn(
-    reApplies,
     deployment('web', { replicas: 1, container: { ...SERVER, resources: { requests: { cpu: '100m' } } } }),
     object('autoscaling/v2', 'HorizontalPodAutoscaler', 'web', {
       spec: { scaleTargetRef, minReplicas: 4, maxReplicas: 8, metrics },
