@@ -4,12 +4,15 @@ import { collectionOf, listObjects } from '../../etcd/store.ts'
 import { cluster } from '../../index.ts'
 import { CLUSTER_ROLES } from '../rbac.ts'
 import { serverForReading } from './for-reading.ts'
-import { POLICY } from './materialize.ts'
+import { RBAC_RESOURCES } from './materialize.ts'
 import { ensureRbacBootstrapped } from './on-demand.ts'
 
 const USER = { name: 'ada', groups: [] }
 
-const contentsOf = ({ bootstrap, store }) => [bootstrap, ...[...POLICY, 'nodes'].map((one) => listObjects(store, one))]
+const contentsOf = ({ bootstrap, store }) => [
+  bootstrap,
+  ...[...RBAC_RESOURCES, 'nodes'].map((one) => listObjects(store, one)),
+]
 
 test('reads share the default policy, and see later writes', () => {
   const { run, world } = cluster({ nodes: 1 })
