@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { NO_STEP_FILES } from './inputs/inputs.ts'
 import '../../parts/index.ts'
 import { DEFAULT_CONFIG } from '../model/config.ts'
 import { runChecksWith, tableText } from './each.ts'
@@ -30,6 +31,14 @@ test('a result is reused unless the caller supplies an environment', () => {
   const inEnvironment = () => resultOf(HOLDS, '', { environment: { config: DEFAULT_CONFIG, existing: [] } })
   expect(resultOf(HOLDS)).toBe(resultOf(HOLDS))
   expect(inEnvironment()).not.toBe(inEnvironment())
+})
+
+test('a result is not reused if a step reads a file', () => {
+  const withFiles = (files) => ({ find: () => ({ ...NO_STEP_FILES, files }) })
+  expect(resultOf(HOLDS, '', withFiles({}))).toBe(resultOf(HOLDS, ''))
+  const spec = `steps: [{run: kubectl apply -f next.yaml}], expect: [{never: "configmaps.exists(c, c.metadata.name == 'bad')"}]`
+  const verdictWith = (name) => resultOf(spec, undefined, withFiles({ 'next.yaml': configMapYaml(name) }))[0].is
+  expect(['good', 'bad'].map(verdictWith)).toEqual(['held', 'broken'])
 })
 
 test('the table names a Check only if there are several', () => {
