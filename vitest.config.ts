@@ -8,7 +8,8 @@ import { ALL_FILES, ISOLATED, OWN_ENGINE, suiteOf, TRANSFORMED } from './tests/h
 const fromRoot = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
 /** These files take the longest. A fresh clone has no record of that, and one that started last would leave the other cores idle. */
-const LONGEST_FILES = /transcripts|cache-operator|seeded-bugs|course\/(?:1[0-5]-|drill-)/
+const LONGEST_FILES =
+  /(transcripts|cache-operator|seeded-bugs|outlines|pages|soundness|replay|recordings)\.long|course\/(1[0-5]-|drill-|figures|project)/
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
