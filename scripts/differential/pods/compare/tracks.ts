@@ -2,7 +2,9 @@
  * Turns a run into tracks: the values that one subject had, each with the time at which it began. The containers of a
  * Pod change independently of each other, so each has its own tracks for its status, its log and each of its Events.
  */
+
 import type { KubeObject } from '../../../../engine/api/object.ts'
+import { memoize } from '../../../../engine/std/cache.ts'
 import { jsonAtPath, jsonTextAt } from '../../../../engine/std/json-value.ts'
 import { normalizeFields, normalizeText } from '../../../../tests/replay/node/compare.ts'
 import { flatten } from '../../../../tests/replay/node/recording.ts'
@@ -30,8 +32,13 @@ function withPlaceholders({ namespace, name, ...run }: PodRun): Omit<PodRun, 'na
   return JSON.parse(PLACEHOLDERS.reduce((text, [pattern, placeholder]) => text.replace(pattern, placeholder), text))
 }
 
-export const textOf = (fields: Fields): string =>
-  JSON.stringify(Object.entries(fields).sort(([one], [other]) => (one < other ? -1 : 1)))
+const CACHED_TEXTS = 5000
+
+/** The alignment of two tracks compares each value many times. */
+export const textOf = memoize(
+  (fields: Fields): string => JSON.stringify(Object.entries(fields).sort(([one], [other]) => (one < other ? -1 : 1))),
+  CACHED_TEXTS,
+)
 
 const SUBJECT =
   /^status\.(?:(?:initC|c)ontainerStatuses\[(?<container>[^\]]+)\]|conditions\[(?<condition>\w+)\])\.(?<field>.*)/
