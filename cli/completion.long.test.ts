@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
-const MAIN = fileURLToPath(new URL('./main.ts', import.meta.url))
+const MAIN = fileURLToPath(new URL('./bin/kubefold.js', import.meta.url))
 
 const folder = mkdtempSync(join(tmpdir(), 'kubefold-completion-'))
 mkdirSync(join(folder, 'deploy'))

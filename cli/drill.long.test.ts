@@ -145,7 +145,7 @@ describe('a script', () => {
 })
 
 test('the command exits with 0 and shows the post-mortem if its input fixes the cause', () => {
-  const main = fileURLToPath(new URL('./main.ts', import.meta.url))
+  const main = fileURLToPath(new URL('./bin/kubefold.js', import.meta.url))
   const input = cause.fix.join('\n')
   const { status, stdout, stderr } = spawnSync(process.execPath, [main, 'drill', drill.code], {
     input,

@@ -8,9 +8,10 @@ import { shops } from '../tests/bench/shop.ts'
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 const MAIN = at('./main.ts')
+const BUILT = at('./bin/kubefold.js')
 
 test('a reader that closes the pipe early causes no error', () => {
-  const line = `yes 'echo a' | head -n 3000 | "${process.execPath}" "${MAIN}" shell --preset one-node 2>&1 | head -n 1`
+  const line = `yes 'echo a' | head -n 3000 | "${process.execPath}" "${BUILT}" shell --preset one-node 2>&1 | head -n 1`
   expect(execFileSync('sh', ['-c', line], { encoding: 'utf8' })).toBe('$ echo a\n')
 })
 
@@ -20,7 +21,7 @@ test('what is built of the sources says what they say', () => {
       encoding: 'utf8',
       input: 'kubectl explain pod.spec.nodeName; kubectl get nodes; date',
     })
-  const built = said(at('./bin/kubefold.js'))
+  const built = said(BUILT)
   expect(built).toContain('FIELD: nodeName <string>')
   expect(built).toBe(said(MAIN))
 })
@@ -37,13 +38,13 @@ test('the built check, with its stored cluster and with or without its code cach
     })
   const expected = report(MAIN)
   expect(JSON.parse(expected).outcome).toBe('passed')
-  expect(report(at('./bin/kubefold.js'))).toBe(expected)
+  expect(report(BUILT)).toBe(expected)
   expect(readdirSync(TMPDIR, { recursive: true })).toContainEqual(expect.stringMatching(/engine-.*-check$/))
-  expect(report(at('./bin/kubefold.js'))).toBe(expected)
+  expect(report(BUILT)).toBe(expected)
 })
 
 test('a usage error has no escape sequence, and no command for a CI runner', () => {
-  const argv = [at('./bin/kubefold.js'), 'check', 'a\x1b[2J\n::error::\x1b[31mb']
+  const argv = [BUILT, 'check', 'a\x1b[2J\n::error::\x1b[31mb']
   const { status, stderr } = spawnSync(process.execPath, argv, { encoding: 'utf8' })
   expect(status).toBe(2)
   expect(stderr).toContain('a\\x1b[2J\n\\::error::\\x1b[31mb')
@@ -52,5 +53,5 @@ test('a usage error has no escape sequence, and no command for a CI runner', () 
 test('every command of the bundle loads, as its completion script shows', () => {
   const script = (program: string) =>
     execFileSync(process.execPath, [program, 'completion', 'bash'], { encoding: 'utf8' })
-  expect(script(at('./bin/kubefold.js'))).toBe(script(MAIN))
+  expect(script(BUILT)).toBe(script(MAIN))
 })

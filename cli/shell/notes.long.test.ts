@@ -200,7 +200,7 @@ test("on a laptop, the command in the note about an Ingress's host removes its c
 
 test("a script's notes go to standard error", () => {
   const input = 'kubectl create service loadbalancer web --tcp=80\n'
-  expect(spawnSync(process.execPath, ['cli/main.ts', 'shell'], { input, encoding: 'utf8' })).toMatchObject({
+  expect(spawnSync(process.execPath, ['cli/bin/kubefold.js', 'shell'], { input, encoding: 'utf8' })).toMatchObject({
     stdout: `$ ${input}service/web created\n`,
     stderr: expect.stringContaining('Note: kubefold does not model a load balancer'),
   })

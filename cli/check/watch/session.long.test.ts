@@ -232,7 +232,7 @@ test.each([
 
 test('Ctrl-C ends it', async () => {
   save('a.yaml', settings('a'))
-  const main = fileURLToPath(new URL('../../main.ts', import.meta.url))
+  const main = fileURLToPath(new URL('../../bin/kubefold.js', import.meta.url))
   const child = spawn(process.execPath, [main, 'check', root, '--watch', '--static'])
   child.stdout.on('data', (text) => String(text).includes(WAITING) && child.kill('SIGINT'))
   expect(await once(child, 'exit')).toEqual([null, 'SIGINT'])
