@@ -24,7 +24,8 @@ build_command() {
   mkdir "$KUBEFOLD_PACKAGE/cli" "$KUBEFOLD_PACKAGE/dist"
   cp package.json "$KUBEFOLD_PACKAGE"
   cp -R cli/bin "$KUBEFOLD_PACKAGE/cli"
-  cp -R dist/cli "$KUBEFOLD_PACKAGE/dist"
+  # The command finds its compiled code by the modification times of the bundle.
+  cp -Rp dist/cli "$KUBEFOLD_PACKAGE/dist"
 }
 
 if [[ $CACHE_HIT != true && ! -f $KUBEFOLD_PACKAGE.installed ]]; then
