@@ -21,11 +21,10 @@ type Task = Omit<SearchTask, 'runs'>
 
 const SEED = 0
 
-/** The initial worlds are built without the bug, because all bugs share them. Only plans are shrunk, so no simpler worlds are built. */
+/** The initial worlds are built without the bug, because all bugs share them. */
 function taskFor(preset: string): Task {
   const task = presetTask(preset)
-  const swarm = { ...task.swarm!, simpler: () => [] }
-  return { ...task, swarm, seed: SEED, begin: (seed) => withBugs([], () => task.begin(seed)) }
+  return { ...task, seed: SEED, begin: (seed) => withBugs([], () => task.begin(seed)) }
 }
 
 /** Saves the time of the runs in which the bug cannot show. */
@@ -44,21 +43,19 @@ export function hunt(
   const { preset = 'three-nodes', violates } = bug
   const task = taskFor(preset)
   const searcher = searcherFor({ ...task, maxShrinks: 0 })
-  const violatedIn = (run: number, bugs: readonly SeededBug[]): string | undefined =>
-    withBugs(bugs, () => searcher.shrink(run)).broken[0]?.sentence
   for (const run of runs) {
-    if (!canShow(bug, task, run) || !withBugs([bug], () => searcher.run(run)).hasFailed) continue
+    const failsWithBug = (): boolean => withBugs([bug], () => searcher.run(run)).hasFailed
+    if (!canShow(bug, task, run) || !failsWithBug()) continue
     // A bug in an incremental path may show only with the cache that building the world left. Such a run cannot be shrunk.
-    const violated = violatedIn(run, [bug])
-    if (violated === undefined) {
+    if (!failsWithBug()) {
       onOther(run, 'a property, but not when the run is repeated')
       continue
     }
-    const violatedAnyway = violatedIn(run, [])
-    if (violatedAnyway !== undefined) {
-      onOther(run, `${violatedAnyway}, even without the bug`)
+    if (searcher.run(run).hasFailed) {
+      onOther(run, `${searcher.shrink(run).broken[0]!.sentence}, even without the bug`)
       continue
     }
+    const violated = withBugs([bug], () => searcher.shrink(run)).broken[0]!.sentence
     if (!violated.startsWith(violates)) {
       onOther(run, violated)
       continue
