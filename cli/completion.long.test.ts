@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
-const MAIN = fileURLToPath(new URL('./bin/kubefold.js', import.meta.url))
+const BUILT = fileURLToPath(new URL('./bin/kubefold.js', import.meta.url))
 
 const folder = mkdtempSync(join(tmpdir(), 'kubefold-completion-'))
 mkdirSync(join(folder, 'deploy'))
@@ -16,7 +16,7 @@ afterAll(() => rmSync(folder, { recursive: true }))
 const isInstalled = (shell: string): boolean => spawnSync(shell, ['--version']).status === 0
 
 function saveScript(shell: string): void {
-  writeFileSync(join(folder, `script.${shell}`), execFileSync(process.execPath, [MAIN, 'completion', shell]))
+  writeFileSync(join(folder, `script.${shell}`), execFileSync(process.execPath, [BUILT, 'completion', shell]))
 }
 
 const run = (shell: string, ...args: string[]): string => execFileSync(shell, args, { cwd: folder, encoding: 'utf8' })
