@@ -1,10 +1,12 @@
 /** `kubefold grade` on a teacher's exercise. Sessions are replayed in this process; the browser tests run the child processes. */
+
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { listObjects } from '../../engine/etcd/store.ts'
 import { buildDrill, chooseDrill, drillWorld } from '../../exercises/drills/index.ts'
+import { lowerLimit } from '../../tests/helpers/limits.ts'
 import { recordSession } from '../../tests/helpers/record-session.ts'
 import { runCommand } from '../../tests/helpers/run-command.ts'
 import { readExerciseFolder } from '../exercise/folder.ts'
@@ -108,14 +110,9 @@ test.each([
 })
 
 test('a replay ends at the limit of facts', async () => {
-  const { max } = FACTS
-  Object.assign(FACTS, { max: 50 })
-  try {
-    const endless = { ...withFacts(typed('while sleep 1; do :; done')), until: 3600_000 }
-    expect((await gradebook([submission('Ada', endless)])).skipped[0].reason).toContain('50 facts')
-  } finally {
-    Object.assign(FACTS, { max })
-  }
+  lowerLimit(FACTS, 50)
+  const endless = { ...withFacts(typed('while sleep 1; do :; done')), until: 3600_000 }
+  expect((await gradebook([submission('Ada', endless)])).skipped[0].reason).toContain('50 facts')
 })
 
 test('a file has a limited number of sessions of one exercise', async () => {
