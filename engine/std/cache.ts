@@ -35,10 +35,10 @@ export interface Cache<Key, Value> {
   readonly set: (key: Key, value: Value) => void
 }
 
-export function getOrCompute<Key, Value>(cache: Cache<Key, Value>, key: Key, compute: () => Value): Value {
+export function getOrCompute<Key, Value>(cache: Cache<Key, Value>, key: Key, compute: (key: Key) => Value): Value {
   const cached = cache.get(key)
   if (cached !== undefined) return cached
-  const value = compute()
+  const value = compute(key)
   cache.set(key, value)
   return value
 }
@@ -225,13 +225,7 @@ export function memoizeByString<Answer extends object | string | number>(
   compute: (text: string) => Answer,
 ): (text: string) => Answer {
   const cache = boundedCache<string, Answer>()
-  return (text) => {
-    const cached = cache.get(text)
-    if (cached !== undefined) return cached
-    const result = compute(text)
-    cache.set(text, result)
-    return result
-  }
+  return (text) => getOrCompute(cache, text, compute)
 }
 
 const TEXT_GENERATION = 500_000
