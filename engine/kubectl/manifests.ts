@@ -7,7 +7,7 @@
 
 import { decode } from '../api/decode.ts'
 import { matchesPattern } from '../shell/pattern.ts'
-import { sizedCache } from '../std/cache.ts'
+import { getOrCompute, sizedCache } from '../std/cache.ts'
 import { goQuote } from '../std/go-text.ts'
 import { goJsonOf } from '../std/go-value.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../std/json-value.ts'
@@ -170,8 +170,7 @@ const parsedStreams = sizedCache<string, ParsedStream>(CACHED_CHARACTERS, ({ cha
 
 /** Reads the documents of a YAML or JSON stream. */
 export function readStream(text: string, source: string, check: DocumentValidator): Manifests {
-  const stream = parsedStreams.get(text) ?? parseStream(text)
-  parsedStreams.set(text, stream)
+  const stream = getOrCompute(parsedStreams, text, parseStream)
   const manifests: Manifest[] = []
   const errors: KubectlError[] = []
   for (const document of stream.documents) {

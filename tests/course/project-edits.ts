@@ -41,16 +41,15 @@ export const edited = (stage: StageId, edits: readonly Edit[]) =>
   edits.reduce((files, edit) => edit(files), filesAfter(stage))
 
 /**
- * Different edits often lead to the same files, as when a fix undoes a mistake. The trials share a sale only for the same object, so that
- * is kept too. A recording holds many worlds, which is why only the recent shops stay.
+ * Different edits often lead to the same files, as when a fix undoes a mistake. The trials reuse a simulated sale only for the same
+ * `files` object, so the cache keeps that object too. A recording holds many worlds, which is why only the recent shops stay.
  */
 const recentShops = sizedCache<string, { files: ShopFiles; results: Map<string, TrialResult[]> }>(12, () => 1)
 
 export function resultsOf(files: ShopFiles, trials: readonly TrialId[]): readonly TrialResult[] {
   const key = JSON.stringify(files)
   const shop = getOrCompute(recentShops, key, () => ({ files, results: new Map() }))
-  if (!shop.results.has(trials.join())) shop.results.set(trials.join(), [...runTrials(shop.files, trials)])
-  return shop.results.get(trials.join())
+  return getOrCompute(shop.results, trials.join(), () => [...runTrials(shop.files, trials)])
 }
 
 export const failuresOf = (files: ShopFiles, trials: readonly TrialId[]) =>

@@ -1,16 +1,18 @@
 /** The pages of the project show what their starting files really do, in both languages, and their links resolve. */
-import { globSync, readFileSync } from 'node:fs'
+
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { projectWorld, saleWorld, withShopFiles } from '../../exercises/project/cluster.ts'
 import { PROJECT_STAGES, stageBefore, stageNumber } from '../../exercises/project/stages.ts'
 import { parseSteps, replaceOutputs, runSteps } from '../../lessons/transcript.ts'
+import { globWithSlashes } from '../helpers/glob.ts'
 import { filesAfter } from './project-files.ts'
 import '../../engine/parts/index.ts'
 
 const LESSONS = join(import.meta.dirname, '../../lessons')
 
-const PATHS = globSync(['[0-9]*/*', 'pages/*', 'project/*', '../docs/*.md'], { cwd: LESSONS }).map(
+const PATHS = globWithSlashes(['[0-9]*/*', 'pages/*', 'project/*', '../docs/*.md'], { cwd: LESSONS }).map(
   (path) => `/${path.replace(/^(pages|\.\.)\/|\.md$/g, '').replace(/(^|\/)\d+-/g, '$1')}/`,
 )
 

@@ -1,6 +1,7 @@
-import { globSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
+import { globWithSlashes } from '../../../tests/helpers/glob.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import { CAUSE_TEXTS } from '../text/texts.ts'
 import { LESSON_TITLES } from './lesson-titles.ts'
@@ -10,11 +11,11 @@ const LESSONS = join(import.meta.dirname, '../../../lessons')
 const titleIn = (path: string) => parseYaml(/^title: (.*)$/m.exec(readFileSync(join(LESSONS, path), 'utf8'))[1]).value
 
 test('the titles are those of the lessons (update them with `vitest run lesson-titles --update`)', async () => {
-  const titles = globSync(['[0-9]*/*/en.mdx', 'pages/cheat-sheet/en.mdx'], { cwd: LESSONS })
+  const titles = globWithSlashes(['[0-9]*/*/en.mdx', 'pages/cheat-sheet/en.mdx'], { cwd: LESSONS })
     .map(dirname)
     .sort()
     .map((folder) => [
-      folder.replaceAll('\\', '/').replace(/(^|\/)\d+-|^pages\//g, '$1'),
+      folder.replace(/(^|\/)\d+-|^pages\//g, '$1'),
       [titleIn(`${folder}/en.mdx`), titleIn(`${folder}/zh-cn.mdx`)],
     ])
   const text = `${JSON.stringify(Object.fromEntries(titles), null, 2)}\n`

@@ -1,7 +1,8 @@
 /** Compiles a pattern to a matcher: by translation to RE2 where RE2 can express it, and to a backtracking program otherwise. */
+
 import { RE2JS, RE2JSSyntaxException } from 're2js'
 import { type Budget, type Limit, limitMessage, newBudget } from '../../std/budget.ts'
-import { boundedCache, lazy } from '../../std/cache.ts'
+import { boundedCache, getOrCompute, lazy } from '../../std/cache.ts'
 import { backtrack } from './backtrack.ts'
 import {
   BACKTRACKING_STEPS,
@@ -149,7 +150,5 @@ const compiled = boundedCache<string, Regex | RegexProblem>(200)
 
 export function compilePattern(source: string, syntax: Syntax, options: RegexOptions): Regex | RegexProblem {
   const key = `${syntax}${JSON.stringify(options)}${source}`
-  const result = compiled.get(key) ?? build(source, syntax, options)
-  compiled.set(key, result)
-  return result
+  return getOrCompute(compiled, key, () => build(source, syntax, options))
 }

@@ -4,7 +4,7 @@
  * A bundled schema is one that kubefold ships, so that a custom resource can be validated without its CRD.
  */
 
-import { boundedCache, lazyTable } from '../../../std/cache.ts'
+import { boundedCache, getOrCompute, lazyTable } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { distinctBy } from '../../../std/lists.ts'
 import { gitOpsReleases } from '../../knowledge/gitops-schemas.ts'
@@ -65,9 +65,7 @@ const kindsByVersion = boundedCache<string, readonly BundledKind[]>(CACHED_VERSI
 /** Most environments run the same version, and the result cache fingerprints each object only once. */
 function sharedKindsOfTool(...parameters: Parameters<typeof kindsOfTool>): readonly BundledKind[] {
   const key = JSON.stringify(parameters)
-  const kinds = kindsByVersion.get(key) ?? kindsOfTool(...parameters)
-  kindsByVersion.set(key, kinds)
-  return kinds
+  return getOrCompute(kindsByVersion, key, () => kindsOfTool(...parameters))
 }
 
 export function bundledKindFinder(
