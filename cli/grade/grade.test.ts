@@ -302,7 +302,7 @@ test('the command reads a folder, names what it skips, and still writes the CSV'
   await expect(runCommand(grade, join(root, 'missing'))).rejects.toThrow('it does not exist')
 })
 
-// On Windows, an ordinary user cannot create one.
+// On Windows, an ordinary user cannot create a symbolic link.
 const withLinks = test.skipIf(process.platform === 'win32')
 
 withLinks('a symbolic link in a folder is followed only if the command line names it', async () => {

@@ -1,6 +1,6 @@
 /**
  * The page's connection to the web worker that simulates the cluster: it sends commands, receives frames (state updates), holds the UI
- * state and saves the user's actions. A stage is the page's cluster panel.
+ * state and saves the user's actions.
  */
 
 import type { ReplayRecording } from '../../../engine/cluster/history.ts'

@@ -2,7 +2,6 @@
  * The two stages in which `--search-values` simulates a candidate, with the code of an ordinary `kubefold check`: its installation, and
  * the upgrade to the next version of the chart.
  *
- * - A candidate is a set of changes to the Helm values of a chart.
  * - A signature is a text made of the traits that decide how one object behaves in a stage (see `signatures.ts`).
  * - The subjects are the objects with a signature that has not passed the stage yet, in this candidate or an earlier one.
  * - The part is the subjects and the other objects that the stage needs for them.

@@ -19,7 +19,6 @@ const backendAssumption = (manifest: Manifest, field: string, backend: string): 
 
 export function extensionServerAssumptions({ input, substitutes }: ClusterSetup): readonly Assumption[] {
   const apiServices = input.all<APIService>('APIService').filter(({ object }) => object.spec?.service)
-  // A substitute is a modified copy of a manifest, which the simulation stores in its place.
   const storedObjectOf = (manifest: Manifest): Manifest['object'] => (substitutes.get(manifest) ?? manifest).object
   // If the conversion was removed from the stored CRD, external-components.ts has already listed an assumption for it.
   const crdsWithWebhook = input

@@ -1,6 +1,6 @@
 /**
  * Reports Services and HorizontalPodAutoscalers whose target is not a workload of the input, or assumes that the target exists. The results
- * are added to the `ClusterSetup`. Peers and neighbours are other sets of manifests that do, or may, share the cluster.
+ * are added to the `ClusterSetup`.
  */
 
 import { containersOf, POD_TEMPLATE_PATH } from '../../../api/pod-template.ts'

@@ -1,7 +1,6 @@
 /**
  * Finds the fields and values of an object that the target version treats differently from other versions, for
- * `kubefold check --kubernetes-version`. A history has one character for each minor version: `-` absent, `g` behind a feature gate that is
- * off by default, `+` available, `d` deprecated.
+ * `kubefold check --kubernetes-version`.
  */
 import { lazy } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'

@@ -1,7 +1,4 @@
-/**
- * What every remedy of the catalogue takes and gives. A remedy is a change of the manifests that may fix a failed
- * scenario or Check, such as a second replica. A trial simulates the manifests with a set of remedies.
- */
+/** What every remedy of the catalogue takes and gives. A trial simulates the manifests with a set of remedies. */
 
 import { type ContainerWithPath, containersOf } from '../../../api/pod-template.ts'
 import type { DisruptionCause } from '../../../diagnosis/outages/causes.ts'

@@ -32,10 +32,7 @@ import { renderResourceSet } from './resource-set.ts'
 /** The caller creates a new scope each time it picks a GitOps object, so caching by scope computes each choice once. */
 const nextOfStep = memoizeWithDependency(nextToRender)
 
-/**
- * An object that names no source, and that is not reached from a cluster root, is taken to be a kustomize patch. A cluster root is the
- * Kustomization at which Flux starts for a cluster: `flux-system`, or one below `clusters/` that nothing applies.
- */
+/** An object that names no source, and that is not reached from a cluster root, is taken to be a kustomize patch. */
 const isKustomizePatch = (manifest: Manifest): boolean =>
   !jsonAtPath(manifest.object, 'spec', 'sourceRef') &&
   !jsonAtPath(manifest.object, 'spec', 'chartRef') &&

@@ -1,7 +1,6 @@
 /**
- * Builds a Flux Kustomization into the objects that it applies: finds its folder, runs kustomize and substitutes variables. A cluster root
- * is the Kustomization at which Flux starts for a cluster: `flux-system`, or one below `clusters/` that nothing applies. If a Kustomization
- * is not reached from one, a parent outside the input may still patch it.
+ * Builds a Flux Kustomization into the objects that it applies: finds its folder, runs kustomize and substitutes variables.
+ * If it is not reached from a cluster root (see `isReachedFromClusterRoot`), a parent outside the input may still patch it.
  *
  * Upstream: github.com/fluxcd/kustomize-controller
  * Left out: the labels that name the Kustomization.

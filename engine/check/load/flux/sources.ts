@@ -1,8 +1,8 @@
 /**
  * Resolves the `sourceRef` of a Flux object to a folder: the repository that is being checked, or the local copy of a remote source.
  *
- * A cluster root is the folder from which Flux starts, such as `clusters/prod`. A cluster is fully rendered if all its Kustomizations were
- * reached from that root and built; only then is a source that none of them deploys known to be missing.
+ * A cluster is fully rendered if all its Kustomizations were reached from its root and built. Only then is a source that none of them
+ * deploys known to be missing.
  *
  * With `isConfirmedByBase`, a guess counts as a fact if the old revision of `--base` makes the same guess and has no such finding.
  */

@@ -1,6 +1,5 @@
 /**
- * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This file is an abstract
- * interpreter: it runs Go templates on symbolic values, and takes both sides of a branch unless its condition is constant.
+ * An abstract interpreter: it runs Go templates on symbolic values, and takes both sides of a branch unless its condition is constant.
  *
  * An indirect use decides something that the analysis does not follow, such as a key. A value escapes if the analysis loses track
  * of it, as when unknown code gets it, so all of it counts as read. `spend` counts steps against the limit of the analysis; a

@@ -1,7 +1,6 @@
 /**
  * The random search of a Check: it performs one run for each plan with generated faults, until one fails. The first
- * plans are those of the required faults (each kind of fault on each distinct target), in the same order, so one index
- * serves both lists.
+ * plans are those of the required faults, in the same order, so one index serves both lists.
  */
 import { BATCH_IDS, IN_ORDER } from '../../model/executor.ts'
 import type { CheckRun } from '../run/check-run.ts'

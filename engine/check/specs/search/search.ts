@@ -1,8 +1,7 @@
 /**
  * Searches for a failing run of a Check: first without faults under a few random seeds, then with generated faults. The
  * search stops at the first failure and shrinks its `Plan` (the seed, faults and start-up times) to a minimal one. The
- * required faults, which are each kind of fault on each distinct target, must all be tried before an expectation can
- * hold.
+ * required faults must all be tried before an expectation can hold.
  */
 import { interruptsWrites } from '../../../search/faults/catalogue.ts'
 import { CHECK_DEFAULTS } from '../file/schema.ts'

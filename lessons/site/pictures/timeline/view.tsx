@@ -1,4 +1,7 @@
-/** Draws the steps that followed a command, in one lane per component, with arrows for writes to the API server and watch events from it. */
+/**
+ * Draws the steps that followed a command, in one lane per component, with arrows for writes to the API server and watch events from it.
+ * Steps have no numbers, which would compete with those of the lesson's lists.
+ */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { Legend } from '../../../../cli/ui/chart.ts'
 import { shortDuration } from '../../../../cli/ui/format.ts'

@@ -1,4 +1,7 @@
-/** A case of an exhaustive search: a seed, the start-up times of images, and a list of faults. */
+/**
+ * A case of an exhaustive search: a seed, the start-up times of images, and a list of faults.
+ * A moment is a point of a run at which a fault may begin.
+ */
 import { type Fault, hasDuration, parametersFrom, totalDurationOf } from '../../../../search/faults/catalogue.ts'
 import { unique } from '../../../../std/lists.ts'
 import { type Millis, seconds } from '../../../../std/time.ts'
