@@ -8,7 +8,7 @@
 
 import { withKubernetesVersion } from '../engine/check/deploy/versions/with-target.ts'
 import { loadEnvironment } from '../engine/check/load/revision.ts'
-import { DEFAULT_CONFIG } from '../engine/check/model/config.ts'
+import { DEFAULT_CONFIG, withSelfContained } from '../engine/check/model/config.ts'
 import type { FileTree } from '../engine/check/model/file-tree.ts'
 import type { QueryStore } from '../engine/check/model/query-store.ts'
 import type { Report } from '../engine/check/model/report.ts'
@@ -109,7 +109,7 @@ async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<numb
   const checks = manifestFiles(files, args.positionals)
   const { environment } = loadEnvironment(
     files,
-    withKubernetesVersion(config, kubernetesVersionOf(args)),
+    withKubernetesVersion(withSelfContained(config, args.isSet('self-contained')), kubernetesVersionOf(args)),
     nodeCountOf(args),
   )
   const controllers = await controllersOf(args)
@@ -148,6 +148,7 @@ function flagOptionsOf(args: ParsedArgs): Omit<RunOptions, 'config'> {
     namespace: args.text('namespace'),
     environmentName: args.text('environment'),
     kubernetesVersion: kubernetesVersionOf(args),
+    isSelfContained: args.isSet('self-contained'),
     snapshotFile: args.text('snapshot'),
     seed: seedOf(args),
     timeout: timeoutOf(args),

@@ -167,6 +167,9 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
     help: 'Ignore the test values of charts. By default, a chart is also checked with each of its files `ci/*-values.yaml`.',
   },
   strict: { help: 'Fail on warnings too, and not only on errors.' },
+  'self-contained': {
+    help: 'Say that these files are everything. They are checked for an ordinary new cluster, which has storage, an Ingress controller and metrics. Any other object that they need and do not define is an error.',
+  },
   'no-assumptions': {
     help: 'Fail if kubefold had to assume something, such as a Secret that is not in your files. Each assumption is reported as an error.',
   },
@@ -259,6 +262,7 @@ const REPEATED = [
   'static',
   'context',
   'snapshot',
+  'self-contained',
   'config',
   'controllers',
   'allow-path',

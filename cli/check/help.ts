@@ -54,6 +54,7 @@ export const CHECK_HELP: CommandHelp = {
     'control the simulation': ['nodes', 'timeout', 'seed', 'no-cache'],
     'find and write fixes': ['find-fixes', 'fix', 'no-find-fixes', 'skip-remedy', 'allow-dirty'],
     'decide what fails the run': [
+      'self-contained',
       'strict',
       'baseline',
       'write-baseline',

@@ -20,6 +20,7 @@ const USE_A_FILE = 'Write the facts to a file with `kubefold snapshot`, and use 
 /** The reason and the fix for each flag. */
 const CONFLICTS_WITH_CONTEXT: Readonly<Record<string, string>> = {
   snapshot: 'both describe the cluster. Remove one of the two',
+  'self-contained': 'both describe the cluster. Remove one of the two',
   shard: `all shards need the same facts. ${USE_A_FILE}`,
   'emit-job': `all shards need the same facts. ${USE_A_FILE}`,
   watch: `each save would read the cluster again. ${USE_A_FILE}`,

@@ -26,6 +26,8 @@ export interface RunOptions
   readonly config: Config
   /** `--kubernetes-version` */
   readonly kubernetesVersion?: KubernetesVersion | undefined
+  /** `--self-contained` */
+  readonly isSelfContained?: boolean | undefined
   /** `--skip-remedy` */
   readonly skippedRemedies?: readonly RemedyName[] | undefined
   /** `--base` */

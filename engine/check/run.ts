@@ -30,6 +30,7 @@ import { installationIn, type LoadFacts, versionOfSnapshot } from './load/snapsh
 import type { Application } from './model/application.ts'
 import type { Base } from './model/base.ts'
 import type { CheckResult } from './model/check-result.ts'
+import { withSelfContained } from './model/config.ts'
 import { type Executor, IN_ORDER } from './model/executor.ts'
 import type { FileTree } from './model/file-tree.ts'
 import { type Finding, placeText } from './model/finding.ts'
@@ -63,15 +64,15 @@ interface LoadedInput {
   readonly secrets: Secrets
 }
 
-/** Puts the stage for the requested Kubernetes version into the Config. */
-const withTargetVersion = (options: RunOptions): RunOptions => ({
+/** Puts `--self-contained`, and the stage for the requested Kubernetes version, into the Config. */
+const withClusterFlags = (options: RunOptions): RunOptions => ({
   ...options,
-  config: withKubernetesVersion(options.config, options.kubernetesVersion),
+  config: withKubernetesVersion(withSelfContained(options.config, options.isSelfContained), options.kubernetesVersion),
 })
 
 /** The input is loaded as for this cluster. A version that the user gives wins, and a chart's values for CI are not deployed there. */
 const withLoadFacts = (options: RunOptions, facts: LoadFacts): RunOptions =>
-  withTargetVersion({
+  withClusterFlags({
     ...options,
     kubernetesVersion: options.kubernetesVersion ?? options.config.version ?? versionOfSnapshot(facts).version,
     installed: installationIn(facts),
@@ -81,8 +82,12 @@ const withLoadFacts = (options: RunOptions, facts: LoadFacts): RunOptions =>
 /** Reads the snapshot, if a file is named, and puts the stage for the cluster's Kubernetes version into the Config. */
 export function withTargetCluster(files: FileTree, options: RunOptions): RunOptions {
   const file = options.snapshotFile ?? options.config.snapshot
+  if (options.isSelfContained && file !== undefined)
+    files.reject(
+      '--self-contained cannot be combined with a snapshot, because both describe the cluster. Remove one of the two',
+    )
   const snapshot = options.snapshot ?? (file === undefined ? undefined : loadSnapshot(files, files.normalize(file)))
-  return snapshot ? withLoadFacts({ ...options, snapshot }, snapshot) : withTargetVersion(options)
+  return snapshot ? withLoadFacts({ ...options, snapshot }, snapshot) : withClusterFlags(options)
 }
 
 /** Loads the input, and lists what must be read from the cluster for it. The answers go into `snapshot`. */
@@ -127,6 +132,7 @@ function loadInput(files: FileTree, options: RunOptions): LoadedInput {
     base,
     environmentName,
     kubernetesVersion,
+    isSelfContained: options.isSelfContained,
     // A chart is searched if its files have changed, even if no application is affected.
     rendersAll: Boolean(options.rendersAll || options.searchesValues || snapshot),
     applicationOptionsOf: (either) => applicationOptionsOf(either, options, NO_SECRETS),

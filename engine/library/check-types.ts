@@ -99,6 +99,12 @@ export interface CheckOptions {
    */
   readonly strict?: boolean | undefined
   /**
+   * Says that the input is everything. It is checked for an ordinary new cluster, which has storage, an Ingress controller and metrics. Any
+   * other object that it needs and does not define is an error.
+   * @example selfContained: true
+   */
+  readonly selfContained?: boolean | undefined
+  /**
    * Reports an error whenever kubefold has to assume something, such as a Secret that is not in your files.
    * @example noAssumptions: true
    */

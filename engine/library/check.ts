@@ -38,6 +38,7 @@ const OPTIONS = {
   searchValues: BOOLEAN,
   static: BOOLEAN,
   strict: BOOLEAN,
+  selfContained: BOOLEAN,
   noAssumptions: BOOLEAN,
   noCiValues: BOOLEAN,
   renderAll: BOOLEAN,
@@ -58,6 +59,7 @@ function repeatedFlagsOf(options: CheckOptions): readonly string[] {
   }
   return [
     ...(options.static ? ['--static'] : []),
+    ...(options.selfContained ? ['--self-contained'] : []),
     ...Object.entries(flags).flatMap(([name, value]) => (value === undefined ? [] : `--${name}=${value}`)),
   ]
 }
@@ -88,6 +90,7 @@ export function checkOn(disk: Disk | undefined, input: CheckInput, options: Chec
     ...{ seed, runs, namespace, values, release, apiVersions, exclude, page, lints, base },
     set: setFlagsIn(options),
     kubernetesVersion: versionOf('check', options),
+    isSelfContained: options.selfContained,
     environmentName: options.environment,
     rendersAll: options.renderAll ?? false,
     skipsCiValues: options.noCiValues,

@@ -17,6 +17,7 @@ import { ofOneCluster, withSnapshot } from '../load/snapshot/revision.ts'
 import type { Application } from '../model/application.ts'
 import type { Base, DumpBase, SourceBase } from '../model/base.ts'
 import type { ClusterSnapshot } from '../model/cluster-snapshot.ts'
+import { withSelfContained } from '../model/config.ts'
 import type { FileTree } from '../model/file-tree.ts'
 import { choicesOf, withoutGuessesProvenByBase } from '../model/guess.ts'
 import { titleOf } from '../model/identity.ts'
@@ -44,6 +45,8 @@ export interface BaseOptions {
   readonly environmentName: string | undefined
   /** `--kubernetes-version`, which overrides the version in the Config of the base too. */
   readonly kubernetesVersion: KubernetesVersion | undefined
+  /** `--self-contained`, which applies to the base too. */
+  readonly isSelfContained?: boolean | undefined
   /** No unit stays an outline. */
   readonly rendersAll: boolean
   readonly applicationOptionsOf: (revision: Revision) => ApplicationOptions
@@ -150,7 +153,10 @@ function loadWithSources(
   baseOptions: BaseOptions,
 ): LoadedChange {
   const options = { ...given, values: given.values ?? [] }
-  const config = withKubernetesVersion(base.config, baseOptions.kubernetesVersion)
+  const config = withKubernetesVersion(
+    withSelfContained(base.config, baseOptions.isSelfContained),
+    baseOptions.kubernetesVersion,
+  )
   const oldOptions = { ...options, config, paths: base.paths, values: base.values }
   const oldFiles = { ...withRemoteSources(base.files, files), queries: files.queries }
   const load: ChangeLoader = (outlining) =>

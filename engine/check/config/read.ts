@@ -92,11 +92,12 @@ function assumedOf({ cluster }: Fields, directory: string): Pick<Config, 'assume
 }
 
 function clusterOf(fields: Fields, directory: string): Partial<Config> {
-  const { version, nodes, existing, snapshot, crds } = fields.cluster ?? {}
+  const { version, nodes, existing, selfContained, snapshot, crds } = fields.cluster ?? {}
   return {
     ...(version && { version }),
     ...(nodes && { nodes }),
     ...(existing && { existing: existing.map((path) => resolvePath(directory, path)) }),
+    ...(selfContained && { isSelfContained: true }),
     ...assumedOf(fields, directory),
     ...(snapshot && { snapshot: resolvePath(directory, snapshot) }),
     ...(crds && { crds: crds.map((location) => (isUrl(location) ? location : resolvePath(directory, location))) }),

@@ -55,6 +55,14 @@ const cluster = z.strictObject({
       'The nodes of your cluster, as a list of pools of identical nodes. Without this field, kubefold makes up nodes on which your Pods fit, so it cannot tell you that your cluster is too small.',
     examples: [[{ count: 3, cpu: 8, memory: '32Gi' }]],
   }),
+  selfContained: z
+    .boolean()
+    .nullish()
+    .meta({
+      description:
+        'Says that your files are everything, as `--self-contained` does. They are checked for an ordinary new cluster, which has storage, an Ingress controller and metrics. Any other object that they need must be in the files, or under `assume` or `existing`. With `--context` or a snapshot, the real cluster decides instead.',
+      examples: [true],
+    }),
   assume: z
     .array(assumedEntry)
     .nullish()

@@ -28,8 +28,12 @@ export interface PipelineObject extends ObjectName {
 
 /** What is known about the objects that the input does not define. `load/absence/presence.ts` answers questions about it. */
 export interface KnownPresence {
-  /** `cluster.existing` lists what the cluster has, so anything else is missing. */
+  /** The user has said what the cluster has, in either of the next two ways. `isListedAsAbsent` says what is then missing. */
   readonly isClosed?: boolean | undefined
+  /** `--self-contained`: the files are everything that is deployed to an ordinary new cluster. */
+  readonly isSelfContained?: boolean | undefined
+  /** `cluster.existing` lists what the cluster has, including what it came with. */
+  readonly isDescribed?: boolean | undefined
   /** The patterns of `cluster.assume`, and the Namespaces of the objects that are known to exist. */
   readonly stated?: readonly ObjectName[] | undefined
   readonly listing?: ClusterListing | undefined

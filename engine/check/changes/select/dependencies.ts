@@ -8,7 +8,7 @@ import { groupBy } from '../../../std/group-by.ts'
 import { isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import type { ApplicationOptions } from '../../deploy/cluster/installation.ts'
 import { hasBackends } from '../../deploy/setup/selectors.ts'
-import { describesCluster } from '../../load/absence/presence.ts'
+import { describesCluster, isSelfContained } from '../../load/absence/presence.ts'
 import { typeKeyOf } from '../../load/crds/crd-index.ts'
 import { crdsServing } from '../../load/crds/sources.ts'
 import { requiredObjectsOf } from '../../load/files/links.ts'
@@ -142,7 +142,12 @@ const existingIn = memoize(({ existing }: Environment) => indexManifests(existin
 export function settingsOf(environment: Environment): readonly unknown[] {
   const { nodes, images, unbuiltImages, lints, scenarios, version, severity = [] } = environment.config
   const severities = severity.map(({ place: _, ...setting }) => setting)
-  const presence = [describesCluster(environment), environment.config.assumed, environment.listing]
+  const presence = [
+    describesCluster(environment),
+    isSelfContained(environment),
+    environment.config.assumed,
+    environment.listing,
+  ]
   return [nodes, images, unbuiltImages, lints, scenarios, version, severities, presence]
 }
 

@@ -50,8 +50,7 @@ export interface PlanOptions extends MissingObjectOptions, Pick<KnownPresence, '
 
 /** What is known, for these options, about the objects that the input does not define. */
 export function knownPresenceOf({ environment, isClosed, createdByPipeline }: PlanOptions): KnownPresence {
-  const presence = knownPresenceIn(environment)
-  return { ...presence, isClosed: isClosed ?? presence.isClosed, createdByPipeline }
+  return { ...knownPresenceIn(environment, isClosed), createdByPipeline }
 }
 
 /** What later manifests lack is assumed too, unless that would be reported. Then it stays missing, so that their failure shows when they are applied. */

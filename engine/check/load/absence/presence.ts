@@ -16,6 +16,10 @@ export function describesCluster({ config, existing, assumedCount = 0 }: Environ
   )
 }
 
+/** Whether the user says that the files are everything. What was read from a real cluster overrides that. */
+export const isSelfContained = ({ config, listing }: Environment): boolean =>
+  config.isSelfContained === true && listing === undefined
+
 /** No object exists in a Namespace that does not. */
 export function namespacesProvenBy(existing: readonly Manifest[], named: readonly ObjectName[]): readonly string[] {
   const namespaces = [
@@ -25,12 +29,14 @@ export function namespacesProvenBy(existing: readonly Manifest[], named: readonl
   return unique(namespaces.filter((name): name is string => typeof name === 'string' && !name.includes('*')))
 }
 
-export function knownPresenceIn(environment: Environment): KnownPresence {
+export function knownPresenceIn(environment: Environment, isDescribed = describesCluster(environment)): KnownPresence {
   const { config, existing, listing } = environment
   const { assumed = [] } = config
   const namespaces = namespacesProvenBy(existing, [...assumed, ...(listing?.present ?? [])])
   return {
-    isClosed: describesCluster(environment),
+    isClosed: isDescribed || isSelfContained(environment),
+    isSelfContained: isSelfContained(environment),
+    isDescribed,
     listing,
     stated: [...assumed, ...namespaces.map((name) => ({ kind: 'Namespace', name }))],
   }
@@ -56,9 +62,15 @@ export const pipelineCreatorOf = (
   object: ObjectName,
 ): PipelineObject | undefined => createdByPipeline?.find((created) => names(created, object))
 
+/** Whether a new cluster may come with such objects. Each distribution names its classes and fills kube-system in its own way. */
+export const mayComeWithCluster = ({ kind, namespace }: Omit<ObjectName, 'name'>): boolean =>
+  kind === 'StorageClass' || kind === 'IngressClass' || namespace === 'kube-system'
+
 /** Whether every object of the kind in the namespace is known, so that any other is absent. */
-export const hasCompleteList = ({ isClosed, listing }: KnownPresence, scope: Omit<ObjectName, 'name'>): boolean =>
-  isClosed === true || listing?.completeLists.some((list) => isInScope(list, scope)) === true
+export function hasCompleteList(presence: KnownPresence, scope: Omit<ObjectName, 'name'>): boolean {
+  if (presence.isSelfContained && !presence.isDescribed) return !mayComeWithCluster(scope)
+  return presence.isClosed === true || presence.listing?.completeLists.some((list) => isInScope(list, scope)) === true
+}
 
 /** For an object that is not known to exist: whether a complete list lacks it, or a live cluster was asked for it in vain. */
 export function isListedAsAbsent(presence: KnownPresence, object: ObjectName): boolean {
