@@ -22,6 +22,7 @@ const LAYERS = [
   'kubectl',
   'helm',
   'images',
+  'links',
   'node',
   'metrics',
   'cluster',

@@ -2,8 +2,8 @@
 
 import type { Service } from '../../api/types.generated.ts'
 import { serviceNamed } from '../../cluster/traffic/routes/host-names.ts'
-import { addressesAmong } from '../addresses/addresses.ts'
-import { keyValuePairsIn } from '../addresses/fields.ts'
+import { addressesAmong } from '../../links/addresses/addresses.ts'
+import { keyValuePairsIn } from '../../links/addresses/fields.ts'
 import { commandLineOf, containerField, type Program } from './program.ts'
 import { isDatabase, replicationSourceOf } from './servers.ts'
 import { fileSettings, isSecret, type Setting, variableSettings } from './settings.ts'

@@ -12,8 +12,8 @@ import {
   isClusterDomainName,
   isNonDestinationKey,
   type NetworkAddress,
-} from '../../../diagnosis/addresses/addresses.ts'
-import { type KeyValuePair, keyValuePairsIn } from '../../../diagnosis/addresses/fields.ts'
+} from '../../../links/addresses/addresses.ts'
+import { type KeyValuePair, keyValuePairsIn } from '../../../links/addresses/fields.ts'
 import { sizedCache } from '../../../std/cache.ts'
 import type { Workload } from '../../model/workload.ts'
 import { type ContainerConfig, type ContainerConfigValue, containerConfigOf } from './container-config.ts'

@@ -3,9 +3,9 @@
  * manifests stand for the records of the cluster DNS.
  */
 import type { Pod, Service } from '../../../api/types.generated.ts'
-import { isClusterDomainName } from '../../../diagnosis/addresses/addresses.ts'
 import { ordinalIn } from '../../../diagnosis/requests/meant-service.ts'
 import { candidates, parseResolvConf } from '../../../images/dns/resolver.ts'
+import { isClusterDomainName } from '../../../links/addresses/addresses.ts'
 import { DEFAULT_DNS, resolvConfOn } from '../../../node/kubelet/network/pod-dns.ts'
 import { memoizeByString } from '../../../std/cache.ts'
 import { controllerSpecOf } from '../../model/controller-spec.ts'

@@ -4,6 +4,7 @@
  * for each `ManifestIndex` are built once, when they are first needed.
  */
 import { type Labels, matchesSelector } from '../../../api/selector.ts'
+import { isLabels } from '../../../links/fields.ts'
 import { lazy, memoize } from '../../../std/cache.ts'
 import { builtInKindOf, kindOf, nameOf, namespaceOf } from '../../model/identity.ts'
 import { lazyIndex, type ManifestIndex } from '../../model/inventory.ts'
@@ -13,7 +14,6 @@ import { writtenMetadata } from '../../model/metadata.ts'
 import type { ObjectQueries } from '../../model/object-queries.ts'
 import { type DecodedManifest, lookupKey, type Workload } from '../../model/workload.ts'
 import type { ReferenceBySelector } from './edge.ts'
-import { isLabels } from './fields.ts'
 import { type GeneratedObject, generatedObjects } from './generated-objects.ts'
 
 /** A Service with its labels, or a workload with those of its Pods. */

@@ -1,12 +1,14 @@
 /** Reads the Pod template of a custom workload, such as an Argo Rollout, and the objects that its Pods need. */
 import { decode } from '../../../api/decode.ts'
 import type { PodTemplateSpec } from '../../../api/types.generated.ts'
+import { fieldAt, rootFieldOf } from '../../../links/fields.ts'
+import { readEdges } from '../../../links/row.ts'
+import { POD_SPEC } from '../../../links/rows/dependencies.ts'
 import { isMap, type JsonObject, jsonAtPath, jsonKeysAt, jsonListAt, jsonTextAt } from '../../../std/json-value.ts'
 import type { CustomWorkloadKind } from '../../knowledge/custom-workloads.ts'
-import { namespaceOf } from '../../model/identity.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import { allReferencesOf, podReferencesOf, type Reference } from '../../model/references.ts'
+import { allReferencesOf, type Reference, referencesAmong } from '../../model/references.ts'
 import { customWorkloadKindOf, POD_TEMPLATE_TYPE } from '../files/custom-workload-kinds.ts'
 import { hasString } from '../files/strings.ts'
 
@@ -53,9 +55,8 @@ export function customWorkloadOf({ object }: Manifest): CustomWorkload | undefin
 function customReferencesOf(manifest: Manifest): readonly Reference[] {
   const workload = customWorkloadOf(manifest)
   if (!workload) return []
-  const { template, templatePath, claimNames } = workload
-  const owner = { manifest, namespace: namespaceOf(manifest) }
-  return podReferencesOf(owner, { spec: template.spec!, specPath: [...templatePath, 'spec'] }, claimNames)
+  const spec = fieldAt(rootFieldOf(manifest.object), ...workload.templatePath, 'spec')
+  return referencesAmong(manifest, readEdges(POD_SPEC, manifest.object, spec))
 }
 
 /** The references of built-in kinds and of custom workloads, including optional ones. */

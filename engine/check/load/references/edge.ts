@@ -1,85 +1,24 @@
-/** An edge of the graph of references: a field of one manifest that names another object, or that selects objects by label. */
-import type { LabelSelector } from '../../../api/selector.ts'
-import type { FieldPath } from '../../model/identity.ts'
+/** The edges of the graph of links as the checker uses them, each with the manifest at which it starts. */
+import type { NameEdge, SelectorEdge } from '../../../links/edge.ts'
 import type { Manifest } from '../../model/manifest.ts'
 
-export interface ObjectReference {
-  readonly kind: string
-  /** Undefined if the kind may be in any API group. */
-  readonly group?: string | undefined
-  /** Empty for a cluster-scoped object. */
-  readonly namespace: string
-  readonly name: string
-}
+export type {
+  FieldValue,
+  ObjectReference,
+  Port,
+  ReferencePurpose,
+  SelectedPort as ScrapedPort,
+} from '../../../links/edge.ts'
+export { targetTitle } from '../../../links/edge.ts'
 
-/** A value in a manifest, such as the name of a port, a container or a key, with the path of its field. */
-export interface FieldValue<Value = string> {
-  readonly value: Value
-  readonly path: FieldPath
-}
-
-/** A number or a name. */
-export type Port = number | string
-
-/**
- * What the target is to the source. `dependency` is what Pods, claims and Ingresses cannot work without; `credentials` is the same for a
- * custom resource; `webhook` is a Service that the API server calls, and `call` one that a workload calls.
- */
-export type ReferencePurpose =
-  | 'backend'
-  | 'ca-source'
-  | 'call'
-  | 'credentials'
-  | 'dependency'
-  | 'governing-service'
-  | 'issuer'
-  | 'middleware'
-  | 'parent'
-  | 'role'
-  | 'scale-target'
-  | 'subject'
-  | 'webhook'
-
-export interface ReferenceByName {
+export interface ReferenceByName extends NameEdge {
   readonly from: Manifest
-  readonly purpose: ReferencePurpose
-  /** The field that holds the name. */
-  readonly path: FieldPath
-  readonly target: ObjectReference
-  /** The port that is used, if the target is a Service or a Gateway. */
-  readonly port?: FieldValue<Port> | undefined
-  /** The listener that is used, if the target is a Gateway. */
-  readonly listener?: FieldValue | undefined
-  /** The containers that are named, if the target is a workload. */
-  readonly containers?: readonly FieldValue[]
-  /** The keys that are read, if the target is a Secret. */
-  readonly keys?: readonly FieldValue[]
-  /** For a backend, the hosts and paths at which clients reach it: `shop.example.com/api`. */
-  readonly hostsAndPaths?: readonly string[]
   /** For a call: NetworkPolicies drop the connection or its DNS lookup. */
   readonly isBlocked?: true
-  /** The source works without the target. */
-  readonly isOptional?: boolean | undefined
 }
 
-export interface ScrapedPort extends FieldValue<Port> {
-  readonly of: 'Service' | 'container'
-}
-
-export interface ReferenceBySelector {
+export interface ReferenceBySelector extends SelectorEdge {
   readonly from: Manifest
-  readonly purpose: 'endpoints' | 'budget' | 'policy' | 'monitor'
-  /** The field that holds the selector. */
-  readonly path: FieldPath
-  readonly kind: 'Pod' | 'Service'
-  /** Undefined for all namespaces. */
-  readonly namespaces: readonly string[] | undefined
-  readonly selector: LabelSelector
-  readonly ports?: readonly ScrapedPort[]
 }
 
 export type Edge = ReferenceByName | ReferenceBySelector
-
-/** `Service default/web`, `ClusterRole view` */
-export const targetTitle = ({ kind, namespace, name }: ObjectReference): string =>
-  `${kind} ${namespace && `${namespace}/`}${name}`

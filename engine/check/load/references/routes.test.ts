@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
+import { GATEWAY_API } from '../../../links/rows/routes.ts'
 import { manifest, mapping } from '../fixtures.ts'
-import { GATEWAY_API, isMeshRoute, routeRulesOf } from './routes.ts'
+import { isMeshRoute, routeRulesOf } from './routes.ts'
 
 test.each([
   ['HTTPRoute', '{kind: Service}', true],

@@ -5,8 +5,8 @@
 
 import { groupBy } from '../../../std/group-by.ts'
 import { isAlwaysPresent } from '../../deploy/setup/missing-objects.ts'
-import { isDefaultRole } from '../../load/references/built-in-edges.ts'
 import { queriesOf } from '../../load/references/cluster-queries.ts'
+import { isDefaultRole } from '../../load/references/default-roles.ts'
 import { type Edge, type ObjectReference, type ReferenceByName, targetTitle } from '../../load/references/edge.ts'
 import { edgesOf, isReferenceByName } from '../../load/references/edges.ts'
 import { lookupIn, type ObjectLookup } from '../../load/references/lookup.ts'

@@ -6,7 +6,8 @@
 import type { Ingress, Service } from '../../../api/types.generated.ts'
 import { serviceBackendsOf } from '../../../controllers/ingress/routes.ts'
 import { isMisspelling } from '../../../std/similar-name.ts'
-import { isTraefikResource, isTraefikRoute, traefikEdges } from '../../load/references/traefik.ts'
+import { referencesByNameOf } from '../../load/references/edges.ts'
+import { isTraefikResource, isTraefikRoute } from '../../load/references/traefik.ts'
 import { isBuiltIn, kindOf, nameOf, namespaceOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { annotationText } from '../../model/metadata.ts'
@@ -47,8 +48,8 @@ function unusedMiddlewares(manifests: readonly Manifest[]): readonly Manifest[] 
   const annotated = new Set(manifests.flatMap(listed).map(normalized))
   const routed = manifests
     .filter(isTraefikRoute)
-    .flatMap(traefikEdges)
-    .flatMap(({ purpose, target }) => (purpose === 'middleware' ? target.name : []))
+    .flatMap((route) => referencesByNameOf(route, 'middleware'))
+    .map(({ target }) => target.name)
   return manifests
     .filter(isMiddleware)
     .filter((one) => !annotated.has(normalized(qualifiedNameOf(one) + PROVIDER)) && !routed.includes(nameOf(one) ?? ''))

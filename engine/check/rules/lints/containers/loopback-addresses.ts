@@ -4,9 +4,9 @@
  */
 
 import type { Service } from '../../../../api/types.generated.ts'
-import { addressesAmong } from '../../../../diagnosis/addresses/addresses.ts'
-import { keyValuePairsIn } from '../../../../diagnosis/addresses/fields.ts'
 import { SETTING_WORDS } from '../../../../images/products/profiles.ts'
+import { addressesAmong } from '../../../../links/addresses/addresses.ts'
+import { keyValuePairsIn } from '../../../../links/addresses/fields.ts'
 import type { ReceivedContainer } from '../../../deploy/container/received-container.ts'
 import { mayBeMeant, unseen } from '../../../findings/doubts.ts'
 import { joinNames } from '../../../findings/wording.ts'

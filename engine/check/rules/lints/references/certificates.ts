@@ -3,13 +3,13 @@
  *
  * Upstream: cert-manager (pkg/controller/cainjector), k8s.io/apiserver (pkg/util/webhook)
  */
+
+import { fieldAt, itemsAt, rootFieldOf, specFieldOf, stringAt, stringsAt } from '../../../../links/fields.ts'
+import { CERT_MANAGER } from '../../../../links/rows/operators.ts'
 import { textOfBase64 } from '../../../../std/base64.ts'
 import { joinNames, quote } from '../../../findings/wording.ts'
-import { specFieldOf } from '../../../load/references/built-in-edges.ts'
 import { type ReferenceByName, targetTitle } from '../../../load/references/edge.ts'
 import { referencesByNameOf } from '../../../load/references/edges.ts'
-import { fieldAt, itemsAt, rootFieldOf, stringAt, stringsAt } from '../../../load/references/fields.ts'
-import { CERT_MANAGER } from '../../../load/references/operator-edges.ts'
 import { placeText } from '../../../model/finding.ts'
 import { groupOf, titleOf } from '../../../model/identity.ts'
 import type { Manifest } from '../../../model/manifest.ts'

@@ -5,13 +5,12 @@
  */
 
 import { APP_MANAGED_BY_LABEL } from '../../../../api/well-known-names.ts'
+import { specFieldOf, stringFieldAt } from '../../../../links/fields.ts'
 import { mayBeMeant } from '../../../findings/doubts.ts'
 import { PUBLISHED_SERVERS } from '../../../knowledge/published-servers.ts'
-import { specFieldOf } from '../../../load/references/built-in-edges.ts'
 import { writtenLabelsOf } from '../../../load/references/cluster-queries.ts'
 import type { ReferenceByName } from '../../../load/references/edge.ts'
 import { referencesByNameOf, selectorReferenceOf } from '../../../load/references/edges.ts'
-import { stringFieldAt } from '../../../load/references/fields.ts'
 import { isMeshRoute } from '../../../load/references/routes.ts'
 import { groupOf, kindOf, nameOf, namespaceOf, titleOf } from '../../../model/identity.ts'
 import type { Manifest } from '../../../model/manifest.ts'

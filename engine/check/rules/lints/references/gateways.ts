@@ -6,10 +6,6 @@
 
 import { matchesSelector } from '../../../../api/selector.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../../api/well-known-names.ts'
-import { unique } from '../../../../std/lists.ts'
-import { joinNames, quote } from '../../../findings/wording.ts'
-import { writtenLabelsOf } from '../../../load/references/cluster-queries.ts'
-import { type ReferenceByName, targetTitle } from '../../../load/references/edge.ts'
 import {
   fieldAt,
   itemsAt,
@@ -18,8 +14,13 @@ import {
   stringAt,
   stringsAt,
   type UntypedField,
-} from '../../../load/references/fields.ts'
-import { GATEWAY_API, isMeshRoute } from '../../../load/references/routes.ts'
+} from '../../../../links/fields.ts'
+import { GATEWAY_API } from '../../../../links/rows/routes.ts'
+import { unique } from '../../../../std/lists.ts'
+import { joinNames, quote } from '../../../findings/wording.ts'
+import { writtenLabelsOf } from '../../../load/references/cluster-queries.ts'
+import { type ReferenceByName, targetTitle } from '../../../load/references/edge.ts'
+import { isMeshRoute } from '../../../load/references/routes.ts'
 import { groupOf, kindOf, namespaceOf } from '../../../model/identity.ts'
 import type { Manifest } from '../../../model/manifest.ts'
 import type { LintProblem } from '../input/lint.ts'

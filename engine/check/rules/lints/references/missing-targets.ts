@@ -6,6 +6,7 @@
  * `serviceName` of a StatefulSet, and `role` and `subject` are the two sides of an RBAC binding.
  */
 
+import { specFieldOf, stringAt } from '../../../../links/fields.ts'
 import { memoize } from '../../../../std/cache.ts'
 import { withArticle } from '../../../../std/sentences.ts'
 import { isMisspelling } from '../../../../std/similar-name.ts'
@@ -13,8 +14,8 @@ import { isAlwaysPresent } from '../../../deploy/setup/missing-objects.ts'
 import { mayExist } from '../../../findings/doubts.ts'
 import { differsByAffix } from '../../../load/absence/near-misses.ts'
 import { isKnownToExist, isListedAsAbsent, pipelineCreatorOf } from '../../../load/absence/presence.ts'
-import { isDefaultRole, specFieldOf } from '../../../load/references/built-in-edges.ts'
 import { namespaceOrEmptyOf, writtenLabelsOf } from '../../../load/references/cluster-queries.ts'
+import { isDefaultRole } from '../../../load/references/default-roles.ts'
 import {
   type ObjectReference,
   type ReferenceByName,
@@ -22,7 +23,6 @@ import {
   targetTitle,
 } from '../../../load/references/edge.ts'
 import { edgesOf, isReferenceByName, referencesByNameOf } from '../../../load/references/edges.ts'
-import { stringAt } from '../../../load/references/fields.ts'
 import { generatedObjects } from '../../../load/references/generated-objects.ts'
 import { isOfKind } from '../../../load/references/lookup.ts'
 import { possibleCreator } from '../../../load/references/operators.ts'

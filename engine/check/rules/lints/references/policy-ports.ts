@@ -102,7 +102,7 @@ function trafficFrom(lintInput: LintInput, source: Manifest): readonly Traffic[]
     port ? inCluster.find(target).flatMap((service) => trafficThroughService(service, port)) : [],
   )
   const monitor = selectorReferenceOf(source)
-  if (!monitor?.ports) return requests
+  if (monitor?.purpose !== 'monitor' || !monitor.ports) return requests
   const scrapes = monitor.ports.flatMap((port) =>
     port.of === 'Service'
       ? inCluster.selected(monitor).flatMap(({ manifest }) => trafficThroughService(manifest, port))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isDefaultRole } from './built-in-edges.ts'
+import { isDefaultRole } from './default-roles.ts'
 
 test.each([
   ['ClusterRole', 'view', true],

@@ -1,8 +1,9 @@
-/** Reads the fields of a manifest that may not have been validated, and keeps their paths; a field of the wrong type counts as absent. */
-import type { LabelSelector } from '../../../api/selector.ts'
-import { isList, isMap, jsonAtPath, jsonTextAt } from '../../../std/json-value.ts'
-import type { FieldPath } from '../../model/identity.ts'
-import type { FieldValue, ObjectReference, Port } from './edge.ts'
+/** Reads the fields of an object that may not have been validated, and keeps their paths; a field of the wrong type counts as absent. */
+
+import type { FieldPath } from '../api/pod-template.ts'
+import type { LabelSelector } from '../api/selector.ts'
+import { isList, isMap, jsonAtPath, jsonTextAt } from '../std/json-value.ts'
+import type { FieldValue, Port } from './edge.ts'
 
 export interface UntypedField {
   readonly value: unknown
@@ -37,17 +38,14 @@ export function portAt(field: UntypedField, ...steps: FieldPath): FieldValue<Por
   return typeof value === 'number' ? { value, path } : stringFieldAt(field, ...steps)
 }
 
-/**
- * Returns the path and target of a reference to the object whose name is in `field`. The list is empty if the field
- * holds no name.
- */
-export function referenceByName(
-  field: UntypedField,
-  target: Omit<ObjectReference, 'name'>,
-): readonly { path: FieldPath; target: ObjectReference }[] {
-  const name = stringAt(field)
-  return name === undefined || target.kind === '' ? [] : [{ path: field.path, target: { ...target, name } }]
-}
+/** The mapping that contains `field` under its key `key`, at any depth. */
+export const enclosingField = (root: UntypedField, field: UntypedField, key: string): UntypedField =>
+  fieldAt(root, ...field.path.slice(0, field.path.lastIndexOf(key)))
+
+export const specFieldOf = ({ object }: { readonly object: unknown }): UntypedField =>
+  fieldAt(rootFieldOf(object), 'spec')
+
+export const namespaceIn = (root: UntypedField): string => stringAt(root, 'metadata', 'namespace') ?? 'default'
 
 export const isLabels = (value: unknown): value is Readonly<Record<string, string>> =>
   isMap(value) && Object.values(value).every((one) => typeof one === 'string')

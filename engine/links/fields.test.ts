@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { mapping } from '../fixtures.ts'
+import { mapping } from '../check/load/fixtures.ts'
 import { portAt, rootFieldOf, selectorIn } from './fields.ts'
 
 test.each([
