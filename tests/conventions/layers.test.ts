@@ -51,6 +51,7 @@ const CHECKER_LAYERS = [
   'fixes/remedies',
   'plain-check',
   'config',
+  'mutations',
   'specs',
   'app-model',
   'starter-spec',
