@@ -237,10 +237,15 @@ function withoutRepeats(files: FileTree, result: ApplicationResult, checks: read
   const fileOf = ({ place, object }: Finding): string =>
     (isPartialFile(place.file) && result.objects.find((one) => one.object === object)?.place.file) || place.file
   const isLinted = (finding: Finding): boolean => finding.isLint === true && linted.has(files.realPath(fileOf(finding)))
-  return {
-    ...result,
-    findings: result.findings.filter((finding) => !isLinted(finding) && !reported.has(placeAndMessage(finding))),
-  }
+  // The lints of a Check know neither the base nor the other applications, so they may lack the evidence for an error.
+  const failed = new Set(
+    checks.flatMap(({ findings }) => findings.filter(({ severity }) => severity === 'error')).map(placeAndMessage),
+  )
+  const isRepeat = (finding: Finding): boolean =>
+    finding.isLint && finding.severity === 'error'
+      ? failed.has(placeAndMessage(finding))
+      : isLinted(finding) || reported.has(placeAndMessage(finding))
+  return { ...result, findings: result.findings.filter((finding) => !isRepeat(finding)) }
 }
 
 /** The errors of `--no-assumptions`, each once. */

@@ -114,11 +114,15 @@ function changeStatusOf(before: Application | undefined, after: Application | un
 }
 
 /** If objects are missing on one side only, an upgrade would seem to create or delete them. The new revision is installed instead. */
-function checkUpgradeOrInstall({ before, after, options }: Omit<PairWithOptions, 'environment'>): CheckedPair {
+function checkUpgradeOrInstall(
+  { before, after, options }: Omit<PairWithOptions, 'environment'>,
+  others: readonly ApplicationPair[],
+): CheckedPair {
   const status = changeStatusOf(before, after)
   const shown = (after ?? before)!
   const isEmpty = [before, after].every((one) => !one?.manifests.length)
-  if (!isEmpty && (!before || !after || areComparable(before, after))) return checkChange(before, after, options)
+  if (!isEmpty && (!before || !after || areComparable(before, after)))
+    return checkChange(before, after, options, others)
   const own = after
     ? checkApplication(after, options.after)
     : resultWithoutSimulation({ ...shown, findings: [] }, options.before)
@@ -163,11 +167,11 @@ function checkPair(
   const versions = { ...pair, options }
   const { after, environment } = versions
   const before = versions.before && comparison.inBase(versions.before)
-  const checked = checkUpgradeOrInstall({ ...versions, before })
+  const others = affected.filter((one) => one !== pair && one.environment === environment)
+  const checked = checkUpgradeOrInstall({ ...versions, before }, others)
   const { baseFindings } = checked
   const planned = withPrunedFluxObjects(withHeldBackChanges(checked.result, pair), pair, affected)
   const result = withRemovalGuess(planned, versions, comparison)
-  const others = affected.filter((one) => one !== pair && one.environment === environment)
   const own = after ? withLostReferences(result.findings, after, options.after, others) : result.findings
   // Flux leaves a suspended application as it is, so no part of its change goes unchecked.
   const findings = isSuspendedApplication(after)

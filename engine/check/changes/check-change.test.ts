@@ -87,6 +87,12 @@ const definition = (...versions) =>
 
 describe('a safe change has no finding', () => {
   const rollout = '{apiVersion: argoproj.io/v1alpha1, kind: Rollout, metadata: {name: web}}'
+  const labelledRollout = rollout.replace(/}$/, ', spec: {template: {metadata: {labels: {app: web}}}}}')
+
+  test('except a warning if an operator takes a workload over, and the labels of its Pods are not known', () => {
+    expect(change([slow(), service()], [rollout, service()], PRUNE).found).toEqual(['warning no-endpoints'])
+  })
+
   test.each([
     ['a rolling update without probes or preStop', [deployment(), service()], [deployment(NEW), service()]],
     [
@@ -99,7 +105,7 @@ describe('a safe change has no finding', () => {
     ['a claim that the base was assumed to find', [deployment(WITH_CLAIM)], [deployment(WITH_CLAIM), claim()]],
     ['a Secret that only the new revision is assumed to find', [deployment()], [deployment(WITH_SECRET)]],
     ['a workload that is scaled to zero', [slow(), service()], [slow({ replicas: 0 }), service()]],
-    ['a workload that an operator takes over', [slow(), service()], [rollout, service()]],
+    ['a workload that an operator takes over', [slow(), service()], [labelledRollout, service()]],
     ['the repair of an image name', [deployment({ image: 'Web:1' }), service()], [deployment(), service()]],
     ['an added application', undefined, [slow(), service()]],
     ['a removed application', [slow(), service(), ingress()], undefined],
@@ -223,17 +229,21 @@ describe('a rollout that never finishes', () => {
       { nodeCount: 3 },
       /hostPort is in use/,
     ],
-    [
-      'a Secret that the change deletes',
-      [deployment(WITH_SECRET), SECRET],
-      [deployment({ ...WITH_SECRET, ...NEW })],
-      PRUNE,
-      /need Secret default\/db/,
-    ],
   ])('%s', (_name, before, after, options, message) => {
     const { found, text, change: summary } = change(before, after, options)
     expect(found).toEqual(['error rollout-stuck'])
     expect(text).toMatch(message)
+    expect(summary.duration).toBeUndefined()
+  })
+
+  test('a Secret that the change deletes is reported once, at its reference', () => {
+    const {
+      found,
+      text,
+      change: summary,
+    } = change([deployment(WITH_SECRET), SECRET], [deployment({ ...WITH_SECRET, ...NEW })], PRUNE)
+    expect(found).toEqual(['error missing-object'])
+    expect(text).toMatch(/Secret default\/db is not in the input/)
     expect(summary.duration).toBeUndefined()
   })
 

@@ -22,7 +22,6 @@ import type { DeliveryTool } from '../model/delivery.ts'
 import type { Environment } from '../model/environment.ts'
 import type { Finding } from '../model/finding.ts'
 import { titleOf } from '../model/identity.ts'
-import { indexManifests } from '../model/inventory.ts'
 import type { Manifest } from '../model/manifest.ts'
 import type { ApplicationResult } from '../model/report.ts'
 import { scenarioRuleName } from '../model/scenario-rule.ts'
@@ -34,6 +33,8 @@ import { steadyWorld } from '../rules/scenarios/baseline.ts'
 import { mergeUpgradeFindings } from '../rules/upgrade/change-findings.ts'
 import { availabilityOf } from '../rules/upgrade/outages.ts'
 import { type RollbackOutcome, rollBack, skippedRollback } from '../rules/upgrade/rollback.ts'
+import { changedObjectsOf } from './select/changed-objects.ts'
+import type { ApplicationPair } from './select/pairs.ts'
 
 export interface ChangeOptions {
   readonly before: ApplicationOptions
@@ -298,15 +299,15 @@ export function checkChange(
   before: Application | undefined,
   after: Application | undefined,
   options: ChangeOptions,
+  others: readonly ApplicationPair[] = [],
 ): CheckedChange {
   if (!before) return { result: installResult(checkFirstInstall(after!, options.after), 'added'), baseFindings: [] }
   const status = after ? 'changed' : 'removed'
   const delivery = deliveryOf(after ?? before)
-  const { neighbours } = options.before
-  const baseObjects = [indexManifests(before.manifests), ...(neighbours ? [neighbours] : [])]
+  const changedObjects = changedObjectsOf({ before, after, environment: before.environment }, options, others)
   const next = checkFirstInstall(
     after ?? withoutManifests(before),
-    { ...options.after, baseObjects },
+    { ...options.after, changedObjects },
     (after && delivery.forUpgradeFrom?.(before)) || delivery,
   )
   // If the new revision was not simulated, the base is not simulated either (`isStatic`).

@@ -7,7 +7,7 @@ const WEB = deployment({ main: { envFrom: [{ configMapRef: { name: 'settings' } 
 const selecting = (app) => named('front', service({}, { selector: { app } }))
 const OTHER = named('other', service({}, { selector: { app: 'web' } }))
 
-test('what the change removes is an error, and what it only starts to use is a warning', () =>
+test('a link that the change breaks is an error, unless kubectl leaves its target in the cluster', () =>
   expectFindings(
     {
       rules: ['missing-object', 'no-endpoints'],
@@ -15,11 +15,11 @@ test('what the change removes is an error, and what it only starts to use is a w
       common: { flags: ['--static'] },
     },
     [
-      ['a removed ConfigMap', { before: [WEB, configMap()], objects: [WEB] }, 'error not-in-input at name: settings'],
+      ['a removed ConfigMap', { before: [WEB, configMap()], objects: [WEB] }, 'warning not-in-input at name: settings'],
       [
         'a renamed ConfigMap',
         { before: [WEB, configMap()], objects: [WEB, named('runtime', configMap())] },
-        'error not-in-input at name: settings',
+        'warning not-in-input at name: settings',
       ],
       ['a new reference', { before: [deployment()], objects: [WEB] }, 'warning not-in-input at name: settings'],
       [
@@ -29,7 +29,7 @@ test('what the change removes is an error, and what it only starts to use is a w
       [
         'a renamed scale target',
         { before: [deployment(), autoscaler()], objects: [named('shop', deployment()), autoscaler()] },
-        'error missing-scale-target at name: web',
+        'warning missing-scale-target at name: web',
       ],
       [
         'a selector that no longer matches',

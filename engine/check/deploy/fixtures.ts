@@ -158,3 +158,12 @@ export const endpointSlice = (name: string, endpoints: readonly object[], ports:
     endpoints,
     ports,
   })
+
+/** The options for a change that takes the object out of the files. */
+export const removing = (object: object, { isDeleted }: { readonly isDeleted: boolean }): Partial<PlanOptions> => ({
+  changedObjects: {
+    before: [queriesOf(inventoryOf(object))],
+    after: [queriesOf(inventoryOf())],
+    isDeleted: () => isDeleted,
+  },
+})

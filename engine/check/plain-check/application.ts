@@ -32,7 +32,7 @@ export function tooManyPodsFinding(manifests: readonly Manifest[]): Finding | un
 /** A lint about a field that already has an error adds nothing. */
 function withoutRepeatedLints(findings: readonly Finding[]): readonly Finding[] {
   const fieldOf = ({ object, place }: Finding): string => `${object} ${placeText(place)}`
-  const failed = new Set(findings.filter(({ severity }) => severity === 'error').map(fieldOf))
+  const failed = new Set(findings.filter(({ severity, isLint }) => severity === 'error' && !isLint).map(fieldOf))
   return failed.size === 0 ? findings : findings.filter((one) => !one.isLint || !failed.has(fieldOf(one)))
 }
 

@@ -15,6 +15,7 @@ import { builtImageFallbacks } from '../deploy/setup/built-images.ts'
 import { imageSettingsFor } from '../deploy/setup/image-settings.ts'
 import { knownPresenceOf, type PlanOptions, planCluster } from '../deploy/setup/plan.ts'
 import { unpullableImages } from '../deploy/setup/unpullable-images.ts'
+import { failedCallOf } from '../findings/calls/failed-call.ts'
 import { describesCluster } from '../load/absence/presence.ts'
 import { objectsToInstall } from '../load/crds/sources.ts'
 import { ignoresUnknownFields } from '../load/gitops/field-validation.ts'
@@ -28,6 +29,7 @@ import type { Manifest } from '../model/manifest.ts'
 import type { ApplicationResult, ObjectResult } from '../model/report.ts'
 import { withImageFindings } from '../rules/images/image-findings.ts'
 import { configCallFindings } from '../rules/images/written-calls.ts'
+import { assumedTargets } from '../rules/lints/references/assumed-targets.ts'
 import { findLints } from '../rules/run-lints.ts'
 import { withoutConfirmed } from '../rules/scenarios/confirmed-lints.ts'
 import { runScenarios } from '../rules/scenarios/run.ts'
@@ -73,6 +75,7 @@ function lintContext(manifests: readonly Manifest[], options: ApplicationOptions
     namespacePolicies: options.namespacePolicies,
     storageClasses: options.storageClasses,
     complements: options.complements,
+    changedObjects: options.changedObjects,
     hasUnreadInput: options.isIncomplete === true,
     ...knownPresenceOf(options),
     isRelease: options.isRelease === true,
@@ -111,7 +114,7 @@ function validateOnly(manifests: readonly Manifest[], options: ApplicationOption
     unvalidated,
     findings: [...findings, ...unpullableImages(setup.input.workloads, images), ...lints],
     // Assumptions about add-ons, such as a storage provisioner, matter only if the objects are simulated.
-    assumptions: assumptions.filter(({ topic }) => topic !== 'add-ons'),
+    assumptions: [...assumptions.filter(({ topic }) => topic !== 'add-ons'), ...assumedTargets(lintInput, lints)],
     scenarios: [],
   }
 }
@@ -126,12 +129,15 @@ function simulateInstall(manifests: readonly Manifest[], options: ApplicationOpt
   })
   const { world, history, setup, applied, unvalidated } = deployed
   onProgress?.('running lints')
-  const linted = findLints({ ...deployed, ...lintContext(manifests, options) }, lints)
+  const lintInput = { ...deployed, ...lintContext(manifests, options) }
+  const linted = findLints(lintInput, lints)
+  // The stand-in for a container that waits in vain ends at once, which says nothing about the real Pod.
+  const waitsInVain = linted.some((finding) => failedCallOf(finding)?.isAwaited)
   const scenarios = names.length > 0 ? runScenarios(deployed, names, onProgress) : undefined
   return {
     installation: { history, setup, options, applied, unvalidated, deployed },
     nodes: world.machines.size,
-    readyAfter: deployed.readyAfter,
+    readyAfter: waitsInVain ? undefined : deployed.readyAfter,
     objects: applied.map((one) => simulatedResult(one, deployed)),
     ...rejectedOf(deployed.rejected),
     unvalidated,
@@ -140,7 +146,7 @@ function simulateInstall(manifests: readonly Manifest[], options: ApplicationOpt
       ...(scenarios?.findings ?? []),
       ...withoutConfirmed(linted, scenarios?.confirmedLints ?? []),
     ],
-    assumptions: [...deployed.assumptions, ...(scenarios?.assumptions ?? [])],
+    assumptions: [...deployed.assumptions, ...assumedTargets(lintInput, linted), ...(scenarios?.assumptions ?? [])],
     scenarios: scenarios?.results ?? [],
   }
 }

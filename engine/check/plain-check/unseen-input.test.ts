@@ -64,8 +64,8 @@ test('a Role that names a missing Secret and may create it shows that it is made
       .join(),
   ).toContain('Role default/init may create them')
   expect(findingsText(await checked(named), 'missing-object')).toContain('Did you mean "web-tokens"?')
-  expect(findingsText(await checked('verbs: [create]'), 'missing-object')).toContain(
-    'Did you mean "web-tokens"? If it is created elsewhere, add "Secret default/web-token" to cluster.assume',
+  expect(findingsText(await checked('verbs: [create]'), 'missing-object')).toMatch(
+    /error: .*Did you mean "web-tokens"/s,
   )
 })
 

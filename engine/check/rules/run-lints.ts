@@ -47,7 +47,7 @@ function lintFinding(
   const path = fieldOf(lint, subject, problem)
   const cause: LintCause = problem.cause ?? { type: 'linted-field', path, value }
   const finding: Finding = {
-    severity: 'warning',
+    severity: problem.impact ?? 'warning',
     rule: name,
     isLint: true,
     ...(problem.isAdvice !== undefined && { isAdvice: problem.isAdvice }),

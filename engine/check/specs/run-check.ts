@@ -2,17 +2,22 @@
  * Runs one Check: parses it, deploys its manifests in a simulated cluster, searches for a run that violates an
  * expectation, and reports the result. `CheckResult.shared` is a recording that the browser can replay.
  */
+
 import { memoize } from '../../std/cache.ts'
 import { type DeployedCluster, isOnlyNodes, isReadyGivenMissingObjects } from '../deploy/cluster/deploy.ts'
 import { checkInconclusiveRule, inconclusiveReason } from '../findings/checks/check-inconclusive.ts'
 import { checkNotStartedRule, NOT_STARTED, type NotStartedCause } from '../findings/checks/check-not-started.ts'
 import { invalidCheckRule } from '../findings/checks/invalid-check.ts'
 import { createFinding } from '../findings/rule.ts'
+import { knownPresenceIn } from '../load/absence/presence.ts'
+import { queriesOf } from '../load/references/cluster-queries.ts'
+import { standInFieldsOf } from '../model/assumption.ts'
 import type { CheckResult } from '../model/check-result.ts'
 import type { Environment } from '../model/environment.ts'
 import type { Finding } from '../model/finding.ts'
 import type { Manifest } from '../model/manifest.ts'
 import { writtenMetadata } from '../model/metadata.ts'
+import type { LintInput } from '../rules/lints/input/lint-input.ts'
 import { findLints } from '../rules/run-lints.ts'
 import { inOrderOfLines } from '../schema/problems.ts'
 import { adviserFor } from './adviser.ts'
@@ -94,6 +99,18 @@ type CheckOutcome = Omit<CheckResult, 'name' | 'place'>
 const ownRunsOf = ({ faults, runs }: CheckFile, { scheduling }: CheckOptions): number | undefined =>
   scheduling?.isExhaustive && faults && faults.search !== 'exhaustive' ? undefined : runs
 
+const lintInputOf = (
+  deployed: DeployedCluster,
+  { assumptions = [] }: LoadedInputs,
+  environment: Environment,
+): LintInput => ({
+  ...deployed,
+  ...knownPresenceIn(environment),
+  // They include what the steps apply later.
+  neighbours: [queriesOf(deployed.setup.knownObjects)],
+  standInFields: standInFieldsOf(assumptions),
+})
+
 function deployAndSearch(check: CheckFile, inputs: LoadedInputs, options: CheckOptions): CheckOutcome {
   const { manifest, seed, onRun, lints = {}, environment = DEFAULT_ENVIRONMENT, isVerdictsOnly = false } = options
   const runs = options.runs ?? ownRunsOf(check, options)
@@ -143,7 +160,9 @@ function deployAndSearch(check: CheckFile, inputs: LoadedInputs, options: CheckO
   const fromDeployment = deployed.findings.filter(
     (finding) => (unreadySeed === undefined || !isError(finding)) && !verdicts.findings.includes(finding),
   )
-  const lintFindings = isVerdictsOnly ? [] : findLints(deployed, [lints, check.lints, environment.config.lints])
+  const lintFindings = isVerdictsOnly
+    ? []
+    : findLints(lintInputOf(deployed, inputs, environment), [lints, check.lints, environment.config.lints])
   const faultCoverage = checkCoverageOf(
     check,
     result,

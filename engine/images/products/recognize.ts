@@ -63,8 +63,12 @@ export function productOf(container: Container): RecognizedProduct | undefined {
   // The name of a product without state, as in `acme/python-db`, may only be that of the base image.
   if (named?.state) return { profile: named, by: 'name' }
   const ports = (container.ports ?? []).map(({ containerPort }) => containerPort)
-  const listening = PROFILES.find(({ port, isPortCommon }) => port && !isPortCommon && ports.includes(port))
+  const listening = profileOfPorts(ports)
   if (listening) return { profile: listening, by: 'port' }
   const profile = isNamed(SOME_DATABASE) ? SOME_DATABASE : named
   return profile && { profile, by: 'name' }
 }
+
+/** The product that one of the ports identifies. */
+export const profileOfPorts = (ports: readonly number[]): Profile | undefined =>
+  PROFILES.find(({ port, isPortCommon }) => port && !isPortCommon && ports.includes(port))

@@ -26,7 +26,9 @@ function deletedBy({ before, after }: ApplicationPair): readonly Manifest[] {
   return stepsOfChange(before, after).flatMap((step) => (step.type === 'delete' && !step.isHook ? step.manifests : []))
 }
 
-const deletedTitles = memoize((pair: ApplicationPair): ReadonlySet<string> => new Set(deletedBy(pair).map(titleOf)))
+export const deletedTitles = memoize(
+  (pair: ApplicationPair): ReadonlySet<string> => new Set(deletedBy(pair).map(titleOf)),
+)
 
 function lostReference(reference: Reference, owner: Application): Finding {
   const { from, path, kind } = reference

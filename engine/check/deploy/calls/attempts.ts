@@ -17,6 +17,12 @@ export const predictConnections = (workload: Workload, inventories: Inventories)
 export const calledService = ({ outcome }: PredictedConnection): DecodedManifest<Service> | undefined =>
   outcome.type === 'unknown' ? outcome.alias : outcome.service
 
+/** A workload that names its own Service is usually advertising that address, and not calling it. */
+export function isOwnService(attempt: PredictedConnection): boolean {
+  const selector = Object.entries(calledService(attempt)?.object.spec?.selector ?? {})
+  return selector.length > 0 && selector.every(([key, value]) => attempt.call.from.labels[key] === value)
+}
+
 /**
  * Whether another workload that loads the same ConfigMap can reach this address. Such workloads get all of its
  * addresses, but each uses only some, so a blocked address is reported only if none of them reaches it.
@@ -28,13 +34,8 @@ export function isUsedByOtherWorkload(
   const { configValue, host, port } = call
   const isSame = (other: ExpectedConnection): boolean =>
     other.configValue.manifest === configValue.manifest && other.host === host && other.port === port
-  const isOwnService = (attempt: PredictedConnection): boolean => {
-    const selector = Object.entries(calledService(attempt)?.object.spec?.selector ?? {})
-    return selector.length > 0 && selector.every(([key, value]) => attempt.call.from.labels[key] === value)
-  }
   const sharing = configValue.isLoadedInBulk
     ? attempts.filter((attempt) => attempt.call.from !== call.from && isSame(attempt.call))
     : []
-  // A workload that names its own Service is usually advertising that address, and not calling it.
   return sharing.some((attempt) => attempt.outcome.type === 'open' && !isOwnService(attempt))
 }

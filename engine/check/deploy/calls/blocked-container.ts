@@ -1,20 +1,15 @@
-/** Explains a container that never becomes ready, by an address in its command: a NetworkPolicy blocks it, or nothing provides it. */
+/** Explains a container that never becomes ready, by an address in its command: it is blocked, has a wrong port, or nothing provides it. */
+
 import type { ContainerWithPath } from '../../../api/pod-template.ts'
+import type { World } from '../../../cluster/world.ts'
+import { titleOf } from '../../model/identity.ts'
 import type { Workload } from '../../model/workload.ts'
-import { blockedLookupProblem, type CallProblem, failedConnectionProblem } from './call-problems.ts'
-import { connectionsOfContainer, type ExpectedConnection } from './calls.ts'
+import { blockedLookupProblem, type CallProblem, callProblem, failedConnectionProblem } from './call-problems.ts'
+import { connectionsOfContainer, isInCommand } from './calls.ts'
 import type { Inventories } from './inventories.ts'
+import { refusedTargetPort } from './listening.ts'
 import { predictOutcome } from './outcome.ts'
 import { dnsDenialOf } from './policies.ts'
-
-/** Whether the command uses the address. Containers often share variables that they do not all use. */
-function isInCommand(
-  { configValue }: ExpectedConnection,
-  { container: { command = [], args = [] } }: ContainerWithPath,
-): boolean {
-  const words: readonly string[] = [...command, ...args].join(' ').match(/\w+/g) ?? []
-  return ['command', 'args'].includes(String(configValue.path.at(-2))) || words.includes(configValue.key)
-}
 
 /**
  * `certain` indexes the manifests that are known to be in the cluster, and `possible` adds those that may be. A call is
@@ -25,13 +20,22 @@ export function blockedCallOf(
   placed: ContainerWithPath,
   certain: Inventories,
   possible: Inventories,
+  world: World,
 ): CallProblem | undefined {
   const attempts = connectionsOfContainer(workload, placed, certain)
     .filter((call) => isInCommand(call, placed))
     .map((call) => ({ call, outcome: predictOutcome(call, certain) }))
-  for (const { call, outcome } of attempts)
-    if (outcome.type === 'blocked' && predictOutcome(call, possible).type === 'blocked')
-      return failedConnectionProblem(call, outcome, certain)
+  const [failed] = attempts.flatMap(({ call, outcome }) => {
+    if (outcome.type === 'outside' || outcome.type === 'unknown' || (outcome.type !== 'blocked' && !call.isAwaited))
+      return []
+    if (outcome.type !== 'open')
+      return predictOutcome(call, possible).type === outcome.type ? failedConnectionProblem(call, outcome, certain) : []
+    const targetPort = refusedTargetPort(world, outcome.service, call.port)
+    return targetPort
+      ? callProblem(call, { type: 'closed-target-port', service: titleOf(outcome.service.manifest), targetPort })
+      : []
+  })
+  if (failed) return failed
   // A call that is allowed still fails if the DNS lookup of its host is blocked.
   const open = attempts.find(({ outcome }) => outcome.type === 'open')
   const denial = dnsDenialOf(workload, possible) && dnsDenialOf(workload, certain)

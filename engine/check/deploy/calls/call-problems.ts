@@ -24,7 +24,7 @@ export interface CallProblem {
 type FailedOutcome = Exclude<ConnectionOutcome, { readonly type: 'open' | 'outside' | 'unknown' }>
 
 /** A problem with the port points at the port, which may be in another variable than the host. */
-function callProblem(call: ExpectedConnection, failure: CallFailure): CallProblem {
+export function callProblem(call: ExpectedConnection, failure: CallFailure): CallProblem {
   const isAboutPort = failure.type === 'unknown-port' || failure.type === 'untranslated-port'
   const { configValue, line } = (isAboutPort && call.portSource) || call
   const { host, port, defaultPortScheme, isSecret } = call
@@ -36,6 +36,7 @@ function callProblem(call: ExpectedConnection, failure: CallFailure): CallProble
       line,
       address: { host, port, defaultPortScheme, isSecret },
       failure,
+      ...(call.isAwaited && { isAwaited: true }),
     },
   }
 }

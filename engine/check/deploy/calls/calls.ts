@@ -24,6 +24,8 @@ export interface ExpectedConnection extends NetworkAddress {
   readonly configValue: ContainerConfigValue
   /** The host or the port comes from a Secret, so neither may be shown. */
   readonly isSecret: boolean
+  /** A container runs a loop until the address answers or resolves. */
+  readonly isAwaited?: true
   /** For a text of several lines, the line of the address. */
   readonly line: number | undefined
   /** Where the port is written, if that is apart from the host. */
@@ -107,20 +109,39 @@ function containerConnections(
   ]
 }
 
-export const connectionsOfContainer = (
+/** Whether the command uses the address. Containers often share variables that they do not all use. */
+export function isInCommand(
+  { configValue }: ExpectedConnection,
+  { container: { command = [], args = [] } }: ContainerWithPath,
+): boolean {
+  const words: readonly string[] = [...command, ...args].join(' ').match(/\w+/g) ?? []
+  return ['command', 'args'].includes(String(configValue.path.at(-2))) || words.includes(configValue.key)
+}
+
+/** `until nc -z db 5432`, `while ! pg_isready`, `wait-for-it db:5432` */
+const WAIT = /\buntil\s|\bwhile\s+!|\bwait-?for\b/
+
+export function connectionsOfContainer(
   from: Workload,
   placed: ContainerWithPath,
   inventories: Inventories,
-): readonly ExpectedConnection[] => containerConnections(from, containerConfigOf(from, placed, inventories))
+): readonly ExpectedConnection[] {
+  const { command = [], args = [] } = placed.container
+  const script = [...command, ...args].join(' ')
+  const waits = WAIT.test(script) || (placed.path.includes('initContainers') && /\bwhile\s/.test(script))
+  const calls = containerConnections(from, containerConfigOf(from, placed, inventories))
+  return waits ? calls.map((call) => (isInCommand(call, placed) ? { ...call, isAwaited: true } : call)) : calls
+}
 
 /** One call for each host and port. A host without a port is left out if the workload also names it with one. */
 export function expectedConnectionsOf(from: Workload, inventories: Inventories): readonly ExpectedConnection[] {
   const calls = containersOf(from).flatMap((placed) => connectionsOfContainer(from, placed, inventories))
   const withPort = new Set(calls.filter(({ port }) => port !== undefined).map(({ host }) => host))
+  const awaited = new Set(calls.filter(({ isAwaited }) => isAwaited).map(({ host }) => host))
   const distinct = new Map<string, ExpectedConnection>()
   for (const call of calls) {
     const key = `${call.host}:${call.port}`
     if (!distinct.has(key) && (call.port !== undefined || !withPort.has(call.host))) distinct.set(key, call)
   }
-  return [...distinct.values()]
+  return [...distinct.values()].map((call) => (awaited.has(call.host) ? { ...call, isAwaited: true } : call))
 }

@@ -173,7 +173,7 @@ const unknownReadinessAssumptions = ({ withUnknownReadiness }: SimulationResult)
   }))
 
 /**
- * Returns a function that finds the call of a container that NetworkPolicies block. `knownObjects` are certainly in the cluster.
+ * Returns a function that finds the call of a container that cannot succeed. `knownObjects` are certainly in the cluster.
  * `neighbours`, the objects of other applications, and `namespacePolicies` may be. It finds nothing if input was not read
  * (`isIncomplete`), or if an application of the same cluster (`peers`) that deploys to the namespace was not rendered, because either
  * may hold the policy that allows the connection.
@@ -186,12 +186,13 @@ function blockedCallsIn(
     peers,
     isIncomplete,
   }: Pick<DeployOptions, 'neighbours' | 'namespacePolicies' | 'peers' | 'isIncomplete'>,
+  world: World,
 ): BlockedCallOf {
   const possible = [knownObjects, neighbours, namespacePolicies].filter((one) => one !== undefined)
   return (workload, placed) =>
     isIncomplete || peers?.unrenderedDeployersIn(workload.namespace).length
       ? undefined
-      : blockedCallOf(workload, placed, [knownObjects], possible)
+      : blockedCallOf(workload, placed, [knownObjects], possible, world)
 }
 
 const unreadHostsIn = (
@@ -248,7 +249,7 @@ function deployOn(emptyCluster: EmptyCluster, manifests: readonly Manifest[], op
         failure,
         workloads.get(titleOf(failure.manifest)),
         images,
-        blockedCallsIn(setup, options),
+        blockedCallsIn(setup, options, world),
         unreadHostsIn(setup, options),
       ),
     )

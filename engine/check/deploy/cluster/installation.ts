@@ -40,8 +40,8 @@ export interface ApplicationOptions {
   readonly complements?: ClusterQueries | undefined
   /** The StorageClasses of all applications outside environments. A claim may name one of them. */
   readonly storageClasses?: ClusterQueries | undefined
-  /** With `--base`, the objects of the application and of its neighbours before the change. */
-  readonly baseObjects?: PlanOptions['baseObjects']
+  /** Present with `--base`. */
+  readonly changedObjects?: PlanOptions['changedObjects']
   /** An upgrade follows, so the objects are written as the application's tool writes them. */
   readonly writesAsTool?: boolean | undefined
   /** Schemas for the custom resources whose CRDs the application does not hold. */

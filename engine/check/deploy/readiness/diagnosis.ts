@@ -16,8 +16,9 @@ import type { RootCauseWithEvidence, UnpullableImage } from '../../findings/clus
 import { platformNames, type UnusableImage } from '../../findings/cluster/unusable-image.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { classifyImage } from '../../load/prepare/image-class.ts'
+import { baselineIdOf } from '../../model/baseline-id.ts'
 import type { Finding, FindingLocation } from '../../model/finding.ts'
-import { locationIn } from '../../model/identity.ts'
+import { locationIn, titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { Workload } from '../../model/workload.ts'
 import type { CallProblem } from '../calls/call-problems.ts'
@@ -68,7 +69,7 @@ function imageFault(
   return fault && { fault, path: ['image'] }
 }
 
-/** Why NetworkPolicies keep a container from an address in its command, if they do. */
+/** Why a container cannot reach an address in its command, if it cannot. */
 export type BlockedCallOf = (workload: Workload, placed: ContainerWithPath) => CallProblem | undefined
 
 /** The hosts in a container's command that may belong to a part of the input that was not read. */
@@ -141,5 +142,15 @@ export function notReadyFinding(
   const { location, cause } = findRootCause(failure, workload, images, blockedCallOf)
   const mayWait = workload && unreadHostsOf && cause.type === 'may-be-slow' && !cause.delayedProbe
   const unreadHosts = mayWait ? awaitedHosts(workload, failure.explanation, unreadHostsOf) : undefined
-  return createFinding(notReadyRule, location, { ...cause, state: failure.state, ...(unreadHosts && { unreadHosts }) })
+  const finding = createFinding(notReadyRule, location, {
+    ...cause,
+    state: failure.state,
+    ...(unreadHosts && { unreadHosts }),
+  })
+  if (cause.type !== 'blocked-call') return finding
+  const unexplained = createFinding(notReadyRule, location, { type: 'unexplained', evidence: [], state: failure.state })
+  return {
+    ...finding,
+    formerIdentity: { rule: finding.rule, object: titleOf(failure.manifest), baselineId: baselineIdOf(unexplained) },
+  }
 }

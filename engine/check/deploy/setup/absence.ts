@@ -1,21 +1,23 @@
 /** What the stages that set up a cluster know about an object that the input lacks, whatever its kind. */
 
-import type { AbsenceProof } from '../../findings/cluster/absence-proof.ts'
-import { isKnownToExist, isListedAsAbsent, pipelineCreatorOf } from '../../load/absence/presence.ts'
-import { targetTitle } from '../../load/references/edge.ts'
+import type { ChangedObjects } from '../../load/absence/link-change.ts'
+import { isKnownToExist, pipelineCreatorOf } from '../../load/absence/presence.ts'
+import { slippedTarget } from '../../load/absence/slipped-target.ts'
+import { type ReferenceByName, targetTitle } from '../../load/references/edge.ts'
+import { mayTakeOver } from '../../load/references/operators.ts'
 import type { ObjectName } from '../../model/cluster-listing.ts'
 import type { ClusterSetup } from '../../model/cluster-setup.ts'
 import type { FieldPath } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import type { ObjectQueries } from '../../model/object-queries.ts'
 import type { OtherObjects } from './intended-objects.ts'
+import { certainObjects } from './intended-objects.ts'
 import { addAssumption } from './planning.ts'
 
 export interface AbsenceOptions extends OtherObjects {
   /** Part of the input could not be read. That error is the root cause of whatever is missing. */
   readonly isIncomplete?: boolean | undefined
-  /** With `--base`, the objects of the application and of its neighbours before the change. */
-  readonly baseObjects?: readonly ObjectQueries[] | undefined
+  /** Present with `--base`. */
+  readonly changedObjects?: ChangedObjects | undefined
 }
 
 /** Whether the user, a live cluster or the pipeline says that the object exists. The last is listed as an assumption. */
@@ -44,18 +46,31 @@ export function environmentDefinesAll({ peers }: AbsenceOptions, kind: string, n
   return kind === 'Pod' ? hasSelected(namespace, {}) : namesInNamespace(kind, namespace).length > 0
 }
 
-export const isRemovedByChange = ({ baseObjects = [] }: AbsenceOptions, target: Required<ObjectName>): boolean =>
-  baseObjects.some(({ has }) => has(target.kind, target.namespace, target.name))
-
-/** The evidence that a finding cites, because its message does not show it. */
-export function proofOfAbsence(
+/** The object that the link misses by a slip. There is none if another application, or input that was not read, may have the target. */
+export function slipIn(
   setup: ClusterSetup,
-  target: Required<ObjectName>,
+  link: Pick<ReferenceByName, 'from' | 'target' | 'purpose'>,
   options: AbsenceOptions,
-): AbsenceProof {
-  const { listing } = setup
-  return {
-    ...(listing && isListedAsAbsent({ listing }, target) && { absentFrom: listing.source }),
-    ...(isRemovedByChange(options, target) && { isInBase: true }),
-  }
+):
+  | { readonly type: 'similar-name'; readonly name: string }
+  | { readonly type: 'other-namespace'; readonly namespace: string }
+  | undefined {
+  const { kind, namespace, name } = link.target
+  if (options.isIncomplete || options.neighbours?.has(kind, namespace, name)) return undefined
+  const meant = slippedTarget(link, { application: setup.input, others: certainObjects(setup, options) })
+  if (!meant) return undefined
+  return meant.name === name
+    ? { type: 'other-namespace', namespace: meant.namespace }
+    : { type: 'similar-name', name: meant.name }
 }
+
+/** @param resource What an operator would have to create, as RBAC names it. */
+export const mayHaveNewOwner = (
+  { input }: ClusterSetup,
+  { namespace, name }: Required<ObjectName>,
+  resource: string,
+  { isIncomplete, peers }: AbsenceOptions,
+): boolean =>
+  isIncomplete === true ||
+  mayTakeOver(input, resource, name) ||
+  peers?.possibleCreatorIn(namespace, resource) !== undefined

@@ -1,14 +1,15 @@
 /** For a reference to an object that the input lacks, finds the object of the input that it may have meant. */
 
 import { jsonKeysAt } from '../../../std/json-value.ts'
-import { similarName } from '../../../std/similar-name.ts'
-import type { IntendedObject } from '../../findings/cluster/missing-object.ts'
-import { differingStage, hasTypoInWord, isVariantOfName } from '../../load/absence/near-misses.ts'
+import type { IntendedObject, IntendedScaleTarget } from '../../findings/cluster/missing-object.ts'
+import { differingStage, isSimilarName, isVariantOfName } from '../../load/absence/near-misses.ts'
+import { isSlip } from '../../load/absence/slips.ts'
 import type { SameClusterApplications } from '../../load/environments.ts'
 import { type ClusterQueries, queriesOf } from '../../load/references/cluster-queries.ts'
 import { referencesWithCustomWorkloads } from '../../load/references/custom-workloads.ts'
 import { targetTitle } from '../../load/references/edge.ts'
 import { type GeneratedObject, isKnownProducer } from '../../load/references/generated-objects.ts'
+import { containsName } from '../../load/references/operators.ts'
 import type { ClusterSetup } from '../../model/cluster-setup.ts'
 import { builtInKindOf, nameOf, titleOf, withoutHashSuffix } from '../../model/identity.ts'
 import type { ObjectQueries } from '../../model/object-queries.ts'
@@ -36,12 +37,6 @@ export const ALWAYS_PRESENT: Partial<Readonly<Record<ReferencedKind, readonly st
   Namespace: ['default', 'kube-node-lease', 'kube-public', 'kube-system'],
   PriorityClass: ['system-cluster-critical', 'system-node-critical'],
   ServiceAccount: ['default'],
-}
-
-/** Whether a text in the value has the name as a whole word, as an argument or a field of a custom resource may. */
-function containsName(value: unknown, name: string): boolean {
-  if (typeof value === 'string') return value.includes(name) && value.split(/[^\w.-]+/).includes(name)
-  return typeof value === 'object' && value !== null && Object.values(value).some((child) => containsName(child, name))
 }
 
 const withoutLastPart = (name: string): string => name.replace(/-[^-]*$/, '')
@@ -73,7 +68,7 @@ function unusedGeneratedObject(
 
 /**
  * The only object of the application that nothing uses and that could take the place of the missing one: it has the keys that are read,
- * and its name is a variant of the missing one, or differs by a typing error. Of a ConfigMap, the keys alone are enough.
+ * and its name is a variant of the missing one. Of a ConfigMap, the keys alone are enough.
  */
 function unusedObject(
   { input }: ClusterSetup,
@@ -84,27 +79,19 @@ function unusedObject(
   // Classes and Namespaces come in families, such as `nginx` and `nginx-internal`, and other applications use them.
   if (namespace === '') return undefined
   const keys = references.flatMap((reference) => reference.keys ?? []).map(({ key }) => key)
-  // kustomize adds the hash of a generated object only to the references that are spelt correctly.
-  const isMisspelt = (candidateName: string): boolean => hasTypoInWord(withoutHashSuffix(candidateName), name)
   const fitting = input.allInNamespace(kind, namespace).filter((candidate) => {
     const present = ['data', 'stringData', 'binaryData'].flatMap((field) =>
       jsonKeysAt(candidate.manifest.object, field),
     )
     // A chart's `name` and `fullname` differ by the name of the release.
     const lacksRelease = releaseName !== undefined && candidate.name.replace(`-${releaseName}-`, '-') === name
-    const isRelated =
-      isVariantOfName(candidate.name, name) ||
-      isMisspelt(candidate.name) ||
-      lacksRelease ||
-      (kind === 'ConfigMap' && keys.length > 0)
+    const isRelated = isVariantOfName(candidate.name, name) || lacksRelease || (kind === 'ConfigMap' && keys.length > 0)
     return isRelated && keys.every((key) => present.includes(key))
   })
   if (fitting.length === 0) return undefined
   const used = new Set(referencesWithCustomWorkloads(input).map(targetTitle))
   const unused = fitting.filter((candidate) => !used.has(targetTitle(candidate)))
-  if (unused.length !== 1) return undefined
-  const meant = unused[0]!.name
-  return { type: 'unused', name: isMisspelt(meant) ? withoutHashSuffix(meant) : meant }
+  return unused.length === 1 ? { type: 'unused', name: unused[0]!.name } : undefined
 }
 
 /** An object of the same kind and name in any namespace. */
@@ -127,7 +114,7 @@ export function intendedObject(
     ...certain.flatMap(({ namesInNamespace }) => namesInNamespace(kind, namespace)),
     ...generated.map((candidate) => candidate.name),
   ]
-  const similar = similarName(name, [...names, ...(ALWAYS_PRESENT[kind] ?? [])])
+  const similar = [...names, ...(ALWAYS_PRESENT[kind] ?? [])].find((other) => isSimilarName(name, other))
   if (similar) return { type: 'similar-name', name: similar }
 
   const isHashed = (candidateName: string): boolean =>
@@ -152,7 +139,8 @@ export function intendedObject(
   if (elsewhere) return { type: 'other-namespace', namespace: elsewhere.namespace }
   if (neighbours?.has(kind, namespace, name)) return undefined
   // A folder of ConfigMaps is an application of its own if the only reference to it is misspelt.
-  const nearby = kind === 'ConfigMap' && similarName(name, neighbours?.namesInNamespace(kind, namespace) ?? [])
+  const nearby =
+    kind === 'ConfigMap' && neighbours?.namesInNamespace(kind, namespace).find((other) => isSimilarName(name, other))
   if (nearby) return { type: 'similar-name', name: nearby }
   return unusedGeneratedObject(setup, reference, others, generated) ?? unusedObject(setup, references, others)
 }
@@ -192,7 +180,12 @@ export function nameInOtherReferences(
   const meant = all.find((others, index) => {
     const other = others[0]!
     const isMoreLikely = others.length > references.length || (others.length === references.length && index < position)
-    return isMoreLikely && other.kind === kind && other.namespace === namespace && hasTypoInWord(name, other.name)
+    return (
+      isMoreLikely &&
+      other.kind === kind &&
+      other.namespace === namespace &&
+      isSlip(name, other.name, { isUsed: false })
+    )
   })
   return meant && { type: 'named-by-others', name: meant[0]!.name, count: meant.length }
 }
@@ -219,3 +212,9 @@ export function counterpartInOwnStage(
       .includes(stage) || toOwn.some((other) => other.from === reference.from && keysOf(other) === keysOf(reference))
   return references.some(isDeliberate) ? undefined : { type: 'other-stage', name: own.name, stage }
 }
+
+/** A name that is only similar, as `leader-config` is to `reader-config`, is worth a question and proves nothing. */
+export const isNearMiss = (intended: IntendedObject | IntendedScaleTarget | undefined, name: string): boolean =>
+  intended?.type === 'similar-name'
+    ? isSlip(name, intended.name, { isUsed: false }) || isVariantOfName(name, intended.name)
+    : intended !== undefined

@@ -9,6 +9,7 @@ import {
   inventoryOf,
   manifestOf,
   peersWith,
+  removing,
   setupFor,
   statefulSet,
 } from '../fixtures.ts'
@@ -37,8 +38,8 @@ test.each([
   ['a ConfigMap named after the release', readsConfig('shop-db'), { releaseName: 'shop' }, undefined, 1],
   ['a ConfigMap that only starts like the release', readsConfig('shopping'), { releaseName: 'shop' }, ASSUMED, 1],
   ['a Secret named after the release', readsSecret('shop-db'), { releaseName: 'shop' }, ASSUMED, 0],
-  ['a ConfigMap of the base', readsConfig('db'), { baseObjects: [inventoryOf(core('ConfigMap', 'db'))] }, undefined, 1],
-  ['a Secret of the base', readsSecret('db'), { baseObjects: [inventoryOf(core('Secret', 'db'))] }, ASSUMED, 1],
+  ['a ConfigMap of the base', readsConfig('db'), removing(core('ConfigMap', 'db'), { isDeleted: true }), undefined, 1],
+  ['a Secret of the base', readsSecret('db'), removing(core('Secret', 'db'), { isDeleted: false }), ASSUMED, 1],
   [
     'a ConfigMap among those of an environment',
     readsConfig('db'),

@@ -15,7 +15,8 @@ import { missingKeyRule } from '../../findings/cluster/missing-key.ts'
 import { type IntendedObject, missingObjectRule } from '../../findings/cluster/missing-object.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { PLATFORM_CONFIG_MAPS } from '../../knowledge/platform-config-maps.ts'
-import { isListedAsAbsent } from '../../load/absence/presence.ts'
+import { changeOfLink, unlessTakenOver } from '../../load/absence/link-change.ts'
+import { isListedAsAbsent, proofOfAbsence } from '../../load/absence/presence.ts'
 import { type AbsenceEvidence, judgeAbsence } from '../../load/absence/verdict.ts'
 import { referencesWithCustomWorkloads } from '../../load/references/custom-workloads.ts'
 import { targetTitle } from '../../load/references/edge.ts'
@@ -24,6 +25,7 @@ import { creatorByName, possibleCreator } from '../../load/references/operators.
 import type { Assumption } from '../../model/assumption.ts'
 import type { ClusterSetup } from '../../model/cluster-setup.ts'
 import { locationIn, pathText, titleOf } from '../../model/identity.ts'
+import type { LinkChange } from '../../model/link-change.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { Reference, ReferencedKind } from '../../model/references.ts'
 import { hasUnknownData } from '../../model/unknown-data.ts'
@@ -33,14 +35,15 @@ import {
   acceptsAsPresent,
   environmentDefinesAll,
   isNamedAfterRelease,
-  isRemovedByChange,
-  proofOfAbsence,
+  mayHaveNewOwner,
+  slipIn,
 } from './absence.ts'
 import {
   ALWAYS_PRESENT,
   certainObjects,
   counterpartInOwnStage,
   intendedObject,
+  isNearMiss,
   nameInOtherReferences,
   type OtherObjects,
   renamedObject,
@@ -96,7 +99,7 @@ const DATA_RESOURCES: Partial<Readonly<Record<ReferencedKind, string>>> = { Conf
 /** The assumption that an object exists, with the reason. */
 type Existence = Pick<Assumption, 'type' | 'message'>
 
-const ASSUMED_TO_EXIST: Existence = {
+export const ASSUMED_TO_EXIST: Existence = {
   type: 'assumed-to-exist',
   message: 'These objects are not in the input and were assumed to exist in the cluster.',
 }
@@ -141,6 +144,10 @@ function definesOtherClaims(
   return (hasTemplates || input.allInNamespace(kind, namespace).length > 0) && !neighbours?.has(kind, namespace, name)
 }
 
+/** Public images need no pull Secret, so files that lack one may be self-contained all the same. */
+const isSparePullSecret = ({ isSelfContained }: ClusterSetup, { path }: Reference): boolean =>
+  isSelfContained === true && path.includes('imagePullSecrets')
+
 /** The evidence that the object is missing from the cluster too, and the assumption to list unless that is an error. */
 function evidenceAbout(
   setup: ClusterSetup,
@@ -150,10 +157,10 @@ function evidenceAbout(
   const { peers } = options
   const { kind, namespace, name } = reference
   const resource = DATA_RESOURCES[kind]
-  const isUnlisted = isListedAsAbsent(setup, reference)
+  const mayBeNeedless = isSparePullSecret(setup, reference)
+  const isUnlisted = !mayBeNeedless && isListedAsAbsent(setup, reference)
   const isByHand = !isUnlisted && isOftenCreatedByHand(reference)
-  const isRemoved = isRemovedByChange(options, reference)
-  const explained = isByHand && !isRemoved ? undefined : explainedExistence(setup, reference, options)
+  const explained = isByHand ? undefined : explainedExistence(setup, reference, options)
   const belongsInInput = !isByHand && !explained
   const byPeer = belongsInInput ? mayBeCreatedBy(resource && peers?.possibleCreatorIn(namespace, resource)) : undefined
   const isForgotten = peers?.isProbablyForgotten(targetTitle(reference)) === true
@@ -162,11 +169,26 @@ function evidenceAbout(
   const isExpectedClaim =
     kind === 'PersistentVolumeClaim' && (peers !== undefined || definesOtherClaims(setup, reference, options))
   return {
-    isKnownAbsent: !explained && (isUnlisted || isRemoved || (belongsInInput && isInputComplete())),
-    isExpected: belongsInInput || isForgotten || isExpectedClaim || isArgoDestination(setup, reference),
+    isKnownAbsent: !explained && (isUnlisted || (belongsInInput && isInputComplete())),
+    isExpected:
+      belongsInInput || mayBeNeedless || isForgotten || isExpectedClaim || isArgoDestination(setup, reference),
     mayBeCreated: !belongsInInput || byPeer !== undefined,
     existence: isByHand ? ASSUMED_TO_EXIST : (explained ?? byPeer ?? ASSUMED_TO_EXIST),
   }
+}
+
+/** The worst that the change under test does to one of the references, which all have the same target. */
+function changeOfReferences(
+  setup: ClusterSetup,
+  references: readonly Reference[],
+  options: MissingObjectOptions,
+): LinkChange | undefined {
+  const { kind, namespace, name } = references[0]!
+  if (!options.changedObjects || options.neighbours?.has(kind, namespace, name)) return undefined
+  const target = { kind, namespace, name }
+  const changes = references.map(({ from, path }) => changeOfLink(options.changedObjects, { from, path, target }))
+  const change = changes.includes('broken') ? 'broken' : changes.find(Boolean)
+  return unlessTakenOver(change, () => mayHaveNewOwner(setup, target, `${kind.toLowerCase()}s`, options))
 }
 
 /**
@@ -185,12 +207,17 @@ function reportMissingObject(
   const createdAtRunTime = mayBeCreatedBy(resource && creatorByName(setup.input, resource, first))
   if (createdAtRunTime)
     return addAssumption(setup, first.from, first.path, { topic: 'objects', subject: target, ...createdAtRunTime })
-  const intended = intendedObject(setup, references, options)
+  const slip = slipIn(setup, { from: first.from, target: first, purpose: 'dependency' }, options)
+  const intended = slip ?? intendedObject(setup, references, options)
+  const suggested = intended ?? otherSpelling
+  const change = changeOfReferences(setup, references, options)
   const { existence, ...evidence } = evidenceAbout(setup, first, options)
   const verdict = judgeAbsence({
     ...evidence,
-    hasNearMiss: intended !== undefined,
-    ...(otherSpelling && { isExpected: true }),
+    hasSlip: slip !== undefined,
+    change,
+    hasNearMiss: isNearMiss(intended, first.name),
+    ...(suggested && { isExpected: true }),
   })
   if (verdict === 'error') {
     for (const { from, podsStartWithoutIt } of references) if (!podsStartWithoutIt) addLack(setup, from, target)
@@ -203,12 +230,12 @@ function reportMissingObject(
       field: pathText(first.path),
       kind: first.kind,
       target,
-      isClosed: Boolean(setup.isClosed),
+      isClosed: Boolean(setup.isDescribed),
       isAssumedToExist: verdict === 'warning',
-      ...proofOfAbsence(setup, first, options),
+      ...proofOfAbsence(setup, first, change),
       ...(isArgoDestination(setup, first) && { isArgoDestination: true }),
       otherUsers: [...users].filter((user) => user !== first.from).map(titleOf),
-      intended: intended ?? otherSpelling ?? renamedObject(first, options, evidence.isKnownAbsent),
+      intended: suggested ?? renamedObject(first, options, evidence.isKnownAbsent || change !== undefined),
     }),
   )
 }

@@ -7,6 +7,7 @@ import {
   inventoryOf,
   job,
   peersWith,
+  removing,
   service,
   setupFor,
   statefulSet,
@@ -33,7 +34,7 @@ test.each([
   ['other workloads', [API], { neighbours: inventoryOf(API) }, SEPARATE, UNCONFIRMED],
   ['an environment with other workloads', [API], { peers: peersWith(API) }, undefined, error()],
   ['a release of that name', [API], { releaseName: 'store' }, undefined, error()],
-  ['a base with the target', [API], { baseObjects: [inventoryOf(deployment('store'))] }, undefined, error()],
+  ['a base with the target', [API], removing(deployment('store'), { isDeleted: true }), undefined, error()],
   ['a workload with a prefix', [deployment('prod-store')], {}, undefined, error({})],
   ['unread input', [API], { isIncomplete: true }, SEPARATE, undefined],
   [

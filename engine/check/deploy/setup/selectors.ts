@@ -8,18 +8,21 @@ import { splitGroupVersion } from '../../../api/schema-table.ts'
 import type { LabelSelector } from '../../../api/selector.ts'
 import type { HorizontalPodAutoscaler, Service } from '../../../api/types.generated.ts'
 import { isMap, jsonAtPath } from '../../../std/json-value.ts'
-import { similarName } from '../../../std/similar-name.ts'
 import { type IntendedScaleTarget, missingObjectRule } from '../../findings/cluster/missing-object.ts'
 import { type IntendedBackend, noEndpointsRule } from '../../findings/cluster/no-endpoints.ts'
 import { createFinding } from '../../findings/rule.ts'
+import { changeOfLink, changeOfSelector, unlessTakenOver } from '../../load/absence/link-change.ts'
 import {
   addsToLabels,
+  isSimilarName,
   isVariantOfName,
+  matchesExceptForSlip,
   matchesExceptForTypos,
   namesSameProgram,
 } from '../../load/absence/near-misses.ts'
-import { isKnownToExist, isListedAsAbsent } from '../../load/absence/presence.ts'
-import { judgeAbsence } from '../../load/absence/verdict.ts'
+import { isKnownToExist, isListedAsAbsent, proofOfAbsence } from '../../load/absence/presence.ts'
+import { type AbsenceEvidence, judgeAbsence } from '../../load/absence/verdict.ts'
+import { queriesOf } from '../../load/references/cluster-queries.ts'
 import { targetTitle } from '../../load/references/edge.ts'
 import { selectorReferenceOf } from '../../load/references/edges.ts'
 import { possibleCreator } from '../../load/references/operators.ts'
@@ -28,6 +31,7 @@ import type { ClusterSetup } from '../../model/cluster-setup.ts'
 import type { Finding, FindingLocation } from '../../model/finding.ts'
 import { builtInKindOf, kindOf, locationIn, nameOf, namespaceOf, titleOf } from '../../model/identity.ts'
 import { isCustomResource } from '../../model/kinds.ts'
+import type { LinkChange } from '../../model/link-change.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { ObjectQueries } from '../../model/object-queries.ts'
 import type { DecodedManifest, Workload } from '../../model/workload.ts'
@@ -36,9 +40,10 @@ import {
   acceptsAsPresent,
   environmentDefinesAll,
   isNamedAfterRelease,
-  isRemovedByChange,
-  proofOfAbsence,
+  mayHaveNewOwner,
+  slipIn,
 } from './absence.ts'
+import { certainObjects, isNearMiss } from './intended-objects.ts'
 import { addAssumption } from './planning.ts'
 
 type Labels = Readonly<Record<string, string>>
@@ -86,6 +91,20 @@ function hasTargetPort({ object }: DecodedManifest<Service>, workload: Workload)
   return ports.some(({ name = '', containerPort }) => targets.includes(containerPort) || targets.includes(name))
 }
 
+function selectedManifests(setup: ClusterSetup, namespace: string): ReadonlySet<Manifest> {
+  const services = setup.input.allInNamespace<Service>('Service', namespace)
+  return new Set(services.flatMap((one) => backendsOf(setup, one)).map(({ manifest }) => manifest))
+}
+
+/** A workload of the application whose labels the selector misses by a slip. */
+function slippedBackend(setup: ClusterSetup, namespace: string, selector: Labels): IntendedBackend | undefined {
+  const selected = selectedManifests(setup, namespace)
+  const meant = setup.input
+    .selected(namespace, {})
+    .find(({ labels, manifest }) => matchesExceptForSlip(selector, labels, { isUsed: selected.has(manifest) }))
+  return meant && { type: 'similar-labels', workload: titleOf(meant.manifest), labels: meant.labels }
+}
+
 /**
  * A workload of the application that no Service selects, and that belongs to this one: by its labels, by its own name, or as
  * the only one beside it, with its target port.
@@ -96,7 +115,7 @@ function unselectedBackend(
   selector: Labels,
 ): IntendedBackend | undefined {
   const services = setup.input.allInNamespace<Service>('Service', service.namespace)
-  const selected = new Set(services.flatMap((one) => backendsOf(setup, one)).map(({ manifest }) => manifest))
+  const selected = selectedManifests(setup, service.namespace)
   const running = setup.input.selected(service.namespace, {}).filter(runsAllTheTime)
   const unselected = running.filter(({ manifest }) => !selected.has(manifest))
   const isOnlyPair = services.length === 1 && running.length === 1
@@ -124,14 +143,13 @@ function explainedSource(setup: ClusterSetup, target: ObjectName, options: Absen
 const runsAllTheTime = ({ manifest, replicas, spec }: Workload): boolean =>
   replicas > 0 && kindOf(manifest) !== 'CronJob' && (spec.restartPolicy ?? 'Always') === 'Always'
 
-interface MissingTarget {
+interface MissingTarget extends Pick<AbsenceEvidence, 'hasSlip' | 'hasNearMiss' | 'change'> {
   readonly path: readonly string[]
   /** For a selector, the kind is Pod and the name is empty. */
   readonly target: Required<ObjectName>
   /** Why it probably exists. */
   readonly explanation: string | undefined
-  readonly hasNearMiss: boolean
-  /** The chart names it after its release, or the base has it. */
+  /** The chart names it after its release. */
   readonly isOwn: boolean
   /** The first half of the assumption that is listed unless the finding is an error. */
   readonly assumption: string
@@ -142,7 +160,7 @@ interface MissingTarget {
 function reportMissingTarget(
   setup: ClusterSetup,
   manifest: Manifest,
-  { path, target, explanation, hasNearMiss, isOwn, assumption, findingIn }: MissingTarget,
+  { path, target, explanation, isOwn, assumption, findingIn, ...evidence }: MissingTarget,
   options: AbsenceOptions,
 ): void {
   const { kind, namespace } = target
@@ -151,7 +169,7 @@ function reportMissingTarget(
   const source = explanation ?? (creator && `${creator} may create them`)
   const isKnownAbsent =
     isExpected && (isOwn || isListedAsAbsent(setup, target) || environmentDefinesAll(options, kind, namespace))
-  const verdict = judgeAbsence({ hasNearMiss, isKnownAbsent, isExpected, mayBeCreated: source !== undefined })
+  const verdict = judgeAbsence({ ...evidence, isKnownAbsent, isExpected, mayBeCreated: source !== undefined })
   const message = `${assumption}; ${source ?? DEPLOYED_SEPARATELY}.`
   if (verdict === 'error') setup.expectedToFail.add(manifest)
   else addAssumption(setup, manifest, path, { topic: 'objects', subject: titleOf(manifest), message })
@@ -169,10 +187,22 @@ function hasPodLabels({ object }: Manifest, selector: Labels): boolean {
   )
 }
 
-/** Whether the Service selected Pods before the change, with its present selector or with its former one. */
-function hadBackends({ baseObjects = [] }: AbsenceOptions, service: DecodedManifest<Service>): boolean {
-  const former = baseObjects.flatMap(({ find }) => find<Service>('Service', service.namespace, service.name) ?? [])
-  return [service, ...former].some((version) => baseObjects.some((objects) => hasBackends(objects, version)))
+/** There is no evidence against a selector that matches the Pod template of a custom resource. */
+function selectorEvidence(
+  setup: ClusterSetup,
+  { manifest, namespace }: DecodedManifest<Service>,
+  selector: Labels,
+  options: AbsenceOptions,
+): { readonly slip?: IntendedBackend | undefined; readonly change?: LinkChange | undefined } {
+  const customResources = queriesOf(setup.input).customResourcesIn(namespace)
+  if (options.isIncomplete || customResources.some((one) => hasPodLabels(one, selector))) return {}
+  const change = changeOfSelector(options.changedObjects, selectorReferenceOf(manifest)!)
+  return {
+    slip: slippedBackend(setup, namespace, selector),
+    change: unlessTakenOver(change, () =>
+      mayHaveNewOwner(setup, { kind: 'Pod', namespace, name: '' }, 'pods', options),
+    ),
+  }
 }
 
 function planService(setup: ClusterSetup, service: DecodedManifest<Service>, options: AbsenceOptions): void {
@@ -189,17 +219,20 @@ function planService(setup: ClusterSetup, service: DecodedManifest<Service>, opt
   const explanation = isInNeighbour ? IN_NEIGHBOUR : explainedSource(setup, target, options)
   const isUnexplained = !explanation && !options.peers?.possibleCreatorIn(namespace, 'pods')
   const peers = isInNeighbour ? undefined : options.peers?.inventory
+  const { slip, change } = isInNeighbour ? {} : selectorEvidence(setup, service, selector, options)
   const intended =
+    slip ??
     intendedBackend(setup.knownObjects, selector, namespace) ??
     (peers && intendedBackend(peers, selector, namespace)) ??
     (isUnexplained ? unselectedBackend(setup, service, selector) : undefined)
-  const isInBase = !explanation && hadBackends(options, service)
   const missing: MissingTarget = {
     path: ['spec', 'selector'],
     target,
     explanation,
+    hasSlip: slip !== undefined,
+    change,
     hasNearMiss: intended !== undefined,
-    isOwn: isInBase || Object.values(selector).some((value) => isNamedAfterRelease(options, value)),
+    isOwn: Object.values(selector).some((value) => isNamedAfterRelease(options, value)),
     assumption: 'The Pods that these Services select are not in the input',
     findingIn: (location, isAssumedToExist) =>
       createFinding(noEndpointsRule, location, {
@@ -208,8 +241,7 @@ function planService(setup: ClusterSetup, service: DecodedManifest<Service>, opt
         endpoints: targetTitle(endpoints),
         isAssumedToExist,
         intended,
-        ...proofOfAbsence(setup, target, {}),
-        ...(isInBase && { isInBase }),
+        ...proofOfAbsence(setup, target, change),
       }),
   }
   reportMissingTarget(setup, manifest, missing, options)
@@ -241,6 +273,18 @@ function unscaledWorkload(
     .find((other) => isVariantOfName(other, name) && !scaled.includes(other))
 }
 
+function similarWorkload(
+  setup: ClusterSetup,
+  target: Required<ObjectName>,
+  options: AbsenceOptions,
+): IntendedScaleTarget | undefined {
+  const names = certainObjects(setup, options).flatMap(({ namesInNamespace }) =>
+    namesInNamespace(target.kind, target.namespace),
+  )
+  const name = names.find((other) => isSimilarName(target.name, other)) ?? unscaledWorkload(setup, target)
+  return name === undefined ? undefined : { type: 'similar-name', name }
+}
+
 function planAutoscaler(
   setup: ClusterSetup,
   entry: DecodedManifest<HorizontalPodAutoscaler>,
@@ -259,18 +303,24 @@ function planAutoscaler(
   const isInNeighbour = options.neighbours?.has(kind, namespace, name)
   const elsewhere = isInNeighbour ? IN_NEIGHBOUR : explainedSource(setup, target, options)
   const explanation = isCustom ? 'they are custom resources' : elsewhere
-  const searched = isInNeighbour ? [] : [setup.knownObjects, options.peers?.inventory]
-  const names = searched.flatMap((objects) => objects?.namesInNamespace(kind, namespace) ?? [])
-  const meant = similarName(name, names) ?? (isInNeighbour ? undefined : unscaledWorkload(setup, target))
   const namesake = explanation ? undefined : namesakeWorkload(setup, kind, namespace, name)
+  // The lint `missing-scale-target` can look up custom resources.
+  const link =
+    isCustom || isInNeighbour ? undefined : ({ from: manifest, path, target, purpose: 'scale-target' } as const)
+  const slip = link && slipIn(setup, link, options)
+  const change = unlessTakenOver(link && changeOfLink(options.changedObjects, link), () =>
+    mayHaveNewOwner(setup, target, 'pods', options),
+  )
   const intended: IntendedScaleTarget | undefined =
-    namesake ?? (meant ? { type: 'similar-name', name: meant } : undefined)
+    slip ?? namesake ?? (isInNeighbour ? undefined : similarWorkload(setup, target, options))
   const missing: MissingTarget = {
     path,
     target,
     explanation,
-    hasNearMiss: intended !== undefined,
-    isOwn: isNamedAfterRelease(options, name) || isRemovedByChange(options, target),
+    hasSlip: slip !== undefined,
+    change,
+    hasNearMiss: isNearMiss(intended, name),
+    isOwn: isNamedAfterRelease(options, name),
     assumption: 'The workloads that these autoscalers scale were not simulated',
     findingIn: (location, isAssumedToExist) =>
       createFinding(missingObjectRule, location, {
@@ -280,7 +330,7 @@ function planAutoscaler(
         target: targetTitle(target),
         isAssumedToExist,
         intended,
-        ...proofOfAbsence(setup, target, options),
+        ...proofOfAbsence(setup, target, change),
       }),
   }
   reportMissingTarget(setup, manifest, missing, options)

@@ -109,6 +109,11 @@ function callFailureText(failure: CallFailure, address: CallAddress): FailureTex
         clause: `but that name resolves to the Pods of ${failure.service}, which listen on port ${failure.targetPort}`,
         fix: `Use port ${failure.targetPort}. Only a cluster IP translates a port to its targetPort.`,
       }
+    case 'closed-target-port':
+      return {
+        clause: `but ${failure.service} forwards to port ${failure.targetPort}, on which its Pods do not listen`,
+        fix: 'Set the targetPort of the Service to the port on which its Pods listen.',
+      }
     case 'node-dns':
       return {
         clause: "but the Pod uses its node's DNS server, which does not know Services",

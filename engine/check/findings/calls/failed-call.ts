@@ -48,6 +48,7 @@ export type CallFailure =
     }
   /** The host resolves to the Pods themselves, so the port of the Service is not translated to its targetPort. */
   | { readonly type: 'untranslated-port'; readonly service: string; readonly targetPort: number }
+  | { readonly type: 'closed-target-port'; readonly service: string; readonly targetPort: number }
   /** The Pod uses the DNS server of its node, which does not know Services. */
   | { readonly type: 'node-dns'; readonly isHostNetwork: boolean }
   | {
@@ -68,6 +69,8 @@ export interface FailedCall {
   readonly line: number | undefined
   readonly address: CallAddress
   readonly failure: CallFailure
+  /** A container runs a loop until the call succeeds. */
+  readonly isAwaited?: true
 }
 
 export interface FailedCallCause {

@@ -116,7 +116,7 @@ function describeNotInInput(cause: NotInInput): FindingText {
   const { field, target, otherUsers } = cause
   const searched = cause.isClosed ? 'the input or in cluster.existing' : 'the input'
   return {
-    doubt: cause.isAssumedToExist && withEvidence(mayExist(cause.target), cause.intended !== undefined),
+    doubt: cause.isAssumedToExist && withEvidence(mayExist(cause.target), Boolean(cause.intended ?? cause.change)),
     message: `${field}: ${target} is not in ${searched}`,
     ...citing(cause, ...(otherUsers.length > 0 ? [`It is also needed by ${otherUsers.join(', ')}.`] : [])),
     fix: withAssumeHint(missingObjectFix(cause), target, cause.isAssumedToExist && cause.intended !== undefined),
@@ -155,7 +155,7 @@ function describeMissingObject(cause: MissingObjectCause): FindingText {
       return describeNotInInput(cause)
     case 'missing-scale-target':
       return {
-        doubt: cause.isAssumedToExist && withEvidence(mayExist(cause.target), cause.intended !== undefined),
+        doubt: cause.isAssumedToExist && withEvidence(mayExist(cause.target), Boolean(cause.intended ?? cause.change)),
         message: `${cause.field}: ${cause.target} is not in the input`,
         ...citing(cause),
         fix: withAssumeHint(
@@ -227,5 +227,5 @@ export const reportsMissing = (finding: Finding, title: string): boolean => obje
 /** Whether the finding is the warning that a change removes an object which may also be created by hand. */
 export function warnsOfRemovedObject(finding: Finding): boolean {
   const cause = causeUnder(missingObjectRule, finding)
-  return cause?.type === 'not-in-input' && cause.isInBase === true && cause.isAssumedToExist
+  return cause?.type === 'not-in-input' && cause.change !== undefined && cause.isAssumedToExist
 }

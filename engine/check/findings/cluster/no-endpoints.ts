@@ -35,7 +35,7 @@ function serviceSelectorFix({ intended, endpoints }: NoEndpointsCause): string {
 }
 
 const describeNoEndpoints = (cause: NoEndpointsCause): FindingText => ({
-  doubt: cause.isAssumedToExist && withEvidence(mayExist(cause.endpoints), cause.intended !== undefined),
+  doubt: cause.isAssumedToExist && withEvidence(mayExist(cause.endpoints), Boolean(cause.intended ?? cause.change)),
   message: `spec.selector (${labelPairsText(cause.selector)}) matches no Pod, so the Service has no endpoints`,
   ...citing(cause),
   fix: serviceSelectorFix(cause),

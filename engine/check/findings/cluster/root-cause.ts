@@ -130,7 +130,7 @@ export type ContainerRootCause = UnpullableImage | UnusableImage | LowMemoryLimi
 export type RootCause =
   | PodRootCause
   | ContainerRootCause
-  /** A NetworkPolicy keeps a container from an address in its command. */
+  /** A NetworkPolicy or a wrong port keeps a container from an address in its command. */
   | { readonly type: 'blocked-call'; readonly failedCall: FailedCall }
   /** The evidence shows that something is wrong, but not which field is responsible. */
   | { readonly type: 'unexplained' }

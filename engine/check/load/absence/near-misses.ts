@@ -1,9 +1,9 @@
 /** Recognises names and labels that nearly match, which show that a reference was meant for an object of the input. */
 
 import type { Labels } from '../../../api/selector.ts'
-import { editDistance } from '../../../std/edit-distance.ts'
 import { isMisspelling } from '../../../std/similar-name.ts'
-import { isStageName, stageIn } from '../../model/stage.ts'
+import { isStageName } from '../../model/stage.ts'
+import { isSlip } from './slips.ts'
 
 const extendsName = (long: string, short: string): boolean => long.startsWith(`${short}-`) || long.endsWith(`-${short}`)
 
@@ -25,32 +25,11 @@ export const isVariantOfName = (one: string, other: string): boolean =>
   hasSameWords(one, other) ||
   one.replace(KIND_SUFFIX, '') === other.replace(KIND_SUFFIX, '')
 
-/** Below this length, another letter or a letter more at either end makes another word: `sns` and `sqs`, `tls` and `mtls`. */
-const LONG_WORD = 6
-
-function isMistypedWord(one: string, other: string): boolean {
-  if (one.replace(/\D/g, '') !== other.replace(/\D/g, '')) return false
-  if (stageIn(one) !== 'unknown' && stageIn(other) !== 'unknown') return false
-  const start = [...one].findIndex((letter, index) => letter !== other[index])
-  const isSwapped = start >= 0 && other === one.slice(0, start) + one[start + 1] + one[start] + one.slice(start + 2)
-  if (isSwapped) return one.length > 3
-  if (editDistance(one, other) !== 1) return false
-  if (one.length !== other.length && one[0] === other[0] && one.at(-1) === other.at(-1)) return true
-  // `replicaa` and `replicab` are members of a set.
-  const differsInLastLetter = one.length === other.length && start === one.length - 1
-  return Math.min(one.length, other.length) >= LONG_WORD && !differsInLastLetter
-}
-
-/**
- * Whether two names differ by one typing error in one word. It is stricter than `isMisspelling`, for names of which neither is known to be
- * right. Names that differ in digits, in a stage or in a whole word belong to different objects.
- */
-export function hasTypoInWord(one: string, other: string): boolean {
-  const words = one.split(/[-.]/)
+/** Whether the names are spelt almost alike. In a short word, two other letters make another word: `aws-config` and `app-config`. */
+export function isSimilarName(one: string, other: string): boolean {
   const otherWords = other.split(/[-.]/)
-  if (words.length !== otherWords.length) return false
-  const [differing, ...more] = [...words.keys()].filter((index) => words[index] !== otherWords[index])
-  return differing !== undefined && more.length === 0 && isMistypedWord(words[differing]!, otherWords[differing]!)
+  const differing = one.split(/[-.]/).filter((word) => !otherWords.includes(word))
+  return isMisspelling(one, other) && (differing.join('').length > 4 || isSlip(one, other, { isUsed: false }))
 }
 
 /** The stage that `name` has in place of another one in `other`, if they differ in nothing else: `uat` for `db-uat` and `db-prod`. */
@@ -63,14 +42,22 @@ export function differingStage(name: string, other: string): string | undefined 
 }
 
 /** Whether the labels match, apart from misspellings. */
-export const matchesExceptForTypos = (selector: Labels, labels: Labels): boolean =>
+export const matchesExceptForTypos = (
+  selector: Labels,
+  labels: Labels,
+  isTypo: (written: string, meant: string) => boolean = isSimilarName,
+): boolean =>
   Object.entries(selector).every(([key, value]) =>
     Object.entries(labels).some(([labelKey, labelValue]) =>
       labelKey === key
-        ? labelValue === value || isMisspelling(value, labelValue)
-        : labelValue === value && isMisspelling(key, labelKey),
+        ? labelValue === value || isTypo(value, labelValue)
+        : labelValue === value && isTypo(key, labelKey),
     ),
   )
+
+/** @param use Whether another selector of the same purpose matches the labels. */
+export const matchesExceptForSlip = (selector: Labels, labels: Labels, use: { readonly isUsed: boolean }): boolean =>
+  matchesExceptForTypos(selector, labels, (written, meant) => isSlip(written, meant, use))
 
 /** The labels that name a program, such as `app`, `k8s-app`, `app.kubernetes.io/name` and `io.kompose.service`. */
 const NAME_LABEL = /(?:^|[./-])(?:app|name|run|service)$/
@@ -83,7 +70,7 @@ export function namesSameProgram(selector: Labels, labels: Labels): boolean {
   const namesIn = (all: Labels): readonly string[] =>
     Object.entries(all).flatMap(([key, value]) => (NAME_LABEL.test(key) ? value : []))
   return namesIn(selector).some((wanted) =>
-    namesIn(labels).some((name) => isVariantOfName(name, wanted) || isMisspelling(name, wanted)),
+    namesIn(labels).some((name) => isVariantOfName(name, wanted) || isSimilarName(name, wanted)),
   )
 }
 

@@ -2,8 +2,10 @@
 
 import { unique } from '../../../std/lists.ts'
 import { matchesWildcard } from '../../../std/wildcard.ts'
+import type { AbsenceProof } from '../../findings/cluster/absence-proof.ts'
 import type { KnownPresence, ObjectName, PipelineObject } from '../../model/cluster-listing.ts'
 import type { Environment } from '../../model/environment.ts'
+import type { LinkChange } from '../../model/link-change.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { writtenMetadata } from '../../model/metadata.ts'
 
@@ -77,4 +79,14 @@ export function isListedAsAbsent(presence: KnownPresence, object: ObjectName): b
   const absent = presence.listing?.absent
   const isInAbsentNamespace = isAmong(absent, { kind: 'Namespace', name: object.namespace ?? '' })
   return hasCompleteList(presence, object) || isAmong(absent, object) || isInAbsentNamespace
+}
+
+/** The evidence that a finding cites, because its message does not show it. */
+export function proofOfAbsence(presence: KnownPresence, target: ObjectName, change?: LinkChange): AbsenceProof {
+  const { listing, isSelfContained } = presence
+  return {
+    ...(listing && isListedAsAbsent({ listing }, target) && { absentFrom: listing.source }),
+    ...(isSelfContained && hasCompleteList(presence, target) && { isSelfContained }),
+    ...(change && { change }),
+  }
 }

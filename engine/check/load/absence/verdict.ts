@@ -1,14 +1,17 @@
 /**
- * Decides what follows from a reference whose target is not in the input. The cluster may have the target all the same, so its absence is
- * an error only with evidence. Every rule that says that something is missing collects that evidence, and asks here.
- * Evidence is a near miss, a complete list of the target's kind, or a change that removes the target. Without it, the result is a warning
- * or an assumption.
+ * Decides what follows from a link whose target is not in the input. The cluster may have the target all the same, so its absence is an
+ * error only with evidence. Every rule and lint that says that something is missing collects that evidence, and asks here.
  */
+import type { LinkChange } from '../../model/link-change.ts'
 
 export interface AbsenceEvidence {
-  /** The input has what was probably meant: a similar name or similar labels, or the same name in another namespace. */
+  /** The input has the target, but for a slip in its name or its namespace. Nobody creates a second object like that. */
+  readonly hasSlip?: boolean | undefined
+  /** What the change under test does to a link that resolved in the base. */
+  readonly change?: LinkChange | undefined
+  /** The input has what was probably meant, such as an object with a related name or with similar labels. */
   readonly hasNearMiss: boolean
-  /** A list that has every object of its kind lacks it, or the change under test removes it. */
+  /** A list that has every object of its kind lacks it. */
   readonly isKnownAbsent: boolean
   /** The input would normally define it. That only suggests a mistake. */
   readonly isExpected?: boolean
@@ -20,6 +23,7 @@ export interface AbsenceEvidence {
 export type AbsenceVerdict = 'error' | 'warning' | 'assumption'
 
 export function judgeAbsence(evidence: AbsenceEvidence): AbsenceVerdict {
+  if (evidence.hasSlip || evidence.change === 'broken') return 'error'
   if (evidence.hasNearMiss || evidence.isKnownAbsent) return evidence.mayBeCreated ? 'warning' : 'error'
-  return evidence.isExpected ? 'warning' : 'assumption'
+  return evidence.isExpected || evidence.change ? 'warning' : 'assumption'
 }

@@ -1,11 +1,13 @@
 /** Whether something in the input that kubefold does not model may create objects that the input lacks. */
 
+import { containersOf } from '../../../api/pod-template.ts'
 import type { RoleObject } from '../../../apiserver/rbac.ts'
 import { CONFIGURATION_RESOURCES } from '../../knowledge/configuration-resources.ts'
 import { groupOf, titleOf } from '../../model/identity.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
 import { isCustomResource } from '../../model/kinds.ts'
 import type { Manifest } from '../../model/manifest.ts'
+import type { Workload } from '../../model/workload.ts'
 import { customWorkloadKindOf } from '../files/custom-workload-kinds.ts'
 
 /** The operator of a custom resource may create anything, unless the resource is known to be only configuration or a workload. */
@@ -61,4 +63,23 @@ export function creatorByName(
     ({ object }) => allowsCreating(object, resource) && namesObject(object),
   )
   return role && `a workload with ${titleOf(role.manifest)}`
+}
+
+/**
+ * Whether the input shows what may create an object that the files used to define. A role that allows it is not enough, because the
+ * program did not create the object so far: a container must also be told its name.
+ */
+export function mayTakeOver(inventory: ManifestIndex, resource: string, name: string): boolean {
+  const isTold = (workload: Workload): boolean =>
+    containersOf(workload).some(({ container: { command, args, env = [] } }) =>
+      containsName([command, args, env.map(({ value }) => value)], name),
+    )
+  if (inventory.manifests.some((manifest) => mayCreate(manifest, resource))) return true
+  return name !== '' && possibleCreator(inventory, resource) !== undefined && inventory.workloads.some(isTold)
+}
+
+/** Whether a text in the value has the name as a whole word, as an argument or a field of a custom resource may. */
+export function containsName(value: unknown, name: string): boolean {
+  if (typeof value === 'string') return value.includes(name) && value.split(/[^\w.-]+/).includes(name)
+  return typeof value === 'object' && value !== null && Object.values(value).some((child) => containsName(child, name))
 }

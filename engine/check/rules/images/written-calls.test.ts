@@ -101,6 +101,7 @@ testRule('invalid-config', [
   [
     'the name of another port',
     callOf('http://api/a', behindProxy(serving(8080, 'admin')), serviceOf('api', { targetPort: 'http' })),
+    'also unknown-port-name',
   ],
   ['a container of the same Pod', withSidecar('http://localhost:81/a', 81), 'error misused-traffic-field at http'],
   ['another port of the same Pod', withSidecar('http://localhost:82/a', 81)],

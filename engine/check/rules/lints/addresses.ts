@@ -4,6 +4,7 @@
  */
 
 import type { Ingress, NetworkPolicy, Pod } from '../../../api/types.generated.ts'
+import type { ServiceName } from '../../../diagnosis/requests/meant-service.ts'
 import { memoize } from '../../../std/cache.ts'
 import {
   calledService,
@@ -23,9 +24,11 @@ import { dnsDenialOf } from '../../deploy/calls/policies.ts'
 import { connectsInSimulation } from '../../deploy/calls/trace.ts'
 import { diagnoseHost, serviceNameOf } from '../../deploy/calls/unknown-host.ts'
 import { describeFailedCall } from '../../findings/calls/failed-call-text.ts'
-import { mayBeMeant } from '../../findings/doubts.ts'
+import { mayBeMeant, mayExist, unseen, WHAT_EXISTS, withEvidence } from '../../findings/doubts.ts'
+import { type ObjectReference, targetTitle } from '../../load/references/edge.ts'
 import { referencesByNameOf } from '../../load/references/edges.ts'
 import { possibleCreator } from '../../load/references/operators.ts'
+import type { Assumption } from '../../model/assumption.ts'
 import { indexManifests, type ManifestIndex } from '../../model/inventory.ts'
 import { isServiceCertainlyMissing, mayServiceExistElsewhere } from './input/cluster-index.ts'
 import type { IndexedLintInput } from './input/indexed-input.ts'
@@ -33,6 +36,9 @@ import type { LintContext, LintProblem, LintResult, Lints } from './input/lint.t
 import { applicationManifestsOf } from './input/lint-input.ts'
 import { podsOwnedBy } from './input/pods.ts'
 import { workloadOf } from './input/received.ts'
+import { isStandIn } from './input/stand-ins.ts'
+import { contradictsService, type MissingService, proofAboutAddress } from './references/address-evidence.ts'
+import { asContradiction, citedProof, isProven, isUnlisted } from './references/verdicts.ts'
 
 /**
  * The calls of every Pod. `certain` holds the objects known to be in the cluster, and `possible` also those that may be. Outside an
@@ -81,34 +87,83 @@ const isIngressHost = (manifests: ManifestIndex, host: string): boolean =>
   host.includes('.') &&
   manifests.all<Ingress>('Ingress').some(({ object }) => object.spec?.rules?.some((rule) => rule.host === host))
 
-function unknownHostProblems(
+/**
+ * The Service that an unknown host stands for, unless something else may provide it. `isMalformed`: the Service exists, and only the form
+ * of the host is wrong, as in `db.shop.cluster.local`.
+ */
+function requestedService(
   lintInput: IndexedLintInput,
   { call, outcome }: PredictedConnection,
-): readonly CallProblem[] {
-  if (outcome.type !== 'unknown') return []
-  const { own, certain: inventories, used } = callsIn(lintInput)
-  const requested = serviceNameOf(outcome.host, call.from, inventories)
-  if (!requested || isIngressHost(own, outcome.host)) return []
-  // The Service exists, so only the form of the host is wrong, as in `db.shop.cluster.local`.
-  const isMalformed = findIn(inventories, 'Service', requested.namespace, requested.name) !== undefined
-  if (!isMalformed && mayServiceExistElsewhere(lintInput, requested.namespace, requested.name)) return []
-  const hasRealNamespaces = lintInput.unrenderedDeployersIn !== undefined
-  const diagnosis = diagnoseHost({
-    call,
-    requested,
-    inventories,
-    hasRealNamespaces,
-    isUsed: ({ name }) => used.has(name),
+): (ServiceName & ObjectReference & { readonly isMalformed: boolean }) | undefined {
+  if (outcome.type !== 'unknown') return undefined
+  const { own, certain } = callsIn(lintInput)
+  const requested = serviceNameOf(outcome.host, call.from, certain)
+  if (!requested || isIngressHost(own, outcome.host)) return undefined
+  const isMalformed = findIn(certain, 'Service', requested.namespace, requested.name) !== undefined
+  if (!isMalformed && mayServiceExistElsewhere(lintInput, requested.namespace, requested.name)) return undefined
+  return { ...requested, kind: 'Service', group: '', isMalformed }
+}
+
+/** The Services that addresses name and the input lacks. */
+export const assumedServices = (lintInput: IndexedLintInput): readonly Pick<Assumption, 'subject' | 'place'>[] =>
+  callsIn(lintInput).all.flatMap((attempt) => {
+    const { isGuess, isSecret, port, configValue } = attempt.call
+    const target = isGuess && port === undefined ? undefined : requestedService(lintInput, attempt)
+    if (
+      !target ||
+      target.isMalformed ||
+      isUnlisted(lintInput, target) ||
+      isStandIn(lintInput, configValue.manifest, configValue.path)
+    )
+      return []
+    const subject = isSecret ? `the Service in ${configValue.subject}` : targetTitle(target)
+    return { subject, place: configValue.manifest.placeOf(configValue.path.map(String)) }
   })
+
+function isSuspect(lintInput: IndexedLintInput, { call, target, diagnosis }: MissingService): boolean {
+  const isInEnvironment = lintInput.unrenderedDeployersIn !== undefined
   const isCertain =
-    hasRealNamespaces && !call.isGuess && isServiceCertainlyMissing(lintInput, requested.namespace, requested.name)
+    isUnlisted(lintInput, target) ||
+    (isInEnvironment && isServiceCertainlyMissing(lintInput, target.namespace, target.name))
+  if (call.isAwaited || (isCertain && !call.isGuess)) return true
   // A role or an operator that may create any Service says nothing about this one, so it does not outweigh a near miss.
-  const isExcused = !diagnosis?.remedy && possibleCreator(own, 'services') !== undefined
+  const isExcused = !diagnosis?.remedy && possibleCreator(callsIn(lintInput).own, 'services') !== undefined
   // A weaker diagnosis counts only outside an environment.
-  const isLikely = diagnosis && (diagnosis.isCertainMistake || !(hasRealNamespaces || isExcused))
-  return isCertain || isLikely
-    ? [unknownHostProblem(call, isMalformed ? undefined : requested, diagnosis?.remedy, outcome.alias)]
-    : []
+  return diagnosis !== undefined && (diagnosis.isCertainMistake || !(isInEnvironment || isExcused))
+}
+
+function unknownHostProblems(
+  lintInput: IndexedLintInput,
+  attempt: PredictedConnection,
+  attempts: readonly PredictedConnection[],
+): readonly LintProblem[] {
+  const { call } = attempt
+  const target = requestedService(lintInput, attempt)
+  if (!target) return []
+  const { certain: inventories, used } = callsIn(lintInput)
+  const isUsed = ({ name }: ServiceName): boolean => used.has(name)
+  const hasRealNamespaces = lintInput.unrenderedDeployersIn !== undefined
+  const diagnosis = diagnoseHost({ call, requested: target, inventories, hasRealNamespaces, isUsed })
+  const missing = { call, target, diagnosis, attempts, isUsed }
+  const proof = target.isMalformed
+    ? { hasSlip: !call.isGuess, isKnownAbsent: false }
+    : proofAboutAddress(lintInput, missing)
+  if (!isProven(proof) && !proof.change && !isSuspect(lintInput, missing)) return []
+  const found = asLintProblem(
+    unknownHostProblem(call, target.isMalformed ? undefined : target, diagnosis?.remedy, calledService(attempt)),
+  )
+  const problem: LintProblem = {
+    ...found,
+    details: [...(found.details ?? []), ...citedProof(lintInput, target, proof)],
+    ...(call.isAwaited && { why: 'A container waits for this address, so the Pod does not start without it.' }),
+    ...(proof.change && { doubt: undefined }),
+  }
+  if (isProven(proof)) return [{ ...problem, impact: 'error', doubt: undefined }]
+  if (!call.isAwaited) return [problem]
+  const doubt = call.isSecret
+    ? unseen('something outside the input may create that Service', WHAT_EXISTS)
+    : mayExist(targetTitle(target))
+  return [{ ...problem, impact: 'error', doubt: withEvidence(doubt) }]
 }
 
 /** Whether the simulated Pods can connect after all, because admission or DNS differ from what the manifests show. */
@@ -123,14 +178,17 @@ function succeedsAnyway({ lintInput, object, pod }: LintContext, { call, outcome
 function wrongAddresses(pod: Pod, context: LintContext): LintResult {
   const { lintInput } = context
   const { byPod, certain } = callsIn(lintInput)
-  return (byPod.get(pod) ?? []).flatMap((attempt) => {
+  const attempts = byPod.get(pod) ?? []
+  return attempts.flatMap((attempt) => {
     const { call, outcome } = attempt
     if (outcome.type === 'open' || outcome.type === 'outside' || outcome.type === 'blocked') return []
-    const problems =
-      outcome.type === 'unknown'
-        ? unknownHostProblems(lintInput, attempt)
-        : [failedConnectionProblem(call, outcome, certain)]
-    return problems.length > 0 && succeedsAnyway(context, attempt) ? [] : problems.map(asLintProblem)
+    if (outcome.type === 'unknown')
+      return unknownHostProblems(lintInput, attempt, attempts).filter(() => !succeedsAnyway(context, attempt))
+    if (succeedsAnyway(context, attempt)) return []
+    const problem = asLintProblem(failedConnectionProblem(call, outcome, certain))
+    return contradictsService(lintInput, attempt, attempts)
+      ? asContradiction(problem, lintInput, [outcome.service.manifest])
+      : problem
   })
 }
 

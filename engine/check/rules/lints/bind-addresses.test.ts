@@ -50,6 +50,7 @@ testRule('loopback-listener', [
       ),
     ),
     'unconfirmed warning at value',
+    'also unknown-port-name',
   ],
   ['a file', withFile('listen 127.0.0.1:80;\nlisten 8080;'), 'unconfirmed warning at app.conf'],
   ['a file that opens the port again', withFile('listen 127.0.0.1:80;\nlisten 80;')],

@@ -64,17 +64,13 @@ function calling(host, ...others) {
 }
 
 testRule('unknown-service-address', [
-  [
-    'a misspelt Service',
-    calling('paymnets', deployment(), named('payments', service())),
-    'warning failed-call at value',
-  ],
+  ['a misspelt Service', calling('paymnets', deployment(), named('payments', service())), 'error failed-call at value'],
   [
     'a name of the release that resembles no Service',
     calling('shop-cache'),
     'unconfirmed warning failed-call at value',
   ],
-  ['a port that the Service lacks', calling('web:81', deployment(), service()), 'warning failed-call at value'],
+  ['a port that the Service lacks', calling('web:81', deployment(), service()), 'error failed-call at value'],
 ])
 
 function withCertificate(fields) {

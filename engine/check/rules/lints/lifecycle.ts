@@ -40,7 +40,11 @@ const unknownProbePorts = (container: Container): LintResult =>
   PROBES.flatMap((probe) => {
     const port = container[probe]?.httpGet?.port ?? container[probe]?.tcpSocket?.port
     if (typeof port !== 'string' || container.ports?.some(({ name }) => name === port)) return []
-    return [{ message: `the ${probe} of container "${container.name}" uses the undeclared port name "${port}"` }]
+    // The kubelet discards the result of such a probe, so a liveness probe never fails either.
+    const impact = probe === 'livenessProbe' ? 'warning' : 'error'
+    return [
+      { message: `the ${probe} of container "${container.name}" uses the undeclared port name "${port}"`, impact },
+    ]
   })
 
 /** Also reads a command such as `sh -c "sleep 30"`, which was the only way to wait before the sleep action existed. */

@@ -1,16 +1,14 @@
 /** Compares the target ports of a Service with the ports of the Pods that it selects. */
 
 import { allContainers } from '../../../api/pod-template.ts'
-import type { ConfigMap, Container, Pod, Service, ServicePort } from '../../../api/types.generated.ts'
-import { machinesOf } from '../../../cluster/network.ts'
+import type { ConfigMap, Pod, Service, ServicePort } from '../../../api/types.generated.ts'
 import type { World } from '../../../cluster/world.ts'
 import { loopbackListenersOf } from '../../../diagnosis/readiness/loopback-listeners.ts'
 import { conditionOf } from '../../../kinds/core/pod/pod-state.ts'
-import { connect } from '../../../node/network/trace.ts'
-import { memoize, optimizationsEnabled } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
+import { mentionsPort, refusesConnections } from '../../deploy/calls/listening.ts'
 import { joinNames, kindAndName, quote } from '../../findings/wording.ts'
 import { controllerSpecOf } from '../../model/controller-spec.ts'
 import type { Manifest } from '../../model/manifest.ts'
@@ -20,6 +18,7 @@ import { isIngressBackend } from './ingresses.ts'
 import { type IndexedLintInput, selectorOfService } from './input/indexed-input.ts'
 import type { LintContext, LintProblem, LintResult } from './input/lint.ts'
 import { storedObjects } from './input/lint-input.ts'
+import { isInjectedByWebhook } from './references/ports.ts'
 
 const podsBehind = (service: Service, lintInput: IndexedLintInput): readonly Pod[] =>
   lintInput.selectPods(service.metadata.namespace, selectorOfService(service))
@@ -53,6 +52,7 @@ export function unknownPortNames(service: Service, { lintInput, manifest }: Lint
       path: pathOfTarget(service, manifest, target),
       value: target,
       details: [declared],
+      impact: isInjectedByWebhook(target) ? 'warning' : 'error',
       fix: didYouMean(target, names),
     }))
 }
@@ -60,28 +60,6 @@ export function unknownPortNames(service: Service, { lintInput, manifest }: Lint
 /** Whether the simulation shows on which ports the Pod really listens. */
 export const hasKnownListeningPorts = (lintInput: IndexedLintInput, pod: Pod): boolean =>
   conditionOf(pod, 'Ready')?.status === 'True' && !hasGuessedPorts(lintInput, pod)
-
-const externalIpsIn = memoize(
-  (world: World) => new Set(storedObjects<Service>(world, 'services').flatMap(({ spec }) => spec.externalIPs ?? [])),
-)
-
-/**
- * Fast path: a connection to a Pod's own address is not refused if the Pod listens and no Service claims that address.
- * A packet trace would first compute the rules of every Service on the Pod's node.
- * `engine/check/plain-check/optimizations.long.test.ts` compares both modes.
- */
-function listensAtOwnAddress(world: World, { metadata, spec, status }: Pod, port: number): boolean {
-  const node = spec.nodeName ?? ''
-  const address = status?.podIP ?? ''
-  if (!optimizationsEnabled() || spec.hostNetwork || externalIpsIn(world).has(address)) return false
-  return machinesOf(world).listens({ kind: 'pod', node, uid: metadata.uid }, 'tcp', address, port)
-}
-
-function refusesConnections(world: World, pod: Pod, port: number): boolean {
-  if (listensAtOwnAddress(world, pod, port)) return false
-  const from = { kind: 'machine', node: pod.spec.nodeName ?? '' } as const
-  return connect(machinesOf(world), from, pod.status?.podIP ?? '', port).verdict.outcome === 'closed'
-}
 
 /** Whether an Ingress controller's flags or ConfigMaps mention the port. Its simulation does not open such ports. */
 function mayConfigurePort(world: World, pod: Pod, port: number): boolean {
@@ -123,10 +101,6 @@ export function closedTargetPorts(service: Service, { lintInput, manifest }: Lin
     })
   })
 }
-
-/** A port counts as known to a container if it occurs anywhere in it: in a probe, an argument or a variable. */
-const mentionsPort = (container: Container, port: number): boolean =>
-  JSON.stringify(container).split(/\D+/).includes(String(port))
 
 /** Declaring ports is optional, so this only reports Pods that declare some, none of which the Service uses. */
 export function undeclaredTargetPorts(service: Service, { lintInput, manifest }: LintContext): LintResult {

@@ -2,6 +2,7 @@
  * Collects the findings of a simulated upgrade, and merges them with those of a plain check (a first installation) of the new revision, so
  * that each problem is reported once.
  */
+
 import type { SimulatedUpgrade } from '../../deploy/upgrade/attempt.ts'
 import { failingObjectsInBoth, rejectedObjectsIn } from '../../deploy/upgrade/revision.ts'
 import { failedCallOf } from '../../findings/calls/failed-call.ts'
@@ -10,6 +11,7 @@ import { lastingOutageText, type OutageSubject } from '../../findings/changes/up
 import { warnsOfRemovedObject } from '../../findings/cluster/missing-object.ts'
 import { createFinding } from '../../findings/rule.ts'
 import type { Finding } from '../../model/finding.ts'
+import { withImpact } from '../../model/grade.ts'
 import { locationIn, titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { ApplicationResult } from '../../model/report.ts'
@@ -108,13 +110,18 @@ export function mergeUpgradeFindings(
     (finding) =>
       !rejections.replaced.includes(finding) && !shown.some((shownFinding) => isPredictionOf(shownFinding, finding)),
   )
+  // A finding that replaces the error about a broken link is an error too.
+  const withImpactOfReplaced = (finding: Finding): Finding =>
+    to.result.findings.some((one) => one.isLint && one.severity === 'error' && isPredictionOf(finding, one))
+      ? withImpact(finding, 'error')
+      : finding
   const unjudged = stuck.inconclusive.map(({ manifest, reason, fix }) =>
     notCheckedNote(manifest, { type: 'rollout-undecided', reason, fix }),
   )
   return {
     findings: [
       ...plainFindings,
-      ...shown.map((finding) => downgradeUpgradeFinding(to.application, finding)),
+      ...shown.map((finding) => downgradeUpgradeFinding(to.application, withImpactOfReplaced(finding))),
       ...notDeployedNotes(change),
       ...(failures.length === 0 ? stoppedNotes(change) : []),
       ...unjudged,

@@ -89,7 +89,7 @@ function mayGetUnknownObjects(lintInput: LintInput, namespace = 'default'): bool
   return lintInput.hasUnreadInput === true || hasOperator || namespaces.has(namespace)
 }
 
-export function indexLintInput(lintInput: LintInput): IndexedLintInput {
+export const indexLintInput = memoize((lintInput: LintInput): IndexedLintInput => {
   const { world, findings = [] } = lintInput
   const appliedObjects = appliedObjectsOf(lintInput)
   const entryByPod = new Map(appliedObjects.flatMap((entry) => (entry.pod ? [[entry.pod, entry] as const] : [])))
@@ -111,7 +111,7 @@ export function indexLintInput(lintInput: LintInput): IndexedLintInput {
     mayHaveUnknownObjects: (namespace) => mayGetUnknownObjects(lintInput, namespace),
     hasError: ({ applied }) => failed.size > 0 && failed.has(titleOf(applied.manifest)),
   }
-}
+})
 
 /** Whether the manifests show what runs in a namespace. If they have no Pods there, those are deployed separately. */
 export const areAllPodsInManifests = (lintInput: IndexedLintInput, namespace: string | undefined): boolean =>

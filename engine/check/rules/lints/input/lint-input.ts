@@ -4,6 +4,7 @@ import { type KubeObject, keyFor, type ResourceName } from '../../../../api/obje
 import type { World } from '../../../../cluster/world.ts'
 import { getObject, listObjects } from '../../../../etcd/store.ts'
 import type { ImageSettings } from '../../../../images/registry/image-settings.ts'
+import type { ChangedObjects } from '../../../load/absence/link-change.ts'
 import type { ClusterQueries } from '../../../load/references/cluster-queries.ts'
 import { type AppliedManifest, originalOf } from '../../../model/applied-manifest.ts'
 import type { StandInField } from '../../../model/assumption.ts'
@@ -45,6 +46,8 @@ export interface LintInput extends KnownPresence {
   readonly complements?: ObjectQueries | undefined
   /** The StorageClasses of all applications outside environments. A claim may name one of them. */
   readonly storageClasses?: ObjectQueries | undefined
+  /** Present with `--base`. */
+  readonly changedObjects?: ChangedObjects | undefined
   readonly images?: ImageSettings
   /** Annotations do not turn lints off, because the caller applies them. */
   readonly keepsIgnored?: boolean

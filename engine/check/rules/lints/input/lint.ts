@@ -75,6 +75,8 @@ export interface LintProblem {
   readonly path?: readonly string[]
   /** Replaces `path`, for a cause in another object. */
   readonly place?: Place
+  /** The severity if the problem is real. It is `warning` unless a link that the application needs is broken. */
+  readonly impact?: 'error' | 'warning'
   /** What could make the problem harmless. */
   readonly doubt?: OptionalDoubt
   /** Replaces the lint's `isAdvice`. */

@@ -43,6 +43,7 @@ export const missingWebhookServices = (manifest: Manifest, context: LintContext)
     jsonAtPath(manifest.object, 'webhooks', Number(path[1]), 'failurePolicy') === 'Ignore'
   const problems = unreachableWebhooks(manifest, context).map((problem) => ({
     ...problem,
+    ...(failsOpen(problem) && { impact: 'warning' as const, doubt: undefined }),
     why: failsOpen(problem)
       ? 'The API server cannot call it, and failurePolicy is Ignore, so matching requests are admitted unchecked.'
       : 'The API server cannot call it, so matching requests fail.',

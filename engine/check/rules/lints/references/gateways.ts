@@ -26,6 +26,7 @@ import type { Manifest } from '../../../model/manifest.ts'
 import type { LintProblem } from '../input/lint.ts'
 import type { LintInput } from '../input/lint-input.ts'
 import { isReplacedLater } from './missing-targets.ts'
+import { isUnlisted } from './verdicts.ts'
 import { hasKnownNamespace, lintProblemAt, lookupsOf, mayHaveUnreadObjects } from './view.ts'
 
 function allowsNamespace(lintInput: LintInput, listener: UntypedField, { from, target }: ReferenceByName): boolean {
@@ -167,5 +168,7 @@ export function missingGrant(edge: ReferenceByName, lintInput: LintInput): reado
   if (grants.some((grant) => permits(grant, edge))) return []
   const source = `kind ${kindOf(from)} in namespace "${namespaceOf(from)}"`
   const fix = `Add a ReferenceGrant in namespace "${target.namespace}", from ${source} to kind ${target.kind}.`
-  return [lintProblemAt(path, `no ReferenceGrant permits the reference to ${targetTitle(target)}`, fix)]
+  // The owner of the other namespace may keep the grant elsewhere.
+  const impact = isUnlisted(lintInput, { ...target, kind: 'ReferenceGrant' }) ? 'error' : 'warning'
+  return [{ ...lintProblemAt(path, `no ReferenceGrant permits the reference to ${targetTitle(target)}`, fix), impact }]
 }

@@ -6,15 +6,11 @@
  * `serviceName` of a StatefulSet, and `role` and `subject` are the two sides of an RBAC binding.
  */
 
-import { specFieldOf, stringAt } from '../../../../links/fields.ts'
-import { memoize } from '../../../../std/cache.ts'
-import { withArticle } from '../../../../std/sentences.ts'
-import { isMisspelling } from '../../../../std/similar-name.ts'
 import { isAlwaysPresent } from '../../../deploy/setup/missing-objects.ts'
-import { mayExist } from '../../../findings/doubts.ts'
-import { differsByAffix } from '../../../load/absence/near-misses.ts'
-import { isKnownToExist, isListedAsAbsent, pipelineCreatorOf } from '../../../load/absence/presence.ts'
-import { namespaceOrEmptyOf, writtenLabelsOf } from '../../../load/references/cluster-queries.ts'
+import { mayExist, withEvidence } from '../../../findings/doubts.ts'
+import { changeOfLink } from '../../../load/absence/link-change.ts'
+import { isKnownToExist, pipelineCreatorOf } from '../../../load/absence/presence.ts'
+import { slippedTarget } from '../../../load/absence/slipped-target.ts'
 import { isDefaultRole } from '../../../load/references/default-roles.ts'
 import {
   type ObjectReference,
@@ -23,170 +19,27 @@ import {
   targetTitle,
 } from '../../../load/references/edge.ts'
 import { edgesOf, isReferenceByName, referencesByNameOf } from '../../../load/references/edges.ts'
-import { generatedObjects } from '../../../load/references/generated-objects.ts'
-import { isOfKind } from '../../../load/references/lookup.ts'
-import { possibleCreator } from '../../../load/references/operators.ts'
-import { kindOf, nameOf, namespaceOf, titleOf } from '../../../model/identity.ts'
+import { lookupIn } from '../../../load/references/lookup.ts'
+import { kindOf } from '../../../model/identity.ts'
 import type { Manifest } from '../../../model/manifest.ts'
-import { isServiceCertainlyMissing, knownService, mayCreateNamed } from '../input/cluster-index.ts'
+import { knownService } from '../input/cluster-index.ts'
 import type { IndexedLintInput } from '../input/indexed-input.ts'
 import type { LintContext, LintProblem } from '../input/lint.ts'
 import type { LintInput } from '../input/lint-input.ts'
-import { hasKnownNamespace, lintProblemAt, lookupsOf, mayHaveUnreadObjects, RELEASE_LABELS } from './view.ts'
-
-export interface MistakeEvidence {
-  /** Why the target should be in the input. */
-  readonly reason?: string
-  readonly fix?: string
-}
+import { applicationManifestsOf } from '../input/lint-input.ts'
+import {
+  isNamedAfter,
+  mayBeCreated,
+  mayBeCreatedByWorkload,
+  missingTargetEvidence,
+  possibleOwners,
+  referencedIn,
+} from './target-hints.ts'
+import { asContradiction, citedProof, isProven, isUnlisted, type ProofOfMistake } from './verdicts.ts'
+import { lintProblemAt, lookupsOf, mayHaveUnreadObjects } from './view.ts'
 
 /** Whether the text looks like a variable that is replaced later: `$NAME`, `<name>`, `{{ name }}` or `SERVICE_NAME`. */
 export const isReplacedLater = (text: string): boolean => /[$<{]|^[A-Z_]+$/.test(text)
-
-const WORKLOAD_KIND = /^(?:Deployment|StatefulSet|DaemonSet|Rollout)$/
-
-/** `Issuer` and `ClusterIssuer`, or two kinds of workload. */
-const isConfusable = (kind: string, wanted: string): boolean =>
-  kind === `Cluster${wanted}` || wanted === `Cluster${kind}` || (WORKLOAD_KIND.test(kind) && WORKLOAD_KIND.test(wanted))
-
-/** An object with the same name, in another namespace or of a kind that is easily confused. */
-function sameNameElsewhere(
-  lintInput: LintInput,
-  { from, target, purpose }: ReferenceByName,
-): MistakeEvidence | undefined {
-  const { inApplication, inCluster } = lookupsOf(lintInput)
-  // Many applications have a ServiceAccount, a Role or a Secret of the same name, each for its own use.
-  const lookup = /^(?:Service|Gateway|Cluster.*)$|Issuer$|Store$/.test(target.kind) ? inCluster : inApplication
-  // An object that the manifest already refers to correctly is not the one that this reference meant.
-  const alreadyReferenced = new Set(referencesByNameOf(from, purpose).flatMap((edge) => lookup.find(edge.target)))
-  const others = lookup.withName(target.name).filter((candidate) => !alreadyReferenced.has(candidate))
-  const confused = others.find(
-    (candidate) =>
-      isConfusable(kindOf(candidate), target.kind) &&
-      ['', target.namespace || namespaceOf(from)].includes(namespaceOrEmptyOf(candidate)),
-  )
-  // A Role and a ClusterRole often share a name, each with its own binding.
-  const isBound = confused && purpose === 'role' && referencedIn(lintInput).has(`${purpose} ${titleOf(confused)}`)
-  if (confused && !isBound)
-    return { fix: `The input has ${withArticle(kindOf(confused))} of that name. Correct the kind in the reference.` }
-  const moved = others.find((candidate) => isOfKind(candidate, target) && hasKnownNamespace(lintInput, candidate))
-  // A manifest without a namespace goes where `kubectl apply -n` puts it, which may be the namespace of the target.
-  if (!moved || (!hasKnownNamespace(lintInput, from) && target.namespace === namespaceOf(from))) return undefined
-  return {
-    fix: `The input has it in namespace "${namespaceOf(moved)}". Correct the namespace of the ${target.kind} or of the reference.`,
-  }
-}
-
-/** All references in the checked manifests, each as its purpose and the kind and name of its target. */
-const referencedIn = memoize((lintInput: LintInput): ReadonlySet<string> => {
-  const edges = lookupsOf(lintInput).inventory.manifests.flatMap(edgesOf).filter(isReferenceByName)
-  return new Set(edges.map(({ purpose, target }) => `${purpose} ${targetTitle(target)}`))
-})
-
-const isNamedAfter = (name: string, owner: Manifest): boolean => `${name}-`.startsWith(`${nameOf(owner)}-`)
-
-/** The custom resources that the target is named after, and whose operator may create it. */
-const possibleOwners = (lintInput: LintInput, { from, target }: ReferenceByName): readonly Manifest[] =>
-  lookupsOf(lintInput)
-    .inCluster.customResourcesIn(target.namespace)
-    .filter((candidate) => candidate !== from && isNamedAfter(target.name, candidate))
-    .filter((candidate) => mayCreateNamed(candidate, `${target.kind.toLowerCase()}s`, target.name))
-
-/** A similar name is no evidence if a custom resource explains the difference: "llm-gpu" does for "llm-gpu-api" and "llm-cpu-api". */
-function misspelling(lintInput: LintInput, edge: ReferenceByName): MistakeEvidence | undefined {
-  const { target } = edge
-  const owners = possibleOwners(lintInput, edge)
-  const names = lookupsOf(lintInput)
-    .inCluster.ofKindInNamespace(target)
-    .flatMap((candidate) => nameOf(candidate) ?? [])
-  const meant = names.find(
-    (name) => isMisspelling(target.name, name) && owners.every((owner) => isNamedAfter(name, owner)),
-  )
-  return meant === undefined ? undefined : { fix: `Did you mean "${meant}"?` }
-}
-
-/** The same name with a prefix or a suffix, as kustomize and charts add them, on an object that nothing else uses in this way. */
-function prefixedOrSuffixedName(
-  lintInput: LintInput,
-  { target, purpose }: ReferenceByName,
-): MistakeEvidence | undefined {
-  const { inApplication, inventory } = lookupsOf(lintInput)
-  const inNamespace = inventory.manifests.filter((one) => namespaceOrEmptyOf(one) === target.namespace)
-  const generated = generatedObjects(inNamespace).filter(({ kind }) => kind === target.kind)
-  const meant = [
-    ...inApplication.ofKindInNamespace(target).flatMap((candidate) => nameOf(candidate) ?? []),
-    ...generated.map(({ name }) => name),
-  ]
-    .filter((name) => differsByAffix(name, target.name) || isMisspelling(name, target.name))
-    .find((name) => !referencedIn(lintInput).has(`${purpose} ${targetTitle({ ...target, name })}`))
-  return meant === undefined ? undefined : { fix: `Did you mean "${meant}"?` }
-}
-
-/** Users supply these to a chart, under a name that the chart proposes. */
-const SUPPLIED_BY_USERS = /^(?:Secret|Gateway|ClusterIssuer|.*Store)$/
-
-/** Suggests a headless Service that selects the StatefulSet's Pods. Many StatefulSets need no DNS names, so absence is not enough. */
-function headlessService(lintInput: LintInput, { from, target }: ReferenceByName): MistakeEvidence | undefined {
-  const { inApplication } = lookupsOf(lintInput)
-  const meant = inApplication
-    .ofKindInNamespace(target)
-    .find(
-      (candidate) =>
-        stringAt(specFieldOf(candidate), 'clusterIP') === 'None' &&
-        inApplication.podsOf(candidate).some(({ manifest }) => manifest === from),
-    )
-  return meant && { fix: `Did you mean "${nameOf(meant)}"?` }
-}
-
-/** Evidence that the target is named after the Helm release, so that the chart should have rendered it. */
-function sameRelease(lintInput: LintInput, { from, target }: ReferenceByName): MistakeEvidence | undefined {
-  const { inApplication, inventory } = lookupsOf(lintInput)
-  if (!lintInput.isRelease || SUPPLIED_BY_USERS.test(target.kind) || inventory.workloads.length === 0) return undefined
-  // The objects of a namespace in which the release runs no Pods are probably installed separately.
-  if (
-    target.namespace !== '' &&
-    inApplication.selected({ kind: 'Pod', namespaces: [target.namespace], selector: {} }).length === 0
-  )
-    return undefined
-  const releases = RELEASE_LABELS.flatMap((label) => writtenLabelsOf(from)[label] ?? [])
-  const isOwnName = [nameOf(from) ?? '', ...releases].some((name) => `${target.name}-`.startsWith(`${name}-`))
-  return isOwnName
-    ? { reason: 'Its name belongs to this release, and the chart does not render it with these values.' }
-    : undefined
-}
-
-/** Evidence that the input describes this part of the cluster completely. An empty object means: report it, without details. */
-function clusterIsFullyKnown(
-  lintInput: IndexedLintInput,
-  { from, target, purpose }: ReferenceByName,
-): MistakeEvidence | undefined {
-  const { kind, namespace, name } = target
-  if (kind === 'Service' && isServiceCertainlyMissing(lintInput, namespace, name)) return {}
-  if (purpose === 'role' && !lintInput.mayHaveUnknownObjects(namespaceOf(from))) return {}
-  // `isClosed`: the Config's `cluster.existing` describes the whole cluster. A distribution adds its own objects to kube-system.
-  if (lintInput.isClosed && namespace !== 'kube-system') return { reason: 'It is not in cluster.existing either.' }
-  const { listing } = lintInput
-  if (listing && isListedAsAbsent({ listing }, target)) return { reason: `It is not in ${listing.source} either.` }
-  const { inCluster } = lookupsOf(lintInput)
-  const isInEnvironment = lintInput.unrenderedDeployersIn !== undefined
-  if (!isInEnvironment || namespace === 'kube-system') return undefined
-  // An environment that defines some Gateways, issuers or workloads of a namespace is taken to define all of that kind.
-  const isDeclaredKind = purpose === 'parent' || purpose === 'issuer' || purpose === 'scale-target'
-  const others = isDeclaredKind ? inCluster.ofKindInNamespace(target) : []
-  if (others.length === 0) return undefined
-  const examples = others.slice(0, 3).map(titleOf).join(', ')
-  const more = others.length > 3 ? ' and others' : ''
-  return { reason: `The environment has only ${examples}${more}.` }
-}
-
-/** Whether the operator of a custom resource with a related name may create the target at run time. */
-function mayBeCreated(lintInput: LintInput, { from, target }: ReferenceByName): boolean {
-  const { inCluster } = lookupsOf(lintInput)
-  const resource = `${target.kind.toLowerCase()}s`
-  return inCluster
-    .customResourcesIn(target.namespace)
-    .some((candidate) => candidate !== from && mayCreateNamed(candidate, resource, target.name))
-}
 
 function isPresent(lintInput: LintInput, target: ObjectReference): boolean {
   const { possiblyInCluster } = lookupsOf(lintInput)
@@ -205,31 +58,31 @@ function isExemptReference(lintInput: LintInput, { target, purpose, isOptional }
   return purpose === 'subject' && referencedIn(lintInput).has(`dependency ${targetTitle(target)}`)
 }
 
-/** The strongest evidence that the missing target is a mistake. */
-function missingTargetEvidence(lintInput: IndexedLintInput, edge: ReferenceByName): MistakeEvidence | undefined {
-  if (isExemptReference(lintInput, edge)) return undefined
-  const misspelt = misspelling(lintInput, edge)
-  // Input that was not read, such as the dependency of a chart, may hold any object, but hardly one with a misspelt name.
-  return misspelt || lintInput.hasUnreadInput ? misspelt : evidenceBesidesSpelling(lintInput, edge)
+function slipOf(lintInput: LintInput, edge: ReferenceByName): ObjectReference | undefined {
+  const { inventory, others } = lookupsOf(lintInput)
+  const meant = lintInput.hasUnreadInput ? undefined : slippedTarget(edge, { application: inventory, others })
+  return meant && possibleOwners(lintInput, edge).every((owner) => isNamedAfter(meant.name, owner)) ? meant : undefined
 }
 
-function evidenceBesidesSpelling(lintInput: IndexedLintInput, edge: ReferenceByName): MistakeEvidence | undefined {
-  const { target, purpose } = edge
-  const isCertain = target.kind === 'Service' && isServiceCertainlyMissing(lintInput, target.namespace, target.name)
-  const mayExistUnseen =
-    !isCertain && (mayHaveUnreadObjects(lintInput, target.namespace) || mayBeCreated(lintInput, edge))
-  // Applications share a Gateway, so one of that name in another namespace is evidence even if some objects are unknown.
-  if (mayExistUnseen) return purpose === 'parent' ? sameNameElsewhere(lintInput, edge) : undefined
-  if (purpose === 'governing-service')
-    return (
-      sameNameElsewhere(lintInput, edge) ?? headlessService(lintInput, edge) ?? clusterIsFullyKnown(lintInput, edge)
-    )
-  const nearMiss = sameNameElsewhere(lintInput, edge) ?? prefixedOrSuffixedName(lintInput, edge)
-  // With `manifests` empty, this finds only a workload whose role may create any Secret. That does not outweigh a near miss.
-  const mayBeCreatedByWorkload =
-    target.kind === 'Secret' && possibleCreator({ ...lookupsOf(lintInput).inventory, manifests: [] }, 'secrets')
-  if (nearMiss || mayBeCreatedByWorkload) return nearMiss
-  return clusterIsFullyKnown(lintInput, edge) ?? sameRelease(lintInput, edge)
+/** A StatefulSet runs without its Service, and a subject that no Pod runs as is a leftover. */
+const isNeeded = ({ purpose }: ReferenceByName): boolean => purpose !== 'governing-service' && purpose !== 'subject'
+
+/** A subject that is changed into a missing one takes the permissions from its ServiceAccount. One that is left over does no harm. */
+function breaksSubject(
+  { changedObjects }: LintInput,
+  { purpose, target }: ReferenceByName,
+  proof: ProofOfMistake,
+): boolean {
+  const isLeftOver = lookupIn(changedObjects?.before ?? []).find(target).length > 0
+  return purpose === 'subject' && isProven({ ...proof, isKnownAbsent: false, ...(isLeftOver && { change: undefined }) })
+}
+
+function weighed(problem: LintProblem, edge: ReferenceByName, proof: ProofOfMistake): LintProblem {
+  const { purpose, target } = edge
+  if (!isNeeded(edge)) return purpose === 'subject' && !problem.fix ? { ...problem, isAdvice: true } : problem
+  const mayComeWithPlatform = purpose === 'role' && !problem.fix && !proof.change
+  const doubt = !isProven(proof) && withEvidence(mayExist(targetTitle(target)), !mayComeWithPlatform)
+  return { ...problem, impact: 'error', doubt }
 }
 
 function missingTargetProblems(
@@ -237,17 +90,47 @@ function missingTargetProblems(
   edge: ReferenceByName,
   message: string,
 ): readonly LintProblem[] {
-  const evidence = missingTargetEvidence(lintInput, edge)
-  if (!evidence) return []
-  const problem = lintProblemAt(edge.path, message, evidence.fix, evidence.reason ? [evidence.reason] : [])
-  if (evidence.fix) return [problem]
-  // Without a near miss, a subject is a leftover that no Pod runs as, and a role may come with the platform.
-  if (edge.purpose === 'subject') return [{ ...problem, isAdvice: true }]
-  const mayComeWithPlatform = edge.purpose === 'role' && !isListedAsAbsent(lintInput, edge.target)
-  return [{ ...problem, doubt: mayComeWithPlatform && mayExist(targetTitle(edge.target)) }]
+  const { target } = edge
+  if (isExemptReference(lintInput, edge)) return []
+  const hint = missingTargetEvidence(lintInput, edge)
+  const slip = slipOf(lintInput, edge)
+  const mayExistUnseen = mayHaveUnreadObjects(lintInput, target.namespace) || mayBeCreated(lintInput, edge)
+  const proof: ProofOfMistake = {
+    hasSlip: slip !== undefined && (!mayExistUnseen || hint !== undefined),
+    change: mayExistUnseen ? undefined : changeOfLink(lintInput.changedObjects, edge),
+    isKnownAbsent: !mayExistUnseen && !mayBeCreatedByWorkload(lintInput, target) && isUnlisted(lintInput, target),
+  }
+  if (!hint && !proof.change && !isProven(proof)) return []
+  const fix = slip && slip.name !== target.name ? `Did you mean "${slip.name}"?` : hint?.fix
+  const problem = lintProblemAt(edge.path, message, fix, [
+    ...citedProof(lintInput, target, proof),
+    ...(hint?.reason ? [hint.reason] : []),
+  ])
+  return [breaksSubject(lintInput, edge, proof) ? { ...problem, impact: 'error' } : weighed(problem, edge, proof)]
 }
 
+/** The references that the application needs, and whose targets nothing is known to provide. The setup covers Pods and autoscalers. */
+export const unresolvedReferences = (lintInput: LintInput): readonly ReferenceByName[] =>
+  applicationManifestsOf(lintInput)
+    .filter((manifest) => kindOf(manifest) !== 'HorizontalPodAutoscaler')
+    .flatMap(edgesOf)
+    .filter(isReferenceByName)
+    .filter((edge) => edge.purpose !== 'dependency' && isNeeded(edge))
+    .filter((edge) => !isPresent(lintInput, edge.target) && !isExemptReference(lintInput, edge))
+
 export const notInInput = ({ target }: ReferenceByName): string => `${targetTitle(target)} is not in the manifests`
+
+/** A target that may belong to another cluster contradicts nothing. */
+function contradictions(
+  problems: readonly LintProblem[],
+  lintInput: LintInput,
+  target: ObjectReference,
+): readonly LintProblem[] {
+  if (problems.length === 0) return []
+  const { find, createdByOperators } = lookupsOf(lintInput).inCluster
+  const ends = [...find(target), ...createdByOperators(target).map(({ from }) => from)]
+  return ends.length > 0 ? problems.map((problem) => asContradiction(problem, lintInput, ends)) : problems
+}
 
 /** A check for all edges of a purpose: the target is missing, or `inspect` finds that it lacks a part. */
 export const referenceCheck =
@@ -259,6 +142,6 @@ export const referenceCheck =
   (manifest: Manifest, { lintInput }: LintContext): readonly LintProblem[] =>
     referencesByNameOf(manifest, purpose).flatMap((edge) =>
       isPresent(lintInput, edge.target)
-        ? inspect(edge, lintInput)
+        ? contradictions(inspect(edge, lintInput), lintInput, edge.target)
         : missingTargetProblems(lintInput, edge, messageOf(edge)),
     )

@@ -4,6 +4,7 @@ import { containersOf } from '../../../../api/pod-template.ts'
 import { jsonKeysAt } from '../../../../std/json-value.ts'
 import { unique } from '../../../../std/lists.ts'
 import { joinNames, quote } from '../../../findings/wording.ts'
+import { isSlip } from '../../../load/absence/slips.ts'
 import { type FieldValue, type ReferenceByName, targetTitle } from '../../../load/references/edge.ts'
 import type { Manifest } from '../../../model/manifest.ts'
 import { hasUnknownData } from '../../../model/unknown-data.ts'
@@ -34,12 +35,13 @@ export function missingContainers(edge: ReferenceByName, lintInput: LintInput): 
   const { inCluster } = lookupsOf(lintInput)
   const workloads = inCluster.find(edge.target).flatMap((manifest) => inCluster.workloadOf(manifest) ?? [])
   const names = workloads.flatMap(containersOf).map(({ container }) => container.name)
-  return unknownNameProblems(
-    edge,
-    'container',
-    (edge.containers ?? []).filter(({ value }) => !isInjectedByWebhook(value)),
-    names,
-  )
+  return (edge.containers ?? [])
+    .filter(({ value }) => !isInjectedByWebhook(value))
+    .flatMap((container) => {
+      // An unknown webhook may inject a container, but hardly one with a mistyped name.
+      const impact = names.some((name) => isSlip(container.value, name, { isUsed: false })) ? 'error' : 'warning'
+      return unknownNameProblems(edge, 'container', [container], names).map((problem) => ({ ...problem, impact }))
+    })
 }
 
 const secretKeysOf = ({ object: { data, stringData } }: Manifest): readonly string[] =>

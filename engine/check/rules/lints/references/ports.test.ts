@@ -14,6 +14,7 @@ test.each([
     [ingress({ port: 8080 }), SERVICE],
     [
       'backend Service "web" has no port 8080, only 80 ("http")',
+      expect.stringContaining('ingress-nginx also accepts a targetPort'),
       'Use port 80. 8080 is its targetPort, which is the port of the Pods.',
     ],
   ],

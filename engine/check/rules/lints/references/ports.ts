@@ -12,12 +12,14 @@ import type { LabelledObject } from '../../../load/references/cluster-queries.ts
 import type { Port, ReferenceByName, ReferenceBySelector, ScrapedPort } from '../../../load/references/edge.ts'
 import { selectorReferenceOf } from '../../../load/references/edges.ts'
 import type { ObjectLookup } from '../../../load/references/lookup.ts'
+import { kindOf, namespaceOf } from '../../../model/identity.ts'
 import type { Manifest } from '../../../model/manifest.ts'
 import type { Workload } from '../../../model/workload.ts'
 import { didYouMean } from '../../../schema/did-you-mean.ts'
 import { knownService, missingPort } from '../input/cluster-index.ts'
 import type { LintContext, LintProblem, LintResult } from '../input/lint.ts'
 import type { LintInput } from '../input/lint-input.ts'
+import { asContradiction } from './verdicts.ts'
 import { lintProblemAt, lookupsOf } from './view.ts'
 
 export const containerPortsOf = (workload: Workload): readonly ContainerPort[] =>
@@ -41,7 +43,7 @@ export const isInjectedByWebhook = (name: Port): boolean =>
 
 /** @param subject How the message names the Service. */
 export function missingServicePort(
-  { target, port }: ReferenceByName,
+  { from, target, port }: ReferenceByName,
   lintInput: LintInput,
   subject: string,
 ): readonly LintProblem[] {
@@ -51,7 +53,16 @@ export function missingServicePort(
   const meant = service.spec?.ports?.find(({ targetPort }) => targetPort === port.value)
   const fix =
     meant && `Use port ${meant.port}. ${JSON.stringify(port.value)} is its targetPort, which is the port of the Pods.`
-  return [lintProblemAt(port.path, `${subject} ${problem}`, fix)]
+  const found = lintProblemAt(port.path, `${subject} ${problem}`, fix)
+  if (!meant || kindOf(from) !== 'Ingress') return [found]
+  // Upstream: serviceEndpoints in internal/ingress/controller/controller.go of ingress-nginx.
+  return [
+    {
+      ...found,
+      impact: 'warning',
+      why: 'ingress-nginx also accepts a targetPort here, but Kubernetes does not promise that, and with another controller the route may fail.',
+    },
+  ]
 }
 
 /** The workloads that a monitor scrapes, directly or behind its Services. */
@@ -116,9 +127,13 @@ export function unknownMonitorPorts(monitor: Manifest, { lintInput }: LintContex
   if (!selectsOnlyKnownObjects) return undefined
   const { possiblyInCluster, inCluster } = lookupsOf(lintInput)
   const selected = possiblyInCluster.selected(edge)
-  return (inCluster.selected(edge).length > 0 ? (edge.ports ?? []) : []).flatMap((port) =>
-    port.of === 'Service'
-      ? unknownServicePort(selected, port)
-      : unknownContainerPort(scrapedWorkloads(possiblyInCluster, edge), port),
-  )
+  return (inCluster.selected(edge).length > 0 ? (edge.ports ?? []) : []).flatMap((port) => {
+    const problems =
+      port.of === 'Service'
+        ? unknownServicePort(selected, port)
+        : unknownContainerPort(scrapedWorkloads(possiblyInCluster, edge), port)
+    // An operator may add objects that the selector matches too.
+    const mayMatchOthers = lintInput.mayHaveUnknownObjects(namespaceOf(monitor))
+    return problems.map((problem) => (mayMatchOthers ? problem : asContradiction(problem, lintInput)))
+  })
 }

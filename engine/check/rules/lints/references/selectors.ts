@@ -3,20 +3,24 @@
  * separately, so it needs evidence of a mistake, such as an object with nearly the same labels.
  */
 
-import { type LabelSelector, matchesSelector } from '../../../../api/selector.ts'
+import { type LabelSelector, type Labels, matchesSelector } from '../../../../api/selector.ts'
+import { proofLines } from '../../../findings/cluster/absence-proof.ts'
 import { unseen, WHAT_EXISTS } from '../../../findings/doubts.ts'
 import { formatSelector, joinNames, quote } from '../../../findings/wording.ts'
-import { matchesExceptForTypos } from '../../../load/absence/near-misses.ts'
+import { changeOfSelector } from '../../../load/absence/link-change.ts'
+import { matchesExceptForSlip, matchesExceptForTypos } from '../../../load/absence/near-misses.ts'
 import type { LabelledObject } from '../../../load/references/cluster-queries.ts'
 import type { ReferenceBySelector } from '../../../load/references/edge.ts'
 import { selectorReferenceOf } from '../../../load/references/edges.ts'
-import { possibleCreator } from '../../../load/references/operators.ts'
+import { mayTakeOver, possibleCreator } from '../../../load/references/operators.ts'
 import { nameOf, pathText, titleOf } from '../../../model/identity.ts'
 import type { Manifest } from '../../../model/manifest.ts'
 import { type IndexedLintInput, selectsNothing, usesControllerLabels } from '../input/indexed-input.ts'
 import type { LintContext, LintResult } from '../input/lint.ts'
 import type { LintInput } from '../input/lint-input.ts'
-import { isReplacedLater, type MistakeEvidence } from './missing-targets.ts'
+import { isReplacedLater } from './missing-targets.ts'
+import type { MistakeEvidence } from './target-hints.ts'
+import { isProven, type ProofOfMistake } from './verdicts.ts'
 import { hasKnownNamespace, lintProblemAt, lookupsOf, mayHaveUnreadObjects, RELEASE_LABELS } from './view.ts'
 
 const labelsIn = ({ matchLabels = {} }: LabelSelector): readonly (readonly [string, string])[] =>
@@ -80,14 +84,39 @@ function nearlyMatched(lintInput: LintInput, edge: ReferenceBySelector): Mistake
   return meant && differenceTo(meant, edge)
 }
 
-function selectorMistakeEvidence(lintInput: IndexedLintInput, edge: ReferenceBySelector): MistakeEvidence | undefined {
-  const { selector, namespaces, purpose, kind } = edge
-  if (usesControllerLabels(selector) || lookupsOf(lintInput).possiblyInCluster.selected(edge).length > 0)
-    return undefined
+function mayMatch(lintInput: IndexedLintInput, edge: ReferenceBySelector): boolean {
+  const { selector, namespaces = [], kind } = edge
+  if (usesControllerLabels(selector) || lookupsOf(lintInput).possiblyInCluster.selected(edge).length > 0) return true
   // Custom resources have Pod templates too.
-  if (kind === 'Pod' && namespaces?.some((namespace) => lintInput.selectPods(namespace, selector).length > 0))
-    return undefined
-  if ([...labelsIn(selector).flat(), ...(namespaces ?? [])].some(isReplacedLater)) return undefined
+  if (kind === 'Pod' && namespaces.some((namespace) => lintInput.selectPods(namespace, selector).length > 0))
+    return true
+  return [...labelsIn(selector).flat(), ...namespaces].some(isReplacedLater)
+}
+
+/** The application works without what the selector should match, so its absence from a complete list proves no mistake. */
+function proofAboutSelector(lintInput: LintInput, edge: ReferenceBySelector): ProofOfMistake {
+  const { inApplication, inventory } = lookupsOf(lintInput)
+  const { matchLabels, matchExpressions } = edge.selector
+  const isUsed = (labels: Labels): boolean =>
+    inventory.manifests
+      .map(selectorReferenceOf)
+      .some((other) => other?.purpose === edge.purpose && matchesSelector(other.selector, labels))
+  const isMeant = ({ labels }: LabelledObject): boolean =>
+    matchesExceptForSlip(matchLabels ?? {}, labels, { isUsed: false }) &&
+    matchesExceptForSlip(matchLabels ?? {}, labels, { isUsed: isUsed(labels) })
+  const candidates =
+    lintInput.hasUnreadInput || matchExpressions?.length ? [] : inApplication.selected({ ...edge, selector: {} })
+  const mayHaveMoved =
+    maySelectUnreadObjects(lintInput, edge) || mayTakeOver(inventory, `${edge.kind.toLowerCase()}s`, '')
+  return {
+    hasSlip: candidates.some(isMeant),
+    change: mayHaveMoved ? undefined : changeOfSelector(lintInput.changedObjects, edge),
+    isKnownAbsent: false,
+  }
+}
+
+function selectorMistakeEvidence(lintInput: IndexedLintInput, edge: ReferenceBySelector): MistakeEvidence | undefined {
+  const { selector, namespaces, purpose } = edge
   if (lintInput.hasUnreadInput) return nearlyMatched(lintInput, edge)
   const evidence = matchInOtherNamespace(lintInput, edge) ?? nearlyMatched(lintInput, edge)
   if (evidence || !namespaces) return evidence
@@ -104,19 +133,22 @@ export const emptySelector =
   (purpose: ReferenceBySelector['purpose']) =>
   (manifest: Manifest, { lintInput }: Pick<LintContext, 'lintInput'>): LintResult => {
     const edge = selectorReferenceOf(manifest)
-    const evidence = edge?.purpose === purpose ? selectorMistakeEvidence(lintInput, edge) : undefined
-    if (!edge || !evidence) return undefined
+    if (edge?.purpose !== purpose || mayMatch(lintInput, edge)) return undefined
+    const evidence = selectorMistakeEvidence(lintInput, edge)
+    const proof = proofAboutSelector(lintInput, edge)
+    if (!evidence && !isProven(proof)) return undefined
     const { path, selector, kind, namespaces } = edge
     const where = namespaces ? `namespace ${joinNames(namespaces.map(quote))}` : 'any namespace'
     const problem = lintProblemAt(
       path,
       `${pathText(path)} (${formatSelector(selector)}) matches no ${kind} in ${where}`,
-      evidence.fix,
+      evidence?.fix,
     )
+    if (isProven(proof)) return { ...problem, impact: 'error', details: proofLines(proof) }
     return {
       ...problem,
       doubt:
-        !evidence.fix &&
+        !evidence?.fix &&
         !lintInput.isClosed &&
         unseen('what it selects may be deployed separately, or be gone', WHAT_EXISTS),
     }

@@ -1,0 +1,171 @@
+/** The evidence sets the severity, for each kind of link alike. Each row breaks one link of a working application. */
+import { describe, expect, test } from 'vitest'
+import { checkFiles, findingsText } from '../../../tests/helpers/check-files.ts'
+import { outcomeOf } from '../report/results/exit-code.ts'
+
+const workload = (name, container, pod = '') => `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}}
+spec:
+  selector: {matchLabels: {app: ${name}}}
+  template:
+    metadata: {labels: {app: ${name}}}
+    spec: {${pod} containers: [{name: main, ${container}}]}`
+const object = (apiVersion, kind, name, fields = '') =>
+  `{apiVersion: ${apiVersion}, kind: ${kind}, metadata: {name: ${name}}, ${fields}}`
+const RBAC = 'rbac.authorization.k8s.io/v1'
+
+const OBJECTS = {
+  settings: object('v1', 'ConfigMap', 'app-config', 'data: {A: b}'),
+  login: object('v1', 'Secret', 'login', 'stringData: {TOKEN: made-up}'),
+  claim: object(
+    'v1',
+    'PersistentVolumeClaim',
+    'uploads',
+    'spec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}',
+  ),
+  account: object('v1', 'ServiceAccount', 'runner'),
+  role: object(RBAC, 'Role', 'viewer', 'rules: [{apiGroups: [""], resources: [pods], verbs: [get]}]'),
+  binding: object(
+    RBAC,
+    'RoleBinding',
+    'grant',
+    'roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: viewer}, subjects: [{kind: ServiceAccount, name: runner}]',
+  ),
+  notes: workload(
+    'notes',
+    `image: registry.example/notes:1, ports: [{name: http, containerPort: 8080}], env: [{name: CACHE_URL, value: "redis://cache:6379"}],
+      envFrom: [{secretRef: {name: login}}, {configMapRef: {name: app-config}}]`,
+    'serviceAccountName: runner, volumes: [{name: data, persistentVolumeClaim: {claimName: uploads}}],',
+  ),
+  front: object('v1', 'Service', 'front', 'spec: {selector: {app: notes}, ports: [{port: 80, targetPort: http}]}'),
+  ingress: object(
+    'networking.k8s.io/v1',
+    'Ingress',
+    'entry',
+    'spec: {defaultBackend: {service: {name: front, port: {number: 80}}}}',
+  ),
+  redis: workload('redis', 'image: "redis:7.4", ports: [{containerPort: 6379}]'),
+  cache: object('v1', 'Service', 'cache', 'spec: {selector: {app: redis}, ports: [{port: 6379, targetPort: 6379}]}'),
+}
+const without = (...names) =>
+  Object.entries(OBJECTS)
+    .flatMap(([name, text]) => (names.includes(name) ? [] : text))
+    .join('\n---\n')
+const APP = without()
+
+function edited(from, to, text = APP) {
+  expect(text).toContain(from)
+  return text.replace(from, to)
+}
+const asFiles = (folder, text) => ({ [`${folder}/app.yaml`]: text })
+const asChart = (folder, text) => ({
+  [`${folder}/Chart.yaml`]: '{apiVersion: v2, name: shop, version: 1.0.0}',
+  [`${folder}/templates/app.yaml`]: text,
+})
+const check = (text, ...flags) => checkFiles(asFiles('new', text), 'new', '--static', ...flags)
+const checkChange = (text, pack = asFiles) =>
+  checkFiles({ ...pack('old', APP), ...pack('new', text) }, 'new', '--static', '--base=old/')
+const outcomes = async (...reports) => (await Promise.all(reports)).map((report) => outcomeOf(report))
+
+test('the application passes in every way', async () => {
+  expect(await outcomes(check(APP), check(APP, '--self-contained'), checkChange(edited('notes:1', 'notes:2')))).toEqual(
+    ['passed', 'passed', 'passed'],
+  )
+})
+
+describe.each([
+  ['settings', 'configMapRef: {name: ', 'app-config', 'missing-object'],
+  ['login', 'secretRef: {name: ', 'login', 'missing-object'],
+  ['claim', 'claimName: ', 'uploads', 'missing-object'],
+  ['account', 'serviceAccountName: ', 'runner', 'missing-object'],
+  ['role', 'kind: Role, name: ', 'viewer', 'missing-role'],
+  ['front', 'service: {name: ', 'front', 'missing-ingress-backend'],
+  ['cache', 'redis://', 'cache', 'unknown-service-address'],
+])('the link to %s', (target, field, name, rule) => {
+  test('fails with a slip, unless the Config lowers its rule', async () => {
+    const text = edited(field + name, field + name.slice(0, -2) + name.at(-1) + name.at(-2))
+    const config = `{apiVersion: kubefold/v1, kind: Config, severity: {${rule}: warning}}`
+    const lowered = checkFiles({ ...asFiles('new', text), 'kubefold.yaml': config }, 'new', '--static')
+    expect(await outcomes(check(text), lowered)).toEqual(['failed', 'passed'])
+  })
+
+  test('fails with another name only if it resolved before, or if the files are everything', async () => {
+    const text = edited(field + name, `${field}aws-config`)
+    const plain = await check(text)
+    expect(await outcomes(plain, checkChange(text), check(text, '--self-contained'))).toEqual([
+      'passed',
+      'failed',
+      'failed',
+    ])
+    expect(plain.applications[0].assumptions).toContainEqual(
+      expect.objectContaining({ subject: expect.stringContaining('/aws-config') }),
+    )
+  })
+
+  test('fails if Helm deletes its target, and warns if kubectl leaves it', async () => {
+    const left = await checkChange(without(target))
+    expect(await outcomes(checkChange(without(target), asChart), left)).toEqual(['failed', 'passed'])
+    expect(findingsText(left, rule)).toMatch(/warning: .*a new installation would lack it/s)
+  })
+})
+
+test.each([
+  ['a port that the backend lacks', 'number: 80', 'number: 3000', 'error'],
+  ['the target port of the backend, which ingress-nginx accepts', 'number: 80', 'name: http', 'warning'],
+  ['an unknown port name', 'targetPort: http', 'targetPort: web', 'error'],
+  ['an undeclared port number', 'targetPort: http', 'targetPort: 9000', 'warning'],
+  ['a port that the called Service lacks', 'cache:6379', 'cache:6380', 'error'],
+  ['a URL to which the program may add a port', 'redis://cache:6379', 'http://cache', 'warning'],
+  ['the name of a workload instead of its Service', 'cache:6379', 'redis:6379', 'error'],
+  ['a mistyped subject', 'ServiceAccount, name: runner', 'ServiceAccount, name: runer', 'error'],
+])('%s', async (_what, from, to, severity) => {
+  const known = (await check(APP)).applications[0].findings.map(({ rule }) => rule)
+  const { findings } = (await check(edited(from, to))).applications[0]
+  expect(findings.filter(({ rule }) => !known.includes(rule)).map((finding) => finding.severity)).toEqual([severity])
+})
+
+test.each([
+  ['a new external Secret before the old one', () => edited('envFrom: [', 'envFrom: [{secretRef: {name: vault}}, ')],
+  [
+    'a move to an external Secret',
+    () => edited('secretRef: {name: login', 'secretRef: {name: vault', without('login')),
+  ],
+  ['a move to an operator', () => `${without('login')}\n---\n${object('example.com/v1', 'Password', 'login')}`],
+  ['a consistent rename', () => APP.replaceAll('login', 'password')],
+])('a change passes with %s', async (_what, text) => {
+  expect(await outcomes(checkChange(text(), asChart))).toEqual(['passed'])
+})
+
+test('self-contained files need their database, but not the address of a feature that may be off', async () => {
+  const lonely = without('cache', 'redis')
+  const optional = edited('redis://cache:6379', 'http://assistant:80', lonely)
+  expect(await outcomes(check(lonely, '--self-contained'), check(optional, '--self-contained'))).toEqual([
+    'failed',
+    'passed',
+  ])
+})
+
+describe('a container that waits', () => {
+  const client = workload(
+    'notes',
+    'image: registry.example/notes:1',
+    'initContainers: [{name: wait, image: "busybox:1.36", command: [sh, -c, "until nc -z cache 6379; do sleep 5; done"]}],',
+  )
+  const simulate = (...documents) =>
+    checkFiles({ 'app.yaml': [client, ...documents].join('\n---\n') }, 'app.yaml', '--timeout=1m')
+
+  test('for a Service that is not in the files is asked about, and has no time to readiness', async () => {
+    const [{ findings, readyAfter }] = (await simulate()).applications
+    expect(findings.flatMap(({ doubts = [] }) => doubts)).toMatchObject([
+      { question: { text: 'Does your cluster have Service default/cache?' } },
+    ])
+    expect(readyAfter).toBeUndefined()
+  })
+
+  test('fails only if the Service forwards to a closed port', async () => {
+    const closed = await simulate(OBJECTS.redis, edited('targetPort: 6379', 'targetPort: 6380', OBJECTS.cache))
+    expect(findingsText(closed, 'not-ready')).toMatch(/error: .*forwards to port 6380/)
+    expect(await outcomes(closed, simulate(OBJECTS.redis, OBJECTS.cache))).toEqual(['failed', 'passed'])
+  })
+})
