@@ -219,9 +219,9 @@ function reportMissingObject(
     hasNearMiss: isNearMiss(intended, first.name),
     ...(suggested && { isExpected: true }),
   })
-  if (verdict === 'error') {
-    for (const { from, podsStartWithoutIt } of references) if (!podsStartWithoutIt) addLack(setup, from, target)
-  } else addAssumption(setup, first.from, first.path, { topic: 'objects', subject: target, ...existence })
+  const blocking = references.filter(({ podsStartWithoutIt }) => !podsStartWithoutIt)
+  if (verdict === 'error') for (const { from } of blocking) addLack(setup, from, target)
+  else addAssumption(setup, first.from, first.path, { topic: 'objects', subject: target, ...existence })
   if (verdict === 'assumption') return
   const users = new Set(references.map(({ from }) => from))
   setup.findings.push(
