@@ -46,6 +46,8 @@ export interface NameEdge {
   readonly target: ObjectReference
   /** The port that is used, if the target is a Service or a Gateway. */
   readonly port?: FieldValue<Port> | undefined
+  /** For a call, if its address tells. */
+  readonly protocol?: 'TCP' | 'UDP' | undefined
   /** The listener that is used, if the target is a Gateway. */
   readonly listener?: FieldValue | undefined
   /** The containers that are named, if the target is a workload. */
@@ -54,6 +56,8 @@ export interface NameEdge {
   readonly keys?: readonly FieldValue[]
   /** For a backend, the hosts and paths at which clients reach it: `shop.example.com/api`. */
   readonly hostsAndPaths?: readonly string[]
+  /** For a backend of an Ingress, the host that its rule states. */
+  readonly host?: string | undefined
   /** For a backend, the paths that its rule states. */
   readonly urlPaths?: readonly string[]
   /** For a dependency such as a pull Secret, whose absence does not itself keep Pods from starting. */

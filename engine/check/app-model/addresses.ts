@@ -5,6 +5,7 @@ import { currentView, hostnamesOf } from '../../cluster/traffic/graph/entries.ts
 import type { World } from '../../cluster/world.ts'
 import { type HttpRoute, ROUTES } from '../../controllers/gateway/objects.ts'
 import { INGRESSES } from '../../controllers/ingress/ingress-class.ts'
+import { type ServiceBackend, serviceBackendsOf } from '../../links/backends.ts'
 import { isForMetrics, servicesOf } from '../deploy/monitor/routes.ts'
 import type { Workload } from '../model/workload.ts'
 
@@ -46,37 +47,36 @@ const exampleHost = (host: string): string => (host === '' ? ANY_HOST : host.rep
 /** The literal start of a pattern or a regular expression: `/api` for `/api(/|$)(.*)`. */
 const examplePath = (path: string): string => /^\/[\w/-]*(?:\.\w[\w/-]*)*/.exec(path)?.[0] ?? '/'
 
-function ingressAddresses(
-  world: World,
+const backendsAt = (
+  route: KubeObject,
   { service: { metadata }, port, portName }: ServedPort,
-): readonly PublishedAddress[] {
-  const ingresses = currentView(world).list<Ingress>(INGRESSES, metadata.namespace)
-  return ingresses.flatMap((object) => {
-    const { rules = [], tls = [], defaultBackend } = object.spec
-    const listed = rules.flatMap(({ host = '', http }) => (http?.paths ?? []).map((rule) => ({ host, ...rule })))
-    return [...listed, { host: '', path: '/', backend: defaultBackend }].flatMap(({ host, path = '/', backend }) => {
-      const { name, port: target } = backend?.service ?? {}
-      if (name !== metadata.name || (target?.number !== port && target?.name !== portName)) return []
-      const schemes = [tls.some(({ hosts = [] }) => hosts.includes(host)) ? 'https' : 'http']
+): readonly ServiceBackend[] =>
+  serviceBackendsOf(route)
+    .filter(({ namespace, name }) => namespace === metadata.namespace && name === metadata.name)
+    .filter((backend) => backend.port === port || backend.port === portName)
+
+function ingressAddresses(world: World, served: ServedPort): readonly PublishedAddress[] {
+  const ingresses = currentView(world).list<Ingress>(INGRESSES, served.service.metadata.namespace)
+  return ingresses.flatMap((object) =>
+    backendsAt(object, served).map(({ edge: { host = '' }, paths: [path = '/'] }) => {
+      const schemes = [object.spec.tls?.some(({ hosts = [] }) => hosts.includes(host)) ? 'https' : 'http']
       return { type: 'ingress' as const, object, schemes, host: exampleHost(host), path: examplePath(path) }
-    })
-  })
+    }),
+  )
 }
 
-function gatewayAddresses(world: World, { service: { metadata }, port }: ServedPort): readonly PublishedAddress[] {
+function gatewayAddresses(world: World, served: ServedPort): readonly PublishedAddress[] {
   const view = currentView(world)
-  return view.list<HttpRoute>(ROUTES, metadata.namespace).flatMap((object) =>
-    (object.spec.rules ?? [])
-      .filter(({ backendRefs = [] }) => backendRefs.some((one) => one.name === metadata.name && one.port === port))
-      .flatMap(({ matches }) =>
-        hostnamesOf(view, object).map((host) => ({
-          type: 'gateway' as const,
-          object,
-          schemes: ['http', 'https'],
-          host: exampleHost(host),
-          path: examplePath(matches?.[0]?.path?.value ?? '/'),
-        })),
-      ),
+  return view.list<HttpRoute>(ROUTES, served.service.metadata.namespace).flatMap((object) =>
+    backendsAt(object, served).flatMap(({ paths: [path = '/'] }) =>
+      hostnamesOf(view, object).map((host) => ({
+        type: 'gateway' as const,
+        object,
+        schemes: ['http', 'https'],
+        host: exampleHost(host),
+        path: examplePath(path),
+      })),
+    ),
   )
 }
 

@@ -4,6 +4,7 @@ import { destinationOfUrl } from '../../cluster/traffic/graph/destination.ts'
 import { isOutsideName, serviceNamed } from '../../cluster/traffic/routes/host-names.ts'
 import type { World } from '../../cluster/world.ts'
 import { productOf } from '../../images/products/recognize.ts'
+import { serviceBackendsOf } from '../../links/backends.ts'
 import { portsNamedBy } from '../../node/programs/stand-in/ports.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { distinctBy } from '../../std/lists.ts'
@@ -123,13 +124,12 @@ const AUTH_URL = 'nginx.ingress.kubernetes.io/auth-url'
 /** `https://$host/oauth2/auth` leads to the backend of an Ingress with that path. */
 function authBackendAt({ index }: Application, ingress: Ingress, path: string): string | undefined {
   const hosts = (ingress.spec.rules ?? []).map(({ host }) => host)
-  const backends = index.all<Ingress>('Ingress').flatMap(({ object, namespace }) =>
-    (object.spec?.rules ?? [])
-      .flatMap((rule) => (hosts.includes(rule.host) ? (rule.http?.paths ?? []) : []))
-      .filter((rule) => rule.path !== undefined && rule.path !== '/' && path.startsWith(rule.path))
-      .flatMap(({ backend }) => (backend?.service?.port?.number ? [{ ...backend.service, namespace }] : [])),
-  )
-  return backends[0] && `${hostOf(backends[0], ingress.metadata.namespace)}:${backends[0].port!.number}`
+  const backend = index
+    .all('Ingress')
+    .flatMap(({ object }) => serviceBackendsOf(object))
+    .filter(({ edge, port }) => hosts.includes(edge.host) && typeof port === 'number')
+    .find(({ paths }) => paths.some((prefix) => prefix !== '/' && path.startsWith(prefix)))
+  return backend && `${hostOf(backend, ingress.metadata.namespace)}:${backend.port}`
 }
 
 /** The controller asks that URL before it forwards a request. The model lets the backend ask, which fails the same requests. */

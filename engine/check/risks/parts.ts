@@ -4,6 +4,7 @@
  */
 import { scaleTargetTitle } from '../../api/scale-target.ts'
 import type { HorizontalPodAutoscaler, PodDisruptionBudget, Service } from '../../api/types.generated.ts'
+import { referencesByNameOf } from '../load/references/edges.ts'
 import type { ApplicationModel } from '../model/application-model.ts'
 import type { Config } from '../model/config.ts'
 import { titleOf } from '../model/identity.ts'
@@ -46,14 +47,16 @@ function attachedObjects(index: ManifestIndex): ReadonlyMap<Manifest, readonly s
 }
 
 /** The workloads that must be near, or away from, those that its terms select, and the claims that it mounts. */
-function neighboursOf({ namespace, spec }: Workload, index: ManifestIndex): readonly string[] {
+function neighboursOf({ manifest, namespace, spec }: Workload, index: ManifestIndex): readonly string[] {
   const terms = [spec.affinity?.podAffinity, spec.affinity?.podAntiAffinity].flatMap(
     (affinity) => affinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [],
   )
-  const claims = (spec.volumes ?? []).flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? [])
+  const claims = referencesByNameOf(manifest, 'dependency').filter(
+    ({ target }) => target.kind === 'PersistentVolumeClaim',
+  )
   return [
     ...terms.flatMap(({ labelSelector }) => titlesOf(index.selected(namespace, labelSelector))),
-    ...claims.map((name) => lookupKey('PersistentVolumeClaim', namespace, name)),
+    ...claims.map(({ target }) => lookupKey(target.kind, namespace, target.name)),
   ]
 }
 

@@ -6,7 +6,6 @@ import type { Secret, Service } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import { textOfBase64 } from '../../std/base64.ts'
 import { readCertificate } from '../../std/certificate.ts'
-import type { ServiceBackend } from '../ingress/routes.ts'
 import {
   type BackendReference,
   type ConditionError,
@@ -45,16 +44,6 @@ function resolveNamespace(
   const message = `no ReferenceGrant in ${namespace} lets ${from.kind}s of ${from.metadata.namespace} refer to ${kind} ${name}`
   return { reason: 'RefNotPermitted', message }
 }
-
-/** The Services that get a share of the route's requests. */
-export const serviceBackendsOfRoute = ({ metadata, spec }: HttpRoute): readonly ServiceBackend[] =>
-  (spec.rules ?? []).flatMap(({ backendRefs = [], matches = [] }, rule) =>
-    backendRefs.flatMap(({ group, kind = 'Service', name, namespace = metadata.namespace!, port, weight }, index) => {
-      if (group || kind !== 'Service' || weight === 0) return []
-      const paths = matches.flatMap(({ path }) => path?.value ?? [])
-      return { field: ['spec', 'rules', rule, 'backendRefs', index], namespace, name, port, paths }
-    }),
-  )
 
 /** Resolves a backend reference to its Service. */
 export function serviceOf(view: View, route: HttpRoute, to: BackendReference): Service | ConditionError {

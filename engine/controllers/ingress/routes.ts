@@ -49,29 +49,6 @@ export const locationsOf = (ingress: Ingress): readonly Location[] => [
   ...defaultRoutes(ingress).map((route) => ({ ...route, field: ['spec', 'defaultBackend'] })),
 ]
 
-/** A Service as a rule of an Ingress or of an HTTPRoute names it. */
-export interface ServiceBackend {
-  readonly field: readonly (string | number)[]
-  readonly namespace: string
-  readonly name: string
-  readonly port: number | string | undefined
-  /** The paths of the rule. */
-  readonly paths: readonly string[]
-}
-
-export const serviceBackendsOf = (ingress: Ingress): readonly ServiceBackend[] =>
-  locationsOf(ingress).flatMap(({ field, path, backend: { service } }) => {
-    // The AWS Load Balancer Controller takes such a backend from an annotation.
-    if (!service || service.port?.name === 'use-annotation') return []
-    return {
-      field: [...field, 'service'],
-      namespace: ingress.metadata.namespace!,
-      name: service.name,
-      port: service.port?.name ?? service.port?.number,
-      paths: path === undefined ? [] : [path],
-    }
-  })
-
 interface Candidate extends Route {
   readonly rank: number
 }

@@ -3,8 +3,9 @@
 import { keyFor } from '../../api/object.ts'
 import type { Service, ServicePort } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
-import type { ServiceBackend } from '../../controllers/ingress/routes.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
+import type { ServiceBackend } from '../../links/backends.ts'
+import { resolveEdge, servicePortsFor } from '../../links/resolve.ts'
 import { similarName } from '../../std/similar-name.ts'
 import type { Chain, Inquiry, Link } from '../model/chain.ts'
 import { explainedBy, followObject } from '../model/chain.ts'
@@ -26,7 +27,7 @@ export const serviceOfBackend = (world: World, { namespace, name }: Backend): Se
   getObject(storeOf(world), 'services', keyFor(namespace, name)) as Service | undefined
 
 export const portOfBackend = (service: Service, { port }: Backend): ServicePort | undefined =>
-  service.spec.ports?.find((one) => one.port === port || one.name === port)
+  servicePortsFor(service, port ?? '')[0]
 
 export const routedLink = ({ object, field, name }: Backend): Link => ({
   cause: { type: 'routed-to-service', ...routerOf(object), service: name },
@@ -41,6 +42,7 @@ const MAX_LISTED = 5
 export function brokenReferenceLink(world: World, backend: Backend): Link | undefined {
   const { object, field, namespace, name, port } = backend
   const service = serviceOfBackend(world, backend)
+  if (resolveEdge(backend.edge, () => service).type === 'resolved') return undefined
   const values = { ...routerOf(object), service: name }
   if (!service) {
     const names = servicesIn(world, namespace).map(({ metadata }) => metadata.name)
@@ -63,7 +65,6 @@ export function brokenReferenceLink(world: World, backend: Backend): Link | unde
       evidence: [yamlShows(object, `name: ${name}`), serviceMissing(name, namespace), ...elsewhere],
     }
   }
-  if (service.spec.type === 'ExternalName' || portOfBackend(service, backend)) return undefined
   const ports = (service.spec.ports ?? []).map((one) => String((typeof port === 'string' && one.name) || one.port))
   return {
     cause: { type: 'route-backend-port-unknown', ...values, port: String(port ?? ''), ports },

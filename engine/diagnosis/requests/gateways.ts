@@ -16,9 +16,10 @@ import {
   type Listener,
   ROUTES,
 } from '../../controllers/gateway/objects.ts'
-import { serviceBackendsOfRoute, serviceOf } from '../../controllers/gateway/references.ts'
+import { serviceOf } from '../../controllers/gateway/references.ts'
 import { isManagedGateway } from '../../controllers/gateway/status.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
+import { serviceBackendsOf } from '../../links/backends.ts'
 import { podsMatching } from '../lookup/selected-pods.ts'
 import type { Chain, Inquiry, Link } from '../model/chain.ts'
 import { followObject, withDistinctRoots } from '../model/chain.ts'
@@ -173,7 +174,7 @@ export const secureListenerChains = (world: World, route: HttpRoute, host: strin
   })
 
 export const routeBackends = (route: HttpRoute): readonly Backend[] =>
-  serviceBackendsOfRoute(route).map((backend) => ({ object: routeReference(route), ...backend }))
+  serviceBackendsOf(route).map((backend) => ({ object: routeReference(route), ...backend }))
 
 /** Empty unless the backend is in another namespace, which has no ReferenceGrant for it. */
 export function grantChains(

@@ -9,6 +9,7 @@ import { serviceNamed } from '../../cluster/traffic/routes/host-names.ts'
 import { machineOf, storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { candidates, parseResolvConf, type ResolverConfig } from '../../images/dns/resolver.ts'
+import { serviceNameIn } from '../../links/addresses/hosts.ts'
 import { DEFAULT_COREFILE } from '../../node/kubeadm/coredns.ts'
 import { lazy } from '../../std/cache.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
@@ -117,8 +118,7 @@ function requestedName(world: World, clientNamespace: string, host: string): Ser
   const namesPod =
     parts.length > 2 ||
     (parts.length === 2 && /-\d+$/.test(parts[0]!) && !getObject(storeOf(world), 'namespaces', parts[1]!))
-  const [name = '', namespace = clientNamespace] = namesPod ? parts.slice(1) : parts
-  return { name, namespace, hostname: namesPod ? parts[0] : undefined }
+  return serviceNameIn(parts.slice(0, 3), clientNamespace, namesPod)!
 }
 
 /** The host is the name of no Service. */

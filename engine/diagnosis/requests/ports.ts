@@ -5,6 +5,7 @@ import { workloadOf } from '../../cluster/traffic/workload.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
+import { targetPortAmong } from '../../links/resolve.ts'
 import { closedPortGap } from '../gaps/programs.ts'
 import { selectedPods } from '../lookup/selected-pods.ts'
 import type { Chain, Evidence, Inquiry, Link } from '../model/chain.ts'
@@ -23,10 +24,8 @@ import { RELEASE_LABELS } from './policies/addition.ts'
 export const isTcp = ({ protocol = 'TCP' }: { readonly protocol?: string }): boolean => protocol === 'TCP'
 
 /** Undefined for a name that the Pod does not declare. */
-export const targetPortOn = (pod: Pod, { port, targetPort }: ServicePort): number | undefined =>
-  typeof targetPort === 'string'
-    ? declaredPorts(pod).find(({ name }) => name === targetPort)?.containerPort
-    : targetPort || port
+export const targetPortOn = (pod: Pod, port: ServicePort): number | undefined =>
+  targetPortAmong(declaredPorts(pod), port)
 
 export const servesPort = (world: World, pod: Pod, servicePort: ServicePort): boolean =>
   listeningPorts(world, pod).includes(targetPortOn(pod, servicePort) ?? 0)

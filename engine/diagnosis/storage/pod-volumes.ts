@@ -4,6 +4,7 @@ import { isDeleting, keyFor } from '../../api/object.ts'
 import type { PersistentVolumeClaim, Pod, VolumeAttachment } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
+import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
 import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { recordIn } from '../../node/kubelet/compact-pod.ts'
 import { similarName } from '../../std/similar-name.ts'
@@ -28,7 +29,7 @@ export interface PodClaim {
 export const claimsOfPod = (world: World, { metadata, spec }: Pod): readonly PodClaim[] =>
   (spec.volumes ?? []).flatMap((volume, index) => {
     const isEphemeral = volume.ephemeral !== undefined
-    const name = isEphemeral ? `${metadata.name}-${volume.name}` : volume.persistentVolumeClaim?.claimName
+    const name = claimNameOf(metadata.name, volume)
     if (name === undefined) return []
     return { index, name, isEphemeral, claim: getObject(storeOf(world), CLAIMS, keyFor(metadata.namespace, name)) }
   })

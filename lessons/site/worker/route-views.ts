@@ -1,11 +1,13 @@
 /** Summarises Ingresses and HTTPRoutes in one form: their hosts, and the Services that they send requests to. */
 import { keyFor, keyOf } from '../../../engine/api/object.ts'
-import type { Ingress, Service } from '../../../engine/api/types.generated.ts'
+import type { Ingress } from '../../../engine/api/types.generated.ts'
 import type { View } from '../../../engine/client/controller.ts'
 import { type HttpRoute, isConditionError, ROUTES } from '../../../engine/controllers/gateway/objects.ts'
-import { serviceBackendsOfRoute, serviceOf } from '../../../engine/controllers/gateway/references.ts'
+import { serviceOf } from '../../../engine/controllers/gateway/references.ts'
 import { INGRESSES } from '../../../engine/controllers/ingress/ingress-class.ts'
-import { serviceBackendsOf } from '../../../engine/controllers/ingress/routes.ts'
+import { serviceBackendsOf } from '../../../engine/links/backends.ts'
+import type { NameEdge } from '../../../engine/links/edge.ts'
+import { resolveEdge } from '../../../engine/links/resolve.ts'
 
 export type BackendProblem = 'serviceMissing' | 'portMissing' | 'notPermitted'
 
@@ -29,29 +31,26 @@ export interface RouteView {
 
 type Route = Omit<RouteView, 'isUnhealthy'>
 
-function problemOf(view: View, key: string, port: number | string | undefined): BackendProblem | undefined {
-  const service = view.get<Service>('services', key)
-  if (!service) return 'serviceMissing'
-  // An ExternalName Service need not list its ports.
-  if (service.spec.type === 'ExternalName') return undefined
-  return service.spec.ports?.some((one) => one.port === port || one.name === port) ? undefined : 'portMissing'
-}
+const PROBLEMS = { resolved: undefined, 'target-missing': 'serviceMissing', 'parts-missing': 'portMissing' } as const
+
+const problemOf = (view: View, key: string, edge: NameEdge): BackendProblem | undefined =>
+  PROBLEMS[resolveEdge(edge, () => view.get('services', key)).type]
 
 function ingressRoute(view: View, ingress: Ingress): Route {
-  const backends = serviceBackendsOf(ingress).map(({ namespace, name, port }) => {
+  const backends = serviceBackendsOf(ingress).map(({ namespace, name, edge }) => {
     const key = keyFor(namespace, name)
-    return { key, problem: problemOf(view, key, port) }
+    return { key, problem: problemOf(view, key, edge) }
   })
   const hosts = (ingress.spec.rules ?? []).map(({ host }) => host ?? '*')
   return { kind: 'Ingress', resource: INGRESSES, key: keyOf(ingress), name: ingress.metadata.name, hosts, backends }
 }
 
 function httpRoute(view: View, route: HttpRoute): Route {
-  const backends = serviceBackendsOfRoute(route).map(({ namespace, name, port }): BackendView => {
+  const backends = serviceBackendsOf(route).map(({ namespace, name, edge }): BackendView => {
     const key = keyFor(namespace, name)
     const resolved = serviceOf(view, route, { namespace, name })
     const isRefused = isConditionError(resolved) && resolved.reason === 'RefNotPermitted'
-    return { key, problem: isRefused && view.get('services', key) ? 'notPermitted' : problemOf(view, key, port) }
+    return { key, problem: isRefused && view.get('services', key) ? 'notPermitted' : problemOf(view, key, edge) }
   })
   const hosts = route.spec.hostnames ?? []
   return { kind: 'HTTPRoute', resource: ROUTES, key: keyOf(route), name: route.metadata.name, hosts, backends }

@@ -7,6 +7,8 @@ import { appContainersFirst } from '../../../api/pod-template.ts'
 import type { Service, ServicePort } from '../../../api/types.generated.ts'
 import type { PodPort } from '../../../diagnosis/model/causes/requests.ts'
 import type { EndDecision } from '../../../diagnosis/requests/policies/denials.ts'
+import { addressEdge } from '../../../links/addresses/hosts.ts'
+import { missingPartsOf, servicePortsFor, targetPortAmong } from '../../../links/resolve.ts'
 import { type DecodedManifest, isBatchWorkload, type Workload } from '../../model/workload.ts'
 import type { ExpectedConnection } from './calls.ts'
 import type { Inventories } from './inventories.ts'
@@ -36,21 +38,21 @@ const declaresPort = (workload: Workload, port: number | undefined): boolean =>
   workloadPorts(workload).some((declared) => declared?.containerPort === port)
 
 /** The port of the backend's Pods to which a Service port leads. Empty for a port name that they do not declare. */
-function targetPortsOn({ port, targetPort, protocol = 'TCP' }: ServicePort, backend: Workload): readonly PodPort[] {
-  const number =
-    typeof targetPort === 'string'
-      ? workloadPorts(backend).find((declared) => declared?.name === targetPort)?.containerPort
-      : targetPort || port
-  return number === undefined ? [] : [{ port: number, protocol }]
+function targetPortsOn(servicePort: ServicePort, backend: Workload): readonly PodPort[] {
+  const port = targetPortAmong(workloadPorts(backend), servicePort)
+  return port === undefined ? [] : [{ port, protocol: servicePort.protocol ?? 'TCP' }]
 }
 
 function portProblem(
-  { port }: ExpectedConnection,
+  { from, port, protocol }: ExpectedConnection,
   { service, backends, resolvesToPods }: ResolvedService,
   servicePorts: readonly ServicePort[],
 ): ConnectionOutcome | undefined {
   if (port === undefined) return undefined
-  if (!resolvesToPods) return servicePorts.length === 0 ? { type: 'unknown-port', service } : undefined
+  if (!resolvesToPods) {
+    const edge = addressEdge(service, from.specPath, { port, protocol })
+    return missingPartsOf(edge, [service.object]).length > 0 ? { type: 'unknown-port', service } : undefined
+  }
   const [target] = backends.flatMap((backend) =>
     servicePorts.flatMap((servicePort) => targetPortsOn(servicePort, backend)),
   )
@@ -106,9 +108,7 @@ export function predictOutcome(call: ExpectedConnection, inventories: Inventorie
   const resolved = resolve(call.from, call.host, inventories)
   if (resolved.type !== 'service') return resolved
   const { service } = resolved
-  const matchesCall = ({ port, protocol }: ServicePort): boolean =>
-    (call.port ?? port) === port && (!call.protocol || call.protocol === (protocol ?? 'TCP'))
-  const servicePorts = (service.object.spec?.ports ?? []).filter(Boolean).filter(matchesCall)
+  const servicePorts = servicePortsFor(service.object, call.port, call.protocol)
   return (
     portProblem(call, resolved, servicePorts) ??
     blockedAt(call, resolved, servicePorts, inventories) ?? { type: 'open', service }

@@ -6,6 +6,7 @@ import type { Pod, Service } from '../../../api/types.generated.ts'
 import { ordinalIn } from '../../../diagnosis/requests/meant-service.ts'
 import { candidates, parseResolvConf } from '../../../images/dns/resolver.ts'
 import { isClusterDomainName } from '../../../links/addresses/addresses.ts'
+import { serviceNameIn } from '../../../links/addresses/hosts.ts'
 import { DEFAULT_DNS, resolvConfOn } from '../../../node/kubelet/network/pod-dns.ts'
 import { memoizeByString } from '../../../std/cache.ts'
 import { controllerSpecOf } from '../../model/controller-spec.ts'
@@ -58,12 +59,10 @@ function hasRecord(workload: Workload, hostname: string, service: string): boole
  * @param aliases How many ExternalName Services have been followed so far.
  */
 function resolveName(name: string, inventories: Inventories, aliases = 0): Resolution | undefined {
-  const [namespace = '', serviceName = '', hostname, ...rest] = name
-    .slice(0, -SERVICE_ZONE.length)
-    .split('.')
-    .toReversed()
-  const service = findIn<Service>(inventories, 'Service', namespace, serviceName)
-  if (!name.endsWith(SERVICE_ZONE) || rest.length > 0 || !service) return undefined
+  const requested = name.endsWith(SERVICE_ZONE) && serviceNameIn(name.slice(0, -SERVICE_ZONE.length).split('.'), '')
+  const service = requested && findIn<Service>(inventories, 'Service', requested.namespace, requested.name)
+  if (!service) return undefined
+  const { hostname } = requested
   const { type, externalName = '', clusterIP } = service.object.spec ?? {}
   if (type === 'ExternalName') {
     if (hostname !== undefined) return undefined
@@ -73,7 +72,7 @@ function resolveName(name: string, inventories: Inventories, aliases = 0): Resol
   }
   const backends = serviceBackends(service, inventories)
   if (hostname === undefined) return { type: 'service', service, backends, resolvesToPods: clusterIP === 'None' }
-  const named = backends.filter((backend) => hasRecord(backend, hostname, serviceName))
+  const named = backends.filter((backend) => hasRecord(backend, hostname, service.name))
   if (named.length === 0 && backends.length > 0) return { type: 'unknown-pod', service, hostname }
   return { type: 'service', service, backends: named, resolvesToPods: true }
 }

@@ -14,6 +14,8 @@ import { getObject, listObjects } from '../../../etcd/store.ts'
 import { isLoopbackAddress } from '../../../images/bind-address.ts'
 import { PROFILES } from '../../../images/products/profiles.ts'
 import { knownImageOf } from '../../../images/products/recognize.ts'
+import { readNameEdges } from '../../../links/row.ts'
+import { ENV_FROM } from '../../../links/rows/dependencies.ts'
 import { INIT_OOM_KILLED } from '../../../node/kubelet/cm/runtime-memory.ts'
 import { hasUnknownData } from '../../model/unknown-data.ts'
 import type { FailingContainer } from './failure-evidence.ts'
@@ -182,15 +184,10 @@ const customServer: Doubt = ({ server, script, container, repository, output, pr
 
 /** A password may be in a Secret or in a generator's file that is not part of the input. */
 function hasUnknownVariables({ world, pod, container }: FailingContainer): boolean {
-  return (container.envFrom ?? []).some(({ configMapRef, secretRef }) => {
-    if (configMapRef)
-      return hasUnknownData(
-        getObject(world.server.store, 'configmaps', `${pod.metadata.namespace}/${configMapRef.name}`),
-      )
-    if (!secretRef) return false
-    const secret = getObject(world.server.store, 'secrets', `${pod.metadata.namespace}/${secretRef.name}`) as
-      | Secret
-      | undefined
+  return readNameEdges([ENV_FROM], container).some(({ target }) => {
+    const key = `${pod.metadata.namespace}/${target.name}`
+    if (target.kind === 'ConfigMap') return hasUnknownData(getObject(world.server.store, 'configmaps', key))
+    const secret = getObject(world.server.store, 'secrets', key) as Secret | undefined
     return Object.keys(secret?.data ?? {}).length === 0 || hasUnknownData(secret)
   })
 }

@@ -7,8 +7,8 @@ import { type RequestFailure, requestFailuresAt } from '../../../cluster/traffic
 import { withProxyCache } from '../../../cluster/traffic/observer/slowest-proxy.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'
 import { INGRESSES } from '../../../controllers/ingress/ingress-class.ts'
-import { locationsOf } from '../../../controllers/ingress/routes.ts'
 import { listObjects } from '../../../etcd/store.ts'
+import { type ServiceBackend, serviceBackendsOf } from '../../../links/backends.ts'
 import type { Service as ProxiedService } from '../../../node/proxy/objects.ts'
 import { type ServicePort, servicePorts } from '../../../node/proxy/service-port.ts'
 import { unique } from '../../../std/lists.ts'
@@ -52,13 +52,9 @@ export const unmeasuredServicesOf = (world: World, workload: SelectedPods): read
 
 function ingressFor(world: World, { metadata }: ProxiedService, { port, portName }: ServicePort): string | undefined {
   const ingresses = listObjects(storeOf(world), INGRESSES, metadata.namespace) as readonly Ingress[]
-  const location = ingresses
-    .flatMap(locationsOf)
-    .find(
-      ({ backend: { service } }) =>
-        service?.name === metadata.name && (service.port?.number === port || service.port?.name === portName),
-    )
-  return location?.ingress.metadata.name
+  const leadsToPort = (backend: ServiceBackend): boolean =>
+    backend.name === metadata.name && (backend.port === port || backend.port === portName)
+  return ingresses.find((ingress) => serviceBackendsOf(ingress).some(leadsToPort))?.metadata.name
 }
 
 export function serviceRoutesOf(world: World, workload: SelectedPods): readonly Route[] {

@@ -1,6 +1,8 @@
 /** The signs that each client of a workload is tied to one process, as with sessions or WebSocket rooms in memory. */
-import type { ConfigMap, Ingress } from '../../../api/types.generated.ts'
+import type { ConfigMap } from '../../../api/types.generated.ts'
+import { serviceBackendsOf } from '../../../links/backends.ts'
 import { isList, type JsonValue, jsonAtPath, jsonMapAt, jsonTextAt } from '../../../std/json-value.ts'
+import { unique } from '../../../std/lists.ts'
 import { kindOf, titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { servicesOf } from './related-objects.ts'
@@ -22,21 +24,14 @@ const itemsOf = (value: JsonValue | undefined): readonly JsonValue[] => (isList(
 
 function routesTo(target: Target): readonly Route[] {
   const { workload, index } = target
-  const isOwn = (service: string | undefined): boolean => servicesOf(target).some(({ name }) => name === service)
-  const ingresses = index.all<Ingress>('Ingress').flatMap(({ manifest, namespace, object: { spec } }) => {
-    const rules = (spec?.rules ?? []).filter(({ http }) =>
-      http?.paths?.some((one) => isOwn(one.backend?.service?.name)),
-    )
-    const isRouted =
-      namespace === workload.namespace && (rules.length > 0 || isOwn(spec?.defaultBackend?.service?.name))
-    return isRouted ? [{ manifest, hosts: rules.flatMap(({ host }) => host ?? []) }] : []
+  const ownBackendsOf = ({ object }: Manifest) =>
+    serviceBackendsOf(object).filter((backend) => servicesOf(target).some(({ name }) => name === backend.name))
+  const ingresses = index.allInNamespace('Ingress', workload.namespace).flatMap(({ manifest }) => {
+    const backends = ownBackendsOf(manifest)
+    return backends.length > 0 ? [{ manifest, hosts: unique(backends.flatMap(({ edge }) => edge.host ?? [])) }] : []
   })
-  const hasOwnBackend = ({ object }: Manifest): boolean =>
-    itemsOf(jsonAtPath(object, 'spec', 'rules'))
-      .flatMap((rule) => itemsOf(jsonAtPath(rule, 'backendRefs')))
-      .some((backend) => isOwn(jsonTextAt(backend, 'name')))
   const httpRoutes = index.manifests
-    .filter((one) => kindOf(one) === 'HTTPRoute' && hasOwnBackend(one))
+    .filter((one) => kindOf(one) === 'HTTPRoute' && ownBackendsOf(one).length > 0)
     .map((manifest) => ({ manifest, hosts: itemsOf(jsonAtPath(manifest.object, 'spec', 'hostnames')).map(String) }))
   return [...ingresses, ...httpRoutes]
 }

@@ -2,6 +2,8 @@
  * Finds the edges of the graph from a workload to the Services whose addresses are in its configuration. Unlike other edges, they depend
  * on the other objects of the cluster.
  */
+
+import { addressEdge } from '../../../links/addresses/hosts.ts'
 import { calledService, type PredictedConnection, predictConnections } from '../../deploy/calls/attempts.ts'
 import type { Inventories } from '../../deploy/calls/inventories.ts'
 import { predictOutcome } from '../../deploy/calls/outcome.ts'
@@ -31,13 +33,10 @@ export const callEdgesOf = (
     const { configValue } = attempt.call
     if (!service) return []
     const path = configValue.manifest === workload.manifest ? configValue.path : workload.specPath
-    const target = { kind: 'Service', group: '', namespace: service.namespace, name: service.name }
     return [
       {
         from: workload.manifest,
-        purpose: 'call',
-        path,
-        target,
+        ...addressEdge(service, path),
         ...(isBlocked(attempt, inventories, possible) && { isBlocked: true }),
       },
     ]

@@ -1,6 +1,7 @@
 /** Reads from the manifests the hints at how a program starts and stops. A hint only chooses the questions, and proves nothing. */
 import type { Container, Ingress } from '../../../api/types.generated.ts'
 import { imageNameOf, wordsOf } from '../../../images/products/recognize.ts'
+import { serviceBackendsOf } from '../../../links/backends.ts'
 import { servicesOf } from '../../fixes/remedies/related-objects.ts'
 import type { SubjectContainer } from './containers.ts'
 
@@ -39,11 +40,7 @@ function proxyTimeoutOf({ target, workload }: SubjectContainer): number {
   const services = servicesOf(target).map(({ name }) => name)
   const timeouts = target.index
     .allInNamespace<Ingress>('Ingress', workload.namespace)
-    .filter(({ object }) =>
-      object.spec?.rules?.some(({ http }) =>
-        http?.paths?.some((one) => services.includes(one.backend?.service?.name ?? '')),
-      ),
-    )
+    .filter(({ object }) => serviceBackendsOf(object).some(({ name }) => services.includes(name)))
     .map(({ object }) => Number(object.metadata.annotations?.[PROXY_TIMEOUT]) || 0)
   return Math.max(0, ...timeouts)
 }

@@ -3,6 +3,8 @@
 import { allContainers, containersOf } from '../../../api/pod-template.ts'
 import type { Container, Secret, Service } from '../../../api/types.generated.ts'
 import type { ImageSettings } from '../../../images/registry/image-settings.ts'
+import { readNameEdges } from '../../../links/row.ts'
+import { ENV_FROM, VOLUME_DATA } from '../../../links/rows/dependencies.ts'
 import { textOfBase64 } from '../../../std/base64.ts'
 import { lazy } from '../../../std/cache.ts'
 import { unique } from '../../../std/lists.ts'
@@ -36,24 +38,12 @@ function exposedPortsOf(facts: ImageFacts, container: Container): readonly numbe
 
 /** The values of the ConfigMaps and Secrets that the Pod gets as a whole. Undefined if one of them is not known. */
 function bulkConfigurationOf(workload: Workload, objects: ManifestIndex): readonly string[] | undefined {
-  const { volumes = [] } = workload.spec
-  const projected = volumes.flatMap((volume) => volume.projected?.sources ?? [])
-  const loaded = allContainers(workload).flatMap(({ envFrom = [] }) => envFrom)
-  const namesByKind = {
-    ConfigMap: [
-      ...[...volumes, ...projected].map((one) => one.configMap?.name),
-      ...loaded.map((one) => one.configMapRef?.name),
-    ],
-    Secret: [
-      ...volumes.map((one) => one.secret?.secretName),
-      ...projected.map((one) => one.secret?.name),
-      ...loaded.map((one) => one.secretRef?.name),
-    ],
-  }
-  const sources = Object.entries(namesByKind).flatMap(([kind, names]) =>
-    names
-      .filter((name) => name !== undefined)
-      .map((name) => objects.find<Pick<Secret, 'data' | 'stringData'>>(kind, workload.namespace, name)),
+  const edges = [
+    ...(workload.spec.volumes ?? []).flatMap((volume) => readNameEdges([VOLUME_DATA], volume)),
+    ...allContainers(workload).flatMap((container) => readNameEdges([ENV_FROM], container)),
+  ]
+  const sources = edges.map(({ target }) =>
+    objects.find<Pick<Secret, 'data' | 'stringData'>>(target.kind, workload.namespace, target.name),
   )
   if (!sources.every((source) => source !== undefined)) return undefined
   if (sources.some(({ object }) => hasUnknownData(object))) return undefined

@@ -3,7 +3,7 @@
 import type { Ingress, Secret, Service } from '../../../api/types.generated.ts'
 import { INGRESS_CLASS_ANNOTATION } from '../../../api/well-known-names.ts'
 import type { World } from '../../../cluster/world.ts'
-import { locationsOf } from '../../../controllers/ingress/routes.ts'
+import { serviceBackendsOf } from '../../../links/backends.ts'
 import { textOfBase64 } from '../../../std/base64.ts'
 import { memoize } from '../../../std/cache.ts'
 import { type Certificate, matchesHostname, readCertificate } from '../../../std/certificate.ts'
@@ -38,9 +38,7 @@ const ingressesByRoute = memoize((world: World) => {
 })
 
 const backendKeysOf = (ingress: Ingress): readonly string[] =>
-  locationsOf(ingress).flatMap(({ backend: { service } }) =>
-    service ? `${ingress.metadata.namespace}/${service.name}` : [],
-  )
+  serviceBackendsOf(ingress).map(({ namespace, name }) => `${namespace}/${name}`)
 
 const ingressBackends = memoize(
   (world: World) => new Set(storedObjects<Ingress>(world, 'ingresses.networking.k8s.io').flatMap(backendKeysOf)),

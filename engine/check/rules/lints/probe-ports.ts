@@ -2,6 +2,8 @@
 
 import { allContainers } from '../../../api/pod-template.ts'
 import type { ConfigMap, Container, Pod, Probe } from '../../../api/types.generated.ts'
+import { readNameEdges } from '../../../links/row.ts'
+import { ENV, ENV_FROM, VOLUME_DATA } from '../../../links/rows/dependencies.ts'
 import { unique } from '../../../std/lists.ts'
 import { joinNames } from '../../findings/wording.ts'
 import { HEALTH_PORTS } from '../../knowledge/health-ports.ts'
@@ -25,14 +27,12 @@ function probedPort({ httpGet, tcpSocket, grpc }: Probe = {}): number | string |
 /** The numbers in the ports, arguments and variables of the Pod, and in the ConfigMaps that it reads. */
 function mentionedNumbers(lintInput: LintInput, pod: Pod): readonly string[] {
   const containers = allContainers(pod)
-  const volumeSources = (pod.spec.volumes ?? []).flatMap((volume) => [volume, ...(volume.projected?.sources ?? [])])
-  const references = [
-    ...volumeSources.map(({ configMap }) => configMap),
-    ...containers.flatMap(({ envFrom = [] }) => envFrom.map(({ configMapRef }) => configMapRef)),
-    ...containers.flatMap(({ env = [] }) => env.map(({ valueFrom }) => valueFrom?.configMapKeyRef)),
+  const edges = [
+    ...(pod.spec.volumes ?? []).flatMap((volume) => readNameEdges([VOLUME_DATA], volume)),
+    ...containers.flatMap((container) => readNameEdges([ENV_FROM, ENV], container)),
   ]
-  const configData = references
-    .flatMap((reference) => reference?.name || [])
+  const configData = edges
+    .flatMap(({ target }) => (target.kind === 'ConfigMap' ? target.name : []))
     .map((name) => objectFromManifests<ConfigMap>(lintInput, 'ConfigMap', pod.metadata.namespace ?? '', name)?.data)
   const settings = containers.map(({ ports, command, args, env }) => [ports, command, args, env])
   return JSON.stringify([settings, configData]).split(/\D+/)

@@ -4,7 +4,7 @@
  * Upstream: pkg/provider/kubernetes/ingress/annotations.go of github.com/traefik/traefik
  */
 import type { Ingress, Service } from '../../../api/types.generated.ts'
-import { serviceBackendsOf } from '../../../controllers/ingress/routes.ts'
+import { serviceBackendsOf } from '../../../links/backends.ts'
 import { isMisspelling } from '../../../std/similar-name.ts'
 import { referencesByNameOf } from '../../load/references/edges.ts'
 import { isTraefikResource, isTraefikRoute } from '../../load/references/traefik.ts'

@@ -2,6 +2,7 @@
 import { keyOf } from '../../../api/object.ts'
 import type { EndpointSlice, Service } from '../../../api/types.generated.ts'
 import { getObject, listObjects, objectsByIndex } from '../../../etcd/store.ts'
+import { type ServiceName, serviceNameIn } from '../../../links/addresses/hosts.ts'
 import { isAddress } from '../../network.ts'
 import type { World } from '../../world.ts'
 
@@ -28,14 +29,14 @@ export function serviceNamed(world: World, namespace: string, host: string): Nam
 }
 
 function serviceWithName(world: World, namespace: string, host: string): NamedService | undefined {
-  const find = (name?: string, where = namespace) =>
-    getObject(world.server.store, 'services', `${where}/${name}`) as Service | undefined
-  const [first = '', second, third] = host.replace(/\.svc(\.cluster(\.local\.?)?)?$/, '').split('.')
+  const find = (named: ServiceName | undefined) =>
+    named && (getObject(world.server.store, 'services', `${named.namespace}/${named.name}`) as Service | undefined)
+  const labels = host.replace(/\.svc(\.cluster(\.local\.?)?)?$/, '').split('.', 3)
   // The host is `SERVICE[.NAMESPACE]`, or else `POD.SERVICE[.NAMESPACE]`.
-  const service = third === undefined ? find(first, second) : undefined
+  const service = find(serviceNameIn(labels, namespace, false))
   if (service) return { service }
-  const parent = find(second, third)
-  return parent?.spec.clusterIP === 'None' ? { service: parent, hostname: first } : undefined
+  const parent = find(serviceNameIn(labels, namespace, true))
+  return parent?.spec.clusterIP === 'None' ? { service: parent, hostname: labels[0]! } : undefined
 }
 
 /** Whether the host is a name of the Service `default/kubernetes`. */

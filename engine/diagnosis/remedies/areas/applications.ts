@@ -32,7 +32,7 @@ function readerOf({ world, chain, object, cause }: Problem): ObjectReference | u
   const reads = (container: Container): boolean =>
     'container' in cause &&
     container.name === cause.container &&
-    environmentReferences(container).some(({ kind, name }) => kind === object?.kind && name === object.name)
+    environmentReferences(container).some(({ target: { kind, name } }) => kind === object?.kind && name === object.name)
   const pod = allPods(world).find(
     (one) => one.metadata.namespace === object?.namespace && allContainers(one).some(reads),
   )

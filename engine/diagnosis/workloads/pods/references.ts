@@ -5,74 +5,27 @@ import type { FieldPath } from '../../../api/pod-template.ts'
 import type { Container, Pod, Volume } from '../../../api/types.generated.ts'
 import type { World } from '../../../cluster/world.ts'
 import { getObject, listObjects } from '../../../etcd/store.ts'
+import type { NameEdge } from '../../../links/edge.ts'
+import { dataKeysOf, type MissingPart, resolveEdge } from '../../../links/resolve.ts'
+import { readNameEdges } from '../../../links/row.ts'
+import { ENV, ENV_FROM, PULL_SECRETS, VOLUME_DATA } from '../../../links/rows/dependencies.ts'
 import { similarName } from '../../../std/similar-name.ts'
 import type { Link } from '../../model/chain.ts'
 import { describeShows, getShows } from '../../model/evidence.ts'
 
 const RESOURCES = { ConfigMap: 'configmaps', Secret: 'secrets' } as const
 
-export interface Reference {
-  readonly kind: keyof typeof RESOURCES
-  readonly name: string | undefined
-  readonly namePath: FieldPath
-  readonly optional?: boolean | undefined
-  readonly keys?: readonly { readonly key: string; readonly path: FieldPath }[]
-}
+type DataKind = keyof typeof RESOURCES
 
 /** In the order in which the kubelet resolves them. Paths start at the container. */
-export function environmentReferences({ envFrom = [], env = [] }: Container): readonly Reference[] {
-  const whole = envFrom.flatMap((source, index) => {
-    const field = source.configMapRef ? 'configMapRef' : 'secretRef'
-    const kind = source.configMapRef ? 'ConfigMap' : 'Secret'
-    const { name, optional } = source[field] ?? {}
-    return { kind, name, optional, namePath: ['envFrom', index, field, 'name'] } as const
-  })
-  const single = env.flatMap(({ valueFrom = {} }, index): readonly Reference[] => {
-    const field = valueFrom.configMapKeyRef ? 'configMapKeyRef' : 'secretKeyRef'
-    const selector = valueFrom[field]
-    if (!selector) return []
-    const { name, optional, key } = selector
-    const path = ['env', index, 'valueFrom', field]
-    const kind = valueFrom.configMapKeyRef ? 'ConfigMap' : 'Secret'
-    return [{ kind, name, optional, namePath: [...path, 'name'], keys: [{ key, path: [...path, 'key'] }] }]
-  })
-  return [...whole, ...single]
-}
-
-interface Projection {
-  readonly name?: string
-  readonly secretName?: string
-  readonly optional?: boolean
-  readonly items?: readonly { readonly key: string }[]
-}
-
-function projectionReferences(
-  holder: { readonly configMap?: Projection; readonly secret?: Projection },
-  path: FieldPath,
-): readonly Reference[] {
-  const field = holder.configMap ? 'configMap' : 'secret'
-  const source = holder[field]
-  if (!source) return []
-  const nameField = source.secretName === undefined ? 'name' : 'secretName'
-  const keys = (source.items ?? []).map(({ key }, index) => ({ key, path: [...path, field, 'items', index, 'key'] }))
-  const kind = holder.configMap ? 'ConfigMap' : 'Secret'
-  return [{ kind, name: source[nameField], optional: source.optional, namePath: [...path, field, nameField], keys }]
-}
+export const environmentReferences = (container: Container): readonly NameEdge[] =>
+  readNameEdges([ENV_FROM, ENV], container)
 
 /** Paths start at the volume. */
-export const volumeReferences = (volume: Volume): readonly Reference[] => [
-  ...projectionReferences(volume, []),
-  ...(volume.projected?.sources ?? []).flatMap((source, index) =>
-    projectionReferences(source, ['projected', 'sources', index]),
-  ),
-]
+export const volumeReferences = (volume: Volume): readonly NameEdge[] => readNameEdges([VOLUME_DATA], volume)
 
-export const pullSecretReferences = ({ spec }: Pod): readonly Reference[] =>
-  (spec.imagePullSecrets ?? []).map(({ name }, index) => ({
-    kind: 'Secret',
-    name,
-    namePath: ['spec', 'imagePullSecrets', index, 'name'],
-  }))
+export const pullSecretReferences = (pod: Pod): readonly NameEdge[] =>
+  readNameEdges([{ at: 'spec', rows: [PULL_SECRETS] }], pod)
 
 /** Every namespace has it. */
 const ROOT_CA_CONFIG_MAP = 'kube-root-ca.crt'
@@ -86,7 +39,12 @@ const intendedName = (name: string, existing: readonly string[]): string | undef
 /** Its `field` is that of the reference. The caller adds the object, and the path to where the reference starts. */
 type MissingReference = Pick<Link, 'cause' | 'evidence'> & { readonly field: FieldPath }
 
-function missingObject(world: World, namespace: string, { kind, name = '', namePath }: Reference): MissingReference {
+function missingObject(
+  world: World,
+  namespace: string,
+  kind: DataKind,
+  { target: { name }, path }: NameEdge,
+): MissingReference {
   const { store } = world.server
   const resource = RESOURCES[kind]
   const existing = listObjects(store, resource, namespace)
@@ -105,24 +63,18 @@ function missingObject(world: World, namespace: string, { kind, name = '', nameP
       otherKind: hasTwin ? twinKind : undefined,
       existing,
     },
-    field: namePath,
+    field: path,
     evidence: [getShows({ resource, kind, name, namespace }, [], 'not found')],
   }
 }
 
-function missingKey(
-  namespace: string,
-  { kind, keys = [] }: Reference,
-  object: KubeObject,
-): MissingReference | undefined {
-  const { data, binaryData } = object as { readonly data?: object; readonly binaryData?: object }
-  const existing = Object.keys({ ...data, ...binaryData })
-  const missing = keys.find(({ key }) => !existing.includes(key))
-  if (!missing) return undefined
+function missingKey(namespace: string, kind: DataKind, object: KubeObject, missing: MissingPart): MissingReference {
+  const existing = dataKeysOf(object)
+  const key = String(missing.value)
   const { name } = object.metadata
-  const similarKey = intendedName(missing.key, existing)
+  const similarKey = intendedName(key, existing)
   return {
-    cause: { type: 'referenced-key-missing', kind, name, key: missing.key, similarKey, existing },
+    cause: { type: 'referenced-key-missing', kind, name, key, similarKey, existing },
     field: missing.path,
     evidence: [
       describeShows({ resource: RESOURCES[kind], kind, name, namespace }, similarKey ?? existing[0] ?? 'Data'),
@@ -133,13 +85,15 @@ function missingKey(
 export function firstMissingReference(
   world: World,
   namespace: string,
-  references: readonly Reference[],
+  references: readonly NameEdge[],
 ): MissingReference | undefined {
   for (const reference of references) {
-    if (reference.optional || !reference.name) continue
-    const object = getObject(world.server.store, RESOURCES[reference.kind], keyFor(namespace, reference.name))
-    const missing = object ? missingKey(namespace, reference, object) : missingObject(world, namespace, reference)
-    if (missing) return missing
+    if (reference.isOptional) continue
+    const kind = reference.target.kind as DataKind
+    const object = getObject(world.server.store, RESOURCES[kind], keyFor(namespace, reference.target.name))
+    const resolution = resolveEdge(reference, () => object)
+    if (resolution.type === 'target-missing') return missingObject(world, namespace, kind, reference)
+    if (resolution.type === 'parts-missing') return missingKey(namespace, kind, object!, resolution.parts[0]!)
   }
   return undefined
 }

@@ -10,7 +10,7 @@ import type {
 import { storeOf } from '../../../../engine/cluster/world.ts'
 import { listObjects, type Store } from '../../../../engine/etcd/store.ts'
 import { accessModesText } from '../../../../engine/kinds/core/persistentvolume/access-modes.ts'
-import { claimNameOf } from '../../worker/pod-claims.ts'
+import { claimNameOf } from '../../../../engine/kinds/core/persistentvolumeclaim/claim-name.ts'
 import { type PodDisplayState, podView } from '../../worker/scene.ts'
 import { lineOnVolume } from '../../worker/stored-files.ts'
 import type { PictureData, PictureInFigure } from '../picture.ts'
@@ -162,7 +162,7 @@ function usesOf(pods: readonly Pod[]) {
   const byWorkload = new Map<string, (readonly [Pod, Volume])[]>()
   for (const pod of pods)
     for (const volume of pod.spec.volumes ?? []) {
-      const claim = claimNameOf(pod, volume)
+      const claim = claimNameOf(pod.metadata.name, volume)
       const { namespace } = pod.metadata
       if (claim) append(byClaim, `${namespace}/${claim}`, consumerOf(pod, volume))
       else if (!volume.name.startsWith('kube-api-access-'))

@@ -1,8 +1,8 @@
 /** Finds annotations for ingress-nginx that it does not read or cannot parse. */
 
 import type { Ingress, Service } from '../../../../api/types.generated.ts'
-import { serviceBackendsOf } from '../../../../controllers/ingress/routes.ts'
 import { ANNOTATION_PREFIX } from '../../../../controllers/ingress/settings.ts'
+import { serviceBackendsOf } from '../../../../links/backends.ts'
 import { distinctBy } from '../../../../std/lists.ts'
 import { getOwn } from '../../../../std/own.ts'
 import { isMisspelling, similarName } from '../../../../std/similar-name.ts'

@@ -12,6 +12,7 @@ import type { World } from '../../../../cluster/world.ts'
 import { getObject } from '../../../../etcd/store.ts'
 import { isWithinNormalized } from '../../../../images/file-tree.ts'
 import { volumesBelowMounts } from '../../../../images/registry/image-volumes.ts'
+import { claimNameOf } from '../../../../kinds/core/persistentvolumeclaim/claim-name.ts'
 import { memoize } from '../../../../std/cache.ts'
 import { podsByWorkload } from '../../../deploy/monitor/workload.ts'
 import { serverImageOf } from '../../../rules/lints/image-knowledge.ts'
@@ -46,7 +47,7 @@ export function storageOf(world: World, pod: Pod, containerName: string, directo
   if (volume.emptyDir) return { medium: 'emptyDir', mount }
   if (volume.hostPath) return { medium: 'hostPath', mount }
   const { store } = world.server
-  const name = volume.ephemeral ? `${pod.metadata.name}-${volume.name}` : volume.persistentVolumeClaim?.claimName
+  const name = claimNameOf(pod.metadata.name, volume)
   const key = keyFor(pod.metadata.namespace, name ?? '')
   const claim = getObject(store, 'persistentvolumeclaims', key) as PersistentVolumeClaim | undefined
   if (!claim) return { medium: 'external', mount }
