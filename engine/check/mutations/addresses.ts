@@ -92,5 +92,6 @@ export function addressMutation(
   const whole = decodedText(field)
   const changed = whole.slice(0, offset) + replacement + whole.slice(offset + text.length)
   const edit = setField(field, isEncoded(field) ? base64OfText(changed) : changed)
-  return createMutation(type, field, `has ${replacement} instead of ${text}`, [edit], [client, service])
+  const mutation = createMutation(type, field, `has ${replacement} instead of ${text}`, [edit], [client, service])
+  return { ...mutation, names: [...mutation.names, replacement.split(/[.:]/)[0]!] }
 }
