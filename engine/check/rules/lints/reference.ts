@@ -13,7 +13,8 @@ const INTRODUCTION = `# Lints
 <!-- Generated from engine/check/rules/lints. To update it, run: npm run rules -->
 
 A **lint** reports a configuration that the API server accepts, but that is likely to cause trouble, such as a PodDisruptionBudget that blocks every drain.
-\`kubefold check\` prints its findings as warnings, which fail the run only with \`--strict\`. The name of the lint is in brackets at the end of the finding's
+\`kubefold check\` prints its findings as warnings, which fail the run only with \`--fail-on\` or \`--strict\`. A broken reference is an error if
+[the evidence proves it](config.md#missing-objects). The name of the lint is in brackets at the end of the finding's
 first line. Look it up [below](#all-lints), or run \`kubefold explain NAME\`. All other findings belong to the [rules](rules.md).
 
 ## Turning lints on and off
@@ -54,7 +55,7 @@ an operator may create it. If the simulated API server rejects one of your manif
 
 **Targets that may be installed separately.** Suppose that an Ingress or an HTTPRoute forwards to a Service that is not in your files. Another team may deploy
 that Service. The same goes for the target of a webhook, an RBAC binding, a Prometheus monitor, an autoscaler or a Certificate, that is, for the object that
-it refers to. So a lint reports the target as missing only if something suggests that it belongs in your files. These are the main signs that cause a warning:
+it refers to. So a lint reports the target as missing only if something suggests that it belongs in your files. These are the main signs that cause a finding:
 
 - Your files have an object whose name or labels are almost those that the reference asks for. For example, an Ingress names the Service \`frontnd\`, and
   your files have \`frontend\`, so the lint warns and suggests that name.
