@@ -19,7 +19,7 @@ test('a link that the change breaks is an error, unless kubectl leaves its targe
       [
         'a renamed ConfigMap',
         { before: [WEB, configMap()], objects: [WEB, named('runtime', configMap())] },
-        'warning not-in-input at name: settings',
+        'error not-in-input at name: settings',
       ],
       ['a new reference', { before: [deployment()], objects: [WEB] }, 'warning not-in-input at name: settings'],
       [
@@ -29,7 +29,7 @@ test('a link that the change breaks is an error, unless kubectl leaves its targe
       [
         'a renamed scale target',
         { before: [deployment(), autoscaler()], objects: [named('shop', deployment()), autoscaler()] },
-        'warning missing-scale-target at name: web',
+        'error missing-scale-target at name: web',
       ],
       [
         'a selector that no longer matches',

@@ -2,7 +2,11 @@
  * What a change does to a link that resolved in its base.
  *
  * - `broken`: the change deletes the target, or points the link at nothing.
+ * - `target-renamed`: the change renames the target, and forgets this link. Even if the old object stays, no later change reaches it.
  * - `target-stays`: the target leaves the files, but the tool does not delete it. Only a new installation lacks it.
  * - `target-moves`: something outside the files seems to provide the target from now on.
  */
-export type LinkChange = 'broken' | 'target-stays' | 'target-moves'
+export type LinkChange = 'broken' | 'target-renamed' | 'target-stays' | 'target-moves'
+
+export const breaksLink = (change: LinkChange | undefined): boolean =>
+  change === 'broken' || change === 'target-renamed'

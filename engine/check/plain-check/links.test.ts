@@ -103,6 +103,11 @@ describe.each([
     )
   })
 
+  test('fails if the change renames only its target', async () => {
+    const renamed = edited(`metadata: {name: ${name}}`, 'metadata: {name: shared}')
+    expect(await outcomes(checkChange(renamed))).toEqual(['failed'])
+  })
+
   test('fails if Helm deletes its target, and warns if kubectl leaves it', async () => {
     const left = await checkChange(without(target))
     expect(await outcomes(checkChange(without(target), asChart), left)).toEqual(['failed', 'passed'])
@@ -144,6 +149,17 @@ test('self-contained files need their database, but not the address of a feature
     'failed',
     'passed',
   ])
+})
+
+test('an unused Secret in another namespace is an error, unless kubectl may put its user there too', async () => {
+  const moved = edited('metadata: {name: login}', 'metadata: {namespace: vault, name: login}')
+  const inShop = moved.replaceAll('metadata: {name:', 'metadata: {namespace: shop, name:')
+  expect(await outcomes(check(inShop), check(moved))).toEqual(['failed', 'passed'])
+})
+
+test('an ordinary cluster has no node with 500 CPUs', async () => {
+  const text = edited('name: main,', 'name: main, resources: {requests: {cpu: 500}},')
+  expect(await outcomes(check(text), check(text, '--self-contained'))).toEqual(['passed', 'failed'])
 })
 
 describe('a container that waits', () => {

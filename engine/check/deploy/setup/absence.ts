@@ -57,7 +57,11 @@ export function slipIn(
   | undefined {
   const { kind, namespace, name } = link.target
   if (options.isIncomplete || options.neighbours?.has(kind, namespace, name)) return undefined
-  const meant = slippedTarget(link, { application: setup.input, others: certainObjects(setup, options) })
+  const meant = slippedTarget(link, {
+    application: setup.input,
+    isRelease: options.releaseName !== undefined,
+    others: certainObjects(setup, options),
+  })
   if (!meant) return undefined
   return meant.name === name
     ? { type: 'other-namespace', namespace: meant.namespace }

@@ -26,6 +26,7 @@ import type { Assumption } from '../../model/assumption.ts'
 import type { ClusterSetup } from '../../model/cluster-setup.ts'
 import { locationIn, pathText, titleOf } from '../../model/identity.ts'
 import type { LinkChange } from '../../model/link-change.ts'
+import { breaksLink } from '../../model/link-change.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { Reference, ReferencedKind } from '../../model/references.ts'
 import { hasUnknownData } from '../../model/unknown-data.ts'
@@ -187,7 +188,7 @@ function changeOfReferences(
   if (!options.changedObjects || options.neighbours?.has(kind, namespace, name)) return undefined
   const target = { kind, namespace, name }
   const changes = references.map(({ from, path }) => changeOfLink(options.changedObjects, { from, path, target }))
-  const change = changes.includes('broken') ? 'broken' : changes.find(Boolean)
+  const change = changes.find(breaksLink) ?? changes.find(Boolean)
   return unlessTakenOver(change, () => mayHaveNewOwner(setup, target, `${kind.toLowerCase()}s`, options))
 }
 

@@ -12,6 +12,8 @@ export interface AbsenceProof {
 
 const CHANGE_TEXTS: Readonly<Record<LinkChange, string>> = {
   broken: 'This field refers to something that exists in the base, and to nothing after the change.',
+  'target-renamed':
+    'The change gives what this field refers to another name or namespace, and does not update the field.',
   'target-stays':
     'The base has what this field refers to. The change does not delete that from the cluster, but a new installation would lack it.',
   'target-moves':

@@ -1,8 +1,9 @@
 /** For a link that does not resolve, finds out whether it resolved in the base of `--base`, and what has become of its old target. */
 
-import { jsonAtPath, jsonTextAt } from '../../../std/json-value.ts'
+import { type JsonObject, jsonAtPath, jsonEquals, jsonTextAt, withoutKey } from '../../../std/json-value.ts'
 import { kindOf, nameOf, titleOf } from '../../model/identity.ts'
 import type { LinkChange } from '../../model/link-change.ts'
+import { breaksLink } from '../../model/link-change.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { ClusterQueries } from '../references/cluster-queries.ts'
 import {
@@ -24,7 +25,7 @@ export interface ChangedObjects {
 
 /** @param hasNewOwner Something in the input, such as an operator, may create the target. */
 export const unlessTakenOver = (change: LinkChange | undefined, hasNewOwner: () => boolean): LinkChange | undefined =>
-  change === 'broken' && hasNewOwner() ? 'target-moves' : change
+  breaksLink(change) && hasNewOwner() ? 'target-moves' : change
 
 function provides(objects: readonly ClusterQueries[], target: ObjectReference): boolean {
   const { find, createdByOperators } = lookupIn(objects)
@@ -42,18 +43,29 @@ export function formerVersionOf({ before, after }: ChangedObjects, manifest: Man
   )
 }
 
+/** The object that the change adds in place of the target, with the same content under another name or in another namespace. */
+function renamedTarget({ before, after: [own] }: ChangedObjects, target: ObjectReference): Manifest | undefined {
+  const contentOf = ({ object }: Manifest): JsonObject => withoutKey(object, 'metadata')
+  const [old] = lookupIn(before.slice(0, 1)).find(target)
+  if (!old) return undefined
+  const former = new Set(before[0]!.allManifests().map(titleOf))
+  return own!.allManifests().find((one) => !former.has(titleOf(one)) && jsonEquals(contentOf(one), contentOf(old)))
+}
+
 /**
  * @param target What the link names now.
  * @param formerTargets What the same field named in the base.
  */
 export function changeOfTarget(
-  { before, after, isDeleted }: ChangedObjects,
+  objects: ChangedObjects,
   target: ObjectReference,
   formerTargets: readonly ObjectReference[],
 ): LinkChange | undefined {
+  const { before, after, isDeleted } = objects
   const former = [target, ...formerTargets].find((one) => provides(before, one))
   if (!former) return undefined
   if (provides(after, target)) return 'target-moves'
+  if (former === target && renamedTarget(objects, target)) return 'target-renamed'
   if (former === target) return isDeleted(targetTitle(target)) ? 'broken' : 'target-stays'
   // Whoever removes the old target, adds no successor and names another has moved to an object that is kept elsewhere.
   const hasSuccessor = after[0]!
@@ -101,6 +113,7 @@ export function changeOfSelector(
   const { selected } = lookupIn(objects.before)
   const remains = (target: ObjectReference): boolean => provides(objects.after, target)
   const matching = selected(edge)
+  if (matching.some((one) => !remains(one) && renamedTarget(objects, one))) return 'target-renamed'
   if (matching.some((one) => !remains(one) && !objects.isDeleted(targetTitle(one)))) return 'target-stays'
   const formerManifest = formerVersionOf(objects, edge.from)
   const formerEdge = formerManifest && selectorReferenceOf(formerManifest)

@@ -17,6 +17,8 @@ type Link = Pick<ReferenceByName, 'from' | 'target' | 'purpose'>
 
 export interface SlipSearch {
   readonly application: ManifestIndex
+  /** The application is a chart, whose namespace `default` stands for the one that is chosen at the installation. */
+  readonly isRelease: boolean
   /** The other objects that are certainly in the cluster. Anything may use them. */
   readonly others: readonly ClusterQueries[]
   /** Whether the application has another link of the same purpose to the object. By default, its references by name decide. */
@@ -50,12 +52,13 @@ function misplacedTarget(
   { from, target }: Link,
   own: ClusterQueries,
   isUsed: (object: ObjectReference) => boolean,
+  isRelease: boolean,
 ): ObjectReference | undefined {
   if (target.namespace === namespaceOrEmptyOf(from) && !hasWrittenNamespace(from)) return undefined
-  // `default` may stand for the namespace that is chosen at the installation, and a link into a namespace of others may mean their object.
+  // A link into a namespace of others may mean their object.
   const isOwnNamespace = own.allManifests().some((one) => namespaceOrEmptyOf(one) === target.namespace)
   const isLost = (object: ObjectReference): boolean =>
-    isOwnNamespace && ![object.namespace, target.namespace].includes('default') && !isUsed(object)
+    isOwnNamespace && !(isRelease && [object.namespace, target.namespace].includes('default')) && !isUsed(object)
   return own
     .withName(target.name)
     .filter((one) => isOfKind(one, target) && hasWrittenNamespace(one) && !mayBeCopied(one))
@@ -90,5 +93,5 @@ export function slippedTarget(link: Link, search: SlipSearch): ObjectReference |
       isSlip(target.name, withoutHashSuffix(one), { isUsed: isUsed({ ...target, name: one }) }),
     ) ?? others.flatMap((objects) => namesIn(objects, target)).find((one) => isSlip(target.name, one, { isUsed: true }))
   if (name !== undefined) return { ...target, name: withoutHashSuffix(name) }
-  return misplacedTarget(link, own, isUsed) ?? serviceOfWorkload(link, own, isUsed)
+  return misplacedTarget(link, own, isUsed, search.isRelease) ?? serviceOfWorkload(link, own, isUsed)
 }

@@ -8,6 +8,8 @@ test.each([
   ['api-lgin', 'api-login', true, true],
   ['apilogin', 'api-login', true, true],
   ['api-logim', 'api-login', true, true],
+  ['api-logi', 'api-login', true, true],
+  ['mongo', 'mongod', true, false],
   ['apj', 'api', true, false],
   ['bd', 'db', true, false],
   ['db-secrets', 'db-secret', true, false],

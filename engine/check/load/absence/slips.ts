@@ -17,6 +17,7 @@ function areNeighbouringKeys(one: string, other: string): boolean {
 /** The one keystroke by which two names differ. It is described as an edit that leads to the longer name. */
 interface Keystroke {
   readonly type: 'swapped' | 'doubled' | 'added' | 'neighbouring-key' | 'other-key'
+  readonly letter: string
   /** The letters of the same word on either side of it. */
   readonly before: number
   readonly after: number
@@ -28,7 +29,11 @@ function keystrokeBetween(one: string, other: string): Keystroke | undefined {
   if (at < 0) return undefined
   const letter = long[at]!
   const rest = long.slice(at + 1)
-  const inWord = { before: long.slice(0, at).split(/[-._]/).at(-1)!.length, after: rest.split(/[-._]/)[0]!.length }
+  const inWord = {
+    letter,
+    before: long.slice(0, at).split(/[-._]/).at(-1)!.length,
+    after: rest.split(/[-._]/)[0]!.length,
+  }
   if (rest === short.slice(at)) return { ...inWord, type: letter === long[at - 1] ? 'doubled' : 'added' }
   if (long.length !== short.length) return undefined
   if (rest === short.slice(at + 1))
@@ -44,6 +49,10 @@ function areOfOneSet(one: string, other: string): boolean {
     .some((word, index) => word !== otherWords[index] && isStageName(word) && isStageName(otherWords[index] ?? ''))
   return differsInStage || one.replace(/\D/g, '') !== other.replace(/\D/g, '')
 }
+
+/** Whether a word lacks its last letter, unless that letter makes a plural, a daemon or an agent: `mongo` and `mongod`. */
+const isCutShort = (written: string, meant: string, { after, letter }: Keystroke): boolean =>
+  after === 0 && written.length < meant.length && !'sdr'.includes(letter)
 
 /** In a shorter word, one other letter often makes another word: `sns` and `sqs`, `tls` and `mtls`. */
 const LONG_WORD = 5
@@ -66,7 +75,9 @@ export function isSlip(written: string, meant: string, { isUsed }: { readonly is
     case 'swapped':
       return !isUsed || length > 3
     case 'added':
-      return isUsed ? isInside && length > 3 : before > 0 || length >= LONG_WORD
+      return isUsed
+        ? (isInside || isCutShort(written, meant, keystroke)) && length > 3
+        : before > 0 || length >= LONG_WORD
     case 'neighbouring-key':
       return length >= (isUsed ? LONG_WORD : 3)
     case 'other-key':

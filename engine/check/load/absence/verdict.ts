@@ -2,7 +2,9 @@
  * Decides what follows from a link whose target is not in the input. The cluster may have the target all the same, so its absence is an
  * error only with evidence. Every rule and lint that says that something is missing collects that evidence, and asks here.
  */
+
 import type { LinkChange } from '../../model/link-change.ts'
+import { breaksLink } from '../../model/link-change.ts'
 
 export interface AbsenceEvidence {
   /** The input has the target, but for a slip in its name or its namespace. Nobody creates a second object like that. */
@@ -23,7 +25,7 @@ export interface AbsenceEvidence {
 export type AbsenceVerdict = 'error' | 'warning' | 'assumption'
 
 export function judgeAbsence(evidence: AbsenceEvidence): AbsenceVerdict {
-  if (evidence.hasSlip || evidence.change === 'broken') return 'error'
+  if (evidence.hasSlip || breaksLink(evidence.change)) return 'error'
   if (evidence.hasNearMiss || evidence.isKnownAbsent) return evidence.mayBeCreated ? 'warning' : 'error'
   return evidence.isExpected || evidence.change ? 'warning' : 'assumption'
 }

@@ -34,10 +34,10 @@ test.each([
   [CONFIG_MAP, yaml('ConfigMap default/settings'), `warning ${MISSING} other-namespace`, true],
   [CONFIG_MAP, external('flux-system/setings'), '', true],
   [`${CONFIG_MAP}, optional: true`, yaml('ConfigMap flux-system/setings'), '', true],
-  [SECRET, MISSPELT_SECRET, `warning ${MISSING} similar-name`, true],
-  [SECRET, external('flux-system/setings'), `warning ${MISSING} similar-name`, true],
+  [SECRET, MISSPELT_SECRET, `error ${MISSING} similar-name`, false],
+  [SECRET, external('flux-system/setings'), `error ${MISSING} similar-name`, false],
   [SECRET, MISSPELT_SECRET + external('flux-system/other', 'target: {name: settings}'), '', true],
-  [SECRET, MISSPELT_SECRET + external('default/settings'), `warning ${MISSING} similar-name`, true],
+  [SECRET, MISSPELT_SECRET + external('default/settings'), `error ${MISSING} similar-name`, false],
 ])('a missing object {%s} is a mistake only with evidence (row %#)', (entry, objects, expected, isAssumed) => {
   const application = release(`{${entry}}`, objects)
   expect(causesIn([application])).toBe(expected)

@@ -16,6 +16,7 @@ import type { Doubt } from '../../model/doubt.ts'
 import { type Finding, placeText } from '../../model/finding.ts'
 import { kindOf, locationIn, nameOf, namespaceOf, pathText, withoutHashSuffix } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
+import { isSlip } from '../absence/slips.ts'
 import { type AbsenceVerdict, judgeAbsence } from '../absence/verdict.ts'
 import { DECRYPTED_STAND_IN, isCiphertext } from '../files/sops.ts'
 import type { RenderScope } from '../gitops/tool.ts'
@@ -109,12 +110,16 @@ function listsKind({ context: { config, existing } }: RenderScope, kind: string)
 
 function verdictOn(
   scope: RenderScope,
-  { from, kind }: FluxReference,
+  { from, kind, name }: FluxReference,
   mistake: FluxMistake | undefined,
 ): AbsenceVerdict {
   // Secrets are often created by hand, and objects that several namespaces need are often copied into them.
   const isOpenList = kind !== 'ConfigMap' || !isClusterFullyRendered(scope, from)
   return judgeAbsence({
+    hasSlip:
+      mistake?.type === 'similar-name' &&
+      isClusterFullyRendered(scope, from) &&
+      isSlip(name, mistake.name, { isUsed: true }),
     hasNearMiss: mistake !== undefined && mistake.type !== 'not-listed',
     isKnownAbsent: mistake?.type === 'not-listed',
     mayBeCreated: mistake?.type === 'other-namespace' || (mistake?.type === 'similar-name' && isOpenList),

@@ -132,11 +132,7 @@ function isSuspect(lintInput: IndexedLintInput, { call, target, diagnosis }: Mis
   return diagnosis !== undefined && (diagnosis.isCertainMistake || !(isInEnvironment || isExcused))
 }
 
-function unknownHostProblems(
-  lintInput: IndexedLintInput,
-  attempt: PredictedConnection,
-  attempts: readonly PredictedConnection[],
-): readonly LintProblem[] {
+function unknownHostProblems(lintInput: IndexedLintInput, attempt: PredictedConnection): readonly LintProblem[] {
   const { call } = attempt
   const target = requestedService(lintInput, attempt)
   if (!target) return []
@@ -144,7 +140,7 @@ function unknownHostProblems(
   const isUsed = ({ name }: ServiceName): boolean => used.has(name)
   const hasRealNamespaces = lintInput.unrenderedDeployersIn !== undefined
   const diagnosis = diagnoseHost({ call, requested: target, inventories, hasRealNamespaces, isUsed })
-  const missing = { call, target, diagnosis, attempts, isUsed }
+  const missing = { call, target, diagnosis, isUsed }
   const proof = target.isMalformed
     ? { hasSlip: !call.isGuess, isKnownAbsent: false }
     : proofAboutAddress(lintInput, missing)
@@ -178,15 +174,14 @@ function succeedsAnyway({ lintInput, object, pod }: LintContext, { call, outcome
 function wrongAddresses(pod: Pod, context: LintContext): LintResult {
   const { lintInput } = context
   const { byPod, certain } = callsIn(lintInput)
-  const attempts = byPod.get(pod) ?? []
-  return attempts.flatMap((attempt) => {
+  return (byPod.get(pod) ?? []).flatMap((attempt) => {
     const { call, outcome } = attempt
     if (outcome.type === 'open' || outcome.type === 'outside' || outcome.type === 'blocked') return []
     if (outcome.type === 'unknown')
-      return unknownHostProblems(lintInput, attempt, attempts).filter(() => !succeedsAnyway(context, attempt))
+      return unknownHostProblems(lintInput, attempt).filter(() => !succeedsAnyway(context, attempt))
     if (succeedsAnyway(context, attempt)) return []
     const problem = asLintProblem(failedConnectionProblem(call, outcome, certain))
-    return contradictsService(lintInput, attempt, attempts)
+    return contradictsService(lintInput, attempt)
       ? asContradiction(problem, lintInput, [outcome.service.manifest])
       : problem
   })

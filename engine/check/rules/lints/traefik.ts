@@ -3,9 +3,11 @@
  *
  * Upstream: pkg/provider/kubernetes/ingress/annotations.go of github.com/traefik/traefik
  */
+
 import type { Ingress, Service } from '../../../api/types.generated.ts'
 import { serviceBackendsOf } from '../../../links/backends.ts'
 import { isMisspelling } from '../../../std/similar-name.ts'
+import { isSlip } from '../../load/absence/slips.ts'
 import { referencesByNameOf } from '../../load/references/edges.ts'
 import { isTraefikResource, isTraefikRoute } from '../../load/references/traefik.ts'
 import { isBuiltIn, kindOf, nameOf, namespaceOf } from '../../model/identity.ts'
@@ -55,6 +57,9 @@ function unusedMiddlewares(manifests: readonly Manifest[]): readonly Manifest[] 
     .filter((one) => !annotated.has(normalized(qualifiedNameOf(one) + PROVIDER)) && !routed.includes(nameOf(one) ?? ''))
 }
 
+const impactOfMissing = (name: string, unused: readonly Manifest[]): 'error' | 'warning' =>
+  unused.some((one) => isSlip(name, qualifiedNameOf(one), { isUsed: false })) ? 'error' : 'warning'
+
 /** A Middleware may be installed with Traefik, so one counts as missing only if the application has another that nothing names. */
 function annotatedMiddlewares(manifest: Manifest, { lintInput }: LintContext): readonly LintProblem[] {
   const path = ['metadata', 'annotations', MIDDLEWARES]
@@ -78,6 +83,7 @@ function annotatedMiddlewares(manifest: Manifest, { lintInput }: LintContext): r
     return {
       message: `annotation ${MIDDLEWARES} names "${reference}", which is no Middleware of the manifests`,
       path,
+      impact: impactOfMissing(name, unused),
       fix: meant ? `Did you mean "${qualifiedNameOf(meant)}${PROVIDER}"?` : `Write it as NAMESPACE-NAME${PROVIDER}.`,
     }
   })

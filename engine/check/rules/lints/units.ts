@@ -1,8 +1,9 @@
 /** Lints about quantities and schedules that are valid, but are off by orders of magnitude from what can be meant. */
+
 import { amountOf } from '../../../api/quantity-units.ts'
 import type { Container, CronJob } from '../../../api/types.generated.ts'
 import { MEBIBYTE } from '../../../node/kubelet/eviction/state.ts'
-import type { LintProblem, LintResult, Lints } from './input/lint.ts'
+import type { LintContext, LintProblem, LintResult, Lints } from './input/lint.ts'
 
 /** Few nodes have as many CPUs, and it is a usual number of millicores. */
 const IMPLAUSIBLE_CPUS = 200
@@ -22,7 +23,7 @@ function wrongUnit(
   return { message: `is ${amount} bytes`, fix: 'Write mebibytes with the suffix Mi, as in 512Mi.' }
 }
 
-const wrongUnits = ({ name, resources }: Container): LintResult =>
+const wrongUnits = ({ name, resources }: Container, { lintInput }: LintContext): LintResult =>
   (['requests', 'limits'] as const).flatMap((field) =>
     Object.entries(resources?.[field] ?? {}).flatMap(([resource, quantity]) => {
       // A request defaults to its limit.
@@ -30,7 +31,9 @@ const wrongUnits = ({ name, resources }: Container): LintResult =>
       const problem = isDefault ? undefined : wrongUnit(resource, String(quantity), field)
       if (!problem) return []
       const message = `resources.${field}.${resource} of container "${name}" ${problem.message}`
-      return { ...problem, message, path: ['resources', field, resource] }
+      // An ordinary cluster has no such node.
+      const fitsNowhere = lintInput.isSelfContained && resource === 'cpu' && resources?.requests?.cpu === quantity
+      return { ...problem, message, impact: fitsNowhere ? 'error' : 'warning', path: ['resources', field, resource] }
     }),
   )
 

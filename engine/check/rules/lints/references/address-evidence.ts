@@ -3,14 +3,22 @@
  * so it takes more than for other links.
  */
 
+import { containersOf } from '../../../../api/pod-template.ts'
+import type { Service } from '../../../../api/types.generated.ts'
+import { COMMON_PORTS } from '../../../../diagnosis/requests/meant-service.ts'
 import { profileOfPorts } from '../../../../images/products/recognize.ts'
-import { isOwnService, type PredictedConnection, predictConnections } from '../../../deploy/calls/attempts.ts'
+import { isOwnService, type PredictedConnection } from '../../../deploy/calls/attempts.ts'
 import type { ExpectedConnection } from '../../../deploy/calls/calls.ts'
+import { connectionsOfContainer } from '../../../deploy/calls/calls.ts'
+import type { Inventories } from '../../../deploy/calls/inventories.ts'
+import { predictOutcome } from '../../../deploy/calls/outcome.ts'
 import type { HostDiagnosis } from '../../../deploy/calls/unknown-host.ts'
 import { changeOfTarget, formerVersionOf } from '../../../load/absence/link-change.ts'
 import { slippedTarget } from '../../../load/absence/slipped-target.ts'
 import type { ObjectReference } from '../../../load/references/edge.ts'
 import { lookupIn } from '../../../load/references/lookup.ts'
+import type { ManifestIndex } from '../../../model/inventory.ts'
+import type { DecodedManifest, Workload } from '../../../model/workload.ts'
 import type { LintInput } from '../input/lint-input.ts'
 import { isUnlisted, type ProofOfMistake } from './verdicts.ts'
 import { lookupsOf } from './view.ts'
@@ -18,47 +26,33 @@ import { lookupsOf } from './view.ts'
 /** Whether the text is certainly an address, and the container gets it as it is written. */
 const isDefinite = ({ isGuess, configValue }: ExpectedConnection): boolean => !isGuess && !configValue.mayBeReplaced
 
-/** What the same setting of the same workload reached before the change. */
-function formerCallsOf(
-  { changedObjects }: LintInput,
-  { from, configValue }: ExpectedConnection,
-): readonly PredictedConnection[] {
-  const manifest = changedObjects && formerVersionOf(changedObjects, from.manifest)
-  const workload = manifest && lookupIn(changedObjects.before).workloadOf(manifest)
-  const attempts = workload ? predictConnections(workload, changedObjects.before) : []
-  return attempts.filter(({ call }) => call.configValue.subject === configValue.subject)
-}
-
 const addressOf = ({ host, port }: ExpectedConnection): string => `${host}:${port}`
 
-/** The Services that the setting reached in the base, at this address or at one that it no longer has. */
-function formerServicesOf(
-  lintInput: LintInput,
-  call: ExpectedConnection,
-  attempts: readonly PredictedConnection[],
-): readonly ObjectReference[] {
-  const former = formerCallsOf(lintInput, call)
-  const current = attempts.map((one) => addressOf(one.call))
-  const unchanged = former.filter((one) => addressOf(one.call) === addressOf(call))
-  const predecessors = unchanged.length > 0 ? unchanged : former.filter((one) => !current.includes(addressOf(one.call)))
-  return predecessors.flatMap(({ outcome }) => (outcome.type === 'open' ? outcome.service : []))
+/** The Services that the same setting reached in the base, at this address or at one that it no longer has. */
+function formerServicesOf({ changedObjects }: LintInput, call: ExpectedConnection): readonly ObjectReference[] {
+  const manifest = changedObjects && formerVersionOf(changedObjects, call.from.manifest)
+  const formerWorkload = manifest && lookupIn(changedObjects.before).workloadOf(manifest)
+  if (!formerWorkload) return []
+  const callsOfSetting = (workload: Workload, objects: Inventories): readonly ExpectedConnection[] =>
+    containersOf(workload)
+      .flatMap((placed) => connectionsOfContainer(workload, placed, objects))
+      .filter(({ configValue }) => configValue.subject === call.configValue.subject)
+  const former = callsOfSetting(formerWorkload, changedObjects.before)
+  const current = callsOfSetting(call.from, changedObjects.after).map(addressOf)
+  const unchanged = former.filter((one) => addressOf(one) === addressOf(call))
+  return (unchanged.length > 0 ? unchanged : former.filter((one) => !current.includes(addressOf(one))))
+    .map((one) => predictOutcome(one, changedObjects.before))
+    .flatMap((outcome) => (outcome.type === 'open' ? outcome.service : []))
 }
 
-/**
- * For an address that names a Service, but a port or a Pod that the Service lacks: whether that is known to fail.
- * @param attempts All calls of the workload.
- */
-export function contradictsService(
-  lintInput: LintInput,
-  attempt: PredictedConnection,
-  attempts: readonly PredictedConnection[],
-): boolean {
+/** For an address that names a Service, but a port or a Pod that the Service lacks: whether that is known to fail. */
+export function contradictsService(lintInput: LintInput, attempt: PredictedConnection): boolean {
   const { call, outcome } = attempt
   // Lists of peers often name more Pods than there are, and a program may listen on a port that it does not declare.
   if (outcome.type !== 'unknown-port' || isOwnService(attempt)) return false
   // The program may add a port of its own to a URL that has none.
   const hasOwnPort = !call.defaultPortScheme || isPortOfServer(call.port)
-  return (isDefinite(call) && hasOwnPort) || formerServicesOf(lintInput, call, attempts).length > 0
+  return (isDefinite(call) && hasOwnPort) || formerServicesOf(lintInput, call).length > 0
 }
 
 /** Whether the port is that of a database, a cache or a broker. */
@@ -68,8 +62,6 @@ export interface MissingService {
   readonly call: ExpectedConnection
   readonly target: ObjectReference
   readonly diagnosis: HostDiagnosis | undefined
-  /** All calls of the workload. */
-  readonly attempts: readonly PredictedConnection[]
   readonly isUsed: (service: ObjectReference) => boolean
 }
 
@@ -77,20 +69,29 @@ export interface MissingService {
  * Working applications keep addresses of features that are off. One counts as needed if a container waits for it, if it is that of a
  * database or the like, or if the files have a workload or a Service that it seems to be meant for.
  */
-const isNeeded = ({ call, diagnosis }: MissingService): boolean =>
-  call.isAwaited === true || diagnosis?.remedy !== undefined || (isDefinite(call) && isPortOfServer(call.port))
+function isNeeded({ call, target, diagnosis }: MissingService, inventory: ManifestIndex): boolean {
+  const { port, isAwaited } = call
+  if (isAwaited || diagnosis?.remedy || isPortOfServer(port)) return true
+  const hasPort = ({ object }: DecodedManifest<Service>): boolean =>
+    object.spec?.ports?.some((one) => one?.port === port) === true
+  return (
+    isDefinite(call) &&
+    !COMMON_PORTS.includes(port ?? 0) &&
+    inventory.allInNamespace<Service>('Service', target.namespace).some(hasPort)
+  )
+}
 
 export function proofAboutAddress(lintInput: LintInput, missing: MissingService): ProofOfMistake {
-  const { call, target, attempts, isUsed } = missing
-  const { inventory, others } = lookupsOf(lintInput)
+  const { call, target, isUsed } = missing
+  const { inventory, slipSearch } = lookupsOf(lintInput)
   const { changedObjects } = lintInput
   const link = { from: call.from.manifest, target, purpose: 'call' } as const
-  const change = changedObjects && changeOfTarget(changedObjects, target, formerServicesOf(lintInput, call, attempts))
+  const change = changedObjects && changeOfTarget(changedObjects, target, formerServicesOf(lintInput, call))
   // A single word under a key such as ENDPOINT may be no host at all.
   const isAddress = !call.configValue.mayBeReplaced && (!call.isGuess || call.port !== undefined)
   return {
-    hasSlip: isAddress && slippedTarget(link, { application: inventory, others, isUsed }) !== undefined,
+    hasSlip: isAddress && slippedTarget(link, { ...slipSearch, isUsed }) !== undefined,
     change,
-    isKnownAbsent: isAddress && isUnlisted(lintInput, target) && isNeeded(missing),
+    isKnownAbsent: isAddress && isUnlisted(lintInput, target) && isNeeded(missing, inventory),
   }
 }

@@ -59,8 +59,7 @@ function isExemptReference(lintInput: LintInput, { target, purpose, isOptional }
 }
 
 function slipOf(lintInput: LintInput, edge: ReferenceByName): ObjectReference | undefined {
-  const { inventory, others } = lookupsOf(lintInput)
-  const meant = lintInput.hasUnreadInput ? undefined : slippedTarget(edge, { application: inventory, others })
+  const meant = lintInput.hasUnreadInput ? undefined : slippedTarget(edge, lookupsOf(lintInput).slipSearch)
   return meant && possibleOwners(lintInput, edge).every((owner) => isNamedAfter(meant.name, owner)) ? meant : undefined
 }
 
@@ -73,7 +72,7 @@ function breaksSubject(
   { purpose, target }: ReferenceByName,
   proof: ProofOfMistake,
 ): boolean {
-  const isLeftOver = lookupIn(changedObjects?.before ?? []).find(target).length > 0
+  const isLeftOver = proof.change !== 'target-renamed' && lookupIn(changedObjects?.before ?? []).find(target).length > 0
   return purpose === 'subject' && isProven({ ...proof, isKnownAbsent: false, ...(isLeftOver && { change: undefined }) })
 }
 

@@ -5,7 +5,8 @@
 
 import { APP_INSTANCE_LABEL } from '../../../../api/well-known-names.ts'
 import { memoize } from '../../../../std/cache.ts'
-import { type ClusterQueries, namespaceOrEmptyOf, queriesOf } from '../../../load/references/cluster-queries.ts'
+import type { SlipSearch } from '../../../load/absence/slipped-target.ts'
+import { namespaceOrEmptyOf, queriesOf } from '../../../load/references/cluster-queries.ts'
 import { lookupIn, type ObjectLookup } from '../../../load/references/lookup.ts'
 import type { FieldPath } from '../../../model/identity.ts'
 import { indexManifests, type ManifestIndex } from '../../../model/inventory.ts'
@@ -16,8 +17,7 @@ import { applicationManifestsOf, type LintInput } from '../input/lint-input.ts'
 
 export interface ReferenceLookups {
   readonly inventory: ManifestIndex
-  /** The objects that are known to share the application's cluster. */
-  readonly others: readonly ClusterQueries[]
+  readonly slipSearch: SlipSearch
   /** The application itself. */
   readonly inApplication: ObjectLookup
   /** The application and the objects known to share its cluster. Only these count as evidence of a mistake. */
@@ -35,7 +35,13 @@ export const lookupsOf = memoize((lintInput: LintInput): ReferenceLookups => {
   // Elsewhere only the objects of `cluster.existing` in the Config are.
   const described = existing ? [queriesOf(existing)] : []
   const others = unrenderedDeployersIn ? neighbours : described
-  return { inventory, others, inApplication: lookupIn([own]), inCluster: lookupIn([own, ...others]), possiblyInCluster }
+  return {
+    inventory,
+    slipSearch: { application: inventory, others, isRelease: lintInput.isRelease === true },
+    inApplication: lookupIn([own]),
+    inCluster: lookupIn([own, ...others]),
+    possiblyInCluster,
+  }
 })
 
 /** Whether the namespace of an object is settled. A plain manifest without one goes where `kubectl apply -n` puts it. */
