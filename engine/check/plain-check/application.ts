@@ -7,7 +7,7 @@ import { downgradeBlankValueError } from '../load/helm/chart-defaults.ts'
 import { judgesEncryptedValue } from '../load/prepare/stand-in-guesses.ts'
 import { type Application, leavesInputUnread } from '../model/application.ts'
 import { standInFieldsOf } from '../model/assumption.ts'
-import { type Finding, placeText } from '../model/finding.ts'
+import { type Finding, isBlockingError, placeText } from '../model/finding.ts'
 import { kindOf, locationIn, titleOf } from '../model/identity.ts'
 import { indexManifests } from '../model/inventory.ts'
 import type { Manifest } from '../model/manifest.ts'
@@ -32,7 +32,7 @@ export function tooManyPodsFinding(manifests: readonly Manifest[]): Finding | un
 /** A lint about a field that already has an error adds nothing. */
 function withoutRepeatedLints(findings: readonly Finding[]): readonly Finding[] {
   const fieldOf = ({ object, place }: Finding): string => `${object} ${placeText(place)}`
-  const failed = new Set(findings.filter(({ severity, isLint }) => severity === 'error' && !isLint).map(fieldOf))
+  const failed = new Set(findings.filter(isBlockingError).map(fieldOf))
   return failed.size === 0 ? findings : findings.filter((one) => !one.isLint || !failed.has(fieldOf(one)))
 }
 

@@ -2,11 +2,13 @@
  * Implements `kubefold check --each`, which runs Checks with other manifests in place of their own, to see which
  * manifests pass.
  */
+
 import { memoizeByString } from '../../std/cache.ts'
 import { jsonEquals } from '../../std/json-value.ts'
 import { readManifests } from '../load/files/read-manifests.ts'
 import type { CheckResult } from '../model/check-result.ts'
 import type { Environment } from '../model/environment.ts'
+import { isBlockingError } from '../model/finding.ts'
 import { isCheck } from '../model/kinds.ts'
 import type { Manifest } from '../model/manifest.ts'
 import { readCheckFile } from './file/read-check.ts'
@@ -38,7 +40,7 @@ function toFileCheckResult({ name, expectations, findings }: CheckResult): FileC
   if (broken) return { check: name, is: 'broken', text: broken.because ?? broken.name ?? broken.says }
   const undecidedExpectation = expectations.find(({ verdict }) => verdict !== 'held')
   if (expectations.length > 0 && !undecidedExpectation) return { check: name, is: 'held', text: '' }
-  const error = findings.find(({ severity }) => severity === 'error')
+  const error = findings.find(isBlockingError)
   const subject = error?.object && error.object !== `Check ${name}` ? `${error.object}: ` : ''
   return {
     check: name,

@@ -7,6 +7,7 @@ import { type JsonValue, jsonEquals } from '../../../std/json-value.ts'
 import type { Application } from '../../model/application.ts'
 import type { DeliveryTool } from '../../model/delivery.ts'
 import type { Finding } from '../../model/finding.ts'
+import { isBlockingError } from '../../model/finding.ts'
 import { titleOf } from '../../model/identity.ts'
 import type { ApplicationOptions, ResultWithInstallation } from '../cluster/installation.ts'
 
@@ -17,7 +18,7 @@ export interface InstalledRevision extends ResultWithInstallation {
 }
 
 export const errorsAbout = ({ result }: InstalledRevision, title: string): readonly Finding[] =>
-  result.findings.filter(({ object, severity }) => object === title && severity === 'error')
+  result.findings.filter((finding) => finding.object === title && isBlockingError(finding))
 
 /** The objects that a first installation of the revision does not create, or that do not become ready in it. */
 export function failingObjectsIn({ application, result }: InstalledRevision): ReadonlySet<string> {

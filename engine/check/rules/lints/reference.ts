@@ -58,7 +58,7 @@ that Service. The same goes for the target of a webhook, an RBAC binding, a Prom
 it refers to. So a lint reports the target as missing only if something suggests that it belongs in your files. These are the main signs that cause a finding:
 
 - Your files have an object whose name or labels are almost those that the reference asks for. For example, an Ingress names the Service \`frontnd\`, and
-  your files have \`frontend\`, so the lint warns and suggests that name.
+  your files have \`frontend\`, so the lint suggests that name.
 - Your files have an object with the target's name, but in another namespace or of a related kind, such as a ClusterIssuer instead of an Issuer.
 - The reference is in a Helm chart, and the target's name starts with the name of the release or of the object that refers to it. The chart
   should then have rendered the target. This does not apply to a Secret, a Gateway, a ClusterIssuer or a secret store, which users supply to a chart.

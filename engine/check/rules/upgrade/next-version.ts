@@ -29,6 +29,7 @@ import { asWritten } from '../../model/as-written.ts'
 import type { DeliveryTool, HelmRelease } from '../../model/delivery.ts'
 import type { Environment } from '../../model/environment.ts'
 import type { Finding } from '../../model/finding.ts'
+import { isBlockingError } from '../../model/finding.ts'
 import { builtInKindOf, type FieldPath, kindOf, locationIn, objectIdOf, titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { isRemotePath } from '../../model/remote-source.ts'
@@ -192,7 +193,7 @@ export function nextVersionFindings(
     return applyManifests(startCluster(NO_NODES, options.seed), objects).history.world
   })
   const next = needsRender ? release.renderNextVersion(installed) : release.renderFirst()
-  const errors = known.filter(({ severity }) => severity === 'error')
+  const errors = known.filter(isBlockingError)
   const failed = new Set(errors.map(({ object }) => object))
   // The installation has already shown the API server's verdict on such a hook.
   const isValidated = (hook: Manifest): boolean =>

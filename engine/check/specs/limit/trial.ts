@@ -2,12 +2,13 @@
  * Reduces the result of a Check with one value to a verdict, and to the failure that a report can show. The value is
  * that of `spec.vary`, the number that the Check tries over a range.
  */
+
 import { checkBrokenRule } from '../../findings/checks/check-broken.ts'
 import { checkNotStartedRule } from '../../findings/checks/check-not-started.ts'
 import { checkStepFailedRule } from '../../findings/checks/check-step-failed.ts'
 import { invalidCheckRule } from '../../findings/checks/invalid-check.ts'
 import type { CheckResult } from '../../model/check-result.ts'
-import { type Finding, headline } from '../../model/finding.ts'
+import { type Finding, headline, isBlockingError } from '../../model/finding.ts'
 import type { LimitFailure, LimitTrial, TrialVerdict } from '../../model/limit.ts'
 
 export type TrialOutcome = Pick<CheckResult, 'runs' | 'expectations' | 'findings' | 'counterexample'>
@@ -17,8 +18,7 @@ export interface JudgedTrial {
   readonly failure?: LimitFailure
 }
 
-const isConclusiveError = ({ severity, isInconclusive, isLint }: Finding): boolean =>
-  severity === 'error' && !isInconclusive && !isLint
+const isConclusiveError = (finding: Finding): boolean => isBlockingError(finding) && !finding.isInconclusive
 
 /** The error that kept the manifests from rendering or from becoming ready. */
 function startErrorOf({ runs, findings }: TrialOutcome): Finding | undefined {
