@@ -93,5 +93,4 @@ export const minorQuestions = ({ questions = [] }: ReadableReport): readonly Ope
   questions.filter((question) => !question.leftOut && !isAwaited(question))
 
 /** Whether a file with advice or a warning is in use is not worth a line of a short report. */
-export const isWorthALine = ({ findings }: OpenQuestion): boolean =>
-  findings.length === 0 || !findings.every(mayBeUnused)
+export const isWorthALine = ({ findings }: OpenQuestion): boolean => !findings.every(mayBeUnused)

@@ -182,7 +182,7 @@ test('only an application without doubts is said to be deployed', () => {
     'Checked, but may be deployed differently: edited (helm upgrade at deploy.sh:1:1; a flag is not understood).',
     'Checked with default values: chart.',
   ])
-  expect(textOf(report)).toContain('Question: How is edited deployed?')
+  expect(textOf(report)).not.toContain('Question: How is edited deployed?')
 })
 
 test('a finding that awaits an answer is an error once its path is confirmed', async () => {

@@ -1,5 +1,5 @@
 /**
- * Collects what a run of `kubefold check` asks the user: the questions of its doubts, and one for each part of the input that it left out.
+ * Collects what a run of `kubefold check` asks the user: the questions of its findings, and one for each part of the input that it left out.
  * Every format takes its questions from here. Those for people state what was left out instead of asking about it.
  */
 import { groupBy } from '../../../std/group-by.ts'
@@ -38,7 +38,7 @@ const GENERAL_QUESTION: Asked = {
 interface Asking {
   readonly question: Asked
   readonly doubt: Doubt
-  readonly finding?: ReportedFinding
+  readonly finding: ReportedFinding
 }
 
 function askingsOf(finding: Finding): readonly Asking[] {
@@ -53,7 +53,7 @@ const isDecidedByListing = ({ rule, cause }: Finding): boolean =>
   rule === 'no-endpoints' || (rule === 'missing-object' && cause.type !== 'not-deployed-by-flux')
 
 function answerToFail(question: Asked, askings: readonly Asking[]): Pick<OpenQuestion, 'toFail'> {
-  const awaiting = askings.flatMap(({ finding }) => (finding && awaitsAnswer(finding) ? [finding] : []))
+  const awaiting = askings.flatMap(({ finding }) => (awaitsAnswer(finding) ? [finding] : []))
   const isAboutObject = asksForObject(question)
   const hasAnswer = Boolean(question.config ?? question.command ?? question.remedy)
   if (awaiting.length === 0 || (hasAnswer && !isAboutObject)) return {}
@@ -74,7 +74,7 @@ const merged = (askings: readonly Asking[]): readonly OpenQuestion[] =>
       reason,
       ...(place && { place }),
     })),
-    findings: unique(same.flatMap(({ finding }) => finding ?? [])),
+    findings: unique(same.map(({ finding }) => finding)),
   }))
 
 /** The questions whose answers decide whether the finding is an error. */
@@ -145,13 +145,6 @@ function byUsefulness(questions: readonly OpenQuestion[]): readonly OpenQuestion
 export const questionsAbout = (findings: readonly Finding[]): readonly OpenQuestion[] =>
   byUsefulness(merged(findings.flatMap(askingsOf)))
 
-/** Other values or patches could add a mistake, so such a question is worth asking even if nothing was found. */
-const askingsAboutContent = ({ applications }: Report): readonly Asking[] =>
-  applications
-    .filter(({ change, doubts = [] }) => change?.status !== 'unchanged' && doubts.every(({ about }) => about !== 'use'))
-    .flatMap(({ doubts = [] }) => doubts)
-    .flatMap((doubt) => (doubt.about === 'content' && doubt.question ? [{ question: doubt.question, doubt }] : []))
-
 /** One command may both answer a doubt and check what was left out, as that of Helmfile does. It is then asked for once. */
 const remedyWith = ({ command }: Question): string | undefined => command && `run ${command}`
 
@@ -173,7 +166,7 @@ export function gapsToMention(report: Report): readonly LeftOut[] {
 /** Each question once, the most useful first. What the user has accepted is not asked again. */
 export function questionsOf(report: Report): readonly OpenQuestion[] {
   const gaps = gapsToMention(report)
-  const ofDoubts = merged([...allFindings(report).flatMap(askingsOf), ...askingsAboutContent(report)]).filter(
+  const ofDoubts = merged(allFindings(report).flatMap(askingsOf)).filter(
     (question) => !gaps.some(({ remedy }) => remedy === remedyWith(question)),
   )
   const ofGaps = gaps.filter(({ accepted }) => !accepted).map((gap) => leftOutQuestion(gap))
