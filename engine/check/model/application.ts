@@ -134,6 +134,6 @@ export const mergeLoaded = (parts: readonly Partial<SourceLoadResult>[]): Source
 /** An image that the repository builds itself. */
 export interface BuiltImage {
   readonly name: string
-  /** The name of the product that builds it. */
-  readonly tool: string
+  /** The product that builds it, and replaces its name. Without one, a command puts it on the nodes, and `name` may have a tag and `*`. */
+  readonly tool?: string
 }

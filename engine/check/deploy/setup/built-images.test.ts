@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import { builtImageFinder } from '../../load/files/built-images.ts'
+import { memoryFiles } from '../../model/file-tree.ts'
 import { deployment, inventoryOf } from '../fixtures.ts'
 import { builtImageFallbacks } from './built-images.ts'
 import '../../../parts/index.ts'
@@ -28,4 +30,20 @@ test.each([
 ])('%s with the pull policy %s adds %i images that are loaded into the nodes', (image, imagePullPolicy, count) => {
   const inventory = inventoryOf(deployment('web', { container: { image, imagePullPolicy } }))
   expect(builtImageFallbacks(inventory, { environment: { config: { images: [] } } })).toHaveLength(count)
+})
+
+test.each([
+  ['up.sh', 'eval $(minikube docker-env)\ndocker build -t shop .', 'shop:latest', 'IfNotPresent', 1],
+  ['up.sh', 'eval $(minikube docker-env)\ndocker build -t shop .', 'shop:latest', undefined, 0],
+  ['Makefile', 'up:\n\tkind load docker-image $(IMAGE)', 'notes-api:1', undefined, 1],
+  ['Makefile', 'up:\n\tkind load docker-image $(IMAGE)', 'ngnix:1', undefined, 0],
+  ['scripts/up.sh', 'k3d image import -c $CLUSTER "shop:$TAG"', 'shop:1', undefined, 1],
+  ['scripts/up.sh', 'k3d image import -c $CLUSTER "shop:$TAG"', 'shpo:1', undefined, 0],
+  ['.github/workflows/a.yml', '- run: minikube image load shop:1', 'shop:1', undefined, 1],
+  ['.github/workflows/a.yml', '- run: minikube image load shop:1', 'shop:2', undefined, 0],
+  ['up.sh', 'docker build -t $IMAGE .', 'notes-api:1', undefined, 0],
+])('%s with %j: %s with the pull policy %s adds %i stand-ins', (file, text, image, imagePullPolicy, count) => {
+  const builtImages = builtImageFinder(memoryFiles({ [file]: text, 'k8s/web.yaml': '' }, '/repo'))('k8s')
+  const inventory = inventoryOf(deployment('web', { container: { image, imagePullPolicy } }))
+  expect(builtImageFallbacks(inventory, { builtImages, environment: { config: { images: [] } } })).toHaveLength(count)
 })

@@ -5,8 +5,11 @@ import type { Container } from '../../../api/types.generated.ts'
 import { isInvalidReference, parseImage } from '../../../images/registry/image-reference.ts'
 import { matchesImage } from '../../../images/registry/image-rules.ts'
 import type { ImageRule, ImageSettings } from '../../../images/registry/image-settings.ts'
+import { pullPolicyOf } from '../../../kinds/core/pod/image-name.ts'
+import { matchesWildcard } from '../../../std/wildcard.ts'
 import { INJECTED_SIDECARS } from '../../knowledge/injected-sidecars.ts'
 import { classifyImage } from '../../load/prepare/image-class.ts'
+import type { BuiltImage } from '../../model/application.ts'
 import type { Assumption } from '../../model/assumption.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
 import type { Workload } from '../../model/workload.ts'
@@ -18,14 +21,22 @@ export interface ImageFallback {
   readonly assumption: Assumption
 }
 
-/** A name that no registry has, with a tag such as `local`, suggests `minikube image load` or `kind load`. */
-function seemsLoadedIntoNodes(
+/** The evidence that an image whose name no registry has is on the nodes already. With `Always`, the kubelet pulls it all the same. */
+function evidenceOfLoading(
   { image = '', imagePullPolicy }: Pick<Container, 'image' | 'imagePullPolicy'>,
+  builtImages: readonly BuiltImage[],
   images: ImageSettings,
-): boolean {
-  if (imagePullPolicy === 'Always' || !/:(local|dev)$/.test(image)) return false
+): string | undefined {
+  if ((imagePullPolicy ?? pullPolicyOf(image)) === 'Always') return undefined
   const imageClass = classifyImage(image, images, imagePullPolicy ? { imagePullPolicy } : {})
-  return imageClass.type === 'unavailable' && imageClass.cause.type === 'unknown-name'
+  if (imageClass.type !== 'unavailable' || imageClass.cause.type !== 'unknown-name') return undefined
+  if (/:(local|dev)$/.test(image)) return 'because of its tag'
+  const { similarImage } = imageClass.cause
+  const withTag = (name: string): string => (/:|\*$/.test(name) ? name : `${name}:latest`)
+  // A variable is no evidence for a name such as `ngnix`.
+  const isLoaded = ({ name }: BuiltImage): boolean =>
+    matchesWildcard(withTag(image), withTag(name)) && !(similarImage && name.startsWith('*'))
+  return builtImages.some(isLoaded) ? 'by a command of the repository' : undefined
 }
 
 type BuiltImageOptions = Pick<PlanOptions, 'builtImages' | 'environment'>
@@ -40,14 +51,14 @@ export function originOutsideRegistries(
   const reference = parseImage(image)
   if (!isInvalidReference(reference) && unbuiltImages.some((pattern) => matchesImage(pattern, reference)))
     return 'yet to be built'
-  const tool = builtImages.find(({ name }) => image === name || image.startsWith(`${name}:`))?.tool
+  const tool = builtImages.find(({ name, tool }) => tool && (image === name || image.startsWith(`${name}:`)))?.tool
   if (tool) return `built by ${tool}`
   const injector = INJECTED_SIDECARS.find(
     ({ placeholder }) => placeholder?.image === image && placeholder.container === container.name,
   )
   if (injector) return `chosen by ${injector.product}`
-  const isLoaded = seemsLoadedIntoNodes(container, { unknownImages: 'stand-in', rules })
-  return isLoaded ? 'assumed to be loaded into the nodes because of its tag' : undefined
+  const evidence = evidenceOfLoading(container, builtImages, { unknownImages: 'stand-in', rules })
+  return evidence && `assumed to be loaded into the nodes ${evidence}`
 }
 
 /** The `image.repository` and the `appVersion` that `helm create` writes. */

@@ -1,12 +1,15 @@
 /**
  * Finds the images that a tool such as Skaffold builds from the repository. Manifests refer to them by a bare name such as `frontend`,
- * which the tool replaces when it deploys, so that name is no error.
+ * which the tool replaces when it deploys, so that name is no error. It adds those of `local-images.ts`.
  */
+
 import { memoizeByString } from '../../../std/cache.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { IMAGE_BUILDERS, type ImageBuilder } from '../../knowledge/image-builders.ts'
 import type { BuiltImage } from '../../model/application.ts'
 import { type FileTree, isFile, isFolder } from '../../model/file-tree.ts'
 import { join, parentOf } from '../../model/paths.ts'
+import { localImagesIn } from './local-images.ts'
 import { readManifests } from './read-manifests.ts'
 import { fileText } from './text.ts'
 
@@ -24,6 +27,14 @@ const imagesIn = (files: FileTree, folder: string): readonly BuiltImage[] =>
     return names.map((name) => ({ name, tool: builder.product }))
   })
 
+function isInWorkTree(files: FileTree, folder: string): boolean {
+  if (files.stat(join(folder, '.git'))) return true
+  const parent = parentOf(folder)
+  return (
+    files.stat(parent) !== undefined && files.realPath(parent) !== files.realPath(folder) && isInWorkTree(files, parent)
+  )
+}
+
 /**
  * Returns a function that looks in the folder of an application and in its parents, up to the root of the repository.
  * It searches each folder once.
@@ -33,7 +44,10 @@ export function builtImageFinder(files: FileTree): (path: string) => readonly Bu
     if (!files.stat(path)) return []
     const folder = isFolder(files, path) ? path : parentOf(path)
     const isTop = files.stat(join(folder, '.git')) || files.realPath(parentOf(folder)) === files.realPath(folder)
-    return [...imagesIn(files, folder), ...(isTop ? [] : builtImagesOf(parentOf(folder)))]
+    // The scripts above a project belong to something else.
+    const isInProject = isWithin(files.realPath(folder), files.realPath('.')) || isInWorkTree(files, folder)
+    const local = isInProject ? localImagesIn(files, folder).map((name) => ({ name })) : []
+    return [...imagesIn(files, folder), ...local, ...(isTop ? [] : builtImagesOf(parentOf(folder)))]
   })
   return builtImagesOf
 }

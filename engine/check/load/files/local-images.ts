@@ -1,0 +1,49 @@
+/**
+ * Finds the images that the commands of a repository build on a local cluster's nodes, or load into them. It only searches text, so that it
+ * serves every language of scripts and the README, and is cheap enough for the check of a single folder.
+ */
+import { unique } from '../../../std/lists.ts'
+import { type FileTree, isFolder, sortedNames } from '../../model/file-tree.ts'
+import { join } from '../../model/paths.ts'
+import { fileText } from './text.ts'
+
+const COMMAND_FOLDERS = ['.', 'scripts', 'script', 'hack', '.github/workflows']
+
+const COMMAND_FILE =
+  /\/(?:(?:GNU)?makefile|\.?justfile|Jenkinsfile|package\.json|README\.md|(?:taskfile|\.gitlab-ci|\.github\/workflows\/[^/]+)\.ya?ml)$|\.(?:(?:ba)?sh|ps1|bat|mk)$/i
+
+const MAX_FILE_BYTES = 128 * 1024
+
+/** The commands of kind, minikube and k3d, and the `docker save` whose output k3s and MicroK8s import. */
+const LOAD = /\b(?:load docker-image|images? (?:load|import)|cache add|(?:docker|podman) save) ([^\n;&|>]*)/g
+
+/** Docker Desktop and `minikube docker-env` share their images with the node. */
+const BUILD = /\bbuild\b[^\n;&|]{0,300}? (?:-t|--tag)[ =](\S+)/g
+
+const BUILDS_ON_NODE = /\b(?:docker|podman)-env\b|\bminikube image build\b/
+
+const VARIABLE = /\$?\{\{.{0,80}?\}\}|\$\{[^}\n]{0,80}\}|\$\([^)\n]{0,80}\)|\$+\w+/g
+
+function patternsIn(text: string): readonly string[] {
+  if (!/\b(?:build|load|import|save|cache)\b/.test(text)) return []
+  const code = text.replace(/^[ \t]*#.*|\\\r?\n|["'`]/gm, '').replace(VARIABLE, '*')
+  // The value of a flag such as `--name` is the cluster.
+  const loaded = [...code.matchAll(LOAD)].flatMap(([, rest]) =>
+    rest!.replace(/(?:^| )(?:--name|--cluster|--profile|-[ncpo])[ =]\S+/g, '').split(/[\s,]+/),
+  )
+  const built = [...code.matchAll(BUILD)].map(([, name]) => name!)
+  // `docker build -t $IMAGE` alone is more likely to be meant for a registry. Compose has the names in a file of its own.
+  const onNode = BUILDS_ON_NODE.test(code)
+    ? [...built, ...(/compose\b.{0,80} build\b/.test(code) ? ['*'] : [])]
+    : built.filter((name) => !/^\*+(?::|$)/.test(name))
+  return [...loaded, ...onNode].filter((name) => /^[a-z\d*][\w.:*-]*$/.test(name))
+}
+
+/** The images without a registry that the commands in and beside a folder name. A `*` stands for a variable. */
+export function localImagesIn(files: FileTree, folder: string): readonly string[] {
+  const paths = COMMAND_FOLDERS.map((name) => join(folder, name))
+    .filter((path) => isFolder(files, path))
+    .flatMap((path) => sortedNames(files, path).map((name) => join(path, name)))
+    .filter((path) => COMMAND_FILE.test(`/${path}`) && (files.stat(path)?.size ?? 0) <= MAX_FILE_BYTES)
+  return unique(paths.flatMap((path) => patternsIn(fileText(files, path, 'scan'))))
+}
