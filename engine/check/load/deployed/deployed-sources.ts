@@ -1,4 +1,5 @@
 /** Loads the sources as the repository deploys them, each with the evidence for that. */
+
 import { unique } from '../../../std/lists.ts'
 import type { Application } from '../../model/application.ts'
 import type { DeploymentEvidence } from '../../model/deployment-evidence.ts'
@@ -11,6 +12,7 @@ import { readPipeline } from '../pipeline/read-pipeline.ts'
 import { withEvidence } from './evidence.ts'
 import { isInTestScript } from './former-test-scripts.ts'
 import { asNamed } from './named-applications.ts'
+import { withSettingsGuess } from './named-sources.ts'
 import { type Scope, scopeOf } from './scope.ts'
 import { withUnknownDeployments } from './unknown-deployment.ts'
 import { withUnknownParents } from './unknown-parents.ts'
@@ -95,7 +97,9 @@ export function loadDeployedSources(files: FileTree, options: SourceOptions): De
     findings: sources.findings,
     hasValues: Boolean(options.values?.length || options.set?.length),
   }
-  const chosen = scope.isWholeRepository ? applications : applications.map(asNamed)
+  const named = (one: Application): Application =>
+    asNamed(facts.hasValues ? one : withSettingsGuess(files, options, one))
+  const chosen = scope.isWholeRepository ? applications : applications.map(named)
   const withParents = withUnknownParents(chosen, { ...facts, files, entryPoints: sources.entryPoints })
   return {
     ...sources,

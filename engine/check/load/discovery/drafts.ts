@@ -17,6 +17,7 @@ import { versionCapabilities } from '../charts/helm-environment.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 import { readKustomization } from '../files/kustomize-references.ts'
 import { kustomizationFile } from '../files/source-folders.ts'
+import { sourceOverridesIn } from '../files/source-overrides.ts'
 import { fileText } from '../files/text.ts'
 import { apiVersionsOf } from '../gitops/api-versions.ts'
 import type { RenderedApplication } from '../gitops/tool.ts'
@@ -259,8 +260,11 @@ export function loadCharts(
   const release = releaseOf(context)
   const hasOnlyDefaults = (chart: string): boolean =>
     !context.source && !roots.includes(chart) && release.values.length + release.set.length === 0
-  const render = (path: string, installed: Release): LoadedSource =>
-    loadChartSource(context, { path, release: installed, hasOnlyDefaults: hasOnlyDefaults(path) })
+  const render = (path: string, installed: Release): LoadedSource => {
+    const hasValues = context.source !== undefined || release.values.length + release.set.length > 0
+    const set = hasValues ? installed.set : sourceOverridesIn(files, path).set
+    return loadChartSource(context, { path, release: { ...installed, set }, hasOnlyDefaults: hasOnlyDefaults(path) })
+  }
   const loaded = own
     .filter((chart) => !isLibrary(chart))
     .map((chart) => ({ chart, ...render(chart, asInstalled(context, release, chart, own.length === 1)) }))
