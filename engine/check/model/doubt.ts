@@ -14,6 +14,28 @@ export interface Question {
   readonly command?: string
 }
 
+/** Limits what an unknown can change, and so the findings that it can make false. Each field that is set narrows it further. */
+export interface Reach {
+  /** Only these plain manifests. A deploy command may also list folders here. */
+  readonly paths?: readonly string[]
+  /** Only the objects with these names. */
+  readonly names?: readonly string[]
+  /** Only the fields whose text has all the words of one of these lists. A key can change only if it has such a word itself. */
+  readonly fields?: readonly (readonly string[])[]
+  /**
+   * - `namespace`: the objects are as written, but may go to another namespace.
+   * - `exit-status`: the objects are as written, but the command may be meant to fail.
+   * - `applied-objects`: the objects change after the API server has accepted them.
+   */
+  readonly only?: 'namespace' | 'exit-status' | 'applied-objects'
+}
+
+export const ONLY_IMAGES: Reach = { fields: [['image:']] }
+
+export const ONLY_VALUES: Reach = { fields: [[]] }
+
+export const ONLY_NAMESPACE: Reach = { only: 'namespace' }
+
 export interface Doubt {
   /**
    * - `use`: whether the file is deployed at all.
@@ -27,6 +49,8 @@ export interface Doubt {
   readonly reason: string
   /** Where that stands. */
   readonly place?: Place
+  /** For a doubt about an application or a file. Without it, the doubt applies to all of their findings. It is not reported. */
+  readonly reach?: Reach | undefined
   /** Without one, a doubt about `use` or `content` gets the usual question about its application, and any other has no known answer. */
   readonly question?: Question
   /** If it comes from a guess (`guess.ts`), the subject of that guess. */

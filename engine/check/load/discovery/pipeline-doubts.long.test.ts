@@ -25,7 +25,7 @@ test.each([
   expect(errorsOf({ ...doubtful, 'test.sh': command })).toHaveLength(1)
 })
 
-test.each([`! ${BAD_INSTALL}`, `kind create cluster\n${BAD_INSTALL}`])('the test %j causes no error', (script) =>
+test.each([`! ${BAD_INSTALL}`, `./prepare\n${BAD_INSTALL}`])('the test %j causes no error', (script) =>
   expect(errorsOf({ ...CHART, 'run.sh': script })).toEqual([]),
 )
 

@@ -5,10 +5,11 @@ import { groupBy } from '../../../std/group-by.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { counted } from '../../../std/plural.ts'
 import { pathNotFoundRule } from '../../findings/gitops/path-not-found.ts'
+import { helmFailureOf } from '../../findings/helm/helm-render.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { withoutBlameOnOtherValues } from '../../findings/values/ineffective-value.ts'
 import type { Assumption } from '../../model/assumption.ts'
-import type { Doubt } from '../../model/doubt.ts'
+import { type Doubt, ONLY_VALUES } from '../../model/doubt.ts'
 import type { FileTree } from '../../model/file-tree.ts'
 import { type Finding, placeText } from '../../model/finding.ts'
 import type { Release } from '../../model/helm-release.ts'
@@ -76,33 +77,51 @@ function placeholderFlags(files: FileTree, chart: string, { command, release }: 
 }
 
 /** While some values are not known, one that the chart misses is a gap, as it is with the defaults alone. */
-function render(files: FileTree, chart: string, installation: Installation): Omit<LoadedChart, 'fileCount'> {
+function render(
+  files: FileTree,
+  chart: string,
+  installation: Installation,
+): Omit<LoadedChart, 'fileCount'> & { readonly lacksKeys?: boolean } {
   const { command, release, hasUnknownValues } = installation
   const placeholders = placeholderFlags(files, chart, installation)
   const loaded = loadChart(files, chart, { ...release, set: [...release.set, ...placeholders] })
   // A schema or a template may refuse a placeholder, or a default that the command replaces.
   const isRefused = command.unknownKeys.length > 0 && loaded.manifests.length === 0
   if (!isRefused && !hasUnknownValues) return loaded
-  const partial = isRefused ? loadChart(files, chart, release) : loaded
+  // A placeholder leaves no value unset, so a nil pointer is the chart's own mistake.
+  const hasOwnMistake = loaded.findings.some((finding) => helmFailureOf(finding)?.error.isNilPointer)
+  const partial = isRefused && !hasOwnMistake ? loadChart(files, chart, release) : loaded
+  const placesOf = ({ findings }: LoadedChart): string => findings.map(({ place }) => placeText(place)).join()
+  // A failure that is the same with and without the placeholders is not caused by leaving them out.
+  const lacksKeys = placesOf(partial) !== placesOf(loaded)
   const findings = withoutBlameOnOtherValues(partial.findings)
-  return withDefaultsOnly(files, chart, { ...partial, findings }, hasUnknownValues)
+  return { ...withDefaultsOnly(files, chart, { ...partial, findings }, hasUnknownValues || lacksKeys), lacksKeys }
 }
 
 /** The doubts of the command, and those that arise when its settings are applied. */
-function releaseDoubts(files: FileTree, chart: string, installation: Installation): readonly Doubt[] {
+function releaseDoubts(
+  files: FileTree,
+  chart: string,
+  installation: Installation,
+  lacksKeys = false,
+): readonly Doubt[] {
   const { command, release, hasUnknownValues } = installation
   const { place, unknownKeys, doubts = [] } = command
   const isNameUnused = (name: 'name' | 'namespace', written: string | undefined): boolean =>
     written !== undefined && release[name] === undefined
   const isPartlyUsed =
     hasUnknownValues || isNameUnused('name', command.release) || isNameUnused('namespace', command.namespace)
-  const reasons = [
-    ...(isPartlyUsed && doubts.length === 0 ? ['some settings of the command cannot be used'] : []),
-    ...(placeholderFlags(files, chart, installation).length < unknownKeys.length
-      ? ['a value that only the pipeline knows replaces one of the files']
+  const doubt = (reason: string): Doubt => ({ about: 'content', reason, place })
+  const replacesValue = lacksKeys || placeholderFlags(files, chart, installation).length < unknownKeys.length
+  return [
+    ...doubts,
+    ...(isPartlyUsed && doubts.every(({ reach }) => reach)
+      ? [doubt('some settings of the command cannot be used')]
+      : []),
+    ...(replacesValue
+      ? [{ ...doubt('a value that only the pipeline knows replaces one of the files'), reach: ONLY_VALUES }]
       : []),
   ]
-  return [...doubts, ...reasons.map((reason): Doubt => ({ about: 'content', reason, place }))]
 }
 
 const missingValuesFindings = ({ name, place, missingValues = [] }: SourceCommand): readonly Finding[] =>
@@ -150,7 +169,7 @@ export function releaseDraftsOf(
     const loaded = render(context.files, chart, { ...installation, release })
     const name = installations.length > 1 ? `${chart} (${labelOf(installation)})` : chart
     const draft = unpreparedApplicationOf(context, 'helm', chart, loaded, name)
-    const doubts = releaseDoubts(context.files, chart, installation)
+    const doubts = releaseDoubts(context.files, chart, installation, loaded.lacksKeys)
     return {
       ...draft,
       ...(doubts.length > 0 && { doubts }),

@@ -3,10 +3,11 @@
 import { kindOfObject } from '../../../api/schema-table.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
 import { groupBy } from '../../../std/group-by.ts'
-import { distinctBy, unique } from '../../../std/lists.ts'
+import { unique } from '../../../std/lists.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { invalidManifestRule } from '../../findings/manifests/invalid-manifest.ts'
 import { createFinding } from '../../findings/rule.ts'
-import type { Doubt } from '../../model/doubt.ts'
+import { type Doubt, ONLY_NAMESPACE } from '../../model/doubt.ts'
 import { type Finding, placeText } from '../../model/finding.ts'
 import { locationIn } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
@@ -42,14 +43,18 @@ const needsNamespace = (manifest: Manifest): boolean => isNamespaced(manifest) &
 
 /** Manifests that the same commands apply: those of one file, or all of a kustomization. */
 interface AppliedPart {
+  readonly file: string | undefined
   readonly manifests: readonly Manifest[]
   readonly commands: readonly SourceCommand[]
 }
 
 function appliedPartsOf(draft: UnpreparedApplication, commandsOf: CommandFinder): readonly AppliedPart[] {
-  const sources = draft.type === 'manifests' ? manifestFilesOf(draft).map((file) => onlyFile(draft, file)) : [draft]
-  return sources
-    .map((source) => ({ manifests: source.manifests, commands: commandsOf(source) }))
+  const files = draft.type === 'manifests' ? manifestFilesOf(draft) : [undefined]
+  return files
+    .map((file) => {
+      const source = file === undefined ? draft : onlyFile(draft, file)
+      return { file, manifests: source.manifests, commands: commandsOf(source) }
+    })
     .filter(({ commands }) => commands.length > 0)
 }
 
@@ -71,7 +76,22 @@ function doubtsOfPart(
   if (alike.some(({ doubts }) => !doubts)) return []
   const { place, doubts = [] } = alike[0] ?? commands[0]!
   const reason = 'the objects were not checked in the namespace of the command'
-  return alike.length > 0 ? doubts : [...doubts, { about: 'content', reason, place }]
+  return alike.length > 0 ? doubts : [...doubts, { about: 'content', reason, place, reach: ONLY_NAMESPACE }]
+}
+
+/** Each doubt once. For plain manifests, it is limited to the files that its command applies. */
+function doubtsOfParts(
+  parts: readonly AppliedPart[],
+  isCheckedAs: (command: SourceCommand) => boolean,
+): readonly Doubt[] {
+  const all = parts.flatMap((part) => doubtsOfPart(part, isCheckedAs).map((doubt) => ({ doubt, file: part.file })))
+  return [...groupBy(all, ({ doubt }) => JSON.stringify(doubt)).values()].map((same) => {
+    const { doubt } = same[0]!
+    const files = same.flatMap(({ file }) => file ?? [])
+    const { paths: changed, ...reach } = doubt.reach ?? {}
+    const paths = files.filter((file) => changed?.some((path) => isWithin(file, path)) ?? true)
+    return { ...doubt, reach: files.length > 0 ? { ...reach, paths } : reach }
+  })
 }
 
 /** Upstream: `RequireNamespace` in cli-runtime's resource builder. */
@@ -103,10 +123,7 @@ export function withPipelineSettings(draft: UnpreparedApplication, commandsOf: C
   // A namespace that the user gives takes the place of those of the commands.
   const isGiven = draft.namespace !== undefined
   const namespace = draft.namespace ?? agreedNamespace(parts)
-  const doubts = distinctBy(
-    parts.flatMap((part) => doubtsOfPart(part, (command) => isGiven || command.namespace === namespace)),
-    (doubt) => JSON.stringify(doubt),
-  )
+  const doubts = doubtsOfParts(parts, (command) => isGiven || command.namespace === namespace)
   const conflicts = isGiven ? [] : parts.flatMap((part) => namespaceConflicts(draft.type, part))
   return {
     ...draft,

@@ -18,9 +18,14 @@ export function variableDoubts(manifests: readonly FluxAppliedManifest[]): reado
   return [{ about: 'content', reason, place: first.place, question }]
 }
 
-/** A substitution changes only the objects that use the variable, so the other files of the Kustomization stay known. */
+/** A substitution changes only the fields that use the variable, so the rest of the Kustomization stays known. */
 export function variableDoubtsByFile(manifests: readonly FluxAppliedManifest[]): ReadonlyMap<string, Doubt> {
   const affected = manifests.filter(({ unknownVariables = [] }) => unknownVariables.length > 0)
   const byFile = groupBy(affected, ({ place }) => place.file)
-  return new Map([...byFile].map(([file, inFile]) => [file, variableDoubts(inFile)[0]!]))
+  return new Map(
+    [...byFile].map(([file, inFile]) => [
+      file,
+      { ...variableDoubts(inFile)[0]!, reach: { paths: [file], fields: [['${']] } },
+    ]),
+  )
 }

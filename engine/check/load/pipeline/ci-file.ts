@@ -13,11 +13,12 @@ import { actionCommands } from './ci-actions.ts'
 import { atNode, entriesOf, isScalar, itemsOf, nodeAt, readDocuments, scalarAt, scalarsAt } from './ci-nodes.ts'
 import { defineVariables, fieldValue, matrixShells, withExpressions } from './ci-variables.ts'
 import { mayAffectDeployment } from './commands.ts'
-import { inNewJob, mayHaveChangedAll, noteNamedStep, noteUnknownStep } from './jobs.ts'
+import { inNewJob, mayHaveChangedAll, noteUnknownStep } from './jobs.ts'
 import {
   type Call,
   copyOf,
   doubting,
+  KNOWN_BY_INPUTS,
   MAY_BE_MEANT_TO_FAIL,
   ON_UNKNOWN_BRANCH,
   type Reading,
@@ -25,7 +26,7 @@ import {
 } from './reading.ts'
 import { CHECKOUT, exists, textAt } from './repository.ts'
 import { folderNamed } from './shell-builtins.ts'
-import { isHarmlessAction } from './understood.ts'
+import { noteNamedPaths, noteUnreadScript } from './unknown-steps.ts'
 import { unknown } from './unknowns.ts'
 
 /** The values of the variables of these names. */
@@ -110,7 +111,7 @@ function readAction(call: Call, action: string, step: YamlNode, inputs: YamlNode
       (isCode ? withExpressions : fieldValue)(call, text).trim(),
     ] as const
   })
-  const at = doubting(atNode(call, step), 'the step is known only by the names of its inputs')
+  const at = doubting(atNode(call, step), KNOWN_BY_INPUTS)
   for (const command of actionCommands(action, new Map(values)))
     if (typeof command === 'string') call.reading.readers.script(at, command)
     else call.reading.readers.command({ ...at, words: command })
@@ -151,13 +152,39 @@ const JOB_FIELDS = ['steps', 'script', 'cmds', 'uses', 'extends', 'hosts']
 /** The lists whose items run one after the other. */
 const STEPS_FIELD = /^(?:steps|(?:pre_)?tasks|roles|deps|pre-steps)$/
 
-/** Whether a step is code, which is read, or an action that is read or known to be harmless. */
-function isUnderstoodStep(step: YamlNode, isInCode: boolean): boolean {
+/** Whether a step is code or a local action, which are read. */
+function isReadStep(step: YamlNode, isInCode: boolean): boolean {
   if (isInCode && step.kind !== 'mapping') return true
-  const action = isScalar(step) ? step.text : scalarAt(step, 'uses')
-  if (action !== undefined)
-    return action.startsWith('./') || (isHarmlessAction(action) && !nodeAt(step, 'with', 'repository'))
-  return entriesOf(step).some(([key]) => SCRIPT_FIELD.test(key) || key === 'args' || key === 'checkout')
+  const action = scalarAt(step, 'uses')
+  if (action !== undefined) return action.startsWith('./')
+  return entriesOf(step).some(([key]) => SCRIPT_FIELD.test(key) || key === 'args')
+}
+
+/** Whether a step runs steps that are defined elsewhere, such as a task, a role or a template, or brings in files that were not read. */
+function hasUnreadContent({ root }: Walk, step: YamlNode): boolean {
+  if (isScalar(step)) return !/^(?:checkout|setup_remote_docker)$/.test(step.text) && !ACTION_FIELD.test(step.text)
+  const action = scalarAt(step, 'uses') ?? ''
+  const bringsFiles =
+    /download-artifact/.test(action) || (/checkout/.test(action) && nodeAt(step, 'with', 'repository'))
+  // A task with a version is a part of Azure Pipelines.
+  const isCall = ([key, value]: readonly [string, YamlNode]): boolean =>
+    (/^(?:task|role|template|attach_workspace)$|(?:include|import)_/.test(key) && !/@\d+$/.test(value.text)) ||
+    nodeAt(root, 'commands', key) !== undefined
+  return Boolean(bringsFiles) || entriesOf(step).some(isCall)
+}
+
+function argumentsOf(call: Call, node: YamlNode): readonly string[] {
+  spend(call.reading.repository.budget, 0.25)
+  if (isScalar(node)) return [fieldValue(call, node.text)]
+  const inputs = entriesOf(node).flatMap(([key, value]) => (/^(?:name|displayName|id|if|uses)$/.test(key) ? [] : value))
+  const children = node.kind === 'sequence' ? itemsOf(node) : inputs
+  return nested(call.reading.stack, () => children.flatMap((child) => argumentsOf(call, child)))
+}
+
+function noteUnreadStep(call: Call, walk: Walk, step: YamlNode): void {
+  const action = scalarAt(step, 'uses')?.split('@')[0] ?? ''
+  if (hasUnreadContent(walk, step)) noteUnreadScript(call, action)
+  else if (!/checkout|upload-artifact/.test(action)) noteNamedPaths(call, action, argumentsOf(call, step))
 }
 
 /** A condition on the event says when a job runs. One on a variable may exclude the values with which its commands are read. */
@@ -212,9 +239,12 @@ function readFields(call: Call, walk: Walk, node: YamlNode): void {
 
 function readItems(call: Call, walk: Walk, list: YamlNode, { isCode = false, hasSteps = false }): void {
   for (const item of itemsOf(list)) {
-    if (hasSteps && !isUnderstoodStep(item, isCode))
-      noteNamedStep(atNode(call, item), scalarAt(item, 'uses')?.split('@')[0] ?? '')
+    const { commands } = call.reading
+    const before = commands.length
     readNode(call, walk, item, { isCode })
+    // An action that deploys the files which it names has been read as a command.
+    if (hasSteps && commands.length === before && !isReadStep(item, isCode))
+      noteUnreadStep(atNode(call, item), walk, item)
   }
 }
 

@@ -6,7 +6,7 @@ import { baseName } from '../../model/paths.ts'
 import { apply } from './apply.ts'
 import { flagValue, flagValues, parseArguments } from './arguments.ts'
 import { readHelm } from './helm.ts'
-import { noteNamedStep } from './jobs.ts'
+import { mayHaveChangedAll } from './jobs.ts'
 import { readKubectl } from './kubectl.ts'
 import { readKustomize } from './kustomize.ts'
 import { contentsOf } from './outputs.ts'
@@ -14,7 +14,8 @@ import { PROGRAMS, type Program, readUnknownProgram } from './programs.ts'
 import { type Call, copyOf, doubting, type Output, type Reading, textOutput, unlessActive } from './reading.ts'
 import { textAt } from './repository.ts'
 import { fileNamed } from './shell-builtins.ts'
-import { isHarmlessCommand } from './understood.ts'
+import { onlyReadsFiles } from './understood.ts'
+import { noteUnknownProgram, noteUnreadScript } from './unknown-steps.ts'
 import { ELEMENT_SEPARATOR, unknown, unknownNamesIn, withDefaults } from './unknowns.ts'
 
 const BY_OTHER_TOOL = 'the tool may change the objects that it applies'
@@ -110,6 +111,9 @@ export const isShellScript = (path: string, text: string): boolean =>
 /** Every target of a Makefile may call one wrapper, such as `run-in-docker.sh`. Its own commands are still read with the file itself. */
 const MAX_FRUITLESS_CALLS = 2
 
+/** A script that is not read may change any file, so a short one is read even if it deploys nothing. */
+const SHORT_SCRIPT_LENGTH = 8000
+
 const resultCountOf = ({ commands, createdObjects, remoteInstalls, edited }: Reading): number =>
   commands.length + createdObjects.length + remoteInstalls.length + edited.size
 
@@ -120,7 +124,8 @@ function readCalledScript(call: Call, [path = '', ...parameters]: readonly strin
   const text = file === undefined ? '' : textAt(reading.repository, file)
   if (file === undefined || !isShellScript(file, text)) return undefined
   const fruitless = reading.fruitlessCalls.get(file) ?? 0
-  if (fruitless >= MAX_FRUITLESS_CALLS || !mayAffectDeployment(text)) return undefined
+  const mayBeHarmless = text.length <= SHORT_SCRIPT_LENGTH && !mayHaveChangedAll(call)
+  if (!mayBeHarmless && (fruitless >= MAX_FRUITLESS_CALLS || !mayAffectDeployment(text))) return undefined
   const before = resultCountOf(reading)
   const shell = copyOf(call.shell)
   shell.variables.set('0', file).set('BASH_SOURCE', file).set('@', parameters.join(ELEMENT_SEPARATOR))
@@ -138,7 +143,7 @@ function readShellProgram(call: Call): readonly Output[] {
   const outputs = start > 0 ? readCalledScript(call, call.words.slice(start)) : undefined
   if (outputs) return outputs
   // Without a script or input, it is the `shell: bash` of a CI step.
-  if (start > 0 || call.input.length > 0) noteNamedStep(call)
+  if (start > 0 || call.input.length > 0) noteUnreadScript(call)
   return start > 0 ? [] : readInputAsScript(call)
 }
 
@@ -152,7 +157,7 @@ const readInputAsScript = (call: Call): readonly Output[] =>
 /** `ssh`, `docker run`, `minikube kubectl --` and their like have a command among their arguments. */
 function readEmbeddedCommand(outer: Call, program: string): readonly Output[] | undefined {
   const { words } = outer
-  if (PRINTS_ARGUMENTS.test(program) || isHarmlessCommand(words)) return undefined
+  if (PRINTS_ARGUMENTS.test(program) || onlyReadsFiles(words)) return undefined
   const call = /^(?:minikube|microk8s|k3s|k0s)$/.test(program)
     ? outer
     : doubting(outer, 'another program runs the command')
@@ -161,7 +166,7 @@ function readEmbeddedCommand(outer: Call, program: string): readonly Output[] | 
   if (start > 0) return run(call, words.slice(start))
   if (!/^(?:ssh|sshpass|su|gcloud|az|vagrant|multipass|docker|nix-shell)$/.test(program)) return undefined
   const code = words.find((word) => /\s/.test(word) && mentionsTool(word))
-  noteNamedStep(call)
+  noteUnknownProgram(call)
   return code === undefined ? readInputAsScript(call) : readInNewShell(call, code.replace(/^--command=/, ''))
 }
 

@@ -1,4 +1,4 @@
-/** A deploy command is known only if all of it, and all that runs before it, is understood. */
+/** A deploy command is known only if all of it is understood, and nothing that runs before it can change its files. */
 import { expect, test } from 'vitest'
 import { pipelineOf } from './fixtures.ts'
 
@@ -51,6 +51,12 @@ test.each([
   { ...script(`if [ "$1" = prod ]; then ${APPLY}; fi`), ...workflow('run: ./deploy.sh prod') },
   { '.gitlab-ci.yml': `test: {script: [npm test]}\ndeploy: {script: [${APPLY}]}` },
   { 'skaffold.yaml': 'apiVersion: skaffold/v4beta6\nkind: Config\nmanifests: {rawYaml: [k8s/web.yaml]}' },
+  `minikube status -p "$PROFILE"; eval $(minikube docker-env); minikube image build -t a .; ${APPLY}`,
+  `source .env; npm ci; kind create cluster --config kind.yaml; render charts/api; ${APPLY}`,
+  { ...script(`./login.sh; ${APPLY}`), 'login.sh': 'vault login' },
+  { justfile: `up:\n  kind create cluster\ndeploy: up\n  ${APPLY}` },
+  { 'package.json': `{"scripts": {"predeploy": "minikube status", "deploy": "${APPLY}"}}` },
+  workflow('{uses: helm/kind-action@v1, name: k8s}', `run: ${APPLY}`),
 ])('understood: %j', (files) => expect(reasonsOf(files).join('')).toBe(''))
 
 const EARLIER = 'an earlier step'
@@ -73,6 +79,10 @@ test.each([
   [`if [ "$1" = a ]; then N=a; else N=b; fi; ${APPLY} -n $N`, 'depend on a condition'],
   [`ship() { ${APPLY}; }`, 'caller is not known'],
   [`./generate; ${APPLY}`, EARLIER],
+  [`render --out=k8s/web.yaml; ${APPLY}`, EARLIER],
+  [`render "$ROOT/k8s"; ${APPLY}`, EARLIER],
+  [`docker run -v "$(pwd):/src" render; ${APPLY}`, EARLIER],
+  [`python3 -m render; ${APPLY}`, EARLIER],
   [`git checkout release; ${APPLY}`, EARLIER],
   [`curl example.com | sh; ${APPLY}`, EARLIER],
   [`(cd overlays/dev; kustomize edit set image a=b); ${BUILD}`, 'changes the files'],
@@ -112,7 +122,7 @@ test.each([
   [{ Makefile: `deploy:\nifdef CI\n\t${APPLY}\nendif` }, 'on a branch'],
   [{ justfile: `deploy: generate\n  ${APPLY}` }, EARLIER],
   [{ 'package.json': `{"scripts": {"predeploy": "node a.js", "deploy": "${APPLY}"}}` }, EARLIER],
-  [workflow('uses: some/replace-tokens@v1', `run: ${APPLY}`), EARLIER],
+  [workflow('{uses: some/replace-tokens@v1, with: {files: "**/*.yaml"}}', `run: ${APPLY}`), EARLIER],
   [workflow('run: npm run render', `run: ${APPLY}`), EARLIER],
   [workflow(`{run: ${APPLY}, if: matrix.stage == 'prod'}`), 'on a branch'],
   [workflow(`{run: ${APPLY}, continue-on-error: true}`), 'meant to fail'],
@@ -126,14 +136,14 @@ test.each([
 })
 
 test('a doubt has the place of the earlier step, and quotes no value', () => {
-  const { commands } = pipelineOf(script(`true\nlogin hunter2\n${HELM} --new=hunter2 -phunter2`))
+  const { commands } = pipelineOf(script(`true\n./login hunter2\n${HELM} --new=hunter2 -phunter2`))
   expect(commands[0].doubts.map(({ place }) => place.line)).toEqual([3, 2])
   expect(JSON.stringify(commands)).not.toContain('hunter')
 })
 
 test.each([
   [`./tools/generate --token hunter2; ${APPLY}`, ', which runs generate,'],
-  [workflow('{uses: acme/render@v1, with: {token: hunter2}}', `run: ${APPLY}`), ', which runs acme/render,'],
+  [workflow('{uses: acme/render@v1, with: {token: hunter2, in: k8s}}', `run: ${APPLY}`), ', which runs acme/render,'],
   [`"$TOOL" hunter2; ${APPLY}`, ''],
 ])('an earlier step is named without its arguments: %j', (files, clause) =>
   expect(reasonsOf(files)).toContain(`${EARLIER}${clause} is not known to leave the files alone`),

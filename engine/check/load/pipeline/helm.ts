@@ -6,13 +6,13 @@ import { baseName } from '../../model/paths.ts'
 import { setFlagsOf } from '../../model/set-flags.ts'
 import { type Arguments, flagValue, flagValues, hasFlag, namesWithValue, parseArguments } from './arguments.ts'
 import { objectOutput, recordObjects } from './created-objects.ts'
-import { noteNamedStep } from './jobs.ts'
 import { namespaceOf } from './kubectl.ts'
 import { contentsOf, isUrl, sourceAt, writeFile } from './outputs.ts'
 import { type Call, doubting, type NamedSource, type Output, placeOf, UNKNOWN_ARGUMENT } from './reading.ts'
 import { textAt } from './repository.ts'
 import { pathsOf, recordSource } from './sources.ts'
-import { flagDoubts, HELM_FLAGS, isHarmlessCommand } from './understood.ts'
+import { flagDoubts, HELM_FLAGS, onlyReadsFiles } from './understood.ts'
+import { noteArguments } from './unknown-steps.ts'
 import { hasUnknown, knownName, unknown, withDefaults } from './unknowns.ts'
 
 const TAKES_VALUE: readonly string[] = [
@@ -128,9 +128,9 @@ export function readHelm(outer: Call): readonly Output[] {
   // Variables, the values of unknown flags, and plugins such as `helm secrets` and `helm diff` come before the subcommand.
   const start = parsed.operands.findIndex((word) => /^(?:install|upgrade|template|lint)$/.test(withDefaults(word)))
   const before = parsed.operands.slice(0, start < 0 ? undefined : start)
-  if (isHarmlessCommand(['helm', ...before])) return []
+  if (onlyReadsFiles(['helm', ...before])) return []
   if (start < 0) {
-    noteNamedStep(outer)
+    noteArguments(outer)
     return []
   }
   const [verb = '', ...operands] = parsed.operands.slice(start)

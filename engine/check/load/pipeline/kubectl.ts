@@ -1,22 +1,24 @@
 /** Reads the `kubectl` commands that apply or create something. */
 
 import { GLOBAL_FLAGS } from '../../../kubectl/global-flags.ts'
+import { ONLY_IMAGES, type Reach } from '../../model/doubt.ts'
 import { apply } from './apply.ts'
 import { type Arguments, flagValue, flagValues, hasFlag, namesWithValue, parseArguments } from './arguments.ts'
 import { CREATED_KINDS, objectOutput, recordObjects } from './created-objects.ts'
-import { doubtEarlierCommands, noteNamedStep } from './jobs.ts'
+import { doubtEarlierCommands } from './jobs.ts'
 import { build, buildTo, KUSTOMIZE_FLAGS_WITH_VALUE } from './kustomize.ts'
 import { asEdited, contentsOf } from './outputs.ts'
 import { type Call, doubting, type Output, textOutput, UNKNOWN_ARGUMENT } from './reading.ts'
 import { flagDoubts, KUBECTL_FLAGS } from './understood.ts'
-import { hasUnknown, withDefaults } from './unknowns.ts'
+import { noteArguments } from './unknown-steps.ts'
+import { hasUnknown, knownName, withDefaults } from './unknowns.ts'
 
 const TAKES_VALUE: readonly string[] = [
   ...namesWithValue(GLOBAL_FLAGS),
   ...KUSTOMIZE_FLAGS_WITH_VALUE,
   ...'f filename k kustomize o output l selector field-manager timeout prune-allowlist type image port name'.split(' '),
   ...'from-literal from-file from-env-file cert key role clusterrole serviceaccount group verb resource'.split(' '),
-  ...'docker-server docker-username docker-password docker-email tcp from'.split(' '),
+  ...'docker-server docker-username docker-password docker-email tcp from p patch patch-file replicas'.split(' '),
 ]
 
 /** The namespace that `kubectl config set-context` has chosen is kept with the variables, under a name that none can have. */
@@ -73,10 +75,22 @@ const CHANGES_OBJECTS = /^(?:set|patch|scale|edit|label|annotate)$/
 const KNOWN_SUBCOMMAND =
   /^(?:apply|create|replace|diff|kustomize|expose|new-project|process|config|get|describe|delete|wait|rollout|logs|exec|run|port-forward|version|cluster-info|auth|top|login)$/
 
+/** The operands are `TYPE/NAME` or `TYPE NAME`, and then settings such as `web=shop:2`. Without a name, a flag selects the objects. */
+function changeReach(verb: string, operands: readonly string[]): Reach {
+  const targets = operands.slice(verb === 'set' ? 1 : 0).filter((operand) => !/=|-$/.test(operand))
+  const names = targets.flatMap((target) => target.split('/')).slice(1)
+  return {
+    only: 'applied-objects',
+    ...(names.length > 0 && names.every((name) => knownName(name) === name) && { names }),
+    ...(verb === 'set' && operands[0] === 'image' && ONLY_IMAGES),
+    ...(verb === 'scale' && { fields: [['replicas:']] }),
+  }
+}
+
 function readSubcommand(call: Call, parsed: Arguments, verb: string, rest: readonly string[]): readonly Output[] {
   const hasInput = flagValue(parsed, 'f', 'filename', 'k', 'kustomize') !== undefined
   if (CHANGES_OBJECTS.test(verb) && !hasFlag(parsed, 'local', 'dry-run'))
-    doubtEarlierCommands(call, `kubectl ${verb} changes objects after they are applied`)
+    doubtEarlierCommands(call, `kubectl ${verb} changes objects after they are applied`, changeReach(verb, rest))
   if (hasInput || (verb === 'apply' && rest.some(hasUnknown))) return readWithInput(call, parsed, verb)
   if (verb === 'kustomize') return buildTo(call, 'kubectl kustomize', rest, parsed)
   if (/^(?:create|expose|new-project)$/.test(verb)) return readCreate(call, parsed, [verb, ...rest])
@@ -91,7 +105,7 @@ export function readKubectl(outer: Call): readonly Output[] {
   // Variables and the values of unknown flags come before the subcommand. If there is nothing but variables, one may be `apply`.
   const start = operands.findIndex((operand) => KNOWN_SUBCOMMAND.test(operand) || CHANGES_OBJECTS.test(operand))
   if (start < 0 && !operands.every(hasUnknown)) {
-    noteNamedStep(outer)
+    noteArguments(outer)
     return []
   }
   const verb = operands[start] ?? 'apply'

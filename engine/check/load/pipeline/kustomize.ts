@@ -1,13 +1,13 @@
 /** Reads `kustomize build`, and the commands that make or change a kustomization before it. */
-import type { Doubt } from '../../model/doubt.ts'
+import { type Doubt, ONLY_IMAGES } from '../../model/doubt.ts'
 import { baseName } from '../../model/paths.ts'
 import { type Arguments, flagValue, flagValues, parseArguments } from './arguments.ts'
-import { noteNamedStep } from './jobs.ts'
 import { absolutePath, asEdited, contentsOf, editInPlace, mapSources, sourceAt, writeFile } from './outputs.ts'
 import { type Call, doubtAt, type NamedSource, type Output, placeOf, UNKNOWN_ARGUMENT, withDoubt } from './reading.ts'
 import { isFolderAt } from './repository.ts'
 import { pathsOf, recordSource } from './sources.ts'
 import { flagDoubts, KUBECTL_FLAGS, KUSTOMIZE_FLAGS } from './understood.ts'
+import { noteArguments } from './unknown-steps.ts'
 import { unknown, withDefaults } from './unknowns.ts'
 
 export const KUSTOMIZE_FLAGS_WITH_VALUE: readonly string[] =
@@ -79,10 +79,11 @@ function addResources(call: Call, paths: readonly string[]): void {
 export function readKustomize(call: Call): readonly Output[] {
   const parsed = parseArguments(call.words.slice(1), [...KUSTOMIZE_FLAGS_WITH_VALUE, 'resources', 'namespace'])
   const start = parsed.operands.findIndex((operand) => /^(?:build|edit|create|init|version)$/.test(operand))
-  if (start < 0) noteNamedStep(call)
+  if (start < 0) noteArguments(call)
   const [verb, ...operands] = start < 0 ? [] : parsed.operands.slice(start)
   if (verb === 'build') return buildTo(call, BUILD, operands, parsed)
-  if (verb === 'edit') editInPlace(call, 'kustomization.yaml')
+  const setsImage = operands[0] === 'set' && operands[1] === 'image'
+  if (verb === 'edit') editInPlace(call, 'kustomization.yaml', setsImage ? ONLY_IMAGES : undefined)
   if (verb === 'edit' && /^add (?:resource|base|component) /.test(operands.join(' ')))
     addResources(call, operands.slice(2))
   if (verb === 'create' || verb === 'init') {

@@ -1,8 +1,10 @@
 /** Follows manifests through pipes, temporary files and copies, so that a command that applies them knows where they came from. */
 
 import { spend } from '../../../std/budget.ts'
+import { distinctBy } from '../../../std/lists.ts'
 import { isWithin } from '../../../std/paths.ts'
 import { matchesWildcard } from '../../../std/wildcard.ts'
+import type { Reach } from '../../model/doubt.ts'
 import { join, parentOf } from '../../model/paths.ts'
 import { noteWrite } from './jobs.ts'
 import { type Call, doubtAt, type NamedSource, type Output, originOf, placeOf, withDoubt } from './reading.ts'
@@ -35,9 +37,12 @@ export const mapSources = (
   outputs.map((output) => ('source' in output ? { ...output, source: change(output.source) } : output))
 
 /** The outputs after a program has changed them in a way that is not followed. */
-export const asEdited = (call: Call, outputs: readonly Output[]): readonly Output[] =>
+export const asEdited = (call: Call, outputs: readonly Output[], reach?: Reach): readonly Output[] =>
   mapSources(outputs, (source) =>
-    withDoubt({ ...source, isEdited: true }, doubtAt(call, 'a program edits the manifests before they are applied')),
+    withDoubt(
+      { ...source, isEdited: true },
+      doubtAt(call, 'a program edits the manifests before they are applied', reach),
+    ),
   )
 
 /** What commands have written to a path: to the file, into the folder, or as a copy of a folder above it. */
@@ -60,9 +65,9 @@ export function contentsOf(call: Call, path: string): readonly Output[] {
   if (isStandardInput(path)) return call.input
   if (isUrl(path)) return [{ type: 'download' }]
   const target = absolutePath(call, path)
-  const isEdited = [...call.reading.edited].some((edited) => isWithin(edited, target))
+  const edits = [...call.reading.edited].filter(([edited]) => isWithin(edited, target))
   const written = writtenTo(call, path)
-  const copies = isEdited ? asEdited(call, written) : written
+  const copies = edits.reduce((outputs, [, reach]) => asEdited(call, outputs, reach), written)
   const hasOwnFiles = written.length === 0 || path.includes('*') || isFolderAt(call.reading.repository, target)
   return hasOwnFiles ? [{ type: 'file', source: sourceAt(call, path) }, ...copies] : copies
 }
@@ -77,9 +82,13 @@ export function writeFile(call: Call, path: string, outputs: readonly Output[], 
   if (all.length > 0) written.set(target, all)
 }
 
-export function editInPlace(call: Call, path: string): void {
-  call.reading.edited.add(absolutePath(call, path))
-  noteWrite(call, path)
+export function editInPlace(call: Call, path: string, reach?: Reach): void {
+  const { edited, repository } = call.reading
+  const target = absolutePath(call, path)
+  const earlier = edited.has(target) ? edited.get(target)?.fields : []
+  spend(repository.budget, (earlier?.length ?? 0) / 8)
+  edited.set(target, earlier && reach?.fields && { fields: distinctBy([...earlier, ...reach.fields], String) })
+  noteWrite(call, path, reach)
 }
 
 /** Replaces a text that only passes on the output of `$(…)` with that output. */

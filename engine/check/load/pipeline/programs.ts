@@ -1,9 +1,11 @@
 /** The ordinary programs that carry a manifest or a path from one command to another, such as `cat`, `sed`, `envsubst` and `dirname`. */
 
 import { spend } from '../../../std/budget.ts'
+import type { Reach } from '../../model/doubt.ts'
 import { baseName, join, parentOf } from '../../model/paths.ts'
 import { flagValue, flagValues, hasFlag, parseArguments } from './arguments.ts'
-import { noteNamedStep, noteWrite } from './jobs.ts'
+import { assignmentReach, substitutionReach } from './edit-reach.ts'
+import { noteWrite } from './jobs.ts'
 import {
   absolutePath,
   asEdited,
@@ -17,7 +19,7 @@ import { type Call, type NamedSource, newUnknown, type Output, textOutput } from
 import { CHECKOUT, isFolderAt, isGlob, textAt } from './repository.ts'
 import { publicValue } from './set-arguments.ts'
 import { pathsOf } from './sources.ts'
-import { isHarmlessCommand } from './understood.ts'
+import { noteUnknownProgram, noteUnreadScript } from './unknown-steps.ts'
 import { hasUnknown, withDefaults } from './unknowns.ts'
 
 export type Program = (call: Call) => readonly Output[]
@@ -35,8 +37,8 @@ const withUnknownTexts = (call: Call, outputs: readonly Output[]): readonly Outp
       : output,
   )
 
-const edited = (call: Call, outputs: readonly Output[]): readonly Output[] =>
-  withUnknownTexts(call, asEdited(call, outputs))
+const edited = (call: Call, outputs: readonly Output[], reach?: Reach): readonly Output[] =>
+  withUnknownTexts(call, asEdited(call, outputs, reach))
 
 /** `sed`, `perl` and `yq`. The first operand is the script, unless a flag gives that. */
 function edit(call: Call): readonly Output[] {
@@ -47,10 +49,12 @@ function edit(call: Call): readonly Output[] {
   const hasScriptFlag = !isYq && flagValues(parsed, 'e', 'expression', 'f').length > 0
   const paths = operands.filter((word, at) => hasScriptFlag || at > 0 || /^[\w./-]+\.ya?ml$/.test(word))
   // Perl without `-e` runs a program of its own.
-  if (baseName(call.words[0]!) === 'perl' && !hasScriptFlag) noteNamedStep(call)
+  if (baseName(call.words[0]!) === 'perl' && !hasScriptFlag) noteUnreadScript(call)
+  const scripts = hasScriptFlag ? flagValues(parsed, 'e', 'expression', 'f') : operands.slice(0, 1)
+  const reach = isYq ? assignmentReach(scripts[0] ?? '') : substitutionReach(scripts)
   const isInPlace = hasFlag(parsed, 'i', 'in-place', 'inplace')
-  if (!isInPlace) return edited(call, filesOrInput(call, paths))
-  for (const path of paths) editInPlace(call, path)
+  if (!isInPlace) return edited(call, filesOrInput(call, paths), reach)
+  for (const path of paths) editInPlace(call, path, reach)
   return []
 }
 
@@ -107,8 +111,12 @@ function move(call: Call): readonly Output[] {
   return copy(call)
 }
 
+/** The subcommands of git that bring in files which were not read. */
+const CHANGES_WORK_TREE =
+  /^(?:checkout|switch|restore|reset|merge|rebase|cherry-pick|apply|am|stash|clone|submodule|mv|rm)$/
+
 function git(call: Call): readonly Output[] {
-  if (!isHarmlessCommand(call.words)) noteNamedStep(call)
+  if (call.words.some((word) => CHANGES_WORK_TREE.test(word))) noteUnreadScript(call)
   return textOutput(call.words.includes('--show-toplevel') ? CHECKOUT : newUnknown(call.reading))
 }
 
@@ -175,7 +183,7 @@ function printf({ words: [, format = '', ...values] }: Call): readonly Output[] 
 
 /** A program that is not known, such as a template engine, may print an edited form of its input and of the YAML files that it names. */
 export function readUnknownProgram(call: Call): readonly Output[] {
-  if (!isHarmlessCommand(call.words)) noteNamedStep(call)
+  noteUnknownProgram(call)
   const paths = call.words.slice(1).filter((word) => /^[^-\s]\S*\.ya?ml(?:\.\w+)?$/.test(word))
   const outputs = [...withSubstitutedOutputs(call, call.input), ...paths.flatMap((path) => contentsOf(call, path))]
   return outputs.length > 0 ? edited(call, outputs) : textOutput(newUnknown(call.reading))

@@ -1,11 +1,12 @@
 /** Reads one pipeline file with the reader for its type, as if it were started with no arguments and variables known. */
 
-import { isLimitError, type Limit, newBudget } from '../../../std/budget.ts'
+import { isLimitError, type Limit, newBudget, spend } from '../../../std/budget.ts'
 import { parentOf } from '../../model/paths.ts'
 import type { SourceCommand } from '../../model/pipeline.ts'
 import { GITHUB_ENV, GITHUB_OUTPUT, readCiFile } from './ci-file.ts'
 import { isShellScript, readCommand } from './commands.ts'
 import type { PipelineFileType } from './file-types.ts'
+import { limitedTo } from './jobs.ts'
 import { makeFolderOf, readMakeCommand, readMakefile } from './makefile.ts'
 import { readProgramSource } from './program-source.ts'
 import { type Call, type Readers, type Reading, type Shell, withDoubt } from './reading.ts'
@@ -75,22 +76,20 @@ function shellFor(file: PipelineFile): Shell {
 
 /** Marks the commands that name a file which some command edits in place. Targets and jobs run in any order, so the order is ignored. */
 function withEdits({ repository, edited, commands }: Reading): readonly SourceCommand[] {
-  const paths = [...edited]
-    .flatMap((pattern) => expandGlob(repository, pattern))
-    .filter((path) => !path.endsWith('/Chart.yaml'))
-  const withEdit = new Set(
-    paths.flatMap((path) => [path, ...foldersAbove(path)]).map((path) => treePath(repository, path)),
-  )
-  const hasEdit = (path: string): boolean => withEdit.has(path)
+  const inTree = (path: string): string => treePath(repository, path)
+  const edits = [...edited].map(([pattern, reach]) => {
+    const paths = expandGlob(repository, pattern).filter((path) => !path.endsWith('/Chart.yaml'))
+    return { reach, paths: paths.map(inTree), within: new Set([...paths, ...paths.flatMap(foldersAbove)].map(inTree)) }
+  })
+  spend(repository.budget, (edits.length * commands.length) / 64)
   const reason = 'another command of the pipeline edits the files'
-  return commands.map((command) =>
-    [...command.paths, ...command.values].some(hasEdit)
-      ? withDoubt(
-          { ...command, isEdited: true, hasUnknownValues: command.type === 'helm' },
-          { about: 'content', reason, place: command.place },
-        )
-      : command,
-  )
+  const withEdit = (command: SourceCommand, { reach, paths, within }: (typeof edits)[number]): SourceCommand => {
+    const { type, place } = command
+    if (![...command.paths, ...command.values].some((path) => within.has(path))) return command
+    const doubt = limitedTo(paths, type, { about: 'content', reason, place, reach })
+    return withDoubt({ ...command, isEdited: true, hasUnknownValues: type === 'helm' }, doubt)
+  }
+  return commands.map((command) => edits.reduce(withEdit, command))
 }
 
 /** A file that reaches a limit may deploy anything. With `isSkipped`, it is treated so at once. */
@@ -107,7 +106,7 @@ export function readPipelineFile(
     createdObjects: [],
     remoteInstalls: [],
     written: new Map(),
-    edited: new Set(),
+    edited: new Map(),
     functions: new Map(),
     included: new Set(),
     file: treePath(repository, file.path),

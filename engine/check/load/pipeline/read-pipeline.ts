@@ -1,8 +1,8 @@
 /**
  * Reads what the scripts, Makefiles, CI workflows and Skaffold and Tilt files of a repository deploy. Nothing is run. Where a value is not
  * known, the result errs towards "may be deployed". This is the entry point of this folder.
- * An unknown variable matches any name. A flag, a program or a CI action that `understood.ts` does not list is a doubt, whether it is in
- * the deploy command or before it in its job (`jobs.ts`).
+ * An unknown variable matches any name. A flag that `understood.ts` does not list is a doubt, and so is an earlier step of the job (`jobs.ts`)
+ * that may change the deployed files (`unknown-steps.ts`).
  */
 import { isLimitError, type Limit, newBudget } from '../../../std/budget.ts'
 import { lazy } from '../../../std/cache.ts'

@@ -2,7 +2,7 @@
 
 import type { Stack } from '../../../shell/limits.ts'
 import type { Node } from '../../../shell/syntax.ts'
-import type { Doubt } from '../../model/doubt.ts'
+import type { Doubt, Reach } from '../../model/doubt.ts'
 import type { Place } from '../../model/finding.ts'
 import type { CreatedObject, RemoteInstall, SourceCommand } from '../../model/pipeline.ts'
 import type { NamedSetFlag } from '../../model/set-flags.ts'
@@ -95,8 +95,8 @@ export interface Reading {
   readonly remoteInstalls: RemoteInstall[]
   /** What commands have written: by the absolute path of a file, or by the unknown that stands for the output of `$(…)`. */
   readonly written: Map<string, readonly Output[]>
-  /** The paths that a program edits in place. */
-  readonly edited: Set<string>
+  /** The paths that a program edits in place, with what it can change in each. */
+  readonly edited: Map<string, Reach | undefined>
   readonly functions: Map<string, ShellFunction>
   /** The files that were read as a part of another, by `source` or `include`. */
   readonly included: Set<string>
@@ -110,12 +110,23 @@ export interface Reading {
 
 export const placeOf = ({ reading, file, line }: Call): Place => startOf(treePath(reading.repository, file), line)
 
-export const doubtAt = (call: Call, reason: string): Doubt => ({ about: 'content', reason, place: placeOf(call) })
+export const doubtAt = (call: Call, reason: string, reach?: Reach): Doubt => ({
+  about: 'content',
+  reason,
+  place: placeOf(call),
+  ...(reach && { reach }),
+})
 
-/** Adds a doubt to a source or a command, unless it has one for the same reason. */
+/** A command with more doubts gets one that has no limit, so that a long script takes linear time. */
+const MAX_DOUBTS = 50
+
+/** Adds a doubt to a source or a command, unless it has one for the same reason that reaches as far. */
 export function withDoubt<Subject extends Pick<NamedSource, 'doubts'>>(subject: Subject, doubt: Doubt): Subject {
   const { doubts = [] } = subject
-  return doubts.some(({ reason }) => reason === doubt.reason) ? subject : { ...subject, doubts: [...doubts, doubt] }
+  const covers = ({ reason, reach }: Doubt): boolean =>
+    reason === doubt.reason && (!reach || JSON.stringify(reach) === JSON.stringify(doubt.reach))
+  if (doubts.length > MAX_DOUBTS || doubts.some(covers)) return subject
+  return { ...subject, doubts: [...doubts, doubts.length < MAX_DOUBTS ? doubt : { ...doubt, reach: undefined }] }
 }
 
 /** The surroundings of commands that are all in doubt for this reason. */
@@ -127,6 +138,12 @@ export function doubting<Around extends Pick<Call, 'doubtReasons'>>(around: Arou
 export const UNKNOWN_ARGUMENT = 'an argument of the command is not understood'
 
 export const ON_UNKNOWN_BRANCH = 'the command is on a branch whose condition is not known'
+
+export const IN_UNCALLED_FUNCTION = 'the command is in a function whose caller is not known'
+
+export const KNOWN_BY_INPUTS = 'the step is known only by the names of its inputs'
+
+export const REPLACES_IMAGES = 'Skaffold replaces the images that it builds'
 
 /** A test applies invalid manifests on purpose. Its name does not show that, but it must survive the failure. */
 export const MAY_BE_MEANT_TO_FAIL = 'the pipeline goes on if the command fails, so it may be meant to fail'

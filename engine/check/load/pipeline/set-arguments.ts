@@ -31,7 +31,9 @@ function readAssignment(name: NamedSetFlag['name'], assignment: string): NamedSe
   if (key === undefined || !isValid({ name: 'set', argument: `${key}=x` })) return undefined
   const value = publicValue(key, text)
   const flag = { name, argument: `${key}=${value}` }
-  return value !== undefined && isValid(flag) ? flag : key
+  if (value !== undefined && isValid(flag)) return flag
+  // A template can loop over `hosts={$HOST}` only if its stand-in is a list too.
+  return text.startsWith(name === 'set-json' ? '["' : '{') ? `${key}[0]` : key
 }
 
 export function splitSetFlags(flags: readonly NamedSetFlag[]): SetValues {

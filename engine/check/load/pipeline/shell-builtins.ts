@@ -2,8 +2,8 @@
 
 import { isFile } from '../../model/file-tree.ts'
 import { join } from '../../model/paths.ts'
-import { noteUnknownStep } from './jobs.ts'
-import { type Call, MAY_BE_MEANT_TO_FAIL, type Output, originOf, unlessActive } from './reading.ts'
+import { isOutsideCheckout, noteChange, noteUnknownStep } from './jobs.ts'
+import { type Call, doubtAt, MAY_BE_MEANT_TO_FAIL, type Output, originOf, unlessActive } from './reading.ts'
 import { CHECKOUT, committedTextAt, isFolderAt, resolvePath, treePath } from './repository.ts'
 import { ELEMENT_SEPARATOR, hasUnknown, overridable, unknown, withDefaults } from './unknowns.ts'
 
@@ -55,8 +55,10 @@ function read(call: Call): void {
 
 function source(call: Call): void {
   const { reading, shell } = call
-  const file = fileNamed(call, call.words[1] ?? '')
-  if (file === undefined) return noteUnknownStep(call)
+  const path = call.words[1] ?? ''
+  const file = fileNamed(call, path)
+  // `.env` and `~/.profile` set variables, which are unknown anyway.
+  if (file === undefined) return /\.env\b/.test(path) || isOutsideCheckout(path) ? undefined : noteUnknownStep(call)
   const before = new Map(shell.variables)
   reading.included.add(file)
   shell.variables.set('BASH_SOURCE', file)
@@ -77,7 +79,8 @@ function shift({ shell: { variables }, words }: Call): void {
 
 function set(call: Call): void {
   const { shell, words } = call
-  if (/ \+(?:o errexit|[a-z]*e)/.test(words.join(' '))) noteUnknownStep(call, MAY_BE_MEANT_TO_FAIL)
+  if (/ \+(?:o errexit|[a-z]*e)/.test(words.join(' ')))
+    noteChange(call, CHECKOUT, doubtAt(call, MAY_BE_MEANT_TO_FAIL, { only: 'exit-status' }))
   if (words[1] === '--') shell.variables.set('@', words.slice(2).join(ELEMENT_SEPARATOR))
 }
 

@@ -17,6 +17,7 @@ import {
   type Call,
   copyOf,
   doubting,
+  IN_UNCALLED_FUNCTION,
   MAY_BE_MEANT_TO_FAIL,
   ON_UNKNOWN_BRANCH,
   type Output,
@@ -333,7 +334,7 @@ export function readScript(call: Call, text: string): readonly Output[] {
 /** A function that no command names may still be called, by `"$@"` or from another file. */
 export function readUncalledFunctions(call: Call): void {
   const frame: Frame = {
-    ...doubting(call, 'the command is in a function whose caller is not known'),
+    ...doubting(call, IN_UNCALLED_FUNCTION),
     output: [],
     leaving: [],
   }

@@ -3,7 +3,7 @@ import type { YamlNode } from '../../../std/yaml/node.ts'
 import { atNode, entriesOf, isScalar, itemsOf, nodeAt, readDocuments, scalarAt, scalarsAt } from './ci-nodes.ts'
 import { readHelm } from './helm.ts'
 import { readKubectl } from './kubectl.ts'
-import { type Call, doubting, namedAs } from './reading.ts'
+import { type Call, doubting, namedAs, REPLACES_IMAGES } from './reading.ts'
 import { expandGlob } from './repository.ts'
 import { unknown } from './unknowns.ts'
 
@@ -75,20 +75,23 @@ const UNDERSTOOD_FIELD =
 
 /** The keys below these fields are not Skaffold's, or concern no manifest. */
 const UNDERSTOOD_SUBTREE =
-  /^(?:apiVersion|kind|metadata|setValues|setValueTemplates|overrides|activation|portForward|test)$/
+  /^(?:apiVersion|kind|metadata|setValues|setValueTemplates|overrides|activation|portForward|test|build)$/
 
-/** `build` is not understood, because Skaffold replaces the images that it builds. */
 const isUnderstood = (node: YamlNode): boolean =>
   itemsOf(node)
     .flatMap(entriesOf)
     .every(([key, value]) => UNDERSTOOD_SUBTREE.test(key) || (UNDERSTOOD_FIELD.test(key) && isUnderstood(value)))
 
+function withSettingsDoubts(call: Call, root: YamlNode): Call {
+  if (!isUnderstood(root)) return doubting(call, 'Skaffold has settings that are not understood')
+  const builds = [root, ...itemsOf(nodeAt(root, 'profiles'))].some((node) => nodeAt(node, 'build'))
+  return builds ? doubting(call, REPLACES_IMAGES) : call
+}
+
 export function readSkaffold(outer: Call, text: string): void {
   readDocuments(outer, text, (inDocument, root) =>
     namedAs(outer.reading, 'skaffold', () => {
-      const call = isUnderstood(root)
-        ? inDocument
-        : doubting(inDocument, 'Skaffold has settings that are not understood')
+      const call = withSettingsDoubts(inDocument, root)
       if (!scalarAt(root, 'apiVersion')?.startsWith('skaffold/')) return
       const namespace = readConfiguration(call, root, undefined)
       const hasSources = nodeAt(root, 'manifests') ?? nodeAt(root, 'requires')

@@ -1,15 +1,25 @@
 /** Looks up the paths of a source that a command names, and records the command. */
 
 import { spend } from '../../../std/budget.ts'
-import { distinctBy } from '../../../std/lists.ts'
-import type { Doubt } from '../../model/doubt.ts'
+import { isWithin } from '../../../std/paths.ts'
+import { type Doubt, ONLY_IMAGES, ONLY_NAMESPACE, ONLY_VALUES, type Reach } from '../../model/doubt.ts'
 import { baseName, join, parentOf, segmentsOf } from '../../model/paths.ts'
 import type { SourceCommand } from '../../model/pipeline.ts'
 import { isGitIgnored } from '../files/exclusions.ts'
 import { isChart, kustomizationFile } from '../files/source-folders.ts'
-import { earlierChange, mayHaveChangedAll, noteUnknownStep } from './jobs.ts'
+import { earlierChanges, noteUnknownStep } from './jobs.ts'
 
-import { type Call, type NamedSource, placeOf } from './reading.ts'
+import {
+  type Call,
+  IN_UNCALLED_FUNCTION,
+  KNOWN_BY_INPUTS,
+  MAY_BE_MEANT_TO_FAIL,
+  type NamedSource,
+  ON_UNKNOWN_BRANCH,
+  placeOf,
+  REPLACES_IMAGES,
+  withDoubt,
+} from './reading.ts'
 import { exists, expandGlob, isFolderAt, isGlob, type Repository, resolvePath, treePath } from './repository.ts'
 import { splitSetFlags } from './set-arguments.ts'
 import {
@@ -128,7 +138,11 @@ function namesNoSource(repository: Repository, { origin, path, type }: NamedSour
 }
 
 /** The path of a values file that should be in the repository, judging by its folder. */
-function missingValuesFile(repository: Repository, { origin }: NamedSource, path: string): readonly string[] {
+function missingValuesFile(
+  { reading: { repository }, job }: Call,
+  { origin }: NamedSource,
+  path: string,
+): readonly string[] {
   const file = join(origin.folder, path)
   if (
     hasUnknown(path + origin.folder) ||
@@ -137,11 +151,31 @@ function missingValuesFile(repository: Repository, { origin }: NamedSource, path
     !isFolderAt(repository, parentOf(file))
   )
     return []
+  // An earlier step may create the file.
+  if (job.changes.some((change) => isWithin(file, change.path))) return []
   const inTree = treePath(repository, file)
   return isGitIgnored(repository.files, parentOf(inTree), baseName(inTree)) ? [] : [inTree]
 }
 
 const isUnknownName = (name: string | undefined): boolean => name !== undefined && knownName(name) === undefined
+
+/** What the surroundings of a command can change. */
+function reachOf(reason: string, { type, values = [], set = [], variables = {} }: NamedSource): Reach | undefined {
+  switch (reason) {
+    case ON_UNKNOWN_BRANCH:
+    case IN_UNCALLED_FUNCTION:
+      // A condition changes no file, but it may rule out the settings with which the command was read.
+      return values.length + set.length + Object.keys(variables).length === 0 ? ONLY_NAMESPACE : undefined
+    case MAY_BE_MEANT_TO_FAIL:
+      return { only: 'exit-status' }
+    case REPLACES_IMAGES:
+      return ONLY_IMAGES
+    case KNOWN_BY_INPUTS:
+      return type === 'helm' ? undefined : ONLY_VALUES
+    default:
+      return undefined
+  }
+}
 
 /** `paths` are the source and its values files, as they were found. */
 function doubtsOf(
@@ -151,16 +185,17 @@ function doubtsOf(
   hasUnknownValues: boolean,
 ): readonly Doubt[] {
   const { place, type, namespace, release, isGuess, doubts = [] } = source
-  const reasons = [
-    ...call.doubtReasons,
-    ...(isGuess ? ['the command may name other files than these'] : []),
-    ...(isUnknownName(namespace) ? ['the namespace is not known'] : []),
-    ...(isUnknownName(release) ? ['the name of the release is not known'] : []),
-    ...(hasUnknownValues ? ['some values of the release are not known'] : []),
+  const doubt = (reason: string, reach?: Reach): Doubt => ({ about: 'content', reason, place, ...(reach && { reach }) })
+  const all = [
+    ...doubts,
+    ...call.doubtReasons.map((reason) => doubt(reason, reachOf(reason, source))),
+    ...(isGuess ? [doubt('the command may name other files than these')] : []),
+    ...(isUnknownName(namespace) ? [doubt('the namespace is not known', ONLY_NAMESPACE)] : []),
+    ...(isUnknownName(release) ? [doubt('the name of the release is not known', ONLY_VALUES)] : []),
+    ...(hasUnknownValues ? [doubt('some values of the release are not known')] : []),
+    ...earlierChanges(call, type, paths),
   ]
-  const change = earlierChange(call, type, paths)
-  const own = reasons.map((reason): Doubt => ({ about: 'content', reason, place }))
-  return distinctBy([...doubts, ...own, ...(change ? [change] : [])], ({ reason }) => reason)
+  return all.reduce<{ readonly doubts: readonly Doubt[] }>(withDoubt, { doubts: [] }).doubts
 }
 
 function commandOf(call: Call, source: NamedSource): SourceCommand {
@@ -174,11 +209,9 @@ function commandOf(call: Call, source: NamedSource): SourceCommand {
   const hasUnknownValues =
     flags.hasUnknownValues || source.hasUnknownValues === true || valuesFiles.some(({ length }) => length !== 1)
   const missingValues = values.flatMap((path, at) =>
-    valuesFiles[at]!.length === 0 ? missingValuesFile(repository, source, path) : [],
+    valuesFiles[at]!.length === 0 ? missingValuesFile(call, source, path) : [],
   )
   const doubts = doubtsOf(call, source, [...paths, ...valuesFiles.flat()], hasUnknownValues)
-  // An earlier step may create the file.
-  const lacksValues = missingValues.length > 0 && !mayHaveChangedAll(call)
   return {
     place,
     name,
@@ -192,7 +225,7 @@ function commandOf(call: Call, source: NamedSource): SourceCommand {
     ...(doubts.length > 0 && { doubts }),
     ...(namespace && { namespace }),
     ...(namespace && source.requiresNamespace && { requiresNamespace: true }),
-    ...(lacksValues && { missingValues }),
+    ...(missingValues.length > 0 && { missingValues }),
     ...(release && { release }),
     values: valuesFiles.flatMap((found) => (found.length === 1 ? treePath(repository, found[0]!) : [])),
     ...flags,

@@ -4,7 +4,7 @@ import { spend } from '../../../std/budget.ts'
 import { join, parentOf } from '../../model/paths.ts'
 import { atNode, entriesOf, nodeAt, readDocuments } from './ci-nodes.ts'
 import { inNewJob, noteUnknownStep } from './jobs.ts'
-import { type Call, copyOf } from './reading.ts'
+import { type Call, copyOf, unlessActive } from './reading.ts'
 import { CHECKOUT } from './repository.ts'
 import { logicalLines, withoutReassignments } from './shell-syntax.ts'
 import { overridable, unknown, unlessCredential } from './unknowns.ts'
@@ -17,7 +17,7 @@ export function readPackageScripts(outer: Call, text: string): void {
     for (const [name, script] of entriesOf(nodeAt(root, 'scripts'))) {
       const job = inNewJob(call)
       const before = nodeAt(root, 'scripts', `pre${name}`)
-      if (before) noteUnknownStep(atNode(job, before))
+      if (before) readCode(job, atNode(call, before).line, before.text)
       readCode(job, atNode(call, script).line, script.text)
     }
   })
@@ -38,11 +38,22 @@ function justValue({ shell, reading }: Call, expression: string): string {
   return tokens[0] === 'if' ? unknown('if') : values.join('')
 }
 
+interface JustRecipe {
+  readonly header: string
+  readonly body: string
+  readonly line: number
+}
+
 /** A recipe with a first line `#!` is one script. In any other, each line has a shell of its own. */
-function readJustRecipe(outer: Call, header: string, body: string): void {
-  const call = { ...inNewJob(outer), shell: copyOf(outer.shell) }
-  // The recipes that it depends on are not followed.
-  if (/: +[\w(]/.test(header)) noteUnknownStep({ ...call, line: call.line - 1 })
+function readJustRecipe(outer: Call, recipes: readonly JustRecipe[], { header, body, line }: JustRecipe): void {
+  const call = { ...outer, line, shell: copyOf(outer.shell) }
+  for (const name of /: +([^#]*)/.exec(header)?.[1]?.match(/\S+/g) ?? []) {
+    spend(call.reading.repository.budget, 1 + recipes.length / 16)
+    // A dependency with arguments, or from another file, is not followed.
+    const needed = recipes.find((recipe) => recipe.header.replace(/^@/, '').startsWith(`${name}:`))
+    if (needed) unlessActive(call.reading, `just ${name}`, () => readJustRecipe(outer, recipes, needed))
+    else noteUnknownStep({ ...call, line: line - 1 })
+  }
   const parameters = header.replace(/^\S+/, '').split(/:(?: |$)/)[0]!
   for (const [, name = '', fallback] of parameters.matchAll(/([\w-]+)(?:=("[^"]*"|'[^']*'|[\w-]+))?/g))
     call.shell.variables.set(name, (fallback && overridable(name, justValue(outer, fallback))) || unknown(name))
@@ -58,12 +69,14 @@ function readJustRecipe(outer: Call, header: string, body: string): void {
 export function readJustfile(call: Call, text: string): void {
   for (const [, name = '', expression = ''] of text.matchAll(/^(?:export )?([\w-]+) *:= *(.*)$/gm))
     call.shell.variables.set(name, overridable(name, justValue(call, expression.replace(/ #.*/, ''))))
+  const recipes: JustRecipe[] = []
   let line = 1
   for (const block of text.split(/\n(?=\S)/)) {
     const [header = '', ...body] = block.split('\n')
-    if (/^@?[\w-].*:(?!=)/.test(header)) readJustRecipe({ ...call, line: line + 1 }, header, body.join('\n'))
+    if (/^@?[\w-].*:(?!=)/.test(header)) recipes.push({ header, body: body.join('\n'), line: line + 1 })
     line += body.length + 1
   }
+  for (const recipe of recipes) readJustRecipe(inNewJob(call), recipes, recipe)
 }
 
 const GROOVY_STRING = /'''([\s\S]*?)'''|"""([\s\S]*?)"""|'((?:[^'\\\n]|\\.)*)'|"((?:[^"\\\n]|\\.)*)"/

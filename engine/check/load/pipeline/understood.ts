@@ -1,6 +1,6 @@
 /**
- * Lists the programs, CI actions and flags that are known to have no effect on what a deploy command sends to the cluster, or whose effect
- * the readers of this folder apply. Anything else adds a doubt, so a missing entry can only turn an error into a question.
+ * Lists the programs that leave the files which they name alone, and the flags that have no effect on what a deploy command sends to the cluster,
+ * or whose effect the readers of this folder apply. A missing entry can only turn an error into a question.
  */
 import { GLOBAL_FLAGS as HELM_GLOBAL_FLAGS } from '../../../helm/flags.ts'
 import { GLOBAL_FLAGS as KUBECTL_GLOBAL_FLAGS } from '../../../kubectl/global-flags.ts'
@@ -11,36 +11,17 @@ import { type Call, doubtAt } from './reading.ts'
 import { withDefaults } from './unknowns.ts'
 
 /** The starts of the command lines that change no manifest. Their redirections are followed separately. */
-const HARMLESS_COMMANDS: readonly RegExp[] = [
-  /^(?:chmod|touch|date|whoami|uname|hostname|printenv|trap|wait|umask|getopts|type|hash) /,
-  /^(?:grep|head|tail|cut|tr|wc|jq|base64|diff|sha256sum|md5sum|kubeconform|kubeval|yamllint) /,
-  /^(?:docker|podman) (?:buildx )?(?:build|push|pull|tag|login|logout|images|version) /,
-  /^git (?:rev-parse|describe|log|status|diff|show|config|fetch|branch|tag|add|commit|push) /,
-  /^aws (?:configure|sts|ecr|eks update-kubeconfig) /,
-  /^gcloud (?:auth|config|container clusters get-credentials) /,
-  /^az (?:login|account|acr login|aks get-credentials) /,
-  /^doctl (?:auth|registry login|kubernetes cluster kubeconfig) /,
+const READING_COMMANDS: readonly RegExp[] = [
+  /^(?:chmod|touch|trap|stat|tree|du) /,
+  /^(?:grep|head|tail|cut|tr|wc|jq|base64|diff|sha256sum|md5sum|kubeconform|kubeval|kubefold|yamllint) /,
+  /^(?:docker|podman) (?:buildx )?(?:build|push|pull|tag) /,
   /^helm (?:repo|registry|plugin|dep|dependency|package|push|version|help|list|ls|status|history|get|show|test|uninstall|delete) /,
 ]
 
-export function isHarmlessCommand([program = '', ...rest]: readonly string[]): boolean {
+export function onlyReadsFiles([program = '', ...rest]: readonly string[]): boolean {
   const start = `${[baseName(withDefaults(program)), ...rest.slice(0, 3)].join(' ')} `
-  return HARMLESS_COMMANDS.some((pattern) => pattern.test(start))
+  return READING_COMMANDS.some((pattern) => pattern.test(start))
 }
-
-/** The steps of CI systems that check out the repository, install a tool, log in, or build an image. */
-const HARMLESS_ACTIONS: readonly RegExp[] = [
-  /^(?:actions\/)?checkout$/,
-  /^[\w-]+\/setup-[\w-]+$/,
-  /^docker\/(?:login|build-push|metadata)-action$/,
-  /^aws-actions\/(?:configure-aws-credentials|amazon-ecr-login)$/,
-  /^google-github-actions\/(?:auth|get-gke-credentials)$/,
-  /^azure\/(?:login|docker-login|aks-set-context|k8s-set-context)$/,
-  /^(?:digitalocean\/action-doctl|actions\/upload-artifact)$/,
-]
-
-export const isHarmlessAction = (action: string): boolean =>
-  HARMLESS_ACTIONS.some((pattern) => pattern.test(action.toLowerCase().split('@')[0]!))
 
 const flagSet = (...lists: readonly string[]): ReadonlySet<string> => new Set(lists.join(' ').split(' '))
 

@@ -11,12 +11,12 @@ import { kindOf, titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { DECRYPTED_STAND_IN } from '../files/sops.ts'
 
-interface ScalarField {
+export interface ScalarField {
   readonly path: readonly string[]
   readonly text: string
 }
 
-function scalarFieldsIn(value: JsonValue | undefined, path: readonly string[] = []): readonly ScalarField[] {
+export function scalarFieldsIn(value: JsonValue | undefined, path: readonly string[] = []): readonly ScalarField[] {
   if (typeof value !== 'object' || value === null) return [{ path, text: String(value) }]
   return Object.entries(value).flatMap(([key, inner]) => scalarFieldsIn(inner, [...path, key]))
 }

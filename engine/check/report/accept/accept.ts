@@ -244,6 +244,7 @@ export function acceptFindings(report: Report, input: AcceptInput): Report {
     files: input.files,
     confirmed,
     templates: input.templates,
+    knowsOtherObjects: Boolean(input.options.config.existing?.length || input.options.config.assumedPaths?.length),
     applicationOf: applicationFinder(evidenced, input.applications),
     isEnforced: (finding) => severitySettingOf(finding, input.options.config)?.severity === 'error',
   })

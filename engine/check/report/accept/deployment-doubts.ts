@@ -1,10 +1,9 @@
 /**
  * Gives the failures of each application the doubts about how and whether it is deployed, so that only what is known fails a check.
- * A failure that nothing could repair gets no such doubt.
+ * A failure gets only the doubts that could make it false.
  */
 
-import { isAboutLack } from '../../findings/cluster/lack.ts'
-import { noEndpointsRule } from '../../findings/cluster/no-endpoints.ts'
+import { fileText } from '../../load/files/text.ts'
 import type { Application } from '../../model/application.ts'
 import { type DeploymentEvidence, evidenceText, isDeployed } from '../../model/deployment-evidence.ts'
 import type { Doubt } from '../../model/doubt.ts'
@@ -17,6 +16,7 @@ import { coverageGapOf } from '../results/coverage.ts'
 import { beyondRepairTest } from './beyond-repair.ts'
 import type { Confirmations } from './confirmations.ts'
 import { isConfirmedGuess, isGuess } from './confirmed-guesses.ts'
+import { isDanglingReference, reachTest } from './doubt-reach.ts'
 
 export interface DoubtInput {
   readonly files: FileTree
@@ -24,6 +24,8 @@ export interface DoubtInput {
   readonly applicationOf: (result: ApplicationResult) => Application | undefined
   /** The files that a program or a person fills in. */
   readonly templates: ReadonlyMap<string, DeploymentEvidence> | undefined
+  /** Whether the Config lists files with objects that the cluster has. */
+  readonly knowsOtherObjects: boolean
   /** Whether the Config makes the rule of the finding an error. */
   readonly isEnforced: (finding: Finding) => boolean
 }
@@ -32,11 +34,19 @@ type DoubtFinder = (finding: Finding) => readonly Doubt[]
 
 const UNSTATED: Doubt = { about: 'content', reason: 'kubefold found nothing that says how it is deployed' }
 
-const isDanglingReference = (finding: Finding): boolean =>
-  isAboutLack(finding) || finding.rule === noEndpointsRule.name || finding.rule.startsWith('missing-')
+/** A program that fills in placeholders leaves such a key as it is. `{name}` and `__KEY__: a` look like unknown keys too. */
+function isMisspeltKey(files: FileTree, { isWrongKey, place }: Finding): boolean {
+  if (!isWrongKey) return false
+  const line = fileText(files, place.file, 'scan').split('\n')[place.line - 1] ?? ''
+  return /^[a-z][a-zA-Z]*:(?:\s|$)/.test(line.slice(place.column - 1))
+}
 
 /** The doubt about what the repository evidently does not deploy. Unless the evidence is partial, only its own path confirms it. */
-function undeployedFinder(application: Application, { templates }: DoubtInput, confirmed: Confirmations): DoubtFinder {
+function undeployedFinder(
+  application: Application,
+  { files, templates }: DoubtInput,
+  confirmed: Confirmations,
+): DoubtFinder {
   const { evidence } = application
   const doubtAbout = (path: string, why: DeploymentEvidence, { place }: Finding): readonly Doubt[] => {
     const isConfirmed = why.type === 'unlisted' && why.isListPartial ? confirmed.covers : confirmed.lists
@@ -46,7 +56,8 @@ function undeployedFinder(application: Application, { templates }: DoubtInput, c
   }
   return (finding) => {
     const template = templates?.get(finding.place.file)
-    if (template) return doubtAbout(finding.place.file, template, finding)
+    if (template && !(template.type === 'template' && isMisspeltKey(files, finding)))
+      return doubtAbout(finding.place.file, template, finding)
     if (!evidence || isDeployed(evidence)) return []
     if (evidence.type === 'ci-values' && !isDanglingReference(finding)) return []
     return doubtAbout(application.ciValues ?? confirmed.pathOf(application), evidence, finding)
@@ -57,7 +68,7 @@ function undeployedFinder(application: Application, { templates }: DoubtInput, c
 function unknownsFinder(
   application: Application,
   result: ApplicationResult,
-  { files, isEnforced }: DoubtInput,
+  { files, isEnforced, knowsOtherObjects }: DoubtInput,
   confirmed: Confirmations,
 ): DoubtFinder {
   // With `--base`, a finding remains only if the old revision does not have it when it is read in the same way.
@@ -67,7 +78,8 @@ function unknownsFinder(
   if (doubts.length === 0 && !application.fileDoubts?.size) return () => []
   const path = confirmed.pathOf(application)
   const isBeyondRepair = beyondRepairTest(files, application)
-  const asked = (doubt: Doubt, subject: string): Doubt => ({
+  const mayMatter = reachTest(files, application, knowsOtherObjects || application.liveCluster !== undefined)
+  const asked = ({ reach: _, ...doubt }: Doubt, subject: string): Doubt => ({
     ...doubt,
     question: doubt.question ?? confirmed.questionFor(doubt, application, subject),
   })
@@ -79,8 +91,11 @@ function unknownsFinder(
     const isCovered = paths.some(confirmed.covers)
     const ofFile = isCovered ? undefined : application.fileDoubts?.get(file)
     if (ofFile?.about === 'use') return [asked(ofFile, file)]
-    const open = isCovered ? doubts.filter(isGuess) : doubts
-    const all = [...(ofFile ? [asked(ofFile, file)] : []), ...open.map((doubt) => asked(doubt, path))]
+    const open = (isCovered ? doubts.filter(isGuess) : doubts).filter((doubt) => mayMatter(doubt, finding))
+    const all = [
+      ...(ofFile && mayMatter(ofFile, finding) ? [asked(ofFile, file)] : []),
+      ...open.map((doubt) => asked(doubt, path)),
+    ]
     return isBeyondRepair(finding) ? all.filter(({ about }) => about === 'use') : all
   }
 }
@@ -101,13 +116,8 @@ function openDoubts(application: Application | undefined, confirmed: Confirmatio
   const isCovered = confirmed.covers(path)
   const open = isCovered ? doubts.filter(isGuess) : doubts
   if (confirmed.lists(path) || (isCovered && open.length === 0)) return {}
-  const asked = (doubt: Doubt): Doubt => ({
-    ...doubt,
-    question: doubt.question ?? confirmed.questionFor(doubt, application, path),
-  })
-  // A guess raises a question only if a finding rests on it.
   const guessed = guesses.map(({ assumption }): Doubt => ({ about: 'content', reason: assumption.message }))
-  return { doubts: [...open.map(asked), ...guessed] }
+  return { doubts: [...open.map(({ reach: _, ...doubt }) => doubt), ...guessed] }
 }
 
 const ruleAndPlace = ({ rule, place }: Finding): string => `${rule} ${placeText(place)}`

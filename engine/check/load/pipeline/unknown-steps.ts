@@ -1,0 +1,69 @@
+/**
+ * Decides what a program or a CI action that kubefold does not know may have done to the repository. It may change the files and folders that it
+ * names. If it runs a script that was not read, it may change any file. `programs.ts` follows what passes through its pipe.
+ */
+import { isWithin } from '../../../std/paths.ts'
+import { baseName } from '../../model/paths.ts'
+import { isOutsideCheckout, noteChange, noteUnknownStep } from './jobs.ts'
+import { absolutePath } from './outputs.ts'
+import { type Call, doubtAt, originOf } from './reading.ts'
+import { CHECKOUT, expandGlob, resolvePath } from './repository.ts'
+import { onlyReadsFiles } from './understood.ts'
+import { hasUnknown, unknownNamesIn, withDefaults } from './unknowns.ts'
+
+const PLAIN_NAME = /^[a-z][\w./+-]{0,79}$/i
+
+/** Only the name of the program or action is quoted, because its arguments may be secret. */
+const reasonFor = (name: string): string =>
+  `an earlier step${PLAIN_NAME.test(name) ? `, which runs ${name},` : ''} is not known to leave the files alone`
+
+export function noteUnreadScript(call: Call, name = baseName(call.words[0] ?? '')): void {
+  noteUnknownStep(call, reasonFor(name))
+}
+
+/** A YAML file counts even if it does not exist, because the step may write it. */
+function pathsNamedBy(call: Call, word: string): readonly string[] {
+  const { repository } = call.reading
+  const path = absolutePath(call, word)
+  const isYaml = /\.ya?ml$/.test(word)
+  if (isOutsideCheckout(word)) return []
+  if (!isYaml && !hasUnknown(path)) return expandGlob(repository, path)
+  const found = resolvePath(repository, originOf(call), word, () => true)
+  return found.length === 0 && isYaml && isWithin(path, CHECKOUT) ? [path] : found
+}
+
+/** Notes the paths in the arguments of a step, as in `k8s`, `--out=k8s/web.yaml`, `$PWD:/src` and `["k8s/*.yaml"]`. */
+export function noteNamedPaths(call: Call, name: string, args: readonly string[]): void {
+  const words = args.flatMap((argument) => withDefaults(argument).match(/[^\s=:,;"'()[\]]+/g) ?? [])
+  const paths = new Set(words.flatMap((word) => pathsNamedBy(call, word)))
+  // The `.` of `minikube image build .` is the context of the build.
+  if ([name, ...args.slice(0, 2)].some((word) => /\bbuild/.test(word))) paths.delete(absolutePath(call, '.'))
+  for (const path of paths) noteChange(call, path, doubtAt(call, reasonFor(name)))
+}
+
+const SCRIPT_FILE = /\.(?:(?:ba|z)?sh|py|[cm]?[jt]s|rb|pl|php|ps1|groovy)$/
+
+/** Interpreters and task runners, which need no path to find their script. */
+const RUNS_SCRIPT =
+  /^(?:python[\d.]*|node|ruby|pwsh|powershell|just|task|mage|rake|ansible-playbook|(?:npm|yarn|pnpm|bun|deno|go|cargo|uv|poetry|mise|bazel) (?:run|generate)) (?!--version)/
+
+function runsScript(call: Call): boolean {
+  const [program = '', ...args] = call.words.map(withDefaults)
+  // A variable may name a script. An unknown with a number is the output of a program, as in `eval $(minikube docker-env)`.
+  if (unknownNamesIn(baseName(program)).some((name) => !/^\d{6}$/.test(name))) return true
+  const isInstalled =
+    !program.includes('/') || isOutsideCheckout(program) || (program.startsWith('/') && !isWithin(program, CHECKOUT))
+  if (!isInstalled || [program, ...args].some((word) => SCRIPT_FILE.test(word))) return true
+  return RUNS_SCRIPT.test(`${baseName(program)} ${args[0] ?? ''} `)
+}
+
+/** For a subcommand of kubectl, Helm or kustomize that is not known. */
+export function noteArguments(call: Call): void {
+  noteNamedPaths(call, baseName(call.words[0] ?? ''), call.words.slice(1))
+}
+
+export function noteUnknownProgram(call: Call): void {
+  if (onlyReadsFiles(call.words)) return
+  if (runsScript(call)) noteUnreadScript(call)
+  else noteArguments(call)
+}
