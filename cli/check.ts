@@ -31,6 +31,7 @@ import { fixConflictOf, requireFixable, searchesForFixes, skippedRemediesOf } fr
 import {
   apiVersionsOf,
   CHECK_FLAGS,
+  failOnOf,
   kubernetesVersionOf,
   nodeCountOf,
   releaseOf,
@@ -46,6 +47,7 @@ import {
   annotations,
   type ExitOptions,
   exitCodeOf,
+  failsOnAdvice,
   formatReports,
   includesJson,
   needsGraphs,
@@ -275,7 +277,9 @@ export function poolOptions(args: ParsedArgs, { stdin, imageFacts, snapshot }: R
   }
 }
 
-const exitOptionsOf = (args: ParsedArgs): ExitOptions => ({
+const exitOptionsOf = (args: ParsedArgs, { lints, config }: RunOptions): ExitOptions => ({
+  failOn: failOnOf(args),
+  requestedRules: requestedRules(lints, config),
   strict: args.isSet('strict'),
   allowInconclusive: args.isSet('allow-inconclusive'),
 })
@@ -338,10 +342,11 @@ async function runShard(args: ParsedArgs, shard: Shard): Promise<number> {
 }
 
 function formatOf(report: Report, options: Options, args: ParsedArgs, verbose: boolean): CheckedRun['format'] {
+  const exitOptions = exitOptionsOf(args, options)
   return {
-    exit: exitCodeOf(report, exitOptionsOf(args)),
+    exit: exitCodeOf(report, exitOptions),
     verbose,
-    fullAdvice: args.isSet('strict') ? 'all' : requestedRules(lintChoiceOf(args), options.config),
+    fullAdvice: failsOnAdvice(exitOptions) ? 'all' : exitOptions.requestedRules,
     readSource: sourceReader(options.stdin, options.files, options.base),
     page: options.page,
     fixConflict: fixConflictOf(args),
@@ -351,7 +356,8 @@ function formatOf(report: Report, options: Options, args: ParsedArgs, verbose: b
 /** Formats the report. `output` has the flags that format the report, and `args` has all others. */
 async function outputOf(checked: Report, options: Options, args: ParsedArgs, output: ParsedArgs): Promise<CheckOutput> {
   const time = args.text('time')
-  const report = withVerdict(time === undefined ? checked : withTimeNotes(checked, time, options.runs!))
+  const complete = time === undefined ? checked : withTimeNotes(checked, time, options.runs!)
+  const report = withVerdict(complete, exitOptionsOf(args, options))
   const format = formatOf(report, options, args, output.isSet('verbose'))
   const { exit } = format
   const isJson = output.isSet('json')
@@ -420,7 +426,7 @@ export function watchedCommand(args: ParsedArgs, onCompute?: QueryStore['onCompu
       const recorded = { ...options, ...(cache && startRecording(options, withRecentEntries(cache))) }
       return checkWithProgress(recorded.files, { ...recorded, buildsGraphs: needsGraphs(reports) })
     })
-    const report = withVerdict(checked)
+    const report = withVerdict(checked, exitOptionsOf(args, options))
     return { report, format: formatOf(report, options, args, args.isSet('verbose')) }
   }
   return { args, reports, check: checkOnce }
@@ -428,6 +434,8 @@ export function watchedCommand(args: ParsedArgs, onCompute?: QueryStore['onCompu
 
 async function run(args: ParsedArgs): Promise<number> {
   requireOneCluster(args)
+  // A wrong level fails before the checker runs.
+  failOnOf(args)
   requireFixable(args, () => readsPipe(args))
   if (args.isSet('watch')) return (await import('./check/watch/session.ts')).watch(watchedCommand(args))
   if (args.isSet('list-lints')) {

@@ -6,6 +6,7 @@ import {
   parseKubernetesVersion,
   VERSION_RANGE,
 } from '../../engine/check/model/kubernetes-version.ts'
+import { FAIL_ON_LEVELS, type FailureThreshold } from '../../engine/check/model/report.ts'
 import {
   SCENARIO_NAMES,
   type ScenarioName,
@@ -166,7 +167,13 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
   'no-ci-values': {
     help: 'Ignore the test values of charts. By default, a chart is also checked with each of its files `ci/*-values.yaml`.',
   },
-  strict: { help: 'Fail on warnings too, and not only on errors.' },
+  'fail-on': {
+    value: 'LEVEL',
+    completion: FAIL_ON_LEVELS,
+    example: 'warning',
+    help: 'Choose what fails the run. With `error`, the default, only errors do. `warning` adds the warnings, except for advice, which predicts no failure. `advice` adds that too.',
+  },
+  strict: { help: 'Fail on warnings and advice too, and not only on errors. It is the same as `--fail-on advice`.' },
   'self-contained': {
     help: 'Say that these files are everything. They are checked for an ordinary new cluster, which has storage, an Ingress controller and metrics. Any other object that they need and do not define is an error.',
   },
@@ -307,6 +314,16 @@ export function kubernetesVersionOf(args: ParsedArgs): KubernetesVersion | undef
   const parsed = parseKubernetesVersion(text)
   if ('problem' in parsed) throw new UsageError(`--kubernetes-version: ${parsed.problem}. ${parsed.fix}`)
   return parsed
+}
+
+export function failOnOf(args: ParsedArgs): FailureThreshold['failOn'] {
+  const text = args.text('fail-on')
+  if (text === undefined) return undefined
+  const level = FAIL_ON_LEVELS.find((name) => name === text)
+  if (!level) throw new UsageError(`--fail-on must be error, warning or advice, not "${text}"`)
+  if (args.isSet('strict') && level !== 'advice')
+    throw new UsageError(`--strict means --fail-on advice, which contradicts --fail-on ${level}. Remove one of the two`)
+  return level
 }
 
 export function timeoutOf(args: ParsedArgs): Millis {

@@ -55,6 +55,7 @@ export const CHECK_HELP: CommandHelp = {
     'find and write fixes': ['find-fixes', 'fix', 'no-find-fixes', 'skip-remedy', 'allow-dirty'],
     'decide what fails the run': [
       'self-contained',
+      'fail-on',
       'strict',
       'baseline',
       'write-baseline',

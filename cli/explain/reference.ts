@@ -22,7 +22,7 @@ Each entry gives the usual **severity** of its findings:
 | Severity | What it means for the run |
 |---|---|
 | error | The run fails. |
-| warning | The run fails only with \`--strict\`. |
+| warning | The run fails only with \`--fail-on\` or \`--strict\`. |
 | note | The finding is information. It often names something that was not checked. |
 
 One finding can have another severity than its rule. For example, an error becomes a warning if it depends on something that kubefold had to

@@ -94,7 +94,13 @@ export interface CheckOptions {
    */
   readonly static?: boolean | undefined
   /**
-   * Makes warnings fail the check.
+   * What fails the check. With `error`, the default, only errors do. `warning` adds the warnings, except for advice, which predicts no
+   * failure. `advice` adds that too.
+   * @example failOn: 'warning'
+   */
+  readonly failOn?: 'error' | 'warning' | 'advice' | undefined
+  /**
+   * Makes warnings and advice fail the check, as `failOn: 'advice'` does.
    * @example strict: true
    */
   readonly strict?: boolean | undefined

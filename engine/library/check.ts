@@ -1,5 +1,7 @@
 /** `check`: what `kubefold check --json` does, as a function. */
 
+import { FAIL_ON_LEVELS } from '../check/model/report.ts'
+import { requestedRules } from '../check/report/results/advice.ts'
 import { exitCodeOf } from '../check/report/results/exit-code.ts'
 import { reportJson } from '../check/report/results/json.ts'
 import { checkSources } from '../check/run.ts'
@@ -18,6 +20,7 @@ import {
   millisOf,
   NAME,
   OBJECT,
+  oneOf,
   requireOptions,
   STRING,
 } from './arguments.ts'
@@ -37,6 +40,7 @@ const OPTIONS = {
   runs: integer(1, MAX_RUNS),
   searchValues: BOOLEAN,
   static: BOOLEAN,
+  failOn: oneOf(...FAIL_ON_LEVELS),
   strict: BOOLEAN,
   selfContained: BOOLEAN,
   noAssumptions: BOOLEAN,
@@ -77,6 +81,7 @@ export function checkOn(disk: Disk | undefined, input: CheckInput, options: Chec
     apiVersions,
     exclude,
     page = DEFAULT_PAGE,
+    failOn,
     strict = false,
     allowInconclusive = false,
   } = options
@@ -84,6 +89,8 @@ export function checkOn(disk: Disk | undefined, input: CheckInput, options: Chec
     fail('check: the option "scenarios" needs the simulation, which "static" turns off. Remove one of the two.')
   if (options.base !== undefined && options.writeBaseline)
     fail('check: with the option "base", "writeBaseline" would see only what changed. Remove one of the two.')
+  if (strict && failOn !== undefined && failOn !== 'advice')
+    fail(`check: the option "strict" means failOn: "advice", which contradicts "${failOn}". Remove one of the two.`)
   const { files: local, config, base } = openSource(source, options)
   const files = source.mountCache?.(local, options.cache) ?? local
   const report = checkSources(files, {
@@ -110,7 +117,8 @@ export function checkOn(disk: Disk | undefined, input: CheckInput, options: Chec
     writesJson: true,
     writesBaseline: options.writeBaseline ?? false,
   })
-  return parseStandardJson(stringifyJson(reportJson(report, exitCodeOf(report, { strict, allowInconclusive }))))
+  const exit = exitCodeOf(report, { failOn, strict, allowInconclusive, requestedRules: requestedRules(lints, config) })
+  return parseStandardJson(stringifyJson(reportJson(report, exit)))
 }
 
 /**

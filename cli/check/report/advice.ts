@@ -3,38 +3,24 @@
  * deliberate. It takes one line for each rule, so that it does not bury the findings that predict a failure. So do unconfirmed warnings,
  * which depend on something that the checker cannot see. A finding that awaits an answer is neither: see `awaiting.ts`.
  */
-import type { Config, LintSelection } from '../../../engine/check/model/config.ts'
 import { type Finding, headline, placeText } from '../../../engine/check/model/finding.ts'
 import { levelOf } from '../../../engine/check/model/finding-level.ts'
-import { awaitsAnswer, isUnconfirmed, whyNotDeployed } from '../../../engine/check/model/grade.ts'
+import { isUnconfirmed, whyNotDeployed } from '../../../engine/check/model/grade.ts'
 import type { GraphNode } from '../../../engine/check/model/graph-result.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
+import { countsAsAdvice, mayBeShortened } from '../../../engine/check/report/results/advice.ts'
 import { questionsOf } from '../../../engine/check/report/results/questions.ts'
-import { LINTS, settingOf } from '../../../engine/check/rules/lints/lints.ts'
-import { canonicalRule, ruleNamed } from '../../../engine/check/rules/registry.ts'
+import { ruleNamed } from '../../../engine/check/rules/registry.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import { rankedFindings } from './causes.ts'
-import { failsOnWarnings, type ReadableReport } from './wording.ts'
+import { exceededThreshold, type ReadableReport } from './wording.ts'
 
 export interface AdviceOptions {
   /** The rules whose advice and unconfirmed warnings are shown like any other warning. */
   readonly fullAdvice?: 'all' | readonly string[] | undefined
   /** Every warning is shown in full. The verdict counts as it does without this. */
   readonly verbose?: boolean | undefined
-}
-
-/** The rules that the user has turned on, or has given a severity. */
-export function requestedRules(flag: LintSelection, { lints, severity = [] }: Config): readonly string[] {
-  const turnedOn = LINTS.filter((named) => settingOf(named, [flag, lints]) === true)
-  return [...turnedOn.map(({ name }) => name), ...severity.map(({ rule }) => canonicalRule(rule))]
-}
-
-/** An optional lint and a search of values run only on request, so their findings are never shortened. */
-function mayBeShortened(finding: Finding, requested: readonly string[]): boolean {
-  const rule = ruleNamed(finding.rule)
-  if (!rule || levelOf(finding) !== 'warning' || awaitsAnswer(finding)) return false
-  return !(rule.isOptional || finding.trigger || requested.includes(rule.name))
 }
 
 /** A finding with a gap stays among the others, because the report counts what was not checked from them. */
@@ -62,11 +48,12 @@ export function withAdviceApart(report: Report, exit: number, options: AdviceOpt
   const { fullAdvice = [], verbose } = options
   const questions = questionsOf(report)
   if (verbose) return { ...report, questions, countedAs: withAdviceApart(report, exit, { fullAdvice }) }
-  if (fullAdvice === 'all' || failsOnWarnings(report, exit)) return { ...report, questions }
-  const isAdvice = (finding: Finding): boolean =>
-    mayBeShortened(finding, fullAdvice) && (finding.isAdvice ?? ruleNamed(finding.rule)?.isAdvice === true)
+  const threshold = exceededThreshold(report, exit)
+  if (fullAdvice === 'all' || (threshold && threshold.failOn !== 'warning')) return { ...report, questions }
+  const isAdvice = (finding: Finding): boolean => countsAsAdvice(finding, fullAdvice)
   // With a base, every finding is one that the change adds, which is evidence of a mistake.
   const isShortened = (finding: Finding): boolean =>
+    !threshold &&
     (whyNotDeployed(finding) !== undefined || (!report.base && dependsOnUnseen(finding))) &&
     mayBeShortened(finding, fullAdvice) &&
     !isAdvice(finding)

@@ -1,6 +1,12 @@
 /** The output formats of `kubefold check`. docs/reports.md describes them. */
-export { type ExitOptions, exitCodeOf, withVerdict } from '../../../engine/check/report/results/exit-code.ts'
-export { requestedRules } from './advice.ts'
+
+export { requestedRules } from '../../../engine/check/report/results/advice.ts'
+export {
+  type ExitOptions,
+  exitCodeOf,
+  failsOnAdvice,
+  withVerdict,
+} from '../../../engine/check/report/results/exit-code.ts'
 export {
   formatReports,
   includesJson,

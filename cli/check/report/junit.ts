@@ -10,10 +10,10 @@ import { scenarioCoverageLines } from '../../../engine/check/findings/scenarios/
 import type { CheckResult, ExpectationResult } from '../../../engine/check/model/check-result.ts'
 import { type Finding, placeText } from '../../../engine/check/model/finding.ts'
 import { findingKey, levelOf } from '../../../engine/check/model/finding-level.ts'
-import type { ApplicationResult, ObjectResult, Report } from '../../../engine/check/model/report.ts'
+import type { ApplicationResult, FailureThreshold, ObjectResult, Report } from '../../../engine/check/model/report.ts'
 import { scenarioRuleName } from '../../../engine/check/model/scenario-rule.ts'
 import { isGapNote } from '../../../engine/check/report/results/coverage.ts'
-import { runVerdictOf } from '../../../engine/check/report/results/exit-code.ts'
+import { isFailingWarning, runVerdictOf } from '../../../engine/check/report/results/exit-code.ts'
 import { uniqueNames } from '../../../engine/check/report/results/findings.ts'
 import { environmentsByImportance } from '../../../engine/check/report/results/importance.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
@@ -24,8 +24,8 @@ import { printable, printableLines } from './printable.ts'
 import { searchText, searchTitle } from './search-wording.ts'
 import {
   assumptionText,
+  exceededThreshold,
   expectationTitle,
-  failsOnWarnings,
   isDisrupted,
   messageOf,
   outcomeText,
@@ -101,8 +101,7 @@ export function junitXml(suites: readonly Suite[]): string {
 
 /** Decides which findings are failures, so that the file has as many failures as the other formats have errors. */
 interface Failures {
-  /** Warnings fail too. */
-  readonly strict: boolean
+  readonly threshold: FailureThreshold
   /** The findings that an earlier test case fails with. */
   readonly reported: Set<string>
 }
@@ -113,13 +112,13 @@ const findingText = (finding: Finding): string => `${messageOf(finding)}\nat ${p
 function casesOf(
   name: string,
   findings: readonly Finding[],
-  { strict, reported }: Failures,
+  { threshold, reported }: Failures,
 ): readonly [TestCase, ...TestCase[]] {
   const failures: string[] = []
   const skipped: string[] = []
   const output: string[] = []
   for (const finding of distinctBy(findings, findingKey)) {
-    const fails = levelOf(finding) === 'error' || (strict && finding.severity === 'warning')
+    const fails = levelOf(finding) === 'error' || isFailingWarning(finding, threshold)
     const text = findingText(finding)
     if (fails && reported.has(findingKey(finding))) skipped.push(`Already reported as a failure above: ${text}`)
     else if (fails) failures.push(text)
@@ -221,7 +220,7 @@ function coverageSuite(report: Report): readonly Suite[] {
 
 export function junit(whole: Report, exit: number): string {
   const report = withoutUnchanged(whole)
-  const failures: Failures = { strict: failsOnWarnings(whole, exit), reported: new Set() }
+  const failures: Failures = { threshold: exceededThreshold(whole, exit) ?? {}, reported: new Set() }
   const names = uniqueNames(report.applications)
   const named = report.applications.map((one, index) => ({ ...one, name: names[index]! }))
   const applications = environmentsByImportance({ ...report, applications: named }).flatMap((one) => one.applications)

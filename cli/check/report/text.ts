@@ -89,7 +89,7 @@ export interface TextOptions extends AdviceOptions {
   readonly color?: boolean
   /** Explains every finding in full, and lists every application, assumption and skipped file. */
   readonly verbose?: boolean
-  /** The exit code, so that the summary reflects `--strict`. */
+  /** The exit code, so that the summary reflects `--fail-on` and `--strict`. */
   readonly exit?: number
   /** What rules out the search for fixes in this run, such as `--watch`. */
   readonly fixConflict?: string | undefined

@@ -9,7 +9,7 @@ import type { ExpectationResult } from '../../../engine/check/model/check-result
 import { type Finding, fixLabelOf } from '../../../engine/check/model/finding.ts'
 import { type Level, levelOf } from '../../../engine/check/model/finding-level.ts'
 import { awaitsAnswer } from '../../../engine/check/model/grade.ts'
-import type { ApplicationResult, ObjectResult, Report } from '../../../engine/check/model/report.ts'
+import type { ApplicationResult, FailureThreshold, ObjectResult, Report } from '../../../engine/check/model/report.ts'
 import type { ScenarioResult, WorkloadOutcome } from '../../../engine/check/model/scenario-result.ts'
 import { isScenarioRule } from '../../../engine/check/model/scenario-rule.ts'
 import { countFindings, type FindingCounts } from '../../../engine/check/report/results/counts.ts'
@@ -98,9 +98,15 @@ const findingCounts = ({ errors, inconclusive, warnings }: FindingCounts): reado
     warnings > 0 && counted(warnings, 'warning'),
   ])
 
-/** Whether the run failed only because of `--strict`. */
+/** Whether the run failed only because of `--fail-on` or `--strict`. */
 export const failsOnWarnings = (report: Report, exit: number): boolean =>
   outcomeAt(report, exit) === 'failed' && outcomeAt(report, 0) !== 'failed'
+
+/** The threshold, if the run failed only because of it. */
+export const exceededThreshold = (report: Report, exit: number): FailureThreshold | undefined =>
+  failsOnWarnings(report, exit) ? (report.threshold ?? { strict: true }) : undefined
+
+const thresholdFlag = ({ failOn }: FailureThreshold): string => (failOn ? `--fail-on ${failOn}` : '--strict')
 
 function uncheckedText(applications: readonly ApplicationResult[]): string | undefined {
   const count = applications.flatMap(uncheckedWorkloadsOf).length
@@ -136,7 +142,8 @@ export function verdictText(report: ReadableReport, exit: number): string {
     undecidedChecksText(report),
     advice.length > 0 && `${counted(advice.length, 'piece')} of advice`,
   ])
-  const word = `${OUTCOME_WORDS[outcomeAt(report, exit)]}${failsOnWarnings(report, exit) ? ' with --strict' : ''}`
+  const threshold = exceededThreshold(report, exit)
+  const word = `${OUTCOME_WORDS[outcomeAt(report, exit)]}${threshold ? ` with ${thresholdFlag(threshold)}` : ''}`
   const parts = present([counts.join(', '), awaiting.length > 0 && awaitingText(awaiting)])
   return parts.length > 0 ? `${word}: ${parts.join('; ')}` : word
 }

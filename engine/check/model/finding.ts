@@ -53,7 +53,7 @@ export interface Finding {
   readonly isLint?: true
   /** The checker could not decide. If nothing worse is found, the exit code is 4. */
   readonly isInconclusive?: true
-  /** Replaces `isAdvice` of its rule: true if this finding has no consequence, false if it has one. Only reports for people use this. */
+  /** Replaces `isAdvice` of its rule: true if this finding has no consequence, false if it has one. The JSON lacks it. */
   readonly isAdvice?: boolean
   /** For the finding of a scenario, the lints that predict it. What accepts one of them accepts this too. */
   readonly predictedBy?: readonly string[]

@@ -72,7 +72,20 @@ export interface ApplicationResult {
 
 export type Outcome = 'passed' | 'failed' | 'inconclusive'
 
-/** How a whole run ends, before `--strict` and `--allow-inconclusive` apply. */
+/** The values of `--fail-on`. Each includes those before it. */
+export const FAIL_ON_LEVELS = ['error', 'warning', 'advice'] as const
+
+/** Which findings fail a run besides errors. */
+export interface FailureThreshold {
+  /** `--fail-on` */
+  readonly failOn?: (typeof FAIL_ON_LEVELS)[number] | undefined
+  /** `--strict`, which does what `--fail-on advice` does. */
+  readonly strict?: boolean | undefined
+  /** The rules whose findings are never advice, because the user has asked for them. */
+  readonly requestedRules?: readonly string[]
+}
+
+/** How a whole run ends, before its threshold and `--allow-inconclusive` apply. */
 export interface RunVerdict {
   readonly outcome: Outcome
   /** Why the run cannot pass, whatever its findings are. */
@@ -82,6 +95,8 @@ export interface RunVerdict {
 export interface Report {
   /** Set once the report is complete, so that a format which sets findings aside cannot arrive at another. */
   readonly verdict?: RunVerdict
+  /** Set with the verdict, so that a format can say which warnings failed the run. */
+  readonly threshold?: FailureThreshold | undefined
   /** How many files were read. */
   readonly files: number
   /** `--nodes`, which the JSON reports if no application has a cluster. */

@@ -4,14 +4,14 @@
  * The outcome is settled here once. The exit code and every format read that value.
  */
 
+import type { Finding } from '../../model/finding.ts'
 import { levelOf } from '../../model/finding-level.ts'
-import type { Outcome, Report, RunVerdict } from '../../model/report.ts'
+import type { FailureThreshold, Outcome, Report, RunVerdict } from '../../model/report.ts'
+import { countsAsAdvice } from './advice.ts'
 import { coverageProblem } from './coverage-problem.ts'
 import { allFindings } from './findings.ts'
 
-export interface ExitOptions {
-  /** Warnings fail the check. */
-  readonly strict?: boolean
+export interface ExitOptions extends FailureThreshold {
   /** An inconclusive result exits with 0. */
   readonly allowInconclusive?: boolean
 }
@@ -32,10 +32,22 @@ function decide(report: Report): RunVerdict {
 export const runVerdictOf = (report: Report): RunVerdict => report.verdict ?? decide(report)
 
 /** Settles the verdict. Call it when nothing more is added to the report, and before a format leaves anything out. */
-export const withVerdict = (report: Report): Report => ({ ...report, verdict: decide(report) })
+export const withVerdict = (report: Report, threshold?: FailureThreshold): Report => ({
+  ...report,
+  verdict: decide(report),
+  threshold,
+})
 
-export function outcomeOf(report: Report, { strict = false }: ExitOptions = {}): Outcome {
-  const failsOnWarning = strict && allFindings(report).some(({ severity }) => severity === 'warning')
+export const failsOnAdvice = ({ strict, failOn }: FailureThreshold): boolean => strict === true || failOn === 'advice'
+
+export function isFailingWarning(finding: Finding, threshold: FailureThreshold): boolean {
+  if (finding.severity !== 'warning') return false
+  const { failOn, requestedRules = [] } = threshold
+  return failsOnAdvice(threshold) || (failOn === 'warning' && !countsAsAdvice(finding, requestedRules))
+}
+
+export function outcomeOf(report: Report, threshold: FailureThreshold = {}): Outcome {
+  const failsOnWarning = allFindings(report).some((finding) => isFailingWarning(finding, threshold))
   return failsOnWarning ? 'failed' : runVerdictOf(report).outcome
 }
 
