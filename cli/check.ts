@@ -111,7 +111,10 @@ async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<numb
   const checks = manifestFiles(files, args.positionals)
   const { environment } = loadEnvironment(
     files,
-    withKubernetesVersion(withSelfContained(config, args.isSet('self-contained')), kubernetesVersionOf(args)),
+    withKubernetesVersion(
+      withSelfContained(config, args.isSet('self-contained') || undefined),
+      kubernetesVersionOf(args),
+    ),
     nodeCountOf(args),
   )
   const controllers = await controllersOf(args)
@@ -150,7 +153,7 @@ function flagOptionsOf(args: ParsedArgs): Omit<RunOptions, 'config'> {
     namespace: args.text('namespace'),
     environmentName: args.text('environment'),
     kubernetesVersion: kubernetesVersionOf(args),
-    isSelfContained: args.isSet('self-contained'),
+    isSelfContained: args.isSet('self-contained') || undefined,
     snapshotFile: args.text('snapshot'),
     seed: seedOf(args),
     timeout: timeoutOf(args),

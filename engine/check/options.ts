@@ -26,7 +26,7 @@ export interface RunOptions
   readonly config: Config
   /** `--kubernetes-version` */
   readonly kubernetesVersion?: KubernetesVersion | undefined
-  /** `--self-contained` */
+  /** `--self-contained`. If defined, it overrides `cluster.selfContained`. */
   readonly isSelfContained?: boolean | undefined
   /** `--skip-remedy` */
   readonly skippedRemedies?: readonly RemedyName[] | undefined

@@ -16,6 +16,7 @@ import {
 import type { ApplicationOptions } from './deploy/cluster/installation.ts'
 import { selectImages } from './deploy/setup/images-to-fetch.ts'
 import { withKubernetesVersion } from './deploy/versions/with-target.ts'
+import { knownPresenceIn } from './load/absence/presence.ts'
 import { requireInput } from './load/discovery/require-input.ts'
 import { defaultsFrom } from './load/dump/defaults.ts'
 import { selectEnvironment } from './load/environments.ts'
@@ -77,6 +78,8 @@ const withLoadFacts = (options: RunOptions, facts: LoadFacts): RunOptions =>
     kubernetesVersion: options.kubernetesVersion ?? options.config.version ?? versionOfSnapshot(facts).version,
     installed: installationIn(facts),
     skipsCiValues: true,
+    // The real cluster decides what exists.
+    isSelfContained: false,
   })
 
 /** Reads the snapshot, if a file is named, and puts the stage for the cluster's Kubernetes version into the Config. */
@@ -283,6 +286,7 @@ function assembleReport({ revision, secrets }: LoadedInput, checked: CheckedRevi
   return {
     ...emptyReport(options),
     ...(notRendered > 0 && { notRendered }),
+    ...(!options.snapshot && !knownPresenceIn(revision.environment).isClosed && { isClusterUnknown: true }),
     files: sources.fileCount,
     checks: checked.checks,
     applications: checked.applications.map((result) => withoutRepeats(files, result, checked.checks)),

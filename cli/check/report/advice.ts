@@ -10,6 +10,7 @@ import type { GraphNode } from '../../../engine/check/model/graph-result.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
 import { countsAsAdvice, mayBeShortened } from '../../../engine/check/report/results/advice.ts'
 import { questionsOf } from '../../../engine/check/report/results/questions.ts'
+import { selfContainedOffer } from '../../../engine/check/report/results/self-contained-offer.ts'
 import { ruleNamed } from '../../../engine/check/rules/registry.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { counted } from '../../../engine/std/plural.ts'
@@ -46,10 +47,10 @@ function withAdviceInGraph(application: ApplicationResult, isAdvice: (finding: F
 /** Moves advice and unconfirmed warnings out of the findings, unless they fail the run, and adds the questions. */
 export function withAdviceApart(report: Report, exit: number, options: AdviceOptions): ReadableReport {
   const { fullAdvice = [], verbose } = options
-  const questions = questionsOf(report)
-  if (verbose) return { ...report, questions, countedAs: withAdviceApart(report, exit, { fullAdvice }) }
+  const additions = { questions: questionsOf(report), selfContainedOffer: selfContainedOffer(report, exit) }
+  if (verbose) return { ...report, ...additions, countedAs: withAdviceApart(report, exit, { fullAdvice }) }
   const threshold = exceededThreshold(report, exit)
-  if (fullAdvice === 'all' || (threshold && threshold.failOn !== 'warning')) return { ...report, questions }
+  if (fullAdvice === 'all' || (threshold && threshold.failOn !== 'warning')) return { ...report, ...additions }
   const isAdvice = (finding: Finding): boolean => countsAsAdvice(finding, fullAdvice)
   // With a base, every finding is one that the change adds, which is evidence of a mistake.
   const isShortened = (finding: Finding): boolean =>
@@ -65,7 +66,7 @@ export function withAdviceApart(report: Report, exit: number, options: AdviceOpt
     ...withoutAdvice(report),
     applications: report.applications.map((one) => withoutAdvice(withAdviceInGraph(one, isAdvice))),
     checks: report.checks.map(withoutAdvice),
-    questions,
+    ...additions,
     advice: rankedFindings(report).filter(isAdvice),
     unconfirmed: rankedFindings(report).filter(isShortened),
   }

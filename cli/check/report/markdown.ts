@@ -85,8 +85,10 @@ function findingItem(cause: CauseGroup, showsReach: boolean): readonly string[] 
   ]
 }
 
-function coverageBlocks(report: Report): readonly string[] {
-  const text = [versionText(report), acceptedText(report), problemText(report)].filter(Boolean).join(' ')
+function coverageBlocks(report: ReadableReport): readonly string[] {
+  const text = [versionText(report), acceptedText(report), problemText(report), report.selfContainedOffer]
+    .filter(Boolean)
+    .join(' ')
   const gaps = leftOutLines(report).map((line) => `- ${inline(line)}`)
   return [inline(text), ...searchLines(report).map(inline), gaps.join('\n')].filter(Boolean)
 }

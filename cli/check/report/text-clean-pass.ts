@@ -196,7 +196,7 @@ export function cleanPassSummary(
 ): Paragraph {
   const plain = (texts: readonly string[]): Paragraph => texts.filter(Boolean).map(printable)
   const scope = plain([baseText(report), scopeText(report), ...deployedLines(report)])
-  const assumptions = plain([assumptionsText(report)])
+  const assumptions = plain([assumptionsText(report), report.selfContainedOffer ?? ''])
   const settings = plain([settingsText(report)])
   const gaps = gapsOf(report)
   // The verdict takes one more line.

@@ -274,7 +274,7 @@ const unreachedBlocks = ({ searches = [] }: Report, { verbose, paint }: FindingS
     ])
 
 function summaryBlock(
-  report: Report,
+  report: ReadableReport,
   exit: number,
   { paint, verbose }: FindingStyle,
   maxGaps = Number.POSITIVE_INFINITY,
@@ -291,6 +291,7 @@ function summaryBlock(
       ...searchLines(report, verbose).map(printable),
       ...capped(gaps, maxGaps, paint),
       acceptedText(report),
+      report.selfContainedOffer ?? '',
     ].filter(Boolean),
     ...(outcome === 'failed' ? [] : [problemText(report)].filter(Boolean)),
     ...unconfirmedReplicaLines(report).map((line) => paint('warning', printable(line))),

@@ -42,6 +42,8 @@ export interface ReadableReport extends Report {
   readonly unconfirmed?: readonly Finding[]
   /** The questions of the whole report, also of the findings that are set apart. */
   readonly questions?: readonly OpenQuestion[]
+  /** The line that names `--self-contained`. It may rest on findings that are set apart. */
+  readonly selfContainedOffer?: string
   /** For a verbose report, which sets nothing apart, the report whose counts the verdict gives. */
   readonly countedAs?: ReadableReport
 }

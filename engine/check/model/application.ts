@@ -44,6 +44,8 @@ export interface Application {
   readonly assumptions: readonly Assumption[]
   /** The cluster that it shares with other applications, if that is known. */
   readonly environment?: string | undefined
+  /** The namespace that `--namespace`, the Config or a deploy command gives it. */
+  readonly installNamespace?: string | undefined
   /** The Flux or Argo CD object that deploys it. */
   readonly deployedBy?: Manifest | undefined
   /** How it is installed and upgraded. By default, with `kubectl apply`. */

@@ -18,6 +18,8 @@ export type AssumptionTopic =
 export type AssumptionType =
   /** An object that a manifest needs is not in the input, and nothing in the input is known to create it. */
   | 'assumed-to-exist'
+  /** The same for something that the subject needs, such as the volume of a claim or the Pods of a Service. */
+  | 'target-assumed-to-exist'
   /** A file of a kustomize generator is ignored by git, and got a stand-in. */
   | 'ignored-file'
   /** The Config describes no nodes, so they were chosen to fit the manifests. */

@@ -97,7 +97,7 @@ export interface Config {
   /** `cluster.existing`: files and folders. Undefined if missing objects are to be assumed. */
   readonly existing?: readonly string[]
   /** `cluster.selfContained` or `--self-contained`: the files are everything that is deployed to an ordinary new cluster. */
-  readonly isSelfContained?: true
+  readonly isSelfContained?: boolean
   /** The names in `cluster.assume`, in which `*` stands for any text. */
   readonly assumed?: readonly ObjectName[]
   /** The files and folders in `cluster.assume`, by the index of their entry. */
@@ -128,9 +128,9 @@ export const DEFAULT_CONFIG: Config = {
   scenarios: [],
 }
 
-/** @param fromFlag `--self-contained`, which does what `cluster.selfContained` does. */
-export const withSelfContained = (config: Config, fromFlag: boolean | undefined): Config =>
-  fromFlag ? { ...config, isSelfContained: true } : config
+/** Overrides `cluster.selfContained`, unless `isSelfContained` is undefined. */
+export const withSelfContained = (config: Config, isSelfContained: boolean | undefined): Config =>
+  isSelfContained === undefined ? config : { ...config, isSelfContained }
 
 /** The files and folders whose objects the cluster already has. */
 export const clusterPathsOf = ({ assumedPaths = [], existing = [] }: Config): readonly string[] => [

@@ -59,6 +59,9 @@ export function titleOf(manifest: Manifest): string {
 /** `Deployment` for the title `Deployment default/web`. A finding about no object has no title, and gives an empty kind. */
 export const kindInTitle = (title = ''): string => title.split(' ', 1)[0]!
 
+/** `default` for the title `Deployment default/web`. */
+export const namespaceInTitle = (title: string): string | undefined => /^\S+ ([^/]+)\//.exec(title)?.[1]
+
 /** `apps Deployment default/web`. The ID is the same for all manifests of one object, whatever their API version. */
 export const objectIdOf = (manifest: Manifest): string => `${groupOf(manifest)} ${titleOf(manifest)}`
 

@@ -105,6 +105,8 @@ export interface Report {
   readonly configFile?: string
   /** `--kubernetes-version` or `cluster.version` */
   readonly kubernetesVersion?: KubernetesVersion
+  /** Neither `--self-contained`, `cluster.existing` nor a real cluster says what exists besides the input. */
+  readonly isClusterUnknown?: true
   /** `--base` */
   readonly base?: BaseInfo
   /** No changed file is an input, so nothing was loaded, and the report lists nothing. */

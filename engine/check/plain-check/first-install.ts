@@ -77,7 +77,7 @@ function lintContext(manifests: readonly Manifest[], options: ApplicationOptions
     complements: options.complements,
     changedObjects: options.changedObjects,
     hasUnreadInput: options.isIncomplete === true,
-    ...knownPresenceOf(options),
+    ...knownPresenceOf(options, manifests),
     isRelease: options.isRelease === true,
     standInFields: options.standInFields,
     isEditedByPipeline: options.isEditedByPipeline,
@@ -169,6 +169,7 @@ function installWithSchemas(
     }),
     // If the Config lists what the cluster already has, any other object is missing.
     isClosed: describesCluster(environment),
+    installNamespace: application.installNamespace,
     createdByPipeline: application.createdByPipeline,
     isEditedByPipeline: application.isEditedByPipeline,
     isRelease: application.type === 'helm',

@@ -20,7 +20,7 @@ import { printable } from '../printable.ts'
 import { searchLines } from '../search-wording.ts'
 import { lineReader, quotedFindingsOf } from '../source-lines.ts'
 import { withoutSuggestions } from '../suggestions.ts'
-import { scopeText, verdictText } from '../wording.ts'
+import { type ReadableReport, scopeText, verdictText } from '../wording.ts'
 import { applicationsSection, OUTCOME_TONES } from './applications.ts'
 import { acceptedSection, assumptionsSection, skippedSection } from './caveats.ts'
 import { checksSection } from './checks.ts'
@@ -61,7 +61,7 @@ function sectionsOf(report: Report, { readSource, page }: ReportContext): readon
   ].filter(({ count, isShownWithoutCount }) => count > 0 || isShownWithoutCount)
 }
 
-function summary(report: Report, exit: number): ComponentChildren {
+function summary(report: ReadableReport, exit: number): ComponentChildren {
   const lines = [
     baseText(report),
     scopeText(report),
@@ -69,6 +69,7 @@ function summary(report: Report, exit: number): ComponentChildren {
     versionText(report),
     [acceptedText(report), problemText(report)].filter(Boolean).join(' '),
     ...searchLines(report),
+    report.selfContainedOffer,
   ]
   const outcome = outcomeAt(report, exit)
   const fix = fixHeadline(report)

@@ -8,7 +8,7 @@ import { groupBy } from '../../../std/group-by.ts'
 import { isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import type { ApplicationOptions } from '../../deploy/cluster/installation.ts'
 import { hasBackends } from '../../deploy/setup/selectors.ts'
-import { describesCluster, isSelfContained } from '../../load/absence/presence.ts'
+import { describesCluster } from '../../load/absence/presence.ts'
 import { typeKeyOf } from '../../load/crds/crd-index.ts'
 import { crdsServing } from '../../load/crds/sources.ts'
 import { requiredObjectsOf } from '../../load/files/links.ts'
@@ -144,7 +144,7 @@ export function settingsOf(environment: Environment): readonly unknown[] {
   const severities = severity.map(({ place: _, ...setting }) => setting)
   const presence = [
     describesCluster(environment),
-    isSelfContained(environment),
+    environment.config.isSelfContained === true,
     environment.config.assumed,
     environment.listing,
   ]

@@ -51,7 +51,7 @@ export function validatorOf(
     application.delivery?.unknownFields?.areDropped ?? ignoresUnknownFields(application.deployedBy)
   // Not `isClosed`: an object that the chart does not create may still exist. `isRelease`: a chart rendered the
   // manifests.
-  const environment = { ...options.environment, listing: undefined }
+  const environment = { ...options.environment, config: { ...config, isSelfContained: false }, listing: undefined }
   const planOptions = {
     ...options,
     environment,

@@ -5,6 +5,7 @@
 
 import type { World } from '../../../cluster/world.ts'
 import { objectNotInInput } from '../../findings/cluster/missing-object.ts'
+import { mainNamespaceOf } from '../../load/absence/main-namespace.ts'
 import { knownPresenceIn } from '../../load/absence/presence.ts'
 import type { BuiltImage } from '../../model/application.ts'
 import type { StandInField } from '../../model/assumption.ts'
@@ -32,6 +33,8 @@ export interface PlanOptions extends MissingObjectOptions, Pick<KnownPresence, '
   readonly laterManifests?: readonly Manifest[]
   /** The user has listed what the cluster already has, so anything else is missing. By default, `describesCluster(environment)`. */
   readonly isClosed?: boolean | undefined
+  /** The namespace that the command which installs the manifests names. */
+  readonly installNamespace?: string | undefined
   /** The fields of the manifests whose values are made up. */
   readonly standInFields?: readonly StandInField[] | undefined
   /** The manifests are what a chart renders. */
@@ -49,8 +52,15 @@ export interface PlanOptions extends MissingObjectOptions, Pick<KnownPresence, '
 }
 
 /** What is known, for these options, about the objects that the input does not define. */
-export function knownPresenceOf({ environment, isClosed, createdByPipeline }: PlanOptions): KnownPresence {
-  return { ...knownPresenceIn(environment, isClosed), createdByPipeline }
+export function knownPresenceOf(options: PlanOptions, manifests: readonly Manifest[]): KnownPresence {
+  const { environment, isClosed, createdByPipeline, installNamespace, delivery } = options
+  const presence = { ...knownPresenceIn(environment, isClosed), createdByPipeline }
+  if (!presence.isSelfContained || presence.isDescribed) return presence
+  const candidates = [installNamespace, delivery?.release?.namespace, mainNamespaceOf(manifests.map(titleOf))]
+  const installNamespaces = candidates.filter(
+    (name): name is string => name !== undefined && name !== delivery?.uncreatedNamespace,
+  )
+  return { ...presence, installNamespaces }
 }
 
 /** What later manifests lack is assumed too, unless that would be reported. Then it stays missing, so that their failure shows when they are applied. */
@@ -86,7 +96,7 @@ export function planCluster(
   const setup: ClusterSetup = {
     input,
     knownObjects: shared.length > 0 ? indexManifests([...declared.manifests, ...shared]) : declared,
-    ...knownPresenceOf(options),
+    ...knownPresenceOf(options, manifests),
     ignoresUnknownFields: options.ignoresUnknownFields,
     delivery: options.delivery,
     writesAsTool: options.writesAsTool,

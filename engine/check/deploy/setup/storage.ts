@@ -118,7 +118,12 @@ function lacksVolume({ knownObjects }: ClusterSetup, { spec, className }: Claim)
 function provisionInstead(setup: ClusterSetup, { owner, path }: Claim): void {
   const specPath = [...path, 'spec']
   const message = 'These claims bind to a PersistentVolume that is not in the input. It was assumed to exist.'
-  addAssumption(setup, owner.manifest, specPath, { topic: 'objects', subject: titleOf(owner.manifest), message })
+  addAssumption(setup, owner.manifest, specPath, {
+    type: 'target-assumed-to-exist',
+    topic: 'objects',
+    subject: titleOf(owner.manifest),
+    message,
+  })
   overrideStoredObject(setup, owner.manifest, (object) => {
     const spec = jsonAtPath(object, ...specPath)
     if (!isMap(spec)) return object

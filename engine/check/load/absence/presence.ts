@@ -18,10 +18,6 @@ export function describesCluster({ config, existing, assumedCount = 0 }: Environ
   )
 }
 
-/** Whether the user says that the files are everything. What was read from a real cluster overrides that. */
-export const isSelfContained = ({ config, listing }: Environment): boolean =>
-  config.isSelfContained === true && listing === undefined
-
 /** No object exists in a Namespace that does not. */
 export function namespacesProvenBy(existing: readonly Manifest[], named: readonly ObjectName[]): readonly string[] {
   const namespaces = [
@@ -33,11 +29,11 @@ export function namespacesProvenBy(existing: readonly Manifest[], named: readonl
 
 export function knownPresenceIn(environment: Environment, isDescribed = describesCluster(environment)): KnownPresence {
   const { config, existing, listing } = environment
-  const { assumed = [] } = config
+  const { assumed = [], isSelfContained = false } = config
   const namespaces = namespacesProvenBy(existing, [...assumed, ...(listing?.present ?? [])])
   return {
-    isClosed: isDescribed || isSelfContained(environment),
-    isSelfContained: isSelfContained(environment),
+    isClosed: isDescribed || isSelfContained,
+    isSelfContained,
     isDescribed,
     listing,
     stated: [...assumed, ...namespaces.map((name) => ({ kind: 'Namespace', name }))],
@@ -76,6 +72,7 @@ export function hasCompleteList(presence: KnownPresence, scope: Omit<ObjectName,
 
 /** For an object that is not known to exist: whether a complete list lacks it, or a live cluster was asked for it in vain. */
 export function isListedAsAbsent(presence: KnownPresence, object: ObjectName): boolean {
+  if (object.kind === 'Namespace' && presence.installNamespaces?.includes(object.name)) return false
   const absent = presence.listing?.absent
   const isInAbsentNamespace = isAmong(absent, { kind: 'Namespace', name: object.namespace ?? '' })
   return hasCompleteList(presence, object) || isAmong(absent, object) || isInAbsentNamespace

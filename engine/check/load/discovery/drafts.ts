@@ -120,7 +120,13 @@ function prepareApplication(
   // `needsValues` takes the place of `rendered` for a chart that renders only with further values.
   const chart = rendered ?? needsValues
   const release = chart && withPostProcessing(chart, (one) => prepareDraft(one))
-  const application = { ...draft, ...loaded, ...(delivery && { delivery }), ...(release && { release }) }
+  const application = {
+    ...draft,
+    ...loaded,
+    ...(namespace && { installNamespace: namespace }),
+    ...(delivery && { delivery }),
+    ...(release && { release }),
+  }
   if (!draft.outline && loaded.manifests.length + loaded.findings.length === 0)
     return {
       applications: [],

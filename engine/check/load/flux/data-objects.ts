@@ -98,7 +98,8 @@ function evidenceOfMistake(scope: RenderScope, reference: FluxReference): FluxMi
   const elsewhere = namespaceOfNamesake(scope, reference)
   if (elsewhere !== undefined) return { type: 'other-namespace', namespace: elsewhere }
   // If `cluster.existing` lists objects of this kind, it is expected to list this one too.
-  return listsKind(scope, kind) && isClusterFullyRendered(scope, from) ? { type: 'not-listed' } : undefined
+  const isListComplete = scope.context.config.isSelfContained || listsKind(scope, kind)
+  return isListComplete && isClusterFullyRendered(scope, from) ? { type: 'not-listed' } : undefined
 }
 
 /** Whether `cluster.existing` has an object of the kind. `context.existing` also holds those in the files of `cluster.assume`. */

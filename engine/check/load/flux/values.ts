@@ -80,8 +80,9 @@ function readValuesFromEntry(
   // `absent`: Flux does without the object. `unknown`: it is assumed to exist outside the input.
   if (dataObject === 'unknown') return [{ reference, key }]
   if (dataObject === 'absent') {
-    // The cluster may have an optional object all the same, unless `cluster.existing` says what it has.
-    if (scope.context.config.existing === undefined) diagnostics.doubts.push(hiddenValuesDoubt(reference))
+    // The cluster may have an optional object all the same, unless the user has said what it has.
+    const { existing, isSelfContained } = scope.context.config
+    if (existing === undefined && !isSelfContained) diagnostics.doubts.push(hiddenValuesDoubt(reference))
     return []
   }
   const data = decodedDataOf(dataObject)

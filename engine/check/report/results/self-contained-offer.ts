@@ -1,0 +1,49 @@
+/** The line with which a pass names `--self-contained`, if it has assumed an object that a new cluster would not have. */
+
+import { asksForObject } from '../../findings/doubts.ts'
+import { mainNamespaceOf } from '../../load/absence/main-namespace.ts'
+import { mayComeWithCluster } from '../../load/absence/presence.ts'
+import type { Assumption } from '../../model/assumption.ts'
+import type { Finding } from '../../model/finding.ts'
+import { kindInTitle, namespaceInTitle } from '../../model/identity.ts'
+import type { ApplicationResult, Report } from '../../model/report.ts'
+import { outcomeAt } from './exit-code.ts'
+import { allFindings } from './findings.ts'
+
+const OFFER = 'If these files are everything, add --self-contained: an object that they need and lack is then an error.'
+
+const isLeftOpen = (title: string): boolean =>
+  mayComeWithCluster({ kind: kindInTitle(title), namespace: namespaceInTitle(title) ?? '' })
+
+const titlesIn = ({ objects }: ApplicationResult): readonly string[] => objects.map(({ object }) => object)
+
+function assumesObject({ applications, checks }: Report): boolean {
+  const defined = new Set(applications.flatMap(titlesIn))
+  const wouldFail = ({ type, subject }: Assumption): boolean =>
+    (type === 'target-assumed-to-exist' || (type === 'assumed-to-exist' && !defined.has(subject))) &&
+    !isLeftOpen(subject)
+  const inApplication = (application: ApplicationResult): boolean => {
+    const ownNamespace = `Namespace ${mainNamespaceOf(titlesIn(application))}`
+    return application.assumptions.some((one) => wouldFail(one) && one.subject !== ownNamespace)
+  }
+  // The result of a Check does not list its objects, so any Namespace may be its own.
+  const ofChecks = checks.flatMap(({ assumptions }) => assumptions)
+  return (
+    applications.some(inApplication) ||
+    ofChecks.some((one) => wouldFail(one) && kindInTitle(one.subject) !== 'Namespace')
+  )
+}
+
+/** These ask what the bootstrap of Flux has created, which the flag does not say. */
+const BOOTSTRAP_RULES = ['missing-dependency', 'missing-source', 'reconciliation-blocked']
+
+const asksAboutObject = ({ rule, object = '', doubts = [] }: Finding): boolean =>
+  !BOOTSTRAP_RULES.includes(rule) &&
+  !isLeftOpen(object) &&
+  doubts.some(({ question }) => question && asksForObject(question))
+
+/** Empty if the run did not pass, or if the flag would change nothing. */
+export function selfContainedOffer(report: Report, exit: number): string {
+  if (!report.isClusterUnknown || outcomeAt(report, exit) !== 'passed') return ''
+  return assumesObject(report) || allFindings(report).some(asksAboutObject) ? OFFER : ''
+}
