@@ -1,8 +1,12 @@
 import { expect, test } from 'vitest'
+import { DEFAULT_CONFIG } from '../../engine/check/model/config.ts'
+import { memoryFiles } from '../../engine/check/model/file-tree.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
+import { withTargetCluster } from '../../engine/check/run.ts'
 import { check as checkWithLibrary } from '../../engine/library/check.ts'
 import { checkFiles } from '../../tests/helpers/check-files.ts'
 import { check } from '../check.ts'
+import { snapshotFor } from '../cluster/fixtures.ts'
 import { requireOneCluster } from '../cluster/flags.ts'
 import { parseFlags } from '../command.ts'
 import { repeatedFlagsOf } from './flags.ts'
@@ -107,4 +111,11 @@ test('the library and the commands that reproduce a finding have it', () => {
 test('a real cluster contradicts the flag', async () => {
   expect(() => requireOneCluster(parseFlags(check, [FLAG, '--context', 'prod']))).toThrow('both describe the cluster')
   await expect(checked(NEEDS_SECRET, FLAG, '--snapshot', 'cluster.json')).rejects.toThrow('both describe the cluster')
+})
+
+test('a real cluster overrides the Config', async () => {
+  const files = { 'a.yaml': NEEDS_SECRET }
+  const snapshot = await snapshotFor(files, {})
+  const config = { ...DEFAULT_CONFIG, isSelfContained: true }
+  expect(withTargetCluster(memoryFiles(files), { config, snapshot }).config.isSelfContained).toBe(false)
 })

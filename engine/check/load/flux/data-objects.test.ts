@@ -147,3 +147,8 @@ test.each([
   const { findings } = applicationOf(loadFluxCluster(kustomization('web', spec), files), 'web')
   expect(findings.map(({ rule }) => rule)).toEqual(rules)
 })
+
+test('a missing Secret is an error if the files are self-contained', () => {
+  const config = { ...DEFAULT_CONFIG, isSelfContained: true }
+  expect(causesIn([release(`{${SECRET}}`, '', { config })])).toBe(`error ${MISSING} not-listed`)
+})
