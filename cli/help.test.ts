@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { skippedRemediesOf } from './check/fix-flags.ts'
-import { kubernetesVersionOf, releaseOf, scenariosOf, timeoutOf } from './check/flags.ts'
+import { failOnOf, kubernetesVersionOf, releaseOf, scenariosOf, timeoutOf } from './check/flags.ts'
 import { lintChoiceOf } from './check/lints.ts'
 import { reportFiles } from './check/report/index.ts'
 import { flagsOf, type ParsedArgs, parseFlags } from './command.ts'
@@ -25,6 +25,7 @@ const flagsIn = (text: string): string[] => [...text.matchAll(/^ {2}(?:-\w, )?--
 /** For each flag whose value has a syntax of its own, a function that throws if the value is invalid. */
 const READERS: Readonly<Record<string, (args: ParsedArgs) => unknown>> = {
   'allow-host': networkOf,
+  'check fail-on': failOnOf,
   'fail-on': thresholdOf,
   'fetch-timeout': networkOf,
   'kubernetes-version': kubernetesVersionOf,
@@ -46,8 +47,9 @@ async function parseExample(name: string, argv: readonly string[]): Promise<void
   if (command.actions) for (const action of args.positionals.slice(0, 1)) expect(command.actions).toContain(action)
   for (const given of args.given) {
     const { value, completion, isRepeatable } = command.flags[given]!
+    const read = READERS[`${name} ${given}`] ?? READERS[given]
     if (/^(N|X|SECONDS)$/.test(value ?? '')) args.number(given, { min: 0 })
-    else if (READERS[given]) READERS[given](args)
+    else if (read) read(args)
     else if (Array.isArray(completion))
       expect(completion).toEqual(
         expect.arrayContaining((isRepeatable ? args.list(given).join(',') : args.text(given)!).split(',')),

@@ -115,7 +115,7 @@ test('a real cluster contradicts the flag', async () => {
 
 test('a real cluster overrides the Config', async () => {
   const files = { 'a.yaml': NEEDS_SECRET }
-  const snapshot = await snapshotFor(files, {})
+  const snapshot = await snapshotFor(files, { objects: [] })
   const config = { ...DEFAULT_CONFIG, isSelfContained: true }
   expect(withTargetCluster(memoryFiles(files), { config, snapshot }).config.isSelfContained).toBe(false)
 })

@@ -15,6 +15,9 @@ import type { CheckFiles, CheckInput, CheckOptions } from './check-types.ts'
 import { configOf } from './config.ts'
 import { manifestText } from './manifests.ts'
 
+/** `findRisks` has a `failOn` with other values. */
+type InputOptions = Omit<CheckOptions, 'failOn'>
+
 /** A file system, and how the Config of some paths is found in it. */
 export interface Disk {
   readonly files: FileTree
@@ -93,7 +96,7 @@ export function sourceOf(caller: string, input: CheckInput, disk: Disk | undefin
   return { ...tree, caller, paths: input.paths ?? [], isInMemory: input.files !== undefined }
 }
 
-function loadConfig(caller: string, files: FileTree, given: CheckOptions['config'], file: string | undefined): Config {
+function loadConfig(caller: string, files: FileTree, given: InputOptions['config'], file: string | undefined): Config {
   const checks = { exists: (path: string): boolean => files.stat(path) !== undefined, refusal: files.refusal }
   if (given !== undefined) return configOf(caller, given, 'config', checks)
   if (file === undefined) return DEFAULT_CONFIG
@@ -101,7 +104,7 @@ function loadConfig(caller: string, files: FileTree, given: CheckOptions['config
   return { ...configOf(caller, fileText(files, file), files.normalize(file), checks), file }
 }
 
-function accessOf({ caller, files, findConfig, paths }: Source, options: CheckOptions): AllowedPaths {
+function accessOf({ caller, files, findConfig, paths }: Source, options: InputOptions): AllowedPaths {
   const configFile = options.config === undefined ? findConfig(paths) : undefined
   // The caller wrote a Config that is given as an option, so the paths in it count as named.
   const given = options.config === undefined ? undefined : loadConfig(caller, files, options.config, undefined)
@@ -129,7 +132,7 @@ function findBase(
   return locateBase({ name, disk, isInMemory, repository, access: { ...access, allowed, paths: checked } })
 }
 
-function loadBase(caller: string, base: LocatedBase, current: Current, options: CheckOptions): Base {
+function loadBase(caller: string, base: LocatedBase, current: Current, options: InputOptions): Base {
   if ('dump' in base) return base
   const file = options.config === undefined ? baseConfigFile(base.files, current.paths) : undefined
   return sourceBase(base, current, file === undefined ? undefined : loadConfig(caller, base.files, undefined, file))
@@ -137,7 +140,7 @@ function loadBase(caller: string, base: LocatedBase, current: Current, options: 
 
 export function openSource(
   source: Source,
-  options: CheckOptions,
+  options: InputOptions,
 ): ReturnType<typeof restrictFilesAndLoadConfig> & { readonly base?: Base } {
   const { caller, files: disk, paths } = source
   const access = accessOf(source, options)
@@ -149,12 +152,12 @@ export function openSource(
   return { ...opened, base: loadBase(caller, found, { ...opened, paths, values: options.values ?? [] }, options) }
 }
 
-export function versionOf(caller: string, { kubernetesVersion }: CheckOptions): KubernetesVersion | undefined {
+export function versionOf(caller: string, { kubernetesVersion }: InputOptions): KubernetesVersion | undefined {
   if (kubernetesVersion === undefined) return undefined
   const parsed = parseKubernetesVersion(kubernetesVersion)
   if ('problem' in parsed) fail(`${caller}: the option "kubernetesVersion": ${parsed.problem}. ${parsed.fix}`)
   return parsed
 }
 
-export const setFlagsIn = (options: CheckOptions): ReturnType<typeof setFlagsOf> =>
+export const setFlagsIn = (options: InputOptions): ReturnType<typeof setFlagsOf> =>
   setFlagsOf((name) => options[SET_OPTIONS[name]] ?? [])
