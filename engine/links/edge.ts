@@ -58,7 +58,7 @@ export interface NameEdge {
   readonly hostsAndPaths?: readonly string[]
   /** For a backend of an Ingress, the host that its rule states. */
   readonly host?: string | undefined
-  /** For a backend, the paths that its rule states. */
+  /** For a backend, the paths of its rule. */
   readonly urlPaths?: readonly string[]
   /** For a dependency such as a pull Secret, whose absence does not itself keep Pods from starting. */
   readonly podsStartWithoutIt?: true

@@ -36,8 +36,8 @@ export const DEFAULT_BACKEND: Row = ingressBackend('spec.defaultBackend.service'
 
 export const INGRESS_BACKENDS: Row = ingressBackend('spec.rules.*.http.paths.*.backend.service', (service, ingress) => {
   const host = stringAt(enclosingField(ingress, service, 'http'), 'host')
-  const path = stringAt(enclosingField(ingress, service, 'backend'), 'path')
-  return { hostsAndPaths: [(host ?? '*') + (path ?? '/')], host, urlPaths: path ? [path] : [] }
+  const path = stringAt(enclosingField(ingress, service, 'backend'), 'path') ?? '/'
+  return { hostsAndPaths: [(host ?? '*') + path], host, urlPaths: [path] }
 })
 
 /** A reference of the Gateway API is followed only if it has the default group and kind of its field. */

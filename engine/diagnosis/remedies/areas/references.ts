@@ -13,8 +13,10 @@ function keysInUse(world: World, namespace: string | undefined, kind: string, na
   const pods = allPods(world).filter(({ metadata }) => metadata.namespace === namespace)
   return pods.flatMap((pod) =>
     [...allContainers(pod).flatMap(environmentReferences), ...(pod.spec.volumes ?? []).flatMap(volumeReferences)]
-      .filter((reference) => reference.kind === kind && reference.name === name)
-      .flatMap(({ keys = [] }) => keys.map(({ key }) => ({ key, workload: topWorkloadOf(world, pod).metadata.uid }))),
+      .filter(({ target }) => target.kind === kind && target.name === name)
+      .flatMap(({ keys = [] }) =>
+        keys.map(({ value }) => ({ key: value, workload: topWorkloadOf(world, pod).metadata.uid })),
+      ),
   )
 }
 
