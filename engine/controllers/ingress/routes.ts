@@ -30,23 +30,15 @@ const ruleRoute = (ingress: Ingress, host: string, { path = '/', pathType, backe
   backend,
 })
 
-interface Location extends Route {
-  /** The path of the backend's field in the Ingress. */
-  readonly field: readonly (string | number)[]
-}
-
 const defaultRoutes = (ingress: Ingress): readonly Route[] =>
   ingress.spec.defaultBackend ? [{ ingress, title: 'the default backend', backend: ingress.spec.defaultBackend }] : []
 
 /** Every path of an Ingress, and its default backend. */
-export const locationsOf = (ingress: Ingress): readonly Location[] => [
-  ...(ingress.spec.rules ?? []).flatMap(({ host = '', http }, rule) =>
-    (http?.paths ?? []).map((path, index) => ({
-      ...ruleRoute(ingress, host, path),
-      field: ['spec', 'rules', rule, 'http', 'paths', index, 'backend'],
-    })),
+export const locationsOf = (ingress: Ingress): readonly Route[] => [
+  ...(ingress.spec.rules ?? []).flatMap(({ host = '', http }) =>
+    (http?.paths ?? []).map((path) => ruleRoute(ingress, host, path)),
   ),
-  ...defaultRoutes(ingress).map((route) => ({ ...route, field: ['spec', 'defaultBackend'] })),
+  ...defaultRoutes(ingress),
 ]
 
 interface Candidate extends Route {
