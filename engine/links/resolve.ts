@@ -26,6 +26,11 @@ export const dataKeysOf = (object: unknown): readonly string[] => [
   ...new Set(DATA_FIELDS.flatMap((field) => jsonKeysAt(object, field))),
 ]
 
+/** Stands for a target of which only the keys are known, such as a Secret that an operator will create. */
+export const targetWithKeys = (keys: readonly string[]): object => ({
+  data: Object.fromEntries(keys.map((key) => [key, ''])),
+})
+
 /** The ports of a Service that have this number or name, and this protocol. What is undefined matches every port. */
 export const servicePortsFor = (
   service: unknown,

@@ -6,15 +6,9 @@
 import { type Labels, matchesLabels, selectorOfLabels } from '../../api/selector.ts'
 import type { Service, ServicePort } from '../../api/types.generated.ts'
 import { APP_INSTANCE_LABEL } from '../../api/well-known-names.ts'
+import type { ServiceName } from '../../links/addresses/hosts.ts'
 import { getOwn } from '../../std/own.ts'
 import { isMisspelling } from '../../std/similar-name.ts'
-
-export interface ServiceName {
-  readonly namespace: string
-  readonly name: string
-  /** The Pod, as in `db-0.db`. */
-  readonly hostname?: string | undefined
-}
 
 export interface KnownService extends ServiceName {
   readonly object: Service

@@ -9,7 +9,7 @@ import { serviceNamed } from '../../cluster/traffic/routes/host-names.ts'
 import { machineOf, storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { candidates, parseResolvConf, type ResolverConfig } from '../../images/dns/resolver.ts'
-import { serviceNameIn } from '../../links/addresses/hosts.ts'
+import { type ServiceName, serviceNameIn } from '../../links/addresses/hosts.ts'
 import { DEFAULT_COREFILE } from '../../node/kubeadm/coredns.ts'
 import { lazy } from '../../std/cache.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
@@ -21,13 +21,7 @@ import { type ObjectReference, referenceTo } from '../model/subject.ts'
 import { only, orElse, unknownIn, yamlShows } from './chains.ts'
 import { configuredNamesIn } from './configured-names.ts'
 import { serviceReference, whyNoEndpointAnswers } from './endpoints.ts'
-import {
-  hostOfService,
-  type KnownWorkload,
-  type MeantService,
-  meantService,
-  type ServiceName,
-} from './meant-service.ts'
+import { hostOfService, type KnownWorkload, type MeantService, meantService } from './meant-service.ts'
 import { podReference, recordOf, workloadsIn } from './pods.ts'
 import { readyPodsOf } from './services.ts'
 

@@ -1,8 +1,9 @@
 /** Turns the predicted failure of a call into the data that a finding reports, and finds the place of its address. */
 import type { Service } from '../../../api/types.generated.ts'
-import { forwardingPortOf, ordinalIn, type ServiceName } from '../../../diagnosis/requests/meant-service.ts'
+import { forwardingPortOf, ordinalIn } from '../../../diagnosis/requests/meant-service.ts'
 import type { EndDecision } from '../../../diagnosis/requests/policies/denials.ts'
 import { denialChain } from '../../../diagnosis/requests/policies/near-miss.ts'
+import type { ServiceName } from '../../../links/addresses/hosts.ts'
 import { blockingPoliciesOf } from '../../findings/calls/blocking-policies.ts'
 import type { CallFailure, FailedCall, HostRemedy } from '../../findings/calls/failed-call.ts'
 import { controllerSpecOf } from '../../model/controller-spec.ts'

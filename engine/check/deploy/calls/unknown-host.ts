@@ -8,8 +8,8 @@ import {
   type KnownService,
   type KnownWorkload,
   meantService,
-  type ServiceName,
 } from '../../../diagnosis/requests/meant-service.ts'
+import { type ServiceName, serviceNameIn } from '../../../links/addresses/hosts.ts'
 import { getOwn } from '../../../std/own.ts'
 import { isMisspelling } from '../../../std/similar-name.ts'
 import type { HostRemedy } from '../../findings/calls/failed-call.ts'
@@ -42,9 +42,8 @@ function labelsInClusterZone(host: string): readonly string[] | undefined {
 
 /** Reads the DNS labels `[POD.]SERVICE[.NAMESPACE]`. Undefined if there are more, or if the name is not one of a Service to look for. */
 function parseServiceName(labels: readonly string[], startsWithPod: boolean, from: Workload): ServiceName | undefined {
-  const [name = '', namespace = from.namespace, ...rest] = startsWithPod ? labels.slice(1) : labels
-  if (rest.length > 0 || PLACEHOLDER_HOST.test(name) || PROVIDED_HOST.test(name)) return undefined
-  return { name, namespace, hostname: name === labels[0] ? undefined : labels[0] }
+  const named = serviceNameIn(labels, from.namespace, startsWithPod)
+  return named && !PLACEHOLDER_HOST.test(named.name) && !PROVIDED_HOST.test(named.name) ? named : undefined
 }
 
 /**

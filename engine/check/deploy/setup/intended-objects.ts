@@ -1,6 +1,6 @@
 /** For a reference to an object that the input lacks, finds the object of the input that it may have meant. */
 
-import { jsonKeysAt } from '../../../std/json-value.ts'
+import { dataKeysOf } from '../../../links/resolve.ts'
 import type { IntendedObject, IntendedScaleTarget } from '../../findings/cluster/missing-object.ts'
 import { differingStage, isSimilarName, isVariantOfName } from '../../load/absence/near-misses.ts'
 import { isSlip } from '../../load/absence/slips.ts'
@@ -80,9 +80,7 @@ function unusedObject(
   if (namespace === '') return undefined
   const keys = references.flatMap((reference) => reference.keys ?? []).map(({ key }) => key)
   const fitting = input.allInNamespace(kind, namespace).filter((candidate) => {
-    const present = ['data', 'stringData', 'binaryData'].flatMap((field) =>
-      jsonKeysAt(candidate.manifest.object, field),
-    )
+    const present = dataKeysOf(candidate.manifest.object)
     // A chart's `name` and `fullname` differ by the name of the release.
     const lacksRelease = releaseName !== undefined && candidate.name.replace(`-${releaseName}-`, '-') === name
     const isRelated = isVariantOfName(candidate.name, name) || lacksRelease || (kind === 'ConfigMap' && keys.length > 0)

@@ -6,6 +6,7 @@
 
 import type { KubeObject } from '../../../api/object.ts'
 import type { ConfigMap, Secret, StatefulSet } from '../../../api/types.generated.ts'
+import { dataKeysOf, missingPartsOf, targetWithKeys } from '../../../links/resolve.ts'
 import { base64OfText } from '../../../std/base64.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { isMap, type JsonObject } from '../../../std/json-value.ts'
@@ -28,7 +29,7 @@ import { locationIn, pathText, titleOf } from '../../model/identity.ts'
 import type { LinkChange } from '../../model/link-change.ts'
 import { breaksLink } from '../../model/link-change.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import type { Reference, ReferencedKind } from '../../model/references.ts'
+import { edgeOfReference, type Reference, type ReferencedKind } from '../../model/references.ts'
 import { hasUnknownData } from '../../model/unknown-data.ts'
 import type { DecodedManifest } from '../../model/workload.ts'
 import {
@@ -247,10 +248,6 @@ function addPlaceholderFor(setup: ClusterSetup, references: readonly Reference[]
   addPlaceholder(setup, placeholderObjectFor(references), first.from, first.path)
 }
 
-function dataKeysOf({ object }: DecodedManifest<ConfigMapOrSecret>): readonly string[] {
-  return Object.keys({ ...object.data, ...object.binaryData, ...object.stringData })
-}
-
 /** A Secret without data is a slot that a controller or a person fills in. */
 const FILLED_AT_RUN_TIME = 'These Secrets have no data in the input and were assumed to be filled in at run time.'
 const KEYS_ADDED_BY_OPERATOR = 'An operator was assumed to add keys to these Secrets.'
@@ -303,7 +300,7 @@ function checkKeys(
   if (hasUnknownData(target.object)) return addPlaceholderKeys(setup, target.manifest, references)
   // Producers add their keys to those that the target declares.
   const producers = producersOf(setup, references[0]!, options)
-  const present = dataKeysOf(target)
+  const present = dataKeysOf(target.object)
   const isSecret = references[0]!.kind === 'Secret'
   if (isSecret && present.length === 0) return fillSecret(setup, target, references, FILLED_AT_RUN_TIME)
   // A producer without `keys` may add any key.
@@ -324,8 +321,10 @@ function reportMissingKeys(
   present: readonly string[],
   references: readonly Reference[],
 ): void {
+  const targets = [targetWithKeys(present)]
   for (const reference of references)
-    for (const { key, path } of (reference.keys ?? []).filter((one) => !present.includes(one.key))) {
+    for (const { value, path } of missingPartsOf(edgeOfReference(reference), targets)) {
+      const key = String(value)
       const meant = present.find((one) => one.toLowerCase() === key.toLowerCase()) ?? similarName(key, present)
       addLack(setup, reference.from, targetTitle(reference))
       setup.findings.push(

@@ -3,11 +3,10 @@ import type { NameEdge, SelectorEdge } from '../../../links/edge.ts'
 import type { Manifest } from '../../model/manifest.ts'
 
 export type {
-  FieldValue,
   ObjectReference,
   Port,
   ReferencePurpose,
-  SelectedPort as ScrapedPort,
+  SelectedPort,
 } from '../../../links/edge.ts'
 export { targetTitle } from '../../../links/edge.ts'
 

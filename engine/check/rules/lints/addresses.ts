@@ -4,7 +4,7 @@
  */
 
 import type { Ingress, NetworkPolicy, Pod } from '../../../api/types.generated.ts'
-import type { ServiceName } from '../../../diagnosis/requests/meant-service.ts'
+import type { ServiceName } from '../../../links/addresses/hosts.ts'
 import { memoize } from '../../../std/cache.ts'
 import {
   calledService,

@@ -5,6 +5,8 @@ import type { ConfigMap, Pod, Service, ServicePort } from '../../../api/types.ge
 import type { World } from '../../../cluster/world.ts'
 import { loopbackListenersOf } from '../../../diagnosis/readiness/loopback-listeners.ts'
 import { conditionOf } from '../../../kinds/core/pod/pod-state.ts'
+import { missingPartsOf } from '../../../links/resolve.ts'
+import { edgesFrom } from '../../../links/table.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
@@ -39,14 +41,15 @@ function pathOfTarget(
 }
 
 export function unknownPortNames(service: Service, { lintInput, manifest }: LintContext): LintResult {
-  const targets = (service.spec.ports ?? []).map(targetPortOf).filter((target) => typeof target === 'string')
-  const pods = targets.length > 0 ? podsBehind(service, lintInput) : []
-  if (pods.length === 0) return undefined
+  const edge = edgesFrom(service).find(({ purpose }) => purpose === 'endpoints')
+  const hasNames = service.spec.ports?.some(({ targetPort }) => typeof targetPort === 'string')
+  const pods = hasNames ? podsBehind(service, lintInput) : []
+  if (!edge || pods.length === 0) return undefined
   const names = unique(pods.flatMap(podPorts).flatMap(({ name }) => name ?? []))
   const declared =
     names.length > 0 ? `The Pods declare ${joinNames(names.map(quote))}.` : 'The Pods have no named ports.'
-  return targets
-    .filter((target) => !names.includes(target))
+  return missingPartsOf(edge, pods)
+    .map(({ value }) => String(value))
     .map((target) => ({
       message: `targetPort "${target}" is not the name of a port in the selected Pods`,
       path: pathOfTarget(service, manifest, target),

@@ -4,6 +4,7 @@
  */
 import { matchesSelector } from '../../../../api/selector.ts'
 import type { ContainerPort, NetworkPolicy, NetworkPolicyPort, Service } from '../../../../api/types.generated.ts'
+import { hasNameOrNumber } from '../../../../links/resolve.ts'
 import { memoize } from '../../../../std/cache.ts'
 import { unique } from '../../../../std/lists.ts'
 import { hasThirdPartyPolicies } from '../../../deploy/calls/policies.ts'
@@ -19,7 +20,7 @@ import { clusterInventoriesOf } from '../input/cluster-index.ts'
 import type { LintContext, LintProblem, LintResult } from '../input/lint.ts'
 import type { LintInput } from '../input/lint-input.ts'
 import { admitsOnlyPods } from '../input/network-policies.ts'
-import { containerPortsOf, hasNameOrNumber, isInjectedByWebhook, portText, scrapedWorkloads } from './ports.ts'
+import { containerPortsOf, isInjectedByWebhook, portText, scrapedWorkloads } from './ports.ts'
 import { lintProblemAt, lookupsOf, mayHaveUnreadObjects } from './view.ts'
 
 const decodedOf = memoize((manifest: Manifest) => indexManifests([manifest]).all(kindOf(manifest))[0])

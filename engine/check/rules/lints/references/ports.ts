@@ -5,11 +5,12 @@
 
 import { containersOf } from '../../../../api/pod-template.ts'
 import type { ContainerPort, Service } from '../../../../api/types.generated.ts'
+import { hasNameOrNumber, servicePortsFor } from '../../../../links/resolve.ts'
 import { unique } from '../../../../std/lists.ts'
 import { joinNames, quote } from '../../../findings/wording.ts'
 import { INJECTED_SIDECARS } from '../../../knowledge/injected-sidecars.ts'
 import type { LabelledObject } from '../../../load/references/cluster-queries.ts'
-import type { Port, ReferenceByName, ReferenceBySelector, ScrapedPort } from '../../../load/references/edge.ts'
+import type { Port, ReferenceByName, ReferenceBySelector, SelectedPort } from '../../../load/references/edge.ts'
 import { selectorReferenceOf } from '../../../load/references/edges.ts'
 import type { ObjectLookup } from '../../../load/references/lookup.ts'
 import { kindOf, namespaceOf } from '../../../model/identity.ts'
@@ -24,9 +25,6 @@ import { lintProblemAt, lookupsOf } from './view.ts'
 
 export const containerPortsOf = (workload: Workload): readonly ContainerPort[] =>
   containersOf(workload).flatMap(({ container }) => container.ports ?? [])
-
-export const hasNameOrNumber = ({ name, containerPort }: ContainerPort, port: Port): boolean =>
-  name === port || containerPort === port
 
 /** `8080 ("http")` */
 export const portText = ({ name, containerPort }: ContainerPort): string =>
@@ -75,10 +73,13 @@ export const scrapedWorkloads = (lookup: ObjectLookup, edge: ReferenceBySelector
       ),
   )
 
-function unknownServicePort(services: readonly LabelledObject[], { value, path }: ScrapedPort): readonly LintProblem[] {
+function unknownServicePort(
+  services: readonly LabelledObject[],
+  { value, path }: SelectedPort,
+): readonly LintProblem[] {
   const ports = services.flatMap(portsOfSelectedService)
   const names = unique(ports.flatMap(({ name }) => name ?? []))
-  if (names.includes(`${value}`)) return []
+  if (services.some(({ object }) => servicePortsFor(object, value).length > 0)) return []
   const selected = joinNames(unique(services.map(({ name }) => quote(name))))
   const meant = ports.find(({ port, targetPort }) => [`${port}`, `${targetPort}`].includes(`${value}`))?.name
   const details = [
@@ -92,7 +93,7 @@ function unknownServicePort(services: readonly LabelledObject[], { value, path }
   ]
 }
 
-function containerPortFix(ports: readonly ContainerPort[], { value, path }: Omit<ScrapedPort, 'of'>): string {
+function containerPortFix(ports: readonly ContainerPort[], { value, path }: Omit<SelectedPort, 'of'>): string {
   if (typeof value !== 'string' || !/^\d+$/.test(value))
     return 'Use a port that a container declares, or declare this one.'
   const reason = 'A string in this field is the name of a port, not its number.'
@@ -105,7 +106,7 @@ function containerPortFix(ports: readonly ContainerPort[], { value, path }: Omit
     : `Declare the port with a name, and use that. ${reason}`
 }
 
-function unknownContainerPort(workloads: readonly Workload[], { value, path }: ScrapedPort): readonly LintProblem[] {
+function unknownContainerPort(workloads: readonly Workload[], { value, path }: SelectedPort): readonly LintProblem[] {
   const ports = workloads.flatMap(containerPortsOf)
   if (workloads.length === 0 || isInjectedByWebhook(value) || ports.some((port) => hasNameOrNumber(port, value)))
     return []
