@@ -18,7 +18,7 @@ test('the checker keeps its rates on mutants of the Tea Shop and of the applicat
     Original database: passes
     Original jobs: passes
                                      default            base  self-contained     unmentioned
-    Breaking mutants fail          11/24 46%       15/24 63%       21/24 88%         1/24 4%
+    Breaking mutants fail          14/24 58%       19/24 79%       23/24 96%         0/24 0%
     Harmless mutants pass           4/4 100%               -               -               -"
   `)
 }, 180_000)
