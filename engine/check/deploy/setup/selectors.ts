@@ -172,7 +172,13 @@ function reportMissingTarget(
   const verdict = judgeAbsence({ ...evidence, isKnownAbsent, isExpected, mayBeCreated: source !== undefined })
   const message = `${assumption}; ${source ?? DEPLOYED_SEPARATELY}.`
   if (verdict === 'error') setup.expectedToFail.add(manifest)
-  else addAssumption(setup, manifest, path, { topic: 'objects', subject: titleOf(manifest), message })
+  else
+    addAssumption(setup, manifest, path, {
+      topic: 'objects',
+      subject: titleOf(manifest),
+      message,
+      ...(source === DEPLOYED_SEPARATELY && { type: 'target-assumed-to-exist' }),
+    })
   if (verdict !== 'assumption') setup.findings.push(findingIn(locationIn(manifest, path), verdict === 'warning'))
 }
 
