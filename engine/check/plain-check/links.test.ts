@@ -45,7 +45,7 @@ const OBJECTS = {
     'entry',
     'spec: {defaultBackend: {service: {name: front, port: {number: 80}}}}',
   ),
-  redis: workload('redis', 'image: "redis:7.4", ports: [{containerPort: 6379}]'),
+  redis: workload('redis', 'image: "redis:7.4", ports: [{containerPort: 6379}, {containerPort: 9121}]'),
   cache: object('v1', 'Service', 'cache', 'spec: {selector: {app: redis}, ports: [{port: 6379, targetPort: 6379}]}'),
 }
 const without = (...names) =>
@@ -120,6 +120,12 @@ test.each([
   ['the target port of the backend, which ingress-nginx accepts', 'number: 80', 'name: http', 'warning'],
   ['an unknown port name', 'targetPort: http', 'targetPort: web', 'error'],
   ['an undeclared port number', 'targetPort: http', 'targetPort: 9000', 'warning'],
+  [
+    'an undeclared number beside another port',
+    'port: 6379, targetPort: 6379',
+    'name: a, port: 6379, targetPort: 6380}, {name: b, port: 9121',
+    'warning',
+  ],
   ['a port that the called Service lacks', 'cache:6379', 'cache:6380', 'error'],
   ['a URL to which the program may add a port', 'redis://cache:6379', 'http://cache', 'warning'],
   ['the name of a workload instead of its Service', 'cache:6379', 'redis:6379', 'error'],

@@ -22,8 +22,7 @@ export const NETWORK: Lints = {
   },
   'undeclared-target-port': {
     subject: 'Service',
-    description:
-      'The Pods of a Service declare container ports, but no targetPort of the Service is among those ports.',
+    description: 'The Pods of a Service declare container ports, but the Service forwards to another port.',
     why: 'If the declared ports are right, connections to the Service are refused.',
     fix: 'Correct targetPort, which defaults to port, or declare the port in the container.',
     field: 'spec.ports',

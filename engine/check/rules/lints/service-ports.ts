@@ -105,18 +105,29 @@ export function closedTargetPorts(service: Service, { lintInput, manifest }: Lin
   })
 }
 
-/** Declaring ports is optional, so this only reports Pods that declare some, none of which the Service uses. */
+/**
+ * Declaring ports is optional, so this only reports Pods that declare some, none of which the Service uses, or that declare a port with
+ * the name or the number of the Service's port, to which it does not forward.
+ */
 export function undeclaredTargetPorts(service: Service, { lintInput, manifest }: LintContext): LintResult {
-  const targets = (service.spec.ports ?? []).map(targetPortOf)
+  const { ports = [], clusterIP } = service.spec
   const pods = podsBehind(service, lintInput)
-  if (targets.length === 0 || pods.length === 0 || service.spec.clusterIP === 'None') return undefined
-  const contradicts = (pod: Pod): boolean =>
-    pod.spec.containers.every(({ ports }) => ports?.length) &&
-    targets.every(
-      (port) => typeof port === 'number' && !allContainers(pod).some((container) => mentionsPort(container, port)),
-    ) &&
-    !hasKnownListeningPorts(lintInput, pod)
-  if (!pods.every(contradicts)) return undefined
+  if (pods.length === 0 || clusterIP === 'None') return undefined
+  const unknown = ports.filter((port) => {
+    const target = targetPortOf(port)
+    return (
+      typeof target === 'number' && !pods.flatMap(allContainers).some((container) => mentionsPort(container, target))
+    )
+  })
+  const usesNone =
+    unknown.length === ports.length && pods.every(({ spec }) => spec.containers.every((one) => one.ports?.length))
+  const unused = pods
+    .flatMap(podPorts)
+    .filter((one) => !ports.map(targetPortOf).some((target) => target === one.name || target === one.containerPort))
+  const hasCounterpart = ({ name, port }: ServicePort): boolean =>
+    unused.some((one) => one.containerPort === port || (name && one.name === name))
+  const targets = (usesNone ? unknown : unknown.filter(hasCounterpart)).map(targetPortOf)
+  if (targets.length === 0 || pods.some((pod) => hasKnownListeningPorts(lintInput, pod))) return undefined
   const declared = joinNames(unique(pods.flatMap(podPorts).map(({ containerPort }) => `${containerPort}`)))
   const forwarded = joinNames(targets.map(String))
   return {
