@@ -20,6 +20,11 @@ export interface AbsenceOptions extends OtherObjects {
   readonly changedObjects?: ChangedObjects | undefined
 }
 
+export interface MissingObjectOptions extends AbsenceOptions {
+  /** A key that an object lacks is not made up, because no error will report it. */
+  readonly keepsKeysMissing?: boolean
+}
+
 /** Whether the user, a live cluster or the pipeline says that the object exists. The last is listed as an assumption. */
 export function acceptsAsPresent(
   setup: ClusterSetup,
