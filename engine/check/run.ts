@@ -6,7 +6,6 @@
 import { optimizationsEnabled } from '../std/cache.ts'
 import { type CheckedRevision, checkRevisions } from './changes/check-revisions.ts'
 import { changeFromSnapshot, changeWithSnapshot, loadChange, type Revisions } from './changes/load-base.ts'
-import { saveSummaries } from './changes/summaries/save.ts'
 import {
   type ChartToSearch,
   selectChartsToSearch,
@@ -282,7 +281,7 @@ function emptyReport(options: RunOptions): Report {
 function assembleReport({ revision, secrets }: LoadedInput, checked: CheckedRevision, options: RunOptions): Report {
   const { files, sources } = revision
   const { skipped, uncheckedValues } = unusedByChecks(revision, checkFlagsOf(revision, options, secrets, IN_ORDER))
-  const notRendered = revision.applications.filter(({ outline }) => outline && !outline.summary).length
+  const notRendered = revision.applications.filter(({ outline }) => outline).length
   return {
     ...emptyReport(options),
     ...(notRendered > 0 && { notRendered }),
@@ -348,8 +347,6 @@ function loadAndCheck(files: FileTree, options: RunOptions): Report {
   const charts = chartsToSearch(input, options)
   const executor = maskingExecutor(withTimeReservedFor(options.executor ?? IN_ORDER, charts), secrets)
   const checked = withEnvironmentFindings(checkInput(input, options, executor), input)
-  if (input.change && !options.snapshot)
-    saveSummaries([input.change.before, input.revision], (one) => applicationOptionsOf(one, options, secrets), secrets)
   const report = assembleReport(input, checked, options)
   const searched = options.searchesValues ? withValuesSearches(report, charts, valuesSearchOptionsOf(options)) : report
 

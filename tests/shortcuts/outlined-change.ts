@@ -1,4 +1,4 @@
-/** Checks a change in memory with outlines of the text, with summaries and with neither, and compares the reports. */
+/** Checks a change in memory with and without outlines, and compares the reports. */
 import '../../engine/parts/index.ts'
 import { expect } from 'vitest'
 import { check as command, optionsOf } from '../../cli/check.ts'
@@ -16,7 +16,6 @@ import { checkSources } from '../../engine/check/run.ts'
 import { check } from '../../engine/library/check.ts'
 import { withoutOptimizations } from '../../engine/std/cache.ts'
 import { jsonEquals } from '../../engine/std/json-value.ts'
-import { memoryCache } from '../helpers/memory-cache.ts'
 
 /** `undefined` stands for an absent file. */
 export type Files = Readonly<Record<string, string | undefined>>
@@ -69,32 +68,6 @@ export async function checkWithCache(before: Files, after: Files, cache?: Result
   const options = { ...opened, ...(cache && startRecording(opened, cache)) }
   const report = asLargeRepository(() => checkSources(options.files, options))
   return { json: reportJson(report, 0), computed }
-}
-
-const entriesByCheck = new Map<string, Map<string, unknown>>()
-
-/** A new cache with the entries that a check of the unchanged files leaves. */
-export async function warmCache(files: Files, ...flags: string[]): Promise<ResultCache> {
-  const key = JSON.stringify([files, flags])
-  if (!entriesByCheck.has(key)) {
-    const entries = new Map<string, unknown>()
-    await checkWithCache(files, files, memoryCache(entries), ...flags)
-    entriesByCheck.set(key, entries)
-  }
-  return memoryCache(new Map(entriesByCheck.get(key)))
-}
-
-/** The summaries come from the base, from the new revision, and then from both. Each report must equal that of `--render-all`, which it returns. */
-export async function expectSameWithSummaries(before: Files, after: Files, flags = ['--static']) {
-  const reportWith = async (cache?: ResultCache, ...more: string[]) =>
-    (await checkWithCache(before, after, cache, ...flags, ...more)).json
-  const reference = await reportWith(undefined, '--render-all')
-  const ofBase = await warmCache(before, ...flags)
-  const ofChange = await warmCache(after, ...flags)
-  expect(await reportWith(ofBase), 'with summaries of the base').toEqual(reference)
-  expect(await reportWith(ofChange), 'with summaries of the change').toEqual(reference)
-  expect(await reportWith(ofBase), 'with both').toEqual(reference)
-  return reference
 }
 
 export function expectSameWithOutlines(before: Files, after: Files, options = {}) {

@@ -1,8 +1,8 @@
 /** A change renders only what it reaches, and reports the same as if everything were rendered. */
 import fc from 'fast-check'
-import { describe, expect, onTestFinished, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { gitopsRepository, IMAGE_EDIT } from '../bench/gitops-repository.ts'
-import { expectSameWithOutlines, expectSameWithSummaries, type Files, outlinedIn } from './outlined-change.ts'
+import { expectSameWithOutlines, type Files, outlinedIn } from './outlined-change.ts'
 import { argoApplication, editedFiles, fluxKustomization, histories, LAYOUTS, RUNS, SEED } from './repositories.ts'
 
 const object = (apiVersion, kind, name, rest = '', namespace = 'default') =>
@@ -52,7 +52,6 @@ const secret = (value) => object('v1', 'Secret', 'db', `stringData: {key: "${val
 
 function expectSame(before: Files, edits: Files, options: { static?: boolean } = {}) {
   const after = { ...before, ...edits }
-  onTestFinished(() => expectSameWithSummaries(before, after, options.static === false ? [] : ['--static']))
   return expectSameWithOutlines(before, after, options)
 }
 
@@ -389,11 +388,11 @@ describe('without environments', () => {
   })
 })
 
-test('random changes give the same report with outlines, with summaries and with neither', {
+test('random changes give the same report with and without outlines', {
   timeout: 60_000 + RUNS * 30_000,
-}, async () => {
+}, () => {
   let hasOutlined = false
-  const property = fc.asyncProperty(histories, async ({ layout, initial, steps }) => {
+  const property = fc.property(histories, ({ layout, initial, steps }) => {
     const withEdit = (files, edit) => ({ ...files, ...editedFiles(layout, edit, files[edit[0]]) })
     const edited = (files, edits) => edits.reduce(withEdit, files)
     const valid = Object.fromEntries(Object.entries(LAYOUTS[layout]).map(([path, [text]]) => [path, text]))
@@ -403,11 +402,10 @@ test('random changes give the same report with outlines, with summaries and with
     for (const step of steps) {
       const after = withoutConfig(edited(before, step))
       expectSameWithOutlines(before, after)
-      await expectSameWithSummaries(before, after)
       hasOutlined ||= outlinedIn(before, after).length > 0
       before = after
     }
   })
-  await fc.assert(property, { seed: SEED, numRuns: RUNS * 3 })
+  fc.assert(property, { seed: SEED, numRuns: RUNS * 3 })
   expect(hasOutlined).toBe(true)
 })

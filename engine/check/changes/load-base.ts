@@ -125,11 +125,11 @@ const hasOutlines = ({ applications, sources }: Revision): boolean =>
   sources.discoveredOutlines.length > 0 || applications.some(({ outline }) => outline)
 
 /** Renders only the units that the change reaches. */
-function loadReached(load: ChangeLoader, usesSummaries: boolean, { applicationOptionsOf }: BaseOptions): LoadedChange {
+function loadReached(load: ChangeLoader, { applicationOptionsOf }: BaseOptions): LoadedChange {
   const withOptions = (one: Revision): RevisionWithOptions => ({ ...one, options: applicationOptionsOf(one) })
   const renderedUnits = new Set<string>()
   for (let count = 0; count < MAX_OUTLINED_LOADS; count++) {
-    const loaded = load({ renderedUnits, usesSummaries })
+    const loaded = load({ renderedUnits })
     const { before, after } = loaded
     if (!hasOutlines(before) && !hasOutlines(after)) return loaded
     const reached = reachedUnits(before, after, affectedPairs(withOptions(before), withOptions(after)))
@@ -162,7 +162,7 @@ function loadWithSources(
   const load: ChangeLoader = (outlining) =>
     adaptedToBase(loadRevision(files, { ...options, outlining }), loadRevision(oldFiles, { ...oldOptions, outlining }))
   const mayOutline = optimizationsEnabled() && !baseOptions.rendersAll && haveSameSettings(oldOptions, options)
-  return mayOutline ? loadReached(load, files.queries?.recording !== undefined, baseOptions) : load()
+  return mayOutline ? loadReached(load, baseOptions) : load()
 }
 
 /** Whether a command names an application in only one revision. The other does not show with which settings it was deployed. */

@@ -17,7 +17,7 @@ import type { Outline } from '../model/outline.ts'
 import type { ReleaseOrigin, Secrets } from '../model/secrets.ts'
 import { referenceFinder } from './files/kustomize-references.ts'
 import { kustomizationFile } from './files/source-folders.ts'
-import { outlinesOf, withRenderedParts } from './outline/outlines.ts'
+import { outlinesOf } from './outline/outlines.ts'
 import type { Revision } from './revision.ts'
 import { secretsOfBrokenInput } from './secrets/broken-input.ts'
 import { chartsOfKustomization } from './secrets/kustomize-input.ts'
@@ -32,10 +32,7 @@ export function releasesOf({ release, manifests, findings }: Application): reado
 }
 
 /** The Helm releases of all applications, and the `helmCharts` of the kustomizations that have a Secret. */
-export function releasesOfRevision({
-  files,
-  applications,
-}: Pick<Revision, 'files' | 'applications'>): readonly ReleaseOrigin[] {
+function releasesOfRevision({ files, applications }: Revision): readonly ReleaseOrigin[] {
   const referencesOf = referenceFinder(files)
   const inKustomizations = applications
     .filter(({ type, manifests }) => type === 'kustomize' && manifests.some((one) => kindOf(one) === 'Secret'))
@@ -66,8 +63,7 @@ function brokenSecretsOf({ files, applications, findings }: Revision): readonly 
 }
 
 /** The input is the checked manifests, `cluster.existing`, test files (Checks), and `kubectl get` output given as `--base`. */
-export function secretsOfInput(loaded: readonly Revision[], base: Base | undefined): Secrets {
-  const revisions = loaded.map((one) => ({ ...one, applications: withRenderedParts(one.applications) }))
+export function secretsOfInput(revisions: readonly Revision[], base: Base | undefined): Secrets {
   const outlines = outlinesOf(revisions.flatMap(({ applications }) => applications))
   const manifests = revisions.flatMap(({ applications }) => applications.flatMap((one) => one.manifests))
   const existing = revisions.flatMap(({ environment }) => environment.existing)
@@ -75,7 +71,6 @@ export function secretsOfInput(loaded: readonly Revision[], base: Base | undefin
   const deferredReleases = lazy(() => deferredReleasesOf(outlines))
   return secretsOf({
     manifests: [...manifests, ...existing, ...(base && 'dump' in base ? base.dump : [])],
-    summaries: outlines.flatMap(({ summary }) => summary ?? []),
     releases: lazy(() => [...revisions.flatMap(releasesOfRevision), ...deferredReleases()]),
     entries: () => [
       ...checkFiles.flatMap(({ text }) => secretDataIn(collectionsIn(text))),

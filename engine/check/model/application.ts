@@ -5,7 +5,7 @@
  * Its source is a group of plain manifest files, a kustomization or a Helm chart.
  *
  * With `--base`, a unit (a discovered chart or kustomization, or an entry point of Flux or Argo CD) that the change does not affect is
- * not rendered. It is only outlined, from the text of its files or from the summary that an earlier run has cached.
+ * not rendered. It is only outlined, from the text of its files.
  */
 
 import type { Assumption } from './assumption.ts'
@@ -20,7 +20,6 @@ import type { LiveCluster } from './live-cluster.ts'
 import type { Manifest } from './manifest.ts'
 import type { Outline } from './outline.ts'
 import type { SetFlag } from './set-flags.ts'
-import type { UnchangedResult } from './summary.ts'
 
 /** The default values of a chart that are null or empty. */
 interface BlankValues {
@@ -88,10 +87,6 @@ export interface Application {
   readonly unreadObjects?: readonly string[]
   /** Set if its unit was only outlined, so that it may lack its objects and findings. */
   readonly outline?: Outline | undefined
-  /** Set if it comes from a summary. Its manifests then have only names. */
-  readonly unchangedResult?: UnchangedResult | undefined
-  /** Where it stands in a unit that was rendered in full, so that the unit can be summarised. */
-  readonly origin?: { readonly unit: symbol; readonly index: number; readonly skipped: readonly Skipped[] } | undefined
 }
 
 /** The reason for which a whole chart or kustomization is skipped, perhaps by accident. */

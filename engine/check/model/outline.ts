@@ -2,14 +2,11 @@
  * With `--base`, a unit that the change does not reach is not rendered. A unit is an entry point of Flux or Argo CD, or one discovered
  * chart or kustomization. Its outline has all its applications, and `changes/reach/` decides which units are rendered after all.
  *
- * With a cache, the outline is the summary of an earlier run. Without one, the charts and kustomizations that cannot lead to further
- * applications are deferred: they are read, and not rendered. The report is then partial, and says so.
+ * In an outline, the charts and kustomizations that cannot lead to further applications are deferred: they are read, and not rendered.
+ * The report is then partial, and says so.
  */
 
-import type { Application } from './application.ts'
-import type { Manifest } from './manifest.ts'
 import type { ReleaseOrigin } from './secrets.ts'
-import type { UnitSummary } from './summary.ts'
 
 export interface DeferredSource {
   /** The contents of its files, and the values of a chart as JSON. Whatever it would render is spelled out or computed in these. */
@@ -32,19 +29,10 @@ export interface Outline {
    * variable for a path.
    */
   readonly isInsufficient?: boolean
-  readonly summary?: UnitSummary
-  /**
-   * If the unit has objects that affect other applications, such as Secrets: the applications that were rendered for them despite the
-   * summary.
-   */
-  readonly renderedParts?: readonly Application[]
-  /** For a summary: renders the unit after all, for a question that is rarely asked. */
-  readonly renderAll?: () => readonly Manifest[]
 }
 
 /** How the units of one load are treated. */
 export interface Outlining {
-  /** The units that are rendered in full. The load adds those that have no summary. */
-  readonly renderedUnits: Set<string>
-  readonly usesSummaries: boolean
+  /** The units that are rendered in full. */
+  readonly renderedUnits: ReadonlySet<string>
 }

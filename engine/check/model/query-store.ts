@@ -28,7 +28,6 @@ export interface Reads {
 
 /** One result of a query. */
 export interface Memo {
-  readonly name: string
   readonly key: unknown
   readonly reads: Reads
   /** The results that it was computed from. They are kept for as long as it is. */

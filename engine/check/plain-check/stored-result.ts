@@ -31,11 +31,7 @@ function overridingFiles({ type, path, chartValues }: Application, files: FileTr
 function keyOf({ application, options }: ApplicationSide): unknown {
   const { inputFiles, ...others } = options
   if (!application) return others
-  return [
-    { ...application, origin: undefined, evidence: undefined },
-    others,
-    inputFiles && overridingFiles(application, inputFiles),
-  ]
+  return [{ ...application, evidence: undefined }, others, inputFiles && overridingFiles(application, inputFiles)]
 }
 
 interface SideInputs extends OtherApplicationsInputs {
@@ -62,8 +58,7 @@ function optionsWith(inputs: QueryInputs, { options }: ApplicationSide, index: n
 }
 
 /** Whether an error rests on a guess may depend on any file of the repository. A warning that rests on one was such an error. */
-export const mayRestOnGuess = (finding: Finding): boolean =>
-  finding.severity === 'error' || guessesOf(finding).length > 0
+const mayRestOnGuess = (finding: Finding): boolean => finding.severity === 'error' || guessesOf(finding).length > 0
 
 export interface ApplicationQuery<Result> {
   /** One side for a first installation, and the base and the new revision for a change. */

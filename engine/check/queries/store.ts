@@ -11,7 +11,7 @@
  * given the result of another, as a key or an answer, an equal result stops the change from spreading.
  *
  * The design is that of Salsa and rust-analyzer. Results with manifests stay in memory. The cache on the disk (`cli/cache/`) gets only
- * masked results, the output of a whole run, and the summaries of `../model/summary.ts`.
+ * masked results and the output of a whole run. It never decides what is rendered.
  */
 import { optimizationsEnabled } from '../../std/cache.ts'
 import type { FileTree } from '../model/file-tree.ts'
@@ -57,7 +57,7 @@ function computeMemo<Inputs extends QueryInputs, Key, Result>(
   inputs: Inputs,
   key: Key,
 ): Memo {
-  const memo: Memo = { name: query.name, key, inputs, reads: newReads(), parts: new Set(), lastUsedInRun: store.run }
+  const memo: Memo = { key, inputs, reads: newReads(), parts: new Set(), lastUsedInRun: store.run }
   store.running.push(memo)
   try {
     memo.value = query.compute(recordedInputsOf(memo) as Inputs, key)
@@ -69,7 +69,7 @@ function computeMemo<Inputs extends QueryInputs, Key, Result>(
 }
 
 /** A function of its own, so that a result refers to nothing of the run that computed it, apart from its memo. */
-export function recordedInputsOf(memo: Memo): QueryInputs {
+function recordedInputsOf(memo: Memo): QueryInputs {
   // A file that is read after the query, such as for the place of a finding, must not count as used when the read is repeated.
   const asScan = (read: Read): Read =>
     read.method === 'read' ? { ...read, parameters: [read.parameters[0], 'scan'] } : read
@@ -101,10 +101,6 @@ export function ask<Inputs extends QueryInputs, Key, Result>(
   store.running.at(-1)?.parts.add(memo)
   return memo.value as Result
 }
-
-/** The results of a query that the current run has used. */
-export const memosOf = ({ memos, run }: QueryStore, name: string): readonly Memo[] =>
-  [...memos.values()].flat().filter((memo) => memo.name === name && memo.lastUsedInRun === run)
 
 /** A run that ends with a usage error asks for little, so one such run must not empty the store. */
 const RUNS_TO_KEEP = 2

@@ -10,11 +10,8 @@ import { askAgain, comparableAnswer } from './reads.ts'
 import { withoutContents } from './recording.ts'
 import { mayRevealSecret } from './secret-questions.ts'
 
-export interface Stored<Value> {
+interface Stored<Value> {
   readonly value: Value
-  /** The same exactly if the key and all answers are. */
-  readonly digest: string
-  readonly questions: readonly Question[]
 }
 
 /** A stored question may name a file that has become too large for the checker to read. */
@@ -65,7 +62,7 @@ export function loadStored<Value>(cache: ResultCache, key: string, inputs: Query
   const answers = questions.map((question) => answerText(cache, question, currentAnswer(inputs, question)))
   const digest = keyOfValue(cache, key, packed, answers)
   const value = cache.get(digest) as Value | undefined
-  return value === undefined ? undefined : { value, digest, questions }
+  return value === undefined ? undefined : { value }
 }
 
 /** Nothing is stored if one of the questions may hold a secret. */

@@ -1,6 +1,6 @@
 /**
- * How a change reaches applications that share no environment with it: through the description of the cluster, shared Helm values, guesses
- * that the base confirms, and the objects that an application without an environment may take from anywhere in the input.
+ * How a change reaches applications that share no environment with it: through the description of the cluster, shared Helm values,
+ * and the objects that an application without an environment may take from anywhere in the input.
  */
 
 import { jsonEquals, jsonTextAt } from '../../../std/json-value.ts'
@@ -48,26 +48,14 @@ function hasNewUnreadValue({ before, after }: ApplicationPair): boolean {
 const isRegrouped = ({ before, after, environment }: ApplicationPair): boolean =>
   environment === undefined && (!before || !after)
 
-const confirmableSubjectsOf = (application: Application | undefined): readonly string[] =>
-  (application?.guesses ?? []).filter((guess) => guess.isConfirmedByBase).map(({ assumption }) => assumption.subject)
-
-/** Any application of the base may confirm it, and a summary has no guesses. See `withoutGuessesProvenByBase`. */
-function hasNewGuess(before: Revision, affected: readonly ApplicationPair[]): boolean {
-  const known = new Set(before.applications.flatMap(confirmableSubjectsOf))
-  return affected.flatMap(({ after }) => confirmableSubjectsOf(after)).some((subject) => !known.has(subject))
-}
-
 /** Flags for Helm in a run without a chart are reported at the first object of the input. */
 const hasUnusedFlags = ({ findings }: Revision): boolean => findings.some(({ rule }) => rule === unusedValuesRule.name)
-
-const usesSummaries = ({ files }: Revision): boolean => files.queries?.recording !== undefined
 
 export const reachesEverything = (before: Revision, after: Revision, affected: readonly ApplicationPair[]): boolean =>
   !describeSameCluster(before, after) ||
   affected.some(isRegrouped) ||
   hasUnusedFlags(after) ||
-  // A summary tells whether its unit has a use for a value, and an outline of the text has the guesses of its unit.
-  (usesSummaries(after) ? hasNewGuess(before, affected) : affected.some(hasNewUnreadValue)) ||
+  affected.some(hasNewUnreadValue) ||
   affected.some((pair) => mayUseAnyObject(pair.before) || mayUseAnyObject(pair.after))
 
 /** What charts and kustomizations without an environment take from other applications, apart from ConfigMaps. */

@@ -2,7 +2,7 @@
  * Decides which outlines a change reaches: those whose input differs, those that share an environment with an affected application, and
  * those that may define an object which is looked for beyond an environment. See `model/outline.ts`.
  * Code that looks beyond an application's environment needs a rule in this folder. `tests/shortcuts/outlines.long.test.ts`
- * compares the report with that of a full render, and `docs/changes.md` lists the main differences. Without the cache, there are
+ * compares the report with that of a full render, and `docs/changes.md` lists the main differences. There are
  * four more. A source without objects is listed as `unchanged`. A secret value that is also the name of an unrendered object is masked.
  * Whether a shared Helm value is unread is decided without the unrendered charts. Graphs and `--fetch-images` lack the unrendered objects.
  */
@@ -18,7 +18,6 @@ import { kindOf, nameOf } from '../../model/identity.ts'
 import type { Outline } from '../../model/outline.ts'
 import type { ApplicationPair } from '../select/pairs.ts'
 import { reachesEverything, reachWithoutEnvironment } from './beyond-environments.ts'
-import { outdatedSummaries } from './outdated-summaries.ts'
 
 /** Flux's objects with values, and the Namespaces that Argo CD would create, are also looked for among all discovered sources. */
 function lookupsInWholeInput({ applications }: Revision): readonly WantedObject[] {
@@ -61,12 +60,8 @@ function reachedOutlines(revision: Revision, affected: readonly ApplicationPair[
   return [
     ...outlinesOf([...changed, ...members, ...usersOfRemovedNamespaces(applications, affected)]),
     ...outlinesOf(applications).filter(({ isInsufficient }) => isInsufficient),
-    // A summarised source is rendered as soon as an entry point asks for one of its objects.
-    ...sources.discoveredOutlines.filter(
-      (outline) => !outline.summary && lookups.some((object) => mayDefine(outline, object)),
-    ),
+    ...sources.discoveredOutlines.filter((outline) => lookups.some((object) => mayDefine(outline, object))),
     ...reachWithoutEnvironment(revision, affected),
-    ...outdatedSummaries(revision),
   ]
 }
 

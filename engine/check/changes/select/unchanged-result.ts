@@ -8,9 +8,8 @@ import type { ApplicationResult } from '../../model/report.ts'
 import { checkApplication } from '../../plain-check/application.ts'
 
 /** A chart that was not rendered has no `delivery`, unless Argo CD deploys it. */
-export function toolOf(application: Application): ChangeResult['tool'] {
-  const { type, delivery, deployedBy, unchangedResult } = application
-  if (unchangedResult) return unchangedResult.tool
+function toolOf(application: Application): ChangeResult['tool'] {
+  const { type, delivery, deployedBy } = application
   if (delivery || type !== 'helm') return deliveryOf(application).tool
   return deployedBy ? 'Flux' : 'Helm'
 }
@@ -25,7 +24,5 @@ export const withStatus = (
 })
 
 /** The result of an application that is not simulated. It has only the findings from loading it. */
-export function resultWithoutSimulation(application: Application, options: ApplicationOptions): ApplicationResult {
-  const result = checkApplication({ ...application, manifests: [], assumptions: [] }, options)
-  return application.unchangedResult ? { ...result, findings: application.unchangedResult.findings } : result
-}
+export const resultWithoutSimulation = (application: Application, options: ApplicationOptions): ApplicationResult =>
+  checkApplication({ ...application, manifests: [], assumptions: [] }, options)

@@ -120,8 +120,8 @@ function haveSameSourceFiles(before: ApplicationVersion, after: ApplicationVersi
 }
 
 /** A deferred source may fail when it is rendered, and would then depend on every file in its folders. */
-const mayBeDeferred = ({ outline, manifests, unchangedResult }: Application): boolean =>
-  unchangedResult?.lacksObjects ?? (outline !== undefined && manifests.every(isCreatedNamespace))
+const mayBeDeferred = ({ outline, manifests }: Application): boolean =>
+  outline !== undefined && manifests.every(isCreatedNamespace)
 
 /** What was not rendered is unchanged only if everything that it would be rendered from is. */
 function haveSameOmissions(before: ApplicationVersion, after: ApplicationVersion): boolean {

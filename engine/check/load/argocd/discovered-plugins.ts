@@ -10,7 +10,6 @@ import type { Doubt } from '../../model/doubt.ts'
 import { type FileTree, isFolder, sortedNames } from '../../model/file-tree.ts'
 import { kindOf, titleOf } from '../../model/identity.ts'
 import { join } from '../../model/paths.ts'
-import { withRenderedParts } from '../outline/outlines.ts'
 import {
   fieldPlace,
   isFinding,
@@ -74,7 +73,7 @@ const pluginDoubt = (rule: LocatedField): Doubt => ({
 
 export function withPluginDoubts(files: FileTree, applications: readonly Application[]): readonly Application[] {
   if (!applications.some((one) => argoSourcesOf(one).length > 0)) return applications
-  const rules = withRenderedParts(applications)
+  const rules = applications
     .flatMap((one) => [...pluginsInConfigMaps(files, one), ...pluginsInValues(files, one)])
     .map((plugin) => locatedAt(plugin, 'discover'))
     .filter((discover) => childrenOf(discover).length > 0)

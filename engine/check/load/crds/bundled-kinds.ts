@@ -22,7 +22,6 @@ import type { Manifest } from '../../model/manifest.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 import { installedVersions, referencedVersions } from '../gitops/installed-version.ts'
 import { knownToolVersion } from '../gitops/tool-version.ts'
-import { outlinesOf } from '../outline/outlines.ts'
 
 const typeKey = ({ group, version, kind }: BundledKind): string => `${group}/${version}/${kind}`
 
@@ -72,18 +71,11 @@ export function bundledKindFinder(
   applications: readonly Application[],
   { existing, config, remoteReferences = [] }: Pick<DiscoveryContext, 'existing' | 'config' | 'remoteReferences'>,
 ): (application: Application) => readonly BundledKind[] {
-  const indexOf = (members: readonly Pick<Application, 'manifests'>[]): ((kind: string) => readonly Manifest[]) => {
+  const indexOf = (members: readonly Application[]): ((kind: string) => readonly Manifest[]) => {
     const byKind = groupBy([...existing, ...members.flatMap(({ manifests }) => manifests)], kindOf)
     return (kind) => byKind.get(kind) ?? []
   }
-  const versionsInWholeInput = lazyTable((tool: GitOpsToolName) => {
-    // With `--base`, some applications are known only by a cached summary. Those that install the tool are rendered to read its version.
-    const installers = outlinesOf(applications).filter(({ summary }) => summary?.installedTools.includes(tool))
-    return installedVersions(
-      tool,
-      indexOf([...applications, ...installers.map(({ renderAll }) => ({ manifests: renderAll!() }))]),
-    )
-  })
+  const versionsInWholeInput = lazyTable((tool: GitOpsToolName) => installedVersions(tool, indexOf(applications)))
   const kindsIn = lazyTable((environment: string | undefined): readonly BundledKind[] => {
     const cluster = indexOf(applications.filter((application) => application.environment === environment))
     const kindsOf = (tool: GitOpsToolName): readonly BundledKind[] => {

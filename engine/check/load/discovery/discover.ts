@@ -28,7 +28,6 @@ import { fileText } from '../files/text.ts'
 import { withoutOutlines } from '../outline/units.ts'
 import { withoutPlaceholders } from '../prepare/placeholders.ts'
 import { withoutSharedValues } from '../unused-values/shared-values.ts'
-import { summarisedUseTest } from '../unused-values/summarised-values.ts'
 import { ciDraftsOf } from './ci-values.ts'
 import type { SourceFile } from './classify.ts'
 import {
@@ -167,7 +166,6 @@ const gitOpsInputsOf = (
     path: draft.path,
     file: mainFileOf(files, draft),
     manifests: draft.manifests,
-    outline: draft.outline,
   })),
 ]
 
@@ -332,9 +330,7 @@ export function loadSources(tree: FileTree, options: SourceOptions, commands: re
   const checkFiles = parts.flatMap((part) => part.checkFiles)
   const emptyCharts = parts.flatMap((part) => part.emptyCharts)
   const loaded = parts.flatMap((part) => part.applications)
-  const applications = withSharedConfigMaps(
-    withUniqueNames(withoutSharedValues(loaded, emptyCharts, summarisedUseTest(files, loaded))),
-  )
+  const applications = withSharedConfigMaps(withUniqueNames(withoutSharedValues(loaded, emptyCharts)))
   return {
     applications,
     emptyCharts,

@@ -3,12 +3,10 @@
  * rendered or built, before `prepare` handles encrypted values, variables, hooks and the namespace.
  *
  * With `--base`, a source that the change does not reach is not rendered, and its draft has an outline: a record of the source that
- * takes the place of its objects. The outline holds either the text of the source, or its summary, which is what the cache has kept of
- * an earlier run: names, places, digests and findings. See `model/outline.ts` and `model/summary.ts`.
+ * takes the place of its objects. See `model/outline.ts`.
  */
 
 import type { Application, Skipped, SourceLoadResult, SourceType } from '../../model/application.ts'
-import { failedLoad } from '../../model/application.ts'
 import { withGuesses } from '../../model/guess.ts'
 import type { Release } from '../../model/helm-release.ts'
 import { baseName, clean, join } from '../../model/paths.ts'
@@ -20,15 +18,13 @@ import { kustomizationFile } from '../files/source-folders.ts'
 import { sourceOverridesIn } from '../files/source-overrides.ts'
 import { fileText } from '../files/text.ts'
 import { apiVersionsOf } from '../gitops/api-versions.ts'
-import type { RenderedApplication } from '../gitops/tool.ts'
 import { withPostProcessing } from '../helm/adjust.ts'
 import { isForHelmfile, withDefaultsOnly } from '../helm/chart-defaults.ts'
 import { type LoadedChart, loadChart } from '../helm/helm.ts'
 import { likelyNamespace, namespaceGuess } from '../helm/namespace-guess.ts'
 import { loadKustomization } from '../kustomize/kustomize.ts'
 import { buildRepeatably, type RepeatableBuild } from '../kustomize/kustomize-charts.ts'
-import { sourceStandIn } from '../outline/stand-ins.ts'
-import { type LoadedUnit, UNIT_QUERIES, unitLoader, withDeferral } from '../outline/units.ts'
+import { type LoadedUnit, unitLoader, withDeferral } from '../outline/units.ts'
 import { prepare } from '../prepare/prepare.ts'
 import type { VariableValues } from '../prepare/variables.ts'
 import { HELM_COMMAND, helmDelivery } from '../steps/helm.ts'
@@ -42,10 +38,7 @@ export type UnpreparedApplication = Application & {
   readonly repeatableBuild?: RepeatableBuild
   /** The values that its pipeline gives to `envsubst`. Those of the Config win. */
   readonly variables?: VariableValues
-  /** Set if it comes from a summary. It is the application if nothing else deploys it. */
-  readonly standIn?: RenderedApplication
-} & Pick<LoadedChart, 'rendered' | 'needsValues'> &
-  Pick<LoadedUnit, 'token'>
+} & Pick<LoadedChart, 'rendered' | 'needsValues'>
 
 export function unpreparedApplicationOf(
   { source, options }: DiscoveryContext,
@@ -54,8 +47,7 @@ export function unpreparedApplicationOf(
   loaded: SourceLoadResult & Partial<UnpreparedApplication>,
   name = path,
 ): UnpreparedApplication {
-  const { manifests, findings, assumptions, blankValues, rendered, needsValues, repeatableBuild } = loaded
-  const { outline, token, standIn } = loaded
+  const { manifests, findings, assumptions, blankValues, rendered, needsValues, repeatableBuild, outline } = loaded
   // `installed` is set if the base is a dump, and `source` is the Config's entry for this application.
   const namespaceFromDump = options.installed && (rendered?.namespace ?? options.installed.namespace)
   const namespace = options.namespace ?? source?.namespace ?? namespaceFromDump
@@ -72,8 +64,6 @@ export function unpreparedApplicationOf(
     ...(needsValues && { needsValues }),
     ...(repeatableBuild && { repeatableBuild }),
     ...(outline && { outline }),
-    ...(token && { token }),
-    ...(standIn && { standIn }),
   }
 }
 
@@ -95,11 +85,7 @@ function prepareApplication(
   original: UnpreparedApplication,
   withPlaceholdersReplaced: PlaceholderReplacer,
 ): PreparedDrafts {
-  const { namespace, variables, rendered, needsValues, repeatableBuild, token, standIn, ...draft } = original
-  if (standIn) {
-    const { manifests, unchangedResult, skipped } = standIn
-    return { applications: [{ ...draft, manifests, unchangedResult }], emptyCharts: [], skipped }
-  }
+  const { namespace, variables, rendered, needsValues, repeatableBuild, ...draft } = original
   const prepareDraft = (loaded: SourceLoadResult, { keepsAllHooks = false } = {}): ReturnType<typeof prepare> =>
     prepare(withPlaceholdersReplaced({ ...original, ...loaded }), {
       namespace,
@@ -133,8 +119,7 @@ function prepareApplication(
       emptyCharts: delivery ? [application] : [],
       skipped: [...skipped, { file: draft.path, reason: NOTHING_PRODUCED[draft.type] }],
     }
-  const origin = token && { origin: { unit: token, index: 0, skipped } }
-  return { applications: [{ ...application, ...origin }], emptyCharts: [], skipped }
+  return { applications: [application], emptyCharts: [], skipped }
 }
 
 export function prepareApplications(
@@ -190,25 +175,21 @@ export function asInstalled(
   }
 }
 
-export interface SourceKey {
+interface SourceKey {
   readonly path: string
 }
 
-export type LoadedSource = LoadedChart & LoadedUnit & Pick<UnpreparedApplication, 'standIn' | 'repeatableBuild'>
+type LoadedSource = LoadedChart & LoadedUnit & Pick<UnpreparedApplication, 'repeatableBuild'>
 
 function sourceLoader<Key extends SourceKey>(
   name: string,
   render: (context: DiscoveryContext, key: Key) => LoadedSource,
 ): (context: DiscoveryContext, key: Key) => LoadedSource {
-  const loadUnit = unitLoader<Key, LoadedSource>({
+  const loadUnit = unitLoader<Key, LoadedSource>(
     name,
-    subjectOf: ({ path }) => path,
-    render: (context, key) => withDeferral(context, key, (deferring) => render(deferring, key)),
-    fromSummary: (summary) => ({ ...failedLoad([]), fileCount: summary.fileCount, standIn: sourceStandIn(summary) }),
-    manifestsOf: ({ manifests }) => manifests,
-    // The outline of a source defers all of it or nothing.
-    partsOf: () => [],
-  })
+    ({ path }) => path,
+    (context, key) => withDeferral(context, key, (deferring) => render(deferring, key)),
+  )
   return (context, key) => loadUnit(context, [key.path], key)
 }
 
@@ -217,14 +198,14 @@ interface ChartKey extends SourceKey {
   readonly hasOnlyDefaults: boolean
 }
 
-const loadChartSource = sourceLoader(UNIT_QUERIES.chart, ({ files }, { path, release, hasOnlyDefaults }: ChartKey) => {
+const loadChartSource = sourceLoader('chart source', ({ files }, { path, release, hasOnlyDefaults }: ChartKey) => {
   const loaded = loadChart(files, path, release)
   const isDeferred = Boolean(files.deferred?.length)
   if (!hasOnlyDefaults || isDeferred) return loaded
   return { ...withDefaultsOnly(files, path, loaded), fileCount: loaded.fileCount }
 })
 
-const loadKustomizationSource = sourceLoader(UNIT_QUERIES.kustomization, ({ files, referencesOf }, { path }) => ({
+const loadKustomizationSource = sourceLoader('kustomization', ({ files, referencesOf }, { path }) => ({
   ...buildRepeatably((seed) => loadKustomization(files, path, referencesOf(path), { seed })),
   fileCount: 0,
 }))

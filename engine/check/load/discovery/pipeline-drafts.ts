@@ -37,8 +37,8 @@ export function asDeployedByPipeline(
       const releases = releaseDraftsOf(context, path, own)
       return releases.length > 0 ? releases : [draft]
     }
-    // Its result depends on the commands too, so neither an outline nor a summary can stand for it.
-    const { token: _, ...built } = draft.outline ? kustomizationDraftOf(withoutOutlines(context), path) : draft
+    // Its result depends on the commands too, so an outline cannot stand for it.
+    const built = draft.outline ? kustomizationDraftOf(withoutOutlines(context), path) : draft
     return [withPipelineSettings(built, commandsOf)]
   })
 }

@@ -5,7 +5,6 @@ import { groupBy } from '../../../std/group-by.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { kindOf, nameOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import type { Outline } from '../../model/outline.ts'
 import { featureGateIn } from '../flux/controller-flags.ts'
 import { installedVersions } from '../gitops/installed-version.ts'
 import type { DeclaredObjects } from '../gitops/tool.ts'
@@ -16,22 +15,6 @@ export interface DiscoveredSource {
   /** The file that stands for it: itself, its kustomization file or its Chart.yaml. */
   readonly file: string
   readonly manifests: readonly Manifest[]
-  /** With a summary, `manifests` is empty. Such a source has nothing of Flux or Argo CD. */
-  readonly outline?: Outline | undefined
-}
-
-export const allManifestsOf = ({ manifests, outline }: DiscoveredSource): readonly Manifest[] =>
-  outline?.renderAll?.() ?? manifests
-
-/** Renders a summarised source only if it has a matching object. */
-function manifestsWhere(
-  sources: readonly DiscoveredSource[],
-  matches: (kind: string, name: string) => boolean,
-): readonly Manifest[] {
-  return sources
-    .filter(({ outline }) => outline?.summary?.objects.some(([kind, name]) => matches(kind, name)) ?? true)
-    .flatMap(allManifestsOf)
-    .filter((manifest) => matches(kindOf(manifest), nameOf(manifest) ?? ''))
 }
 
 export function declaredObjectsOf(sources: readonly DiscoveredSource[]): DeclaredObjects {
@@ -39,25 +22,15 @@ export function declaredObjectsOf(sources: readonly DiscoveredSource[]): Declare
     sources.flatMap(({ manifests }) => manifests),
     kindOf,
   )
-  const renderedOfKind = (kind: string): readonly Manifest[] => byKind.get(kind) ?? []
-  const summarisedNames = lazyTable((kind: string) => {
-    const objects = sources.flatMap(({ outline }) => outline?.summary?.objects.filter(([own]) => own === kind) ?? [])
-    return new Set(objects.map(([, name]) => name))
-  })
-  const byName = lazyTable((kind: string) => groupBy(renderedOfKind(kind), (manifest) => nameOf(manifest) ?? ''))
+  const ofKind = (kind: string): readonly Manifest[] => byKind.get(kind) ?? []
+  const byName = lazyTable((kind: string) => groupBy(ofKind(kind), (manifest) => nameOf(manifest) ?? ''))
   return {
-    ofKind: lazyTable((kind: string) =>
-      summarisedNames(kind).size > 0 ? manifestsWhere(sources, (own) => own === kind) : renderedOfKind(kind),
-    ),
-    named: (kind, name) =>
-      summarisedNames(kind).has(name)
-        ? manifestsWhere(sources, (ownKind, ownName) => ownKind === kind && ownName === name)
-        : (byName(kind).get(name) ?? []),
-    // These three ask for settings of Flux and Argo CD, and a source that has any is never summarised.
+    ofKind,
+    named: (kind, name) => byName(kind).get(name) ?? [],
     configMapsWithKey: lazyTable((key: string) =>
-      renderedOfKind('ConfigMap').filter(({ object }) => jsonAtPath(object, 'data', key) !== undefined),
+      ofKind('ConfigMap').filter(({ object }) => jsonAtPath(object, 'data', key) !== undefined),
     ),
-    versionsOf: (tool) => installedVersions(tool, renderedOfKind),
-    fluxFeatureGate: (controller, gate) => featureGateIn(renderedOfKind, controller, gate),
+    versionsOf: (tool) => installedVersions(tool, ofKind),
+    fluxFeatureGate: (controller, gate) => featureGateIn(ofKind, controller, gate),
   }
 }

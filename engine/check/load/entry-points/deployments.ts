@@ -69,12 +69,9 @@ export function renderGitOpsApplications(
   const entries = renderAllEntryPoints(context, discovered)
   const alternatives = alternativesAmong(entries)
   const parts = entries.flatMap((entry) =>
-    entry.rendered
-      .flatMap(({ gitOpsObject, cluster, applications }) =>
-        applications.map((target) => ({ gitOpsObject, cluster, target })),
-      )
-      .map(({ gitOpsObject, cluster, target }, index) => {
-        const { name, type, path, manifests, findings, assumptions, skipped, unchangedResult } = target
+    entry.rendered.flatMap(({ gitOpsObject, cluster, applications }) =>
+      applications.map((target) => {
+        const { name, type, path, manifests, findings, assumptions, skipped } = target
         const environment = environmentNameOf(entry, destinationOf(target, cluster), alternatives.has(entry))
         const application: Application = {
           name,
@@ -93,11 +90,10 @@ export function renderGitOpsApplications(
           release: target.release,
           chartValues: target.chartValues,
           ...(entry.outline && { outline: entry.outline }),
-          ...(unchangedResult && { unchangedResult }),
-          ...(entry.token && { origin: { unit: entry.token, index, skipped } }),
         }
         return { application, skipped }
       }),
+    ),
   )
   return {
     entryPoints: entries.map(factsOf),

@@ -11,10 +11,9 @@ import { clean, join, parentOf, segmentsOf } from '../../model/paths.ts'
 import { withReadListener } from '../../queries/reads.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 import type { DeclaredObjects } from '../gitops/tool.ts'
-import { entryStandIns } from '../outline/stand-ins.ts'
-import { UNIT_QUERIES, type UnitKey, unitLoader } from '../outline/units.ts'
+import { type UnitKey, unitLoader } from '../outline/units.ts'
 import { clusterFolders } from './cluster-folders.ts'
-import { allManifestsOf, type DiscoveredSource, declaredObjectsOf } from './declared.ts'
+import { type DiscoveredSource, declaredObjectsOf } from './declared.ts'
 import { type RenderedEntry, renderOrOutline } from './outlined-entry.ts'
 import { gitOpsToolOf } from './tools.ts'
 
@@ -56,12 +55,12 @@ function entryPointRank([label, sources]: readonly [string, readonly DiscoveredS
   return (sources.some(hasRelease) ? 1000 : 0) + (hasUsualName ? 0 : 100) + segmentsOf(label).length
 }
 
-export interface EntryKey {
+interface EntryKey {
   readonly label: string
   readonly manifests: readonly Manifest[]
 }
 
-export type EntryResult = RenderedEntry & Pick<EntryPoint, 'filesRead'>
+type EntryResult = RenderedEntry & Pick<EntryPoint, 'filesRead'>
 
 function renderEntryPoint(
   context: DiscoveryContext,
@@ -82,17 +81,7 @@ function renderEntryPoint(
   return { ...entry, filesRead: new Set(filesRead) }
 }
 
-const loadEntryPoint = unitLoader({
-  name: UNIT_QUERIES.entryPoint,
-  subjectOf: ({ label }: EntryKey) => label,
-  render: renderEntryPoint,
-  fromSummary: (summary, { manifests }): EntryResult => ({
-    rendered: entryStandIns(summary, manifests),
-    filesRead: new Set(summary.filesRead),
-  }),
-  manifestsOf: ({ rendered }) => rendered.flatMap(({ applications }) => applications.flatMap((one) => one.manifests)),
-  partsOf: ({ rendered }) => rendered.flatMap(({ applications }) => applications),
-})
+const loadEntryPoint = unitLoader('entry point', ({ label }: EntryKey) => label, renderEntryPoint)
 
 /** Only `roots` can become entry points. */
 export function renderEntryPoints(
@@ -115,7 +104,7 @@ export function renderEntryPoints(
     const sources = group.filter((source) => !entries.some((entry) => isUsedBy(entry, source)))
     if (sources.length === 0) continue
     const siblings = (byLabel.get(label) ?? []).filter((source) => !group.includes(source))
-    const manifests = [...siblings, ...sources].flatMap(allManifestsOf)
+    const manifests = [...siblings, ...sources].flatMap((source) => source.manifests)
     // The installations of an app-of-apps chart share a label, and each has the place of its values file.
     const names = [label, manifests.find(gitOpsToolOf)!.place.file]
     const entry = { label, sources, siblings, ...loadEntryPoint(outer, names, { label, manifests }, { declared }) }

@@ -30,8 +30,8 @@ export interface EntryPointFacts {
 
 const UNKNOWN_TARGET_RULES: readonly string[] = [notFollowedRule.name, notGeneratedRule.name, notRenderedRule.name]
 
-const hasUnknownTarget = ({ findings, unchangedResult }: RenderedApplication): boolean =>
-  (unchangedResult?.findings ?? findings).some(({ rule }) => UNKNOWN_TARGET_RULES.includes(rule))
+const hasUnknownTarget = ({ findings }: RenderedApplication): boolean =>
+  findings.some(({ rule }) => UNKNOWN_TARGET_RULES.includes(rule))
 
 const deploysFolders = (deployer: Manifest): boolean => kindOf(deployer) !== 'HelmRelease'
 

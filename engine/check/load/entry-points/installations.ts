@@ -97,8 +97,8 @@ export function renderInstallations(
   chart: DiscoveredSource,
 ): readonly EntryPoint[] {
   const { common, uncertain } = commonValuesOf(outer, chart.path)
-  // An outline of the text does not show under which reading less fails.
-  const context = uncertain.length > 0 && !outer.options.outlining?.usesSummaries ? withoutOutlines(outer) : outer
+  // An outline does not show under which reading less fails.
+  const context = uncertain.length > 0 ? withoutOutlines(outer) : outer
   const root = repositoryRoot(context.files, chart.path)
   const others = charts.filter((source) => source !== chart).flatMap(({ manifests }) => manifests)
   const readingWith = (files: readonly string[], loading: DiscoveryContext, keep: typeof lazy): Reading => ({

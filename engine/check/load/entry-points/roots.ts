@@ -14,7 +14,6 @@ import { isApplicationOrSet, sourcesOf } from '../argocd/repositories.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 import { startOf } from '../files/positions.ts'
 import type { GitOpsObject, RenderedApplication, RenderedGitOpsObject } from '../gitops/tool.ts'
-import { withoutSummaries } from '../outline/units.ts'
 import { hasInlineValues, isAppOfAppsChart } from './app-of-apps.ts'
 import type { DiscoveredSource } from './declared.ts'
 import { type EntryPoint, renderEntryPoints } from './entry-points.ts'
@@ -51,9 +50,7 @@ function renderSelfManaged(
     sourcesOf(locatedManifest(gitOpsObject)).every((source) =>
       locatedItemsAt(source, 'helm', 'valueFiles').every((valuesFile) => textOrEmptyAt(valuesFile) === 'values.yaml'),
     )
-  return renderEntryPoints(withoutSummaries(context), plain, [chart]).filter(({ rendered }) =>
-    rendered.some(hasDefaults),
-  )
+  return renderEntryPoints(context, plain, [chart]).filter(({ rendered }) => rendered.some(hasDefaults))
 }
 
 const FROM_DEFAULTS = 'the Applications of this chart were rendered with its default values'
@@ -96,9 +93,7 @@ function fromDefaults(
       .filter(({ path }) => !deployedPaths.has(path))
       .map((application) => doubted(result.gitOpsObject, application)),
   }))
-  // It is no longer the result that was rendered, so no summary may be made from it.
-  const { token: _, ...changed } = entry
-  return { ...changed, rendered: rendered.filter(({ applications }) => applications.length > 0) }
+  return { ...entry, rendered: rendered.filter(({ applications }) => applications.length > 0) }
 }
 
 export function renderAllEntryPoints(
@@ -130,8 +125,6 @@ export function renderAllEntryPoints(
   const left = charts.filter((chart) => !isDeployed(chart))
   return [
     ...entries,
-    ...renderEntryPoints(withoutSummaries(context), [...plain, ...left], left).map((entry) =>
-      fromDefaults(context, entry, paths),
-    ),
+    ...renderEntryPoints(context, [...plain, ...left], left).map((entry) => fromDefaults(context, entry, paths)),
   ]
 }

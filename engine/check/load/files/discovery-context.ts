@@ -58,7 +58,7 @@ export interface SourceOptions {
    * is rendered in the namespace `default`.
    */
   readonly keepsFormerNames?: boolean | undefined
-  /** The objects that those commands create. They are here so that a cached summary depends on them. */
+  /** The objects that those commands create. They are here so that the result of a query depends on them. */
   readonly createdByPipeline?: readonly CreatedObject[] | undefined
   /** What those commands deploy from hidden folders, which discovery does not otherwise enter. */
   readonly hiddenSources?: readonly string[] | undefined

@@ -7,12 +7,6 @@ export const outlinesOf = (applications: readonly Application[]): readonly Outli
   ...new Set(applications.flatMap(({ outline }) => outline ?? [])),
 ]
 
-/** Adds the parts of summarised units that affect every application. */
-export const withRenderedParts = (applications: readonly Application[]): readonly Application[] => [
-  ...applications,
-  ...outlinesOf(applications).flatMap(({ renderedParts = [] }) => renderedParts),
-]
-
 /** An object that is looked for. Its definition would contain `word`, such as its name or its API group. */
 export interface WantedObject {
   readonly kind: keyof typeof DEFINITIONS

@@ -5,7 +5,6 @@
 
 import type { Manifest } from '../../model/manifest.ts'
 import { isShortWord } from '../../model/secrets.ts'
-import type { UnitSummary } from '../../model/summary.ts'
 import { credentialsInText, isCredentialKey } from './credentials.ts'
 import { innerValuesOf } from './inner-values.ts'
 import { imagesIn, objectNamesIn, publicNameTest } from './public-names.ts'
@@ -42,14 +41,11 @@ export function secretsInImages(
   candidates: readonly string[],
   data: readonly SecretEntry[],
   manifests: readonly Manifest[],
-  summaries: readonly Pick<UnitSummary, 'objectNames' | 'images'>[] = [],
 ): readonly string[] {
   const distinctive = candidates.filter((text) => !isShortWord(text))
   if (distinctive.length === 0) return []
-  const rendered = manifests.flatMap(({ object }) => imagesIn(object)).filter((image) => typeof image === 'string')
-  const images = [...rendered, ...summaries.flatMap((summary) => summary.images)]
-  const otherNames = summaries.flatMap(({ objectNames }) => objectNames)
-  const isObjectName = publicNameTest(manifests, objectNamesIn, otherNames)
+  const images = manifests.flatMap(({ object }) => imagesIn(object)).filter((image) => typeof image === 'string')
+  const isObjectName = publicNameTest(manifests, objectNamesIn)
   const found = distinctive.filter((text) => !isObjectName(text) && !images.some((image) => isAddressOf(image, text)))
   const confidential = new Set(found.length > 0 ? data.flatMap(confidentialTextsOf) : [])
   return found.filter((text) => confidential.has(text))

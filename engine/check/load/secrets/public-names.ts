@@ -29,16 +29,12 @@ export const objectNamesIn = (object: JsonObject): readonly unknown[] => [
   ...writtenContainers(object).map((container) => jsonAtPath(container, 'name')),
 ]
 
-export const publicNamesIn = (object: JsonObject): readonly unknown[] => [...objectNamesIn(object), ...imagesIn(object)]
+const publicNamesIn = (object: JsonObject): readonly unknown[] => [...objectNamesIn(object), ...imagesIn(object)]
 
 /** Returns a test of whether a text is part of a public name of the manifests, or of one of the names in `others`. */
-export function publicNameTest(
-  manifests: readonly Manifest[],
-  namesIn = publicNamesIn,
-  others: readonly string[] = [],
-): (text: string) => boolean {
+export function publicNameTest(manifests: readonly Manifest[], namesIn = publicNamesIn): (text: string) => boolean {
   const names = new Set(manifests.flatMap(({ object }) => namesIn(object)))
-  const joined = [CLUSTER_DOMAIN, ...names, ...others].filter((name) => typeof name === 'string').join('\n')
+  const joined = [CLUSTER_DOMAIN, ...names].filter((name) => typeof name === 'string').join('\n')
   return (text) => NAME_LIKE.test(text) && joined.includes(text)
 }
 

@@ -13,7 +13,6 @@ import { unique } from '../../../std/lists.ts'
 import { builtInKindOf, kindOf, withoutHashSuffix } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { isShortWord, MASK, type ReleaseOrigin, type Secrets } from '../../model/secrets.ts'
-import type { UnitSummary } from '../../model/summary.ts'
 import {
   allValuesOf,
   defaultKeysOf,
@@ -26,7 +25,7 @@ import { copiesOf, isConstant, isDistinctive } from './copies.ts'
 import { withoutUrlCredentials } from './credentials.ts'
 import { secretsInImages } from './in-images.ts'
 import { chartValuesOf, inlineVariablesOf, valuesSourcesOf } from './inline-values.ts'
-import { publicNamePartsIn, publicNamesIn, publicNameTest } from './public-names.ts'
+import { publicNamePartsIn, publicNameTest } from './public-names.ts'
 import { asWholeValue, copyReplacer } from './replace-copies.ts'
 import { entryOfScalar, isKeyWithValue, type SecretEntry, secretDataIn } from './secret-data.ts'
 
@@ -35,8 +34,6 @@ export interface SecretOrigins {
   readonly releases?: () => readonly ReleaseOrigin[]
   /** Data of Secrets that is in none of the manifests, such as the files of a Check's steps. */
   readonly entries?: () => readonly SecretEntry[]
-  /** What the cache knows about the charts, kustomizations and GitOps objects that this run did not render. */
-  readonly summaries?: readonly Pick<UnitSummary, 'objectNames' | 'images' | 'valuesSources'>[]
 }
 
 const isCustom = (manifest: Manifest): boolean =>
@@ -106,16 +103,14 @@ function maskerOf(origins: SecretOrigins): Pick<Secrets, 'mask' | 'maskInputs'> 
   const data = [...dataOfSecrets(manifests), ...(origins.entries?.() ?? [])]
   const entries = [...data, ...inputsOfSecretData(data, { ...origins, manifests })]
   if (entries.length === 0) return { mask: (text) => text }
-  const { summaries = [] } = origins
-  const otherNames = summaries.flatMap(({ objectNames, images }) => [...objectNames, ...images])
-  const isPublicName = publicNameTest(manifests, publicNamesIn, otherNames)
+  const isPublicName = publicNameTest(manifests)
   const distinct = new Map(entries.map((entry) => [`${entry.key}=${entry.text}`, entry]))
   const keys = new Set(keysOfData(manifests, 'Secret'))
   const isKeyWord = keyWordTest(origins)
   // The texts to mask: each value, its parts and their encodings, except the names of keys, objects, containers and most images.
   const allCopies = [...distinct.values()].flatMap(copiesOf).filter((text) => !keys.has(text) && !isKeyWord(text))
   const inNames = new Set(allCopies.filter(isPublicName))
-  const inImages = secretsInImages([...inNames], data, manifests, summaries)
+  const inImages = secretsInImages([...inNames], data, manifests)
   const copies = [...allCopies.filter((text) => !inNames.has(text)), ...inImages]
   const replaceCopies = copyReplacer(copies, asWholeValue)
   const isInData = partTest(data)
@@ -138,15 +133,10 @@ function maskerOf(origins: SecretOrigins): Pick<Secrets, 'mask' | 'maskInputs'> 
   }
   const maskInputs = lazy(() => {
     const texts = data.map(({ text }) => inOneLine(text))
-    return [copies, texts, keys, publicNamePartsIn(texts, manifests, MIN_CONTAINED_LENGTH), otherNames]
+    return [copies, texts, keys, publicNamePartsIn(texts, manifests, MIN_CONTAINED_LENGTH)]
   })
   return { mask, maskInputs }
 }
-
-/** False if masking is the same without these origins, apart from their names. */
-export const affectsMasking = ({ manifests, releases }: SecretOrigins): boolean =>
-  dataOfSecrets(manifests).some(({ text }) => !isConstant(text)) ||
-  (releases?.() ?? []).some((release) => secretValuesOf(release).length > 0)
 
 function destinationsOfRelease(release: ReleaseOrigin): ValueDestinations {
   const { manifests } = release
@@ -163,11 +153,9 @@ function publicValuesOf(releases: readonly ReleaseOrigin[]): ReadonlySet<string>
 export function secretsOf(origins: SecretOrigins, others?: Secrets): Secrets {
   const masker = lazy(() => maskerOf(origins))
   const publicValues = lazy(() => publicValuesOf(origins.releases?.() ?? []))
-  const valuesSources = lazy(() => {
-    const summarised = (origins.summaries ?? []).flatMap((summary) => summary.valuesSources)
-    const rendered = origins.manifests.flatMap(({ object }) => valuesSourcesOf(object))
-    return new Set([...rendered, ...summarised].map(withoutHashSuffix))
-  })
+  const valuesSources = lazy(
+    () => new Set(origins.manifests.flatMap(({ object }) => valuesSourcesOf(object)).map(withoutHashSuffix)),
+  )
   // Values come first: one that contains a URL would no longer match without its password.
   const mask = (text: string): string => (others?.mask ?? withoutUrlCredentials)(masker().mask(text))
   return {

@@ -16,7 +16,16 @@ import type { Application } from '../../model/application.ts'
 import type { Place } from '../../model/finding.ts'
 import { findingKey } from '../../model/finding-level.ts'
 import type { GivenValue, UnreadValue, ValuesReport } from '../../model/helm-release.ts'
-import type { UnreadKey } from '../../model/summary.ts'
+import type { FieldPath } from '../../model/identity.ts'
+
+/** A key in the user's Helm values that the chart does not read. */
+interface UnreadKey {
+  readonly path: FieldPath
+  readonly value: JsonValue | undefined
+  readonly origin: string | undefined
+  readonly chartName: string | undefined
+  readonly mayBeCommon: boolean
+}
 
 /** The report of an application that has several charts. */
 export const joinedReports = (reports: readonly ValuesReport[]): ValuesReport => ({
@@ -27,7 +36,7 @@ export const joinedReports = (reports: readonly ValuesReport[]): ValuesReport =>
 const isInTemplate = ({ file }: Place): boolean => /(^|\/)templates\//.test(file)
 
 /** Describes an unread value of an application as the key to look for in other releases. */
-export function unreadKeyOf({ release, deployedBy }: Application, unread: UnreadValue): UnreadKey<JsonValue> {
+function unreadKeyOf({ release, deployedBy }: Application, unread: UnreadValue): UnreadKey {
   const { path, value, origin, finding } = unread
   const mayBeCommon = deployedBy !== undefined && finding.rule !== 'misspelt-value'
   const key = { path, value, origin, mayBeCommon, chartName: release?.chartName }
@@ -38,27 +47,22 @@ export function unreadKeyOf({ release, deployedBy }: Application, unread: Unread
 }
 
 /** Example: the HelmReleases of `web` and `redis` both get `monitoring.enabled`, and it may be meant for a third chart. */
-const isCommonWith = (key: UnreadKey<unknown>, chartName: string): boolean =>
-  key.mayBeCommon && chartName !== key.chartName
+const isCommonWith = (key: UnreadKey, chartName: string): boolean => key.mayBeCommon && chartName !== key.chartName
 
 /** Example: both releases get the key from line 12 of `common.yaml`. The same key on a line of another file does not count. */
-const hasSameOrigin = (key: UnreadKey<unknown>, given: Pick<GivenValue, 'origin'>): boolean =>
+const hasSameOrigin = (key: UnreadKey, given: Pick<GivenValue, 'origin'>): boolean =>
   key.origin === undefined || given.origin() === key.origin
 
 /** Whether what a release of the chart `chartName` is given justifies the unread key. The caller compares the values. */
-export function isUseOf(key: UnreadKey<unknown>, chartName: string, given: Omit<GivenValue, 'value'>): boolean {
+function isUseOf(key: UnreadKey, chartName: string, given: Omit<GivenValue, 'value'>): boolean {
   // Example of `mayBeRead`: `web` ignores `auth.enabled` in a shared file, but a template of `redis` reads it.
   const mayBeNeeded = given.mayBeRead || isCommonWith(key, chartName)
   return mayBeNeeded && hasSameOrigin(key, given)
 }
 
 /** Whether the release of one of the applications is given the same value at the key's path, and has a use for it. */
-export function anyHasUseFor<Value>(
-  applications: readonly Application[],
-  key: UnreadKey<Value>,
-  isSameValue: (given: JsonValue, value: Value) => boolean = jsonEquals,
-): boolean {
-  const matches = ({ value }: GivenValue): boolean => key.value === undefined || isSameValue(value, key.value)
+function anyHasUseFor(applications: readonly Application[], key: UnreadKey): boolean {
+  const matches = ({ value }: GivenValue): boolean => key.value === undefined || jsonEquals(value, key.value)
   return applications.some(({ release }) =>
     release?.valuesReport?.givenAt(key.path).some((given) => matches(given) && isUseOf(key, release.chartName, given)),
   )
@@ -67,21 +71,15 @@ export function anyHasUseFor<Value>(
 /**
  * Returns the applications without the findings for unread keys that some release has a use for.
  * @param emptyCharts The charts that render no objects. They may still read a key.
- * @param isUsedElsewhere Asks the cached summaries of the units that a check with `--base` has not rendered. A unit is one discovered
- *   chart or kustomization, or one entry point of Flux or Argo CD with all that it deploys.
  */
 export function withoutSharedValues(
   applications: readonly Application[],
   emptyCharts: readonly Application[],
-  isUsedElsewhere: (key: UnreadKey<JsonValue>) => boolean = () => false,
 ): readonly Application[] {
   const withReleases = [...applications, ...emptyCharts].filter(({ release }) => release)
   return applications.map((application) => {
     const { release, findings } = application
-    const isShared = (unread: UnreadValue): boolean => {
-      const key = unreadKeyOf(application, unread)
-      return anyHasUseFor(withReleases, key) || isUsedElsewhere(key)
-    }
+    const isShared = (unread: UnreadValue): boolean => anyHasUseFor(withReleases, unreadKeyOf(application, unread))
     const keys = new Set(release?.valuesReport?.unread.filter(isShared).map(({ finding }) => findingKey(finding)))
     if (keys.size === 0) return application
     return { ...application, findings: findings.filter((finding) => !keys.has(findingKey(finding))) }

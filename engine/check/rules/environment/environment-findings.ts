@@ -38,8 +38,7 @@ export function environmentFindingsFinder(
 ): (application: Pick<Application, 'name' | 'environment'>) => readonly Finding[] {
   // In the order of their names, a conflict belongs to the same application in both revisions of a change.
   const sorted = applications
-    // A summary already has these findings.
-    .filter(({ environment, unchangedResult }) => environment !== undefined && !unchangedResult)
+    .filter(({ environment }) => environment !== undefined)
     .sort((one, other) => (one.name < other.name ? -1 : 1))
   const found = [...groupBy(sorted, ({ environment }) => environment!)].flatMap(([environment, members]) => [
     ...conflictFindings(members),

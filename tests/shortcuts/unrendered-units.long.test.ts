@@ -1,10 +1,10 @@
-/** With a warm cache, `--base` skips the units that a change leaves alone, and still reports what `--render-all` does. */
+/** What the units that a change leaves alone contribute to the report of `--base`, and that the cache has no part in it. */
 
 import { expect, test } from 'vitest'
 import { digestOf } from '../../cli/cache/fingerprint.ts'
 import { gitopsRepository, IMAGE_EDIT } from '../bench/gitops-repository.ts'
 import { memoryCache } from '../helpers/memory-cache.ts'
-import { checkWithCache, expectSameWithSummaries, type Files, warmCache } from './outlined-change.ts'
+import { checkWithCache, expectSameWithOutlines } from './outlined-change.ts'
 import { argoApplication, fluxKustomization } from './repositories.ts'
 
 const FILES = gitopsRepository({ applications: 4, environments: 2, unusedHelpers: 2 })
@@ -41,17 +41,10 @@ const ignoring = (rule) => configMap(`annotations: {ignore.kubefold/${rule}: on 
 
 const READING_CHART = chart('other', configMap('', `a: '{{ .Values.color }}'`))
 
-/** The entry points that a warm cache leaves to be rendered, in either revision. */
-async function renderedEntryPoints(before: Files, edits: Files): Promise<readonly string[]> {
-  const cache = await warmCache(before, '--static')
-  const { computed } = await checkWithCache(before, { ...before, ...edits }, cache, '--static')
-  return [...new Set(computed.flatMap((query) => /^entry point new\/clusters\/(.*)/.exec(query)?.[1] ?? []))]
-}
-
 test.each([
-  ['nothing else', {}, NEW_IMAGE, ['env-0'], []],
-  ['an old warning', release(1, 'color: red'), NEW_IMAGE, ['env-0'], ['unread-value']],
-  ['an old conflict between applications', SHARED_OBJECT, NEW_IMAGE, ['env-0'], ['shared-object']],
+  ['nothing else', {}, NEW_IMAGE],
+  ['an old warning', release(1, 'color: red'), NEW_IMAGE],
+  ['an old conflict between applications', SHARED_OBJECT, NEW_IMAGE],
   [
     'an annotation that accepts it',
     {
@@ -60,35 +53,29 @@ test.each([
       ...inOtherEnvironment('one', ignoring('shared-object')),
     },
     NEW_IMAGE,
-    ['env-0'],
-    ['shared-object'],
   ],
-  [
-    'an annotation that accepts nothing',
-    inOtherEnvironment('one', ignoring('unread-value')),
-    NEW_IMAGE,
-    ['env-0'],
-    undefined,
-  ],
-  ['an old error, which may rest on a guess', inOtherEnvironment('one', '{'), NEW_IMAGE, ['env-0', 'env-1'], undefined],
-  ['a Secret, which is rendered for the mask', inOtherEnvironment('one', SECRET), NEW_IMAGE, ['env-0', 'env-1'], []],
-  ['an unread key that the change repeats', release(1, 'color: red'), release(0, 'color: red'), ['env-0'], undefined],
-  [
-    'a new chart that reads its own key',
-    { ...release(1, 'color: red') },
-    READING_CHART,
-    ['env-0', 'env-1'],
-    ['unread-value'],
-  ],
-])('another environment has %s', async (_, others, edits, rendered, acceptedRules) => {
+  ['an annotation that accepts nothing', inOtherEnvironment('one', ignoring('unread-value')), NEW_IMAGE],
+  ['an old error, which may rest on a guess', inOtherEnvironment('one', '{'), NEW_IMAGE],
+  ['a Secret, which is rendered for the mask', inOtherEnvironment('one', SECRET), NEW_IMAGE],
+  ['an unread key that the change repeats', release(1, 'color: red'), release(0, 'color: red')],
+  ['a new chart that reads its own key', { ...release(1, 'color: red') }, READING_CHART],
+])('another environment has %s', (_, others, edits) => {
   const before = { ...FILES, ...others }
-  const after = { ...before, ...edits }
-  const json = await expectSameWithSummaries(before, after)
-  expect(await renderedEntryPoints(before, edits)).toEqual(rendered)
-  if (acceptedRules) expect(json.accepted.map(({ rule }) => rule)).toEqual(acceptedRules)
+  expectSameWithOutlines(before, { ...before, ...edits })
 })
 
-test('a key that loses its only use in one environment is reported in the other', async () => {
+test('an empty cache adds no query to a change, a filled one saves its checks, and the report is the same', async () => {
+  const checkWith = (cache) => checkWithCache(FILES, { ...FILES, ...NEW_IMAGE }, cache, '--static')
+  const reference = await checkWith(undefined)
+  const cache = memoryCache()
+  expect(reference.json.notRendered).toBeGreaterThan(0)
+  expect(await checkWith(cache)).toEqual(reference)
+  const loads = reference.computed.filter((query) => !query.startsWith('change '))
+  expect(loads).not.toEqual(reference.computed)
+  expect(await checkWith(cache)).toEqual({ json: reference.json, computed: loads })
+})
+
+test('with renderAll, a key that loses its only use in one environment is reported in the other', () => {
   const values = 'color: red\n'
   const deployment = (chart) => `apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease
@@ -111,39 +98,43 @@ spec:
     'other/Chart.yaml': undefined,
     'other/templates/a.yaml': undefined,
   }
-  const json = await expectSameWithSummaries(before, after)
-  await expectSameWithSummaries(after, before)
+  const json = expectSameWithOutlines(before, after, { renderAll: true })
+  expectSameWithOutlines(after, before, { renderAll: true })
   expect(json.findings).toContainEqual(expect.objectContaining({ rule: 'unread-value', file: 'new/shared.yaml' }))
 })
 
 const pod = (image, more = '') =>
   `{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: '${image}', ${more}}]}}`
 
-test('a skipped environment confirms that a source is this repository', async () => {
+test('a skipped environment confirms that a source is this repository', () => {
   const before = {
     'clusters/old/web.yaml': fluxKustomization('web', 'apps/web'),
     ...kustomization('apps/web', configMap()),
   }
   const after = { ...before, 'clusters/new/web.yaml': fluxKustomization('web', 'apps/wbe') }
-  const json = await expectSameWithSummaries(before, after)
+  const json = expectSameWithOutlines(before, after)
   expect(json.findings).toMatchObject([{ rule: 'path-not-found', severity: 'error' }])
 })
 
-test('a flag for Helm without a chart is reported at the first object', async () => {
+test('a flag for Helm without a chart is reported at the first object', () => {
   const before = { ...kustomization('one', configMap()), ...kustomization('two', pod('web:1')) }
-  await expectSameWithSummaries(before, { ...before, 'two/all.yaml': pod('web:2') }, ['--static', '--release=web'])
+  expectSameWithOutlines(before, { ...before, 'two/all.yaml': pod('web:2') }, { release: 'web' })
 })
 
 test.each([
   ['the name of an object', PASSWORD, configMap().replace('extra', PASSWORD)],
   ['the registry of an image', 'registry.example.com', pod('registry.example.com/db:1')],
-])('a secret that is %s in a skipped unit is masked as if that were rendered', async (_, value, object) => {
+])('a secret that is %s in a skipped unit is masked, unless that unit is rendered', async (_, value, object) => {
   const before = {
     ...kustomization('secret', SECRET.replace(PASSWORD, value)),
     ...kustomization('other', object),
     ...kustomization('web', pod('web:1')),
   }
-  await expectSameWithSummaries(before, { ...before, 'web/all.yaml': pod('web:1', `args: [${value}]`) }, [])
+  const after = { ...before, 'web/all.yaml': pod('web:1', `args: [${value}]`) }
+  const reportWith = async (...flags) =>
+    JSON.stringify((await checkWithCache(before, after, undefined, '--static', ...flags)).json)
+  expect(await reportWith()).not.toContain(value)
+  expect(await reportWith('--render-all')).toContain(value)
 })
 
 test('whether a chart needs values depends on the files that .helmignore hides', async () => {
@@ -154,9 +145,10 @@ test('whether a chart needs values depends on the files that .helmignore hides',
   })
   const earlier = withValues('image: {name: web}')
   const files = withValues('replicas: 2')
-  const cache = await warmCache(earlier, '--static')
+  const cache = memoryCache()
+  await checkWithCache(earlier, earlier, cache, '--static')
   const { json } = await checkWithCache(files, files, cache, '--static')
-  expect(json).toEqual((await checkWithCache(files, files, undefined, '--static', '--render-all')).json)
+  expect(json).toEqual((await checkWithCache(files, files, undefined, '--static')).json)
 })
 
 test.each([
@@ -182,9 +174,9 @@ test.each([
     ...kustomization('two', configMap('', 'greeting: good-morning')),
     ...others,
   }
-  await checkWithCache(files, files, memoryCache(entries), '--static')
+  await checkWithCache(FILES, files, memoryCache(entries), '--static')
   const stored = JSON.stringify([...entries.values()], (_, value) => (value instanceof Map ? [...value] : value))
-  expect(stored).toContain('"ConfigMap","extra"')
+  expect(stored).toContain('ConfigMap default/extra')
   expect(stored.match(/correct-horse|good-morning/)?.[0]).toBeUndefined()
   expect(stored.includes(digestOf([PASSWORD])), 'a digest by which it can be guessed').toBe(false)
 })
@@ -192,7 +184,7 @@ test.each([
 test.each([
   ['red', []],
   ['blue', ['unread-value']],
-])('a key that is red in one environment and %s in a skipped one, whose chart reads it', async (color, rules) => {
+])('a key that is red in one environment and %s in a skipped one, whose chart reads it', (color, rules) => {
   const chartWith = (name, key) => ({
     [`${name}/Chart.yaml`]: `{apiVersion: v2, name: ${name}, version: 1.0.0}`,
     [`${name}/templates/a.yaml`]: configMap('', `a: '{{ .Values.${key} }}'`),
@@ -212,6 +204,7 @@ test.each([
     'reader/own.yaml': `color: ${color}`,
   }
   const after = { ...before, 'blind/own.yaml': 'color: red\nsize: 2' }
-  const json = await expectSameWithSummaries(before, after)
+  expectSameWithOutlines(before, after)
+  const json = expectSameWithOutlines(before, after, { renderAll: true })
   expect(json.accepted.map(({ rule }) => rule)).toEqual(rules)
 })
