@@ -1,4 +1,4 @@
-/** The benchmark goals of `kubefold check` on a large GitOps repository. All of them compare with the same whole checks. */
+/** The benchmark goals of `kubefold check` on a large GitOps repository. */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -116,11 +116,12 @@ const wholeChecksOf = memoize((settings: Settings) =>
 const warmChecksOf = memoize((settings: Settings) =>
   inRounds(settings, () => {
     rmSync(cacheOf(settings), { recursive: true, force: true })
+    const uncached = checkEdit(settings, 1, '--no-cache')
     const cold = checkEdit(settings, 1)
     if (!existsSync(cacheOf(settings))) throw new Error('the first run did not fill the cache')
     const repeated = checkEdit(settings, 1)
     if (repeated.findings !== cold.findings) throw new Error('the findings differ between a cold and a warm cache')
-    return { repeated, next: checkEdit(settings, 2) }
+    return { uncached, cold, repeated, next: checkEdit(settings, 2) }
   }),
 )
 
@@ -139,6 +140,22 @@ const againstWholeCheck =
     const details = `--base ${runText(change)}, whole check ${runText(whole)}; ${cacheState}`
     return { value: change.seconds / whole.seconds, details }
   }
+
+/** The cache cannot help with a change that it has not seen, so this is what it costs. */
+async function costOfCache(settings: Settings): Promise<Measured> {
+  const rounds = warmChecksOf(settings)
+  const uncached = fastestOf(rounds.map((round) => round.uncached))
+  const cold = fastestOf(rounds.map((round) => round.cold))
+  const next = fastestOf(rounds.map((round) => round.next))
+  const repeated = fastestOf(rounds.map((round) => round.repeated))
+  const details = [
+    `no cache ${runText(uncached)}`,
+    `empty ${runText(cold)}`,
+    `filled by another change ${runText(next)}`,
+    `by the same change ${runText(repeated)}`,
+  ]
+  return { value: Math.max(cold.seconds, next.seconds) / uncached.seconds, details: details.join(', ') }
+}
 
 async function peakOfWholeChecks(settings: Settings): Promise<Measured> {
   const highest = wholeChecksOf(settings).toSorted((a, b) => b.megabytes - a.megabytes)[0]!
@@ -191,15 +208,13 @@ export const REPOSITORY_GOALS: readonly Goal[] = [
     ),
   },
   {
-    name: 'repo-warm-new',
-    title: 'a new change, with a warm cache',
+    name: 'repo-cache',
+    title: 'a new change with the cache against --no-cache',
     unit: 'x',
     better: 'lower',
-    must: 0.1,
-    stretch: 0.05,
-    measure: againstWholeCheck('the cache was filled by --base on another change to that line', (settings) =>
-      warmChecksOf(settings).map(({ next }) => next),
-    ),
+    must: 1.1,
+    stretch: 1.02,
+    measure: costOfCache,
   },
   {
     name: 'repo-memory',
