@@ -58,7 +58,8 @@ function optionsWith(inputs: QueryInputs, { options }: ApplicationSide, index: n
 }
 
 /** Whether an error rests on a guess may depend on any file of the repository. A warning that rests on one was such an error. */
-const mayRestOnGuess = (finding: Finding): boolean => finding.severity === 'error' || guessesOf(finding).length > 0
+export const mayRestOnGuess = (finding: Finding): boolean =>
+  finding.severity === 'error' || guessesOf(finding).length > 0
 
 export interface ApplicationQuery<Result> {
   /** One side for a first installation, and the base and the new revision for a change. */
