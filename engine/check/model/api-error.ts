@@ -50,6 +50,8 @@ export interface ApiError {
   readonly isRepeated?: boolean
   /** It only says that other errors of the object kept its CEL rules from running. */
   readonly followsOtherErrors?: boolean
+  /** The labels of a Pod template do not match the selector of its workload. */
+  readonly comparesWithSelector?: boolean
   /** A string has more characters than its field allows. */
   readonly isTooLong?: boolean
   /** The field is immutable or forbidden. In the answer to an update, that means that it must keep its value. */

@@ -13,7 +13,7 @@ test.each([
   [core('Deployment', 'a'), 'apiVersion', { servedIn: 'apps/v1' }],
   [core('Servcie', 'a'), 'kind', { meantKind: 'Service' }],
   [core('ConfigMap', 'a', { data: { a: [] } }), 'data.a', { type: 'undecodable', isCollection: true }],
-  [core('ConfigMap', 'a', { data: { a: 1 }, other: 1 }), 'data.a', { isCollection: false }],
+  [core('ConfigMap', 'a', { data: { a: 1 } }), 'data.a', { isCollection: false }],
   [core('ConfigMap', 'a', { data: ['a'] }), 'data', { type: 'undecodable' }],
   [core('ConfigMap', 'a', { immutable: { a: 1 } }), 'immutable', { type: 'undecodable' }],
   [core('ConfigMap', 'a', { date: {} }), 'date', { suggestion: { meant: 'data' } }],

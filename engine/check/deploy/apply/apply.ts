@@ -22,6 +22,7 @@ import { stringifyJson } from '../../../std/int64.ts'
 import { jsonEquals } from '../../../std/json-value.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 import { duplicateObjectRule } from '../../findings/manifests/duplicate-object.ts'
+import { unknownFieldRule } from '../../findings/manifests/unknown-field.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { ADMINISTRATOR, collectionPath } from '../../model/api-access.ts'
 import type { AppliedManifest, Substitute } from '../../model/applied-manifest.ts'
@@ -32,7 +33,8 @@ import { isCustomResource } from '../../model/kinds.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { hasUnknownData } from '../../model/unknown-data.ts'
 import { dropsUnknownFields, type UnknownFieldPolicy } from '../../model/unknown-fields.ts'
-import { rejectionFindings, warningFinding } from './rejection.ts'
+import { type DryRun, hiddenErrors } from './hidden-errors.ts'
+import { fieldErrorFindings, rejectionFindings, warningFinding } from './rejection.ts'
 import { unknownKindFinding } from './unknown-kind.ts'
 
 export interface ApplyOptions {
@@ -182,6 +184,21 @@ export const warningsIn = ({ headers }: HttpResponse, manifest: Manifest, served
     ? []
     : [headers.Warning ?? []].flat().map((text) => warningFinding(manifest, served, text))
 
+/** The mistakes that a rejection of `sent` does not name yet. The dry runs use a copy of the session, and so leave no trace. */
+function hiddenFindings(session: ApplySession, sent: Manifest, served: ServedKind, status: Status): readonly Finding[] {
+  const dryRun: DryRun = (object, fieldValidation) => {
+    const path = `${collectionPath(served, namespaceOf(sent))}?fieldValidation=${fieldValidation}&dryRun=All`
+    const response = send({ ...session }, 'POST', path, object)
+    const body: unknown = response.body
+    return isRejection(response) ? (body as Status) : undefined
+  }
+  const isStrict = !dropsUnknownFields(session.ignoresUnknownFields, sent)
+  const errors = hiddenErrors(sent.object, served, status, dryRun).filter(
+    ({ type }) => isStrict || type !== 'unknown-field',
+  )
+  return fieldErrorFindings(sent, served, errors)
+}
+
 /** Writes a manifest, or the substitute that the simulation runs in its place. In that case a dry run validates what the user wrote. */
 export function applyOne(
   session: ApplySession,
@@ -200,7 +217,11 @@ export function applyOne(
   const body: unknown = response.body
   if (isRejection(response)) {
     session.rejected.push(original)
-    session.findings.push(...rejectionFindings(original, served, body as Status))
+    session.findings.push(
+      ...rejectionFindings(original, served, body as Status),
+      ...hiddenFindings(session, response === dryRun ? toValidate : manifest, served, body as Status),
+      ...warningsIn(response, original, served).filter(({ rule }) => rule === unknownFieldRule.name),
+    )
     return
   }
   session.applied.push({ manifest, ...(substitute && { original }), served, object: body as KubeObject })

@@ -3,6 +3,7 @@
  *
  * Parses text from: the API server.
  */
+import type { FieldError } from '../../../api/field-error.ts'
 import type { Status } from '../../../api/status.ts'
 import type { ApiError, ApiErrorType, ApiWarning, WrongType } from '../../model/api-error.ts'
 import { minorText } from '../../model/kubernetes-version.ts'
@@ -65,6 +66,7 @@ export function parseApiError(field: string, text: string): ApiError {
     ...(blankKey && { blankKey }),
     ...(wrongType && { wrongType }),
     ...(text.includes('some validation rules were not checked') && { followsOtherErrors: true }),
+    ...(text.includes('`selector` does not match') && { comparesWithSelector: true }),
     lacksValue: LACKS_VALUE.test(text),
     conflictsWithOtherField: FIELD_CONFLICT.test(text),
     isInconsistent: INCONSISTENT.test(text),
@@ -74,9 +76,15 @@ export function parseApiError(field: string, text: string): ApiError {
   }
 }
 
+export const parseFieldError = ({ field, message }: FieldError): ApiError =>
+  parseApiError(field, `${field}: ${message}`)
+
 /** The first string of the error that contains `part`: `web-db` for `web` in `name: Invalid value: "web-db": …`. */
 export const rejectedStringWith = ({ text }: ApiError, part: string): string | undefined =>
   text.split('"').find((piece) => piece.includes(part))
+
+/** The name in `volumeMounts[0].name: Not found: "data"`. */
+export const parseMissingEntry = ({ text }: ApiError): string | undefined => /Not found: "(.*)"/.exec(text)?.[1]
 
 /** The field of `unknown field "spec.replica"`. */
 export const parseUnknownField = (text: string): string | undefined => /^unknown field "(.*)"$/s.exec(text)?.[1]

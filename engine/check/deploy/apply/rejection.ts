@@ -46,16 +46,24 @@ export function rejectionFindings(manifest: Manifest, served: ServedKind, status
       ? [invalidAt(fieldPath(error.field), { type: 'wrong-type', error })]
       : [invalidAt(['metadata'], { type: 'rejected', error })]
   }
+  return fieldErrorFindings(manifest, served, rejection.errors)
+}
 
+/** The findings for unknown and invalid fields. */
+export function fieldErrorFindings(
+  manifest: Manifest,
+  served: ServedKind,
+  all: readonly ApiError[],
+): readonly Finding[] {
   const isCrd = isBuiltIn(manifest, 'CustomResourceDefinition')
   // The API server copies the name of a Namespace into a label, and then rejects it there too.
   const isCopiedName = ({ field, invalidString }: ApiError): boolean =>
     isBuiltIn(manifest, 'Namespace') && field === 'metadata.labels' && invalidString === nameOf(manifest)
-  const errors = rejection.errors.filter((error) => !isCopiedName(error))
+  const errors = all.filter((error) => !isCopiedName(error))
   const mistakes = isCrd ? groupByMistake(errors) : errors.map((error) => ({ error, related: [] }))
   return mistakes.map(({ error, related }) => {
     const field = isCrd ? writtenField(error.field) : error.field
-    const suggestion = rejection.stage === 'strict-decoding' ? suggestField(served, fieldPath(error.field)) : undefined
+    const suggestion = error.type === 'unknown-field' ? suggestField(served, fieldPath(error.field)) : undefined
     const locate = error.type === 'unknown-field' ? locationOfKey : locationIn
     return createFinding(invalidManifestRule, locate(manifest, fieldPath(field)), {
       type: 'rejected',

@@ -4,21 +4,24 @@ import { readCustom } from '../../../api/custom/coerce.ts'
 import { validateListSetsAndMaps } from '../../../api/custom/invariants.ts'
 import { blocksCelRules, withRules } from '../../../api/custom/strategy.ts'
 import { validateAgainstSchema } from '../../../api/custom/validate-schema.ts'
+import type { Decoded } from '../../../api/decode.ts'
 import type { FieldError } from '../../../api/field-error.ts'
 import { type Metadata, validateObjectMeta } from '../../../api/meta-validation.ts'
 import type { CustomKind } from '../../../api/schema.ts'
 import { dnsSubdomain } from '../../../api/validate/formats.ts'
 import { suggestCustomField } from '../../../diagnosis/manifests/field-suggestion.ts'
-import { toPlainJson } from '../../../std/json-value.ts'
+import { type JsonObject, toPlainJson } from '../../../std/json-value.ts'
 import { invalidManifestRule } from '../../findings/manifests/invalid-manifest.ts'
 import { unknownFieldRule } from '../../findings/manifests/unknown-field.ts'
 import { unknownValueRule } from '../../findings/manifests/unknown-value.ts'
 import { createFinding } from '../../findings/rule.ts'
+import type { ApiError } from '../../model/api-error.ts'
 import type { Finding } from '../../model/finding.ts'
 import { locationIn, locationOfKey } from '../../model/identity.ts'
 import type { KindSchema } from '../../model/kind-schema.ts'
 import { fieldPath, type Manifest } from '../../model/manifest.ts'
-import { parseApiError, parseUnknownField } from '../apply/parse-api-error.ts'
+import { parseApiError, parseFieldError, parseUnknownField } from '../apply/parse-api-error.ts'
+import { ownMistakeTest } from '../apply/unreadable-fields.ts'
 
 export interface Strictness {
   /** The operator may be newer than the schema, and then knows more fields and values. */
@@ -47,7 +50,7 @@ function violationFinding(
   strictness: Strictness,
 ): Finding {
   const location = locationIn(manifest, fieldPath(violation.field))
-  const error = parseApiError(violation.field, `${violation.field}: ${violation.message}`)
+  const error = parseFieldError(violation)
   return strictness.mayBeOutdated && violation.type === 'FieldValueNotSupported'
     ? createFinding(unknownValueRule, location, { type: 'not-in-enum', error, origin })
     : createFinding(invalidManifestRule, location, { type: 'schema-violation', error, origin })
@@ -66,6 +69,17 @@ function withoutConsequences(violations: readonly FieldError[]): readonly FieldE
   return violations.filter(({ type, field }) => type !== 'FieldValueNotSupported' || !mistyped.has(field))
 }
 
+function violationsOf(object: Decoded['object'], known: KindSchema, strictness: Strictness): readonly FieldError[] {
+  const violations = validateAgainstSchema(object, known.schema())
+  const runsRules = strictness.isStructural && !violations.some(blocksCelRules)
+  const ruleErrors = runsRules ? withRules(validateListSetsAndMaps(object, known.schema()), known.schema(), object) : []
+  return [
+    ...metadataErrors(object.metadata as Metadata),
+    ...(strictness.mayBeOutdated ? withoutConsequences(violations) : violations),
+    ...ruleErrors,
+  ]
+}
+
 export function schemaFindings(manifest: Manifest, known: KindSchema, strictness: Strictness): readonly Finding[] {
   const kind = { schema: { openAPIV3Schema: known.schema() } } as CustomKind
   const { status: _, ...written } = manifest.object
@@ -77,16 +91,17 @@ export function schemaFindings(manifest: Manifest, known: KindSchema, strictness
         error: parseApiError('', error),
       }),
     ]
-  const violations = validateAgainstSchema(object, known.schema())
-  const runsRules = strictness.isStructural && !violations.some(blocksCelRules)
-  const ruleErrors = runsRules ? withRules(validateListSetsAndMaps(object, known.schema()), known.schema(), object) : []
-  const errors = [
-    ...metadataErrors(object.metadata as Metadata),
-    ...(strictness.mayBeOutdated ? withoutConsequences(violations) : violations),
-    ...ruleErrors,
-  ]
-  return [
-    ...strictErrors.map((text) => unknownFieldFinding(manifest, text, known, strictness)),
-    ...errors.map((violation) => violationFinding(manifest, violation, known, strictness)),
-  ]
+  const unknown = strictErrors.map((text) => unknownFieldFinding(manifest, text, known, strictness))
+  // An unknown field that is only a warning does not fail the check, so the errors that follow from it must.
+  const rejected = strictErrors
+    .filter((_text, index) => unknown[index]!.severity === 'error')
+    .map((text) => fieldPath(parseUnknownField(text) ?? ''))
+    .map((path) => ({ path, suggestion: suggestCustomField(known.schema(), path) }))
+  const validate = (corrected: JsonObject): readonly ApiError[] | undefined => {
+    const read = readCustom(toPlainJson(corrected), kind, 'Ignore')
+    return read.error === undefined ? violationsOf(read.object, known, strictness).map(parseFieldError) : undefined
+  }
+  const isOwnMistake = ownMistakeTest(written, rejected, validate)
+  const errors = violationsOf(object, known, strictness).filter((one) => isOwnMistake(parseFieldError(one)))
+  return [...unknown, ...errors.map((violation) => violationFinding(manifest, violation, known, strictness))]
 }

@@ -134,7 +134,6 @@ describe('cluster.crds', () => {
       ).lines
     expect(linesWith(SCHEMA)).toEqual([
       expect.stringMatching(/^error: unknown field "spec.shardz".* Did you mean "shards"/),
-      'error: spec.shards: Required value',
     ])
     expect(linesWith('<html>')).toEqual([expect.stringMatching(/^warning: .* is not the JSON Schema of an object/)])
   })

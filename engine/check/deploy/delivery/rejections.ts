@@ -3,7 +3,7 @@
 import type { Status } from '../../../api/status.ts'
 import { HELM_HOOK_DELETE_POLICY_ANNOTATION } from '../../../api/well-known-names.ts'
 import type { HttpResponse } from '../../../apiserver/http/message.ts'
-import type { JsonObject } from '../../../std/json-value.ts'
+import { type JsonObject, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import {
   asInvalidUpdate,
   asKeptFieldRejection,
@@ -17,10 +17,13 @@ import type { Finding } from '../../model/finding.ts'
 import { type FieldPath, locationIn } from '../../model/identity.ts'
 import { fieldPath, type Manifest } from '../../model/manifest.ts'
 import { isRejection } from '../apply/apply.ts'
+import { undecodableFields } from '../apply/decode-error.ts'
+import { unknownFieldsIn } from '../apply/hidden-errors.ts'
 import { rejectionFindings } from '../apply/rejection.ts'
+import { withoutField } from '../apply/unreadable-fields.ts'
 import { immutableFieldCause } from './immutable-fields.ts'
 import { hasTooLargeAnnotations, immutableFieldErrors, responseStatusOf } from './parse-update-error.ts'
-import { dryRunCreate, type ObjectWrite } from './requests.ts'
+import { dryRunCreate, type ObjectWrite, sendWrite } from './requests.ts'
 import type { DeliveryRun } from './run.ts'
 
 /** A failure with an `upgrade-rejected` finding at a field of the manifest. */
@@ -64,6 +67,30 @@ export function keptFieldFailures(
   }))
 }
 
+/**
+ * The change of an immutable field in a manifest that the API server cannot read, as `status` says. Only a value that the manifest
+ * spells out counts, because a misspelt field seems to be removed.
+ */
+function hiddenImmutableFailures(
+  run: DeliveryRun,
+  write: ObjectWrite,
+  live: JsonObject | undefined,
+  status: Status,
+): readonly DeliveryFailure[] {
+  const { manifest, served, method, previous } = write
+  const unreadable = [...undecodableFields(manifest.object, served), ...unknownFieldsIn(status, served)]
+  if (!live || !previous || method.recreates || unreadable.length === 0) return []
+  const object = unreadable.reduce(withoutField, manifest.object)
+  const readable = { ...write, manifest: { ...manifest, object } }
+  const immutable = immutableFieldErrors(sendWrite(run, readable, object, live, true))
+  if (immutable.length === 0) return []
+  const cause = immutableFieldCause(run, readable, live, immutable)
+  const value = jsonAtPath(object, ...cause.path)
+  const isSpelledOut = value !== undefined && jsonEquals(value, jsonAtPath(manifest.object, ...cause.path))
+  const isChanged = isSpelledOut && !jsonEquals(value, jsonAtPath(previous.object, ...cause.path))
+  return isChanged ? [failureAt('immutable', manifest, cause.path, cause)] : []
+}
+
 /** @param live The object as the cluster has it, if it exists. */
 export function rejectedWriteFailures(
   run: DeliveryRun,
@@ -91,7 +118,10 @@ export function rejectedWriteFailures(
   // Creating the object gives the same words as a check without a base, and names the field more precisely than a patch.
   const created = dryRunCreate(run, write, run.session.substitutes?.get(manifest)?.object ?? manifest.object)
   if (isRejection(created) && ['Invalid', 'BadRequest'].includes(responseStatusOf(created).reason ?? ''))
-    return rejectionFindings(manifest, served, responseStatusOf(created)).map(asFailure)
+    return [
+      ...rejectionFindings(manifest, served, responseStatusOf(created)).map(asFailure),
+      ...hiddenImmutableFailures(run, write, live, responseStatusOf(created)),
+    ]
   if (hasTooLargeAnnotations(response))
     return [failureAt('invalid', manifest, ['metadata'], { type: 'too-large-for-client-side-apply' })]
 
