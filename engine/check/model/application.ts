@@ -85,6 +85,8 @@ export interface Application {
   readonly liveCluster?: LiveCluster
   /** If that cluster is the base too, the titles of the objects that it may or may not have, because they were not read. */
   readonly unreadObjects?: readonly string[]
+  /** It refers to an object that another source would have made, had its build not failed. */
+  readonly needsUnbuiltObjects?: boolean
   /** Set if its unit was only outlined, so that it may lack its objects and findings. */
   readonly outline?: Outline | undefined
 }

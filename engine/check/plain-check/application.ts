@@ -48,7 +48,7 @@ const EMPTY_OUTCOME: InstallOutcome = {
 /** Checks the application as if all its guesses were right. */
 function checkAsGuessed(application: Application, options: ApplicationOptions): InstallOutcome {
   const { manifests, builtImages } = application
-  const isIncomplete = application.findings.some(leavesInputUnread)
+  const isIncomplete = application.needsUnbuiltObjects === true || application.findings.some(leavesInputUnread)
   const standInFields = standInFieldsOf(application.assumptions)
   const overLimit = options.isStatic ? undefined : tooManyPodsFinding(manifests)
   const isStatic = options.isStatic === true || overLimit !== undefined

@@ -9,6 +9,7 @@ import { groupBy } from '../../../std/group-by.ts'
 import type { Application } from '../../model/application.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { type ApplicationPair, objectKey, ownManifests } from './pairs.ts'
+import { lacksObjects, missingObjectCausesOf } from './unrendered.ts'
 
 /** A missing revision counts too, so that added and removed applications take part. */
 const usesKubectl = (one: Application | undefined): boolean => !one || (!one.deployedBy && one.type !== 'helm')
@@ -27,10 +28,18 @@ function withMovedObjects(pairs: readonly ApplicationPair[]): readonly Applicati
     missingFrom(from.after, from.before ? ownManifests(from.before) : []).map((manifest) => ({ from, manifest })),
   )
   const byKey = groupBy(departures, ({ from, manifest }) => keyIn(from, manifest))
+  // A file that can no longer be parsed links to no other, so it may be grouped apart. Its objects go with it.
+  const inUnreadFilesOf = (pair: ApplicationPair): typeof departures => {
+    const unread = pair.after?.type === 'manifests' ? missingObjectCausesOf(pair.after) : []
+    if (unread.length === 0) return []
+    return departures.filter(
+      ({ from, manifest }) => from !== pair && unread.some(({ place }) => place.file === manifest.place.file),
+    )
+  }
   const arrivals = new Map(
     plain.map((pair) => {
       const joined = missingFrom(pair.before, pair.after ? ownManifests(pair.after) : [])
-      return [pair, joined.flatMap((one) => byKey.get(keyIn(pair, one))?.[0] ?? [])]
+      return [pair, [...joined.flatMap((one) => byKey.get(keyIn(pair, one))?.[0] ?? []), ...inUnreadFilesOf(pair)]]
     }),
   )
   const moved = new Set([...arrivals.values()].flat().map(({ manifest }) => manifest))
@@ -63,7 +72,9 @@ const manifestsByKey = (applications: readonly Application[]): ReadonlyMap<strin
 
 export function withMovedObjectsReassigned(pairs: readonly ApplicationPair[]): readonly ApplicationPair[] {
   const old = lazy(() => manifestsByKey(pairs.flatMap(({ before }) => before ?? [])))
-  const next = lazy(() => manifestsByKey(pairs.flatMap(({ after }) => after ?? [])))
+  // The objects of a source that no longer builds stay in the cluster.
+  const kept = pairs.flatMap(({ before, after }) => (before && lacksObjects(after) ? before : []))
+  const next = lazy(() => manifestsByKey([...kept, ...pairs.flatMap(({ after }) => after ?? [])]))
   return withMovedObjects(pairs).map((pair) => {
     const { before, after } = pair
     if (!before || !(before.copiedFromOthers || after?.copiedFromOthers)) return pair

@@ -27,6 +27,7 @@ import { isChart, kustomizationFile } from '../files/source-folders.ts'
 import { fileText } from '../files/text.ts'
 import { withoutOutlines } from '../outline/units.ts'
 import { withoutPlaceholders } from '../prepare/placeholders.ts'
+import { withUnbuiltObjects } from '../unbuilt/unbuilt-objects.ts'
 import { withoutSharedValues } from '../unused-values/shared-values.ts'
 import { ciDraftsOf } from './ci-values.ts'
 import type { SourceFile } from './classify.ts'
@@ -332,7 +333,7 @@ export function loadSources(tree: FileTree, options: SourceOptions, commands: re
   const loaded = parts.flatMap((part) => part.applications)
   const applications = withSharedConfigMaps(withUniqueNames(withoutSharedValues(loaded, emptyCharts)))
   return {
-    applications,
+    applications: withUnbuiltObjects(files, applications),
     emptyCharts,
     checkFiles: [...new Map(checkFiles.map((file) => [files.realPath(file.path), file])).values()],
     findings: [...parts.flatMap(({ findings }) => findings), ...unusedValues(options, applications)],

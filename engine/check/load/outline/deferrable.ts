@@ -27,7 +27,7 @@ const GITOPS_SIGNS: readonly RegExp[] = [
   /argocd-cm|applicationsetcontroller\.|ConfigManagementPlugin|argoproj\.io\/secret-type|\/argocd\b(?![.-])/,
 ]
 
-const mayAffectGitOps = (text: string): boolean => GITOPS_SIGNS.some((sign) => sign.test(text))
+export const mayAffectGitOps = (text: string): boolean => GITOPS_SIGNS.some((sign) => sign.test(text))
 
 /** A text that may write a Secret is not deferred either, because the Secret's values are masked in the results of all applications. */
 const mustBeRendered = (text: string): boolean => mayAffectGitOps(text) || mayWriteSecret(text)
