@@ -81,6 +81,7 @@ import { invalidManifestRule } from '../findings/manifests/invalid-manifest.ts'
 import { invalidPromqlRule } from '../findings/manifests/invalid-promql.ts'
 import { invalidYamlRule } from '../findings/manifests/invalid-yaml.ts'
 import { notAnObjectRule } from '../findings/manifests/not-an-object.ts'
+import { statusIgnoredRule } from '../findings/manifests/status-ignored.ts'
 import { unknownFieldRule } from '../findings/manifests/unknown-field.ts'
 import { unknownKindRule } from '../findings/manifests/unknown-kind.ts'
 import { unknownValueRule } from '../findings/manifests/unknown-value.ts'
@@ -129,6 +130,7 @@ export const RULE_GROUPS: readonly RuleGroup[] = [
       invalidYamlRule,
       notAnObjectRule,
       ignoredContentRule,
+      statusIgnoredRule,
       duplicateKeyRule,
       duplicateObjectRule,
       invalidManifestRule,

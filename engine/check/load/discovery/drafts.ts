@@ -13,6 +13,7 @@ import { baseName, clean, join } from '../../model/paths.ts'
 import { chartField, localDependencies } from '../charts/chart-files.ts'
 import { versionCapabilities } from '../charts/helm-environment.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
+import { ignoredStatusNotes } from '../files/dumped-status.ts'
 import { readKustomization } from '../files/kustomize-references.ts'
 import { kustomizationFile } from '../files/source-folders.ts'
 import { sourceOverridesIn } from '../files/source-overrides.ts'
@@ -119,7 +120,8 @@ function prepareApplication(
       emptyCharts: delivery ? [application] : [],
       skipped: [...skipped, { file: draft.path, reason: NOTHING_PRODUCED[draft.type] }],
     }
-  return { applications: [application], emptyCharts: [], skipped }
+  const notes = draft.type === 'manifests' ? ignoredStatusNotes(draft.manifests) : []
+  return { applications: [{ ...application, findings: [...loaded.findings, ...notes] }], emptyCharts: [], skipped }
 }
 
 export function prepareApplications(
