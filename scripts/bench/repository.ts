@@ -116,6 +116,8 @@ const wholeChecksOf = memoize((settings: Settings) =>
 const warmChecksOf = memoize((settings: Settings) =>
   inRounds(settings, () => {
     rmSync(cacheOf(settings), { recursive: true, force: true })
+    // This run fills the code cache, for which the next one would pay otherwise.
+    checkEdit(settings, 1, '--no-cache')
     const uncached = checkEdit(settings, 1, '--no-cache')
     const cold = checkEdit(settings, 1)
     if (!existsSync(cacheOf(settings))) throw new Error('the first run did not fill the cache')
