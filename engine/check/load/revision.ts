@@ -25,7 +25,7 @@ import { builtImageFinder } from './files/built-images.ts'
 import type { SourceOptions } from './files/discovery-context.ts'
 import { readManifests } from './files/read-manifests.ts'
 import { withRecordedStateGuesses } from './files/recorded-state.ts'
-import { withAdmissionGuesses } from './references/admission-guesses.ts'
+import { withAdmissionGuesses } from './same-cluster/admission-guesses.ts'
 
 export interface RevisionOptions extends SourceOptions {
   readonly config: Config

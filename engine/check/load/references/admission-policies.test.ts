@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { nameOf, titleOf } from '../../model/identity.ts'
 import { indexManifests } from '../../model/inventory.ts'
 import { application, manifest } from '../fixtures.ts'
-import { withAdmissionGuesses } from './admission-guesses.ts'
+import { withAdmissionGuesses } from '../same-cluster/admission-guesses.ts'
 import { boundPoliciesIn } from './admission-policies.ts'
 import '../../../parts/index.ts'
 

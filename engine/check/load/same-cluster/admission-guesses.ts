@@ -10,7 +10,7 @@ import { type Guess, withGuesses } from '../../model/guess.ts'
 import { builtInKindOf, isBuiltIn, nameOf, namespaceOf, titleOf } from '../../model/identity.ts'
 import { indexManifests } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import { type BoundPolicy, boundPoliciesIn, isAdmissionPolicyOrBinding } from './admission-policies.ts'
+import { type BoundPolicy, boundPoliciesIn, isAdmissionPolicyOrBinding } from '../references/admission-policies.ts'
 import { hasMadeUpValues, isSameCluster } from './uncertain-input.ts'
 
 interface DeployedPolicy extends BoundPolicy {
