@@ -129,6 +129,7 @@ test.each([
   ['a port that the called Service lacks', 'cache:6379', 'cache:6380', 'error'],
   ['a URL to which the program may add a port', 'redis://cache:6379', 'http://cache', 'warning'],
   ['the name of a workload instead of its Service', 'cache:6379', 'redis:6379', 'error'],
+  ['the DNS server of the node', 'serviceAccountName:', 'dnsPolicy: Default, serviceAccountName:', 'error'],
   ['a mistyped subject', 'ServiceAccount, name: runner', 'ServiceAccount, name: runer', 'error'],
 ])('%s', async (_what, from, to, severity) => {
   const known = (await check(APP)).applications[0].findings.map(({ rule }) => rule)
@@ -143,6 +144,7 @@ test.each([
     () => edited('secretRef: {name: login', 'secretRef: {name: vault', without('login')),
   ],
   ['a move to an operator', () => `${without('login')}\n---\n${object('example.com/v1', 'Password', 'login')}`],
+  ['a move to a database of another team', () => edited('redis://cache', 'redis://valkey.platform.svc')],
   ['a consistent rename', () => APP.replaceAll('login', 'password')],
 ])('a change passes with %s', async (_what, text) => {
   expect(await outcomes(checkChange(text(), asChart))).toEqual(['passed'])
@@ -166,6 +168,41 @@ test('an unused Secret in another namespace is an error, unless kubectl may put 
 test('an ordinary cluster has no node with 500 CPUs', async () => {
   const text = edited('name: main,', 'name: main, resources: {requests: {cpu: 500}},')
   expect(await outcomes(check(text), check(text, '--self-contained'))).toEqual(['passed', 'failed'])
+})
+
+test.each([
+  ['secretRef: {name: login', 'secretRef: {name: vault'],
+  ['selector: {app: notes}', 'selector: {app: vault}'],
+])('only a related custom resource may provide what %s is changed to', async (from, to) => {
+  const verdictsWith = (name) => {
+    const text = `${edited(from, to)}\n---\n${object('example.com/v1', 'Store', name)}`
+    return outcomes(checkChange(text), check(text, '--self-contained'))
+  }
+  expect(await verdictsWith('orders')).toEqual(['failed', 'failed'])
+  expect(await verdictsWith('vault')).toEqual(['passed', 'passed'])
+})
+
+test('a rename may edit its object, and an object for another workload is no rename', async () => {
+  const backup = [
+    object('v1', 'ServiceAccount', 'backup'),
+    workload('backup', 'image: registry.example/backup:1', 'serviceAccountName: backup,'),
+  ]
+  const renamed = edited('app-config}, data: {A: b}', 'shared}, data: {A: c}')
+  expect(await outcomes(checkChange(renamed), checkChange([without('account'), ...backup].join('\n---\n')))).toEqual([
+    'failed',
+    'passed',
+  ])
+})
+
+test.each([
+  ['until wget http://collector:4318; do sleep 1; done', 'failed'],
+  ['until nc -z cache 6379; do sleep 1; done; app --otlp=http://collector:4318', 'passed'],
+  ['app --wait-for-sync=false --url=http://collector:4318', 'passed'],
+  ['app --db-host=postgres', 'failed'],
+])('self-contained files with the command %s have %s', async (script, outcome) => {
+  expect(
+    await outcomes(check(edited('name: main,', `name: main, command: [sh, -c, "${script}"],`), '--self-contained')),
+  ).toEqual([outcome])
 })
 
 describe('a container that waits', () => {

@@ -5,11 +5,20 @@ import type { World } from '../../../cluster/world.ts'
 import { titleOf } from '../../model/identity.ts'
 import type { Workload } from '../../model/workload.ts'
 import { blockedLookupProblem, type CallProblem, callProblem, failedConnectionProblem } from './call-problems.ts'
-import { connectionsOfContainer, isInCommand } from './calls.ts'
+import { connectionsOfContainer, type ExpectedConnection } from './calls.ts'
 import type { Inventories } from './inventories.ts'
 import { refusedTargetPort } from './listening.ts'
 import { predictOutcome } from './outcome.ts'
 import { dnsDenialOf } from './policies.ts'
+
+/** Whether the command uses the address. Containers often share variables that they do not all use. */
+function isInCommand(
+  { configValue }: ExpectedConnection,
+  { container: { command = [], args = [] } }: ContainerWithPath,
+): boolean {
+  const words: readonly string[] = [...command, ...args].join(' ').match(/\w+/g) ?? []
+  return ['command', 'args'].includes(String(configValue.path.at(-2))) || words.includes(configValue.key)
+}
 
 /**
  * `certain` indexes the manifests that are known to be in the cluster, and `possible` adds those that may be. A call is

@@ -109,17 +109,8 @@ function containerConnections(
   ]
 }
 
-/** Whether the command uses the address. Containers often share variables that they do not all use. */
-export function isInCommand(
-  { configValue }: ExpectedConnection,
-  { container: { command = [], args = [] } }: ContainerWithPath,
-): boolean {
-  const words: readonly string[] = [...command, ...args].join(' ').match(/\w+/g) ?? []
-  return ['command', 'args'].includes(String(configValue.path.at(-2))) || words.includes(configValue.key)
-}
-
-/** `until nc -z db 5432`, `while ! pg_isready`, `wait-for-it db:5432` */
-const WAIT = /\buntil\s|\bwhile\s+!|\bwait-?for\b/
+/** The condition of a loop, or the arguments of a command that waits: `until nc -z db 5432`, `while ! pg_isready`, `wait-for-it db:5432`. */
+const WAIT = /(?:\buntil\s|\bwhile\s+[![]|(?<![\w-])wait-?for\b)(?:(?! -- )[^;\n])*/g
 
 export function connectionsOfContainer(
   from: Workload,
@@ -127,10 +118,16 @@ export function connectionsOfContainer(
   inventories: Inventories,
 ): readonly ExpectedConnection[] {
   const { command = [], args = [] } = placed.container
-  const script = [...command, ...args].join(' ')
-  const waits = WAIT.test(script) || (placed.path.includes('initContainers') && /\bwhile\s/.test(script))
+  const awaited: readonly string[] =
+    [...command, ...args]
+      .join(' ')
+      .match(WAIT)
+      ?.join(' ')
+      .split(/[^\w.-]+/) ?? []
+  const isAwaited = ({ host, configValue: { key } }: ExpectedConnection): boolean =>
+    awaited.includes(host) || (key !== '' && awaited.includes(key))
   const calls = containerConnections(from, containerConfigOf(from, placed, inventories))
-  return waits ? calls.map((call) => (isInCommand(call, placed) ? { ...call, isAwaited: true } : call)) : calls
+  return calls.map((call) => (isAwaited(call) ? { ...call, isAwaited: true } : call))
 }
 
 /** One call for each host and port. A host without a port is left out if the workload also names it with one. */

@@ -4,13 +4,18 @@ import type { ChangedObjects } from '../../load/absence/link-change.ts'
 import { isKnownToExist, pipelineCreatorOf } from '../../load/absence/presence.ts'
 import { slippedTarget } from '../../load/absence/slipped-target.ts'
 import { type ReferenceByName, targetTitle } from '../../load/references/edge.ts'
-import { mayTakeOver } from '../../load/references/operators.ts'
+import {
+  mayTakeOver,
+  permittedWorkload,
+  possibleCreator,
+  relatedOperator,
+  type SoughtObject,
+} from '../../load/references/operators.ts'
 import type { ObjectName } from '../../model/cluster-listing.ts'
 import type { ClusterSetup } from '../../model/cluster-setup.ts'
 import type { FieldPath } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import type { OtherObjects } from './intended-objects.ts'
-import { certainObjects } from './intended-objects.ts'
+import { certainObjects, type OtherObjects } from './intended-objects.ts'
 import { addAssumption } from './planning.ts'
 
 export interface AbsenceOptions extends OtherObjects {
@@ -73,13 +78,27 @@ export function slipIn(
     : { type: 'similar-name', name: meant.name }
 }
 
-/** @param resource What an operator would have to create, as RBAC names it. */
-export const mayHaveNewOwner = (
-  { input }: ClusterSetup,
-  { namespace, name }: Required<ObjectName>,
-  resource: string,
-  { isIncomplete, peers }: AbsenceOptions,
-): boolean =>
-  isIncomplete === true ||
-  mayTakeOver(input, resource, name) ||
-  peers?.possibleCreatorIn(namespace, resource) !== undefined
+/** Names what may create the object in another application of the cluster, and has to do with it or was not rendered. */
+function relatedPeer(sought: SoughtObject, { peers }: AbsenceOptions): string | undefined {
+  const { namespace, resource } = sought
+  if (!peers) return undefined
+  if (peers.unrenderedDeployersIn(namespace).length > 0) return peers.possibleCreatorIn(namespace, resource)
+  return relatedOperator(peers.inventory.customResourcesIn(namespace), sought)
+}
+
+/** Names what may create the object in the application. If the user has listed everything, an unrelated custom resource is no excuse. */
+export const ownCreatorOf = ({ input, isClosed }: ClusterSetup, sought: SoughtObject): string | undefined =>
+  isClosed
+    ? (relatedOperator(input.manifests, sought) ?? permittedWorkload(input, sought.resource))
+    : possibleCreator(input, sought.resource)
+
+/** The same for the other applications of the cluster. */
+export const peerCreatorOf = (
+  { isClosed }: ClusterSetup,
+  sought: SoughtObject,
+  options: AbsenceOptions,
+): string | undefined =>
+  isClosed ? relatedPeer(sought, options) : options.peers?.possibleCreatorIn(sought.namespace, sought.resource)
+
+export const mayHaveNewOwner = ({ input }: ClusterSetup, sought: SoughtObject, options: AbsenceOptions): boolean =>
+  options.isIncomplete === true || mayTakeOver(input, sought) || relatedPeer(sought, options) !== undefined

@@ -16,12 +16,11 @@ import { isListedAsAbsent, proofOfAbsence } from '../../load/absence/presence.ts
 import { type AbsenceEvidence, judgeAbsence } from '../../load/absence/verdict.ts'
 import { referencesWithCustomWorkloads } from '../../load/references/custom-workloads.ts'
 import { targetTitle } from '../../load/references/edge.ts'
-import { creatorByName, possibleCreator } from '../../load/references/operators.ts'
+import { creatorByName } from '../../load/references/operators.ts'
 import type { Assumption } from '../../model/assumption.ts'
 import type { ClusterSetup } from '../../model/cluster-setup.ts'
 import { locationIn, pathText, titleOf } from '../../model/identity.ts'
-import type { LinkChange } from '../../model/link-change.ts'
-import { breaksLink } from '../../model/link-change.ts'
+import { breaksLink, type LinkChange } from '../../model/link-change.ts'
 import type { Reference, ReferencedKind } from '../../model/references.ts'
 import {
   acceptsAsPresent,
@@ -29,6 +28,8 @@ import {
   isNamedAfterRelease,
   type MissingObjectOptions,
   mayHaveNewOwner,
+  ownCreatorOf,
+  peerCreatorOf,
   slipIn,
 } from './absence.ts'
 import {
@@ -98,7 +99,7 @@ function explainedExistence(
   const platform = kind === 'ConfigMap' && PLATFORM_CONFIG_MAPS.find((known) => known.name === name)
   if (platform) return { message: `These objects are not in the input; ${platform.product} creates them.` }
   const resource = DATA_RESOURCES[kind]
-  const creator = resource && possibleCreator(setup.input, resource)
+  const creator = resource && ownCreatorOf(setup, { resource, namespace, names: [name] })
   if (creator) return mayBeCreatedBy(creator)
   if (options.neighbours?.has(kind, namespace, name))
     return {
@@ -126,9 +127,12 @@ function definesOtherClaims(
   return (hasTemplates || input.allInNamespace(kind, namespace).length > 0) && !neighbours?.has(kind, namespace, name)
 }
 
-/** Public images need no pull Secret, so files that lack one may be self-contained all the same. */
-const isSparePullSecret = ({ isSelfContained }: ClusterSetup, { path }: Reference): boolean =>
-  isSelfContained === true && path.includes('imagePullSecrets')
+const isExpectedClaim = (setup: ClusterSetup, reference: Reference, options: MissingObjectOptions): boolean =>
+  reference.kind === 'PersistentVolumeClaim' &&
+  (options.peers !== undefined || definesOtherClaims(setup, reference, options))
+
+/** Public images need none, so an application may work without it. */
+const isPullSecret = ({ path }: Reference): boolean => path.includes('imagePullSecrets')
 
 /** The evidence that the object is missing from the cluster too, and the assumption to list unless that is an error. */
 function evidenceAbout(
@@ -139,21 +143,25 @@ function evidenceAbout(
   const { peers } = options
   const { kind, namespace, name } = reference
   const resource = DATA_RESOURCES[kind]
-  const mayBeNeedless = isSparePullSecret(setup, reference)
+  const mayBeNeedless = setup.isSelfContained === true && isPullSecret(reference)
   const isUnlisted = !mayBeNeedless && isListedAsAbsent(setup, reference)
   const isByHand = !isUnlisted && isOftenCreatedByHand(reference)
   const explained = isByHand ? undefined : explainedExistence(setup, reference, options)
   const belongsInInput = !isByHand && !explained
-  const byPeer = belongsInInput ? mayBeCreatedBy(resource && peers?.possibleCreatorIn(namespace, resource)) : undefined
+  const byPeer = belongsInInput
+    ? mayBeCreatedBy(resource && peerCreatorOf(setup, { resource, namespace, names: [name] }, options))
+    : undefined
   const isForgotten = peers?.isProbablyForgotten(targetTitle(reference)) === true
   const isInputComplete = (): boolean =>
     isForgotten || isNamedAfterRelease(options, name) || environmentDefinesAll(options, kind, namespace)
-  const isExpectedClaim =
-    kind === 'PersistentVolumeClaim' && (peers !== undefined || definesOtherClaims(setup, reference, options))
   return {
     isKnownAbsent: !explained && (isUnlisted || (belongsInInput && isInputComplete())),
     isExpected:
-      belongsInInput || mayBeNeedless || isForgotten || isExpectedClaim || isArgoDestination(setup, reference),
+      belongsInInput ||
+      mayBeNeedless ||
+      isForgotten ||
+      isExpectedClaim(setup, reference, options) ||
+      isArgoDestination(setup, reference),
     mayBeCreated: !belongsInInput || byPeer !== undefined,
     existence: isByHand ? ASSUMED_TO_EXIST : (explained ?? byPeer ?? ASSUMED_TO_EXIST),
   }
@@ -170,7 +178,10 @@ function changeOfReferences(
   const target = { kind, namespace, name }
   const changes = references.map(({ from, path }) => changeOfLink(options.changedObjects, { from, path, target }))
   const change = changes.find(breaksLink) ?? changes.find(Boolean)
-  return unlessTakenOver(change, () => mayHaveNewOwner(setup, target, `${kind.toLowerCase()}s`, options))
+  if (change === 'broken' && references.every(isPullSecret)) return 'target-moves'
+  return unlessTakenOver(change, () =>
+    mayHaveNewOwner(setup, { resource: `${kind.toLowerCase()}s`, namespace, names: [name] }, options),
+  )
 }
 
 /**

@@ -7,6 +7,7 @@ import { containersOf, POD_TEMPLATE_PATH } from '../../../api/pod-template.ts'
 import { splitGroupVersion } from '../../../api/schema-table.ts'
 import type { LabelSelector } from '../../../api/selector.ts'
 import type { HorizontalPodAutoscaler, Service } from '../../../api/types.generated.ts'
+import { memoize } from '../../../std/cache.ts'
 import { isMap, jsonAtPath } from '../../../std/json-value.ts'
 import { type IntendedScaleTarget, missingObjectRule } from '../../findings/cluster/missing-object.ts'
 import { type IntendedBackend, noEndpointsRule } from '../../findings/cluster/no-endpoints.ts'
@@ -25,7 +26,7 @@ import { type AbsenceEvidence, judgeAbsence } from '../../load/absence/verdict.t
 import { queriesOf } from '../../load/references/cluster-queries.ts'
 import { targetTitle } from '../../load/references/edge.ts'
 import { selectorReferenceOf } from '../../load/references/edges.ts'
-import { possibleCreator } from '../../load/references/operators.ts'
+import type { SoughtObject } from '../../load/references/operators.ts'
 import type { ObjectName } from '../../model/cluster-listing.ts'
 import type { ClusterSetup } from '../../model/cluster-setup.ts'
 import type { Finding, FindingLocation } from '../../model/finding.ts'
@@ -41,6 +42,8 @@ import {
   environmentDefinesAll,
   isNamedAfterRelease,
   mayHaveNewOwner,
+  ownCreatorOf,
+  peerCreatorOf,
   slipIn,
 } from './absence.ts'
 import { certainObjects, isNearMiss } from './intended-objects.ts'
@@ -91,14 +94,14 @@ function hasTargetPort({ object }: DecodedManifest<Service>, workload: Workload)
   return ports.some(({ name = '', containerPort }) => targets.includes(containerPort) || targets.includes(name))
 }
 
-function selectedManifests(setup: ClusterSetup, namespace: string): ReadonlySet<Manifest> {
-  const services = setup.input.allInNamespace<Service>('Service', namespace)
-  return new Set(services.flatMap((one) => backendsOf(setup, one)).map(({ manifest }) => manifest))
-}
+const selectedManifests = memoize((setup: ClusterSetup): ReadonlySet<Manifest> => {
+  const backends = setup.input.all<Service>('Service').flatMap((one) => backendsOf(setup, one))
+  return new Set(backends.map(({ manifest }) => manifest))
+})
 
 /** A workload of the application whose labels the selector misses by a slip. */
 function slippedBackend(setup: ClusterSetup, namespace: string, selector: Labels): IntendedBackend | undefined {
-  const selected = selectedManifests(setup, namespace)
+  const selected = selectedManifests(setup)
   const meant = setup.input
     .selected(namespace, {})
     .find(({ labels, manifest }) => matchesExceptForSlip(selector, labels, { isUsed: selected.has(manifest) }))
@@ -115,7 +118,7 @@ function unselectedBackend(
   selector: Labels,
 ): IntendedBackend | undefined {
   const services = setup.input.allInNamespace<Service>('Service', service.namespace)
-  const selected = selectedManifests(setup, service.namespace)
+  const selected = selectedManifests(setup)
   const running = setup.input.selected(service.namespace, {}).filter(runsAllTheTime)
   const unselected = running.filter(({ manifest }) => !selected.has(manifest))
   const isOnlyPair = services.length === 1 && running.length === 1
@@ -126,12 +129,23 @@ function unselectedBackend(
   return meant && { type: 'similar-labels', workload: titleOf(meant.manifest), labels: meant.labels }
 }
 
+const soughtPods = (namespace: string, names: readonly string[]): SoughtObject => ({
+  resource: 'pods',
+  namespace,
+  names,
+})
+
 const DEPLOYED_SEPARATELY = 'they were assumed to be deployed separately'
 const IN_NEIGHBOUR = 'another application in the input has them'
 
 /** Why the Pods or the workload probably exist although the input lacks them. Undefined if nothing explains it. */
-function explainedSource(setup: ClusterSetup, target: ObjectName, options: AbsenceOptions): string | undefined {
-  const creator = possibleCreator(setup.input, 'pods')
+function explainedSource(
+  setup: ClusterSetup,
+  target: ObjectName,
+  sought: SoughtObject,
+  options: AbsenceOptions,
+): string | undefined {
+  const creator = ownCreatorOf(setup, sought)
   if (creator) return `${creator} may create or label them`
   // Manifests without workloads, and Services in kube-system, usually expose Pods that are deployed separately.
   const mayBeDeployedSeparately = setup.input.workloads.length === 0 || target.namespace === 'kube-system'
@@ -147,6 +161,7 @@ interface MissingTarget extends Pick<AbsenceEvidence, 'hasSlip' | 'hasNearMiss' 
   readonly path: readonly string[]
   /** For a selector, the kind is Pod and the name is empty. */
   readonly target: Required<ObjectName>
+  readonly sought: SoughtObject
   /** Why it probably exists. */
   readonly explanation: string | undefined
   /** The chart names it after its release. */
@@ -160,12 +175,12 @@ interface MissingTarget extends Pick<AbsenceEvidence, 'hasSlip' | 'hasNearMiss' 
 function reportMissingTarget(
   setup: ClusterSetup,
   manifest: Manifest,
-  { path, target, explanation, isOwn, assumption, findingIn, ...evidence }: MissingTarget,
+  { path, target, sought, explanation, isOwn, assumption, findingIn, ...evidence }: MissingTarget,
   options: AbsenceOptions,
 ): void {
   const { kind, namespace } = target
   const isExpected = explanation === undefined
-  const creator = isExpected ? options.peers?.possibleCreatorIn(namespace, 'pods') : undefined
+  const creator = isExpected ? peerCreatorOf(setup, sought, options) : undefined
   const source = explanation ?? (creator && `${creator} may create them`)
   const isKnownAbsent =
     isExpected && (isOwn || isListedAsAbsent(setup, target) || environmentDefinesAll(options, kind, namespace))
@@ -206,7 +221,7 @@ function selectorEvidence(
   return {
     slip: slippedBackend(setup, namespace, selector),
     change: unlessTakenOver(change, () =>
-      mayHaveNewOwner(setup, { kind: 'Pod', namespace, name: '' }, 'pods', options),
+      mayHaveNewOwner(setup, soughtPods(namespace, Object.values(selector)), options),
     ),
   }
 }
@@ -221,9 +236,10 @@ function planService(setup: ClusterSetup, service: DecodedManifest<Service>, opt
   const endpoints = { kind: 'Endpoints', namespace, name }
   if (isKnownToExist({ stated: setup.stated }, endpoints)) return
   const target = { kind: 'Pod', namespace, name: '' }
+  const sought = soughtPods(namespace, Object.values(selector))
   const isInNeighbour = options.neighbours && hasBackends(options.neighbours, service)
-  const explanation = isInNeighbour ? IN_NEIGHBOUR : explainedSource(setup, target, options)
-  const isUnexplained = !explanation && !options.peers?.possibleCreatorIn(namespace, 'pods')
+  const explanation = isInNeighbour ? IN_NEIGHBOUR : explainedSource(setup, target, sought, options)
+  const isUnexplained = !explanation && !peerCreatorOf(setup, sought, options)
   const peers = isInNeighbour ? undefined : options.peers?.inventory
   const { slip, change } = isInNeighbour ? {} : selectorEvidence(setup, service, selector, options)
   const intended =
@@ -234,6 +250,7 @@ function planService(setup: ClusterSetup, service: DecodedManifest<Service>, opt
   const missing: MissingTarget = {
     path: ['spec', 'selector'],
     target,
+    sought,
     explanation,
     hasSlip: slip !== undefined,
     change,
@@ -301,13 +318,14 @@ function planAutoscaler(
   if (!kind || !name || setup.knownObjects.find(kind, namespace, name)) return
   setup.withUnknownReadiness.add(manifest)
   const target = { kind, namespace, name }
+  const sought = soughtPods(namespace, [name])
   const path = ['spec', 'scaleTargetRef', 'name']
   if (unservedIn(setup, namespace).some((one) => nameOf(one) === name)) return
   if (acceptsAsPresent(setup, target, manifest, path)) return
   // The built-in workloads are in groups without a dot, such as `apps`.
   const isCustom = splitGroupVersion(apiVersion)[1].includes('.')
   const isInNeighbour = options.neighbours?.has(kind, namespace, name)
-  const elsewhere = isInNeighbour ? IN_NEIGHBOUR : explainedSource(setup, target, options)
+  const elsewhere = isInNeighbour ? IN_NEIGHBOUR : explainedSource(setup, target, sought, options)
   const explanation = isCustom ? 'they are custom resources' : elsewhere
   const namesake = explanation ? undefined : namesakeWorkload(setup, kind, namespace, name)
   // The lint `missing-scale-target` can look up custom resources.
@@ -315,13 +333,14 @@ function planAutoscaler(
     isCustom || isInNeighbour ? undefined : ({ from: manifest, path, target, purpose: 'scale-target' } as const)
   const slip = link && slipIn(setup, link, options)
   const change = unlessTakenOver(link && changeOfLink(options.changedObjects, link), () =>
-    mayHaveNewOwner(setup, target, 'pods', options),
+    mayHaveNewOwner(setup, sought, options),
   )
   const intended: IntendedScaleTarget | undefined =
     slip ?? namesake ?? (isInNeighbour ? undefined : similarWorkload(setup, target, options))
   const missing: MissingTarget = {
     path,
     target,
+    sought,
     explanation,
     hasSlip: slip !== undefined,
     change,

@@ -6,8 +6,7 @@
 import { type JsonValue, jsonEquals } from '../../../std/json-value.ts'
 import type { Application } from '../../model/application.ts'
 import type { DeliveryTool } from '../../model/delivery.ts'
-import type { Finding } from '../../model/finding.ts'
-import { isBlockingError } from '../../model/finding.ts'
+import { type Finding, isBlockingError } from '../../model/finding.ts'
 import { titleOf } from '../../model/identity.ts'
 import type { ApplicationOptions, ResultWithInstallation } from '../cluster/installation.ts'
 

@@ -11,13 +11,12 @@ export interface AbsenceProof {
 }
 
 const CHANGE_TEXTS: Readonly<Record<LinkChange, string>> = {
-  broken: 'This field refers to something that exists in the base, and to nothing after the change.',
-  'target-renamed':
-    'The change gives what this field refers to another name or namespace, and does not update the field.',
+  broken: 'This reference resolved before the change, and no longer does.',
+  'target-renamed': 'The change renames or moves the target, but does not update this field.',
   'target-stays':
     'The base has what this field refers to. The change does not delete that from the cluster, but a new installation would lack it.',
   'target-moves':
-    'In the base, the files define what this field refers to. From now on, something else must provide it.',
+    'This reference resolved within the files before the change. From now on, something else must provide its target.',
 }
 
 export const proofLines = ({ absentFrom, isSelfContained, change }: AbsenceProof): readonly string[] => [

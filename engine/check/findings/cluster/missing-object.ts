@@ -224,7 +224,7 @@ export function objectNotInInput(finding: Finding): string | undefined {
 /** Whether the finding is that the object with this title is not in the input. */
 export const reportsMissing = (finding: Finding, title: string): boolean => objectNotInInput(finding) === title
 
-/** Whether the finding is the warning that a change removes an object which may also be created by hand. */
+/** Whether the finding is the warning that a change removes an object which stays in the cluster or gets another owner. */
 export function warnsOfRemovedObject(finding: Finding): boolean {
   const cause = causeUnder(missingObjectRule, finding)
   return cause?.type === 'not-in-input' && cause.change !== undefined && cause.isAssumedToExist

@@ -1,9 +1,10 @@
 /** For a link that does not resolve, finds out whether it resolved in the base of `--base`, and what has become of its old target. */
 
-import { type JsonObject, jsonAtPath, jsonEquals, jsonTextAt, withoutKey } from '../../../std/json-value.ts'
+import { containersOf } from '../../../api/pod-template.ts'
+import { jsonAtPath, jsonEquals, jsonKeysAt, jsonTextAt, withoutKey } from '../../../std/json-value.ts'
 import { kindOf, nameOf, titleOf } from '../../model/identity.ts'
-import type { LinkChange } from '../../model/link-change.ts'
-import { breaksLink } from '../../model/link-change.ts'
+import { indexManifests } from '../../model/inventory.ts'
+import { breaksLink, type LinkChange } from '../../model/link-change.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { ClusterQueries } from '../references/cluster-queries.ts'
 import {
@@ -43,13 +44,37 @@ export function formerVersionOf({ before, after }: ChangedObjects, manifest: Man
   )
 }
 
-/** The object that the change adds in place of the target, with the same content under another name or in another namespace. */
-function renamedTarget({ before, after: [own] }: ChangedObjects, target: ObjectReference): Manifest | undefined {
-  const contentOf = ({ object }: Manifest): JsonObject => withoutKey(object, 'metadata')
-  const [old] = lookupIn(before.slice(0, 1)).find(target)
-  if (!old) return undefined
-  const former = new Set(before[0]!.allManifests().map(titleOf))
-  return own!.allManifests().find((one) => !former.has(titleOf(one)) && jsonEquals(contentOf(one), contentOf(old)))
+const linksOf = (manifest: Manifest): readonly ReferenceByName[] => edgesOf(manifest).filter(isReferenceByName)
+
+/** What a rename leaves as it is, even if the same change edits the object: its images, its selector, its keys, or else all its content. */
+function essenceOf(manifest: Manifest): unknown {
+  const { object } = manifest
+  const [workload] = indexManifests([manifest]).workloads
+  if (workload) return containersOf(workload).map(({ container }) => container.image?.replace(/[:@][^/]*$/, ''))
+  const keys = ['data', 'stringData', 'binaryData'].flatMap((field) => jsonKeysAt(object, field)).sort()
+  return selectorReferenceOf(manifest)?.selector ?? (keys.length > 0 ? keys : withoutKey(object, 'metadata'))
+}
+
+function usersOf(objects: ClusterQueries, manifest: Manifest): readonly string[] {
+  const isTarget = ({ target }: ReferenceByName): boolean => lookupIn([objects]).find(target).includes(manifest)
+  return objects
+    .allManifests()
+    .filter((one) => linksOf(one).some(isTarget))
+    .map(titleOf)
+}
+
+/** Whether the change adds the target again under another name or in another namespace. An object for new users is no such successor. */
+function isRenamed({ before: [before], after: [after] }: ChangedObjects, target: ObjectReference): boolean {
+  const [old] = lookupIn([before!]).find(target)
+  if (!old) return false
+  const isNew = (one: Manifest): boolean =>
+    !before!
+      .withName(nameOf(one) ?? '')
+      .map(titleOf)
+      .includes(titleOf(one))
+  return [...after!.ofKind(target.kind, target.namespace), ...after!.withName(target.name)]
+    .filter((one) => kindOf(one) === target.kind && isNew(one) && jsonEquals(essenceOf(one), essenceOf(old)))
+    .some((one) => usersOf(after!, one).every((user) => usersOf(before!, old).includes(user)))
 }
 
 /**
@@ -65,13 +90,15 @@ export function changeOfTarget(
   const former = [target, ...formerTargets].find((one) => provides(before, one))
   if (!former) return undefined
   if (provides(after, target)) return 'target-moves'
-  if (former === target && renamedTarget(objects, target)) return 'target-renamed'
+  if (former === target && isRenamed(objects, target)) return 'target-renamed'
   if (former === target) return isDeleted(targetTitle(target)) ? 'broken' : 'target-stays'
+  // Another name in a namespace of others is their object.
+  const isForeign =
+    ![former.namespace, ''].includes(target.namespace) &&
+    !after.some(({ hasSelected }) => hasSelected(target.namespace, {}))
+  if (isForeign && target.name !== former.name) return 'target-moves'
   // Whoever removes the old target, adds no successor and names another has moved to an object that is kept elsewhere.
-  const hasSuccessor = after[0]!
-    .ofKind(target.kind, target.namespace)
-    .some((one) => !provides(before, { ...target, name: nameOf(one) ?? '' }))
-  return provides(after, former) || hasSuccessor ? 'broken' : 'target-moves'
+  return provides(after, former) || isRenamed(objects, former) ? 'broken' : 'target-moves'
 }
 
 type NamingField = Pick<ReferenceByName, 'from' | 'path' | 'target'>
@@ -82,8 +109,6 @@ function fieldKeyOf({ from, path }: NamingField): string {
     index === path.length - 2 ? '' : jsonTextAt(jsonAtPath(from.object, ...path.slice(0, index + 1)), 'name')
   return path.map((step, index) => (typeof step === 'number' ? itemName(index) : step)).join('.')
 }
-
-const linksOf = (manifest: Manifest): readonly ReferenceByName[] => edgesOf(manifest).filter(isReferenceByName)
 
 /** The objects that the field named before the change, and names no more. */
 function formerTargetsOf(objects: ChangedObjects, link: NamingField): readonly ObjectReference[] {
@@ -113,7 +138,7 @@ export function changeOfSelector(
   const { selected } = lookupIn(objects.before)
   const remains = (target: ObjectReference): boolean => provides(objects.after, target)
   const matching = selected(edge)
-  if (matching.some((one) => !remains(one) && renamedTarget(objects, one))) return 'target-renamed'
+  if (matching.some((one) => !remains(one) && isRenamed(objects, one))) return 'target-renamed'
   if (matching.some((one) => !remains(one) && !objects.isDeleted(targetTitle(one)))) return 'target-stays'
   const formerManifest = formerVersionOf(objects, edge.from)
   const formerEdge = formerManifest && selectorReferenceOf(formerManifest)

@@ -56,14 +56,14 @@ function misplacedTarget(
 ): ObjectReference | undefined {
   if (target.namespace === namespaceOrEmptyOf(from) && !hasWrittenNamespace(from)) return undefined
   // A link into a namespace of others may mean their object.
-  const isOwnNamespace = own.allManifests().some((one) => namespaceOrEmptyOf(one) === target.namespace)
-  const isLost = (object: ObjectReference): boolean =>
+  const isOwnNamespace = target.namespace === namespaceOrEmptyOf(from) || own.hasSelected(target.namespace, {})
+  const isStray = (object: ObjectReference): boolean =>
     isOwnNamespace && !(isRelease && [object.namespace, target.namespace].includes('default')) && !isUsed(object)
   return own
     .withName(target.name)
     .filter((one) => isOfKind(one, target) && hasWrittenNamespace(one) && !mayBeCopied(one))
     .map((one) => ({ ...target, namespace: namespaceOrEmptyOf(one) }))
-    .find((one) => isLost(one) || isSlip(target.namespace, one.namespace, { isUsed: isUsed(one) }))
+    .find((one) => isStray(one) || isSlip(target.namespace, one.namespace, { isUsed: isUsed(one) }))
 }
 
 /** The link names a workload instead of its Service, which nothing else can reach or uses. */
@@ -72,7 +72,7 @@ function serviceOfWorkload(
   own: ClusterQueries,
   isUsed: (object: ObjectReference) => boolean,
 ): ObjectReference | undefined {
-  if (target.kind !== 'Service') return undefined
+  if (target.kind !== 'Service' || own.withName(target.name).length === 0) return undefined
   const { podsOf } = lookupIn([own])
   const [service, ...more] = own
     .allInNamespace<Service>('Service', target.namespace)

@@ -17,7 +17,6 @@ function areNeighbouringKeys(one: string, other: string): boolean {
 /** The one keystroke by which two names differ. It is described as an edit that leads to the longer name. */
 interface Keystroke {
   readonly type: 'swapped' | 'doubled' | 'added' | 'neighbouring-key' | 'other-key'
-  readonly letter: string
   /** The letters of the same word on either side of it. */
   readonly before: number
   readonly after: number
@@ -30,7 +29,6 @@ function keystrokeBetween(one: string, other: string): Keystroke | undefined {
   const letter = long[at]!
   const rest = long.slice(at + 1)
   const inWord = {
-    letter,
     before: long.slice(0, at).split(/[-._]/).at(-1)!.length,
     after: rest.split(/[-._]/)[0]!.length,
   }
@@ -42,17 +40,13 @@ function keystrokeBetween(one: string, other: string): Keystroke | undefined {
 }
 
 /** Names that differ in a number or a stage belong to different objects. */
-function areOfOneSet(one: string, other: string): boolean {
+function differInNumberOrStage(one: string, other: string): boolean {
   const otherWords = other.split('-')
   const differsInStage = one
     .split('-')
     .some((word, index) => word !== otherWords[index] && isStageName(word) && isStageName(otherWords[index] ?? ''))
   return differsInStage || one.replace(/\D/g, '') !== other.replace(/\D/g, '')
 }
-
-/** Whether a word lacks its last letter, unless that letter makes a plural, a daemon or an agent: `mongo` and `mongod`. */
-const isCutShort = (written: string, meant: string, { after, letter }: Keystroke): boolean =>
-  after === 0 && written.length < meant.length && !'sdr'.includes(letter)
 
 /** In a shorter word, one other letter often makes another word: `sns` and `sqs`, `tls` and `mtls`. */
 const LONG_WORD = 5
@@ -61,26 +55,17 @@ const LONG_WORD = 5
  * Whether `written` is `meant` with one wrong keystroke.
  *
  * @param isUsed Something else refers to `meant`. Both objects may then be wanted, so a keystroke that may make another word does not
- * count: `secret` and `secrets`, `reader` and `leader`.
+ * count: `secret` and `secrets`, `cart` and `chart`.
  */
 export function isSlip(written: string, meant: string, { isUsed }: { readonly isUsed: boolean }): boolean {
   const keystroke = keystrokeBetween(written, meant)
-  if (!keystroke || areOfOneSet(written, meant)) return false
+  if (!keystroke || differInNumberOrStage(written, meant)) return false
   const { type, before, after } = keystroke
   const length = before + 1 + after
   const isInside = before > 0 && after > 0
-  switch (type) {
-    case 'doubled':
-      return length > 2
-    case 'swapped':
-      return !isUsed || length > 3
-    case 'added':
-      return isUsed
-        ? (isInside || isCutShort(written, meant, keystroke)) && length > 3
-        : before > 0 || length >= LONG_WORD
-    case 'neighbouring-key':
-      return length >= (isUsed ? LONG_WORD : 3)
-    case 'other-key':
-      return isInside && length >= (isUsed ? LONG_WORD + 1 : LONG_WORD)
-  }
+  if (type === 'doubled') return length > 2
+  if (type === 'swapped') return !isUsed || length > 3
+  if (isUsed) return isInside && length > LONG_WORD && type !== 'other-key'
+  if (type === 'added') return before > 0 || length >= LONG_WORD
+  return type === 'neighbouring-key' ? length > 2 : isInside && length >= LONG_WORD
 }

@@ -3,8 +3,7 @@
  * error only with evidence. Every rule and lint that says that something is missing collects that evidence, and asks here.
  */
 
-import type { LinkChange } from '../../model/link-change.ts'
-import { breaksLink } from '../../model/link-change.ts'
+import { breaksLink, type LinkChange } from '../../model/link-change.ts'
 
 export interface AbsenceEvidence {
   /** The input has the target, but for a slip in its name or its namespace. Nobody creates a second object like that. */

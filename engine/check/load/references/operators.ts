@@ -3,12 +3,13 @@
 import { containersOf } from '../../../api/pod-template.ts'
 import type { RoleObject } from '../../../apiserver/rbac.ts'
 import { CONFIGURATION_RESOURCES } from '../../knowledge/configuration-resources.ts'
-import { groupOf, titleOf } from '../../model/identity.ts'
+import { groupOf, kindOf, nameOf, titleOf } from '../../model/identity.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
 import { isCustomResource } from '../../model/kinds.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { Workload } from '../../model/workload.ts'
 import { customWorkloadKindOf } from '../files/custom-workload-kinds.ts'
+import { isKnownProducer } from './generated-objects.ts'
 
 /** The operator of a custom resource may create anything, unless the resource is known to be only configuration or a workload. */
 export function mayCreate(manifest: Manifest, resource: string): boolean {
@@ -40,7 +41,11 @@ function allowsCreating({ rules }: RoleObject, resource: string): boolean {
  */
 export function possibleCreator(inventory: ManifestIndex, resource: string): string | undefined {
   const custom = inventory.manifests.find((manifest) => mayCreate(manifest, resource))
-  if (custom) return `the operator of ${titleOf(custom)}`
+  return custom ? `the operator of ${titleOf(custom)}` : permittedWorkload(inventory, resource)
+}
+
+/** Names a workload whose role lets it create any object of the resource. */
+export function permittedWorkload(inventory: ManifestIndex, resource: string): string | undefined {
   const roles = [...inventory.all<RoleObject>('Role'), ...inventory.all<RoleObject>('ClusterRole')]
   const role = roles.find(({ object }) => allowsCreating(object, resource))
   return role && inventory.workloads.length > 0 ? `a workload with ${titleOf(role.manifest)}` : undefined
@@ -65,17 +70,62 @@ export function creatorByName(
   return role && `a workload with ${titleOf(role.manifest)}`
 }
 
+const GITOPS_GROUP_OR_KIND = /\.fluxcd\.io$|^argoproj\.io Application/
+const KIND_WITHOUT_CHILD_OBJECTS =
+  /(?:Policy|Schedule|Backup|Restore|Snapshot|Dashboard|ReplicationSource|ReplicationDestination)$/
+
+/**
+ * Whether the operator of this custom resource may create an object named `requested`. It guesses from the name, kind and text: the
+ * operator of a custom resource "db" may create a Service "db-primary".
+ */
+export function mayCreateNamed(manifest: Manifest, resource: string, requested: string): boolean {
+  const group = groupOf(manifest)
+  const kind = kindOf(manifest)
+  const name = nameOf(manifest) ?? ''
+  if (
+    GITOPS_GROUP_OR_KIND.test(group) ||
+    GITOPS_GROUP_OR_KIND.test(`${group} ${kind}`) ||
+    KIND_WITHOUT_CHILD_OBJECTS.test(kind)
+  )
+    return false
+  // What a known operator creates is listed by `generatedObjects`, so there is no need to guess.
+  if (!mayCreate(manifest, resource) || isKnownProducer(manifest)) return false
+  const isRelated = requested.includes(name) || name.includes(requested) || requested.startsWith(kind.toLowerCase())
+  return isRelated || JSON.stringify(manifest.object).includes(`"${requested}"`)
+}
+
+/** Objects that are looked for. `names` has the name of one object, or the label values of Pods. */
+export interface SoughtObject {
+  readonly resource: string
+  readonly namespace: string
+  readonly names: readonly string[]
+}
+
+/** Names the operator of a custom resource that has to do with the object, by its name or its text. */
+export function relatedOperator(
+  customResources: readonly Manifest[],
+  { resource, names }: SoughtObject,
+): string | undefined {
+  const custom = customResources.find((one) => names.some((name) => mayCreateNamed(one, resource, name)))
+  return custom && `the operator of ${titleOf(custom)}`
+}
+
 /**
  * Whether the input shows what may create an object that the files used to define. A role that allows it is not enough, because the
- * program did not create the object so far: a container must also be told its name.
+ * program did not create the object so far: a container must also be given its name.
  */
-export function mayTakeOver(inventory: ManifestIndex, resource: string, name: string): boolean {
-  const isTold = (workload: Workload): boolean =>
+export function mayTakeOver(inventory: ManifestIndex, sought: SoughtObject): boolean {
+  const isGivenName = (workload: Workload): boolean =>
     containersOf(workload).some(({ container: { command, args, env = [] } }) =>
-      containsName([command, args, env.map(({ value }) => value)], name),
+      sought.names.some((name) => containsName([command, args, env.map(({ value }) => value)], name)),
     )
-  if (inventory.manifests.some((manifest) => mayCreate(manifest, resource))) return true
-  return name !== '' && possibleCreator(inventory, resource) !== undefined && inventory.workloads.some(isTold)
+  if (relatedOperator(inventory.manifests, sought)) return true
+  // The label of a Pod is often the name of its Service too, which its clients are given.
+  return (
+    sought.resource !== 'pods' &&
+    permittedWorkload(inventory, sought.resource) !== undefined &&
+    inventory.workloads.some(isGivenName)
+  )
 }
 
 /** Whether a text in the value has the name as a whole word, as an argument or a field of a custom resource may. */

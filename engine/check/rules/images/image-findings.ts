@@ -29,7 +29,7 @@ import { platformNames, type UnusableImage } from '../../findings/cluster/unusab
 import { causeUnder, createFinding } from '../../findings/rule.ts'
 import { classifyImage } from '../../load/prepare/image-class.ts'
 import type { Assumption } from '../../model/assumption.ts'
-import { type Finding, placeText } from '../../model/finding.ts'
+import { type Finding, isBlockingError, placeText } from '../../model/finding.ts'
 import { locationIn, titleOf } from '../../model/identity.ts'
 import { answerAbout, type ImageFacts } from '../../model/image-facts.ts'
 import type { ApplicationResult } from '../../model/report.ts'
@@ -177,7 +177,7 @@ export function withImageFindings(
   const pools = describedPools(environment)?.map((pool) => ({ ...pool, count: Math.max(1, pool.count) }))
   const machines = machinesOf(pools ?? [])
 
-  const errors = known.findings.filter(({ severity }) => severity === 'error')
+  const errors = known.findings.filter(isBlockingError)
   const failedFields = new Set(errors.map(objectAndPlace))
   const findings = workloads
     .flatMap((workload) => [

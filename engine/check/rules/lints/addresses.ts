@@ -4,6 +4,7 @@
  */
 
 import type { Ingress, NetworkPolicy, Pod } from '../../../api/types.generated.ts'
+import { hostOfService } from '../../../diagnosis/requests/meant-service.ts'
 import type { ServiceName } from '../../../links/addresses/hosts.ts'
 import { memoize } from '../../../std/cache.ts'
 import {
@@ -23,6 +24,7 @@ import { predictOutcome } from '../../deploy/calls/outcome.ts'
 import { dnsDenialOf } from '../../deploy/calls/policies.ts'
 import { connectsInSimulation } from '../../deploy/calls/trace.ts'
 import { diagnoseHost, serviceNameOf } from '../../deploy/calls/unknown-host.ts'
+import type { HostRemedy } from '../../findings/calls/failed-call.ts'
 import { describeFailedCall } from '../../findings/calls/failed-call-text.ts'
 import { mayBeMeant, mayExist, unseen, WHAT_EXISTS, withEvidence } from '../../findings/doubts.ts'
 import { type ObjectReference, targetTitle } from '../../load/references/edge.ts'
@@ -132,6 +134,15 @@ function isSuspect(lintInput: IndexedLintInput, { call, target, diagnosis }: Mis
   return diagnosis !== undefined && (diagnosis.isCertainMistake || !(isInEnvironment || isExcused))
 }
 
+/** The Service that proves the mistake comes before any other that resembles the host. */
+const remedyOf = (
+  { call, target, diagnosis }: MissingService,
+  meant: ObjectReference | undefined,
+): HostRemedy | undefined =>
+  meant && !target.hostname
+    ? { type: 'other-host', host: hostOfService(meant, call.from.namespace, call.host) }
+    : diagnosis?.remedy
+
 function unknownHostProblems(lintInput: IndexedLintInput, attempt: PredictedConnection): readonly LintProblem[] {
   const { call } = attempt
   const target = requestedService(lintInput, attempt)
@@ -146,7 +157,12 @@ function unknownHostProblems(lintInput: IndexedLintInput, attempt: PredictedConn
     : proofAboutAddress(lintInput, missing)
   if (!isProven(proof) && !proof.change && !isSuspect(lintInput, missing)) return []
   const found = asLintProblem(
-    unknownHostProblem(call, target.isMalformed ? undefined : target, diagnosis?.remedy, calledService(attempt)),
+    unknownHostProblem(
+      call,
+      target.isMalformed ? undefined : target,
+      remedyOf(missing, proof.meant),
+      calledService(attempt),
+    ),
   )
   const problem: LintProblem = {
     ...found,
@@ -180,8 +196,9 @@ function wrongAddresses(pod: Pod, context: LintContext): LintResult {
     if (outcome.type === 'unknown')
       return unknownHostProblems(lintInput, attempt).filter(() => !succeedsAnyway(context, attempt))
     if (succeedsAnyway(context, attempt)) return []
-    const problem = asLintProblem(failedConnectionProblem(call, outcome, certain))
-    return contradictsService(lintInput, attempt)
+    const failed = failedConnectionProblem(call, outcome, certain)
+    const problem = asLintProblem(failed)
+    return contradictsService(lintInput, attempt, failed.failedCall.failure)
       ? asContradiction(problem, lintInput, [outcome.service.manifest])
       : problem
   })

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { mayCreateNamed } from '../../../load/references/operators.ts'
 import {
   customResource,
   database,
@@ -10,7 +11,7 @@ import {
   service,
 } from '../../fixtures.ts'
 import { inEnvironment, lintInputOf, withUnreadInput } from '../fixtures.ts'
-import { isServiceCertainlyMissing, mayCreateNamed, mayServiceExistElsewhere, missingPort } from './cluster-index.ts'
+import { isServiceCertainlyMissing, mayServiceExistElsewhere, missingPort } from './cluster-index.ts'
 import { indexLintInput } from './indexed-input.ts'
 import '../../../../parts/index.ts'
 

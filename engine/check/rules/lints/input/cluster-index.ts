@@ -11,9 +11,8 @@ import { servicePortsFor } from '../../../../links/resolve.ts'
 import { memoize } from '../../../../std/cache.ts'
 import { joinNames } from '../../../findings/wording.ts'
 import { type ClusterQueries, queriesOf } from '../../../load/references/cluster-queries.ts'
-import { isKnownProducer } from '../../../load/references/generated-objects.ts'
-import { mayCreate } from '../../../load/references/operators.ts'
-import { groupOf, kindOf, nameOf, namespaceOf } from '../../../model/identity.ts'
+import { mayCreateNamed } from '../../../load/references/operators.ts'
+import { kindOf, nameOf, namespaceOf } from '../../../model/identity.ts'
 import { indexManifests } from '../../../model/inventory.ts'
 import type { Manifest } from '../../../model/manifest.ts'
 import { areAllPodsInManifests, existsElsewhereInCluster, type IndexedLintInput } from './indexed-input.ts'
@@ -43,30 +42,6 @@ export const objectFromManifests = <T extends KubeObject>(
 export const knownService = (lintInput: LintInput, namespace: string, name: string): Service | undefined =>
   storedObject<Service>(lintInput.world, 'services', namespace, name) ??
   (lintInput.unrenderedDeployersIn && objectFromManifests<Service>(lintInput, 'Service', namespace, name))
-
-const GITOPS_GROUP_OR_KIND = /\.fluxcd\.io$|^argoproj\.io Application/
-const KIND_WITHOUT_CHILD_OBJECTS =
-  /(?:Policy|Schedule|Backup|Restore|Snapshot|Dashboard|ReplicationSource|ReplicationDestination)$/
-
-/**
- * Whether the operator of this custom resource may create an object named `requested`. It guesses from the name, kind and text: the
- * operator of a custom resource "db" may create a Service "db-primary".
- */
-export function mayCreateNamed(manifest: Manifest, resource: string, requested: string): boolean {
-  const group = groupOf(manifest)
-  const kind = kindOf(manifest)
-  const name = nameOf(manifest) ?? ''
-  if (
-    GITOPS_GROUP_OR_KIND.test(group) ||
-    GITOPS_GROUP_OR_KIND.test(`${group} ${kind}`) ||
-    KIND_WITHOUT_CHILD_OBJECTS.test(kind)
-  )
-    return false
-  // What a known operator creates is listed by `generatedObjects`, so there is no need to guess.
-  if (!mayCreate(manifest, resource) || isKnownProducer(manifest)) return false
-  const isRelated = requested.includes(name) || name.includes(requested) || requested.startsWith(kind.toLowerCase())
-  return isRelated || JSON.stringify(manifest.object).includes(`"${requested}"`)
-}
 
 /**
  * Whether a Flux or Argo CD object that was not rendered may create the Service. That is unlikely if the Service is named after a workload

@@ -6,13 +6,15 @@
 import { containersOf } from '../../../../api/pod-template.ts'
 import type { Service } from '../../../../api/types.generated.ts'
 import { COMMON_PORTS } from '../../../../diagnosis/requests/meant-service.ts'
+import { PROFILES } from '../../../../images/products/profiles.ts'
 import { profileOfPorts } from '../../../../images/products/recognize.ts'
+import type { ServiceName } from '../../../../links/addresses/hosts.ts'
 import { isOwnService, type PredictedConnection } from '../../../deploy/calls/attempts.ts'
-import type { ExpectedConnection } from '../../../deploy/calls/calls.ts'
-import { connectionsOfContainer } from '../../../deploy/calls/calls.ts'
+import { connectionsOfContainer, type ExpectedConnection } from '../../../deploy/calls/calls.ts'
 import type { Inventories } from '../../../deploy/calls/inventories.ts'
 import { predictOutcome } from '../../../deploy/calls/outcome.ts'
 import type { HostDiagnosis } from '../../../deploy/calls/unknown-host.ts'
+import type { CallFailure } from '../../../findings/calls/failed-call.ts'
 import { changeOfTarget, formerVersionOf } from '../../../load/absence/link-change.ts'
 import { slippedTarget } from '../../../load/absence/slipped-target.ts'
 import type { ObjectReference } from '../../../load/references/edge.ts'
@@ -23,8 +25,9 @@ import type { LintInput } from '../input/lint-input.ts'
 import { isUnlisted, type ProofOfMistake } from './verdicts.ts'
 import { lookupsOf } from './view.ts'
 
-/** Whether the text is certainly an address, and the container gets it as it is written. */
-const isDefinite = ({ isGuess, configValue }: ExpectedConnection): boolean => !isGuess && !configValue.mayBeReplaced
+/** Whether the text is certainly an address, and a running container gets it as it is written. */
+const isDefinite = ({ isGuess, configValue, from }: ExpectedConnection): boolean =>
+  !isGuess && from.maxReplicas > 0 && !configValue.mayBeReplaced
 
 const addressOf = ({ host, port }: ExpectedConnection): string => `${host}:${port}`
 
@@ -46,9 +49,11 @@ function formerServicesOf({ changedObjects }: LintInput, call: ExpectedConnectio
 }
 
 /** For an address that names a Service, but a port or a Pod that the Service lacks: whether that is known to fail. */
-export function contradictsService(lintInput: LintInput, attempt: PredictedConnection): boolean {
+export function contradictsService(lintInput: LintInput, attempt: PredictedConnection, failure: CallFailure): boolean {
   const { call, outcome } = attempt
-  // Lists of peers often name more Pods than there are, and a program may listen on a port that it does not declare.
+  if (outcome.type === 'node-dns') return isDefinite(call)
+  // Lists of peers often name more Pods than there are, but no number of replicas helps if the StatefulSet has another Service.
+  if (failure.type === 'unknown-pod') return isDefinite(call) && failure.statefulSet?.usesService === false
   if (outcome.type !== 'unknown-port' || isOwnService(attempt)) return false
   // The program may add a port of its own to a URL that has none.
   const hasOwnPort = !call.defaultPortScheme || isPortOfServer(call.port)
@@ -58,9 +63,18 @@ export function contradictsService(lintInput: LintInput, attempt: PredictedConne
 /** Whether the port is that of a database, a cache or a broker. */
 const isPortOfServer = (port: number | undefined): boolean => port !== undefined && profileOfPorts([port]) !== undefined
 
+const SERVER_WORDS = ['db', 'database', ...PROFILES.flatMap(({ clients, words }) => (clients ? words : []))]
+
+/** Whether the host or its variable is named after a database, a cache or a broker. */
+const namesServer = ({ host, configValue }: ExpectedConnection): boolean =>
+  `${host} ${configValue.key}`
+    .toLowerCase()
+    .split(/[^a-z]+/)
+    .some((word) => SERVER_WORDS.includes(word))
+
 export interface MissingService {
   readonly call: ExpectedConnection
-  readonly target: ObjectReference
+  readonly target: ObjectReference & ServiceName
   readonly diagnosis: HostDiagnosis | undefined
   readonly isUsed: (service: ObjectReference) => boolean
 }
@@ -71,7 +85,7 @@ export interface MissingService {
  */
 function isNeeded({ call, target, diagnosis }: MissingService, inventory: ManifestIndex): boolean {
   const { port, isAwaited } = call
-  if (isAwaited || diagnosis?.remedy || isPortOfServer(port)) return true
+  if (isAwaited || diagnosis?.remedy || isPortOfServer(port) || (isDefinite(call) && namesServer(call))) return true
   const hasPort = ({ object }: DecodedManifest<Service>): boolean =>
     object.spec?.ports?.some((one) => one?.port === port) === true
   return (
@@ -81,16 +95,20 @@ function isNeeded({ call, target, diagnosis }: MissingService, inventory: Manife
   )
 }
 
-export function proofAboutAddress(lintInput: LintInput, missing: MissingService): ProofOfMistake {
+export function proofAboutAddress(
+  lintInput: LintInput,
+  missing: MissingService,
+): ProofOfMistake & { readonly meant?: ObjectReference | undefined } {
   const { call, target, isUsed } = missing
   const { inventory, slipSearch } = lookupsOf(lintInput)
   const { changedObjects } = lintInput
-  const link = { from: call.from.manifest, target, purpose: 'call' } as const
+  const meant = slippedTarget({ from: call.from.manifest, target, purpose: 'call' }, { ...slipSearch, isUsed })
   const change = changedObjects && changeOfTarget(changedObjects, target, formerServicesOf(lintInput, call))
   // A single word under a key such as ENDPOINT may be no host at all.
   const isAddress = !call.configValue.mayBeReplaced && (!call.isGuess || call.port !== undefined)
   return {
-    hasSlip: isAddress && slippedTarget(link, { ...slipSearch, isUsed }) !== undefined,
+    hasSlip: isAddress && meant !== undefined,
+    meant,
     change,
     isKnownAbsent: isAddress && isUnlisted(lintInput, target) && isNeeded(missing, inventory),
   }

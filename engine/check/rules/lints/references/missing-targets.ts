@@ -25,8 +25,7 @@ import type { Manifest } from '../../../model/manifest.ts'
 import { knownService } from '../input/cluster-index.ts'
 import type { IndexedLintInput } from '../input/indexed-input.ts'
 import type { LintContext, LintProblem } from '../input/lint.ts'
-import type { LintInput } from '../input/lint-input.ts'
-import { applicationManifestsOf } from '../input/lint-input.ts'
+import { applicationManifestsOf, type LintInput } from '../input/lint-input.ts'
 import {
   isNamedAfter,
   mayBeCreated,
@@ -76,7 +75,7 @@ function breaksSubject(
   return purpose === 'subject' && isProven({ ...proof, isKnownAbsent: false, ...(isLeftOver && { change: undefined }) })
 }
 
-function weighed(problem: LintProblem, edge: ReferenceByName, proof: ProofOfMistake): LintProblem {
+function withImpactAndDoubt(problem: LintProblem, edge: ReferenceByName, proof: ProofOfMistake): LintProblem {
   const { purpose, target } = edge
   if (!isNeeded(edge)) return purpose === 'subject' && !problem.fix ? { ...problem, isAdvice: true } : problem
   const mayComeWithPlatform = purpose === 'role' && !problem.fix && !proof.change
@@ -105,7 +104,9 @@ function missingTargetProblems(
     ...citedProof(lintInput, target, proof),
     ...(hint?.reason ? [hint.reason] : []),
   ])
-  return [breaksSubject(lintInput, edge, proof) ? { ...problem, impact: 'error' } : weighed(problem, edge, proof)]
+  return [
+    breaksSubject(lintInput, edge, proof) ? { ...problem, impact: 'error' } : withImpactAndDoubt(problem, edge, proof),
+  ]
 }
 
 /** The references that the application needs, and whose targets nothing is known to provide. The setup covers Pods and autoscalers. */

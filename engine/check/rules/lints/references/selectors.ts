@@ -13,7 +13,7 @@ import type { LabelledObject } from '../../../load/references/cluster-queries.ts
 import type { ReferenceBySelector } from '../../../load/references/edge.ts'
 import { selectorReferenceOf } from '../../../load/references/edges.ts'
 import { mayTakeOver, possibleCreator } from '../../../load/references/operators.ts'
-import { nameOf, pathText, titleOf } from '../../../model/identity.ts'
+import { nameOf, namespaceOf, pathText, titleOf } from '../../../model/identity.ts'
 import type { Manifest } from '../../../model/manifest.ts'
 import { type IndexedLintInput, selectsNothing, usesControllerLabels } from '../input/indexed-input.ts'
 import type { LintContext, LintResult } from '../input/lint.ts'
@@ -101,13 +101,19 @@ function proofAboutSelector(lintInput: LintInput, edge: ReferenceBySelector): Pr
     inventory.manifests
       .map(selectorReferenceOf)
       .some((other) => other?.purpose === edge.purpose && matchesSelector(other.selector, labels))
+  // The first test is cheap, and rules out nearly all candidates.
   const isMeant = ({ labels }: LabelledObject): boolean =>
     matchesExceptForSlip(matchLabels ?? {}, labels, { isUsed: false }) &&
     matchesExceptForSlip(matchLabels ?? {}, labels, { isUsed: isUsed(labels) })
   const candidates =
     lintInput.hasUnreadInput || matchExpressions?.length ? [] : inApplication.selected({ ...edge, selector: {} })
   const mayHaveMoved =
-    maySelectUnreadObjects(lintInput, edge) || mayTakeOver(inventory, `${edge.kind.toLowerCase()}s`, '')
+    maySelectUnreadObjects(lintInput, edge) ||
+    mayTakeOver(inventory, {
+      resource: `${edge.kind.toLowerCase()}s`,
+      namespace: namespaceOf(edge.from),
+      names: Object.values(matchLabels ?? {}),
+    })
   return {
     hasSlip: candidates.some(isMeant),
     change: mayHaveMoved ? undefined : changeOfSelector(lintInput.changedObjects, edge),

@@ -10,10 +10,10 @@ import { type ObjectReference, type ReferenceByName, targetTitle } from '../../.
 import { referencesByNameOf } from '../../../load/references/edges.ts'
 import { generatedObjects } from '../../../load/references/generated-objects.ts'
 import { isOfKind } from '../../../load/references/lookup.ts'
-import { possibleCreator } from '../../../load/references/operators.ts'
+import { mayCreateNamed, permittedWorkload } from '../../../load/references/operators.ts'
 import { kindOf, nameOf, namespaceOf, titleOf } from '../../../model/identity.ts'
 import type { Manifest } from '../../../model/manifest.ts'
-import { isServiceCertainlyMissing, mayCreateNamed } from '../input/cluster-index.ts'
+import { isServiceCertainlyMissing } from '../input/cluster-index.ts'
 import type { IndexedLintInput } from '../input/indexed-input.ts'
 import type { LintInput } from '../input/lint-input.ts'
 import { hasKnownNamespace, lookupsOf, mayHaveUnreadObjects, RELEASE_LABELS } from './view.ts'
@@ -168,9 +168,8 @@ export function missingTargetEvidence(lintInput: IndexedLintInput, edge: Referen
   return misspelt || lintInput.hasUnreadInput ? misspelt : evidenceBesidesSpelling(lintInput, edge)
 }
 
-/** With `manifests` empty, this finds only a workload whose role may create any Secret. */
 export const mayBeCreatedByWorkload = (lintInput: LintInput, { kind }: ObjectReference): boolean =>
-  kind === 'Secret' && possibleCreator({ ...lookupsOf(lintInput).inventory, manifests: [] }, 'secrets') !== undefined
+  kind === 'Secret' && permittedWorkload(lookupsOf(lintInput).inventory, 'secrets') !== undefined
 
 function evidenceBesidesSpelling(lintInput: IndexedLintInput, edge: ReferenceByName): MistakeEvidence | undefined {
   const { target, purpose } = edge
