@@ -201,14 +201,14 @@ test('a finding that awaits an answer is an error once its path is confirmed', a
 const configWith = (line: string) => ({ 'kubefold.yaml': `apiVersion: kubefold/v1\nkind: Config\n${line}` })
 
 test('a question about the cluster shows the answer that removes its finding, and the one that makes it an error', async () => {
-  const pod = '{serviceAccountName: shop-wbe, containers: [{name: web, image: "nginx:1.27"}]}'
+  const pod = '{serviceAccountName: shop-web-sa, containers: [{name: web, image: "nginx:1.27"}]}'
   const files = {
     'account.yaml': 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: shop-web}',
     'web.yaml': `apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: ${pod}`,
   }
   const check = async (more = {}) => textOf(await checkFiles({ ...files, ...more }, 'account.yaml', 'web.yaml'))
   const text = await check()
-  expect(text).toContain('Question: Does your cluster have ServiceAccount default/shop-wbe?')
+  expect(text).toContain('Question: Does your cluster have ServiceAccount default/shop-web-sa?')
   const [yes, no] = [...text.matchAll(/: (cluster: \{.*)$/gm)].map(([, line]) => line!)
   const [question] = reportJson(await checkFiles(files, 'account.yaml', 'web.yaml'), 0).questions
   expect(question).toMatchObject({

@@ -25,7 +25,7 @@ const tree = memoryFiles({
   'two/b/web.yaml': deployment({ replicas: 1, image: 'nginx:1.27' }),
   'account.yaml': `apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: shop-web}
 ---
-apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {serviceAccountName: shop-wbe, containers: [{name: a, image: "acme/web:1"}]}`,
+apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {serviceAccountName: shop-web-sa, containers: [{name: a, image: "acme/web:1"}]}`,
   'job.yaml':
     'apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {restartPolicy: Never, containers: [{name: a, image: "busybox:1.36", command: ["false"]}]}',
 })
@@ -126,7 +126,7 @@ test('a doubt is a question, in the words of the installed command', () => {
   const { exit, stdout } = run('check account.yaml')
   expect(exit).toBe(0)
   expect(stdout).toMatch(/^Assumed: acme\/web:1: /m)
-  expect(stdout).toMatch(/^Question: Does your cluster have ServiceAccount default\/shop-wbe\?\n {4}Reason: /m)
+  expect(stdout).toMatch(/^Question: Does your cluster have ServiceAccount default\/shop-web-sa\?\n {4}Reason: /m)
   expect(stdout).toMatch(/; 1 finding awaits an answer\.\n$/)
   expect(run('check app').stdout).not.toMatch(/Question|kubefold\.yaml/)
 })

@@ -9,6 +9,7 @@ const table = (name) => ({
   common: { flags: ['--static'] },
 })
 
+const errorAt = (line) => `error failed-call at ${line}`
 const at = (line) => `warning failed-call at ${line}`
 
 const dbService = (port = {}, spec = {}) =>
@@ -34,13 +35,17 @@ test('an address is quoted as written, unless it is from a Secret', () => {
   )
   return expectFindings(table('addresses'), [
     ['the port of the Service', calling('http://db:81', DB, dbService())],
-    ['the targetPort', calling('http://db:8080', DB, dbService()), at('value: http://db:8080')],
+    ['the targetPort', calling('http://db:8080', DB, dbService()), errorAt('value: http://db:8080')],
     ['the default port of a URL, which the Service has for UDP', calling('http://db', DB, udp), at('value: http://db')],
-    ['the targetPort in a Secret', callingInSecret('http://db:8080', DB, dbService()), at('DB_URL: http://db:8080')],
+    [
+      'the targetPort in a Secret',
+      callingInSecret('http://db:8080', DB, dbService()),
+      errorAt('DB_URL: http://db:8080'),
+    ],
     [
       'a port in a variable of its own',
       { objects: [callerWith({ DB_HOST: 'db', DB_PORT: '82' }), DB, dbService()] },
-      at('value: "82"'),
+      errorAt('value: "82"'),
     ],
     [
       'a workload without a Service',
@@ -51,9 +56,9 @@ test('an address is quoted as written, unless it is from a Secret', () => {
     [
       'a malformed host',
       calling('http://db.svc.cluster.local:81', DB, dbService()),
-      at('value: http://db.svc.cluster.local:81'),
+      errorAt('value: http://db.svc.cluster.local:81'),
     ],
-    ['the second line of a value', calling('level: 1\nurl: http://db:82\n', DB, dbService()), at('value: |')],
+    ['the second line of a value', calling('level: 1\nurl: http://db:82\n', DB, dbService()), errorAt('value: |')],
   ])
 })
 
@@ -71,15 +76,15 @@ test('a name that does not resolve has a fix for its cause', () => {
     [
       'another Service than its serviceName',
       calling('http://db-1.db:8080', pods('peers'), headless),
-      at('value: http://db-1.db:8080'),
+      errorAt('value: http://db-1.db:8080'),
     ],
     [
       'a Pod of no StatefulSet',
       calling('http://main.db.default.svc:8080', DB, headless),
       at('value: http://main.db.default.svc:8080'),
     ],
-    ['the network of the node', resolving({ hostNetwork: true }), at('value: http://db:81')],
-    ['the DNS policy Default', resolving({ dnsPolicy: 'Default' }), at('value: http://db:81')],
+    ['the network of the node', resolving({ hostNetwork: true }), errorAt('value: http://db:81')],
+    ['the DNS policy Default', resolving({ dnsPolicy: 'Default' }), errorAt('value: http://db:81')],
   ])
 })
 
