@@ -19,8 +19,6 @@ import { certainObjects, type OtherObjects } from './intended-objects.ts'
 import { addAssumption } from './planning.ts'
 
 export interface AbsenceOptions extends OtherObjects {
-  /** Part of the input could not be read. That error is the root cause of whatever is missing. */
-  readonly isIncomplete?: boolean | undefined
   /** Present with `--base`. */
   readonly changedObjects?: ChangedObjects | undefined
 }
@@ -67,6 +65,7 @@ export function slipIn(
   | undefined {
   const { kind, namespace, name } = link.target
   if (options.isIncomplete || options.neighbours?.has(kind, namespace, name)) return undefined
+  if (namespace === '' && options.peers?.unrendered().size) return undefined
   const meant = slippedTarget(link, {
     application: setup.input,
     isRelease: options.releaseName !== undefined,

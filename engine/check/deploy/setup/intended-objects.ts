@@ -21,6 +21,8 @@ export interface OtherObjects {
   readonly neighbours?: ObjectQueries | undefined
   /** The applications that are known to be deployed to the same cluster. */
   readonly peers?: SameClusterApplications | undefined
+  /** Part of the input could not be read. That error is the root cause of whatever is missing. */
+  readonly isIncomplete?: boolean | undefined
   /** The Helm release that the manifests are rendered for. */
   readonly releaseName?: string | undefined
 }
@@ -112,6 +114,8 @@ export function intendedObject(
     ...certain.flatMap(({ namesInNamespace }) => namesInNamespace(kind, namespace)),
     ...generated.map((candidate) => candidate.name),
   ]
+  // Input that was not read may hold an object with any name, but hardly one with a typo.
+  if (others.isIncomplete && !names.some((other) => isSlip(name, other, { isUsed: true }))) return undefined
   const similar = [...names, ...(ALWAYS_PRESENT[kind] ?? [])].find((other) => isSimilarName(name, other))
   if (similar) return { type: 'similar-name', name: similar }
 
