@@ -104,6 +104,7 @@ async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<numb
     'search-values',
     'emit-job',
     'shards',
+    'fail-on',
   ].find((flag) => args.given.includes(flag))
   if (unsupported) throw new UsageError(`--each does not support --${unsupported}. Use one of the two.`)
   const { files, config } = await openInput(args, paths)

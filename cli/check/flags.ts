@@ -171,7 +171,7 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
     value: 'LEVEL',
     completion: FAIL_ON_LEVELS,
     example: 'warning',
-    help: 'Choose what fails the run. With `error`, the default, only errors do. `warning` adds the warnings, except for advice, which predicts no failure. `advice` adds that too.',
+    help: 'Choose what fails the run. With `error`, the default, only errors do. `warning` adds the warnings, except for advice, which predicts no failure. `advice` also fails on advice.',
   },
   strict: { help: 'Fail on warnings and advice too, and not only on errors. It is the same as `--fail-on advice`.' },
   'self-contained': {

@@ -95,7 +95,7 @@ export interface CheckOptions {
   readonly static?: boolean | undefined
   /**
    * What fails the check. With `error`, the default, only errors do. `warning` adds the warnings, except for advice, which predicts no
-   * failure. `advice` adds that too.
+   * failure. `advice` also fails on advice.
    * @example failOn: 'warning'
    */
   readonly failOn?: 'error' | 'warning' | 'advice' | undefined

@@ -43,7 +43,7 @@ describe('a clean pass', () => {
       "Checked 2 objects (1 not validated) from 2 files, and simulated 1 workload on 3 nodes: ready after 2s (seed 1).
       Advice: A container image has the tag "latest" or no tag: 1 finding, at k8s/web.yaml:9:40 (kubefold explain latest-tag)
       Assumed: stand-in images (registry.example.com/web), objects outside the input (Secret default/db), operators that did not run (Widget (example.com/v1)).
-      If these files are everything, add --self-contained: an object that they need and lack is then an error.
+      If these files are everything, add --self-contained to fail on missing objects that they need.
       Not checked: whether Widget a works (there is no schema for the kind). Next step: add its CRD to cluster.crds in kubefold.yaml
       Passed: 1 piece of advice. Add --verbose for the details.
       Add --scenarios all to test a drain, a rollout and the loss of a node, or run \`kubefold risks\` on the same paths to search for outages."

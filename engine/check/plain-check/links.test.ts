@@ -165,8 +165,16 @@ test('an unused Secret in another namespace is an error, unless kubectl may put 
   expect(await outcomes(check(inShop), check(moved))).toEqual(['failed', 'passed'])
 })
 
-test('an ordinary cluster has no node with 500 CPUs', async () => {
-  const text = edited('name: main,', 'name: main, resources: {requests: {cpu: 500}},')
+test('an add-on in kube-system must bring its own objects, but not those of Kubernetes', async () => {
+  const addOn = (account) => workload('agent', 'image: registry.example/agent:1', `serviceAccountName: ${account},`)
+  const reports = ['agent', 'coredns'].map((account) =>
+    check(addOn(account), '--self-contained', '--namespace=kube-system'),
+  )
+  expect(await outcomes(...reports)).toEqual(['failed', 'passed'])
+})
+
+test.each(['cpu: 500', 'memory: 512Gi'])('an ordinary cluster has no node for %s', async (request) => {
+  const text = edited('name: main,', `name: main, resources: {requests: {${request}}},`)
   expect(await outcomes(check(text), check(text, '--self-contained'))).toEqual(['passed', 'failed'])
 })
 

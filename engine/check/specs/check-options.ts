@@ -16,6 +16,8 @@ export interface CheckOptions {
   readonly seed: number
   /** The Config, the objects that the cluster already has, and the controllers that may run. */
   readonly environment?: Environment
+  /** `--namespace` */
+  readonly installNamespace?: string | undefined
   /** How long the manifests may take to become ready. */
   readonly timeout?: Millis
   /** Overrides the Check's `runs`. */

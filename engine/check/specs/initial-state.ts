@@ -69,6 +69,7 @@ export function cachedDeployBySeed(
   const { preset, addOns, controllers } = check
   const { releases = [] } = inputs
   const deployOptions = {
+    installNamespace: options.installNamespace,
     environment,
     preset,
     removesNodes: injectsFault(check, 'NodeUpgrade') || injectsFault(check, 'SpotReclaim'),

@@ -178,6 +178,7 @@ function checkOptionsOf(files: FileTree, found: FoundCheck, flags: CheckFlags): 
     seed,
     timeout,
     lints,
+    installNamespace: flags.namespace,
     suppliesMissingObjects: true,
     skipsFixTrials,
     skippedRemedies,

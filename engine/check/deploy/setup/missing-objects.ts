@@ -129,6 +129,7 @@ function definesOtherClaims(
 
 const isExpectedClaim = (setup: ClusterSetup, reference: Reference, options: MissingObjectOptions): boolean =>
   reference.kind === 'PersistentVolumeClaim' &&
+  !options.isIncomplete &&
   (options.peers !== undefined || definesOtherClaims(setup, reference, options))
 
 /** Public images need none, so an application may work without it. */
@@ -143,7 +144,7 @@ function evidenceAbout(
   const { peers } = options
   const { kind, namespace, name } = reference
   const resource = DATA_RESOURCES[kind]
-  const mayBeNeedless = setup.isSelfContained === true && isPullSecret(reference)
+  const mayBeNeedless = setup.isSelfContained === true && !setup.isDescribed && isPullSecret(reference)
   const isUnlisted = !mayBeNeedless && isListedAsAbsent(setup, reference)
   const isByHand = !isUnlisted && isOftenCreatedByHand(reference)
   const explained = isByHand ? undefined : explainedExistence(setup, reference, options)
@@ -223,7 +224,7 @@ function reportMissingObject(
       field: pathText(first.path),
       kind: first.kind,
       target,
-      isClosed: Boolean(setup.isDescribed),
+      isDescribed: Boolean(setup.isDescribed),
       isAssumedToExist: verdict === 'warning',
       ...proofOfAbsence(setup, first, change),
       ...(isArgoDestination(setup, first) && { isArgoDestination: true }),

@@ -22,7 +22,7 @@ const CHANGE_TEXTS: Readonly<Record<LinkChange, string>> = {
 export const proofLines = ({ absentFrom, isSelfContained, change }: AbsenceProof): readonly string[] => [
   ...(change ? [CHANGE_TEXTS[change]] : []),
   ...(absentFrom ? [`Nothing in ${absentFrom} satisfies the reference either.`] : []),
-  ...(isSelfContained ? ['The files are checked as self-contained, so the cluster does not have it beforehand.'] : []),
+  ...(isSelfContained ? ['The files are checked as self-contained, so nothing outside them provides the target.'] : []),
 ]
 
 /** @param details Further lines of the finding. */

@@ -48,7 +48,7 @@ export type IntendedScaleTarget =
 interface NotInInput extends MissingReference, AbsenceProof {
   readonly type: 'not-in-input'
   /** cluster.existing is meant to list everything else that the cluster has. */
-  readonly isClosed: boolean
+  readonly isDescribed: boolean
   /** Something outside the input may provide the object, so the finding is only a warning. */
   readonly isAssumedToExist: boolean
   /** It is the Namespace of an Argo CD Application's destination. */
@@ -114,7 +114,7 @@ const withAssumeHint = (fix: string, target: string, isNeeded: boolean): string 
 
 function describeNotInInput(cause: NotInInput): FindingText {
   const { field, target, otherUsers } = cause
-  const searched = cause.isClosed ? 'the input or in cluster.existing' : 'the input'
+  const searched = cause.isDescribed ? 'the input or in cluster.existing' : 'the input'
   return {
     doubt: cause.isAssumedToExist && withEvidence(mayExist(cause.target), Boolean(cause.intended ?? cause.change)),
     message: `${field}: ${target} is not in ${searched}`,

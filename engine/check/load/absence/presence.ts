@@ -70,9 +70,19 @@ export function hasCompleteList(presence: KnownPresence, scope: Omit<ObjectName,
   return presence.isClosed === true || presence.listing?.completeLists.some((list) => isInScope(list, scope)) === true
 }
 
+const SYSTEM_NAME = /^(?:kube(?:adm|let|-dns|-proxy)|coredns|metrics-server|extension-apiserver)/
+
+/** Self-contained files that are installed into kube-system must define what they name there, apart from the objects of Kubernetes itself. */
+export const isOwnSystemObject = ({ installNamespaces }: KnownPresence, { namespace, name }: ObjectName): boolean =>
+  namespace === 'kube-system' &&
+  installNamespaces?.includes(namespace) === true &&
+  name !== '' &&
+  !SYSTEM_NAME.test(name)
+
 /** For an object that is not known to exist: whether a complete list lacks it, or a live cluster was asked for it in vain. */
 export function isListedAsAbsent(presence: KnownPresence, object: ObjectName): boolean {
   if (object.kind === 'Namespace' && presence.installNamespaces?.includes(object.name)) return false
+  if (isOwnSystemObject(presence, object)) return true
   const absent = presence.listing?.absent
   const isInAbsentNamespace = isAmong(absent, { kind: 'Namespace', name: object.namespace ?? '' })
   return hasCompleteList(presence, object) || isAmong(absent, object) || isInAbsentNamespace
@@ -83,7 +93,7 @@ export function proofOfAbsence(presence: KnownPresence, target: ObjectName, chan
   const { listing, isSelfContained } = presence
   return {
     ...(listing && isListedAsAbsent({ listing }, target) && { absentFrom: listing.source }),
-    ...(isSelfContained && hasCompleteList(presence, target) && { isSelfContained }),
+    ...(isSelfContained && isListedAsAbsent(presence, target) && { isSelfContained }),
     ...(change && { change }),
   }
 }

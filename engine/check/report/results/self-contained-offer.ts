@@ -10,7 +10,7 @@ import type { ApplicationResult, Report } from '../../model/report.ts'
 import { outcomeAt } from './exit-code.ts'
 import { allFindings } from './findings.ts'
 
-const OFFER = 'If these files are everything, add --self-contained: an object that they need and lack is then an error.'
+const OFFER = 'If these files are everything, add --self-contained to fail on missing objects that they need.'
 
 const isLeftOpen = (title: string): boolean =>
   mayComeWithCluster({ kind: kindInTitle(title), namespace: namespaceInTitle(title) ?? '' })

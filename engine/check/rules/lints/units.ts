@@ -8,14 +8,24 @@ import type { LintContext, LintProblem, LintResult, Lints } from './input/lint.t
 /** Few nodes have as many CPUs, and it is a usual number of millicores. */
 const IMPLAUSIBLE_CPUS = 200
 
+/** The same holds for gibibytes and mebibytes. */
+const IMPLAUSIBLE_MEMORY = 250 * 1024 * MEBIBYTE
+
+const isTooLarge = (resource: string, quantity: string): boolean =>
+  resource === 'cpu'
+    ? amountOf(quantity) >= IMPLAUSIBLE_CPUS
+    : resource === 'memory' && amountOf(quantity) >= IMPLAUSIBLE_MEMORY
+
 function wrongUnit(
   resource: string,
   quantity: string,
   field: string,
 ): Pick<LintProblem, 'message' | 'fix'> | undefined {
   const amount = amountOf(quantity)
-  if (resource === 'cpu' && amount >= IMPLAUSIBLE_CPUS)
+  if (resource === 'cpu' && isTooLarge(resource, quantity))
     return { message: `is ${amount} whole CPUs`, fix: 'Write millicores with the suffix m, as in 500m.' }
+  if (isTooLarge(resource, quantity))
+    return { message: `is ${quantity}, more than most nodes have`, fix: 'If you mean mebibytes, write the suffix Mi.' }
   // `memory-limit-too-low` reports such a limit.
   const isBytes = resource === 'ephemeral-storage' || (resource === 'memory' && field === 'requests')
   // A request of 1 byte or 1Ki is the usual way to ask for nothing.
@@ -32,7 +42,10 @@ const wrongUnits = ({ name, resources }: Container, { lintInput }: LintContext):
       if (!problem) return []
       const message = `resources.${field}.${resource} of container "${name}" ${problem.message}`
       // An ordinary cluster has no such node.
-      const fitsNowhere = lintInput.isSelfContained && resource === 'cpu' && resources?.requests?.cpu === quantity
+      const fitsNowhere =
+        lintInput.isSelfContained &&
+        isTooLarge(resource, String(quantity)) &&
+        resources?.requests?.[resource] === quantity
       return { ...problem, message, impact: fitsNowhere ? 'error' : 'warning', path: ['resources', field, resource] }
     }),
   )

@@ -1,7 +1,7 @@
 /** Gives the problem of a link the impact that its evidence supports. `load/absence/verdict.ts` weighs that evidence, as it does for rules. */
 
 import { proofLines } from '../../../findings/cluster/absence-proof.ts'
-import { isListedAsAbsent, proofOfAbsence } from '../../../load/absence/presence.ts'
+import { isListedAsAbsent, isOwnSystemObject, proofOfAbsence } from '../../../load/absence/presence.ts'
 import { type AbsenceEvidence, judgeAbsence } from '../../../load/absence/verdict.ts'
 import type { ObjectName } from '../../../model/cluster-listing.ts'
 import type { Manifest } from '../../../model/manifest.ts'
@@ -28,6 +28,7 @@ export const isProven = (proof: ProofOfMistake): boolean =>
 
 /** Whether a complete list of the cluster's objects lacks it. A distribution adds its own objects to kube-system. */
 export const isUnlisted = (lintInput: LintInput, target: ObjectName): boolean =>
+  isOwnSystemObject(lintInput, target) ||
   isListedAsAbsent(target.namespace === 'kube-system' ? { listing: lintInput.listing } : lintInput, target)
 
 /** The lines in which a problem cites its proof. */
