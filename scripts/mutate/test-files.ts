@@ -9,7 +9,7 @@ const CHECKER_TESTS = [
   'cli/check/**/*.test.ts',
   'cli/*.test.ts',
   'tests/faults/{checks,webhook-failures}{,.long}.test.ts',
-  'tests/shortcuts/{queries,summaries}{,.long}.test.ts',
+  'tests/shortcuts/{queries,unrendered-units}{,.long}.test.ts',
   'tests/gitops/*.test.ts',
   'tests/rules/check*.test.ts',
 ]
