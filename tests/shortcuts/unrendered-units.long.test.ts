@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { digestOf } from '../../cli/cache/fingerprint.ts'
 import { gitopsRepository, IMAGE_EDIT } from '../bench/gitops-repository.ts'
 import { memoryCache } from '../helpers/memory-cache.ts'
-import { checkWithCache, expectSameWithOutlines } from './outlined-change.ts'
+import { checkWithCache, expectSameWithOutlines, outlinedIn } from './outlined-change.ts'
 import { argoApplication, fluxKustomization } from './repositories.ts'
 
 const FILES = gitopsRepository({ applications: 4, environments: 2, unusedHelpers: 2 })
@@ -135,6 +135,33 @@ test.each([
     JSON.stringify((await checkWithCache(before, after, undefined, '--static', ...flags)).json)
   expect(await reportWith()).not.toContain(value)
   expect(await reportWith('--render-all')).toContain(value)
+})
+
+const helmChart = (spec) => `{apiVersion: helm.cattle.io/v1, kind: HelmChart, metadata: {name: db}, spec: ${spec} }`
+const withKind = (kind) => `{apiVersion: v1, kind: ${kind}, metadata: {name: key}, data: {key: ${btoa('Sw0rd-f15')}}}`
+
+test.each([
+  ['inline values', kustomization('other', helmChart("{valuesContent: 'word: Sw0rd-f15'}")), true],
+  [
+    'inline values that a chart writes',
+    { ...chart('other', helmChart('{{ toJson .Values.db }}')), 'other/values.yaml': 'db: {set: {word: Sw0rd-f15}}' },
+    true,
+  ],
+  ['a source of values', kustomization('other', helmChart('{valuesFrom: [{name: extra}]}')), true],
+  ['a computed kind', chart('other', withKind('{{ title "secret" }}')), true],
+  ['only a selector', kustomization('other', helmChart('{match: [{operator: In, values: [Sw0rd-f15]}]}')), false],
+])('an unchanged unit with %s masks what it would with --render-all', async (_, other, isMasked) => {
+  const before = {
+    ...kustomization('secret', SECRET.replace(PASSWORD, 'my-Sw0rd-f15-key')),
+    ...kustomization('web', configMap('', 'word: old')),
+    ...other,
+  }
+  const after = { ...before, 'web/all.yaml': configMap('', 'word: Sw0rd-f15') }
+  for (const [cache, ...flags] of [[undefined, '--render-all'], [undefined], [memoryCache()]]) {
+    const { json } = await checkWithCache(before, after, cache, '--static', ...flags)
+    expect(JSON.stringify(json).includes('Sw0rd-f15'), `shown with [${flags}]`).toBe(!isMasked)
+  }
+  if (!isMasked) expect(outlinedIn(before, after)).toContain('other')
 })
 
 test('whether a chart needs values depends on the files that .helmignore hides', async () => {

@@ -18,6 +18,7 @@ import { type KustomizationReference, mayHaveUnlistedReferences } from '../files
 import { KUSTOMIZATION_FILES } from '../files/source-folders.ts'
 import { fileText } from '../files/text.ts'
 import { type DeferredRender, mayWriteSecret, renderSecrets } from './deferred-secrets.ts'
+import { keysIn, mayPassValues } from './passed-values.ts'
 
 /** Patterns for the objects, settings and installations of Flux and Argo CD, which decide what applications exist and how they render. */
 const GITOPS_SIGNS: readonly RegExp[] = [
@@ -56,7 +57,7 @@ export function deferredKustomization(
     texts.push(text)
     inputs.push([file, files.read(file)])
   }
-  return { texts, inputs }
+  return mayPassValues(keysIn(texts)) ? undefined : { texts, inputs }
 }
 
 /** The part of a deferred chart that is the same for all of its releases. Undefined if its files may affect Flux or Argo CD. */
@@ -64,6 +65,8 @@ const deferredChartFiles = memoize(({ files }: ReadChart): DeferredSource | unde
   const texts = [...files].filter(([name]) => !name.endsWith('.md')).map(([, { text }]) => text)
   return texts.some(mayAffectGitOps) ? undefined : { texts, inputs: [...files] }
 })
+
+const keysOfChart = memoize(({ texts }: DeferredSource) => keysIn(texts))
 
 /**
  * The values as JSON, with line breaks and quotes unescaped. A value may be a manifest as a string, in which the escapes would hide
@@ -87,6 +90,7 @@ export function deferredChart(
   const ofFiles = deferredChartFiles(read)
   const valuesText = searchableTextOf(values)
   if (!ofFiles || mustBeRendered(valuesText)) return undefined
+  if (mayPassValues(keysOfChart(ofFiles), keysIn([valuesText]))) return undefined
   // The inputs omit the layers, whose contents are in `values`, and the place of the release, which affects no object.
   const { layers: _layers, place: _place, ...settings } = release
   return {

@@ -15,15 +15,22 @@ import { CREATES_SECRET, holdsSecret } from '../secrets/secret-data.ts'
 /** Renders the installation of a chart with the values and the options of the deferred release. */
 export type DeferredRender = (chart: ParsedChart) => SourceLoadResult
 
+/** A template or a variable gives all or part of a kind. */
+const COMPUTED_KIND = /\bkind["']?: *["']?\w*(?:\{\{|\$\{)/
+
+/** A JSON patch that sets the kind of an object, or data that may be that of a Secret. */
+const PATCHES_KIND_OR_DATA = /\bpath\W+\/(?:kind\b|data\/)/
+
 /**
  * Whether the text of a file may produce a Secret. Besides a manifest with secret data, that is a `create secret` command, a
- * `secretGenerator`, whose data may all be in other files, or a template with `data` that computes its `kind`.
+ * `secretGenerator`, whose data may all be in other files, a patch, or a text with `data` that computes a `kind`.
  */
 export const mayWriteSecret = (text: string): boolean =>
   holdsSecret(text) ||
   CREATES_SECRET.test(text) ||
   /secretGenerator/i.test(text) ||
-  (/^kind: *["']?\{\{/m.test(text) && /^data:/m.test(text))
+  PATCHES_KIND_OR_DATA.test(text) ||
+  (COMPUTED_KIND.test(text) && /\bdata["']?:/.test(text))
 
 const filesWithSecrets = memoize(({ files }: ReadChart) =>
   [...files].filter(([name, { text }]) => !name.endsWith('.md') && mayWriteSecret(text)),

@@ -21,6 +21,18 @@ const CHART_VALUES: ReadonlySet<string> = new Set([
 /** Other fields whose values are put into objects. */
 const VARIABLES: ReadonlySet<string> = new Set(['postBuild.substitute', 'list.elements', 'plugin.env', 'spec.inputs'])
 
+/** The fields that name the objects from which values or variables are read. */
+const VALUES_SOURCES: readonly (readonly string[])[] = [
+  ['spec', 'valuesFrom'],
+  ['spec', 'postBuild', 'substituteFrom'],
+]
+
+/** The keys of each field that holds values or names their source. */
+export const VALUE_FIELDS: readonly (readonly string[])[] = [
+  ...[...CHART_VALUES, ...VARIABLES].map((field) => field.split('.')),
+  ...VALUES_SOURCES,
+]
+
 const isIndexKey = (key: string): boolean => /^\d+$/.test(key)
 
 /** Whether the path passes through one of the fields, which are written `PARENT.KEY`. List indexes are ignored. */
@@ -51,10 +63,7 @@ export const isValuesFile = (key: string): boolean => /values[^/]{0,99}\.ya?ml$/
 
 /** The names of the objects from which Flux reads the values of a HelmRelease, or the variables of a Kustomization. */
 export const valuesSourcesOf = (object: JsonObject): readonly string[] =>
-  scalarsIn([
-    jsonAtPath(object, 'spec', 'valuesFrom') ?? null,
-    jsonAtPath(object, 'spec', 'postBuild', 'substituteFrom') ?? null,
-  ])
+  scalarsIn(VALUES_SOURCES.map((path) => jsonAtPath(object, ...path) ?? null))
     .filter(({ path }) => path.at(-1) === 'name')
     .map(({ text }) => text)
 

@@ -31,7 +31,7 @@ export const objectNamesIn = (object: JsonObject): readonly unknown[] => [
 
 const publicNamesIn = (object: JsonObject): readonly unknown[] => [...objectNamesIn(object), ...imagesIn(object)]
 
-/** Returns a test of whether a text is part of a public name of the manifests, or of one of the names in `others`. */
+/** Returns a test of whether a text is part of a public name of the manifests. */
 export function publicNameTest(manifests: readonly Manifest[], namesIn = publicNamesIn): (text: string) => boolean {
   const names = new Set(manifests.flatMap(({ object }) => namesIn(object)))
   const joined = [CLUSTER_DOMAIN, ...names].filter((name) => typeof name === 'string').join('\n')
