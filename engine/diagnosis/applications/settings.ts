@@ -2,6 +2,7 @@
 
 import type { KubeObject } from '../../api/object.ts'
 import type { Volume, VolumeMount } from '../../api/types.generated.ts'
+import { type ConfigSource, sourceOfEnvFrom, sourceOfVariable, sourcesOfVolume } from '../../links/config-sources.ts'
 import { textOfBase64 } from '../../std/base64.ts'
 import { getOwn } from '../../std/own.ts'
 import { isWithin } from '../../std/paths.ts'
@@ -19,14 +20,15 @@ export interface DataSource {
   readonly data: Readonly<Record<string, string>>
 }
 
-export function dataSource(program: Program, configMap?: string, secret?: string): DataSource | undefined {
-  const isSecret = configMap === undefined
+export function dataSource(program: Program, source: ConfigSource | undefined): DataSource | undefined {
+  if (!source) return undefined
+  const isSecret = source.kind === 'Secret'
   const resource = isSecret ? 'secrets' : 'configmaps'
-  const object = objectBeside(program, resource, configMap ?? secret ?? '')
+  const object = objectBeside(program, resource, source.name)
   if (!object) return undefined
   const entries = Object.entries(object.data ?? {})
   const data = Object.fromEntries(entries.map(([key, value]) => [key, isSecret ? textOfBase64(value) : value]))
-  const reference = { ...referenceTo(resource, object), kind: isSecret ? 'Secret' : 'ConfigMap' }
+  const reference = { ...referenceTo(resource, object), kind: source.kind }
   return { object, reference, isSecret, data }
 }
 
@@ -48,8 +50,9 @@ const fromKey = (name: string, text: string, source: DataSource, key: string): S
 
 /** What `envFrom` gives the variable now, whether or not `env` overrides it. */
 export function inheritedVariable(program: Program, name: string): Setting | undefined {
-  for (const { configMapRef, secretRef, prefix = '' } of (program.container.envFrom ?? []).toReversed()) {
-    const source = name.startsWith(prefix) ? dataSource(program, configMapRef?.name, secretRef?.name) : undefined
+  for (const item of (program.container.envFrom ?? []).toReversed()) {
+    const { prefix = '' } = item
+    const source = name.startsWith(prefix) ? dataSource(program, sourceOfEnvFrom(item)) : undefined
     const key = name.slice(prefix.length)
     const text = source && getOwn(source.data, key)
     if (source && text !== undefined) return fromKey(name, text, source, key)
@@ -64,10 +67,10 @@ function variableSetting(program: Program, name: string, text: string): Setting 
     const inherited = inheritedVariable(program, name)
     return inherited && { ...inherited, text }
   }
-  const { configMapKeyRef, secretKeyRef } = env[index]!.valueFrom ?? {}
-  const key = (configMapKeyRef ?? secretKeyRef)?.key
+  const named = sourceOfVariable(env[index]!)
+  const key = named?.keys[0]
   if (key === undefined) return { name, text, place: containerField(program, 'env', index) }
-  const source = dataSource(program, configMapKeyRef?.name, secretKeyRef?.name)
+  const source = dataSource(program, named)
   return source && fromKey(name, text, source, key)
 }
 
@@ -93,7 +96,7 @@ export const mountedVolumes = (program: Program): readonly MountedVolume[] =>
   (program.container.volumeMounts ?? []).map((mount, index) => {
     const volume = program.pod.spec.volumes?.find(({ name }) => name === mount.name)
     const { configMap, secret } = volume ?? {}
-    const source = (configMap ?? secret) && dataSource(program, configMap?.name, secret?.secretName)
+    const source = (configMap ?? secret) && dataSource(program, sourcesOfVolume(volume!)[0])
     const items = (configMap ?? secret)?.items ?? Object.keys(source?.data ?? {}).map((key) => ({ key, path: key }))
     const keys = new Map(items.map(({ key, path }) => [path, key]))
     return { mount, index, path: mount.mountPath.replace(/\/+$/, ''), volume, source, keys }

@@ -1,5 +1,6 @@
 /** A running container has another value than its user may expect. No value leaves this file. */
 
+import { sourceOfEnvFrom } from '../../links/config-sources.ts'
 import { byteLength } from '../../std/byte-length.ts'
 import { timestamp } from '../../std/time.ts'
 import type { Link } from '../model/chain.ts'
@@ -10,8 +11,9 @@ import { outdatedVariableCause } from './variables.ts'
 
 function addedVariables(program: Program): readonly Link[] {
   const variables = variablesOf(program)
-  return (program.container.envFrom ?? []).flatMap(({ configMapRef, secretRef, prefix = '' }) => {
-    const source = dataSource(program, configMapRef?.name, secretRef?.name)
+  return (program.container.envFrom ?? []).flatMap((item) => {
+    const { prefix = '' } = item
+    const source = dataSource(program, sourceOfEnvFrom(item))
     const key = Object.keys(source?.data ?? {}).find((one) => !variables.has(prefix + one))
     if (!source || key === undefined) return []
     const about = { container: program.container.name, source: source.reference, variable: prefix + key }

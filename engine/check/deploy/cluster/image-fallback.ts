@@ -4,6 +4,7 @@ import type { Container, Pod } from '../../../api/types.generated.ts'
 import type { World } from '../../../cluster/world.ts'
 import { hasExitedWithError, statusesOf } from '../../../diagnosis/readiness/pod-problems.ts'
 import type { ImageSettings } from '../../../images/registry/image-settings.ts'
+import { sourcesOfVolume } from '../../../links/config-sources.ts'
 import { classifyImage } from '../../load/prepare/image-class.ts'
 import type { ClusterSetup } from '../../model/cluster-setup.ts'
 import { kindOf, titleOf } from '../../model/identity.ts'
@@ -16,14 +17,7 @@ import { isMadeUp } from '../setup/planning.ts'
 /** The titles of the ConfigMaps and Secrets whose files the container sees. */
 function mountedTitles({ metadata, spec }: Pod, { volumeMounts = [] }: Container): readonly string[] {
   const mounted = (spec.volumes ?? []).filter((volume) => volumeMounts.some(({ name }) => name === volume.name))
-  const sources = mounted.flatMap(({ configMap, secret, projected }) => [
-    { configMap, secret: secret && { name: secret.secretName } },
-    ...(projected?.sources ?? []),
-  ])
-  return sources.flatMap(({ configMap, secret }) => [
-    ...(configMap ? [`ConfigMap ${metadata.namespace}/${configMap.name}`] : []),
-    ...(secret ? [`Secret ${metadata.namespace}/${secret.name}`] : []),
-  ])
+  return mounted.flatMap(sourcesOfVolume).map(({ kind, name }) => `${kind} ${metadata.namespace}/${name}`)
 }
 
 /**

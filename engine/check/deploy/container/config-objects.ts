@@ -1,7 +1,8 @@
 /** What the manifests say about the keys and values of a ConfigMap or Secret. An object that kubefold only assumes has neither. */
 
-import type { ConfigMap, Secret } from '../../../api/types.generated.ts'
+import type { ConfigMap, EnvFromSource, Secret } from '../../../api/types.generated.ts'
 import { ACCOUNT_TOKEN_SECRET_TYPE } from '../../../api/well-known-names.ts'
+import { sourceOfEnvFrom } from '../../../links/config-sources.ts'
 import { textOfBase64 } from '../../../std/base64.ts'
 import { memoize } from '../../../std/cache.ts'
 import { DECRYPTED_STAND_IN, isCiphertext } from '../../load/files/sops.ts'
@@ -66,3 +67,8 @@ export const configLookupIn =
     const keys = generated.find((one) => one.namespace === namespace)?.keys
     return keys?.length ? { values: new Map(), keys, isComplete: true } : UNKNOWN_OBJECT
   }
+
+export function objectOfEnvFrom(item: EnvFromSource, lookUp: ConfigLookup): ConfigObject {
+  const source = sourceOfEnvFrom(item)
+  return source ? lookUp(source.kind, source.name) : UNKNOWN_OBJECT
+}

@@ -5,12 +5,13 @@
  */
 import type { ContainerWithPath } from '../../../api/pod-template.ts'
 import type { EnvVar } from '../../../api/types.generated.ts'
+import { sourceOfVariable } from '../../../links/config-sources.ts'
 import { expandReferences } from '../../../node/kubelet/envvars/expansion.ts'
 import { DECRYPTED_STAND_IN } from '../../load/files/sops.ts'
 import type { FieldPath } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { Workload } from '../../model/workload.ts'
-import type { ConfigLookup } from './config-objects.ts'
+import { type ConfigLookup, objectOfEnvFrom } from './config-objects.ts'
 import { type ReceivedText, unknownText } from './received-text.ts'
 
 export type Variables = ReadonlyMap<string, ReceivedText>
@@ -42,11 +43,9 @@ export function expandedText(written: string, variables: Variables, manifest: Ma
   return { text, textWithoutSecrets, manifest, path, written, unresolved: [...unresolved] }
 }
 
-function referencedValue({ valueFrom }: EnvVar, lookUp: ConfigLookup): ReceivedText | undefined {
-  const reference = valueFrom?.configMapKeyRef ?? valueFrom?.secretKeyRef
-  return (
-    reference && lookUp(valueFrom?.configMapKeyRef ? 'ConfigMap' : 'Secret', reference.name).values.get(reference.key)
-  )
+function referencedValue(variable: EnvVar, lookUp: ConfigLookup): ReceivedText | undefined {
+  const source = sourceOfVariable(variable)
+  return source && lookUp(source.kind, source.name).values.get(source.keys[0] ?? '')
 }
 
 /** Undefined unless the Pod spec alone gives the value. */
@@ -61,9 +60,9 @@ export function receivedVariablesOf(
   lookUp: ConfigLookup,
 ): ReceivedVariables {
   const variables = new Map<string, ReceivedText>()
-  const sources = (container.envFrom ?? []).map(({ configMapRef, secretRef, prefix = '' }) => ({
-    ...lookUp(configMapRef ? 'ConfigMap' : 'Secret', (configMapRef ?? secretRef)?.name),
-    prefix,
+  const sources = (container.envFrom ?? []).map((item) => ({
+    ...objectOfEnvFrom(item, lookUp),
+    prefix: item.prefix ?? '',
   }))
   const lastUnknown = sources.findLastIndex(({ isComplete }) => !isComplete)
   for (const [index, { keys, values, prefix }] of sources.entries())

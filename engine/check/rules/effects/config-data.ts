@@ -2,6 +2,8 @@
 
 import { containersOf } from '../../../api/pod-template.ts'
 import type { Container, Volume } from '../../../api/types.generated.ts'
+import { type ConfigSource, sourceOfEnvFrom, sourceOfVariable } from '../../../links/config-sources.ts'
+import { objectSourceOf } from '../../../node/kubelet/volumes/projection.ts'
 import { base64OfText } from '../../../std/base64.ts'
 import { isMap, jsonAtPath } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
@@ -62,17 +64,14 @@ interface ChangedKeys {
   readonly keys: readonly string[]
 }
 
-type DataVolume = NonNullable<Volume['configMap']> & { readonly secretName?: string }
-
 /** The files of a volume that come from the object, as pairs of key and path. */
 function changedFilesIn(
   volume: Volume | undefined,
   { entry, keys }: ChangedKeys,
 ): readonly (readonly [string, string])[] {
-  const field = entry.kind === 'Secret' ? 'secret' : 'configMap'
   return [volume, ...(volume?.projected?.sources ?? [])].flatMap((holder) => {
-    const source: DataVolume | undefined = holder?.[field]
-    if (!source || (source.secretName ?? source.name) !== entry.name) return []
+    const source = holder && objectSourceOf(holder)
+    if (source?.name !== entry.name || source.kind.toLowerCase() !== entry.kind.toLowerCase()) return []
     if (!source.items?.length) return keys.map((key) => [key, key] as const)
     return source.items.filter(({ key }) => keys.includes(key)).map(({ key, path }) => [key, path] as const)
   })
@@ -85,13 +84,14 @@ export function containerUses(
 ): readonly ConfigKeyUse[] {
   const { env = [], envFrom = [], volumeMounts = [] } = container
   const { entry, keys } = changed
-  const isSecret = entry.kind === 'Secret'
-  const named = env.flatMap(({ valueFrom }) => {
-    const source = isSecret ? valueFrom?.secretKeyRef : valueFrom?.configMapKeyRef
-    return source?.name === entry.name && keys.includes(source.key) ? source.key : []
-  })
+  const isChanged = (source: ConfigSource | undefined): source is ConfigSource =>
+    source?.kind === entry.kind && source.name === entry.name
+  const named = env
+    .map(sourceOfVariable)
+    .filter(isChanged)
+    .flatMap((source) => source.keys.filter((key) => keys.includes(key)))
   const imported = envFrom
-    .filter(({ secretRef, configMapRef }) => (isSecret ? secretRef : configMapRef)?.name === entry.name)
+    .filter((item) => isChanged(sourceOfEnvFrom(item)))
     .flatMap(({ prefix = '' }) => keys.filter((key) => !env.some(({ name }) => name === prefix + key)))
   const mounted = volumeMounts.map(({ name, subPath, subPathExpr }): ConfigKeyUse => {
     const files = changedFilesIn(

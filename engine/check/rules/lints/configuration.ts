@@ -1,6 +1,7 @@
 /** Lints about credentials in plain text, admission webhooks, and the Service and namespace of a workload. */
 import { matchesSelector } from '../../../api/selector.ts'
 import type { Pod, Role, Service, ValidatingWebhook } from '../../../api/types.generated.ts'
+import { sourceOfEnvFrom, sourceOfVariable } from '../../../links/config-sources.ts'
 import { type IndexedLintInput, selectorOfService } from './input/indexed-input.ts'
 import type { LintContext, Lints } from './input/lint.ts'
 import { storedObject, storedObjects } from './input/lint-input.ts'
@@ -105,8 +106,8 @@ export const CONFIGURATION: Lints = {
     field: 'env',
     isOptional: true,
     check: ({ name, env = [], envFrom = [] }) =>
-      [...env.map(({ valueFrom }) => valueFrom?.secretKeyRef), ...envFrom.map(({ secretRef }) => secretRef)]
-        .flatMap((reference) => reference?.name ?? [])
+      [...env.map(sourceOfVariable), ...envFrom.map(sourceOfEnvFrom)]
+        .flatMap((source) => (source?.kind === 'Secret' ? source.name : []))
         .map((value) => ({ message: `container "${name}" reads Secret "${value}" into its environment`, value })),
   },
   'missing-service': {

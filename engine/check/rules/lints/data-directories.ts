@@ -7,7 +7,7 @@ import { knownImageOf } from '../../../images/products/recognize.ts'
 import { traitsOf } from '../../../images/products/traits.ts'
 import { volumesBelowMounts } from '../../../images/registry/image-volumes.ts'
 import { hasSubPath } from '../../../node/kubelet/volumes/sub-path-snapshots.ts'
-import { configLookupIn } from '../../deploy/container/config-objects.ts'
+import { configLookupIn, objectOfEnvFrom } from '../../deploy/container/config-objects.ts'
 import { unseen, WHAT_EXISTS } from '../../findings/doubts.ts'
 import { serverImageOf } from './image-knowledge.ts'
 import { clusterInventoriesOf } from './input/cluster-index.ts'
@@ -32,8 +32,8 @@ function dataDirectoryOf(
   const explicit = env.findLast(({ name }) => name === variable)
   if (explicit) return explicit.value
   const lookUp = configLookupIn(clusterInventoriesOf(lintInput), pod!.metadata.namespace!)
-  const maySetVariable = envFrom.some(({ configMapRef, secretRef }) => {
-    const { keys, isComplete } = lookUp(configMapRef ? 'ConfigMap' : 'Secret', (configMapRef ?? secretRef)?.name)
+  const maySetVariable = envFrom.some((item) => {
+    const { keys, isComplete } = objectOfEnvFrom(item, lookUp)
     return !isComplete || keys.includes(variable)
   })
   return maySetVariable ? undefined : path
