@@ -114,6 +114,11 @@ const revisionFiles = (old: readonly JsonObject[], changed: readonly JsonObject[
   'new/app.yaml': yamlOf(changed),
 })
 
+const spacedWords = (text: string): string => ` ${text.split(/[^\w-]+/).join(' ')} `
+
+/** `db` is named in `shop/db` and `db.shop:5432`, but not in `db-login` or `mariadb`. */
+const hasWholeName = (text: string, name: string): boolean => spacedWords(text).includes(spacedWords(name))
+
 export async function runTrial(applications: Applications, options: TrialOptions): Promise<Trial> {
   const originals = new Map<string, Checked>()
   for (const [name, objects] of applications)
@@ -125,12 +130,10 @@ export async function runTrial(applications: Applications, options: TrialOptions
     const original = originals.get(application)!
     const files = revisionFiles(objects, applyMutation(objects, mutation))
     // Where the original does not pass, the failure of a mutant proves nothing.
-    const modes = options.modes.filter(
-      (mode) => original.exits[mode] === EXIT.ok && (mutation.isBreaking || mode === 'default'),
-    )
+    const modes = options.modes.filter((mode) => original.exits[mode] === EXIT.ok)
     const checked = await checkInModes(files, modes, options)
     const isMention = (text: string): boolean =>
-      !original.statements.includes(text) && mutation.names.some((name) => text.includes(name))
+      !original.statements.includes(text) && mutation.names.some((name) => hasWholeName(text, name))
     const escapes = mutation.isBreaking && modes.includes('default') && checked.exits.default !== EXIT.failed
     const isUnmentioned = escapes && !checked.statements.some(isMention)
     mutants.push({ ...checked, application, mutation, number: mutants.length + 1, files, isUnmentioned })

@@ -1,7 +1,7 @@
 /** Breaking mutations after which a name of an object or a key resolves to nothing. */
 import { getOwn } from '../../std/own.ts'
 import { type Address, addressMutation } from './addresses.ts'
-import { dataFields, type Entry, fieldAt, siblingField } from './entries.ts'
+import { dataFields, type Entry, fieldAt, findEntry, siblingField } from './entries.ts'
 import { keyFields, type Link } from './links.ts'
 import { createMutation, type Mutation, moveField, removeField, type TargetType, valueMutation } from './mutation.ts'
 import { dependentEntries, type Original } from './original.ts'
@@ -18,8 +18,9 @@ const TARGET_TYPES: Readonly<Record<string, TargetType>> = {
 
 const targetTypeOf = ({ kind }: Entry): TargetType => getOwn(TARGET_TYPES, kind) ?? 'workload'
 
-const wrongNamespace = ({ namespace }: Entry, { otherName }: Original): string =>
-  namespace === 'default' ? otherName(namespace) : 'default'
+/** A namespace that has no object of this kind and name. */
+const wrongNamespace = ({ kind, namespace, name }: Entry, { entries, otherName }: Original): string =>
+  namespace === 'default' || findEntry(entries, kind, 'default', name) ? otherName(namespace) : 'default'
 
 function targetMutations(original: Original, target: Entry): readonly Mutation[] {
   const dependents = dependentEntries(original, target)

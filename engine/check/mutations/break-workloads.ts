@@ -14,8 +14,11 @@ import {
 import { createMutation, type Mutation, moveField, valueMutation } from './mutation.ts'
 import type { Original } from './original.ts'
 
-/** The kubelet ignores a liveness probe whose port name is unknown, so that probe is not listed. */
-const PROBE_PORTS = ['readinessProbe.*.port', 'startupProbe.*.port']
+/** The kubelet ignores a liveness probe whose port name is unknown, so only its number is listed. */
+const probePorts = (container: Field): readonly Field[] => [
+  ...fieldsMatching(container, 'readinessProbe.*.port', 'startupProbe.*.port'),
+  ...fieldsMatching(container, 'livenessProbe.*.port').filter(({ value }) => typeof value === 'number'),
+]
 
 const UNIT_MISTAKES = [
   // No container starts with a few bytes.
@@ -73,6 +76,6 @@ export const workloadMutations = (original: Original): readonly Mutation[] =>
       ...misplacedFields(workload),
       ...containerFields(workload).flatMap((container) => [
         ...unitMutations(container),
-        ...fieldsMatching(container, ...PROBE_PORTS).map((port) => portMutation(original, port, [])),
+        ...probePorts(container).map((port) => portMutation(original, port, [])),
       ]),
     ])

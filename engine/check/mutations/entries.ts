@@ -87,7 +87,7 @@ export const podField = (workload: Entry, ...path: FieldPath): Field =>
 export const containerFields = (workload: Entry): readonly Field[] =>
   CONTAINER_LISTS.flatMap((list) => childFields(podField(workload, 'spec', list)))
 
-/** Whether the application needs Pods of this object. It works without a Helm hook that is no part of an installation. */
+/** Whether the application needs Pods of this object. It works without a Helm hook that is not part of an installation. */
 export function runsPods(entry: Entry): boolean {
   const { replicas, suspend } = jsonMapAt(entry.object, 'spec')
   const hook = jsonTextAt(entry.object, 'metadata', 'annotations', HELM_HOOK_ANNOTATION)

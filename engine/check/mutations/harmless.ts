@@ -14,6 +14,7 @@ import {
   runsPods,
   scalarFields,
 } from './entries.ts'
+import { namesAbsentObject, ROOT_CA } from './links.ts'
 import { createMutation, type Edit, type Mutation, setField, valueMutation } from './mutation.ts'
 import type { Original } from './original.ts'
 
@@ -44,15 +45,13 @@ const MOVABLE_KINDS = [
   'CronJob',
 ]
 
-const ROOT_CA = 'kube-root-ca.crt'
-
 const PROVIDED_VARIABLES = [
   { name: 'EXTRA_CLUSTER_CA', valueFrom: { configMapKeyRef: { name: ROOT_CA, key: 'ca.crt' } } },
   { name: 'EXTRA_API_URL', value: 'https://kubernetes.default.svc:443' },
   { name: 'EXTRA_DNS_ADDR', value: 'kube-dns.kube-system.svc.cluster.local:53' },
 ]
 
-/** The fields that are no known link, and may refer to something all the same, such as the argument `--configmap=shop/settings`. */
+/** The fields that are not known links, and may refer to something all the same, such as the argument `--configmap=shop/settings`. */
 function possibleReferences({ entries, links }: Original): readonly Field[] {
   const isLink = ({ entry, path }: Field): boolean =>
     links.some(({ field }) => field.entry === entry && isSameList(field.path, path))
@@ -108,6 +107,8 @@ function otherNamespace({ entries, otherName }: Original, references: readonly F
   const [old, second] = unique(namespaced.map(({ namespace }) => namespace))
   // The scope of a custom resource is not known.
   if (!old || second || entries.some(({ kind }) => kind === '')) return []
+  // An object that the files lack would stay behind.
+  if (namesAbsentObject(entries)) return []
   const isNamespaceField = ({ path, value }: Field): boolean => path.at(-1) === 'namespace' && value === old
   if (wordsInFields(references.filter((field) => !isNamespaceField(field))).has(old)) return []
   const name = otherName(old)

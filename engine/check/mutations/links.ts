@@ -5,6 +5,7 @@
  */
 import { jsonListAt, jsonTextAt } from '../../std/json-value.ts'
 import {
+  childField,
   containerFields,
   type Entry,
   type Field,
@@ -75,6 +76,36 @@ function podLinks(entries: readonly Entry[], workload: Entry): readonly Link[] {
   ]
 }
 
+export const ROOT_CA = 'kube-root-ca.crt'
+
+const IN_EVERY_NAMESPACE = [`ConfigMap ${ROOT_CA}`, 'ServiceAccount default']
+
+const SPEC_REFERENCES = {
+  ServiceAccount: ['serviceAccountName', 'serviceAccount'],
+  Secret: ['imagePullSecrets.*.name'],
+}
+
+/** Whether a Pod names an object that is neither in the application nor in every namespace. */
+export function namesAbsentObject(entries: readonly Entry[]): boolean {
+  const hasAbsent = (start: Field, references: Readonly<Record<string, readonly string[]>>): boolean =>
+    Object.entries(references).some(([kind, patterns]) =>
+      fieldsMatching(start, ...patterns).some(
+        ({ entry, value }) =>
+          value &&
+          !IN_EVERY_NAMESPACE.includes(`${kind} ${value}`) &&
+          !findEntry(entries, kind, entry.namespace, value),
+      ),
+    )
+  return entries.filter(isWorkloadEntry).some((workload) => {
+    const spec = podField(workload, 'spec')
+    return (
+      hasAbsent(spec, SPEC_REFERENCES) ||
+      containerFields(workload).some((container) => hasAbsent(container, CONTAINER_REFERENCES)) ||
+      fieldsMatching(spec, 'volumes.*').some((volume) => hasAbsent(volume, VOLUME_REFERENCES))
+    )
+  })
+}
+
 function mountsToken({ field, target }: Link): boolean {
   const setting =
     siblingField(field, 'automountServiceAccountToken').value ?? target.object.automountServiceAccountToken
@@ -114,6 +145,9 @@ function bindingLinks(entries: readonly Entry[], ofPods: readonly Link[]): reado
   })
 }
 
+const isServiceBackend = ({ value }: Field): boolean =>
+  !jsonTextAt(value, 'group') && ['', 'Service'].includes(jsonTextAt(value, 'kind'))
+
 function otherLinks(entries: readonly Entry[], entry: Entry): readonly Link[] {
   const toServices = (start: Field, isUsed: boolean, ...patterns: readonly string[]): readonly Link[] =>
     fieldsMatching(start, ...patterns).flatMap((field) => linkFrom(entries, field, isUsed, 'Service'))
@@ -126,6 +160,10 @@ function otherLinks(entries: readonly Entry[], entry: Entry): readonly Link[] {
       'defaultBackend.service.name',
       'rules.*.http.paths.*.backend.service.name',
     )
+  if (jsonTextAt(entry.object, 'apiVersion').startsWith('gateway.networking.k8s.io/'))
+    return fieldsMatching(fieldAt(entry), 'spec.rules.*.backendRefs.*')
+      .filter(isServiceBackend)
+      .flatMap((backend) => toServices(backend, childField(backend, 'weight').value !== 0, 'name'))
   return fieldsMatching(fieldAt(entry), 'webhooks.*').flatMap((webhook) =>
     toServices(webhook, jsonTextAt(webhook.value, 'failurePolicy') !== 'Ignore', 'clientConfig.service.name'),
   )

@@ -61,9 +61,25 @@ test.each([
   ['consistent-rename ConfigMap', 'a name in an argument', 'args: []', 'args: [--from=settings]'],
   ['consistent-rename Secret', 'a kind that is read from the API', '[pods]', '[secrets]'],
   ['other-namespace', 'a namespace in an address', 'args: []', 'args: [db.default.svc]'],
+  ['other-namespace', 'a Pod that reads an object outside the files', 'Ref: {name: settings', 'Ref: {name: coredns'],
 ])('%s does not apply to %s', (mutation, _, from, to) => {
   expect(listed(SHOP)).toContain(mutation)
   expect(listed(SHOP.replaceAll(from, to))).not.toContain(mutation)
+})
+
+const withRoute = (backend: string) =>
+  `${SHOP}- {apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: a}, spec: {rules: [{backendRefs: [{name: db, ${backend}}]}]}}`
+const withProbe = (port: string) => SHOP.replace('args: []', `livenessProbe: {tcpSocket: {port: ${port}}}`)
+const ELSEWHERE = SHOP.replaceAll('metadata: {', 'metadata: {namespace: shop, ')
+
+test.each([
+  ['mistyped-service HTTPRoute', withRoute(''), withRoute('weight: 0')],
+  ['changed-port HTTPRoute', withRoute('port: 5432'), withRoute('port: 5432, kind: Bucket')],
+  ['livenessProbe', withProbe('80'), withProbe('http')],
+  ['db.default.svc', ELSEWHERE, `${ELSEWHERE}- {apiVersion: v1, kind: Service, metadata: {name: db}}`],
+])('a mutation with "%s" is listed only where it breaks something', (mutation, breaking, unaffected) => {
+  expect(listed(breaking)).toContain(mutation)
+  expect(listed(unaffected)).not.toContain(mutation)
 })
 
 test('an address in a Secret changes only in its host and port, and its password is not quoted', () => {
