@@ -37,6 +37,7 @@ export type ReferencePurpose =
   | 'role'
   | 'scale-target'
   | 'subject'
+  | 'volume'
   | 'webhook'
 
 export interface NameEdge {
@@ -46,7 +47,7 @@ export interface NameEdge {
   readonly target: ObjectReference
   /** The port that is used, if the target is a Service or a Gateway. */
   readonly port?: FieldValue<Port> | undefined
-  /** For a call, if its address tells. */
+  /** For a call, if the address specifies a protocol. */
   readonly protocol?: 'TCP' | 'UDP' | undefined
   /** The listener that is used, if the target is a Gateway. */
   readonly listener?: FieldValue | undefined
@@ -84,7 +85,7 @@ export interface SelectorEdge {
 
 export type ObjectEdge = NameEdge | SelectorEdge
 
-export const isByName = (edge: ObjectEdge): edge is NameEdge => 'target' in edge
+export const isByName = <Edge extends ObjectEdge>(edge: Edge): edge is Extract<Edge, NameEdge> => 'target' in edge
 
 /** `Service default/web`, `ClusterRole view` */
 export const targetTitle = ({ kind, namespace, name }: ObjectReference): string =>

@@ -121,7 +121,7 @@ export function peersWith(...objects: readonly object[]): NonNullable<PlanOption
 
 export const emptyCluster = () => startCluster(NO_NODES, 1)
 
-const environment = { config: DEFAULT_CONFIG, existing: [] }
+export const environment = { config: DEFAULT_CONFIG, existing: [] }
 
 export const setupFor = (objects: readonly object[], options: Partial<PlanOptions> = {}) =>
   planCluster(objects.map(manifestOf), { environment, ...options }, emptyCluster().world, false)

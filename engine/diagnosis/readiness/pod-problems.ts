@@ -11,6 +11,7 @@ import { groupBy } from '../../std/group-by.ts'
 import { unique } from '../../std/lists.ts'
 import { getSorted } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
+import { mountedClaimsOf } from '../lookup/cluster-state.ts'
 import { type Symptom, symptomsIn } from '../reports/symptoms.ts'
 import { type LoopbackListener, loopbackListenersOf } from './loopback-listeners.ts'
 
@@ -25,6 +26,8 @@ export interface Explanation {
   readonly pods: readonly Pod[]
   /** The servers of the first Pod that do not listen on its IP address. */
   readonly loopbackListeners?: readonly LoopbackListener[]
+  /** A PersistentVolume that a claim of the first Pod names, and that does not exist. */
+  readonly missingVolume?: string | undefined
   /** When the Pods were in this state. */
   readonly now?: Millis
 }
@@ -191,6 +194,9 @@ export function explainPods(
     isStuck: hasOtherEvidence || pods.some((pod) => podStatusEvidence(pod, containerFailures).length > 0),
     pods,
     loopbackListeners: firstPod.flatMap((pod) => loopbackListenersOf(world, pod)),
+    missingVolume: firstPod
+      .flatMap((pod) => mountedClaimsOf(world, pod))
+      .find(({ claim, volume }) => claim.spec?.volumeName && !volume)?.claim.spec?.volumeName,
     now: world.now,
   }
 }

@@ -33,6 +33,8 @@ export interface PodFault {
     | 'untolerated-taint'
     | 'unreachable-volume'
     | 'node-affinity'
+  /** For an unbound claim that names a PersistentVolume which does not exist. */
+  readonly missingVolume?: string
 }
 
 /** A probe that has not run yet, because its initial delay outlasts the wait. */
@@ -81,7 +83,8 @@ function podFault({ spec, specPath }: PodSpecWithPath, explanation: Explanation)
   const found = podFaultShownBy(currentSymptomsOf(explanation))
   if (!found) return undefined
   const field = found.type === 'node-affinity' && spec.nodeSelector ? ['nodeSelector'] : found.field
-  return { fault: { type: found.type }, path: [...specPath, ...field] }
+  const missingVolume = found.type === 'unbound-claim' && explanation.missingVolume
+  return { fault: { type: found.type, ...(missingVolume && { missingVolume }) }, path: [...specPath, ...field] }
 }
 
 /** @param knownFault What the caller knows beyond the cluster, such as facts about an image. Its path starts at the container. */

@@ -119,6 +119,12 @@ export const CLAIM: readonly Row[] = [
       typeof jsonAtPath(value, 'metadata', 'annotations', BETA_STORAGE_CLASS_ANNOTATION) !== 'string',
     rows: [needs('StorageClass', { at: 'spec', nameField: 'storageClassName' })],
   },
+  {
+    at: 'spec',
+    nameField: 'volumeName',
+    purpose: 'volume',
+    to: { kind: 'PersistentVolume', group: '', namespace: '' },
+  },
 ]
 
 /** For a built-in workload kind. */

@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest'
-import { apiObject, claim, persistentVolume, selecting, setupFor } from '../fixtures.ts'
+import {
+  apiObject,
+  claim,
+  deployment,
+  deployObjects,
+  environment,
+  persistentVolume,
+  selecting,
+  setupFor,
+} from '../fixtures.ts'
 import { standInClass } from './storage.ts'
 import '../../../parts/index.ts'
 
@@ -41,6 +50,30 @@ test('a missing volume is provisioned, unless the cluster is described', () => {
     { object: claim('data', { storageClassName: 'kubefold-default' }) },
   ])
   expect(setupFor(objects, { isClosed: true }).substitutes.size).toBe(0)
+})
+
+const closedWith = (assumed) => ({
+  environment: { ...environment, config: { ...environment.config, isSelfContained: true, assumed } },
+})
+
+test.each([
+  ['uploads', {}, []],
+  ['archive', {}, []],
+  ['uplaods', {}, ['Did you mean "uploads"?']],
+  ['archive', closedWith([]), ['Add the PersistentVolume']],
+  ['uplaods', closedWith([{ kind: 'PersistentVolume', name: 'uplaods' }]), []],
+])('a claim that names the volume %s is an error only with evidence (%#)', (volumeName, options, fixes) => {
+  const { findings } = setupFor([claim('data', { volumeName }), persistentVolume('uploads')], options)
+  expect(findings).toMatchObject(fixes.map((fix) => ({ severity: 'error', fix: expect.stringContaining(fix) })))
+})
+
+test('in a described cluster, the finding about the Pods names the missing volume', () => {
+  const pod = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] }
+  const objects = [claim('data', { storageClassName: '', volumeName: 'disk' }), deployment('web', { pod })]
+  const config = { ...environment.config, existing: [] }
+  expect(deployObjects(objects, { environment: { ...environment, config } }).findings).toMatchObject([
+    { rule: 'not-ready', fix: expect.stringContaining('PersistentVolume "disk"') },
+  ])
 })
 
 test('in a described cluster, a claim needs a default class or a volume without a class', () => {

@@ -16,15 +16,24 @@ import { DISK_DRIVER } from '../../../controllers/csi/disks.ts'
 import { TOPOLOGY_KEY } from '../../../controllers/csi/topology.ts'
 import { storageClassNameOf } from '../../../kinds/core/persistentvolume/storage-class.ts'
 import { isDefaultStorageClass } from '../../../kinds/storage/storageclass/default-class.ts'
+import { targetTitle } from '../../../links/edge.ts'
 import { isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../../std/json-value.ts'
 import { missingObjectRule } from '../../findings/cluster/missing-object.ts'
 import { createFinding } from '../../findings/rule.ts'
-import { hasCompleteList, isKnownToExist, isListedAsAbsent } from '../../load/absence/presence.ts'
+import {
+  hasCompleteList,
+  isKnownToExist,
+  isListedAsAbsent,
+  pipelineCreatorOf,
+  proofOfAbsence,
+} from '../../load/absence/presence.ts'
+import { referencesByNameOf } from '../../load/references/edges.ts'
 import type { ClusterSetup } from '../../model/cluster-setup.ts'
-import { locationIn, nameOf, titleOf } from '../../model/identity.ts'
+import { hasPathPrefix, locationIn, nameOf, pathText, titleOf } from '../../model/identity.ts'
 import { indexManifests, type ManifestIndex } from '../../model/inventory.ts'
 import type { ObjectQueries } from '../../model/object-queries.ts'
 import { type Claim, claimsOf } from '../../model/references.ts'
+import { type AbsenceOptions, slipIn } from './absence.ts'
 import { addAssumption, addLack, addPlaceholder, overrideStoredObject } from './planning.ts'
 import { findStorageClass, type VolumeScope, volumeScopeOf } from './storage-classes.ts'
 import { moveToStandInDriver } from './volume-limits.ts'
@@ -117,13 +126,6 @@ function lacksVolume({ knownObjects }: ClusterSetup, { spec, className }: Claim)
 /** Turns a claim for an existing volume into one that the stand-in driver provisions. */
 function provisionInstead(setup: ClusterSetup, { owner, path }: Claim): void {
   const specPath = [...path, 'spec']
-  const message = 'These claims bind to a PersistentVolume that is not in the input. It was assumed to exist.'
-  addAssumption(setup, owner.manifest, specPath, {
-    type: 'target-assumed-to-exist',
-    topic: 'objects',
-    subject: titleOf(owner.manifest),
-    message,
-  })
   overrideStoredObject(setup, owner.manifest, (object) => {
     const spec = jsonAtPath(object, ...specPath)
     if (!isMap(spec)) return object
@@ -141,6 +143,52 @@ const knowsAllClasses = (setup: ClusterSetup): boolean => hasCompleteList(setup,
 function mayHaveVolume(setup: ClusterSetup, { spec }: Claim): boolean {
   const volume = { kind: 'PersistentVolume', name: spec.volumeName ?? '' }
   return isKnownToExist(setup, volume) || !isListedAsAbsent(setup, volume)
+}
+
+/** Returns whether the volume that the claim names was reported. */
+function reportMissingVolume(setup: ClusterSetup, { owner, path }: Claim, options: AbsenceOptions): boolean {
+  const edge = referencesByNameOf(owner.manifest, 'volume').find((one) => hasPathPrefix(one.path, path))
+  if (!edge || isKnownToExist(setup, edge.target) || pipelineCreatorOf(setup, edge.target)) return false
+  const intended = slipIn(setup, edge, options)
+  if (!intended && (options.isIncomplete || !isListedAsAbsent(setup, edge.target))) return false
+  const target = targetTitle(edge.target)
+  setup.findings.push(
+    createFinding(missingObjectRule, locationIn(edge.from, edge.path), {
+      type: 'not-in-input',
+      field: pathText(edge.path),
+      kind: edge.target.kind,
+      target,
+      isClosed: false,
+      isAssumedToExist: false,
+      ...proofOfAbsence(setup, edge.target),
+      otherUsers: [],
+      intended,
+    }),
+  )
+  addLack(setup, edge.from, target)
+  return true
+}
+
+function planAbsentVolume(
+  setup: ClusterSetup,
+  claim: Claim,
+  peers: ObjectQueries | undefined,
+  options: AbsenceOptions,
+): void {
+  const { owner, path, spec } = claim
+  // In a described cluster the claim stays unbound, because baselines hold the finding about its Pods.
+  if (!mayHaveVolume(setup, claim) && (setup.isDescribed || !setup.isSelfContained || !spec.volumeName)) return
+  provisionInstead(setup, claim)
+  const isDefinedElsewhere = [peers, options.neighbours].some((objects) =>
+    objects?.has('PersistentVolume', '', spec.volumeName ?? ''),
+  )
+  if (!isDefinedElsewhere && reportMissingVolume(setup, claim, options)) return
+  addAssumption(setup, owner.manifest, [...path, 'spec'], {
+    type: 'target-assumed-to-exist',
+    topic: 'objects',
+    subject: titleOf(owner.manifest),
+    message: 'These claims bind to a PersistentVolume that is not in the input. It was assumed to exist.',
+  })
 }
 
 /** For a claim that needs a default StorageClass, which the input lacks. */
@@ -165,14 +213,13 @@ export function planStandInDriver(setup: ClusterSetup): void {
   if (placeholderClass) for (const object of STAND_IN_DRIVER) addPlaceholder(setup, object, placeholderClass, [])
 }
 
-export function planStorage(setup: ClusterSetup, peers?: ObjectQueries): void {
+export function planStorage(setup: ClusterSetup, peers?: ObjectQueries, options: AbsenceOptions = {}): void {
   const claims = [...claimsOf(setup.knownObjects), ...claimsOf(indexManifests(setup.placeholders))]
   const [first] = claims
   if (!first) return
   replaceProvisioners(setup, peers)
   const inputClaims = claimsOf(setup.input)
-  for (const claim of inputClaims)
-    if (lacksVolume(setup, claim) && mayHaveVolume(setup, claim)) provisionInstead(setup, claim)
+  for (const claim of inputClaims) if (lacksVolume(setup, claim)) planAbsentVolume(setup, claim, peers, options)
   const hasDefault = setup.knownObjects
     .all<StorageClass>('StorageClass')
     .some(({ object }) => isDefaultStorageClass(object))

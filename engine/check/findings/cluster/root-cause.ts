@@ -116,7 +116,10 @@ const CONTAINER_CAUSE_TEXTS = {
 
 export type PodRootCause = PodFault
 
-export const podCauseFix = ({ type }: PodRootCause): string => POD_CAUSE_TEXTS[type].fix
+export const podCauseFix = ({ type, missingVolume }: PodRootCause): string =>
+  missingVolume
+    ? `The claim names the PersistentVolume "${missingVolume}", which does not exist. Add that volume, or correct spec.volumeName.`
+    : POD_CAUSE_TEXTS[type].fix
 
 export interface UnpullableImage {
   readonly type: 'unpullable-image'
@@ -184,7 +187,10 @@ export function describeRootCause(cause: RootCauseWithEvidence, outcome: string)
       return { message: `${message}; ${outcome}`, because: [...because, ...details], ...(fix && { fix }) }
     }
     default: {
-      const { reason, fix } = 'container' in cause ? describeContainerCause(cause) : POD_CAUSE_TEXTS[cause.type]
+      const { reason, fix } =
+        'container' in cause
+          ? describeContainerCause(cause)
+          : { ...POD_CAUSE_TEXTS[cause.type], fix: podCauseFix(cause) }
       return { message: `${reason}; ${outcome}`, because, fix }
     }
   }

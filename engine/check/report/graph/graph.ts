@@ -3,12 +3,13 @@
  * have findings or change.
  */
 
+import { isByName } from '../../../links/edge.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { isAlwaysPresent } from '../../deploy/setup/missing-objects.ts'
 import { queriesOf } from '../../load/references/cluster-queries.ts'
 import { isDefaultRole } from '../../load/references/default-roles.ts'
 import { type Edge, type ObjectReference, type ReferenceByName, targetTitle } from '../../load/references/edge.ts'
-import { edgesOf, isReferenceByName } from '../../load/references/edges.ts'
+import { edgesOf } from '../../load/references/edges.ts'
 import { lookupIn, type ObjectLookup } from '../../load/references/lookup.ts'
 import type { Application } from '../../model/application.ts'
 import { bySeverity, levelOf } from '../../model/finding-level.ts'
@@ -36,6 +37,7 @@ const RELATIONS: Readonly<Record<Edge['purpose'], Relation>> = {
   dependency: 'uses',
   'governing-service': 'uses',
   issuer: 'uses',
+  volume: 'uses',
   middleware: 'uses',
 }
 
@@ -65,10 +67,10 @@ function graphOf(manifests: readonly Manifest[], environment: SurroundingObjects
   )
   const isAbsent = ({ target }: ReferenceByName): boolean => localLookup.find(target).length === 0
   const drawn = [...manifests.flatMap(edgesOf), ...calls].filter(
-    (edge) => !isReferenceByName(edge) || (isDrawn(edge.target) && !(isAbsent(edge) && isAlwaysPresent(edge.target))),
+    (edge) => !isByName(edge) || (isDrawn(edge.target) && !(isAbsent(edge) && isAlwaysPresent(edge.target))),
   )
   const targetTitlesOf = (edge: Edge): readonly string[] => {
-    if (!isReferenceByName(edge)) return localLookup.selected(edge).map(({ manifest }) => titleOf(manifest))
+    if (!isByName(edge)) return localLookup.selected(edge).map(({ manifest }) => titleOf(manifest))
     return [isAbsent(edge) ? targetTitle(edge.target) : titleOf(localLookup.find(edge.target)[0]!)]
   }
   const declared = [...groupBy(manifests, titleOf)].map(
@@ -79,7 +81,7 @@ function graphOf(manifests: readonly Manifest[], environment: SurroundingObjects
       ...(localLookup.workloadOf(first!) && { isWorkload: true }),
     }),
   )
-  const absent = [...groupBy(drawn.filter(isReferenceByName).filter(isAbsent), ({ target }) => targetTitle(target))]
+  const absent = [...groupBy(drawn.filter(isByName).filter(isAbsent), ({ target }) => targetTitle(target))]
     .filter(([object]) => !declared.some((node) => node.object === object))
     .map(
       ([object, same]): GraphNode => ({
@@ -94,7 +96,7 @@ function graphOf(manifests: readonly Manifest[], environment: SurroundingObjects
         from: titleOf(edge.from),
         to,
         relation: RELATIONS[edge.purpose],
-        ...(isReferenceByName(edge) && edge.isBlocked && { isBlocked: true }),
+        ...(isByName(edge) && edge.isBlocked && { isBlocked: true }),
       }),
     ),
   )

@@ -6,6 +6,7 @@
  * `serviceName` of a StatefulSet, and `role` and `subject` are the two sides of an RBAC binding.
  */
 
+import { isByName } from '../../../../links/edge.ts'
 import { isAlwaysPresent } from '../../../deploy/setup/missing-objects.ts'
 import { mayExist, withEvidence } from '../../../findings/doubts.ts'
 import { changeOfLink } from '../../../load/absence/link-change.ts'
@@ -18,7 +19,7 @@ import {
   type ReferencePurpose,
   targetTitle,
 } from '../../../load/references/edge.ts'
-import { edgesOf, isReferenceByName, referencesByNameOf } from '../../../load/references/edges.ts'
+import { edgesOf, referencesByNameOf } from '../../../load/references/edges.ts'
 import { lookupIn } from '../../../load/references/lookup.ts'
 import { kindOf } from '../../../model/identity.ts'
 import type { Manifest } from '../../../model/manifest.ts'
@@ -109,13 +110,13 @@ function missingTargetProblems(
   ]
 }
 
-/** The references that the application needs, and whose targets nothing is known to provide. The setup covers Pods and autoscalers. */
+/** The references that the application needs, and whose targets nothing is known to provide. The setup covers Pods, claims and autoscalers. */
 export const unresolvedReferences = (lintInput: LintInput): readonly ReferenceByName[] =>
   applicationManifestsOf(lintInput)
     .filter((manifest) => kindOf(manifest) !== 'HorizontalPodAutoscaler')
     .flatMap(edgesOf)
-    .filter(isReferenceByName)
-    .filter((edge) => edge.purpose !== 'dependency' && isNeeded(edge))
+    .filter(isByName)
+    .filter((edge) => edge.purpose !== 'dependency' && edge.purpose !== 'volume' && isNeeded(edge))
     .filter((edge) => !isPresent(lintInput, edge.target) && !isExemptReference(lintInput, edge))
 
 export const notInInput = ({ target }: ReferenceByName): string => `${targetTitle(target)} is not in the manifests`
