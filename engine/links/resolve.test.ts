@@ -45,6 +45,6 @@ test.each([
   ['the address of a Pod', calls('a-0.a.shop', 81), SERVICE, 'resolved'],
   ['the address of a headless Service', calls('a', 81), service('clusterIP: None'), 'resolved'],
 ])('an edge to %s', (_title, tested, found, expected) => {
-  const { type, parts } = resolveEdge(tested, () => found)
+  const { type, parts } = resolveEdge(tested, found)
   expect(parts?.map(({ part, value }) => `${part} ${value}`).join() ?? type).toBe(expected)
 })

@@ -62,7 +62,7 @@ const acceptsAnyPort = (service: unknown, { purpose }: NameEdge): boolean =>
   jsonTextAt(service, 'spec', 'type') === 'ExternalName' ||
   (purpose === 'call' && jsonTextAt(service, 'spec', 'clusterIP') === 'None')
 
-/** A program can listen on a number that its Pod does not declare. The containers behind a selected Service take a second edge. */
+/** A program can listen on a number that its Pod does not declare. The containers behind a selected Service are not checked here. */
 const requiredPortsOf = ({ purpose, kind, ports = [] }: SelectorEdge): readonly FieldValue<Port>[] =>
   ports
     .filter(({ value }) => purpose !== 'endpoints' || typeof value === 'string')
@@ -99,12 +99,9 @@ export function missingPartsOf(edge: ObjectEdge, targets: readonly unknown[]): r
   ]
 }
 
-/** @param lookUp Finds the object that the edge names, or the objects that it selects. */
-export function resolveEdge<Edge extends ObjectEdge>(
-  edge: Edge,
-  lookUp: (edge: Edge) => object | readonly object[] | undefined,
-): EdgeResolution {
-  const targets = [lookUp(edge) ?? []].flat()
+/** @param found The object that the edge names, or the objects that it selects. */
+export function resolveEdge(edge: ObjectEdge, found: object | readonly object[] | undefined): EdgeResolution {
+  const targets = [found ?? []].flat()
   if (targets.length === 0) return { type: 'target-missing' }
   const parts = missingPartsOf(edge, targets)
   return parts.length > 0 ? { type: 'parts-missing', parts } : { type: 'resolved' }

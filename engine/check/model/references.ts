@@ -1,11 +1,15 @@
+/** The objects that manifests name and cannot work without. */
+
 import type { PersistentVolumeClaim, StatefulSet } from '../../api/types.generated.ts'
 import { storageClassNameOf } from '../../kinds/core/persistentvolume/storage-class.ts'
 import type { NameEdge, ObjectEdge } from '../../links/edge.ts'
 import type { ReferencedKind } from '../../links/rows/dependencies.ts'
 import { edgesFrom } from '../../links/table.ts'
 import { LIST_GENERATION, memoize } from '../../std/cache.ts'
-import type { FieldPath } from './identity.ts'
+import { unique } from '../../std/lists.ts'
+import { builtInKindOf, type FieldPath } from './identity.ts'
 import type { ManifestIndex } from './inventory.ts'
+import { isCustomResource } from './kinds.ts'
 import type { Manifest } from './manifest.ts'
 import type { DecodedManifest } from './workload.ts'
 
@@ -99,8 +103,13 @@ const referencesFrom = memoize((from: Manifest) => referencesAmong(from, written
 
 /** Includes optional references. Namespaces come first and StorageClasses last. An object whose API version is not served needs only its Namespace. */
 export function allReferencesOf({ manifests, workloads, all }: ManifestIndex): readonly Reference[] {
-  const served = [...all('PersistentVolumeClaim'), ...workloads, ...all('Ingress'), ...all('Secret')]
-  const references = served.flatMap(({ manifest }) => referencesFrom(manifest))
+  // A missing object is reported at its first reference, so these kinds keep their order.
+  const leading = [...all('PersistentVolumeClaim'), ...workloads, ...all('Ingress')].map(({ manifest }) => manifest)
+  const sources = unique([
+    ...leading,
+    ...manifests.filter((manifest) => builtInKindOf(manifest) || isCustomResource(manifest)),
+  ])
+  const references = sources.flatMap((manifest) => referencesFrom(manifest))
   return [
     ...manifests.flatMap((manifest) => referencesFrom(manifest)).filter(({ kind }) => kind === 'Namespace'),
     ...references.filter(({ kind }) => kind !== 'Namespace' && kind !== 'StorageClass'),

@@ -42,7 +42,7 @@ const MAX_LISTED = 5
 export function brokenReferenceLink(world: World, backend: Backend): Link | undefined {
   const { object, field, namespace, name, port } = backend
   const service = serviceOfBackend(world, backend)
-  if (resolveEdge(backend.edge, () => service).type === 'resolved') return undefined
+  if (resolveEdge(backend.edge, service).type === 'resolved') return undefined
   const values = { ...routerOf(object), service: name }
   if (!service) {
     const names = servicesIn(world, namespace).map(({ metadata }) => metadata.name)

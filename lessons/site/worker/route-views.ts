@@ -34,7 +34,7 @@ type Route = Omit<RouteView, 'isUnhealthy'>
 const PROBLEMS = { resolved: undefined, 'target-missing': 'serviceMissing', 'parts-missing': 'portMissing' } as const
 
 const problemOf = (view: View, key: string, edge: NameEdge): BackendProblem | undefined =>
-  PROBLEMS[resolveEdge(edge, () => view.get('services', key)).type]
+  PROBLEMS[resolveEdge(edge, view.get('services', key)).type]
 
 function ingressRoute(view: View, ingress: Ingress): Route {
   const backends = serviceBackendsOf(ingress).map(({ namespace, name, edge }) => {

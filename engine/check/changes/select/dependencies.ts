@@ -3,6 +3,7 @@
 import { POD_TEMPLATE_PATH } from '../../../api/pod-template.ts'
 import type { Service } from '../../../api/types.generated.ts'
 import { isDefaultStorageClass } from '../../../kinds/storage/storageclass/default-class.ts'
+import { isByName } from '../../../links/edge.ts'
 import { memoize } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
@@ -15,7 +16,7 @@ import { requiredObjectsOf } from '../../load/files/links.ts'
 import { admissionObjectsIn } from '../../load/references/admission-policies.ts'
 import { type ClusterQueries, queriesOf } from '../../load/references/cluster-queries.ts'
 import { targetTitle } from '../../load/references/edge.ts'
-import { edgesOf, isReferenceByName, selectorReferenceOf } from '../../load/references/edges.ts'
+import { edgesOf, selectorReferenceOf } from '../../load/references/edges.ts'
 import { generatedObjects } from '../../load/references/generated-objects.ts'
 import { lookupIn } from '../../load/references/lookup.ts'
 import type { Application } from '../../model/application.ts'
@@ -64,7 +65,7 @@ function referencedKeysIn(manifests: readonly Manifest[]): readonly string[] {
   const { objects, hints } = requiredObjectsOf(manifests.map(({ object }) => object))
   const targets = manifests
     .flatMap(edgesOf)
-    .filter(isReferenceByName)
+    .filter(isByName)
     .map(({ target }) => targetTitle(target))
   const namespaces = manifests.filter((one) => builtInKindOf(one)?.namespaced).map(namespaceOf)
   const own = new Set(manifests.map(objectKey))
@@ -108,7 +109,7 @@ function selectorResults(own: ManifestIndex, others: ClusterQueries): readonly u
 function permissionsFor({ manifests }: ManifestIndex, others: ClusterQueries): readonly Manifest[] {
   const { ofKindInNamespace } = lookupIn([others])
   const namespaces = manifests.flatMap(edgesOf).flatMap((edge) => {
-    if (!isReferenceByName(edge)) return edge.purpose === 'monitor' ? (edge.namespaces ?? []) : []
+    if (!isByName(edge)) return edge.purpose === 'monitor' ? (edge.namespaces ?? []) : []
     return ['backend', 'credentials', 'webhook'].includes(edge.purpose) ? edge.target.namespace : []
   })
   return [...new Set(namespaces)].flatMap((namespace) =>

@@ -1,6 +1,7 @@
 /** For a link that does not resolve, finds out whether it resolved in the base of `--base`, and what has become of its old target. */
 
 import { containersOf } from '../../../api/pod-template.ts'
+import { isByName } from '../../../links/edge.ts'
 import { jsonAtPath, jsonEquals, jsonKeysAt, jsonTextAt, withoutKey } from '../../../std/json-value.ts'
 import { kindOf, nameOf, titleOf } from '../../model/identity.ts'
 import { indexManifests } from '../../model/inventory.ts'
@@ -13,7 +14,7 @@ import {
   type ReferenceBySelector,
   targetTitle,
 } from '../references/edge.ts'
-import { edgesOf, isReferenceByName, selectorReferenceOf } from '../references/edges.ts'
+import { edgesOf, selectorReferenceOf } from '../references/edges.ts'
 import { lookupIn } from '../references/lookup.ts'
 
 /** The objects around a change. In each list, the application's own come first, and then those of its neighbours. */
@@ -44,7 +45,7 @@ export function formerVersionOf({ before, after }: ChangedObjects, manifest: Man
   )
 }
 
-const linksOf = (manifest: Manifest): readonly ReferenceByName[] => edgesOf(manifest).filter(isReferenceByName)
+const linksOf = (manifest: Manifest): readonly ReferenceByName[] => edgesOf(manifest).filter(isByName)
 
 /** What a rename leaves as it is, even if the same change edits the object: its images, its selector, its keys, or else all its content. */
 function essenceOf(manifest: Manifest): unknown {

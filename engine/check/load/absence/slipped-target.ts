@@ -1,6 +1,7 @@
 /** Finds the object that a link misses only by a slip, in its name or in its namespace. It is the same for every kind of link. */
 
 import type { Service } from '../../../api/types.generated.ts'
+import { isByName } from '../../../links/edge.ts'
 import { memoize } from '../../../std/cache.ts'
 import { jsonKeysAt } from '../../../std/json-value.ts'
 import { nameOf, withoutHashSuffix } from '../../model/identity.ts'
@@ -9,7 +10,7 @@ import type { Manifest } from '../../model/manifest.ts'
 import { writtenMetadata } from '../../model/metadata.ts'
 import { type ClusterQueries, namespaceOrEmptyOf, queriesOf } from '../references/cluster-queries.ts'
 import { type ObjectReference, type ReferenceByName, targetTitle } from '../references/edge.ts'
-import { edgesOf, isReferenceByName } from '../references/edges.ts'
+import { edgesOf } from '../references/edges.ts'
 import { isOfKind, lookupIn } from '../references/lookup.ts'
 import { isSlip } from './slips.ts'
 
@@ -27,7 +28,7 @@ export interface SlipSearch {
 
 /** The references of an application, each as its purpose and the title of its target. */
 export const referencesIn = memoize(({ manifests }: ManifestIndex): ReadonlySet<string> => {
-  const edges = manifests.flatMap(edgesOf).filter(isReferenceByName)
+  const edges = manifests.flatMap(edgesOf).filter(isByName)
   return new Set(edges.map(({ purpose, target }) => `${purpose} ${targetTitle(target)}`))
 })
 

@@ -1,5 +1,6 @@
 /** Manifests that lie beside a kustomization and are missing from it, so that they never reach the cluster. */
 
+import { isByName } from '../../../links/edge.ts'
 import { lazy } from '../../../std/cache.ts'
 import { isMap, jsonListAt } from '../../../std/json-value.ts'
 import { isWithin } from '../../../std/paths.ts'
@@ -20,7 +21,7 @@ import { placeOfTexts } from '../files/positions.ts'
 import { kustomizationFile } from '../files/source-folders.ts'
 import { fileText } from '../files/text.ts'
 import { targetTitle } from '../references/edge.ts'
-import { edgesOf, isReferenceByName } from '../references/edges.ts'
+import { edgesOf } from '../references/edges.ts'
 import { generatedObjects } from '../references/generated-objects.ts'
 import type { SourceFile } from './classify.ts'
 
@@ -59,7 +60,7 @@ export function missingObjectFinder(
     return new Set([...all.map((one) => `${kindOf(one)} ${nameOf(one)}`), ...generated])
   })
   const missingFor = (manifest: Manifest, { manifests }: Application, folder: string): readonly MissingObject[] => {
-    const edges = manifests.flatMap(edgesOf).filter(isReferenceByName)
+    const edges = manifests.flatMap(edgesOf).filter(isByName)
     // Without a namespace of its own, the object would get that of the applications that are built from its folder.
     const isInReach = (namespace: string): boolean =>
       [writtenNamespace(manifest.object), ''].includes(namespace) ||

@@ -1,4 +1,6 @@
 /** Lists the edges that start at a manifest. Lints, `--base` and the HTML report use them. */
+
+import { isByName } from '../../../links/edge.ts'
 import { memoize } from '../../../std/cache.ts'
 import { indexManifests } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
@@ -15,8 +17,6 @@ const dependencyEdgesOf = memoize((from: Manifest): readonly ReferenceByName[] =
   referencesWithCustomWorkloads(indexManifests([from])).map(edgeOfReference),
 )
 
-export const isReferenceByName = (edge: Edge): edge is ReferenceByName => 'target' in edge
-
 export const edgesOf = (manifest: Manifest): readonly Edge[] => [
   ...declaredEdgesOf(manifest),
   ...dependencyEdgesOf(manifest),
@@ -29,4 +29,4 @@ export const referencesByNameOf = (manifest: Manifest, purpose: ReferencePurpose
 
 /** The selector edge of a manifest. No kind has more than one. */
 export const selectorReferenceOf = (manifest: Manifest): ReferenceBySelector | undefined =>
-  declaredEdgesOf(manifest).find((edge): edge is ReferenceBySelector => !isReferenceByName(edge))
+  declaredEdgesOf(manifest).find((edge): edge is ReferenceBySelector => !isByName(edge))

@@ -1,4 +1,6 @@
 /** Lists what must be read from a real cluster to check some applications against it. All names come from untrusted manifests. */
+
+import { isByName } from '../../../links/edge.ts'
 import { distinctBy, uniqueSorted } from '../../../std/lists.ts'
 import type { Application } from '../../model/application.ts'
 import { builtInKindOf, groupOf, kindOf, nameOf, namespaceOf } from '../../model/identity.ts'
@@ -8,7 +10,7 @@ import type { Secrets } from '../../model/secrets.ts'
 import { isManagedBy } from '../dump/ownership.ts'
 import { requiredObjectsOf } from '../files/links.ts'
 import type { ObjectReference } from '../references/edge.ts'
-import { edgesOf, isReferenceByName } from '../references/edges.ts'
+import { edgesOf } from '../references/edges.ts'
 import { requestsServiceAddress } from './held-addresses.ts'
 
 /** `namespace` is ignored if the kind has none. */
@@ -45,7 +47,7 @@ const definedObject = (manifest: Manifest): NamedObject => ({
 export const referencedObjectsOf = (manifests: readonly Manifest[]): readonly ObjectReference[] =>
   manifests
     .flatMap(edgesOf)
-    .filter(isReferenceByName)
+    .filter(isByName)
     .map(({ target }) => target)
 
 export function snapshotNeedsOf(applications: readonly Application[], secrets: Secrets): SnapshotNeeds {

@@ -4,6 +4,7 @@
  */
 import { containersOf } from '../../../api/pod-template.ts'
 import { matchesSelector } from '../../../api/selector.ts'
+import { isByName } from '../../../links/edge.ts'
 import { connectionsOfContainer } from '../../deploy/calls/calls.ts'
 import { resolve } from '../../deploy/calls/resolve.ts'
 import { assumedReleaseNameRule } from '../../findings/helm/assumed-release-name.ts'
@@ -11,7 +12,7 @@ import { createFinding } from '../../findings/rule.ts'
 import { quote } from '../../findings/wording.ts'
 import { prepare } from '../../load/prepare/prepare.ts'
 import { queriesOf } from '../../load/references/cluster-queries.ts'
-import { edgesOf, isReferenceByName } from '../../load/references/edges.ts'
+import { edgesOf } from '../../load/references/edges.ts'
 import { lookupIn, type ObjectLookup } from '../../load/references/lookup.ts'
 import { controllerSpecOf } from '../../model/controller-spec.ts'
 import type { Finding } from '../../model/finding.ts'
@@ -54,7 +55,7 @@ function fieldLink(manifest: Manifest, path: FieldPath, target: string | undefin
 
 const edgeLinks = ({ lookup }: ReleaseObjects, manifest: Manifest): readonly Link[] =>
   edgesOf(manifest).map((edge) => {
-    if (!isReferenceByName(edge))
+    if (!isByName(edge))
       return fieldLink(manifest, edge.path, lookup.selected(edge).length > 0 ? `its ${edge.kind}s` : undefined)
     const { target } = edge
     const exists = lookup.find(target).length + lookup.createdByOperators(target).length > 0

@@ -91,7 +91,7 @@ export function firstMissingReference(
     if (reference.isOptional) continue
     const kind = reference.target.kind as DataKind
     const object = getObject(world.server.store, RESOURCES[kind], keyFor(namespace, reference.target.name))
-    const resolution = resolveEdge(reference, () => object)
+    const resolution = resolveEdge(reference, object)
     if (resolution.type === 'target-missing') return missingObject(world, namespace, kind, reference)
     if (resolution.type === 'parts-missing') return missingKey(namespace, kind, object!, resolution.parts[0]!)
   }

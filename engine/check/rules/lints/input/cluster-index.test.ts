@@ -66,5 +66,6 @@ test.each([
   ['a Service with an unnamed port', service(), 'has no port "http", only 80'],
   ['a Service without ports', service({}, { ports: [] }), 'has no port "http"'],
 ])('the port "http" is looked up in %s', (_title, input, expected) => {
-  expect(missingPort(input, 'http')).toEqual(expected)
+  const edge = { purpose: 'backend', target: { kind: 'Service' }, port: { value: 'http' } }
+  expect(missingPort(input, edge)).toEqual(expected)
 })

@@ -7,7 +7,8 @@
 
 import type { KubeObject } from '../../../../api/object.ts'
 import type { Service } from '../../../../api/types.generated.ts'
-import { servicePortsFor } from '../../../../links/resolve.ts'
+import type { NameEdge } from '../../../../links/edge.ts'
+import { missingPartsOf } from '../../../../links/resolve.ts'
 import { memoize } from '../../../../std/cache.ts'
 import { joinNames } from '../../../findings/wording.ts'
 import { type ClusterQueries, queriesOf } from '../../../load/references/cluster-queries.ts'
@@ -90,10 +91,11 @@ export function isServiceCertainlyMissing(lintInput: IndexedLintInput, namespace
 }
 
 /** `has no port 81, only 80 ("http")`, or undefined if the Service has the port. */
-export function missingPort({ spec }: Service, requested: number | string | undefined): string | undefined {
-  const { ports = [], type } = spec ?? {}
-  if (type === 'ExternalName' || servicePortsFor({ spec }, requested).length > 0) return undefined
+export function missingPort(service: Service, edge: NameEdge): string | undefined {
+  const [missing] = missingPartsOf(edge, [service])
+  if (!missing) return undefined
+  const { ports = [] } = service.spec ?? {}
   const offered = ports.map(({ name, port }) => (name ? `${port} ("${name}")` : `${port}`))
   const alternatives = offered.length > 0 ? `, only ${joinNames(offered)}` : ''
-  return `has no port ${JSON.stringify(requested)}${alternatives}`
+  return `has no port ${JSON.stringify(missing.value)}${alternatives}`
 }

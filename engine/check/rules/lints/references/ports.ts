@@ -5,7 +5,7 @@
 
 import { containersOf } from '../../../../api/pod-template.ts'
 import type { ContainerPort, Service } from '../../../../api/types.generated.ts'
-import { hasNameOrNumber, servicePortsFor } from '../../../../links/resolve.ts'
+import { missingPartsOf } from '../../../../links/resolve.ts'
 import { unique } from '../../../../std/lists.ts'
 import { joinNames, quote } from '../../../findings/wording.ts'
 import { INJECTED_SIDECARS } from '../../../knowledge/injected-sidecars.ts'
@@ -41,12 +41,13 @@ export const isInjectedByWebhook = (name: Port): boolean =>
 
 /** @param subject How the message names the Service. */
 export function missingServicePort(
-  { from, target, port }: ReferenceByName,
+  edge: ReferenceByName,
   lintInput: LintInput,
   subject: string,
 ): readonly LintProblem[] {
+  const { from, target, port } = edge
   const service = knownService(lintInput, target.namespace, target.name)
-  const problem = service && port && missingPort(service, port.value)
+  const problem = service && port && missingPort(service, edge)
   if (!problem) return []
   const meant = service.spec?.ports?.find(({ targetPort }) => targetPort === port.value)
   const fix =
@@ -79,7 +80,6 @@ function unknownServicePort(
 ): readonly LintProblem[] {
   const ports = services.flatMap(portsOfSelectedService)
   const names = unique(ports.flatMap(({ name }) => name ?? []))
-  if (services.some(({ object }) => servicePortsFor(object, value).length > 0)) return []
   const selected = joinNames(unique(services.map(({ name }) => quote(name))))
   const meant = ports.find(({ port, targetPort }) => [`${port}`, `${targetPort}`].includes(`${value}`))?.name
   const details = [
@@ -108,8 +108,7 @@ function containerPortFix(ports: readonly ContainerPort[], { value, path }: Omit
 
 function unknownContainerPort(workloads: readonly Workload[], { value, path }: SelectedPort): readonly LintProblem[] {
   const ports = workloads.flatMap(containerPortsOf)
-  if (workloads.length === 0 || isInjectedByWebhook(value) || ports.some((port) => hasNameOrNumber(port, value)))
-    return []
+  if (workloads.length === 0 || isInjectedByWebhook(value)) return []
   const owners = joinNames(unique(workloads.map(({ name }) => quote(name))))
   const message = `${path.at(-1)} ${JSON.stringify(value)} is not a port that the Pods of ${owners} declare`
   const details = [`They declare ${joinNames(unique(ports.map(portText))) || 'no ports'}.`]
@@ -129,10 +128,12 @@ export function unknownMonitorPorts(monitor: Manifest, { lintInput }: LintContex
   const { possiblyInCluster, inCluster } = lookupsOf(lintInput)
   const selected = possiblyInCluster.selected(edge)
   return (inCluster.selected(edge).length > 0 ? (edge.ports ?? []) : []).flatMap((port) => {
-    const problems =
-      port.of === 'Service'
-        ? unknownServicePort(selected, port)
-        : unknownContainerPort(scrapedWorkloads(possiblyInCluster, edge), port)
+    const isOfService = port.of === 'Service'
+    const workloads = isOfService ? [] : scrapedWorkloads(possiblyInCluster, edge)
+    const targets = isOfService ? selected.map(({ object }) => object) : workloads.map(({ spec }) => ({ spec }))
+    if (missingPartsOf({ ...edge, kind: isOfService ? 'Service' : 'Pod', ports: [port] }, targets).length === 0)
+      return []
+    const problems = isOfService ? unknownServicePort(selected, port) : unknownContainerPort(workloads, port)
     // An operator may add objects that the selector matches too.
     const mayMatchOthers = lintInput.mayHaveUnknownObjects(namespaceOf(monitor))
     return problems.map((problem) => (mayMatchOthers ? problem : asContradiction(problem, lintInput)))
