@@ -25,6 +25,7 @@ import { builtImageFinder } from './files/built-images.ts'
 import type { SourceOptions } from './files/discovery-context.ts'
 import { readManifests } from './files/read-manifests.ts'
 import { withRecordedStateGuesses } from './files/recorded-state.ts'
+import { unknownImageNamesIn } from './prepare/image-class.ts'
 import { withAdmissionGuesses } from './same-cluster/admission-guesses.ts'
 
 export interface RevisionOptions extends SourceOptions {
@@ -116,7 +117,11 @@ export function loadRevision(given: FileTree, options: RevisionOptions): Revisio
   ].map((one) => ({
     ...one,
     findings: [...one.findings, ...dockerfileFindingsOf(one)],
-    builtImages: builtImagesOf(one.path),
+    // An outline has no objects, so it may use any image.
+    builtImages: builtImagesOf(
+      one.path,
+      one.outline ? undefined : one.manifests.flatMap(({ object }) => unknownImageNamesIn(object)),
+    ),
   }))
   const crds = loadConfiguredSchemas(
     files,

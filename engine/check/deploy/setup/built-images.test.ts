@@ -41,9 +41,21 @@ test.each([
   ['scripts/up.sh', 'k3d image import -c $CLUSTER "shop:$TAG"', 'shpo:1', undefined, 0],
   ['.github/workflows/a.yml', '- run: minikube image load shop:1', 'shop:1', undefined, 1],
   ['.github/workflows/a.yml', '- run: minikube image load shop:1', 'shop:2', undefined, 0],
+  ['up.sh', 'IMAGE=shop:1\nkind load docker-image $IMAGE', 'shop:1', undefined, 1],
+  ['up.sh', 'IMAGE=shop:1\nkind load docker-image $IMAGE', 'shpo:1', undefined, 0],
+  ['up.sh', 'docker save example.com/x --output $OUT', 'notes-api:1', undefined, 0],
+  ['README.md', 'If the image load fails, check ** twice', 'notes-api:1', undefined, 0],
+  ['up.sh', 'docker build -t shop:1 .\ndocker tag shop:1 example.com/shop:1', 'shop:1', undefined, 0],
+  ['up.sh', 'docker build -t shop:latest -t shop:1 .', 'shop:1', undefined, 1],
   ['up.sh', 'docker build -t $IMAGE .', 'notes-api:1', undefined, 0],
 ])('%s with %j: %s with the pull policy %s adds %i stand-ins', (file, text, image, imagePullPolicy, count) => {
   const builtImages = builtImageFinder(memoryFiles({ [file]: text, 'k8s/web.yaml': '' }, '/repo'))('k8s')
   const inventory = inventoryOf(deployment('web', { container: { image, imagePullPolicy } }))
   expect(builtImageFallbacks(inventory, { builtImages, environment: { config: { images: [] } } })).toHaveLength(count)
+})
+
+test('only the wanted images are kept, and a long run of dollar signs does not stall the search', () => {
+  const script = `docker build -t shop:1 -t tool:1 .\nbuild ${'$'.repeat(130_000)}`
+  const find = builtImageFinder(memoryFiles({ 'up.sh': script }, '/repo'))
+  expect([find('.', []), find('.', ['shop:1'])]).toEqual([[], [{ name: 'shop:1' }]])
 })

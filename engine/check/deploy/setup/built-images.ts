@@ -6,8 +6,8 @@ import { isInvalidReference, parseImage } from '../../../images/registry/image-r
 import { matchesImage } from '../../../images/registry/image-rules.ts'
 import type { ImageRule, ImageSettings } from '../../../images/registry/image-settings.ts'
 import { pullPolicyOf } from '../../../kinds/core/pod/image-name.ts'
-import { matchesWildcard } from '../../../std/wildcard.ts'
 import { INJECTED_SIDECARS } from '../../knowledge/injected-sidecars.ts'
+import { matchesLocalImage } from '../../load/files/local-images.ts'
 import { classifyImage } from '../../load/prepare/image-class.ts'
 import type { BuiltImage } from '../../model/application.ts'
 import type { Assumption } from '../../model/assumption.ts'
@@ -32,10 +32,9 @@ function evidenceOfLoading(
   if (imageClass.type !== 'unavailable' || imageClass.cause.type !== 'unknown-name') return undefined
   if (/:(local|dev)$/.test(image)) return 'because of its tag'
   const { similarImage } = imageClass.cause
-  const withTag = (name: string): string => (/:|\*$/.test(name) ? name : `${name}:latest`)
   // A variable is no evidence for a name such as `ngnix`.
   const isLoaded = ({ name }: BuiltImage): boolean =>
-    matchesWildcard(withTag(image), withTag(name)) && !(similarImage && name.startsWith('*'))
+    matchesLocalImage(image, name) && !(similarImage && name.startsWith('*'))
   return builtImages.some(isLoaded) ? 'by a command of the repository' : undefined
 }
 

@@ -9,7 +9,7 @@ import { IMAGE_BUILDERS, type ImageBuilder } from '../../knowledge/image-builder
 import type { BuiltImage } from '../../model/application.ts'
 import { type FileTree, isFile, isFolder } from '../../model/file-tree.ts'
 import { join, parentOf } from '../../model/paths.ts'
-import { localImagesIn } from './local-images.ts'
+import { localImagesIn, matchesLocalImage } from './local-images.ts'
 import { readManifests } from './read-manifests.ts'
 import { fileText } from './text.ts'
 
@@ -37,17 +37,25 @@ function isInWorkTree(files: FileTree, folder: string): boolean {
 
 /**
  * Returns a function that looks in the folder of an application and in its parents, up to the root of the repository.
- * It searches each folder once.
+ * It searches each folder once. With `wanted`, commands are searched only for those images, and not at all if there are none.
  */
-export function builtImageFinder(files: FileTree): (path: string) => readonly BuiltImage[] {
-  const builtImagesOf = memoizeByString((path): readonly BuiltImage[] => {
+export function builtImageFinder(files: FileTree): (path: string, wanted?: readonly string[]) => readonly BuiltImage[] {
+  const foldersFrom = memoizeByString((path): readonly string[] => {
     if (!files.stat(path)) return []
     const folder = isFolder(files, path) ? path : parentOf(path)
     const isTop = files.stat(join(folder, '.git')) || files.realPath(parentOf(folder)) === files.realPath(folder)
+    return [folder, ...(isTop ? [] : foldersFrom(parentOf(folder)))]
+  })
+  const ofTools = memoizeByString((folder) => imagesIn(files, folder))
+  const ofCommands = memoizeByString((folder): readonly string[] => {
     // The scripts above a project belong to something else.
     const isInProject = isWithin(files.realPath(folder), files.realPath('.')) || isInWorkTree(files, folder)
-    const local = isInProject ? localImagesIn(files, folder).map((name) => ({ name })) : []
-    return [...imagesIn(files, folder), ...local, ...(isTop ? [] : builtImagesOf(parentOf(folder)))]
+    return isInProject ? localImagesIn(files, folder) : []
   })
-  return builtImagesOf
+  return (path, wanted) => {
+    const folders = foldersFrom(path)
+    const local = wanted?.length === 0 ? [] : folders.flatMap((folder) => ofCommands(folder))
+    const used = local.filter((name) => wanted?.some((image) => matchesLocalImage(image, name)) ?? true)
+    return [...folders.flatMap((folder) => ofTools(folder)), ...used.map((name) => ({ name }))]
+  }
 }

@@ -1,8 +1,9 @@
 /**
  * Finds the images that the commands of a repository build on a local cluster's nodes, or load into them. It only searches text, so that it
- * serves every language of scripts and the README, and is cheap enough for the check of a single folder.
+ * serves every language of scripts and the README.
  */
 import { unique } from '../../../std/lists.ts'
+import { matchesWildcard } from '../../../std/wildcard.ts'
 import { type FileTree, isFolder, sortedNames } from '../../model/file-tree.ts'
 import { join } from '../../model/paths.ts'
 import { fileText } from './text.ts'
@@ -15,27 +16,42 @@ const COMMAND_FILE =
 const MAX_FILE_BYTES = 128 * 1024
 
 /** The commands of kind, minikube and k3d, and the `docker save` whose output k3s and MicroK8s import. */
-const LOAD = /\b(?:load docker-image|images? (?:load|import)|cache add|(?:docker|podman) save) ([^\n;&|>]*)/g
+const LOAD =
+  /(?:\bload docker-image|(?:\b(?:minikube|k3d|ctr)\b|\*)[^\n;&|]{0,80}? (?:images? (?:load|import)|cache add)|\b(?:docker|podman) save) ([^\n;&|>]*)/g
 
 /** Docker Desktop and `minikube docker-env` share their images with the node. */
-const BUILD = /\bbuild\b[^\n;&|]{0,300}? (?:-t|--tag)[ =](\S+)/g
+const BUILD = /\bbuild\b[^\n;&|]*/g
+
+const TAG_FLAG = / (?:-t|--tag)[ =](\S+)/g
+
+/** An image that gets the name of a registry is meant to be pulled from there. */
+const RETAG = /\b(?:docker|podman) tag (\S{1,200}) [^\s/]{1,200}\//g
 
 const BUILDS_ON_NODE = /\b(?:docker|podman)-env\b|\bminikube image build\b/
 
-const VARIABLE = /\$?\{\{.{0,80}?\}\}|\$\{[^}\n]{0,80}\}|\$\([^)\n]{0,80}\)|\$+\w+/g
+const VARIABLE = /\$?\{\{.{0,80}?\}\}|\$\{[^}\n]{0,80}\}|\$\([^)\n]{0,80}\)|\${1,2}\w+/g
+
+/** A variable that is assigned once, to a literal, gets that value. Any other becomes `*`. */
+function withoutVariables(code: string): string {
+  const values = new Map<string, string>()
+  for (const [, name = '', value = ''] of code.matchAll(/^[ \t]*(?:export )?(\w+) ?:?= ?(.*)/gm))
+    values.set(name, !values.has(name) && /^[\w./:-]{1,200}$/.test(value) ? value : '*')
+  return code.replace(VARIABLE, (variable) => values.get(variable.replace(/[$(){} ]/g, '')) ?? '*')
+}
 
 function patternsIn(text: string): readonly string[] {
   if (!/\b(?:build|load|import|save|cache)\b/.test(text)) return []
-  const code = text.replace(/^[ \t]*#.*|\\\r?\n|["'`]/gm, '').replace(VARIABLE, '*')
+  const code = withoutVariables(text.replace(/^[ \t]*#.*|\\\r?\n|["'`*\r]/gm, ''))
   // The value of a flag such as `--name` is the cluster.
   const loaded = [...code.matchAll(LOAD)].flatMap(([, rest]) =>
-    rest!.replace(/(?:^| )(?:--name|--cluster|--profile|-[ncpo])[ =]\S+/g, '').split(/[\s,]+/),
+    rest!.replace(/(?:^| )(?:--name|--cluster|--profile|--nodes|--output|-[ncpo])[ =]\S+/g, '').split(/[\s,]+/),
   )
-  const built = [...code.matchAll(BUILD)].map(([, name]) => name!)
+  const built = (code.match(BUILD) ?? []).flatMap((command) => [...command.matchAll(TAG_FLAG)].map(([, name]) => name!))
+  const retagged = new Set([...code.matchAll(RETAG)].map(([, name]) => name))
   // `docker build -t $IMAGE` alone is more likely to be meant for a registry. Compose has the names in a file of its own.
   const onNode = BUILDS_ON_NODE.test(code)
     ? [...built, ...(/compose\b.{0,80} build\b/.test(code) ? ['*'] : [])]
-    : built.filter((name) => !/^\*+(?::|$)/.test(name))
+    : built.filter((name) => !retagged.has(name) && !/^\*+(?::|$)/.test(name))
   return [...loaded, ...onNode].filter((name) => /^[a-z\d*][\w.:*-]*$/.test(name))
 }
 
@@ -47,3 +63,8 @@ export function localImagesIn(files: FileTree, folder: string): readonly string[
     .filter((path) => COMMAND_FILE.test(`/${path}`) && (files.stat(path)?.size ?? 0) <= MAX_FILE_BYTES)
   return unique(paths.flatMap((path) => patternsIn(fileText(files, path, 'scan'))))
 }
+
+const withTag = (name: string): string => (/:|\*$/.test(name) ? name : `${name}:latest`)
+
+export const matchesLocalImage = (image: string, pattern: string): boolean =>
+  matchesWildcard(withTag(image), withTag(pattern))

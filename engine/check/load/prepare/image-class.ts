@@ -61,3 +61,14 @@ export function classifyImage(image: string, settings: ImageSettings, use?: Cont
     return unavailableImage(unavailabilityOf(image, reference, settings, resolved.cause, resolved.rule))
   return resolved.kind === 'described' ? { type: 'described', rule: resolved.rule } : { type: resolved.kind }
 }
+
+/** The values of the fields `image`, at any depth, whose name no registry has. */
+export function unknownImageNamesIn(value: unknown): readonly string[] {
+  if (typeof value !== 'object' || value === null) return []
+  return Object.entries(value).flatMap(([key, inner]) => {
+    if (key === 'openAPIV3Schema') return []
+    if (key !== 'image' || typeof inner !== 'string') return unknownImageNamesIn(inner)
+    const imageClass = classifyImage(inner, { unknownImages: 'stand-in', rules: [] })
+    return imageClass.type === 'unavailable' && imageClass.cause.type === 'unknown-name' ? [inner] : []
+  })
+}
