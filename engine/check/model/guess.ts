@@ -18,6 +18,10 @@ export interface Guess {
   readonly choice?: string
   /** With `--base`, it counts as certain if nothing in the base speaks against it. */
   readonly isConfirmedByBase?: boolean
+  /** Only an error shows whether there is another reading, so a report mentions the guess only with such an error. */
+  readonly isLatent?: boolean
+  /** The objects of the other reading may have other names and namespaces, so errors are compared by their place. */
+  readonly renamesObjects?: boolean
   /** Whether a wrong guess could lead to the finding. */
   readonly mayCause: (finding: Finding) => boolean
   /**
@@ -34,7 +38,10 @@ export function withGuesses<One extends Pick<Application, 'assumptions' | 'guess
   if (guesses.length === 0) return application
   return {
     ...application,
-    assumptions: [...application.assumptions, ...guesses.map(({ assumption }) => assumption)],
+    assumptions: [
+      ...application.assumptions,
+      ...guesses.filter(({ isLatent }) => !isLatent).map(({ assumption }) => assumption),
+    ],
     guesses: [...(application.guesses ?? []), ...guesses],
   }
 }

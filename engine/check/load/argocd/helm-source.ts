@@ -22,6 +22,7 @@ import type { Finding } from '../../model/finding.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { writtenAnnotation } from '../../model/metadata.ts'
 import { versionCapabilities } from '../charts/helm-environment.ts'
+import { escapedParameter } from '../files/source-overrides.ts'
 import { fileText } from '../files/text.ts'
 import { valuesSetBy } from '../gitops/set-values.ts'
 import { withPostProcessing } from '../helm/adjust.ts'
@@ -81,8 +82,7 @@ function parametersOf(source: ArgoSource, helm: LocatedField): readonly (Paramet
     .toSorted((a, b) => Number(isTrueAt(a, 'forceString')) - Number(isTrueAt(b, 'forceString')))
     .map((entry) => {
       const value = withBuildVariables(source, textOrEmptyAt(entry, 'value'))
-      // Argo CD escapes the commas of a value, unless it is a list such as {a,b}.
-      const text = /^\{.*\}$/s.test(value) ? value : value.replace(/(?<!\\),/g, '\\,')
+      const text = escapedParameter(value)
       return { entry, text, parse: isTrueAt(entry, 'forceString') ? String : typedValue }
     })
   const fromFiles = locatedItemsAt(helm, 'fileParameters').flatMap((entry) =>

@@ -9,6 +9,7 @@ import { type JsonValue, jsonAtPath, jsonMapAt, withoutKey } from '../../../std/
 import { type FileTree, isFile } from '../../model/file-tree.ts'
 import type { Finding } from '../../model/finding.ts'
 import { join } from '../../model/paths.ts'
+import { overrideFileNames } from '../files/source-overrides.ts'
 import { isFinding, type LocatedField, locatedFile, textOrEmptyAt } from './field.ts'
 import type { ArgoContext } from './repositories.ts'
 
@@ -32,7 +33,7 @@ export function withSourceOverrideFiles(
   settings: LocatedField,
 ): LocatedField | Finding {
   let merged = settings
-  for (const file of ['.argocd-source.yaml', `.argocd-source-${name.replaceAll('/', '')}.yaml`]) {
+  for (const file of overrideFileNames(name)) {
     if (!isFile(files, join(folder, file))) continue
     const earlier = merged
     const patch = locatedFile(files, join(folder, file))

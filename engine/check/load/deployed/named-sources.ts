@@ -2,15 +2,17 @@
  * A chart or a kustomization that the user names is checked without the settings that the rest of its repository gives it. An error that
  * those settings may repair rests on the guess that it is deployed without them.
  */
+import { lazy } from '../../../std/cache.ts'
 import { pathArgument } from '../../../std/shell-word.ts'
 import type { Application } from '../../model/application.ts'
 import type { FileTree } from '../../model/file-tree.ts'
 import type { Finding, Place } from '../../model/finding.ts'
 import { failsToBuild, type Guess, withGuesses } from '../../model/guess.ts'
-import { relative } from '../../model/paths.ts'
+import { join, relative } from '../../model/paths.ts'
 import { loadSources } from '../discovery/discover.ts'
 import type { SourceOptions } from '../files/discovery-context.ts'
 import { isDeployment } from '../files/pipeline-commands.ts'
+import { startOf } from '../files/positions.ts'
 import { sourceOverridesIn } from '../files/source-overrides.ts'
 import { fileText } from '../files/text.ts'
 import { findPipelineFiles, repositoryRootOf } from '../pipeline/pipeline-files.ts'
@@ -30,14 +32,18 @@ function deployerFilesOf(files: FileTree, root: string, chart: string): readonly
     .slice(0, MAX_DEPLOYERS)
 }
 
-/** The place of a deploy command or of a Flux or Argo CD object, if the chart renders with the values of all of them. */
-function placeOfValues(files: FileTree, options: SourceOptions, root: string, chart: string): Place | undefined {
+/** The chart as the deploy commands and the Flux and Argo CD objects of its repository install it. */
+function releasesOf(files: FileTree, options: SourceOptions, root: string, chart: string): readonly Application[] {
   const commands = readPipeline(files, [root], options).commands.filter(isDeployment)
   const paths = [chart, ...deployerFilesOf(files, root, chart)]
-  if (commands.length === 0 && paths.length === 1) return undefined
-  const releases = loadSources(files, { ...options, paths }, commands).applications.filter(
+  if (commands.length === 0 && paths.length === 1) return []
+  return loadSources(files, { ...options, paths }, commands).applications.filter(
     ({ type, path, ciValues }) => type === 'helm' && !ciValues && files.realPath(path) === files.realPath(chart),
   )
+}
+
+/** The place of a deploy command or of a Flux or Argo CD object, if the chart renders with the values of all of them. */
+function placeOfValues(releases: readonly Application[]): Place | undefined {
   if (releases.some(({ manifests }) => manifests.length === 0)) return undefined
   const { deployedBy, evidence } = releases[0] ?? {}
   return evidence?.type === 'command' ? evidence.place : deployedBy?.place
@@ -50,16 +56,23 @@ export function withSettingsGuess(files: FileTree, options: SourceOptions, appli
   const { type, path, deployedBy, ciValues } = application
   if (type === 'manifests' || deployedBy || ciValues) return application
   const root = (): string => repositoryRootOf(files, path)
-  const guessing = (place: Place | undefined, mayCause: Guess['mayCause']): Application => {
+  const guessing = (place: Place | undefined, mayCause: Guess['mayCause'], more?: Partial<Guess>): Application => {
     if (!place) return application
     const assumption = { topic: 'input', subject: path, message: MESSAGE, place } as const
     return withGuesses(application, [
-      { assumption, answer: { command: `kubefold check ${pathArgument(root())}` }, mayCause },
+      { assumption, answer: { command: `kubefold check ${pathArgument(root())}` }, mayCause, ...more },
     ])
   }
   const isAtImage = ({ place, isWrongKey }: Finding): boolean =>
     !isWrongKey && /\bimage:/.test(fileText(files, place.file, 'scan').split('\n')[place.line - 1] ?? '')
   if (type === 'kustomize') return guessing(sourceOverridesIn(files, path).imagesPlace, isAtImage)
   // Only a failure is worth a search of the whole repository.
-  return failsToBuild(application) ? guessing(placeOfValues(files, options, root(), path), () => true) : application
+  const releases = lazy(() => releasesOf(files, options, root(), path))
+  if (failsToBuild(application)) return guessing(placeOfValues(releases()), () => true)
+  const mayCause = (): boolean => placeOfValues(releases()) !== undefined
+  return guessing(startOf(join(path, 'Chart.yaml')), mayCause, {
+    isLatent: true,
+    otherReading: releases,
+    renamesObjects: true,
+  })
 }

@@ -6,6 +6,7 @@
  * takes the place of its objects. See `model/outline.ts`.
  */
 
+import { lazy } from '../../../std/cache.ts'
 import type { Application, Skipped, SourceLoadResult, SourceType } from '../../model/application.ts'
 import { withGuesses } from '../../model/guess.ts'
 import type { Release } from '../../model/helm-release.ts'
@@ -233,6 +234,22 @@ function withNamespaceGuess(
   return withGuesses(placed, [namespaceGuess(draft.path, namespace)])
 }
 
+/** The parameters of `.argocd-source*.yaml` are meant to be merged into the values of an Application, which are not known. */
+function withOverridesGuess(
+  context: DiscoveryContext,
+  draft: UnpreparedApplication,
+  withoutParameters: () => UnpreparedApplication,
+): UnpreparedApplication {
+  const place = sourceOverridesIn(context.files, draft.path).parametersPlace
+  if (!place) return draft
+  const message = 'was rendered with the parameters of this file, but without the values of its Argo CD Application'
+  const otherReading = lazy(() => prepareApplication(context, withoutParameters(), (one) => one).applications)
+  const mayCause = (): boolean => otherReading().some(({ manifests }) => manifests.length > 0)
+  return withGuesses(draft, [
+    { assumption: { topic: 'input', subject: draft.path, message, place }, mayCause, otherReading },
+  ])
+}
+
 /** Renders the charts, except those that another chart or a kustomization includes (`used`) and the user did not name. */
 export function loadCharts(
   context: DiscoveryContext,
@@ -249,9 +266,9 @@ export function loadCharts(
   const release = releaseOf(context)
   const hasOnlyDefaults = (chart: string): boolean =>
     !context.source && !roots.includes(chart) && release.values.length + release.set.length === 0
-  const render = (path: string, installed: Release): LoadedSource => {
-    const hasValues = context.source !== undefined || release.values.length + release.set.length > 0
-    const set = hasValues ? installed.set : sourceOverridesIn(files, path).set
+  const hasValues = context.source !== undefined || release.values.length + release.set.length > 0
+  const render = (path: string, installed: Release, { usesOverrides = !hasValues } = {}): LoadedSource => {
+    const set = usesOverrides ? sourceOverridesIn(files, path).set : installed.set
     return loadChartSource(context, { path, release: { ...installed, set }, hasOnlyDefaults: hasOnlyDefaults(path) })
   }
   const loaded = own
@@ -263,11 +280,17 @@ export function loadCharts(
     chartValues,
   })
   return {
-    drafts: loaded.map(({ chart, ...source }) =>
-      withNamespaceGuess(context, draftOf(chart, source), (namespace) =>
+    drafts: loaded.map(({ chart, ...source }) => {
+      const draft = withNamespaceGuess(context, draftOf(chart, source), (namespace) =>
         draftOf(chart, render(chart, { ...release, namespace })),
-      ),
-    ),
+      )
+      const { namespace } = draft
+      const withoutParameters = (): UnpreparedApplication => ({
+        ...draftOf(chart, render(chart, { ...release, namespace }, { usesOverrides: false })),
+        namespace,
+      })
+      return hasValues ? draft : withOverridesGuess(context, draft, withoutParameters)
+    }),
     skipped: own.filter(isLibrary).map((chart) => ({ file: join(chart, 'Chart.yaml'), reason: 'a library chart' })),
     fileCount: loaded.reduce((sum, { fileCount }) => sum + fileCount, 0),
   }

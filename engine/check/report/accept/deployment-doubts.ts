@@ -109,7 +109,8 @@ function doubted(finding: Finding, doubts: readonly Doubt[]): Finding {
 
 /** The doubts about an application itself that the user has not answered, so that a summary does not claim to know how it is deployed. */
 function openDoubts(application: Application | undefined, confirmed: Confirmations): Pick<ApplicationResult, 'doubts'> {
-  const { doubts: grading = [], overruledDoubts = [], guesses = [] } = application ?? {}
+  const { doubts: grading = [], overruledDoubts = [] } = application ?? {}
+  const guesses = application?.guesses?.filter(({ isLatent }) => !isLatent) ?? []
   const doubts = [...grading, ...overruledDoubts].filter((doubt) => !isConfirmedGuess(doubt, confirmed))
   if (!application || doubts.length + guesses.length === 0) return {}
   const path = confirmed.pathOf(application)

@@ -15,7 +15,7 @@ import { titleOf } from '../../model/identity.ts'
 import { baseName, parentOf } from '../../model/paths.ts'
 
 /** Whether the problem also occurs in `other`, which is the application under another reading. */
-export type OccursIn = (other: Application, finding: Finding) => boolean
+export type OccursIn = (other: Application, finding: Finding, renamesObjects?: boolean) => boolean
 
 const isSameProblem = (one: Finding, other: Finding): boolean =>
   one.rule === other.rule &&
@@ -31,9 +31,10 @@ const isFailure = (finding: Finding): boolean => finding.severity === 'error' ||
  */
 export function byChecking(findings: readonly Finding[], check: (other: Application) => readonly Finding[]): OccursIn {
   const checked = new Map<Application, readonly Finding[]>()
-  return (other, finding) => {
+  return (other, finding, renamesObjects) => {
     const errors = checked.get(other) ?? check(other).filter(isFailure)
     checked.set(other, errors)
+    if (renamesObjects && errors.some(({ place }) => placeText(place) === placeText(finding.place))) return true
     const failsInstead = (error: Finding): boolean =>
       error.object !== undefined &&
       error.object === finding.object &&
@@ -44,7 +45,9 @@ export function byChecking(findings: readonly Finding[], check: (other: Applicat
 
 /** For the findings of an upgrade, which is not simulated again: the problem occurs wherever its object is the same. */
 export function byObject(application: Application): OccursIn {
-  return (other, finding) => {
+  return (other, finding, renamesObjects) => {
+    // Without the same names there is nothing to compare, and the error stays.
+    if (renamesObjects) return true
     const objectIn = ({ manifests }: Application) => manifests.find((one) => titleOf(one) === finding.object)?.object
     return jsonEquals(objectIn(application) ?? null, objectIn(other) ?? null)
   }
@@ -68,8 +71,9 @@ export function downgradeIfGuessed(application: Application, finding: Finding, o
   if (finding.severity !== 'error') return finding
   const guesses = [...(application.guesses ?? []), ...standInGuesses(application)]
   // The error does not rest on a guess whose other reading has the error too, or does not build at all.
-  const isCause = ({ mayCause, otherReading }: Guess): boolean =>
-    mayCause(finding) && !otherReading?.(finding).some((other) => failsToBuild(other) || occursIn(other, finding))
+  const isCause = ({ mayCause, otherReading, renamesObjects }: Guess): boolean =>
+    mayCause(finding) &&
+    !otherReading?.(finding).some((other) => failsToBuild(other) || occursIn(other, finding, renamesObjects))
   const bySubject = new Map(guesses.filter(isCause).map((guess) => [guess.assumption.subject, guess]))
   const doubts = [...bySubject.values()].map(doubtOf)
   if (doubts.length === 0) return finding
