@@ -14,14 +14,24 @@ export interface Question {
   readonly command?: string
 }
 
-/** Limits what an unknown can change, and so the findings that it can make false. Each field that is set narrows it further. */
+/** Limits what an unknown can change, and so the findings that it can make false. */
 export interface Reach {
   /** Only these plain manifests. A deploy command may also list folders here. */
   readonly paths?: readonly string[]
+  /** Only the objects of this type, as kubectl takes it: `deploy` or `nodes`. */
+  readonly resource?: string
   /** Only the objects with these names. */
   readonly names?: readonly string[]
   /** Only the fields whose text has all the words of one of these lists. A key can change only if it has such a word itself. */
   readonly fields?: readonly (readonly string[])[]
+  /** With `fields`: the words match in upper and lower case. */
+  readonly ignoresCase?: boolean
+  /** With `fields`: a key can also change if the words are elsewhere on its line. */
+  readonly replacesLine?: boolean
+  /** With `fields`: such a field is added where it is missing. */
+  readonly addsFields?: boolean
+  /** With `fields`: these values of a chart are unknown, so a block that depends on one may not be rendered. */
+  readonly chartValues?: readonly string[]
   /**
    * - `namespace`: the objects are as written, but may go to another namespace.
    * - `exit-status`: the objects are as written, but the command may be meant to fail.
@@ -32,6 +42,7 @@ export interface Reach {
 
 export const ONLY_IMAGES: Reach = { fields: [['image:']] }
 
+/** An empty list of words matches every value and no key. */
 export const ONLY_VALUES: Reach = { fields: [[]] }
 
 export const ONLY_NAMESPACE: Reach = { only: 'namespace' }

@@ -119,7 +119,12 @@ function releaseDoubts(
       ? [doubt('some settings of the command cannot be used')]
       : []),
     ...(replacesValue
-      ? [{ ...doubt('a value that only the pipeline knows replaces one of the files'), reach: ONLY_VALUES }]
+      ? [
+          {
+            ...doubt('a value that only the pipeline knows replaces one of the files'),
+            reach: { ...ONLY_VALUES, chartValues: unknownKeys },
+          },
+        ]
       : []),
   ]
 }

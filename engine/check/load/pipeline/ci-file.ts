@@ -26,6 +26,7 @@ import {
 } from './reading.ts'
 import { CHECKOUT, exists, textAt } from './repository.ts'
 import { folderNamed } from './shell-builtins.ts'
+import { isReadingAction } from './understood.ts'
 import { noteNamedPaths, noteUnreadScript } from './unknown-steps.ts'
 import { unknown } from './unknowns.ts'
 
@@ -166,7 +167,7 @@ function hasUnreadContent({ root }: Walk, step: YamlNode): boolean {
   const action = scalarAt(step, 'uses') ?? ''
   const bringsFiles =
     /download-artifact/.test(action) || (/checkout/.test(action) && nodeAt(step, 'with', 'repository'))
-  // A task with a version is a part of Azure Pipelines.
+  // A task with a version is a packaged step of Azure Pipelines, and is treated like an action.
   const isCall = ([key, value]: readonly [string, YamlNode]): boolean =>
     (/^(?:task|role|template|attach_workspace)$|(?:include|import)_/.test(key) && !/@\d+$/.test(value.text)) ||
     nodeAt(root, 'commands', key) !== undefined
@@ -176,15 +177,17 @@ function hasUnreadContent({ root }: Walk, step: YamlNode): boolean {
 function argumentsOf(call: Call, node: YamlNode): readonly string[] {
   spend(call.reading.repository.budget, 0.25)
   if (isScalar(node)) return [fieldValue(call, node.text)]
-  const inputs = entriesOf(node).flatMap(([key, value]) => (/^(?:name|displayName|id|if|uses)$/.test(key) ? [] : value))
+  const inputs = entriesOf(node).flatMap(([key, value]) =>
+    /^(?:(?:cluster[-_])?name|namespace|displayName|id|if|uses)$/.test(key) ? [] : value,
+  )
   const children = node.kind === 'sequence' ? itemsOf(node) : inputs
   return nested(call.reading.stack, () => children.flatMap((child) => argumentsOf(call, child)))
 }
 
 function noteUnreadStep(call: Call, walk: Walk, step: YamlNode): void {
-  const action = scalarAt(step, 'uses')?.split('@')[0] ?? ''
+  const action = (scalarAt(step, 'uses') ?? scalarAt(step, 'task'))?.split('@')[0] ?? ''
   if (hasUnreadContent(walk, step)) noteUnreadScript(call, action)
-  else if (!/checkout|upload-artifact/.test(action)) noteNamedPaths(call, action, argumentsOf(call, step))
+  else if (!isReadingAction(action)) noteNamedPaths(call, action, argumentsOf(call, step))
 }
 
 /** A condition on the event says when a job runs. One on a variable may exclude the values with which its commands are read. */

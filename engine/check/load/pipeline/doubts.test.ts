@@ -57,6 +57,22 @@ test.each([
   { justfile: `up:\n  kind create cluster\ndeploy: up\n  ${APPLY}` },
   { 'package.json': `{"scripts": {"predeploy": "minikube status", "deploy": "${APPLY}"}}` },
   workflow('{uses: helm/kind-action@v1, name: k8s}', `run: ${APPLY}`),
+  ...[
+    'aws eks update-kubeconfig --name k8s',
+    'eksctl create cluster --name k8s',
+    'git commit -m merge',
+    'git clone https://example.com/x /tmp/x',
+    'node -v; python3 -m pip install awscli; source venv/bin/activate; yarn',
+    'shellcheck x.sh; trivy fs .; info "Deploying k8s now"',
+    'istioctl install --set hub=cr.example.sh',
+    'tar xzf tool.tgz -C /tmp',
+    'cd k8s; minikube status; cd ..',
+  ].map((step) => `${step}; ${APPLY}`),
+  workflow('{uses: docker/build-push-action@v5, with: {context: ./k8s}}', `run: ${APPLY}`),
+  { justfile: `deploy: && notify\n  ${APPLY}\nnotify:\n  ./notify` },
+  {
+    justfile: `${[...'abcdefghij'].map((name, at, all) => `${name}: ${`${all.slice(0, at).join(' ')} `.repeat(4)}\n  echo a\n`).join('')}deploy:\n  ${APPLY}`,
+  },
 ])('understood: %j', (files) => expect(reasonsOf(files).join('')).toBe(''))
 
 const EARLIER = 'an earlier step'
@@ -123,6 +139,21 @@ test.each([
   [{ justfile: `deploy: generate\n  ${APPLY}` }, EARLIER],
   [{ 'package.json': `{"scripts": {"predeploy": "node a.js", "deploy": "${APPLY}"}}` }, EARLIER],
   [workflow('{uses: some/replace-tokens@v1, with: {files: "**/*.yaml"}}', `run: ${APPLY}`), EARLIER],
+  [workflow('uses: some/replace-tokens@v1', `run: ${APPLY}`), EARLIER],
+  [{ 'azure-pipelines.yml': `steps:\n- task: replacetokens@5\n- script: ${APPLY}` }, EARLIER],
+  ...[
+    'yarn fill',
+    'npm start',
+    'npm --silent run fill',
+    'npx gulp manifests',
+    'pipenv run fill',
+    'mvn process-resources',
+    'docker compose run fill',
+    'cd k8s; kpt fn render; cd ..',
+    'patch -p1 < prod.patch',
+    'tar xzf files.tgz',
+    'render -i "$MANIFEST"',
+  ].map((step) => [`${step}; ${APPLY}`, EARLIER]),
   [workflow('run: npm run render', `run: ${APPLY}`), EARLIER],
   [workflow(`{run: ${APPLY}, if: matrix.stage == 'prod'}`), 'on a branch'],
   [workflow(`{run: ${APPLY}, continue-on-error: true}`), 'meant to fail'],
@@ -143,7 +174,7 @@ test('a doubt has the place of the earlier step, and quotes no value', () => {
 
 test.each([
   [`./tools/generate --token hunter2; ${APPLY}`, ', which runs generate,'],
-  [workflow('{uses: acme/render@v1, with: {token: hunter2, in: k8s}}', `run: ${APPLY}`), ', which runs acme/render,'],
+  [workflow('{uses: acme/render@v1, with: {token: hunter2}}', `run: ${APPLY}`), ', which runs acme/render,'],
   [`"$TOOL" hunter2; ${APPLY}`, ''],
 ])('an earlier step is named without its arguments: %j', (files, clause) =>
   expect(reasonsOf(files)).toContain(`${EARLIER}${clause} is not known to leave the files alone`),

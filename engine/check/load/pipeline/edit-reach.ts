@@ -2,8 +2,9 @@
 import { ONLY_IMAGES, type Reach } from '../../model/doubt.ts'
 import { replaceUnknowns } from './unknowns.ts'
 
-/** `s/PATTERN/REPLACEMENT/g`, with any delimiter. */
-const SUBSTITUTION = /\s*s([^\w\s\\])((?:\\.|(?!\1)[^\\\n])*)\1((?:\\.|(?!\1)[^\\\n])*)\1[g\d]*\s*;?/gy
+/** `s/PATTERN/REPLACEMENT/g`, with any delimiter, and perhaps after an address such as `/image:/`. */
+const SUBSTITUTION =
+  /\s*(?:\/([^/\n]*)\/ ?)?s([^\w\s\\])((?:\\.|(?!\2)[^\\\n])*)\2((?:\\.|(?!\2)[^\\\n])*)\2([gIi\d]*)\s*;?/gy
 
 const MAX_SCRIPT_LENGTH = 2000
 
@@ -18,12 +19,22 @@ function requiredWords(pattern: string): readonly string[] {
 export function substitutionReach(scripts: readonly string[]): Reach | undefined {
   const script = scripts.join(';')
   if (script.length > MAX_SCRIPT_LENGTH || script.replace(SUBSTITUTION, '').trim() !== '') return undefined
-  const fields = [...script.matchAll(SUBSTITUTION)].map(([, , pattern, replacement]) =>
-    /\\n/.test(replacement!) ? [] : requiredWords(pattern!),
+  const edits = [...script.matchAll(SUBSTITUTION)].map(
+    ([, address = '', , pattern = '', replacement = '', flags = '']) => ({
+      words:
+        /\\n/.test(replacement) || (address && pattern.includes('#')) ? [] : [address, pattern].flatMap(requiredWords),
+      replacesLine: /^[\^\\(]*\.\\?[*+]/.test(pattern),
+      ignoresCase: /i/i.test(flags),
+    }),
   )
-  return fields.length > 0 && fields.every(({ length }) => length > 0) ? { fields } : undefined
+  if (edits.length === 0 || edits.some(({ words }) => words.length === 0)) return undefined
+  return {
+    fields: edits.map(({ words }) => words),
+    ...(edits.some(({ replacesLine }) => replacesLine) && { replacesLine: true }),
+    ...(edits.some(({ ignoresCase }) => ignoresCase) && { ignoresCase: true }),
+  }
 }
 
 /** `.spec.template.spec.containers[0].image = "web:2"` */
 export const assignmentReach = (expression: string): Reach | undefined =>
-  /^[\w.[\]]+\.(?:image|newTag|newName) ?=[^|=]*$/.test(expression) ? ONLY_IMAGES : undefined
+  /^[\w.[\]]+\.(?:image|newTag|newName) ?=[^|=]*$/.test(expression) ? { ...ONLY_IMAGES, addsFields: true } : undefined

@@ -78,9 +78,10 @@ const KNOWN_SUBCOMMAND =
 /** The operands are `TYPE/NAME` or `TYPE NAME`, and then settings such as `web=shop:2`. Without a name, a flag selects the objects. */
 function changeReach(verb: string, operands: readonly string[]): Reach {
   const targets = operands.slice(verb === 'set' ? 1 : 0).filter((operand) => !/=|-$/.test(operand))
-  const names = targets.flatMap((target) => target.split('/')).slice(1)
+  const [resource = '', ...names] = targets.flatMap((target) => target.split('/'))
   return {
     only: 'applied-objects',
+    ...(names.length <= 1 && /^(?!all$)[a-z]+$/.test(resource) && { resource }),
     ...(names.length > 0 && names.every((name) => knownName(name) === name) && { names }),
     ...(verb === 'set' && operands[0] === 'image' && ONLY_IMAGES),
     ...(verb === 'scale' && { fields: [['replicas:']] }),

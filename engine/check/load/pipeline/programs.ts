@@ -115,8 +115,12 @@ function move(call: Call): readonly Output[] {
 const CHANGES_WORK_TREE =
   /^(?:checkout|switch|restore|reset|merge|rebase|cherry-pick|apply|am|stash|clone|submodule|mv|rm)$/
 
+const GIT_FLAGS_WITH_VALUE = ['C', 'c', 'git-dir', 'work-tree', 'b', 'branch', 'depth']
+
 function git(call: Call): readonly Output[] {
-  if (call.words.some((word) => CHANGES_WORK_TREE.test(word))) noteUnreadScript(call)
+  const [subcommand = '', , target] = parseArguments(call.words.slice(1), GIT_FLAGS_WITH_VALUE).operands
+  if (subcommand === 'clone' && target !== undefined) noteWrite(call, target)
+  else if (CHANGES_WORK_TREE.test(subcommand)) noteUnreadScript(call)
   return textOutput(call.words.includes('--show-toplevel') ? CHECKOUT : newUnknown(call.reading))
 }
 

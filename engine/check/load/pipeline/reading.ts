@@ -117,7 +117,7 @@ export const doubtAt = (call: Call, reason: string, reach?: Reach): Doubt => ({
   ...(reach && { reach }),
 })
 
-/** A command with more doubts gets one that has no limit, so that a long script takes linear time. */
+/** After this many doubts, the next one applies to all findings, so that a long script takes linear time. */
 const MAX_DOUBTS = 50
 
 /** Adds a doubt to a source or a command, unless it has one for the same reason that reaches as far. */

@@ -57,8 +57,9 @@ function source(call: Call): void {
   const { reading, shell } = call
   const path = call.words[1] ?? ''
   const file = fileNamed(call, path)
-  // `.env` and `~/.profile` set variables, which are unknown anyway.
-  if (file === undefined) return /\.env\b/.test(path) || isOutsideCheckout(path) ? undefined : noteUnknownStep(call)
+  // `.env`, `venv/bin/activate` and `~/.profile` set variables, which are unknown anyway.
+  if (file === undefined)
+    return /\.env\b|\/bin\/activate$/.test(path) || isOutsideCheckout(path) ? undefined : noteUnknownStep(call)
   const before = new Map(shell.variables)
   reading.included.add(file)
   shell.variables.set('BASH_SOURCE', file)

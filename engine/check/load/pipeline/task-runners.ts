@@ -45,13 +45,22 @@ interface JustRecipe {
 }
 
 /** A recipe with a first line `#!` is one script. In any other, each line has a shell of its own. */
-function readJustRecipe(outer: Call, recipes: readonly JustRecipe[], { header, body, line }: JustRecipe): void {
+function readJustRecipe(
+  outer: Call,
+  recipes: readonly JustRecipe[],
+  { header, body, line }: JustRecipe,
+  done = new Set<string>(),
+): void {
   const call = { ...outer, line, shell: copyOf(outer.shell) }
   for (const name of /: +([^#]*)/.exec(header)?.[1]?.match(/\S+/g) ?? []) {
     spend(call.reading.repository.budget, 1 + recipes.length / 16)
+    // Those after `&&` run after the recipe, and just runs each only once.
+    if (name === '&&') break
+    if (done.has(name)) continue
+    done.add(name)
     // A dependency with arguments, or from another file, is not followed.
     const needed = recipes.find((recipe) => recipe.header.replace(/^@/, '').startsWith(`${name}:`))
-    if (needed) unlessActive(call.reading, `just ${name}`, () => readJustRecipe(outer, recipes, needed))
+    if (needed) unlessActive(call.reading, `just ${name}`, () => readJustRecipe(outer, recipes, needed, done))
     else noteUnknownStep({ ...call, line: line - 1 })
   }
   const parameters = header.replace(/^\S+/, '').split(/:(?: |$)/)[0]!

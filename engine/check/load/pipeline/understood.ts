@@ -1,5 +1,5 @@
 /**
- * Lists the programs that leave the files which they name alone, and the flags that have no effect on what a deploy command sends to the cluster,
+ * Lists the programs and CI actions that leave the files which they name alone, and the flags that have no effect on what a deploy command sends to the cluster,
  * or whose effect the readers of this folder apply. A missing entry can only turn an error into a question.
  */
 import { GLOBAL_FLAGS as HELM_GLOBAL_FLAGS } from '../../../helm/flags.ts'
@@ -13,8 +13,14 @@ import { withDefaults } from './unknowns.ts'
 /** The starts of the command lines that change no manifest. Their redirections are followed separately. */
 const READING_COMMANDS: readonly RegExp[] = [
   /^(?:chmod|touch|trap|stat|tree|du) /,
-  /^(?:grep|head|tail|cut|tr|wc|jq|base64|diff|sha256sum|md5sum|kubeconform|kubeval|kubefold|yamllint) /,
-  /^(?:docker|podman) (?:buildx )?(?:build|push|pull|tag) /,
+  /^(?:grep|head|tail|cut|tr|wc|jq|base64|diff|sha256sum|md5sum|kubeconform|kubeval|kubefold|yamllint|shellcheck|hadolint|trivy) /,
+  /^(?:docker|podman) (?:buildx )?(?:build|push|pull|tag|login|logout|images) /,
+  /^(?:log(?:_\w+)?|info|warn|error|debug|die|fail|say|msg|note|usage|type|hash) /,
+  /^aws (?:configure|sts|ecr|eks) /,
+  /^gcloud (?:auth|config|container clusters) /,
+  /^az (?:login|account|acr|aks get-credentials) /,
+  /^doctl (?:auth|registry|kubernetes cluster) /,
+  /^(?:kind|k3d|pip3?|python[\d.]* -m (?:pip|venv)) /,
   /^helm (?:repo|registry|plugin|dep|dependency|package|push|version|help|list|ls|status|history|get|show|test|uninstall|delete) /,
 ]
 
@@ -22,6 +28,19 @@ export function onlyReadsFiles([program = '', ...rest]: readonly string[]): bool
   const start = `${[baseName(withDefaults(program)), ...rest.slice(0, 3)].join(' ')} `
   return READING_COMMANDS.some((pattern) => pattern.test(start))
 }
+
+/** The actions that check out the repository, install a tool, log in, or build an image. */
+const READING_ACTIONS: readonly RegExp[] = [
+  /checkout|upload-artifact|\/setup-/,
+  /^docker\/(?:login|build-push|metadata)-action$/,
+  /^aws-actions\/(?:configure-aws-credentials|amazon-ecr-login)$/,
+  /^google-github-actions\/(?:auth|get-gke-credentials)$/,
+  /^azure\/(?:login|docker-login|aks-set-context|k8s-set-context)$/,
+  /^digitalocean\/action-doctl$/,
+]
+
+export const isReadingAction = (action: string): boolean =>
+  READING_ACTIONS.some((pattern) => pattern.test(action.toLowerCase()))
 
 const flagSet = (...lists: readonly string[]): ReadonlySet<string> => new Set(lists.join(' ').split(' '))
 

@@ -32,20 +32,35 @@ function pathsNamedBy(call: Call, word: string): readonly string[] {
   return found.length === 0 && isYaml && isWithin(path, CHECKOUT) ? [path] : found
 }
 
+/** The value of such a flag is no path, even if a folder has the same name. */
+const NAME_FLAG = /^--(?:name|cluster|cluster-name|namespace|profile|project)(?:=|$)/
+
+const withoutNames = (args: readonly string[]): readonly string[] =>
+  args.filter((word, at) => !NAME_FLAG.test(word) && args[at - 1]?.replace(NAME_FLAG, '') !== '')
+
+/** A step with such a name or subcommand rewrites files. If it is given none, it finds them in its working directory. */
+const REWRITES = /^[\w/-]{0,80}(?:render|replace|subst|tokenize)/i
+
 /** Notes the paths in the arguments of a step, as in `k8s`, `--out=k8s/web.yaml`, `$PWD:/src` and `["k8s/*.yaml"]`. */
 export function noteNamedPaths(call: Call, name: string, args: readonly string[]): void {
-  const words = args.flatMap((argument) => withDefaults(argument).match(/[^\s=:,;"'()[\]]+/g) ?? [])
+  const words = withoutNames(args).flatMap((argument) => withDefaults(argument).match(/[^\s=:,;"'()[\]]+/g) ?? [])
   const paths = new Set(words.flatMap((word) => pathsNamedBy(call, word)))
   // The `.` of `minikube image build .` is the context of the build.
   if ([name, ...args.slice(0, 2)].some((word) => /\bbuild/.test(word))) paths.delete(absolutePath(call, '.'))
+  const isRewriting = [name, ...args.slice(0, 2)].some((word) => REWRITES.test(word))
+  if (isRewriting && paths.size + call.input.length === 0) paths.add(absolutePath(call, '.'))
   for (const path of paths) noteChange(call, path, doubtAt(call, reasonFor(name)))
 }
 
-const SCRIPT_FILE = /\.(?:(?:ba|z)?sh|py|[cm]?[jt]s|rb|pl|php|ps1|groovy)$/
+const SCRIPT_FILE = /^(?![\w.]+=).*\.(?:(?:ba|z)?sh|py|[cm]?[jt]s|rb|pl|php|ps1|groovy)$/
 
-/** Interpreters and task runners, which need no path to find their script. */
-const RUNS_SCRIPT =
-  /^(?:python[\d.]*|node|ruby|pwsh|powershell|just|task|mage|rake|ansible-playbook|(?:npm|yarn|pnpm|bun|deno|go|cargo|uv|poetry|mise|bazel) (?:run|generate)) (?!--version)/
+/** The commands, without their flags, that need no path to find their script. A missing entry can cause a false error. */
+const RUNS_SCRIPT: readonly RegExp[] = [
+  /^(?:python[\d.]*|node|ruby|pwsh|powershell|just|task|mage|rake|ansible-playbook|npx|bunx|uvx|gulp|grunt|mvn|gradle|sbt|ant|tox|patch) /,
+  /^(?:npm|yarn|pnpm|bun) (?!$|(?:install|i|ci|add|audit|config|cache|login|publish|test) )/,
+  /^(?:deno|go|cargo|dotnet|uv|poetry|pipenv|pdm|hatch|bundle|composer|mise|bazel) (?:run|generate|exec|task) /,
+  /^(?:docker|podman)[ -]compose (?:\S+ ){0,4}(?:run|exec) /,
+]
 
 function runsScript(call: Call): boolean {
   const [program = '', ...args] = call.words.map(withDefaults)
@@ -54,8 +69,16 @@ function runsScript(call: Call): boolean {
   const isInstalled =
     !program.includes('/') || isOutsideCheckout(program) || (program.startsWith('/') && !isWithin(program, CHECKOUT))
   if (!isInstalled || [program, ...args].some((word) => SCRIPT_FILE.test(word))) return true
-  return RUNS_SCRIPT.test(`${baseName(program)} ${args[0] ?? ''} `)
+  if (args.length === 1 && /^(?:-[vV]|--?version|--help)$/.test(args[0]!)) return false
+  const command = `${[baseName(program), ...args.filter((word) => !word.startsWith('-'))].join(' ')} `
+  return RUNS_SCRIPT.some((pattern) => pattern.test(command))
 }
+
+/** Whether an archive is extracted into the working directory. One that is named after a platform holds a program. */
+const extractsHere = ({ words, input }: Call): boolean =>
+  /^(?:unzip |tar (?:-?[a-z]{0,5}x|--extract))/.test(words.join(' ')) &&
+  input.length === 0 &&
+  !words.some((word) => /^(?:-C|-d|--directory)|[lL]inux|amd64|x86_64/.test(word))
 
 /** For a subcommand of kubectl, Helm or kustomize that is not known. */
 export function noteArguments(call: Call): void {
@@ -65,5 +88,6 @@ export function noteArguments(call: Call): void {
 export function noteUnknownProgram(call: Call): void {
   if (onlyReadsFiles(call.words)) return
   if (runsScript(call)) noteUnreadScript(call)
+  else if (extractsHere(call)) noteNamedPaths(call, call.words[0]!, ['.'])
   else noteArguments(call)
 }

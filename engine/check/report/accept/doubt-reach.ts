@@ -1,6 +1,7 @@
 /** Decides whether what a doubt leaves unknown could make a finding false. The `Reach` of the doubt says what can be different. */
 
-import { getOrCompute, lazy } from '../../../std/cache.ts'
+import { getOrCompute, lazy, memoizeByString } from '../../../std/cache.ts'
+import { jsonMapAt, withoutKey } from '../../../std/json-value.ts'
 import { isAboutLack } from '../../findings/cluster/lack.ts'
 import { noEndpointsRule } from '../../findings/cluster/no-endpoints.ts'
 import { notReadyRule } from '../../findings/cluster/not-ready.ts'
@@ -16,6 +17,7 @@ import type { Finding, Place } from '../../model/finding.ts'
 import { builtInKindOf, kindOf, nameOf, titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { writtenMetadata } from '../../model/metadata.ts'
+import { hasWords, mayBeLeftOut, mayChangeKey, mayRepairSyntax, reachesText } from './text-reach.ts'
 
 interface Field extends ScalarField {
   readonly manifest: Manifest
@@ -33,9 +35,6 @@ const isRejection = ({ rule }: Finding): boolean => rule === invalidManifestRule
 
 const mayPreventRejection = ({ only, paths }: Reach, { place }: Finding): boolean =>
   only !== 'applied-objects' && (paths?.includes(place.file) ?? true)
-
-const mayChangeKey = ({ fields }: Reach, key: string): boolean =>
-  fields?.flat().some((word) => key.includes(word)) ?? true
 
 /** The fields to which nothing refers, and with which the API server compares no other field. */
 const STANDS_ALONE =
@@ -73,57 +72,128 @@ function namesSeveralNamespaces({ manifests }: Application, fields: readonly Fie
   return new Set([...own, ...named]).size > 1
 }
 
+/** An application with the text of its files. */
+interface Subject {
+  readonly application: Application
+  readonly linesOf: (file: string) => readonly string[]
+  readonly allFields: () => readonly Field[]
+}
+
+const lineAt = ({ linesOf }: Subject, { file, line }: Place): string => linesOf(file)[line - 1] ?? ''
+
+/** The source still has the placeholder for which the object has a stand-in. */
+const writtenAt = (subject: Subject, place: Place): string =>
+  lineAt(subject, place)
+    .slice(place.column - 1)
+    .split(', ')[0]!
+
+const keyAt = (subject: Subject, place: Place): string => writtenAt(subject, place).split(':')[0]!
+
+/** The versions of a CRD are left out, because their schemas are large. */
+function fieldsOf(manifest: Manifest): readonly Field[] {
+  const { object } = manifest
+  const isCrd = kindOf(manifest) === 'CustomResourceDefinition'
+  const listed = isCrd ? { ...object, spec: withoutKey(jsonMapAt(object, 'spec'), 'versions') } : object
+  return scalarFieldsIn(listed).map((field) => ({ ...field, manifest, place: manifest.placeOf(field.path) }))
+}
+
+function reachesObject({ paths, names, resource }: Reach, manifest: Manifest): boolean {
+  const kind = builtInKindOf(manifest)
+  if (resource && kind && ![kindOf(manifest).toLowerCase(), kind.plural, ...(kind.shortNames ?? [])].includes(resource))
+    return false
+  return (paths?.includes(manifest.place.file) ?? true) && (names?.includes(nameOf(manifest) ?? '') ?? true)
+}
+
+function fieldsIn(subject: Subject, reach: Reach): readonly Field[] {
+  const { fields = [[]], only } = reach
+  const candidates = subject.allFields().filter(({ manifest }) => reachesObject(reach, manifest))
+  const texts = candidates.map(({ path, text, place }) => `${path.at(-1)}: ${text}\n${writtenAt(subject, place)}`)
+  const files = [...new Set(candidates.map(({ manifest }) => manifest.place.file))]
+  // Words that are in no field may be in a comment, the key of a mapping, or any file of a chart or a kustomization.
+  const mayBeElsewhere = (words: readonly string[]): boolean =>
+    subject.application.type !== 'manifests' ||
+    files.some((file) => subject.linesOf(file).some((line) => hasWords(reach, line, words)))
+  return fields.flatMap((words) => {
+    const matches = candidates.filter((_, at) => hasWords(reach, texts[at]!, words))
+    return matches.length === 0 && only !== 'applied-objects' && mayBeElsewhere(words) ? candidates : matches
+  })
+}
+
+function dependsOnNamespace(subject: Subject, finding: Finding, knowsOtherObjects: boolean): boolean {
+  const { application, allFields, linesOf } = subject
+  const { place } = finding
+  if (isRejection(finding)) return !finding.isWrongKey && /namespace/i.test(lineAt(subject, place))
+  // A line that only prints the namespace selects no value. A masked finding has lost its cause, so the message is read.
+  if (finding.message.includes('nil pointer'))
+    return linesOf(place.file).some((line) => /namespace/i.test(line) && !/^\s*namespace:/.test(line))
+  // The address `db.shop` names a namespace too, unlike the key `db.host`.
+  const hasAddress =
+    finding.rule !== 'missing-key' && /[a-z\d]\.[a-z]/.test(writtenAt(subject, place).replace(/^[^:]*: |\{\{.*/g, ''))
+  if (knowsOtherObjects || hasAddress || namesSeveralNamespaces(application, allFields())) return true
+  if (finding.rule === notReadyRule.name) return allFields().some(({ text }) => /\.svc\b/.test(text))
+  return !isAboutLink(finding)
+}
+
+function mayRepairBuild(subject: Subject, reach: Reach, { rule, place, message }: Finding): boolean {
+  if (subject.application.type === 'helm') return true
+  if (rule === invalidYamlRule.name) return mayRepairSyntax(reach, subject.linesOf(place.file), place)
+  const changesOnlyImages = reach.fields?.every((words) => words.includes('image:') || words.includes('newTag:'))
+  return !changesOnlyImages || /image|newTag/i.test(`${message} ${lineAt(subject, place)}`)
+}
+
+function mayRepairKey(subject: Subject, reach: Reach, { place, object }: Finding): boolean {
+  if (mayChangeKey(reach, keyAt(subject, place)) || mayBeLeftOut(reach, subject.linesOf(place.file), place)) return true
+  if (reach.replacesLine && reachesText(reach, lineAt(subject, place))) return true
+  // Another kind or version has other keys.
+  const { apiVersion, kind } = subject.application.manifests.find((one) => titleOf(one) === object)?.object ?? {}
+  const changes = (text: string): boolean =>
+    reach.fields?.some((words) => words.length > 0 && hasWords(reach, text, words)) ?? false
+  return changes(`apiVersion: ${apiVersion}`) || changes(`kind: ${kind}`)
+}
+
+/** Whether the finding may depend on something that `fieldsOf` does not list: a missing field, a node, or the schema of a CRD. */
+function dependsOnUnlisted({ application, linesOf }: Subject, reach: Reach, finding: Finding): boolean {
+  const manifest = application.manifests.find((one) => titleOf(one) === finding.object)
+  if (reach.only === 'applied-objects') {
+    const mayBeScaled = manifest !== undefined && reachesObject(reach, manifest) && reachesText(reach, 'replicas:')
+    return !isAboutLink(finding) && (mayBeScaled || /^no(?:des?)?$/.test(reach.resource ?? ''))
+  }
+  if (!manifest || !isRejection(finding)) return false
+  if (kindOf(manifest) === 'CustomResourceDefinition')
+    return linesOf(finding.place.file).some((line) => reachesText(reach, line))
+  return reach.addsFields === true && reachesText(reach, finding.message)
+}
+
 /** @param knowsOtherObjects The check has objects of the cluster, which another namespace would bring within reach. */
 export function reachTest(
   files: FileTree,
   application: Application,
   knowsOtherObjects: boolean,
 ): (doubt: Doubt, finding: Finding) => boolean {
-  const lines = new Map<string, readonly string[]>()
-  const lineAt = ({ file, line }: Place): string =>
-    getOrCompute(lines, file, () => fileText(files, file, 'scan').split('\n'))[line - 1] ?? ''
-  // The source still has the placeholder for which the object has a stand-in.
-  const writtenAt = (place: Place): string =>
-    lineAt(place)
-      .slice(place.column - 1)
-      .split(', ')[0]!
-  const allFields = lazy((): readonly Field[] =>
-    application.manifests
-      .filter((manifest) => kindOf(manifest) !== 'CustomResourceDefinition')
-      .flatMap((manifest) =>
-        scalarFieldsIn(manifest.object).map((field) => ({ ...field, manifest, place: manifest.placeOf(field.path) })),
-      ),
-  )
-  const fieldsIn = ({ paths, names, fields = [[]] }: Reach): readonly Field[] => {
-    const candidates = allFields().filter(
-      ({ manifest }) =>
-        (paths?.includes(manifest.place.file) ?? true) && (names?.includes(nameOf(manifest) ?? '') ?? true),
-    )
-    const texts = candidates.map(({ path, text, place }) => `${path.at(-1)}: ${text}\n${writtenAt(place)}`)
-    const matches = fields.map((words) =>
-      candidates.filter((_, at) => words.every((word) => texts[at]!.includes(word))),
-    )
-    // Words that are in no field may be in a comment, a kustomization or the key of a mapping.
-    return matches.some(({ length }) => length === 0) ? candidates : matches.flat()
+  const subject: Subject = {
+    application,
+    linesOf: memoizeByString((file) => fileText(files, file, 'scan').split('\n')),
+    allFields: lazy(() => application.manifests.flatMap(fieldsOf)),
   }
   const reached = new Map<Reach, readonly Field[]>()
-
-  const dependsOnNamespace = (finding: Finding): boolean => {
-    if (isRejection(finding)) return !finding.isWrongKey && /namespace/i.test(lineAt(finding.place))
-    // The address `db.shop` names a namespace too.
-    const hasAddress = /[a-z\d]\.[a-z]/.test(writtenAt(finding.place).replace(/^[^:]*: |\{\{.*/g, ''))
-    if (knowsOtherObjects || hasAddress || namesSeveralNamespaces(application, allFields())) return true
-    if (finding.rule === notReadyRule.name) return allFields().some(({ text }) => /\.svc\b/.test(text))
-    return !isAboutLink(finding)
-  }
-
-  return ({ reach }, finding) => {
-    if (!reach) return true
+  const mayMatter = (reach: Reach, finding: Finding): boolean => {
     if (isRejection(finding) && !mayPreventRejection(reach, finding)) return false
-    if (reach.only === 'namespace') return dependsOnNamespace(finding)
+    if (reach.only === 'namespace') return dependsOnNamespace(subject, finding, knowsOtherObjects)
     if (reach.only === 'exit-status') return !isAboutLink(finding)
-    if (finding.object === undefined || !(reach.fields || reach.names)) return true
-    if (finding.isWrongKey) return mayChangeKey(reach, `${writtenAt(finding.place).split(':')[0]}:`)
-    return getOrCompute(reached, reach, () => fieldsIn(reach)).some((field) => mayDependOn(finding, field))
+    if (!(reach.fields || reach.names || reach.resource)) return true
+    return dependsOnFields(reach, finding)
   }
+  const dependsOnFields = (reach: Reach, finding: Finding): boolean => {
+    if (finding.object === undefined) return mayRepairBuild(subject, reach, finding)
+    if (finding.isWrongKey) return mayRepairKey(subject, reach, finding)
+    if (dependsOnUnlisted(subject, reach, finding)) return true
+    // Nothing refers to a value of a ConfigMap or Secret, but containers refer to its key.
+    const isRenamed = ({ path, place }: Field): boolean =>
+      /^(?:data|stringData)$/.test(path[0]!) &&
+      [path.at(-1)!, keyAt(subject, place)].some((key) => mayChangeKey(reach, key))
+    return getOrCompute(reached, reach, () => fieldsIn(subject, reach)).some(
+      (field) => mayDependOn(finding, field) || (isAboutLink(finding) && isRenamed(field)),
+    )
+  }
+  return ({ reach }, finding) => !reach || mayMatter(reach, finding)
 }
