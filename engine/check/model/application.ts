@@ -87,6 +87,8 @@ export interface Application {
   readonly unreadObjects?: readonly string[]
   /** It refers to an object that another source would have made, had its build not failed. */
   readonly needsUnbuiltObjects?: boolean
+  /** With `needsUnbuiltObjects`: the names of the other objects that it lacks, which no failed build explains. */
+  readonly unexplainedNames?: readonly string[]
   /** Set if its unit was only outlined, so that it may lack its objects and findings. */
   readonly outline?: Outline | undefined
 }

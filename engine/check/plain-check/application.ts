@@ -48,14 +48,20 @@ const EMPTY_OUTCOME: InstallOutcome = {
 /** Checks the application as if all its guesses were right. */
 function checkAsGuessed(application: Application, options: ApplicationOptions): InstallOutcome {
   const { manifests, builtImages } = application
-  const isIncomplete = application.needsUnbuiltObjects === true || application.findings.some(leavesInputUnread)
+  const hasUnreadInput = application.findings.some(leavesInputUnread)
+  const isIncomplete = hasUnreadInput || application.needsUnbuiltObjects === true
+  const unexplainedNames = hasUnreadInput ? undefined : application.unexplainedNames
   const standInFields = standInFieldsOf(application.assumptions)
   const overLimit = options.isStatic ? undefined : tooManyPodsFinding(manifests)
   const isStatic = options.isStatic === true || overLimit !== undefined
   const outcome =
     manifests.length === 0
       ? EMPTY_OUTCOME
-      : validateOrSimulate(application, { ...options, isIncomplete, builtImages, standInFields }, isStatic)
+      : validateOrSimulate(
+          application,
+          { ...options, isIncomplete, unexplainedNames, builtImages, standInFields },
+          isStatic,
+        )
   const findings = [
     ...application.findings,
     ...(overLimit ? [overLimit] : []),

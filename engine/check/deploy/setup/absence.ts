@@ -19,6 +19,8 @@ import { certainObjects, type OtherObjects } from './intended-objects.ts'
 import { addAssumption } from './planning.ts'
 
 export interface AbsenceOptions extends OtherObjects {
+  /** The names of missing objects that the unread input does not define. */
+  readonly unexplainedNames?: readonly string[] | undefined
   /** Present with `--base`. */
   readonly changedObjects?: ChangedObjects | undefined
 }
@@ -43,6 +45,9 @@ export function acceptsAsPresent(
   return true
 }
 
+export const mayBeInUnreadInput = ({ isIncomplete, unexplainedNames }: AbsenceOptions, ...names: string[]): boolean =>
+  isIncomplete === true && !names.some((name) => unexplainedNames?.includes(name))
+
 /** A chart creates the objects that it names after its release. */
 export const isNamedAfterRelease = ({ releaseName }: AbsenceOptions, name: string): boolean =>
   releaseName !== undefined && `${name}-`.startsWith(`${releaseName}-`)
@@ -64,7 +69,7 @@ export function slipIn(
   | { readonly type: 'other-namespace'; readonly namespace: string }
   | undefined {
   const { kind, namespace, name } = link.target
-  if (options.isIncomplete || options.neighbours?.has(kind, namespace, name)) return undefined
+  if (mayBeInUnreadInput(options, name) || options.neighbours?.has(kind, namespace, name)) return undefined
   if (namespace === '' && options.peers?.unrendered().size) return undefined
   const meant = slippedTarget(link, {
     application: setup.input,
@@ -100,4 +105,6 @@ export const peerCreatorOf = (
   isClosed ? relatedPeer(sought, options) : options.peers?.possibleCreatorIn(sought.namespace, sought.resource)
 
 export const mayHaveNewOwner = ({ input }: ClusterSetup, sought: SoughtObject, options: AbsenceOptions): boolean =>
-  options.isIncomplete === true || mayTakeOver(input, sought) || relatedPeer(sought, options) !== undefined
+  mayBeInUnreadInput(options, ...sought.names) ||
+  mayTakeOver(input, sought) ||
+  relatedPeer(sought, options) !== undefined

@@ -27,6 +27,7 @@ import {
   environmentDefinesAll,
   isNamedAfterRelease,
   type MissingObjectOptions,
+  mayBeInUnreadInput,
   mayHaveNewOwner,
   ownCreatorOf,
   peerCreatorOf,
@@ -105,7 +106,7 @@ function explainedExistence(
     return {
       message: 'These objects are defined by another application in the input, which was assumed to be deployed first.',
     }
-  return options.isIncomplete ? ASSUMED_TO_EXIST : undefined
+  return mayBeInUnreadInput(options, name) ? ASSUMED_TO_EXIST : undefined
 }
 
 /** Secrets, classes and the like are often created outside the repository. A ConfigMap rarely is, except in kube-system. */

@@ -71,10 +71,16 @@ function definitionsIn(document: string): readonly string[] {
 
 const definitionsOf = memoize(({ documents }: SourceText) => new Set(documents.flatMap(definitionsIn)))
 
+/** `db` for `Secret shop/db`. */
+export function nameInKey(key: string): string {
+  const [, namespacedName = ''] = key.split(' ')
+  return namespacedName.slice(namespacedName.indexOf('/') + 1)
+}
+
 /** @param key `Secret shop/db`, as in `files/links.ts`. The namespace does not count, because the build may set it. */
 export function textMayDefine(text: SourceText, key: string): boolean {
-  const [kind, namespacedName = ''] = key.split(' ')
-  const name = namespacedName.slice(namespacedName.indexOf('/') + 1)
+  const [kind] = key.split(' ')
+  const name = nameInKey(key)
   const definitions = definitionsOf(text)
   if (definitions.has(`${kind} ${name}`)) return true
   return definitions.has(`${kind} ${COMPUTED}`) && text.ownNames.some((own) => `-${name}-`.includes(`-${own}-`))

@@ -89,3 +89,16 @@ test.each([
     expect(allFindings(report).map((finding) => finding.rule)).toEqual([rule])
   }
 })
+
+test('a source that was already broken does not excuse a new mistake in another reference', async () => {
+  const revision = (folder, name) => {
+    const pod = POD.replace('envFrom: [', `$&{configMapRef: {name: ${name}}}, `)
+    const own = { ...kustomization(SETTINGS), 'apps/web/pod.yaml': `${pod}---\n${configMap('web-config')}` }
+    return Object.entries(own).map(([path, text]) => [`${folder}/${path}`, text])
+  }
+  const files = Object.fromEntries([...revision('old', 'web-config'), ...revision('new', 'web-confg')])
+  const report = await checkFiles(files, 'new', '--static', '--base=old/')
+  expect(allFindings(report).filter(({ rule }) => rule === 'missing-object')).toMatchObject([
+    { severity: 'error', message: expect.stringContaining('web-confg') },
+  ])
+})

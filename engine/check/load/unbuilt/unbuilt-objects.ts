@@ -21,7 +21,7 @@ import { providedBy, requiredObjectsOf } from '../files/links.ts'
 import { kustomizationFile } from '../files/source-folders.ts'
 import { fileText } from '../files/text.ts'
 import { mayAffectGitOps } from '../outline/deferrable.ts'
-import { type SourceText, sourceTextOf, textMayDefine } from './source-text.ts'
+import { nameInKey, type SourceText, sourceTextOf, textMayDefine } from './source-text.ts'
 
 interface FailedSource {
   readonly application: Application
@@ -101,10 +101,13 @@ export function withUnbuiltObjects(files: FileTree, applications: readonly Appli
       failed.some((one) => textMayDefine(one.text, key) && wouldUse(files, application, one, key)) ||
       unreached.some((text) => textMayDefine(text, key))
     const provided = environment === undefined ? keysProvidedBy([application]) : providedIn(environment)
+    const lacked = lackedKeys(application, provided)
+    const unbuiltNames = lacked.filter(isUnbuilt).map(nameInKey)
+    const unexplainedNames = lacked.map(nameInKey).filter((name) => !unbuiltNames.includes(name))
     return {
       ...application,
       findings: application.findings.filter((finding) => !isAboutUnbuiltDependency(finding, failed)),
-      ...(lackedKeys(application, provided).some(isUnbuilt) && { needsUnbuiltObjects: true }),
+      ...(unbuiltNames.length > 0 && { needsUnbuiltObjects: true, unexplainedNames }),
     }
   })
 }
