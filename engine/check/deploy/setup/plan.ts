@@ -121,7 +121,7 @@ export function planCluster(
   planWebhooks(setup, isPreset)
   if (isPreset) planStandInDriver(setup)
   else {
-    planStorage(setup, options.peers?.inventory)
+    planStorage(setup, options)
     planExternalComponents(setup)
   }
   if (environment.liveCluster) planLiveCluster(setup, environment.liveCluster)

@@ -213,7 +213,8 @@ export function planStandInDriver(setup: ClusterSetup): void {
   if (placeholderClass) for (const object of STAND_IN_DRIVER) addPlaceholder(setup, object, placeholderClass, [])
 }
 
-export function planStorage(setup: ClusterSetup, peers?: ObjectQueries, options: AbsenceOptions = {}): void {
+export function planStorage(setup: ClusterSetup, options: AbsenceOptions): void {
+  const peers = options.peers?.inventory
   const claims = [...claimsOf(setup.knownObjects), ...claimsOf(indexManifests(setup.placeholders))]
   const [first] = claims
   if (!first) return
