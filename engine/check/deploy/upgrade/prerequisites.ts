@@ -2,6 +2,7 @@
  * Prepares the simulated cluster of one revision for the deployment of another: adds the nodes, existing objects and
  * placeholders that it needs.
  */
+
 import { keyFor } from '../../../api/object.ts'
 import { resourceNameOf } from '../../../api/schema-table.ts'
 import { advanceHistory, applyAction, type History } from '../../../cluster/history.ts'
@@ -13,7 +14,7 @@ import type { MachineSpecification } from '../../../node/machine-state.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { isMap, jsonEquals } from '../../../std/json-value.ts'
 import { minutes, seconds } from '../../../std/time.ts'
-import { reportsMissing } from '../../findings/cluster/missing-object.ts'
+import { changeOfMissingObject, reportsMissing } from '../../findings/cluster/missing-object.ts'
 import { BUNDLED_GROUPS } from '../../load/crds/bundled-crds.ts'
 import { isAdmissionPolicyOrBinding } from '../../load/references/admission-policies.ts'
 import type { AppliedManifest, Substitute } from '../../model/applied-manifest.ts'
@@ -102,8 +103,9 @@ function withOldKeys(manifest: Manifest, old: Manifest | undefined): Manifest {
 
 /** Whether nothing in the input creates the object for which the placeholder stands. */
 const isOnlyAssumed = ({ assumptions, findings }: ClusterSetup, title: string): boolean =>
-  assumptions.some(({ subject, type }) => subject === title && type === 'assumed-to-exist') ||
-  findings.some((finding) => reportsMissing(finding, title))
+  !findings.some((finding) => reportsMissing(finding, title) && changeOfMissingObject(finding) === 'target-moves') &&
+  (assumptions.some(({ subject, type }) => subject === title && type === 'assumed-to-exist') ||
+    findings.some((finding) => reportsMissing(finding, title)))
 
 interface NextRevision {
   /** The setup for the manifests that are about to be applied. */

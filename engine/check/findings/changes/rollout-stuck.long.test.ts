@@ -26,14 +26,25 @@ test('a rollout that waits for a volume is only a warning if the Pods may share 
 
 test('new Pods can lack what a first installation gives them', () => {
   const reader = (more?) => deployment({ main: { envFrom: [{ secretRef: { name: 'login' } }], ...more } })
+  const writer = (main?) =>
+    deployment({ main, podSpec: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] } })
+  const owner = (name) => ({ apiVersion: 'example.com/v1', kind: 'Store', metadata: { name } })
   const full = quota({ pods: '1' })
   const missingKey = { env: [{ name: 'A', valueFrom: { configMapKeyRef: { name: 'settings', key: 'gone' } } }] }
   const lacking = (more?) => deployment({ main: { ...missingKey, ...more } })
   return expectFindings(table('objects'), [
     [
-      'a deleted Secret',
+      'a deleted claim that the old Pod holds',
+      change([writer(), claim()], [writer(VERSION_2), owner('data')], { tool: 'Helm' }),
+      'error deleted-reference at claimName: data',
+    ],
+    [
+      'a deleted Secret, which missing-object reports',
       change([reader(), secret()], [reader(VERSION_2)], { tool: 'Helm' }),
-      'error deleted-reference at name: login',
+    ],
+    [
+      'a Secret that an operator takes over',
+      change([reader(), secret()], [reader(VERSION_2), owner('login')], { tool: 'Helm' }),
     ],
     ['a Secret that kubectl leaves', change([reader(), secret()], [reader(VERSION_2)])],
     [

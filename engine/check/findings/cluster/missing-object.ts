@@ -1,6 +1,7 @@
 /** The rule `missing-object`: a manifest refers to an object that does not exist. The fix names the object that was probably meant. */
 
 import type { Finding } from '../../model/finding.ts'
+import type { LinkChange } from '../../model/link-change.ts'
 import { ifCreatedElsewhere } from '../assume-fix.ts'
 import { mayExist, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
@@ -224,8 +225,8 @@ export function objectNotInInput(finding: Finding): string | undefined {
 /** Whether the finding is that the object with this title is not in the input. */
 export const reportsMissing = (finding: Finding, title: string): boolean => objectNotInInput(finding) === title
 
-/** Whether the finding is the warning that a change removes an object which stays in the cluster or gets another owner. */
-export function warnsOfRemovedObject(finding: Finding): boolean {
+/** What the change does to the object, if the finding only warns that it is not in the input. */
+export function changeOfMissingObject(finding: Finding): LinkChange | undefined {
   const cause = causeUnder(missingObjectRule, finding)
-  return cause?.type === 'not-in-input' && cause.change !== undefined && cause.isAssumedToExist
+  return cause?.type === 'not-in-input' && cause.isAssumedToExist ? cause.change : undefined
 }

@@ -8,7 +8,7 @@ import { failingObjectsInBoth, rejectedObjectsIn } from '../../deploy/upgrade/re
 import { failedCallOf } from '../../findings/calls/failed-call.ts'
 import { type ChangeNotCheckedCause, changeNotCheckedRule } from '../../findings/changes/change-not-checked.ts'
 import { lastingOutageText, type OutageSubject } from '../../findings/changes/upgrade-outage.ts'
-import { warnsOfRemovedObject } from '../../findings/cluster/missing-object.ts'
+import { changeOfMissingObject } from '../../findings/cluster/missing-object.ts'
 import { createFinding } from '../../findings/rule.ts'
 import type { Finding } from '../../model/finding.ts'
 import { withImpact } from '../../model/grade.ts'
@@ -30,7 +30,7 @@ function isPredictionOf(shown: Finding, finding: Finding): boolean {
   const isPrediction =
     finding.rule === 'stuck-rollout' ||
     finding.predictedBy?.includes('stuck-rollout') === true ||
-    warnsOfRemovedObject(finding)
+    changeOfMissingObject(finding) !== undefined
   return shown.rule === 'rollout-stuck' && finding.object === shown.object && isPrediction
 }
 
