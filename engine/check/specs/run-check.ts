@@ -13,6 +13,7 @@ import { knownPresenceIn } from '../load/absence/presence.ts'
 import { queriesOf } from '../load/references/cluster-queries.ts'
 import { standInFieldsOf } from '../model/assumption.ts'
 import type { CheckResult } from '../model/check-result.ts'
+import type { LintSelection } from '../model/config.ts'
 import type { Environment } from '../model/environment.ts'
 import type { Finding } from '../model/finding.ts'
 import type { Manifest } from '../model/manifest.ts'
@@ -99,17 +100,21 @@ type CheckOutcome = Omit<CheckResult, 'name' | 'place'>
 const ownRunsOf = ({ faults, runs }: CheckFile, { scheduling }: CheckOptions): number | undefined =>
   scheduling?.isExhaustive && faults && faults.search !== 'exhaustive' ? undefined : runs
 
-const lintInputOf = (
+function lintFindingsOf(
   deployed: DeployedCluster,
   { assumptions = [] }: LoadedInputs,
   environment: Environment,
-): LintInput => ({
-  ...deployed,
-  ...knownPresenceIn(environment),
-  // They include what the steps apply later.
-  neighbours: [queriesOf(deployed.setup.knownObjects)],
-  standInFields: standInFieldsOf(assumptions),
-})
+  choices: readonly LintSelection[],
+): readonly Finding[] {
+  const lintInput: LintInput = {
+    ...deployed,
+    ...knownPresenceIn(environment),
+    // They include what the steps apply later.
+    neighbours: [queriesOf(deployed.setup.knownObjects)],
+    standInFields: standInFieldsOf(assumptions),
+  }
+  return findLints(lintInput, [...choices, environment.config.lints])
+}
 
 function deployAndSearch(check: CheckFile, inputs: LoadedInputs, options: CheckOptions): CheckOutcome {
   const { manifest, seed, onRun, lints = {}, environment = DEFAULT_ENVIRONMENT, isVerdictsOnly = false } = options
@@ -160,9 +165,7 @@ function deployAndSearch(check: CheckFile, inputs: LoadedInputs, options: CheckO
   const fromDeployment = deployed.findings.filter(
     (finding) => (unreadySeed === undefined || !isError(finding)) && !verdicts.findings.includes(finding),
   )
-  const lintFindings = isVerdictsOnly
-    ? []
-    : findLints(lintInputOf(deployed, inputs, environment), [lints, check.lints, environment.config.lints])
+  const lintFindings = isVerdictsOnly ? [] : lintFindingsOf(deployed, inputs, environment, [lints, check.lints])
   const faultCoverage = checkCoverageOf(
     check,
     result,
