@@ -18,7 +18,7 @@ test('the checker keeps its rates on mutants of the Tea Shop and of the applicat
     Original database: passes
     Original jobs: passes
                                      default            base  self-contained     unmentioned
-    Breaking mutants fail          14/24 58%       19/24 79%       23/24 96%         0/24 0%
-    Harmless mutants pass           4/4 100%               -               -               -"
+    Breaking mutants fail          14/24 58%       19/24 79%      24/24 100%         0/24 0%
+    Harmless mutants pass           4/4 100%         3/4 75%        4/4 100%               -"
   `)
 }, 180_000)

@@ -98,7 +98,7 @@ describe('the Secret of an ExternalSecret', () => {
 
   test('is suggested for a similar name', () => {
     expect(findingsOf('databse', 'password', LISTED)).toEqual([
-      expect.stringMatching(/^warning: .*Did you mean "database"/),
+      expect.stringMatching(/^error: .*Did you mean "database"/),
     ])
   })
 })

@@ -306,7 +306,7 @@ describe('a stand-in', () => {
   )
 
   test('in a name excuses only a missing object that could have that name', () => {
-    const objects = `${configMap("'flags-§{ENV}'")}---\n${configMap('db')}---\n${configMap('flags-prd')}---\n`
+    const objects = `${configMap("'flags-§{ENV}'")}---\n${configMap('db')}---\n${configMap('flags-prdo')}---\n`
     const problems = (name) => check({ 'app/all.yaml': objects + reading('configMap', name, 'host') }).problems
     expect(problems('dbb')).toEqual(['error missing-object'])
     expect(problems('flags-prod')).toEqual([expect.stringMatching(/^warning missing-object .*ENV/)])

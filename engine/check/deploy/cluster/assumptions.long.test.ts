@@ -188,12 +188,12 @@ describe('what the checker cannot know is an assumption', () => {
     expect(checkDocuments([deployment({ image: 'nginx:1.27' }), service()]).assumptions).toEqual([])
   })
 
-  test('a similar name in the input turns the assumption into a warning', () => {
+  test('a typo in the input turns the assumption into an error', () => {
     const secret = '{apiVersion: v1, kind: Secret, metadata: {name: databse}, stringData: {password: x}}'
     expect(checkDocuments([secret, deployment({ container: secretKey })]).findings).toMatchObject([
       {
-        severity: 'warning',
-        fix: 'Did you mean "databse"? If it is created elsewhere, add "Secret default/database" to cluster.assume in kubefold.yaml.',
+        severity: 'error',
+        fix: 'Did you mean "databse"?',
       },
     ])
   })

@@ -143,7 +143,7 @@ testRule('missing-object', [
   [
     'a Secret with a similar name',
     manifests(pod(READS_LOGIN), named('logins', secret())),
-    'warning not-in-input at name',
+    'error not-in-input at name',
   ],
   [
     'a Secret that cluster.existing lacks',
@@ -188,7 +188,7 @@ testRule('missing-object', [
   [
     'a misspelt scale target that an operator may create',
     manifests(autoscaler({}, 'wbe'), deployment(), object('example.com/v1', 'Broker', 'queue')),
-    'warning missing-scale-target at name',
+    'error missing-scale-target at name',
   ],
   [
     'values in a misspelt ConfigMap',
@@ -270,7 +270,7 @@ testRule('no-endpoints', [
   [
     'a misspelt label beside an operator',
     manifests(OPERATOR, deployment(), selectingApp('wbe')),
-    'warning selector-matches-no-pod at selector',
+    'error selector-matches-no-pod at selector',
   ],
   [
     'Pods that another application may create',

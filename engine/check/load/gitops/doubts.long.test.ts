@@ -197,6 +197,8 @@ describe('values and variables', () => {
     'clusters/prod/all.yaml': kustomization('apps', `postBuild: {substituteFrom: ${FROM}}`) + held,
     ...files,
   })
+  const labelledWith = (text) =>
+    yaml('ConfigMap flux-system/host', `metadata: {labels: {stage: "a b", host: "${text}"}}`)
   const usesHost = (fields = '', text = '§{HOST}') =>
     yaml('ConfigMap flux-system/host', `data: {a: "${text}"}, ${fields}`)
 
@@ -205,7 +207,11 @@ describe('values and variables', () => {
     ['may replace its default', '', '§{HOST:=a}'],
     ['is encrypted', secret('HOST', CIPHERTEXT), '§{HOST}'],
   ])('a variable that %s is a question, which its answer settles', (_title, held, text) => {
-    const files = substituting({ 'apps/all.yaml': usesHost(INVALID_LABEL, text) }, held)
+    const files = substituting({ 'apps/all.yaml': labelledWith(text) }, held)
+    expect(
+      severityWith(substituting({ 'apps/all.yaml': usesHost(INVALID_LABEL, text) }, held)),
+      'in another field',
+    ).toBe('error')
     expect(severityWith(files)).toBe('warning')
     expect(severityWith(files, answerTo(files))).toBe('error')
     expect(severityWith(files, undefined, ['clusters/prod'])).toBe('error')
@@ -213,7 +219,7 @@ describe('values and variables', () => {
 
   test('an unknown variable does not hide the other questions of its file', () => {
     const root = kustomization('apps', `transformers: [a], postBuild: {substituteFrom: ${FROM}}`)
-    const files = withDollars({ 'clusters/prod/all.yaml': root, 'apps/all.yaml': usesHost(INVALID_LABEL) })
+    const files = withDollars({ 'clusters/prod/all.yaml': root, 'apps/all.yaml': labelledWith('§{HOST}') })
     const { findings, questions } = check({ files }, { static: true })
     const index = findings.findIndex(({ message }) => message.includes('"a b"'))
     const awaited = questions.filter(({ awaiting }) => awaiting.includes(index))
