@@ -10,6 +10,12 @@ test('the checker keeps its rates on mutants of the Tea Shop and of the applicat
     applications.set(name, JSON.parse(JSON.stringify(blueprint.listManifests(manifests))))
   }
   const trial = await runTrial(applications, { seed: 1, breaking: 24, harmless: 4, modes: MODES })
+  // A move to another namespace is harmless in a new cluster, and not in an upgrade.
+  const failing = trial.mutants.filter(({ mutation, exits }) => !mutation.isBreaking && exits.base !== 0)
+  expect(
+    failing.map(({ mutation }) => mutation.type),
+    trialDetails(trial),
+  ).toEqual(['other-namespace'])
   // Update the snapshot only for rates that have improved.
   expect(trialSummary(trial), trialDetails(trial)).toMatchInlineSnapshot(`
     "Original docs/examples/tea-shop/deploy: passes

@@ -117,10 +117,12 @@ export function loadRevision(given: FileTree, options: RevisionOptions): Revisio
   ].map((one) => ({
     ...one,
     findings: [...one.findings, ...dockerfileFindingsOf(one)],
-    // An outline has no objects, so it may use any image.
+    // An outline has no objects, and a chart may be rendered again with other values, so they may use any image.
     builtImages: builtImagesOf(
       one.path,
-      one.outline ? undefined : one.manifests.flatMap(({ object }) => unknownImageNamesIn(object)),
+      one.outline || (one.type === 'helm' && one.guesses?.some(({ otherReading }) => otherReading))
+        ? undefined
+        : one.manifests.flatMap(({ object }) => unknownImageNamesIn(object)),
     ),
   }))
   const crds = loadConfiguredSchemas(

@@ -168,7 +168,7 @@ test('an unused Secret in another namespace is an error, unless kubectl may put 
 test('an add-on in kube-system must bring its own objects, but not those of Kubernetes', async () => {
   const addOn = (account) => workload('agent', 'image: registry.example/agent:1', `serviceAccountName: ${account},`)
   const reports = ['agent', 'coredns'].map((account) =>
-    check(addOn(account), '--self-contained', '--namespace=kube-system'),
+    check(edited('{name: agent}', '{name: agent, namespace: kube-system}', addOn(account)), '--self-contained'),
   )
   expect(await outcomes(...reports)).toEqual(['failed', 'passed'])
 })
@@ -186,7 +186,7 @@ test.each([
     const text = `${edited(from, to)}\n---\n${object('example.com/v1', 'Store', name)}`
     return outcomes(checkChange(text), check(text, '--self-contained'))
   }
-  expect(await verdictsWith('orders')).toEqual(['failed', 'failed'])
+  expect(await verdictsWith('aul')).toEqual(['failed', 'failed'])
   expect(await verdictsWith('vault')).toEqual(['passed', 'passed'])
 })
 
@@ -206,6 +206,7 @@ test.each([
   ['until wget http://collector:4318; do sleep 1; done', 'failed'],
   ['until nc -z cache 6379; do sleep 1; done; app --otlp=http://collector:4318', 'passed'],
   ['app --wait-for-sync=false --url=http://collector:4318', 'passed'],
+  ['while true; do nc -z collector 4318 && break; sleep 1; done', 'failed'],
   ['app --db-host=postgres', 'failed'],
 ])('self-contained files with the command %s have %s', async (script, outcome) => {
   expect(

@@ -112,18 +112,19 @@ function containerConnections(
 /** The condition of a loop, or the arguments of a command that waits: `until nc -z db 5432`, `while ! pg_isready`, `wait-for-it db:5432`. */
 const WAIT = /(?:\buntil\s|\bwhile\s+[![]|(?<![\w-])wait-?for\b)(?:(?! -- )[^;\n])*/g
 
+/** The commands of a script that are repeated until they succeed, also as in `nc -z db 5432 && break`. */
+function awaitedCommands(script: string): readonly string[] {
+  const beforeBreak = script.split(/(?:&&|;\s{0,20}then)\s{0,80}break\b/).slice(0, -1)
+  return [...(script.match(WAIT) ?? []), ...beforeBreak.map((text) => text.split(/[;\n]/).at(-1)!)]
+}
+
 export function connectionsOfContainer(
   from: Workload,
   placed: ContainerWithPath,
   inventories: Inventories,
 ): readonly ExpectedConnection[] {
   const { command = [], args = [] } = placed.container
-  const awaited: readonly string[] =
-    [...command, ...args]
-      .join(' ')
-      .match(WAIT)
-      ?.join(' ')
-      .split(/[^\w.-]+/) ?? []
+  const awaited = awaitedCommands([...command, ...args].join(' ')).flatMap((text) => text.split(/[^\w.-]+/))
   const isAwaited = ({ host, configValue: { key } }: ExpectedConnection): boolean =>
     awaited.includes(host) || (key !== '' && awaited.includes(key))
   const calls = containerConnections(from, containerConfigOf(from, placed, inventories))

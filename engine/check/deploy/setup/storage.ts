@@ -33,7 +33,7 @@ import { hasPathPrefix, locationIn, nameOf, pathText, titleOf } from '../../mode
 import { indexManifests, type ManifestIndex } from '../../model/inventory.ts'
 import type { ObjectQueries } from '../../model/object-queries.ts'
 import { type Claim, claimsOf } from '../../model/references.ts'
-import { type AbsenceOptions, slipIn } from './absence.ts'
+import { type AbsenceOptions, mayBeInUnreadInput, slipIn } from './absence.ts'
 import { addAssumption, addLack, addPlaceholder, overrideStoredObject } from './planning.ts'
 import { findStorageClass, type VolumeScope, volumeScopeOf } from './storage-classes.ts'
 import { moveToStandInDriver } from './volume-limits.ts'
@@ -150,7 +150,8 @@ function reportMissingVolume(setup: ClusterSetup, { owner, path }: Claim, option
   const edge = referencesByNameOf(owner.manifest, 'volume').find((one) => hasPathPrefix(one.path, path))
   if (!edge || isKnownToExist(setup, edge.target) || pipelineCreatorOf(setup, edge.target)) return false
   const intended = slipIn(setup, edge, options)
-  if (!intended && (options.isIncomplete || !isListedAsAbsent(setup, edge.target))) return false
+  if (!intended && (mayBeInUnreadInput(options, edge.target.name) || !isListedAsAbsent(setup, edge.target)))
+    return false
   const target = targetTitle(edge.target)
   setup.findings.push(
     createFinding(missingObjectRule, locationIn(edge.from, edge.path), {
@@ -158,7 +159,7 @@ function reportMissingVolume(setup: ClusterSetup, { owner, path }: Claim, option
       field: pathText(edge.path),
       kind: edge.target.kind,
       target,
-      isClosed: false,
+      isDescribed: false,
       isAssumedToExist: false,
       ...proofOfAbsence(setup, edge.target),
       otherUsers: [],
@@ -169,12 +170,8 @@ function reportMissingVolume(setup: ClusterSetup, { owner, path }: Claim, option
   return true
 }
 
-function planAbsentVolume(
-  setup: ClusterSetup,
-  claim: Claim,
-  peers: ObjectQueries | undefined,
-  options: AbsenceOptions,
-): void {
+function planAbsentVolume(setup: ClusterSetup, claim: Claim, options: AbsenceOptions): void {
+  const peers = options.peers?.inventory
   const { owner, path, spec } = claim
   // In a described cluster the claim stays unbound, because baselines hold the finding about its Pods.
   if (!mayHaveVolume(setup, claim) && (setup.isDescribed || !setup.isSelfContained || !spec.volumeName)) return
@@ -220,7 +217,7 @@ export function planStorage(setup: ClusterSetup, options: AbsenceOptions): void 
   if (!first) return
   replaceProvisioners(setup, peers)
   const inputClaims = claimsOf(setup.input)
-  for (const claim of inputClaims) if (lacksVolume(setup, claim)) planAbsentVolume(setup, claim, peers, options)
+  for (const claim of inputClaims) if (lacksVolume(setup, claim)) planAbsentVolume(setup, claim, options)
   const hasDefault = setup.knownObjects
     .all<StorageClass>('StorageClass')
     .some(({ object }) => isDefaultStorageClass(object))

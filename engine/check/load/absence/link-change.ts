@@ -48,7 +48,7 @@ export function formerVersionOf({ before, after }: ChangedObjects, manifest: Man
 const linksOf = (manifest: Manifest): readonly ReferenceByName[] => edgesOf(manifest).filter(isByName)
 
 /** What a rename leaves as it is, even if the same change edits the object: its images, its selector, its keys, or else all its content. */
-function essenceOf(manifest: Manifest): unknown {
+function renameFingerprintOf(manifest: Manifest): unknown {
   const { object } = manifest
   const [workload] = indexManifests([manifest]).workloads
   if (workload) return containersOf(workload).map(({ container }) => container.image?.replace(/[:@][^/]*$/, ''))
@@ -64,7 +64,7 @@ function usersOf(objects: ClusterQueries, manifest: Manifest): readonly string[]
     .map(titleOf)
 }
 
-/** Whether the change adds the target again under another name or in another namespace. An object for new users is no such successor. */
+/** Whether the change adds the target again under another name or in another namespace. An object for new users is not a successor. */
 function isRenamed({ before: [before], after: [after] }: ChangedObjects, target: ObjectReference): boolean {
   const [old] = lookupIn([before!]).find(target)
   if (!old) return false
@@ -74,7 +74,10 @@ function isRenamed({ before: [before], after: [after] }: ChangedObjects, target:
       .map(titleOf)
       .includes(titleOf(one))
   return [...after!.ofKind(target.kind, target.namespace), ...after!.withName(target.name)]
-    .filter((one) => kindOf(one) === target.kind && isNew(one) && jsonEquals(essenceOf(one), essenceOf(old)))
+    .filter(
+      (one) =>
+        kindOf(one) === target.kind && isNew(one) && jsonEquals(renameFingerprintOf(one), renameFingerprintOf(old)),
+    )
     .some((one) => usersOf(after!, one).every((user) => usersOf(before!, old).includes(user)))
 }
 
@@ -93,7 +96,7 @@ export function changeOfTarget(
   if (provides(after, target)) return 'target-moves'
   if (former === target && isRenamed(objects, target)) return 'target-renamed'
   if (former === target) return isDeleted(targetTitle(target)) ? 'broken' : 'target-stays'
-  // Another name in a namespace of others is their object.
+  // A different name in a namespace with none of our workloads probably belongs to another team.
   const isForeign =
     ![former.namespace, ''].includes(target.namespace) &&
     !after.some(({ hasSelected }) => hasSelected(target.namespace, {}))

@@ -4,11 +4,13 @@ import { groupBy } from '../../../std/group-by.ts'
 import { kindInTitle, namespaceInTitle } from '../../model/identity.ts'
 
 /**
- * The namespace of more than half of the objects, apart from those in kube-system. An application that defines a Namespace has none,
- * because it does not leave that to whoever installs it.
+ * The namespace of more than half of the objects, apart from those in kube-system unless all are. An application that defines a
+ * Namespace has none, because it does not leave that to whoever installs it.
  */
 export function mainNamespaceOf(titles: readonly string[]): string | undefined {
   if (titles.some((title) => kindInTitle(title) === 'Namespace')) return undefined
-  const names = titles.flatMap((title) => namespaceInTitle(title) ?? []).filter((name) => name !== 'kube-system')
+  const all = titles.flatMap((title) => namespaceInTitle(title) ?? [])
+  const names = all.filter((name) => name !== 'kube-system')
+  if (names.length === 0) return all[0]
   return [...groupBy(names, (name) => name)].find(([, same]) => same.length > names.length / 2)?.[0]
 }

@@ -32,7 +32,7 @@ function pathsNamedBy(call: Call, word: string): readonly string[] {
   return found.length === 0 && isYaml && isWithin(path, CHECKOUT) ? [path] : found
 }
 
-/** The value of such a flag is no path, even if a folder has the same name. */
+/** The value of such a flag is not a path, even if a folder has the same name. */
 const NAME_FLAG = /^--(?:name|cluster|cluster-name|namespace|profile|project)(?:=|$)/
 
 const withoutNames = (args: readonly string[]): readonly string[] =>
@@ -56,7 +56,8 @@ const SCRIPT_FILE = /^(?![\w.]+=).*\.(?:(?:ba|z)?sh|py|[cm]?[jt]s|rb|pl|php|ps1|
 
 /** The commands, without their flags, that need no path to find their script. A missing entry can cause a false error. */
 const RUNS_SCRIPT: readonly RegExp[] = [
-  /^(?:python[\d.]*|node|ruby|pwsh|powershell|just|task|mage|rake|ansible-playbook|npx|bunx|uvx|gulp|grunt|mvn|gradle|sbt|ant|tox|patch) /,
+  /^(?:python[\d.]*|node|ruby|pwsh|powershell|just|task|mage|rake|ansible-playbook|gulp|grunt|mvn|gradle|sbt|ant|tox|patch) /,
+  /^(?:npx|bunx|uvx) (?!(?:\S*lint|prettier|tsc|jest|vitest|mocha|playwright|cypress|ruff|mypy|pytest) )/,
   /^(?:npm|yarn|pnpm|bun) (?!$|(?:install|i|ci|add|audit|config|cache|login|publish|test) )/,
   /^(?:deno|go|cargo|dotnet|uv|poetry|pipenv|pdm|hatch|bundle|composer|mise|bazel) (?:run|generate|exec|task) /,
   /^(?:docker|podman)[ -]compose (?:\S+ ){0,4}(?:run|exec) /,
@@ -74,11 +75,11 @@ function runsScript(call: Call): boolean {
   return RUNS_SCRIPT.some((pattern) => pattern.test(command))
 }
 
-/** Whether an archive is extracted into the working directory. One that is named after a platform holds a program. */
+/** Whether an archive is extracted into the working directory. One that is named after a platform or a tool holds a program. */
 const extractsHere = ({ words, input }: Call): boolean =>
   /^(?:unzip |tar (?:-?[a-z]{0,5}x|--extract))/.test(words.join(' ')) &&
   input.length === 0 &&
-  !words.some((word) => /^(?:-C|-d|--directory)|[lL]inux|amd64|x86_64/.test(word))
+  !words.some((word) => /^(?:-C|-d|--directory)|[lL]inux|amd64|x86_64|^(?:helm|kubectl|kustomize)[._]/.test(word))
 
 /** For a subcommand of kubectl, Helm or kustomize that is not known. */
 export function noteArguments(call: Call): void {

@@ -70,6 +70,9 @@ export function creatorByName(
   return role && `a workload with ${titleOf(role.manifest)}`
 }
 
+const hasWords = (name: string, words: string): boolean =>
+  `-${name}-`.replaceAll('.', '-').includes(`-${words}-`.replaceAll('.', '-'))
+
 const GITOPS_GROUP_OR_KIND = /\.fluxcd\.io$|^argoproj\.io Application/
 const KIND_WITHOUT_CHILD_OBJECTS =
   /(?:Policy|Schedule|Backup|Restore|Snapshot|Dashboard|ReplicationSource|ReplicationDestination)$/
@@ -89,8 +92,8 @@ export function mayCreateNamed(manifest: Manifest, resource: string, requested: 
   )
     return false
   // What a known operator creates is listed by `generatedObjects`, so there is no need to guess.
-  if (!mayCreate(manifest, resource) || isKnownProducer(manifest)) return false
-  const isRelated = requested.includes(name) || name.includes(requested) || requested.startsWith(kind.toLowerCase())
+  if (requested === '' || !mayCreate(manifest, resource) || isKnownProducer(manifest)) return false
+  const isRelated = hasWords(requested, name) || hasWords(name, requested) || requested.startsWith(kind.toLowerCase())
   return isRelated || JSON.stringify(manifest.object).includes(`"${requested}"`)
 }
 

@@ -73,21 +73,21 @@ function namesSeveralNamespaces({ manifests }: Application, fields: readonly Fie
 }
 
 /** An application with the text of its files. */
-interface Subject {
+interface ApplicationText {
   readonly application: Application
   readonly linesOf: (file: string) => readonly string[]
   readonly allFields: () => readonly Field[]
 }
 
-const lineAt = ({ linesOf }: Subject, { file, line }: Place): string => linesOf(file)[line - 1] ?? ''
+const lineAt = ({ linesOf }: ApplicationText, { file, line }: Place): string => linesOf(file)[line - 1] ?? ''
 
 /** The source still has the placeholder for which the object has a stand-in. */
-const writtenAt = (subject: Subject, place: Place): string =>
+const writtenAt = (subject: ApplicationText, place: Place): string =>
   lineAt(subject, place)
     .slice(place.column - 1)
     .split(', ')[0]!
 
-const keyAt = (subject: Subject, place: Place): string => writtenAt(subject, place).split(':')[0]!
+const keyAt = (subject: ApplicationText, place: Place): string => writtenAt(subject, place).split(':')[0]!
 
 /** The versions of a CRD are left out, because their schemas are large. */
 function fieldsOf(manifest: Manifest): readonly Field[] {
@@ -104,7 +104,7 @@ function reachesObject({ paths, names, resource }: Reach, manifest: Manifest): b
   return (paths?.includes(manifest.place.file) ?? true) && (names?.includes(nameOf(manifest) ?? '') ?? true)
 }
 
-function fieldsIn(subject: Subject, reach: Reach): readonly Field[] {
+function fieldsIn(subject: ApplicationText, reach: Reach): readonly Field[] {
   const { fields = [[]], only } = reach
   const candidates = subject.allFields().filter(({ manifest }) => reachesObject(reach, manifest))
   const texts = candidates.map(({ path, text, place }) => `${path.at(-1)}: ${text}\n${writtenAt(subject, place)}`)
@@ -119,11 +119,11 @@ function fieldsIn(subject: Subject, reach: Reach): readonly Field[] {
   })
 }
 
-function dependsOnNamespace(subject: Subject, finding: Finding, knowsOtherObjects: boolean): boolean {
+function dependsOnNamespace(subject: ApplicationText, finding: Finding, knowsOtherObjects: boolean): boolean {
   const { application, allFields, linesOf } = subject
   const { place } = finding
   if (isRejection(finding)) return !finding.isWrongKey && /namespace/i.test(lineAt(subject, place))
-  // A line that only prints the namespace selects no value. A masked finding has lost its cause, so the message is read.
+  // A line that only prints the namespace selects no value. A masked finding has lost its cause, so Helm's own words are read.
   if (finding.message.includes('nil pointer'))
     return linesOf(place.file).some((line) => /namespace/i.test(line) && !/^\s*namespace:/.test(line))
   // The address `db.shop` names a namespace too, unlike the key `db.host`.
@@ -134,25 +134,27 @@ function dependsOnNamespace(subject: Subject, finding: Finding, knowsOtherObject
   return !isAboutLink(finding)
 }
 
-function mayRepairBuild(subject: Subject, reach: Reach, { rule, place, message }: Finding): boolean {
+function mayRepairBuild(subject: ApplicationText, reach: Reach, { rule, place, message }: Finding): boolean {
   if (subject.application.type === 'helm') return true
   if (rule === invalidYamlRule.name) return mayRepairSyntax(reach, subject.linesOf(place.file), place)
   const changesOnlyImages = reach.fields?.every((words) => words.includes('image:') || words.includes('newTag:'))
   return !changesOnlyImages || /image|newTag/i.test(`${message} ${lineAt(subject, place)}`)
 }
 
-function mayRepairKey(subject: Subject, reach: Reach, { place, object }: Finding): boolean {
+function mayRepairKey(subject: ApplicationText, reach: Reach, { place, object }: Finding): boolean {
   if (mayChangeKey(reach, keyAt(subject, place)) || mayBeLeftOut(reach, subject.linesOf(place.file), place)) return true
   if (reach.replacesLine && reachesText(reach, lineAt(subject, place))) return true
   // Another kind or version has other keys.
   const { apiVersion, kind } = subject.application.manifests.find((one) => titleOf(one) === object)?.object ?? {}
-  const changes = (text: string): boolean =>
-    reach.fields?.some((words) => words.length > 0 && hasWords(reach, text, words)) ?? false
-  return changes(`apiVersion: ${apiVersion}`) || changes(`kind: ${kind}`)
+  const typeWords = `apiVersion ${apiVersion} kind ${kind}`.split(/\W+/)
+  const isTypeWord = (word: string): boolean => word === '' || typeWords.includes(word)
+  return (
+    reach.fields?.some((words) => /\w/.test(words.join('')) && words.join(' ').split(/\W+/).every(isTypeWord)) ?? false
+  )
 }
 
 /** Whether the finding may depend on something that `fieldsOf` does not list: a missing field, a node, or the schema of a CRD. */
-function dependsOnUnlisted({ application, linesOf }: Subject, reach: Reach, finding: Finding): boolean {
+function dependsOnUnlisted({ application, linesOf }: ApplicationText, reach: Reach, finding: Finding): boolean {
   const manifest = application.manifests.find((one) => titleOf(one) === finding.object)
   if (reach.only === 'applied-objects') {
     const mayBeScaled = manifest !== undefined && reachesObject(reach, manifest) && reachesText(reach, 'replicas:')
@@ -170,7 +172,7 @@ export function reachTest(
   application: Application,
   knowsOtherObjects: boolean,
 ): (doubt: Doubt, finding: Finding) => boolean {
-  const subject: Subject = {
+  const subject: ApplicationText = {
     application,
     linesOf: memoizeByString((file) => fileText(files, file, 'scan').split('\n')),
     allFields: lazy(() => application.manifests.flatMap(fieldsOf)),

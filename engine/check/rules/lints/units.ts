@@ -38,7 +38,10 @@ const wrongUnits = ({ name, resources }: Container, { lintInput }: LintContext):
     Object.entries(resources?.[field] ?? {}).flatMap(([resource, quantity]) => {
       // A request defaults to its limit.
       const isDefault = field === 'requests' && resources?.limits?.[resource] === quantity
-      const problem = isDefault ? undefined : wrongUnit(resource, String(quantity), field)
+      // A node with accelerators may well be that large.
+      const hasDevices = Object.keys(resources?.limits ?? {}).some((one) => one.includes('/'))
+      const isPlausible = hasDevices && resource === 'memory' && isTooLarge(resource, String(quantity))
+      const problem = isDefault || isPlausible ? undefined : wrongUnit(resource, String(quantity), field)
       if (!problem) return []
       const message = `resources.${field}.${resource} of container "${name}" ${problem.message}`
       // An ordinary cluster has no such node.
