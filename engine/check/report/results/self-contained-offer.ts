@@ -2,8 +2,9 @@
 
 import { asksForObject } from '../../findings/doubts.ts'
 import { mainNamespaceOf } from '../../load/absence/main-namespace.ts'
-import { mayComeWithCluster } from '../../load/absence/presence.ts'
+import { isOwnSystemObject, mayComeWithCluster } from '../../load/absence/presence.ts'
 import type { Assumption } from '../../model/assumption.ts'
+import type { ObjectName } from '../../model/cluster-listing.ts'
 import type { Finding } from '../../model/finding.ts'
 import { kindInTitle, namespaceInTitle } from '../../model/identity.ts'
 import type { ApplicationResult, Report } from '../../model/report.ts'
@@ -12,19 +13,25 @@ import { allFindings } from './findings.ts'
 
 const OFFER = 'If these files are everything, add --self-contained to fail on missing objects that they need.'
 
-const isLeftOpen = (title: string): boolean =>
-  mayComeWithCluster({ kind: kindInTitle(title), namespace: namespaceInTitle(title) ?? '' })
+const objectNamed = (title: string): ObjectName => ({
+  kind: kindInTitle(title),
+  namespace: namespaceInTitle(title) ?? '',
+  name: title.split(/[ /]/).at(-1)!,
+})
+
+const isLeftOpen = (title: string): boolean => mayComeWithCluster(objectNamed(title))
 
 const titlesIn = ({ objects }: ApplicationResult): readonly string[] => objects.map(({ object }) => object)
 
 function assumesObject({ applications, checks }: Report): boolean {
   const defined = new Set(applications.flatMap(titlesIn))
-  const wouldFail = ({ type, subject }: Assumption): boolean =>
+  const wouldFail = ({ type, subject }: Assumption, mainNamespace = ''): boolean =>
     (type === 'target-assumed-to-exist' || (type === 'assumed-to-exist' && !defined.has(subject))) &&
-    !isLeftOpen(subject)
+    (!isLeftOpen(subject) ||
+      (type === 'assumed-to-exist' && isOwnSystemObject({ installNamespaces: [mainNamespace] }, objectNamed(subject))))
   const inApplication = (application: ApplicationResult): boolean => {
-    const ownNamespace = `Namespace ${mainNamespaceOf(titlesIn(application))}`
-    return application.assumptions.some((one) => wouldFail(one) && one.subject !== ownNamespace)
+    const namespace = mainNamespaceOf(titlesIn(application))
+    return application.assumptions.some((one) => wouldFail(one, namespace) && one.subject !== `Namespace ${namespace}`)
   }
   // The result of a Check does not list its objects, so any Namespace may be its own.
   const ofChecks = checks.flatMap(({ assumptions }) => assumptions)
