@@ -214,6 +214,35 @@ test.each([
   ).toEqual([outcome])
 })
 
+test.each([
+  ['host: cache', 'passed'],
+  ['host: cahce', 'failed'],
+  ['app.ini: "url=redis://cache.default.svc:6399"', 'failed'],
+])('a mounted Secret with %s has %s, and is not shown', async (entry, outcome) => {
+  const client = workload(
+    'client',
+    'image: registry.example/client:1, volumeMounts: [{name: a, mountPath: /a}]',
+    'volumes: [{name: a, secret: {secretName: binding}}],',
+  )
+  const report = await check([APP, client, object('v1', 'Secret', 'binding', `stringData: {${entry}}`)].join('\n---\n'))
+  expect(outcomeOf(report)).toBe(outcome)
+  expect(findingsText(report)).not.toMatch(/cahce|6399/)
+})
+
+test.each([
+  [
+    'a policy that blocks a call',
+    () =>
+      `${APP}\n---\n${object('networking.k8s.io/v1', 'NetworkPolicy', 'deny', 'spec: {podSelector: {matchLabels: {app: redis}}}')}`,
+  ],
+  [
+    'a database without its Service',
+    () => edited('CACHE_URL, value: "redis://cache:6379"', 'DB_SERVER, value: redis', without('cache')),
+  ],
+])('%s fails only in self-contained files', async (_what, text) => {
+  expect(await outcomes(check(text()), check(text(), '--self-contained'))).toEqual(['passed', 'failed'])
+})
+
 describe('a container that waits', () => {
   const client = workload(
     'notes',
@@ -234,6 +263,7 @@ describe('a container that waits', () => {
   test('fails only if the Service forwards to a closed port', async () => {
     const closed = await simulate(OBJECTS.redis, edited('targetPort: 6379', 'targetPort: 6380', OBJECTS.cache))
     expect(findingsText(closed, 'not-ready')).toMatch(/error: .*forwards to port 6380/)
+    expect(findingsText(closed, 'closed-target-port')).toMatch(/error: /)
     expect(await outcomes(closed, simulate(OBJECTS.redis, OBJECTS.cache))).toEqual(['failed', 'passed'])
   })
 })

@@ -90,10 +90,12 @@ const isTarget = ({ key }: ContainerConfigValue): boolean => !isNonDestinationKe
 
 function containerConnections(
   from: Workload,
-  { variables, commandLine, files }: ContainerConfig,
+  { variables, commandLine, files: plainFiles, secretFiles }: ContainerConfig,
 ): readonly ExpectedConnection[] {
+  const files = [...plainFiles, ...secretFiles]
   const proxyDefinedNames = files.flatMap(({ text }) => definedNames(text))
   // A file also holds defaults and examples, so an unqualified host in it may not be called (`isGuess`).
+  // A file that holds nothing but the host is a setting like a variable.
   // A name that a file defines, such as an upstream of nginx, is a host only if it has an explicit port.
   const inFiles = files
     .flatMap((file) => connectionsIn(from, [file]))
@@ -101,7 +103,9 @@ function containerConnections(
       ({ host, port, defaultPortScheme }) =>
         !proxyDefinedNames.includes(host) || (port !== undefined && !defaultPortScheme),
     )
-    .map((call) => (isClusterDomainName(call.host) ? call : { ...call, isGuess: true }))
+    .map((call) =>
+      isClusterDomainName(call.host) || call.configValue.text.trim() === call.host ? call : { ...call, isGuess: true },
+    )
   return [
     ...connectionsIn(from, variables.filter(isTarget)),
     ...connectionsIn(from, commandLine.filter(isTarget)),

@@ -1,13 +1,13 @@
 /**
  * Collects the texts in which a container may have network addresses: its environment variables, its command-line arguments and the files
- * of its mounted ConfigMaps. Each is a `ContainerConfigValue`.
+ * of its mounted ConfigMaps and Secrets. Each is a `ContainerConfigValue`.
  */
 
 import type { ContainerWithPath } from '../../../api/pod-template.ts'
 import type { Workload } from '../../model/workload.ts'
 import { flagOfWord } from '../container/commands.ts'
 import { type ReceivedContainer, receivedContainerOf } from '../container/received-container.ts'
-import type { ReceivedText } from '../container/received-text.ts'
+import type { ConfigKind, ReceivedText } from '../container/received-text.ts'
 import type { Inventories } from './inventories.ts'
 
 export interface ContainerConfigValue extends ReceivedText {
@@ -25,17 +25,20 @@ const commandLineValues = ({ container, commands: [{ words }] }: ReceivedContain
   })
 
 /** Files that a program serves or shows, and does not read as configuration. */
-const CONTENT_FILE = /\.(?:html?|md|txt|css|svg|crt|pem|sql|csv)$|dashboard/i
+const CONTENT_FILE = /\.(?:html?|md|txt|css|svg|crt|pem|key|sql|csv)$|dashboard/i
 
-const mountedConfigFiles = ({ container, mounts }: ReceivedContainer): readonly ContainerConfigValue[] =>
+const mountedConfigFiles = (
+  { container, mounts }: ReceivedContainer,
+  kind: ConfigKind,
+): readonly ContainerConfigValue[] =>
   mounts
     .flatMap(({ files }) => files)
     .flatMap(({ content }): readonly ContainerConfigValue[] => {
-      if (content?.source?.kind !== 'ConfigMap') return []
+      if (content?.source?.kind !== kind) return []
       const { name, key } = content.source
       // Grafana's dashboards are often named only by their ConfigMap: `api.json` in `grafana-dashboards`.
       if (CONTENT_FILE.test(key) || /dashboard.*\.json$/.test(`${name} ${key}`)) return []
-      const subject = `file ${key} of ConfigMap "${name}" in container "${container.name}"`
+      const subject = `file ${key} of ${kind} "${name}" in container "${container.name}"`
       return [{ ...content, subject, key, isLoadedInBulk: true }]
     })
 
@@ -43,6 +46,8 @@ export interface ContainerConfig {
   readonly variables: readonly ContainerConfigValue[]
   readonly commandLine: readonly ContainerConfigValue[]
   readonly files: readonly ContainerConfigValue[]
+  /** They are kept apart, because nothing in them may be shown. */
+  readonly secretFiles: readonly ContainerConfigValue[]
 }
 
 export function containerConfigOf(
@@ -58,6 +63,7 @@ export function containerConfigOf(
       subject: `variable ${key} of container "${placed.container.name}"`,
     })),
     commandLine: commandLineValues(received),
-    files: mountedConfigFiles(received),
+    files: mountedConfigFiles(received, 'ConfigMap'),
+    secretFiles: mountedConfigFiles(received, 'Secret'),
   }
 }

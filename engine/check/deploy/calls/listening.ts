@@ -41,7 +41,7 @@ export const mentionsPort = (container: Container, port: number): boolean =>
 /** The target port on which all Pods of a Service refuse connections, although they are ready and nothing in them mentions it. */
 export function refusedTargetPort(
   world: World,
-  { namespace, object }: DecodedManifest<Service>,
+  { namespace, object }: Pick<DecodedManifest<Service>, 'namespace' | 'object'>,
   port: number | undefined,
 ): number | undefined {
   const { ports = [], selector, clusterIP } = object.spec ?? {}

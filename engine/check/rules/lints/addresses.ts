@@ -124,9 +124,8 @@ export const assumedServices = (lintInput: IndexedLintInput): readonly Pick<Assu
 
 function isSuspect(lintInput: IndexedLintInput, { call, target, diagnosis }: MissingService): boolean {
   const isInEnvironment = lintInput.unrenderedDeployersIn !== undefined
-  const isCertain =
-    isUnlisted(lintInput, target) ||
-    (isInEnvironment && isServiceCertainlyMissing(lintInput, target.namespace, target.name))
+  if (isUnlisted(lintInput, target) && (!call.isGuess || call.port !== undefined)) return true
+  const isCertain = isInEnvironment && isServiceCertainlyMissing(lintInput, target.namespace, target.name)
   if (call.isAwaited || (isCertain && !call.isGuess)) return true
   // A role or an operator that may create any Service says nothing about this one, so it does not outweigh a near miss.
   const isExcused = !diagnosis?.remedy && possibleCreator(callsIn(lintInput).own, 'services') !== undefined
@@ -238,16 +237,22 @@ function blockedConnections(pod: Pod, context: LintContext): LintResult {
       predictOutcome(call, possible).type !== 'blocked' ||
       isUsedByOtherWorkload(attempt, all) ||
       succeedsAnyway(context, attempt)
-    return mayStillConnect ? [] : [failedConnectionProblem(call, outcome, certain)]
+    if (mayStillConnect) return []
+    // In self-contained files, no other policy allows it.
+    const isProvenBlocked = lintInput.isSelfContained && !call.isGuess
+    return {
+      ...asLintProblem(failedConnectionProblem(call, outcome, certain)),
+      impact: isProvenBlocked ? 'error' : 'warning',
+    } as const
   })
-  return [...blocked, ...blockedLookups(lintInput, attempts)].map(asLintProblem)
+  return [...blocked, ...blockedLookups(lintInput, attempts).map(asLintProblem)]
 }
 
 export const ADDRESSES: Lints = {
   'unknown-service-address': {
     subject: 'Pod',
     description:
-      'An environment variable, an argument or a mounted ConfigMap holds an address that the Pod cannot reach. Either the host name does not resolve, or it names a Service that does not have the port in the address.',
+      'An environment variable, an argument or a mounted file holds an address that the Pod cannot reach. Either the host name does not resolve, or it names a Service that does not have the port in the address.',
     why: 'The application cannot connect to this address.',
     fix: 'Correct the address, or add the Service.',
     field: 'spec',

@@ -36,12 +36,14 @@ function noReadinessProbe(pod: Pod, { lintInput }: LintContext): LintResult {
 const isLongRunningContainer = (container: Container, pod: Pod): boolean =>
   !runsToCompletion(pod) && (pod.spec.containers.includes(container) || container.restartPolicy === 'Always')
 
-const unknownProbePorts = (container: Container): LintResult =>
+const unknownProbePorts = (container: Container, { lintInput }: LintContext): LintResult =>
   PROBES.flatMap((probe) => {
     const port = container[probe]?.httpGet?.port ?? container[probe]?.tcpSocket?.port
     if (typeof port !== 'string' || container.ports?.some(({ name }) => name === port)) return []
     // The kubelet discards the result of such a probe, so a liveness probe never fails either.
     const impact = probe === 'livenessProbe' ? 'warning' : 'error'
+    // A simulation reports the Pod that never becomes ready.
+    if (impact === 'error' && !lintInput.isStatic) return []
     return [
       { message: `the ${probe} of container "${container.name}" uses the undeclared port name "${port}"`, impact },
     ]
@@ -103,7 +105,6 @@ export const LIFECYCLE: Lints = {
     why: 'The kubelet cannot run the probe, so the probe never succeeds.',
     fix: "Use the port number, or a name from the container's ports.",
     field: 'name',
-    onlyIn: 'static',
     check: unknownProbePorts,
   },
   'unserved-probe-port': {

@@ -10,7 +10,7 @@ import { edgesFrom } from '../../../links/table.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
-import { mentionsPort, refusesConnections } from '../../deploy/calls/listening.ts'
+import { mentionsPort, refusedTargetPort, refusesConnections } from '../../deploy/calls/listening.ts'
 import { joinNames, kindAndName, quote } from '../../findings/wording.ts'
 import { controllerSpecOf } from '../../model/controller-spec.ts'
 import type { Manifest } from '../../model/manifest.ts'
@@ -77,6 +77,13 @@ function mayConfigurePort(world: World, pod: Pod, port: number): boolean {
     .includes(String(port))
 }
 
+/** The Service is of no use if that is its only port. A port that the Pod mentions may be opened by a setting that the model lacks. */
+function impactOfClosedPort(world: World, service: Service, port: number): 'error' | 'warning' {
+  const [only, other] = service.spec.ports ?? []
+  const refused = refusedTargetPort(world, { namespace: service.metadata.namespace ?? '', object: service }, only?.port)
+  return !other && refused === port ? 'error' : 'warning'
+}
+
 export function closedTargetPorts(service: Service, { lintInput, manifest }: LintContext): LintResult {
   const pods = podsBehind(service, lintInput).filter((pod) => hasKnownListeningPorts(lintInput, pod))
   return (service.spec.ports ?? []).flatMap((servicePort) => {
@@ -97,6 +104,7 @@ export function closedTargetPorts(service: Service, { lintInput, manifest }: Lin
       return [
         {
           message: `it forwards to port ${port}, but no container of ${owner} listens on it`,
+          impact: impactOfClosedPort(lintInput.world, service, port),
           path: pathOfTarget(service, manifest, target),
           value: `${target}`,
         },

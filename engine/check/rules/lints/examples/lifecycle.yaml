@@ -93,7 +93,7 @@ spec:
   - name: web
     image: nginx:1.27
     ports: [{name: http, containerPort: 80}]
-    readinessProbe: {httpGet: {port: web}} # fix: readinessProbe: {httpGet: {port: http}}
+    livenessProbe: {httpGet: {port: web}} # fix: livenessProbe: {httpGet: {port: http}}
 ### unserved-probe-port
 apiVersion: v1
 kind: Pod

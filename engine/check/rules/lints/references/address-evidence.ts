@@ -13,21 +13,24 @@ import { isOwnService, type PredictedConnection } from '../../../deploy/calls/at
 import { connectionsOfContainer, type ExpectedConnection } from '../../../deploy/calls/calls.ts'
 import type { Inventories } from '../../../deploy/calls/inventories.ts'
 import { predictOutcome } from '../../../deploy/calls/outcome.ts'
+import { serviceBackends } from '../../../deploy/calls/resolve.ts'
 import type { HostDiagnosis } from '../../../deploy/calls/unknown-host.ts'
 import type { CallFailure } from '../../../findings/calls/failed-call.ts'
 import { changeOfTarget, formerVersionOf } from '../../../load/absence/link-change.ts'
+import { isVariantOfName } from '../../../load/absence/near-misses.ts'
 import { slippedTarget } from '../../../load/absence/slipped-target.ts'
 import type { ObjectReference } from '../../../load/references/edge.ts'
 import { lookupIn } from '../../../load/references/lookup.ts'
 import type { ManifestIndex } from '../../../model/inventory.ts'
 import type { DecodedManifest, Workload } from '../../../model/workload.ts'
 import type { LintInput } from '../input/lint-input.ts'
+import { containerPortsOf } from './ports.ts'
 import { isUnlisted, type ProofOfMistake } from './verdicts.ts'
 import { lookupsOf } from './view.ts'
 
 /** Whether the text is certainly an address, and a running container gets it as it is written. */
-const isDefinite = ({ isGuess, configValue, from }: ExpectedConnection): boolean =>
-  !isGuess && from.maxReplicas > 0 && !configValue.mayBeReplaced
+const isDefinite = ({ isGuess, isAwaited, configValue, from }: ExpectedConnection): boolean =>
+  (!isGuess || isAwaited === true) && from.maxReplicas > 0 && !configValue.mayBeReplaced
 
 const addressOf = ({ host, port }: ExpectedConnection): string => `${host}:${port}`
 
@@ -57,7 +60,9 @@ export function contradictsService(lintInput: LintInput, attempt: PredictedConne
   if (outcome.type !== 'unknown-port' || isOwnService(attempt)) return false
   // The program may add a port of its own to a URL that has none.
   const hasOwnPort = !call.defaultPortScheme || isPortOfServer(call.port)
-  return (isDefinite(call) && hasOwnPort) || formerServicesOf(lintInput, call).length > 0
+  // In self-contained files, nothing outside them replaces a default.
+  const isFinal = isDefinite(call) || (lintInput.isSelfContained === true && call.protocol !== undefined)
+  return (isFinal && hasOwnPort) || formerServicesOf(lintInput, call).length > 0
 }
 
 /** Whether the port is that of a database, a cache or a broker. */
@@ -88,11 +93,12 @@ function isNeeded({ call, target, diagnosis }: MissingService, inventory: Manife
   if (isAwaited || diagnosis?.remedy || isPortOfServer(port) || (isDefinite(call) && namesServer(call))) return true
   const hasPort = ({ object }: DecodedManifest<Service>): boolean =>
     object.spec?.ports?.some((one) => one?.port === port) === true
-  return (
-    isDefinite(call) &&
-    !COMMON_PORTS.includes(port ?? 0) &&
-    inventory.allInNamespace<Service>('Service', target.namespace).some(hasPort)
-  )
+  const services = inventory.allInNamespace<Service>('Service', target.namespace)
+  if (isDefinite(call) && !COMMON_PORTS.includes(port ?? 0) && services.some(hasPort)) return true
+  const selected = new Set(services.flatMap((service) => serviceBackends(service, [inventory])))
+  const lacksService = (workload: Workload): boolean =>
+    !selected.has(workload) && isVariantOfName(workload.name, target.name) && containerPortsOf(workload).length > 0
+  return inventory.selected(target.namespace, {}).some(lacksService)
 }
 
 export function proofAboutAddress(
@@ -105,7 +111,9 @@ export function proofAboutAddress(
   const meant = slippedTarget({ from: call.from.manifest, target, purpose: 'call' }, { ...slipSearch, isUsed })
   const change = changedObjects && changeOfTarget(changedObjects, target, formerServicesOf(lintInput, call))
   // A single word under a key such as ENDPOINT may be no host at all.
-  const isAddress = !call.configValue.mayBeReplaced && (!call.isGuess || call.port !== undefined)
+  const isHost =
+    !call.isGuess || call.port !== undefined || (namesServer(call) && missing.diagnosis?.remedy !== undefined)
+  const isAddress = isHost && !call.configValue.mayBeReplaced
   return {
     hasSlip: isAddress && meant !== undefined,
     meant,

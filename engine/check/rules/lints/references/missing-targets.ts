@@ -73,7 +73,7 @@ function breaksSubject(
   proof: ProofOfMistake,
 ): boolean {
   const isLeftOver = proof.change !== 'target-renamed' && lookupIn(changedObjects?.before ?? []).find(target).length > 0
-  return purpose === 'subject' && isProven({ ...proof, isKnownAbsent: false, ...(isLeftOver && { change: undefined }) })
+  return purpose === 'subject' && isProven({ ...proof, ...(isLeftOver && { change: undefined }) })
 }
 
 function withImpactAndDoubt(problem: LintProblem, edge: ReferenceByName, proof: ProofOfMistake): LintProblem {
@@ -106,17 +106,21 @@ function missingTargetProblems(
     ...(hint?.reason ? [hint.reason] : []),
   ])
   return [
-    breaksSubject(lintInput, edge, proof) ? { ...problem, impact: 'error' } : withImpactAndDoubt(problem, edge, proof),
+    breaksSubject(lintInput, edge, { ...proof, isKnownAbsent: proof.isKnownAbsent && fix !== undefined })
+      ? { ...problem, impact: 'error' }
+      : withImpactAndDoubt(problem, edge, proof),
   ]
 }
 
-/** The references that the application needs, and whose targets nothing is known to provide. The setup covers Pods, claims and autoscalers. */
+/** The references whose targets nothing is known to provide. The setup covers Pods, claims and autoscalers. */
 export const unresolvedReferences = (lintInput: LintInput): readonly ReferenceByName[] =>
   applicationManifestsOf(lintInput)
     .filter((manifest) => kindOf(manifest) !== 'HorizontalPodAutoscaler')
     .flatMap(edgesOf)
     .filter(isByName)
-    .filter((edge) => edge.purpose !== 'dependency' && edge.purpose !== 'volume' && isNeeded(edge))
+    .filter(
+      (edge) => edge.purpose !== 'dependency' && edge.purpose !== 'volume' && edge.purpose !== 'governing-service',
+    )
     .filter((edge) => !isPresent(lintInput, edge.target) && !isExemptReference(lintInput, edge))
 
 export const notInInput = ({ target }: ReferenceByName): string => `${targetTitle(target)} is not in the manifests`
