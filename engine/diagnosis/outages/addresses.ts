@@ -13,7 +13,8 @@ import type { Moment, OutageCause } from './outage.ts'
 import { referenceOfTitle } from './titles.ts'
 
 export type AddressCause =
-  | { readonly type: 'backend-deleted'; readonly service: string }
+  /** `isNewBackend`: the route named another Service before, so this one may never have existed. */
+  | { readonly type: 'backend-deleted'; readonly service: string; readonly isNewBackend?: true }
   | { readonly type: 'backend-port-removed'; readonly service: string; readonly port: number | string }
   | { readonly type: 'backend-switched'; readonly service: string }
   /** The Service, or the object that provided the address, did not exist for a while. */
@@ -42,7 +43,8 @@ interface AddressOutage {
 
 function routeCause({ oldTarget, target, failure, length, startsNewPods }: AddressOutage): AddressCause | undefined {
   const service = serviceTitleOf(target)
-  if (length === 'lasting' && failure === 'no-service') return { type: 'backend-deleted', service }
+  if (length === 'lasting' && failure === 'no-service')
+    return { type: 'backend-deleted', service, ...(service !== serviceTitleOf(oldTarget) && { isNewBackend: true }) }
   if (length === 'lasting' && failure === 'no-port') return { type: 'backend-port-removed', service, port: target.port }
   if (failure === 'absent' || service === serviceTitleOf(oldTarget)) return undefined
   // If no new Pods start, a brief interruption may only be the delay of the EndpointSlice controller.

@@ -122,8 +122,10 @@ export function describeOutageReason(reason: OutageReason): OutageReasonText {
       return {
         severity: 'error',
         doubt: reason.possibleCreator !== undefined && withEvidence(unseen('an operator may create the Service again')),
-        clause: `the change deletes its backend, ${reason.service}`,
-        fix: 'Keep the Service, or name another one as the backend.',
+        clause: reason.isNewBackend
+          ? `its new backend, ${reason.service}, does not exist`
+          : `the change deletes its backend, ${reason.service}`,
+        fix: `${reason.isNewBackend ? 'Add' : 'Keep'} the Service, or name another one as the backend.`,
         notes: reason.possibleCreator
           ? [`This assumes that ${reason.possibleCreator} does not create the Service.`]
           : [],
