@@ -207,6 +207,8 @@ test.each([
   ['until nc -z cache 6379; do sleep 1; done; app --otlp=http://collector:4318', 'passed'],
   ['app --wait-for-sync=false --url=http://collector:4318', 'passed'],
   ['while true; do nc -z collector 4318 && break; sleep 1; done', 'failed'],
+  ['echo $URL | grep -q redis.default.svc:6379', 'passed'],
+  ['app --uri=user:secret@mongo:27017', 'failed'],
   ['app --db-host=postgres', 'failed'],
 ])('self-contained files with the command %s have %s', async (script, outcome) => {
   expect(
@@ -241,6 +243,32 @@ test.each([
   ],
 ])('%s fails only in self-contained files', async (_what, text) => {
   expect(await outcomes(check(text()), check(text(), '--self-contained'))).toEqual(['passed', 'failed'])
+})
+
+test.each([
+  ['--peer=store-0.peers.$NAMESPACE.svc', 'failed'],
+  ['--single', 'passed'],
+])('a self-contained StatefulSet with %s and without its Service has %s', async (argument, outcome) => {
+  const set = workload('store', `image: registry.example/store:1, args: [${argument}]`).replace(
+    'Deployment',
+    'StatefulSet',
+  )
+  expect(await outcomes(check(`${set}\n  serviceName: peers`, '--self-contained'))).toEqual([outcome])
+})
+
+test('a backend that never existed is not said to be deleted', async () => {
+  const old = [
+    workload('notes', 'image: registry.example/notes:1, ports: [{name: http, containerPort: 80}]'),
+    OBJECTS.front,
+    OBJECTS.ingress,
+  ].join('\n---\n')
+  const files = {
+    ...asFiles('old', old),
+    ...asFiles('new', edited('service: {name: front', 'service: {name: api', old)),
+  }
+  expect(findingsText(await checkFiles(files, 'new', '--base=old/'), 'upgrade-outage')).toContain(
+    'its new backend, Service default/api, does not exist',
+  )
 })
 
 describe('a container that waits', () => {

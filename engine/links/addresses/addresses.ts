@@ -91,8 +91,11 @@ function addressesOfField({ key, value, isAssigned }: KeyValuePair): readonly Ne
   if (plain.includes('://')) return plain.split(URL_SEPARATOR).flatMap(addressesInUrl)
   const isTarget = plain !== value || TARGET_SUFFIX.test(key)
   return plain.split(',').flatMap((item): readonly NetworkAddress[] => {
-    // Drops Kafka's node ID in `1@kafka:9093`, and what follows the port in `zk:2181/kafka` or `zk:2888:3888`.
-    const address = hostAndPort(item.replace(/^\d+@/, '').replace(/(:\d+)(?:\/.*|:\d+)$/, '$1'))
+    // Drops Kafka's node ID in `1@kafka:9093`, the login in `user:secret@db:27017`,
+    // and what follows the port in `zk:2181/kafka` or `zk:2888:3888`.
+    const address = hostAndPort(
+      item.replace(/^\d+@|^[^:@]+:[^@]*@(?=[^:]+:\d)/, '').replace(/(:\d+)(?:\/.*|:\d+)$/, '$1'),
+    )
     if (!address) return []
     const isHost = HOST_KEY.test(key) || /\.[^.]+\.svc(?:\.|$)/.test(address.host)
     // Under a key such as ENDPOINT or SERVER, a single word may also name a cloud resource or a product.

@@ -113,7 +113,7 @@ export function proofAboutAddress(
   // A single word under a key such as ENDPOINT may be no host at all.
   const isHost =
     !call.isGuess || call.port !== undefined || (namesServer(call) && missing.diagnosis?.remedy !== undefined)
-  const isAddress = isHost && !call.configValue.mayBeReplaced
+  const isAddress = isHost && (lintInput.isSelfContained === true || !call.configValue.mayBeReplaced)
   return {
     hasSlip: isAddress && meant !== undefined,
     meant,

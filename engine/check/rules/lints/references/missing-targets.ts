@@ -7,6 +7,7 @@
  */
 
 import { isByName } from '../../../../links/edge.ts'
+import { jsonAtPath } from '../../../../std/json-value.ts'
 import { isAlwaysPresent } from '../../../deploy/setup/missing-objects.ts'
 import { mayExist, withEvidence } from '../../../findings/doubts.ts'
 import { changeOfLink } from '../../../load/absence/link-change.ts'
@@ -63,8 +64,15 @@ function slipOf(lintInput: LintInput, edge: ReferenceByName): ObjectReference | 
   return meant && possibleOwners(lintInput, edge).every((owner) => isNamedAfter(meant.name, owner)) ? meant : undefined
 }
 
-/** A StatefulSet runs without its Service, and a subject that no Pod runs as is a leftover. */
-const isNeeded = ({ purpose }: ReferenceByName): boolean => purpose !== 'governing-service' && purpose !== 'subject'
+/** Whether a container of the StatefulSet has the DNS name of one of its Pods, as in `db-0.SERVICE`. */
+const callsItsPeers = ({ from, target }: ReferenceByName): boolean =>
+  JSON.stringify(jsonAtPath(from.object, 'spec', 'template', 'spec') ?? {})
+    .split(/[^\w.-]+/)
+    .some((word) => `${word}.`.includes(`-0.${target.name}.`))
+
+/** Most StatefulSets run without their Service, and a subject that no Pod runs as is a leftover. */
+const isNeeded = (edge: ReferenceByName): boolean =>
+  edge.purpose === 'governing-service' ? callsItsPeers(edge) : edge.purpose !== 'subject'
 
 /** A subject that is changed into a missing one takes the permissions from its ServiceAccount. One that is left over does no harm. */
 function breaksSubject(
