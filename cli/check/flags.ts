@@ -175,7 +175,7 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
   },
   strict: { help: 'Fail on warnings and advice too, and not only on errors. It is the same as `--fail-on advice`.' },
   'self-contained': {
-    help: 'Say that these files are everything. They are checked for an ordinary new cluster, which has storage, an Ingress controller and metrics. Any other object that they need and do not define is an error.',
+    help: 'Say that these files are everything. They are checked for an ordinary new cluster, which has storage, an Ingress controller and metrics. Any other object that they are known to need and do not define is an error.',
   },
   'no-assumptions': {
     help: 'Fail if kubefold had to assume something, such as a Secret that is not in your files. Each assumption is reported as an error.',
