@@ -5,9 +5,9 @@
  * - `target-renamed`: the change renames the target, and forgets this link. Even if the old object stays, no later change reaches it.
  * - `target-stays`: the target leaves the files, but the tool does not delete it. Only a new installation lacks it.
  * - `target-moves`: something outside the files seems to provide the target from now on.
- * - `may-be-needless`: the link is broken, but the application may work without it.
+ * - `may-be-optional`: the link is broken, but the application may work without it.
  */
-export type LinkChange = 'broken' | 'target-renamed' | 'target-stays' | 'target-moves' | 'may-be-needless'
+export type LinkChange = 'broken' | 'target-renamed' | 'target-stays' | 'target-moves' | 'may-be-optional'
 
 export const breaksLink = (change: LinkChange | undefined): boolean =>
   change === 'broken' || change === 'target-renamed'

@@ -1,7 +1,9 @@
 /** The evidence sets the severity, for each kind of link alike. Each row breaks one link of a working application. */
+
 import { describe, expect, test } from 'vitest'
 import { checkFiles, findingsText } from '../../../tests/helpers/check-files.ts'
 import { outcomeOf } from '../report/results/exit-code.ts'
+import { reportJson } from '../report/results/json.ts'
 
 const workload = (name, container, pod = '') => `apiVersion: apps/v1
 kind: Deployment
@@ -170,7 +172,8 @@ test('an add-on in kube-system must bring its own objects, but not those of Kube
   const reports = ['agent', 'coredns'].map((account) =>
     check(edited('{name: agent}', '{name: agent, namespace: kube-system}', addOn(account)), '--self-contained'),
   )
-  expect(await outcomes(...reports)).toEqual(['failed', 'passed'])
+  const byFlag = check(addOn('agent'), '--self-contained', '--namespace=kube-system')
+  expect(await outcomes(...reports, byFlag)).toEqual(['failed', 'passed', 'failed'])
 })
 
 test.each(['cpu: 500', 'memory: 512Gi'])('an ordinary cluster has no node for %s', async (request) => {
@@ -209,6 +212,8 @@ test.each([
   ['while true; do nc -z collector 4318 && break; sleep 1; done', 'failed'],
   ['echo $URL | grep -q redis.default.svc:6379', 'passed'],
   ['app --uri=user:secret@mongo:27017', 'failed'],
+  ['for i in 1 2; do nc -z collector 4318 && break; done', 'passed'],
+  ['until grep -q ok <(curl -s http://collector:4318); do :; done', 'failed'],
   ['app --db-host=postgres', 'failed'],
 ])('self-contained files with the command %s have %s', async (script, outcome) => {
   expect(
@@ -228,7 +233,16 @@ test.each([
   )
   const report = await check([APP, client, object('v1', 'Secret', 'binding', `stringData: {${entry}}`)].join('\n---\n'))
   expect(outcomeOf(report)).toBe(outcome)
-  expect(findingsText(report)).not.toMatch(/cahce|6399/)
+  expect(JSON.stringify(reportJson(report, 0))).not.toMatch(/cahce|6399/)
+})
+
+test('a blocked port that only a Secret has is not shown', async () => {
+  const headless = edited('selector: {app: redis},', 'clusterIP: None, selector: {app: redis},')
+  const text = edited('TOKEN: made-up', 'PEER_URL: "http://cache:7447"', headless)
+  const policy = object('networking.k8s.io/v1', 'NetworkPolicy', 'deny', 'spec: {podSelector: {}}')
+  const json = JSON.stringify(reportJson(await check(`${text}\n---\n${policy}`), 0))
+  expect(json).toContain('6379/TCP')
+  expect(json).not.toContain('7447')
 })
 
 test.each([

@@ -23,7 +23,7 @@ const MAX_SCANNED_PAIRS = 5000
 const COMMENT = /(?:^|\s)(?:#|\/\/\s).*|^\s*(?:;|\/\/|--\s|<!--|\/?\*\s).*/
 
 /** An address in such a text is not called: `echo waiting for db:5432`, `grep db:5432`. */
-const TEXT_FOR_PEOPLE = /(?<=^|[\s;&|("'])(?:echo|printf|grep|(?:description|summary|message)"?:)\s[^;&|]*/g
+const UNCALLED_TEXT = /(?<=^|[\s;&|("'])(?:echo|printf|(?:description|summary|message)"?:)\s[^;&|]*|\bgrep\s[^;&|(`]*/g
 
 /** A part that is filled in later, such as `{{ host }}`, `$(HOST)` or `<your host>`. It becomes `$`, which no host name has. */
 const TEMPLATE_EXPRESSION = /\$\{[^{}]*\}|\{\{[^{}]*\}\}|\$\([\w.-]*\)|%\(\w*\)s|<[\w -]*>|\{\w*\}/g
@@ -41,7 +41,7 @@ function withNamedOptions(line: string): string {
 }
 
 const significantWords = (line: string): readonly string[] =>
-  withNamedOptions(line.replace(COMMENT, '').replace(TEXT_FOR_PEOPLE, '').replace(TEMPLATE_EXPRESSION, '$'))
+  withNamedOptions(line.replace(COMMENT, '').replace(UNCALLED_TEXT, '').replace(TEMPLATE_EXPRESSION, '$'))
     .replace(/["']:/g, ': ')
     .replace(/ =>? /g, '=')
     .split(/[\s"'`;[\]{}|\\]+/)

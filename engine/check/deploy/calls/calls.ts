@@ -99,6 +99,8 @@ function containerConnections(
   // A name that a file defines, such as an upstream of nginx, is a host only if it has an explicit port.
   const inFiles = files
     .flatMap((file) => connectionsIn(from, [file]))
+    // In a Secret, `admin:3306` may be a login.
+    .filter(({ isSecret, isGuess }) => !(isSecret && isGuess))
     .filter(
       ({ host, port, defaultPortScheme }) =>
         !proxyDefinedNames.includes(host) || (port !== undefined && !defaultPortScheme),
@@ -118,7 +120,8 @@ const WAIT = /(?:\buntil\s|\bwhile\s+[![]|(?<![\w-])wait-?for\b)(?:(?! -- )[^;\n
 
 /** The commands of a script that are repeated until they succeed, also as in `nc -z db 5432 && break`. */
 function awaitedCommands(script: string): readonly string[] {
-  const beforeBreak = script.split(/(?:&&|;\s{0,20}then)\s{0,80}break\b/).slice(0, -1)
+  const isEndless = /\b(?:while (?:true|:)|until false)/.test(script)
+  const beforeBreak = isEndless ? script.split(/(?:&&|;\s{0,20}then)\s{0,80}break\b/).slice(0, -1) : []
   return [...(script.match(WAIT) ?? []), ...beforeBreak.map((text) => text.split(/[;\n]/).at(-1)!)]
 }
 

@@ -75,6 +75,9 @@ function blockedAt(
   inventories: Inventories,
 ): BlockedConnection | undefined {
   const { port, protocol = servicePorts[0]?.protocol ?? 'TCP' } = call
+  // A report would show this port, which only a Secret has.
+  if (call.isSecret && servicePorts.length === 0 && !resolved.backends.some((backend) => declaresPort(backend, port)))
+    return undefined
   const targets = resolved.backends.map((backend) => ({
     backend,
     ports:

@@ -180,7 +180,7 @@ function changeOfReferences(
   const target = { kind, namespace, name }
   const changes = references.map(({ from, path }) => changeOfLink(options.changedObjects, { from, path, target }))
   const change = changes.find(breaksLink) ?? changes.find(Boolean)
-  if (change === 'broken' && references.every(isPullSecret)) return 'may-be-needless'
+  if (change === 'broken' && references.every(isPullSecret)) return 'may-be-optional'
   return unlessTakenOver(change, () =>
     mayHaveNewOwner(setup, { resource: `${kind.toLowerCase()}s`, namespace, names: [name] }, options),
   )

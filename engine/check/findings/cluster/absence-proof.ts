@@ -13,7 +13,7 @@ export interface AbsenceProof {
 const CHANGE_TEXTS: Readonly<Record<LinkChange, string>> = {
   broken: 'This reference resolved before the change, and no longer does.',
   'target-renamed': 'The change renames or moves the target, but does not update this field.',
-  'may-be-needless':
+  'may-be-optional':
     'This reference resolved before the change, and no longer does. The application may work without it.',
   'target-stays':
     'The base has what this field refers to. The change does not delete that from the cluster, but a new installation would lack it.',

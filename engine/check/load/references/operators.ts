@@ -93,7 +93,11 @@ export function mayCreateNamed(manifest: Manifest, resource: string, requested: 
     return false
   // What a known operator creates is listed by `generatedObjects`, so there is no need to guess.
   if (requested === '' || !mayCreate(manifest, resource) || isKnownProducer(manifest)) return false
-  const isRelated = hasWords(requested, name) || hasWords(name, requested) || requested.startsWith(kind.toLowerCase())
+  const isRelated =
+    (name !== '' && requested.startsWith(name)) ||
+    hasWords(requested, name) ||
+    hasWords(name, requested) ||
+    requested.startsWith(kind.toLowerCase())
   return isRelated || JSON.stringify(manifest.object).includes(`"${requested}"`)
 }
 

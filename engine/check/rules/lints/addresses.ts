@@ -39,7 +39,12 @@ import { applicationManifestsOf } from './input/lint-input.ts'
 import { podsOwnedBy } from './input/pods.ts'
 import { workloadOf } from './input/received.ts'
 import { isStandIn } from './input/stand-ins.ts'
-import { contradictsService, type MissingService, proofAboutAddress } from './references/address-evidence.ts'
+import {
+  contradictsService,
+  isDefinite,
+  type MissingService,
+  proofAboutAddress,
+} from './references/address-evidence.ts'
 import { asContradiction, citedProof, isProven, isUnlisted } from './references/verdicts.ts'
 
 /**
@@ -239,7 +244,7 @@ function blockedConnections(pod: Pod, context: LintContext): LintResult {
       succeedsAnyway(context, attempt)
     if (mayStillConnect) return []
     // In self-contained files, no other policy allows it.
-    const isProvenBlocked = lintInput.isSelfContained && !call.isGuess
+    const isProvenBlocked = lintInput.isSelfContained && isDefinite(call)
     return {
       ...asLintProblem(failedConnectionProblem(call, outcome, certain)),
       impact: isProvenBlocked ? 'error' : 'warning',

@@ -77,11 +77,16 @@ function mayConfigurePort(world: World, pod: Pod, port: number): boolean {
     .includes(String(port))
 }
 
-/** The Service is of no use if that is its only port. A port that the Pod mentions may be opened by a setting that the model lacks. */
-function impactOfClosedPort(world: World, service: Service, port: number): 'error' | 'warning' {
+/** Nothing reaches the Pod if that is the only port of its only Service. A port that the Pod mentions may be opened by a setting that the model lacks. */
+function impactOfClosedPort(
+  { world, servicesOf }: IndexedLintInput,
+  service: Service,
+  pod: Pod,
+  port: number,
+): 'error' | 'warning' {
   const [only, other] = service.spec.ports ?? []
   const refused = refusedTargetPort(world, { namespace: service.metadata.namespace ?? '', object: service }, only?.port)
-  return !other && refused === port ? 'error' : 'warning'
+  return !other && servicesOf(pod).length === 1 && refused === port ? 'error' : 'warning'
 }
 
 export function closedTargetPorts(service: Service, { lintInput, manifest }: LintContext): LintResult {
@@ -104,7 +109,7 @@ export function closedTargetPorts(service: Service, { lintInput, manifest }: Lin
       return [
         {
           message: `it forwards to port ${port}, but no container of ${owner} listens on it`,
-          impact: impactOfClosedPort(lintInput.world, service, port),
+          impact: impactOfClosedPort(lintInput, service, pod, port),
           path: pathOfTarget(service, manifest, target),
           value: `${target}`,
         },

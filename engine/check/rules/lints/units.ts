@@ -40,7 +40,11 @@ const wrongUnits = ({ name, resources }: Container, { lintInput }: LintContext):
       const isDefault = field === 'requests' && resources?.limits?.[resource] === quantity
       // A node with accelerators may well be that large.
       const hasDevices = Object.keys(resources?.limits ?? {}).some((one) => one.includes('/'))
-      const isPlausible = hasDevices && resource === 'memory' && isTooLarge(resource, String(quantity))
+      const isPlausible =
+        hasDevices &&
+        resource === 'memory' &&
+        isTooLarge(resource, String(quantity)) &&
+        amountOf(quantity) < 16 * IMPLAUSIBLE_MEMORY
       const problem = isDefault || isPlausible ? undefined : wrongUnit(resource, String(quantity), field)
       if (!problem) return []
       const message = `resources.${field}.${resource} of container "${name}" ${problem.message}`

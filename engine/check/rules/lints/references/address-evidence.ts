@@ -29,7 +29,7 @@ import { isUnlisted, type ProofOfMistake } from './verdicts.ts'
 import { lookupsOf } from './view.ts'
 
 /** Whether the text is certainly an address, and a running container gets it as it is written. */
-const isDefinite = ({ isGuess, isAwaited, configValue, from }: ExpectedConnection): boolean =>
+export const isDefinite = ({ isGuess, isAwaited, configValue, from }: ExpectedConnection): boolean =>
   (!isGuess || isAwaited === true) && from.maxReplicas > 0 && !configValue.mayBeReplaced
 
 const addressOf = ({ host, port }: ExpectedConnection): string => `${host}:${port}`
@@ -60,9 +60,7 @@ export function contradictsService(lintInput: LintInput, attempt: PredictedConne
   if (outcome.type !== 'unknown-port' || isOwnService(attempt)) return false
   // The program may add a port of its own to a URL that has none.
   const hasOwnPort = !call.defaultPortScheme || isPortOfServer(call.port)
-  // In self-contained files, nothing outside them replaces a default.
-  const isFinal = isDefinite(call) || (lintInput.isSelfContained === true && call.protocol !== undefined)
-  return (isFinal && hasOwnPort) || formerServicesOf(lintInput, call).length > 0
+  return (isDefinite(call) && hasOwnPort) || formerServicesOf(lintInput, call).length > 0
 }
 
 /** Whether the port is that of a database, a cache or a broker. */
@@ -113,7 +111,7 @@ export function proofAboutAddress(
   // A single word under a key such as ENDPOINT may be no host at all.
   const isHost =
     !call.isGuess || call.port !== undefined || (namesServer(call) && missing.diagnosis?.remedy !== undefined)
-  const isAddress = isHost && (lintInput.isSelfContained === true || !call.configValue.mayBeReplaced)
+  const isAddress = isHost && !call.configValue.mayBeReplaced
   return {
     hasSlip: isAddress && meant !== undefined,
     meant,

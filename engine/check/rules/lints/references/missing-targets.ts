@@ -22,7 +22,7 @@ import {
 } from '../../../load/references/edge.ts'
 import { edgesOf, referencesByNameOf } from '../../../load/references/edges.ts'
 import { lookupIn } from '../../../load/references/lookup.ts'
-import { kindOf } from '../../../model/identity.ts'
+import { kindOf, nameOf } from '../../../model/identity.ts'
 import type { Manifest } from '../../../model/manifest.ts'
 import { knownService } from '../input/cluster-index.ts'
 import type { IndexedLintInput } from '../input/indexed-input.ts'
@@ -68,7 +68,7 @@ function slipOf(lintInput: LintInput, edge: ReferenceByName): ObjectReference | 
 const callsItsPeers = ({ from, target }: ReferenceByName): boolean =>
   JSON.stringify(jsonAtPath(from.object, 'spec', 'template', 'spec') ?? {})
     .split(/[^\w.-]+/)
-    .some((word) => `${word}.`.includes(`-0.${target.name}.`))
+    .some((word) => `${word}.`.startsWith(`${nameOf(from)}-0.${target.name}.`))
 
 /** Most StatefulSets run without their Service, and a subject that no Pod runs as is a leftover. */
 const isNeeded = (edge: ReferenceByName): boolean =>
