@@ -212,7 +212,7 @@ test.each([
   ['while true; do nc -z collector 4318 && break; sleep 1; done', 'failed'],
   ['echo $URL | grep -q redis.default.svc:6379', 'passed'],
   ['app --uri=user:secret@mongo:27017', 'failed'],
-  ['for i in 1 2; do nc -z collector 4318 && break; done', 'passed'],
+  ['for i in 1 2; do nc -z collector 4318 && break; done; while true; do work; done', 'passed'],
   ['until grep -q ok <(curl -s http://collector:4318); do :; done', 'failed'],
   ['app --db-host=postgres', 'failed'],
 ])('self-contained files with the command %s have %s', async (script, outcome) => {
@@ -223,6 +223,7 @@ test.each([
 
 test.each([
   ['host: cache', 'passed'],
+  ['users: "cahce:6399"', 'passed'],
   ['host: cahce', 'failed'],
   ['app.ini: "url=redis://cache.default.svc:6399"', 'failed'],
 ])('a mounted Secret with %s has %s, and is not shown', async (entry, outcome) => {
@@ -241,7 +242,7 @@ test('a blocked port that only a Secret has is not shown', async () => {
   const text = edited('TOKEN: made-up', 'PEER_URL: "http://cache:7447"', headless)
   const policy = object('networking.k8s.io/v1', 'NetworkPolicy', 'deny', 'spec: {podSelector: {}}')
   const json = JSON.stringify(reportJson(await check(`${text}\n---\n${policy}`), 0))
-  expect(json).toContain('6379/TCP')
+  expect(json).toContain('variable PEER_URL')
   expect(json).not.toContain('7447')
 })
 
@@ -261,6 +262,8 @@ test.each([
 
 test.each([
   ['--peer=store-0.peers.$NAMESPACE.svc', 'failed'],
+  ['--peer=$(NAME)-0.peers', 'failed'],
+  ['--peer=other-0.peers.example.com', 'passed'],
   ['--single', 'passed'],
 ])('a self-contained StatefulSet with %s and without its Service has %s', async (argument, outcome) => {
   const set = workload('store', `image: registry.example/store:1, args: [${argument}]`).replace(
@@ -285,6 +288,26 @@ test('a backend that never existed is not said to be deleted', async () => {
   )
 })
 
+test.each([
+  [
+    'a workload without replicas',
+    () => edited('{name: notes}\nspec:', '{name: notes}\nspec:\n  replicas: 0', edited('cache:6379', 'cache:6380')),
+  ],
+  [
+    'a default that a generated Secret may override',
+    () => {
+      const reader = edited(
+        '{name: app-config}}]',
+        '{name: app-config}}, {secretRef: {name: vault}}]',
+        edited('{A: b}', '{DB_URL: "mysql://db"}'),
+      )
+      return `${reader}\n---\n${object('example.com/v1', 'Store', 'vault')}`
+    },
+  ],
+])('the wrong address of %s is no error', async (_what, text) => {
+  expect(await outcomes(check(text(), '--self-contained'))).toEqual(['passed'])
+})
+
 describe('a container that waits', () => {
   const client = workload(
     'notes',
@@ -306,6 +329,7 @@ describe('a container that waits', () => {
     const closed = await simulate(OBJECTS.redis, edited('targetPort: 6379', 'targetPort: 6380', OBJECTS.cache))
     expect(findingsText(closed, 'not-ready')).toMatch(/error: .*forwards to port 6380/)
     expect(findingsText(closed, 'closed-target-port')).toMatch(/error: /)
-    expect(await outcomes(closed, simulate(OBJECTS.redis, OBJECTS.cache))).toEqual(['failed', 'passed'])
+    const spare = object('v1', 'Service', 'metrics', 'spec: {selector: {app: redis}, ports: [{port: 9113}]}')
+    expect(await outcomes(closed, simulate(OBJECTS.redis, OBJECTS.cache, spare))).toEqual(['failed', 'passed'])
   })
 })

@@ -23,7 +23,8 @@ const MAX_SCANNED_PAIRS = 5000
 const COMMENT = /(?:^|\s)(?:#|\/\/\s).*|^\s*(?:;|\/\/|--\s|<!--|\/?\*\s).*/
 
 /** An address in such a text is not called: `echo waiting for db:5432`, `grep db:5432`. */
-const UNCALLED_TEXT = /(?<=^|[\s;&|("'])(?:echo|printf|(?:description|summary|message)"?:)\s[^;&|]*|\bgrep\s[^;&|(`]*/g
+const UNCALLED_TEXT =
+  /(?<=^|[\s;&|("'])(?:echo|printf|(?:description|summary|message)"?:)\s[^;&|]*|(?<![\w-])grep\s(?:(?![<$]\()[^;&|`])*/g
 
 /** A part that is filled in later, such as `{{ host }}`, `$(HOST)` or `<your host>`. It becomes `$`, which no host name has. */
 const TEMPLATE_EXPRESSION = /\$\{[^{}]*\}|\{\{[^{}]*\}\}|\$\([\w.-]*\)|%\(\w*\)s|<[\w -]*>|\{\w*\}/g

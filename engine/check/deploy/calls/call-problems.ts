@@ -70,7 +70,7 @@ function callFailureOf(call: ExpectedConnection, outcome: FailedOutcome, invento
       return {
         type: 'blocked',
         backend: titleOf(outcome.backend.manifest),
-        podPorts: outcome.ports,
+        podPorts: outcome.isPortSecret ? [] : outcome.ports,
         blockedBy: blockingPoliciesOf(
           outcome.denials.map((denial) => denialChain(denial, outcome.ports)),
           () => endsNear(outcome.denials, inventories),

@@ -100,7 +100,7 @@ function containerConnections(
   const inFiles = files
     .flatMap((file) => connectionsIn(from, [file]))
     // In a Secret, `admin:3306` may be a login.
-    .filter(({ isSecret, isGuess }) => !(isSecret && isGuess))
+    .filter(({ isSecret, isGuess, portSource }) => !(isSecret && isGuess && !portSource))
     .filter(
       ({ host, port, defaultPortScheme }) =>
         !proxyDefinedNames.includes(host) || (port !== undefined && !defaultPortScheme),
@@ -120,8 +120,10 @@ const WAIT = /(?:\buntil\s|\bwhile\s+[![]|(?<![\w-])wait-?for\b)(?:(?! -- )[^;\n
 
 /** The commands of a script that are repeated until they succeed, also as in `nc -z db 5432 && break`. */
 function awaitedCommands(script: string): readonly string[] {
-  const isEndless = /\b(?:while (?:true|:)|until false)/.test(script)
-  const beforeBreak = isEndless ? script.split(/(?:&&|;\s{0,20}then)\s{0,80}break\b/).slice(0, -1) : []
+  const beforeBreak = script
+    .split(/(?=\b(?:while|until|for \w+ in)\s)/)
+    .filter((loop) => /^(?:while (?:true|:|sleep|\[ 1 \])|until false)/.test(loop))
+    .flatMap((loop) => loop.split(/(?:&&|;\s{0,20}then)\s{0,80}break\b/).slice(0, -1))
   return [...(script.match(WAIT) ?? []), ...beforeBreak.map((text) => text.split(/[;\n]/).at(-1)!)]
 }
 

@@ -20,6 +20,8 @@ interface BlockedConnection {
   readonly service: DecodedManifest<Service>
   readonly backend: Workload
   readonly ports: readonly PodPort[]
+  /** Only a Secret may have the port, so it must not be shown. */
+  readonly isPortSecret?: true
   readonly denials: readonly EndDecision[]
 }
 
@@ -75,9 +77,8 @@ function blockedAt(
   inventories: Inventories,
 ): BlockedConnection | undefined {
   const { port, protocol = servicePorts[0]?.protocol ?? 'TCP' } = call
-  // A report would show this port, which only a Secret has.
-  if (call.isSecret && servicePorts.length === 0 && !resolved.backends.some((backend) => declaresPort(backend, port)))
-    return undefined
+  const isPortSecret =
+    call.isSecret && servicePorts.length === 0 && !resolved.backends.some((backend) => declaresPort(backend, port))
   const targets = resolved.backends.map((backend) => ({
     backend,
     ports:
@@ -101,7 +102,14 @@ function blockedAt(
           .map((denial) => [denial.direction, denial]),
       ).values(),
     ]
-    return { type: 'blocked', service: resolved.service, backend, ports, denials }
+    return {
+      type: 'blocked',
+      service: resolved.service,
+      backend,
+      ports,
+      denials,
+      ...(isPortSecret && { isPortSecret }),
+    }
   }
   return undefined
 }

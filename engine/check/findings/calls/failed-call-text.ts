@@ -80,9 +80,11 @@ function blockedConnectionText({ backend, podPorts, blockedBy }: FailureOfType<'
     const traffic = blocking.direction === 'Egress' ? 'egress to it' : 'ingress from this workload'
     return `${policiesAllowText(blocking)} no ${traffic}`
   })
+  const clause = `but ${denials.join(', and ')}`
+  if (podPorts.length === 0) return { clause, fix: `Add a rule that allows the connection to ${backend}.` }
   const ports = joinNames(podPorts.map(({ port, protocol }) => `${port}/${protocol}`))
   return {
-    clause: `but ${denials.join(', and ')}`,
+    clause,
     details: [
       `The connection goes to ${backend} on ${ports}. Policies see the port of the Pod, not that of the Service.`,
       ...blockedBy.flatMap(nearMissDetails),

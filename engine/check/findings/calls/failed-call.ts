@@ -54,6 +54,7 @@ export type CallFailure =
   | {
       readonly type: 'blocked'
       readonly backend: string
+      /** Empty if the port is secret. */
       readonly podPorts: readonly PodPort[]
       readonly blockedBy: readonly BlockingPolicies[]
     }

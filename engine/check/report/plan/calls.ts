@@ -67,7 +67,7 @@ function callIfClosed(
   // `outside`: the name is resolved by something that the manifests do not describe, so nothing shows that the call fails.
   if (outcome.type === 'open' || outcome.type === 'outside') return []
   if (outcome.type === 'blocked') {
-    const ports = outcome.ports.map(({ port, protocol }) => `${port}/${protocol}`)
+    const ports = outcome.isPortSecret ? [] : outcome.ports.map(({ port, protocol }) => `${port}/${protocol}`)
     const end = { to: titleOf(outcome.backend.manifest), ports, cause: objectTitle(outcome.denials[0]!.policies[0]!) }
     // Workloads that load the same ConfigMap get all its addresses, so one that another of them reaches may not be meant for this one.
     return isUsedByOtherWorkload(attempt, attempts)

@@ -102,7 +102,7 @@ export const LIFECYCLE: Lints = {
   'unknown-probe-port': {
     subject: 'Container',
     description: 'A probe uses a port name that its container does not declare.',
-    why: 'The kubelet cannot run the probe, so the probe never succeeds. A liveness probe then never restarts the container.',
+    why: 'The kubelet cannot run the probe. A readiness or startup probe never succeeds, and a liveness probe has no effect.',
     fix: "Use the port number, or a name from the container's ports.",
     field: 'name',
     check: unknownProbePorts,

@@ -77,7 +77,10 @@ function mayConfigurePort(world: World, pod: Pod, port: number): boolean {
     .includes(String(port))
 }
 
-/** Nothing reaches the Pod if that is the only port of its only Service. A port that the Pod mentions may be opened by a setting that the model lacks. */
+/**
+ * An error needs the only port of the Pod's only Service with a cluster IP, because any other may be a spare one. A port that the Pod
+ * mentions may be opened by a setting that the model lacks.
+ */
 function impactOfClosedPort(
   { world, servicesOf }: IndexedLintInput,
   service: Service,
@@ -86,7 +89,9 @@ function impactOfClosedPort(
 ): 'error' | 'warning' {
   const [only, other] = service.spec.ports ?? []
   const refused = refusedTargetPort(world, { namespace: service.metadata.namespace ?? '', object: service }, only?.port)
-  return !other && servicesOf(pod).length === 1 && refused === port ? 'error' : 'warning'
+  return !other && servicesOf(pod).filter(({ spec }) => spec.clusterIP !== 'None').length === 1 && refused === port
+    ? 'error'
+    : 'warning'
 }
 
 export function closedTargetPorts(service: Service, { lintInput, manifest }: LintContext): LintResult {

@@ -11,6 +11,8 @@ const IMPLAUSIBLE_CPUS = 200
 /** The same holds for gibibytes and mebibytes. */
 const IMPLAUSIBLE_MEMORY = 250 * 1024 * MEBIBYTE
 
+const IMPLAUSIBLE_MEMORY_WITH_DEVICES = 16 * IMPLAUSIBLE_MEMORY
+
 const isTooLarge = (resource: string, quantity: string): boolean =>
   resource === 'cpu'
     ? amountOf(quantity) >= IMPLAUSIBLE_CPUS
@@ -44,7 +46,7 @@ const wrongUnits = ({ name, resources }: Container, { lintInput }: LintContext):
         hasDevices &&
         resource === 'memory' &&
         isTooLarge(resource, String(quantity)) &&
-        amountOf(quantity) < 16 * IMPLAUSIBLE_MEMORY
+        amountOf(quantity) < IMPLAUSIBLE_MEMORY_WITH_DEVICES
       const problem = isDefault || isPlausible ? undefined : wrongUnit(resource, String(quantity), field)
       if (!problem) return []
       const message = `resources.${field}.${resource} of container "${name}" ${problem.message}`

@@ -64,11 +64,11 @@ function slipOf(lintInput: LintInput, edge: ReferenceByName): ObjectReference | 
   return meant && possibleOwners(lintInput, edge).every((owner) => isNamedAfter(meant.name, owner)) ? meant : undefined
 }
 
-/** Whether a container of the StatefulSet has the DNS name of one of its Pods, as in `db-0.SERVICE`. */
+/** Whether a container of the StatefulSet has the DNS name of one of its Pods, as in `db-0.SERVICE` or `$(NAME)-0.SERVICE`. */
 const callsItsPeers = ({ from, target }: ReferenceByName): boolean =>
   JSON.stringify(jsonAtPath(from.object, 'spec', 'template', 'spec') ?? {})
-    .split(/[^\w.-]+/)
-    .some((word) => `${word}.`.startsWith(`${nameOf(from)}-0.${target.name}.`))
+    .split(/\\[nt]|:-|[^\w.-]+/)
+    .some((word) => [nameOf(from), ''].some((name) => `${word}.`.startsWith(`${name}-0.${target.name}.`)))
 
 /** Most StatefulSets run without their Service, and a subject that no Pod runs as is a leftover. */
 const isNeeded = (edge: ReferenceByName): boolean =>
