@@ -214,6 +214,7 @@ test.each([
   ['app --uri=user:secret@mongo:27017', 'failed'],
   ['for i in 1 2; do nc -z collector 4318 && break; done; while true; do work; done', 'passed'],
   ['until grep -q ok <(curl -s http://collector:4318); do :; done', 'failed'],
+  ['while true; do echo waiting until it is up; nc -z collector 4318 && break; done', 'failed'],
   ['app --db-host=postgres', 'failed'],
 ])('self-contained files with the command %s have %s', async (script, outcome) => {
   expect(
@@ -241,9 +242,14 @@ test('a blocked port that only a Secret has is not shown', async () => {
   const headless = edited('selector: {app: redis},', 'clusterIP: None, selector: {app: redis},')
   const text = edited('TOKEN: made-up', 'PEER_URL: "http://cache:7447"', headless)
   const policy = object('networking.k8s.io/v1', 'NetworkPolicy', 'deny', 'spec: {podSelector: {}}')
-  const json = JSON.stringify(reportJson(await check(`${text}\n---\n${policy}`), 0))
-  expect(json).toContain('variable PEER_URL')
-  expect(json).not.toContain('7447')
+  const files = { ...asFiles('old', text), ...asFiles('new', `${text}\n---\n${policy}`) }
+  for (const flags of [[], ['--base=old/']]) {
+    const json = JSON.stringify(reportJson(await checkFiles(files, 'new', '--static', ...flags), 0))
+    expect(json).toContain('6379/TCP')
+    expect(json).toContain('variable PEER_URL')
+    expect(json).toContain('Add a rule that allows the connection to Deployment')
+    expect(json).not.toContain('7447')
+  }
 })
 
 test.each([
