@@ -121,7 +121,7 @@ const WAIT = /(?:\buntil\s|\bwhile\s+[![]|(?<![\w-])wait-?for\b)(?:(?! -- )[^;\n
 /** The commands of a script that are repeated until they succeed, also as in `nc -z db 5432 && break`. */
 function awaitedCommands(script: string): readonly string[] {
   const beforeBreak = script
-    .replace(/\b(?:echo|printf)\s[^;&|\n]*/g, '')
+    .replace(/\b(?:echo|printf)\s[^;&|\n]*/g, (text) => text.replace(/\s(?:while|until|for)(?=\s)/g, ''))
     .split(/(?=\b(?:while|until|for \w+ in)\s)/)
     .filter((loop) => /^(?:while (?:true|:|sleep|\[ 1 \])|until false)/.test(loop))
     .flatMap((loop) => loop.split(/(?:&&|;\s{0,20}then)\s{0,80}break\b/).slice(0, -1))
