@@ -2,12 +2,15 @@ import { expect, onTestFinished, test } from 'vitest'
 import { loadRevision } from '../../engine/check/load/revision.ts'
 import { revisionOptionsOf } from '../../engine/check/options.ts'
 import { withReadListener } from '../../engine/check/queries/reads.ts'
-import { memosOf } from '../../engine/check/queries/store.ts'
 import { writeFiles } from '../../tests/remote/programs.ts'
 import { check, optionsOf, withDownloads, withFetched } from '../check.ts'
 import { parseFlags } from '../command.ts'
 import { serve, temporaryFolder } from './test-servers.ts'
 import '../../engine/parts/index.ts'
+
+/** The results of a query that the current run has used. */
+const memosOf = ({ memos, run }, name) =>
+  [...memos.values()].flat().filter((memo) => memo.name === name && memo.lastUsedInRun === run)
 
 const configMap = (name, value = 'local') =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\ndata: {value: ${value}}\n`
