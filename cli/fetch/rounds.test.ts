@@ -10,7 +10,9 @@ import '../../engine/parts/index.ts'
 
 /** The results of a query that the current run has used. */
 const memosOf = ({ memos, run }, name) =>
-  [...memos.values()].flat().filter((memo) => memo.name === name && memo.lastUsedInRun === run)
+  [...memos]
+    .flatMap(([title, all]) => (title.startsWith(`${name} `) ? all : []))
+    .filter((memo) => memo.lastUsedInRun === run)
 
 const configMap = (name, value = 'local') =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\ndata: {value: ${value}}\n`
