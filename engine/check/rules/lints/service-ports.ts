@@ -17,7 +17,7 @@ import type { Manifest } from '../../model/manifest.ts'
 import { didYouMean } from '../../schema/did-you-mean.ts'
 import { hasGuessedPorts } from './image-knowledge.ts'
 import { isIngressBackend } from './ingresses.ts'
-import { type IndexedLintInput, selectorOfService } from './input/indexed-input.ts'
+import { balancingServicesOf, type IndexedLintInput, selectorOfService } from './input/indexed-input.ts'
 import type { LintContext, LintProblem, LintResult } from './input/lint.ts'
 import { storedObjects } from './input/lint-input.ts'
 import { isInjectedByWebhook } from './references/ports.ts'
@@ -82,16 +82,15 @@ function mayConfigurePort(world: World, pod: Pod, port: number): boolean {
  * mentions may be opened by a setting that the model lacks.
  */
 function impactOfClosedPort(
-  { world, servicesOf }: IndexedLintInput,
+  lintInput: IndexedLintInput,
   service: Service,
   pod: Pod,
   port: number,
 ): 'error' | 'warning' {
   const [only, other] = service.spec.ports ?? []
-  const refused = refusedTargetPort(world, { namespace: service.metadata.namespace ?? '', object: service }, only?.port)
-  return !other && servicesOf(pod).filter(({ spec }) => spec.clusterIP !== 'None').length === 1 && refused === port
-    ? 'error'
-    : 'warning'
+  if (other || balancingServicesOf(lintInput, pod).length !== 1) return 'warning'
+  const namespace = service.metadata.namespace ?? ''
+  return refusedTargetPort(lintInput.world, { namespace, object: service }, only?.port) === port ? 'error' : 'warning'
 }
 
 export function closedTargetPorts(service: Service, { lintInput, manifest }: LintContext): LintResult {
