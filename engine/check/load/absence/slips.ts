@@ -1,15 +1,18 @@
-/** Recognises a slip of the fingers: a name that misses another by one keystroke, and that nobody would choose for a second object. */
+/** Recognises a typo: a name that differs from another by one keystroke, and is unlikely to be the name of a second object. */
 
 import { isStageName } from '../../model/stage.ts'
 
 const KEYBOARD = ['qwertyuiop', 'asdfghjkl', 'zxcvbnm']
 
 /** Each row is half a key to the right of the one above it. */
+function keyPositionOf(letter: string): { readonly row: number; readonly column: number } | undefined {
+  const row = KEYBOARD.findIndex((keys) => keys.includes(letter))
+  return row < 0 ? undefined : { row, column: KEYBOARD[row]!.indexOf(letter) + row / 2 }
+}
+
 function areNeighbouringKeys(one: string, other: string): boolean {
-  const [first, second] = [one, other].map((letter) => {
-    const row = KEYBOARD.findIndex((keys) => keys.includes(letter))
-    return row < 0 ? undefined : { row, column: KEYBOARD[row]!.indexOf(letter) + row / 2 }
-  })
+  const first = keyPositionOf(one)
+  const second = keyPositionOf(other)
   if (!first || !second) return false
   return Math.abs(first.row - second.row) <= 1 && Math.abs(first.column - second.column) <= 1
 }
