@@ -34,7 +34,7 @@ export interface KnownPresence {
   readonly isSelfContained?: boolean | undefined
   /** `cluster.existing` lists what the cluster has, including what it came with. */
   readonly isDescribed?: boolean | undefined
-  /** On a new cluster, whoever installs the application creates these. They are not `stated`, so a misspelt one is still reported. */
+  /** On a new cluster, these are created when the application is installed. They are not `stated`, so a misspelt one is still reported. */
   readonly installNamespaces?: readonly string[] | undefined
   /** The patterns of `cluster.assume`, and the Namespaces of the objects that are known to exist. */
   readonly stated?: readonly ObjectName[] | undefined

@@ -101,7 +101,7 @@ export function changeOfTarget(
     ![former.namespace, ''].includes(target.namespace) &&
     !after.some(({ hasSelected }) => hasSelected(target.namespace, {}))
   if (isForeign && target.name !== former.name) return 'target-moves'
-  // Whoever removes the old target, adds no successor and names another has moved to an object that is kept elsewhere.
+  // If the change removes the old target without a successor, the new target is assumed to be defined elsewhere.
   return provides(after, former) || isRenamed(objects, former) ? 'broken' : 'target-moves'
 }
 

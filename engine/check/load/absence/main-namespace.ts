@@ -5,7 +5,7 @@ import { kindInTitle, namespaceInTitle } from '../../model/identity.ts'
 
 /**
  * The namespace of more than half of the objects, apart from those in kube-system unless all are. An application that defines a
- * Namespace has none, because it does not leave that to whoever installs it.
+ * Namespace has none, because it is expected to define every namespace that it uses.
  */
 export function mainNamespaceOf(titles: readonly string[]): string | undefined {
   if (titles.some((title) => kindInTitle(title) === 'Namespace')) return undefined

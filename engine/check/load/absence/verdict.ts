@@ -6,7 +6,7 @@
 import { breaksLink, type LinkChange } from '../../model/link-change.ts'
 
 export interface AbsenceEvidence {
-  /** The input has the target, but for a slip in its name or its namespace. Nobody creates a second object like that. */
+  /** The input has the target, except for a typo in its name or its namespace. A second object with that spelling is unlikely. */
   readonly hasSlip?: boolean | undefined
   /** What the change under test does to a link that resolved in the base. */
   readonly change?: LinkChange | undefined
