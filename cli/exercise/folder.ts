@@ -144,7 +144,7 @@ export function variantOf(
   }
 }
 
-/** Exists only if kubefold runs from a clone. */
+/** The package has only `shop/` in this folder. */
 const OWN_LESSONS = fileURLToPath(new URL('../../lessons', import.meta.url))
 
 /** An exercise without variants can use the shop: its own copy, that of the course around it, or that of this kubefold. */

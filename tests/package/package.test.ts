@@ -128,6 +128,12 @@ describe('the command', () => {
     expect(kubefold(['--version']).stdout).toContain(version)
   })
 
+  test("exercise test finds the shop's files for a copy of a course exercise", () => {
+    cpSync(join(ROOT, 'exercises/01-pods/your-first-pod'), join(PROJECT, 'copied-exercise'), { recursive: true })
+    const { status, stdout, stderr } = kubefold(['exercise', 'test', 'copied-exercise'])
+    expect(status, stdout + stderr).toBe(0)
+  })
+
   test('check passes a valid Deployment and fails an invalid one', () => {
     write('valid.yaml', deployment('web'))
     write('invalid.yaml', deployment('other'))
