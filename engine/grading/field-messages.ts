@@ -58,7 +58,7 @@ const KEYED_NAMES: readonly (readonly [path: RegExp, en: string, zhCn: string])[
 ]
 
 const generalPath = (path: string): string =>
-  path.replace(/^spec(?:\.jobTemplate\.spec)?\.template\.spec/, 'spec').replace(/\[(?:\d+|\w+=[^\]]*)\]/g, '')
+  path.replace(/^spec(?:\.jobTemplate\.spec)?\.template\.spec/, 'spec').replace(/\[(?:\d+|\*|\w+=[^\]]*)\]/g, '')
 
 export const isImagePath = (path: string): boolean => generalPath(path) === 'spec.containers.image'
 

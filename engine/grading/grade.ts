@@ -18,6 +18,7 @@ import { checkAvailability } from './background-activity.ts'
 import type { Check, Exercise, Subject, Task, Where } from './exercise.ts'
 import { checkExternalRequest } from './external-request.ts'
 import { checkKept } from './kept.ts'
+import { withMainContainers } from './main-containers.ts'
 import { failingPaths, isSubject, objectsOf, subjectName, valueAt, valueText } from './selection.ts'
 import { checkVersionSkew } from './skew.ts'
 import { checkAdmission, checkCommandOutput, checkEventually, checkThroughout } from './what-if.ts'
@@ -142,7 +143,7 @@ function checkSingle(
     return checkSome(world, check.container, (object) => grading().checkContainer(object, check))
   if ('reach' in check) return checkPodsReach(world, check)
   if ('request' in check) return checkExternalRequest(world, check)
-  if ('command' in check) return checkCommandOutput(world, check)
+  if ('command' in check) return checkCommandOutput(withMainContainers(world, initial), check)
   if ('admits' in check) return checkAdmission(world, check)
   if ('finds' in check) return checks().unmetFinding(world, check)
   if ('availability' in check) return checkAvailability(world, check)
@@ -304,9 +305,9 @@ function checkTask(
     case 'always':
       return checkAlways(changes, task.check)
     case 'eventually':
-      return checkEventually(world, task, (then) => checkNow(then, initial, task.check))
+      return checkEventually(withMainContainers(world, initial), task, (then) => checkNow(then, initial, task.check))
     case 'throughout':
-      return checkThroughout(world, task, (then) => checkNow(then, initial, task.check))
+      return checkThroughout(withMainContainers(world, initial), task, (then) => checkNow(then, initial, task.check))
     case 'answer':
       return checkAnswer(world, changes, task, answers[task.id])
   }

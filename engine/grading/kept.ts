@@ -47,6 +47,14 @@ function innermostChange(original: KubeObject, current: KubeObject, path: string
 const differsAt = (original: KubeObject, current: KubeObject, path: string): boolean =>
   !isSameValue(keysOf(path), valueAt(current, path), valueAt(original, path))
 
+/** A patch puts a new container first, so a position stands for the container that had it, unless that was renamed. */
+const followingContainer = (original: KubeObject, current: KubeObject, path: string): string =>
+  path.replace(/^(.*[cC]ontainers)\[\d+\]/, (byPosition, list) => {
+    const byName = `${list}[name=${nameOf(valueAt(original, byPosition))}]`
+    const container = valueAt(current, byName)
+    return container && container !== valueAt(current, byPosition) ? byName : byPosition
+  })
+
 function compareWithOriginal(world: World, original: KubeObject, kept: Kept): BrokenConstraint | undefined {
   const { name, uid } = original.metadata
   const facts = { kind: original.kind, object: name }
@@ -56,7 +64,9 @@ function compareWithOriginal(world: World, original: KubeObject, kept: Kept): Br
   if (isDeleted && !kept.replaceable) return { failure: { says: 'destroyed', facts }, isFinal: true }
   if (!current) return undefined
   const textAt = (object: KubeObject, path: string): string => valueText(valueAt(object, path))
-  const path = kept.paths?.find((candidate) => differsAt(original, current, candidate))
+  const path = kept.paths
+    ?.map((listed) => followingContainer(original, current, listed))
+    .find((candidate) => differsAt(original, current, candidate))
   if (path === undefined) return undefined
   const values = { path, found: textAt(current, path), wanted: textAt(original, path) }
   // An exercise's own message is about the path that it lists, so only the default message uses the inner field.

@@ -15,13 +15,16 @@ import { type FieldKeys, isSameValue, matchesValue } from './values.ts'
 /** A key, an index, or the element of a list in which a field, such as `name` or `resource.name`, has a value. */
 type PathSegment = string | number | { readonly field: string; readonly value: string }
 
+/** In a `Where`, any item of a list. A path that is read on its own takes the first. */
+const SOME_ITEM = '[*]'
+
 const PATH_SEGMENT = /\["([^"]+)"\]|\[(\d+)\]|\[([\w.]+)=([^\]]+)\]|([^.[\]]+)/g
 
 /**
  * Splits a path such as `spec.containers[0].image`, `metadata.labels["app"]` or `status.conditions[type=Ready].status`.
  */
 export const parsePath = (path: string): readonly PathSegment[] =>
-  [...path.matchAll(PATH_SEGMENT)].map(([, quoted, index, field, value, name]) => {
+  [...path.replaceAll(SOME_ITEM, '[0]').matchAll(PATH_SEGMENT)].map(([, quoted, index, field, value, name]) => {
     if (field !== undefined) return { field, value: value! }
     return index === undefined ? (quoted ?? name)! : Number(index)
   })
@@ -42,8 +45,31 @@ export function valueAt(object: object, path: string): unknown {
   return current
 }
 
-export const failingPaths = (object: object, where: Where = {}): readonly string[] =>
-  Object.keys(where).filter((path) => !matchesValue(keysOf(path), valueAt(object, path), where[path]!))
+/** Every way to replace `[*]` with a position. Paths through the same list get the same item. */
+function withPositions(object: object, paths: readonly string[]): readonly (readonly string[])[] {
+  const list = paths.find((path) => path.includes(SOME_ITEM))?.split(SOME_ITEM)[0]
+  if (list === undefined) return [paths]
+  const items = valueAt(object, list)
+  const positions = Array.isArray(items) && items.length > 0 ? [...items.keys()] : [0]
+  const choose = (path: string, at: number) =>
+    path.startsWith(list + SOME_ITEM) ? path.replace(SOME_ITEM, `[${at}]`) : path
+  return positions.flatMap((at) =>
+    withPositions(
+      object,
+      paths.map((path) => choose(path, at)),
+    ),
+  )
+}
+
+/** With `[*]`, the paths that fail for the item that matches best. */
+export function failingPaths(object: object, where: Where = {}): readonly string[] {
+  const paths = Object.keys(where)
+  return withPositions(object, paths)
+    .map((chosen) =>
+      paths.filter((path, at) => !matchesValue(keysOf(path), valueAt(object, chosen[at]!), where[path]!)),
+    )
+    .reduce((best, failing) => (failing.length < best.length ? failing : best))
+}
 
 const hasLabels = (object: KubeObject, labels: Readonly<Record<string, string>>): boolean =>
   Object.entries(labels).every(([name, value]) => getOwn(object.metadata.labels, name) === value)

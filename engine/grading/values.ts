@@ -132,11 +132,19 @@ export function meaningOf(keys: FieldKeys, value: unknown): string | number | un
   return isObject(value) && type !== 'selector' ? undefined : MEANINGS[type](value)
 }
 
+/** The order of variables and of init containers has an effect, so they are not listed. */
+const UNORDERED_LISTS = ['containers', 'volumes', 'volumeMounts', 'ports', 'tolerations']
+
+const hasAllItems = (keys: FieldKeys, list: readonly unknown[], items: readonly unknown[]): boolean =>
+  items.every((item) => list.some((candidate) => isSameValue(keys, item, candidate)))
+
 /** Whether two values of a field, which may be maps or lists, mean the same. */
 export function isSameValue(keys: FieldKeys, one: unknown, other: unknown): boolean {
   if (one === other) return true
   const meaning = meaningOf(keys, one)
   if (meaning !== undefined) return meaning === meaningOf(keys, other)
+  if (Array.isArray(one) && Array.isArray(other) && UNORDERED_LISTS.includes(keys.at(-1) ?? ''))
+    return hasAllItems(keys, one, other) && hasAllItems(keys, other, one)
   if (!isObject(one) || !isObject(other) || Array.isArray(one) !== Array.isArray(other)) return false
   return Object.keys({ ...one, ...other }).every((key) =>
     isSameValue(Array.isArray(one) ? keys : [...keys, key], one[key], other[key]),
