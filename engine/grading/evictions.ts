@@ -62,11 +62,24 @@ function isManagedDeletion(pod: Pod, earlier: readonly LoggedChange[]): boolean 
   return surplus > 0
 }
 
+const BY_EVICTION_API = 'EvictionByEvictionAPI'
+
+const disruptionOf = (pod: KubeObject): unknown => valueAt(pod, 'status.conditions[type=DisruptionTarget].reason')
+
+/** Without the Pods that went in a scale-down, a rollout or a preemption, or with their node. */
+export const directlyDeletedPods = (changes: readonly LoggedChange[]): readonly Pod[] =>
+  changes
+    .filter((change, at) => startsDeletion(change) && !isManagedDeletion(change.before as Pod, changes.slice(0, at)))
+    .map(({ before }) => before as Pod)
+    .filter((pod) => !wasEvicted(pod) || disruptionOf(pod) === BY_EVICTION_API)
+
+type Evicted = Extract<Check, { evicted: unknown }>
+
 function checkRemoval(
   pod: Pod,
   initial: World,
   earlier: readonly LoggedChange[],
-  mayChangeBudgets: boolean,
+  { mayChangeBudgets, needsBudget }: Evicted,
 ): CheckFailure | undefined {
   if (pod.status?.phase !== 'Running' || isManagedDeletion(pod, earlier)) return undefined
   const { name } = pod.metadata
@@ -76,6 +89,8 @@ function checkRemoval(
   )
   if (!wasEvicted(pod) && (isDraining || budgets.length > 0))
     return { says: 'not-evicted', facts: { object: name }, isFinal: true }
+  if (needsBudget && budgets.length === 0 && disruptionOf(pod) === BY_EVICTION_API)
+    return { says: 'evicted-without-budget', facts: { object: name }, isFinal: true }
   const bypassed = budgetsOf(pod, listObjects(storeOf(initial), BUDGETS)).find(
     (original) => !budgets.some(({ spec }) => mayChangeBudgets || jsonEquals(spec, original.spec)),
   )
@@ -87,17 +102,13 @@ function changesBetween(initial: World, world: World): readonly LoggedChange[] {
   return objectChangesSince(store, Math.max(storeOf(initial).revision, compactedTo(store))) ?? []
 }
 
-export function checkEvictions(
-  world: World,
-  initial: World,
-  { evicted, where, mayChangeBudgets = false }: Extract<Check, { evicted: unknown }>,
-): CheckFailure | undefined {
+export function checkEvictions(world: World, initial: World, check: Evicted): CheckFailure | undefined {
   const changes = changesBetween(initial, world)
   for (const [at, change] of changes.entries()) {
     if (!startsDeletion(change)) continue
     const pod = change.before as Pod
-    if (!isSubject(pod, evicted) || failingPaths(pod, where).length > 0) continue
-    const failure = checkRemoval(pod, initial, changes.slice(0, at), mayChangeBudgets)
+    if (!isSubject(pod, check.evicted) || failingPaths(pod, check.where).length > 0) continue
+    const failure = checkRemoval(pod, initial, changes.slice(0, at), check)
     if (failure) return failure
   }
   return undefined

@@ -88,8 +88,8 @@ export type Check =
   | ConnectionsCheck
   | { readonly object: Subject; readonly where?: Where; readonly message?: string }
   | { readonly absent: Subject; readonly where?: Where; readonly message?: string }
-  /** A matching object was deleted since the exercise began. */
-  | { readonly deleted: Subject; readonly where?: Where; readonly message?: string }
+  /** A matching object was deleted since the exercise began. With `directly`, a Pod that the cluster removed does not count. */
+  | { readonly deleted: Subject; readonly directly?: boolean; readonly where?: Where; readonly message?: string }
   | {
       readonly count: Subject
       readonly where?: Where
@@ -120,6 +120,8 @@ export type Check =
       readonly evicted: Subject
       readonly where?: Where
       readonly mayChangeBudgets?: boolean
+      /** A budget must have covered each Pod when it was evicted. */
+      readonly needsBudget?: boolean
       readonly message?: string
     }
   /** The ready endpoints of this Service are exactly the ready Pods of `to`. */
@@ -130,6 +132,8 @@ export type Check =
       readonly targetPort?: number
       readonly message?: string
     }
+  /** This Service always had a ready Pod, and never mixed those of the workload `away` with others. */
+  | { readonly switched: Subject; readonly away: string; readonly message?: string }
   /** This Pod, or every Pod of this workload, matches `where`, is ready, and stays ready without a restart. */
   | { readonly running: Subject; readonly where?: Where; readonly message?: string }
   /** A container of this Pod or workload has the image and runs the command, or one of the commands. */
@@ -307,6 +311,7 @@ const CHECKS = [
   'evicted',
   'drained',
   'routes',
+  'switched',
   'running',
   'container',
   'can',
@@ -377,6 +382,8 @@ function parseCheck(value: unknown, path: string): Check {
     throw exerciseError(path, 'missing required field contains (the expected text)')
   if (kinds[0] === 'finds' && typeof value.in !== 'string')
     throw exerciseError(path, 'missing required field in (a folder of manifests)')
+  if (kinds[0] === 'switched' && typeof value.away !== 'string')
+    throw exerciseError(path, 'missing required field away (the name of the old workload)')
   if (kinds[0] === 'choice' && !listAt(value.options, `${path}.options`).includes(value.choice))
     throw exerciseError(`${path}.choice`, 'must be one of the options')
   if (kinds[0] === 'permissions' && !(value.exactly || value.atLeast || value.atMost))

@@ -32,7 +32,8 @@ const grading = lazyPart<
     typeof import('./evictions.ts') &
     typeof import('./permissions.ts') &
     typeof import('./running.ts') &
-    typeof import('./service-routes.ts')
+    typeof import('./service-routes.ts') &
+    typeof import('./service-switch.ts')
 >('extras')
 
 const checks = lazyPart<typeof import('./check-exercises.ts')>('checks')
@@ -133,6 +134,7 @@ function checkSingle(
   if ('connections' in check) return grading().checkConnections(world, check)
   if ('evicted' in check) return grading().checkEvictions(world, initial, check)
   if ('drained' in check) return grading().checkDrains(world, initial, check)
+  if ('switched' in check) return grading().checkSwitch(world, initial, check)
   if ('routes' in check)
     return checkSome(world, { ...check.routes, resource: 'services' }, (service) =>
       grading().checkRoutes(world, service as Service, check),
@@ -219,6 +221,12 @@ function satisfiedBy(change: LoggedChange, check: Check): boolean {
   if ('any' in check) return check.any.some((part) => satisfiedBy(change, part))
   if ('object' in check)
     return change.resource === check.object.resource && matches(change.after, check.object, check.where)
+  if ('container' in check)
+    return (
+      change.resource === check.container.resource &&
+      matches(change.after, check.container) &&
+      !grading().checkContainer(change.after!, check)
+    )
   if ('deleted' in check)
     return (
       !change.after && change.resource === check.deleted.resource && matches(change.before, check.deleted, check.where)
@@ -237,7 +245,13 @@ function checkEver(
   check: Check,
 ): CheckFailure | undefined {
   if ('all' in check) return firstFailure(check.all, (part) => checkEver(world, initial, changes, part))
-  if (changes.some((change) => satisfiedBy(change, check))) return undefined
+  const isMet =
+    'deleted' in check && check.directly
+      ? grading()
+          .directlyDeletedPods(changes)
+          .some((pod) => matches(pod, check.deleted, check.where))
+      : changes.some((change) => satisfiedBy(change, check))
+  if (isMet) return undefined
   if ('deleted' in check)
     return withMessageKey({ says: 'not-deleted', facts: { object: subjectName(check.deleted) } }, check.message)
   return checkNow(world, initial, check)

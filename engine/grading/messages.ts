@@ -64,6 +64,12 @@ export const CHECK_MESSAGES: Readonly<Record<Locale, Readonly<Record<string, str
       'The Pod {object} was deleted instead of evicted, which bypasses disruption budgets. Undo the deletion or start over.',
     'budget-bypassed':
       'The Pod {object} was removed while the PodDisruptionBudget {budget} was deleted or changed. Undo that or start over.',
+    'evicted-without-budget':
+      'The Pod {object} was evicted while no PodDisruptionBudget covered it. Undo that or start over.',
+    'not-pinned': 'For a while, the Service {object} forwarded to both versions. Undo that or start over.',
+    'switched-early': 'For a while, the Service {object} had no ready endpoints. Undo that or start over.',
+    'switch-unknown':
+      'The endpoints of the Service {object} changed several times, too long ago to be checked. Start over.',
     'no-port': 'The Service {object} has no port {expected}.',
     'no-backend': 'The Service {object} has no ready endpoints.',
     'wrong-backend': 'The Service {object} forwards to {found}, but must forward only to a {selected}.',
@@ -131,6 +137,10 @@ export const CHECK_MESSAGES: Readonly<Record<Locale, Readonly<Record<string, str
     'pod-unstable': 'Pod {object} 现在已就绪，但两分钟内会重启或不再就绪。',
     'not-evicted': 'Pod {object} 是被直接删除而不是被驱逐的，这会绕过干扰预算。请撤销删除操作，或重新开始。',
     'budget-bypassed': 'Pod {object} 被移除时，PodDisruptionBudget {budget} 已被删除或修改。请撤销操作，或重新开始。',
+    'evicted-without-budget': 'Pod {object} 被驱逐时没有 PodDisruptionBudget 保护。请撤销或重新开始。',
+    'not-pinned': 'Service {object} 曾同时把流量转发到两个版本。请撤销或重新开始。',
+    'switched-early': 'Service {object} 曾一度没有就绪的端点。请撤销或重新开始。',
+    'switch-unknown': 'Service {object} 的端点变化过多次，因时间太久已无法检查。请重新开始。',
     'no-port': 'Service {object} 没有 {expected} 端口。',
     'no-backend': 'Service {object} 没有就绪的端点。',
     'wrong-backend': 'Service {object} 把流量转发到 {found}，但只应转发到{selected}。',

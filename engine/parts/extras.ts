@@ -16,10 +16,11 @@ import { serveLocalPort } from '../cluster/terminal/port-forward.ts'
 import { checkBystanders } from '../grading/bystanders.ts'
 import { checkConnections } from '../grading/connections/connections.ts'
 import { checkContainer } from '../grading/containers.ts'
-import { checkDrains, checkEvictions } from '../grading/evictions.ts'
+import { checkDrains, checkEvictions, directlyDeletedPods } from '../grading/evictions.ts'
 import { checkPermissions } from '../grading/permissions.ts'
 import { checkStaysReady, podsOf } from '../grading/running.ts'
 import { checkRoutes } from '../grading/service-routes.ts'
+import { checkSwitch } from '../grading/service-switch.ts'
 import { sendOverNetwork } from '../images/api-transport.ts'
 import { tar } from '../images/tar-command.ts'
 import * as admissionValidation from '../kinds/admissionregistration/validate.ts'
@@ -74,6 +75,8 @@ registerLazyPart('extras', () => [
     checkEvictions,
     checkPermissions,
     checkRoutes,
+    checkSwitch,
+    directlyDeletedPods,
     checkStaysReady,
     podsOf,
   },
