@@ -301,9 +301,13 @@ function handleResponse(options: Options, url: Url, response: HttpResponse, comm
 const isSilent = ({ values }: Options): boolean => values.has('silent') && !values.has('show-error')
 
 /** Undefined if the server is not verified. */
-function trustOf({ values }: Options, { isSecure, host }: Url, { files, directory }: CommandHost): Trust | undefined {
+function trustOf(
+  { values }: Options,
+  { isSecure, host }: Url,
+  { files, directory, environment }: CommandHost,
+): Trust | undefined {
   if (!isSecure || values.has('insecure')) return undefined
-  const path = values.get('cacert')
+  const path = values.get('cacert') ?? (environment.CURL_CA_BUNDLE || environment.SSL_CERT_FILE || undefined)
   if (path === undefined) return { host }
   const authorities = files.read(absolutePath(directory, path))
   return { host, authorities: typeof authorities === 'string' ? authorities : '' }
