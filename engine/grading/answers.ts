@@ -15,11 +15,24 @@ const normalizeAnswer = (text: string): string =>
     .replace(/^the /i, '')
     .replace(/^["'`“‘「](.*?)\.?["'`”’」]$/, '$1')
 
-/** The prefix in `pod/web` and `deployment.apps/web`, which `kubectl get -o name` prints, in `kube-system/web`, or in `Pod web`. */
-const RESOURCE_PREFIX = /^([a-z][a-z0-9.-]*\/|(pod|node|deployment|service|serviceaccount|namespace) )/
+/** The prefix in `pod/web` and `deployment.apps/web`, which `kubectl get -o name` prints, or in `kube-system/web`. */
+const RESOURCE_PREFIX = /^[a-z][a-z0-9.-]*\//
 
-/** The noun in `web Pod` and `scheduler component`. */
-const KIND_SUFFIX = / (pod|node|deployment|service|serviceaccount|namespace|component)$| ?(节点|命名空间|组件)$/
+const NOUNS =
+  'pod|node|deployment|service ?account|service|namespace|component|container|pvc?|secret|configmap|user|image|file|field|port'
+const CHINESE_NOUNS = '节点|命名空间|组件|容器|用户|镜像|文件|字段|端口'
+
+/** What may surround a value without changing the answer. They are removed in this order. */
+const SURROUNDINGS: readonly RegExp[] = [
+  /^(it is|it's|in|on|via) (the )?/i,
+  new RegExp(`^((${NOUNS})(: ?| )|(${CHINESE_NOUNS}):? ?)`, 'i'),
+  / (-n|in( the)?( namespace)?) [a-z0-9-]+( namespace)?$/i,
+  new RegExp(` (${NOUNS})$| ?(${CHINESE_NOUNS})$`, 'i'),
+  // The name in `KEY=value` or `--flag=value`, the signs in `${NAME}`, and the home directory.
+  /^[\w-]+=|^\$\{?|\}$|^[.~]\//g,
+  // Only after a whole number: 0.2% is not the share 0.2.
+  /(?<=^\d+) ?%$/,
+]
 
 const CHINESE_NUMBERS = '零一二三四五六七八九十'
 /** A numeral that is the whole number, unlike the first one of 十二 or 三百. */
@@ -52,7 +65,7 @@ function amountOf(text: string, isCounted: boolean): number | undefined {
   return unit === '' || (isCounted && /^(s|B|[a-zA-Z]{3,}|\p{sc=Han}+)$/u.test(unit)) ? Number(number) : undefined
 }
 
-export function isSameAnswer(answer: string, expected: string): boolean {
+function isSameBareAnswer(answer: string, expected: string): boolean {
   const given = normalizeAnswer(answer)
   const wanted = normalizeAnswer(expected)
   const actual = given.toLowerCase()
@@ -63,8 +76,16 @@ export function isSameAnswer(answer: string, expected: string): boolean {
   // A decimal such as the version 1.30 is not the number 1.3.
   const amount = /^[1-9]\d*\.\d+$/.test(wanted) ? undefined : amountOf(wanted, false)
   if (amount !== undefined && amount === amountOf(given, /^[\d.]+$/.test(wanted))) return true
+  const [, namespace, name] = /^([a-z0-9-]+)\/([a-z0-9.-]+)$/.exec(correct) ?? []
+  if (name) return [`${namespace} ${name}`, `${name} (${namespace})`].includes(actual)
   const isName = /^[a-z][a-z0-9.-]*$/.test(correct)
-  return isName && [RESOURCE_PREFIX, KIND_SUFFIX].some((kind) => actual.replace(kind, '') === correct)
+  return isName && actual.replace(RESOURCE_PREFIX, '') === correct
+}
+
+export function isSameAnswer(answer: string, expected: string): boolean {
+  const readings = [answer]
+  for (const pattern of SURROUNDINGS) readings.push(normalizeAnswer(readings.at(-1)!).replace(pattern, ''))
+  return readings.some((reading) => isSameBareAnswer(reading, expected))
 }
 
 const itemsOf = (text: string): readonly string[] =>
@@ -87,7 +108,7 @@ const conceptOf = (text: string): string =>
     .replace(/^an? /, '')
     .replace(/^(kubernetes|k8s|kube)( ?的|[ -]|(?=\p{sc=Han}))/u, '')
     .replace(/ component$|组件$/, '')
-    .replace(/[ _-]/g, '')
+    .replace(/->|[ _,、→-]/g, '')
 
 /** The feedback for a wrong option has the message key `TASK.OPTION`. */
 export function checkChoice(
