@@ -9,7 +9,7 @@ import { RunButton } from '../failed-run/RunButton.tsx'
 import { queryWorker, startOver, suggestCommand } from '../page/connection.ts'
 import { type ExerciseProgress, type FormerIds, progressIn, saveProgress } from '../page/progress.ts'
 import { type Language, STRINGS, type Strings } from '../page/strings.ts'
-import { feedbackFor, isWaiting, needsAttention } from '../page/task-feedback.ts'
+import { feedbackFor, isWaiting, needsAttention, withoutAnswers } from '../page/task-feedback.ts'
 import { useTerminalHelp } from '../page/terminal-help.ts'
 import { dependsOnTraffic, useGrade } from '../page/use-grade.ts'
 import { useTaskCause } from '../page/use-task-cause.ts'
@@ -58,23 +58,26 @@ function useProgress(
 
 interface GradedTaskProps extends Omit<TaskProps, 'state' | 'feedback'> {
   readonly results: Graded['tasks']
-  readonly messages: ExerciseProse['messages']
+  readonly openAnswers: Graded['openAnswers']
+  readonly prose: ExerciseProse
   readonly language: Language
   /** Until the learner has done something, every task is unmet and needs no comment. */
   readonly hasBegun: boolean
 }
 
 /** The feedback of a later task is muted until the learner's work changes it, or causes a fault. */
-function GradedTask({ results, messages, language, hasBegun, ...props }: GradedTaskProps) {
+function GradedTask({ results, openAnswers = [], prose, language, hasBegun, ...props }: GradedTaskProps) {
   const state = results.find(({ id }) => id === props.task.id)
-  const lacking = state && feedbackFor(state, results, messages, language)
+  const lacking = state && feedbackFor(state, results, prose.messages, language)
   const isGraded = state !== undefined && !isWaiting(state)
   const atFirst = useRef<string | undefined>(undefined)
   if (isGraded) atFirst.current ??= lacking ?? ''
   const cause = useTaskCause(hasBegun && isGraded ? state : undefined, language)
   const standsOut = isGraded && (needsAttention(state, results) || cause !== undefined || lacking !== atFirst.current)
   const feedback = cause === undefined ? lacking : `${lacking} ${cause}`
-  return <Task {...props} state={state} feedback={hasBegun ? feedback : undefined} isMuted={!standsOut} />
+  const known = [...prose.tasks.map(({ text }) => text), state?.unmet?.facts.said].join(' ')
+  const shown = hasBegun && feedback ? withoutAnswers(feedback, openAnswers, known) : undefined
+  return <Task {...props} state={state} feedback={shown} isMuted={!standsOut} />
 }
 
 interface SolutionProps {
@@ -158,7 +161,8 @@ export function ExercisePanel(props: ExercisePanelProps) {
             key={task.id}
             task={task}
             results={graded?.tasks ?? []}
-            messages={prose.messages}
+            openAnswers={graded?.openAnswers}
+            prose={prose}
             language={language}
             hasBegun={touched}
             opened={hintsOf(task.id)}

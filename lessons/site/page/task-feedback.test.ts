@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { TaskResult } from '../../../engine/grading/grade.ts'
-import { feedbackFor, isFolded, needsAttention } from './task-feedback.ts'
+import { feedbackFor, isFolded, needsAttention, withoutAnswers } from './task-feedback.ts'
 
 const TASKS: readonly TaskResult[] = [
   { id: 'create', state: 'met' },
@@ -28,3 +28,12 @@ test('the feedback of an untried later task is folded', () => {
   const folded = TASKS.filter((task) => task.unmet && isFolded(task, !needsAttention(task, TASKS)))
   expect(folded.map(({ id }) => id)).toEqual(['expose'])
 })
+
+test.each([
+  ['The same binding grants sam `get`.', 'The same binding grants […] `get`.'],
+  ['缺少权限的是 default/sam。', '缺少权限的是 […]。'],
+  ['It cannot open /etc/serve.crt.', 'It cannot open […].'],
+  ['The Pod web is not ready.', 'The Pod web is not ready.'],
+])('feedback hides the answers of open questions: %s', (feedback, shown) =>
+  expect(withoutAnswers(feedback, ['sam', '/etc/serve.crt', 'web'], 'Repair `web`.')).toBe(shown),
+)

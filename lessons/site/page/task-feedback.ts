@@ -29,3 +29,13 @@ export function feedbackFor(
 /** Feedback on a task that the learner has not come to may give its solution away. That a task waits gives nothing away. */
 export const isFolded = (task: TaskResult | undefined, isMuted: boolean): boolean =>
   isMuted && task !== undefined && !isWaiting(task)
+
+/** A name, an address or a path, without the punctuation after it. */
+const WORD = /\/?\w([\w./-]*\w)?/g
+
+/** Hides the answers of open questions. A word that the learner has read or typed in `known` is no secret, and hiding it would point to it. */
+export function withoutAnswers(feedback: string, answers: readonly string[], known: string): string {
+  const knownWords: readonly string[] = known.match(WORD) ?? []
+  const isSecret = (word: string) => answers.includes(word) && !knownWords.includes(word)
+  return feedback.replace(WORD, (word) => ([word, ...word.split('/')].some(isSecret) ? '[…]' : word))
+}

@@ -19,6 +19,8 @@ export interface Graded extends GradedWorld {
   readonly loaded: boolean
   /** The unmet tasks whose failure can be watched. */
   readonly failedRuns?: readonly string[]
+  /** The answers of open questions, which no feedback may show. */
+  readonly openAnswers?: readonly string[]
 }
 
 /** The initial world of an exercise or a lesson. */

@@ -6,6 +6,7 @@
 import type { World } from '../../../engine/cluster/world.ts'
 import { type CheckFailure, gradeWorld } from '../../../engine/grading/grade.ts'
 import type { Locale } from '../../../engine/grading/messages.ts'
+import { openAnswers } from '../../../engine/grading/open-answers.ts'
 import { settleAndGrade } from '../../../engine/grading/settle.ts'
 import { gradingOf } from '../../../engine/grading/setup.ts'
 import { causeOfUnmetTask } from '../../../engine/grading/task-cause.ts'
@@ -29,7 +30,12 @@ export function grade(
   const exercise = withKnownResults(entry.exercise)
   if (settled) return { loaded: true, ...settleAndGrade(exercise, initial, world) }
   const result = gradeWorld(exercise, world, gradingOf(exercise, initial, world))
-  return { loaded: true, ...result, failedRuns: tasksWithFailedRun(exercise, result.tasks, initial, world) }
+  return {
+    loaded: true,
+    ...result,
+    failedRuns: tasksWithFailedRun(exercise, result.tasks, initial, world),
+    openAnswers: openAnswers(exercise, world, result.tasks),
+  }
 }
 
 export interface TaskCauseQuery {
