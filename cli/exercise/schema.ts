@@ -101,6 +101,8 @@ const otherCheck: z.ZodType = z.lazy(() =>
     admits: z.looseObject({}),
     finds: text,
     in: text,
+    original: z.enum(['check', 'manifests']),
+    replacing: textMap,
     runs: count,
     skew: z.literal('kubelets'),
     availability: positive,

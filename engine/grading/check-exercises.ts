@@ -48,11 +48,15 @@ function filesAt(world: World, name: string): readonly TextFile[] {
 /** The first file for which the Check has the wrong result. */
 export function unmetFinding(
   world: World,
-  { finds, in: name, not = false, runs }: Finds,
+  initial: World,
+  { finds, in: name, original, replacing = {}, not = false, runs }: Finds,
   resultsOf: typeof runCheckJob = runCheckJob,
 ): CheckFailure | undefined {
-  const [check] = filesAt(world, finds)
-  const files = filesAt(world, name)
+  const [check] = filesAt(original === 'check' ? initial : world, finds)
+  const files = filesAt(original === 'manifests' ? initial : world, name).map(({ path, text }) => ({
+    path,
+    text: Object.entries(replacing).reduce((edited, [from, to]) => edited.replaceAll(from, () => to), text),
+  }))
   if (!check || files.length === 0) return { says: 'no-file', facts: { file: check ? name : finds } }
   for (const file of files) {
     const results = resultsOf({ check, file, runs })

@@ -188,6 +188,10 @@ export type Check =
   | {
       readonly finds: string
       readonly in: string
+      /** The side that the exercise provides. It is read as it was at the start, so that edits to it do not count. */
+      readonly original?: 'check' | 'manifests'
+      /** Texts to replace in the manifests, which gives a version that the learner cannot read. */
+      readonly replacing?: Readonly<Record<string, string>>
       readonly not?: boolean
       readonly runs?: number
       readonly message?: string

@@ -147,7 +147,7 @@ function checkSingle(
   if ('request' in check) return checkExternalRequest(world, check)
   if ('command' in check) return checkCommandOutput(withMainContainers(world, initial), check)
   if ('admits' in check) return checkAdmission(world, check)
-  if ('finds' in check) return checks().unmetFinding(world, check)
+  if ('finds' in check) return checks().unmetFinding(world, initial, check)
   if ('availability' in check) return checkAvailability(world, check)
   if ('evaluate' in check && typeof check.evaluate === 'function') return check.evaluate(world, initial)
   return { says: 'not-yet', facts: {} }

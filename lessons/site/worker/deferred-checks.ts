@@ -39,7 +39,7 @@ function usingKnown(check: Check): Check {
   const replaced = {
     ...others,
     file: finds,
-    evaluate: (world: World) => checks().unmetFinding(world, check, resultsOf),
+    evaluate: (world: World, initial: World) => checks().unmetFinding(world, initial, check, resultsOf),
   }
   return replaced
 }
