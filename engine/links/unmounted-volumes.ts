@@ -5,10 +5,15 @@ import type { Pod, StatefulSet, Volume } from '../api/types.generated.ts'
 const projectsConfiguration = ({ projected }: Volume): boolean =>
   projected?.sources?.some(({ configMap, secret }) => configMap ?? secret) === true
 
+/** A webhook may add the container that mounts a volume, as with `sidecar.istio.io/userVolumeMount`. A template may lack metadata. */
+const asksForSidecar = ({ metadata }: Partial<Pod>): boolean =>
+  /inject|userVolumeMount|dapr\.io\/volume-mounts/.test(JSON.stringify([metadata?.annotations, metadata?.labels]))
+
 export function unmountedVolumesOf(
   pod: Pod,
   templates: StatefulSet['spec']['volumeClaimTemplates'] = [],
 ): readonly string[] {
+  if (asksForSidecar(pod)) return []
   const mounts = allContainers(pod).flatMap((container) => [
     ...(container.volumeMounts ?? []),
     ...(container.volumeDevices ?? []),

@@ -1,7 +1,7 @@
 /** The edges of the graph of links that do not resolve, although nothing has failed because of them so far. */
 
 import type { KubeObject } from '../../api/object.ts'
-import { podTemplatePathOf } from '../../api/pod-template.ts'
+import { allContainers, podTemplatePathOf } from '../../api/pod-template.ts'
 import type { Pod, StatefulSet } from '../../api/types.generated.ts'
 import { listObjects, type Store } from '../../etcd/store.ts'
 import { isByName, type NameEdge } from '../../links/edge.ts'
@@ -60,12 +60,16 @@ export function brokenLinks(store: Store, stored: KubeObject, object: ObjectRefe
   })
 }
 
-export function unmountedVolumes(stored: KubeObject, object: ObjectReference): readonly Link[] {
+/** Admission may have added a container to the `pods` of the workload, which its template lacks. */
+export function unmountedVolumes(stored: KubeObject, object: ObjectReference, pods: readonly Pod[]): readonly Link[] {
   const path = podTemplatePathOf(object.kind)
   const pod = path && (jsonAtPath(stored, ...path) as Pod | undefined)
   if (!path || !pod) return []
   const templates = object.kind === 'StatefulSet' ? (stored as StatefulSet).spec.volumeClaimTemplates : []
-  return unmountedVolumesOf(pod, templates).map((volume) => ({
+  const declared = allContainers(pod).map(({ name }) => name)
+  const injected = pods.flatMap((live) => allContainers(live)).filter(({ name }) => !declared.includes(name))
+  const admitted = { ...pod, spec: { ...pod.spec, containers: [...pod.spec.containers, ...injected] } }
+  return unmountedVolumesOf(admitted, templates).map((volume) => ({
     cause: { type: 'observed-volume-not-mounted', volume },
     object,
     field: [...path, 'spec', 'volumes'],

@@ -58,7 +58,7 @@ function linksAbout(world: World, object: ObjectReference): readonly Link[] {
     ...programs.flatMap(configurationObservations),
     ...states.filter((link) => !isRoutine(link)),
     ...brokenLinks(storeOf(world), edited, owner),
-    ...unmountedVolumes(edited, owner),
+    ...unmountedVolumes(edited, owner, edited === stored ? pods : podsConcerning(world, edited, owner)),
     ...states.filter(isRoutine),
   ]
 }

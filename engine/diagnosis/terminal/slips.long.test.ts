@@ -224,3 +224,22 @@ test('a file is suggested for the namespace that was asked for, and a sample doe
   const besideSample = [writing('web.yaml', SAMPLES['web.yaml'].trimEnd()), workload(), 'kubectl get service web']
   expect(answerTo(clusterAfter(besideSample), 'why --fix')).not.toContain('apply -f web.yaml')
 })
+
+test('a volume that only an injected sidecar mounts is not blamed', () => {
+  const annotations = { 'sidecar.istio.io/userVolumeMount': '[{"name":"site","mountPath":"/site"}]' }
+  const meshed = { ...template({}, VOLUMES), metadata: { labels: { app: 'web' }, annotations } }
+  expect(rootsAfter([SITE, workload({}, {}, { template: meshed }), 15])).toEqual([])
+
+  const expression = `[JSONPatch{op: "add", path: "/spec/containers/-", value: Object.spec.containers{name: "cache", image: "redis:7",
+    volumeMounts: [Object.spec.containers.volumeMounts{name: "site", mountPath: "/site"}]}}]`
+  const admission = (kind, spec) => manifest('admissionregistration.k8s.io/v1', kind, 'sidecar', { spec })
+  const policy = admission('MutatingAdmissionPolicy', {
+    matchConstraints: {
+      resourceRules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }],
+    },
+    reinvocationPolicy: 'Never',
+    mutations: [{ patchType: 'JSONPatch', jsonPatch: { expression } }],
+  })
+  const binding = admission('MutatingAdmissionPolicyBinding', { policyName: 'sidecar' })
+  expect(rootsAfter([SITE, policy, binding, 2, workload({}, VOLUMES), 20])).toEqual([])
+})

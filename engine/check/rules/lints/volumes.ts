@@ -36,9 +36,8 @@ const unknownSubPaths = (
   })
 
 function unmountedVolumes(pod: Pod, { object }: LintContext): LintResult {
-  // An operator or a webhook may add the container that mounts the volume, as with `sidecar.istio.io/userVolumeMount`.
-  const metadata = JSON.stringify([pod.metadata.annotations, pod.metadata.labels])
-  if (!hasBuiltInKind(object) || /inject|userVolumeMount|dapr\.io\/volume-mounts/.test(metadata)) return undefined
+  // An operator may add the container that mounts the volume.
+  if (!hasBuiltInKind(object)) return undefined
   const templates = object.kind === 'StatefulSet' ? ((object as StatefulSet).spec?.volumeClaimTemplates ?? []) : []
   // An unmounted claim loses data.
   const holdsConfiguration = (name: string): boolean =>
