@@ -194,7 +194,8 @@ function connectionsOf(program: Program, complaints: readonly Complaint[]): read
   })
   const all = [...logged, ...configured.filter((destination) => isSuspected(program, destination, complaints))]
   return all.filter(
-    ({ host }, index) => all.findIndex((other) => other.host === host) === index && !isPartOfPassword(program, host),
+    ({ host, service }, index) =>
+      all.findIndex((other) => other.host === host) === index && (service || !isPartOfPassword(program, host)),
   )
 }
 

@@ -243,3 +243,12 @@ test('a volume that only an injected sidecar mounts is not blamed', () => {
   const binding = admission('MutatingAdmissionPolicyBinding', { policyName: 'sidecar' })
   expect(rootsAfter([SITE, policy, binding, 2, workload({}, VOLUMES), 20])).toEqual([])
 })
+
+test('a Secret such as user@db does not hide the connection to the Service db', () => {
+  const caller = workload({
+    ...script('wget -qO- -T 2 http://db:81'),
+    envFrom: [{ secretRef: { name: 'login' } }],
+  })
+  const answerWith = (value) => rootsAfter([...DATABASE, secret(value), caller, 50])
+  expect(answerWith('shop@db')).toEqual(answerWith('unrelated'))
+})
