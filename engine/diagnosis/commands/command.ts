@@ -263,7 +263,7 @@ function chainsOfAttempt(attempt: Attempt, failures: readonly Failure[]): readon
 
 /** The last command comes first, because the exit code is usually its own. */
 const attemptsOf = (inquiry: Inquiry, subject: CommandSubject): readonly Attempt[] =>
-  (commandsOfLine(subject.line, subject.readFile) ?? []).map((typed) => attemptOf(inquiry, subject, typed)).toReversed()
+  (commandsOfLine(subject.line, subject) ?? []).map((typed) => attemptOf(inquiry, subject, typed)).toReversed()
 
 /** Their output is that of a container or describes an object, so an error in it is not theirs. */
 const printsForeignText = ({ name, kubectl }: Attempt): boolean =>
@@ -316,7 +316,7 @@ export function commandChains(inquiry: Inquiry, given: CommandSubject): readonly
   for (const attempt of suspects) {
     const chains = chainsOfAttempt(attempt, failures).filter(isExplained)
     if (chains.length === 0) continue
-    // The diagnosis does not expand variables, so a fault that it finds in an object is there with any value.
+    // The diagnosis leaves an empty variable unexpanded, so a fault that it finds in an object is there with any value.
     const isInObject = rootOf(chains[0]!).object !== undefined
     return emptyVariable ? chains.toSpliced(isInObject ? chains.length : 0, 0, emptyVariable) : chains
   }

@@ -76,12 +76,24 @@ function apiRefusalChains(attempt: Attempt): readonly Chain[] {
   return attempt.inquiry.follow(refusal).filter(isExplained)
 }
 
+/** `curl --resolve HOST:PORT:ADDRESS https://HOST:PORT/` connects to the address, and asks it for the host. */
+function withResolvedAddress(words: readonly string[]): readonly string[] {
+  const index = words.indexOf('--resolve')
+  if (index < 0) return words
+  const [host, port, address] = words[index + 1]?.split(':') ?? []
+  const authority = `//${host}:${port}`
+  if (!address || !words.some((word) => word.includes(authority))) return words
+  return words
+    .toSpliced(index, 2, '-H', `Host: ${host}`)
+    .map((word) => word.replace(authority, () => `//${address}:${port}`))
+}
+
 export function networkClientChains(attempt: Attempt): readonly Chain[] {
   const words = clientOf(attempt)
   if (!words) return []
   const refusals = apiRefusalChains(attempt)
   if (refusals.length > 0) return refusals
-  const [client = '', ...args] = words
+  const [client = '', ...args] = withResolvedAddress(words)
   const takesValue = VALUE_OPTIONS.get(client)!
   const [target, port] = args.filter((arg, index) => !/^[-+@]/.test(arg) && !takesValue.test(args[index - 1] ?? '-'))
   const from = senderOf(attempt)

@@ -10,6 +10,7 @@ import type { Chain, Evidence } from '../model/chain.ts'
 import type { CommandSubject } from '../model/subject.ts'
 import { servedKindNamed } from '../refusals/sender.ts'
 import { type Attempt, chainOf, misuseChain } from './attempt.ts'
+import { variablesSetIn } from './line.ts'
 import { misuseIn, unopenedInputIn } from './messages.ts'
 
 /** Of several near misses, the nearest. A name with the same letters is as near as one with a single wrong letter. */
@@ -145,17 +146,17 @@ export function missingFileChain({ subject, name, words }: Attempt, path: string
 const COMPUTED_VARIABLE = /^(?:PWD|RANDOM|SECONDS|LINENO|E?UID|PPID|BASH\w*|EPOCH\w+)$/
 
 /** The line uses a variable that an earlier line should have set, perhaps in another terminal. */
-export function emptyVariableChain({ line, hasValue }: CommandSubject): Chain | undefined {
-  if (!hasValue) return undefined
+export function emptyVariableChain({ line, readVariable }: CommandSubject): Chain | undefined {
+  if (!readVariable) return undefined
   // Single quotes may end on a later line, and they count again in a command substitution between double quotes.
   const expanded = line
     .split('\n')[0]!
     .replace(/("(?:[^"\\]|\\.)*")|'[^']*'?|(?:^|\s)#.*/g, (_, quoted = '') =>
       quoted.includes('$(') ? quoted.replace(/'[^']*'/g, '') : quoted,
     )
-  const setInLine = new Set(line.match(/\b\w+(?==)|\b(?:for|read)\b[^;|$]*/g)?.flatMap((words) => words.split(/\W+/)))
+  const setInLine = variablesSetIn(line)
   const name = [...expanded.matchAll(/(?<!\\)\$(?:([A-Za-z]\w*)|\{([A-Za-z]\w*)\})/g)]
     .map(([, bare, braced]) => bare ?? braced!)
-    .find((one) => !hasValue(one) && !COMPUTED_VARIABLE.test(one) && !setInLine.has(one))
+    .find((one) => !readVariable(one) && !COMPUTED_VARIABLE.test(one) && !setInLine.has(one))
   return name ? misuseChain('', 'empty-variable', `$${name}`) : undefined
 }

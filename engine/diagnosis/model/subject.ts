@@ -96,8 +96,8 @@ export interface CommandSubject {
   /** The names in a folder, and those of the commands that the shell has. */
   readonly listFiles: (path: string) => readonly string[]
   readonly commandNames: readonly string[]
-  /** Whether a variable of the shell is set and not empty, if that is known. */
-  readonly hasValue?: (variable: string) => boolean
+  /** Absent if the variables of the shell are not known. */
+  readonly readVariable?: (name: string) => string | undefined
 }
 
 export type Subject =

@@ -11,6 +11,7 @@ import { type Attempt, attemptOf, flagText, misuseChain, targetOf } from '../com
 import { commandsOfLine } from '../commands/line.ts'
 import { unchangedWorkloadsIn } from '../commands/messages.ts'
 import { podOf } from '../commands/pods.ts'
+import { emptyVariableChain } from '../commands/typing.ts'
 import { inertObjectGap } from '../gaps/controllers.ts'
 import { standInGap } from '../gaps/programs.ts'
 import { type Chain, type Link, withDistinctRoots } from '../model/chain.ts'
@@ -123,7 +124,7 @@ export function observationsAfter(
   namespace: string,
 ): readonly Chain[] {
   const attempts = command
-    ? (commandsOfLine(command.line) ?? []).map((typed) =>
+    ? (commandsOfLine(command.line, command) ?? []).map((typed) =>
         attemptOf({ world, asked: command, follow: () => [] }, command, typed),
       )
     : []
@@ -135,6 +136,7 @@ export function observationsAfter(
     (object) => linksAbout(world, object),
   )
   return asChains([
+    ...((command && emptyVariableChain(command)) ?? []),
     ...attempts.flatMap(emptyLog),
     ...attempts.flatMap(emptyJsonPath),
     ...displayed.filter((link) => !isOrdinary(link)),

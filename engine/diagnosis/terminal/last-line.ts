@@ -9,6 +9,7 @@ import type { World } from '../../cluster/world.ts'
 import { isIdle, MAIN_TASK } from '../../shell/state.ts'
 import { getOwn } from '../../std/own.ts'
 import { isCorrectionOf } from '../commands/correction.ts'
+import { EXPANSION } from '../commands/line.ts'
 import { diagnose } from '../diagnose.ts'
 import type { CommandSubject, Subject } from '../model/subject.ts'
 import { observationsAfter } from '../observations/observations.ts'
@@ -35,9 +36,9 @@ function commandSubject(
       ...localFiles(world, terminal),
       namespace,
       commandNames: commandNamesOf(world, terminal),
-      hasValue: (name) => {
+      readVariable: (name) => {
         const variable = getOwn(terminal.shell.tasks[MAIN_TASK]!.scope.variables, name)
-        return Boolean(variable?.array ?? variable?.value)
+        return variable?.array ? EXPANSION : variable?.value
       },
     }
   const from = hostNamed(world, ended.host, remote)

@@ -38,6 +38,7 @@ test.each([
   ['kubectl run x --image = nginx', 'extra-space'],
   ['kubectl run x -- image=nginx', 'extra-space'],
   ['kubectl logs $POD', 'empty-variable'],
+  ['kubectl exec box -- echo $KUBERNETES_PORT', 'empty-variable'],
   ['kubectl exec box -- wget -qO- http://$IP', 'empty-variable'],
   [`kubectl logs "$(echo gone | awk '{print $NF}')"`, 'command-object-missing'],
   [`kubectl exec box -- sh -c 'echo $X\nls /gone'`, 'file-not-in-container'],
@@ -251,4 +252,17 @@ test('a Secret such as user@db does not hide the connection to the Service db', 
   })
   const answerWith = (value) => rootsAfter([...DATABASE, secret(value), caller, 50])
   expect(answerWith('shop@db')).toEqual(answerWith('unrelated'))
+})
+
+test.each([
+  'kubectl exec box -- wget -qO- -T 2 http://$IP:81',
+  'kubectl exec deploy/web -- curl -m 2 --resolve shop.example:81:$IP http://shop.example:81/',
+])('a variable is read from the terminal in: %s', (line) => {
+  const steps = [
+    workload(),
+    'kubectl expose deploy web --port=80',
+    15,
+    'IP=$(kubectl get svc web -o jsonpath={.spec.clusterIP})',
+  ]
+  expect(answerTo(clusterAfter([...steps, line]), 'why')).toMatch(/^Service `web` .*81/)
 })
