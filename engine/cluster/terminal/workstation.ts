@@ -112,6 +112,8 @@ export function withSkippedProgram(world: World, name: string, args: readonly st
   return { ...world, skippedPrograms: [...others, { name, directory }] }
 }
 
+export const isNodeProgram = (name: string): boolean => hintForMissingCommand(name) === ON_NODES
+
 /** Hints for missing programs. */
 const HINTS: readonly (readonly [advice: Bilingual, programs: string])[] = [
   [NO_PACKAGES, 'apk apt apt-get brew choco dnf snap yum'],

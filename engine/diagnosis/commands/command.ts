@@ -1,6 +1,7 @@
 /** Why a line that was typed in a terminal failed. */
 
 import { INTERRUPTED } from '../../cluster/terminal/help-state.ts'
+import { isNodeProgram } from '../../cluster/terminal/workstation.ts'
 import { noticeSummary } from '../../std/notice.ts'
 import { type Chain, type Inquiry, rootOf } from '../model/chain.ts'
 import { type CommandSubject, referenceTo } from '../model/subject.ts'
@@ -29,6 +30,7 @@ import {
   type Failure,
   type FailureType,
   failuresIn,
+  hasFailedToLogIn,
   hasHttpError,
   hasNetworkError,
   isFailureOfContainer,
@@ -62,6 +64,8 @@ import {
   timedOutChain,
 } from './pods.ts'
 import { spacingChain } from './spaces.ts'
+import { attemptsOnNode, unreachableNodeChains } from './ssh.ts'
+import { toolChain } from './tools.ts'
 import {
   choiceChain,
   emptyVariableChain,
@@ -107,6 +111,8 @@ function responseChain(attempt: Attempt, type: FailureType, value: string): Chai
 function chainOfFailure(attempt: Attempt, { type, values }: Failure): Chain | undefined {
   const { name } = attempt
   const [first = '', second = ''] = values
+  const isMissingHere = (type === 'no-program' || type === 'not-modelled') && name === first && !attempt.subject.from
+  if (isMissingHere && isNodeProgram(name)) return misuseChain(name, 'program-on-node')
   if (type === 'no-program') return notInImageChain(attempt, first) ?? missingProgramChain(attempt, first)
   if (type === 'not-modelled') return name === first ? misuseChain(name, type) : undefined
   if (type === 'no-host') return missingHostChain(attempt, first)
@@ -231,6 +237,7 @@ function containerChains(attempt: Attempt, failures: readonly Failure[]): readon
 function chainsOfAttempt(attempt: Attempt, failures: readonly Failure[]): readonly Chain[] {
   const { name, subject } = attempt
   const errors = errorsIn(subject.output)
+  if (name === 'ssh' && hasFailedToLogIn(subject.output)) return unreachableNodeChains(attempt)
   if (isRefusedLogin(attempt)) return [refusedLoginChain(attempt)]
   if (attempt.kubectl?.afterDashes.length && isFailureOfContainer(subject.output))
     return containerChains(attempt, failures)
@@ -263,7 +270,10 @@ function chainsOfAttempt(attempt: Attempt, failures: readonly Failure[]): readon
 
 /** The last command comes first, because the exit code is usually its own. */
 const attemptsOf = (inquiry: Inquiry, subject: CommandSubject): readonly Attempt[] =>
-  (commandsOfLine(subject.line, subject) ?? []).map((typed) => attemptOf(inquiry, subject, typed)).toReversed()
+  (commandsOfLine(subject.line, subject) ?? [])
+    .map((typed) => attemptOf(inquiry, subject, typed))
+    .flatMap((attempt) => [attempt, ...attemptsOnNode(attempt)])
+    .toReversed()
 
 /** Their output is that of a container or describes an object, so an error in it is not theirs. */
 const printsForeignText = ({ name, kubectl }: Attempt): boolean =>
@@ -321,6 +331,8 @@ export function commandChains(inquiry: Inquiry, given: CommandSubject): readonly
     return emptyVariable ? chains.toSpliced(isInObject ? chains.length : 0, 0, emptyVariable) : chains
   }
   if (emptyVariable && !isAnswer) return [emptyVariable]
+  const ofTool = isAnswer ? undefined : toolChain(attempts[0]!)
+  if (ofTool) return [ofTool]
   const [program] = attempts[0]!.kubectl?.afterDashes ?? []
   const hasFailedInPod = program !== undefined && !TESTS.includes(program) && isFailureOfContainer(output)
   const faults = hasFailedInPod ? faultyPodChains(attempts[0]!) : []

@@ -7,7 +7,7 @@ import { parseYaml, splitYaml } from '../../std/yaml.ts'
 import { type Chain, rootOf } from '../model/chain.ts'
 import type { ManifestSubject, RefusalSubject } from '../model/subject.ts'
 import { parseRefusal } from '../refusals/messages.ts'
-import { type Attempt, isExplained, OBSTACLE_GONE, UNKNOWN } from './attempt.ts'
+import { type Attempt, isExplained, misuseChain, OBSTACLE_GONE, UNKNOWN } from './attempt.ts'
 import { refusedStatefulSet } from './helm.ts'
 import { isLiteral } from './line.ts'
 
@@ -29,8 +29,15 @@ const manifestsOf = (attempt: Attempt): readonly ManifestSubject[] =>
     ? attempt.kubectl.flags.list('filename').flatMap((path) => manifestsAt(attempt, path))
     : []
 
+/** Such as a patch, or the values of a chart. */
+function isFragment(text: string): boolean {
+  const parsed = parseYaml(text)
+  return parsed.ok && isMap(parsed.value) && !/\b(?:apiVersion|kind)\b|^metadata/im.test(text)
+}
+
 export function manifestMistakeChains(attempt: Attempt): readonly Chain[] {
   return manifestsOf(attempt).flatMap((manifest) => {
+    if (manifest.path && isFragment(manifest.text)) return [misuseChain(attempt.name, 'not-a-manifest', manifest.path)]
     const lines = manifest.text.split('\n')
     // The shell replaces a variable in a here-document, so its line was not sent as it stands here.
     const isAsSent = ([link]: Chain): boolean =>

@@ -101,7 +101,11 @@ const MISUSES: readonly (readonly [Misuse, RegExp])[] = [
   ['helm-kube-version', /chart requires kubeVersion: (.*) which is incompatible/],
   ['patch-merge-key', /does not contain declared merge key: (\w+)/],
   ['duplicate-entries', /typed patch object.*duplicate entries for key \[(.*?)\]/],
+  ['no-credentials', /^Please enter Username: /m],
+  ['kustomize-file-argument', /^error: must build at directory: '([^']+)': file is not directory/m],
+  ['helm-extra-argument', /expected at most two arguments, unexpected arguments: ([^\s,]+)/],
   ['helm-arguments', /must either provide a name or specify --generate-name|"helm \w+" requires/],
+  ['helm-chart-not-listed', /chart "([^"]+)" matching .*not found in \S+ index/],
   ['helm-repository', /: repo (\S+) not found/],
   ['helm-not-a-chart', /Chart\.yaml file is missing|non-absolute URLs should be in form of repo_name/],
   ['helm-name-in-use', /cannot re-?use a name that is still in use/],
@@ -136,7 +140,7 @@ const FAILURES = {
   'release-unready': /resource \S+ not ready\. status: /,
   'no-object': /\(NotFound\): (?:error when [^:]*: )?(?!namespaces )([\w.-]+) "([^"]+)" not found/,
   'no-file':
-    /the path "([^"]+)" does not exist|path "([^"]+)" not found|error: (\S+) doesn't exist in local filesystem|evalsymlink failure on '([^']+)'|(?:error reading|stat|open) (\S+): no such file|([^\s:']+)'?: No such file or directory/,
+    /the path "([^"]+)" does not exist|path "([^"]+)" not found|error: (\S+) doesn't exist in local filesystem|Could not open file or uri for loading .* from (\S+)|evalsymlink failure on '([^']+)'|(?:error reading|stat|open) (\S+): no such file|([^\s:']+)'?: No such file or directory/,
   'patch-is-list': /cannot unmarshal array into Go value of type map/,
   'patch-syntax': /invalid character '.+' (?:looking for|after)|unexpected end of JSON input|unable to parse "/,
   'patch-rejected': /the server rejected our request due to an error in our request/,
@@ -201,9 +205,13 @@ export const warningsIn = (output: string): readonly string[] =>
 
 /** An error page or a status line, which curl prints without failing. */
 export const hasHttpError = (output: string): boolean =>
-  /<title>[45]\d\d |^(?:< | {2})?HTTP\/[\d.]+ [45]\d\d\b|^404 page not found|^default backend - 404|^no healthy upstream|^(?:40[134]|50[0234])(?:$|: )/m.test(
+  /<title>[45]\d\d |^(?:< | {2})?HTTP\/[\d.]+ [45]\d\d\b|^404 page not found|^default backend - 404|^no healthy upstream|^Client sent an HTTP request to an HTTPS server|^(?:40[134]|50[0234])(?:$|: )/m.test(
     output,
   )
+
+export const isAboutKustomizeResource = (output: string): boolean => output.includes('accumulating resources from ')
+
+export const hasFailedToLogIn = (output: string): boolean => /^ssh: connect to host /m.test(output)
 
 export const hasNetworkError = (output: string): boolean => /^(?:curl: \(\d+\)|wget: |nc: )/m.test(output)
 
@@ -235,7 +243,7 @@ export const statusMessageIn = (output: string): string | undefined =>
 export const hasLostAllPings = (output: string): boolean => output.includes(' 100% packet loss')
 
 export const hasUnknownHost = (output: string): boolean =>
-  /bad address|not known|name resolution|unknown host/.test(output)
+  /bad address|not known|name resolution|unknown host|Could not resolve host/.test(output)
 
 export const hasRefusedLogin = (output: string): boolean =>
   /^ERROR 1045 |password authentication failed for user|\b(?:WRONGPASS|NOAUTH) /m.test(output)

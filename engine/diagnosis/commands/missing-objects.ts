@@ -162,6 +162,8 @@ function whereabouts(attempt: Attempt, served: ServedKind, name: string): readon
   return found && isSample ? found : [{ type: 'in-file', path: absence.path }]
 }
 
+const MAX_LISTED = 3
+
 export function missingObjectChain(given: Attempt, resource: string, name: string): Chain | undefined {
   const sent = sentObject(given, `${resource} "${name}"`)
   const attempt = { ...given, namespace: sent?.metadata.namespace || given.namespace }
@@ -179,11 +181,18 @@ export function missingObjectChain(given: Attempt, resource: string, name: strin
   const namespace = served.namespaced ? attempt.namespace : undefined
   const noNamespace = namespace && missingNamespaceLink(store, namespace)
   if (noNamespace) return [noNamespace]
-  if (objectsOf(store, resourceNameOf(served), namespace).some(({ metadata }) => metadata.name === name))
-    return OBSTACLE_GONE
+  const existing = objectsOf(store, resourceNameOf(served), namespace).map(({ metadata }) => metadata.name)
+  if (existing.includes(name)) return OBSTACLE_GONE
+  if (
+    kubectl.args[0] === name &&
+    existing.includes(kubectl.args[1] ?? '') &&
+    servedKindNamed(store, name)?.kind === served.kind
+  )
+    return misuseChain(attempt.name, 'type-not-expected', name)
   const [near, evidence] = whereabouts(attempt, served, name) ?? []
+  const hint = near ? { near } : existing.length <= MAX_LISTED && { existing }
   return chainOf(
-    { type: 'command-object-missing', kind: served.kind, name, ...(namespace && { namespace }), ...(near && { near }) },
+    { type: 'command-object-missing', kind: served.kind, name, ...(namespace && { namespace }), ...hint },
     evidence ?? kubectlShows(['get', resourceNameOf(served), name, ...inNamespace(namespace)], 'not found'),
   )
 }
@@ -202,8 +211,6 @@ export function missingHostChain({ store, name: command }: Attempt, name: string
     listShows('nodes', undefined, similar ?? nodes[0]),
   )
 }
-
-const MAX_LISTED = 3
 
 /** Undefined if the list is empty because there is nothing to find. */
 export function emptyListChain(attempt: Attempt): Chain | undefined {

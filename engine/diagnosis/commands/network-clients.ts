@@ -39,13 +39,11 @@ function clientIn(words: readonly string[]): readonly string[] | undefined {
 
 /** The command line of the network client that the command runs, here or elsewhere. */
 export function clientOf({ words, kubectl, name }: Attempt): readonly string[] | undefined {
-  if (name === 'ssh') return clientIn(commandsOfLine(words.slice(2).join(' '))?.at(-1)?.words ?? [])
   if (!kubectl) return clientIn(words)
   return name === 'kubectl exec' || name === 'kubectl run' ? clientIn(kubectl.afterDashes) : undefined
 }
 
 function senderOf(attempt: Attempt): ObjectReference | undefined {
-  if (attempt.name === 'ssh') return { resource: 'nodes', kind: 'Node', name: attempt.words[1]!.replace(/.*@/, '') }
   if (!attempt.kubectl) return attempt.subject.from
   const pod = podOf(attempt)
   // The Pod of `kubectl run --rm` is gone, but its namespace still decides what names mean.
@@ -94,6 +92,8 @@ export function networkClientChains(attempt: Attempt): readonly Chain[] {
   const refusals = apiRefusalChains(attempt)
   if (refusals.length > 0) return refusals
   const [client = '', ...args] = withResolvedAddress(words)
+  const header = args.find((arg, index) => args[index - 1] === '-H' && arg.endsWith(':'))
+  if (header && hasUnknownHost(attempt.subject.output)) return [misuseChain(client, 'header-unquoted', header)]
   const takesValue = VALUE_OPTIONS.get(client)!
   const [target, port] = args.filter((arg, index) => !/^[-+@]/.test(arg) && !takesValue.test(args[index - 1] ?? '-'))
   const from = senderOf(attempt)

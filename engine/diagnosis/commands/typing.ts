@@ -2,16 +2,18 @@
 
 import { BUILT_IN_COMMAND_NAMES } from '../../kubectl/commands/names.ts'
 import { suggestions } from '../../kubectl/suggest.ts'
+import { fileOn } from '../../node/host/files.ts'
 import { editDistance } from '../../std/edit-distance.ts'
 import { hasOwn } from '../../std/own.ts'
 import { isMisspelling, similarName } from '../../std/similar-name.ts'
+import { sortedValues } from '../../std/sorted.ts'
 import type { ChoiceKind } from '../model/causes/commands.ts'
 import type { Chain, Evidence } from '../model/chain.ts'
 import type { CommandSubject } from '../model/subject.ts'
 import { servedKindNamed } from '../refusals/sender.ts'
 import { type Attempt, chainOf, misuseChain } from './attempt.ts'
 import { variablesSetIn } from './line.ts'
-import { misuseIn, unopenedInputIn } from './messages.ts'
+import { isAboutKustomizeResource, misuseIn, unopenedInputIn } from './messages.ts'
 
 /** Of several near misses, the nearest. A name with the same letters is as near as one with a single wrong letter. */
 export function nearestName(typed: string, names: readonly string[]): string | undefined {
@@ -121,7 +123,23 @@ const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/') +
 
 const stemOf = (name: string): string => name.replace(/\.(?:ya?ml|json)$/, '').toLowerCase()
 
-export function missingFileChain({ subject, name, words }: Attempt, path: string): Chain | undefined {
+/** The path of a file that exists, if one of the folders in `path` is misspelt. */
+function inSimilarFolder({ listFiles, readFile }: CommandSubject, path: string): string | undefined {
+  const parts = path.split('/')
+  for (const [index, part] of parts.slice(0, -1).entries()) {
+    const entries = listFiles(index === 0 ? '.' : `${parts.slice(0, index).join('/')}/`)
+    if (entries.length === 0 && index > 0) break
+    const meant = nearestName(
+      part,
+      entries.map((entry) => entry.replace(/\/$/, '')),
+    )
+    const corrected = meant && parts.with(index, meant).join('/')
+    if (corrected && readFile(corrected) !== undefined) return corrected
+  }
+  return undefined
+}
+
+export function missingFileChain({ inquiry, subject, name, words }: Attempt, path: string): Chain | undefined {
   const { listFiles, readFile } = subject
   const remoteWords = words.slice(words.indexOf('--')).flatMap((word) => word.split(/[\s;]+/))
   if (name === 'kubectl exec' && remoteWords.includes(path)) return misuseChain(name, 'file-not-in-container', path)
@@ -131,15 +149,23 @@ export function missingFileChain({ subject, name, words }: Attempt, path: string
   const file = path.slice(folder.length)
   const names = listFiles(folder || '.').map((entry) => entry.replace(/\/$/, ''))
   if (names.includes(file)) return undefined
+  const isOnMachine = path.startsWith('/') && subject.from?.kind !== 'Pod'
+  const machine =
+    isOnMachine && sortedValues(inquiry.world.machines).find((one) => fileOn(one, path.replace(/\/$/, '')))
+  if (machine && machine.name !== subject.from?.name) return misuseChain(name, 'file-on-node', machine.name)
   const sibling = names.find((entry) => stemOf(entry) === stemOf(file)) ?? similarName(file, names)
   const elsewhere = ['.', ...listFiles('.').map((entry) => entry.replace(/\/$/, '')), '..']
     .map((directory) => (directory === '.' ? file : `${directory}/${file}`))
     .find((candidate) => readFile(candidate) !== undefined)
-  const similar = sibling ? folder + sibling : elsewhere
+  const similar = sibling ? folder + sibling : (inSimilarFolder(subject, path) ?? elsewhere)
   const listed = similar
     ? [{ command: ['ls', folderOf(similar) || '.'], shows: similar.slice(folderOf(similar).length) }]
     : []
-  return chainOf({ type: 'command-file-missing', path, ...(similar && { similar }) }, ...(subject.from ? [] : listed))
+  const origin = isAboutKustomizeResource(subject.output) && ({ isInKustomization: true } as const)
+  return chainOf(
+    { type: 'command-file-missing', path, ...(similar && { similar }), ...origin },
+    ...(subject.from ? [] : listed),
+  )
 }
 
 /** The shell computes these when they are read. */

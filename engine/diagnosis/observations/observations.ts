@@ -20,6 +20,7 @@ import { type CommandSubject, type ObjectReference, referenceTo } from '../model
 import { referenceOfKind, servedKindNamed, storedObject } from '../refusals/sender.ts'
 import { podContainersOf } from '../workloads/pods/pod-container.ts'
 import { brokenLinks, LINKING_RESOURCES, unmountedVolumes } from './broken-links.ts'
+import { unreadHelmValues } from './helm-values.ts'
 import { isOrdinary, OBSERVED_RESOURCES, stateObservations } from './states.ts'
 import { unappliedManifests } from './unapplied.ts'
 
@@ -141,6 +142,7 @@ export function observationsAfter(
     ...attempts.flatMap(emptyJsonPath),
     ...displayed.filter((link) => !isOrdinary(link)),
     ...(command ? unappliedManifests(world, command) : []),
+    ...unreadHelmValues(storeOf(world), attempts.at(-1)?.namespace ?? namespace),
     ...displayed,
     ...around.filter((link) => !isOrdinary(link)),
     ...attempts.flatMap(unchangedWorkloads),

@@ -3,32 +3,17 @@ import type { RemoteShell } from '../../cluster/terminal/help-commands.ts'
 import { borrowFiles, HOME, type Terminal } from '../../cluster/terminal/terminal.ts'
 import type { World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
-import { toShellFiles } from '../../images/shell-files-adapter.ts'
 import { parseConfig } from '../../kubectl/kubeconfig.ts'
-import { absolutePath, isFileFailure } from '../../shell/command.ts'
 import { directoryOf, MAIN_TASK } from '../../shell/state.ts'
 import { getOwn } from '../../std/own.ts'
 import { shellQuote } from '../../std/shell-word.ts'
 import { hasSorted } from '../../std/sorted.ts'
 import { parseYaml } from '../../std/yaml.ts'
-import { type CommandSubject, type ObjectReference, referenceTo } from '../model/subject.ts'
+import { type FileAccess, fileAccess } from '../lookup/file-access.ts'
+import { type ObjectReference, referenceTo } from '../model/subject.ts'
 
-export type FileAccess = Pick<CommandSubject, 'readFile' | 'listFiles'>
-
-export function localFiles(world: World, terminal: Terminal): FileAccess {
-  const files = toShellFiles(borrowFiles(terminal, () => world.now).tree, () => '')
-  const resolve = (path: string): string => absolutePath(directoryOf(terminal.shell), path.replace(/^~(?=\/|$)/, HOME))
-  return {
-    readFile: (path) => {
-      const text = files.read(resolve(path))
-      return isFileFailure(text) ? undefined : text
-    },
-    listFiles: (path) => {
-      const names = files.list(resolve(path))
-      return isFileFailure(names) ? [] : names
-    },
-  }
-}
+export const localFiles = (world: World, terminal: Terminal): FileAccess =>
+  fileAccess(borrowFiles(terminal, () => world.now).tree, directoryOf(terminal.shell), HOME)
 
 /** A session that has ended has no files. */
 export const remoteFiles = (remote: RemoteShell | undefined): FileAccess => ({

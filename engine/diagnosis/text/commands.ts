@@ -8,6 +8,19 @@ import { MISUSE_TEXTS } from './misuses.ts'
 type CauseOf<Type> = Extract<CommandCause, { readonly type: Type }>
 
 const HELM_LESSON = 'configuration/helm'
+const KUSTOMIZE_LESSON = 'configuration/kustomize'
+
+/** The name of a misuse says which tool it is about. */
+const LESSONS_OF_MISUSES: readonly (readonly [name: RegExp, lesson: string])[] = [
+  [/^helm-/, HELM_LESSON],
+  [/kustomiz/, KUSTOMIZE_LESSON],
+  [/^docker-/, 'before-the-cluster/images'],
+  [/^certificate-(?:untrusted|of-other-host)/, 'security/encryption-in-transit'],
+  [/^certificate-|^no-credentials/, 'security/certificates'],
+  [/^unit-|^container-id-/, 'troubleshooting/broken-nodes'],
+  [/^etcd-/, 'control-plane/etcd-in-operation'],
+  [/^(?:sed|jq|shell|tool|empty)-|-on-node$/, 'before-the-cluster/terminal'],
+]
 
 const unblockingCommand = ({ release, namespace, deployed, revision }: CauseOf<'helm-release-pending'>): string =>
   fullCode(
@@ -84,7 +97,13 @@ const LESSONS_OF_ABSENCE: Partial<Readonly<Record<NearObject['type'], string>>> 
 const applyCommand = (path: string, namespace = 'default'): string =>
   fullCode(`kubectl apply -f ${pathArgument(path)}${namespace === 'default' ? '' : ` -n ${namespace}`}`)
 
-function missingObjectInEnglish({ kind, name, namespace, near }: CauseOf<'command-object-missing'>): Wording {
+function missingObjectInEnglish({
+  kind,
+  name,
+  namespace,
+  near,
+  existing = [],
+}: CauseOf<'command-object-missing'>): Wording {
   const missing = `There is no ${named({ kind, name })}${namespace ? ` in namespace ${code(namespace)}` : ''}`
   switch (near?.type) {
     case 'other-namespace':
@@ -119,13 +138,19 @@ function missingObjectInEnglish({ kind, name, namespace, near }: CauseOf<'comman
       }
     default:
       return {
-        statement: `There is no ${named({ kind, name })} in the cluster. It may not have been created yet.`,
+        statement: `There is no ${named({ kind, name })} in the cluster. It may not have been created yet${existing.length > 0 ? `, or you may mean ${existing.map(code).join(' or ')}` : ''}.`,
         fix: `Look up the name with ${fullCode(`kubectl get ${kind.toLowerCase()}`)}, or create the object first.`,
       }
   }
 }
 
-function missingObjectInChinese({ kind, name, namespace, near }: CauseOf<'command-object-missing'>): Wording {
+function missingObjectInChinese({
+  kind,
+  name,
+  namespace,
+  near,
+  existing = [],
+}: CauseOf<'command-object-missing'>): Wording {
   const missing = `${namespace ? `命名空间 ${code(namespace)} 中` : ''}没有 ${named({ kind, name })}`
   switch (near?.type) {
     case 'other-namespace':
@@ -154,7 +179,7 @@ function missingObjectInChinese({ kind, name, namespace, near }: CauseOf<'comman
       return { statement: `${named({ kind, name })} 之前存在，但已被删除。`, fix: '如果仍然需要它，请重新创建。' }
     default:
       return {
-        statement: `集群中没有 ${named({ kind, name })}，它可能还没有被创建。`,
+        statement: `集群中没有 ${named({ kind, name })}，它可能还没有被创建${existing.length > 0 ? `，或者你指的是 ${existing.map(code).join(' 或 ')}` : ''}。`,
         fix: `用 ${fullCode(`kubectl get ${kind.toLowerCase()}`)} 查看名称，或先创建该对象。`,
       }
   }
@@ -211,7 +236,12 @@ const codePointOf = (character: string): string =>
 const debugCommand = (pod = 'POD'): string => fullCode(`kubectl debug -it ${pod} --image=busybox`)
 
 export const COMMAND_TEXTS: CauseTexts<CommandCause> = {
-  'command-misuse': { lesson: 'cheat-sheet', en: misuseWording('en'), 'zh-cn': misuseWording('zh-cn') },
+  'command-misuse': {
+    lesson: 'cheat-sheet',
+    lessonFor: ({ misuse }) => LESSONS_OF_MISUSES.find(([name]) => name.test(misuse))?.[1],
+    en: misuseWording('en'),
+    'zh-cn': misuseWording('zh-cn'),
+  },
   'command-unknown-choice': {
     lesson: 'pods/your-first-pod',
     en: ({ what, typed, owner, similar, choices }) => {
@@ -259,20 +289,28 @@ export const COMMAND_TEXTS: CauseTexts<CommandCause> = {
   },
   'command-file-missing': {
     lesson: 'before-the-cluster/terminal',
-    en: ({ path, similar }) => ({
+    lessonFor: ({ isInKustomization }) => isInKustomization && KUSTOMIZE_LESSON,
+    en: ({ path, similar, isInKustomization }) => ({
       statement: `There is no file or directory ${code(path)}${similar ? `, but there is ${code(similar)}` : ''}.`,
-      fix: similar
-        ? `Write ${code(similar)}.`
-        : 'Check the path and the current directory with `ls` and `pwd`, or create the file first.',
+      fix: isInKustomization
+        ? 'Correct the path under `resources`. It is relative to the directory of its `kustomization.yaml`, so a directory beside that one is `../NAME`.'
+        : similar
+          ? `Write ${code(similar)}.`
+          : 'Check the path and the current directory with `ls` and `pwd`, or create the file first.',
     }),
-    'zh-cn': ({ path, similar }) => ({
+    'zh-cn': ({ path, similar, isInKustomization }) => ({
       statement: `文件或目录 ${code(path)} 不存在${similar ? `，但存在 ${code(similar)}` : ''}。`,
-      fix: similar ? `写成 ${code(similar)}。` : '用 `ls` 和 `pwd` 核对路径和当前目录，或先创建该文件。',
+      fix: isInKustomization
+        ? '请改正 `resources` 中的路径。它相对于 `kustomization.yaml` 所在的目录，所以同级目录要写成 `../NAME`。'
+        : similar
+          ? `写成 ${code(similar)}。`
+          : '用 `ls` 和 `pwd` 核对路径和当前目录，或先创建该文件。',
     }),
   },
   'command-object-missing': {
     lesson: 'pods/your-first-pod',
-    lessonFor: ({ near }) => near && LESSONS_OF_ABSENCE[near.type],
+    lessonFor: ({ near, kind }) =>
+      (near && LESSONS_OF_ABSENCE[near.type]) ?? (kind === 'Pod' ? undefined : 'cheat-sheet'),
     en: missingObjectInEnglish,
     'zh-cn': missingObjectInChinese,
   },

@@ -3,9 +3,11 @@
 import type { Misuse } from '../model/causes/commands.ts'
 import type { MisuseText } from './cause-text.ts'
 import { DOCKER_TEXTS } from './docker.ts'
+import { TOOL_TEXTS } from './tools.ts'
 
 export const MISUSE_TEXTS: Readonly<Record<Misuse, MisuseText>> = {
   ...DOCKER_TEXTS,
+  ...TOOL_TEXTS,
   'copied-prompt': () => ({
     en: [
       'The line starts with `$`, which is the prompt in the text that you copied and not part of the command.',
@@ -564,12 +566,109 @@ export const MISUSE_TEXTS: Readonly<Record<Misuse, MisuseText>> = {
     en: [`\`kustomization.yaml\` has the unknown field ${value}.`, 'Check its spelling and its indentation.'],
     'zh-cn': [`\`kustomization.yaml\` 含有未知字段 ${value}。`, '检查它的拼写和缩进。'],
   }),
+  'file-on-node': ({ value }) => ({
+    en: [
+      `That path does not exist where the command ran, but it does on node ${value}.`,
+      `If you meant that one, run the command on ${value} with \`ssh\`.`,
+    ],
+    'zh-cn': [
+      `运行命令的机器上没有该路径，但节点 ${value} 上有。`,
+      `如果指的是它，请通过 \`ssh\` 在 ${value} 上运行命令。`,
+    ],
+  }),
+  'program-on-node': ({ command }) => ({
+    en: [
+      `${command} belongs on a node, and this terminal is on your workstation.`,
+      'Put `ssh` and the name of a node before the command, or log in with `ssh NODE` first.',
+    ],
+    'zh-cn': [
+      `${command} 应当在节点上运行，而这个终端在你的工作站上。`,
+      '请在命令前加上 `ssh` 和节点名称，或者先用 `ssh NODE` 登录。',
+    ],
+  }),
+  'type-not-expected': ({ command, value }) => ({
+    en: [
+      `${command} took ${value} for the name of an object, because it already knows the type.`,
+      `Leave out ${value}.`,
+    ],
+    'zh-cn': [`${command} 已经知道对象的类型，所以把 ${value} 当成了对象的名称。`, `请去掉 ${value}。`],
+  }),
+  'helm-chart-not-listed': ({ value }) => ({
+    en: [
+      `The repository has no chart ${value}, or not in that version.`,
+      '`helm search repo --versions` lists its charts.',
+    ],
+    'zh-cn': [
+      `仓库中没有 Chart ${value}，或者没有所要的版本。`,
+      '`helm search repo --versions` 会列出仓库中的 Chart。',
+    ],
+  }),
+  'not-a-manifest': ({ value }) => ({
+    en: [
+      `${value} has no \`apiVersion\`, \`kind\` or name, so it is not a whole Kubernetes object.`,
+      'If it is a patch, use `kubectl patch TYPE NAME --patch-file FILE`. If it holds the values of a chart, give it to Helm with `-f`. Otherwise, add the missing fields.',
+    ],
+    'zh-cn': [
+      `${value} 没有 \`apiVersion\`、\`kind\` 和名称，所以不是完整的 Kubernetes 对象。`,
+      '如果它是补丁，请使用 `kubectl patch TYPE NAME --patch-file FILE`。如果它是 Chart 的值，请用 `-f` 传给 Helm。否则请补上缺少的字段。',
+    ],
+  }),
+  'no-credentials': () => ({
+    en: [
+      'kubectl has no credentials for the user of this context, so it asked for a user name.',
+      'Compare the column `AUTHINFO` of `kubectl config get-contexts` with `kubectl config get-users`. Correct the name, or add the user with `kubectl config set-credentials`.',
+    ],
+    'zh-cn': [
+      'kubectl 没有当前上下文中用户的凭据，所以要求输入用户名。',
+      '对比 `kubectl config get-contexts` 的 `AUTHINFO` 列和 `kubectl config get-users` 的输出。改正名称，或用 `kubectl config set-credentials` 添加该用户。',
+    ],
+  }),
+  'header-unquoted': ({ value }) => ({
+    en: [
+      `The header ${value} has no quotes, so its value was read as another URL.`,
+      "Put the whole header in quotes, as in `-H 'Host: shop.example'`.",
+    ],
+    'zh-cn': [
+      `请求头 ${value} 没有加引号，所以它的值被当成了另一个 URL。`,
+      "用引号把整个请求头括起来，例如 `-H 'Host: shop.example'`。",
+    ],
+  }),
+  'kustomize-file-argument': ({ value }) => ({
+    en: [
+      `Kustomize builds a directory, and ${value} is a file.`,
+      'Name the directory that holds `kustomization.yaml`. For a plain manifest, use `-f`.',
+    ],
+    'zh-cn': [
+      `Kustomize 构建的是目录，而 ${value} 是文件。`,
+      '请指定 `kustomization.yaml` 所在的目录。普通清单请使用 `-f`。',
+    ],
+  }),
+  'helm-extra-argument': ({ command, value }) => ({
+    en: [
+      `${command} takes only a release and a chart, so ${value} is left over.`,
+      'Put `-f` before a file of values, `--set` before each `KEY=VALUE`, and quotes around a value with a space.',
+    ],
+    'zh-cn': [
+      `${command} 只接受 Release 和 Chart 两个参数，所以 ${value} 是多余的。`,
+      '在值文件前加 `-f`，在每个 `KEY=VALUE` 前加 `--set`，并给含空格的值加上引号。',
+    ],
+  }),
+  'helm-value-unread': ({ command, value }) => ({
+    en: [
+      `No template of the chart reads the value ${value}, so Helm has ignored it.`,
+      `Compare ${command} with \`helm show values CHART\`, and upgrade the release with the name that the chart uses.`,
+    ],
+    'zh-cn': [
+      `Chart 中没有任何模板读取值 ${value}，所以 Helm 忽略了它。`,
+      `对比 ${command} 和 \`helm show values CHART\` 的输出，再用 Chart 实际使用的名称升级该 Release。`,
+    ],
+  }),
   'helm-arguments': ({ command }) => ({
     en: [
-      `${command} has not been given all of its arguments.`,
+      `${command} has been given too few or too many arguments.`,
       '`--help` lists them. To install, write `helm install RELEASE CHART`.',
     ],
-    'zh-cn': [`${command} 的参数不完整。`, '`--help` 会列出参数。安装时写成 `helm install RELEASE CHART`。'],
+    'zh-cn': [`${command} 的参数过少或过多。`, '`--help` 会列出参数。安装时写成 `helm install RELEASE CHART`。'],
   }),
   'helm-repository': ({ value }) => ({
     en: [

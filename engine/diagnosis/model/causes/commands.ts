@@ -15,9 +15,32 @@ export type DockerMisuse =
   | 'docker-push-registry'
   | 'docker-program'
 
+export type ToolMisuse =
+  | 'sed-substitution'
+  | 'jq-input'
+  | 'jq-structure'
+  | 'base64-input'
+  | 'certificate-subject'
+  | 'certificate-and-key-swapped'
+  | 'certificate-of-other-key'
+  | 'certificate-unreadable'
+  | 'certificate-not-approved'
+  | 'certificate-untrusted'
+  | 'certificate-of-other-host'
+  | 'unit-unknown'
+  | 'container-id-required'
+  | 'sql-no-database'
+  | 'sql-unknown-table'
+  | 'directory-operand'
+  | 'etcd-certificates'
+  | 'tool-option'
+  | 'empty-file'
+  | 'variable-not-set'
+
 /** Mistakes in the use of a tool. Each has at most one value, such as the word that is wrong. */
 export type Misuse =
   | DockerMisuse
+  | ToolMisuse
   | 'copied-prompt'
   | 'typographic-dash'
   | 'typographic-quote'
@@ -93,6 +116,16 @@ export type Misuse =
   | 'kustomize-patch-target'
   | 'kustomize-duplicate'
   | 'kustomize-field'
+  | 'file-on-node'
+  | 'program-on-node'
+  | 'type-not-expected'
+  | 'helm-chart-not-listed'
+  | 'not-a-manifest'
+  | 'no-credentials'
+  | 'header-unquoted'
+  | 'kustomize-file-argument'
+  | 'helm-extra-argument'
+  | 'helm-value-unread'
   | 'helm-arguments'
   | 'helm-repository'
   | 'helm-not-a-chart'
@@ -182,13 +215,20 @@ export type CommandCause =
       readonly choices?: readonly string[]
     }
   | { readonly type: 'command-type-omitted'; readonly name: string; readonly kind: string }
-  | { readonly type: 'command-file-missing'; readonly path: string; readonly similar?: string }
+  | {
+      readonly type: 'command-file-missing'
+      readonly path: string
+      readonly similar?: string
+      readonly isInKustomization?: true
+    }
   | {
       readonly type: 'command-object-missing'
       readonly kind: string
       readonly name: string
       readonly namespace?: string
       readonly near?: NearObject
+      /** The names of the others of its kind, if there are only a few. */
+      readonly existing?: readonly string[]
     }
   | {
       readonly type: 'command-list-elsewhere'
