@@ -23,6 +23,7 @@ const FOCUSES: Partial<Record<FigurePictureName, readonly string[]>> = {
   'http-route': ['wiring'],
   'applied-fields': ['drift'],
   owners: ['collector', 'policies'],
+  volumes: ['binding', 'reclaim'],
   watch: ['values'],
 }
 

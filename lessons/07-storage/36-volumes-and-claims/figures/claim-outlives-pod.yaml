@@ -27,8 +27,8 @@ narration:
       zh-cn: 新 Pod 正在替换旧 Pod，链条上的其他部分都没有变化。
   - when: { after: delete }
     text:
-      en: This Pod is new, and has never written an order. Can it read one?
-      zh-cn: 这是一个新 Pod，从未写入过订单。它能读到订单吗？
+      en: Only the Pod was replaced. The new one names the same claim, which is still bound to the same disk. Can it read the order?
+      zh-cn: 被替换的只有 Pod。新 Pod 引用同一个 PVC，而 PVC 仍绑定着同一块磁盘。它能读到订单吗？
   - text:
       en: The Pod reaches the same storage through the same claim, so the order is still there.
       zh-cn: Pod 通过同一个 PVC 访问同一块存储，所以订单还在。

@@ -26,8 +26,7 @@ buttons:
       final: true
       steps: [kubectl delete pod $POD --wait=false]
 show:
-  picture: { name: volumes, options: { subject: order } }
-  code: false
+  picture: { name: volumes, options: { subject: order, focus: reclaim } }
 narration:
   - when: { picture.claim: Bound }
     text:
@@ -37,7 +36,7 @@ narration:
     text:
       en: The claim is only marked for deletion, as long as a Pod still uses it.
       zh-cn: 只要还有 Pod 在使用，PVC 就只是被标记为待删除。
-  - when: { policy: Is kept }
+  - when: { policy: Is kept, picture.contents: order 42 }
     text:
       en: The volume is `Released`, and keeps its data. The Deployment's new Pod waits for the missing claim.
       zh-cn: 卷变为 `Released`，数据仍然保留。Deployment 新建的 Pod 在等待已不存在的 PVC。

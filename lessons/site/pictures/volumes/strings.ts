@@ -19,6 +19,15 @@ const en = {
   attached: (nodes: string) => `attached to ${nodes}`,
   storageClass: (name: string) => `class ${name}`,
   reclaim: (policy: string) => `reclaim: ${policy}`,
+  applies: 'now',
+  controllers: { binding: 'PersistentVolume controller', reclaim: 'What the controllers do when you delete the claim' },
+  rules: {
+    bind: { condition: 'Free PVs have the size and the access mode', action: 'bind the closest fit, as a whole' },
+    wait: { condition: 'No free PV has both', action: 'let the claim wait' },
+    protect: { condition: 'A Pod still uses it', action: 'a finalizer keeps the claim' },
+    retain: { condition: 'It is gone, and the policy is `Retain`', action: 'keep the PV and its data' },
+    delete: { condition: 'It is gone, and the policy is `Delete`', action: 'delete the PV and its disk' },
+  },
   lifetimes: {
     emptyDir: 'Deleted with the Pod',
     hostPath: 'Stays on that node when the Pod is deleted',
@@ -47,6 +56,15 @@ const zh: typeof en = {
   attached: (nodes) => `已挂接到 ${nodes}`,
   storageClass: (name) => `存储类 ${name}`,
   reclaim: (policy) => `回收策略：${policy}`,
+  applies: '当前',
+  controllers: { binding: 'PersistentVolume 控制器', reclaim: '删除 PVC 时，控制器会怎么做' },
+  rules: {
+    bind: { condition: '有空闲 PV 满足容量和访问模式', action: '绑定最接近的一个，整卷独占' },
+    wait: { condition: '没有空闲 PV 同时满足', action: '让 PVC 等待' },
+    protect: { condition: '仍有 Pod 在使用它', action: 'Finalizer 留住 PVC' },
+    retain: { condition: '它已消失，策略为 `Retain`', action: '保留 PV 和数据' },
+    delete: { condition: '它已消失，策略为 `Delete`', action: '删除 PV 和磁盘' },
+  },
   lifetimes: {
     emptyDir: '随 Pod 一起删除',
     hostPath: 'Pod 删除后仍保留在该节点上',

@@ -8,6 +8,7 @@ import { ClaimCard } from './ClaimCard.tsx'
 import type { Backing, Chain, Consumer, InlineVolume, Volumes } from './data.ts'
 import { STRINGS, type VolumeStrings } from './strings.ts'
 import { VolumeFigure } from './VolumeFigure.tsx'
+import { VolumeRules } from './VolumeRules.tsx'
 import { shortened, toneOf } from './wording.ts'
 import '../pictures.css'
 
@@ -121,7 +122,14 @@ const Chains = ({ data, language }: ViewProps<Volumes>) => (
 )
 
 const Graphic = (props: ViewProps<Volumes>) =>
-  props.stage === undefined ? <Chains {...props} /> : <VolumeFigure {...props} />
+  props.stage === undefined ? (
+    <Chains {...props} />
+  ) : (
+    <>
+      <VolumeFigure {...props} />
+      <VolumeRules {...props} />
+    </>
+  )
 
 function Text({ data, language }: ViewProps<Volumes>) {
   const strings = STRINGS[language]
