@@ -3,6 +3,7 @@ import { pictureModuleOf } from '../../worker/picture.ts'
 import { PICTURE_MEASURE_PREFIX, usedPictureMeasures } from '../file/measure-names.ts'
 import { pictureOptionsOf } from '../file/picture-options.ts'
 import type { FramePicture, Measures } from '../protocol.ts'
+import { readingProblems } from './reading-problems.ts'
 import { type FigureRun, hasPlayedPicture, ticksPerStage } from './state.ts'
 
 /** A picture that repeats rests on its last stage for as long as this many stages. */
@@ -44,6 +45,8 @@ export function withPicture(run: FigureRun): FigureRun {
   const { pictureData, diagramData, inFigure } = pictureModuleOf(figure.show.picture.name)
   const options = pictureOptionsOf(figure, choices, pressed)
   const { world } = history
+  const problems = diagramData && !run.picture ? readingProblems(figure, world) : []
+  if (problems.length > 0) throw new Error(problems.join('\n'))
   const data = diagramData ? diagramData(run) : pictureData!(world, history, options).data
   if (data === undefined) return { ...run, picture: { options, data, world, stages: 1 } }
   const drawn = { ...run, picture: { options, data, world, stages: Math.max(1, inFigure?.stages?.(data) ?? 1) } }
