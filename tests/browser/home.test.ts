@@ -18,7 +18,7 @@ test('the cluster serves requests, replaces a Pod that a key deletes, and stops 
   await page.locator('.live-dots[data-moving]').waitFor()
   await page.getByRole('button', { name: 'Delete a Pod' }).press('Enter')
   await page.getByText(/^kubectl delete pod web-/).waitFor()
-  await page.getByText('The replacement is ready').waitFor()
+  await page.getByText('so it started a third').waitFor()
   expect(await page.locator(':focus').textContent()).toBe('Delete a Pod')
   expect(await page.locator('.live-controls').boundingBox()).toEqual(box)
   // The last dot is gone only if no further request is sent.

@@ -43,7 +43,7 @@ show:
             - { when: { web.failing: 1 }, is: stop, text: { en: Dropped, zh-cn: 被丢弃 } }
             - []
           result:
-            - { when: { web.failing: 1 }, is: bad, text: { en: Timeout, zh-cn: 超时 } }
+            - { when: { web.failing: 1 }, is: bad, text: { en: "Timeout: the shop is down", zh-cn: 超时，茶店故障 } }
             - { is: good, text: { en: Connected, zh-cn: 已连接 } }
         - label: web → 9104
           note: "`app=web`"
@@ -52,8 +52,8 @@ show:
             - { when: { metrics.failing: 1 }, is: stop, text: { en: Dropped, zh-cn: 被丢弃 } }
             - []
           result:
-            - { when: { metrics.failing: 1 }, is: bad, text: { en: Timeout, zh-cn: 超时 } }
-            - { is: good, text: { en: Connected, zh-cn: 已连接 } }
+            - { when: { metrics.failing: 1 }, is: good, text: { en: "Timeout, as intended", zh-cn: 超时，符合预期 } }
+            - { is: bad, text: { en: Connected without need, zh-cn: 连通了，但并不需要 } }
         - label: blog → 3306
           note: "`app=blog`"
           at:
@@ -61,8 +61,8 @@ show:
             - { when: { blog.failing: 1 }, is: stop, text: { en: Dropped, zh-cn: 被丢弃 } }
             - []
           result:
-            - { when: { blog.failing: 1 }, is: bad, text: { en: Timeout, zh-cn: 超时 } }
-            - { is: good, text: { en: Connected, zh-cn: 已连接 } }
+            - { when: { blog.failing: 1 }, is: good, text: { en: "Timeout, as intended", zh-cn: 超时，符合预期 } }
+            - { is: bad, text: { en: Wrongly connected, zh-cn: 被误放行 } }
 narration:
   - when: { rule: Nothing }
     text:

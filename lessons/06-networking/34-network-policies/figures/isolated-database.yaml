@@ -35,14 +35,14 @@ show:
           note: "→ `db:3306`"
           at: [{ when: { web.failing: 1 }, is: stop, text: { en: Dropped, zh-cn: 被丢弃 } }, []]
           result:
-            - { when: { web.failing: 1 }, is: bad, text: { en: Timeout, zh-cn: 超时 } }
+            - { when: { web.failing: 1 }, is: bad, text: { en: "Timeout: the shop is down", zh-cn: 超时，茶店故障 } }
             - { is: good, text: { en: Connected, zh-cn: 已连接 } }
         - label: Pod blog
           note: "→ `db:3306`"
           at: [{ when: { blog.failing: 1 }, is: stop, text: { en: Dropped, zh-cn: 被丢弃 } }, []]
           result:
-            - { when: { blog.failing: 1 }, is: bad, text: { en: Timeout, zh-cn: 超时 } }
-            - { is: good, text: { en: Connected, zh-cn: 已连接 } }
+            - { when: { blog.failing: 1 }, is: good, text: { en: "Timeout, as intended", zh-cn: 超时，符合预期 } }
+            - { is: bad, text: { en: Wrongly connected, zh-cn: 被误放行 } }
 narration:
   - when: { policy: Open }
     text:

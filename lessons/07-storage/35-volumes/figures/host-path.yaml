@@ -25,8 +25,8 @@ narration:
       zh-cn: Pod 从 `node-1` 的 `/srv/orders` 中读取订单。
   - when: { client.response: HTTP 404 }
     text:
-      en: On `node-2`, `/srv/orders` is empty. The order stayed on `node-1`.
-      zh-cn: 节点 `node-2` 上的 `/srv/orders` 是空的，订单留在了 `node-1` 上。
+      en: A `hostPath` is a directory of the Pod's own node. On `node-2`, `/srv/orders` is empty, and the order stayed on `node-1`.
+      zh-cn: "`hostPath` 是 Pod 所在节点上的目录。`node-2` 上的 `/srv/orders` 是空的，订单留在了 `node-1` 上。"
   - text:
       en: The old Pod stops, and a new one starts on the node that you chose.
       zh-cn: 旧 Pod 停止，新 Pod 在你选择的节点上启动。

@@ -41,8 +41,8 @@ narration:
       zh-cn: 另一个节点访问不到这个卷，新 Pod 只能停在 Pending。
   - when: { client.response: order 42 }
     text:
-      en: The disk has followed the Pod, with the order on it.
-      zh-cn: 磁盘带着订单跟随 Pod 来到了新节点。
+      en: The disk has followed the Pod, with the order on it. A network disk belongs to no node, so it can be detached from one and attached to another.
+      zh-cn: 磁盘带着订单跟随 Pod 过来了。网络磁盘不属于任何节点，所以可以从一个节点卸下，再挂接到另一个节点。
   - text:
       en: The new Pod waits for the disk to be attached to its node, and then starts.
       zh-cn: 新 Pod 等待磁盘挂接到它所在的节点，然后启动。

@@ -16,13 +16,33 @@ cluster:
     - kubectl config set-credentials jane --client-certificate=jane.crt --client-key=jane.key
 warmUp: 1s
 duration: 1s
+readings:
+  forms: { resource: certificatesigningrequests.certificates.k8s.io, name: jane }
 show:
   code: false
   picture:
-    name: gates
+    name: pipeline
     live: false
-    height: 235
-    options: { gates: "authentication,authorization", command: kubectl get pods --user=jane }
+    pipeline:
+      values:
+        answer: kubectl get pods --user=jane 2>&1 | tail -1
+      gates:
+        - { label: { en: "Did the CA sign it?", zh-cn: 是 CA 签的吗？ }, within: { en: "First gate: authentication", zh-cn: 第一道关口：认证 } }
+        - { label: { en: "Is it still valid?", zh-cn: 还在有效期内吗？ }, note: { en: It cannot be revoked, zh-cn: 证书无法吊销 }, within: { en: "First gate: authentication", zh-cn: 第一道关口：认证 } }
+        - { label: { en: "May `jane` list Pods?", zh-cn: "`jane` 可以列出 Pod 吗？" }, within: { en: "Second gate: authorization", zh-cn: 第二道关口：鉴权 } }
+      requests:
+        - label: { en: The finder, zh-cn: 捡到电脑的人 }
+          note: { en: has Jane's certificate and key, zh-cn: 持有 Jane 的证书和私钥 }
+          at:
+            - [{ when: { forms: 0 }, text: { en: Yes. The deleted CSR plays no part., zh-cn: 是。CSR 删没删都无关。 } }, { en: "Yes", zh-cn: 是 }]
+            - [{ when: { answer: "*logged in*" }, is: stop, text: { en: Its ten minutes are over, zh-cn: 十分钟已过 } }, { en: "Yes, so this is `jane`", zh-cn: "是，所以对方就是 `jane`" }]
+            - - { when: { answer: '*Forbidden*User "jane"*' }, is: stop, text: { en: Her permission is gone, zh-cn: 她的权限已被收回 } }
+              - { when: { answer: "No resources*" }, text: { en: She has that permission, zh-cn: 她有这项权限 } }
+              - { is: wait }
+          result:
+            - { when: { answer: "No resources*" }, is: bad, text: { en: The finder gets in, zh-cn: 对方进来了 } }
+            - { when: { answer: "*Forbidden*" }, is: good, text: { en: "Kept out: 403", zh-cn: 被挡住：403 } }
+            - { when: { answer: "*logged in*" }, is: good, text: { en: "Kept out: 401", zh-cn: 被挡住：401 } }
 settings:
   - name: remedy
     label: { en: You, zh-cn: 你的做法 }
@@ -36,20 +56,18 @@ settings:
       - label: { en: Wait ten minutes, zh-cn: 等十分钟 }
         steps: [sleep 305, sleep 305]
 narration:
-  - when: { picture.done: 0 }
-    text: { en: The request is on its way., zh-cn: 请求正在处理中。 }
-  - when: { picture.code: 401 }
+  - when: { picture.passed: 1 }
     text: { en: "The certificate has expired, so it proves nothing any more.", zh-cn: 证书已经过期，再也证明不了什么。 }
-  - when: { picture.code: 403 }
+  - when: { picture.passed: 2 }
     text: { en: "The finder is still jane, but jane may not list Pods.", zh-cn: 对方仍然是 jane，但 jane 无权列出 Pod。 }
   - text: { en: "The signature and the dates are good, so the finder is jane.", zh-cn: 签名和日期都没有问题，所以对方就是 jane。 }
 claims:
   - says: Deleting the CSR changes nothing
-    steps: [choose: { remedy: Delete the CSR }, finish, until: { picture.done: 1 }, expect: { picture.code: 200, picture.user: jane }]
+    steps: [choose: { remedy: Delete the CSR }, finish, expect: { picture.passed: 3 }]
   - says: Taking away her permissions does help
-    steps: [choose: { remedy: Remove her permissions }, finish, until: { picture.done: 1 }, expect: { picture.code: 403, picture.user: jane }]
+    steps: [choose: { remedy: Remove her permissions }, finish, expect: { picture.passed: 2 }]
   - says: Only when the certificate expires is the finder stopped at the first gate
-    steps: [choose: { remedy: Wait ten minutes }, finish, until: { picture.done: 1 }, expect: { picture.code: 401, picture.gate: authentication }]
+    steps: [choose: { remedy: Wait ten minutes }, finish, expect: { picture.passed: 1 }]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

@@ -60,7 +60,7 @@ show:
             - - { when: { web.failing: 1 }, is: stop, text: { en: "`{webAccount}` is not bound", zh-cn: "`{webAccount}` 没有绑定" } }
               - { en: "`{webAccount}` is bound", zh-cn: "`{webAccount}` 已绑定" }
             - []
-          result: [{ when: { web.failing: 1 }, is: bad, text: "{web.response}" }, { is: good, text: "{web.response}" }]
+          result: [{ when: { web.failing: 1 }, is: good, text: { en: "Kept out, as intended", zh-cn: 被挡住，符合预期 } }, { is: bad, text: { en: Wrongly let in, zh-cn: 被误放行 } }]
 narration:
   - when: { subject: default, account: default }
     text: { en: "Both Pods run as `default`, so both get the Secrets.", zh-cn: 两个 Pod 用的都是 `default`，所以都能拿到 Secret。 }

@@ -10,10 +10,28 @@ duration: 1s
 show:
   code: false
   picture:
-    name: gates
+    name: pipeline
     live: false
-    height: 235
-    options: { gates: "authentication,authorization", command: kubectl get secrets --user=thief }
+    pipeline:
+      values:
+        answer: kubectl get secrets --user=thief 2>&1 && echo listed || true
+      gates:
+        - { label: { en: "Did the cluster sign it?", zh-cn: 是集群签发的吗？ }, within: { en: "First gate: authentication", zh-cn: 第一道关口：认证 } }
+        - { label: { en: "Does its Pod still exist?", zh-cn: 它的 Pod 还在吗？ }, note: { en: "The token names the Pod `backup`", zh-cn: "令牌里写着 Pod `backup`" }, within: { en: "First gate: authentication", zh-cn: 第一道关口：认证 } }
+        - { label: { en: "May its ServiceAccount list Secrets?", zh-cn: 它的 ServiceAccount 可以列出 Secret 吗？ }, within: { en: "Second gate: authorization", zh-cn: 第二道关口：鉴权 } }
+      requests:
+        - label: { en: The thief, zh-cn: 小偷 }
+          note: { en: has a copy of a Pod's token, zh-cn: 持有 Pod 令牌的副本 }
+          at:
+            - { en: "Yes, a copy has the same signature", zh-cn: 是，副本的签名完全相同 }
+            - [{ when: { answer: "*logged in*" }, is: stop, text: { en: "No, so every copy is invalid", zh-cn: 不在了，所有副本都失效 } }, { en: "Yes, so this is `backup`", zh-cn: "还在，所以对方就是 `backup`" }]
+            - - { when: { answer: "*Forbidden*:backup*" }, is: stop, text: { en: "No, and the real backup is refused too", zh-cn: 不可以，真正的备份也会被拒绝 } }
+              - { when: { answer: "*listed" }, text: { en: Its RoleBinding allows it, zh-cn: 它的 RoleBinding 允许 } }
+              - { is: wait }
+          result:
+            - { when: { answer: "*listed" }, is: bad, text: { en: The thief has the Secrets, zh-cn: 小偷拿到了 Secret } }
+            - { when: { answer: "*Forbidden*" }, is: good, text: { en: "Kept out: 403", zh-cn: 被挡住：403 } }
+            - { when: { answer: "*logged in*" }, is: good, text: { en: "Kept out: 401", zh-cn: 被挡住：401 } }
 settings:
   - name: remedy
     label: { en: You, zh-cn: 你的做法 }
@@ -25,20 +43,18 @@ settings:
       - label: { en: Delete the Pod, zh-cn: 删除 Pod }
         steps: [kubectl delete pod backup --force]
 narration:
-  - when: { picture.done: 0 }
-    text: { en: The request is on its way., zh-cn: 请求正在处理中。 }
-  - when: { picture.code: 401 }
+  - when: { picture.passed: 1 }
     text: { en: "The token's Pod is gone, so the token proves nothing any more.", zh-cn: 令牌对应的 Pod 已经不在了，令牌也就失效了。 }
-  - when: { picture.code: 403 }
+  - when: { picture.passed: 2 }
     text: { en: "The thief is still backup, but backup may not list Secrets.", zh-cn: 小偷仍然是 backup，但 backup 无权列出 Secret。 }
   - text: { en: "The token is valid, so the thief is backup.", zh-cn: 令牌有效，所以小偷就是 backup。 }
 claims:
   - says: the thief is backup
-    steps: [until: { picture.done: 1 }, expect: { picture.code: 200, picture.user: "*:backup" }]
+    steps: [expect: { picture.passed: 3 }]
   - says: Removing the binding stops the thief as well
-    steps: [choose: { remedy: Remove the binding }, finish, until: { picture.done: 1 }, expect: { picture.code: 403 }]
+    steps: [choose: { remedy: Remove the binding }, finish, expect: { picture.passed: 2 }]
   - says: The copy is turned away at the first gate
-    steps: [choose: { remedy: Delete the Pod }, finish, until: { picture.done: 1 }, expect: { picture.code: 401, picture.gate: authentication }]
+    steps: [choose: { remedy: Delete the Pod }, finish, expect: { picture.passed: 1 }]
 ---
 apiVersion: v1
 kind: ServiceAccount

@@ -51,13 +51,13 @@ show:
           at:
             - { en: Reading is allowed, zh-cn: 允许读取 }
             - [{ when: { read.failing: 1 }, is: stop, text: { en: Only root may read it, zh-cn: 只有 root 可以读取 } }, { en: root may read it, zh-cn: root 可以读取 }]
-          result: [{ when: { read.failing: 1 }, text: "{read.response}" }, { is: bad, text: { en: Succeeds, zh-cn: 得手了 } }]
+          result: [{ when: { read.failing: 1 }, is: good, text: "{read.response}" }, { is: bad, text: { en: Succeeds, zh-cn: 得手了 } }]
         - label: { en: The intruder saves, zh-cn: 入侵者保存 }
           note: "`/tmp/miner`"
           at:
             - [{ when: { write.failing: 1 }, is: stop, text: { en: Not even root may write, zh-cn: 连 root 也不能写入 } }, { en: Writing is allowed, zh-cn: 允许写入 }]
             - { en: "Every user may write to `/tmp`", zh-cn: "所有用户都能写入 `/tmp`" }
-          result: [{ when: { write.failing: 1 }, text: "{write.response}" }, { is: bad, text: { en: Succeeds, zh-cn: 得手了 } }]
+          result: [{ when: { write.failing: 1 }, is: good, text: "{write.response}" }, { is: bad, text: { en: Succeeds, zh-cn: 得手了 } }]
 narration:
   - when: { read.failing: 1, write.failing: 1 }
     text:

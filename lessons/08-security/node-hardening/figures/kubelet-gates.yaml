@@ -58,7 +58,7 @@ show:
             - - { when: { request.response: "403*" }, is: stop, text: { en: "It asks the API server, and no role allows this", zh-cn: 它询问 API 服务器，没有角色允许此请求 } }
               - { en: Every caller may do everything, zh-cn: 任何来访者都可以做任何事 }
             - []
-          result: "HTTP {request.response}"
+          result: [{ when: { request.response: "200*" }, is: bad, text: { en: The intruder reads them, zh-cn: 入侵者读到了清单 } }, { is: good, text: { en: "Kept out: {request.response}", zh-cn: "被挡住：{request.response}" } }]
 narration:
   - when: { request.response: "401*" }
     text: { en: "The kubelet does not know the caller, and refuses.", zh-cn: "kubelet 不知道来的是谁，拒绝了请求。" }

@@ -44,8 +44,8 @@ show:
               - { is: skip, text: { en: The Pod is not restricted, zh-cn: 这个 Pod 不受限制 } }
             - []
           result:
-            - { when: { intruder.failing: 1 }, is: bad, text: { en: Timeout, zh-cn: 超时 } }
-            - { is: good, text: { en: Connected, zh-cn: 已连接 } }
+            - { when: { intruder.failing: 1 }, is: good, text: { en: "Timeout, as intended", zh-cn: 超时，符合预期 } }
+            - { is: bad, text: { en: The intruder connects, zh-cn: 入侵者连上了 } }
 narration:
   - when: { shop: All Pods }
     text: { en: "`inside-cluster` allows the connection, and no other policy can take that back.", zh-cn: "`inside-cluster` 允许这个连接，别的策略收不回这项许可。" }

@@ -30,9 +30,9 @@ show:
         - { label: Service, note: { en: sends them customers, zh-cn: 把顾客交给它们 }, shape: service, within: { en: "Both select `app=web`", zh-cn: "两者都选择 `app=web`" } }
       requests:
         - label: { en: The intruder's Pod, zh-cn: 被入侵的 Pod }
-          note: [{ when: { delete: 1 }, is: bad, text: { en: deleted, zh-cn: 已删除 } }, { when: { labelled: 1 }, is: bad, text: "`app=web`" }, { is: bad, text: { en: "no label `app`", zh-cn: "没有 `app` 标签" } }]
+          note: [{ when: { evidence: 0 }, is: bad, text: { en: deleted with its files, zh-cn: 连同文件一起被删除 } }, { when: { labelled: 1 }, is: bad, text: "`app=web`" }, { is: bad, text: { en: "no label `app`", zh-cn: "没有 `app` 标签" } }]
           at:
-            - - { when: { delete: 1 }, is: unreached }
+            - - { when: { evidence: 0 }, is: unreached, text: { en: Replaced, zh-cn: 已被替换 } }
               - { when: { labelled: 0 }, is: stop, text: { en: Neither selects it, zh-cn: 两者都不再选中它 } }
               - { en: Counted, zh-cn: 计入副本数 }
             - { en: Serves customers, zh-cn: 接待顾客 }
@@ -42,7 +42,9 @@ show:
           at: [{ en: Counted, zh-cn: 计入副本数 }, { en: Serves customers, zh-cn: 接待顾客 }]
 narration:
   - when: { after: delete }
-    text: { en: "A clean Pod takes over, and the evidence is destroyed.", zh-cn: 干净的 Pod 接手了，证据也毁了。 }
+    text:
+      en: A clean Pod takes over, and the evidence is destroyed. The ReplicaSet only counts labels, so there was no need to delete anything.
+      zh-cn: 干净的 Pod 接手了，证据也毁了。ReplicaSet 只按标签计数，所以本来不必删除任何东西。
   - when: { after: unlabel }
     text: { en: "A clean Pod takes over, and the old one stays without customers.", zh-cn: 干净的 Pod 接手了，旧 Pod 还在，但不再接待顾客。 }
   - text: { en: "One Pod has the intruder's file, and still serves customers.", zh-cn: 有个 Pod 里存着入侵者的文件，却还在接待顾客。 }

@@ -32,8 +32,8 @@ show:
       messages:
         - { from: leader, to: quick, text: { en: Heartbeats to both, zh-cn: 向两者发送心跳 }, when: { nodesLost: 0, leaders: 1 } }
         - { from: quick, to: slow, text: { en: "No heartbeat. Could I win?", zh-cn: 心跳停了，我能当选吗？ }, when: { candidates: ">0" } }
-        - { from: quick, to: slow, text: { en: Vote for me in term 6, zh-cn: 请在任期 6 投我一票 }, when: { term: 6 } }
-        - { from: slow, to: quick, text: { en: "Yes: 2 votes of 3", zh-cn: 同意：三票中的两票 }, when: { term: 6, leaders: 1 } }
+        - { name: request, from: quick, to: slow, text: { en: Vote for me in a new term, zh-cn: 请在新任期投我一票 }, when: { term: ">5" } }
+        - { name: vote, from: slow, to: quick, text: { en: "Yes: 2 votes of 3", zh-cn: 同意：三票中的两票 }, when: { leaders: 1 }, after: request }
 narration:
   - when: { nodesLost: 0 }
     text:
@@ -65,4 +65,4 @@ claims:
       - until: { candidates: 1, term: 5 }
       - until: { candidates: 1, term: 6 }
       - finish
-      - expect: { leaders: 1, term: 6, downtime: 1..2, client.response: OK }
+      - expect: { leaders: 1, term: 6, downtime: 1..2, client.response: OK, picture.sent: request vote }

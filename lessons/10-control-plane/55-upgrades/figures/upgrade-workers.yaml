@@ -16,6 +16,7 @@ settings:
   - name: plan
     label: { en: Plan, zh-cn: 方案 }
     restart: true
+    press: upgrade
     options:
       - label: { en: Both at once, zh-cn: 同时升级 }
         steps: [echo 'sh nodes.sh node-1 node-2' > upgrade.sh]
@@ -52,7 +53,7 @@ show:
     pipeline:
       gates:
         - label: { en: 1. Drain, zh-cn: 1. 腾空 }
-          note: [{ when: { allowed: "*" }, text: { en: "Evictions that the budget allows: {allowed}", zh-cn: "预算允许驱逐 {allowed} 个" } }, { en: evicts the Pods at once, zh-cn: 立即驱逐 Pod }]
+          note: [{ when: { allowed: "*" }, text: { en: evicts a Pod only if another is ready, zh-cn: 另有 Pod 就绪时才驱逐 } }, { en: evicts the Pods at once, zh-cn: 立即驱逐 Pod }]
         - { label: { en: 2. Upgrade, zh-cn: 2. 升级 }, note: { en: installs the new kubelet, zh-cn: 安装新的 kubelet } }
         - { label: { en: 3. Uncordon, zh-cn: 3. 解除封锁 }, note: { en: allows Pods again, zh-cn: 重新接收 Pod } }
       requests:
@@ -60,6 +61,7 @@ show:
           note: "`{version1}`"
           at:
             - - { when: { cordoned1: 0, version1: v1.35* }, is: unreached, text: { en: Not begun, zh-cn: 尚未开始 } }
+              - { when: { cordoned1: 1, ready1: ">0", allowed: 0 }, is: wait, text: { en: The budget allows no eviction now, zh-cn: 预算暂时不允许驱逐 } }
               - { when: { cordoned1: 1, pods1: ">0" }, is: wait, text: { en: "Pods left: {pods1}", zh-cn: "还剩 {pods1} 个 Pod" } }
             - { when: { version1: v1.35* }, is: wait }
             - { when: { cordoned1: 1 }, is: wait }
@@ -68,6 +70,7 @@ show:
           note: "`{version2}`"
           at:
             - - { when: { cordoned2: 0, version2: v1.35* }, is: unreached, text: { en: Not begun, zh-cn: 尚未开始 } }
+              - { when: { cordoned2: 1, ready2: ">0", allowed: 0 }, is: wait, text: { en: The budget allows no eviction now, zh-cn: 预算暂时不允许驱逐 } }
               - { when: { cordoned2: 1, pods2: ">0" }, is: wait, text: { en: "Pods left: {pods2}", zh-cn: "还剩 {pods2} 个 Pod" } }
             - { when: { version2: v1.35* }, is: wait }
             - { when: { cordoned2: 1 }, is: wait }
@@ -81,14 +84,18 @@ narration:
     text:
       en: A node is emptied, gets the new kubelet, and may then take Pods again.
       zh-cn: 节点先被腾空，换上新的 kubelet，然后才重新接收 Pod。
+  - when: { upgraded: 3, failed: ">0", plan: Both at once }
+    text:
+      en: Both nodes were drained together, so the evicted Pods had nowhere to run, and requests failed.
+      zh-cn: 两个节点同时被腾空，被驱逐的 Pod 无处运行，所以请求失败了。
   - when: { upgraded: 3, failed: ">0" }
     text:
-      en: The nodes are upgraded, but customers noticed.
-      zh-cn: 节点升级完了，但顾客受到了影响。
+      en: The first drain left both Pods on one node, and the second evicted them together, so requests failed.
+      zh-cn: 第一次腾空让两个 Pod 集中到一个节点上，第二次腾空把它们一起驱逐了，所以请求失败了。
   - when: { upgraded: 3 }
     text:
-      en: The nodes are upgraded, and no request failed.
-      zh-cn: 节点升级完了，没有一个请求失败。
+      en: The budget made each eviction wait until another Pod was ready, so no request failed.
+      zh-cn: 预算让每次驱逐都等到另一个 Pod 就绪之后才进行，所以没有请求失败。
   - text:
       en: The control plane is on v1.36, and both workers are still on v1.35.
       zh-cn: 控制平面已是 v1.36，两个工作节点还是 v1.35。
@@ -96,9 +103,9 @@ claims:
   - says: the Pods have nowhere to go
     steps: [expect: { upgraded: 1 }, press: upgrade, until: { pending: 2, ready: 0 }, finish, expect: { upgraded: 3, failed: ">0", picture.passed: 3/3 }]
   - says: Taking the nodes in turn is not enough either
-    steps: [choose: { plan: In turn }, press: upgrade, finish, expect: { upgraded: 3, fewestReady: 0, failed: ">0", picture.passed: 3/3 }]
+    steps: [choose: { plan: In turn }, finish, expect: { upgraded: 3, fewestReady: 0, failed: ">0", picture.passed: 3/3 }]
   - says: no request fails
-    steps: [choose: { plan: In turn with a budget }, press: upgrade, finish, expect: { upgraded: 3, failed: 0, commands: 0, picture.passed: 3/3 }]
+    steps: [choose: { plan: In turn with a budget }, finish, expect: { upgraded: 3, failed: 0, commands: 0, picture.passed: 3/3 }]
 ---
 apiVersion: apps/v1
 kind: Deployment

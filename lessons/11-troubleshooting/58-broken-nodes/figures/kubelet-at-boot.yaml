@@ -33,7 +33,7 @@ show:
       requests:
         - label: { en: The machine boots, zh-cn: 机器开机 }
           at:
-            - - { when: { service: active, unit: disabled }, text: { en: "It started the kubelet before that was `disabled`", zh-cn: "在设为 `disabled` 之前就启动了 kubelet" } }
+            - - { when: { service: active, unit: disabled }, text: { en: "`disabled` takes effect at the next boot", zh-cn: "`disabled` 要到下次开机才起作用" } }
               - { when: { service: active }, text: { en: "The kubelet is `enabled`", zh-cn: "kubelet 是 `enabled`" } }
               - { when: { unit: disabled }, is: stop, text: { en: "The kubelet is `disabled`", zh-cn: "kubelet 是 `disabled`" } }
               - { is: wait, text: { en: Booting, zh-cn: 正在开机 } }
@@ -44,7 +44,7 @@ show:
             - { when: { condition: "True" }, text: { en: "Last report\nReady: {condition}", zh-cn: "上次的报告\nReady: {condition}" } }
             - { is: bad, text: "Node\nReady: {condition}" }
 narration:
-  - when: { after: reboot, unit: disabled }
+  - when: { after: reboot, unit: disabled, picture.passed: 0 }
     text: { en: "The machine boots, but nothing starts the kubelet, so nothing starts the Pod.", zh-cn: 机器开机了，但 kubelet 没有启动，Pod 也就起不来。 }
   - when: { after: reboot }
     text: { en: "systemd starts the kubelet, and the kubelet starts the Pod.", zh-cn: systemd 启动 kubelet，kubelet 再启动 Pod。 }

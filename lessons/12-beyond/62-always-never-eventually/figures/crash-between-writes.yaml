@@ -49,8 +49,8 @@ narration:
       zh-cn: 只有一个 Job，崩溃错过了间隙。再请求一次导出，在 Job 出现时让它崩溃。
   - when: { marked: 1 }
     text:
-      en: One request, one Job. A crash does no harm now.
-      zh-cn: 一个请求，一个 Job。此时崩溃不会造成损害。
+      en: One request, one Job. But in the gap, the Job existed while the request still said `pending`. What would a restarted controller do then?
+      zh-cn: 一个请求，一个 Job。但在间隙里，Job 已经存在，请求却仍是 `pending`。如果控制器在那时重启，它会怎么做？
   - when: { jobs: 1 }
     speed: 0.7
     text:

@@ -44,6 +44,7 @@ settings:
             kubectl label configmap report export=done --overwrite
             sleep 1d
     restart: true
+    press: send
 buttons:
   - name: send
     label: { en: Crash between the writes, zh-cn: 在两次写入之间崩溃 }
@@ -86,15 +87,15 @@ show:
           value: [{ when: { jobs: ">1" }, is: bad, text: "{jobs}" }, { when: { jobs: <marked, restarts: ">0" }, is: bad, text: "{jobs}" }, "{jobs}"]
       next: { when: { send: 0 }, text: { en: "The Job and the mark are two writes, and a crash can come between them", zh-cn: 创建 Job 和打标记是两次写入，崩溃可能发生在两者之间 } }
 narration:
-  - when: { after: [start, design] }
+  - when: { after: start }
     text:
       en: The controller waits for a request.
       zh-cn: 控制器在等待请求。
   - when: { jobs: ">1" }
     text:
-      en: Something bad has happened, and nothing can undo it. The request has two Jobs.
-      zh-cn: 坏事已经发生，而且无法挽回：这个请求有了两个 Job。
-  - when: { design: Mark first, restarts: ">0" }
+      en: After the crash, the request still said `pending`, so the controller did the work again. The request has two Jobs.
+      zh-cn: 崩溃之后，请求仍是 `pending`，于是控制器又做了一遍。这个请求有了两个 Job。
+  - when: { marked: 1, jobs: 0, restarts: ">0" }
     text:
       en: There is no duplicate, but the request is marked as done and will never get its Job.
       zh-cn: 没有重复，但请求已被标记为已处理，永远得不到它的 Job。
@@ -103,10 +104,10 @@ narration:
     text:
       en: The controller repeats the first write, and the API server rejects the duplicate.
       zh-cn: 控制器重复了第一次写入，API 服务器拒绝了这个重复的对象。
-  - when: { design: Fixed name, marked: 1 }
+  - when: { design: Fixed name, marked: 1, jobs: 1 }
     text:
-      en: The request has exactly one Job, despite the crash.
-      zh-cn: 尽管发生了崩溃，请求仍然恰好有一个 Job。
+      en: The request has exactly one Job, despite the crash. The second attempt used the same name, so the API server refused it.
+      zh-cn: 尽管发生了崩溃，请求仍然恰好有一个 Job。第二次创建用的是同一个名称，所以被 API 服务器拒绝了。
   - when: { restarts: 0 }
     text:
       en: The controller has a request. It will crash right after its first write.
@@ -118,9 +119,9 @@ claims:
   - says: The request has two Jobs
     steps: [press: send, finish, expect: { jobs: 2, restarts: 1 }]
   - says: will never get its Job
-    steps: [choose: { design: Mark first }, press: send, finish, expect: { jobs: 0, marked: 1, restarts: 1 }]
+    steps: [choose: { design: Mark first }, finish, expect: { jobs: 0, marked: 1, restarts: 1 }]
   - says: exactly one Job, despite the crash
-    steps: [choose: { design: Fixed name }, press: send, finish, expect: { jobs: 1, marked: 1, restarts: 1 }]
+    steps: [choose: { design: Fixed name }, finish, expect: { jobs: 1, marked: 1, restarts: 1 }]
 ---
 apiVersion: v1
 kind: ServiceAccount

@@ -54,8 +54,8 @@ narration:
       zh-cn: 三个 Pod 已在其他节点上就绪。重连该节点，让它同步最新状态。
   - when: { after: delete }
     text:
-      en: The replacement is ready, and the Service sends requests to three Pods again.
-      zh-cn: 替代的 Pod 已就绪，Service 重新把请求分发给三个 Pod。
+      en: Kubernetes counted two Pods, so it started a third, and the Service sends requests to three Pods again.
+      zh-cn: Kubernetes 发现只剩两个 Pod，于是又启动了一个，Service 重新把请求分发给三个 Pod。
   - when: { after: cut.undo }
     text:
       en: The node is Ready and can take new Pods, but Kubernetes does not move running Pods to it.
