@@ -17,14 +17,14 @@ show:
         answer: kubectl get secrets --user=thief 2>&1 && echo listed || true
       gates:
         - { label: { en: "Did the cluster sign it?", zh-cn: 是集群签发的吗？ }, within: { en: "First gate: authentication", zh-cn: 第一道关口：认证 } }
-        - { label: { en: "Does its Pod still exist?", zh-cn: 它的 Pod 还在吗？ }, note: { en: "The token names the Pod `backup`", zh-cn: "令牌里写着 Pod `backup`" }, within: { en: "First gate: authentication", zh-cn: 第一道关口：认证 } }
+        - { label: { en: "Is it still valid?", zh-cn: 它仍然有效吗？ }, note: { en: "The token names the Pod `backup`", zh-cn: "令牌里写着 Pod `backup`" }, within: { en: "First gate: authentication", zh-cn: 第一道关口：认证 } }
         - { label: { en: "May its ServiceAccount list Secrets?", zh-cn: 它的 ServiceAccount 可以列出 Secret 吗？ }, within: { en: "Second gate: authorization", zh-cn: 第二道关口：鉴权 } }
       requests:
         - label: { en: The thief, zh-cn: 小偷 }
           note: { en: has a copy of a Pod's token, zh-cn: 持有 Pod 令牌的副本 }
           at:
             - { en: "Yes, a copy has the same signature", zh-cn: 是，副本的签名完全相同 }
-            - [{ when: { answer: "*logged in*" }, is: stop, text: { en: "No, so every copy is invalid", zh-cn: 不在了，所有副本都失效 } }, { en: "Yes, so this is `backup`", zh-cn: "还在，所以对方就是 `backup`" }]
+            - [{ when: { answer: "*logged in*" }, is: stop, text: { en: "That Pod is gone, so no copy is valid", zh-cn: 那个 Pod 不在了，所有副本都失效 } }, { en: "Yes, so this is `backup`", zh-cn: "有效，所以对方就是 `backup`" }]
             - - { when: { answer: "*Forbidden*:backup*" }, is: stop, text: { en: "No, and the real backup is refused too", zh-cn: 不可以，真正的备份也会被拒绝 } }
               - { when: { answer: "*listed" }, text: { en: Its RoleBinding allows it, zh-cn: 它的 RoleBinding 允许 } }
               - { is: wait }

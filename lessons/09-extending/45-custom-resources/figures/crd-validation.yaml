@@ -40,7 +40,7 @@ show:
           note: [{ when: { type: "*" }, text: "`replicas: {type}`" }, { en: The CRD gives none, zh-cn: CRD 没有规定 }]
           within: { en: The API server checks what the CRD describes, zh-cn: API 服务器按 CRD 的描述进行检查 }
         - label: { en: Rules across fields, zh-cn: 跨字段的规则 }
-          note: [{ when: { rule: "*" }, text: "{rule}" }, { en: The CRD has none, zh-cn: CRD 没有规则 }]
+          note: [{ when: { rule: "*" }, text: { en: "{rule}", zh-cn: 故障转移至少需要 2 个副本 } }, { en: The CRD has none, zh-cn: CRD 没有规则 }]
           within: { en: The API server checks what the CRD describes, zh-cn: API 服务器按 CRD 的描述进行检查 }
       requests:
         - label: Database

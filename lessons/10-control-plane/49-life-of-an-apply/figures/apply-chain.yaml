@@ -27,8 +27,8 @@ narration:
       en: "Every arrow starts or ends at the API server."
       zh-cn: "每个箭头都从 API 服务器出发，或者指向它。"
   - text:
-      en: "A Service involves two more components: the EndpointSlice controller and kube-proxy."
-      zh-cn: "Service 还会用到另外两个组件：EndpointSlice 控制器和 kube-proxy。"
+      en: "A Service involves two more components: the EndpointSlice controller and kube-proxy. Like the others, they watch the API server, and no component calls the next."
+      zh-cn: "Service 还会用到另外两个组件：EndpointSlice 控制器和 kube-proxy。它们同样监视 API 服务器，没有哪个组件会调用下一个。"
 claims:
   - says: Four components act in turn
     steps:
