@@ -13,7 +13,7 @@ test.each([
   ['MODE=fast', 'fast', true],
   ['$PORT', 'PORT', true],
   ['via 10.244.1.1', '10.244.1.1', true],
-  ['1450 bytes', '1450', true],
+  ['1,450 bytes', '1450', true],
   ['pvc data-db-1', 'data-db-1', true],
   ['Node: node-1', 'node-1', true],
   ['2027 年', '2027', true],

@@ -54,6 +54,7 @@ const MULTIPLIERS: Readonly<Record<string, number>> = {
 function amountOf(text: string, isCounted: boolean): number | undefined {
   const arabic = text.replace(CHINESE_NUMBER, (numeral) => String(CHINESE_NUMBERS.indexOf(numeral.replace('两', '二'))))
   const digits = arabic
+    .replace(/(?<=\d),(?=\d{3}\b)/g, '')
     .replace(/个 ?[a-z]+$/i, '个')
     .replace(/^[a-z]+/i, (word) =>
       NUMBER_WORDS.includes(word.toLowerCase()) ? String(NUMBER_WORDS.indexOf(word.toLowerCase())) : word,
