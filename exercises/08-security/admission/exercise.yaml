@@ -24,19 +24,19 @@ tasks:
     weight: 3
     check:
       all:
-        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "nginx:latest" }] } }
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: grader-trial }, spec: { containers: [{ name: main, image: "nginx:latest" }] } }
           not: true
           contains: ValidatingAdmissionPolicy
           message: latest
-        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "nginx:1.27" }, { name: side, image: busybox }] } }
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: grader-trial }, spec: { containers: [{ name: main, image: "nginx:1.27" }, { name: side, image: busybox }] } }
           not: true
           contains: ValidatingAdmissionPolicy
           message: no-version
-        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "nginx:1.27" }] } }
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: grader-trial }, spec: { containers: [{ name: main, image: "nginx:1.27" }] } }
           message: valid-rejected
-        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "redis:7-alpine" }, { name: side, image: "busybox:1.36" }] } }
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: grader-trial }, spec: { containers: [{ name: main, image: "example.com/latest-news:7-alpine" }, { name: side, image: "busybox:1.36" }] } }
           message: valid-rejected
-        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "nginx:1.27" }, { name: side, image: "busybox:latest" }] } }
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: grader-trial }, spec: { containers: [{ name: main, image: "nginx:1.27" }, { name: side, image: "busybox:latest" }] } }
           not: true
           contains: ValidatingAdmissionPolicy
           message: second-latest
@@ -46,21 +46,24 @@ tasks:
     weight: 2
     check:
       all:
-        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: kube-system }, spec: { containers: [{ name: main, image: nginx }] } }
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: grader-trial, namespace: kube-system }, spec: { containers: [{ name: main, image: nginx }] } }
           message: system-not-exempt
-        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: kube-public }, spec: { containers: [{ name: main, image: nginx }] } }
+        - command: >-
+            kubectl create namespace grader-new; sleep 1;
+            for namespace in kube-public kube-node-lease grader-new; do kubectl run grader-trial -n $namespace --image=nginx --dry-run=server; done
+          contains: grader-trial created
           not: true
-          contains: ValidatingAdmissionPolicy
           message: too-narrow
   max-replicas:
     weight: 2
     check:
       all:
-        - { command: kubectl create deployment trial --image=nginx:1.27 --replicas=9, contains: denied request, message: typo-accepted }
+        - { command: kubectl create deployment grader-trial --image=nginx:1.27 --replicas=9, contains: denied request, message: typo-accepted }
         - command: >-
-            kubectl patch deployment web -p '{"spec":{"replicas":9}}'
+            kubectl patch deployment web -p '{"spec":{"replicas":80}}'
           contains: denied request
           message: typo-accepted
         - { command: kubectl scale deployment web --replicas=9, contains: denied request, message: scale-accepted }
         - { command: kubectl scale deployment web --replicas=8, contains: web scaled, message: eight-refused }
         - { command: kubectl create deployment grader-test --image=nginx:1.27 --replicas=8, contains: grader-test created, message: eight-refused }
+        - { command: kubectl scale deployment web --replicas=1, contains: web scaled, message: eight-refused }

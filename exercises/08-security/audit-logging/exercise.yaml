@@ -30,11 +30,11 @@ tasks:
     within: 6
     when: >-
       ssh control-plane ': > /var/log/kubernetes/audit.log';
-      kubectl create secret generic trial -n kube-public --from-literal=key=value; kubectl label secret trial -n kube-public a=b;
-      kubectl get secret trial -n kube-public -o json | kubectl replace -f -; timeout 1 kubectl get secrets -n kube-public --watch;
-      kubectl delete secret trial -n kube-public; kubectl get secrets -A;
+      kubectl create secret generic grader-trial -n kube-public --from-literal=key=value; kubectl label secret grader-trial -n kube-public a=b;
+      kubectl get secret grader-trial -n kube-public -o json | kubectl replace -f -; timeout 1 kubectl get secrets -n kube-public --watch;
+      kubectl delete secret grader-trial -n kube-public; kubectl get secrets -A; kubectl get secret grader-system -n kube-system;
       curl -sk -H "Authorization: Bearer $(kubectl create token ci-deployer)" https://172.18.0.2:6443/api/v1/namespaces/default/secrets/payment;
-      kubectl create rolebinding trial --clusterrole=view --user=trial-user
+      kubectl create rolebinding grader-trial --clusterrole=view --user=trial-user
     check:
       all:
         - command: ssh control-plane cat /var/log/kubernetes/audit.log | jq -r 'select(.objectRef.resource == "secrets") | .level'
@@ -45,6 +45,7 @@ tasks:
           contains: create,delete,get,list,patch,update,watch
           message: not-audited
         - { command: ssh control-plane grep secrets/payment /var/log/kubernetes/audit.log, contains: ci-deployer, message: not-audited }
+        - { command: ssh control-plane cat /var/log/kubernetes/audit.log, contains: secrets/grader-system, message: not-audited }
         - { command: ssh control-plane grep rolebindings /var/log/kubernetes/audit.log, contains: trial-user, message: bindings-lost }
   tokens:
     mode: eventually

@@ -19,7 +19,7 @@ tasks:
       message: not-denied
   expiry:
     mode: answer
-    check: { oneOf: [dec, december, "12", 12月, 十二月, 2025-12, 2025-12-01, dec 2025, december 2025, 12 月, dec 1, december 1, dec 1 2025, "december 1, 2025", 1 december 2025, 12/2025, 2025年12月, 2025 年 12 月, "Dec 1 09:00:00 2025 GMT"], message: wrong-month }
+    check: { oneOf: [dec, december, "12", 12月, 十二月, 2025-12, 2025-12-01, dec 2025, december 2025, 12 月, dec 1, december 1, dec 1 2025, "december 1, 2025", 1 december 2025, 12/2025, 2025年12月, 2025 年 12 月, "dec 1, 2025", 1 dec 2025, 1 december, 2025/12, 2025年12月1日, 2025 年 12 月 1 日, 十二月份, "Dec 1 09:00:00 2025 GMT"], message: wrong-month }
   kubeconfig:
     mode: level
     weight: 3
@@ -30,6 +30,7 @@ tasks:
         - { command: kubectl --kubeconfig dana.conf get pods -n default, contains: web, message: cannot-list }
         - { command: kubectl --kubeconfig dana.conf auth can-i delete pods -n default, contains: "no", message: too-permissive }
         - { permissions: { user: dana, groups: [engineering] }, atMost: [{ clusterRole: view }] }
+        - { permissions: { user: dana }, exactly: [] }
         - command: >-
             ca=$(kubectl get configmap kube-root-ca.crt -o jsonpath='{.data.ca\.crt}' | tr -d '\n') && [ -n "$ca" ] &&
             kubectl config --kubeconfig dana.conf view --minify --flatten -o jsonpath='{.clusters[0].cluster.certificate-authority-data}' |

@@ -18,8 +18,8 @@ tasks:
   server:
     weight: 2
     keep:
-      - { object: { resource: secrets, name: payments-tls }, paths: [data] }
-      - { object: { resource: configmaps, name: shop-ca }, paths: [data] }
+      - { object: { resource: secrets, name: payments-tls }, paths: [data], replaceable: true }
+      - { object: { resource: configmaps, name: shop-ca }, paths: [data], replaceable: true }
     check:
       all:
         - { command: "kubectl exec deploy/checkout -- curl -sS -m 2 --cacert /etc/shop-ca/ca.crt https://payments/", contains: paid, message: no-https }

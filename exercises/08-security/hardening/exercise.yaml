@@ -31,12 +31,12 @@ tasks:
   key-file:
     mode: eventually
     within: 70
-    needs: [encrypt-existing]
+    needs: [encrypt-new]
     when: >-
       ssh control-plane mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/;
       sleep 30;
       ssh control-plane mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/
     check:
       all:
-        - { command: "ssh control-plane stat -c %a:%U /etc/kubernetes/pki/encryption.yaml", contains: "00:root", message: key-exposed }
+        - { command: "ssh control-plane stat -c %A:%U /etc/kubernetes/pki/encryption.yaml", contains: "------:root", message: key-exposed }
         - { command: kubectl get secrets -A -o name, contains: secret/payment, message: key-lost }

@@ -31,7 +31,7 @@ tasks:
   monitor:
     needs: [kubelet-api]
     keep:
-      - { object: { resource: deployments.apps, name: monitor }, paths: [spec.template.spec] }
+      - { object: { resource: deployments.apps, name: monitor }, paths: [spec.template.spec.serviceAccountName], replaceable: true }
     check:
       all:
         - command: >-

@@ -14,40 +14,40 @@ tasks:
     keep:
       - { object: { resource: deployments.apps, name: db }, paths: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args"], replaceable: true }
     mode: eventually
-    when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite; kubectl rollout restart deployment db
+    when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/enforce-version=latest --overwrite; kubectl rollout restart deployment db
     within: 30
     weight: 2
     check:
       object: { resource: deployments.apps, name: db }
-      where: { status.updatedReplicas: 1, status.readyReplicas: 1, status.replicas: 1 }
+      where: { status.readyReplicas: ">=1", status.updatedReplicas: ">=1", status.unavailableReplicas: absent }
       message: not-ready
   read-only-root:
     keep:
       - { object: { resource: deployments.apps, name: audit-logger }, paths: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args"], replaceable: true }
     mode: eventually
-    when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite; kubectl rollout restart deployment audit-logger
+    when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/enforce-version=latest --overwrite; kubectl rollout restart deployment audit-logger
     within: 30
     weight: 2
     check:
       all:
         - object: { resource: deployments.apps, name: audit-logger }
-          where: { "spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem": true }
+          where: { "spec.template.spec.containers[*].command": "*/log/today*", "spec.template.spec.containers[*].securityContext.readOnlyRootFilesystem": true }
           message: writable-root
         - object: { resource: deployments.apps, name: audit-logger }
-          where: { status.updatedReplicas: 1, status.readyReplicas: 1, status.replicas: 1 }
+          where: { status.readyReplicas: ">=1", status.updatedReplicas: ">=1", status.unavailableReplicas: absent }
           message: not-ready
         - { command: "kubectl exec deploy/audit-logger -- sh -c 'touch /log/graded && echo is-writable'", contains: is-writable, message: not-writable }
   non-root-nginx:
     keep:
       - { object: { resource: deployments.apps, name: photos }, paths: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args"], replaceable: true }
     mode: eventually
-    when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite; kubectl rollout restart deployment photos
+    when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/enforce-version=latest --overwrite; kubectl rollout restart deployment photos
     within: 30
     weight: 2
     check:
       all:
         - object: { resource: deployments.apps, name: photos }
-          where: { status.updatedReplicas: 1, status.readyReplicas: 1, status.replicas: 1 }
+          where: { status.readyReplicas: ">=1", status.updatedReplicas: ">=1", status.unavailableReplicas: absent }
           message: not-ready
         - { command: 'echo "uid=$(kubectl exec deploy/photos -- id -u)."', contains: uid=101., message: wrong-user }
   enforce:
@@ -57,6 +57,7 @@ tasks:
           where: { 'metadata.labels["pod-security.kubernetes.io/enforce"]': restricted }
           message: not-enforced
         - command: >-
+            kubectl label namespace default pod-security.kubernetes.io/enforce-version=latest --overwrite;
             kubectl get deployments -o json |
             jq '.items[] | {apiVersion: "v1", kind: "Pod", metadata: {name: .metadata.name}, spec: .spec.template.spec}' |
             kubectl create --dry-run=server -f -

@@ -15,8 +15,8 @@ tasks:
     mode: answer
     check: { oneOf: [sam], message: wrong-user }
   reduce-access:
-    # Its feedback names the user.
-    needs: [who-reads]
+    keep:
+      - { object: { resource: clusterroles.rbac.authorization.k8s.io, name: cluster-admin }, paths: [rules] }
     mode: level
     weight: 2
     check:
@@ -33,14 +33,16 @@ tasks:
       atMost: [{ clusterRole: view }]
   scale-only:
     keep:
-      - { object: { resource: deployments.apps, name: web }, paths: [spec.template.spec] }
+      - { object: { resource: deployments.apps, name: web }, paths: [spec.template.spec], replaceable: true }
     mode: level
     weight: 2
     check:
-      permissions: { user: otto }
-      atLeast:
-        - { verbs: [get], resources: [deployments.apps] }
-        - { verbs: [patch], resources: [deployments.apps/scale] }
-      atMost:
-        - { clusterRole: view }
-        - { verbs: ["*"], resources: [deployments.apps/scale] }
+      all:
+        - { object: { resource: deployments.apps, name: web } }
+        - permissions: { user: otto }
+          atLeast:
+            - { verbs: [get], resources: [deployments.apps] }
+            - { verbs: [patch], resources: [deployments.apps/scale] }
+          atMost:
+            - { clusterRole: view }
+            - { verbs: ["*"], resources: [deployments.apps/scale] }

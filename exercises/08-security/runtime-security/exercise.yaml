@@ -10,7 +10,7 @@ protect:
 tasks:
   detach:
     keep:
-      - { object: { resource: services, name: web }, paths: [spec.selector, spec.ports] }
+      - { object: { resource: services, name: web }, paths: [spec.selector], replaceable: true }
     check:
       all:
         - { command: "for pod in $(kubectl get pods -o name); do kubectl exec $pod -- cat /tmp/payload; done", contains: pool.example.net, message: evidence-gone }
@@ -18,6 +18,7 @@ tasks:
         - { command: kubectl exec $(kubectl get pods -l quarantine=yes -o name) -- cat /tmp/payload, contains: pool.example.net, message: wrong-pod }
         - { absent: { resource: pods, labels: { quarantine: "yes", app: web } }, message: still-selected }
         - { object: { resource: deployments.apps, name: web }, where: { status.readyReplicas: 3 } }
+        - { routes: { name: web }, to: { labels: { app: web } }, port: 80, targetPort: 80 }
   quarantine:
     weight: 3
     needs: [detach]

@@ -14,46 +14,56 @@ tasks:
     check:
       all:
         - command: >-
-            kubectl run original -n kube-system --image=wordpress:6.8 && kubectl wait -n kube-system --for=condition=Ready pod/original &&
-            digest=$(kubectl get pod original -n kube-system -o jsonpath='{.status.containerStatuses[0].imageID}' | cut -d @ -f 2) &&
-            kubectl get deployment web -o jsonpath='{.spec.template.spec.containers[0].image}' | grep -q "@$digest" && echo identical
+            kubectl delete validatingadmissionpolicybindings --all;
+            kubectl run grader-original -n kube-system --image=wordpress:6.8 && kubectl wait -n kube-system --for=condition=Ready pod/grader-original &&
+            digest=$(kubectl get pod grader-original -n kube-system -o jsonpath='{.status.containerStatuses[0].imageID}' | cut -d @ -f 2) &&
+            kubectl get deployment web -o jsonpath='{.spec.template.spec.containers[*].image}' | grep -q "@$digest" && echo identical
           contains: identical
           message: not-pinned
-        - { object: { resource: deployments.apps, name: web }, where: { status.replicas: 2, status.updatedReplicas: 2, status.readyReplicas: 2 } }
+        - { object: { resource: deployments.apps, name: web }, where: { status.readyReplicas: ">=1", status.updatedReplicas: ">=1", status.unavailableReplicas: absent }, message: not-rolled-out }
   require-digests:
     mode: level
     weight: 2
     check:
       all:
-        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "busybox:1.36" }] } }
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: grader-trial }, spec: { containers: [{ name: main, image: "busybox:1.36" }] } }
           not: true
           contains: ValidatingAdmissionPolicy
           message: tag-allowed
-        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { initContainers: [{ name: first, image: "busybox:1.36" }], containers: [{ name: main, image: "busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090" }] } }
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: grader-trial }, spec: { initContainers: [{ name: first, image: "busybox:1.36" }], containers: [{ name: main, image: "busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090" }] } }
           not: true
           contains: ValidatingAdmissionPolicy
           message: init-container-allowed
-        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090" }] } }
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: grader-trial }, spec: { containers: [{ name: main, image: "busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090" }] } }
           message: valid-rejected
-        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: kube-system }, spec: { containers: [{ name: main, image: "busybox:1.36" }] } }
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: grader-trial, namespace: kube-system }, spec: { containers: [{ name: main, image: "busybox:1.36" }] } }
           message: system-not-exempt
-        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { initContainers: [{ name: first, image: "busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090" }], containers: [{ name: main, image: "busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090" }] } }
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: grader-trial }, spec: { initContainers: [{ name: first, image: "busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090" }], containers: [{ name: main, image: "busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090" }] } }
           message: valid-rejected
-        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090" }, { name: side, image: "busybox:1.36" }] } }
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: grader-trial }, spec: { containers: [{ name: main, image: "busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090" }, { name: side, image: "busybox:1.36" }] } }
           not: true
           contains: ValidatingAdmissionPolicy
           message: tag-allowed
-        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: kube-public }, spec: { containers: [{ name: main, image: "busybox:1.36" }] } }
+        - command: >-
+            kubectl create namespace grader-new; sleep 1;
+            for namespace in kube-public kube-node-lease grader-new; do kubectl run grader-trial -n $namespace --image=busybox:1.36 --dry-run=server; done
+          contains: grader-trial created
           not: true
-          contains: ValidatingAdmissionPolicy
           message: too-narrow
         - command: >-
-            kubectl run trial --image=busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090;
-            kubectl set image pod/trial trial=busybox:1.36
+            kubectl run grader-trial --image=busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090;
+            kubectl set image pod/grader-trial grader-trial=busybox:1.36
           contains: ValidatingAdmissionPolicy
           message: update-allowed
-        - { object: { resource: deployments.apps, name: web }, where: { "spec.template.spec.containers[0].image": "*@sha256:*" }, message: locked-out }
-        - { object: { resource: deployments.apps, name: db }, where: { "spec.template.spec.containers[0].image": "*@sha256:*" }, message: locked-out }
+        - command: >-
+            kubectl get deployments web db -o json |
+            jq '.items[] | {apiVersion: "v1", kind: "Pod", metadata: {name: .metadata.name}, spec: .spec.template.spec}' |
+            kubectl create --dry-run=server -f -
+          contains: denied request
+          not: true
+          message: locked-out
+        - { object: { resource: deployments.apps, name: web }, where: { status.readyReplicas: ">=1", status.updatedReplicas: ">=1", status.unavailableReplicas: absent }, message: not-rolled-out }
+        - { object: { resource: deployments.apps, name: db }, where: { status.readyReplicas: ">=1", status.updatedReplicas: ">=1", status.unavailableReplicas: absent }, message: not-rolled-out }
   checksum:
     mode: answer
     check: { oneOf: [gateway, gateway.spdx.json, scene/gateway.spdx.json, "gateway:2.1"], message: wrong-checksum }

@@ -1,3 +1,0 @@
-# catches: reduce-access
-# message: first
-answer who-reads jane
