@@ -26,7 +26,7 @@ tasks:
             kubectl get deployment cloud-controller-manager -n kube-system -o jsonpath='{.spec.template.spec.tolerations}' | grep -qE 'uninitialized|[{]("effect":"NoSchedule",)?"operator":"Exists"' && echo tolerated
           contains: tolerated
           message: no-toleration
-        - { object: { resource: deployments.apps, name: web }, where: { status.readyReplicas: 2 }, message: not-ready }
+        - { object: { resource: deployments.apps, name: web }, where: { status.readyReplicas: ">=2" }, message: not-ready }
   load-balancer:
     mode: level
     weight: 2
@@ -39,7 +39,7 @@ tasks:
         - permissions: { serviceAccount: kube-system/cloud-controller-manager }
           atMost:
             - { namespace: "*", clusterRole: "system:cloud-controller-manager" }
-            - { namespace: "*", verbs: ["*"], resources: [services, services/status] }
+            - { namespace: "*", verbs: ["*"], resources: [services, services/status, services/finalizers, services/proxy] }
   delete-instance:
     keep:
       - { object: { resource: nodes, name: node-1 } }

@@ -16,61 +16,54 @@ tasks:
     weight: 2
     check:
       all:
-        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { grams: 500 } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: grader-trial }, spec: { grams: 500 } }
           not: true
-          contains: spec
           message: to-not-required
-        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 500 } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: grader-trial }, spec: { to: Ben, grams: 500 } }
           message: valid-rejected
-        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: 42, grams: 500 } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: grader-trial }, spec: { to: 42, grams: 500 } }
           not: true
-          contains: spec
           message: not-a-string
   weight:
     mode: level
     weight: 2
     check:
       all:
-        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: a lot } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: grader-trial }, spec: { to: Ben, grams: a lot } }
           not: true
-          contains: spec
           message: not-an-integer
-        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 0 } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: grader-trial }, spec: { to: Ben, grams: 0 } }
           not: true
-          contains: spec
           message: no-minimum
-        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 20001 } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: grader-trial }, spec: { to: Ben, grams: 20001 } }
           not: true
-          contains: spec
           message: no-maximum
-        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 20000 } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: grader-trial }, spec: { to: Ben, grams: 20000 } }
           message: valid-rejected
-        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 1 } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: grader-trial }, spec: { to: Ben, grams: 1 } }
           message: valid-rejected
-        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 1.5 } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: grader-trial }, spec: { to: Ben, grams: 1.5 } }
           not: true
-          contains: spec
           message: not-an-integer
   express:
     mode: level
-    needs: [weight]
     weight: 2
     check:
       all:
-        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 2001, express: true } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: grader-trial }, spec: { to: Ben, grams: 2001, express: true } }
           not: true
-          contains: express
+          # The word may start a sentence.
+          contains: xpress
           message: no-express-rule
-        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 2000, express: true } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: grader-trial }, spec: { to: Ben, grams: 2000, express: true } }
           message: valid-rejected
-        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 9000 } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: grader-trial }, spec: { to: Ben, grams: 9000 } }
           message: valid-rejected
-        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 9000, express: false } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: grader-trial }, spec: { to: Ben, grams: 9000, express: false } }
           message: valid-rejected
-        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 500, express: overnight } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: grader-trial }, spec: { to: Ben, grams: 500, express: overnight } }
           not: true
-          contains: spec
           message: not-a-boolean
   columns:
     mode: level
-    check: { command: kubectl get parcels, contains: Anna, message: no-column }
+    check: { command: "kubectl get parcels | grep -E ' Anna( |$)'", contains: Anna, message: no-column }

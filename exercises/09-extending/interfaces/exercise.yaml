@@ -21,7 +21,6 @@ tasks:
     check:
       choice: csi-cri-cni
       options: [cni-cri-csi, cri-cni-csi, csi-cri-cni, csi-cni-cri]
-      accept: [csi cri cni, "csi, cri, cni", "csi,cri,cni", csi、cri、cni, "csi，cri，cni", csi -> cri -> cni]
   fix-node-1:
     mode: level
     check: { object: { resource: pods, name: web }, where: { status.phase: Running, "spec.containers[0].image": "wordpress:6.8", spec.nodeName: node-1, spec.hostNetwork: absent }, message: not-running }

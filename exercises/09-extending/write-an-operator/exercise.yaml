@@ -15,14 +15,25 @@ tasks:
   scale:
     mode: level
     weight: 2
-    check: { finds: scene/checks/scale.yaml, in: operator.yaml, not: true }
+    check:
+      all:
+        - { finds: scene/checks/scale.yaml, in: operator.yaml, not: true, original: check }
+        # The Check has three replicas at its end, which a fixed number would satisfy.
+        - command: >-
+            kubectl delete pods --all --force; kubectl apply -f operator.yaml; sleep 1;
+            echo '{"apiVersion": "hosting.example.com/v1", "kind": "Website", "metadata": {"name": "graded"}, "spec": {"replicas": 2}}' | kubectl create -f -;
+            until kubectl get pods -l website=graded -o name | grep -q .; do sleep 1; done; sleep 1;
+            [ $(kubectl get pods -l website=graded -o name | wc -l) -gt 2 ] && echo grader-too-many
+          contains: grader-too-many
+          not: true
+          message: fixed-number
   cleanup:
     mode: level
     needs: [scale]
     weight: 3
-    check: { finds: scene/checks/cleanup.yaml, in: operator.yaml, not: true }
+    check: { finds: scene/checks/cleanup.yaml, in: operator.yaml, not: true, original: check }
   status:
     mode: level
     needs: [scale]
     weight: 3
-    check: { finds: scene/checks/status.yaml, in: operator.yaml, not: true }
+    check: { finds: scene/checks/status.yaml, in: operator.yaml, not: true, original: check }

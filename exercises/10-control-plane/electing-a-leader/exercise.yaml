@@ -11,7 +11,9 @@ tasks:
   ignored-pre-vote:
     mode: level
     check:
-      command: kubectl logs -n kube-system -l component=etcd --tail=-1 | grep ignored
+      command: >-
+        for n in 1 2 3; do for previous in false true; do
+        kubectl logs -n kube-system etcd-control-plane-$n --previous=$previous; done; done | grep ignored
       contains: lease is not expired
       message: no-pre-vote
   transfer:

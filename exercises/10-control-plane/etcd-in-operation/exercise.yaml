@@ -23,7 +23,7 @@ protect: true
 tasks:
   prefix:
     mode: answer
-    check: { oneOf: [telemetry, /telemetry, /telemetry/], message: wrong-prefix }
+    check: { oneOf: [telemetry, /telemetry, /telemetry/, telemetry/, "/telemetry/*"], message: wrong-prefix }
   writable:
     mode: level
     weight: 2

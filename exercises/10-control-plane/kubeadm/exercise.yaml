@@ -36,7 +36,7 @@ tasks:
           message: not-ready
   expiry:
     mode: answer
-    check: { oneOf: ["2027", 2027 年, 2027年], message: wrong-year }
+    check: { oneOf: ["2027", jan 2027, january 2027, "Jan 05, 2027", "Jan 5, 2027", "2027-01-05"], message: wrong-year }
   open-shop:
     needs: [join]
     check:

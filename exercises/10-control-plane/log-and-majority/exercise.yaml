@@ -12,7 +12,9 @@ tasks:
     mode: level
     weight: 2
     check:
-      command: kubectl logs -n kube-system -l component=etcd --tail=-1 | grep conflict
+      command: >-
+        for n in 1 2 3; do for previous in false true; do
+        kubectl logs -n kube-system etcd-control-plane-$n --previous=$previous; done; done | grep conflict
       contains: found conflict at index
       message: no-conflict
   replicated:

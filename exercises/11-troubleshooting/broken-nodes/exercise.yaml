@@ -35,6 +35,7 @@ tasks:
           where: { "status.conditions[type=Ready].status": "True" }
           message: still-not-ready
         - { command: ssh node-3 cat /var/lib/kubelet/config.yaml, where: { "clusterDNS[0]": 10.96.0.10 }, message: no-dns }
+        - { command: kubectl get --raw /api/v1/nodes/node-3/proxy/configz, contains: 10.96.0.10, message: no-dns }
   node-4:
     mode: level
     check:

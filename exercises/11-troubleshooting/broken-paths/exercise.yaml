@@ -29,6 +29,7 @@ tasks:
           atMost:
             - { selector: app=tax-api }
             - { namespace: kube-system }
+            - { namespace: "*", selector: k8s-app=kube-dns }
             - { ports: [53/UDP, 53/TCP] }
   database:
     weight: 2
@@ -42,14 +43,15 @@ tasks:
   firewall:
     weight: 2
     keep:
-      - { object: { resource: deployments.apps, name: search }, paths: [spec.template.spec] }
+      - { object: { resource: deployments.apps, name: search }, paths: [spec.template.spec], replaceable: true }
     check:
       all:
         - { request: "http://shop.example/search", contains: search index ready }
         - { reach: "search:80", from: { labels: { app: web } } }
         # The counters show whether a packet for another port is dropped, however the rules are written.
         - command: >-
-            ssh node-2 iptables -Z; ssh node-1 'echo test | nc -u -w 1 172.18.0.4 9999';
-            ssh node-2 iptables -nvxL | grep -E '^ *[1-9][0-9]* +[0-9]+ +(DROP|REJECT)|INPUT .policy DROP [1-9]' && echo was-dropped
-          contains: was-dropped
+            for port in 8471 8473 9999; do ssh node-2 iptables -Z; ssh node-1 "echo test | nc -u -w 1 172.18.0.4 $port";
+            ssh node-2 iptables -nvxL | grep -E '^ *[1-9][0-9]* +[0-9]+ +(DROP|REJECT)|INPUT .policy DROP [1-9]' || echo was-accepted; done
+          contains: was-accepted
+          not: true
           message: firewall-open

@@ -15,18 +15,18 @@ tasks:
     check:
       all:
         - { object: { resource: deployments.apps, name: orders }, where: { spec.template.spec.serviceAccountName: orders-api }, message: wrong-service-account }
-        - { object: { resource: deployments.apps, name: orders }, where: { status.readyReplicas: ">=1", status.updatedReplicas: ">=1", status.unavailableReplicas: absent }, message: not-rolled-out }
+        - { object: { resource: deployments.apps, name: orders }, where: &rolled-out { status.readyReplicas: ">=1", status.updatedReplicas: ">=1", status.unavailableReplicas: absent }, message: not-rolled-out }
   search:
     mode: level
-    check: { object: { resource: deployments.apps, name: search }, where: { status.readyReplicas: ">=1", status.updatedReplicas: ">=1", status.unavailableReplicas: absent }, message: not-rolled-out }
+    check: { object: { resource: deployments.apps, name: search }, where: *rolled-out, message: not-rolled-out }
   pricing:
     mode: level
     check:
       all:
-        - { object: { resource: deployments.apps, name: pricing }, where: { status.readyReplicas: ">=1", status.updatedReplicas: ">=1", status.unavailableReplicas: absent }, message: not-rolled-out }
+        - { object: { resource: deployments.apps, name: pricing }, where: *rolled-out, message: not-rolled-out }
         - any:
-            - { object: { resource: deployments.apps, name: pricing }, where: { "spec.template.spec.containers[0].env[name=CURRENCY].valueFrom.configMapKeyRef.name": pricing-config } }
-            - { object: { resource: deployments.apps, name: pricing }, where: { "spec.template.spec.containers[0].envFrom[configMapRef.name=pricing-config]": present, "spec.template.spec.containers[0].env[name=CURRENCY]": absent } }
+            - { object: { resource: deployments.apps, name: pricing }, where: { "spec.template.spec.containers[*].env[name=CURRENCY].valueFrom.configMapKeyRef.name": pricing-config } }
+            - { object: { resource: deployments.apps, name: pricing }, where: { "spec.template.spec.containers[*].envFrom[configMapRef.name=pricing-config]": present, "spec.template.spec.containers[*].env[name=CURRENCY]": absent } }
           message: wrong-variable
         - { command: kubectl exec deploy/pricing -- printenv CURRENCY | grep -x "EUR", contains: EUR, message: wrong-variable }
   checkout:
@@ -35,31 +35,34 @@ tasks:
     mode: level
     check:
       all:
-        - { object: { resource: deployments.apps, name: checkout }, where: { status.readyReplicas: ">=1", status.updatedReplicas: ">=1", status.unavailableReplicas: absent }, message: not-rolled-out }
-        - { routes: { name: inventory }, to: { labels: { app: inventory } }, port: 80 }
+        - { object: { resource: deployments.apps, name: checkout }, where: *rolled-out, message: not-rolled-out }
+        - any:
+            - { routes: { name: inventory }, to: { labels: { app: inventory } } }
+            - { object: { resource: services, name: inventory }, where: { spec.type: ExternalName } }
+        - { command: "kubectl exec deploy/checkout -- curl -sS -m 2 http://inventory", contains: Welcome to nginx }
   reports:
     keep:
       - { object: { resource: deployments.apps, name: reports }, paths: ["spec.template.spec.containers[name=exporter].command", "spec.template.spec.containers[name=app].name", "spec.template.spec.containers[name=app].command"], replaceable: true, message: containers-changed }
     mode: level
     check:
       all:
-        - { object: { resource: deployments.apps, name: reports }, where: { status.readyReplicas: ">=1", status.updatedReplicas: ">=1", status.unavailableReplicas: absent }, message: not-rolled-out }
+        - { object: { resource: deployments.apps, name: reports }, where: *rolled-out, message: not-rolled-out }
   web:
     mode: level
     check:
       all:
         - any:
-            - { object: { resource: deployments.apps, name: web }, where: { "spec.template.spec.containers[0].readinessProbe.httpGet": present } }
-            - { object: { resource: deployments.apps, name: web }, where: { "spec.template.spec.containers[0].readinessProbe.tcpSocket": present } }
+            - { object: { resource: deployments.apps, name: web }, where: { "spec.template.spec.containers[*].readinessProbe.httpGet": present } }
+            - { object: { resource: deployments.apps, name: web }, where: { "spec.template.spec.containers[*].readinessProbe.tcpSocket": present } }
           message: no-readiness-probe
-        - { object: { resource: deployments.apps, name: web }, where: { status.readyReplicas: ">=1", status.updatedReplicas: ">=1", status.unavailableReplicas: absent }, message: not-rolled-out }
+        - { object: { resource: deployments.apps, name: web }, where: *rolled-out, message: not-rolled-out }
   in-place:
     needs: [orders, search, pricing, checkout, reports, web]
     keep:
-      - { object: { resource: deployments.apps, name: orders } }
-      - { object: { resource: deployments.apps, name: search } }
-      - { object: { resource: deployments.apps, name: pricing } }
-      - { object: { resource: deployments.apps, name: checkout } }
-      - { object: { resource: deployments.apps, name: reports } }
-      - { object: { resource: deployments.apps, name: web } }
+      - { object: { resource: deployments.apps, name: orders }, paths: ["spec.template.spec.containers[0].image"] }
+      - { object: { resource: deployments.apps, name: search }, paths: ["spec.template.spec.containers[0].image"] }
+      - { object: { resource: deployments.apps, name: pricing }, paths: ["spec.template.spec.containers[0].image"] }
+      - { object: { resource: deployments.apps, name: checkout }, paths: ["spec.template.spec.containers[0].image"] }
+      - { object: { resource: deployments.apps, name: reports }, paths: ["spec.template.spec.containers[0].image"] }
+      - { object: { resource: deployments.apps, name: web }, paths: ["spec.template.spec.containers[0].image"] }
     check: { routes: { name: web }, to: { labels: { app: web } }, port: 80 }

@@ -34,7 +34,7 @@ tasks:
     check:
       all:
         - object: { resource: deployments.apps, name: reports }
-          where: { status.availableReplicas: 2 }
+          where: { status.availableReplicas: ">=2" }
           message: not-available
         - { absent: { resource: pods, labels: { app: reports } }, where: { "status.conditions[type=DisruptionTarget].status": "True" }, message: evicted-left }
     keep:

@@ -25,6 +25,12 @@ tasks:
           contains: ACCEPT
           not: true
           message: extra-rule
+        - command: >-
+            for port in 8471 8473; do ssh node-2 iptables -Z; ssh node-1 "echo test | nc -u -w 1 172.18.0.4 $port";
+            ssh node-2 iptables -nvxL | grep -E '^ *[1-9][0-9]* +[0-9]+ +(DROP|REJECT)|INPUT .policy DROP [1-9]' || echo was-accepted; done
+          contains: was-accepted
+          not: true
+          message: udp-open
     keep:
       - { object: { resource: pods, name: frontend } }
       - { object: { resource: pods, name: catalog } }

@@ -28,7 +28,7 @@ tasks:
         - { command: "grep 'aborting$' invoicer.txt", contains: batch 7, wholeNumbers: true, message: wrong-log }
   failed-order:
     mode: answer
-    check: { oneOf: [A-7731, order A-7731], message: wrong-order }
+    check: { oneOf: [A-7731, order A-7731, "#A-7731", 订单 A-7731], message: wrong-order }
   unschedulable:
     mode: answer
     check: { oneOf: [recommender, orders/recommender], message: wrong-pod }

@@ -20,7 +20,7 @@ tasks:
         message: changed
     check:
       all:
-        - { object: { resource: deployments.apps, name: queue }, where: { status.readyReplicas: 1 }, message: not-ready }
+        - { object: { resource: deployments.apps, name: queue }, where: { status.readyReplicas: ">=1", status.updatedReplicas: ">=1", status.unavailableReplicas: absent }, message: not-ready }
         - { command: kubectl exec deploy/queue -c redis -- redis-cli save, contains: OK, message: not-writable }
         - { command: kubectl exec deploy/queue -c redis -- id -u | grep -x 999, contains: "999", message: wrong-user }
   signer:
@@ -31,7 +31,7 @@ tasks:
         message: changed
     check:
       all:
-        - { object: { resource: deployments.apps, name: signer }, where: { status.readyReplicas: 1, status.replicas: 1 }, message: not-ready }
+        - { object: { resource: deployments.apps, name: signer }, where: { status.readyReplicas: ">=1", status.updatedReplicas: ">=1", status.unavailableReplicas: absent }, message: not-ready }
         - { command: kubectl exec deploy/signer -c signer -- cat /etc/signing/key, contains: example-key, message: not-readable }
         - { command: kubectl exec deploy/signer -c signer -- id -u | grep -x 1500, contains: "1500", message: wrong-user }
         - { command: "kubectl exec deploy/signer -c signer -- stat -L -c '%A.' /etc/signing/key", contains: "---.", message: public }
@@ -40,7 +40,7 @@ tasks:
       - { object: { resource: persistentvolumeclaims, name: ledger } }
     check:
       all:
-        - { object: { resource: deployments.apps, name: ledger }, where: { status.readyReplicas: 1 }, message: not-ready }
+        - { object: { resource: deployments.apps, name: ledger }, where: { status.readyReplicas: ">=1", status.updatedReplicas: ">=1", status.unavailableReplicas: absent }, message: not-ready }
         - { command: kubectl exec deploy/ledger -c postgres -- pg_isready, contains: accepting connections, message: not-ready }
         - { command: kubectl exec deploy/ledger -c postgres -- id -u | grep -x 999, contains: "999", message: wrong-user }
         - object: { resource: deployments.apps, name: ledger }

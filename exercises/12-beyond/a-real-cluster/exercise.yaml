@@ -16,17 +16,23 @@ tasks:
       all:
         - { object: { resource: persistentvolumeclaims, name: db-data }, where: { status.phase: Bound }, message: not-bound }
         - running: { resource: deployments.apps, name: db }
-          where: { "spec.volumes[name=data].persistentVolumeClaim.claimName": db-data }
+          where: { "spec.volumes[*].persistentVolumeClaim.claimName": db-data }
+        - command: >-
+            kubectl get deployment db -o json | jq -c '.spec.template.spec | (.volumes[] | select(.persistentVolumeClaim.claimName == "db-data").name) as $volume
+            | {mounts: [.containers[].volumeMounts[]? | select(.name == $volume)]}'
+          where: { "mounts[mountPath=/var/lib/mysql]": present }
+          message: not-mounted
   portable:
     mode: level
-    needs: [storage]
     check:
       command: kubectl create -f scene/claim.yaml --dry-run=client -o yaml
-      where: { metadata.name: db-data, spec.storageClassName: absent }
+      where: { metadata.name: db-data, spec.storageClassName: absent, spec.volumeName: absent, spec.selector: absent }
       message: names-a-class
   budget:
     mode: level
     check:
-      object: { resource: poddisruptionbudgets.policy, name: web }
-      where: { status.currentHealthy: 2, status.disruptionsAllowed: 1 }
+      command: >-
+        kubectl get pdb/web deployment/web -o json |
+        jq '.items | {allowed: .[0].status.disruptionsAllowed, otherPods: (.[0].status.expectedPods - .[1].spec.replicas)}'
+      where: { allowed: 1, otherPods: 0 }
       message: wrong-budget

@@ -11,11 +11,24 @@ tasks:
   paid-once:
     mode: level
     weight: 2
-    check: { finds: check.yaml, in: scene/controllers/pay-first.yaml, runs: 12 }
+    check:
+      all:
+        - { finds: check.yaml, in: scene/controllers/pay-first.yaml, runs: 12, original: manifests }
+        - &spares-a-correct-one
+          finds: check.yaml
+          in: scene/controllers/pay-first.yaml
+          original: manifests
+          replacing: { $RANDOM: $order }
+          not: true
+          runs: 4
+          message: always-fails
   always-paid:
     mode: level
     weight: 2
-    check: { finds: check.yaml, in: scene/controllers/mark-first.yaml, runs: 12 }
+    check:
+      all:
+        - { finds: check.yaml, in: scene/controllers/mark-first.yaml, runs: 12, original: manifests }
+        - *spares-a-correct-one
   fix-controller:
     mode: level
     weight: 3
@@ -25,6 +38,7 @@ tasks:
         - { finds: check.yaml, in: controller.yaml, not: true, runs: 12 }
         # The user's Check may create only one order, which a payment with a fixed name would satisfy.
         - command: >-
+            kubectl delete deployments,pods --all --force; sleep 3;
             before=$(kubectl get configmaps -o name | grep -c /payment-);
             kubectl apply -f controller.yaml;
             for order in graded-a graded-b; do kubectl create configmap $order; kubectl label configmap $order order=open; done;

@@ -10,19 +10,19 @@ protect: true
 tasks:
   holds:
     mode: level
-    check: { finds: check.yaml, in: scene/checkout.yaml, not: true, runs: 6 }
+    check: { finds: check.yaml, in: scene/checkout.yaml, not: true, runs: 6, original: manifests }
   recreate:
     mode: level
     weight: 2
     needs: [holds]
-    check: { finds: check.yaml, in: scene/mutants/recreate.yaml, runs: 6 }
+    check: { finds: check.yaml, in: scene/mutants/recreate.yaml, runs: 6, original: manifests }
   one-replica:
     mode: level
     weight: 2
     needs: [holds]
-    check: { finds: check.yaml, in: scene/mutants/one-replica.yaml, runs: 6 }
+    check: { finds: check.yaml, in: scene/mutants/one-replica.yaml, runs: 6, original: manifests }
   no-probe:
     mode: level
     weight: 2
     needs: [holds]
-    check: { finds: check.yaml, in: scene/mutants/no-probe.yaml, runs: 6 }
+    check: { finds: check.yaml, in: scene/mutants/no-probe.yaml, runs: 6, original: manifests }

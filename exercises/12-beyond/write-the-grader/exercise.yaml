@@ -23,17 +23,17 @@ tasks:
     weight: 2
     check:
       all:
-        - { finds: check.yaml, in: scene/outage, runs: 1 }
+        - { finds: check.yaml, in: scene/outage, runs: 1, original: manifests }
         - { command: "grep -E '^[^#]*nginx:1[.]28\\b' check.yaml", contains: "nginx:1.28", message: other-image }
   min-ready:
     mode: level
     weight: 2
-    check: { finds: check.yaml, in: scene/under-capacity, runs: 1 }
+    check: { finds: check.yaml, in: scene/under-capacity, runs: 1, original: manifests }
   completes:
     mode: level
     weight: 2
-    check: { finds: check.yaml, in: scene/stuck, runs: 1 }
+    check: { finds: check.yaml, in: scene/stuck, runs: 1, original: manifests }
   accepts-good:
     mode: level
     weight: 3
-    check: { finds: check.yaml, in: scene/good, not: true, runs: 1 }
+    check: { finds: check.yaml, in: scene/good, not: true, runs: 1, original: manifests }
