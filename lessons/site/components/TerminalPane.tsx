@@ -349,7 +349,7 @@ export function TerminalPane({ strings, free }: TerminalPaneProps) {
   useLayoutEffect(
     () =>
       onCommandSuggested((command, shouldRun) => {
-        suggest(screens[active], command, shouldRun ?? false)
+        suggest(screens[active], command, shouldRun)
         focusWithMouse(screens[active])
         // A full-height editor covers the terminal until the next frame.
         requestAnimationFrame(() => focusWithMouse(screens[active]))

@@ -91,7 +91,7 @@ export interface Stage {
 }
 
 type Listener = () => void
-type CommandListener = (command: string, shouldRun?: boolean) => void
+type CommandListener = (command: string, shouldRun: boolean) => void
 type PrintListener = (pieces: readonly OutputChunk[], shouldClear: boolean) => void
 type HelpListener = (command: 'hint' | 'why', terminal: TerminalName) => void
 
@@ -473,7 +473,7 @@ function removeLinkFromUrl(): void {
 export function leaveStage(): void {
   closeStage()
   removeLinkFromUrl()
-  for (const listener of commandListeners) listener('')
+  for (const listener of commandListeners) listener('', false)
 }
 
 /** Resolves a conflict by opening the saved session. */
