@@ -1,0 +1,29 @@
+/** The stored choice of the English course, in each version of its format. */
+import { readFileSync } from 'node:fs'
+import { afterEach, expect, test, vi } from 'vitest'
+import { keepEnglish, keepsEnglish } from '../../lessons/site/page/keeps-english.ts'
+
+const KEY = 'kubefold.keeps-english'
+
+const fixture = (version: number): string =>
+  readFileSync(new URL(`./testdata/keeps-english-${version}.json`, import.meta.url), 'utf8')
+
+function storageWith(text: string | null): Map<string, string | null> {
+  const values = new Map([[KEY, text]])
+  vi.stubGlobal('localStorage', { getItem: values.get.bind(values), setItem: values.set.bind(values) })
+  return values
+}
+
+afterEach(() => void vi.unstubAllGlobals())
+
+test.each([1, 2])('a choice of version %i still counts', (version) => {
+  storageWith(fixture(version))
+  expect(keepsEnglish()).toBe(true)
+})
+
+test.each([null, 'null', '{'])('%j is no choice, and the latest version replaces it', (text) => {
+  const values = storageWith(text)
+  expect(keepsEnglish()).toBe(false)
+  keepEnglish()
+  expect(JSON.parse(values.get(KEY)!)).toEqual(JSON.parse(fixture(2)))
+})
