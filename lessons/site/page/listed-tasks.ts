@@ -1,25 +1,31 @@
 /** The tasks that the page's text shows. A narrow screen hides that text behind the stage, which therefore repeats them. */
+import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { TaskProps } from '../components/Task.tsx'
 
-const listed = new Map<object, TaskProps>()
+export interface ListedTask extends TaskProps {
+  /** Set if the task stands for a panel with a list of its own, such as the project's trials. */
+  readonly panel?: { readonly label: string; readonly content: ComponentChildren }
+}
+
+const listed = new Map<object, ListedTask>()
 const listeners = new Set<() => void>()
 
-function setListed(owner: object, task: TaskProps | undefined): void {
+function setListed(owner: object, task: ListedTask | undefined): void {
   if (task) listed.set(owner, task)
   else listed.delete(owner)
   for (const listener of listeners) listener()
 }
 
 /** Lists a task for as long as the calling component is mounted. */
-export function useTaskListing(task: TaskProps): void {
+export function useTaskListing(task: ListedTask): void {
   const owner = useRef(undefined)
   useEffect(() => setListed(owner, task))
   useEffect(() => () => setListed(owner, undefined), [])
 }
 
-export function useListedTasks(): readonly TaskProps[] {
-  const [tasks, setTasks] = useState<readonly TaskProps[]>([])
+export function useListedTasks(): readonly ListedTask[] {
+  const [tasks, setTasks] = useState<readonly ListedTask[]>([])
   useEffect(() => {
     const refresh = () => setTasks([...listed.values()])
     refresh()

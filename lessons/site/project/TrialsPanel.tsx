@@ -1,5 +1,7 @@
 /** The trials of a stage, with their results, the solution and the download. */
-import { outcomeOf } from '../../../exercises/project/result.ts'
+import type { JSX } from 'preact'
+import { fillMessage, REASONS } from '../../../exercises/project/messages.ts'
+import { outcomeOf, type TrialFailure } from '../../../exercises/project/result.ts'
 import {
   PROJECT_STAGES,
   type ShopFiles,
@@ -9,9 +11,11 @@ import {
   type TrialId,
   trialsUpTo,
 } from '../../../exercises/project/stages.ts'
+import { TRIAL_TEXTS } from '../../../exercises/project/trial-texts.ts'
 import { InlineCode } from '../components/InlineCode.tsx'
 import { ProgressMenu } from '../components/ProgressMenu.tsx'
 import { downloadFolder } from '../files/download.ts'
+import { type ListedTask, useTaskListing } from '../page/listed-tasks.ts'
 import { progressIn } from '../page/progress.ts'
 import { type Language, STRINGS } from '../page/strings.ts'
 import { replaceShopFolder, useShopFolder } from './shop-folder.ts'
@@ -75,22 +79,47 @@ function verdictOf(stage: StageId, run: TrialsRun | undefined, folder: ShopFiles
   return { tone: 'bad', text: run.results.length < count ? strings.closed : strings.failed(failed, count, skipped) }
 }
 
-export function TrialsPanel(props: TrialsPanelProps) {
-  const { stage, language } = props
+interface TrialsState {
+  /** The first trial that has failed or has not run. */
+  readonly next: TrialId | undefined
+  readonly failure: TrialFailure | undefined
+  readonly verdict: ReturnType<typeof verdictOf> | undefined
+  readonly trials: JSX.Element
+  readonly language: Language
+}
+
+/** What a phone shows above its terminal and its editor. */
+function listingOf({ next, failure, verdict, trials, language }: TrialsState): ListedTask {
+  const trial = next && TRIAL_TEXTS[next][language]
+  const text = trial ? `${trial.title} ${trial.text}` : (verdict?.text ?? '')
+  const reason = failure && fillMessage(REASONS[failure.reason][language], failure.values)
+  return {
+    task: { id: 'trials', text, hints: [], answered: false },
+    state: undefined,
+    feedback: trial && verdict?.tone === 'neutral' ? verdict.text : reason,
+    strings: STRINGS[language],
+    panel: {
+      label: PROJECT_STRINGS[language].trials,
+      content: <div class="exercise project-trials tasks">{trials}</div>,
+    },
+  }
+}
+
+function Trials({ stage, language, warning, withFiles }: TrialsPanelProps & ReturnType<typeof useCurrentFiles>) {
   const strings = PROJECT_STRINGS[language]
   const folder = useShopFolder()
   const { run, start, stop } = useTrials(stage)
-  const { warning, withFiles } = useCurrentFiles(strings)
   const isRunning = run?.state === 'running'
   const verdict = folder && verdictOf(stage, run, folder, strings)
   const { shown, earlier } = trialLists(stage, run?.results ?? [])
   const resultOf = (trial: TrialId) => run?.results.find((result) => result.trial === trial)
   const failed = [...shown, ...earlier].filter((trial) => resultOf(trial)?.failure)
   const isOutdated = run !== undefined && folder !== undefined && !areSameFiles(run.files, folder)
-  const { opened, openHint } = useTrialHints(failed[0] ?? shown.find((trial) => !resultOf(trial)), language)
-  const listOf = (trials: readonly TrialId[]) => (
+  const next = failed[0] ?? shown.find((trial) => !resultOf(trial))
+  const { opened, openHint } = useTrialHints(next, language)
+  const listOf = (ids: readonly TrialId[]) => (
     <ol class={isOutdated ? 'tasks outdated' : 'tasks'}>
-      {trials.map((trial) => (
+      {ids.map((trial) => (
         <TrialItem
           key={trial}
           trial={trial}
@@ -103,12 +132,8 @@ export function TrialsPanel(props: TrialsPanelProps) {
       ))}
     </ol>
   )
-  return (
-    <section class="exercise project-trials not-content" aria-label={strings.trials}>
-      <header>
-        <h3>{strings.stage(stageNumber(stage))}</h3>
-        <ProgressMenu strings={STRINGS[language]} />
-      </header>
+  const trials = (
+    <>
       <p class="start-exercise">
         <button type="button" disabled={!folder} onClick={() => (isRunning ? stop() : withFiles(start))}>
           {isRunning ? strings.stop : strings.run}
@@ -132,6 +157,24 @@ export function TrialsPanel(props: TrialsPanelProps) {
           {listOf(earlier)}
         </details>
       )}
+    </>
+  )
+  useTaskListing(listingOf({ next, failure: next && resultOf(next)?.failure, verdict, trials, language }))
+  return trials
+}
+
+export function TrialsPanel(props: TrialsPanelProps) {
+  const { stage, language } = props
+  const strings = PROJECT_STRINGS[language]
+  const folder = useShopFolder()
+  const { warning, withFiles } = useCurrentFiles(strings)
+  return (
+    <section class="exercise project-trials not-content" aria-label={strings.trials}>
+      <header>
+        <h3>{strings.stage(stageNumber(stage))}</h3>
+        <ProgressMenu strings={STRINGS[language]} />
+      </header>
+      <Trials {...props} warning={warning} withFiles={withFiles} />
       <StageSolution {...props} />
       <p class="project-row">
         <button type="button" disabled={!folder} onClick={() => withFiles((files) => downloadFolder('shop', files))}>

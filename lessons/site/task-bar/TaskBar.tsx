@@ -1,14 +1,15 @@
 /** Shows the first open task above the terminal of a phone. It unfolds to all tasks, with their feedback, hints and answer fields. */
 import { useEffect, useState } from 'preact/hooks'
 import { InlineCode } from '../components/InlineCode.tsx'
-import { TaskItem, type TaskProps } from '../components/Task.tsx'
+import { TaskItem } from '../components/Task.tsx'
+import type { ListedTask } from '../page/listed-tasks.ts'
 import { type Language, STRINGS } from '../page/strings.ts'
 import { useUiState } from '../page/use-ui-state.ts'
 import { isUnmet, positionLabel } from './position.ts'
 import styles from './task-bar.css?inline'
 
 export interface TaskBarProps {
-  readonly tasks: readonly TaskProps[]
+  readonly tasks: readonly ListedTask[]
   readonly language: Language
 }
 
@@ -18,13 +19,15 @@ export function TaskBar({ tasks, language }: TaskBarProps) {
   // The "Why?" panel needs the room of the unfolded tasks.
   useEffect(() => whyQuestion && setOpen(false), [whyQuestion])
   const strings = STRINGS[language]
+  const panel = tasks[0]?.panel
   const shown = isOpen ? undefined : tasks.find(isUnmet)
   return (
     <section class="task-bar" aria-label={strings.tasks}>
       <style>{styles}</style>
       <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         <span>
-          <strong>{positionLabel(tasks, language)}</strong> {shown && <InlineCode text={shown.task.text} />}
+          <strong>{panel?.label ?? positionLabel(tasks, language)}</strong>{' '}
+          {shown && <InlineCode text={shown.task.text} />}
         </span>
         {shown?.feedback !== undefined && !shown.isOutdated && (
           <span class="task-bar-feedback">
@@ -32,7 +35,8 @@ export function TaskBar({ tasks, language }: TaskBarProps) {
           </span>
         )}
       </button>
-      {isOpen && (
+      {isOpen && panel?.content}
+      {isOpen && !panel && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a list that scrolls must be reachable by keyboard
         <ol class="exercise tasks" tabIndex={0}>
           {tasks.map(({ children: _shownOnlyInText, ...props }) => (
