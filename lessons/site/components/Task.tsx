@@ -27,7 +27,7 @@ export interface TaskProps {
 function Feedback({ state, feedback, isMuted = false, isOutdated, strings }: TaskProps) {
   if (feedback === undefined) return null
   const text = (
-    <span style={isOutdated ? 'visibility: hidden' : ''}>
+    <span data-outdated={isOutdated ? strings.grading : undefined}>
       <InlineCode text={feedback} />
     </span>
   )
