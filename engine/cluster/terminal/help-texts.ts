@@ -26,7 +26,7 @@ const EN = {
 
 const ZH_CN: typeof EN = {
   first: '从这些开始：',
-  more: '`help --all` 会列出全部命令，并附一行英文说明。',
+  more: '`help --all` 会列出全部命令，并附一行说明。',
   withheld: (name) => `${name}：考试期间不可用。可以在考后回顾时使用。`,
   noExercise: '当前没有打开练习或演练，因此没有提示。`why` 可以解释哪里出了问题。',
   hintUsage: '用法：hint\n显示当前练习或演练的下一条提示。',

@@ -28,7 +28,8 @@ function commandAt(line: Element): string {
 function outputAt(line: Element): string {
   let output = ''
   for (let next = line.nextElementSibling; next && !textOf(next).startsWith('$ '); next = next.nextElementSibling)
-    if (!next.matches('.input') && !textOf(next).startsWith('#')) output += `${textOf(next)}\n`
+    if (!next.matches('.input') && !textOf(next).startsWith('#'))
+      output += `${next.getAttribute('data-printed') ?? textOf(next)}\n`
   return output
 }
 

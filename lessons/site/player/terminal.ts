@@ -4,8 +4,9 @@ import { SECOND_TERMINAL, secondTerminalOf } from '../../../engine/cluster/termi
 import { foregroundPrompt, newTerminal, promptOf } from '../../../engine/cluster/terminal/terminal.ts'
 import { type World, withTerminal } from '../../../engine/cluster/world.ts'
 import { isIdle } from '../../../engine/shell/state.ts'
-import { lastKey, sortedEntries } from '../../../engine/std/sorted.ts'
+import { lastKey, sortedValues } from '../../../engine/std/sorted.ts'
 import { type Millis, minutes } from '../../../engine/std/time.ts'
+import { chineseChunks } from '../chinese/terminal.ts'
 import type { Language } from '../page/strings.ts'
 
 export interface CommandResult {
@@ -45,8 +46,10 @@ function runLine(world: World, line: string, language: Language): readonly [Worl
   )
   const isInterrupted = promptIn(waited) === undefined
   const after = isInterrupted ? untilPrompt(act(waited, { type: 'key/pressed', terminal, press: 'interrupt' })) : waited
-  const printed = sortedEntries(secondTerminalOf(after).printed, (lastKey(secondTerminalOf(world).printed) ?? 0) + 1)
-    .map(([, { stream, text }]) => (stream === 'typed' ? '' : text))
+  const from = (lastKey(secondTerminalOf(world).printed) ?? 0) + 1
+  const ended = secondTerminalOf(after)
+  const printed = (language === 'en' ? sortedValues(ended.printed, from) : chineseChunks(ended, from))
+    .map(({ stream, text }) => (stream === 'typed' ? '' : text))
     .join('')
   const prompt = promptIn(after) ?? ''
   const output = printed.endsWith(prompt) ? printed.slice(0, printed.length - prompt.length) : printed

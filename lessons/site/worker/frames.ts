@@ -11,11 +11,11 @@ import { hasLastLineFailed, promptOf } from '../../../engine/cluster/terminal/te
 import type { World } from '../../../engine/cluster/world.ts'
 import { editorIn } from '../../../engine/shell/commands/editors.ts'
 import { isIdle } from '../../../engine/shell/state.ts'
+import { lazyPart } from '../../../engine/std/part.ts'
 import { getSorted, lastKey, sortedEntries } from '../../../engine/std/sorted.ts'
 import { activityOf } from './activity.ts'
 import { remoteEditorIn } from './home.ts'
 import type { Frame, TerminalFrame, TerminalName, TerminalSearch } from './messages.ts'
-import { chunksOf } from './output-chunks.ts'
 import { sceneOf } from './scene.ts'
 import { beforeCatchUp, historyToKeep, type Session, terminalIn } from './session.ts'
 
@@ -73,15 +73,20 @@ const oldestSearchIn = (world: World): TerminalSearch | undefined =>
 const isSameOutput = (one: PrintedText | undefined, other: PrintedText | undefined): boolean =>
   one?.at === other?.at && one?.text === other?.text && one?.stream === other?.stream
 
+export const chineseOutput = lazyPart<typeof import('../chinese/terminal.ts')>('chinese')
+
 /** The new output. Returns all of it if the output already sent was undone. */
-function printedSince({ printed }: Terminal, sent: SentOutput, { helpSettings }: Session): Frame['printed'] {
+function printedSince(terminal: Terminal, sent: SentOutput, { helpSettings }: Session): Frame['printed'] {
+  const { printed } = terminal
   const last = lastKey(printed) ?? 0
   const isContinuation = sent.number === 0 || isSameOutput(getSorted(printed, sent.number), sent.printed)
   if (isContinuation && last === sent.number) return undefined
-  const entries = sortedEntries(printed, isContinuation ? sent.number + 1 : undefined)
+  const from = isContinuation ? sent.number + 1 : undefined
   return {
     replacesOutput: !isContinuation,
-    pieces: entries.flatMap(([, text]) => chunksOf(text, helpSettings?.language)),
+    pieces: helpSettings?.language
+      ? chineseOutput().chineseChunks(terminal, from)
+      : sortedEntries(printed, from).map(([, { stream, text }]) => ({ stream, text })),
   }
 }
 

@@ -5,6 +5,7 @@ import type { Frame, TerminalFrame, TerminalName } from './messages.ts'
 import { noteAdder } from './playground-notes.ts'
 import { advance, beginSession, enter, type Session, seek, undo } from './session.ts'
 import '../../../engine/parts/index.ts'
+import './lazy/chinese.ts'
 
 type Step = (session: Session) => Session
 
@@ -52,10 +53,13 @@ const inChinese: Step = (session) => ({ ...session, helpSettings: { language: 'z
 
 test.each([
   ['popeye', /^bash: popeye: command not found\n说明：kubefold 没有模拟名为 "popeye" 的程序/m],
-  ['git status', /说明：kubefold 没有模拟程序 git。/],
+  ['git status', /git: kubefold 没有模拟这个程序/],
   ['git status', /^要使用仓库中的文件/m],
   ['minikube start', /^集群已在运行/m],
-  ['hexdump hello.yaml 2>/dev/null', /only `hexdump -C`\n说明：.*没有执行/],
+  ['hexdump hello.yaml 2>/dev/null', /^hexdump: kubefold 只支持 `hexdump -C`$/m],
+  ['poweroff node-1', /^node-1 已关机$/m],
+  ['poweroff node-1 > said\ncat said', /^node-1 powered off$/m],
+  ['help --all', /^~\$ help --all\n(?:\S+ +\p{sc=Han}.*\n)+$/u],
 ])('the Chinese page explains "%s" in Chinese', (line, expected) => {
   const { printed } = framesOf(inChinese, typing(line))[1]!
   expect(printed!.pieces.map(({ text }) => text).join('')).toMatch(expected)

@@ -19,7 +19,7 @@ import { isValidFact } from '../../../engine/library/facts.ts'
 import { lazyPart, registerPart } from '../../../engine/std/part.ts'
 import { isDrill, isProject, isScene } from '../../../exercises/scene-names.ts'
 import { drills, fetchExercise, registerExercise } from './exercise-store.ts'
-import { frameOf, initialSentState, progressOf, type SentState } from './frames.ts'
+import { chineseOutput, frameOf, initialSentState, progressOf, type SentState } from './frames.ts'
 import { defaultFilesIn, fileIn, filesIn, pathOf, terminalOfFile } from './home.ts'
 import { initialWorldFor, initialWorldOf, project, queries } from './initial-world.ts'
 import { answerFetchRequest, fetchIfAllowed, forgetDenials } from './internet.ts'
@@ -265,6 +265,8 @@ async function loadStoredState(part: string): Promise<void> {
 }
 
 function handleCommand(command: WorkerCommand): void {
+  // Loaded first, because a replay would otherwise run twice, and a catch-up could lose its last frame.
+  if (helpSettings.language && (command.type === 'open' || command.type === 'catchUp')) chineseOutput()
   if ('origin' in command && command.origin.exercise) registerExercise(command.origin.preset, command.origin.exercise)
   if (command.type === 'start') begin(command.origin)
   else if (command.type === 'open') open(command.text, command.origin, command.storedAs)

@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest'
+import { inChinese } from './output.ts'
+
+const CONNECTED = 'connected: db on node-2 accepted the connection\n'
+
+test('the columns of a table stay aligned', () => {
+  expect(inChinese({ command: 'explain-scheduling web', text: 'Score   51\nTotal   51\n' }).text).toBe(
+    'Score   51\n总分    51\n',
+  )
+})
+
+test('output that went through a pipe stays, and gets a note', () => {
+  const chinese = '已连接：node-2 上的 db 接受了连接'
+  expect(inChinese({ command: 'trace web db:80', text: CONNECTED })).toEqual({ text: `${chinese}\n`, notes: [] })
+  expect(inChinese({ command: 'trace web db:80 | tail -1', text: CONNECTED })).toEqual({
+    text: CONNECTED,
+    notes: [`译文：${chinese}`],
+  })
+})
+
+test.each(['cat trace', 'kubectl logs trace', 'traceroute db'])('the output of "%s" stays', (command) => {
+  expect(inChinese({ command, text: CONNECTED })).toEqual({ text: CONNECTED, notes: [] })
+})
+
+test('a log keeps its text, and its notice is translated once', () => {
+  const text = 'level=warn msg="kubefold does not model the directive \\"aio\\""\n'.repeat(2)
+  expect(inChinese({ command: 'kubectl logs web', text })).toEqual({
+    text,
+    notes: ['译文：kubefold 没有模拟指令 "aio"'],
+  })
+})
