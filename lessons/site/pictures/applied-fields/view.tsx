@@ -1,7 +1,9 @@
 /** Draws a file, the last-applied annotation and the live object side by side, with a row for each field. */
 import { Table } from '../../../../cli/ui/table.ts'
+import { ControllerBox } from '../ControllerBox.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
 import type { AppliedField, AppliedFields } from './data.ts'
+import { writeRulesOf } from './rules.ts'
 import { type AppliedStrings, STRINGS } from './strings.ts'
 import '../pictures.css'
 
@@ -74,7 +76,7 @@ const Row = ({ field, data, strings }: Localized & { readonly field: AppliedFiel
   </tr>
 )
 
-function Graphic({ data, language }: ViewProps<AppliedFields>) {
+function Columns({ data, language }: ViewProps<AppliedFields>) {
   const strings = STRINGS[language]
   const longestLabel = Math.max(0, ...data.fields.map(({ path }) => lastKeys(path).length))
   return (
@@ -99,7 +101,34 @@ function Graphic({ data, language }: ViewProps<AppliedFields>) {
   )
 }
 
-function Text({ data, language }: ViewProps<AppliedFields>) {
+/** Where a few fields were chosen, each is named beside the rule that decides about it. */
+function Rules({ data, language, options }: ViewProps<AppliedFields>) {
+  if (!options.fields) return null
+  const strings = STRINGS[language]
+  const { actor, names, ruleOf } = writeRulesOf(data)
+  const rules = names.map((name) => {
+    const marks = data.fields
+      .filter((field) => ruleOf(field) === name)
+      .map(({ path }) => (actor === 'update' ? strings.applies : path.split('.').at(-1)))
+    const isBad = name === 'conflict' || name === 'outdated' || name === 'unversioned'
+    return { ...strings.rules[name], applies: marks.length > 0, isBad, status: marks.join(' ') }
+  })
+  return (
+    <div class="control-loop applied-rules">
+      <ControllerBox name={strings.actors[actor]} rules={rules} />
+    </div>
+  )
+}
+
+const Graphic = (props: ViewProps<AppliedFields>) => (
+  <>
+    <Columns {...props} />
+    <Rules {...props} />
+  </>
+)
+
+function Text(props: ViewProps<AppliedFields>) {
+  const { data, language } = props
   const strings = STRINGS[language]
   const rows = data.fields.map(({ path, file, lastApplied, live, managers }) => [
     path,
@@ -107,7 +136,12 @@ function Text({ data, language }: ViewProps<AppliedFields>) {
     managers.join(', '),
   ])
   const columns = [strings.field, strings.file, strings.lastApplied, strings.live, strings.manager]
-  return <Table label={strings.title} columns={columns} rows={rows} />
+  return (
+    <>
+      <Table label={strings.title} columns={columns} rows={rows} />
+      <Rules {...props} />
+    </>
+  )
 }
 
 export const view: PictureView<AppliedFields> = {
