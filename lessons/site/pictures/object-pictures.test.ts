@@ -4,6 +4,7 @@ import { runCommand } from '../../../engine/check/deploy/apply/start.ts'
 import { beginHistory } from '../../../engine/cluster/history.ts'
 import { presetWorld } from '../../../engine/cluster/presets/presets.ts'
 import { pictureData as appliedFields } from './applied-fields/data.ts'
+import { writeRulesOf } from './applied-fields/rules.ts'
 import { pictureData as configValues } from './config-values/data.ts'
 import { pictureData as owners } from './owners/data.ts'
 import type { PictureData, PictureOptions } from './picture.ts'
@@ -110,4 +111,24 @@ test('applied-fields lists the fields of the file, and ignores a file that is no
       managers: ['kubectl-set'],
     },
   ])
+})
+
+test.each([
+  ['', ['conflict', undefined]],
+  ['--force-conflicts', ['force', 'own']],
+])('applied-fields names the rule for each field after a server-side apply with the flags "%s"', (flags, rules) => {
+  const commands = [
+    'kubectl create configmap shop --from-literal=a=1 --from-literal=b=1 --dry-run=client -o yaml > shop.yaml',
+    'kubectl apply --server-side -f shop.yaml',
+    `kubectl patch configmap shop -p '{"data":{"a":"2"}}'`,
+    `kubectl apply --server-side ${flags} -f shop.yaml`,
+  ]
+  const data = drawAfter(appliedFields, commands)
+  expect(data.fields.map(writeRulesOf(data).ruleOf)).toEqual(rules)
+})
+
+test('owners keeps the arrows and the order of deleted objects', () => {
+  const { trees, deletions } = drawAfter(owners, [`${WEB}; sleep 5`, 'kubectl delete deployment web; sleep 5'])
+  expect(trees[0]!.dependents[0]!.states.at(-1)).toMatchObject({ phase: 'deleted', reference: 'former' })
+  expect(deletions).toHaveLength(3)
 })

@@ -24,8 +24,8 @@ import type { PictureData, PictureInFigure } from '../picture.ts'
 
 export interface ObjectState {
   readonly phase: 'future' | 'present' | 'terminating' | 'deleted'
-  /** Whether it refers to its parent in the tree, and whether that owner exists. */
-  readonly reference: 'none' | 'valid' | 'dangling'
+  /** Whether it refers to its parent in the tree, and whether that owner exists. It is `former` if it did until it was deleted. */
+  readonly reference: 'none' | 'valid' | 'dangling' | 'former'
   /** The STATUS of a Pod, or the ready and desired replicas of a workload. */
   readonly status: string
   readonly health: PodDisplayState | undefined
@@ -50,6 +50,8 @@ export interface Owners {
   readonly stages: number
   /** For each stage, the rule that the garbage collector follows next, if an object has an owner. */
   readonly rules: readonly (CollectorRule | undefined)[]
+  /** The stages in which objects disappear, in order. */
+  readonly deletions: readonly number[]
   /** Undefined for `default`, which cannot be deleted. */
   readonly namespace: OwnerTree | undefined
   readonly trees: readonly OwnerTree[]
@@ -109,9 +111,12 @@ const ABSENT = { reference: 'none', status: '', health: undefined, finalizers: [
 
 function statesOf(uid: string, parent: string | undefined, snapshots: readonly Snapshot[]): readonly ObjectState[] {
   const firstSeen = snapshots.findIndex((objects) => objects.has(uid))
+  const wasOwned =
+    parent !== undefined && ownerUidOf(snapshots.findLast((objects) => objects.has(uid))!.get(uid)!) === parent
   const states = snapshots.map((objects, index): ObjectState => {
     const object = objects.get(uid)
-    if (!object) return { ...ABSENT, phase: index < firstSeen ? 'future' : 'deleted' }
+    if (index < firstSeen) return { ...ABSENT, phase: 'future' }
+    if (!object) return { ...ABSENT, phase: 'deleted', reference: wasOwned ? 'former' : 'none' }
     const refersToParent = parent !== undefined && ownerUidOf(object) === parent
     return {
       phase: object.metadata.deletionTimestamp ? 'terminating' : 'present',
@@ -207,8 +212,10 @@ export const pictureData: PictureData<Owners> = (world, history, { namespace = '
   )
   const all = treesOf([withEarlierDeletions(first!, store, isShown), ...stages])
   if (all.length === 0) return { data: undefined }
+  const deletedAt = flatten(all).map(({ states }) => states.findIndex(({ phase }) => phase === 'deleted'))
   return {
     data: {
+      deletions: [...stages.keys()].filter((stage) => deletedAt.includes(stage)),
       stages: stages.length,
       rules: stages.map((_objects, stage) => ruleFor(flatten(all).map(({ states }) => states[stage]!))),
       namespace: all.find(({ kind }) => kind === 'Namespace'),

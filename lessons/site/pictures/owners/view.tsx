@@ -12,6 +12,7 @@ interface TreeProps {
   readonly parent?: OwnerTree | undefined
   readonly stage: number
   readonly strings: OwnerStrings
+  readonly noteOf?: (tree: OwnerTree) => string
 }
 
 const MAX_DEPENDENTS = 8
@@ -34,7 +35,18 @@ const hasArrows = (trees: readonly OwnerTree[], stage: number): boolean =>
       dependents.some(({ states }) => states[stage]!.reference !== 'none') || hasArrows(dependents, stage),
   )
 
-function Card({ tree, parent, stage, strings }: TreeProps) {
+/** In a figure, a card says what its object does or waits for. Beside the garbage collector, it says when the object was deleted. */
+function cardNote({ data, language, options, stage }: ViewProps<Owners>, { kind, states }: OwnerTree): string {
+  if (stage === undefined) return ''
+  const { notes, step } = STRINGS[language]
+  const deletedAt = states.slice(0, stage + 1).findIndex(({ phase }) => phase === 'deleted')
+  if (options.focus) return deletedAt < 0 ? '' : step(data.deletions.indexOf(deletedAt) + 1)
+  if (states[stage]!.finalizers.length > 0) return notes.finalizer
+  return kind === 'Deployment' ? notes.deployment : kind === 'ReplicaSet' ? notes.replicaSet : ''
+}
+
+function Card({ tree, parent, stage, strings, noteOf }: TreeProps) {
+  const note = noteOf?.(tree)
   const state = tree.states[stage]!
   // The image tells the ReplicaSets of one Deployment apart.
   const showsImage = tree.kind === 'ReplicaSet' && (parent?.dependents.length ?? 0) > 1
@@ -47,6 +59,7 @@ function Card({ tree, parent, stage, strings }: TreeProps) {
           {`finalizer: ${finalizer}`}
         </span>
       ))}
+      {note && <span>{note}</span>}
     </>
   )
   const isDeleted = state.phase === 'deleted'
@@ -69,7 +82,7 @@ function Tree(props: TreeProps) {
   const { tree, stage, strings } = props
   const { dependents } = tree
   const references = dependents.map(({ states }) => states[stage]!.reference)
-  const arrow = references.find((reference) => reference !== 'none') ?? 'none'
+  const arrow = (['dangling', 'valid', 'former'] as const).find((reference) => references.includes(reference)) ?? 'none'
   return (
     <div class={`owner-tree reference-${tree.states[stage]!.reference}`}>
       <Card {...props} />
@@ -91,7 +104,9 @@ function Collector({ data, language, options, stage = data.stages - 1 }: ViewPro
     options.focus === 'policies' ? ['keep', 'collect', 'foreground', 'orphan'] : ['keep', 'collect']
   const rules = names.map((name) => {
     const applies = name === data.rules[stage]
-    return { ...strings.rules[name], applies, isBad: name === 'collect', status: applies ? strings.applies : '' }
+    const isDone = name !== 'keep' && data.rules.slice(0, stage).includes(name)
+    const status = applies ? strings.applies : isDone ? strings.done : ''
+    return { ...strings.rules[name], applies: applies || isDone, isBad: name === 'collect', status }
   })
   return (
     <div class="control-loop">
@@ -121,14 +136,17 @@ function Graphic(props: ViewProps<Owners>) {
           <b>{statusOf(state, strings)}</b>
         </div>
       )}
+      {state?.phase === 'terminating' && <div class="picture-note">{strings.notes.namespace}</div>}
       <div class="owner-trees" style={{ '--depth': Math.max(1, depthOf(trees)) }}>
         {trees.map((tree) => (
-          <Tree key={tree.uid} tree={tree} stage={stage} strings={strings} />
+          <Tree key={tree.uid} tree={tree} stage={stage} strings={strings} noteOf={(one) => cardNote(props, one)} />
         ))}
       </div>
       {options.focus && <Collector {...props} />}
       {!options.focus && depthOf(trees) > 1 && (
-        <div class={`picture-note${hasArrows(trees, stage) ? '' : ' owner-unused-note'}`}>{strings.legend}</div>
+        <div class={`picture-note${hasArrows(trees, stage) ? '' : ' owner-unused-note'}`}>
+          {strings.legend} {data.rules.includes('collect') && strings.dangling}
+        </div>
       )}
     </div>
   )
@@ -137,7 +155,7 @@ function Graphic(props: ViewProps<Owners>) {
 function rowsOf({ tree, parent, stage, strings }: TreeProps): readonly (readonly string[])[] {
   const state = tree.states[stage]!
   const owner = `${parent?.kind} ${parent?.name}`
-  const owners = { none: '', valid: owner, dangling: strings.missingOwner(owner) }
+  const owners = { none: '', former: '', valid: owner, dangling: strings.missingOwner(owner) }
   const row = [`${tree.kind} ${tree.name}`, statusOf(state, strings), owners[state.reference], state.finalizers.join()]
   const below = tree.dependents.flatMap((one) => rowsOf({ tree: one, parent: tree, stage, strings }))
   return state.phase === 'future' ? below : [row, ...below]
