@@ -1,5 +1,7 @@
 /** The packet path in a figure: the map of the cluster, and below it the packet's addresses or its size. */
+import { ControllerBox } from '../ControllerBox.tsx'
 import { hostOf, type Moment, showsTunnel } from './journey.ts'
+import { kernelRulesOf } from './kernel-rules.ts'
 import { MapDrawing } from './MapDrawing.tsx'
 import type { NetworkMap, Sizes } from './network-map.ts'
 import type { Header } from './steps.ts'
@@ -128,6 +130,35 @@ function SizeBar({ sizes, strings }: { readonly sizes: Sizes; readonly strings: 
   )
 }
 
+function KernelRules({ map, stage, strings }: PartProps) {
+  const rules = kernelRulesOf(map, stage).map(([name, count]) => ({
+    ...strings.kernelRules[name],
+    applies: count > 0,
+    isBad: name === 'drop' || (name === 'direct' && map.moments[stage]!.event === 'stopped'),
+    status: count > 0 ? `×${count}` : '',
+  }))
+  return rules.length === 0 ? null : (
+    <div class="control-loop">
+      <ControllerBox name={strings.kernel} rules={rules} />
+    </div>
+  )
+}
+
+/** The request stays in view while its reply travels. The reply has its place from the start, so that nothing moves. */
+function Packets(props: PartProps) {
+  const lastOfRequest = playedOf(props).findLastIndex(({ isReply }) => !isReply)
+  return (
+    <>
+      <Packet {...props} stage={lastOfRequest} />
+      {props.map.moments.some(({ isReply }) => isReply) && (
+        <div style={{ visibility: props.stage > lastOfRequest ? 'visible' : 'hidden' }}>
+          <Packet {...props} />
+        </div>
+      )}
+    </>
+  )
+}
+
 export function PacketFigure({ width, ...props }: PartProps & { readonly width: number }) {
   const { map, strings } = props
   const route = map.focus === 'backend' && map.route
@@ -135,7 +166,7 @@ export function PacketFigure({ width, ...props }: PartProps & { readonly width: 
     <div class="packet-figure">
       <MapDrawing width={width} {...props} />
       {map.sizes && <SizeBar sizes={map.sizes} strings={strings} />}
-      {!map.sizes && map.connections === 1 && <Packet {...props} />}
+      {!map.sizes && map.connections === 1 && <Packets {...props} />}
       {map.focus === 'rules' && map.moments.some(({ isReply }) => isReply) && <Conntrack {...props} />}
       {route && (
         <p class="packet-note">
@@ -143,6 +174,7 @@ export function PacketFigure({ width, ...props }: PartProps & { readonly width: 
         </p>
       )}
       <Annotations {...props} />
+      <KernelRules {...props} />
     </div>
   )
 }

@@ -207,7 +207,10 @@ function follow(world: World, peers: Peers, source: Pod | undefined, endpoint: s
       : []),
   ])
   const route = first.request.find(({ kind }) => kind === 'route')?.lines[0]
-  return { ...first, map: networkMapOf(world, peers, { focus, moments, connections, route, source, address, bytes }) }
+  return {
+    ...first,
+    map: networkMapOf(world, peers, { focus, moments, connections, route, source, address, port: Number(port), bytes }),
+  }
 }
 
 const UNRESOLVED = { outcome: 'unresolved', request: [], reply: [], hasArrived: false, isReplyStopped: true } as const

@@ -5,6 +5,7 @@ import { cluster } from '../../../../engine/index.ts'
 import type { PictureOptions } from '../picture.ts'
 import { pictureData } from './data.ts'
 import { idOf, receiversOf } from './journey.ts'
+import { kernelRulesOf } from './kernel-rules.ts'
 import { connects, layoutOf } from './map-layout.ts'
 
 const podOn = (node: string, name: string) =>
@@ -47,6 +48,11 @@ test('a dropped packet leaves the layout as it is', () => {
   const delivered = draw({ focus: 'rules', from: 'outside', to: 'node-2:30080' })
   expect(dropped.moments.at(-1)).toMatchObject({ event: 'stopped', place: { kind: 'device', name: 'node-1' } })
   expect(delivered.moments.at(-1)).toMatchObject({ event: 'delivered' })
+  const rules = [dropped, delivered].map((map) => Object.fromEntries(kernelRulesOf(map, map.moments.length)))
+  expect(rules).toEqual([
+    { cluster: 0, local: 0, drop: 1 },
+    { cluster: 0, local: 1, drop: 0 },
+  ])
   expect(layoutOf(dropped, 572)).toEqual(layoutOf(delivered, 572))
 })
 

@@ -64,6 +64,8 @@ export interface NetworkMap {
   /** What the receiver's node has published for Flannel. */
   readonly published: { readonly node: string; readonly annotations: readonly Annotation[] } | undefined
   readonly sizes: Sizes | undefined
+  /** The settings of the Service that is called. */
+  readonly service: { readonly isLocal: boolean; readonly hasAffinity: boolean } | undefined
   /** The route that the sender's node chooses. */
   readonly route: string | undefined
 }
@@ -72,6 +74,7 @@ export interface MapQuery extends Pick<NetworkMap, 'focus' | 'moments' | 'connec
   /** Undefined outside the cluster. */
   readonly source: Pod | undefined
   readonly address: string
+  readonly port: number
   readonly bytes: number | undefined
 }
 
@@ -138,6 +141,15 @@ function sizesOf(network: MachineNetwork | undefined, { source, bytes }: MapQuer
   }
 }
 
+function calledService(services: readonly Service[], { address, port }: MapQuery): NetworkMap['service'] {
+  const called = services.find(
+    ({ spec }) => spec?.clusterIP === address || spec?.ports?.some(({ nodePort }) => nodePort === port),
+  )?.spec
+  return (
+    called && { isLocal: called.externalTrafficPolicy === 'Local', hasAffinity: called.sessionAffinity === 'ClientIP' }
+  )
+}
+
 export function networkMapOf(world: World, { pods, services, nodes }: Peers, query: MapQuery): NetworkMap {
   const { focus, moments, connections, route, source, address } = query
   const topology = machinesOf(world)
@@ -154,6 +166,7 @@ export function networkMapOf(world: World, { pods, services, nodes }: Peers, que
     clusterIPs: services.flatMap(({ spec }) => spec?.clusterIP ?? []),
     owners: ownersOf(networks, pods),
     published: focus === 'annotations' ? publishedBy(networkOf(receiver), nodes) : undefined,
+    service: calledService(services, query),
     sizes: sizesOf(networkOf(source), query),
   }
 }

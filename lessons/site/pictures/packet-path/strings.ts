@@ -80,6 +80,17 @@ const en = {
     policy: 'The NetworkPolicy decision:',
     process: 'The packet is copied from the kernel to this process, and back:',
   } as Readonly<Record<string, string>>,
+  kernel: "What a node's kernel does",
+  kernelRules: {
+    direct: { condition: 'The route has no tunnel', action: 'Send the packet as it is' },
+    wrap: { condition: 'The route leads into a tunnel', action: 'Wrap it in a packet to the other node' },
+    unwrap: { condition: 'A wrapped packet arrives', action: 'Take out the inner one, and deliver it' },
+    pick: { condition: 'A new connection to the cluster IP', action: 'Pick a random Pod as its destination' },
+    remembered: { condition: '`ClientIP`, and a known client', action: 'Use the Pod that it got before' },
+    cluster: { condition: '`Cluster`', action: "Send it to any Pod, with the node's address as its source (SNAT)" },
+    local: { condition: '`Local`, with a Pod here', action: "Deliver it with the client's address" },
+    drop: { condition: '`Local`, with no Pod here', action: 'Drop it' },
+  },
 }
 
 const zh: typeof en = {
@@ -161,6 +172,17 @@ const zh: typeof en = {
     rules: '依次匹配以下规则：',
     policy: 'NetworkPolicy 的判定：',
     process: '数据包从内核复制到这个用户态进程，再复制回内核：',
+  },
+  kernel: '节点的内核怎么做',
+  kernelRules: {
+    direct: { condition: '路由不经过隧道', action: '原样发出数据包' },
+    wrap: { condition: '路由通向隧道', action: '把它装进发往对方节点的包' },
+    unwrap: { condition: '收到封装过的包', action: '取出内层的包并投递' },
+    pick: { condition: '发往集群 IP 的新连接', action: '随机选一个 Pod 作为目的地' },
+    remembered: { condition: '`ClientIP`，且客户端来过', action: '沿用它上次的 Pod' },
+    cluster: { condition: '`Cluster`', action: '发给任意 Pod，源地址改为节点的地址（SNAT）' },
+    local: { condition: '`Local`，本节点有 Pod', action: '保留客户端的地址并投递' },
+    drop: { condition: '`Local`，本节点没有 Pod', action: '丢弃它' },
   },
 }
 
