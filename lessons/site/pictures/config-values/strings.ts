@@ -6,6 +6,11 @@ const en = {
   file: 'File',
   notFound: 'not found',
   states: { current: 'up to date', outdated: 'outdated', absent: 'not set' },
+  updates: {
+    env: 'The kubelet copies it once, when the container starts.',
+    volume: 'The kubelet mounts it before the start, and rewrites it at intervals.',
+    subPath: 'The kubelet mounts this one file at the start, and never updates it.',
+  },
 }
 
 const zh: typeof en = {
@@ -15,6 +20,11 @@ const zh: typeof en = {
   file: '文件',
   notFound: '不存在',
   states: { current: '最新', outdated: '已过时', absent: '未设置' },
+  updates: {
+    env: 'kubelet 只在容器启动时复制一次。',
+    volume: 'kubelet 在启动前挂载它，之后定期重写。',
+    subPath: 'kubelet 在启动时挂载这一个文件，之后不再更新。',
+  },
 }
 
 export type ConfigStrings = typeof en

@@ -56,6 +56,7 @@ const Target = ({ value: { route, state, target, seen }, row, strings }: ValuePr
         isMissing={state === 'absent'}
       >
         <Value text={seen} />
+        <span>{strings.updates[route === 'envFrom' ? 'env' : route]}</span>
       </ObjectCard>
     </div>
   </>

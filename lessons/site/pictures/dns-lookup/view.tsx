@@ -72,7 +72,7 @@ function Peers(props: PartProps) {
   return (
     <div class="dns-peers">
       <ObjectCard kind="Pod" name={data.pod.name} status={strings.inNamespace(data.pod.namespace)}>
-        {(focus === undefined || focus === 'ndots') && (
+        {showsSearch(focus) && (
           <span class="dns-search">
             search
             {data.resolver.search.map((domain) => (
