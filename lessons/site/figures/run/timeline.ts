@@ -61,7 +61,8 @@ export function extendTimeline(run: FigureRun, since: Millis): Timeline {
   const { world } = run.history
   const { now } = world
   const to = Math.max(timeline.to, now)
-  const from = to - widthOf(figure)
+  // The last tick of a run may pass the end, and must not push the run's beginning out of view.
+  const from = since < timeline.to ? timeline.from : to - widthOf(figure)
   const extend = <Value>(spans: readonly Span<Value>[], value: Value | undefined): readonly Span<Value>[] => {
     const kept = spans.filter((span) => span.to > from)
     return value === undefined ? kept : withSpan(kept, { from: since, to: now, value })

@@ -22,7 +22,7 @@ export function CpuBar({ segments, scale, quota }: CpuBarProps) {
   return (
     <div class="cpu-bar">
       {quota && (
-        <span class="cpu-quota" style={widthOf(quota.hard)}>
+        <span class={quota.hard < scale / 2 ? 'cpu-quota is-low' : 'cpu-quota'} style={widthOf(quota.hard)}>
           <b>{quota.label}</b>
         </span>
       )}
