@@ -48,6 +48,7 @@ function framePods(run: FigureRun, output: string): readonly FramePod[] {
     containers: figure.show.containers > 0 ? frameContainers(world, pod) : [],
     volume: figure.show.volume === undefined ? undefined : frameVolume(world, pod, figure.show.volume),
     isEndpoint: endpoints.includes(keyOf(pod)),
+    ...(run.totals.lastFailed.get(pod.metadata.name) && { isFailing: true }),
     isDimmed: figure.show.highlightOutput && !printedWords.includes(pod.metadata.name),
   }))
 }

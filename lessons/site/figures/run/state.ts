@@ -28,6 +28,8 @@ export interface Totals {
   readonly served: readonly number[]
   readonly failed: readonly number[]
   readonly servedByPod: ReadonlyMap<string, number>
+  /** Whether the Service's latest request to each Pod failed. */
+  readonly lastFailed: ReadonlyMap<string, boolean>
   readonly downtime: Millis
   /** The time from the input until a request last failed, or fewer Pods than `readyBefore` were last ready. */
   readonly recovery: Millis
