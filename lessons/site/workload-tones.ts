@@ -1,9 +1,11 @@
 /** The colour of a workload follows from its name, so it is the same in every figure and on the map. */
 
-/** The Tea Shop's workloads share their colours with no other. The numbers are those of the classes `tone-N` in shapes.css. */
+/** The Tea Shop's workloads share their colours with no other, except for those that are named after one. The numbers are those of the classes `tone-N` in shapes.css. */
 const RESERVED = new Map([
   ['web', 0],
   ['db', 3],
+  ['blue', 0],
+  ['green', 3],
 ])
 const OTHERS = [1, 2, 4, 5]
 

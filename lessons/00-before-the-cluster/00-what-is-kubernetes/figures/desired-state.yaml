@@ -11,7 +11,7 @@ buttons:
       label: { en: Restore the power, zh-cn: 恢复供电 }
       steps: [powerOn: all]
 counters:
-  - { measure: ready, label: { en: of 3 Pods ready, zh-cn: 就绪的 Pod（共 3 个） }, badIf: <3 }
+  - { measure: ready, label: { en: of 3 Pods can answer, zh-cn: 能响应的 Pod（共 3 个） }, badIf: <3 }
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
 show:
   rows: 2

@@ -35,7 +35,7 @@ show:
           only: { nodesLost: 0, pods: 1 }
         - from: first
           to: first
-          text: { en: Both stop with the power, zh-cn: 一断电，两者都停止 }
+          text: { en: Pod and kubelet stop, zh-cn: Pod 和 kubelet 都停止 }
           when: { nodesLost: 1 }
           only: { nodesLost: 1 }
           bad: true

@@ -44,7 +44,8 @@ show:
           bad: true
         - if: { en: The process fails, zh-cn: 进程失败 }
           action: { en: Start a new container, zh-cn: 启动新容器 }
-          when: { lastExitCode: ">0" }
+          on: changed
+          object: { where: { "status.containerStatuses[0].lastState.terminated.exitCode": 137 } }
           only: { policy: [OnFailure, Always] }
         - if: { en: It exits with code 0, zh-cn: 进程以退出码 0 结束 }
           action: { en: Leave it stopped, zh-cn: 让它保持停止 }
@@ -52,7 +53,8 @@ show:
           only: { policy: [Never, OnFailure] }
         - if: { en: It exits with code 0, zh-cn: 进程以退出码 0 结束 }
           action: { en: Start a new container, zh-cn: 启动新容器 }
-          when: { lastExitCode: 0 }
+          on: changed
+          object: { where: { "status.containerStatuses[0].lastState.terminated.exitCode": 0 } }
           only: { policy: Always }
 narration:
   - when: { after: start }

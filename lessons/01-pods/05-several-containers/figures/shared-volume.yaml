@@ -12,13 +12,14 @@ settings:
       - label: { en: The shop's volume, zh-cn: 茶店的卷 }
         value: [{ name: logs, mountPath: /logs }]
     restart: true
+    press: order
 buttons:
   - name: order
     label: { en: Place an order, zh-cn: 提交订单 }
     steps: [kubectl exec web -c web -- touch /tmp/order]
 show: { containers: 2, volume: /logs/orders, code: false }
 narration:
-  - when: { after: [start, mount] }
+  - when: { after: start }
     text:
       en: The shop writes each order to `/logs/orders`. The shipper prints whatever it finds at that path.
       zh-cn: 茶店把每个订单写入 `/logs/orders`，转发容器则输出它在该路径下读到的内容。
@@ -33,7 +34,7 @@ claims:
   - says: finds nothing
     steps: [press: order, wait: 3s, expect: { logs: "wrote order 1*no such file*" }]
   - says: the shipper reads what the shop writes
-    steps: [choose: { mount: The shop's volume }, press: order, wait: 3s, expect: { logs: "wrote order 1*shipped order 1" }]
+    steps: [choose: { mount: The shop's volume }, wait: 3s, expect: { logs: "wrote order 1*shipped order 1" }]
 ---
 apiVersion: v1
 kind: Pod

@@ -34,8 +34,8 @@ narration:
       en: The test version is out, but now `ledger` gets requests for the shop.
       zh-cn: 测试版本被排除了，但 `ledger` 收到了发给茶店的请求。
   - text:
-      en: Every request reaches `web`.
-      zh-cn: 所有请求都到达 `web`。
+      en: "Every request reaches `web`, the only Pod that has both labels."
+      zh-cn: 所有请求都到达 `web`，因为只有它同时带有这两个标签。
 claims:
   - says: land on the test version
     steps: [wait: 2s, expect: { endpoints: 2, first: [web, web-next], second: [web, web-next] }]

@@ -51,8 +51,8 @@ show:
 narration:
   - when: { controller: Stopped }
     text:
-      en: The API server stores each new number, but the Pods stay as they are.
-      zh-cn: API 服务器会保存每个新的数字，但 Pod 保持原样。
+      en: "The API server stores each new number in place of the last, but the Pods stay as they are."
+      zh-cn: API 服务器用每个新数字替换上一个，但 Pod 保持不变。
   - text:
       en: The controller reads the latest number, and goes straight there.
       zh-cn: 控制器读取最新的数字，直接调整到位。

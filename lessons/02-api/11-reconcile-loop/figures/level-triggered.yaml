@@ -49,8 +49,8 @@ narration:
       zh-cn: Pod 不够了，而控制器错过了删除事件。
   - when: { controller: Stopped }
     text:
-      en: The controller is stopped. The Pods keep running without it.
-      zh-cn: 控制器已停止。没有它，Pod 照常运行。
+      en: "The controller is stopped. The Pods keep running without it. It counts them again when it returns, so it can afford to miss events."
+      zh-cn: 控制器已停止，Pod 照常运行。它恢复后会重新清点，所以错过事件也不要紧。
   - text:
       en: The controller counts the Pods, and creates as many as are missing.
       zh-cn: 控制器清点 Pod，缺几个就创建几个。

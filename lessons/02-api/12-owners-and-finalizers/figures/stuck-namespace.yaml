@@ -32,8 +32,8 @@ narration:
   - when: { after: delete, elapsed: ">200" }
     speed: 30
     text:
-      en: Minutes later, nothing has changed. It would be the same after a year.
-      zh-cn: 几分钟过去了，没有任何变化。即使再等一年也是如此。
+      en: "Minutes later, nothing has changed. No controller is there to remove the finalizer, and there is no timeout."
+      zh-cn: 几分钟过去了，毫无变化。没有控制器来移除这个 Finalizer，等待也不会超时。
   - when: { after: delete }
     speed: 30
     text:

@@ -15,7 +15,7 @@ buttons:
     restart: true
     undo: { label: { en: Power it on, zh-cn: 重新开机 }, steps: [powerOn: all] }
 counters:
-  - { measure: ready, label: { en: of 3 Pods ready, zh-cn: 就绪的 Pod（共 3 个） }, badIf: <3 }
+  - { measure: ready, label: { en: of 3 Pods can answer, zh-cn: 能响应的 Pod（共 3 个） }, badIf: <3 }
   - { measure: elapsed, label: { en: since the change, zh-cn: 距上次操作 }, unit: { en: s, zh-cn: 秒 } }
 show:
   columns: 2

@@ -21,11 +21,11 @@ counters:
   - { measure: failed, label: { en: failed checkouts, zh-cn: 失败的结账 }, badIf: ">0" }
   - { measure: pods, label: { en: Pods to pay for, zh-cn: 占用资源的 Pod } }
 show:
-  pods: [version]
+  pods: [label:version]
   columns: 3
   groups:
-    - { label: { en: Deployment v1 (“blue”), zh-cn: Deployment v1（“蓝”） }, pods: version=v1 }
-    - { label: { en: Deployment v2 (“green”), zh-cn: Deployment v2（“绿”） }, pods: version=v2 }
+    - { label: { en: Blue (the old version), zh-cn: 蓝（旧版本） }, pods: version=v1 }
+    - { label: { en: Green (has a bug), zh-cn: 绿（有缺陷） }, pods: version=v2 }
   selector: true
   code: false
 narration:
@@ -60,7 +60,7 @@ claims:
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: { name: v1 }
+metadata: { name: blue }
 spec:
   replicas: 3
   selector: { matchLabels: { app: web, version: v1 } }
@@ -75,7 +75,7 @@ spec:
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: { name: v2 }
+metadata: { name: green }
 spec:
   replicas: 3
   selector: { matchLabels: { app: web, version: v2 } }

@@ -22,8 +22,8 @@ show:
   pods: [version]
   columns: 4
   groups:
-    - { label: Deployment v1, pods: version=v1 }
-    - { label: Deployment v2, pods: version=v2 }
+    - { label: { en: v1 (works), zh-cn: v1（正常） }, pods: version=v1 }
+    - { label: { en: v2 (has a bug), zh-cn: v2（有缺陷） }, pods: version=v2 }
   selector: true
   code: false
 narration:

@@ -30,8 +30,8 @@ settings:
 narration:
   - when: { weight: 100 }
     text:
-      en: Version 2 is promoted. Version 1 still runs, in case you go back.
-      zh-cn: 版本 2 已全量发布。版本 1 仍在运行，随时可以切回。
+      en: "Version 2 is promoted. The proxy follows the weights, and not the number of Pods. Version 1 still runs, in case you go back."
+      zh-cn: 版本 2 已全量上线。代理按权重分配请求，与 Pod 的数量无关。版本 1 仍在运行，以备回退。
   - text:
       en: Both versions have two Pods. The proxy picks a version for each request, by weight.
       zh-cn: 两个版本各有两个 Pod。代理按权重为每个请求选择版本。

@@ -19,6 +19,7 @@ settings:
           - metadata: { name: data }
             spec: { accessModes: [ReadWriteOnce], storageClassName: "", resources: { requests: { storage: 1Gi } } }
     restart: true
+    press: delete
 buttons:
   - name: delete
     label: { en: Delete db-1, zh-cn: 删除 db-1 }
@@ -27,8 +28,26 @@ show:
   pods: [ip, "file:/usr/share/nginx/html/order"]
   objects: [{ resource: persistentvolumeclaims, label: { en: Disk, zh-cn: 磁盘 }, file: order }]
   code: false
+  picture:
+    name: sequence
+    board: true
+    sequence:
+      actors: [{ name: set, label: StatefulSet }, { name: pod, label: Pod db-1 }]
+      messages:
+        - { from: set, to: pod, text: { en: Creates a new Pod with the same name, zh-cn: 创建一个同名的新 Pod }, on: created }
+        - from: pod
+          to: pod
+          text: { en: Starts with no data, zh-cn: 启动时没有数据 }
+          when: { client.response: "*404*" }
+          only: { storage: In the Pod }
+          bad: true
+        - from: pod
+          to: pod
+          text: { en: Mounts `data-db-1` again, zh-cn: 重新挂载 `data-db-1` }
+          on: started
+          only: { storage: On its own disk }
 narration:
-  - when: { after: [start, storage] }
+  - when: { after: start }
     text:
       en: The shop asks one Pod by name, and always finds the order.
       zh-cn: 茶店按名称访问某一个 Pod，每次都能找到订单。
@@ -47,7 +66,7 @@ claims:
   - says: the order was lost with the old one
     steps: [expect: { client.response: order 42 }, press: delete, until: { client.response: "*404*" }]
   - says: the same name, the same disk and the order
-    steps: [choose: { storage: On its own disk }, press: delete, until: { failed: ">0", client.response: order 42, ready: 2 }]
+    steps: [choose: { storage: On its own disk }, until: { failed: ">0", client.response: order 42, ready: 2 }]
 ---
 apiVersion: apps/v1
 kind: StatefulSet

@@ -19,6 +19,7 @@ settings:
         steps: ["cp -r base copy && sed -i s/base/copy/ prod/kustomization.yaml"]
       - label: { en: Only the differences, zh-cn: 只写差异 }
     restart: true
+    press: release
 buttons:
   - name: release
     label: { en: Release 6.9, zh-cn: 发布 6.9 }
@@ -29,6 +30,7 @@ show:
     - { label: { en: Staging, zh-cn: 预发环境 }, pods: env=staging }
     - { label: { en: Production, zh-cn: 生产环境 }, pods: env=prod }
   pods: [version]
+  rows: 2
   code: false
   picture:
     name: pipeline
@@ -67,4 +69,4 @@ claims:
   - says: Staging runs 6.9, and production is still on 6.8
     steps: [press: release, finish, expect: { versions: 2, old: 3, ready: 4 }]
   - says: one edit reaches both, and production keeps its three replicas
-    steps: [choose: { source: Only the differences }, press: release, finish, expect: { versions: 1, old: 0, ready: 4 }]
+    steps: [choose: { source: Only the differences }, finish, expect: { versions: 1, old: 0, ready: 4 }]

@@ -29,19 +29,47 @@ buttons:
     steps: ["sed -i s/10%/20%/ app/kustomization.yaml && kubectl apply -k app"]
     restart: true
 readings:
+  reference: { resource: deployments.apps, name: web, path: "spec.template.spec.containers[0].env[0].valueFrom.configMapKeyRef.name" }
+  updated: { resource: configmaps, where: { data.discount: 20% } }
   generation: { resource: deployments.apps, name: web, path: metadata.generation }
 show:
   lanes: 1
-  picture: { name: config-values }
   code: false
+  picture:
+    name: pipeline
+    pipeline:
+      values:
+        env: kubectl exec deploy/web -- printenv DISCOUNT
+        stored: grep -o '[0-9]*%' app/kustomization.yaml
+      gates:
+        - { label: ConfigMap, note: "`{reference}`" }
+        - { label: { en: Pod template, zh-cn: Pod 模板 }, note: { en: refers to that name, zh-cn: 引用这个名字 } }
+        - { label: Pod, shape: pod, note: { en: reads the value only at its start, zh-cn: 只在启动时读取值 } }
+      requests:
+        - label: { en: Discount, zh-cn: 折扣 }
+          note: "{stored}"
+          at:
+            - - { when: { change: 0 }, text: { en: "Holds {stored}", zh-cn: "存着 {stored}" } }
+              - { when: { generation: 1 }, text: { en: "New content, same name", zh-cn: 内容变了，名字没变 } }
+              - { en: "New content, so a new name", zh-cn: 内容变了，名字也变 }
+            - - { when: { change: 0 } }
+              - { when: { generation: 1, env: 10% }, is: stop, text: { en: "Unchanged, so no rollout", zh-cn: 没有变化，不会更新 Pod } }
+              - { when: { generation: 2 }, text: { en: "Changed, so a rollout starts", zh-cn: 有变化，于是开始更新 } }
+            - - { when: { change: 0 } }
+              - { when: { env: 20% }, text: { en: Replaced by a new Pod, zh-cn: 已换成新 Pod } }
+              - { is: wait, text: { en: Being replaced, zh-cn: 正在替换 } }
+          result:
+            - { when: { env: 20% }, is: good, text: { en: "Shop has {env}", zh-cn: "茶店用 {env}" } }
+            - { when: { change: 0 }, text: { en: "Shop has {env}", zh-cn: "茶店用 {env}" } }
+            - { when: { env: 10% }, is: bad, text: { en: "Still {env}", zh-cn: "仍是 {env}" } }
 narration:
   - when: { change: 0 }
     text: { en: The container has the value that is stored., zh-cn: 容器里的值和存储的值一致。 }
-  - when: { naming: Fixed }
+  - when: { generation: 1 }
     text: { en: "The Deployment has not changed, so the container keeps the old value.", zh-cn: Deployment 没有变化，所以容器仍在使用旧值。 }
   - text: { en: "The change from 10% to 20% gives the ConfigMap a new name, so the Deployment replaces the Pod.", zh-cn: 折扣从 10% 改为 20%，ConfigMap 有了新名字，所以 Deployment 会替换 Pod。 }
 claims:
   - says: the ConfigMap changed and the container did not
-    steps: [expect: { picture.env: 10% }, press: change, finish, expect: { picture.stored: 20%, picture.env: 10%, generation: 1 }]
+    steps: [expect: { updated: 0 }, press: change, finish, expect: { updated: 1, picture.passed: 1, fewestReady: 1, restarts: 0, generation: 1 }]
   - says: the Pod was replaced
-    steps: [choose: { naming: From its content }, finish, expect: { picture.env: 20%, generation: 2 }]
+    steps: [choose: { naming: From its content }, finish, expect: { picture.passed: 3, reference: shop-*, generation: 2 }]

@@ -42,7 +42,7 @@ show:
   colorBy: label:app
   code: false
 narration:
-  - when: { prefers: Any }
+  - when: { prefers: Any, picture.feasible: 2 }
     text:
       en: The more of `node-1` is requested, the lower its score. The emptier `node-2` wins.
       zh-cn: "`node-1` 被请求的资源越多，得分就越低。更空闲的 `node-2` 胜出。"

@@ -30,6 +30,10 @@ buttons:
 readings:
   shopPods: { namespace: shop }
 narration:
+  - when: { grow: 0, quota: 600m CPU }
+    text:
+      en: The API server now refuses any Pod that would take the reports past the line, which leaves room for the shop.
+      zh-cn: 现在，凡是会让报表团队越过这条线的 Pod，API 服务器都会拒绝，这就给茶店留出了空间。
   - when: { grow: 0 }
     text:
       en: "Each box is a Pod, as wide as the CPU that it requests."

@@ -73,8 +73,8 @@ narration:
       en: Utilization is above the target. The HPA adds Pods, and measures again.
       zh-cn: 利用率高于目标值。HPA 增加 Pod，然后再次测量。
   - text:
-      en: The last measurement calls for no more Pods.
-      zh-cn: 从最近一次测量来看，不需要更多 Pod 了。
+      en: "The added Pods share the work, which has brought utilization down. The HPA needs no more of them."
+      zh-cn: 新增的 Pod 分担了工作，利用率降了下来。HPA 不必再增加 Pod。
 claims:
   - says: Latency climbs until the new Pods are ready
     steps:

@@ -14,8 +14,8 @@ settings:
 narration:
   - when: { picture.outcome: answered }
     text:
-      en: "The packet arrives with the addresses that it left with."
-      zh-cn: "数据包到达时，地址与出发时完全相同。"
+      en: "The packet arrives with the addresses that it left with. Each Pod has its own, so both servers can use port 80."
+      zh-cn: 数据包到达时，地址和发出时一样。每个 Pod 都有自己的地址，所以两个服务器都能用 80 端口。
   - when: { picture.at: pod }
     text:
       en: "Each Pod has its own address, and its own virtual cable to the node."

@@ -20,8 +20,8 @@ buttons:
 narration:
   - when: { picture.outcome: unreachable }
     text:
-      en: "The client's veth pair is down, so the packet never leaves the Pod."
-      zh-cn: "客户端的 veth 对已关闭，数据包根本无法离开 Pod。"
+      en: "The client's veth pair is down, so the packet never leaves the Pod. Nothing checks that link, so the Pod stays ready."
+      zh-cn: 客户端的 veth 对断开了，数据包出不了 Pod。没有组件检查这条链路，所以 Pod 仍然就绪。
   - when: { picture.outcome: answered }
     text:
       en: "Both veth pairs are up, and the packet arrives."

@@ -35,8 +35,8 @@ narration:
       en: "node-1 has wrapped it in a packet from node to node. The network sees only the outer header."
       zh-cn: "node-1 把它装进了一个节点到节点的数据包，网络只能看到外层报头。"
   - text:
-      en: "node-2 has removed the outer header, and delivers the original packet."
-      zh-cn: "node-2 去掉了外层报头，把原来的数据包交给 Pod。"
+      en: "The network knows only nodes, and saw only their addresses. node-2 has removed the outer header, and delivers the original packet."
+      zh-cn: 网络只认识节点，看到的也只有节点的地址。node-2 已去掉外层报头，并投递原来的数据包。
 claims:
   - says: The Pod addresses never change
     steps:

@@ -15,8 +15,8 @@ narration:
       zh-cn: Pod `web` 查询这个名称的地址。
   - when: { name: cache-0.cache }
     text:
-      en: This name leads to exactly one Pod of the StatefulSet.
-      zh-cn: 这个名称恰好指向 StatefulSet 中的一个 Pod。
+      en: "This name leads to exactly one Pod of the StatefulSet. Its Service has no cluster IP, so CoreDNS answers with the Pod's own address."
+      zh-cn: 这个名字只指向 StatefulSet 的一个 Pod。它的 Service 没有集群 IP，所以 CoreDNS 返回 Pod 自己的地址。
   - when: { name: cache }
     text:
       en: "`cache` has no cluster IP, so the answer lists the address of every ready Pod."

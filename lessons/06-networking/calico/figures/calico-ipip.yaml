@@ -33,8 +33,8 @@ narration:
       en: "`tunl0` wrapped the packet in a second IP header."
       zh-cn: "`tunl0` 给数据包加了第二个 IP 报头。"
   - text:
-      en: "The route led straight to node-2, as with `host-gw`."
-      zh-cn: "路由直接指向 node-2，与 `host-gw` 相同。"
+      en: "The route led straight to node-2, as with `host-gw`, so `tunl0` added no second IP header."
+      zh-cn: 路由直接通向 node-2，和 `host-gw` 一样，所以 `tunl0` 没有添加第二个 IP 报头。
 claims:
   - says: wrapped the packet in a second IP header
     steps: [until: { picture.tunnel: IPIP }, until: { picture.outcome: answered }]

@@ -16,9 +16,10 @@ function framesOf(name: string, inputs: readonly Command[], ticks: number, show:
   })
 }
 
-test('only the Pod that wrote a file shows its content', () => {
-  const { pods } = framesOf('split-data', [{ type: 'choose', control: 'replicas', option: 1 }], 24).at(-1)!
+test('only the Pod that wrote a file shows its content, and the wires to the others fail', () => {
+  const { pods } = framesOf('split-data', [{ type: 'choose', control: 'replicas', option: 1 }], 48).at(-1)!
   expect(pods.map(({ details }) => details)).toEqual([[{ content: 'order 42' }], [{ content: '' }], [{ content: '' }]])
+  expect(pods.map(({ isFailing = false }) => isFailing)).toEqual([false, true, true])
 })
 
 test('the content of a file can decide the colour', () => {
@@ -35,10 +36,7 @@ test('a group has at most eight objects, and shows a map as JSON', () => {
 })
 
 test('a claim keeps its place and its data while its Pod is replaced', () => {
-  const inputs = [
-    { type: 'choose', control: 'storage', option: 1 },
-    { type: 'press', control: 'delete' },
-  ] as const
+  const inputs = [{ type: 'choose', control: 'storage', option: 1 }] as const
   const frames = framesOf('stable-identity', inputs, 48)
   expect(frames.map(({ pods }) => pods[1]?.state)).toEqual(expect.arrayContaining(['leaving', 'starting', 'ready']))
   for (const { objects } of frames)
@@ -54,10 +52,7 @@ test.each([
   [0, ['web']],
   [1, ['web', 'shipper']],
 ])('a volume is wired to the containers that mount it (option %i)', (option, mountedBy) => {
-  const inputs = [
-    { type: 'choose', control: 'mount', option },
-    { type: 'press', control: 'order' },
-  ] as const
+  const inputs = [{ type: 'choose', control: 'mount', option }] as const
   expect(framesOf('shared-volume', inputs, 8).at(-1)!.pods[0]!.volume).toEqual({
     name: 'logs',
     content: 'order 1',
@@ -73,8 +68,8 @@ test('a Lease names the host of its holder, without the UUID', () => {
 
 test('a Pod is in the group whose selector matches it', () => {
   const { pods } = framesOf('blue-green', [], 1)[0]!
-  expect(pods.map(({ name, group }) => `${name.slice(0, 2)} ${group}`).toSorted()).toEqual([
-    ...Array(3).fill('v1 0'),
-    ...Array(3).fill('v2 1'),
+  expect(pods.map(({ name, group }) => `${name.split('-')[0]} ${group}`).toSorted()).toEqual([
+    ...Array(3).fill('blue 0'),
+    ...Array(3).fill('green 1'),
   ])
 })
