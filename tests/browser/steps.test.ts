@@ -16,7 +16,7 @@ beforeAll(async () => {
 })
 afterAll(() => site.close())
 
-test('a skipped step is named, catching up is one step for Undo, and a repeat is taken back', async () => {
+test('a skipped step is named, catching up is one step for Undo even after a reload, and a repeat is taken back', async () => {
   const { page, complaints } = await site.open('/pods/your-first-pod/')
   const step = (text: string, state: string) => page.locator(`.command[data-step=${state}]`, { hasText: text }).first()
   await waitForPrompt(page)
@@ -26,6 +26,9 @@ test('a skipped step is named, catching up is one step for Undo, and a repeat is
   expect(await seriousViolations(page)).toEqual([])
   await page.locator('.failed-line button').click()
   await page.locator('.why-panel').getByRole('button', { name: 'Catch up and run it again' }).click()
+  await step('kubectl logs web', 'done').waitFor()
+  await page.getByRole('button', { name: 'Return to my previous cluster' }).waitFor()
+  await page.reload()
   await step('kubectl logs web', 'done').waitFor()
   await page.getByRole('button', { name: 'Undo', exact: true }).click()
   await step('kubectl run web', 'skipped').waitFor()

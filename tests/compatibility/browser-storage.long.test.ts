@@ -10,6 +10,7 @@ import { importProgress, progressIn } from '../../lessons/site/page/progress.ts'
 import { exportAllProgress, importAllProgress } from '../../lessons/site/page/progress-file.ts'
 import { openSlot } from '../../lessons/site/page/saved-session.ts'
 import { addPractice, loadPractice, unfinishedTest } from '../../lessons/site/practice/record.ts'
+import { loadRecord } from '../../lessons/site/steps/tab-record.ts'
 import { memoryStorage } from '../helpers/memory-storage.ts'
 
 function restore(version: number | string): Record<string, Record<string, string>> {
@@ -31,6 +32,13 @@ test('the learner’s invariants, and what is valid of a damaged entry', () => {
   const damaged = { version: 1, invariants: [null, { text: 'ready', since: 'x' }], kinds: ['Flood'], maxFaults: 99 }
   localStorage.setItem('kubefold.invariants.other', JSON.stringify(damaged))
   expect(loadSet('invariants.other')).toEqual({ invariants: [{ text: 'ready' }], kinds: [], maxFaults: 1 })
+})
+
+test('the reader’s way through a lesson', () => {
+  restore('steps-1')
+  const { attention, previous } = loadRecord('lesson:pods/your-first-pod')
+  expect(attention).toEqual({ '0@61000': { clicked: 2, inView: [1, 2] } })
+  expect(readShared(previous!.text)).toMatchObject({ actions: [{ fact: { line: 'kubectl get pods' } }] })
 })
 
 test('course progress', () => {

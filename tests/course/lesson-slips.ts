@@ -6,7 +6,7 @@ import type { History } from '../../engine/cluster/history.ts'
 import { isAtPrompt, lastExitCode } from '../../engine/cluster/terminal/terminal.ts'
 import { terminalOf } from '../../engine/cluster/world.ts'
 import { seconds } from '../../engine/std/time.ts'
-import type { LessonStep, Progress } from '../../lessons/site/steps/model.ts'
+import { actionKey, type LessonStep, type Progress } from '../../lessons/site/steps/model.ts'
 import { inputsOf } from '../../lessons/site/steps/worker/inputs.ts'
 import { continueStep, startStep } from '../../lessons/site/steps/worker/play.ts'
 import { progressOf } from '../../lessons/site/steps/worker/progress.ts'
@@ -25,8 +25,12 @@ interface Lesson {
   readonly histories: readonly History[]
 }
 
-const progressIn = ({ steps }: Lesson, history: History, ...inView: number[]): Progress =>
-  progressOf(inputsOf(history), history.world.now, { steps, inView })
+function progressIn({ steps }: Lesson, history: History, clicked?: number): Progress {
+  const inputs = inputsOf(history)
+  const last = inputs.findLast((input) => input.type === 'run')!
+  const attention = { [actionKey(last.action, last.at)]: { clicked, inView: [] } }
+  return progressOf(inputs, history.world.now, { steps, attention })
+}
 
 function play({ steps, histories }: Lesson, history: History, index: number, step = steps[index]!): History {
   const limit = history.world.now + histories[index + 1]!.world.now - histories[index]!.world.now + PATIENCE

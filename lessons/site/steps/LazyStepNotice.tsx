@@ -11,13 +11,15 @@ interface Props {
   readonly language: Language
 }
 
-const startOf = (command: string): string => commandKey(command).split(' ', 3).join()
-
 function isNeeded({ preset, actionCount, frame }: UiState): boolean {
   if (!preset?.startsWith('lesson:') || PAGE_STEPS.length === 0) return false
   if (actionCount > 1 || frame?.hasFailed || frame?.catchUp) return true
-  const [line] = commandHistory()
-  return !!line && PAGE_STEPS.some((step) => step.type === 'command' && startOf(step.command) === startOf(line))
+  // A first look at the cluster needs no download, unless it is a step.
+  const key = commandKey(commandHistory()[0] ?? 'ls')
+  return (
+    !/^(ls|kubectl get \w+)$/.test(key) ||
+    PAGE_STEPS.some((step) => step.type === 'command' && commandKey(step.command) === key)
+  )
 }
 
 function Loaded(props: Props): JSX.Element | null {

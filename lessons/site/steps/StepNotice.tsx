@@ -7,13 +7,16 @@ import { useUiState } from '../page/use-ui-state.ts'
 import { AdviceView } from './AdviceView.tsx'
 import { adviceFor, causeOf } from './advice.ts'
 import { changeGuide, currentGuide, followSteps, useGuide } from './follow.ts'
-import { OWN_VERSIONS } from './model.ts'
+import { OWN_VERSIONS, type Slip } from './model.ts'
 import { PAGE_STEPS } from './page-steps.ts'
 import { STEP_STRINGS } from './strings.ts'
 
 interface Props {
   readonly language: Language
 }
+
+/** These may be what the reader wanted. */
+const HARMLESS: readonly Slip['type'][] = ['alreadyDone', 'ahead', 'passed', 'variant']
 
 const undo = (): void => sendCommand({ type: 'undo' })
 
@@ -31,15 +34,18 @@ function SlipNotice({ language }: Props): JSX.Element | null {
   const strings = STEP_STRINGS[language]
   const { progress, dismissed, hasUndoneRepeat } = useGuide()
   const isInWhyPanel = useUiState(({ whyQuestion }) => whyQuestion !== undefined)
+  const hasFileOffer = useUiState(({ fileOffer }) => fileOffer !== undefined)
   const dismiss = () => changeGuide({ dismissed: progress?.slipAction, hasUndoneRepeat: false })
   if (hasUndoneRepeat) return <AdviceView text={strings.hasUndone} actions={[[STRINGS[language].dismiss, dismiss]]} />
   if (!progress?.slip || progress.slipAction === dismissed || isInWhyPanel) return null
   const { slip } = progress
   // FileOfferNotice offers to save the file.
-  if (slip.type === 'skipped' && PAGE_STEPS[slip.missing]!.type === 'file') return null
+  const lacksFile =
+    slip.type === 'alreadyDone' || (slip.type === 'skipped' && PAGE_STEPS[slip.missing]!.type === 'file')
+  if (hasFileOffer && lacksFile) return null
   const { text, actions } = adviceFor(slip, progress, strings)
   const label = slip.type === 'repeated' ? strings.keep : STRINGS[language].dismiss
-  return <AdviceView text={text} actions={[...actions, [label, dismiss]]} isWarning={slip.type !== 'alreadyDone'} />
+  return <AdviceView text={text} actions={[...actions, [label, dismiss]]} isWarning={!HARMLESS.includes(slip.type)} />
 }
 
 export function StepNotice({ language }: Props): JSX.Element {

@@ -1,8 +1,8 @@
 /** Words a slip, and offers the ways back to the essay. */
 import { commandKey } from '../page/command-runs.ts'
-import { getState, sendCommand, showPane, subscribe, suggestCommand } from '../page/connection.ts'
+import { sendCommand, showPane, suggestCommand } from '../page/connection.ts'
 import type { Progress, Slip } from './model.ts'
-import { catchUp, PAGE_STEPS, STEP_ELEMENTS } from './page-steps.ts'
+import { catchUp, noteClick, PAGE_STEPS, STEP_ELEMENTS } from './page-steps.ts'
 import type { StepStrings } from './strings.ts'
 
 export interface Advice {
@@ -33,15 +33,15 @@ function showStep(step: number): void {
 }
 
 function waitAndRun(step: number, millis: number): void {
-  const { sessionChanges, frame } = getState()
-  const end = frame!.end + millis
-  const stop = subscribe(() => {
-    const now = getState()
-    if (now.sessionChanges === sessionChanges && (now.frame?.end ?? 0) < end) return
-    stop()
-    if (now.sessionChanges === sessionChanges) suggestCommand(textOf(step), { shouldRun: true })
-  })
   sendCommand({ type: 'wait', millis })
+  noteClick(STEP_ELEMENTS[step]!)
+  suggestCommand(textOf(step), { shouldRun: true })
+}
+
+/** Ends what keeps the terminal from running the step, and then presses the step's button. */
+function retype(step: number, { obstacle }: Progress): void {
+  if (obstacle) sendCommand({ type: 'press', ...obstacle })
+  buttonOf(step).click()
 }
 
 /** The words of `command` that `other` lacks. */
@@ -55,12 +55,30 @@ function wordsOnlyIn(command: string, other: string): string {
     .join(' ')
 }
 
+const literalWordsOnlyIn = (command: string, other: string): string =>
+  command
+    .split(/\s+/)
+    .filter((word) => !other.split(/\s+/).includes(word))
+    .join(' ')
+
+const CONTEXT = 25
+
+/** Leaves out most of a long common beginning, so that a quotation has room for the difference. */
+function fromDifference(text: string, other: string): string {
+  let same = 0
+  while (same < text.length && text[same] === other[same]) same++
+  return same > MAX_QUOTE - CONTEXT ? `…${text.slice(same - CONTEXT)}` : text
+}
+
 function differenceOf(typed: string, meant: string, strings: StepStrings): string {
-  const added = wordsOnlyIn(typed, meant)
-  const leftOut = wordsOnlyIn(meant, typed)
+  const onlyIn = commandKey(typed) === commandKey(meant) ? literalWordsOnlyIn : wordsOnlyIn
+  const added = onlyIn(typed, meant)
+  const leftOut = onlyIn(meant, typed)
   if (added && !leftOut) return strings.added(quote(added))
   if (leftOut && !added) return strings.leftOut(quote(leftOut))
-  return strings.replaced(quote(added || typed), quote(leftOut || meant))
+  const own = added || typed
+  const other = leftOut || meant
+  return strings.replaced(quote(fromDifference(own, other)), quote(fromDifference(other, own)))
 }
 
 function skippedText(missing: number, before: number, { states }: Progress, strings: StepStrings): string {
@@ -69,35 +87,80 @@ function skippedText(missing: number, before: number, { states }: Progress, stri
   return strings.skipped(quote(textOf(missing)), others.length)
 }
 
+function mistypedAdvice(slip: Extract<Slip, { type: 'mistyped' }>, progress: Progress, strings: StepStrings): Advice {
+  const { step, noticedAt } = slip
+  const text = differenceOf(slip.typed, textOf(step), strings)
+  const replay = () => catchUp(noticedAt ?? step, { runsStep: true })
+  if (noticedAt !== undefined)
+    return {
+      text: strings.earlierTypo + text,
+      actions: [
+        [strings.catchUpAndRun, replay],
+        [strings.showStep, () => showStep(step)],
+      ],
+    }
+  return slip.hasEffect
+    ? { text: text + strings.hasEffect + strings.startsAgain, actions: [[strings.replace, replay]] }
+    : { text, actions: [[strings.typeStep, () => retype(step, progress)]] }
+}
+
+/** Names the next step, because a reader who repeats a step may have overlooked the one in between. */
+function wayOn(text: string, { next, states }: Progress, strings: StepStrings): Advice {
+  const step = states.findIndex((state, index) => index >= next && state !== 'done' && textOf(index) !== '')
+  if (step < 0) return { text, actions: [] }
+  const sentence = PAGE_STEPS[step]!.type === 'file' ? strings.nextFile : strings.nextCommand
+  return { text: text + sentence(quote(textOf(step))), actions: [[strings.showNext, () => showStep(step)]] }
+}
+
 export function adviceFor(slip: Slip, progress: Progress, strings: StepStrings): Advice {
   const { step } = slip
   const again = [strings.catchUpAndRun, () => catchUp(step, { runsStep: true })] as const
   const show = (shown: number) => [strings.showStep, () => showStep(shown)] as const
   switch (slip.type) {
-    case 'skipped':
-      return { text: skippedText(slip.missing, step, progress, strings), actions: [again, show(slip.missing)] }
+    case 'skipped': {
+      const text = slip.wasTried
+        ? strings.hasNotWorked(quote(textOf(slip.missing)))
+        : skippedText(slip.missing, step, progress, strings)
+      return { text, actions: [again, show(slip.missing)] }
+    }
+    case 'ahead':
+      return { text: strings.ahead(quote(textOf(slip.missing))), actions: [again, show(slip.missing)] }
+    case 'passed':
+      return wayOn(strings.passed, progress, strings)
     case 'notCreated':
       return {
         text: strings.notCreated(quote(textOf(step))),
         actions: [[strings.catchUp, () => catchUp(step + 1)], show(step)],
       }
     case 'early':
-      return { text: strings.early, actions: [[strings.waitAndRun, () => waitAndRun(step, slip.millis)]] }
-    case 'mistyped':
       return {
-        text:
-          differenceOf(slip.typed, textOf(step), strings) +
-          (slip.hasEffect ? strings.hasEffect + strings.startsAgain : ''),
-        actions: [slip.hasEffect ? [strings.replace, again[1]] : [strings.typeStep, () => buttonOf(step).click()]],
+        text: strings.early,
+        actions: [slip.hasEffect ? again : [strings.waitAndRun, () => waitAndRun(step, slip.millis)]],
       }
-    case 'differs':
-      return { text: strings.differs, actions: [again, show(step)] }
+    case 'late':
+      return { text: strings.late, actions: [again] }
+    case 'mistyped':
+      return mistypedAdvice(slip, progress, strings)
+    case 'variant':
+      return {
+        text: differenceOf(slip.typed, textOf(step), strings),
+        actions: [[strings.typeStep, () => retype(step, progress)]],
+      }
+    case 'blocked':
+      return {
+        text: strings.blocked[slip.by](quote(slip.command)),
+        actions: [[strings.endAndType, () => retype(step, progress)]],
+      }
+    case 'differs': {
+      const cause = slip.cause ? strings.causes[slip.cause.type](quote(slip.cause.text)) : strings.noCause
+      return { text: strings.differs + cause, actions: [again, show(step)] }
+    }
     case 'alreadyDone':
-      return { text: strings.alreadyDone, actions: [] }
+      return wayOn(strings.alreadyDone, progress, strings)
     case 'repeated':
       return {
         text: strings.repeated + (slip.undoneBefore.length > 0 ? strings.willUndo : strings.startsAgain),
-        actions: [[strings.takeBack, () => catchUp(slip.next)]],
+        actions: [[strings.takeBack, () => catchUp(progress.next)]],
       }
   }
 }

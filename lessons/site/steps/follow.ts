@@ -1,10 +1,19 @@
 /** Keeps the marks of the essay's steps up to date, and holds what the notice and the "Why?" panel say about them. */
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { commandKey } from '../page/command-runs.ts'
-import { beforeLinesEntered, commandHistory, getState, queryWorker, subscribe } from '../page/connection.ts'
-import type { Progress, StepState } from './model.ts'
+import {
+  beforeLinesEntered,
+  commandHistory,
+  getState,
+  lastSession,
+  queryWorker,
+  sendCommand,
+  subscribe,
+} from '../page/connection.ts'
+import { type Attention, actionKey, type Progress, type StepState } from './model.ts'
 import { catchUp, PAGE_STEPS, STEP_ELEMENTS, takeClickedStep } from './page-steps.ts'
 import type { StepStrings } from './strings.ts'
+import { changeRecord, loadRecord } from './tab-record.ts'
 
 export interface Guide {
   readonly progress?: Progress | undefined
@@ -15,7 +24,8 @@ export interface Guide {
 }
 
 let guide: Guide = {}
-let inView: readonly number[] = []
+/** The lines that have gone to the worker, and are not yet among the session's actions after `from`. */
+let entered: readonly { readonly line: string; readonly from: number; readonly attention: Attention }[] = []
 const listeners = new Set<(guide: Guide) => void>()
 
 export const currentGuide = (): Guide => guide
@@ -50,19 +60,38 @@ function beginsStep(line: string, index: number): boolean {
   )
 }
 
-function stepsInView(line: string): readonly number[] {
-  const clicked = takeClickedStep()
-  if (beginsStep(line, clicked)) return [clicked]
-  return STEP_ELEMENTS.flatMap((element, index) => {
+function noteAttention(line: string, from: number): void {
+  const inView = STEP_ELEMENTS.flatMap((element, index) => {
     const { top, bottom } = element.getBoundingClientRect()
     return bottom > 0 && top < innerHeight && !element.closest('details:not([open])') ? index : []
   })
+  entered = [...entered, { line, from, attention: { clicked: takeClickedStep(), inView } }]
 }
+
+/** Stores the attention of the lines that have become actions. */
+function keepAttention(preset: string): void {
+  const actions = lastSession()?.actions ?? []
+  entered = entered.filter(({ line, from, attention }) => {
+    const position = actions.findIndex(
+      ({ fact }, at) => at >= from && fact.type === 'line/entered' && fact.line === line,
+    )
+    if (position < 0) return true
+    const key = actionKey(position, actions[position]!.at)
+    changeRecord(preset, { attention: { ...loadRecord(preset).attention, [key]: attention } })
+    return false
+  })
+}
+
+const keepPreviousSession = (preset: string): Promise<void> =>
+  queryWorker({ type: 'previousSession' }).then(
+    (previous) => previous && changeRecord(preset, { previous }),
+    reportError,
+  )
 
 /** A repeat really runs, and is taken back when the reader goes on with the essay. */
 function beforeLines([line = '']: readonly string[]): void {
   if (/^\s*(why\b|$)/.test(line)) return
-  inView = stepsInView(line)
+  noteAttention(line, getState().actionCount)
   const { progress, dismissed } = guide
   const slip = progress?.slipAction === dismissed ? undefined : progress?.slip
   // Catching up would discard the unsaved text of an editor.
@@ -75,6 +104,8 @@ function beforeLines([line = '']: readonly string[]): void {
 
 /** Returns the function that stops following. */
 export function followSteps(strings: StepStrings): () => void {
+  const { preset = '', restored, isFromLink, actionCount } = getState()
+  let wasCatchingUp = true
   let asked = ''
   let isAsking = false
   let isStopped = false
@@ -89,15 +120,21 @@ export function followSteps(strings: StepStrings): () => void {
   const refresh = (): void => {
     const { frame, sessionChanges } = getState()
     if (!frame || isAsking) return
-    if (frame.catchUp) inView = []
     const key = [sessionChanges, outputs, frame.catchUp, frame.busy, frame.second.busy].join()
     if (key === asked && frame.end < (guide.progress?.changesAt ?? 0)) return
     asked = key
     isAsking = true
-    queryWorker({ type: 'stepProgress', steps: PAGE_STEPS, inView }).then(show, reportError)
+    keepAttention(preset)
+    queryWorker({ type: 'stepProgress', steps: PAGE_STEPS, attention: loadRecord(preset).attention }).then(
+      show,
+      reportError,
+    )
   }
   const onChange = (): void => {
     const { frame } = getState()
+    if (wasCatchingUp && frame?.catchUp !== 'running') void keepPreviousSession(preset)
+    wasCatchingUp = frame?.catchUp === 'running'
+    if (wasCatchingUp) entered = []
     // In an ssh session, the terminal stays busy, and only the prompt tells that a command has ended.
     if (
       [frame, frame?.second].some((terminal) => /[#$] $/.test(terminal?.printed?.pieces.at(-1)?.text.slice(-2) ?? ''))
@@ -105,9 +142,13 @@ export function followSteps(strings: StepStrings): () => void {
       outputs++
     refresh()
   }
-  inView = getState().restored ? [] : stepsInView(commandHistory().at(-1) ?? '')
+  const { previous } = loadRecord(preset)
+  if (previous && !isFromLink) sendCommand({ type: 'setPreviousSession', previous })
+  entered = []
+  // This code has loaded after the first command.
+  if (!restored && !isFromLink) noteAttention(commandHistory().at(-1) ?? '', actionCount - 1)
   const subscriptions = [subscribe(onChange), beforeLinesEntered(beforeLines)]
-  refresh()
+  onChange()
   return () => {
     isStopped = true
     for (const stop of subscriptions) stop()

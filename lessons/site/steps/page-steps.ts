@@ -15,15 +15,15 @@ export function registerStep(element: HTMLElement, step: LessonStep): void {
 /** Brings the cluster to the point just before that step. */
 export const catchUp = (to: number, { runsStep = false } = {}): void => catchUpTo({ steps: PAGE_STEPS, to, runsStep })
 
-let clicked: HTMLElement | undefined
+let clicked: number | undefined
 
 export function noteClick(element: HTMLElement): void {
-  clicked = element
+  clicked = STEP_ELEMENTS.indexOf(element)
 }
 
-/** The position of the step whose button was pressed since the last call, or -1. */
-export function takeClickedStep(): number {
-  const step = clicked ? STEP_ELEMENTS.indexOf(clicked) : -1
+/** The position of the step whose button was pressed since the last call. */
+export function takeClickedStep(): number | undefined {
+  const step = clicked
   clicked = undefined
   return step
 }

@@ -5,11 +5,30 @@ import { presetWorld } from '../../../engine/cluster/presets/presets.ts'
 import { isValidFact } from '../../../engine/library/facts.ts'
 import { frameOf, initialSentState } from '../worker/frames.ts'
 import { fileIn, pathOf } from '../worker/home.ts'
-import { advance, applyAction, branch, enter, newSession, press, redo, seek, undo } from '../worker/session.ts'
+import {
+  advance,
+  advanceUntilIdle,
+  applyAction,
+  branch,
+  enter,
+  fastForward,
+  newSession,
+  press,
+  redo,
+  seek,
+  undo,
+} from '../worker/session.ts'
 import { saveTyped } from '../worker/typed-save.ts'
-import type { LessonStep } from './model.ts'
+import { actionKey, type LessonStep } from './model.ts'
 import { playStep } from './worker/play.ts'
-import { beginCatchUp, continueCatchUp, inputsOf, progressOf } from './worker/requests.ts'
+import {
+  beginCatchUp,
+  continueCatchUp,
+  inputsOf,
+  previousSessionOf,
+  progressOf,
+  withPreviousSession,
+} from './worker/requests.ts'
 import '../../../engine/parts/index.ts'
 
 const RUN = 'kubectl run web --image=nginx'
@@ -33,7 +52,7 @@ const after = (...lines) =>
     (now, line) => (typeof line === 'number' ? wait(now, line) : wait(enter(now, [line]))),
     newSession(START),
   )
-const progress = ({ history }) => progressOf(inputsOf(history), history.world.now, { steps, inView: [] })
+const progress = ({ history }) => progressOf(inputsOf(history), history.world.now, { steps, attention: {} })
 
 /** It yields at every third fact, as the worker's time slices would. */
 function finish(session) {
@@ -62,8 +81,11 @@ test.each([
   [[RUN, RUN], { type: 'alreadyDone' }],
   [['kubectl run web --imag=nginx'], { type: 'mistyped', step: 0, hasEffect: false }],
   [['kubectl run web --image=ngnix', 'kubectl get pods', RUN], { type: 'mistyped', step: 0, hasEffect: true }],
-  [[RUN, 20_000, 'kubectl delete pod web --force', PHASE], { type: 'differs', step: 2 }],
-  [[RUN, APPEND, APPEND, 'ls'], { type: 'repeated', next: 5, undoneBefore: [5] }],
+  [
+    [RUN, 20_000, 'kubectl delete pod web --force', PHASE],
+    { type: 'differs', step: 2, cause: { text: 'kubectl delete pod web --force' } },
+  ],
+  [[RUN, APPEND, APPEND, 'ls'], { type: 'repeated', undoneBefore: [5] }],
   [[RUN, 'kubectl create namespace mine', APPEND, APPEND], { type: 'repeated', undoneBefore: [] }],
   [[RUN, APPEND, APPEND, 'echo $(kubectl create namespace mine)'], { type: 'repeated', undoneBefore: [] }],
   [[RUN, 'kubctl; export MINE=1', APPEND, APPEND], { type: 'repeated', undoneBefore: [] }],
@@ -72,6 +94,17 @@ test.each([
   [['kubectl get nodes'], undefined],
   [[APPEND, APPEND], { type: 'repeated', undoneBefore: [] }],
   [[RUN, APPEND, APPEND, 'ssh node-7 hostname', 20_000], { type: 'mistyped', step: 5 }],
+  [['kubectl run frontend --image=nginx'], { type: 'mistyped', step: 0, hasEffect: true }],
+  [[`${RUN} -n kube-system`, PHASE], { type: 'mistyped', step: 0, noticedAt: 2 }],
+  [[`${RUN} --dry-run=client`], undefined],
+  [['kubectl run web --image="nginx'], { type: 'blocked', by: 'quote', step: 0 }],
+  [['kubectl get nodes -w', RUN], { type: 'blocked', by: 'program', step: 0 }],
+  [['ssh node-1', 1000, RUN, 1000], { type: 'blocked', by: 'shell', step: 0 }],
+  [[APPEND], { type: 'skipped', missing: 0 }],
+  [[RUN, APPEND, 'hostname'], { type: 'variant', step: 5 }],
+  [[RUN, 'echo $(kubectl get roles -A)', APPEND, APPEND], { type: 'repeated', undoneBefore: [5] }],
+  [[RUN, 'ssh node-1 touch /root/mine', 1000, APPEND, APPEND], { type: 'repeated', undoneBefore: [] }],
+  [[RUN, 20_000, 'kubectl exec web -- touch /mine', 1000, APPEND, APPEND], { type: 'repeated', undoneBefore: [] }],
 ])('after %j, the slip is %j', (lines, slip) => expect(progress(after(...lines))).toMatchObject({ slip }))
 
 test('catching up works beside an ssh session and a watch, keeps files, replays, and is one step for Undo', () => {
@@ -92,7 +125,7 @@ test('catching up works beside an ssh session and a watch, keeps files, replays,
 test('a line waits for the catch-up, and Ctrl-C cancels it', () => {
   const before = after('ls')
   const running = enter(beginCatchUp(before, START, { steps, to: 2 }), [PHASE])
-  expect(inputsOf(wait(finish(running)).history).at(-1)).toMatchObject({ command: PHASE, output: 'Running' })
+  expect(inputsOf(wait(finish(running)).history).at(-1)).toMatchObject({ typed: PHASE, output: 'Running' })
   expect(press(running, 'interrupt').history).toBe(before.history)
 })
 
@@ -127,16 +160,80 @@ test('an unfinished catch-up does not replace the stored session, and cannot be 
   expect(undo(branch(seek(running, START.world.now))).history).toBe(before.history)
 })
 
-test.each([
-  [['N=4'], [0, 1], { slip: { type: 'mistyped', step: 0 }, reached: 0 }],
-  [['N=4'], [4], { reached: 5 }],
-  [['N=4', APPEND, APPEND], [1, 2], { slip: { type: 'repeated', step: 1 }, reached: 2 }],
-  [['N=3', APPEND, APPEND], [2, 3], { slip: { type: 'repeated', step: 1 }, reached: 2 }],
-  [['N=3', APPEND, APPEND], [3], { reached: 4 }],
-])('%j with the steps %j in view is a jump only if the reader means it', (lines, inView, expected) => {
-  const similar = ['N=3', APPEND, 'mkdir tea', APPEND, 'N=4'].map(
-    (command): LessonStep => ({ type: 'command', command, output: '' }),
-  )
+test('Undo takes a catch-up back after a reload', () => {
+  const before = after('echo mine > mine.txt')
+  const caughtUp = catchUp(before)
+  const reloaded = newSession(openShared(structuredClone(sharedFrom(caughtUp.history)), START.world))
+  const restored = withPreviousSession(reloaded, previousSessionOf(caughtUp), () => START.world)
+  expect(hashWorld(undo(restored).history.world)).toBe(hashWorld(before.history.world))
+})
+
+test('a line that is entered during a wait runs after it', () => {
+  const waited = advanceUntilIdle(enter(fastForward(after(RUN), 20_000), [PHASE]), () => false)
+  expect(inputsOf(wait(waited).history).at(-1)).toMatchObject({ typed: PHASE, output: 'Running' })
+})
+
+/** An essay is a list of commands, each with its output after a `#`. `seen` has the attention of some actions, by their position. */
+function progressIn(essay, lines, seen = {}) {
   const { history } = after(...lines)
-  expect(progressOf(inputsOf(history), history.world.now, { steps: similar, inView })).toMatchObject(expected)
+  const attention = Object.fromEntries(
+    history.actions.map(({ at }, position) => [actionKey(position, at), seen[position]]),
+  )
+  const own = essay
+    .map((text) => text.split(' # '))
+    .map(([command, output = '']) => ({ type: 'command', command, output }))
+  return progressOf(inputsOf(history), history.world.now, { steps: own, attention })
+}
+
+test.each([
+  [['N=4'], { 0: { inView: [0, 1] } }, { slip: { type: 'mistyped', step: 0 }, states: Array(5).fill('open') }],
+  [['N=4'], { 0: { inView: [4] } }, { reached: 5 }],
+  [['N=4', APPEND, APPEND], { 2: { inView: [1, 2] } }, { slip: { type: 'repeated', step: 1 }, reached: 2 }],
+  [['N=3', APPEND, APPEND], { 2: { inView: [2, 3] } }, { slip: { type: 'repeated', step: 1 }, reached: 2 }],
+  [['N=3', APPEND, APPEND], { 2: { inView: [3] } }, { slip: { type: 'repeated', step: 1 }, reached: 2 }],
+  [
+    ['N=3', APPEND, APPEND, 'ls'],
+    { 2: { clicked: 3, inView: [] } },
+    { states: ['done', 'done', 'skipped', 'done', 'open'] },
+  ],
+])('%j with the attention %j is a jump only if the reader means it', (lines, seen, expected) =>
+  expect(progressIn(['N=3', APPEND, 'mkdir tea', APPEND, 'N=4'], lines, seen)).toMatchObject(expected),
+)
+
+const CREATE = `${RUN} # pod/web created`
+const TABLE = 'kubectl get pods -o custom-columns=NAME:.metadata.name'
+const READY = 'kubectl wait --for=condition=Ready pod/web'
+
+test.each([
+  ['a table without rows', [CREATE, `${TABLE} # NAME\nweb`], [TABLE], 'skipped open', 'skipped'],
+  ['a look around', [CREATE, 'kubectl get pods # NAME\nweb'], ['kubectl get pods'], 'open open', 'ahead'],
+  ['a skipped wait', [CREATE, READY, `${PHASE} # Running`], [RUN, PHASE], 'done open open', 'skipped'],
+  ['the end of a background job', ['sleep 2 &', 'jobs # Running'], ['sleep 2 &', 5000, 'jobs'], 'done open', 'late'],
+  ['missing quotes', [`echo '$A' > a`], ['echo $A > a'], 'open', 'mistyped'],
+  ['another command with the same effect', ['echo tea > a'], [`printf 'tea\\n' | tee a`], 'done', undefined],
+  [
+    'a skipped function that only looks',
+    ['look() { ls; }', 'look', 'N=1'],
+    ['look() { ls; }', 'N=1'],
+    'done open done',
+    undefined,
+  ],
+  ['two steps in one line', ['mkdir a', 'touch b'], ['mkdir a && touch b'], 'done done', undefined],
+  [
+    'one step in two lines',
+    [`ssh node-1 'mkdir a; touch b'`],
+    ['ssh node-1', 1000, 'mkdir a', 'touch b'],
+    'done',
+    undefined,
+  ],
+  [
+    'a shell in a container',
+    [CREATE, 'kubectl exec web -- touch /a'],
+    [RUN, 20_000, 'kubectl exec -it web -- sh', 1000, 'touch /a'],
+    'done done',
+    undefined,
+  ],
+])('the ticks and the slip after %s', (_name, essay, lines, states, type) => {
+  const found = progressIn(essay, lines)
+  expect([found.states.join(' '), found.slip?.type]).toEqual([states, type])
 })

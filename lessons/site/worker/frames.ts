@@ -17,7 +17,7 @@ import { activityOf } from './activity.ts'
 import { remoteEditorIn } from './home.ts'
 import type { Frame, TerminalFrame, TerminalName, TerminalSearch } from './messages.ts'
 import { sceneOf } from './scene.ts'
-import { beforeCatchUp, historyToKeep, type Session, terminalIn } from './session.ts'
+import { historyToKeep, lastJump, type Session, terminalIn } from './session.ts'
 
 /** The last output of a terminal that the page has received, and its sequence number. */
 interface SentOutput {
@@ -144,7 +144,7 @@ export function frameOf(session: Session, sent: SentState, includeScene = true):
   const frame: Frame = {
     ...baseFrame(session, sent),
     ...mainFrame,
-    ...(session.catchUp ? { catchUp: 'running' } : beforeCatchUp(session) && { catchUp: 'ended' }),
+    ...(session.catchUp ? { catchUp: 'running' } : lastJump(session) && { catchUp: 'ended' }),
     second: { ...secondFrame, isUsed: second.number > 0 },
     ...(sendsScene && {
       scene: sceneOf(viewedWorld, activityOf(viewedWorld, sent.from, session.helpSettings?.language)),

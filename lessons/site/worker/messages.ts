@@ -24,7 +24,7 @@ import type { Language } from '../page/strings.ts'
 import type { PictureName } from '../pictures/names.ts'
 import type { PictureOptions, PictureResult } from '../pictures/picture.ts'
 import type { LiveVisit } from '../project/storefront/live-visit.ts'
-import type { CatchUpRequest, Progress, ProgressQuery } from '../steps/model.ts'
+import type { CatchUpRequest, PreviousSession, Progress, ProgressQuery } from '../steps/model.ts'
 import type { WhyResult } from '../why/answers.ts'
 import type { Deferred, FinishedJob } from './deferred-checks.ts'
 import type { Graded, LoadedExercise } from './exercise.ts'
@@ -74,6 +74,7 @@ export type Query =
   | { readonly type: 'completion'; readonly line: string; readonly terminal?: TerminalName }
   | ({ readonly type: 'inspection' } & InspectionQuery)
   | ({ readonly type: 'stepProgress' } & ProgressQuery)
+  | { readonly type: 'previousSession' }
   | { readonly type: 'link' }
   | { readonly type: 'hash' }
   | { readonly type: 'files' }
@@ -112,6 +113,7 @@ export interface QueryResults {
   readonly completion: Completions
   readonly inspection: Inspection | undefined
   readonly stepProgress: Progress
+  readonly previousSession: PreviousSession | undefined
   readonly link: ReplayRecording
   readonly hash: string
   readonly files: readonly string[]
@@ -161,6 +163,7 @@ export type WorkerCommand =
   | { readonly type: 'wait'; readonly millis: number }
   | { readonly type: 'seek'; readonly at: number | undefined }
   | ({ readonly type: 'catchUp'; readonly preset: string; readonly seed: number } & CatchUpRequest)
+  | { readonly type: 'setPreviousSession'; readonly previous: PreviousSession }
   | { readonly type: 'branch' }
   | { readonly type: 'undo' }
   | { readonly type: 'fetch-answer'; readonly answer: FetchAnswer }

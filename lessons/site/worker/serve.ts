@@ -156,6 +156,7 @@ const TRANSITIONS: Transition = {
   wait: (now, { millis }) => fastForward(now, millis),
   catchUp: (now, { preset, seed, ...request }) =>
     steps().beginCatchUp(now, beginHistory(preset, seed, initialWorldOf(preset, seed)!), request),
+  setPreviousSession: (now, { previous }) => steps().withPreviousSession(now, previous, initialWorldFor),
   seek: (now, { at }) => seek(now, at),
   branch,
   undo,
@@ -183,6 +184,7 @@ const QUERY_HANDLERS: { [K in Query['type']]: (now: Session, query: Extract<Quer
     completion: (now, { line, terminal }) => queries().complete(now.history.world, line, terminal),
     inspection: ({ viewedWorld: seen }, query) => queries().inspect(withoutInternet(seen), query),
     stepProgress: ({ history }, query) => steps().progressOf(steps().inputsOf(history), history.world.now, query),
+    previousSession: (now) => steps().previousSessionOf(now),
     link: ({ history }) => sharedFrom(history),
     hash: ({ history }) => hashWorld(withoutInternet(history.world)),
     files: ({ viewedWorld: seen }) => filesIn(seen),

@@ -36,11 +36,21 @@ interface IdleWait {
   readonly limit: Millis
   /** The run ends early after this long without a write. */
   readonly idlePeriod: Millis
+  /** The lines that are entered meanwhile wait for its end. */
+  readonly holdsLines: boolean
 }
 
 interface QueuedLine {
   readonly terminal: TerminalName
   readonly line: string
+}
+
+/** The last action of a catch-up, and the history that it has replaced. */
+interface Jump {
+  readonly last: Fact
+  readonly from: () => History | undefined
+  /** It happened before the page was loaded. */
+  readonly isRestored?: true
 }
 
 export interface Session {
@@ -58,8 +68,7 @@ export interface Session {
   readonly helpSettings?: HelpSettings
   /** Set while "Catch up to here" runs the steps of an essay. The user's lines wait for it. */
   readonly catchUp?: CatchUp | undefined
-  /** The last action of each catch-up, and the history that it has replaced. */
-  readonly jumps?: readonly { readonly last: Fact; readonly from: History }[]
+  readonly jumps?: readonly Jump[]
   /** The editor's last save while the user typed, and the world just after it. */
   readonly typedSave?: { readonly fact: Extract<Fact, { readonly type: 'file/saved' }>; readonly world: World }
 }
@@ -107,7 +116,7 @@ const lineEnteredFact = ({ speed, helpSettings = {} }: Session, { terminal, line
 })
 
 export function drainQueuedLines(session: Session): Session {
-  if (session.catchUp) return session
+  if (session.catchUp || session.settling?.holdsLines) return session
   let { history, waiting } = session
   const nextReady = () => waiting.findIndex(({ terminal }) => acceptsInput(history, terminal))
   for (let at = nextReady(); at >= 0; at = nextReady()) {
@@ -134,7 +143,8 @@ export function applyAction(session: Session, fact: Fact): Session {
 export function enter(session: Session, lines: readonly string[], terminal: TerminalName = TERMINAL): Session {
   const queued = lines.map((line) => ({ terminal, line }))
   const present: Session = { ...session, undone: [], stepped: undefined, waiting: [...session.waiting, ...queued] }
-  const hasQueue = session.catchUp || session.waiting.some((other) => other.terminal === terminal)
+  const hasQueue =
+    session.catchUp || session.settling?.holdsLines || session.waiting.some((other) => other.terminal === terminal)
   if (acceptsInput(present.history, terminal) || lines.length !== 1 || hasQueue) return drainQueuedLines(present)
   return applyAction(session, lineEnteredFact(session, queued[0]!))
 }
@@ -164,9 +174,8 @@ function advanceOne(session: Session, until: Millis): Session {
   const due = nextDue(world.agenda)
   const next =
     due === undefined || due > until ? advanceHistory(session.history, until) : advanceHistory(session.history, due, 1)
-  const passed = drainQueuedLines(withHistory({ ...session, stepped: undefined }, next))
-  const { settling } = passed
-  return settling ? { ...passed, settling: updateIdleWait(settling, passed.history.world) } : passed
+  const settling = session.settling && updateIdleWait(session.settling, next.world)
+  return drainQueuedLines(withHistory({ ...session, stepped: undefined, settling }, next))
 }
 
 /** Advances time to `until`, or until `shouldYield` returns true. */
@@ -197,16 +206,23 @@ export function advanceUntilIdle(session: Session, shouldYield: () => boolean): 
   return next
 }
 
-function runAhead(session: Session, duration: Millis, idlePeriod: Millis): Session {
+function runAhead(session: Session, duration: Millis, idlePeriod: Millis, holdsLines = false): Session {
   const { world } = session.history
-  const settling = { revision: world.server.store.revision, since: world.now, limit: world.now + duration, idlePeriod }
+  const settling = {
+    revision: world.server.store.revision,
+    since: world.now,
+    limit: world.now + duration,
+    idlePeriod,
+    holdsLines,
+  }
   return { ...session, settling, viewedTime: undefined, viewedWorld: world }
 }
 
 export const runUntilIdle = (session: Session): Session => runAhead(session, MAX_IDLE_WAIT, IDLE_PERIOD)
 
-/** Runs for the whole duration, even if the cluster is idle. */
-export const fastForward = (session: Session, duration: Millis): Session => runAhead(session, duration, duration)
+/** Runs for the whole duration, even if the cluster is idle. Lines that were entered before it must not wait for it. */
+export const fastForward = (session: Session, duration: Millis): Session =>
+  runAhead(session, duration, duration, session.waiting.length === 0)
 
 /** Processes the next fact, whenever it is due, and records its description. */
 export function stepOnce(session: Session): Session {
@@ -276,9 +292,9 @@ function beforeLastUserAction(history: History): History {
   return followsFetch || endsSearch ? beforeLastUserAction(earlier) : earlier
 }
 
-/** The history before the catch-up, if that was the last thing that the user did. */
-export const beforeCatchUp = ({ jumps, history }: Session): History | undefined =>
-  jumps?.find(({ last }) => last === history.actions.at(-1)?.fact)?.from
+/** The catch-up, if that was the last thing that the user did. */
+export const lastJump = ({ jumps, history }: Session): Jump | undefined =>
+  jumps?.find(({ last }) => last === history.actions.at(-1)?.fact)
 
 /** Undoes the last action, or a whole catch-up. */
 export function undo(session: Session): Session {
@@ -286,7 +302,7 @@ export function undo(session: Session): Session {
   if (catchUp) return switchHistory(session, catchUp.from)
   return canUndo(history)
     ? {
-        ...switchHistory(session, beforeCatchUp(session) ?? beforeLastUserAction(history)),
+        ...switchHistory(session, lastJump(session)?.from() ?? beforeLastUserAction(history)),
         undone: [...undone, history],
       }
     : session

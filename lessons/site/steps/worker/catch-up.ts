@@ -42,7 +42,7 @@ function finish(session: Session, played: History, { from, initial, steps }: Cat
   const files = ownFilesOf(from, [initial, played.world], steps)
   // Even without files, the action marks the point from which Undo jumps back.
   const last = { type: 'files/imported', terminal: TERMINAL, files } as const
-  const jumps = [...(session.jumps ?? []), { last, from }]
+  const jumps = [...(session.jumps ?? []), { last, from: () => from }]
   return drainQueuedLines({ ...withHistory(session, applyAction(played, last)), catchUp: undefined, jumps })
 }
 

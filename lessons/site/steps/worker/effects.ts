@@ -1,16 +1,21 @@
-/** Tells the commands that only look from those that may change something. A command that is not known here may. */
+/**
+ * Tells the commands that only look from those that change something. The reader's commands are measured. A step of the essay may not
+ * have run, so it is judged by its text, and a command that is not known here counts as a change.
+ */
 import { isObserver } from '../../real-cluster/own-commands.ts'
+import type { CommandStep } from '../model.ts'
+import type { Run } from './inputs.ts'
 
 const READERS = [
   /^(cat|ls|grep|head|tail|wc|sort|uniq|cut|tr|awk|jq|echo|printf|seq|sleep|wait|base64|diff|hexdump|od|strings|clear|help|history|pwd)\b/,
   /^(env|printenv|id|whoami|hostname|uname|date|ps|df|du|free|stat|readlink|dmesg|journalctl|true|for|done)\b/,
-  /^(nc|ping|nslookup|dig|getent|ss|netstat|tcpdump|iptables-save|conntrack -L|iptables.* -[nv]*[LS]|traffic$)/,
+  /^(nc|ping|nslookup|dig|getent|ss|netstat|tcpdump|iptables-save|conntrack -L|iptables.* -[nv]*[LS]|traffic$|cloud$)/,
   /^(curl|wget)(?![^(]* (-X|-d|--data|-\w*O |-o (?!\/dev\/null)))/,
-  /^(sed(?!.* -i)|find(?!.* -(delete|exec))|sysctl [\w. ][^=]*$|mount$|mysql .* -e .SELECT [^;]*$)/,
+  /^(sed(?!.* -i)|find(?!.* -(delete|exec))|sysctl [\w.][^=]*$|mount$|mysql .* -e .SELECT [^;]*$)/,
   /^(ip|bridge) (?!.*\b(add|del|delete|set|replace|flush)\b)/,
   /^kubectl (get|describe|logs|events|top|explain|version|diff|wait|kustomize|cluster-info|api-\w+|auth (can-i|whoami))\b/,
   /^kubectl (rollout (status|history)|config (view|get-|current-)|.*--dry-run|.*--help)/,
-  /^(helm|podman|docker|crictl|systemctl) (version|list|history|status|get|show|template|ps|pods|images|inspect|logs|is-\w+|cat)\b/,
+  /^(helm|podman|docker|crictl|systemctl) (version|search|list|history|status|get|show|template|ps|pods|images|inspect|logs|is-\w+|cat)\b/,
   /^kubeadm (version|certs check-expiration|upgrade plan)|^openssl x509 .*-noout/,
 ]
 
@@ -34,18 +39,23 @@ export function onlyLooks(code: string): boolean {
 
 const linesOf = (output: string): readonly string[] => output.split('\n').filter((line) => /^(?!Warning)\S/.test(line))
 
-const REFUSAL = /^(error\b|The .* is invalid|bash: |\* |See ')|already exists|File exists|No such file/i
+const REFUSAL = /^(error\b|The .* (is invalid|was refused)|bash: |\* |See ')|already exists|File exists|No such file/i
 const NO_CHANGE = /( unchanged|\(no change\)| not labeled| already (un)?cordoned)$/
 
 /** Whether all of the output says that the command was refused, or had nothing to do. */
-export function reportsNoChange(output: string): boolean {
+function reportsNoChange(output: string): boolean {
   const lines = linesOf(output)
-  const isAboutChange = (line: string): boolean => /^\S+(\/\S+| "\S+") \w+ed\b/.test(line) && !NO_CHANGE.test(line)
+  const isAboutChange = (line: string): boolean =>
+    /^\S+(\/\S+| "\S+") \w+ed\b|rolled back/.test(line) && !NO_CHANGE.test(line)
   return lines.length > 0 && (REFUSAL.test(lines[0]!) || NO_CHANGE.test(lines[0]!)) && !lines.some(isAboutChange)
 }
 
-/** Errs on the safe side: a nested command may do anything, and one refusal says nothing about the other parts of a line. */
-export function mayHaveChanged(command: string, output: string): boolean {
-  if (/[$<]\(|`|\benv +[\w-]/.test(command)) return true
-  return !onlyLooks(command) && (/[;&|>\n]/.test(command) || !reportsNoChange(output))
+export const isChangingStep = ({ command, output }: Pick<CommandStep, 'command' | 'output'>): boolean =>
+  !onlyLooks(command) && !reportsNoChange(output)
+
+/** A command that does not end by itself, such as an editor, can only be judged by its text. */
+export function hasEffect(run: Run): boolean {
+  if (run.state === 'prompting' || run.state === 'incomplete') return false
+  const comparison = run.state === 'ended' ? run.compareWith('') : undefined
+  return comparison ? !comparison.hasSameState : isChangingStep({ command: run.typed, output: run.output })
 }

@@ -1,23 +1,32 @@
 /** Reads from a session what the reader has done: the commands with their output, the saved files, and other changes. */
 import type { History } from '../../../../engine/cluster/history.ts'
-import { foregroundPrompt, HOME, type PrintedText } from '../../../../engine/cluster/terminal/terminal.ts'
+import { HOME, type PrintedText } from '../../../../engine/cluster/terminal/terminal.ts'
 import { isIdle } from '../../../../engine/shell/state.ts'
 import { firstSorted, sortedValues } from '../../../../engine/std/sorted.ts'
 import type { LessonFile } from '../../page/lesson-files.ts'
 import type { TerminalName } from '../../worker/messages.ts'
 import { terminalIn } from '../../worker/session.ts'
+import { type Comparison, compareWith } from './rehearsal.ts'
 
 export interface Run {
   readonly type: 'run'
   /** Its position among the session's actions. */
   readonly action: number
   readonly at: number
-  /** A line in an ssh session has the form `ssh HOST LINE`, which the essays use. */
-  command: string
+  readonly terminal: TerminalName
+  /** The command that has opened the shell on a node or in a container, if the line was typed there. */
+  readonly opener?: string | undefined
+  typed: string
   /** Both streams. */
   output: string
   errors: string
-  state: 'running' | 'interrupted' | 'ended'
+  /** `incomplete`: the shell waits for the rest of the command. `prompting`: it has opened a shell or another program with a prompt. */
+  state: 'incomplete' | 'running' | 'prompting' | 'interrupted' | 'ended'
+  /** The last line that was entered while it ran. */
+  swallowed?: string
+  readonly compareWith: (command: string) => Comparison | undefined
+  /** What another command would have done in its place, compared with no command. */
+  readonly tryInstead: (command: string) => Comparison | undefined
 }
 
 export type Input =
@@ -39,39 +48,65 @@ function allPrinted({ world, checkpoints }: History, name: TerminalName): readon
 }
 
 const LOCAL_PROMPT = /^[~/][^\n]*?\$ /
-const REMOTE_PROMPT = /[\w-]{1,32}@([\w-]+):[~/]\S*[#$] $/
+const REMOTE_PROMPT = /(?:[\w-]{1,32}@[\w-]+:[~/]\S*|\/\S* )[#$] $/
 const MAX_OUTPUT = 20_000
+
+function newRun(
+  history: History,
+  entry: Pick<Run, 'terminal' | 'typed' | 'opener' | 'at'>,
+  after = -1,
+): Run | undefined {
+  const action = history.actions.findIndex(
+    ({ fact }, index) =>
+      index > after && fact.type === 'line/entered' && fact.terminal === entry.terminal && fact.line === entry.typed,
+  )
+  if (action < 0 || entry.typed.trim() === '') return undefined
+  const run: Run = {
+    ...entry,
+    type: 'run',
+    action,
+    output: '',
+    errors: '',
+    state: 'ended',
+    compareWith: (command) => compareWith(history, run, command),
+    tryInstead: (typed) => compareWith(history, { ...run, typed }, ''),
+  }
+  return run
+}
+
+/** Returns whether the text ends with the prompt of a shell on a node or in a container. */
+function addOutput(run: Run, { stream, text }: PrintedText): boolean {
+  const prompt = REMOTE_PROMPT.exec(text.slice(-200))?.[0] ?? ''
+  const shown = text.slice(0, Math.min(MAX_OUTPUT - run.output.length, text.length - prompt.length))
+  run.output += shown
+  if (stream === 'stderr') run.errors += shown
+  if (prompt && !run.opener) run.state = 'prompting'
+  return prompt !== ''
+}
 
 /** The scrollback says what has run. The actions do not, because a running program may have read a line. */
 function runsIn(history: History, name: TerminalName): readonly Run[] {
   const runs: Run[] = []
-  let host: string | undefined
-  for (const { stream, text, at } of allPrinted(history, name)) {
+  let isRemote = false
+  for (const printed of allPrinted(history, name)) {
+    const { stream, text, at } = printed
     const last = runs.at(-1)
-    if (stream === 'stdout' || stream === 'stderr') {
-      const prompt = REMOTE_PROMPT.exec(text.slice(-200))
-      host = prompt?.[1]
-      if (!last || last.output.length > MAX_OUTPUT) continue
-      const shown = text.slice(0, Math.min(MAX_OUTPUT, text.length - (prompt?.[0].length ?? 0)))
-      last.output += shown
-      if (stream === 'stderr') last.errors += shown
-    } else if (stream !== 'typed') continue
-    else if (last && /^(> )?\^C\n/.test(text)) last.state = 'interrupted'
-    else if (last && text.startsWith('> ')) last.command += `\n${text.slice(2, -1)}`
-    else if (host || LOCAL_PROMPT.test(text)) {
-      const line = text.replace(LOCAL_PROMPT, '').slice(0, -1)
-      const action = history.actions.findIndex(
-        ({ fact }, index) =>
-          index > (last?.action ?? -1) && fact.type === 'line/entered' && fact.terminal === name && fact.line === line,
-      )
-      const command = LOCAL_PROMPT.test(text) ? line : `ssh ${host} ${line}`
-      if (action >= 0 && line.trim() !== '')
-        runs.push({ type: 'run', action, at, command, output: '', errors: '', state: 'ended' })
-    }
+    if (last && (stream === 'stdout' || stream === 'stderr')) isRemote = addOutput(last, printed)
+    else if (stream !== 'typed') continue
+    else if (last && /^(> )?\^C\n/.test(text)) last.state = isRemote ? last.state : 'interrupted'
+    else if (last && text.startsWith('> ')) last.typed += `\n${text.slice(2, -1)}`
+    else if (isRemote || LOCAL_PROMPT.test(text)) {
+      const opener = LOCAL_PROMPT.test(text) ? undefined : (last?.opener ?? last?.typed)
+      const typed = text.replace(LOCAL_PROMPT, '').slice(0, -1)
+      const run = newRun(history, { terminal: name, typed, opener, at }, last?.action)
+      if (run) runs.push(run)
+      isRemote = false
+    } else if (last) last.swallowed = text.slice(0, -1)
   }
-  const terminal = terminalIn(history.world, name)
-  const isWaiting = terminal.pending !== '' || !(isIdle(terminal.shell) || foregroundPrompt(terminal))
-  if (isWaiting && runs.length > 0) runs.at(-1)!.state = 'running'
+  const { pending, shell } = terminalIn(history.world, name)
+  const last = runs.at(-1)
+  if (last && pending !== '') last.state = 'incomplete'
+  else if (last && !isIdle(shell) && !isRemote) last.state = 'running'
   return runs
 }
 

@@ -4,6 +4,7 @@
  */
 import type { CommandStep } from '../model.ts'
 import type { Run } from './inputs.ts'
+import { surplus } from './spelling.ts'
 
 /** `differs`: the command has worked, but shows something else. */
 export type Outcome = 'same' | 'differs' | 'failed'
@@ -20,10 +21,20 @@ const ERROR =
   /\b(error|fatal|failed|cannot|could not|unable|invalid|unknown|refused|denied|timed out|not found|no such|no resources found)\b|^(curl|bash|sh): /i
 
 /** An ssh session has one stream, so there only the words tell an error. Programs also write progress to stderr. */
-const errorLinesOf = ({ errors, output, command }: Run): readonly string[] =>
-  (/^ssh |2>&1/.test(command) ? output : errors)
+const errorLinesOf = ({ errors, output, typed, opener }: Run): readonly string[] =>
+  (opener || /^ssh |2>&1/.test(typed) ? output : errors)
     .split('\n')
     .filter((line) => ERROR.test(line) && !line.startsWith('Warning'))
+
+/** A table without rows still has its header. */
+const isEmpty = (output: string): boolean => /^([A-Z][A-Z\d ()%_-]{3,})?$/.test(output.trim())
+
+/** The words of the lines that only the run or only the essay has. */
+export function differingWords(run: Run, step: CommandStep): readonly string[] {
+  const own = run.output.split('\n').map(shapeOf)
+  const shown = step.output.split('\n').map(shapeOf)
+  return wordsOf([...surplus(own, shown), ...surplus(shown, own)].join(' '))
+}
 
 export function outcomeOf(run: Run, step: CommandStep): Outcome {
   if (shapeOf(run.output) === shapeOf(step.output))
@@ -33,6 +44,6 @@ export function outcomeOf(run: Run, step: CommandStep): Outcome {
     const words = wordsOf(line)
     return words.filter((word) => !expected.has(word)).length > words.length / 4
   }
-  const isSilent = run.output.trim() === '' && !step.command.endsWith('&')
+  const isSilent = isEmpty(run.output) && !isEmpty(step.output) && !step.command.endsWith('&')
   return isSilent || errorLinesOf(run).some(isUnexpected) ? 'failed' : 'differs'
 }

@@ -1,57 +1,77 @@
-/** The reader's way through an essay, and the choice of the step that a command stands for. */
-import { editDistance } from '../../../../engine/std/edit-distance.ts'
-import { commandKey } from '../../page/command-runs.ts'
+/** What is known about the reader's way through an essay, after some of the session's inputs. */
 import { filesToSave, type LessonFile } from '../../page/lesson-files.ts'
-import type { CommandStep, LessonStep } from '../model.ts'
-import { onlyLooks, reportsNoChange } from './effects.ts'
+import type { CommandStep, Deviation, LessonStep, Slip } from '../model.ts'
+import { isChangingStep } from './effects.ts'
+import type { Run } from './inputs.ts'
+import { keyOf } from './spelling.ts'
 
 export interface KnownCommand extends CommandStep {
   readonly index: number
   readonly key: string
-  /** Later steps may depend on it. */
-  readonly changes: boolean
+  /** Later steps may depend on it. This is corrected when the reader passes over a step that has nothing to change. */
+  changes: boolean
 }
 
-/** When a command worked. */
 interface Completion {
-  readonly action: number
-  readonly at: number
+  readonly run: Run
   /** No step or pause before it was missing, so running it again is a repeat, and not a retry. */
   readonly isInOrder: boolean
-  readonly hasSlip: boolean
 }
 
 export interface Walk {
   readonly steps: readonly LessonStep[]
   readonly commands: readonly KnownCommand[]
   readonly done: Map<number, Completion>
+  /** The last slip at each step. */
+  readonly attempts: Map<number, Slip>
   readonly saved: LessonFile[]
+  /** Oldest first. `words` are those by which its traces in an output can be recognised. */
+  readonly deviations: (Deviation & {
+    readonly action: number
+    readonly words: readonly string[]
+    readonly isRunning?: boolean
+  })[]
+  /** The keys of the commands that have worked, and are each only a part of a step. */
+  readonly parts: Set<string>
   /** The furthest step that has worked, and the furthest that was tried. */
   position: number
   tried: number
-  /** The last action that changed something and is not in the essay, or -1. */
-  ownChange: number
-  /** The cluster may contain something that the essay's steps would not bring back. */
-  mayHaveOwnWork: boolean
 }
 
 export function beginWalk(steps: readonly LessonStep[]): Walk {
-  const commands = steps.flatMap((step, index) => {
-    if (step.type !== 'command') return []
-    const changes = !onlyLooks(step.command) && !reportsNoChange(step.output)
-    return { ...step, index, key: commandKey(step.command), changes }
-  })
-  return { steps, commands, done: new Map(), saved: [], position: -1, tried: -1, ownChange: -1, mayHaveOwnWork: false }
+  const commands = steps.flatMap((step, index) =>
+    step.type === 'command' ? { ...step, index, key: keyOf(step.command), changes: isChangingStep(step) } : [],
+  )
+  const records = { done: new Map(), attempts: new Map(), saved: [], deviations: [], parts: new Set<string>() }
+  return { steps, commands, ...records, position: -1, tried: -1 }
 }
 
 export const missingBefore = ({ commands, done }: Walk, step: number): readonly KnownCommand[] =>
   commands.filter(({ index, changes }) => changes && index < step && !done.has(index))
 
-/** The commands with which the reader can go on without skipping a change. */
-export function upcomingOf({ commands, position }: Walk): readonly KnownCommand[] {
-  const ahead = commands.filter(({ index }) => index > position)
+/** The commands with which the reader can go on from that step without skipping a change. */
+export function upcomingOf(walk: Walk, from = walk.position): readonly KnownCommand[] {
+  const ahead = walk.commands.filter(({ index }) => index > from)
   return ahead.slice(0, ahead.findIndex(({ changes }) => changes) + 1 || undefined)
 }
+
+/** A reader may also go on after a step that has not worked. */
+export const expectedOf = (walk: Walk): readonly KnownCommand[] => [
+  ...upcomingOf(walk),
+  ...walk.commands.filter(({ index }) => index === walk.tried && index > walk.position),
+  ...upcomingOf(walk, walk.tried),
+]
+
+/** Whether the reader has made a change of their own since that step ran. */
+export const hasExperimented = ({ deviations, done }: Walk, since: number): boolean =>
+  deviations.some(
+    ({ type, action, isRunning }) =>
+      !isRunning && type !== 'repeat' && type !== 'order' && action > (done.get(since)?.run.action ?? -1),
+  )
+
+/** Whether a later step has changed the cluster. */
+export const isPassed = ({ commands, done }: Walk, step: number): boolean =>
+  commands.some(({ index, changes }) => changes && index > step && done.has(index))
 
 const filesIn = (steps: readonly LessonStep[]): readonly LessonFile[] => steps.filter((step) => step.type === 'file')
 
@@ -62,41 +82,13 @@ export function unsavedFor({ steps, saved }: Walk, { command, index }: KnownComm
   return files.map((file) => steps.indexOf(file as LessonStep))
 }
 
-/** An essay may have the same command several times, for example once for each version of a file. */
-export function chooseStep(walk: Walk, alike: readonly KnownCommand[]): KnownCommand | undefined {
-  const isOpen = ({ index }: KnownCommand): boolean => !walk.done.has(index)
-  const withFiles = alike.filter((step) => unsavedFor(walk, step).length === 0)
-  const hasOwnVersion = walk.ownChange > (walk.done.get(walk.position)?.action ?? -1)
-  const candidates = withFiles.length > 0 && !hasOwnVersion ? withFiles : alike
-  const behind = candidates.filter(({ index }) => index <= walk.position)
-  return (
-    upcomingOf(walk).find((step) => candidates.includes(step)) ??
-    behind.findLast((step) => step.changes && isOpen(step)) ??
-    behind.at(-1) ??
-    candidates[0]
-  )
-}
-
-const TYPO_EDITS = 2
-
-/** The open step that the command resembles. For one that comes next, a quarter may differ, as when a flag is left out. */
-export function resembledStep(walk: Walk, command: string, inView: readonly number[]): KnownCommand | undefined {
-  const key = commandKey(command)
-  const upcoming = upcomingOf(walk)
-  const matches = walk.commands.flatMap((step) => {
-    const isNext = upcoming.includes(step)
-    const limit = isNext ? Math.max(TYPO_EDITS, step.key.length / 4) : TYPO_EDITS
-    const isPassed = walk.done.has(step.index) && !inView.includes(step.index)
-    if (isPassed || step.key === key || Math.abs(step.key.length - key.length) > limit) return []
-    const distance = editDistance(key, step.key)
-    return distance <= limit ? { step, rank: distance - (isNext ? 0.5 : 0) } : []
-  })
-  return matches.sort((a, b) => a.rank - b.rank)[0]?.step
-}
-
-/** A slip in the next step, such as another number, may happen to spell a step much further down. */
-export function isAccidentalJump(walk: Walk, step: KnownCommand, inView: readonly number[]): boolean {
-  const [next, ...others] = missingBefore(walk, step.index).filter(({ index }) => index > walk.position)
-  if (!next || others.length === 0 || inView.includes(step.index)) return false
-  return next.key !== step.key && editDistance(next.key, step.key) <= TYPO_EDITS
+/** A pause counts from the last command before it. Undefined while the last change before it has not run. */
+export function endOfPause(walk: Walk, pause: number, timeOf = (run: Run) => run.at): number | undefined {
+  const { steps, commands, done } = walk
+  const start = commands.findLast(({ index, changes }) => index < pause && (changes || done.has(index)))
+  const run = start && done.get(start.index)?.run
+  if (!start || !run) return undefined
+  return steps
+    .slice(start.index, pause + 1)
+    .reduce((at, step) => at + (step.type === 'pause' ? step.millis : 0), timeOf(run))
 }
