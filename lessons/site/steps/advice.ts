@@ -159,7 +159,9 @@ export function adviceFor(slip: Slip, progress: Progress, strings: StepStrings):
       return wayOn(strings.alreadyDone, progress, strings)
     case 'repeated':
       return {
-        text: strings.repeated + (slip.undoneBefore.length > 0 ? strings.willUndo : strings.startsAgain),
+        text:
+          strings.repeated +
+          (slip.undoneBefore.length > 0 ? wayOn(strings.willUndo, progress, strings).text : strings.startsAgain),
         actions: [[strings.takeBack, () => catchUp(progress.next)]],
       }
   }

@@ -209,6 +209,13 @@ test.each([
   ['a look around', [CREATE, 'kubectl get pods # NAME\nweb'], ['kubectl get pods'], 'open open', 'ahead'],
   ['a skipped wait', [CREATE, READY, `${PHASE} # Running`], [RUN, PHASE], 'done open open', 'skipped'],
   ['the end of a background job', ['sleep 2 &', 'jobs # Running'], ['sleep 2 &', 5000, 'jobs'], 'done open', 'late'],
+  [
+    'the same look without the change',
+    ['echo a$N # a', 'N=1', 'echo a$N # a1'],
+    ['echo a$N', 'echo a$N'],
+    'done open open',
+    'ahead',
+  ],
   ['missing quotes', [`echo '$A' > a`], ['echo $A > a'], 'open', 'mistyped'],
   ['another command with the same effect', ['echo tea > a'], [`printf 'tea\\n' | tee a`], 'done', undefined],
   [

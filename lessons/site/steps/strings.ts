@@ -18,7 +18,7 @@ const ENGLISH = {
   hasNotWorked: (step: string) =>
     `The earlier step ${step} has not worked yet, so your result can differ from the lesson’s.`,
   ahead: (step: string) =>
-    `The lesson shows another result for this command, because it first runs ${step}. You have not run that yet.`,
+    `The lesson shows another result for this command after the step ${step}, which you have not run yet.`,
   passed: 'This step is from earlier in the lesson, and the cluster has changed since then.',
   blocked: {
     quote: (_command: string): string =>
@@ -79,7 +79,7 @@ const CHINESE: StepStrings = {
   late: '这一步需要上一步的后台命令仍在运行，而它已经结束了。同步进度会连续运行这两步。',
   earlierTypo: '前面有一步的输入与课文不一致。',
   hasNotWorked: (step) => `前面的步骤 ${step} 还没有成功，所以结果可能与课文不同。`,
-  ahead: (step) => `这条命令在课文中的结果不同，因为课文先运行了 ${step}，而你还没有运行它。`,
+  ahead: (step) => `在课文中，运行 ${step} 之后，这条命令会显示不同的结果。你还没有运行那一步。`,
   passed: '这是课文前面的步骤，此后集群已经发生了变化。',
   blocked: {
     quote: () => 'Shell 正在等待命令的剩余部分，很可能是因为引号或括号没有闭合。按 Ctrl-C 可以取消这条命令。',

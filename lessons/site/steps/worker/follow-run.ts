@@ -73,6 +73,15 @@ function followLookAhead(walk: Walk, run: Run, step: KnownCommand, attention: At
   return isNear || !isCommonplace(step) ? { type: 'ahead', step: step.index, missing: missing.index } : undefined
 }
 
+/** An essay often looks, changes something and looks again. A reader who has overlooked the change types the same line as one who repeats. */
+function laterTwin(walk: Walk, run: Run, { key }: KnownCommand): Slip | undefined {
+  const change = upcomingOf(walk).find(({ changes }) => changes)
+  const twin = change && upcomingOf(walk, change.index).find((step) => step.key === key)
+  return twin && outcomeOf(run, twin) !== 'same'
+    ? { type: 'ahead', step: twin.index, missing: change.index }
+    : undefined
+}
+
 /** A step is not missing if it would change nothing: it is a script that only looks, or the reader has done its work in another way. */
 function excuseIdleSteps(walk: Walk, run: Run, before: number): void {
   for (const missing of run.opener ? [] : missingBefore(walk, before)) {
@@ -111,6 +120,8 @@ function followStep(walk: Walk, run: Run, step: KnownCommand, attention: Attenti
   if (!onlyLooks(step.command) && hasEffect(run)) return followRepeat(walk, run, index)
   const outcome = outcomeOf(run, step)
   if (outcome === 'same' && !first) complete(walk, run, step, false)
+  const ahead = isClicked ? undefined : laterTwin(walk, run, step)
+  if (ahead) return ahead
   const isSurprising = isClicked ? outcome !== 'same' : outcome === 'failed' && !isCommonplace(step)
   return isSurprising && index < walk.position ? { type: 'passed', step: index } : undefined
 }
