@@ -36,8 +36,8 @@ narration:
     speed: 0.15
   - when: { cut: 1 }
     text:
-      en: The old leader still holds its entry, which the majority has never seen. One log of three cannot commit it, and the other two have elected a new leader.
-      zh-cn: 旧领导者仍保留着它的条目，但多数成员从未见过它。三份日志中只有一份，无法提交，而另外两个成员已选出新的领导者。
+      en: The old leader still holds its entry, which the majority has never seen. One log of three is not enough to commit it.
+      zh-cn: 旧领导者仍保留着它的条目，但多数成员从未见过它。三份日志中只有一份有它，不足以提交。
     speed: 1.5
   - when: { uncommitted: ">0" }
     text:
