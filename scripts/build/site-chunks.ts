@@ -75,4 +75,5 @@ export const PAGE_CHUNKS: readonly ChunkGroup[] = [
     'lessons/site/pictures/chart.tsx',
     'lessons/site/pictures/option-values.ts',
   ]),
+  group('map', 0, ['lessons/site/map/ClusterMap.tsx']),
 ]

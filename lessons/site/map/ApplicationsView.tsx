@@ -1,21 +1,18 @@
 /** The view by application. CSS sizes the cards, this file measures them, and `layout/` decides where they go. */
 import type { JSX } from 'preact'
-import { useContext, useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { useContext, useMemo, useRef, useState } from 'preact/hooks'
 import { KindIcon } from '../components/KindIcon.tsx'
 import { CardBox } from './Cards.tsx'
 import type { Card, Graph } from './graph.ts'
 import type { Box } from './layout/drawing.ts'
-import type { Detail, Layout, Sizes } from './layout/fit.ts'
+import { type Detail, fitLayout, type Layout, type Sizes } from './layout/fit.ts'
+import { sectionsOf } from './layout/groups.ts'
 import { namespaceIn, objectId } from './model.ts'
 import { colourStyle, MapContext, Tags } from './parts.tsx'
-import { useFit } from './use-fit.ts'
+import { useExtraRoom, useFit } from './use-fit.ts'
 import { Wires } from './Wires.tsx'
 
-type LayoutCode = typeof import('./layout/fit.ts')
-
 const COMFORTABLE_SCALE = 0.9
-
-let loaded: LayoutCode | undefined
 
 function setDetail({ dataset }: HTMLElement, { pods, cards }: Detail): void {
   dataset.size = pods
@@ -39,46 +36,53 @@ function measure(view: HTMLElement, detail: Detail, held: Sizes | undefined): Si
 const boxStyle = (box: Box | undefined): string =>
   box ? `left: ${box.x}px; top: ${box.y}px; --width: ${box.width}px; --height: ${box.height}px;` : ''
 
-function Board({ graph, code }: { readonly graph: Graph; readonly code: LayoutCode }): JSX.Element {
+export function ApplicationsView({ graph }: { readonly graph: Graph }): JSX.Element {
   const { strings, colours, tags, topic } = useContext(MapContext)
-  const sections = useMemo(() => code.sectionsOf(graph), [graph])
+  const sections = useMemo(() => sectionsOf(graph), [graph])
   const [layout, setLayout] = useState<Layout>()
   const held = useRef(new Map<Detail, Sizes>()).current
-  // The fewest cards that did not fit at a comfortable scale. From that number on, map.css makes the pane higher.
-  const crowd = useRef(Infinity)
-  const element = useFit(JSON.stringify([topic, sections]), (view, room, holds) => {
+  const lastRoom = useRef('')
+  const [extraRoom, askForRoom] = useExtraRoom(graph.cards.length)
+  const element = useFit(JSON.stringify([topic, sections, extraRoom]), (view, room, holds) => {
     const { scrollTop } = view.parentElement!
     if (!holds) held.clear()
     view.classList.add('measuring')
     const sizesAt = (detail: Detail): Sizes => held.set(detail, measure(view, detail, held.get(detail))).get(detail)!
-    const fitted = code.fitLayout(sections, sizesAt, room, layout?.plan)
+    // A plan that was chosen for another pane is not worth keeping.
+    const roomKey = `${room.width} ${extraRoom}`
+    const fitted = fitLayout(sections, sizesAt, room, roomKey === lastRoom.current ? layout?.plan : undefined)
+    lastRoom.current = roomKey
     view.classList.remove('measuring')
     setDetail(view, fitted.plan.detail)
     view.parentElement!.scrollTop = scrollTop
-    if (fitted.scale < COMFORTABLE_SCALE) crowd.current = Math.min(crowd.current, graph.cards.length)
-    view.toggleAttribute('data-crowded', graph.cards.length >= crowd.current)
+    const { pods, cards } = fitted.plan.detail
+    const isHardToRead = fitted.scale < COMFORTABLE_SCALE || cards.includes('terse')
+    if (!holds && (isHardToRead || (!extraRoom && pods === 'icon'))) askForRoom()
     setLayout(fitted)
   })
   const { cards = [], frames = [], routes = [], width = 0, height = 0, scale = 1 } = layout ?? {}
   const places = new Map(cards.map(({ id }, at) => [id, at]))
   const placeOf = ({ id }: Card): number => places.get(id) ?? cards.length
   const tagsOf = (key: string) => tags[objectId({ resource: 'namespaces', key })] ?? []
-  const hasFrames = sections.some(({ namespaces }) => namespaces.join() !== 'default') || tagsOf('default').length > 0
+  const titleOf = (name: string): string => (name ? `${strings.namespace} ${name}` : strings.clusterWide)
+  const hasFrames =
+    sections.some(({ namespaces }) => namespaces.some((name) => name && name !== 'default')) ||
+    tagsOf('default').length > 0
   return (
-    <div ref={element} class="by-application" style={`height: ${Math.floor(height * scale)}px`}>
+    <div ref={element} class="by-application" data-needs={extraRoom} style={`height: ${Math.floor(height * scale)}px`}>
       <div
         class="board"
         style={`width: ${width}px; height: ${height}px; margin-left: ${-width / 2}px; scale: ${scale}`}
       >
         {sections.map(({ namespaces }) => (
           // biome-ignore lint/a11y/useSemanticElements: it groups objects, and is no part of a form
-          <div key={namespaces[0]} role="group" aria-label={`${strings.namespace} ${namespaces.join(', ')}`}>
+          <div key={namespaces[0]} role="group" aria-label={namespaces.map(titleOf).join(', ')}>
             {hasFrames && (
               <div class="namespace" style={boxStyle(frames.find(({ id }) => id === namespaces[0]))}>
                 <div class="namespace-title" data-box={namespaces[0]}>
                   {namespaces.map((name) => [
                     <span key={name}>
-                      <KindIcon kind="Namespace" /> {name}
+                      {name && <KindIcon kind="Namespace" />} {name || strings.clusterWide}
                     </span>,
                     <Tags key={`${name} tags`} tags={tagsOf(name)} />,
                   ])}
@@ -104,17 +108,4 @@ function Board({ graph, code }: { readonly graph: Graph; readonly code: LayoutCo
       </div>
     </div>
   )
-}
-
-export function ApplicationsView({ graph }: { readonly graph: Graph }): JSX.Element {
-  const { strings } = useContext(MapContext)
-  const [code, setCode] = useState<typeof loaded | 'failed'>(loaded)
-  useEffect(() => {
-    import('./layout/fit.ts').then(
-      (module) => setCode((loaded = module)),
-      () => setCode('failed'),
-    )
-  }, [])
-  if (typeof code === 'object') return <Board graph={graph} code={code} />
-  return <p class="invitation">{code && strings.paneNotLoaded}</p>
 }

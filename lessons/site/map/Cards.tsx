@@ -1,4 +1,4 @@
-/** The cards of the view by application: routes, Services, workloads with their Pods, and claims. */
+/** The cards of the view by application: routes, Services, and workloads with their Pods. */
 import type { JSX } from 'preact'
 import { useContext } from 'preact/hooks'
 import { sum } from '../../../engine/std/lists.ts'
@@ -6,8 +6,19 @@ import { KindIcon } from '../components/KindIcon.tsx'
 import { nameIn } from '../components/object-names.ts'
 import { backendsText } from '../page/backend-text.ts'
 import { OffersWhy } from '../page/why.ts'
-import type { Card, ClaimCard, RouteCard, ServiceCard, WorkloadCard } from './graph.ts'
-import { type Autoscaler, drawnPods, namespaceIn, type PodGroup, podId, podsOf, type Workload } from './model.ts'
+import type { Card, RouteCard, ServiceCard, WorkloadCard } from './graph.ts'
+import {
+  type Autoscaler,
+  drawnPods,
+  namespaceIn,
+  type ObjectName,
+  objectId,
+  type PodGroup,
+  podId,
+  podsOf,
+  type Workload,
+} from './model.ts'
+import { ObjectBox, Title } from './ObjectBox.tsx'
 import {
   Clickable,
   HighlightContext,
@@ -19,22 +30,8 @@ import {
   Problems,
   Tags,
 } from './parts.tsx'
-import { fill, type MapStrings } from './strings.ts'
+import { countText, fill } from './strings.ts'
 import { hasTag, sharedTags } from './topics.ts'
-
-interface TitleProps {
-  readonly card: Card
-  /** Shown in place of the kind. */
-  readonly caption?: string
-}
-
-const Title = ({ card: { kind, name }, caption = kind }: TitleProps) => (
-  <>
-    <KindIcon kind={kind} />
-    <span class="kind">{caption}</span>
-    <span class="name">{name}</span>
-  </>
-)
 
 function RouteBox({ card }: { readonly card: RouteCard }): JSX.Element {
   const { strings, tags } = useContext(MapContext)
@@ -65,7 +62,7 @@ function ServiceBox({ card }: { readonly card: ServiceCard }): JSX.Element {
         <div class="title">
           <Title card={card} />
         </div>
-        <span class="detail">{offersWhy ? strings.serviceMissing : strings.unhealthy}</span>
+        <span class="detail">{offersWhy ? strings.doesNotExist : strings.unhealthy}</span>
       </div>
     )
   const type = service.type === 'ClusterIP' ? 'Service' : service.type
@@ -159,14 +156,20 @@ function AutoscalerBadge({ autoscaler }: { readonly autoscaler: Autoscaler }): J
 
 const MAX_CLAIMS = 3
 
-/** The owner, the autoscaler, the use of CPU and the claims of a workload. */
+/** The owner, the autoscaler, the use of CPU and the claims of a workload, unless the topic gives them cards. */
 function Attachments({ workload }: { readonly workload: Workload }): JSX.Element | null {
-  const { strings } = useContext(MapContext)
-  const { owner } = workload
+  const { strings, tags, topic } = useContext(MapContext)
+  const withoutCard = <Name extends ObjectName>(one: Name | undefined) =>
+    one && !tags[objectId(one)] ? one : undefined
+  const owner = withoutCard(workload.owner)
+  const autoscaler = withoutCard(workload.autoscaler)
   const pods = podsOf(workload)
-  const claims = [...new Map(pods.flatMap((pod) => pod.claims.map((one) => [`${pod.namespace}/${one.name}`, one])))]
+  const claims =
+    topic === 'volumes'
+      ? []
+      : [...new Map(pods.flatMap((pod) => pod.claims.map((one) => [`${pod.namespace}/${one.name}`, one])))]
   const isBusy = pods.some(({ milliCpu }) => milliCpu >= MIN_MILLI_CPU)
-  if (!owner && !workload.autoscaler && claims.length === 0 && !isBusy) return null
+  if (!owner && !autoscaler && claims.length === 0 && !isBusy) return null
   return (
     <div class="attachments">
       {owner && (
@@ -174,7 +177,7 @@ function Attachments({ workload }: { readonly workload: Workload }): JSX.Element
           <KindIcon kind={owner.kind} /> {`${strings.ownedBy} ${owner.kind} ${owner.name}`}
         </Clickable>
       )}
-      {workload.autoscaler && <AutoscalerBadge autoscaler={workload.autoscaler} />}
+      {autoscaler && <AutoscalerBadge autoscaler={autoscaler} />}
       {claims.slice(0, MAX_CLAIMS).map(([key, { name, isBound }]) => (
         <Clickable
           key={key}
@@ -189,11 +192,6 @@ function Attachments({ workload }: { readonly workload: Workload }): JSX.Element
       {isBusy && <span class="attached">CPU {sum(pods.map(({ milliCpu }) => milliCpu))}m</span>}
     </div>
   )
-}
-
-function countText({ kind, schedule, isPaused, ready, desired }: Workload, strings: MapStrings): string {
-  const count = schedule ?? fill(kind === 'Job' ? strings.doneCount : strings.readyCount, { ready, desired })
-  return isPaused ? `${count}, ${kind === 'Deployment' ? strings.paused : strings.suspended}` : count
 }
 
 /** The numbers of columns that the Pods may stand in. They follow the desired number of Pods, so they stay the same during a rollout. */
@@ -242,20 +240,10 @@ const BarePod = ({ card }: { readonly card: WorkloadCard }): JSX.Element => (
   </div>
 )
 
-const ClaimBox = ({ card }: { readonly card: ClaimCard }): JSX.Element => (
-  <div class={card.problems.length > 0 ? 'box unhealthy' : 'box'}>
-    <Clickable object={card} label={`${card.kind} ${card.name}, ${card.claim.phase}`} className="title">
-      <Title card={card} />
-      <span class="detail count">{card.claim.phase}</span>
-    </Clickable>
-    <Problems object={card} problems={card.problems} />
-  </div>
-)
-
 function boxOf(card: Card): JSX.Element {
   if (card.type === 'route') return <RouteBox card={card} />
   if (card.type === 'service') return <ServiceBox card={card} />
-  if (card.type === 'claim') return <ClaimBox card={card} />
+  if (card.type === 'object') return <ObjectBox card={card} />
   return card.kind === 'Pod' ? <BarePod card={card} /> : <WorkloadBox card={card} />
 }
 
@@ -268,7 +256,7 @@ interface CardBoxProps {
 export const CardBox = ({ card, namesNamespace }: CardBoxProps): JSX.Element => (
   <>
     {boxOf(card)}
-    {namesNamespace && card.type !== 'service' && (
+    {namesNamespace && card.type !== 'service' && namespaceIn(card.key) && (
       <span class="detail">
         <KindIcon kind="Namespace" /> {namespaceIn(card.key)}
       </span>

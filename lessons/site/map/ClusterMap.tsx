@@ -1,9 +1,8 @@
 /** The map: a live drawing of the cluster, by application or by node. */
 import type { ComponentChildren, JSX, RefObject } from 'preact'
-import { useContext, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { useContext, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { useUiState } from '../page/use-ui-state.ts'
 import { OffersWhy } from '../page/why.ts'
-import { ApplicationsView } from './ApplicationsView.tsx'
 import { ControlPlane, ControlPlaneToggle } from './ControlPlane.tsx'
 import { failingComponentsOf, problemCountOf } from './cluster-health.ts'
 import { coloursOf } from './colours.ts'
@@ -98,6 +97,22 @@ function useControlPlane(
   return [isOpen, toggle]
 }
 
+let applications: typeof import('./ApplicationsView.tsx') | undefined
+
+/** An empty cluster shows only its nodes, so the first download does without this view. */
+function LazyApplicationsView({ graph }: { readonly graph: Graph }): JSX.Element {
+  const { strings } = useContext(MapContext)
+  const [code, setCode] = useState<typeof applications | 'failed'>(applications)
+  useEffect(() => {
+    import('./ApplicationsView.tsx').then(
+      (module) => setCode((applications = module)),
+      () => setCode('failed'),
+    )
+  }, [])
+  if (typeof code === 'object') return <code.ApplicationsView graph={graph} />
+  return <p class="invitation">{code && strings.paneNotLoaded}</p>
+}
+
 type DrawingProps = MapProps & {
   readonly answer: MapObjects
   readonly width: number
@@ -145,11 +160,13 @@ function Drawing({ answer, width, chooseTopic, ...props }: DrawingProps): JSX.El
       <Canvas element={map} graph={graph} className={width < NARROW_WIDTH ? 'map narrow' : 'map'}>
         {isOpen && <ControlPlane objects={all} />}
         <ClusterAlerts objects={all} namesNodes={!drawsNodes} />
-        {(isEmpty || !hasNodes) && <p class="invitation">{hasNodes ? strings.noWorkloads : strings.noNodes}</p>}
+        {((isEmpty && props.topic !== 'components') || !hasNodes) && (
+          <p class="invitation">{hasNodes ? strings.noWorkloads : strings.noNodes}</p>
+        )}
         {drawsNodes ? (
-          <NodesView objects={objects} allWorkloads={all.workloads} showsAgents={isOpen} />
+          <NodesView cards={graph.cards} objects={objects} allWorkloads={all.workloads} showsAgents={isOpen} />
         ) : (
-          <ApplicationsView graph={graph} />
+          <LazyApplicationsView graph={graph} />
         )}
       </Canvas>
       <TrafficStatus />
@@ -174,10 +191,11 @@ export function RecordedMap({ language, objects, ...moment }: RecordedMapProps):
 
 export function ClusterMap(props: MapProps & { readonly pane: RefObject<HTMLElement> }): JSX.Element {
   const width = useWidth(props.pane)
-  const [topic, setTopic] = useState({ ...props, ...ofLiveMap }.topic)
+  const [choices, setChoices] = useState({ ...ofLiveMap })
+  const { topic } = { ...props, ...choices }
   const chooseTopic = (chosen: Topic | undefined): void => {
     ofLiveMap.topic = chosen
-    setTopic(chosen)
+    setChoices({ topic: chosen })
   }
   const objects = useMapObjects(width > 0, topic)
   const strings = MAP_STRINGS[props.language]

@@ -6,7 +6,9 @@ import { KindIcon } from '../components/KindIcon.tsx'
 import { OffersWhy } from '../page/why.ts'
 import type { NodeView } from '../worker/scene.ts'
 import { nodeProblems } from './cluster-health.ts'
+import type { Card, Graph } from './graph.ts'
 import { drawnPods, type MapObjects, type MapPod, objectId, podId, podsOf } from './model.ts'
+import { ObjectBox, Title } from './ObjectBox.tsx'
 import {
   Clickable,
   colourStyle,
@@ -18,8 +20,8 @@ import {
   shownProblems,
   Tags,
 } from './parts.tsx'
-import { fill, podCountText, symptomText } from './strings.ts'
-import { useFit } from './use-fit.ts'
+import { countText, fill, podCountText, symptomText } from './strings.ts'
+import { useExtraRoom, useFit } from './use-fit.ts'
 
 interface PlacedPod {
   readonly pod: MapPod
@@ -107,15 +109,17 @@ function NodeBox({ node, pods, objects, allWorkloads, showsAgents }: NodeBoxProp
       {pods.length > 0 ? (
         <Pods pods={pods} />
       ) : (
-        <span class="detail">{node.isControlPlane ? strings.hostsControlPlane : strings.emptyNode}</span>
+        topic !== 'components' && (
+          <span class="detail">{node.isControlPlane ? strings.hostsControlPlane : strings.emptyNode}</span>
+        )
       )}
       <PodProblems pods={pods} />
-      {pods.some(({ pod }) => pod.requestedMilliCpu > 0) && (
+      {!topic && pods.some(({ pod }) => pod.requestedMilliCpu > 0) && (
         <span class="detail requested" style={`--share: ${Math.min(100, requested)}%`}>
           {`${strings.cpuRequested} ${requested}%`}
         </span>
       )}
-      {showsAgents && state !== 'down' && (
+      {showsAgents && !topic && state !== 'down' && (
         <span class="agents">
           <span>kubelet</span>
           <span>{strings.runtime}</span>
@@ -125,59 +129,66 @@ function NodeBox({ node, pods, objects, allWorkloads, showsAgents }: NodeBoxProp
   )
 }
 
-/** Names the colours, and has the tags that all Pods of a workload share. */
-function ColourKey({ workloads }: Pick<MapObjects, 'workloads'>): JSX.Element {
-  const { colours, tags } = useContext(MapContext)
-  const shown = workloads.filter((workload) => workload.kind !== 'Pod' && podsOf(workload).length > 0)
+/** A line above the nodes. It names a workload's colour, or shows an object of the topic or a fault that no node does. */
+function KeyEntry({ card }: { readonly card: Card }): JSX.Element | null {
+  const { strings, colours, tags, topic } = useContext(MapContext)
+  if (card.type === 'object') return <ObjectBox card={card} />
+  const workload = card.type === 'workload' ? card.workload : undefined
+  // The symptoms of Pods are written on their nodes.
+  const problems =
+    workload && podsOf(workload).some(({ symptom }) => symptom)
+      ? []
+      : card.problems.filter((text) => text !== strings.noReadyPods)
+  const isWanted = workload ? card.kind !== 'Pod' : topic === 'addresses' && card.type === 'service'
+  if (!isWanted && problems.length === 0) return null
   return (
-    <div class="key">
-      {shown.map((workload) => (
-        <span key={objectId(workload)} style={colourStyle(colours.get(objectId(workload)))}>
-          <span class="name">
-            <KindIcon kind={workload.kind} /> {workload.name}
-          </span>
-          <Tags tags={tags[objectId(workload)]} />
-        </span>
-      ))}
+    <div class={problems.length > 0 ? 'box unhealthy' : 'box'} style={colourStyle(colours.get(card.id))}>
+      <Clickable object={card} label={`${card.kind} ${card.name}`} className="title">
+        <Title card={card} />
+        {workload && <span class="detail">{countText(workload, strings)}</span>}
+      </Clickable>
+      <Tags tags={tags[card.id]} />
+      <Problems object={card} problems={problems} />
     </div>
   )
 }
 
-/** The sizes of the Pods and the scales to try, from the largest. */
+/** The sizes of the Pods, the scales, and the least widths of a node to try, from the best. */
 const STEPS = [
-  ['full', 1.25],
-  ['full', 1.1],
-  ['full', 1],
-  ['line', 1],
-  ['line', 0.9],
-  ['short', 1],
-  ['short', 0.9],
-  ['icon', 1],
-  ['icon', 0.9],
+  ['full', 1.25, 190],
+  ['full', 1.1, 190],
+  ['full', 1, 190],
+  ['line', 1, 190],
+  ['full', 1, 150],
+  ['line', 0.92, 165],
+  ['short', 1, 190],
+  ['short', 1, 150],
+  ['short', 0.92, 118],
+  ['icon', 1, 118],
+  ['icon', 0.85, 230],
+  ['icon', 0.85, 105],
 ] as const
 
-const MIN_NODE_WIDTH = 118
-/** Narrower nodes are not enlarged. */
-const WIDE_NODE = 185
-const ROW_HEIGHT = 280
-
 /** Takes the first step at which all nodes are in view. They then stretch over the room, so a new Pod moves nothing. */
-function useFittedGrid(nodeCount: number, subject: string) {
+function useFittedGrid(nodeCount: number, subject: string, askForRoom: () => void) {
   const step = useRef(0)
   return useFit(`${nodeCount} ${subject}`, (view, { width, height }, holds) => {
-    const rows = Math.ceil(nodeCount / Math.max(1, Math.min(Math.floor(width / MIN_NODE_WIDTH), nodeCount > 6 ? 8 : 4)))
-    const columns = Math.ceil(nodeCount / rows) || 1
     const { style } = view.firstElementChild as HTMLElement
-    step.current = STEPS.findIndex(([size, zoom], at) => {
-      if ((holds && at < step.current) || (zoom > 1 && width / zoom < columns * WIDE_NODE)) return false
+    step.current = STEPS.findIndex(([size, zoom, nodeWidth], at) => {
+      if (holds && at < step.current) return false
+      const rows = Math.ceil(nodeCount / Math.max(1, Math.floor(width / zoom / nodeWidth)))
+      // Three nodes in two columns would leave a hole.
+      const columns = nodeCount === 3 && rows > 1 ? 1 : Math.ceil(nodeCount / rows) || 1
+      view.dataset.columns = String(columns)
       view.dataset.size = size
-      style.cssText = `--columns: ${columns}; zoom: ${zoom}; min-height: ${Math.min(rows * ROW_HEIGHT, height / zoom - 1)}px`
+      style.cssText = `--columns: ${columns}; zoom: ${zoom}; min-height: ${height / zoom - 1}px`
       return view.offsetHeight <= height || at === STEPS.length - 1
     })
+    if (!holds && view.dataset.size === 'icon') askForRoom()
   })
 }
 
-export function NodesView(props: ViewProps): JSX.Element {
+export function NodesView({ cards, ...props }: ViewProps & Pick<Graph, 'cards'>): JSX.Element {
   const { strings, topic = '' } = useContext(MapContext)
   const { workloads, scene } = props.objects
   const pods = workloads.flatMap((workload) =>
@@ -186,11 +197,16 @@ export function NodesView(props: ViewProps): JSX.Element {
     ),
   )
   const waiting = pods.filter(({ pod }) => scene.nodes.every(({ name }) => name !== pod.node))
-  const element = useFittedGrid(scene.nodes.length, topic)
+  const [extraRoom, askForRoom] = useExtraRoom(cards.length)
+  const element = useFittedGrid(scene.nodes.length, `${topic} ${extraRoom}`, askForRoom)
   return (
-    <div ref={element} class="by-node">
+    <div ref={element} class="by-node" data-needs={extraRoom} data-topic={topic}>
       <div>
-        <ColourKey workloads={workloads} />
+        <div class="key">
+          {cards.map((card) => (
+            <KeyEntry key={card.id} card={card} />
+          ))}
+        </div>
         <div class="nodes">
           {scene.nodes.map((node) => (
             <NodeBox key={node.name} {...props} node={node} pods={pods.filter(({ pod }) => pod.node === node.name)} />

@@ -35,7 +35,12 @@ export const hasDnsFailed = ({ scene }: MapObjects): boolean =>
 
 /** Counts all that the view by application draws in red: cards, nodes, components and the cluster's DNS. */
 export const problemCountOf = ({ cards }: Graph, objects: MapObjects, strings: MapStrings): number =>
-  cards.filter((card) => card.problems.length > 0 || (card.type === 'service' && !card.service)).length +
+  cards.filter(
+    (card) =>
+      card.problems.length > 0 ||
+      (card.type === 'service' && !card.service) ||
+      (card.type === 'object' && card.presence === 'missing'),
+  ).length +
   objects.scene.nodes.filter((node) => nodeProblems(node, objects, strings).length > 0).length +
   failingComponentsOf(objects).size +
   Number(hasDnsFailed(objects))

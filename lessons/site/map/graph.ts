@@ -5,10 +5,12 @@
  * from the wires alone, so a Pod never reorders them. The map shows symptoms, and leaves every cause to the diagnosis, which the panel
  * in `../why/` loads on demand.
  */
+import { distinctBy } from '../../../engine/std/lists.ts'
 import { nameIn } from '../components/object-names.ts'
 import { isSystem } from '../system-namespaces.ts'
 import type { RouteView } from '../worker/route-views.ts'
-import type { ClaimView, ServiceView } from '../worker/scene.ts'
+import type { ServiceView } from '../worker/scene.ts'
+import { CLUSTER_DNS } from './cluster-health.ts'
 import {
   type Connection,
   type MapConnections,
@@ -16,6 +18,7 @@ import {
   type MapPod,
   type ObjectName,
   objectId,
+  type PassiveObject,
   podId,
   podsOf,
   type SymptomType,
@@ -52,18 +55,17 @@ export interface WorkloadCard extends CardBase {
   readonly failingCaller: string | undefined
 }
 
-export interface ClaimCard extends CardBase {
-  readonly type: 'claim'
-  readonly claim: ClaimView
+export interface ObjectCard extends CardBase, PassiveObject {
+  readonly type: 'object'
 }
 
-export type Card = RouteCard | ServiceCard | WorkloadCard | ClaimCard
+export type Card = RouteCard | ServiceCard | WorkloadCard | ObjectCard
 
 export interface Wire {
   readonly from: string
   readonly to: string
-  /** From a route to a Service, from a Service to a workload, or from a workload to a Service. */
-  readonly type: 'backend' | 'endpoints' | 'call'
+  /** From a route to a Service, from a Service to a workload, from a workload to a Service, or to or from an object of the topic. */
+  readonly type: 'backend' | 'endpoints' | 'call' | 'reference'
   readonly state: 'ready' | 'unready' | 'failing'
   readonly isFlowing?: boolean
 }
@@ -82,16 +84,20 @@ interface Inputs extends MapConnections {
 const breaksTheSystem = ({ kind, symptoms }: Workload): boolean =>
   kind !== 'Pod' && symptoms.some(({ type }) => type !== 'nodeLost')
 
-/** Without the system's objects. Its broken workloads stay, unless help is withheld. */
+/** Without the system's objects. Its broken workloads stay, unless help is withheld, and the cluster's DNS stays if it is the topic. */
 export function withoutHealthySystem(objects: MapObjects, offersHelp = true): MapObjects {
   const { scene, workloads } = objects
-  const services = scene.services.filter((service) => !isSystem(service))
+  const subject = objects.details?.topic === 'dns' ? CLUSTER_DNS.key : ''
+  const services = scene.services.filter((service) => !isSystem(service) || service.key === subject)
   const routes = scene.routes.filter((route) => !isSystem(route))
   const claims = scene.claims.filter((claim) => !isSystem(claim))
   return {
     ...objects,
     scene: { ...scene, services, routes, claims },
-    workloads: workloads.filter((workload) => !isSystem(workload) || (offersHelp && breaksTheSystem(workload))),
+    workloads: workloads.filter(
+      (workload) =>
+        !isSystem(workload) || workload.services.includes(subject) || (offersHelp && breaksTheSystem(workload)),
+    ),
   }
 }
 
@@ -174,7 +180,9 @@ function workloadCard(inputs: Inputs, workload: Workload): WorkloadCard {
     .filter(({ type }) => type !== 'logConnection' || calls.every(({ failure }) => !failure))
   const problems = [
     ...[...workload.symptoms, ...logged].map((symptom) => symptomText(symptom, strings)),
-    ...failed.map(({ host, failure }) => failureText(`${host}:${failure!.port}`, failure!, strings)),
+    ...failed.map(({ host, failure }) =>
+      failureText(failure!.reason === 'unknown-host' ? host! : `${host}:${failure!.port}`, failure!, strings),
+    ),
   ]
   const { kind, resource, key, name } = workload
   return {
@@ -192,7 +200,7 @@ function workloadCard(inputs: Inputs, workload: Workload): WorkloadCard {
 }
 
 /** A claim that a Pod uses is drawn with that Pod's workload. */
-function unusedClaims({ objects, strings }: Inputs): readonly ClaimCard[] {
+function unusedClaims({ objects, strings }: Inputs): readonly ObjectCard[] {
   const pods = objects.workloads.flatMap(podsOf)
   const used = new Set(pods.flatMap(({ namespace, claims }) => claims.map(({ name }) => `${namespace}/${name}`)))
   return objects.scene.claims
@@ -201,7 +209,7 @@ function unusedClaims({ objects, strings }: Inputs): readonly ClaimCard[] {
       const name = nameIn(claim.key)
       const object = { kind: 'PersistentVolumeClaim', resource: 'persistentvolumeclaims', key: claim.key, name }
       const problems = claim.isUnhealthy ? [symptomText({ type: 'claimUnbound', detail: name }, strings)] : []
-      return { type: 'claim', id: objectId(object), ...object, claim, problems }
+      return { type: 'object', id: objectId(object), ...object, presence: 'stored', state: claim.phase, problems }
     })
 }
 
@@ -231,7 +239,15 @@ function wiresOf(inputs: Inputs): readonly Wire[] {
       }),
   )
   const failingLast = calls.toSorted((a, b) => Number(a.state === 'failing') - Number(b.state === 'failing'))
-  return [...backends, ...endpoints, ...new Map(failingLast.map((wire) => [`${wire.from} ${wire.to}`, wire])).values()]
+  const references = (inputs.objects.details?.references ?? []).map(
+    ({ from, to, isBroken }): Wire => ({ from, to, type: 'reference', state: isBroken ? 'failing' : 'ready' }),
+  )
+  return [
+    ...backends,
+    ...endpoints,
+    ...references,
+    ...new Map(failingLast.map((wire) => [`${wire.from} ${wire.to}`, wire])).values(),
+  ]
 }
 
 /** Requests flow towards the workloads that serve them. Of several Services, those carry them that a sender is known to use. */
@@ -268,10 +284,13 @@ export function graphOf(objects: MapObjects, connections: MapConnections, string
     })),
     ...objects.workloads.map((workload) => workloadCard(inputs, workload)),
     ...unusedClaims(inputs),
+    ...(objects.details?.objects ?? []).map(
+      (one): Card => ({ ...one, type: 'object', id: objectId(one), problems: [] }),
+    ),
   ]
   const ids = new Set(cards.map(({ id }) => id))
   const wires = wiresOf(inputs).filter(({ from, to }) => ids.has(from) && ids.has(to))
-  return { cards, wires: withFlows(inputs, wires) }
+  return { cards: distinctBy(cards, ({ id }) => id), wires: withFlows(inputs, wires) }
 }
 
 /** The IDs of the cards and Pods on the paths through an object, and the wires of those paths. */

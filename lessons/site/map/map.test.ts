@@ -11,7 +11,7 @@ import { graphOf, pathsThrough, withoutHealthySystem } from './graph.ts'
 import { sectionsOf } from './layout/groups.ts'
 import { layersOf } from './layout/layers.ts'
 import { drawnPods } from './model.ts'
-import { PodChip, Problems, Tags } from './parts.tsx'
+import { PodChip, Problems } from './parts.tsx'
 import { MAP_STRINGS, symptomText } from './strings.ts'
 import { mapConnectionsOf } from './worker/connections.ts'
 import { mapObjectsOf } from './worker/objects.ts'
@@ -31,14 +31,15 @@ function after(lines, options = {}) {
   return it
 }
 
-const graphIn = (it) =>
-  graphOf(withoutHealthySystem(mapObjectsOf(it.world())), mapConnectionsOf(it.world()), MAP_STRINGS.en)
+const graphIn = (it, topic?) =>
+  graphOf(withoutHealthySystem(mapObjectsOf(it.world(), topic)), mapConnectionsOf(it.world()), MAP_STRINGS.en)
 
 const problemsIn = (it) =>
   graphIn(it).cards.flatMap(({ kind, name, problems }) => problems.map((problem) => `${kind} ${name}: ${problem}`))
 
-const nameOf = (id) => id.split('/').at(-1)
-const wiresIn = (it) => graphIn(it).wires.map(({ from, to, state }) => `${nameOf(from)} ${state} ${nameOf(to)}`)
+const nameOf = (id) => id.split(/[ /]/).at(-1)
+const wiresIn = (it, topic?) =>
+  graphIn(it, topic).wires.map(({ from, to, state }) => `${nameOf(from)} ${state} ${nameOf(to)}`)
 const cardIn = (it, kind, name) => graphIn(it).cards.find((card) => card.kind === kind && card.name === name)
 
 /** The layers of each group, with the names of their cards. */
@@ -190,8 +191,8 @@ test('each topic shows its fields, without what Kubernetes adds to every object'
   const expected = {
     accounts: ['ServiceAccount default'],
     addresses: [it.list('pods', { namespace: 'default' })[0].status.podIP],
-    configuration: ['ConfigMap menu'],
-    containers: ['containers web', 'restartPolicy Always'],
+    configuration: ['volumes menu'],
+    containers: ['container web', 'restartPolicy Always'],
     images: ['nginx'],
     priority: ['priority 0', 'PDB most (link)'],
     probes: ['readiness TCP :80'],
@@ -214,6 +215,7 @@ test('a symptom is a sentence with or without a host, and has the punctuation of
 const podWith = (spec) =>
   applied({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web', labels: { app: 'web' } }, spec })
 const nginx = (probes = {}) => [{ name: 'web', image: 'nginx', ...probes }]
+const MOUNTS_MENU = nginx({ volumeMounts: [{ name: 'menu', mountPath: '/menu' }] })
 const shell = (name, script) => ({ name, image: 'busybox', command: ['sh', '-c', script] })
 const lateReadiness = (port) => ({ readinessProbe: { tcpSocket: { port }, initialDelaySeconds: 30 } })
 const slowStart = { command: ['sh', '-c', 'sleep 35; nginx -g "daemon off;"'] }
@@ -281,16 +283,17 @@ test.each(['Namespaced', 'Cluster'])('a workload leads to the %s custom resource
   const patch = { metadata: { ownerReferences: [{ ...type, name: 'matcha', uid }] } }
   it.run(`kubectl patch deployment web -p '${JSON.stringify(patch)}'`)
   expect(htmlOf(CardBox, { card: cardIn(it, 'Deployment', 'web') })).toContain('Owned by Website matcha')
+  expect(wiresIn(it, 'custom')).toEqual(['web ready web', 'websites.tea.example ready matcha', 'matcha ready web'])
 })
 
 test.each([
-  ['configuration', 'configmap', { volumes: [{ name: 'menu', configMap: { name: 'menu' } }] }],
+  ['configuration', 'configmap', { volumes: [{ name: 'menu', configMap: { name: 'menu' } }], containers: MOUNTS_MENU }],
   ['configuration', 'secret generic', { containers: nginx({ envFrom: [{ secretRef: { name: 'menu' } }] }) }],
   ['accounts', 'serviceaccount', { serviceAccountName: 'menu' }],
 ])('the topic %s marks a missing %s, unless help is withheld', (topic, kind, spec) => {
   const it = after([`kubectl create ${kind} menu`, podWith({ containers: nginx(), ...spec })])
   const html = (offersWhy) =>
-    htmlOf(Tags, { tags: mapObjectsOf(it.world(), topic).details.tags['pods default/web'] }, offersWhy)
+    htmlOf(CardBox, { card: graphIn(it, topic).cards.find(({ name }) => name === 'menu') }, offersWhy)
   expect(html(true)).not.toContain('does not exist')
   it.run(`kubectl delete ${kind.split(' ')[0]} menu`)
   expect(html(true)).toContain('does not exist')
@@ -299,8 +302,49 @@ test.each([
 
 test('an optional ConfigMap that is absent is not marked', () => {
   const volumes = [{ name: 'menu', configMap: { name: 'menu', optional: true } }]
-  const { tags } = mapObjectsOf(after([podWith({ containers: nginx(), volumes })]).world(), 'configuration').details
-  expect(tags['pods default/web']).toEqual([{ field: 'ConfigMap', value: 'menu', isMissing: false }])
+  const { details } = mapObjectsOf(after([podWith({ containers: MOUNTS_MENU, volumes })]).world(), 'configuration')
+  expect(details).toMatchObject({ objects: [], references: [] })
+})
+
+test('a topic wires its objects to what they act on, and leaves out those of the system', () => {
+  const storage = { storageClassName: 'manual', accessModes: ['ReadWriteOnce'] }
+  const object = (kind, name, spec, apiVersion = 'v1') => applied({ apiVersion, kind, metadata: { name }, spec })
+  const env = [{ name: 'KEY', valueFrom: { secretKeyRef: { name: 'login', key: 'pasword' } } }]
+  const it = after([
+    'kubectl create serviceaccount robot && kubectl create secret generic login --from-literal=password=oolong',
+    'kubectl create rolebinding readers --clusterrole=view --user=jane --serviceaccount=default:robot',
+    'kubectl create quota few --hard=pods=4',
+    object('PersistentVolume', 'disk', { ...storage, capacity: { storage: '1Gi' }, hostPath: { path: '/d' } }),
+    object('PersistentVolumeClaim', 'data', { ...storage, resources: { requests: { storage: '1Gi' } } }),
+    object('NetworkPolicy', 'deny', { podSelector: { matchLabels: { app: 'web' } } }, 'networking.k8s.io/v1'),
+    podWith({
+      serviceAccountName: 'robot',
+      containers: nginx({ env }),
+      volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }],
+    }),
+  ])
+  expect(wiresIn(it, 'accounts')).toEqual([
+    'readers ready view',
+    'robot ready readers',
+    'jane ready readers',
+    'web ready robot',
+  ])
+  expect(wiresIn(it, 'volumes')).toEqual(['data ready disk', 'web ready data'])
+  expect(wiresIn(it, 'policies')).toEqual(['deny ready web'])
+  expect(wiresIn(it, 'configuration')).toEqual(['web failing login'])
+  expect(tagsIn(it, 'configuration', 'secrets default/login')).toEqual(['password •••'])
+  expect(tagsIn(it, 'resources', 'resourcequotas default/few')).toEqual(['pods 1 / 4'])
+  expect(sectionsOf(graphIn(it, 'volumes')).map(({ namespaces }) => namespaces)).toEqual([['default', '']])
+})
+
+test('a container that keeps completing is not called running', () => {
+  const it = after([podWith({ containers: [shell('once', 'true')] })])
+  expect(problemsIn(it)).toEqual(['Pod web: the container exits and is restarted'])
+})
+
+test('a name that is not found has no guessed port', () => {
+  const it = after([served('api'), 'kubectl run client --image=nginx --env=DB_HOST=db'])
+  expect(problemsIn(it)).toEqual(['Pod client: To db: name not found'])
 })
 
 test('a long status can break between its words', () => {

@@ -13,6 +13,7 @@ export type SymptomType =
   | 'initWaits'
   | 'readinessFails'
   | 'probeRestarts'
+  | 'keepsExiting'
   | 'notReady'
   | 'nodeLost'
   | 'stuckTerminating'
@@ -105,6 +106,23 @@ export interface NodeDetails {
   readonly problems: readonly string[]
 }
 
+/** An object that runs nothing itself. */
+export interface PassiveObject extends ObjectName {
+  /** Users and groups are external: Kubernetes has no objects for them. */
+  readonly presence: 'stored' | 'missing' | 'external'
+  /** A word such as `Bound`. */
+  readonly state: string | undefined
+}
+
+export interface TopicDetails {
+  readonly topic: Topic
+  /** Each of the topic's objects has an entry. */
+  readonly tags: TagsById
+  readonly objects: readonly PassiveObject[]
+  /** Between IDs. A broken one names an object, a key or a port that does not exist, or a Gateway that refuses the route. */
+  readonly references: readonly { readonly from: string; readonly to: string; readonly isBroken: boolean }[]
+}
+
 export interface MapObjects {
   readonly scene: Scene
   readonly workloads: readonly Workload[]
@@ -114,7 +132,7 @@ export interface MapObjects {
   /** The hosts to which the sources of traffic send. */
   readonly trafficHosts: readonly string[]
   /** Set if the map has asked for a topic. */
-  readonly details?: { readonly topic: Topic; readonly tags: TagsById } | undefined
+  readonly details?: TopicDetails | undefined
 }
 
 export interface ConnectionFailure {

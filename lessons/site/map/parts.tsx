@@ -76,23 +76,29 @@ export function Clickable({ object, label, className, style, isSkipped, children
 }
 
 /** Lets a line break between the parts of an image's name, or of a status such as `CreateContainerConfigError`. */
-const breakable = (text: string): ComponentChildren =>
-  text.split(/(?<=[:/])|(?<=[a-z]{4})(?=[A-Z][a-z]{3})/).map((part, at) => [at > 0 && <wbr key={at} />, part])
+export const breakable = (text: string): ComponentChildren =>
+  text
+    .split(/(?<=[:/_])(?!\d)|(?<=[a-z]\.)|(?<=[a-z]{4})(?=[A-Z][a-z]{3})/)
+    .map((part, at) => [at > 0 && <wbr key={at} />, part])
 
-const MAX_TAGS = 6
+const MAX_TAGS = 8
 
 export function Tags({ tags = [] }: { readonly tags: readonly Tag[] | undefined }): JSX.Element | null {
   const { strings } = useContext(MapContext)
-  const offersWhy = useContext(OffersWhy)
   if (tags.length === 0) return null
-  const shown = tags.filter(({ isMissing }, at) => at < MAX_TAGS || (isMissing && offersWhy))
+  const shown = tags.slice(0, MAX_TAGS)
   return (
     <span class="tags">
-      {shown.map(({ field, value, isLink, isMissing }) => (
-        <span key={`${field} ${value}`} class={isLink ? 'tag is-link' : 'tag'}>
-          {field && <i>{field} </i>}
-          {breakable(value)}
-          {isMissing && offersWhy && <b> {strings.serviceMissing}</b>}
+      {shown.map(({ field, value, isLink, health, share }, at) => (
+        <span
+          key={at}
+          class={`tag${isLink ? ' is-link' : ''}${share === undefined ? '' : share < 0.9 ? ' meter' : ' meter high'}`}
+          style={share === undefined ? undefined : `--share: ${100 * share}%`}
+        >
+          {health && <InlineStatusIcon health={health} />}
+          {field && <i>{breakable(field)} </i>}
+          <span>{breakable(value)}</span>
+          {(health === 'failing' || health === 'unready') && <span class="visually-hidden"> {strings.notReady}</span>}
         </span>
       ))}
       <More count={tags.length - shown.length} />
@@ -129,15 +135,9 @@ function podLabel(pod: MapPod, isOld: boolean, offersWhy: boolean, strings: MapS
   return [`Pod ${pod.key}: ${pod.status}`, ...details.filter(Boolean)].join(', ')
 }
 
-/** The end of a generated name tells Pods apart, so a name that does not fit is cut before it. */
-function splitName(name: string): readonly [start: string, end: string] {
-  const at = Math.max(0, name.lastIndexOf('-'), name.length - 6)
-  return [name.slice(0, at), name.slice(at)]
-}
-
 /** Shown in place of the status, which stays `Running` when a Pod is not ready or its node is lost. */
 function noteOf({ symptom, progress, status }: MapPod, strings: MapStrings): string {
-  if (progress || !symptom || status !== 'Running') return progress
+  if (!symptom || status !== 'Running') return progress
   return symptom.type === 'nodeLost' ? strings.nodeLost : strings.notReady
 }
 
@@ -154,12 +154,14 @@ export function PodChip({
   const offersWhy = useContext(OffersWhy)
   const note = offersWhy ? noteOf(pod, strings) : pod.symptom && pod.status === 'Running' && strings.unhealthy
   const caption = [note || pod.status, namesNode && !note && pod.node, !namesNode && isOld && strings.old]
-  const [start, end] = splitName(pod.name)
+  // The end of a generated name tells Pods apart, so a small chip leaves out the stem.
+  const stem = /^.*-(?=[^aeiou.-]{5}$)/.exec(pod.name)?.[0] ?? ''
   const isLost = pod.symptom?.type === 'nodeLost'
   // An evicted Pod whose containers exit with 0 has the phase Succeeded, although it did not finish its work.
   const isEvicted = pod.isEvicted && pod.health === 'done'
   const mark = isEvicted ? strings.wasEvicted : pod.restarts > 0 && `↻${pod.restarts}`
-  const state = isLost || (pod.symptom && pod.health === 'waiting') ? 'failing' : pod.health
+  const state =
+    isLost || (pod.symptom && (pod.health === 'waiting' || pod.health === 'starting')) ? 'failing' : pod.health
   return (
     <Clickable
       object={{ resource: 'pods', key: pod.key }}
@@ -171,14 +173,12 @@ export function PodChip({
       <span class="visually-hidden">Pod</span>
       <InlineStatusIcon health={isLost ? 'failing' : isEvicted ? 'leaving' : pod.health} />
       <span class="shape-name">
-        <span class={/^-\w{5}$/.test(end) ? 'cut stem' : 'cut'}>
-          {start}
-          {end.startsWith('-') && '-'}
-        </span>
-        {end.replace(/^-/, '')}
+        <span class="stem">{stem}</span>
+        <wbr />
+        {pod.name.slice(stem.length)}
       </span>
       {mark && <span class="restarts">{mark}</span>}
-      <span class="status">{caption.filter(Boolean).join(' · ')}</span>
+      <span class="status">{breakable(caption.filter(Boolean).join(' · '))}</span>
       <Tags tags={tags[podId(pod.key)]?.filter((tag) => !hasTag(shared, tag))} />
       {pod.milliCpu >= MIN_MILLI_CPU && (
         <span class={pod.cpuShare >= 0.9 ? 'cpu high' : 'cpu'} style={`scale: ${Math.min(1, pod.cpuShare)} 1`} />

@@ -1,12 +1,14 @@
 /** The texts that only the map shows. `{name}` stands for a value. */
 import type { TrafficReason } from '../../../engine/traffic/graph.ts'
 import { type Language, STRINGS, type Strings } from '../page/strings.ts'
-import type { ConnectionFailure, Symptom, SymptomType } from './model.ts'
+import type { ConnectionFailure, Symptom, SymptomType, Workload } from './model.ts'
 
 const EN = {
   view: 'View of the map',
   applications: 'Applications',
   namespace: 'Namespace',
+  clusterWide: 'Cluster-wide',
+  doesNotExist: 'does not exist',
   controlPlane: 'Control plane',
   apiserver: 'API server',
   etcd: 'etcd',
@@ -47,7 +49,13 @@ const EN = {
     routes: 'Routing rules',
     policies: 'NetworkPolicies',
     volumes: 'Volumes',
-    accounts: 'ServiceAccounts',
+    accounts: 'Accounts, roles',
+    managers: 'Field managers',
+    jobs: 'Job settings',
+    dns: 'DNS names',
+    admission: 'Admission',
+    custom: 'Custom resources',
+    components: 'Components',
     security: 'Security settings',
   },
   headless: 'Headless Service',
@@ -83,6 +91,7 @@ const EN = {
     initWaits: 'an init container has not finished ({detail})',
     readinessFails: 'not ready, the readiness probe fails',
     probeRestarts: 'restarted because a probe fails',
+    keepsExiting: 'the container exits and is restarted',
     notReady: 'running, but not ready ({detail})',
     nodeLost: '{detail} is not ready',
     stuckTerminating: 'stuck in Terminating',
@@ -118,6 +127,8 @@ const ZH: typeof EN = {
   view: '拓扑图的视图',
   applications: '应用',
   namespace: '命名空间',
+  clusterWide: '集群范围',
+  doesNotExist: '不存在',
   controlPlane: '控制平面',
   apiserver: 'API 服务器',
   etcd: 'etcd',
@@ -158,7 +169,13 @@ const ZH: typeof EN = {
     routes: '路由规则',
     policies: '网络策略',
     volumes: '卷',
-    accounts: '服务账号',
+    accounts: '账号和角色',
+    managers: '字段管理器',
+    jobs: 'Job 设置',
+    dns: 'DNS 名称',
+    admission: '准入控制',
+    custom: '定制资源',
+    components: '组件',
     security: '安全设置',
   },
   headless: '无头 Service',
@@ -194,6 +211,7 @@ const ZH: typeof EN = {
     initWaits: 'Init 容器尚未结束（{detail}）',
     readinessFails: '未就绪，就绪探针失败',
     probeRestarts: '因探针失败而重启',
+    keepsExiting: '容器退出后又被重启',
     notReady: '正在运行，但未就绪（{detail}）',
     nodeLost: '{detail} 未就绪',
     stuckTerminating: '卡在 Terminating 状态',
@@ -238,6 +256,11 @@ export const fill = (template: string, values: Readonly<Record<string, string | 
 
 export const podCountText = (count: number, strings: MapStrings): string =>
   count === 1 ? strings.onePod : fill(strings.manyPods, { count })
+
+export function countText({ kind, schedule, isPaused, ready, desired }: Workload, strings: MapStrings): string {
+  const count = schedule ?? fill(kind === 'Job' ? strings.doneCount : strings.readyCount, { ready, desired })
+  return isPaused ? `${count}, ${kind === 'Deployment' ? strings.paused : strings.suspended}` : count
+}
 
 export function symptomText({ type, detail = '', count }: Symptom, strings: MapStrings): string {
   const text = fill(strings.symptoms[type], {

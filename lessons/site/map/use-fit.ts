@@ -1,6 +1,6 @@
 /** Lets a view fit itself to the map's pane. */
 import type { RefObject } from 'preact'
-import { useLayoutEffect, useRef } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { Size } from './layout/drawing.ts'
 
 const HOLD_MILLIS = 8000
@@ -43,4 +43,19 @@ export function useFit(
     return () => observer.disconnect()
   }, [])
   return element
+}
+
+const EXTRA_ROOM = [undefined, 'width', 'width height'] as const
+
+/**
+ * A view that is short of room first asks for the width of the customer's window, and then for some of the terminal's height. CSS reads
+ * that from `data-needs`. The view keeps the room until it has fewer items than when it asked.
+ */
+export function useExtraRoom(itemCount: number): readonly [needs: string | undefined, askForMore: () => void] {
+  const [countsWhenAsked, setCounts] = useState<readonly number[]>([])
+  const granted = countsWhenAsked.filter((count) => count <= itemCount)
+  return [
+    EXTRA_ROOM[granted.length],
+    () => granted.length < EXTRA_ROOM.length - 1 && setCounts([...granted, itemCount]),
+  ]
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { draw } from '../../../../engine/std/draw.ts'
-import { fitLayout, sectionsOf } from './fit.ts'
+import { fitLayout } from './fit.ts'
+import { sectionsOf } from './groups.ts'
 
 const LAPTOP = { width: 670, height: 290 }
 const PHONE = { width: 370, height: 540 }

@@ -1,14 +1,12 @@
 /**
  * Fits the view by application to its pane. A plan says how much detail the cards have, how the groups are drawn, and at which scale. The
- * best plan whose drawing fits is chosen. This folder is loaded on demand, and uses no DOM.
+ * best plan whose drawing fits is chosen. This folder uses no DOM.
  */
 import { sum } from '../../../../engine/std/lists.ts'
 import { drawGroup } from './draw-group.ts'
 import { type Drawing, moved, packed, type Size } from './drawing.ts'
 import type { Group, Section } from './groups.ts'
 import { type Layers, layersOf } from './layers.ts'
-
-export { sectionsOf } from './groups.ts'
 
 /** How the cards look. map.css reads `pods` as `data-size`, and `cards` as `data-cards`. A wide card is lower, and a terse one names no kind. */
 const DETAILS = [
@@ -38,7 +36,7 @@ const PHONE_WIDTH = 415
 const DOWNWARD_COST = 12
 
 /** Below the last one, text is hard to read, and the pane scrolls instead. */
-const SCALES = [1.3, 1.2, 1.1, 1, 0.95, 0.9, 0.85]
+const SCALES = [1.5, 1.3, 1.2, 1.1, 1, 0.95, 0.9, 0.85]
 
 /** The plan in use is given up only for one that is this much better. */
 const COSTS_OF_CHANGE = { form: 1.5, detail: 1, scale: 0.8 }
@@ -101,7 +99,7 @@ export function fitLayout(
 ): Layout {
   const sizesAt = remembering(measure)
   const drawer = remembering(({ stacks, limit, isDownward }: Plan['form']) => {
-    const sorted = remembering((group: Group): Layers => layersOf(group, stacks, limit))
+    const sorted = remembering((group: Group): Layers => layersOf(group, stacks, limit, isDownward))
     return remembering((detail: Detail) =>
       sections.map(({ groups }) =>
         groups.map((group) =>
@@ -130,7 +128,7 @@ export function fitLayout(
     plan.detail.cost +
     plan.form.cost +
     (plan.form.isDownward && pane.width > PHONE_WIDTH ? DOWNWARD_COST : 0) +
-    (1 - plan.scale) * (plan.scale < 1 ? 40 : 6) +
+    (1 - plan.scale) * (plan.scale < 1 ? 40 : 5) +
     sum(
       (['form', 'detail', 'scale'] as const).map((part) =>
         plan[part] === current?.[part] ? 0 : COSTS_OF_CHANGE[part],
@@ -138,10 +136,10 @@ export function fitLayout(
     )
   const cost = remembering(costOf)
   // Each detail costs the browser a layout, which is not worth trying for very many cards.
-  const isCrowded =
+  const hasTooManyCards =
     sections.flatMap(({ groups }) => groups.flatMap(({ applications }) => applications.flat())).length >
     MAX_FITTED_CARDS
-  const best = !isCrowded && PLANS.toSorted((a, b) => cost(a) - cost(b)).find(fits)
+  const best = !hasTooManyCards && PLANS.toSorted((a, b) => cost(a) - cost(b)).find(fits)
   if (best) return draw(best)
   const smallest = PLANS.filter(({ detail, scale }) => detail.cards.includes('terse') && scale === SCALES.at(-1))
   return smallest.map(draw).sort((a, b) => b.scale - a.scale || a.height - b.height)[0]!

@@ -2,6 +2,7 @@
 import { groupBy } from '../../../../engine/std/group-by.ts'
 import { unique } from '../../../../engine/std/lists.ts'
 import type { Card, Graph, Wire } from '../graph.ts'
+import { namespaceIn } from '../model.ts'
 
 export type Link = Pick<Wire, 'from' | 'to' | 'type'>
 
@@ -12,7 +13,7 @@ export interface Group {
   readonly links: readonly Link[]
 }
 
-/** A namespace, or several with wires between them. */
+/** A namespace, or several with wires between them. Objects without a namespace have the empty name, which comes last. */
 export interface Section {
   readonly namespaces: readonly string[]
   readonly groups: readonly Group[]
@@ -47,13 +48,13 @@ function groupOf(ids: readonly string[], all: readonly Link[]): Group {
 export function sectionsOf(graph: Graph): readonly Section[] {
   const isPod = ({ kind }: Card): number => Number(kind === 'Pod')
   const cards = graph.cards.toSorted((a, b) => isPod(a) - isPod(b))
-  const homes = new Map(cards.map(({ id, key }) => [id, key.split('/')[0]!]))
+  const homes = new Map(cards.map(({ id, key }) => [id, namespaceIn(key)]))
   const homeOf = (id: string): string => homes.get(id)!
   const links = linksOf(graph)
   const sets = joined([...homes.keys()], links).toSorted((a, b) => b.length - a.length)
   const bridges = links.map(({ from, to }) => ({ from: homeOf(from), to: homeOf(to) }))
   return joined(unique(sets.flat().map(homeOf)), bridges).map((namespaces) => ({
-    namespaces,
+    namespaces: namespaces.toSorted((a, b) => Number(a === '') - Number(b === '')),
     groups: sets.filter(([first]) => namespaces.includes(homeOf(first!))).map((ids) => groupOf(ids, links)),
   }))
 }

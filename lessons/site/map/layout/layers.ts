@@ -79,7 +79,7 @@ function untangle(layers: (readonly Slot[])[]): void {
  * @param stacks A Service that has a workload to itself shares that workload's slot.
  * @param limit The most slots with cards in one layer.
  */
-export function layersOf({ applications, links }: Group, stacks: boolean, limit: number): Layers {
+export function layersOf({ applications, links }: Group, stacks: boolean, limit: number, isDownward = false): Layers {
   const emptySlot = (layer: number): Slot => ({ cards: [], layer, before: [], after: [] })
   const slots = applications.flatMap((ids, application): readonly Slot[] =>
     (stacks && ids.length === 2 ? [ids] : ids.map((id) => [id])).map((cards) => ({
@@ -90,7 +90,12 @@ export function layersOf({ applications, links }: Group, stacks: boolean, limit:
   )
   const slotOf = new Map(slots.flatMap((slot) => slot.cards.map((id) => [id, slot] as const)))
   const between = links.filter(({ from, to }) => slotOf.get(from) !== slotOf.get(to))
-  const calls = between.map(({ from, to }): Edge => [slotOf.get(from)!, slotOf.get(to)!])
+  const calls = between.map(({ from, to }): Edge => {
+    const sender = slotOf.get(from)!
+    const receiver = slotOf.get(to)!
+    // From above, a wire to a workload would pass behind its Service.
+    return isDownward && receiver.cards[1] === to ? [receiver, sender] : [sender, receiver]
+  })
   const order = inOrderOfCalls(slots, calls)
   const edges = calls.map(([from, to]): Edge => (order.indexOf(from) < order.indexOf(to) ? [from, to] : [to, from]))
   assignLayers(order, edges, limit)

@@ -27,8 +27,8 @@ import {
   type Workload,
 } from '../model.ts'
 import type { Topic } from '../topics.ts'
+import { detailsOf } from './details.ts'
 import { mapPodOf } from './pods.ts'
-import { tagsOf } from './tags.ts'
 import { type Owners, objectNameOf, replicasOf } from './workloads.ts'
 
 const controlPlane = lazyPart<typeof import('../../../../engine/cluster/control-plane/index.ts')>('control-plane')
@@ -146,7 +146,7 @@ export function mapObjectsOf(world: World, topic?: Topic): MapObjects {
   return {
     scene,
     workloads,
-    details: topic && { topic, tags: tagsOf(world.server.store, scene, workloads, topic) },
+    details: topic && detailsOf(world, scene, workloads, topic),
     nodes: listObjects(world.server.store, 'nodes').map(({ metadata, status }) => ({
       name: metadata.name,
       milliCpu: milliOf(status?.allocatable?.cpu),

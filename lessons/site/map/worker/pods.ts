@@ -47,6 +47,7 @@ function readinessSymptom(world: World, pod: Pod, view: PodView, failsReadiness:
   const unready = [...sidecars, ...(pod.status?.containerStatuses ?? [])].filter(({ ready }) => !ready)
   if (unready.length > 0 && unready.every((status) => mayBeUnready(world, pod, status, failsReadiness)))
     return undefined
+  if (view.status === 'Completed' && pod.spec.restartPolicy === 'Always') return { type: 'keepsExiting' }
   return failsReadiness ? { type: 'readinessFails' } : { type: 'notReady', detail: view.ready }
 }
 

@@ -1,41 +1,31 @@
-/** For each topic of the map, the fields that it reads from Pods, Services, routes, nodes and namespaces. */
-import type { KubeObject } from '../../../../engine/api/object.ts'
-import { type LabelSelector, type Labels, matchesSelector } from '../../../../engine/api/selector.ts'
+/** For each topic of the map, the kinds that it adds, and the fields that it reads from the objects that are always drawn. */
+import { type KubeObject, keyOf } from '../../../../engine/api/object.ts'
+import { type Labels, matchesSelector } from '../../../../engine/api/selector.ts'
 import type { Container, Ingress, Node, Pod, Probe, Service } from '../../../../engine/api/types.generated.ts'
+import type { World } from '../../../../engine/cluster/world.ts'
 import type { HttpRoute } from '../../../../engine/controllers/gateway/objects.ts'
 import { getObject, listObjects, type Store } from '../../../../engine/etcd/store.ts'
 import { sourceOfEnvFrom, sourceOfVariable, sourcesOfVolume } from '../../../../engine/links/config-sources.ts'
-import { jsonAtPath } from '../../../../engine/std/json-value.ts'
-import type { Tag, Topic } from '../topics.ts'
-
-type Tags = readonly Tag[]
+import { jsonKeysAt, jsonMapAt } from '../../../../engine/std/json-value.ts'
+import { unique } from '../../../../engine/std/lists.ts'
+import { endpointsOf, podView } from '../../worker/scene.ts'
+import type { Topic } from '../topics.ts'
+import { agentTags, controlPlaneTags, kubeletTags, requestMeters } from './node-tags.ts'
+import { pairsOf, shortFields, type Tags, tag, withHealth } from './tag.ts'
 
 interface Readers {
   /** It also reads the template of a workload that has no Pod. */
   readonly pod?: (pod: Pod, store: Store) => Tags
-  readonly service?: (service: Service) => Tags
+  /** A Pod keeps its tags, even if all Pods of its workload share them. */
+  readonly isPerPod?: true
+  readonly workload?: (workload: KubeObject) => Tags
+  readonly service?: (service: Service, store: Store) => Tags
   readonly route?: (route: KubeObject) => Tags
-  readonly node?: (node: Node) => Tags
-  readonly namespace?: (namespace: KubeObject, store: Store) => Tags
+  readonly node?: (node: Node, world: World) => Tags
+  readonly namespace?: (namespace: KubeObject) => Tags
+  /** The objects of these kinds get cards. */
+  readonly kinds?: readonly string[]
 }
-
-/** A field that is not set has no tag. */
-const tag = (field: string, value: string | number | boolean | undefined, isLink = false): Tags =>
-  value === undefined || value === '' ? [] : [{ field, value: String(value), isLink }]
-
-/** Names an object in the Pod's namespace. */
-function referenceTag(
-  { metadata }: Pod,
-  store: Store,
-  kind: 'ConfigMap' | 'Secret' | 'ServiceAccount',
-  name: string,
-): Tag {
-  const isMissing = !getObject(store, `${kind.toLowerCase()}s`, `${metadata.namespace}/${name}`)
-  return { field: kind, value: name, isMissing }
-}
-
-const pairsOf = (values: object | undefined, separator = '='): readonly string[] =>
-  Object.entries(values ?? {}).map((pair) => pair.join(separator))
 
 /** Kubernetes adds these labels itself. */
 const AUTOMATIC_LABEL =
@@ -57,13 +47,10 @@ function podLabelTags(pod: Pod, store: Store): Tags {
   )
 }
 
-/** The names of the objects of a resource that select the Pod with this field. */
-const selecting = ({ metadata }: Pod, store: Store, resource: string, field: string): readonly string[] =>
-  listObjects(store, resource, metadata.namespace)
-    .filter((object) =>
-      matchesSelector(jsonAtPath(object, 'spec', field) as LabelSelector | undefined, metadata.labels),
-    )
-    .map((object) => object.metadata.name)
+const budgetsOf = ({ metadata }: Pod, store: Store): readonly string[] =>
+  listObjects(store, 'poddisruptionbudgets.policy', metadata.namespace)
+    .filter(({ spec }) => matchesSelector(spec?.selector, metadata.labels))
+    .map((budget) => budget.metadata.name)
 
 const containersOf = ({ spec }: Pod): readonly Container[] => [...(spec.initContainers ?? []), ...spec.containers]
 
@@ -84,36 +71,99 @@ type Taint = Readonly<Partial<Record<'key' | 'value' | 'effect', string | undefi
 const taintText = ({ key, value, effect }: Taint): string =>
   `${key || '*'}${value ? `=${value}` : ''}${effect ? `:${effect}` : ''}`
 
-/** Admission and the DaemonSet controller add the tolerations of `node.kubernetes.io`. */
-const placementTags = ({ spec }: Pod): Tags => [
+/** Admission and the DaemonSet controller add the tolerations of `node.kubernetes.io`. That controller also writes the node affinity. */
+const placementTags = ({ spec, metadata }: Pod): Tags => [
   ...tag('nodeSelector', pairsOf(spec.nodeSelector).join(', ')),
   ...(spec.tolerations ?? []).flatMap((one) =>
     one.key?.startsWith('node.kubernetes.io/') ? [] : tag('toleration', taintText(one), true),
   ),
-  ...Object.entries(spec.affinity ?? {}).flatMap(([type, rules]) =>
-    tag(
-      type,
-      Object.keys(rules ?? {})
-        .map((rule) => rule.replace(/During.*/, ''))
-        .join(', '),
+  ...Object.entries(spec.affinity ?? {})
+    .filter(([type]) => type !== 'nodeAffinity' || metadata.ownerReferences?.[0]?.kind !== 'DaemonSet')
+    .flatMap(([type, rules]) =>
+      tag(
+        type,
+        Object.keys(rules ?? {})
+          .map((rule) => rule.replace(/During.*/, ''))
+          .join(', '),
+      ),
     ),
-  ),
   ...(spec.topologySpreadConstraints ?? []).flatMap(({ topologyKey }) => tag('topologyKey', topologyKey)),
 ]
 
 /** Admission gives every Pod a volume for its token. */
 const volumesOf = ({ spec }: Pod) => (spec.volumes ?? []).filter(({ name }) => !name?.startsWith('kube-api-access-'))
 
-function configurationTags(pod: Pod, store: Store): Tags {
+/** A variable is read once and a file follows its source, so the tags tell them apart. */
+function configurationTags(pod: Pod): Tags {
   const variables = containersOf(pod).flatMap(({ env = [], envFrom = [] }) => [
     ...env.map(sourceOfVariable),
     ...envFrom.map(sourceOfEnvFrom),
   ])
-  return [...variables, ...volumesOf(pod).flatMap(sourcesOfVolume)].flatMap((source) =>
-    source
-      ? { ...referenceTag(pod, store, source.kind, source.name), ...(source.isOptional && { isMissing: false }) }
-      : [],
-  )
+  return [
+    ...tag('env', unique(variables.flatMap((source) => source?.name ?? [])).join(', ')),
+    ...tag(
+      'volumes',
+      unique(
+        volumesOf(pod)
+          .flatMap(sourcesOfVolume)
+          .map(({ name }) => name),
+      ).join(', '),
+    ),
+  ]
+}
+
+/** A container that fails says how, unless it is the only one and the Pod's status does. */
+function containerTags(pod: Pod): Tags {
+  const views = pod.status ? podView(pod).containers : []
+  return containersOf(pod).flatMap((container, _, all) => {
+    const view = views.find(({ name }) => name === container.name)
+    const role = pod.spec.containers.includes(container)
+      ? 'container'
+      : container.restartPolicy === 'Always'
+        ? 'sidecar'
+        : 'init'
+    const status = all.length > 1 && view && view.health === 'failing' ? ` · ${view.status}` : ''
+    return withHealth(tag(role, container.name + status), view?.health)
+  })
+}
+
+/** The status does not record the result of a liveness probe. */
+const probeTags = (pod: Pod): Tags =>
+  ofContainers(pod, ({ name, startupProbe, readinessProbe, livenessProbe }) => {
+    const status = pod.status?.containerStatuses?.find((one) => one.name === name)
+    return [
+      ...withHealth(tag('startup', probeText(startupProbe)), status && (status.started ? 'done' : 'starting')),
+      ...withHealth(tag('readiness', probeText(readinessProbe)), status && (status.ready ? 'ready' : 'unready')),
+      ...tag('liveness', probeText(livenessProbe)),
+    ]
+  })
+
+/** The fields of a spec that people change most often. */
+const CONTESTED_FIELDS = ['replicas', 'image', 'env', 'resources', 'ports', 'selector']
+
+const managerTags = ({ metadata }: KubeObject): Tags =>
+  (metadata.managedFields ?? []).flatMap(({ manager = '', fieldsV1 }) => {
+    const owned = JSON.stringify(jsonMapAt(fieldsV1, 'f:spec'))
+    const fields = CONTESTED_FIELDS.filter((field) => owned.includes(`"f:${field}"`))
+    return tag(manager, fields.join(', ') || jsonKeysAt(fieldsV1, 'f:spec').join(', ').replaceAll('f:', ''))
+  })
+
+const JOB_FIELDS = /^(completions|parallelism|backoffLimit|activeDeadlineSeconds|ttlSeconds|concurrencyPolicy)/
+
+const ownerTags = ({ metadata }: KubeObject): Tags => [
+  ...(metadata.ownerReferences ?? []).flatMap(({ kind, name }) => tag('owner', `${kind} ${name}`)),
+  ...tag('finalizers', metadata.finalizers?.join(', '), true),
+]
+
+const imageTags = (pod: Pod): Tags =>
+  containersOf(pod).flatMap(({ image }) => tag('', image?.replace(/(@sha256:.{8}).+/, '$1…')))
+
+const addressOf = ({ spec }: Service): string | undefined =>
+  spec.externalName ?? (spec.clusterIP === 'None' ? undefined : spec.clusterIP)
+
+function endpointTags(service: Service, store: Store): Tags {
+  const ready = endpointsOf(store, keyOf(service)).filter((endpoint) => endpoint.ready)
+  return ready.flatMap(({ pod }) => tag('→', getObject(store, 'pods', pod)?.status?.podIP))
 }
 
 function volumeTags(pod: Pod): Tags {
@@ -134,16 +184,14 @@ const ingressTags = ({ spec }: Ingress): Tags => [
   ...(spec.tls ?? []).flatMap(({ secretName }) => tag('TLS', secretName)),
 ]
 
-const httpRouteTags = ({ spec }: HttpRoute): Tags => [
-  ...(spec.parentRefs ?? []).flatMap(({ kind = 'Gateway', name }) => tag(kind, name, true)),
-  ...(spec.rules ?? []).flatMap(({ matches = [], backendRefs = [] }) => {
+const httpRouteTags = ({ spec }: HttpRoute): Tags =>
+  (spec.rules ?? []).flatMap(({ matches = [], backendRefs = [] }) => {
     const conditions = matches.map(({ path, headers = [] }) =>
       [path?.value ?? '/', ...headers.map(({ name, value }) => `${name}: ${value}`)].join(' '),
     )
     const backends = backendRefs.map(({ name, weight = 1 }) => (backendRefs.length > 1 ? `${name} ×${weight}` : name))
     return tag(`${conditions.join(', ') || '/'} →`, backends.join(', '))
-  }),
-]
+  })
 
 function securityTags(pod: Pod): Tags {
   const ofPod = (['runtimeClassName', 'hostNetwork', 'hostPID', 'hostUsers'] as const).flatMap((field) =>
@@ -170,47 +218,21 @@ export const READERS: Readonly<Record<Topic, Readers>> = {
     node: (node) => labelTags(node),
     namespace: (namespace) => labelTags(namespace),
   },
-  images: {
-    pod: (pod) => containersOf(pod).flatMap(({ image }) => tag('', image?.replace(/(@sha256:.{8}).+/, '$1…'))),
-    node: ({ status }) => tag('kubelet', status?.nodeInfo?.kubeletVersion),
-  },
-  containers: {
-    pod: ({ spec }) => [
-      ...(spec.initContainers ?? []).flatMap(({ name, restartPolicy }) =>
-        tag(restartPolicy === 'Always' ? 'sidecar' : 'init', name),
-      ),
-      ...tag('containers', spec.containers.map(({ name }) => name).join(', ')),
-      ...tag('restartPolicy', spec.restartPolicy),
-    ],
-    node: ({ status }) => tag('', status?.nodeInfo?.containerRuntimeVersion),
-  },
-  probes: {
-    pod: (pod) =>
-      ofContainers(pod, (one) =>
-        (['startup', 'readiness', 'liveness'] as const).flatMap((type) => tag(type, probeText(one[`${type}Probe`]))),
-      ),
-  },
+  images: { pod: imageTags, node: ({ status }) => tag('kubelet', status?.nodeInfo?.kubeletVersion) },
+  containers: { pod: (pod) => [...containerTags(pod), ...tag('restartPolicy', pod.spec.restartPolicy)] },
+  probes: { pod: probeTags },
   resources: {
     pod: (pod) =>
       ofContainers(pod, ({ resources }) =>
         (['requests', 'limits'] as const).flatMap((field) => tag(field, pairsOf(resources?.[field]).join(', '))),
       ),
-    node: ({ status }) =>
-      tag('allocatable', status?.allocatable && `cpu=${status.allocatable.cpu}, memory=${status.allocatable.memory}`),
-    namespace: ({ metadata }, store) =>
-      listObjects(store, 'resourcequotas', metadata.name).flatMap(({ status }) =>
-        Object.entries(status?.hard ?? {}).flatMap(([name, hard]) =>
-          tag(name, `${status?.used?.[name] ?? 0}/${hard}`, true),
-        ),
-      ),
+    node: requestMeters,
+    kinds: ['ResourceQuota', 'LimitRange', 'HorizontalPodAutoscaler'],
   },
-  owners: {
-    pod: ({ metadata }) => [
-      ...(metadata.ownerReferences ?? []).flatMap(({ kind, name }) => tag('owner', `${kind} ${name}`)),
-      ...tag('finalizers', metadata.finalizers?.join(', '), true),
-    ],
-  },
-  configuration: { pod: configurationTags },
+  managers: { workload: managerTags, kinds: ['HorizontalPodAutoscaler'] },
+  owners: { pod: ownerTags, isPerPod: true, workload: ownerTags, kinds: ['ConfigMap', 'CustomResourceDefinition'] },
+  jobs: { workload: (job) => shortFields(jsonMapAt(job, 'spec')).filter(({ field }) => JOB_FIELDS.test(field)) },
+  configuration: { pod: configurationTags, kinds: ['ConfigMap', 'Secret'] },
   scheduling: {
     pod: placementTags,
     node: (node) => [
@@ -219,35 +241,56 @@ export const READERS: Readonly<Record<Topic, Readers>> = {
     ],
   },
   priority: {
-    pod: (pod, store) => [
-      ...tag('priority', pod.spec.priority),
-      ...tag('PDB', selecting(pod, store, 'poddisruptionbudgets.policy', 'selector').join(', '), true),
-    ],
+    kinds: ['PriorityClass', 'PodDisruptionBudget'],
+    node: requestMeters,
+    pod: (pod, store) => [...tag('priority', pod.spec.priority), ...tag('PDB', budgetsOf(pod, store).join(', '), true)],
   },
   addresses: {
     pod: ({ status }) => tag('', status?.podIP),
-    service: ({ spec }) => tag('', spec.externalName ?? (spec.clusterIP === 'None' ? undefined : spec.clusterIP)),
-    node: ({ spec }) => tag('podCIDR', spec?.podCIDR),
+    isPerPod: true,
+    service: (service, store) => [...tag('', addressOf(service), true), ...endpointTags(service, store)],
+    node: (node, world) => [...tag('podCIDR', node.spec?.podCIDR), ...agentTags(node, world)],
+  },
+  dns: {
+    pod: ({ spec }) => tag('dnsPolicy', spec.dnsPolicy === 'ClusterFirst' ? undefined : spec.dnsPolicy),
+    service: (service, store) => [
+      ...tag('', `${service.metadata.name}.${service.metadata.namespace}.svc`, true),
+      ...(addressOf(service) ? tag('→', addressOf(service)) : endpointTags(service, store)),
+    ],
   },
   routes: {
+    kinds: ['Gateway', 'ReferenceGrant'],
     route: (route) => (route.kind === 'HTTPRoute' ? httpRouteTags(route as HttpRoute) : ingressTags(route as Ingress)),
   },
-  policies: {
-    pod: (pod, store) => [
-      ...labelTags(pod),
-      ...tag(
-        'NetworkPolicy',
-        selecting(pod, store, 'networkpolicies.networking.k8s.io', 'podSelector').join(', '),
-        true,
-      ),
-    ],
-    namespace: (namespace) => labelTags(namespace),
-  },
-  volumes: { pod: volumeTags },
+  policies: { pod: (pod) => labelTags(pod), namespace: (namespace) => labelTags(namespace), kinds: ['NetworkPolicy'] },
+  volumes: { pod: volumeTags, kinds: ['PersistentVolumeClaim', 'PersistentVolume', 'StorageClass'] },
   accounts: {
-    pod: (pod, store) => [referenceTag(pod, store, 'ServiceAccount', pod.spec.serviceAccountName || 'default')],
+    // Any other ServiceAccount has a card.
+    pod: ({ spec }) => ((spec.serviceAccountName || 'default') === 'default' ? tag('ServiceAccount', 'default') : []),
+    kinds: [
+      'User',
+      'Group',
+      'ServiceAccount',
+      'RoleBinding',
+      'ClusterRoleBinding',
+      'Role',
+      'ClusterRole',
+      'CertificateSigningRequest',
+    ],
+  },
+  admission: {
+    pod: imageTags,
+    namespace: (namespace) => labelTags(namespace),
+    kinds: ['Validating', 'Mutating'].flatMap((type) =>
+      ['AdmissionPolicy', 'AdmissionPolicyBinding', 'WebhookConfiguration'].map((kind) => type + kind),
+    ),
+  },
+  custom: { kinds: ['CustomResourceDefinition'] },
+  components: {
+    node: (node, world) => [...controlPlaneTags(node, world), ...kubeletTags(node), ...agentTags(node, world)],
   },
   security: {
+    kinds: ['RuntimeClass', 'NetworkPolicy'],
     pod: securityTags,
     namespace: ({ metadata }) =>
       ['enforce', 'warn', 'audit'].flatMap((mode) =>
