@@ -30,6 +30,8 @@ const stage = z.object({
   map: z.enum(['applications', 'nodes']).optional(),
   /** The fields that the map writes on its objects. */
   mapTopic: z.enum(TOPICS).optional(),
+  /** Set it to false if the topic would give away an answer of the exercise. */
+  mapTopicInExercise: z.boolean().optional(),
   /** The map opens with the control plane unfolded. */
   controlPlane: z.boolean().optional(),
   /** The map has little to show, so it is folded to its tabs and the terminal gets the room. */

@@ -94,6 +94,7 @@ interface StageProps {
   readonly map?: MapView | undefined
   /** The fields that the map writes on its objects. */
   readonly mapTopic?: Topic | undefined
+  readonly mapTopicInExercise?: boolean | undefined
   /** The map opens with the control plane unfolded. */
   readonly controlPlane?: boolean | undefined
 }
@@ -102,9 +103,10 @@ const UPPER_PANES: readonly Pane[] = ['map', 'browser', 'pictures', 'members', '
 const NARROW_PANES: readonly Pane[] = ['lesson', 'map', 'terminal', 'files', 'log']
 const STRICT_PANES: readonly Pane[] = ['lesson', 'terminal', 'files']
 
-const StageMap = ({ language, map, mapTopic, controlPlane }: StageProps) => (
-  <LazyMap language={language} view={map} topic={mapTopic} controlPlane={controlPlane} />
-)
+function StageMap({ language, map, mapTopic, mapTopicInExercise = true, controlPlane }: StageProps) {
+  const topic = useCluster() === 'lesson' || mapTopicInExercise ? mapTopic : undefined
+  return <LazyMap language={language} view={map} topic={topic} controlPlane={controlPlane} />
+}
 
 /**
  * A search replays the session, whose recording lacks the manifests and the exercise of an embedding page. In an exam or a drill, the cause
