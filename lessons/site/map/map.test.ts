@@ -343,7 +343,7 @@ test('a container that keeps completing is not called running', () => {
 })
 
 test('a name that is not found has no guessed port', () => {
-  const it = after([served('api'), 'kubectl run client --image=nginx --env=DB_HOST=db'])
+  const it = after(['kubectl run client --image=wordpress:6.8 --env=WORDPRESS_DB_HOST=db'])
   expect(problemsIn(it)).toEqual(['Pod client: To db: name not found'])
 })
 
