@@ -7,6 +7,7 @@
  */
 
 import { fileOn, KUBELET_CONFIG } from '../../node/host/files.ts'
+import { DEFAULT_DNS } from '../../node/kubelet/network/pod-dns.ts'
 import { KUBEADM_ACCESS } from '../../node/kubelet/server-access.ts'
 import type { Machine } from '../../node/machine-state.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonMapAt } from '../../std/json-value.ts'
@@ -136,11 +137,14 @@ function mergeConfig(defaults: JsonValue | undefined, configured: JsonValue | un
 const isShown = ([name, value]: readonly [string, JsonValue]): boolean =>
   value !== '' && !(isList(value) && value.length === 0) && !(name === 'rotateCertificates' && value === false)
 
-/** Replaces the file's access settings with those that the kubelet runs with. */
-function withRunningAccess(config: JsonObject, { kubelet }: Machine): JsonObject {
+/** Replaces the file's access and DNS settings with those that the kubelet runs with. */
+function withRunningSettings(config: JsonObject, { kubelet }: Machine): JsonObject {
   const access = kubelet.settings?.access ?? KUBEADM_ACCESS
+  const dns = kubelet.settings?.dns ?? DEFAULT_DNS
   return {
     ...config,
+    clusterDNS: dns.nameservers,
+    clusterDomain: dns.domain,
     readOnlyPort: access.readOnlyPort,
     authentication: {
       x509: { clientCAFile: access.clientCAFile },
@@ -154,6 +158,6 @@ function withRunningAccess(config: JsonObject, { kubelet }: Machine): JsonObject
 export function kubeletConfigurationOf(machine: Machine): JsonObject {
   const file = fileOn(machine, KUBELET_CONFIG)
   const read = parseYaml(file?.kind === 'file' ? file.text : '')
-  const merged = mergeConfig(DEFAULTS, withRunningAccess(read.ok ? jsonMapAt(read.value) : {}, machine)) as JsonObject
+  const merged = mergeConfig(DEFAULTS, withRunningSettings(read.ok ? jsonMapAt(read.value) : {}, machine)) as JsonObject
   return Object.fromEntries(Object.entries(merged).filter(isShown))
 }
