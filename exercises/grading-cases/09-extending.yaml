@@ -30,6 +30,13 @@ custom-resources:
     solution:
       ".spec.to": ".spec"
 interfaces:
+  - title: the Pod is created before the driver is repaired
+    task: fix-node-3
+    run: |-
+      kubectl apply -f scene/pods.yaml
+      sleep 30
+      kubectl label nodes --all disks=yes
+      sleep 60
   - title: the answer CSI → CRI → CNI
     task: order
     run: answer order 'CSI → CRI → CNI'

@@ -67,7 +67,9 @@ function stageVolume(ctx: NodeContext, directory: string, attachment: string): v
 /** Stages a CSI volume at its global mount path, once the Node's status lists it as attached. */
 function mountCsiDevice(ctx: NodeContext, name: string, csi: CsiSource): Volume | MissingReference {
   const node = ctx.machine.name
-  const drivers = ctx.env.view.get<CSINode>('csinodes.storage.k8s.io', node)?.spec.drivers ?? []
+  // A plugin registers with the kubelet directly, so the kubelet's cache must not delay the news.
+  const current = ctx.env.cluster?.().view() ?? ctx.env.view
+  const drivers = current.get<CSINode>('csinodes.storage.k8s.io', node)?.spec.drivers ?? []
   if (!drivers.some((driver) => driver.name === csi.driver)) {
     if (ctx.machine.isStandIn && csi.driver !== DISK_DRIVER) return { name, emptyDir: {} }
     const cause = `driver name ${csi.driver} not found in the list of registered CSI drivers`
