@@ -132,7 +132,9 @@ function chainOfFailure(attempt: Attempt, { type, values }: Failure): Chain | un
     case 'no-flag':
       return unknownFlagChain(attempt, first)
     case 'no-type':
-      return unknownTypeChain(attempt, first)
+      return name === 'kubectl create job' && flagText(attempt, 'from') === first
+        ? misuseChain(name, 'job-source', `--from=cronjob/${first}`)
+        : unknownTypeChain(attempt, first)
     case 'no-format':
       return choiceChain('output-format', first, name, second.split(','))
     case 'no-container':

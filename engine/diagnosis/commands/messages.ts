@@ -49,6 +49,8 @@ const MISUSES: readonly (readonly [Misuse, RegExp])[] = [
   ['patch-value-type', /patch: Invalid value: .*(?:unrecognized type|cannot unmarshal|cannot convert)/],
   ['label-selector', /that match label selector "([^"]+)".*(?:unable to parse requirement|found ')/],
   ['field-selector', /field label not supported: (\S+)/],
+  ['custom-columns', /unexpected custom-columns spec: ([^,]*),/],
+  ['taint-absent', /^error: taint "([^"]+)" not found/m],
   ['jsonpath-syntax', /error parsing jsonpath /],
   ['explain-field', /^error: field "([^"]+)" does not exist/m],
   ['wait-condition', /unrecognized condition: /],
@@ -115,6 +117,7 @@ const MISUSES: readonly (readonly [Misuse, RegExp])[] = [
   ['helm-template', /(\S+:\d+:\d+\s+executing "[^"]*" at <[^>]*>:\s+.*)/],
   ['helm-invalid-yaml', /YAML parse error on ([^\s:]+)/],
   ['helm-dependencies', /found in Chart\.yaml, but missing in charts\/ directory/],
+  ['flag-rule', /^error: ((?:--[\w-]+\S* (?:must|is required|cannot|can only)|exactly one of|only one of) [^,\n]*)/m],
 ]
 
 /** Errors that need a look at the line or at the world. The groups are the values. */

@@ -217,6 +217,10 @@ export function emptyListChain(attempt: Attempt): Chain | undefined {
   const { store, kubectl, namespace, name } = attempt
   const type = name === 'kubectl logs' || kubectl?.args[0] === 'all' ? 'pods' : kubectl?.args[0]
   const served = type === undefined ? undefined : servedKindNamed(store, type)
+  const sortKey = flagText(attempt, 'sort-by')
+  const listed = served && /^\w+$/.test(sortKey) ? objectsOf(store, resourceNameOf(served)) : []
+  if (listed.length > 0 && listed.every((object) => !(sortKey in object)))
+    return misuseChain(name, 'sort-path', sortKey)
   if (!served?.namespaced || !kubectl?.words.every(isLiteral)) return undefined
   if (kubectl.flags.isSet('field-selector') || kubectl.flags.isSet('all-namespaces')) return undefined
   const noNamespace = missingNamespaceLink(store, namespace)

@@ -1,15 +1,17 @@
-/** A space is missing between two words of a kubectl command, or has split one. */
+/** A space is missing between two words of a command, or has split one. */
 
 import { BUILT_IN_COMMAND_NAMES } from '../../kubectl/commands/names.ts'
 import { hasOwn } from '../../std/own.ts'
 import type { Chain } from '../model/chain.ts'
 import { servedKindNamed } from '../refusals/sender.ts'
 import { type Attempt, misuseChain } from './attempt.ts'
+import { isLiteral } from './line.ts'
 import type { Failure } from './messages.ts'
 
-/** `- o`, `-- image=nginx` and `--image = nginx`, as they were meant. */
-function splitWord({ kubectl }: Attempt): string | undefined {
-  if (!kubectl) return undefined
+/** `- o`, `-- image=nginx`, `--image = nginx` and `NAME = value`, as they were meant. */
+function splitWord({ kubectl, words: typed }: Attempt): string | undefined {
+  if (!kubectl)
+    return typed[1] === '=' && typed.length === 3 ? `${typed[0]}=${isLiteral(typed[2]!) ? typed[2] : '…'}` : undefined
   const { words, declaredFlags } = kubectl
   for (const [index, word] of words.entries()) {
     const before = words[index - 1] ?? ''

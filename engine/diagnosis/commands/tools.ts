@@ -31,10 +31,9 @@ const ERRORS: readonly (readonly [ToolMisuse, RegExp])[] = [
   ['container-id-required', /when try to find container \\"([^"\\]+)\\": not found/],
   ['sql-no-database', /^ERROR 1046 /m],
   ['sql-unknown-table', /^ERROR 1146 .*Table '([^']+)'/m],
-  [
-    'directory-operand',
-    /^(?:cp: -r not specified; omitting directory|rm: cannot remove) '([^']+)'(?:: Is a directory)?$/m,
-  ],
+  ['directory-operand', /^cp: -r not specified; omitting directory '([^']+)'/m],
+  ['directory-operand', /^\w+: (?:[a-z ]+ ')?([^\s']+)'?: Is a directory$/m],
+  ['tool-subcommand', /^error: unknown command "([^"]+)" for "(?:kubeadm|etcd)/im],
   [
     'etcd-certificates',
     /"logger":"etcd-client".*(?:connection reset by peer|preface: EOF|certificate required|unknown (?:certificate )?authority)/,

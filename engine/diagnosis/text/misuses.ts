@@ -397,6 +397,50 @@ export const MISUSE_TEXTS: Readonly<Record<Misuse, MisuseText>> = {
     en: [`${value} is not a valid label selector.`, 'Write `KEY=VALUE`, and separate several with commas.'],
     'zh-cn': [`${value} 不是合法的标签选择算符。`, '写成 `KEY=VALUE`，多个条件用逗号分隔。'],
   }),
+  'custom-columns': ({ value }) => ({
+    en: [
+      `The column ${value} does not say which field it shows.`,
+      'Give each column a heading and a path, as in `NAME:.metadata.name,NODE:.spec.nodeName`.',
+    ],
+    'zh-cn': [
+      `列 ${value} 没有说明要显示哪个字段。`,
+      '请为每一列写上标题和路径，例如 `NAME:.metadata.name,NODE:.spec.nodeName`。',
+    ],
+  }),
+  'sort-path': ({ value }) => ({
+    en: [
+      `\`--sort-by\` takes the path of a field, and ${value} is not one.`,
+      'Look up the path with `-o yaml`. To sort by age, write `--sort-by=.metadata.creationTimestamp`.',
+    ],
+    'zh-cn': [
+      `\`--sort-by\` 需要字段的路径，而 ${value} 不是路径。`,
+      '可以用 `-o yaml` 查看路径。按创建时间排序时，写成 `--sort-by=.metadata.creationTimestamp`。',
+    ],
+  }),
+  'flag-rule': ({ command, value }) => ({
+    en: [
+      `The flags of ${command} break one of its rules, which its message states: ${value}.`,
+      'Correct the flags that the rule names. `--help` shows examples.',
+    ],
+    'zh-cn': [
+      `${command} 的参数违反了它的一条规则，报错中写明了这条规则：${value}。`,
+      '请改正规则中提到的参数。`--help` 会给出示例。',
+    ],
+  }),
+  'taint-absent': ({ value }) => ({
+    en: [
+      `The node has no taint ${value} to remove.`,
+      '`kubectl describe node` lists the taints of each node. The key and the effect must both match.',
+    ],
+    'zh-cn': [
+      `该节点上没有可以移除的污点 ${value}。`,
+      '`kubectl describe node` 会列出各节点的污点。键和效果都必须一致。',
+    ],
+  }),
+  'job-source': ({ value }) => ({
+    en: ['`--from` needs the type of the object before its name.', `Write ${value}.`],
+    'zh-cn': ['`--from` 需要在名称前写上对象的类型。', `请写成 ${value}。`],
+  }),
   'field-selector': ({ value }) => ({
     en: [
       `${value} is not a field that \`--field-selector\` can select for this resource type.`,

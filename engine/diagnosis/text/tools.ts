@@ -154,11 +154,11 @@ export const TOOL_TEXTS: Readonly<Record<ToolMisuse, MisuseText>> = {
   'directory-operand': ({ value }) => ({
     en: [
       `${value} is a directory, and by default the command handles only files.`,
-      'Name a file in it. If you mean the directory with all of its contents, add `-r`.',
+      'Name a file in it, which you can find with `ls`. `cp`, `rm` and `grep` take a whole directory with `-r`.',
     ],
     'zh-cn': [
       `${value} 是目录，而该命令默认只处理文件。`,
-      '请指定其中的文件。如果指的是整个目录及其内容，请加上 `-r`。',
+      '请指定其中的文件，可以用 `ls` 查看。`cp`、`rm` 和 `grep` 加上 `-r` 后可以处理整个目录。',
     ],
   }),
   'etcd-certificates': () => ({
@@ -170,6 +170,10 @@ export const TOOL_TEXTS: Readonly<Record<ToolMisuse, MisuseText>> = {
       'etcd 和客户端必须通过 TLS 互相验证，而 `etcdctl` 没有拿到正确的证书。',
       '请使用 `https://` 端点，并传入 `--cacert`、`--cert` 和 `--key`。在 kubeadm 集群中，这些文件位于 `/etc/kubernetes/pki/etcd`。',
     ],
+  }),
+  'tool-subcommand': ({ value }) => ({
+    en: [`The command has no subcommand ${value}.`, 'Put `--help` in its place to list the subcommands.'],
+    'zh-cn': [`该命令没有子命令 ${value}。`, '把它换成 `--help` 可以列出所有子命令。'],
   }),
   'tool-option': ({ value }) => ({
     en: [
