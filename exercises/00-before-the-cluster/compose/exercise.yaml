@@ -19,11 +19,12 @@ tasks:
   name-cart:
     mode: level
     needs: [run-cart]
-    check: { routes: { name: cart }, to: { labels: { app: cart } }, port: 6379, targetPort: 6379 }
+    check:
+      all:
+        - { routes: { name: cart }, to: { labels: { app: cart } } }
+        - { reach: "cart:6379", from: { labels: { app: web } }, message: cart-closed }
   tell-web:
     mode: level
-    keep:
-      - { object: { resource: deployments.apps, name: web }, paths: ["spec.template.spec.containers[0].image"], replaceable: true }
     check:
       all:
         - command: kubectl exec deployment/web -- sh -c 'echo "host=$CART_HOST;"'

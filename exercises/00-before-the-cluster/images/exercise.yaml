@@ -25,7 +25,7 @@ tasks:
     needs: [serve-page]
     check:
       command: >-
-        id=$(kubectl get pods -l app=status-page -o json | jq -r '[.items[] | select(.metadata.deletionTimestamp == null) | .status.containerStatuses[0] | select(.ready) | .imageID][0]');
+        id=$(kubectl get pods -l app=status-page -o json | jq -r '[.items[] | select(.metadata.deletionTimestamp == null) | .status.containerStatuses[]? | select(.ready and (.image | contains("status-page"))) | .imageID][0]');
         kubectl get nodes -o json | jq --arg id "$id" '[.items[].status.images[] | select(.names[] | (. == $id and contains("learner/status-page"))) | .sizeBytes] | length > 0 and max < 10000000'
       contains: "true"
       message: too-big

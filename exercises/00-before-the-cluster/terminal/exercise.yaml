@@ -21,31 +21,29 @@ tasks:
     mode: level
     check:
       all:
-        - command: for pod in $(kubectl get pods -o name --field-selector spec.nodeName=node-2,metadata.name!=dashboard -l '!run'); do grep -q "${pod#pod/}" node-2.txt || echo missing; done
-          contains: missing
+        # Pods that the learner has created since the start may be in the list or not.
+        - command: &compare-list >-
+            start=$(kubectl get deployment web -o json | jq '.metadata.creationTimestamp | fromdate + 1');
+            kubectl get pods -A -o json | jq -r --argjson start $start '.items[] | select((.metadata.creationTimestamp | fromdate) <= $start)
+            | [.metadata.name, .spec.nodeName, .metadata.namespace] | join(" ")' |
+            while read pod place; do grep -q $pod node-2.txt && echo "listed $place" || echo "missing $place"; done
+          contains: missing node-2 default
           not: true
           message: some-missing
-        - command: for pod in $(kubectl get pods -A -o name --field-selector spec.nodeName=node-1); do grep -q "${pod#pod/}" node-2.txt && echo unexpected; done
-          contains: unexpected
-          not: true
-          message: other-pods
-        - command: for pod in $(kubectl get pods -n kube-system -o name --field-selector spec.nodeName=node-2); do grep -q "${pod#pod/}" node-2.txt || echo missing; done
-          contains: missing
-          not: true
-          message: one-namespace
+        - { command: *compare-list, contains: listed node-2, message: some-missing }
+        - { command: *compare-list, contains: listed node-1, not: true, message: other-pods }
+        - { command: *compare-list, contains: missing node-2, not: true, message: one-namespace }
   address:
     mode: level
-    keep:
-      - { object: { resource: pods, name: inventory } }
     check:
-      command: '[ "$(cat address.txt)" = "$(kubectl get pod inventory -o jsonpath={.status.podIP})" ] && echo exact'
+      command: 'ip=$(kubectl get pod inventory -o jsonpath={.status.podIP}) && [ -n "$ip" ] && [ "$(echo $(cat address.txt))" = "$ip" ] && echo exact'
       contains: exact
       message: not-exact
   write-manifest:
     mode: level
     check:
-      command: kubectl apply --dry-run=server -f dashboard.yaml -o json
-      where: { kind: Pod, metadata.name: dashboard, "spec.containers[0].image": "nginx:1.27", "spec.containers[1]": absent }
+      command: kubectl delete pod dashboard --now --ignore-not-found >&2; kubectl create --dry-run=server -f dashboard.yaml -o json
+      where: { kind: Pod, metadata.name: dashboard, "spec.containers[*].image": "nginx:1.27" }
       message: invalid-manifest
   create-pod:
     mode: level
@@ -60,3 +58,4 @@ tasks:
         - absent: { resource: pods, name: dashboard }
           where: { "metadata.managedFields[manager=kubectl-run].manager": present }
           message: not-from-file
+        - { routes: { name: web }, to: { labels: { app: web } } }

@@ -20,7 +20,7 @@ tasks:
   replaced:
     mode: edge
     needs: [three-replicas]
-    check: { deleted: { resource: pods, labels: { app: web } }, message: none-deleted }
+    check: { deleted: { resource: pods, labels: { app: web } }, directly: true, message: none-deleted }
   chooses-node:
     mode: answer
     check:

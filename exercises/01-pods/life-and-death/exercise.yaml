@@ -29,11 +29,12 @@ tasks:
     check:
       all:
         - object: { resource: deployments.apps, name: web }
-          where: { status.readyReplicas: ">=1", status.unavailableReplicas: absent, "spec.template.spec.containers[0].image": "*wordpress*" }
+          where: { status.readyReplicas: ">=1", status.unavailableReplicas: absent, "spec.template.spec.containers[*].image": "*wordpress*" }
           message: image-invalid
         - absent: { resource: deployments.apps, name: web }
-          where: { "spec.template.spec.containers[0].image": "*:8.6" }
+          where: { "spec.template.spec.containers[*].image": "*:8.6" }
           message: image-invalid
+        - { command: kubectl exec deploy/web -- curl -sI localhost, contains: 302 Found, message: no-shop }
         - { routes: { name: web }, to: { labels: { app: web } } }
   has-failed:
     mode: answer

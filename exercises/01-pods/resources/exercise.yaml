@@ -23,10 +23,10 @@ tasks:
     check:
       all:
         - object: { resource: deployments.apps, name: thumbnailer }
-          where: { "spec.template.spec.containers[0].resources.limits.memory": present }
+          where: { "spec.template.spec.containers[*].resources.limits.memory": present, "spec.template.spec.containers[*].image": "*stress*" }
           message: no-limit
         - absent: { resource: deployments.apps, name: thumbnailer }
-          where: { "spec.template.spec.containers[0].resources.limits.memory": "0" }
+          where: { "spec.template.spec.containers[*].resources.limits.memory": "0" }
           message: no-limit
         - object: { resource: pods, labels: { app: thumbnailer } }
           where:
@@ -45,8 +45,9 @@ tasks:
         - object: { resource: pods, labels: { app: db } }
           where: { metadata.deletionTimestamp: absent, status.phase: Running, status.qosClass: Guaranteed }
           message: no-guarantee
-        - object: { resource: deployments.apps, name: db }
-          where: { "spec.template.spec.containers[0].resources.limits.cpu": "<=500m" }
+        - any:
+            - { object: { resource: deployments.apps, name: db }, where: { "spec.template.spec.containers[*].resources.limits.cpu": "<=500m", "spec.template.spec.containers[*].image": "*mysql*" } }
+            - { object: { resource: deployments.apps, name: db }, where: { spec.template.spec.resources.limits.cpu: "<=500m" } }
           message: too-much-cpu
         - { object: { resource: deployments.apps, name: web }, where: { spec.replicas: ">=1" } }
         - { running: { resource: deployments.apps, name: db }, message: database-killed }

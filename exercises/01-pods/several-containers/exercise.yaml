@@ -30,8 +30,15 @@ tasks:
             "status.containerStatuses[0].restartCount": 0
           message: restarted
         - { object: { resource: deployments.apps, name: web }, where: { status.unavailableReplicas: absent }, message: restarted }
-        - command: kubectl get deployment web -o json | jq -c '.spec.template.spec.initContainers[]? | [.command, .args, .env, .startupProbe]'
-          contains: catalog
+        - { object: { resource: deployments.apps, name: web }, where: { spec.template.spec.initContainers: present }, message: no-request }
+        - any:
+            - command: >-
+                kubectl get deployment web -o json | jq '.spec.template.spec.initContainers[]? | [.command, .args, .env, .startupProbe]
+                | tostring | test("catalog") and test("curl|wget|httpGet|tcpSocket")'
+              contains: "true"
+            # A fixed delay that outlasts the outage also holds the Pod back while the catalog is up.
+            - command: kubectl delete pods -l app=web --now; sleep 2; kubectl rollout status deployment web --timeout=25s
+              contains: successfully rolled out
           message: no-request
         - { routes: { name: web }, to: { labels: { app: web } } }
   shared-volume:
@@ -46,7 +53,7 @@ tasks:
     needs: [shared-volume]
     check:
       all:
-        - { object: { resource: jobs.batch, name: sales-report }, where: { status.succeeded: 1 }, message: job-incomplete }
+        - { object: { resource: jobs.batch, name: sales-report }, where: { "status.conditions[type=Complete].status": "True" }, message: job-incomplete }
         - object: { resource: jobs.batch, name: sales-report }
           where: { "spec.template.spec.initContainers[name=log-forwarder].restartPolicy": Always }
           message: no-sidecar

@@ -16,7 +16,7 @@ tasks:
         - object: { resource: pods, name: hello }
           where:
             metadata.ownerReferences: absent
-            "spec.containers[0].image": "*nginx*"
+            "spec.containers[*].image": "*nginx*"
             status.phase: Running
         - object: { resource: pods, name: hello }
           where: { "metadata.managedFields[manager=kubectl-run].manager": present }
@@ -28,7 +28,7 @@ tasks:
       all:
         - { object: { resource: pods, name: web }, message: not-applied }
         - { absent: { resource: pods, name: web }, where: { "metadata.managedFields[manager=kubectl-run].manager": present }, message: not-applied }
-        - { object: { resource: pods, name: web }, where: { "spec.containers[0].image": "*wordpress*", status.phase: Running }, message: not-running }
+        - { object: { resource: pods, name: web }, where: { "spec.containers[*].image": "*wordpress*", status.phase: Running }, message: not-running }
         - { routes: { name: web }, to: { name: web }, message: no-label }
         - command: kubectl exec web -- curl -sI localhost
           contains: 302 Found

@@ -18,7 +18,7 @@ tasks:
     weight: 3
     keep:
       - { object: { resource: horizontalpodautoscalers.autoscaling, name: web-hpa }, paths: [spec], replaceable: true, message: no-autoscaler }
-      - { object: { resource: services, name: web }, paths: [spec.selector, spec.ports] }
+      - { object: { resource: services, name: web }, paths: [spec.selector, "spec.ports[0].port", "spec.ports[0].targetPort"], replaceable: true }
     check:
       all:
         - count: { resource: pods, labels: { app: web } }
@@ -41,6 +41,7 @@ tasks:
         - { object: { resource: deployments.apps, name: web }, where: { spec.template.metadata.labels.tier: frontend }, message: not-applied }
         - { object: { resource: pods, labels: { app: web, tier: frontend } }, where: { status.phase: Running }, message: label-missing }
         - { object: { resource: deployments.apps, name: web }, where: { metadata.labels.team: sales }, message: label-erased }
+        - { routes: { name: web }, to: { labels: { app: web } } }
   end-sale:
     mode: level
     weight: 2

@@ -38,6 +38,7 @@ tasks:
         - { absent: { resource: pods, name: refunds }, message: test-pod-left }
         - { object: { resource: pods, name: cart }, message: prod-pod-missing }
         - { object: { resource: pods, name: invoices }, message: prod-pod-missing }
+        - { object: { resource: pods, name: web-next }, message: preview-gone }
   second-namespace:
     mode: level
     weight: 2
@@ -49,3 +50,6 @@ tasks:
         - command: kubectl exec -n staging deploy/web -- curl -sI -m 3 http://web
           contains: 302 Found
           message: no-copy
+        - command: kubectl scale deployment db --replicas=0; sleep 10; kubectl exec -n staging deploy/web -- curl -sI -m 3 http://web
+          contains: 302 Found
+          message: shared-database

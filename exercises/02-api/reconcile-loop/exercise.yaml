@@ -11,7 +11,10 @@ tasks:
   scale-up:
     mode: level
     weight: 2
-    check: { finds: scene/checks/scale-up.yaml, in: controller.yaml, not: true }
+    check:
+      all:
+        - { finds: scene/checks/scale-up.yaml, in: controller.yaml, not: true }
+        - { command: cat controller.yaml, contains: worker-pool, message: fixed-number }
   scale-down:
     mode: level
     weight: 2

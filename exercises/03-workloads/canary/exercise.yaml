@@ -19,6 +19,7 @@ tasks:
         - { count: { resource: pods, labels: { app: search, track: canary } }, where: { status.phase: Running, metadata.deletionTimestamp: absent }, min: 1, max: 1, message: canary-count }
         - { count: { resource: pods, labels: { app: search, track: stable } }, where: { status.phase: Running, metadata.deletionTimestamp: absent }, min: 9, max: 9, message: stable-count }
         - { object: { resource: deployments.apps, name: search-stable }, where: { spec.replicas: 9, status.readyReplicas: 9 } }
+        - { object: { resource: pods, name: client }, message: no-client }
         - object: { resource: deployments.apps, name: search-canary }
           where: { spec.replicas: 1, spec.template.metadata.labels.app: search, spec.template.metadata.labels.track: canary }
         - command: kubectl exec client -- sh -c 'for i in $(seq 150); do curl -s http://search | grep -x canary && break; done'
@@ -46,24 +47,14 @@ tasks:
         - { object: { resource: deployments.apps, name: web-blue }, where: { status.readyReplicas: 2 }, message: old-version-changed }
         - { object: { resource: deployments.apps, name: web-green }, where: { spec.replicas: 2, status.readyReplicas: 2 } }
         - { container: { resource: deployments.apps, name: web-green }, image: "wordpress:6.9" }
+        - { object: { resource: pods, name: client }, message: no-client }
         - command: kubectl exec client -- curl -sI -m 3 http://web
           contains: 302 Found
           message: shop-closed
   pin-first:
     mode: level
     needs: [blue-green]
-    check:
-      all:
-        # The watch replays every state of the Service's endpoints since the last Pod of the scene started.
-        - command: &endpoint-history >-
-            since=$(kubectl get pod client -o jsonpath='{.metadata.resourceVersion}');
-            kubectl get --raw "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices?watch=true&timeoutSeconds=1&resourceVersion=$since" |
-            jq -c '.object | select(.metadata.labels["kubernetes.io/service-name"] == "web")
-            | {serving: [.endpoints[]? | select(.conditions.ready) | .targetRef.name | split("-")[1]] | unique}'
-          contains: '"blue","green"'
-          not: true
-          message: not-pinned
-        - { command: *endpoint-history, contains: '"serving":[]', not: true, message: switched-early }
+    check: { switched: { resource: services, name: web }, away: web-blue }
   rollback-field:
     mode: answer
     check:

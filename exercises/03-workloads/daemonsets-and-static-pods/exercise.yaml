@@ -30,17 +30,17 @@ tasks:
           message: not-updated
   some-nodes:
     mode: eventually
-    when: kubectl label node node-1 disk-; kubectl label node node-2 disk=ssd --overwrite
+    when: kubectl label node node-1 disk=hdd --overwrite; kubectl label node node-2 disk=ssd --overwrite
     within: 60
     weight: 2
     check:
       all:
         - { object: { resource: daemonsets.apps, name: disk-monitor }, message: no-monitor }
-        - { container: { resource: daemonsets.apps, name: disk-monitor }, image: busybox }
+        - { container: { resource: daemonsets.apps, name: disk-monitor }, image: busybox, executes: sleep 100d }
         - { object: { resource: daemonsets.apps, name: disk-monitor }, where: { status.desiredNumberScheduled: 1, status.numberReady: 1 }, message: wrong-nodes }
         - command: kubectl get pods --field-selector spec.nodeName=node-2 -o name
           contains: disk-monitor
           message: wrong-nodes
-        - command: kubectl label node node-1 disk=ssd; sleep 5; kubectl get pods --field-selector spec.nodeName=node-1 -o name
+        - command: kubectl label node node-1 disk=ssd --overwrite; sleep 5; kubectl get pods --field-selector spec.nodeName=node-1 -o name
           contains: disk-monitor
           message: wrong-nodes

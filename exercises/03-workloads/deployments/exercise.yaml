@@ -20,6 +20,10 @@ tasks:
         - object: { resource: deployments.apps, name: web }
           where: { spec.template.metadata.labels.app: web, spec.replicas: 4, status.readyReplicas: 4 }
         - { container: { resource: deployments.apps, name: web }, image: wordpress }
+        - any:
+            - { object: { resource: deployments.apps, name: web }, where: { "spec.template.spec.containers[*].envFrom": present } }
+            - { object: { resource: deployments.apps, name: web }, where: { "spec.template.spec.containers[*].env[name=WORDPRESS_DB_HOST]": present } }
+          message: no-settings
   six-replicas:
     mode: level
     weight: 2
@@ -31,7 +35,7 @@ tasks:
   pod-killed:
     mode: edge
     needs: [four-replicas]
-    check: { deleted: { resource: pods, labels: { app: web } }, message: none-deleted }
+    check: { deleted: { resource: pods, labels: { app: web } }, directly: true, message: none-deleted }
   node-lost:
     mode: edge
     needs: [four-replicas]

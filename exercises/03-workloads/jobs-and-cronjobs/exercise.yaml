@@ -13,20 +13,25 @@ tasks:
     mode: answer
     check: { oneOf: ["3", three, 三, 三个, 三个 Pod], message: count-again }
   fix-job:
-    mode: eventually
-    within: 60
+    # A finished Job may be cleaned up.
+    mode: edge
     weight: 2
     keep:
       - { object: { resource: jobs.batch, name: db-import }, paths: ["spec.template.spec.containers[0].command"], replaceable: true }
     check:
       all:
-        - object: { resource: jobs.batch, name: db-import }
-          where: { "spec.template.spec.containers[0].env[name=BATCH_SIZE].value": "200" }
+        - any:
+            - { object: { resource: jobs.batch, name: db-import }, where: { "spec.template.spec.containers[*].env[name=BATCH_SIZE].value": "200" } }
+            # The value may come from a ConfigMap or a Secret.
+            - command: >-
+                kubectl get job db-import -o json | jq '{apiVersion: "v1", kind: "Pod", metadata: {name: "batch-size"}, spec: .spec.template.spec}
+                | .spec.containers[].command = ["sh", "-c", "echo size=$BATCH_SIZE."]' | kubectl create -f -; sleep 15; kubectl logs batch-size
+              contains: size=200.
           message: wrong-batch-size
         - { object: { resource: jobs.batch, name: db-import }, where: { status.succeeded: ">=1" }, message: not-complete }
   run-once:
-    mode: eventually
-    within: 40
+    # A finished Job may be cleaned up.
+    mode: edge
     weight: 2
     check:
       all:

@@ -26,6 +26,11 @@ tasks:
           where: { "status.conditions[type=Ready].status": "True", metadata.deletionTimestamp: absent }
           min: 4
           message: too-few-ready
+        # With so late a probe, no old Pod may stop before the trial ends.
+        - any:
+            - { absent: { resource: deployments.apps, name: web }, where: { "spec.template.spec.containers[*].readinessProbe.initialDelaySeconds": ">=60" } }
+            - { object: { resource: deployments.apps, name: web }, where: { "spec.template.spec.containers[*].lifecycle.preStop": present } }
+          message: no-pause
   progress-deadline:
     mode: eventually
     when: kubectl set image deployment/web '*=wordpress:9.6'

@@ -18,8 +18,10 @@ tasks:
     check:
       all:
         - { absent: { resource: configmaps, name: web-settings }, where: { data.WORDPRESS_DB_HOST: test-db }, message: wrong-setting }
-        - command: for pod in $(kubectl get pods -l app=web -o name); do kubectl exec $pod -- printenv WORDPRESS_DB_HOST; done
-          contains: test-db
+        - command: >-
+            host=$(kubectl get configmap web-settings -o jsonpath='{.data.WORDPRESS_DB_HOST}');
+            for pod in $(kubectl get pods -l app=web -o name); do [ "$(kubectl exec $pod -- printenv WORDPRESS_DB_HOST)" = "$host" ] || echo differs; done
+          contains: differs
           not: true
           message: old-value
         - command: kubectl exec deploy/web -- curl -sI -m 3 http://web
@@ -46,7 +48,7 @@ tasks:
     within: 180
     weight: 2
     needs: [password, language]
-    check: { object: { resource: deployments.apps, name: billing }, where: { status.readyReplicas: 2 } }
+    check: { object: { resource: deployments.apps, name: billing }, where: { status.readyReplicas: ">=2" } }
   live-update:
     mode: answer
     check:

@@ -15,14 +15,17 @@ tasks:
   chart:
     mode: level
     weight: 2
-    check: { command: helm template test scene/frontend --set maxAge=7, contains: max-age=7, wholeNumbers: true, message: not-rendered }
+    check:
+      all:
+        - { command: helm template test scene/frontend --set maxAge=7, contains: max-age=7, wholeNumbers: true, message: not-rendered }
+        - { command: helm template test scene/frontend --set maxAge=45, where: { "spec.template.spec.containers[*].env[name=CACHE_CONTROL].value": max-age=45 }, message: fixed-value }
   install:
     mode: level
     weight: 2
     needs: [chart]
     check:
       all:
-        - { command: helm status shop, contains: "STATUS: deployed", message: not-deployed }
+        - { command: helm history shop, contains: deployed, message: not-deployed }
         - { object: { resource: deployments.apps, name: shop }, where: { status.readyReplicas: 2 }, message: too-few }
         - { command: helm get values shop, where: { replicas: "2", maxAge: present }, message: values-missing }
         - { routes: { name: web }, to: { labels: { app: web } } }
@@ -39,7 +42,7 @@ tasks:
           message: old-value
         - { command: helm upgrade shop scene/frontend --reuse-values, contains: has been upgraded, message: by-hand }
         - object: { resource: deployments.apps, name: shop }
-          where: { "spec.template.spec.containers[0].env[name=CACHE_CONTROL].value": max-age=300 }
+          where: { "spec.template.spec.containers[*].env[name=CACHE_CONTROL].value": max-age=300 }
   rollback:
     mode: level
     weight: 2
@@ -47,10 +50,10 @@ tasks:
     check:
       all:
         - count: { resource: replicasets.apps, labels: { release: shop } }
-          where: { "spec.template.spec.containers[0].image": wordpress:9.9 }
+          where: { "spec.template.spec.containers[*].image": wordpress:9.9 }
           min: 1
           message: not-tried
         - object: { resource: deployments.apps, name: shop }
-          where: { "spec.template.spec.containers[0].image": wordpress:6.8 }
+          where: { "spec.template.spec.containers[*].image": wordpress:6.8 }
           message: not-rolled-back
         - { command: helm history shop, contains: Rollback to, message: no-rollback }

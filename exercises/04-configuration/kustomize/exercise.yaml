@@ -16,10 +16,11 @@ tasks:
     check:
       all:
         - { command: kubectl kustomize scene/prod, where: { kind: Deployment, metadata.name: prod-web }, message: no-overlay }
+        - { command: kubectl kustomize scene/prod, where: { kind: ConfigMap, metadata.name: "prod-*" }, message: no-prefix }
         - { command: kubectl kustomize scene/prod, where: { kind: Deployment, spec.replicas: 3 }, message: wrong-replicas }
-        - { command: kubectl kustomize scene/prod, where: { "spec.template.spec.containers[0].image": "wordpress:6.8" }, message: old-image }
+        - { command: kubectl kustomize scene/prod, where: { "spec.template.spec.containers[*].image": "wordpress:6.8" }, message: old-image }
         - { command: kubectl kustomize scene/base, where: { kind: Deployment, spec.replicas: 1 }, message: base-changed }
-        - { command: kubectl kustomize scene/base, where: { "spec.template.spec.containers[0].image": "wordpress:6.9" }, message: base-changed }
+        - { command: kubectl kustomize scene/base, where: { "spec.template.spec.containers[*].image": "wordpress:6.9" }, message: base-changed }
   no-copy:
     mode: level
     weight: 2
@@ -49,9 +50,11 @@ tasks:
     needs: [apply]
     check:
       all:
-        - { command: kubectl exec deploy/prod-web -- printenv BANNER, contains: welcome, message: old-value }
+        - command: kubectl exec deploy/prod-web -- printenv BANNER | sed 's/.*/"&"/'
+          contains: '"welcome"'
+          message: old-value
         - { command: kubectl exec deploy/staging-web -- printenv BANNER, contains: testing, message: staging-affected }
-        - command: kubectl get deployment prod-web -o jsonpath='{.spec.template.spec.containers[0].envFrom[*].configMapRef.name}'
+        - command: kubectl get deployment prod-web -o jsonpath='{.spec.template.spec.containers[*].envFrom[*].configMapRef.name}'
           contains: prod-settings
           message: not-generated
         - { command: kubectl kustomize scene/prod, where: { kind: ConfigMap, data.BANNER: welcome }, message: not-generated }

@@ -20,13 +20,15 @@ tasks:
   cpu-request:
     mode: level
     check:
-      object: { resource: deployments.apps, name: image-resizer }
-      where: { "spec.template.spec.containers[0].resources.requests.cpu": 50m }
+      any:
+        - { object: { resource: deployments.apps, name: image-resizer }, where: { "spec.template.spec.containers[*].resources.requests.cpu": 50m } }
+        # A request defaults to the limit.
+        - { object: { resource: deployments.apps, name: image-resizer }, where: { "spec.template.spec.containers[*].resources.requests.cpu": absent, "spec.template.spec.containers[*].resources.limits.cpu": 50m } }
       message: no-request
   scale-up:
     keep:
       - { object: { resource: horizontalpodautoscalers.autoscaling, name: image-resizer }, paths: [spec.minReplicas, spec.scaleTargetRef.name, spec.metrics], replaceable: true, message: hpa-changed }
-      - { object: { resource: services, name: image-resizer }, paths: [spec.selector] }
+      - { object: { resource: services, name: image-resizer }, paths: [spec.selector], replaceable: true }
     mode: eventually
     within: 150
     weight: 2
@@ -39,6 +41,7 @@ tasks:
         - object: { resource: horizontalpodautoscalers.autoscaling, name: image-resizer }
           where: { status.desiredReplicas: ">=3", "status.conditions[type=ScalingActive].status": "True" }
           message: not-scaled
+        - { object: { resource: services, name: image-resizer } }
   scale-down-window:
     mode: level
     check:

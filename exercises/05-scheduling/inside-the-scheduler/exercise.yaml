@@ -29,7 +29,7 @@ tasks:
       all:
         - { object: { resource: deployments.apps, name: indexer }, where: { spec.template.spec.nodeName: absent }, message: by-hand }
         - object: { resource: deployments.apps, name: indexer }
-          where: { "spec.template.spec.containers[0].resources.requests.memory": 40Mi, status.readyReplicas: 1, status.replicas: 1 }
+          where: { "spec.template.spec.containers[*].resources.requests.memory": 40Mi, status.readyReplicas: 1, status.replicas: 1 }
           message: wrong-request
   anti-affinity:
     mode: eventually
@@ -40,11 +40,8 @@ tasks:
         - { object: { resource: deployments.apps, name: web }, where: { status.readyReplicas: 4, status.replicas: 4 }, message: not-four }
         - object: { resource: deployments.apps, name: web }
           where:
-            "spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.topologyKey": kubernetes.io/hostname
-          message: no-preference
-        - object: { resource: deployments.apps, name: web }
-          where:
-            "spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.labelSelector": app=web
+            "spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[*].podAffinityTerm.topologyKey": kubernetes.io/hostname
+            "spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[*].podAffinityTerm.labelSelector": app=web
           message: no-preference
         - object: { resource: deployments.apps, name: web }
           where: { "spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]": absent }

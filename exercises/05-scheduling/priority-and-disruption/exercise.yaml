@@ -14,9 +14,9 @@ protect: true
 tasks:
   preempt:
     keep:
-      - { object: { resource: deployments.apps, name: payments }, paths: ["spec.template.spec.containers[0].resources"], replaceable: true, message: requests-changed }
-      - { object: { resource: deployments.apps, name: recommendations }, paths: ["spec.template.spec.containers[0].resources"], replaceable: true, message: requests-changed }
-      - { object: { resource: deployments.apps, name: web }, paths: ["spec.template.spec.containers[0].resources"], replaceable: true, message: requests-changed }
+      - { object: { resource: deployments.apps, name: payments }, paths: ["spec.template.spec.containers[0].resources.requests"], replaceable: true, message: requests-changed }
+      - { object: { resource: deployments.apps, name: recommendations }, paths: ["spec.template.spec.containers[0].resources.requests"], replaceable: true, message: requests-changed }
+      - { object: { resource: deployments.apps, name: web }, paths: ["spec.template.spec.containers[0].resources.requests"], replaceable: true, message: requests-changed }
       - { object: { resource: deployments.apps, name: payments }, paths: [spec.replicas], replaceable: true }
       - { object: { resource: deployments.apps, name: web }, paths: [spec.replicas], replaceable: true }
     mode: level
@@ -25,13 +25,15 @@ tasks:
       all:
         - { object: { resource: deployments.apps, name: payments }, where: { status.readyReplicas: 1 }, message: not-running }
         - { object: { resource: deployments.apps, name: recommendations }, where: { spec.replicas: 10 }, message: by-hand }
-        - object: { resource: pods, labels: { app: payments } }
-          where: { status.phase: Running, spec.priority: ">=1" }
+        - command: >-
+            kubectl get pods -o json | jq '[.items[] | {app: .metadata.labels.app, priority: (.spec.priority // 0)}]
+            | (map(select(.app == "payments").priority) | max) > (map(select(.app == "recommendations").priority) | min)'
+          contains: "true"
           message: no-priority
         - { object: { resource: deployments.apps, name: web }, where: { status.readyReplicas: 3 }, message: too-few-ready }
   budget:
     mode: throughout
-    when: kubectl drain -l kubernetes.io/os=linux --ignore-daemonsets --force
+    when: kubectl drain -l kubernetes.io/os=linux --pod-selector app=web --force
     within: 30
     weight: 2
     check:
@@ -47,6 +49,7 @@ tasks:
       all:
         - { object: { resource: nodes, name: node-2 }, where: { spec.unschedulable: true }, message: schedulable }
         - { evicted: { resource: pods }, where: { spec.nodeName: node-2 } }
+        - { evicted: { resource: pods, labels: { app: web } }, where: { spec.nodeName: node-2 }, needsBudget: true }
         - { absent: { resource: pods, labels: { app: web } }, where: { spec.nodeName: node-2 }, message: drain-blocked }
         - { absent: { resource: pods, labels: { app: recommendations } }, where: { spec.nodeName: node-2 }, message: drain-blocked }
         - { absent: { resource: pods, labels: { app: payments } }, where: { spec.nodeName: node-2 }, message: drain-blocked }

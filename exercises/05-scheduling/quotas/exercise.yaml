@@ -15,10 +15,10 @@ tasks:
     check:
       all:
         - object: { resource: resourcequotas, name: compute }
-          where: { 'spec.hard["requests.cpu"]': "1", spec.scopes: absent, spec.scopeSelector: absent }
+          where: { 'spec.hard["requests.cpu"]': "<=1", spec.scopes: absent, spec.scopeSelector: absent }
           message: quota-changed
         - object: { resource: deployments.apps, name: web }
-          where: { "spec.template.spec.containers[0].resources.requests": absent, "spec.template.spec.containers[0].resources.limits": absent }
+          where: { "spec.template.spec.containers[0].resources.requests": absent, "spec.template.spec.containers[0].resources.limits": absent, spec.template.spec.resources: absent }
           message: own-resources
         - { object: { resource: deployments.apps, name: web }, where: { status.readyReplicas: 3 }, message: not-three }
   max-limit:
@@ -32,14 +32,14 @@ tasks:
             metadata: { name: over-limit }
             spec: { containers: [{ name: main, image: nginx, resources: { requests: { cpu: 300m }, limits: { cpu: 301m } } }] }
           not: true
-          contains: maximum cpu usage per Container
+          contains: maximum cpu usage per
           message: no-maximum
         - any:
             - admits: &at-the-limit
                 apiVersion: v1
                 kind: Pod
                 metadata: { name: at-limit }
-                spec: { containers: [{ name: main, image: nginx, resources: { requests: { cpu: 50m }, limits: { cpu: 300m } } }] }
+                spec: { containers: [{ name: main, image: nginx, resources: { requests: { cpu: 300m }, limits: { cpu: 300m } } }] }
             # The quota is checked last, so this Pod has passed the LimitRange.
             - { admits: *at-the-limit, not: true, contains: "exceeded quota: compute, requested: requests.cpu" }
           message: maximum-too-low

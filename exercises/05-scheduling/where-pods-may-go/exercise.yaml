@@ -30,7 +30,7 @@ tasks:
     weight: 1
     check:
       object: { resource: nodes, name: node-3 }
-      where: { "spec.taints[key=dedicated].effect": NoSchedule, "spec.taints[key=dedicated].value": db }
+      where: { "spec.taints[*].key": dedicated, "spec.taints[*].effect": NoSchedule, "spec.taints[*].value": db }
       message: no-taint
   tolerate-taint:
     mode: eventually
@@ -54,12 +54,20 @@ tasks:
           message: node-not-required
   web-apart:
     mode: eventually
-    when: kubectl cordon node-2 node-3; kubectl scale deployment web --replicas=0; sleep 10; kubectl scale deployment web --replicas=2
+    when: >-
+      kubectl scale deployment web --replicas=0; kubectl delete pods -l app=web --now; sleep 2; kubectl scale deployment web --replicas=1; sleep 3;
+      kubectl cordon -l "kubernetes.io/hostname!=$(kubectl get pods -l app=web -o jsonpath='{.items[0].spec.nodeName}')";
+      kubectl scale deployment web --replicas=2
     within: 20
     weight: 2
     check:
       all:
-        - { count: { resource: pods, labels: { app: web } }, where: { spec.nodeName: node-1, metadata.deletionTimestamp: absent }, min: 1, max: 1, message: together }
+        - { count: { resource: pods, labels: { app: web } }, where: { spec.nodeName: present, metadata.deletionTimestamp: absent }, min: 1, max: 1, message: together }
+        - command: >-
+            kubectl patch deployment web -p '{"spec":{"minReadySeconds":30}}'; kubectl rollout restart deployment web; sleep 5;
+            kubectl get pods -l app=web -o json | jq '[.items[] | select(.spec.nodeName and .metadata.deletionTimestamp == null)] | length > 1'
+          contains: "false"
+          message: together-in-rollout
   can-roll-out:
     mode: eventually
     when: kubectl rollout restart deployment web

@@ -18,16 +18,16 @@ tasks:
     check: { oneOf: [node-2], message: wrong-node }
   restore-route:
     keep:
-      - { object: { resource: pods, name: web }, paths: [metadata.labels] }
-      - { object: { resource: pods, name: db }, paths: [metadata.labels] }
-      - { object: { resource: services, name: db }, paths: [spec.selector] }
+      - { object: { resource: pods, name: web }, paths: [metadata.labels.app, metadata.labels.name] }
+      - { object: { resource: pods, name: db }, paths: [metadata.labels.app, metadata.labels.name] }
+      - { object: { resource: services, name: db }, paths: [spec.selector], replaceable: true }
     weight: 2
     check: { reach: "db:3306", from: { name: web } }
   avoid-tunnel:
     keep:
-      - { object: { resource: pods, name: web }, paths: [metadata.labels] }
-      - { object: { resource: pods, name: payments }, paths: [metadata.labels] }
-      - { object: { resource: services, name: payments }, paths: [spec.selector] }
+      - { object: { resource: pods, name: web }, paths: [metadata.labels.app, metadata.labels.name] }
+      - { object: { resource: pods, name: payments }, paths: [metadata.labels.app, metadata.labels.name] }
+      - { object: { resource: services, name: payments }, paths: [spec.selector], replaceable: true }
     weight: 2
     check:
       all:

@@ -17,19 +17,22 @@ tasks:
   repair-node-3:
     keep:
       - { object: { resource: pods, name: web } }
-      - { object: { resource: pods, name: db }, paths: [metadata.labels] }
-      - { object: { resource: services, name: db }, paths: [spec.selector] }
-      - { object: { resource: services, name: web }, paths: [spec.selector] }
-      - { object: { resource: pods, name: catalog }, paths: [metadata.labels] }
+      - { object: { resource: pods, name: db }, paths: [metadata.labels.app, metadata.labels.name] }
+      - { object: { resource: services, name: db }, paths: [spec.selector], replaceable: true }
+      - { object: { resource: services, name: web }, paths: [spec.selector], replaceable: true }
+      - { object: { resource: pods, name: catalog }, paths: [metadata.labels.app, metadata.labels.name] }
     mode: level
     weight: 2
-    check: { reach: "db:3306", from: { name: web } }
+    check:
+      all:
+        - { reach: "db:3306", from: { name: web } }
+        - { object: { resource: services, name: web } }
   repair-node-4:
     keep:
       - { object: { resource: pods, name: web } }
-      - { object: { resource: pods, name: payments }, paths: [metadata.labels] }
-      - { object: { resource: services, name: payments }, paths: [spec.selector] }
-      - { object: { resource: pods, name: catalog }, paths: [metadata.labels] }
+      - { object: { resource: pods, name: payments }, paths: [metadata.labels.app, metadata.labels.name] }
+      - { object: { resource: services, name: payments }, paths: [spec.selector], replaceable: true }
+      - { object: { resource: pods, name: catalog }, paths: [metadata.labels.app, metadata.labels.name] }
     mode: level
     weight: 2
     check: { reach: "payments:80", from: { name: web } }

@@ -27,10 +27,10 @@ tasks:
           where: { "status.parents[0].conditions[type=Accepted].status": "False" }
           message: other-route-accepted
         - object: { resource: httproutes.gateway.networking.k8s.io, namespace: default, name: api }
-          where: { "status.parents[0].conditions[type=Accepted].status": "True" }
+          where: { "status.parents[*].conditions[type=Accepted].status": "True" }
   pay:
     keep:
-      - { object: { resource: deployments.apps, namespace: payments, name: payments-api }, paths: [spec.template] }
+      - { object: { resource: deployments.apps, namespace: payments, name: payments-api }, paths: ["spec.template.spec.containers[0].args"], replaceable: true }
       - { object: { resource: services, namespace: payments, name: payments-api }, paths: [spec.selector], replaceable: true }
     mode: level
     weight: 2
@@ -51,7 +51,7 @@ tasks:
           message: other-backend
   header-rule:
     keep:
-      - { object: { resource: deployments.apps, namespace: default, name: api-v2 }, paths: [spec.template] }
+      - { object: { resource: deployments.apps, namespace: default, name: api-v2 }, paths: ["spec.template.spec.containers[0].args"], replaceable: true }
       - { object: { resource: services, namespace: default, name: api-v2 }, paths: [spec.selector], replaceable: true }
     mode: level
     weight: 2
@@ -65,7 +65,7 @@ tasks:
       message: header-not-routed
   equal-split:
     keep:
-      - { object: { resource: deployments.apps, namespace: default, name: api-v1 }, paths: [spec.template] }
+      - { object: { resource: deployments.apps, namespace: default, name: api-v1 }, paths: ["spec.template.spec.containers[0].args"], replaceable: true }
       - { object: { resource: services, namespace: default, name: api-v1 }, paths: [spec.selector], replaceable: true }
     mode: level
     weight: 2
@@ -81,7 +81,7 @@ tasks:
         # A sample cannot tell 50:50 from 60:40, so compare the weights.
         - command: >-
             kubectl get httproutes -o json | jq '.items[].spec.rules[] | [.backendRefs[]? | select(.weight != 0)]
-            | (map(.name) | sort) == ["api-v1", "api-v2"] and (map(.weight // 1) | unique | length) == 1'
+            | group_by(.name) | map(.[0].name) == ["api-v1", "api-v2"] and (map(map(.weight // 1) | add) | unique | length) == 1'
           contains: "true"
           message: unequal-weights
         - { routes: { name: api-v1, namespace: default }, to: { labels: { app: api-v1 } }, port: 80, targetPort: 5678 }

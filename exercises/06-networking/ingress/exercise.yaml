@@ -10,7 +10,7 @@ protect: true
 tasks:
   other-paths:
     keep:
-      - { object: { resource: deployments.apps, name: web }, paths: [spec.template.spec] }
+      - { object: { resource: deployments.apps, name: web }, paths: ["spec.template.spec.containers[0].args"], replaceable: true }
       - { object: { resource: services, name: web }, paths: [spec.selector], replaceable: true }
     mode: level
     weight: 2
@@ -24,13 +24,13 @@ tasks:
     keep:
       - { object: { resource: deployments.apps, name: blog }, paths: [spec.template.metadata.labels], message: relabelled }
       - { object: { resource: pods, labels: { app: blog } }, paths: [metadata.labels], replaceable: true, message: relabelled }
-      - { object: { resource: deployments.apps, name: blog }, paths: [spec.template, spec.replicas] }
+      - { object: { resource: deployments.apps, name: blog }, paths: [spec.template.spec, spec.replicas] }
     mode: level
     weight: 2
     check: { request: "http://shop.example/blog", contains: response from blog }
   orders:
     keep:
-      - { object: { resource: deployments.apps, name: orders }, paths: [spec.template] }
+      - { object: { resource: deployments.apps, name: orders }, paths: ["spec.template.spec.containers[0].args"], replaceable: true }
       - { object: { resource: services, name: orders }, paths: [spec.selector], replaceable: true }
     mode: level
     weight: 2
@@ -41,7 +41,7 @@ tasks:
         - { request: "http://shop.example/orders/7/items", contains: response from orders }
   other-hosts:
     keep:
-      - { object: { resource: deployments.apps, name: fallback }, paths: [spec.template] }
+      - { object: { resource: deployments.apps, name: fallback }, paths: ["spec.template.spec.containers[0].args"], replaceable: true }
       - { object: { resource: services, name: fallback }, paths: [spec.selector], replaceable: true }
     mode: level
     check:

@@ -18,7 +18,7 @@ tasks:
     weight: 2
     keep:
       - { object: { resource: pods, name: blog }, paths: [metadata.labels] }
-      - { object: { resource: services, name: db }, paths: [spec.selector, spec.ports] }
+      - { object: { resource: services, name: db }, paths: [spec.selector, "spec.ports[0].port"], replaceable: true }
     check:
       all:
         - { reach: "db.default:3306", from: { namespace: ops, name: wiki }, not: true }
@@ -30,7 +30,7 @@ tasks:
   backup:
     weight: 2
     keep:
-      - { object: { resource: pods, namespace: ops, name: wiki }, paths: [metadata.labels] }
+      - { object: { resource: pods, namespace: ops, name: wiki }, paths: [metadata.labels.app], replaceable: true }
     check:
       all:
         - { reach: "db.default:3306", from: { namespace: ops, name: wiki }, not: true, message: peer-too-broad }

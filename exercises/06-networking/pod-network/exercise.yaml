@@ -17,7 +17,7 @@ tasks:
     check: { oneOf: [10.244.1.1], message: wrong-gateway }
   repair-link:
     keep:
-      - { object: { resource: pods, name: db }, paths: [metadata.labels] }
+      - { object: { resource: pods, name: db }, paths: [metadata.labels.app] }
       - { object: { resource: services, name: db }, paths: [spec.selector], replaceable: true }
     mode: level
     weight: 2

@@ -15,18 +15,27 @@ tasks:
     keep:
       - { object: { resource: deployments.apps, name: web }, paths: [spec.template.metadata.labels], message: relabelled }
       - { object: { resource: pods, labels: { app: web } }, paths: [metadata.labels], replaceable: true, message: relabelled }
-      - { object: { resource: deployments.apps, name: web }, paths: [spec.template, spec.replicas] }
-    check: { routes: { name: web }, to: { labels: { app: web } }, port: 80, targetPort: 80 }
+      - { object: { resource: deployments.apps, name: web }, paths: [spec.template.spec, spec.replicas] }
+    check:
+      all:
+        - { routes: { name: web }, to: { labels: { app: web } }, port: 80, targetPort: 80 }
+        - { reach: "web:80", from: { labels: { app: web } } }
   fix-cart:
     keep:
-      - { object: { resource: deployments.apps, name: cart }, paths: [spec.template] }
+      - { object: { resource: deployments.apps, name: cart }, paths: [spec.template.metadata.labels, spec.template.spec] }
     mode: level
     weight: 2
-    check: { routes: { name: cart }, to: { labels: { app: cart } }, port: 80, targetPort: 80 }
+    check:
+      all:
+        - { routes: { name: cart }, to: { labels: { app: cart } }, port: 80, targetPort: 80 }
+        - { reach: "cart:80", from: { labels: { app: web } } }
   second-service:
     mode: level
     weight: 2
-    check: { routes: { name: cart-api }, to: { labels: { app: cart } }, port: 8080, targetPort: 80 }
+    check:
+      all:
+        - { routes: { name: cart-api }, to: { labels: { app: cart } }, port: 8080, targetPort: 80 }
+        - { reach: "cart-api:8080", from: { labels: { app: web } } }
   dns-name:
     mode: answer
     check:

@@ -14,6 +14,7 @@ tasks:
     check:
       all:
         - { object: { resource: csidrivers.storage.k8s.io, name: disk.csi.example.com }, message: no-driver }
+        - { object: { resource: csinodes.storage.k8s.io, name: node-1 }, where: { "spec.drivers[*].name": disk.csi.example.com }, message: no-driver }
   storage-class:
     keep:
       - { object: { resource: persistentvolumeclaims, name: data-db-0 } }
@@ -31,7 +32,7 @@ tasks:
           message: not-retained
   node-failure:
     keep:
-      - { object: { resource: statefulsets.apps, name: db }, paths: [spec.template.spec.containers], replaceable: true }
+      - { object: { resource: statefulsets.apps, name: db }, paths: ["spec.template.spec.containers[0].volumeMounts[name=data]"], replaceable: true }
       - { object: { resource: persistentvolumeclaims, name: data-db-0 } }
     mode: level
     weight: 3
@@ -42,7 +43,7 @@ tasks:
           message: node-not-down
         - { command: ssh node-2 echo powered-on, contains: powered-on, not: true, message: node-not-down }
         - object: { resource: nodes, name: node-2 }
-          where: { "spec.taints[key=node.kubernetes.io/out-of-service].effect": NoExecute }
+          where: { "spec.taints[*].key": node.kubernetes.io/out-of-service, "spec.taints[*].effect": NoExecute }
           message: no-taint
         - { absent: { resource: pods, name: db-0 }, where: { spec.nodeName: node-2 }, message: still-there }
         - object: { resource: pods, name: db-0 }

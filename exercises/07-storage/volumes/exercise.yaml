@@ -10,9 +10,9 @@ protect: true
 tasks:
   survive-restart:
     keep:
-      - { object: { resource: deployments.apps, name: api }, paths: ["spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args", "spec.template.spec.containers[0].image"], replaceable: true }
+      - { object: { resource: deployments.apps, name: api }, paths: ["spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args"], replaceable: true }
     mode: eventually
-    when: kubectl exec deploy/api -- sh -c 'echo GET /orders >> /data/access.log; kill 1'
+    when: for pod in $(kubectl get pods -l app=api -o name); do kubectl exec $pod -- sh -c 'echo GET /orders >> /data/access.log; kill 1'; done
     within: 20
     weight: 2
     check:
