@@ -66,6 +66,10 @@ const SENTENCES: Patterns = {
   "kubefold cannot prompt to overwrite '{}': omit -i": "kubefold 无法询问是否覆盖 '{}'，请去掉 -i",
   '{}kubefold does not prompt for a subject: pass {} or a -config file':
     '{}kubefold 不会提示输入主体，请传入{}，或用 -config 指定文件',
+  'kubefold: the routes of this device return when flanneld starts. This node has no Flannel Pod to restart, so reboot it.':
+    '这个设备的路由会在 flanneld 启动时恢复。这个节点上没有可以重启的 Flannel Pod，因此请重启节点。',
+  'kubefold: only the name and the size of this file were imported, because it is binary or too large.':
+    '这个文件是二进制文件或者太大，因此只导入了它的名称和大小。',
   'Flags that kubefold models:': 'kubefold 模拟了以下参数：',
   'kubefold runs a stand-in here, because it does not model this image':
     'kubefold 没有模拟这个镜像，因此这里运行的是替身程序（stand-in）',

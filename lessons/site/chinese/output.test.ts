@@ -29,3 +29,11 @@ test('a log keeps its text, and its notice is translated once', () => {
     notes: ['译文：kubefold 没有模拟指令 "aio"'],
   })
 })
+
+test("a proxy's error page stays, and its reason is translated", () => {
+  const text = '404: no Ingress rule matches shop.example/\n'
+  expect(inChinese({ command: 'curl shop.example', text })).toEqual({
+    text,
+    notes: ['译文：没有匹配 shop.example/ 的 Ingress 规则'],
+  })
+})

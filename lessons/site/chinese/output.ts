@@ -9,6 +9,7 @@ import { translateClusterCommand } from './cluster-commands.ts'
 import { translateHelp } from './help.ts'
 import { translateNotice } from './notices.ts'
 import type { Translate } from './phrasebook.ts'
+import { translateRequestFailure } from './requests.ts'
 import { translateRisks } from './risks.ts'
 import { translateTrace } from './trace.ts'
 
@@ -32,7 +33,7 @@ const PIPE = /(?<!\|)\|(?!\|)/
 const CELL = /(\S+(?: \S+)*)( *)/g
 
 /** A notice inside other text ends with its line, or with the quotes of a structured log. */
-const EMBEDDED_NOTICE = /(?:This is a stand-in for |\bkubefold[ '])(?:[^"]|"[^"]*"){1,1000}/
+const EMBEDDED_NOTICE = /(?:This is a stand-in for |\bkubefold[ ':])(?:[^"]|"[^"]*"){1,1000}/
 
 const translateCells = (line: string, translators: readonly Translate[]): string =>
   line.replace(CELL, (whole, cell: string, gap: string) => {
@@ -73,6 +74,7 @@ export function inChinese({ command, text, notices = [], isDiagnostic }: Printed
     if (chinese !== line && !isPiped) return chinese
     const embedded = EMBEDDED_NOTICE.exec(line)?.[0].replaceAll('\\"', '"') ?? ''
     if (chinese !== line) notes.add(chinese.trim())
+    else if (translateRequestFailure(line) !== line) notes.add(translateRequestFailure(line))
     else if (!command.includes(embedded) && translateNotice(embedded) !== embedded) notes.add(translateNotice(embedded))
     return line
   })
