@@ -182,7 +182,7 @@ function useFittedGrid(nodeCount: number, subject: string, askForRoom: () => voi
       view.dataset.columns = String(columns)
       view.dataset.size = size
       style.cssText = `--columns: ${columns}; zoom: ${zoom}; min-height: ${height / zoom - 1}px`
-      return view.offsetHeight <= height || at === STEPS.length - 1
+      return Math.round(view.getBoundingClientRect().height) < height || at === STEPS.length - 1
     })
     if (!holds && view.dataset.size === 'icon') askForRoom()
   })

@@ -16,8 +16,8 @@ const DETAILS = [
   { pods: 'short', cards: '', gap: 36, cost: 3 },
   { pods: 'icon', cards: 'wide', gap: 36, cost: 6.5 },
   { pods: 'icon', cards: '', gap: 30, cost: 6.5 },
-  { pods: 'icon', cards: 'terse wide', gap: 28, cost: 10 },
-  { pods: 'icon', cards: 'terse', gap: 28, cost: 10 },
+  { pods: 'icon', cards: 'terse wide', gap: 24, cost: 10 },
+  { pods: 'icon', cards: 'terse', gap: 24, cost: 10 },
 ] as const
 
 export type Detail = (typeof DETAILS)[number]
@@ -55,7 +55,7 @@ export interface Layout extends Drawing {
 
 const MAX_FITTED_CARDS = 80
 const PADDING = 8
-const GROUP_GAP = 14
+const GROUP_GAP = 12
 
 /** Single cards of a similar width get the same one, so that they line up. */
 function evened(groups: readonly Drawing[]): readonly Drawing[] {
