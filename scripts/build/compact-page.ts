@@ -1,5 +1,6 @@
 /** Removes from a built page what Astro and Starlight repeat in hundreds of pages, and have no option to leave out. */
 import { createHash } from 'node:crypto'
+import { withSharedTokenColours } from './token-colours.ts'
 
 /** A token that has the default colour of code blocks in both themes. */
 const PLAIN_TOKEN = /<span style="--0:#D6DEEB;--1:#403F53">([^<]*)<\/span>/g
@@ -72,9 +73,8 @@ export function compactPage(page: string, base: string): CompactPage {
     scripts.set(path, code)
     return `<script defer src="${base}${path}"></script>`
   }
-  const html = page
+  const html = withSharedTokenColours(page.replace(PLAIN_TOKEN, '$1'))
     .replace(LATER_STYLE_SHEET, (link, name) => (name === 'pictures' && page.includes('live-picture') ? link : ''))
-    .replace(PLAIN_TOKEN, '$1')
     .replace(INLINE_SCRIPT, compactScript)
     .replace(NO_TRANSLATION, '<g')
     .replace(FREQUENT_TAG, withoutNeedlessQuotes)
