@@ -19,6 +19,8 @@ test.each([
   ['limits.memory', '268M', '<=256Mi', true],
   ['limits.memory', '269M', '<=256Mi', false],
   ['limits.memory', undefined, '<=256Mi', false],
+  ['volumes.emptyDir', null, 'present', true],
+  ['volumes.emptyDir', null, 'absent', false],
   ['status.replicas', 10, '>=4', true],
   ['timeouts.request', '1m30s', '90s', true],
   ['spec.schedule', '0-59/10 * ? * sun-sat', '*/10 * * * *', true],

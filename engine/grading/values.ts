@@ -163,8 +163,8 @@ function isWithinBound(keys: FieldKeys, value: unknown, expected: string): boole
 
 /** `expected` is a value in any spelling, a bound, a glob, `present` or `absent`. */
 export function matchesValue(keys: FieldKeys, value: unknown, expected: string | number | boolean): boolean {
-  if (value === undefined || value === null) return expected === 'absent'
-  if (expected === 'absent' || expected === 'present') return expected === 'present'
+  if (expected === 'absent' || expected === 'present') return (value === undefined) === (expected === 'absent')
+  if (value === undefined || value === null) return false
   const isWithin = isWithinBound(keys, value, String(expected))
   if (isWithin !== undefined) return isWithin
   const meaning = meaningOf(keys, value)

@@ -25,7 +25,8 @@ tasks:
   portable:
     mode: level
     check:
-      command: kubectl create -f scene/claim.yaml --dry-run=client -o yaml
+      # The API server reads a null field as unset.
+      command: kubectl create -f scene/claim.yaml --dry-run=client -o json | jq '.spec |= with_entries(select(.value != null))'
       where: { metadata.name: db-data, spec.storageClassName: absent, spec.volumeName: absent, spec.selector: absent }
       message: names-a-class
   budget:
