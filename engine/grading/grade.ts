@@ -237,6 +237,15 @@ function satisfiedBy(change: LoggedChange, check: Check): boolean {
 const matches = (object: KubeObject | undefined, subject: Subject, where: Where = {}): boolean =>
   object !== undefined && isSubject(object, subject) && failingPaths(object, where).length === 0
 
+function wasEverSatisfied(changes: readonly LoggedChange[], check: Check): boolean {
+  if ('any' in check) return check.any.some((part) => wasEverSatisfied(changes, part))
+  if ('deleted' in check && check.directly && check.deleted.resource === 'pods')
+    return grading()
+      .directlyDeletedPods(changes)
+      .some((pod) => matches(pod, check.deleted, check.where))
+  return changes.some((change) => satisfiedBy(change, check))
+}
+
 /** The parts of an `all` check may have held at different times. */
 function checkEver(
   world: World,
@@ -245,13 +254,7 @@ function checkEver(
   check: Check,
 ): CheckFailure | undefined {
   if ('all' in check) return firstFailure(check.all, (part) => checkEver(world, initial, changes, part))
-  const isMet =
-    'deleted' in check && check.directly
-      ? grading()
-          .directlyDeletedPods(changes)
-          .some((pod) => matches(pod, check.deleted, check.where))
-      : changes.some((change) => satisfiedBy(change, check))
-  if (isMet) return undefined
+  if (wasEverSatisfied(changes, check)) return undefined
   if ('deleted' in check)
     return withMessageKey({ says: 'not-deleted', facts: { object: subjectName(check.deleted) } }, check.message)
   return checkNow(world, initial, check)

@@ -14,6 +14,7 @@ const WORKLOADS = ['deployments.apps', 'statefulsets.apps', 'daemonsets.apps']
 
 function annotateCommands(world: World, workload: KubeObject): readonly string[] {
   const { namespace = 'default' } = workload.metadata
+  if (valueAt(workload, `spec.template.metadata.annotations["${DEFAULT_CONTAINER_ANNOTATION}"]`)) return []
   const main = valueAt(workload, 'spec.template.spec.containers[0].name')
   const labels = valueAt(workload, 'spec.template.metadata.labels') as Record<string, string>
   return (objectsOf(world, { resource: 'pods', namespace, labels }) as readonly Pod[])
