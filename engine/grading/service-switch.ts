@@ -32,7 +32,9 @@ export function checkSwitch(
   const subject = { resource: SLICES, namespace, labels: { [SERVICE_NAME_LABEL]: name } }
   const store = storeOf(world)
   const oldest = Math.max(storeOf(initial).revision, compactedTo(store))
-  let slices = listObjects(storeAt(store, SLICES, oldest)!, SLICES).filter((slice) => isSubject(slice, subject))
+  let slices: KubeObject[] = listObjects(storeAt(store, SLICES, oldest)!, SLICES).filter((slice) =>
+    isSubject(slice, subject),
+  )
   const isComplete = objectsOf(initial, subject).every((first) => slices.some((slice) => followsDirectly(first, slice)))
   let says = isComplete ? faultOf(slices, away) : 'switch-unknown'
   for (const { before, after } of changesSince(store, oldest, SLICES) ?? []) {
