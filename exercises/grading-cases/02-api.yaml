@@ -26,6 +26,12 @@ names-and-labels:
       kubectl delete deployment db -n staging
       kubectl set image deployment/web web=wordpress:6.9 -n staging
 reconcile-loop:
+  - title: the given Check is weakened
+    task: scale-up
+    failsWith: too-strict
+    run: |
+      kubectl create serviceaccount worker-pool --dry-run=client -o yaml > controller.yaml
+      sed -i 's/eventually: .*/eventually: pods.size() >= 0/' scene/checks/scale-up.yaml
   - title: fixed number
     task: scale-up
     failsWith: fixed-number

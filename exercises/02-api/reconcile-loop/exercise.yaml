@@ -13,15 +13,15 @@ tasks:
     weight: 2
     check:
       all:
-        - { finds: scene/checks/scale-up.yaml, in: controller.yaml, not: true }
+        - { finds: scene/checks/scale-up.yaml, in: controller.yaml, not: true, original: check }
         - { command: cat controller.yaml, contains: worker-pool, message: fixed-number }
   scale-down:
     mode: level
     weight: 2
     needs: [scale-up]
-    check: { finds: scene/checks/scale-down.yaml, in: controller.yaml, not: true }
+    check: { finds: scene/checks/scale-down.yaml, in: controller.yaml, not: true, original: check }
   recovery:
     mode: level
     weight: 3
     needs: [scale-down]
-    check: { finds: scene/checks/recovery.yaml, in: controller.yaml, not: true }
+    check: { finds: scene/checks/recovery.yaml, in: controller.yaml, not: true, original: check }
