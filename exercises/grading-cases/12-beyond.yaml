@@ -55,6 +55,18 @@ property-based-testing:
       "kubefold check": "# kubefold check"
     run: cp scene/checkout.yaml scene/mutants/recreate.yaml
 write-the-grader:
+  - title: a deadline of 75 seconds
+    task: completes
+    failsWith: late-deadline
+    solution:
+      "kubefold check": "# kubefold check"
+      "within: 1m": "within: 1m15s # within: 1m"
+  - title: the deadline is given in seconds
+    task: completes
+    solution:
+      "kubefold check": "# kubefold check"
+      "within: 1m": "within: '60s'"
+      "pods.labelled('app=web').all(p, p.spec.containers[0].image == 'nginx:1.28')": rolledOut()
   - title: notes are saved beside the manifests
     task: min-ready
     solution:

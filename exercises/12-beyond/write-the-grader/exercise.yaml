@@ -32,7 +32,15 @@ tasks:
   completes:
     mode: level
     weight: 2
-    check: { finds: check.yaml, in: scene/stuck, runs: 1, original: manifests }
+    check:
+      all:
+        - { finds: check.yaml, in: scene/stuck, runs: 1, original: manifests }
+        # A stuck rollout misses every deadline, so the deadlines are also read from the file.
+        - command: >-
+            sed -E 's/(^| )#.*//' check.yaml | tr -d "\"'" | grep -oE 'within: *[0-9][0-9.hms]*' |
+            jq -R '[scan("([0-9.]+)(ms|h|m|s)") | .[1] as $unit | (.[0] | tonumber) * ({ms: 0.001, s: 1, m: 60, h: 3600} | .[$unit])] | add | . > 0 and . <= 60'
+          contains: "true"
+          message: late-deadline
   accepts-good:
     mode: level
     weight: 3
