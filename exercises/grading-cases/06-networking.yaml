@@ -5,6 +5,9 @@ calico:
       ssh node-2 iptables -I INPUT -p tcp -j ACCEPT
       kubectl label pod db seen=yes
 flannel:
+  - title: a new flanneld publishes its node again
+    task: repair-node-4
+    run: curl -sL https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml | kubectl apply -f -
   - title: extra label
     task: repair-node-3
     run: |
