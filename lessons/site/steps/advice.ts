@@ -137,8 +137,6 @@ export function adviceFor(slip: Slip, progress: Progress, strings: StepStrings):
         text: strings.early,
         actions: [slip.hasEffect ? again : [strings.waitAndRun, () => waitAndRun(step, slip.millis)]],
       }
-    case 'late':
-      return { text: strings.late, actions: [again] }
     case 'mistyped':
       return mistypedAdvice(slip, progress, strings)
     case 'variant':

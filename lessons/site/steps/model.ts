@@ -33,8 +33,6 @@ export type Slip = { readonly step: number } & (
   /** A command that is not in the essay has asked for an object that `step` creates. */
   | { readonly type: 'notCreated' }
   | { readonly type: 'early'; readonly millis: number; readonly hasEffect: boolean }
-  /** The step observes the background job of the step before it, which had already ended. */
-  | { readonly type: 'late' }
   /** `noticedAt` is the later step that has gone wrong because of it. */
   | { readonly type: 'mistyped'; readonly typed: string; readonly hasEffect: boolean; readonly noticedAt?: number }
   /** The command has shown something else than the step would, which the reader may have wanted. */

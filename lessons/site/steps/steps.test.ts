@@ -208,7 +208,6 @@ test.each([
   ['a table without rows', [CREATE, `${TABLE} # NAME\nweb`], [TABLE], 'skipped open', 'skipped'],
   ['a look around', [CREATE, 'kubectl get pods # NAME\nweb'], ['kubectl get pods'], 'open open', 'ahead'],
   ['a skipped wait', [CREATE, READY, `${PHASE} # Running`], [RUN, PHASE], 'done open open', 'skipped'],
-  ['the end of a background job', ['sleep 2 &', 'jobs # Running'], ['sleep 2 &', 5000, 'jobs'], 'done open', 'late'],
   [
     'the same look without the change',
     ['echo a$N # a', 'N=1', 'echo a$N # a1'],

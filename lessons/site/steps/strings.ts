@@ -13,7 +13,6 @@ const ENGLISH = {
   leftOut: (meant: string) => `The lesson’s command also has ${meant}, which you left out.`,
   added: (typed: string) => `You typed ${typed}, which is not in the lesson’s command.`,
   hasEffect: ' Your command has run, so the next steps may give other results.',
-  late: 'This step needs the background command of the previous step, which had already ended. Catching up runs the two without a delay.',
   earlierTypo: 'An earlier step was not entered as in the lesson. ',
   hasNotWorked: (step: string) =>
     `The earlier step ${step} has not worked yet, so your result can differ from the lesson’s.`,
@@ -76,7 +75,6 @@ const CHINESE: StepStrings = {
   leftOut: (meant) => `你漏掉了课文命令中的 ${meant}。`,
   added: (typed) => `你输入了 ${typed}，而课文的命令中没有它。`,
   hasEffect: '你的命令已经运行，所以后续步骤的结果可能会不同。',
-  late: '这一步需要上一步的后台命令仍在运行，而它已经结束了。同步进度会连续运行这两步。',
   earlierTypo: '前面有一步的输入与课文不一致。',
   hasNotWorked: (step) => `前面的步骤 ${step} 还没有成功，所以结果可能与课文不同。`,
   ahead: (step) => `在课文中，运行 ${step} 之后，这条命令会显示不同的结果。你还没有运行那一步。`,

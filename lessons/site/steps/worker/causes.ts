@@ -49,17 +49,6 @@ function skippedWait(walk: Walk, run: Run, step: number): KnownCommand | undefin
   return (run.tryInstead(wait.command)?.endedAt ?? Number.POSITIVE_INFINITY) > run.at + START_MILLIS ? wait : undefined
 }
 
-function isLate({ steps }: Walk, run: Run, step: number): boolean {
-  const previous = steps[step - 1]
-  const isInOwnShell = !run.opener && run.terminal === 'main'
-  return (
-    previous?.type === 'command' &&
-    previous.command.endsWith('&') &&
-    isInOwnShell &&
-    run.tryInstead('wait')?.endedAt === run.at
-  )
-}
-
 /** The latest deviation that has left a trace in the output, or that is a file which the command reads. */
 function tracedDeviation({ deviations }: Walk, run: Run, step: KnownCommand): Deviation | undefined {
   const traces = new Set(differingWords(run, step))
@@ -82,7 +71,6 @@ export function slipOfStep(walk: Walk, run: Run, known: KnownCommand): Slip | un
   const outcome = outcomeOf(run, known)
   if (outcome === 'same' && run.state === 'ended') return undefined
   const missing = missingStep(walk, run, step)
-  if (!missing && isLate(walk, run, step)) return { type: 'late', step }
   if (missing || run.state !== 'ended') return missing
   const file = unsavedFor(walk, known).find((index) => !hasOwnVersion(walk, index))
   if (file !== undefined) return { type: 'skipped', step, missing: file, wasTried: false }
