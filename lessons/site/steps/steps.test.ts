@@ -16,6 +16,7 @@ import {
   press,
   redo,
   seek,
+  setSpeed,
   undo,
 } from '../worker/session.ts'
 import { saveTyped } from '../worker/typed-save.ts'
@@ -171,6 +172,11 @@ test('Undo takes a catch-up back after a reload', () => {
 test('a line that is entered during a wait runs after it', () => {
   const waited = advanceUntilIdle(enter(fastForward(after(RUN), 20_000), [PHASE]), () => false)
   expect(inputsOf(wait(waited).history).at(-1)).toMatchObject({ typed: PHASE, output: 'Running' })
+})
+
+test('pausing ends a wait, and enters the line that was held', () => {
+  const paused = setSpeed(enter(fastForward(after(), 20_000), ['echo tea']), 0)
+  expect(inputsOf(paused.history)).toMatchObject([{ output: 'tea\n' }])
 })
 
 /** An essay is a list of commands, each with its output after a `#`. `seen` has the attention of some actions, by their position. */

@@ -242,11 +242,10 @@ function finishInstant(session: Session): Session {
   return next
 }
 
-export const setSpeed = (session: Session, speed: number): Session => ({
-  ...(speed === 0 && session.speed > 0 ? finishInstant(session) : session),
-  speed,
-  settling: undefined,
-})
+export const setSpeed = (session: Session, speed: number): Session => {
+  const released = drainQueuedLines({ ...session, settling: undefined })
+  return { ...(speed === 0 && session.speed > 0 ? finishInstant(released) : released), speed }
+}
 
 /** Views a past instant, or the present if `at` is undefined or not in the past. */
 export function seek(session: Session, at: Millis | undefined): Session {
