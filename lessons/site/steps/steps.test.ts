@@ -179,6 +179,14 @@ test('pausing ends a wait, and enters the line that was held', () => {
   expect(inputsOf(paused.history)).toMatchObject([{ output: 'tea\n' }])
 })
 
+test("a download in the middle of a line counts as the reader's own work", () => {
+  const url = 'https://example.com/mine.yaml'
+  const response = { code: 200, body: 'apiVersion: v1\nkind: Namespace\nmetadata: {name: mine}\n' }
+  const fetched = applyAction(after(RUN, `sleep 1; kubectl apply -f ${url}`), { type: 'url/fetched', url, response })
+  const repeated = wait(enter(wait(fetched, 2000), [APPEND, APPEND]))
+  expect(progress(repeated).slip).toMatchObject({ type: 'repeated', undoneBefore: [] })
+})
+
 /** An essay is a list of commands, each with its output after a `#`. `seen` has the attention of some actions, by their position. */
 function progressIn(essay, lines, seen = {}) {
   const { history } = after(...lines)

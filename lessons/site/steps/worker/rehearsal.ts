@@ -3,7 +3,7 @@
  * was entered, and that is compared with a copy in which nothing, or the essay's command, was entered.
  */
 import type { History, UserAction } from '../../../../engine/cluster/history.ts'
-import { withoutInternet } from '../../../../engine/cluster/internet.ts'
+import { withFetchedResponse, withoutInternet } from '../../../../engine/cluster/internet.ts'
 import { act, run, runUntil } from '../../../../engine/cluster/run.ts'
 import { foregroundPrompt, isAtPrompt, lastExitCode } from '../../../../engine/cluster/terminal/terminal.ts'
 import type { World } from '../../../../engine/cluster/world.ts'
@@ -31,6 +31,13 @@ interface Entry {
 /** Long enough for the default grace period of a Pod. */
 const PATIENCE = seconds(40)
 
+/** The copy is offline, so it gets the responses that the session has recorded. */
+const withDownloads = (world: World, actions: readonly UserAction[]): World =>
+  actions.reduce(
+    (next, { fact }) => (fact.type === 'url/fetched' ? withFetchedResponse(next, fact.url, fact.response) : next),
+    world,
+  )
+
 /** Undefined if the session was opened from a later state. */
 function worldBefore({ actions, checkpoints }: History, action: number): World | undefined {
   const { at, factCount } = actions[action]!
@@ -40,7 +47,7 @@ function worldBefore({ actions, checkpoints }: History, action: number): World |
   for (const earlier of actions.slice(0, action))
     if (earlier.factCount >= world.factCount)
       world = act({ ...run(world, earlier.at, earlier.factCount - world.factCount), now: earlier.at }, earlier.fact)
-  return { ...run(world, at, factCount - world.factCount), now: at }
+  return withDownloads({ ...run(world, at, factCount - world.factCount), now: at }, actions.slice(action))
 }
 
 /** Undefined if the command does not end by itself. A search only waits, because no page runs it. */
