@@ -37,3 +37,16 @@ test("a proxy's error page stays, and its reason is translated", () => {
     notes: ['译文：没有匹配 shop.example/ 的 Ingress 规则'],
   })
 })
+
+test('output stays if another program of the line may have printed it', () => {
+  const text = 'route   1/1   Running\n'
+  expect(inChinese({ command: 'trace web db:80; kubectl get pods', text }).text).toBe(text)
+  expect(inChinese({ command: 'poweroff a; sleep 60', text: 'a powered off' }).text).toBe('a 已关机')
+})
+
+test.each([
+  ['Because: no Pod is deleted', '理由：no Pod is deleted'],
+  ['broken: every Job is created', '被打破（broken）：every Job is created'],
+])("the words of a Check's author stay in %j", (text, chinese) =>
+  expect(inChinese({ command: 'kubefold check .', text }).text).toBe(chinese),
+)

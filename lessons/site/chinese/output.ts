@@ -4,6 +4,7 @@
  */
 import { type Notice, quotesNotice } from '../../../engine/std/notice.ts'
 import { textWidth } from '../../../engine/std/wrap-text.ts'
+import { isOwnProgram, programsIn } from '../real-cluster/own-commands.ts'
 import { translateCheck } from './check.ts'
 import { translateClusterCommand } from './cluster-commands.ts'
 import { translateHelp } from './help.ts'
@@ -28,6 +29,9 @@ const OWN_COMMANDS: readonly (readonly [RegExp, Translate])[] = [
 ]
 
 const PIPE = /(?<!\|)\|(?!\|)/
+
+/** Like kubefold's own programs, these print nothing that belongs to Kubernetes or to the user. */
+const PRINTS_NO_DATA = /^(?:help|sleep|cd|clear|for|done|fi|time|sudo|watch)$/
 
 /** The text of a column, and the gap after it. A sentence is a single column. */
 const CELL = /(\S+(?: \S+)*)( *)/g
@@ -68,10 +72,14 @@ export interface ChineseOutput {
 export function inChinese({ command, text, notices = [], isDiagnostic }: Printed): ChineseOutput {
   const translators = OWN_COMMANDS.flatMap(([pattern, translate]) => (pattern.test(command) ? translate : []))
   const isPiped = !isDiagnostic && PIPE.test(command)
+  const isMixed =
+    translators.length > 0 && programsIn(command).some((name) => !isOwnProgram(name) && !PRINTS_NO_DATA.test(name))
   const notes = new Set<string>()
   const shown = text.replace(/.+/g, (line) => {
-    const chinese = translateCells(translateRaised(line, notices), translators)
-    if (chinese !== line && !isPiped) return chinese
+    const withNotices = translateRaised(line, notices)
+    const chinese = translateCells(withNotices, translators)
+    const mayBeData = isPiped || (isMixed && chinese !== withNotices)
+    if (chinese !== line && !mayBeData) return chinese
     const embedded = EMBEDDED_NOTICE.exec(line)?.[0].replaceAll('\\"', '"') ?? ''
     if (chinese !== line) notes.add(chinese.trim())
     else if (translateRequestFailure(line) !== line) notes.add(translateRequestFailure(line))

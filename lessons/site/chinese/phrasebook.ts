@@ -63,7 +63,8 @@ function fill(pattern: string, values: readonly string[]): string {
 
 /** A sentence matches a whole text. A phrase matches only a part of a sentence or of another phrase. */
 export function phrasebook(sentences: Patterns, phrases: Patterns): Translate {
-  const outer = entriesOf(sentences)
+  // A fixed beginning is tried first, because the user's own words after it may end like another sentence.
+  const outer = entriesOf(sentences).toSorted((one, other) => Number(!one.literals[0]) - Number(!other.literals[0]))
   const inner = entriesOf(phrases)
   const phrase: Translate = (text) => translate(inner, text)
   function translateHole(hole: string, text: string): string {
