@@ -5,14 +5,14 @@
 import { globSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import '../engine/parts/index.ts'
-import { type ExerciseFolder, readExerciseFolder } from '../cli/exercise/folder.ts'
-import { initialWorld } from '../cli/exercise/proofs.ts'
-import type { Task } from '../engine/grading/exercise.ts'
-import { gradeWorld } from '../engine/grading/grade.ts'
-import { typeScript } from '../engine/grading/scripts.ts'
-import { gradingOf } from '../engine/grading/setup.ts'
-import { parseYaml } from '../engine/std/yaml.ts'
+import '../../engine/parts/index.ts'
+import { type ExerciseFolder, readExerciseFolder } from '../../cli/exercise/folder.ts'
+import { initialWorld } from '../../cli/exercise/proofs.ts'
+import type { Task } from '../../engine/grading/exercise.ts'
+import { gradeWorld } from '../../engine/grading/grade.ts'
+import { typeScript } from '../../engine/grading/scripts.ts'
+import { gradingOf } from '../../engine/grading/setup.ts'
+import { parseYaml } from '../../engine/std/yaml.ts'
 
 interface Case {
   readonly title: string
@@ -46,7 +46,7 @@ const withNeeds = (tasks: readonly Task[], id: string): readonly Task[] =>
 
 for (const file of globSync(join(import.meta.dirname, 'grading-cases/*.yaml')))
   describe.each(Object.entries(casesIn(file)))('%s', (name, cases) => {
-    const folder = readExerciseFolder(join(import.meta.dirname, basename(file, '.yaml'), name))
+    const folder = readExerciseFolder(join(import.meta.dirname, '../../exercises', basename(file, '.yaml'), name))
     test.each(cases)('$task: $title', (one) => {
       // Without the other tasks, their objects would count as bystanders.
       const { protect: _, ...whole } = folder.exercise
