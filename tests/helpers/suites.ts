@@ -20,6 +20,7 @@ export const ISOLATED = [
   'cli/parallel/pool.long.test.ts',
   'lessons/site/base-path.long.test.ts',
   'lessons/site/drills/progress.long.test.ts',
+  'lessons/site/map/exam-topic.long.test.ts',
   'lessons/site/page/moved-tasks.long.test.ts',
   'lessons/site/practice/practice.long.test.ts',
   'lessons/site/project/stored-files.long.test.ts',

@@ -192,7 +192,8 @@ export function RecordedMap({ language, objects, ...moment }: RecordedMapProps):
 export function ClusterMap(props: MapProps & { readonly pane: RefObject<HTMLElement> }): JSX.Element {
   const width = useWidth(props.pane)
   const [choices, setChoices] = useState({ ...ofLiveMap })
-  const { topic } = { ...props, ...choices }
+  // A topic that was chosen while reviewing an exam must not help with the next attempt.
+  const topic = useContext(OffersWhy) ? { ...props, ...choices }.topic : undefined
   const chooseTopic = (chosen: Topic | undefined): void => {
     ofLiveMap.topic = chosen
     setChoices({ topic: chosen })
