@@ -2,6 +2,7 @@
 import type { KubeObject } from '../../../../engine/api/object.ts'
 import { type LabelSelector, selectorOf, selectorText } from '../../../../engine/api/selector.ts'
 import type * as api from '../../../../engine/api/types.generated.ts'
+import { HELM_RELEASE_SECRET_TYPE } from '../../../../engine/api/well-known-names.ts'
 import type { Gateway } from '../../../../engine/controllers/gateway/objects.ts'
 import { dataKeysOf } from '../../../../engine/links/resolve.ts'
 import { jsonListAt, jsonMapAt, jsonTextAt } from '../../../../engine/std/json-value.ts'
@@ -85,7 +86,7 @@ function configMap(object: api.ConfigMap): Summary {
 /** Helm keeps each revision of a release in a Secret. */
 function secret(object: api.Secret): Summary {
   const { status, name, version } = object.metadata.labels ?? {}
-  if (object.type === 'helm.sh/release.v1')
+  if (object.type === HELM_RELEASE_SECRET_TYPE)
     return { state: status, tags: [...tag('release', name), ...tag('revision', version)] }
   return { tags: firstKeys(dataKeysOf(object).flatMap((key) => tag(key, '•••'))) }
 }

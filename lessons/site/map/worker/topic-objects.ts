@@ -2,6 +2,7 @@
 import { type KubeObject, keyOf } from '../../../../engine/api/object.ts'
 import { resourceNameOf } from '../../../../engine/api/schema-table.ts'
 import { matchesSelector } from '../../../../engine/api/selector.ts'
+import { BOOTSTRAPPING_LABEL, HELM_RELEASE_NAME_ANNOTATION } from '../../../../engine/api/well-known-names.ts'
 import { CRD_RESOURCE, kindsIn } from '../../../../engine/apiserver/resources.ts'
 import { getObject, listObjects, type Store } from '../../../../engine/etcd/store.ts'
 import { isByName, type ObjectReference, type ReferencePurpose } from '../../../../engine/links/edge.ts'
@@ -40,7 +41,7 @@ const stored = (store: Store, { resource, key }: ObjectName): KubeObject | undef
 /** Kubernetes or an add-on has created it, so it is drawn only if another of the topic's objects refers to it. */
 function isBuiltIn(object: KubeObject, store: Store): boolean {
   const { name, namespace, labels } = object.metadata
-  if (isSystemNamespace(namespace) || labels?.['kubernetes.io/bootstrapping']) return true
+  if (isSystemNamespace(namespace) || labels?.[BOOTSTRAPPING_LABEL]) return true
   if (/^(system[:-]|kubeadm:|kube-root-ca\.crt$)/.test(name)) return true
   if (object.kind === 'ServiceAccount') return name === 'default'
   if (object.kind === 'ClusterRole')
@@ -106,7 +107,7 @@ function originsOf({ store, nameOf }: Cluster, { resource }: ObjectName, object:
   const people = jsonListAt(object, 'subjects')
     .map((subject) => named(jsonTextAt(subject, 'kind'), jsonTextAt(subject, 'name')))
     .filter(({ kind }) => kind !== 'ServiceAccount')
-  const release = annotations?.['meta.helm.sh/release-name']
+  const release = annotations?.[HELM_RELEASE_NAME_ANNOTATION]
   const revisions = (release ? listObjects(store, 'secrets', namespace) : []).filter(
     ({ metadata: { labels } }) => labels?.name === release && labels?.status === 'deployed',
   )
