@@ -12,15 +12,16 @@ import type { PictureView, ViewProps } from '../picture.ts'
 import { Sentence, Stepper } from '../Stepper.tsx'
 import type { TimelineData } from './data.ts'
 import {
-  API_HEIGHT,
+  CHIP_HEIGHT,
+  type Columns,
   chainOf,
   chipWidth,
-  columnEdges,
-  heightOf,
+  columnsOf,
   isSameActor,
   isWatched,
   type Lane,
   lanesOf,
+  UPRIGHT_CHIP_WIDTH,
 } from './layout.ts'
 import { PLAIN_TIMELINE_STRINGS } from './plain-strings.ts'
 import type { Actor, Step } from './step.ts'
@@ -30,8 +31,7 @@ import '../pictures.css'
 const AXIS_HEIGHT = 18
 /** A step that follows its cause later than this was triggered by a timer. */
 const WATCH_DELAY = 1500
-const RADIUS = 7
-const CHIP_HEIGHT = 18
+const TIME_WIDTH = 40
 
 const wordingFor = (language: Language) => (isEarlyLesson() ? PLAIN_TIMELINE_STRINGS : TIMELINE_STRINGS)[language]
 
@@ -59,7 +59,7 @@ const LaneLabels = ({ lanes, current, language }: LabelProps) => (
         !lane.actor && 'api',
         isSameActor(lane.actor, current.actor) && 'current',
       ]
-      const style = { top: `${lane.y - heightOf(lane) / 2}px`, height: `${heightOf(lane)}px` }
+      const style = { top: `${lane.y - lane.height / 2}px`, height: `${lane.height}px` }
       return (
         <div key={name + note} class={classes.filter(Boolean).join(' ')} style={style} title={`${name} ${note}`}>
           <b>{name}</b> <span>{note}</span>
@@ -69,9 +69,9 @@ const LaneLabels = ({ lanes, current, language }: LabelProps) => (
   </div>
 )
 
-interface Geometry {
+interface Geometry extends Columns {
   readonly steps: readonly Step[]
-  readonly edges: readonly number[]
+  readonly radius: number
   readonly apiY: number
   readonly bottom: number
   readonly x: (index: number) => number
@@ -84,50 +84,59 @@ interface StepProps {
 }
 
 /** The watch event that triggered a step, or the line from the component's previous step. */
-function CauseArrow({ geometry: { steps, x, y, apiY }, index }: StepProps) {
+function CauseArrow({ geometry: { steps, x, y, apiY, radius, isUpright, chipHeight }, index }: StepProps) {
   const { cause } = steps[index]!
   if (cause === undefined) return null
   const from = x(cause)
-  const to = x(index) - RADIUS - 1
+  const to = x(index) - radius - 1
   const level = y(index)
   if (!isWatched(steps, steps[index]!))
-    return y(cause) === level ? <path class="local-line" d={`M${from + RADIUS} ${level}H${to}`} /> : null
+    return y(cause) === level ? <path class="local-line" d={`M${from + radius} ${level}H${to}`} /> : null
   const side = Math.sign(level - apiY)
-  const start = `M${from + 14} ${apiY + (side * CHIP_HEIGHT) / 2}`
+  const bend = isUpright ? 2 : 8
+  const start = `M${from + (isUpright ? 6 : 14)} ${apiY + (side * chipHeight) / 2}`
   return (
     <>
-      <path class="watch-line" d={`${start}V${level - side * 8}q0 ${side * 8} 8 ${side * 8}H${to - 4}`} />
+      <path
+        class="watch-line"
+        d={`${start}V${level - side * bend}q0 ${side * bend} ${bend} ${side * bend}H${to - 4}`}
+      />
       <path class="watch-head" d={`M${to} ${level}l-6 -3.5v7z`} />
     </>
   )
 }
 
-function WriteArrow({ geometry: { steps, x, y, apiY }, index }: StepProps) {
+function WriteArrow({ geometry: { steps, x, y, apiY, isUpright, chipHeight }, index }: StepProps) {
   const { revision, kind } = steps[index]!
   if (revision === undefined) return null
   const side = Math.sign(y(index) - apiY)
-  const width = chipWidth(steps[index]!)
-  const tip = apiY + side * (CHIP_HEIGHT / 2 + 1)
+  const width = isUpright ? UPRIGHT_CHIP_WIDTH : chipWidth(steps[index]!)
+  const tip = apiY + side * (chipHeight / 2 + 1)
   return (
     <>
       <path class="write-line" d={`M${x(index)} ${y(index)}V${tip + side * 4}`} />
       <path class="write-head" d={`M${x(index)} ${tip}l-3.5 ${side * 6}h7z`} />
-      <rect
-        class="chip"
-        x={x(index) - width / 2}
-        y={apiY - CHIP_HEIGHT / 2}
-        width={width}
-        height={CHIP_HEIGHT}
-        rx="4"
-      />
-      <text class="chip-text" x={x(index)} y={apiY} dy="0.33em">
+      <rect class="chip" x={x(index) - width / 2} y={apiY - chipHeight / 2} width={width} height={chipHeight} rx="4" />
+      <text class="chip-text" transform={`translate(${x(index)} ${apiY}) rotate(${isUpright ? -90 : 0})`} dy="0.33em">
         {kind}
       </text>
     </>
   )
 }
 
-function Marker({ geometry: { steps, x, y, bottom }, index }: StepProps) {
+/** The steps under which the time is written, because it has changed and there is room for it. */
+function timedSteps({ steps, x, edges }: Geometry): readonly number[] {
+  const timed = [0]
+  for (const [index, { at }] of steps.entries()) {
+    const last = timed.at(-1)!
+    const hasRoom = x(index) - x(last) >= TIME_WIDTH && x(index) + TIME_WIDTH / 2 <= edges.at(-1)!
+    if (hasRoom && shortDuration(at) !== shortDuration(steps[last]!.at)) timed.push(index)
+  }
+  return timed
+}
+
+function Marker({ geometry, index }: StepProps) {
+  const { steps, x, y, bottom, radius } = geometry
   const { action, at } = steps[index]!
   const time = shortDuration(at)
   const isProblem = action === 'warning' || action === 'fault'
@@ -135,14 +144,14 @@ function Marker({ geometry: { steps, x, y, bottom }, index }: StepProps) {
     <>
       <rect
         class={isProblem ? 'marker problem' : 'marker'}
-        x={x(index) - RADIUS}
-        y={y(index) - RADIUS}
-        width={2 * RADIUS}
-        height={2 * RADIUS}
-        rx={isProblem ? 2 : RADIUS}
+        x={x(index) - radius}
+        y={y(index) - radius}
+        width={2 * radius}
+        height={2 * radius}
+        rx={isProblem ? 2 : radius}
       />
-      {(index === 0 || time !== shortDuration(steps[index - 1]!.at)) && (
-        <text class="time" x={x(index)} y={bottom + 13}>
+      {timedSteps(geometry).includes(index) && (
+        <text class="time" x={Math.max(x(index), TIME_WIDTH / 3)} y={bottom + 13}>
           {time}
         </text>
       )}
@@ -161,7 +170,8 @@ interface LanesProps extends StepProps {
 }
 
 function Lanes({ geometry, index: current, lanes, width, label, stopped, stoppedLabel, select }: LanesProps) {
-  const { steps, edges, bottom, apiY } = geometry
+  const { steps, edges, bottom } = geometry
+  const api = lanes.find(({ actor }) => !actor)!
   const chain = chainOf(steps, current)
   const stateOf = (index: number) =>
     index === current ? 'current' : chain.has(index) ? 'chain' : index < current ? 'past' : 'future'
@@ -182,7 +192,7 @@ function Lanes({ geometry, index: current, lanes, width, label, stopped, stopped
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the buttons below select the same steps
     <svg width={width} height={bottom + AXIS_HEIGHT} role="img" aria-label={label} onClick={choose}>
-      <rect class="api-band" y={apiY - API_HEIGHT / 2} width={width} height={API_HEIGHT} />
+      <rect class="api-band" y={api.y - api.height / 2} width={width} height={api.height} />
       {lanes.map(({ actor, y }) => actor && <path key={y} class="chart-grid" d={`M0 ${y}H${width}`} />)}
       <rect class="current-column" x={edges[current]} width={column} height={bottom + AXIS_HEIGHT} rx="6" />
       {lanes
@@ -231,15 +241,17 @@ function Timeline({ data: { steps, omitted, expected, stopped }, language, width
   const [chosen, select] = useState(0)
   const index = Math.min(stage ?? chosen, steps.length - 1)
   const scroller = useRef<HTMLElement>(null)
-  const lanes = lanesOf(steps, expected)
   const isNarrow = width < 440
   const labelWidth = isNarrow ? 104 : 158
-  const edges = columnEdges(steps, width - labelWidth)
+  const columns = columnsOf(steps, width - labelWidth, stage !== undefined)
+  const { edges } = columns
+  const lanes = lanesOf(steps, expected, columns.chipHeight)
   const geometry: Geometry = {
+    ...columns,
     steps,
-    edges,
+    radius: columns.isUpright ? 5 : 7,
     apiY: lanes.find(({ actor }) => !actor)!.y,
-    bottom: lanes.at(-1)!.y + heightOf(lanes.at(-1)!) / 2,
+    bottom: lanes.at(-1)!.y + lanes.at(-1)!.height / 2,
     x: (at) => (edges[at]! + edges[at + 1]!) / 2,
     y: (at) => lanes.find(({ actor }) => isSameActor(actor, steps[at]!.actor))!.y,
   }
