@@ -21,7 +21,7 @@ const FOCUSES: Partial<Record<FigurePictureName, readonly string[]>> = {
   'packet-path': PACKET_FOCUSES,
   'dns-lookup': ['search', 'ndots', 'pods', 'server'],
   'http-route': ['wiring'],
-  'applied-fields': ['drift'],
+  'applied-fields': ['drift', 'predict'],
   owners: ['collector', 'policies'],
   volumes: ['binding', 'reclaim'],
   watch: ['values'],

@@ -11,10 +11,11 @@ buttons:
   - name: apply
     label: { en: Apply the file, zh-cn: 应用文件 }
     steps: [kubectl apply -f web.yaml]
+    picture: { focus: drift }
 show:
   picture:
     name: applied-fields
-    options: { fields: "spec.replicas,metadata.labels.team", focus: drift }
+    options: { fields: "spec.replicas,metadata.labels.team", focus: predict }
     live: false
 narration:
   - when: { after: start }

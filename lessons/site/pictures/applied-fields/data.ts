@@ -88,7 +88,7 @@ const lastAppliedOf = (object: KubeObject): Leaves => new Map(leavesOf(documentO
 
 /**
  * `subject` is the file, and `fields` lists the paths to show, such as `spec.replicas,metadata.labels.team`. The `focus`
- * `drift` leaves out the annotation.
+ * `drift` or `predict` leaves out the annotation.
  */
 export const pictureData: PictureData<AppliedFields> = (world, history, { subject, fields, focus }) => {
   const manifests = [...homeFiles(world)]
@@ -116,7 +116,7 @@ export const pictureData: PictureData<AppliedFields> = (world, history, { subjec
     data: {
       file: chosen.name,
       object: `${object.kind} ${object.metadata.name}`,
-      hasLastApplied: annotationOf(object) !== undefined && focus !== 'drift',
+      hasLastApplied: annotationOf(object) !== undefined && focus !== 'drift' && focus !== 'predict',
       isServerSide: entries.some(({ operation }) => operation === 'Apply'),
       fields: shownPaths(fields, file, lastApplied, live).map((path) => ({
         path: path.slice(1),

@@ -111,7 +111,14 @@ function Rules({ data, language, options }: ViewProps<AppliedFields>) {
       .filter((field) => ruleOf(field) === name)
       .map(({ path }) => (actor === 'update' ? strings.applies : path.split('.').at(-1)))
     const isBad = name === 'conflict' || name === 'outdated' || name === 'unversioned'
-    return { ...strings.rules[name], applies: marks.length > 0, isBad, status: marks.join(' ') }
+    const { condition, action } = strings.rules[name]
+    return {
+      condition,
+      action: options.focus === 'predict' ? '?' : action,
+      applies: marks.length > 0,
+      isBad,
+      status: marks.join(' '),
+    }
   })
   return (
     <div class="control-loop applied-rules">
