@@ -13,6 +13,7 @@ import { layersOf } from './layout/layers.ts'
 import { drawnPods } from './model.ts'
 import { PodChip, Problems } from './parts.tsx'
 import { MAP_STRINGS, symptomText } from './strings.ts'
+import { TOPICS } from './topics.ts'
 import { mapConnectionsOf } from './worker/connections.ts'
 import { mapObjectsOf } from './worker/objects.ts'
 
@@ -335,6 +336,69 @@ test('a topic wires its objects to what they act on, and leaves out those of the
   expect(tagsIn(it, 'configuration', 'secrets default/login')).toEqual(['password •••'])
   expect(tagsIn(it, 'resources', 'resourcequotas default/few')).toEqual(['pods 1 / 4'])
   expect(sectionsOf(graphIn(it, 'volumes')).map(({ namespaces }) => namespaces)).toEqual([['default', '']])
+})
+
+test("a node's meters add up the requests of its Pods that have not ended", () => {
+  const it = after([], { nodes: 1 })
+  const meters = () => mapObjectsOf(it.world(), 'resources').details.tags['nodes node-1']
+  const idle = meters()
+  const resources = { requests: { cpu: '500m', memory: '1Gi' } }
+  it.run(podWith({ restartPolicy: 'Never', containers: [{ ...shell('work', 'sleep 20'), resources }] }))
+  it.advance('10s')
+  const described = it.run('kubectl describe node node-1').out
+  const percentOf = (resource) => Number(new RegExp(`^ +${resource} +\\S+ \\((\\d+)%`, 'm').exec(described)[1])
+  const [cpu, memory] = meters()
+  expect(cpu.value).toBe(`${Number.parseInt(idle[0].value, 10) + 500}m / 2`)
+  expect(cpu.share).toBeCloseTo(percentOf('cpu') / 100, 1)
+  expect(memory.share).toBeCloseTo(percentOf('memory') / 100, 1)
+  it.advance('40s')
+  expect(meters()).toEqual(idle)
+})
+
+test('the components of a node are read from its machine, also while the API server is down', () => {
+  const it = cluster({ nodes: 0, controlPlanes: 1 })
+  const { name } = it.list('nodes')[0].metadata
+  const components = (state) =>
+    mapObjectsOf(it.world(), 'components').details.tags[`nodes ${name}`].flatMap(({ field, health }) =>
+      health === state ? field : [],
+    )
+  expect(components('ready')).toEqual(
+    expect.arrayContaining(['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager', 'kube-proxy']),
+  )
+  expect(components('failing')).toEqual([])
+  expect(it.run(`ssh ${name} sudo mv /etc/kubernetes/manifests/kube-apiserver.yaml /tmp`).code).toBe(0)
+  it.advance('40s')
+  expect(components('failing')).toContain('kube-apiserver')
+  expect(components('ready')).toContain('etcd')
+})
+
+test('the wire from a Gateway fails only if all listeners that a route names refuse it', () => {
+  const object = (kind, name, spec) =>
+    applied({ apiVersion: 'gateway.networking.k8s.io/v1', kind, metadata: { name }, spec })
+  const route = (name, ...listeners) =>
+    object('HTTPRoute', name, { parentRefs: listeners.map((sectionName) => ({ name: 'public', sectionName })) })
+  const listeners = [{ name: 'http', protocol: 'HTTP', port: 80 }]
+  const gateway = object('Gateway', 'public', { gatewayClassName: 'generic', listeners })
+  const it = after([gateway, route('both', 'htp', 'http'), route('typo', 'htp')], {
+    addOns: ['gateway-api', 'gateway-controller'],
+  })
+  // The Gateway also owns the Deployment of its proxy.
+  expect(wiresIn(it, 'routes').filter((wire) => wire.startsWith('public '))).toEqual([
+    'public failing typo',
+    'public ready public-generic',
+    'public ready both',
+  ])
+})
+
+test('no topic sends the value of a Secret to the page', () => {
+  const it = after([
+    applied({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'login' }, stringData: { password: 'oolong' } }),
+    podWith({ containers: nginx({ envFrom: [{ secretRef: { name: 'login' } }] }) }),
+  ])
+  for (const topic of TOPICS)
+    expect(JSON.stringify(mapObjectsOf(it.world(), topic).details), topic).not.toMatch(
+      new RegExp(`oolong|${btoa('oolong')}`),
+    )
 })
 
 test('a container that keeps completing is not called running', () => {
