@@ -36,6 +36,7 @@ export const TRANSFORMED = [
   'cli/explore/module.long.test.ts',
   'exercises/versions.course.test.ts',
   'lessons/gallery/gallery.course.test.ts',
+  'lessons/site/figures/run/drawn-pictures.course.test.ts',
   'lessons/site/figures/view/text-twin.long.test.ts',
   'lessons/site/map/map.test.ts',
   'lessons/site/page/connection.long.test.ts',
