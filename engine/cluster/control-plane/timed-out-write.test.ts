@@ -11,3 +11,15 @@ test('a write that times out keeps the identity of its sender', () => {
   const log = JSON.stringify(members().find(({ name }) => !followers.some((follower) => follower.name === name))!.log)
   expect(log).toContain('"name":"system:serviceaccount:default:default"')
 })
+
+test('without etcd, a read or a write ends at its --request-timeout', () => {
+  const { run, world } = cluster({ nodes: 0, controlPlanes: 1 })
+  run('ssh control-plane mv /etc/kubernetes/manifests/etcd.yaml /root; sleep 10')
+  for (const command of ['get pods', 'create configmap late']) {
+    const start = world().now
+    expect(run(`kubectl ${command} --request-timeout=2s`).err).toContain('Client.Timeout exceeded')
+    expect(world().now - start).toBeGreaterThanOrEqual(2000)
+    expect(world().now - start).toBeLessThan(4000)
+  }
+  expect(run('why').out).toContain('etcd')
+})

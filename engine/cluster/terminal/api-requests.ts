@@ -80,6 +80,13 @@ const CLIENT_TIMEOUT: HttpResponse = {
   body: 'net/http: request canceled (Client.Timeout exceeded while awaiting headers)',
 }
 
+/** An API server without etcd answers with a timeout of its own, unless the client gives up first. */
+function withinTimeout({ query }: HttpRequest, response: HttpResponse): HttpResponse {
+  const limit = parseDuration(query?.timeout ?? '0')
+  const isTooLate = response.code === 504 && typeof limit === 'number' && limit > 0 && limit < (response.after ?? 0)
+  return isTooLate ? { ...CLIENT_TIMEOUT, after: limit } : response
+}
+
 function serve(ctx: RequestContext, request: HttpRequest, machine: string | undefined): HttpResponse {
   const { token, clientCertificate } = request.credentials
   const http = {
@@ -104,7 +111,7 @@ function serve(ctx: RequestContext, request: HttpRequest, machine: string | unde
     ctx.world.controlPlane &&
     (controlPlane().interceptExpired(ctx.world, http.path, request.credentials, machine) ??
       controlPlane().interceptUserRequest(ctx, sender(), http, machine))
-  if (intercepted) return intercepted
+  if (intercepted) return withinTimeout(request, intercepted)
   const start = ctx.world
   const before = start.controlPlane ? controlPlane().serverStateFor(start, http) : start.server
   const stream: Stream = { hasEnded: false }
