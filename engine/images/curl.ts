@@ -310,7 +310,9 @@ function trustOf(
   const path = values.get('cacert') ?? (environment.CURL_CA_BUNDLE || environment.SSL_CERT_FILE || undefined)
   if (path === undefined) return { host }
   const authorities = files.read(absolutePath(directory, path))
-  return { host, authorities: typeof authorities === 'string' ? authorities : '' }
+  if (typeof authorities === 'string') return { host, authorities }
+  // A variable often names the system's bundle, which the simulated images lack.
+  return values.has('cacert') ? { host, authorities: '' } : { host }
 }
 
 const tlsErrorResult = (why: string): CommandResult => ({

@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest'
+import { cluster } from '../index.ts'
+
+test('curl trusts the API server through a variable only if its file exists', () => {
+  const { run } = cluster({ nodes: 1 })
+  run('kubectl run web --image=nginx; sleep 20')
+  const curlWith = (variable) =>
+    run(`kubectl exec web -- env ${variable} curl -sS https://kubernetes.default.svc/healthz`)
+  for (const name of ['CURL_CA_BUNDLE', 'SSL_CERT_FILE']) {
+    expect(curlWith(`${name}=/var/run/secrets/kubernetes.io/serviceaccount/ca.crt`).out).toBe('ok')
+    expect(curlWith(`${name}=/etc/ssl/certs/ca-certificates.crt`).err).toContain('curl: (60)')
+  }
+})
