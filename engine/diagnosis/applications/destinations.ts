@@ -2,9 +2,10 @@
 
 import type { Service } from '../../api/types.generated.ts'
 import { serviceNamed } from '../../cluster/traffic/routes/host-names.ts'
+import { baseName } from '../../images/file-tree.ts'
 import { addressesAmong } from '../../links/addresses/addresses.ts'
 import { keyValuePairsIn } from '../../links/addresses/fields.ts'
-import { commandLineOf, containerField, type Program } from './program.ts'
+import { commandLineOf, containerField, imageContentOf, type Program } from './program.ts'
 import { isDatabase, replicationSourceOf } from './servers.ts'
 import { fileSettings, isSecret, type Setting, variableSettings } from './settings.ts'
 
@@ -32,13 +33,24 @@ const CLIENT_VARIABLES: ReadonlyMap<string, RegExp> = new Map([
 
 const isNginx = ({ mainProcess }: Program): boolean => mainProcess?.program.startsWith('nginx') === true
 
+/** The image's entrypoint is a server, and the container's own command starts it, as in `sleep 4; exec apache2-foreground`. */
+function wrapsServer(program: Program): boolean {
+  const image = imageContentOf(program)
+  const server = image?.handsOver && !image.command?.length ? image.entrypoint?.[0] : undefined
+  if (!server) return false
+  return commandLineOf(program)
+    .split(/[\s;&|'"/]+/)
+    .includes(baseName(server))
+}
+
 /** A container may have settings that its program never looks at, as `sleep` does. */
 function reads(program: Program, { name }: Setting, isFile: boolean): boolean {
   if (isNginx(program)) return isFile && name.startsWith('/etc/nginx/')
   if (isDatabase(program)) return false
   const commandLine = commandLineOf(program)
   const isOwnCommand = program.container.command !== undefined || program.mainProcess?.program === 'shell'
-  return !isOwnCommand || commandLine.includes(name) || CLIENT_VARIABLES.get(name)?.test(commandLine) === true
+  if (!isOwnCommand || wrapsServer(program)) return true
+  return commandLine.includes(name) || CLIENT_VARIABLES.get(name)?.test(commandLine) === true
 }
 
 /** nginx's name for a group of servers, which is no host. */

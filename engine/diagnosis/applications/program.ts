@@ -9,6 +9,7 @@ import { newClusterContext } from '../../cluster/routes.ts'
 import type { World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
 import type { FileTree } from '../../images/file-tree.ts'
+import type { ImageContent } from '../../images/registry/image-content.ts'
 import { statusOfContainer } from '../../kinds/core/pod/derived-names.ts'
 import { uidOnMachine } from '../../kinds/core/pod/pod-state.ts'
 import { recordIn } from '../../node/kubelet/compact-pod.ts'
@@ -18,6 +19,7 @@ import { logOfContainer } from '../../node/log.ts'
 import type { Machine } from '../../node/machine-state.ts'
 import { newNodeContext } from '../../node/new-context.ts'
 import { type ContainerRecord, latestContainer, processById } from '../../node/runtime/cri.ts'
+import { imageOf } from '../../node/runtime/image-store.ts'
 import type { Process } from '../../node/runtime/process.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { containerLogEvidence } from '../lookup/container-log.ts'
@@ -79,6 +81,9 @@ export const podReference = ({ pod }: Program): ObjectReference => ({ ...referen
 
 export const commandLineOf = ({ container }: Program): string =>
   [...(container.command ?? []), ...(container.args ?? [])].join(' ')
+
+export const imageContentOf = ({ machine, record, container }: Program): ImageContent | undefined =>
+  imageOf(machine.images, statusOfContainer(record.status, container.name)?.imageID ?? '')?.content
 
 const LOG_LINES = 20
 

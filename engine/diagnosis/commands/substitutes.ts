@@ -4,8 +4,7 @@ import type { Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { baseName } from '../../images/file-tree.ts'
 import { executableNamed } from '../../node/kubelet/kuberuntime/executable.ts'
-import { imageOf } from '../../node/runtime/image-store.ts'
-import { filesOf, programOf } from '../applications/program.ts'
+import { filesOf, imageContentOf, programOf } from '../applications/program.ts'
 
 /** Each starts a command that does the same job as the others of its group. */
 const ALTERNATIVES: readonly (readonly string[])[] = [
@@ -22,8 +21,7 @@ const programIn = (command: string): string => command.split(' ')[0]!
 
 export function substituteFor(missing: string, world: World, pod: Pod, container: string): string | undefined {
   const program = programOf(world, pod, container)
-  const imageId = pod.status?.containerStatuses?.find(({ name }) => name === container)?.imageID
-  const content = program && imageOf(program.machine.images, imageId ?? '')?.content
+  const content = program && imageContentOf(program)
   if (!program || !content) return undefined
   const name = baseName(missing)
   return ALTERNATIVES.find((group) => group.some((command) => programIn(command) === name))?.find(

@@ -266,3 +266,16 @@ test.each([
   ]
   expect(answerTo(clusterAfter([...steps, line]), 'why')).toMatch(/^Service `web` .*81/)
 })
+
+test.each([
+  ['sleep 4; exec docker-entrypoint.sh apache2-foreground', true],
+  ['sleep 9999', false],
+])('the variables of a server count only if the command starts it: %s', (text, isRead) => {
+  const web = workload({
+    ...script(text),
+    ...env({ WORDPRESS_DB_HOST: 'gone' }),
+    image: 'wordpress:6.8',
+    readinessProbe: { httpGet: { port: 80 } },
+  })
+  expect(rootsAfter([web, 90]).includes('app-unknown-host')).toBe(isRead)
+})
