@@ -92,10 +92,11 @@ export function networkClientChains(attempt: Attempt): readonly Chain[] {
   const refusals = apiRefusalChains(attempt)
   if (refusals.length > 0) return refusals
   const [client = '', ...args] = withResolvedAddress(words)
-  const header = args.find((arg, index) => args[index - 1] === '-H' && arg.endsWith(':'))
-  if (header && hasUnknownHost(attempt.subject.output)) return [misuseChain(client, 'header-unquoted', header)]
   const takesValue = VALUE_OPTIONS.get(client)!
   const [target, port] = args.filter((arg, index) => !/^[-+@]/.test(arg) && !takesValue.test(args[index - 1] ?? '-'))
+  // `-H Accept:` alone removes a header, so it is a mistake only if there is a second URL.
+  const header = port && args.find((arg, index) => args[index - 1] === '-H' && arg.endsWith(':'))
+  if (header && hasUnknownHost(attempt.subject.output)) return [misuseChain(client, 'header-unquoted', header)]
   const from = senderOf(attempt)
   if (!target || !isLiteral(target + (port ?? '')) || (attempt.kubectl && !from)) return []
   // These send the request to another address than the URL names.

@@ -5,13 +5,17 @@ import { hasOwn } from '../../std/own.ts'
 import type { Chain } from '../model/chain.ts'
 import { servedKindNamed } from '../refusals/sender.ts'
 import { type Attempt, misuseChain } from './attempt.ts'
-import { isLiteral } from './line.ts'
 import type { Failure } from './messages.ts'
 
-/** `- o`, `-- image=nginx`, `--image = nginx` and `NAME = value`, as they were meant. */
-function splitWord({ kubectl, words: typed }: Attempt): string | undefined {
-  if (!kubectl)
-    return typed[1] === '=' && typed.length === 3 ? `${typed[0]}=${isLiteral(typed[2]!) ? typed[2] : '…'}` : undefined
+/** `NAME = value`, as it was meant. A value that came from a variable is left out, because it may be a password. */
+function splitAssignment({ words, subject }: Attempt): string | undefined {
+  const [name, sign, value = ''] = words
+  return sign === '=' && words.length === 3 ? `${name}=${subject.line.includes(value) ? value : '…'}` : undefined
+}
+
+/** `- o`, `-- image=nginx` and `--image = nginx`, as they were meant. */
+function splitWord({ kubectl }: Attempt): string | undefined {
+  if (!kubectl) return undefined
   const { words, declaredFlags } = kubectl
   for (const [index, word] of words.entries()) {
     const before = words[index - 1] ?? ''
@@ -42,7 +46,7 @@ function joinedWords({ store, words }: Attempt, { type, values: [word = ''] }: F
 }
 
 export function spacingChain(attempt: Attempt, failures: readonly Failure[]): Chain | undefined {
-  const split = splitWord(attempt)
+  const split = splitWord(attempt) ?? splitAssignment(attempt)
   if (split) return misuseChain(attempt.name, 'extra-space', split)
   const [joined] = failures.flatMap((failure) => joinedWords(attempt, failure) ?? [])
   return joined ? misuseChain(attempt.name, 'missing-space', joined) : undefined

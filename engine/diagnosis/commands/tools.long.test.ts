@@ -15,6 +15,8 @@ test.each([
   ['directory-operand', 'mkdir a', 'cp a b'],
   ['directory-operand', 'mkdir a', 'cat a'],
   ['directory-operand', 'mkdir a', 'rm a'],
+  ['directory-operand', 'mkdir a; touch e', 'cp a e'],
+  ['directory-operand', 'mkdir a', 'printenv HOME > a'],
   ['extra-space', 'IP = 10.0.0.1'],
   ['tool-subcommand', 'ssh node-1 kubeadm certs check-expiry'],
   ['custom-columns', 'kubectl get pods -o custom-columns=NAME,NODE'],
@@ -58,9 +60,18 @@ test.each([
   ['cat /var/lib/kubelet/config.yaml', 'on node `node-1`'],
   ['poweroff node-1; sleep 60; ssh node-1 true', /^The machine of Node `node-1` is powered off/],
   ['echo "resources: [base]" > kustomization.yaml; kubectl apply -k .', /configuration\/kustomize.*It is relative to/],
+  ['helm create c; helm install a c -n tea --create-namespace --set b=2 --wait', '`helm get values a -n tea`'],
   ['kubectl get pod search', 'or you may mean `box`'],
 ])('%s', (line, words) => {
   expect(answerTo(clusterAfter([line]), 'why --fix')).toMatch(words)
+})
+
+test.each([
+  ['false && printenv HOME', 'not set'],
+  ['curl -H Accept: http://gone/', 'no quotes'],
+  ['COPY = $PASSWORD', 'oolong'],
+])('the answer to %s does not say "%s"', (line, words) => {
+  expect(answerTo(clusterAfter(['PASSWORD=oolong', line]), 'why --fix')).not.toContain(words)
 })
 
 test('clients without the certificates of the control plane', () => {

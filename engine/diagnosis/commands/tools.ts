@@ -44,9 +44,10 @@ const ERRORS: readonly (readonly [ToolMisuse, RegExp])[] = [
 /** `>` leaves an empty file if its command prints nothing, and the mistake shows only when another command reads that. */
 function emptyFileChain({ name, words, subject, store }: Attempt): Chain | undefined {
   const isAboutCertificate = /certificate (?:from|input)/.test(subject.output)
+  const mentioned = subject.output.split(/[\s:,'"]+/)
   const path = words
     .map((word) => word.replace(/^--[\w-]+=/, ''))
-    .find((word) => (isAboutCertificate || subject.output.includes(word)) && subject.readFile(word) === '')
+    .find((word) => (isAboutCertificate || mentioned.includes(word)) && subject.readFile(word) === '')
   if (path === undefined) return undefined
   const pending = listObjects(store, 'certificatesigningrequests.certificates.k8s.io').find(
     ({ metadata, status }) => path.includes(metadata.name) && !status?.conditions?.length,
@@ -60,7 +61,9 @@ function emptyFileChain({ name, words, subject, store }: Attempt): Chain | undef
 export function toolChain(attempt: Attempt): Chain | undefined {
   const { name, words, kubectl, subject } = attempt
   const [program] = kubectl?.afterDashes ?? words
-  if (program === 'printenv' && subject.exitCode === 1) return misuseChain(program, 'variable-not-set')
+  // After `&&`, or with an error from the shell, it may not have run at all.
+  const hasRun = !subject.line.includes('&&') && !/^-?(?:bash|sh|error)\b/im.test(subject.output)
+  if (program === 'printenv' && subject.exitCode === 1 && hasRun) return misuseChain(program, 'variable-not-set')
   const emptyFile = emptyFileChain(attempt)
   if (emptyFile) return emptyFile
   for (const [misuse, pattern] of ERRORS) {

@@ -35,5 +35,5 @@ export const unreadHelmValues = (store: Store, namespace: string): readonly Link
       const [key] = unreadKeys(decodeRelease(jsonAtPath(secret, 'data', 'release')))
       return key === undefined
         ? []
-        : misuseChain(`helm get values ${secret.metadata.labels?.name}`, 'helm-value-unread', key)
+        : misuseChain(`helm get values ${secret.metadata.labels?.name} -n ${namespace}`, 'helm-value-unread', key)
     })

@@ -622,11 +622,11 @@ export const MISUSE_TEXTS: Readonly<Record<Misuse, MisuseText>> = {
   }),
   'program-on-node': ({ command }) => ({
     en: [
-      `${command} belongs on a node, and this terminal is on your workstation.`,
+      `In kubefold, ${command} is available on the nodes, and this terminal is on your workstation.`,
       'Put `ssh` and the name of a node before the command, or log in with `ssh NODE` first.',
     ],
     'zh-cn': [
-      `${command} 应当在节点上运行，而这个终端在你的工作站上。`,
+      `在 kubefold 中，${command} 要在节点上运行，而这个终端在你的工作站上。`,
       '请在命令前加上 `ssh` 和节点名称，或者先用 `ssh NODE` 登录。',
     ],
   }),
@@ -649,11 +649,11 @@ export const MISUSE_TEXTS: Readonly<Record<Misuse, MisuseText>> = {
   }),
   'not-a-manifest': ({ value }) => ({
     en: [
-      `${value} has no \`apiVersion\`, \`kind\` or name, so it is not a whole Kubernetes object.`,
+      `${value} has no \`apiVersion\`, \`kind\` or \`metadata\`, so it is not a whole Kubernetes object.`,
       'If it is a patch, use `kubectl patch TYPE NAME --patch-file FILE`. If it holds the values of a chart, give it to Helm with `-f`. Otherwise, add the missing fields.',
     ],
     'zh-cn': [
-      `${value} 没有 \`apiVersion\`、\`kind\` 和名称，所以不是完整的 Kubernetes 对象。`,
+      `${value} 没有 \`apiVersion\`、\`kind\` 和 \`metadata\`，所以不是完整的 Kubernetes 对象。`,
       '如果它是补丁，请使用 `kubectl patch TYPE NAME --patch-file FILE`。如果它是 Chart 的值，请用 `-f` 传给 Helm。否则请补上缺少的字段。',
     ],
   }),

@@ -6,12 +6,12 @@ import type { MisuseText } from './cause-text.ts'
 export const TOOL_TEXTS: Readonly<Record<ToolMisuse, MisuseText>> = {
   'sed-substitution': () => ({
     en: [
-      'The expression of `sed` does not have the form `s/OLD/NEW/`, with exactly three slashes.',
-      'Check the last slash, and put the expression in single quotes. If the text contains a slash, use another separator, as in `s#OLD#NEW#`.',
+      '`sed` cannot read the substitution. It needs exactly three separators, as in `s/OLD/NEW/`, and only flags such as `g` may follow them.',
+      'Check the last separator, and put the expression in single quotes. If the text contains a slash, use another separator, as in `s#OLD#NEW#`.',
     ],
     'zh-cn': [
-      '`sed` 的表达式不是 `s/OLD/NEW/` 的形式，它应当恰好有三个斜杠。',
-      '检查最后一个斜杠，并用单引号把表达式括起来。如果文本中含有斜杠，请换一个分隔符，例如 `s#OLD#NEW#`。',
+      '`sed` 无法解析这条替换命令。它应当恰好有三个分隔符，例如 `s/OLD/NEW/`，后面只能跟 `g` 这样的标志。',
+      '检查最后一个分隔符，并用单引号把表达式括起来。如果文本中含有斜杠，请换一个分隔符，例如 `s#OLD#NEW#`。',
     ],
   }),
   'jq-input': () => ({
@@ -94,11 +94,11 @@ export const TOOL_TEXTS: Readonly<Record<ToolMisuse, MisuseText>> = {
   'certificate-untrusted': () => ({
     en: [
       'The server answered, but `curl` does not trust the signer of its certificate.',
-      "Give `curl` the signer's certificate with `--cacert FILE`. If you did, the server presents another certificate, which `curl -kv` shows.",
+      "Give `curl` the signer's certificate with `--cacert FILE`. If you did, check that file. The server may also present another certificate, which `curl -kv` shows.",
     ],
     'zh-cn': [
       '服务器有响应，但 `curl` 不信任其证书的签发者。',
-      '用 `--cacert FILE` 把签发者的证书交给 `curl`。如果已经这样做了，说明服务器出示的是另一张证书，可以用 `curl -kv` 查看。',
+      '用 `--cacert FILE` 把签发者的证书交给 `curl`。如果已经这样做了，请检查该文件。服务器也可能出示了另一张证书，可以用 `curl -kv` 查看。',
     ],
   }),
   'certificate-of-other-host': ({ value }) => ({
@@ -163,11 +163,11 @@ export const TOOL_TEXTS: Readonly<Record<ToolMisuse, MisuseText>> = {
   }),
   'etcd-certificates': () => ({
     en: [
-      'etcd and its client must verify each other with TLS, and `etcdctl` did not get the right certificates for that.',
+      'etcd and its client must verify each other with TLS, and that failed. Most likely, `etcdctl` was not given the right certificates.',
       'Use an `https://` endpoint, and pass `--cacert`, `--cert` and `--key`. With kubeadm, the files are in `/etc/kubernetes/pki/etcd`.',
     ],
     'zh-cn': [
-      'etcd 和客户端必须通过 TLS 互相验证，而 `etcdctl` 没有拿到正确的证书。',
+      'etcd 和客户端必须通过 TLS 互相验证，而验证失败了。最可能的原因是 `etcdctl` 没有拿到正确的证书。',
       '请使用 `https://` 端点，并传入 `--cacert`、`--cert` 和 `--key`。在 kubeadm 集群中，这些文件位于 `/etc/kubernetes/pki/etcd`。',
     ],
   }),
