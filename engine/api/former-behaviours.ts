@@ -191,6 +191,8 @@ export const CORRECTED_IN = {
   'stress-entrypoint': 17,
   /** After an import, `kubectl apply -f ~` also applies the samples and add-ons. */
   'applied-samples': 17,
+  /** In a Pod, curl trusts the API server although the file of `--cacert` is missing. */
+  'ignored-missing-cacert': 17,
 } as const
 
 export type FormerBehaviour = keyof typeof CORRECTED_IN

@@ -305,15 +305,22 @@ function trustOf(
   { values }: Options,
   { isSecure, host }: Url,
   { files, directory, environment }: CommandHost,
-): Trust | undefined {
+  caller: Caller,
+): (Trust & { readonly missingFile?: string }) | undefined {
   if (!isSecure || values.has('insecure')) return undefined
   const path = values.get('cacert') ?? (environment.CURL_CA_BUNDLE || environment.SSL_CERT_FILE || undefined)
   if (path === undefined) return { host }
   const authorities = files.read(absolutePath(directory, path))
   if (typeof authorities === 'string') return { host, authorities }
   // A variable often names the system's bundle, which the simulated images lack.
-  return values.has('cacert') ? { host, authorities: '' } : { host }
+  if (!values.has('cacert')) return { host }
+  return caller.isReplayingWith?.('ignored-missing-cacert') ? { host, authorities: '' } : { host, missingFile: path }
 }
+
+const missingAuthorityResult = (path: string): CommandResult => ({
+  err: `curl: (77) error setting certificate file: ${path}\n`,
+  code: 77,
+})
 
 const tlsErrorResult = (why: string): CommandResult => ({
   err: `curl: (60) ${why}
@@ -412,7 +419,7 @@ function transfer(options: Options, url: Url, host: Caller, command: CommandHost
   if (typeof certificate === 'object') return certificate
   const request = buildRequest(options, url, certificate, command)
   const target = resolveOverride(options, url)
-  const trust = trustOf(options, url, command)
+  const trust = trustOf(options, url, command, host)
   const fetchedFrom = host.fetch(target, url.port, withTrust(request, trust))
   const response = target === url.host ? fetchedFrom : { address: target, ...fetchedFrom }
   const tlsError =
@@ -422,14 +429,16 @@ function transfer(options: Options, url: Url, host: Caller, command: CommandHost
     const { out = '', ...rest } = transfer(options, next, host, command, hops - 1)
     return { ...rest, out: formatHeaders(options, response as HttpResponse, command) + out }
   }
-  const finished = tlsError ? tlsErrorResult(tlsError) : handleResult(options, url, response, command)
+  const refused =
+    tlsError && (trust?.missingFile ? missingAuthorityResult(trust.missingFile) : tlsErrorResult(tlsError))
+  const finished = refused || handleResult(options, url, response, command)
   const { out = '', err = '', ...ended }: ClientResult = finished
   raiseIgnoredOptions(options, isFetchFailure(response) || response.code >= 408)
   const isVerified = !options.values.has('insecure')
   const trace = options.values.has('verbose')
     ? formatTrace(request, url, response, { now: command.now(), tlsError: tlsError, isVerified })
     : ''
-  const code = isFetchFailure(response) ? '000' : String(response.code)
+  const code = tlsError || isFetchFailure(response) ? '000' : String(response.code)
   const variables = {
     http_code: code,
     response_code: code,

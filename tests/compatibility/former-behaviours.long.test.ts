@@ -64,6 +64,11 @@ const ON_ONE_NODE: readonly Row[] = [
     'done',
   ],
   ['successful-refusals', [`${run('a', 'busybox')} -- sleep 1d`, done('kubectl exec a -- httpd')], 'done'],
+  [
+    'ignored-missing-cacert',
+    [NGINX, 'kubectl exec a -- curl -s --cacert /missing https://kubernetes.default.svc/version > work'],
+    'gitVersion',
+  ],
   ['ports-without-scheme', [NGINX, 'kubectl exec a -- curl -k https://localhost:80 > work'], 'Welcome to nginx'],
   [
     'shared-host-ports',
