@@ -1,12 +1,12 @@
 /** The view by application. CSS sizes the cards, this file measures them, and `layout/` decides where they go. */
-import type { JSX } from 'preact'
+import type { JSX, RefObject } from 'preact'
 import { useContext, useMemo, useRef, useState } from 'preact/hooks'
 import { KindIcon } from '../components/KindIcon.tsx'
 import { CardBox } from './Cards.tsx'
 import type { Card, Graph } from './graph.ts'
 import type { Box } from './layout/drawing.ts'
 import { type Detail, fitLayout, type Layout, type Sizes } from './layout/fit.ts'
-import { sectionsOf } from './layout/groups.ts'
+import { type Section, sectionsOf } from './layout/groups.ts'
 import { namespaceIn, objectId } from './model.ts'
 import { colourStyle, MapContext, Tags } from './parts.tsx'
 import { useExtraRoom, useFit } from './use-fit.ts'
@@ -36,13 +36,19 @@ function measure(view: HTMLElement, detail: Detail, held: Sizes | undefined): Si
 const boxStyle = (box: Box | undefined): string =>
   box ? `left: ${box.x}px; top: ${box.y}px; --width: ${box.width}px; --height: ${box.height}px;` : ''
 
-export function ApplicationsView({ graph }: { readonly graph: Graph }): JSX.Element {
-  const { strings, colours, tags, topic } = useContext(MapContext)
-  const sections = useMemo(() => sectionsOf(graph), [graph])
+interface FittedLayout {
+  readonly element: RefObject<HTMLDivElement>
+  readonly layout: Layout | undefined
+  readonly extraRoom: string | undefined
+}
+
+/** Lays the sections out in the pane, and asks for more room if they would be hard to read. */
+function useFittedLayout(sections: readonly Section[], cardCount: number): FittedLayout {
+  const { topic } = useContext(MapContext)
   const [layout, setLayout] = useState<Layout>()
   const held = useRef(new Map<Detail, Sizes>()).current
   const lastRoom = useRef('')
-  const [extraRoom, askForRoom] = useExtraRoom(graph.cards.length)
+  const [extraRoom, askForRoom] = useExtraRoom(cardCount)
   const element = useFit(JSON.stringify([topic, sections, extraRoom]), (view, room, holds) => {
     const { scrollTop } = view.parentElement!
     if (!holds) held.clear()
@@ -60,6 +66,13 @@ export function ApplicationsView({ graph }: { readonly graph: Graph }): JSX.Elem
     if (!holds && (isHardToRead || (!extraRoom && pods === 'icon'))) askForRoom()
     setLayout(fitted)
   })
+  return { element, layout, extraRoom }
+}
+
+export function ApplicationsView({ graph }: { readonly graph: Graph }): JSX.Element {
+  const { strings, colours, tags } = useContext(MapContext)
+  const sections = useMemo(() => sectionsOf(graph), [graph])
+  const { element, layout, extraRoom } = useFittedLayout(sections, graph.cards.length)
   const { cards = [], frames = [], routes = [], width = 0, height = 0, scale = 1 } = layout ?? {}
   const places = new Map(cards.map(({ id }, at) => [id, at]))
   const placeOf = ({ id }: Card): number => places.get(id) ?? cards.length
