@@ -75,7 +75,7 @@ const boundPolicies = (store: Store, type: 'mutating' | 'validating'): readonly 
   listObjects(store, `${type}admissionpolicybindings.${ADMISSION}`).flatMap((binding) => {
     const policy = getObject(store, `${type}admissionpolicies.${ADMISSION}`, jsonTextAt(binding, 'spec', 'policyName'))
     if (!policy) return []
-    const actions = jsonListAt(binding, 'spec', 'validationActions').map((action) => `if false → ${action}`)
+    const actions = jsonListAt(binding, 'spec', 'validationActions').map((action) => `false → ${action}`)
     const expressions = jsonListAt(policy, 'spec', 'validations').map((one) => jsonTextAt(one, 'expression'))
     return [cardOf(policy as KubeObject, [...expressions, ...actions])]
   })
