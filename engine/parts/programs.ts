@@ -5,6 +5,7 @@
  */
 
 import * as laptop from '../cluster/presets/laptop.ts'
+import * as schedules from '../controllers/cronjob/next-time.ts'
 import * as cronJobs from '../controllers/cronjob/reconcile.ts'
 import * as snapshots from '../controllers/csi/snapshots/reconcile.ts'
 import * as gateways from '../controllers/gateway/reconcile.ts'
@@ -27,6 +28,7 @@ registerLazyPart('programs', () => [
   evictionManager,
   jobs,
   cronJobs,
+  schedules,
   autoscalers,
   gateways,
   snapshots,

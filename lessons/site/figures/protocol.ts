@@ -179,7 +179,7 @@ export interface PodPeriod {
   readonly shortName?: string
   readonly state: PodState
   readonly tone: number
-  /** Set for a container, whose restart can be too quick to change its state. */
+  /** A restart can be too quick to change the state. */
   readonly restarts?: number
 }
 
@@ -190,6 +190,8 @@ export interface JobRun {
   readonly number: number
   /** The time for which a CronJob scheduled it. */
   readonly due: Millis | undefined
+  /** The scheduled times since the run before it for which no Job was created. */
+  readonly skipped?: readonly Millis[]
   readonly from: Millis
   readonly to: Millis
   readonly outcome: 'running' | 'succeeded' | 'failed' | 'deleted'

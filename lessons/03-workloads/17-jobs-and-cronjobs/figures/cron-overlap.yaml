@@ -61,8 +61,8 @@ narration:
       zh-cn: 每分钟启动一个 Job，不管上一个是否已经结束。
   - when: { policy: Forbid }
     text:
-      en: No Job starts while another is active. The run that was due starts late.
-      zh-cn: 有 Job 在运行时不会启动新的 Job，到期的那次执行会推迟开始。
+      en: No Job starts while another is active. The latest run that was due starts late, and any earlier one is skipped.
+      zh-cn: 有 Job 在运行时不会启动新的 Job，最近到期的一次会推迟开始，更早到期的则被跳过。
   - text:
       en: Each new Job deletes the one before it, so no backup ever finishes.
       zh-cn: 每个新 Job 都会删除前一个，所以没有一次备份能完成。

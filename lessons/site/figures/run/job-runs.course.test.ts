@@ -26,7 +26,9 @@ test('a failed run ends, and the wait for the next one doubles', () => {
 test('Forbid starts a run after it was due, and Replace deletes it', () => {
   const runsWith = (option: number) =>
     timelineAfter('cron-overlap', { type: 'choose', control: 'policy', option }).runs!
-  const late = runsWith(1)[1]!
+  const forbidden = runsWith(1)
+  const late = forbidden[1]!
+  expect(forbidden.flatMap(({ skipped = [] }) => skipped)).toEqual([late.due! + 60_000])
   expect(late.from - late.due!).toBeGreaterThanOrEqual(30_000)
   expect(runsWith(2).map(({ outcome }) => outcome)).toEqual([...Array(4).fill('deleted'), 'running'])
 })

@@ -1,12 +1,16 @@
 /** Records each Pod of a Job as one run: what it waited for, how long it ran, and how it ended. */
-import type { Pod } from '../../../../engine/api/types.generated.ts'
+import type { CronJob, Pod } from '../../../../engine/api/types.generated.ts'
 import { storeOf, type World } from '../../../../engine/cluster/world.ts'
 import { getObject } from '../../../../engine/etcd/store.ts'
 import { SCHEDULED_TIMESTAMP } from '../../../../engine/kinds/batch/cronjob/annotations.ts'
+import { lazyFunction, lazyPart } from '../../../../engine/std/part.ts'
 import { instantOf, type Millis } from '../../../../engine/std/time.ts'
 import { podView } from '../../worker/scene.ts'
 import type { JobRun, PodState } from '../protocol.ts'
 import { jobNameOf, podStateOf } from './objects.ts'
+
+const schedules = lazyPart<typeof import('../../../../engine/controllers/cronjob/next-time.ts')>('programs')
+const nextTime = lazyFunction(schedules, 'nextTime')
 
 const OUTCOMES: Partial<Record<PodState, JobRun['outcome']>> = {
   done: 'succeeded',
@@ -14,9 +18,17 @@ const OUTCOMES: Partial<Record<PodState, JobRun['outcome']>> = {
   leaving: 'deleted',
 }
 
-function dueTimeOf(world: World, pod: Pod): Millis | undefined {
-  const job = getObject(storeOf(world), 'jobs.batch', `${pod.metadata.namespace}/${jobNameOf(pod)}`)
-  return instantOf(job?.metadata.annotations?.[SCHEDULED_TIMESTAMP] ?? '') ?? undefined
+function scheduledTimes(world: World, pod: Pod, previous: Millis | undefined): Pick<JobRun, 'due' | 'skipped'> {
+  const named = (resource: string, name = '') =>
+    getObject(storeOf(world), resource, `${pod.metadata.namespace}/${name}`)
+  const job = named('jobs.batch', jobNameOf(pod))
+  const due = instantOf(job?.metadata.annotations?.[SCHEDULED_TIMESTAMP] ?? '') ?? undefined
+  const spec = (named('cronjobs.batch', job?.metadata.ownerReferences?.[0]?.name) as CronJob | undefined)?.spec
+  if (!spec || due === undefined || previous === undefined) return { due }
+  const after = (time: Millis): Millis => nextTime(spec.schedule, spec.timeZone, time) ?? due
+  const skipped: Millis[] = []
+  for (let time = after(previous); time < due; time = after(time)) skipped.push(time)
+  return { due, skipped }
 }
 
 function continued(world: World, run: JobRun, pod: Pod | undefined): JobRun {
@@ -38,7 +50,8 @@ export function extendRuns(
     .filter(({ metadata }) => !runs.some(({ name }) => name === metadata.name))
     .map((pod, index): JobRun => {
       const { name, created } = podView(pod)
-      return { name, number: next + index, due: dueTimeOf(world, pod), from: created, to: created, outcome: 'running' }
+      const times = scheduledTimes(world, pod, runs.at(-1)?.due)
+      return { name, number: next + index, ...times, from: created, to: created, outcome: 'running' }
     })
   const podOf = ({ name }: JobRun): Pod | undefined => pods.find(({ metadata }) => metadata.name === name)
   const oldestKept = next + begun.length - lanes - 1

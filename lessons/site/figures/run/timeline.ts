@@ -3,6 +3,7 @@
 import type { Pod } from '../../../../engine/api/types.generated.ts'
 import type { Millis } from '../../../../engine/std/time.ts'
 import { shortNameOf } from '../../pictures/pod-choice.ts'
+import { podView } from '../../worker/scene.ts'
 import { type Figure, leadOf } from '../file/figure.ts'
 import type { PodPeriod, Span, Timeline } from '../protocol.ts'
 import { frameContainers } from './containers.ts'
@@ -30,9 +31,9 @@ type Lane = readonly Span<PodPeriod>[]
 /** With `show.containers`, each container has a lane, and is named `POD/CONTAINER`. */
 function periodsOf(run: FigureRun, pod: Pod): readonly PodPeriod[] {
   const { world } = run.history
-  const { name } = pod.metadata
+  const { name, restarts } = podView(pod)
   if (run.figure.show.containers === 0)
-    return [{ name, shortName: shortNameOf(pod), state: podStateOf(world, pod), tone: toneOf(run, pod) }]
+    return [{ name, shortName: shortNameOf(pod), state: podStateOf(world, pod), tone: toneOf(run, pod), restarts }]
   return frameContainers(world, pod).map(({ name: container, state, restarts }) => ({
     name: `${name}/${container}`,
     state,

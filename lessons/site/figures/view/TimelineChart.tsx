@@ -52,12 +52,13 @@ function Lanes({ figure, frame: { timeline }, strings }: ViewProps): JSX.Element
   ) : (
     strings.podLanes
   )
+  const placeOf = (lane: number) => ({ top: `${lane * share}%`, height: `calc(${share}% - 2px)` })
   const bars = timeline.lanes.flatMap((lane, index) =>
     lane.map((span) => (
       <i
         key={`${span.value.name} ${span.from} ${span.value.state}`}
         class={`is-${span.value.state} tone-${span.value.tone}`}
-        style={{ ...spanStyle(timeline, span), top: `${index * share}%`, height: `calc(${share}% - 2px)` }}
+        style={{ ...spanStyle(timeline, span), ...placeOf(index) }}
       >
         {isNamed && span.value.state === 'ready' && span.value.shortName !== names[index] && span.value.shortName}
       </i>
@@ -66,6 +67,11 @@ function Lanes({ figure, frame: { timeline }, strings }: ViewProps): JSX.Element
   return (
     <Row label={label} height={height} timeline={timeline}>
       {bars}
+      {timeline.lanes.map((lane, index) =>
+        restartsIn(lane).map(({ from }) => (
+          <i key={from} class="is-restart" style={{ left: `${percentAt(timeline, from)}%`, ...placeOf(index) }} />
+        )),
+      )}
     </Row>
   )
 }
@@ -134,7 +140,7 @@ const MIN_LABELLED_WAIT = 5000
 const OUTCOME_SIGNS = { running: '', succeeded: '✓', failed: '✗', deleted: '✗' }
 
 /** A row for each of the latest runs. A run waits from its scheduled time, or from the failure of the one before. */
-function RunLanes({ figure, frame: { timeline }, strings, translate }: ViewProps): JSX.Element {
+function RunLanes({ figure, frame: { timeline, tones }, strings, translate }: ViewProps): JSX.Element {
   const { runs = [] } = timeline
   const { lanes, runs: label = '' } = figure.show
   const first = Math.max(0, runs.length - lanes)
@@ -146,10 +152,17 @@ function RunLanes({ figure, frame: { timeline }, strings, translate }: ViewProps
       <>
         {run.from - since >= MIN_LABELLED_WAIT && (
           <span class="live-wait" style={spanStyle(timeline, { from: since, to: run.from })}>
-            <small>{strings.seconds(Math.round((run.from - since) / 1000))}</small>
+            <small>{strings[run.due === undefined ? 'seconds' : 'late'](Math.round((run.from - since) / 1000))}</small>
           </span>
         )}
-        <i class="is-ready tone-0" style={{ ...spanStyle(timeline, run), height: '100%' }} />
+        <i class={`is-ready tone-${tones[0]?.tone ?? 0}`} style={{ ...spanStyle(timeline, run), height: '100%' }} />
+        {run.skipped
+          ?.filter((at) => at >= timeline.from)
+          .map((at) => (
+            <b key={at} class="live-due" style={leftOf(at)}>
+              ◇
+            </b>
+          ))}
         {run.due !== undefined && (
           <b class="live-due" style={leftOf(run.due)}>
             ◆
@@ -174,14 +187,15 @@ function RunLanes({ figure, frame: { timeline }, strings, translate }: ViewProps
   return <>{rows}</>
 }
 
-function RunLegend({ frame: { timeline }, strings }: ViewProps): JSX.Element {
+function RunLegend({ frame: { timeline, tones }, strings }: ViewProps): JSX.Element {
   const { runs = [] } = timeline
   const outcomes = new Set(runs.map(({ outcome }) => outcome).filter((outcome) => outcome !== 'running'))
   return (
     <div class="live-legend">
       {runs.some(({ due }) => due !== undefined) && <small>{`◆ ${strings.due}`}</small>}
+      {runs.some(({ skipped }) => skipped?.length) && <small>{`◇ ${strings.skipped}`}</small>}
       <small>
-        <i class="is-ready tone-0" />
+        <i class={`is-ready tone-${tones[0]?.tone ?? 0}`} />
         {strings.outcomes.running}
       </small>
       {[...outcomes].map((outcome) => (

@@ -50,6 +50,8 @@ const EN = {
   runAgain: '↺ Run again',
   notYet: ' (not now)',
   due: 'Due',
+  skipped: 'Skipped',
+  late: (seconds: number) => `${seconds} s late`,
   outcomes: { running: 'Running', succeeded: 'Succeeded', failed: 'Failed', deleted: 'Deleted unfinished' },
   componentNames: {
     'kube-apiserver': 'API server',
@@ -151,6 +153,8 @@ const ZH: FigureStrings = {
   runAgain: '↺ 再运行一次',
   notYet: '（暂不可用）',
   due: '计划时间',
+  skipped: '已跳过',
+  late: (seconds) => `晚 ${seconds} 秒`,
   outcomes: { running: '运行中', succeeded: '成功', failed: '失败', deleted: '未完成即被删除' },
   componentNames: {
     'kube-apiserver': 'API 服务器',
