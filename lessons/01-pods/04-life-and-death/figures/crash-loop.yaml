@@ -37,43 +37,50 @@ show:
           to: kubelet
           text: { en: Exits with an error after each start, zh-cn: 每次启动后都出错退出 }
           on: exited
+          only: { database: Missing }
           bad: true
         - from: kubelet
           to: db
           text: { en: Restarts it at once, zh-cn: 立即重启 }
           on: changed
+          only: { database: Missing }
           object: { where: { "status.containerStatuses[0].restartCount": 1 } }
         - from: kubelet
           to: db
           text: { en: "Waits at least 10 s, and restarts it", zh-cn: 至少等 10 秒再重启 }
           on: changed
+          only: { database: Missing }
           object: { where: { "status.containerStatuses[0].restartCount": 2 } }
         - from: kubelet
           to: db
           text: { en: "Waits at least 20 s, and restarts it", zh-cn: 至少等 20 秒再重启 }
           on: changed
+          only: { database: Missing }
           object: { where: { "status.containerStatuses[0].restartCount": 3 } }
         - from: kubelet
           to: db
           text: { en: "Waits at least 40 s, and restarts it", zh-cn: 至少等 40 秒再重启 }
           on: changed
+          only: { database: Missing }
           object: { where: { "status.containerStatuses[0].restartCount": 4 } }
         - from: kubelet
           to: db
           text: { en: "Waits at least 80 s, and restarts it", zh-cn: 至少等 80 秒再重启 }
           on: changed
+          only: { database: Missing }
           object: { where: { "status.containerStatuses[0].restartCount": 5 } }
         - from: kubelet
           to: db
           text: { en: "Waits at least 160 s, and restarts it", zh-cn: 至少等 160 秒再重启 }
           on: changed
+          only: { database: Missing }
           object: { where: { "status.containerStatuses[0].restartCount": 6 } }
 narration:
   - when: { database: Set }
     speed: 80
     text:
-      en: "With the password set, the process keeps running, so the kubelet needs none of these ever longer waits."
-      zh-cn: 设置密码后，进程一直运行，kubelet 也就用不上这些越来越长的等待了。
+      en: "With the password set, the process keeps running, so the kubelet never has to wait and restart it."
+      zh-cn: 设置密码后，进程一直运行，kubelet 也就不必等待并重启它了。
   - when: { restarts: <2 }
     speed: 12
     text:

@@ -10,7 +10,7 @@ prepare:
 buttons:
   - name: replace
     label: { en: Submit your copy, zh-cn: 提交你的副本 }
-    steps: [kubectl replace -f copy.yaml 2>&1 | cut -d ':' -f 1]
+    steps: [kubectl replace -f copy.yaml]
   - name: overwrite
     label: { en: Submit it without its version, zh-cn: 去掉版本再提交 }
     steps: ["sed -i '/resourceVersion:/d' copy.yaml && kubectl replace -f copy.yaml"]

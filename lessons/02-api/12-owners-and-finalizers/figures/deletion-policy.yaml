@@ -27,8 +27,8 @@ narration:
       zh-cn: 还是这个 Deployment，以及它的 ReplicaSet 和三个 Pod。
   - when: { after: foreground, picture.root: terminating }
     text:
-      en: The Deployment is only marked. It waits until everything below it is gone.
-      zh-cn: Deployment 只是被做了标记。它要等到下面的对象全部消失。
+      en: The Deployment is only marked. It waits until everything that it owns is gone.
+      zh-cn: Deployment 只是被做了标记。它要等到附属对象全部消失。
   - when: { after: foreground }
     text:
       en: The Pods went first, and the Deployment went last.

@@ -6,6 +6,7 @@ import { expect, test } from 'vitest'
 import '../../../../engine/parts/index.ts'
 import { view as appliedFields } from '../../pictures/applied-fields/view.tsx'
 import type { PictureView } from '../../pictures/picture.ts'
+import { view as sequence } from '../../pictures/sequence/view.tsx'
 import { view as store } from '../../pictures/store/view.tsx'
 import type { TimelineData } from '../../pictures/timeline/data.ts'
 import { columnsOf } from '../../pictures/timeline/layout.ts'
@@ -47,4 +48,22 @@ test.each([
 ])('previous-log asks the node whether the logs are gone after kubectl %s', async (verb, isGone) => {
   const frames = await framesOf('previous-log', 3, (text) => text.replace('kubectl delete', `kubectl ${verb}`))
   expect(htmlOf(store, frames.at(-1)!).includes('logs were deleted')).toBe(isGone)
+})
+
+test('update-conflict highlights the refusal only once the copy is submitted', async () => {
+  const frames = await framesOf('update-conflict', 0)
+  expect(htmlOf(appliedFields, frames[0]!)).not.toContain('data-applies')
+  expect(htmlOf(appliedFields, frames.at(-1)!)).toContain('data-applies')
+})
+
+test('deletion-policy does not say that the owner exists beside an orphan', async () => {
+  const frames = await framesOf('deletion-policy', 0)
+  expect(frames.findLast(({ measures }) => measures.after === 'orphan')!.measures['picture.rule']).toBeUndefined()
+  expect(frames.at(-1)!.measures['picture.rule']).toBe('keep')
+})
+
+test('liveness-probe gives the times of the first and the last failed check, and records the restart', async () => {
+  const last = (await framesOf('liveness-probe', 1)).at(-1)!
+  expect(htmlOf(sequence, last)).toMatch(/>2\.7 s–\s12\.7 s</)
+  expect(last.timeline.lanes[0]!.at(-1)!.value.restarts).toBe(1)
 })

@@ -15,7 +15,7 @@ import { compareQuantities, parseQuantity } from '../../../../engine/std/quantit
 import { sortedKeys } from '../../../../engine/std/sorted.ts'
 import { splitYaml } from '../../../../engine/std/yaml/split.ts'
 import { parseYaml } from '../../../../engine/std/yaml.ts'
-import { worldBeforeCommand } from '../before-command.ts'
+import { latestCommand, worldBeforeCommand } from '../before-command.ts'
 import { homeFiles } from '../home-files.ts'
 import { itemsOf } from '../option-values.ts'
 import type { PictureData, PictureInFigure } from '../picture.ts'
@@ -40,6 +40,8 @@ export interface AppliedFields {
   readonly object: string
   readonly hasLastApplied: boolean
   readonly isServerSide: boolean
+  /** Whether the latest command was given the file with `-f`. */
+  readonly isSubmitted: boolean
   readonly fields: readonly AppliedField[]
 }
 
@@ -118,6 +120,7 @@ export const pictureData: PictureData<AppliedFields> = (world, history, { subjec
       object: `${object.kind} ${object.metadata.name}`,
       hasLastApplied: annotationOf(object) !== undefined && focus !== 'drift' && focus !== 'predict',
       isServerSide: entries.some(({ operation }) => operation === 'Apply'),
+      isSubmitted: latestCommand(world, history)?.fact.line.includes(`-f ${chosen.name}`) ?? false,
       fields: shownPaths(fields, file, lastApplied, live).map((path) => ({
         path: path.slice(1),
         file: file.get(path),

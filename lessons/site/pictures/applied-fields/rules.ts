@@ -32,9 +32,13 @@ function clientSideRule({ file, lastApplied, live, before }: AppliedField): Rule
   return live === undefined ? undefined : 'keep'
 }
 
-export function writeRulesOf({ fields, isServerSide, hasLastApplied }: AppliedFields): WriteRules {
+export function writeRulesOf({ fields, isServerSide, isSubmitted, hasLastApplied }: AppliedFields): WriteRules {
   if (fields.some(isVersion))
-    return { actor: 'update', names: ['current', 'outdated', 'unversioned'], ruleOf: updateRule }
+    return {
+      actor: 'update',
+      names: ['current', 'outdated', 'unversioned'],
+      ruleOf: isSubmitted ? updateRule : () => undefined,
+    }
   if (isServerSide) {
     // One conflict keeps every other field from being written.
     const conflicts = fields.filter((field) => serverSideRule(field) === 'conflict')

@@ -189,11 +189,17 @@ function withEarlierDeletions(first: Snapshot, store: Store, isShown: (object: K
 const flatten = (trees: readonly OwnerTree[]): readonly OwnerTree[] =>
   trees.flatMap((tree) => [tree, ...flatten(tree.dependents)])
 
-function ruleFor(states: readonly ObjectState[]): CollectorRule | undefined {
+function ruleFor(objects: readonly OwnerTree[], stage: number): CollectorRule | undefined {
+  const stateOf = (object: OwnerTree): ObjectState => object.states[stage]!
+  const states = objects.map(stateOf)
   const awaited = states.flatMap(({ phase, finalizers }) => (phase === 'terminating' ? finalizers : []))
   if (awaited.includes('orphan')) return 'orphan'
   if (awaited.includes('foregroundDeletion')) return 'foreground'
   if (states.some(({ reference }) => reference === 'dangling')) return 'collect'
+  // Beside an orphan, the rule for an owner that exists would seem to be about the deleted one.
+  const orphans = objects.flatMap((owner) => (stateOf(owner).phase === 'deleted' ? owner.dependents : []))
+  if (orphans.map(stateOf).some(({ phase, reference }) => phase === 'present' && reference !== 'valid'))
+    return undefined
   return states.some(({ reference }) => reference === 'valid') ? 'keep' : undefined
 }
 
@@ -217,7 +223,7 @@ export const pictureData: PictureData<Owners> = (world, history, { namespace = '
     data: {
       deletions: [...stages.keys()].filter((stage) => deletedAt.includes(stage)),
       stages: stages.length,
-      rules: stages.map((_objects, stage) => ruleFor(flatten(all).map(({ states }) => states[stage]!))),
+      rules: stages.map((_objects, stage) => ruleFor(flatten(all), stage)),
       namespace: all.find(({ kind }) => kind === 'Namespace'),
       trees: all.filter(({ kind }) => kind !== 'Namespace'),
     },

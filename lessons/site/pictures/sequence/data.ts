@@ -19,12 +19,14 @@ interface Sent {
   readonly name: string | undefined
   /** From the input until it was first sent. Undefined if its conditions held from the first frame on. */
   readonly at: Millis | undefined
+  /** From the input until it was last sent. */
+  readonly lastAt?: Millis | undefined
   readonly count: number
   /** With the values of the last time. */
   readonly text: Text
 }
 
-export interface SequenceRow extends Pick<Sent, 'id' | 'count' | 'text'> {
+export interface SequenceRow extends Pick<Sent, 'id' | 'lastAt' | 'count' | 'text'> {
   readonly at?: Millis | undefined
   /** Indexes of actors. */
   readonly from: number
@@ -51,7 +53,7 @@ function sentMessages(run: FigureRun, messages: readonly (Message & { readonly i
   const send = ({ id, name, after, text }: (typeof messages)[number], time?: Millis, values: Measures = {}): void => {
     if (after !== undefined && ![...sent.values()].some((one) => one.name === after)) return
     const { at = time, count = 0 } = sent.get(id) ?? {}
-    sent.set(id, { id, name, at, count: count + 1, text: fillText(text, { ...measures, ...values }) })
+    sent.set(id, { id, name, at, lastAt: time, count: count + 1, text: fillText(text, { ...measures, ...values }) })
   }
   const possible = messages.filter(({ when = {} }) => isSetAndMet(measures, when))
   for (const occurrence of possible.some(({ on }) => on) ? occurrencesIn(run) : [])

@@ -1,4 +1,5 @@
 /** Draws a sequence diagram: a line for each component, an arrow for each message, and time running down. */
+import { useRef } from 'preact/hooks'
 import { shortDuration } from '../../../../cli/ui/format.ts'
 import { Table } from '../../../../cli/ui/table.ts'
 import { textIn } from '../../figures/file/figure.ts'
@@ -19,8 +20,12 @@ const Label = ({ row: { text, count }, language }: RowProps) => (
   </span>
 )
 
+/** A repeated message has the times of its first and its last occurrence. */
+const timeOf = ({ at, lastAt }: SequenceRow): string =>
+  [...new Set([at, lastAt].filter((time) => time !== undefined).map(shortDuration))].join('–\n')
+
 function Row(props: RowProps) {
-  const { from, to, at, count, isBad } = props.row
+  const { from, to, count, isBad } = props.row
   const place = (actor: number): number => (actor + 0.5) / props.data.actors.length
   return (
     <div
@@ -29,7 +34,7 @@ function Row(props: RowProps) {
       data-direction={from === to ? 'self' : from < to ? 'right' : 'left'}
       style={{ '--left': place(Math.min(from, to)), '--right': place(Math.max(from, to)) }}
     >
-      <small>{at !== undefined && shortDuration(at)}</small>
+      <small>{timeOf(props.row)}</small>
       <p>
         <Label {...props} />
       </p>
@@ -41,6 +46,9 @@ function Row(props: RowProps) {
 function Graphic(props: ViewProps<Sequence>) {
   const { data, language } = props
   const strings = STRINGS[language]
+  // A setting with fewer messages keeps the height, so that the controls stay under the pointer.
+  const mostRows = useRef(1)
+  mostRows.current = Math.max(mostRows.current, data.rows.length)
   return (
     <div class="sequence" role="img" aria-label={strings.title} style={{ '--actors': data.actors.length }}>
       <div class="sequence-actors">
@@ -53,7 +61,7 @@ function Graphic(props: ViewProps<Sequence>) {
           </div>
         ))}
       </div>
-      <div class="sequence-rows">
+      <div class="sequence-rows" style={{ '--rows': String(mostRows.current) }}>
         {data.rows.map((row) => (
           <Row key={row.id} {...props} row={row} />
         ))}
@@ -73,7 +81,7 @@ function Text(props: ViewProps<Sequence>) {
   const names = data.actors.map(({ label }) => textIn(label, language))
   const notes = data.actors.map(({ note, isDown }) => (isDown ? strings.down : textIn(note, language)))
   const rows = data.rows.map((row) => [
-    row.at === undefined ? strings[row.count === 0 ? 'unsent' : 'sent'] : shortDuration(row.at),
+    timeOf(row) || strings[row.count === 0 ? 'unsent' : 'sent'],
     names[row.from],
     names[row.to],
     <Label key={row.id} {...props} row={row} />,
