@@ -1,6 +1,9 @@
 apiVersion: kubefold/v1
 kind: Figure
 title: { en: A Pod in the network of its node, zh-cn: 使用节点网络的 Pod }
+# The client starts first, so that its address is the same with both settings.
+cluster:
+  setup: ["kubectl run client --image=busybox:1.36 -- sleep 1d", sleep 5]
 warmUp: 8s
 duration: 1s
 show:
@@ -27,12 +30,6 @@ claims:
       - choose: { hostNetwork: "true" }
       - finish
       - expect: { picture.outcome: answered, picture.at: pod, picture.destination: 172.18.0.3 }
----
-apiVersion: v1
-kind: Pod
-metadata: { name: client }
-spec:
-  containers: [{ name: client, image: "busybox:1.36", command: [sleep, 1d] }]
 ---
 apiVersion: v1
 kind: Pod

@@ -65,14 +65,14 @@ function labelOf(station: Station, props: DrawingProps): Label {
 }
 
 function StationBox({ station, ...props }: DrawingProps & { readonly station: Station }) {
-  const { x, y, width, height, place } = station
+  const { x, y, width, height, place, headroom = 0 } = station
   const { title, detail, shape, kind = '' } = labelOf(station, props)
   const moment = props.map.moments[props.stage]!
   const isCurrent = idOf(moment.place) === idOf(place)
   const classes = ['packet-station', isCurrent && 'is-current', isCurrent && moment.event === 'stopped' && 'is-stopped']
   return (
     <g class={classes.filter(Boolean).join(' ')} transform={`translate(${x} ${y})`}>
-      <path class={shape} d={outlineOf(kind, { x: 0, y: 0, width, height })} />
+      <path class={shape} d={outlineOf(kind, { x: 0, y: -headroom, width, height: height + headroom })} />
       <text class="shape-name" x={width / 2} y={detail ? 18 : height / 2 + 5}>
         {title}
       </text>
@@ -138,7 +138,7 @@ function WireLine({
       <text
         class="packet-link-label"
         x={(start.x + end.x) / 2 + (start.x === end.x ? 7 : 24)}
-        y={(start.y + end.y) / 2 + 4}
+        y={(start.y + end.y) / 2 + (start.x === end.x ? 4 : 12)}
       >
         {label}
       </text>

@@ -16,6 +16,8 @@ export interface Box extends Point {
 export interface Station extends Box {
   readonly place: Place
   readonly node?: MapNode
+  /** How far its outline reaches above its box, to enclose a Pod. */
+  readonly headroom?: number
 }
 
 export interface Wire {
@@ -70,9 +72,12 @@ function contentOf({ focus }: NetworkMap, frame: Box, node: MapNode) {
     }
     return { from: pod, to: link === 'host' && side && focus === 'host' ? side : device, isCut: link === 'down' }
   })
+  // The node's network encloses the Pods above it, and covers their wires, if they all share it.
+  const above = podWires.filter(({ from }) => side && from.x + from.width > side.x)
+  const headroom = above.length > 0 && above.every(({ to }) => to === side) ? y - POD_TOP + PADDING : 0
   return {
     device,
-    stations: [...podWires.map(({ from }) => from), device, ...(side ? [side] : [])],
+    stations: [device, ...(side ? [{ ...side, headroom }] : []), ...podWires.map(({ from }) => from)],
     wires: [...podWires, ...(side ? [{ from: device, to: side }] : [])],
   }
 }
