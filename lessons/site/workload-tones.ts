@@ -6,6 +6,9 @@ const RESERVED = new Map([
   ['db', 3],
   ['blue', 0],
   ['green', 3],
+  // Two Deployments that are named after versions look like the two versions of `web`.
+  ['v1', 0],
+  ['v2', 1],
 ])
 const OTHERS = [1, 2, 4, 5]
 

@@ -5,7 +5,7 @@ cluster:
   images: [{ match: "example.com/shop:*", onSigterm: { exitAfter: 6s } }]
 duration: 10s
 speed: 1.5
-clients: [{ service: web, takes: 5s }]
+clients: [{ label: { en: Customers, zh-cn: 顾客 }, service: web, takes: 5s }]
 settings:
   - name: grace
     label: { en: Grace period in seconds, zh-cn: 宽限期（秒） }

@@ -7,7 +7,7 @@ cluster:
     - { match: "example.com/shop:graceful", onSigterm: { exitAfter: 6s } }
 duration: 10s
 speed: 1.5
-clients: [{ service: web, takes: 5s }]
+clients: [{ label: { en: Customers, zh-cn: 顾客 }, service: web, takes: 5s }]
 settings:
   - name: server
     label: { en: The server, zh-cn: 服务器 }
@@ -64,8 +64,8 @@ narration:
       zh-cn: 每个请求需要五秒，所以两个 Pod 上总有请求正在处理。
   - when: { server: Exits at once }
     text:
-      en: The server exits at once, and its requests in progress fail.
-      zh-cn: 服务器立即退出，正在处理的请求全部失败。
+      en: The server exits at once, and its requests in progress fail, all at the same moment.
+      zh-cn: 服务器立即退出，正在处理的请求在同一时刻全部失败。
   - when: { terminating: 1 }
     text:
       en: New requests go to the other Pod, while this one finishes those that it has.

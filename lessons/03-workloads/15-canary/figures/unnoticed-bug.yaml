@@ -8,7 +8,7 @@ cluster:
 warmUp: 5s
 duration: 20s
 speed: 2
-clients: [{ label: { en: Checkouts, zh-cn: 结账请求 }, service: web, path: /checkout }]
+clients: [{ label: { en: Customers, zh-cn: 顾客 }, service: web, path: /checkout }]
 buttons:
   - name: release
     label: { en: Release version 2, zh-cn: 发布版本 2 }

@@ -5,7 +5,7 @@ warmUp: 5s
 duration: 12s
 prepare:
   - kubectl exec $POD -- sh -c 'echo order 42 > /usr/share/nginx/html/order'
-clients: [{ label: { en: Shop, zh-cn: 茶店 }, service: db, path: /order, show: response }]
+clients: [{ name: shop, label: { en: Shop, zh-cn: 茶店 }, service: db, path: /order, show: response, rate: 200/s }]
 settings:
   - name: replicas
     label: { en: Replicas, zh-cn: 副本数 }
@@ -13,8 +13,7 @@ settings:
     field: spec.replicas
     options: [1, 3]
 counters:
-  - { measure: served, label: { en: found the order, zh-cn: 找到订单 } }
-  - { measure: failed, label: { en: did not, zh-cn: 没有找到 }, badIf: ">0" }
+  - { measure: shop.errors, label: { en: of reads do not find the order, zh-cn: 的读取找不到订单 }, unit: "%", badIf: ">0" }
 show: { pods: ["file:/usr/share/nginx/html/order"], code: false }
 narration:
   - when: { replicas: 1 }
@@ -30,7 +29,7 @@ narration:
       zh-cn: Service 会任选一个 Pod，但只有一个 Pod 上有这个订单。
 claims:
   - says: Most reads now fail
-    steps: [wait: 1s, expect: { failed: 0 }, choose: { replicas: 3 }, finish, expect: { failed: ">served", served: ">10" }]
+    steps: [wait: 1s, expect: { failed: 0 }, choose: { replicas: 3 }, finish, expect: { failed: ">served", served: ">10", shop.errors: 61..72 }]
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -16,7 +16,7 @@ show:
       gates:
         - label: { en: Pod Security admission, zh-cn: Pod 安全性准入 }
           note:
-            - { when: { level: "*" }, text: { en: "enforces `{level}`, but only when a Pod is created", zh-cn: "强制执行 `{level}`，但只在创建 Pod 时检查" } }
+            - { when: { level: "*" }, is: good, text: { en: "enforces `{level}`, but only when a Pod is created", zh-cn: "强制执行 `{level}`，但只在创建 Pod 时检查" } }
             - { en: enforces no standard, zh-cn: 没有强制执行任何标准 }
       requests:
         - label: { en: Existing Pods, zh-cn: 已有的 Pod }
@@ -27,9 +27,10 @@ show:
           note: { en: "from the ReplicaSet, also as root", zh-cn: 来自 ReplicaSet，同样以 root 运行 }
           at:
             - - { when: { failure: "*violates PodSecurity*" }, is: stop, text: { en: "It is new, so it is checked, and it violates `{level}`", zh-cn: "它是新建的，所以要接受检查，而它违反了 `{level}`" } }
+              - { when: { level: "*" }, is: wait, text: { en: "The next one will be checked against `{level}`", zh-cn: "下一个将按 `{level}` 接受检查" } }
               - { when: { after: delete, pods: 2 }, text: { en: Admitted, zh-cn: 已放行 } }
               - { is: unreached, text: { en: It has to pass here as soon as a Pod is lost, zh-cn: 一旦失去一个 Pod，它就必须通过这里 } }
-          result: [{ when: { failure: "*forbidden*" }, is: bad, text: 403 Forbidden }, { when: { after: delete, pods: 2 }, is: good, text: { en: Created, zh-cn: 已创建 } }]
+          result: [{ when: { failure: "*forbidden*" }, is: bad, text: 403 Forbidden }, { when: { after: delete, enforce: 0, pods: 2 }, is: good, text: { en: Created, zh-cn: 已创建 } }]
 buttons:
   - name: enforce
     label: { en: "Enforce restricted", zh-cn: "强制执行 restricted" }

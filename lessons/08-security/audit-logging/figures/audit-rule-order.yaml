@@ -42,10 +42,10 @@ show:
         - label: { en: A request, zh-cn: 一个请求 }
           note: "`get secret payment`"
           at:
-            - { when: { log.response: get payment }, is: end, text: { en: "It matches, so rule 2 is never read", zh-cn: 匹配，因此不再看第 2 条规则 } }
-            - { when: { log.response: key=* }, is: end, text: { en: "It matches, so rule 2 is never read", zh-cn: 匹配，因此不再看第 2 条规则 } }
-            - []
-            - []
+            - { when: { log.response: get payment }, text: { en: "It matches, and sets the level", zh-cn: 匹配，由它决定级别 } }
+            - { when: { log.response: key=* }, text: { en: "It matches, and sets the level", zh-cn: 匹配，由它决定级别 } }
+            - { is: skip, text: { en: This rule is never read, zh-cn: 不再看这条规则 } }
+            - { is: skip, text: { en: This rule is never read, zh-cn: 不再看这条规则 } }
           result:
             - { when: { log.response: key=* }, is: bad, text: { en: "The audit log has\n`{log.response}`", zh-cn: "审计日志中有 `{log.response}`" } }
             - { is: good, text: { en: "The audit log has only `{log.response}`", zh-cn: "审计日志中只有 `{log.response}`" } }
@@ -55,6 +55,6 @@ narration:
   - text: { en: "The rule for Secrets matches first, so the log has only the verb and the name.", zh-cn: "Secret 的规则先匹配，日志里只有动词和名称。" }
 claims:
   - says: the new rule changes nothing
-    steps: [wait: 1s, expect: { log.response: key=tea-4711, picture.passed: 0 }]
+    steps: [wait: 1s, expect: { log.response: key=tea-4711, picture.passed: 2 }]
   - says: the log has only the verb and the name
-    steps: [choose: { order: First }, wait: 1s, expect: { log.response: get payment, picture.passed: 0 }]
+    steps: [choose: { order: First }, wait: 1s, expect: { log.response: get payment, picture.passed: 2 }]

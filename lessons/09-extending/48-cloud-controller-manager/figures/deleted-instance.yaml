@@ -8,7 +8,7 @@ clients:
   - { label: { en: Customers, zh-cn: 顾客 }, service: web }
 settings:
   - name: ccm
-    label: CCM
+    label: { en: Cloud controller manager (CCM), zh-cn: 云控制器管理器（CCM） }
     restart: true
     options:
       - label: { en: Stopped, zh-cn: 已停止 }
@@ -40,6 +40,7 @@ show:
           to: api
           text: { en: "No heartbeat: the Node is not ready", zh-cn: 没有心跳：Node 未就绪 }
           on: changed
+          bad: true
           object: { resource: nodes, where: { "status.conditions[type=Ready].status": Unknown } }
         - { from: cloud, to: ccm, text: { en: The instance no longer exists, zh-cn: 实例已不存在 }, on: deleted, object: { resource: nodes } }
         - { from: ccm, to: api, text: { en: Delete the Node, zh-cn: 删除 Node }, on: deleted, object: { resource: nodes } }

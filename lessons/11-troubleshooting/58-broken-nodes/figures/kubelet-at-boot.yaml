@@ -28,8 +28,13 @@ show:
         service: ssh node-1 systemctl is-active kubelet
       gates:
         - { label: systemd, note: { en: "At boot, it starts only the enabled services", zh-cn: 开机时只启动设为 enabled 的服务 }, within: node-1 }
-        - { label: kubelet, note: { en: "reports in, and starts the Pods", zh-cn: 上报状态，并启动 Pod }, within: node-1 }
-        - { label: Pod db, shape: pod, within: node-1 }
+        - label: kubelet
+          within: node-1
+          note:
+            - when: { condition: "True" }
+              text: { en: "reports in, and starts the Pods\nLast report: `Ready: {condition}`", zh-cn: "上报状态，并启动 Pod\n上次的报告：`Ready: {condition}`" }
+            - is: bad
+              text: { en: "reports in, and starts the Pods\nThe Node has `Ready: {condition}`", zh-cn: "上报状态，并启动 Pod\nNode 的状况：`Ready: {condition}`" }
       requests:
         - label: { en: The machine boots, zh-cn: 机器开机 }
           at:
@@ -38,11 +43,9 @@ show:
               - { when: { unit: disabled }, is: stop, text: { en: "The kubelet is `disabled`", zh-cn: "kubelet 是 `disabled`" } }
               - { is: wait, text: { en: Booting, zh-cn: 正在开机 } }
             - "`{service}`"
-            - [{ when: { client.failing: 1 }, is: wait, text: { en: Starting, zh-cn: 正在启动 } }, { en: Answers, zh-cn: 有回应 }]
           result:
-            - { when: { condition: "True", service: active }, is: good, text: "Node\nReady: {condition}" }
-            - { when: { condition: "True" }, text: { en: "Last report\nReady: {condition}", zh-cn: "上次的报告\nReady: {condition}" } }
-            - { is: bad, text: "Node\nReady: {condition}" }
+            - { when: { client.failing: 1 }, is: bad, text: { en: Pod db does not answer, zh-cn: Pod db 没有回应 } }
+            - { is: good, text: { en: Pod db answers, zh-cn: Pod db 有回应 } }
 narration:
   - when: { after: reboot, unit: disabled, picture.passed: 0 }
     text: { en: "The machine boots, but nothing starts the kubelet, so nothing starts the Pod.", zh-cn: 机器开机了，但 kubelet 没有启动，Pod 也就起不来。 }
@@ -51,7 +54,7 @@ narration:
   - text: { en: "The kubelet is running, whether it is enabled or not.", zh-cn: 无论是否设为开机自启，kubelet 此刻都在运行。 }
 claims:
   - says: systemd starts the kubelet
-    steps: [press: reboot, finish, expect: { condition: "True", ready: 1, picture.passed: 3 }]
+    steps: [press: reboot, finish, expect: { condition: "True", ready: 1, client.failing: 0, picture.passed: 2 }]
   - says: the machine comes back and the node does not
     steps: [choose: { unit: disabled }, finish, expect: { condition: "True" }, press: reboot, finish, expect: { condition: Unknown, nodesLost: 0, picture.passed: 0 }]
 ---

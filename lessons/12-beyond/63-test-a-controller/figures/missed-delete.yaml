@@ -67,7 +67,7 @@ show:
           gets:
             - { when: { ready: 0 }, is: bad, text: { en: is down, zh-cn: 已停机 } }
             - { when: { databases: 1 }, is: good, text: { en: "finds the marked Database, and cleans up", zh-cn: 发现被标记的 Database，开始清理 } }
-            - { when: { entries: 1 }, is: bad, text: { en: "finds no Database, so it does nothing", zh-cn: 没有发现 Database，什么也不做 } }
+            - { when: { entries: 1 }, text: { en: "is back, but finds no Database, so it does nothing", zh-cn: 已恢复，但没有发现 Database，什么也不做 } }
             - { is: good, text: { en: has cleaned up, zh-cn: 已清理完毕 } }
 narration:
   - when: { delete: 0 }
