@@ -17,7 +17,8 @@ const SYSTEM_MASTERS = 'system:masters'
 function isGranted(view: View, { spec }: CertificateSigningRequest, role: string): boolean {
   const identities = [spec.username, ...(spec.groups ?? [])]
   if (identities.includes(SYSTEM_MASTERS)) return true
-  const bindings = view.list<ClusterRoleBinding>(BINDINGS).filter(({ roleRef }) => roleRef.name === `${ROLE}${role}`)
+  const roles = [`${ROLE}${role}`, 'cluster-admin']
+  const bindings = view.list<ClusterRoleBinding>(BINDINGS).filter(({ roleRef }) => roles.includes(roleRef.name))
   return bindings.some(({ subjects = [] }) => subjects.some(({ name }) => identities.includes(name)))
 }
 
