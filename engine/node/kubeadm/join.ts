@@ -1,9 +1,9 @@
 /**
- * `kubeadm join` with token-based discovery. The bootstrap token verifies the signature of the cluster-info ConfigMap,
- * and the CA certificate hash pins the cluster's CA.
+ * `kubeadm join` finds the cluster with a token or a file. A bootstrap token verifies the signature of the cluster-info
+ * ConfigMap, and the CA certificate hash pins the cluster's CA. A discovery file contains the CA itself.
  *
- * Upstream: cmd/kubeadm/app/cmd/join.go, cmd/kubeadm/app/discovery/token
- * Left out: file and URL discovery, single phases. A control plane kubelet gets its certificate before its local API
+ * Upstream: cmd/kubeadm/app/cmd/join.go, cmd/kubeadm/app/discovery
+ * Left out: URL discovery, single phases. A control plane kubelet gets its certificate before its local API
  * server is up.
  */
 
@@ -12,15 +12,17 @@ import { JWS_KEY_PREFIX, signDetached } from '../../kinds/core/secret/bootstrap-
 import { textOfBase64 } from '../../std/base64.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
 import { klogLine } from '../../std/klog.ts'
+import { raiseRefusal } from '../../std/notice.ts'
 import { EPOCH, minutes, seconds } from '../../std/time.ts'
 import { parseYaml } from '../../std/yaml.ts'
-import type { Connection } from '../host/api-client.ts'
+import { type Connection, parseConnection } from '../host/api-client.ts'
 import { BOOTSTRAP_KUBECONFIG, CA_CERT_PATH, KUBECONFIG } from '../host/files.ts'
 import { stringAt } from './config/cluster-configuration.ts'
-import { loadJoinConfiguration } from './config/load.ts'
+import { joinErrors, loadJoinConfiguration } from './config/load.ts'
 import { nodeConfigurationOf } from './configuration.ts'
 import { localApiServerUrl } from './control-plane.ts'
 import { chooseCriSocket } from './cri-socket.ts'
+import { discoveryFileOf, readDiscoveryFile } from './discovery-file.ts'
 import { resolveEndpoint, validateIgnoredChecks } from './init-options.ts'
 import {
   CONTROL_PLANE_JOIN_STEPS,
@@ -30,7 +32,7 @@ import {
   isControlPlaneJoin,
 } from './join-control-plane.ts'
 import { kubeletStartSteps, waitKubeletSteps } from './kubelet.ts'
-import { kubeconfigText } from './pki.ts'
+import { type Endpoint, kubeconfigText } from './pki.ts'
 import { joinChecks, preflightStep } from './preflight.ts'
 import { caCertHash } from './tokens.ts'
 import { validateCertificateKey } from './upload-certs.ts'
@@ -39,6 +41,7 @@ import {
   inPhase,
   type KubeadmContext,
   machineName,
+  pathFrom,
   printStep,
   type Step,
   type StepResult,
@@ -48,10 +51,18 @@ import {
 
 const tokenOf = ({ flags }: KubeadmContext): string => flags.text('discovery-token') || flags.text('token')
 
-const connectionOf = (ctx: KubeadmContext): Connection => ({
-  server: ctx.workflowData.server ?? '',
-  token: ctx.flags.text('tls-bootstrap-token') || ctx.flags.text('token'),
-})
+const tlsTokenOf = ({ flags }: KubeadmContext): string => flags.text('tls-bootstrap-token') || flags.text('token')
+
+/** A token takes precedence over the credentials of a discovery file. */
+function bootstrapKubeconfig(ctx: KubeadmContext): string {
+  const { server = '', authority = '', discovered = '' } = ctx.workflowData
+  const token = tlsTokenOf(ctx)
+  return token ? kubeconfigText(server, authority, 'tls-bootstrap-token-user', { token }) : discovered
+}
+
+const connectionIn = (kubeconfig: string): Connection => parseConnection(kubeconfig, () => '')
+
+const connectionOf = (ctx: KubeadmContext): Connection => connectionIn(bootstrapKubeconfig(ctx))
 
 const endpointOf = (ctx: KubeadmContext): string =>
   ctx.args[0] ?? stringAt(nodeConfigurationOf(ctx), 'discovery.bootstrapToken.apiServerEndpoint')
@@ -62,22 +73,37 @@ const TOKEN = /^[a-z0-9]{6}\.[a-z0-9]{16}$/
 const UNPINNED =
   'using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue'
 
-const validateJoinFlags: Step = (ctx) => {
+const tokenErrors = (field: string, token: string): readonly string[] =>
+  TOKEN.test(token) ? [] : [`discovery.${field}: ${INVALID} "${token}": the bootstrap token is invalid`]
+
+function tokenDiscoveryErrors(ctx: KubeadmContext): readonly string[] {
   const { flags } = ctx
-  if (endpointOf(ctx) === '') return { fatalError: `discovery: ${INVALID} "": bootstrapToken or file must be set` }
+  if (endpointOf(ctx) === '') return [`discovery: ${INVALID} "": bootstrapToken or file must be set`]
   const isPinned =
     flags.list('discovery-token-ca-cert-hash').length > 0 || flags.on('discovery-token-unsafe-skip-ca-verification')
-  const errors = [
+  return [
     ...(isPinned ? [] : [`discovery.bootstrapToken.caCertHashes: ${INVALID} "": ${UNPINNED}`]),
-    ...[
-      ['discovery.bootstrapToken.token', tokenOf(ctx)],
-      ['discovery.tlsBootstrapToken', connectionOf(ctx).token],
-    ].flatMap(([field, token = '']) =>
-      TOKEN.test(token) ? [] : [`${field}: ${INVALID} "${token}": the bootstrap token is invalid`],
-    ),
+    ...tokenErrors('bootstrapToken.token', tokenOf(ctx)),
+    ...tokenErrors('tlsBootstrapToken', tlsTokenOf(ctx)),
   ]
-  if (errors.length === 0) return {}
-  return { fatalError: errors.length === 1 ? errors[0]! : `[${errors.join(', ')}]` }
+}
+
+function fileDiscoveryErrors(ctx: KubeadmContext): readonly string[] {
+  const path = discoveryFileOf(ctx)
+  if (endpointOf(ctx) !== '')
+    return [`discovery: ${INVALID} "": bootstrapToken and file cannot both be set`, ...tokenDiscoveryErrors(ctx)]
+  if (path.startsWith('https://'))
+    return [raiseRefusal('kubefold does not model discovery from a URL; copy the file to the node, and give its path')]
+  const missing = `discovery.file.kubeConfigPath: ${INVALID} "${path}": not a valid HTTPS URL or a file on disk`
+  return [
+    ...(ctx.files.stat(pathFrom(ctx, path)) ? [] : [missing]),
+    ...(tlsTokenOf(ctx) ? tokenErrors('tlsBootstrapToken', tlsTokenOf(ctx)) : []),
+  ]
+}
+
+const validateJoinFlags: Step = (ctx) => {
+  const fatalError = joinErrors(discoveryFileOf(ctx) ? fileDiscoveryErrors(ctx) : tokenDiscoveryErrors(ctx))
+  return fatalError ? { fatalError } : {}
 }
 
 const DISCOVERY_TIMEOUT = minutes(5)
@@ -98,14 +124,15 @@ function caPinError({ flags }: KubeadmContext, authority: string): string | unde
   return `cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "${hash}" are pinned`
 }
 
-const discover: Step = (ctx) => {
+const CLUSTER_INFO = '/api/v1/namespaces/kube-public/configmaps/cluster-info'
+
+const discoverWithToken: Step = (ctx) => {
   const server = `https://${resolveEndpoint(ctx, endpointOf(ctx))}`
-  const path = '/api/v1/namespaces/kube-public/configmaps/cluster-info'
-  const { code, body, message } = callAs(ctx, { server }, ['GET', path])
+  const { code, body, message } = callAs(ctx, { server }, ['GET', CLUSTER_INFO])
   if (code !== 200)
     return retryDiscovery(
       ctx,
-      `failed to request the cluster-info ConfigMap: Get "${server}${path}?timeout=10s": ${message}`,
+      `failed to request the cluster-info ConfigMap: Get "${server}${CLUSTER_INFO}?timeout=10s": ${message}`,
     )
   const { data = {} }: Partial<ConfigMap> = body
   const [id = '', secret = ''] = tokenOf(ctx).split('.')
@@ -121,16 +148,47 @@ const discover: Step = (ctx) => {
   return acceptClusterInfo(ctx, text)
 }
 
-function acceptClusterInfo(ctx: KubeadmContext, text: string): StepResult {
+function parseClusterInfo(text: string): Endpoint {
   const parsed = parseYaml(text)
   const cluster = (field: string) =>
     String((parsed.ok && jsonAtPath(parsed.value, 'clusters', 0, 'cluster', field)) || '')
-  const authority = textOfBase64(cluster('certificate-authority-data'))
-  const errors = caPinError(ctx, authority)
-  return errors
-    ? { fatalError: `${DISCOVERY_FAILED}${errors}` }
-    : { workflowDataPatch: { server: cluster('server'), authority } }
+  return { server: cluster('server'), authority: textOfBase64(cluster('certificate-authority-data')) }
 }
+
+function acceptClusterInfo(ctx: KubeadmContext, text: string): StepResult {
+  const { server, authority } = parseClusterInfo(text)
+  const errors = caPinError(ctx, authority)
+  return errors ? { fatalError: `${DISCOVERY_FAILED}${errors}` } : { workflowDataPatch: { server, authority } }
+}
+
+const UNTRUSTED = 'tls: failed to verify certificate: x509: certificate signed by unknown authority'
+
+const NO_CREDENTIALS =
+  "error execution phase preflight: couldn't find authentication credentials for the TLS bootstrap process. Please use Token discovery, a discovery file with embedded authentication credentials or a discovery file without authentication credentials but with the TLSBootstrapToken flag"
+
+/** The request only tests the connection, so it may be forbidden. The CA in cluster-info stands in for the TLS handshake. */
+function connectionError(ctx: KubeadmContext, connection: Connection, authority: string): string | undefined {
+  const { code, body, message } = callAs(ctx, connection, ['GET', CLUSTER_INFO])
+  const request = `Get "${connection.server}${CLUSTER_INFO}?timeout=10s"`
+  if (code === 403) return undefined
+  if (code !== 200) return code === 0 ? `${request}: ${message}` : message
+  const published = parseClusterInfo(stringAt(body, 'data.kubeconfig'))
+  return authority.includes(published.authority.trim()) ? undefined : `${request}: ${UNTRUSTED}`
+}
+
+const discoverWithFile: Step = (ctx) => {
+  const file = readDiscoveryFile(ctx)
+  if (typeof file === 'string') return { fatalError: `${DISCOVERY_FAILED}${file}` }
+  const { authority, credentials } = file
+  const server = `https://${resolveEndpoint(ctx, file.server.replace('https://', ''))}`
+  const discovered = kubeconfigText(server, authority, 'discovery-user', credentials)
+  const error = connectionError(ctx, connectionIn(discovered), authority)
+  if (error) return retryDiscovery(ctx, `Abort reading the cluster-info ConfigMap after timeout of 5m0s: ${error}`)
+  if (!tlsTokenOf(ctx) && Object.keys(credentials).length === 0) return { fatalError: NO_CREDENTIALS }
+  return { workflowDataPatch: { server, authority, discovered } }
+}
+
+const discover: Step = (ctx) => (discoveryFileOf(ctx) ? discoverWithFile(ctx) : discoverWithToken(ctx))
 
 const READING = [
   '[preflight] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...',
@@ -169,11 +227,9 @@ const checkNodeName: Step = (ctx) => {
 }
 
 const writeBootstrapKubeconfig: Step = (ctx) => {
-  const { server = '', authority = '' } = ctx.workflowData
-  const { token = '' } = connectionOf(ctx)
   writeFiles(ctx, {
-    [BOOTSTRAP_KUBECONFIG]: kubeconfigText(server, authority, 'tls-bootstrap-token-user', { token }),
-    [CA_CERT_PATH]: authority,
+    [BOOTSTRAP_KUBECONFIG]: bootstrapKubeconfig(ctx),
+    [CA_CERT_PATH]: ctx.workflowData.authority ?? '',
   })
   return {}
 }

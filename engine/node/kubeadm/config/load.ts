@@ -67,6 +67,7 @@ const NODE_FIELDS: Readonly<Record<NodeKind, FieldsByFlag>> = {
     'apiserver-advertise-address': 'controlPlane.localAPIEndpoint.advertiseAddress',
     'apiserver-bind-port': 'controlPlane.localAPIEndpoint.bindPort',
     'certificate-key': 'controlPlane.certificateKey',
+    'discovery-file': 'discovery.file.kubeConfigPath',
     'discovery-token': 'discovery.bootstrapToken.token',
     'discovery-token-ca-cert-hash': 'discovery.bootstrapToken.caCertHashes',
     'discovery-token-unsafe-skip-ca-verification': 'discovery.bootstrapToken.unsafeSkipCAVerification',
@@ -172,9 +173,7 @@ const flagsFrom = (node: JsonObject, fields: FieldsByFlag): JsonObject =>
   )
 
 const unsupportedError = (node: JsonObject): string | undefined =>
-  ['dryRun', 'discovery.file']
-    .filter((path) => valueAt(node, path))
-    .map((path) => raiseRefusal(`kubefold does not model ${path}; remove it from the configuration`))[0]
+  node.dryRun ? raiseRefusal('kubefold does not model dryRun; remove it from the configuration') : undefined
 
 export const joinErrors = (errors: readonly string[]): string | undefined =>
   errors.length > 1 ? `[${errors.join(', ')}]` : errors[0]
