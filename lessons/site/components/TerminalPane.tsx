@@ -1,11 +1,13 @@
 /** The workstation's two terminals, with a plain input line and extra keys for touch devices. */
 import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { resolveAnswers } from '../page/answer-command.ts'
 import {
   commandHistory,
   getState,
   notify,
   onCommandSuggested,
   onPrinted,
+  printNote,
   queryWorker,
   select,
   sendCommand,
@@ -13,6 +15,7 @@ import {
   suggestCommand,
 } from '../page/connection.ts'
 import { offerFilesFor } from '../page/file-offer.ts'
+import { listedTasks } from '../page/listed-tasks.ts'
 import type { Strings } from '../page/strings.ts'
 import type { TerminalScreen } from '../page/terminal-screen.ts'
 import { watchTheme } from '../page/theme.ts'
@@ -44,8 +47,13 @@ function selectionFor(scene: Scene | undefined, word: string): { resource: strin
 function enter(terminal: TerminalName, lines: readonly string[], strings: Strings): boolean {
   const { frame } = getState()
   if (!frame) return false
+  // Without the shell's main prompt, the lines may be the input of a program or of a here-document.
+  const isCommand = (terminal === 'main' ? frame : frame.second).prompt.endsWith('$ ')
+  const tasks = isCommand ? listedTasks().map(({ task }) => task) : []
+  const { text, refusal } = resolveAnswers(lines.join('\n'), tasks, strings)
   if (frame.isViewingPast) notify(strings.pastReadOnly)
-  else sendCommand({ type: 'enter', lines, terminal })
+  else if (refusal) printNote(terminal, refusal)
+  else sendCommand({ type: 'enter', lines: text.split('\n'), terminal })
   offerFilesFor(lines.join('\n'))
   return !frame.isViewingPast
 }

@@ -24,10 +24,12 @@ export function useTaskListing(task: ListedTask): void {
   useEffect(() => () => setListed(owner, undefined), [])
 }
 
+export const listedTasks = (): readonly ListedTask[] => [...listed.values()]
+
 export function useListedTasks(): readonly ListedTask[] {
   const [tasks, setTasks] = useState<readonly ListedTask[]>([])
   useEffect(() => {
-    const refresh = () => setTasks([...listed.values()])
+    const refresh = () => setTasks(listedTasks())
     refresh()
     listeners.add(refresh)
     return () => void listeners.delete(refresh)
