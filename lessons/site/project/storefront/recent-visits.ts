@@ -18,3 +18,10 @@ export function withRecentVisit(recent: readonly TimedVisit[], latest: TimedVisi
   const kept = recent.filter(({ at }) => at <= latest.at && latest.at - at < seconds(RECENT_SECONDS))
   return [...kept, latest].slice(-RECENT_VISITS)
 }
+
+/** At normal speed, the page's clock and its timers differ by less than this. */
+const CLOCK_TOLERANCE = seconds(1)
+
+/** Whether the cluster's clock has jumped past the response, or back before the request, while the page was loading. */
+export const isOutdated = ({ visit, at }: TimedVisit, now: Millis): boolean =>
+  now < at - CLOCK_TOLERANCE || now > at + visit.millis + CLOCK_TOLERANCE

@@ -4,7 +4,7 @@ import { getState, queryWorker } from '../../page/connection.ts'
 import type { Language } from '../../page/strings.ts'
 import { useUiState } from '../../page/use-ui-state.ts'
 import type { LiveVisit } from './live-visit.ts'
-import { type TimedVisit, withRecentVisit } from './recent-visits.ts'
+import { isOutdated, type TimedVisit, withRecentVisit } from './recent-visits.ts'
 import { SLOW_MILLIS } from './visit-grade.ts'
 
 const INTERVAL_MILLIS = 1000
@@ -26,6 +26,15 @@ export interface Visits {
 const NO_SERVICE: LiveVisit = { visit: { outcome: 'no-service', millis: 0 }, at: 0 }
 
 const pause = (millis: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, millis))
+
+/** Ends early, with false, if the cluster's clock leaves the visit behind. */
+async function pauseWhileCurrent(millis: number, visit: TimedVisit | undefined): Promise<boolean> {
+  for (let left = millis; left > 0; left -= INTERVAL_WHILE_CHANGING) {
+    await pause(Math.min(left, INTERVAL_WHILE_CHANGING))
+    if (visit && isOutdated(visit, getState().frame?.now ?? visit.at)) return false
+  }
+  return true
+}
 
 /** It stays the same while the cluster is paused. */
 function worldVersion(): string | undefined {
@@ -56,7 +65,8 @@ export function useVisits(language: Language, isActive: boolean): readonly [Visi
       if (millis >= SLOW_MILLIS) {
         const loadsFor = Math.min(millis, MAX_LOADING_MILLIS)
         setVisits((before) => ({ ...before, loadsFor }))
-        await pause(loadsFor)
+        // The late response is still shown, or a shop that times out would never say so at a high speed.
+        if (!(await pauseWhileCurrent(loadsFor, answer))) interval = 0
       }
       if (isCurrent) setVisits(({ recent }) => ({ latest: answer ?? NO_SERVICE, recent }))
     }
