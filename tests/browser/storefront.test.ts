@@ -47,3 +47,21 @@ test("a lesson's window appears with the Service, outlasts it, and shows the exe
   expect(await shop.locator('.shop-cause').count()).toBe(0)
   expect(complaints).toEqual([])
 })
+
+test("a lesson's window keeps its place, and is a strip above a phone's terminal", async () => {
+  const { page } = await site.open('/networking/network-policies/', { width: 1440, height: 900 })
+  const shop = page.locator('.stage-shop')
+  const terminal = page.locator('.terminal-pane')
+  await waitForPrompt(page)
+  await runCommand(page, 'kubectl apply -f shop')
+  await shop.getByText('0 orders').waitFor()
+  const { width } = (await terminal.boundingBox())!
+  for (const name of ['Pictures', 'Table', 'Map']) {
+    await page.locator('.upper > .tabs').getByRole('button', { name, exact: true }).click()
+    expect(await terminal.boundingBox(), name).toMatchObject({ width, y: (await shop.boundingBox())!.y })
+  }
+  await page.setViewportSize({ width: 390, height: 844 })
+  await page.locator('.pane-bar').getByRole('button', { name: 'Terminal' }).click()
+  await shop.getByText('0 orders').waitFor()
+  expect((await shop.boundingBox())!.height).toBeLessThan((await terminal.boundingBox())!.height / 4)
+})

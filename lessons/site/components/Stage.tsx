@@ -471,7 +471,7 @@ export function Stage(props: StageProps) {
         {!isTerminalOnly && <Splitter name="upper" label={strings.resizeUpper} />}
         <TerminalPane strings={strings} free={free} />
       </OffersWhy.Provider>
-      {hasShop && <LazyLiveShop language={language} />}
+      {hasShop && <LazyLiveShop {...props} />}
       <TimeBar strings={strings} help={() => setHelpOpen(true)} exam={exam} strict={strict} />
       <PaneBar {...section} />
       <KeyboardHelp strings={strings} language={props.language} open={isHelpOpen} close={() => setHelpOpen(false)} />
