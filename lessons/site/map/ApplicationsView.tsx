@@ -61,16 +61,16 @@ function useFittedLayout(sections: readonly Section[], cardCount: number): Fitte
     view.classList.remove('measuring')
     setDetail(view, fitted.plan.detail)
     view.parentElement!.scrollTop = scrollTop
-    const { pods, cards } = fitted.plan.detail
+    const { cards } = fitted.plan.detail
     const isHardToRead = fitted.scale < COMFORTABLE_SCALE || cards.includes('terse')
-    if (!holds && (isHardToRead || (!extraRoom && pods === 'icon'))) askForRoom()
+    if (!holds && isHardToRead) askForRoom()
     setLayout(fitted)
   })
   return { element, layout, extraRoom }
 }
 
 export function ApplicationsView({ graph }: { readonly graph: Graph }): JSX.Element {
-  const { strings, colours, tags } = useContext(MapContext)
+  const { strings, colours, tags, topic } = useContext(MapContext)
   const sections = useMemo(() => sectionsOf(graph), [graph])
   const { element, layout, extraRoom } = useFittedLayout(sections, graph.cards.length)
   const { cards = [], frames = [], routes = [], width = 0, height = 0, scale = 1 } = layout ?? {}
@@ -82,7 +82,13 @@ export function ApplicationsView({ graph }: { readonly graph: Graph }): JSX.Elem
     sections.some(({ namespaces }) => namespaces.some((name) => name && name !== 'default')) ||
     tagsOf('default').length > 0
   return (
-    <div ref={element} class="by-application" data-needs={extraRoom} style={`height: ${Math.floor(height * scale)}px`}>
+    <div
+      ref={element}
+      class="by-application"
+      data-needs={extraRoom}
+      data-topic={topic}
+      style={`height: ${Math.floor(height * scale)}px`}
+    >
       <div
         class="board"
         style={`width: ${width}px; height: ${height}px; margin-left: ${-width / 2}px; scale: ${scale}`}

@@ -30,8 +30,8 @@ import {
   Problems,
   Tags,
 } from './parts.tsx'
-import { countText, fill } from './strings.ts'
-import { hasTag, sharedTags } from './topics.ts'
+import { countText, fill, type MapStrings } from './strings.ts'
+import { hasTag, sharedTags, type Tag } from './topics.ts'
 
 function RouteBox({ card }: { readonly card: RouteCard }): JSX.Element {
   const { strings, tags } = useContext(MapContext)
@@ -51,6 +51,16 @@ function RouteBox({ card }: { readonly card: RouteCard }): JSX.Element {
     </div>
   )
 }
+
+/** A workload of another namespace is named with it. */
+const accessTags = ({ access = [], key }: ServiceCard, strings: MapStrings): readonly Tag[] =>
+  [true, false].flatMap((isAllowed) => {
+    const value = access
+      .filter((one) => one.isAllowed === isAllowed)
+      .map(({ client }) => (namespaceIn(client.key) === namespaceIn(key) ? client.name : client.key))
+      .join(', ')
+    return value ? [{ field: isAllowed ? strings.allowedFrom : strings.blockedFrom, value, isWarning: !isAllowed }] : []
+  })
 
 function ServiceBox({ card }: { readonly card: ServiceCard }): JSX.Element {
   const { strings, tags } = useContext(MapContext)
@@ -78,7 +88,7 @@ function ServiceBox({ card }: { readonly card: ServiceCard }): JSX.Element {
         <span class="detail aside">{target}</span>
         <span class="detail count">{service.ports && `:${service.ports}`}</span>
       </Clickable>
-      <Tags tags={tags[card.id]} />
+      <Tags tags={[...(tags[card.id] ?? []), ...accessTags(card, strings)]} />
       <Problems object={card} problems={card.problems} />
     </div>
   )

@@ -161,7 +161,9 @@ function Drawing({ answer, width, chooseTopic, ...props }: DrawingProps): JSX.El
         {isOpen && <ControlPlane objects={all} />}
         <ClusterAlerts objects={all} namesNodes={!drawsNodes} />
         {((isEmpty && props.topic !== 'components') || !hasNodes) && (
-          <p class="invitation">{hasNodes ? strings.noWorkloads : strings.noNodes}</p>
+          <p class="invitation">
+            {hasNodes ? strings.noWorkloads : all.isUninitialized ? strings.noControlPlane : strings.noNodes}
+          </p>
         )}
         {drawsNodes ? (
           <NodesView cards={graph.cards} objects={objects} allWorkloads={all.workloads} showsAgents={isOpen} />

@@ -16,6 +16,7 @@ function useStates(objects: MapObjects): (component: Component) => string {
   const isLive = !useContext(RecordedContext)
   const failing = failingComponentsOf(objects)
   return (key) => {
+    if (objects.isUninitialized) return 'absent'
     const isLit = key === 'apiserver' || key === 'etcd' ? actors.length > 0 : actors.includes(COMPONENTS[key])
     return failing.has(key) ? 'down' : isLit && isLive ? 'up lit' : 'up'
   }

@@ -162,7 +162,8 @@ export function LatestActivity(): JSX.Element | null {
   if (!latest) return null
   return (
     <button type="button" class="last-activity" title={strings.log} onClick={() => showPane('log')}>
-      <span>{actorLabel(latest.actor, strings)}</span> · {latest.change}
+      {latest.actor && <span>{actorLabel(latest.actor, strings)} · </span>}
+      {latest.change}
     </button>
   )
 }

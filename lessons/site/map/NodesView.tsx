@@ -7,7 +7,7 @@ import { OffersWhy } from '../page/why.ts'
 import type { NodeView } from '../worker/scene.ts'
 import { nodeProblems } from './cluster-health.ts'
 import type { Card, Graph } from './graph.ts'
-import { drawnPods, type MapObjects, type MapPod, objectId, podId, podsOf } from './model.ts'
+import { drawnPods, type MapObjects, type MapPod, objectId, podId, podsOf, type UnjoinedMachine } from './model.ts'
 import { ObjectBox, Title } from './ObjectBox.tsx'
 import {
   Clickable,
@@ -21,6 +21,7 @@ import {
   Tags,
 } from './parts.tsx'
 import { countText, fill, podCountText, symptomText } from './strings.ts'
+import type { Tag } from './topics.ts'
 import { useExtraRoom, useFit } from './use-fit.ts'
 
 interface PlacedPod {
@@ -129,6 +130,25 @@ function NodeBox({ node, pods, objects, allWorkloads, showsAgents }: NodeBoxProp
   )
 }
 
+function MachineBox({ name, address, isPowered, runsRuntime, runsKubelet }: UnjoinedMachine): JSX.Element {
+  const { strings } = useContext(MapContext)
+  const offersWhy = useContext(OffersWhy)
+  const program = (field: string, runs: boolean): Tag =>
+    runs && isPowered
+      ? { field, value: strings.runs, health: 'ready' }
+      : { field, value: strings.doesNotRun, health: 'waiting' }
+  return (
+    <div class="machine shape-node is-tray">
+      <div class="node-title">
+        <span class="name">{name}</span>
+        <span class="detail">{isPowered ? address : strings.powerOff}</span>
+      </div>
+      {strings.unjoined}
+      {offersWhy && <Tags tags={[program(strings.runtime, runsRuntime), program('kubelet', runsKubelet)]} />}
+    </div>
+  )
+}
+
 /** A line above the nodes. It names a workload's colour, or shows an object of the topic or a fault that no node does. */
 function KeyEntry({ card }: { readonly card: Card }): JSX.Element | null {
   const { strings, colours, tags, topic } = useContext(MapContext)
@@ -169,7 +189,10 @@ const STEPS = [
   ['icon', 0.85, 105],
 ] as const
 
-/** Takes the first step at which all nodes are in view. They then stretch over the room, so a new Pod moves nothing. */
+/** A row of nodes stretches to this height, so that its first Pods move nothing. */
+const ROW_HEIGHT = 130
+
+/** Takes the first step at which all nodes are in view. */
 function useFittedGrid(nodeCount: number, subject: string, askForRoom: () => void) {
   const step = useRef(0)
   return useFit(`${nodeCount} ${subject}`, (view, { width, height }, holds) => {
@@ -181,7 +204,8 @@ function useFittedGrid(nodeCount: number, subject: string, askForRoom: () => voi
       const columns = nodeCount === 3 && rows > 1 ? 1 : Math.ceil(nodeCount / rows) || 1
       view.dataset.columns = String(columns)
       view.dataset.size = size
-      style.cssText = `--columns: ${columns}; zoom: ${zoom}; min-height: ${height / zoom - 1}px`
+      const minHeight = Math.min(height / zoom - 1, Math.ceil(nodeCount / columns) * ROW_HEIGHT)
+      style.cssText = `--columns: ${columns}; zoom: ${zoom}; min-height: ${minHeight}px`
       return Math.round(view.getBoundingClientRect().height) < height || at === STEPS.length - 1
     })
     if (!holds && view.dataset.size === 'icon') askForRoom()
@@ -190,7 +214,7 @@ function useFittedGrid(nodeCount: number, subject: string, askForRoom: () => voi
 
 export function NodesView({ cards, ...props }: ViewProps & Pick<Graph, 'cards'>): JSX.Element {
   const { strings, topic = '' } = useContext(MapContext)
-  const { workloads, scene } = props.objects
+  const { workloads, scene, unjoined = [] } = props.objects
   const pods = workloads.flatMap((workload) =>
     workload.groups.flatMap(({ pods: own, age }) =>
       own.map((pod) => ({ pod, workload: objectId(workload), isOld: age === 'old' })),
@@ -198,7 +222,7 @@ export function NodesView({ cards, ...props }: ViewProps & Pick<Graph, 'cards'>)
   )
   const waiting = pods.filter(({ pod }) => scene.nodes.every(({ name }) => name !== pod.node))
   const [extraRoom, askForRoom] = useExtraRoom(cards.length)
-  const element = useFittedGrid(scene.nodes.length, `${topic} ${extraRoom}`, askForRoom)
+  const element = useFittedGrid(scene.nodes.length + unjoined.length, `${topic} ${extraRoom}`, askForRoom)
   return (
     <div ref={element} class="by-node" data-needs={extraRoom} data-topic={topic}>
       <div>
@@ -210,6 +234,9 @@ export function NodesView({ cards, ...props }: ViewProps & Pick<Graph, 'cards'>)
         <div class="nodes">
           {scene.nodes.map((node) => (
             <NodeBox key={node.name} {...props} node={node} pods={pods.filter(({ pod }) => pod.node === node.name)} />
+          ))}
+          {unjoined.map((machine) => (
+            <MachineBox key={machine.name} {...machine} />
           ))}
         </div>
         {waiting.length > 0 && (

@@ -18,7 +18,8 @@ export const KEYS = Object.keys(COMPONENTS) as readonly Component[]
 /** Any other name is that of a single controller. */
 const componentOf = (name: string): Component => KEYS.find((key) => COMPONENTS[key] === name) ?? 'controllers'
 
-export function failingComponentsOf({ scene, failingComponents }: MapObjects): ReadonlySet<Component> {
+export function failingComponentsOf({ scene, failingComponents, isUninitialized }: MapObjects): ReadonlySet<Component> {
+  if (isUninitialized) return new Set()
   const stopped = scene.components.filter(({ state }) => state !== 'up').map(({ name }) => name)
   return new Set([...stopped, ...failingComponents].map(componentOf))
 }

@@ -12,6 +12,7 @@ import type { RouteView } from '../worker/route-views.ts'
 import type { ServiceView } from '../worker/scene.ts'
 import { CLUSTER_DNS } from './cluster-health.ts'
 import {
+  type Access,
   type Connection,
   type MapConnections,
   type MapObjects,
@@ -44,6 +45,7 @@ export interface ServiceCard extends CardBase {
   readonly service: ServiceView | undefined
   /** The Pods that it sends requests to, in words. */
   readonly reaches: string
+  readonly access?: readonly Access[] | undefined
 }
 
 export interface WorkloadCard extends CardBase {
@@ -64,8 +66,8 @@ export type Card = RouteCard | ServiceCard | WorkloadCard | ObjectCard
 export interface Wire {
   readonly from: string
   readonly to: string
-  /** From a route to a Service, from a Service to a workload, from a workload to a Service, or to or from an object of the topic. */
-  readonly type: 'backend' | 'endpoints' | 'call' | 'reference'
+  /** From a route to a Service, from a Service to a workload, from a workload to a Service, or to or from an object of the topic. `access` is a call that a workload could try. */
+  readonly type: 'backend' | 'endpoints' | 'call' | 'access' | 'reference'
   readonly state: 'ready' | 'unready' | 'failing'
   readonly isFlowing?: boolean
 }
@@ -155,7 +157,8 @@ function serviceCard(inputs: Inputs, service: ServiceView): ServiceCard {
     else if (workloads.length === 0) problems.push(strings.selectsNoPods)
     else if (!workloads.flatMap(podsOf).some(isStarting)) problems.push(strings.noReadyPods)
   }
-  return { ...serviceName(service.key), service, problems, reaches: reachedText(inputs, service) }
+  const access = inputs.access?.filter(({ to }) => to === serviceId(service.key))
+  return { ...serviceName(service.key), service, problems, access, reaches: reachedText(inputs, service) }
 }
 
 /** A Service without endpoints says so itself, and its callers need not repeat it. */
@@ -213,6 +216,24 @@ function unusedClaims({ objects, strings }: Inputs): readonly ObjectCard[] {
     })
 }
 
+const MAX_ACCESS_WIRES = 6
+
+/** Each Service lists all workloads. Wires between all of them would hide the calls, so only a few that serve nothing get one. */
+function accessWires(inputs: Inputs): readonly Wire[] {
+  const clients = inputs.objects.workloads.filter(({ services }) => services.length === 0).map(objectId)
+  const wires = (inputs.access ?? [])
+    .map(
+      ({ client, to, isAllowed }): Wire => ({
+        from: objectId(client),
+        to,
+        type: 'access',
+        state: isAllowed ? 'ready' : 'failing',
+      }),
+    )
+    .filter(({ from, to }) => clients.includes(from) && !between(inputs, from, to))
+  return wires.length > MAX_ACCESS_WIRES ? [] : wires
+}
+
 function wiresOf(inputs: Inputs): readonly Wire[] {
   const { scene, workloads } = inputs.objects
   const backends = scene.routes.flatMap((route) =>
@@ -246,6 +267,7 @@ function wiresOf(inputs: Inputs): readonly Wire[] {
     ...backends,
     ...endpoints,
     ...references,
+    ...accessWires(inputs),
     ...new Map(failingLast.map((wire) => [`${wire.from} ${wire.to}`, wire])).values(),
   ]
 }

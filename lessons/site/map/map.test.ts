@@ -33,7 +33,7 @@ function after(lines, options = {}) {
 }
 
 const graphIn = (it, topic?) =>
-  graphOf(withoutHealthySystem(mapObjectsOf(it.world(), topic)), mapConnectionsOf(it.world()), MAP_STRINGS.en)
+  graphOf(withoutHealthySystem(mapObjectsOf(it.world(), topic)), mapConnectionsOf(it.world(), topic), MAP_STRINGS.en)
 
 const problemsIn = (it) =>
   graphIn(it).cards.flatMap(({ kind, name, problems }) => problems.map((problem) => `${kind} ${name}: ${problem}`))
@@ -331,7 +331,8 @@ test('a topic wires its objects to what they act on, and leaves out those of the
     'web ready robot',
   ])
   expect(wiresIn(it, 'volumes')).toEqual(['data ready disk', 'web ready data'])
-  expect(wiresIn(it, 'policies')).toEqual(['deny ready web'])
+  expect(wiresIn(it, 'security')).toEqual(['deny ready web'])
+  expect(wiresIn(it, 'policies')).toEqual([])
   expect(wiresIn(it, 'configuration')).toEqual(['web failing login'])
   expect(tagsIn(it, 'configuration', 'secrets default/login')).toEqual(['password •••'])
   expect(tagsIn(it, 'resources', 'resourcequotas default/few')).toEqual(['pods 1 / 4'])
@@ -424,4 +425,54 @@ test('a Pod with a symptom is not labelled as Running', () => {
   expect(html({ type: 'nodeLost' })).toContain('>node not ready<')
   expect(html({ type: 'readinessFails' })).toContain('>not ready<')
   expect(html({ type: 'nodeLost' }, false)).toContain(`>${MAP_STRINGS.en.unhealthy}<`)
+})
+
+test('the topic of policies shows which workloads can reach a Service, once a plugin enforces them', () => {
+  const spec = {
+    podSelector: { matchLabels: { app: 'db' } },
+    ingress: [{ from: [{ podSelector: { matchLabels: { run: 'backup' } } }] }],
+  }
+  const policy = applied({ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'db' }, spec })
+  const lines = [served('db'), 'kubectl run backup --image=nginx', 'kubectl run blog --image=nginx', policy]
+  expect(wiresIn(after(lines), 'policies')).toEqual(['db ready db', 'backup ready db', 'blog ready db'])
+  const it = after(lines, { addOns: ['kube-network-policies'] })
+  expect(wiresIn(it, 'policies')).toEqual(['db ready db', 'backup ready db', 'blog failing db'])
+  expect(wiresIn(it)).toEqual(['db ready db'])
+  const { cards } = graphIn(it, 'policies')
+  expect(cards.flatMap(({ problems }) => problems)).toEqual([])
+  expect(htmlOf(CardBox, { card: cards[0] })).toMatch(/Allowed from.*backup.*Blocked from.*blog/)
+  expect(mapObjectsOf(it.world(), 'policies').details.tags['deployments.apps default/db']).toEqual([
+    { field: '', value: 'app=db', isLink: true },
+  ])
+})
+
+test('machines are drawn before they join, and a control plane that does not exist has not failed', () => {
+  const it = cluster({ nodes: 1, bare: true })
+  const before = mapObjectsOf(it.world())
+  expect(before.unjoined.map(({ name }) => name)).toEqual(['cp-1', 'node-1'])
+  expect(problemCountOf(graphIn(it), before, MAP_STRINGS.en)).toBe(0)
+  expect(it.run('ssh cp-1 kubeadm init').code).toBe(0)
+  expect(mapObjectsOf(it.world())).toMatchObject({ isUninitialized: false, unjoined: [{ name: 'node-1' }] })
+})
+
+test('a node shows the access settings of its running kubelet, and no deprecated label', () => {
+  const it = after([
+    'kubectl label node node-1 failure-domain.beta.kubernetes.io/zone=a disk=ssd',
+    `ssh node-1 "echo 'readOnlyPort: 10255' >> /var/lib/kubelet/config.yaml"`,
+  ])
+  const tags = (topic) => mapObjectsOf(it.world(), topic).details.tags['nodes node-1']
+  expect(tags('labels').map(({ value }) => value)).toEqual(['disk=ssd'])
+  expect(tags('security').map(({ value }) => value)).toEqual(['10250', 'false', 'Webhook', '0'])
+  it.run('ssh node-1 systemctl restart kubelet; sleep 5')
+  expect(tags('security').filter(({ isWarning }) => isWarning)).toMatchObject([
+    { field: 'readOnlyPort', value: '10255' },
+  ])
+})
+
+test('a binding to the user name of a ServiceAccount is wired to that account', () => {
+  const it = after([
+    'kubectl create serviceaccount robot',
+    'kubectl create rolebinding readers --clusterrole=view --user=system:serviceaccount:default:robot',
+  ])
+  expect(wiresIn(it, 'accounts')).toContain('robot ready readers')
 })

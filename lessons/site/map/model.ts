@@ -123,10 +123,22 @@ export interface TopicDetails {
   readonly references: readonly { readonly from: string; readonly to: string; readonly isBroken: boolean }[]
 }
 
+/** A machine that has no Node object. */
+export interface UnjoinedMachine {
+  readonly name: string
+  readonly address: string
+  readonly isPowered: boolean
+  readonly runsRuntime: boolean
+  readonly runsKubelet: boolean
+}
+
 export interface MapObjects {
   readonly scene: Scene
   readonly workloads: readonly Workload[]
   readonly nodes: readonly NodeDetails[]
+  readonly unjoined?: readonly UnjoinedMachine[]
+  /** No control plane has been created yet, so none of its components has failed. */
+  readonly isUninitialized?: boolean
   /** The components of the control plane that do not work, although the scene may list them as running. */
   readonly failingComponents: readonly string[]
   /** The hosts to which the sources of traffic send. */
@@ -153,7 +165,17 @@ export interface Connection {
   readonly failure?: ConnectionFailure | undefined
 }
 
+/** Whether NetworkPolicies let a workload reach the Pods of a Service, whether or not it calls them. */
+export interface Access {
+  readonly client: ObjectName
+  /** The ID of the Service. */
+  readonly to: string
+  readonly isAllowed: boolean
+}
+
 export interface MapConnections {
+  /** Only for the topic of policies. */
+  readonly access?: readonly Access[]
   readonly connections: readonly Connection[]
   /** The keys of the Services that NetworkPolicies close to every Pod. */
   readonly isolated: readonly string[]

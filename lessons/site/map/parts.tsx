@@ -89,10 +89,10 @@ export function Tags({ tags = [] }: { readonly tags: readonly Tag[] | undefined 
   const shown = tags.slice(0, MAX_TAGS)
   return (
     <span class="tags">
-      {shown.map(({ field, value, isLink, health, share }, at) => (
+      {shown.map(({ field, value, isLink, isWarning, health, share }, at) => (
         <span
           key={at}
-          class={`tag${isLink ? ' is-link' : ''}${share === undefined ? '' : share < 0.9 ? ' meter' : ' meter high'}`}
+          class={`tag${isLink ? ' is-link' : ''}${isWarning ? ' is-warning' : ''}${share === undefined ? '' : share < 0.9 ? ' meter' : ' meter high'}`}
           style={share === undefined ? undefined : `--share: ${100 * share}%`}
         >
           {health && <InlineStatusIcon health={health} />}

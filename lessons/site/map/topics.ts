@@ -37,6 +37,8 @@ export interface Tag {
   readonly value: string
   /** It ties two objects together, as a selector and the labels that it matches do. */
   readonly isLink?: boolean
+  /** It is drawn in red, although nothing is unhealthy. */
+  readonly isWarning?: boolean
   /** The state of what it names, such as a container. */
   readonly health?: PodDisplayState | undefined
   /** From 0 to 1. It makes the tag a meter. */

@@ -3,7 +3,10 @@ import type { RefObject } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { Size } from './layout/drawing.ts'
 
-const HOLD_MILLIS = 8000
+/** Space is held for longer while Pods are starting, ending or missing. */
+const holdMillis = (view: HTMLElement): number =>
+  view.querySelector('.revision, .shape-pod:not(.ready, .done)') ? 8000 : 400
+
 const BOTTOM_PADDING = 8
 
 function roomFor(view: HTMLElement): Size {
@@ -32,7 +35,7 @@ export function useFit(
     const holds = !isQuiet && setting === last.current.setting
     if (holds && text === last.current.text) return
     clearTimeout(last.current.timer)
-    last.current = { setting, text, timer: holds ? window.setTimeout(() => update.current(true), HOLD_MILLIS) : 0 }
+    last.current = { setting, text, timer: holds ? window.setTimeout(() => update.current(true), holdMillis(view)) : 0 }
     arrange(view, room, holds)
   }
   useLayoutEffect(() => update.current(false))
@@ -45,17 +48,11 @@ export function useFit(
   return element
 }
 
-const EXTRA_ROOM = [undefined, 'width', 'width height'] as const
-
 /**
- * A view that is short of room first asks for the width of the customer's window, and then for some of the terminal's height. CSS reads
- * that from `data-needs`. The view keeps the room until it has fewer items than when it asked.
+ * A view that is short of room asks for some of the terminal's height. CSS reads that from `data-needs`. The view keeps the room until it
+ * has fewer items than when it asked.
  */
-export function useExtraRoom(itemCount: number): readonly [needs: string | undefined, askForMore: () => void] {
-  const [countsWhenAsked, setCounts] = useState<readonly number[]>([])
-  const granted = countsWhenAsked.filter((count) => count <= itemCount)
-  return [
-    EXTRA_ROOM[granted.length],
-    () => granted.length < EXTRA_ROOM.length - 1 && setCounts([...granted, itemCount]),
-  ]
+export function useExtraRoom(itemCount: number): readonly [needs: 'height' | undefined, askForMore: () => void] {
+  const [countWhenAsked, setCount] = useState(Infinity)
+  return [countWhenAsked <= itemCount ? 'height' : undefined, () => setCount(Math.min(countWhenAsked, itemCount))]
 }

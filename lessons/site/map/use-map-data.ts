@@ -89,7 +89,9 @@ function withEarlierCalls(now: MapConnections, earlier: MapConnections, objects:
 /** The map works without them, so an error only leaves them out. */
 export function useConnections(objects: MapObjects | undefined, isWanted: boolean): MapConnections {
   const hasServices = (useScene()?.services.length ?? 0) > 0
-  const answer = useAnswer(() => queryWorker({ type: 'mapConnections' }), isWanted && hasServices, 1000)
+  // No other topic changes the answer, and asking again would take the wires away for a moment.
+  const topic = objects?.details?.topic === 'policies' ? 'policies' : undefined
+  const answer = useAnswer(() => queryWorker({ type: 'mapConnections', topic }), isWanted && hasServices, 1000, topic)
   const last = useRef(NO_CONNECTIONS)
   return useMemo(() => {
     const isKnown = typeof answer === 'object' && objects !== undefined

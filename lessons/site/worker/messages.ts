@@ -87,7 +87,7 @@ export type Query =
   | { readonly type: 'problems'; readonly file: EditedFile; readonly language: Language }
   | ({ readonly type: 'invariants' } & InvariantsRequest)
   | { readonly type: 'mapObjects'; readonly topic: Topic | undefined }
-  | { readonly type: 'mapConnections' }
+  | { readonly type: 'mapConnections'; readonly topic?: Topic | undefined }
   | { readonly type: 'why'; readonly question: WhyQuestion; readonly language: Language }
   | { readonly type: 'picture'; readonly name: PictureName; readonly options: PictureOptions }
   /** With `settled`, a copy of the cluster first gets time to settle, as at the end of an exam. */

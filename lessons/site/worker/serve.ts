@@ -198,7 +198,8 @@ const QUERY_HANDLERS: { [K in Query['type']]: (now: Session, query: Extract<Quer
     invariants: (now, request) => queries().answerInvariants(now, request),
     taskRun: ({ history }, query) => queries().taskRun(initialWorld!, history, query),
     mapObjects: ({ viewedWorld: seen }, { topic }) => map().mapObjectsOf(seen, topic),
-    mapConnections: ({ viewedWorld: seen }) => mapConnections().mapConnectionsOf(withoutInternet(seen)),
+    mapConnections: ({ viewedWorld: seen }, { topic }) =>
+      mapConnections().mapConnectionsOf(withoutInternet(seen), topic),
     why: ({ viewedWorld: seen }, { question, language }) => queries().answerWhy(seen, question, language),
     picture: ({ viewedWorld, history }, { name, options }) => pictureDataOf(name)(viewedWorld, history, options),
     grade: ({ history }, { exercise, settled = false }) => grade(history, exercise, settled),

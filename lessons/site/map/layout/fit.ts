@@ -128,7 +128,7 @@ export function fitLayout(
     plan.detail.cost +
     plan.form.cost +
     (plan.form.isDownward && pane.width > PHONE_WIDTH ? DOWNWARD_COST : 0) +
-    (1 - plan.scale) * (plan.scale < 1 ? 40 : 5) +
+    (1 - plan.scale) * (plan.scale < 1 ? 60 : 5) +
     sum(
       (['form', 'detail', 'scale'] as const).map((part) =>
         plan[part] === current?.[part] ? 0 : COSTS_OF_CHANGE[part],

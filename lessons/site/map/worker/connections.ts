@@ -32,6 +32,7 @@ import { distinctBy } from '../../../../engine/std/lists.ts'
 import { hasSorted } from '../../../../engine/std/sorted.ts'
 import { isSystemNamespace } from '../../system-namespaces.ts'
 import {
+  type Access,
   type Connection,
   type ConnectionFailure,
   type MapConnections,
@@ -40,6 +41,7 @@ import {
   type SymptomType,
   serviceId,
 } from '../model.ts'
+import type { Topic } from '../topics.ts'
 import { objectNameOf } from './workloads.ts'
 
 /** The Pods of a workload differ in little but their node, or in being the primary. */
@@ -200,7 +202,28 @@ function isIsolated(world: World, service: Service, clients: readonly Pod[]): bo
   return others.length > 0 && others.every((pod) => failureAt(world, clientOf(pod), target, 'denied'))
 }
 
-export function mapConnectionsOf(world: World): MapConnections {
+/** A workload is allowed if it gets through to one of the ports. If it fails for another reason than a policy, nothing is known. */
+function accessOf(world: World, services: readonly Service[], pods: readonly Pod[]): readonly Access[] {
+  const senders = pods.filter((pod) => !pod.spec.hostNetwork && canSend(world, pod))
+  const clients = distinctBy(senders, (pod) => workloadIdOf(world, pod)).slice(0, MAX_WORKLOADS)
+  return services.flatMap((service) => {
+    const targets = targetsOf(world, keyOf(service))
+    const own = targets.map(({ pod }) => workloadIdOf(world, pod))
+    return clients.flatMap((sender) => {
+      const client = objectNameOf(topWorkloadOf(world, sender))
+      if (own.includes(objectId(client))) return []
+      const reasons = targets
+        .flatMap(({ pod, ports }) =>
+          ports.flatMap((port) => connectionsOf(world, clientOf(sender), pod.status!.podIP!, port)),
+        )
+        .map(({ failure }) => failure?.reason)
+      const isAllowed = reasons.some((reason) => reason === undefined || reason === 'refused')
+      return isAllowed || reasons.includes('denied') ? [{ client, to: serviceId(keyOf(service)), isAllowed }] : []
+    })
+  })
+}
+
+export function mapConnectionsOf(world: World, topic?: Topic): MapConnections {
   const { store } = world.server
   const isOwn = ({ metadata }: Pod | Service): boolean => !isSystemNamespace(metadata.namespace)
   const pods = listObjects(store, 'pods').filter(({ metadata }) => !metadata.deletionTimestamp)
@@ -229,6 +252,7 @@ export function mapConnectionsOf(world: World): MapConnections {
     .map((service) => [serviceId(keyOf(service)), { type: 'writesRefused' }] as const)
   return {
     connections,
+    ...(topic === 'policies' && { access: accessOf(world, services, pods.filter(isOwn)) }),
     isolated: uncalled.filter((service) => clients.length > 0 && isIsolated(world, service, clients)).map(keyOf),
     complaints: [...ofWorkloads, ...ofServices],
   }

@@ -48,6 +48,8 @@ export function detailsOf(world: World, scene: Scene, workloads: readonly Worklo
     objects: [],
     references: [],
     ...added,
+    // Under this topic every wire is traffic. A marked label shows that a policy selects a Pod.
+    ...(topic === 'policies' && { references: [] }),
     tags: { ...tagsOf(world, scene, workloads, topic), ...added?.tags },
   }
 }

@@ -4,6 +4,7 @@ import type { Node, Pod } from '../../../../engine/api/types.generated.ts'
 import type { World } from '../../../../engine/cluster/world.ts'
 import { getObject, listObjects } from '../../../../engine/etcd/store.ts'
 import { isPodTerminal } from '../../../../engine/kinds/core/pod/pod-state.ts'
+import { KUBEADM_ACCESS } from '../../../../engine/node/kubelet/server-access.ts'
 import { podRequests } from '../../../../engine/scheduler/pod-requests.ts'
 import { sum } from '../../../../engine/std/lists.ts'
 import { getSorted, hasSorted } from '../../../../engine/std/sorted.ts'
@@ -47,6 +48,19 @@ export function agentTags(node: Node, world: World): Tags {
 export function kubeletTags({ status }: Node): Tags {
   const ready = status?.conditions?.find(({ type }) => type === 'Ready')?.status
   return [...tag('kubelet', status?.nodeInfo?.kubeletVersion), ...(ready === 'True' ? [] : tag('Ready', ready))]
+}
+
+/** The settings that the running kubelet started with. An edit of its files shows only after a restart. */
+export function kubeletAccessTags({ metadata: { name }, status }: Node, { machines, faults }: World): Tags {
+  const kubelet = getSorted(machines, name)?.kubelet
+  if (!(kubelet?.running || kubelet?.disconnected) || hasSorted(faults.down, name)) return []
+  const { allowsAnonymous, authorizationMode, readOnlyPort } = kubelet.settings?.access ?? KUBEADM_ACCESS
+  return [
+    ...tag('kubelet port', status?.daemonEndpoints?.kubeletEndpoint?.Port),
+    { field: 'anonymous.enabled', value: String(allowsAnonymous), isWarning: allowsAnonymous },
+    { field: 'authorization.mode', value: authorizationMode, isWarning: authorizationMode === 'AlwaysAllow' },
+    { field: 'readOnlyPort', value: String(readOnlyPort), isWarning: readOnlyPort > 0 },
+  ]
 }
 
 const RAFT_ROLES = { leads: 'leader', follows: 'follower', asks: 'candidate', learns: 'learner', off: '' }

@@ -14,6 +14,7 @@ import { groupBy } from '../../../../engine/std/group-by.ts'
 import { jsonAtPath } from '../../../../engine/std/json-value.ts'
 import { unique } from '../../../../engine/std/lists.ts'
 import { lazyPart } from '../../../../engine/std/part.ts'
+import { getSorted, hasSorted, sortedValues } from '../../../../engine/std/sorted.ts'
 import { instantOf, seconds } from '../../../../engine/std/time.ts'
 import { hasCondition, NODE_PROBLEMS } from '../../worker/health.ts'
 import { type Scene, sceneOf } from '../../worker/scene.ts'
@@ -24,6 +25,7 @@ import {
   type ObjectName,
   podsOf,
   type Symptom,
+  type UnjoinedMachine,
   type Workload,
 } from '../model.ts'
 import type { Topic } from '../topics.ts'
@@ -140,6 +142,18 @@ function failingComponents(world: World, { pods }: Scene): readonly string[] {
   return answers ? crashing : ['kube-apiserver']
 }
 
+/** A deleted cloud instance is no machine any more. */
+const unjoinedMachines = ({ machines, faults }: World, { nodes }: Scene): readonly UnjoinedMachine[] =>
+  sortedValues(machines)
+    .filter(({ name }) => nodes.every((node) => node.name !== name) && getSorted(faults.down, name) !== 'permanent')
+    .map(({ name, identity, runtimeUp, kubelet }) => ({
+      name,
+      address: identity.address,
+      isPowered: !hasSorted(faults.down, name),
+      runsRuntime: runtimeUp,
+      runsKubelet: Boolean(kubelet.running || kubelet.disconnected),
+    }))
+
 export function mapObjectsOf(world: World, topic?: Topic): MapObjects {
   const scene = sceneOf(world, [])
   const workloads = workloadsOf(world, scene)
@@ -152,6 +166,9 @@ export function mapObjectsOf(world: World, topic?: Topic): MapObjects {
       milliCpu: milliOf(status?.allocatable?.cpu),
       problems: NODE_PROBLEMS.filter((type) => hasCondition(status?.conditions, type)),
     })),
+    unjoined: unjoinedMachines(world, scene),
+    isUninitialized:
+      scene.nodes.length === 0 && world.controlPlane?.running.size === 0 && world.controlPlane.dataId === undefined,
     failingComponents: failingComponents(world, scene),
     trafficHosts: (world.traffic?.sources ?? [])
       .filter(({ source }) => source.rate > 0)

@@ -107,6 +107,10 @@ function originsOf({ store, nameOf }: Cluster, { resource }: ObjectName, object:
   const people = jsonListAt(object, 'subjects')
     .map((subject) => named(jsonTextAt(subject, 'kind'), jsonTextAt(subject, 'name')))
     .filter(({ kind }) => kind !== 'ServiceAccount')
+    .map((subject) => {
+      const account = subject.kind === 'User' && /^system:serviceaccount:([^:]+):([^:]+)$/.exec(subject.name)
+      return account ? nameOf({ kind: 'ServiceAccount', namespace: account[1]!, name: account[2]! }) : subject
+    })
   const release = annotations?.[HELM_RELEASE_NAME_ANNOTATION]
   const revisions = (release ? listObjects(store, 'secrets', namespace) : []).filter(
     ({ metadata: { labels } }) => labels?.name === release && labels?.status === 'deployed',

@@ -1,7 +1,15 @@
 /** For each topic of the map, the kinds that it adds, and the fields that it reads from the objects that are always drawn. */
 import { type KubeObject, keyOf } from '../../../../engine/api/object.ts'
 import { type Labels, matchesSelector } from '../../../../engine/api/selector.ts'
-import type { Container, Ingress, Node, Pod, Probe, Service } from '../../../../engine/api/types.generated.ts'
+import type {
+  Container,
+  Ingress,
+  NetworkPolicy,
+  Node,
+  Pod,
+  Probe,
+  Service,
+} from '../../../../engine/api/types.generated.ts'
 import type { World } from '../../../../engine/cluster/world.ts'
 import type { HttpRoute } from '../../../../engine/controllers/gateway/objects.ts'
 import { getObject, listObjects, type Store } from '../../../../engine/etcd/store.ts'
@@ -10,7 +18,7 @@ import { jsonKeysAt, jsonMapAt } from '../../../../engine/std/json-value.ts'
 import { unique } from '../../../../engine/std/lists.ts'
 import { endpointsOf, podView } from '../../worker/scene.ts'
 import type { Topic } from '../topics.ts'
-import { agentTags, controlPlaneTags, kubeletTags, requestMeters } from './node-tags.ts'
+import { agentTags, controlPlaneTags, kubeletAccessTags, kubeletTags, requestMeters } from './node-tags.ts'
 import { pairsOf, shortFields, type Tags, tag, withHealth } from './tag.ts'
 
 interface Readers {
@@ -29,7 +37,7 @@ interface Readers {
 
 /** Kubernetes adds these labels itself. */
 const AUTOMATIC_LABEL =
-  /^(pod-template-|controller-(revision-hash|uid)=|job-name=|((batch|apps|statefulset|beta|node|node-role|topology)\.)?kubernetes\.io\/)/
+  /^(pod-template-|controller-(revision-hash|uid)=|job-name=|((batch|apps|statefulset|(failure-domain\.)?beta|node|node-role|topology)\.)?kubernetes\.io\/)/
 
 const labelTags = ({ metadata }: KubeObject, selected: readonly string[] = []): Tags =>
   pairsOf(metadata.labels)
@@ -44,6 +52,22 @@ function podLabelTags(pod: Pod, store: Store): Tags {
   return labelTags(
     pod,
     matching.flatMap((selector) => pairsOf(selector)),
+  )
+}
+
+/** Marks the labels by which NetworkPolicies select the Pod. */
+function policyLabelTags(pod: Pod, store: Store): Tags {
+  const { namespace, labels } = pod.metadata
+  const keys = (listObjects(store, 'networkpolicies.networking.k8s.io', namespace) as readonly NetworkPolicy[])
+    .flatMap(({ spec }) => spec?.podSelector ?? [])
+    .filter((selector) => matchesSelector(selector, labels))
+    .flatMap(({ matchLabels = {}, matchExpressions = [] }) => [
+      ...Object.keys(matchLabels),
+      ...matchExpressions.map(({ key }) => key),
+    ])
+  return labelTags(
+    pod,
+    keys.map((key) => `${key}=${labels?.[key]}`),
   )
 }
 
@@ -237,6 +261,7 @@ export const READERS: Readonly<Record<Topic, Readers>> = {
     pod: placementTags,
     node: (node) => [
       ...labelTags(node),
+      ...tag('providerID', node.spec?.providerID),
       ...(node.spec?.taints ?? []).flatMap((taint) => tag('taint', taintText(taint), true)),
     ],
   },
@@ -262,11 +287,14 @@ export const READERS: Readonly<Record<Topic, Readers>> = {
     kinds: ['Gateway', 'ReferenceGrant'],
     route: (route) => (route.kind === 'HTTPRoute' ? httpRouteTags(route as HttpRoute) : ingressTags(route as Ingress)),
   },
-  policies: { pod: (pod) => labelTags(pod), namespace: (namespace) => labelTags(namespace), kinds: ['NetworkPolicy'] },
+  policies: { pod: policyLabelTags, namespace: (namespace) => labelTags(namespace), kinds: ['NetworkPolicy'] },
   volumes: { pod: volumeTags, kinds: ['PersistentVolumeClaim', 'PersistentVolume', 'StorageClass'] },
   accounts: {
     // Any other ServiceAccount has a card.
-    pod: ({ spec }) => ((spec.serviceAccountName || 'default') === 'default' ? tag('ServiceAccount', 'default') : []),
+    pod: ({ spec }) => [
+      ...((spec.serviceAccountName || 'default') === 'default' ? tag('ServiceAccount', 'default') : []),
+      ...tag('automountServiceAccountToken', spec.automountServiceAccountToken),
+    ],
     kinds: [
       'User',
       'Group',
@@ -292,6 +320,7 @@ export const READERS: Readonly<Record<Topic, Readers>> = {
   security: {
     kinds: ['RuntimeClass', 'NetworkPolicy'],
     pod: securityTags,
+    node: kubeletAccessTags,
     namespace: ({ metadata }) =>
       ['enforce', 'warn', 'audit'].flatMap((mode) =>
         tag(mode, metadata.labels?.[`pod-security.kubernetes.io/${mode}`], true),
