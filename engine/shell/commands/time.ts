@@ -3,15 +3,8 @@ import { raiseIgnored, raiseRefusal } from '../../std/notice.ts'
 import { getOwn, setOwn } from '../../std/own.ts'
 import type { Millis } from '../../std/time.ts'
 import { type Command, type CommandHost, type CommandOutput, simpleCommand, wrapperCommand } from '../command.ts'
+import { parseInterval } from '../interval.ts'
 import { type Arguments, joinLines, parseArguments } from './arguments.ts'
-
-const UNITS: Readonly<Record<string, Millis>> = { '': 1000, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }
-
-/** `1.5`, `30s`, `2m` in milliseconds. */
-function parseInterval(text: string): Millis | undefined {
-  const match = /^(\d+\.?\d*|\.\d+)([smhd]?)$/.exec(text)
-  return match ? Math.round(Number(match[1]) * UNITS[match[2]!]!) : undefined
-}
 
 export const sleep: Command<null> = {
   description: 'Wait: sleep 5, sleep 0.5, sleep 2m.',

@@ -34,6 +34,7 @@ import {
   applyAction,
   beginSession,
   branch,
+  clockTarget,
   enter,
   fastForward,
   finishInput,
@@ -318,8 +319,7 @@ function followClock(now: Session, realNow: number): Session {
   if (now.settling) return advanceUntilIdle(now, shouldYield)
   if (now.speed === 0 || now.viewedTime !== undefined) return now
   const lag = Math.min(realNow - lastCatchUp, MAX_CATCH_UP_MILLIS)
-  const target = Math.floor(now.history.world.now + lag * now.speed)
-  return advance(now, target, shouldYield)
+  return advance(now, clockTarget(now, lag), shouldYield)
 }
 
 function runSlice(): void {

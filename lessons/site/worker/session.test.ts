@@ -13,6 +13,7 @@ import {
   applyAction,
   beginSession,
   branch,
+  clockTarget,
   enter,
   fastForward,
   finishInput,
@@ -43,6 +44,18 @@ function passInSlices(session: Session, millis: number, maxFacts: number): Sessi
 const hashOf = ({ history }: Session): string => hashWorld(history.world)
 
 describe('a session', () => {
+  it.each([
+    ['sleep 10m', 600_000],
+    ['echo a; sleep 60; echo b', 60_000],
+    ['sleep 5', 16],
+    ['sleep 10m &', 16],
+    ['sleep infinity', 16],
+    ['while true; do sleep 60; done', 16],
+  ])('during %s, 16 ms of real time advance the clock by %i ms', (line, millis) => {
+    for (const terminal of ['main', 'second'] as const)
+      expect(clockTarget(enter(begin(), [line], terminal), 16) - INITIAL_WORLD.now).toBe(millis)
+  })
+
   it('fast-forwards by the whole duration, even when the cluster is idle', () => {
     const { history, settling } = advanceUntilIdle(fastForward(begin(), 45_000), never)
     expect([history.world.now - INITIAL_WORLD.now, settling]).toEqual([45_000, undefined])

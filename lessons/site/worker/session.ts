@@ -17,9 +17,10 @@ import { type HelpSettings, settingsForLine } from '../../../engine/cluster/term
 import { SECOND_TERMINAL, secondTerminalOf } from '../../../engine/cluster/terminal/second-terminal.ts'
 import { foregroundPrompt, type Terminal } from '../../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../../engine/cluster/world.ts'
-import { isIdle, readsInput } from '../../../engine/shell/state.ts'
+import { parseInterval } from '../../../engine/shell/interval.ts'
+import { isIdle, MAIN_TASK, readsInput } from '../../../engine/shell/state.ts'
 import { nextDue } from '../../../engine/std/agenda.ts'
-import { type Millis, seconds } from '../../../engine/std/time.ts'
+import { hours, type Millis, seconds } from '../../../engine/std/time.ts'
 import type { CatchUp } from '../steps/worker/catch-up.ts'
 import { formatFact } from './fact-text.ts'
 import type { TerminalName } from './messages.ts'
@@ -183,6 +184,21 @@ export function advance(session: Session, until: Millis, shouldYield: () => bool
   let next = session
   while (next.history.world.now < until && !shouldYield()) next = advanceOne(next, until)
   return next
+}
+
+/** When a foreground `sleep` of a minute to a day ends. A `while` loop is left alone, because it may never end. */
+function endOfLongSleep({ shell }: Terminal): Millis | undefined {
+  const { frames } = shell.tasks[MAIN_TASK]!
+  const top = frames.at(-1)
+  if (top?.kind !== 'program' || top.name !== 'sleep' || frames.some(({ kind }) => kind === 'while')) return undefined
+  const length = top.argv.slice(1).reduce((total, word) => total + (parseInterval(word) ?? Number.POSITIVE_INFINITY), 0)
+  return length >= seconds(60) && length <= hours(24) ? top.wakeAt : undefined
+}
+
+/** The simulated time that is due after this much real time. The user does not have to sit through a long `sleep`. */
+export function clockTarget({ history: { world }, speed }: Session, realMillis: number): Millis {
+  const ends = ([TERMINAL, SECOND_TERMINAL] as const).map((name) => endOfLongSleep(terminalIn(world, name)) ?? 0)
+  return Math.max(Math.floor(world.now + realMillis * speed), ...ends)
 }
 
 const MAX_INPUT_WAIT: Millis = seconds(300)
