@@ -52,7 +52,11 @@ export function lessonStepOf(step: Step): LessonStep {
   const { lines, file } = step
   if (file !== undefined) return { type: 'file', name: file, text: lines.join('\n') }
   const command = commandOf(step)
-  if (command !== undefined) return { type: 'command', command, output: '' }
+  const exitCodes = / # exit ([\d, ]+)$/m
+    .exec(command ?? '')?.[1]
+    ?.split(',')
+    .map(Number)
+  if (command !== undefined) return { type: 'command', command, output: '', exitCodes }
   const [first = ''] = lines
   const millis = first.startsWith('+') ? parseDuration(first.slice(1)) : 0
   if (typeof millis === 'string') throw new Error(`${first}: ${millis}`)

@@ -1,6 +1,6 @@
 /**
  * Plays a reader who skips, repeats and mistypes the steps of a lesson. Each slip branches off the run of the transcript, so it costs
- * only a few commands. Harm is judged by exit codes, which the page does not use.
+ * only a few commands. Harm is judged by exit codes.
  */
 import type { History } from '../../engine/cluster/history.ts'
 import { isAtPrompt, lastExitCode } from '../../engine/cluster/terminal/terminal.ts'

@@ -106,7 +106,8 @@ function showEnterHint(button: HTMLButtonElement): void {
 function addTypeButton(line: HTMLElement, files: readonly LessonFile[], earlier: number): void {
   const command = commandAt(line).replace(EXIT_COMMENT, '')
   const unsavedFiles = () => filesToSave(command, files, earlier, savedVersions)
-  registerStep(line, { type: 'command', command, output: outputAt(line) })
+  const exitCodes = / # exit ([\d, ]+)$/m.exec(commandAt(line))?.[1]?.split(',').map(Number)
+  registerStep(line, { type: 'command', command, output: outputAt(line), exitCodes })
   registerLessonCommand({ command, line, unsavedFiles })
   // A phone has no Enter key at hand, so there the button also runs the command. styles/touch.css has the same query.
   const shouldRun = matchMedia('(pointer: coarse), (width < 30rem)').matches

@@ -2,6 +2,7 @@
 import { commandKey } from '../page/command-runs.ts'
 import { sendCommand, showPane, suggestCommand } from '../page/connection.ts'
 import type { Progress, Slip } from './model.ts'
+import { CONTEXT, commonLength, MAX_QUOTE, nextStepOf, shortened } from './naming.ts'
 import { catchUp, noteClick, PAGE_STEPS, STEP_ELEMENTS } from './page-steps.ts'
 import type { StepStrings } from './strings.ts'
 
@@ -10,10 +11,8 @@ export interface Advice {
   readonly actions: readonly (readonly [label: string, act: () => void])[]
 }
 
-const MAX_QUOTE = 70
-
 const quote = (text: string): string =>
-  `\`${(text.length > MAX_QUOTE ? `${text.slice(0, MAX_QUOTE)}…` : text).replaceAll('`', "'")}\``
+  `\`${shortened(text, [...PAGE_STEPS.keys()].map(textOf)).replaceAll('`', "'")}\``
 
 function textOf(index: number): string {
   const step = PAGE_STEPS[index]!
@@ -61,12 +60,9 @@ const literalWordsOnlyIn = (command: string, other: string): string =>
     .filter((word) => !other.split(/\s+/).includes(word))
     .join(' ')
 
-const CONTEXT = 25
-
 /** Leaves out most of a long common beginning, so that a quotation has room for the difference. */
 function fromDifference(text: string, other: string): string {
-  let same = 0
-  while (same < text.length && text[same] === other[same]) same++
+  const same = commonLength(text, other)
   return same > MAX_QUOTE - CONTEXT ? `…${text.slice(same - CONTEXT)}` : text
 }
 
@@ -105,11 +101,13 @@ function mistypedAdvice(slip: Extract<Slip, { type: 'mistyped' }>, progress: Pro
 }
 
 /** Names the next step, because a reader who repeats a step may have overlooked the one in between. */
-function wayOn(text: string, { next, states }: Progress, strings: StepStrings): Advice {
-  const step = states.findIndex((state, index) => index >= next && state !== 'done' && textOf(index) !== '')
+function wayOn(text: string, progress: Progress, strings: StepStrings): Advice {
+  const step = nextStepOf(progress)
   if (step < 0) return { text, actions: [] }
-  const sentence = PAGE_STEPS[step]!.type === 'file' ? strings.nextFile : strings.nextCommand
-  return { text: text + sentence(quote(textOf(step))), actions: [[strings.showNext, () => showStep(step)]] }
+  const { type } = PAGE_STEPS[step]!
+  const sentence = { command: strings.nextCommand, file: strings.nextFile, pause: strings.nextPause }[type]
+  const name = type === 'pause' ? STEP_ELEMENTS[step]!.querySelector('.code')!.textContent! : quote(textOf(step))
+  return { text: text + sentence(name), actions: [[strings.showNext, () => showStep(step)]] }
 }
 
 export function adviceFor(slip: Slip, progress: Progress, strings: StepStrings): Advice {

@@ -6,6 +6,8 @@ export interface CommandStep {
   readonly command: string
   /** What the essay shows below it. */
   readonly output: string
+  /** The codes in its `# exit` comment, if it or a part of it is meant to fail. */
+  readonly exitCodes?: readonly number[] | undefined
 }
 
 export type LessonStep =

@@ -21,6 +21,8 @@ import {
 } from '../worker/session.ts'
 import { saveTyped } from '../worker/typed-save.ts'
 import { actionKey, type LessonStep } from './model.ts'
+import { nextStepOf, shortened } from './naming.ts'
+import { hasEffect } from './worker/effects.ts'
 import { playStep } from './worker/play.ts'
 import {
   beginCatchUp,
@@ -93,6 +95,15 @@ test.each([
   [[RUN, 'kubctl', APPEND, APPEND], { type: 'repeated', undoneBefore: [5] }],
   [[RUN, 'kubectl delete pod web --force', RUN], undefined],
   [['kubectl get nodes'], undefined],
+  [
+    [RUN, 'kubectl run mine -it --image=busybox -- sh', 20_000, 'exit', 2000, APPEND, APPEND],
+    { type: 'repeated', undoneBefore: [] },
+  ],
+  [[RUN, 'ssh node-1', 1000, 'exit', 1000, APPEND, APPEND], { type: 'repeated', undoneBefore: [5] }],
+  [
+    [RUN, 20_000, 'kubectl exec -it web -- sh', 1000, 'exit', 1000, APPEND, APPEND],
+    { type: 'repeated', undoneBefore: [5] },
+  ],
   [[APPEND, APPEND], { type: 'repeated', undoneBefore: [] }],
   [[RUN, APPEND, APPEND, 'ssh node-7 hostname', 20_000], { type: 'mistyped', step: 5 }],
   [['kubectl run frontend --image=nginx'], { type: 'mistyped', step: 0, hasEffect: true }],
@@ -187,7 +198,7 @@ test("a download in the middle of a line counts as the reader's own work", () =>
   expect(progress(repeated).slip).toMatchObject({ type: 'repeated', undoneBefore: [] })
 })
 
-/** An essay is a list of commands, each with its output after a `#`. `seen` has the attention of some actions, by their position. */
+/** An essay is a list of commands, each with its output and exit code after a `#`. `seen` has the attention of some actions, by their position. */
 function progressIn(essay, lines, seen = {}) {
   const { history } = after(...lines)
   const attention = Object.fromEntries(
@@ -195,7 +206,7 @@ function progressIn(essay, lines, seen = {}) {
   )
   const own = essay
     .map((text) => text.split(' # '))
-    .map(([command, output = '']) => ({ type: 'command', command, output }))
+    .map(([command, output = '', ...codes]) => ({ type: 'command', command, output, exitCodes: codes.map(Number) }))
   return progressOf(inputsOf(history), history.world.now, { steps: own, attention })
 }
 
@@ -216,6 +227,7 @@ test.each([
 
 const CREATE = `${RUN} # pod/web created`
 const TABLE = 'kubectl get pods -o custom-columns=NAME:.metadata.name'
+const CONFIGURE = `ssh node-1 'mkdir -p /etc/sysctl.d; echo net.ipv4.ip_forward=0 > /etc/sysctl.d/a.conf'`
 const READY = 'kubectl wait --for=condition=Ready pod/web'
 
 test.each([
@@ -228,6 +240,20 @@ test.each([
     ['echo a$N', 'echo a$N'],
     'done open open',
     'ahead',
+  ],
+  ['a redirected failure', ['mkdir a', 'ls a > log 2>&1'], ['ls a > log 2>&1'], 'skipped open', 'skipped'],
+  ['an earlier redirected failure', ['ls a > log 2>&1'], ['ls a > log 2>&1', 'pwd'], 'open', undefined],
+  ['a late failure', ['sleep 50; false'], ['sleep 50; false', 51_000, 'pwd'], 'open', undefined],
+  ['a failure with a line typed ahead', ['sleep 1; false'], ['sleep 1; false', 'pwd', 2000], 'open', undefined],
+  ['a silent failure on a node', ['ssh node-1 test -f a'], ['ssh node-1', 1000, 'test -f a'], 'open', 'differs'],
+  ['an intended failure', ['test -f a #  # 1'], ['test -f a'], 'done', undefined],
+  ['an unintended success', ['test -d /tmp #  # 1'], ['test -d /tmp'], 'open', 'differs'],
+  [
+    'a skipped setting of the kernel',
+    [CONFIGURE, 'ssh node-1 sysctl --system # * Applying /etc/sysctl.d/a.conf ...', 'N=1'],
+    [CONFIGURE, 1000, 'N=1'],
+    'done skipped done',
+    'skipped',
   ],
   ['missing quotes', [`echo '$A' > a`], ['echo $A > a'], 'open', 'mistyped'],
   ['another command with the same effect', ['echo tea > a'], [`printf 'tea\\n' | tee a`], 'done', undefined],
@@ -256,4 +282,26 @@ test.each([
 ])('the ticks and the slip after %s', (_name, essay, lines, states, type) => {
   const found = progressIn(essay, lines)
   expect([found.states.join(' '), found.slip?.type]).toEqual([states, type])
+})
+
+test.each([
+  ['sysctl -w net.ipv4.ip_forward=0', true],
+  ['modprobe -r br_netfilter', true],
+  ['systemctl stop kubelet', true],
+  ['sysctl net.ipv4.ip_forward', false],
+  ['crictl ps', false],
+])('whether %s changes a machine: %s', (command, expected) =>
+  expect(inputsOf(after(`ssh node-1 ${command}`, 2000).history).map(hasEffect)).toEqual([expected]),
+)
+
+test('a pause is the next step until it is over', () =>
+  expect([after(RUN, RUN), after(RUN, RUN, 20_000)].map(progress).map(nextStepOf)).toEqual([1, 2]))
+
+test('a shortened command keeps what tells it from the other steps', () => {
+  const taint = 'kubectl taint node node-1 node.cloudprovider.kubernetes.io/uninitialized'
+  expect(shortened(`${taint}=true:NoSchedule`, [`${taint}-`])).toBe(`${taint}=true:NoSchedule`)
+  const long = ['a1', 'a2', 'b1', 'b2'].map((marks) => ['', ...marks, ''].join('x'.repeat(200)))
+  const short = long.map((command) => shortened(command, long))
+  expect(new Set(short).size).toBe(4)
+  expect(short[0]).toMatch(/^x{70}…x{25}ax{25}…x{25}1x{25}…$/)
 })

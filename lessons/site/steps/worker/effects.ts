@@ -39,7 +39,7 @@ export function onlyLooks(code: string): boolean {
 
 const linesOf = (output: string): readonly string[] => output.split('\n').filter((line) => /^(?!Warning)\S/.test(line))
 
-const REFUSAL = /^(error\b|The .* (is invalid|was refused)|bash: |\* |See ')|already exists|File exists|No such file/i
+const REFUSAL = /^(error\b|The .* (is invalid|was refused)|bash: )|already exists|File exists|No such file/i
 const NO_CHANGE = /( unchanged|\(no change\)| not labeled| already (un)?cordoned)$/
 
 /** Whether all of the output says that the command was refused, or had nothing to do. */
@@ -55,7 +55,7 @@ export const isChangingStep = ({ command, output }: Pick<CommandStep, 'command' 
 
 /** A command that does not end by itself, such as an editor, can only be judged by its text. */
 export function hasEffect(run: Run): boolean {
-  if (run.state === 'prompting' || run.state === 'incomplete') return false
-  const comparison = run.state === 'ended' ? run.compareWith('') : undefined
+  if (run.state === 'incomplete') return false
+  const comparison = run.state === 'ended' || run.state === 'prompting' ? run.compareWith('') : undefined
   return comparison ? !comparison.hasSameState : isChangingStep({ command: run.typed, output: run.output })
 }

@@ -126,9 +126,7 @@ function followStep(walk: Walk, run: Run, step: KnownCommand, attention: Attenti
   return isSurprising && index < walk.position ? { type: 'passed', step: index } : undefined
 }
 
-const hasFailed = (run: Run): boolean =>
-  outcomeOf(run, { type: 'command', command: '', output: '' }) === 'failed' ||
-  (!run.opener && run.state === 'ended' && run.compareWith('')?.hasFailed === true)
+const hasFailed = (run: Run): boolean => outcomeOf(run, { type: 'command', command: '', output: '' }) === 'failed'
 
 /** A reader may enter the commands of one step separately, or several steps in one line. Returns whether this is such a line. */
 function followParts(walk: Walk, run: Run): boolean {
@@ -230,6 +228,7 @@ export function followRun(walk: Walk, run: Run, attention: Attention): Slip | un
   if (local && outcomeOf(run, local) !== 'failed') return followStep(walk, run, local, attention)
   const blocked = blockedStep(walk, run)
   if (blocked && run.state !== 'running') walk.attempts.set(blocked.step, blocked)
+  if (run.state === 'prompting' && hasEffect(run)) noteDeviation(walk, run, 'command')
   if (run.state === 'incomplete' || run.state === 'prompting' || (blocked && run.state === 'ended')) return blocked
   const step = exactStep(walk, run, attention)
   const slip = !step

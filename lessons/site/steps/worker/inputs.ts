@@ -6,6 +6,7 @@ import { firstSorted, sortedValues } from '../../../../engine/std/sorted.ts'
 import type { LessonFile } from '../../page/lesson-files.ts'
 import type { TerminalName } from '../../worker/messages.ts'
 import { terminalIn } from '../../worker/session.ts'
+import { exitCodeOf } from './exit-code.ts'
 import { type Comparison, compareWith } from './rehearsal.ts'
 
 export interface Run {
@@ -24,6 +25,7 @@ export interface Run {
   state: 'incomplete' | 'running' | 'prompting' | 'interrupted' | 'ended'
   /** The last line that was entered while it ran. */
   swallowed?: string
+  readonly exitCode: () => number | undefined
   readonly compareWith: (command: string) => Comparison | undefined
   /** What another command would have done in its place, compared with no command. */
   readonly tryInstead: (command: string) => Comparison | undefined
@@ -68,6 +70,7 @@ function newRun(
     output: '',
     errors: '',
     state: 'ended',
+    exitCode: () => (run.state === 'ended' ? exitCodeOf(history, run) : undefined),
     compareWith: (command) => compareWith(history, run, command),
     tryInstead: (typed) => compareWith(history, { ...run, typed }, ''),
   }

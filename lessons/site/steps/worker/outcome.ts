@@ -1,5 +1,5 @@
 /**
- * Compares what a command has printed with what the essay shows. The exit code would not do: a pipe hides it, "No resources found"
+ * Compares a command's output and exit code with the essay's. The exit code alone would not do: a pipe hides it, "No resources found"
  * has the code 0, and a step that is meant to fail can fail for another reason.
  */
 import type { CommandStep } from '../model.ts'
@@ -36,9 +36,23 @@ export function differingWords(run: Run, step: CommandStep): readonly string[] {
   return wordsOf([...surplus(own, shown), ...surplus(shown, own)].join(' '))
 }
 
+/** A line with several commands may end with 0 although one of them has failed. */
+const SEVERAL_COMMANDS = /[|;\n]|&( |$)|\$\(|\.sh\b/
+
+/** `isConfirmed`: the command has printed something, and the essay shows the same. */
+function endsOtherwise(run: Run, { command, exitCodes = [] }: CommandStep, isConfirmed: boolean): boolean {
+  if (run.state === 'interrupted') return !isConfirmed
+  const isSingle = !SEVERAL_COMMANDS.test(command)
+  // Finding the code may take a replay, and here the output already tells it.
+  if (isConfirmed && isSingle && !command.includes('>')) return false
+  const code = run.exitCode()
+  return code === 0 ? isSingle && exitCodes.length > 0 : code !== undefined && !exitCodes.includes(code)
+}
+
 export function outcomeOf(run: Run, step: CommandStep): Outcome {
-  if (shapeOf(run.output) === shapeOf(step.output))
-    return run.state === 'interrupted' && run.output === '' ? 'failed' : 'same'
+  const isSame = shapeOf(run.output) === shapeOf(step.output)
+  if (endsOtherwise(run, step, isSame && run.output !== '')) return 'failed'
+  if (isSame) return 'same'
   const expected = new Set(wordsOf(step.output))
   const isUnexpected = (line: string): boolean => {
     const words = wordsOf(line)

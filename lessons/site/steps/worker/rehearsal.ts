@@ -22,7 +22,7 @@ export interface Comparison {
   readonly endedAt: Millis
 }
 
-interface Entry {
+export interface Entry {
   readonly action: number
   readonly terminal: TerminalName
   readonly typed: string
@@ -39,7 +39,7 @@ const withDownloads = (world: World, actions: readonly UserAction[]): World =>
   )
 
 /** Undefined if the session was opened from a later state. */
-function worldBefore({ actions, checkpoints }: History, action: number): World | undefined {
+export function worldBefore({ actions, checkpoints }: History, action: number): World | undefined {
   const { at, factCount } = actions[action]!
   const start = sortedValues(checkpoints).findLast((world) => world.factCount <= factCount && world.now <= at)
   if (!start) return undefined
@@ -51,7 +51,7 @@ function worldBefore({ actions, checkpoints }: History, action: number): World |
 }
 
 /** Undefined if the command does not end by itself. A search only waits, because no page runs it. */
-function rehearse(before: World, terminal: TerminalName, command: string): World | undefined {
+export function rehearse(before: World, terminal: TerminalName, command: string): World | undefined {
   if (command === '') return before
   const hasEnded = (world: World): boolean =>
     isAtPrompt(terminalIn(world, terminal), world.now) || foregroundPrompt(terminalIn(world, terminal)) !== undefined
@@ -62,19 +62,20 @@ function rehearse(before: World, terminal: TerminalName, command: string): World
   return hasEnded(after) ? after : undefined
 }
 
+export const outputSince = (before: World, world: World, terminal: TerminalName): string =>
+  sortedValues(terminalIn(world, terminal).printed, (lastKey(terminalIn(before, terminal).printed) ?? 0) + 1)
+    .map(({ stream, text }) => (stream === 'typed' ? '' : text))
+    .join('')
+
 function compare(history: History, { action, terminal, typed }: Entry, other: string): Comparison | undefined {
   const before = worldBefore(history, action)
   const own = before && rehearse(before, terminal, typed)
   const control = own && rehearse(before, terminal, other)
   if (!before || !own || !control) return undefined
-  const outputOf = (world: World): string =>
-    sortedValues(terminalIn(world, terminal).printed, (lastKey(terminalIn(before, terminal).printed) ?? 0) + 1)
-      .map(({ stream, text }) => (stream === 'typed' ? '' : text))
-      .join('')
   const end = Math.max(own.now, control.now)
   return {
     hasSameState: haveSameState(run(own, end), run(control, end), before, terminal),
-    hasSameOutput: outputOf(own) === outputOf(control),
+    hasSameOutput: outputSince(before, own, terminal) === outputSince(before, control, terminal),
     hasFailed: lastExitCode(terminalIn(own, terminal)) !== 0,
     endedAt: own.now,
   }

@@ -24,13 +24,15 @@ function objectsWritten({ server }: World, since: World): unknown {
   return Object.fromEntries(entries)
 }
 
+/** Every part of a machine counts, except its login sessions, logs and measurements. */
 function machineState(machine: Machine): unknown {
   const pods = recordsIn(machine).map(({ runtime, layers, volumes, processes }) => {
     // A database keeps its data in its process. The other processes are probes and the reader's own sessions.
     const programs = processes.filter(({ purpose }) => purpose.kind === 'main')
     return [runtime, layers, volumes, programs.map(({ state }) => state)]
   })
-  return [pods, contentsOf(machine.files), machine.services, machine.network, machine.images, machine.mirror]
+  const traces = { host: null, failedCommands: null, unmodelledCommands: null, notices: null, traffic: null }
+  return { ...machine, ...traces, pods, files: contentsOf(machine.files) }
 }
 
 function workstationState(world: World, terminal: TerminalName): unknown {
