@@ -52,7 +52,8 @@ function enter(terminal: TerminalName, lines: readonly string[], strings: String
   const tasks = isCommand ? listedTasks().map(({ task }) => task) : []
   const { text, refusal } = resolveAnswers(lines.join('\n'), tasks, strings)
   if (frame.isViewingPast) notify(strings.pastReadOnly)
-  else if (refusal) printNote(terminal, refusal)
+  // Printing redraws the prompt, which is emptied only after this function returns.
+  else if (refusal) queueMicrotask(() => printNote(terminal, refusal))
   else sendCommand({ type: 'enter', lines: text.split('\n'), terminal })
   offerFilesFor(lines.join('\n'))
   return !frame.isViewingPast
