@@ -88,6 +88,8 @@ test('one tap saves the file of a command, runs the command and shows its output
   await waitForOutput(page, /pod\/\S+ created/)
   expect(await page.locator('.screen.active').isVisible()).toBe(true)
   expect(await page.getByText('which you have not saved yet').count()).toBe(0)
+  // The notice about the skipped steps comes a moment later, and replaces some controls.
+  await page.locator('.step-notice.warning').waitFor()
   expect(await smallControls(page)).toEqual([])
 })
 
