@@ -50,6 +50,9 @@ describe('a session', () => {
     ['sleep 5', 16],
     ['sleep 10m &', 16],
     ['sleep infinity', 16],
+    ['sh -c date; sleep 3600', 16],
+    ['sleep 1d', 16],
+    ['timeout 5 sleep 10m', 16],
     ['while true; do sleep 60; done', 16],
   ])('during %s, 16 ms of real time advance the clock by %i ms', (line, millis) => {
     for (const terminal of ['main', 'second'] as const)

@@ -186,13 +186,16 @@ export function advance(session: Session, until: Millis, shouldYield: () => bool
   return next
 }
 
-/** When a foreground `sleep` of a minute to a day ends. A `while` loop is left alone, because it may never end. */
+/**
+ * When a foreground `sleep` of at least a minute ends. A `while` loop is left alone, because it may never end. So is an hour or more:
+ * `sleep 3600` and `sleep 1d` are usually meant for a container, and run here because quotes are missing.
+ */
 function endOfLongSleep({ shell }: Terminal): Millis | undefined {
   const { frames } = shell.tasks[MAIN_TASK]!
   const top = frames.at(-1)
   if (top?.kind !== 'program' || top.name !== 'sleep' || frames.some(({ kind }) => kind === 'while')) return undefined
   const length = top.argv.slice(1).reduce((total, word) => total + (parseInterval(word) ?? Number.POSITIVE_INFINITY), 0)
-  return length >= seconds(60) && length <= hours(24) ? top.wakeAt : undefined
+  return length >= seconds(60) && length < hours(1) ? top.wakeAt : undefined
 }
 
 /** The simulated time that is due after this much real time. The user does not have to sit through a long `sleep`. */
