@@ -305,3 +305,11 @@ test('a shortened command keeps what tells it from the other steps', () => {
   expect(new Set(short).size).toBe(4)
   expect(short[0]).toMatch(/^x{70}…x{25}ax{25}…x{25}1x{25}…$/)
 })
+
+test.each([[[]], [['kubectl get nodes']]])('ending a watch with Ctrl-C is no slip after %j', (earlier) => {
+  const command = 'kubectl get nodes'
+  const { output } = inputsOf(after(command).history)[0]
+  const own = [{ type: 'command', command, output }, ...steps]
+  const { history } = wait(press(after(...earlier, `${command} -w`, 1000), 'interrupt'))
+  expect(progressOf(inputsOf(history), history.world.now, { steps: own, attention: {} }).slip).toBeUndefined()
+})

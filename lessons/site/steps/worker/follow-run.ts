@@ -150,7 +150,9 @@ function followMistyped(walk: Walk, run: Run, meant: KnownCommand): Slip | undef
   const isExpected = expectedOf(walk).includes(meant)
   const slip = { type: 'mistyped', step, typed, hasEffect: hasEffect(run) } as const
   const isMisplaced = meant.key.endsWith(` ${keyOf(typed)}`)
-  if (run.state === 'running') return (isTypo || isMisplaced) && isExpected ? slip : undefined
+  // Ctrl-C is the normal end of `get -w` and `logs -f`.
+  const wasWatching = run.state === 'interrupted' && run.output !== '' && !slip.hasEffect && !meant.changes
+  if (run.state === 'running' || wasWatching) return (isTypo || isMisplaced) && isExpected ? slip : undefined
   // The essays invite the reader to try a finished step with other values.
   if (walk.done.has(step) && !isExpected) return !slip.hasEffect && hasFailed(run) ? slip : undefined
   const [added, leftOut] = differenceOf(keyOf(typed), meant.key)
