@@ -9,6 +9,7 @@ import { terminalOf, type World } from '../engine/cluster/world.ts'
 import { exitCodeProblems, logFailures, type TypedCommand } from '../engine/grading/exit-codes.ts'
 import { parseDuration } from '../engine/std/duration.ts'
 import { lastKey, sortedValues } from '../engine/std/sorted.ts'
+import { exitCodesIn } from './site/page/exit-comment.ts'
 import type { LessonStep } from './site/steps/model.ts'
 import { playStep } from './site/steps/worker/play.ts'
 
@@ -52,11 +53,7 @@ export function lessonStepOf(step: Step): LessonStep {
   const { lines, file } = step
   if (file !== undefined) return { type: 'file', name: file, text: lines.join('\n') }
   const command = commandOf(step)
-  const exitCodes = / # exit ([\d, ]+)$/m
-    .exec(command ?? '')?.[1]
-    ?.split(',')
-    .map(Number)
-  if (command !== undefined) return { type: 'command', command, output: '', exitCodes }
+  if (command !== undefined) return { type: 'command', command, output: '', exitCodes: exitCodesIn(command) }
   const [first = ''] = lines
   const millis = first.startsWith('+') ? parseDuration(first.slice(1)) : 0
   if (typeof millis === 'string') throw new Error(`${first}: ${millis}`)

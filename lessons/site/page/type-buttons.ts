@@ -7,6 +7,7 @@ import { parseDuration } from '../../../engine/std/duration.ts'
 import { catchUp, noteClick, PAGE_STEPS, registerStep } from '../steps/page-steps.ts'
 import { currentCluster, showCluster } from './clusters.ts'
 import { getState, notify, savedVersions, sendCommand, subscribe, suggestCommand } from './connection.ts'
+import { EXIT_COMMENT, exitCodesIn } from './exit-comment.ts'
 import { registerLessonCommand } from './file-offer.ts'
 import { filesToSave, type LessonFile } from './lesson-files.ts'
 import { STRINGS, type Strings } from './strings.ts'
@@ -78,8 +79,6 @@ function addSaveButton(frame: HTMLElement, file: LessonFile): void {
 const newSpan = (className: string, textContent: string): HTMLSpanElement =>
   Object.assign(document.createElement('span'), { className, textContent })
 
-const EXIT_COMMENT = / +# exit (\d+)$/
-
 /** Browsers break lines after a hyphen, which would split `--image` in two. */
 function markFlagsAndExitCode(code: Element): void {
   const [comment, exitCode] = EXIT_COMMENT.exec(code.textContent!) ?? []
@@ -106,7 +105,7 @@ function showEnterHint(button: HTMLButtonElement): void {
 function addTypeButton(line: HTMLElement, files: readonly LessonFile[], earlier: number): void {
   const command = commandAt(line).replace(EXIT_COMMENT, '')
   const unsavedFiles = () => filesToSave(command, files, earlier, savedVersions)
-  const exitCodes = / # exit ([\d, ]+)$/m.exec(commandAt(line))?.[1]?.split(',').map(Number)
+  const exitCodes = exitCodesIn(commandAt(line))
   registerStep(line, { type: 'command', command, output: outputAt(line), exitCodes })
   registerLessonCommand({ command, line, unsavedFiles })
   // A phone has no Enter key at hand, so there the button also runs the command. styles/touch.css has the same query.
