@@ -2,7 +2,7 @@
  * Reads the kubeconfig of `kubeadm join --discovery-file`, which names the API server and its CA, and may hold credentials.
  *
  * Upstream: cmd/kubeadm/app/discovery/file
- * Left out: URLs, credential plugins, `insecure-skip-tls-verify`.
+ * Left out: URLs, credential plugins, `insecure-skip-tls-verify`, warnings, and the details of errors about a malformed file.
  */
 
 import { parseConfig } from '../../kubectl/kubeconfig.ts'

@@ -28,7 +28,7 @@ test('a node joins with a discovery file', () => {
     ['info', `${flag} 172.18.0.2:6443`, 'bootstrapToken and file cannot both be set'],
     ['info', `${flag} --tls-bootstrap-token short`, 'the bootstrap token is invalid'],
     ['info', `${flag} --tls-bootstrap-token abcdef.0123456789abcdef`, 'Unauthorized'],
-    ['info', flag, "couldn't find authentication credentials"],
+    ['info', flag, 'could not find authentication credentials'],
     ['/dev/null', flag, 'at least one Cluster'],
     ['no-ca', `${flag} --token $token`, 'unknown authority'],
   ] as const)

@@ -164,7 +164,7 @@ function acceptClusterInfo(ctx: KubeadmContext, text: string): StepResult {
 const UNTRUSTED = 'tls: failed to verify certificate: x509: certificate signed by unknown authority'
 
 const NO_CREDENTIALS =
-  "error execution phase preflight: couldn't find authentication credentials for the TLS bootstrap process. Please use Token discovery, a discovery file with embedded authentication credentials or a discovery file without authentication credentials but with the TLSBootstrapToken flag"
+  'error execution phase preflight: could not find authentication credentials for the TLS bootstrap process. Please use Token discovery, a discovery file with embedded authentication credentials or a discovery file without authentication credentials but with the TLSBootstrapToken flag'
 
 /** The request only tests the connection, so it may be forbidden. The CA in cluster-info stands in for the TLS handshake. */
 function connectionError(ctx: KubeadmContext, connection: Connection, authority: string): string | undefined {
