@@ -54,7 +54,7 @@ const BANNED: readonly (readonly [pattern: RegExp, instead: string, exemptFile?:
   [/\bexport default\b/, 'default export: use a named export'],
   [/\blocaleCompare\b|\btoLocale\w+/, 'locale: compare code units'],
   [/\bIntl\b/, 'locale: use engine/std/time-zone.ts for time zones', 'engine/std/time-zone.ts'],
-  [/\bsetTimeout\b|\bsetInterval\b|\bconsole\.|\bprocess\./, 'outside world: the engine has none'],
+  [/\bsetTimeout\b|\bsetInterval\b|\bconsole\.|\bprocess\.\w/, 'outside world: the engine has none'],
   [/@ts-ignore|@ts-nocheck|biome-ignore-all/, 'silenced checker: say what is meant instead'],
 ]
 
