@@ -2,10 +2,12 @@
  * Plays a reader who skips, repeats and mistypes the steps of a lesson. Each slip branches off the run of the transcript, so it costs
  * only a few commands. Harm is judged by exit codes.
  */
+
 import type { History } from '../../engine/cluster/history.ts'
 import { isAtPrompt, lastExitCode } from '../../engine/cluster/terminal/terminal.ts'
 import { terminalOf } from '../../engine/cluster/world.ts'
 import { seconds } from '../../engine/std/time.ts'
+import { EXIT_COMMENT } from '../../lessons/site/page/exit-comment.ts'
 import { actionKey, type LessonStep, type Progress } from '../../lessons/site/steps/model.ts'
 import { inputsOf } from '../../lessons/site/steps/worker/inputs.ts'
 import { continueStep, startStep } from '../../lessons/site/steps/worker/play.ts'
@@ -99,7 +101,7 @@ export function slipProblems(source: readonly Step[], histories: readonly Histor
     if (step.type !== 'command') return step
     const end = histories[bare[index + 1]?.type === 'pause' ? index + 2 : index + 1]!
     const output = outputBetween(histories[index]!.world, end.world)
-    return { ...step, command: step.command.replace(/ +# exit [\d, ]+$/, ''), output }
+    return { ...step, command: step.command.replace(EXIT_COMMENT, ''), output }
   })
   const { commands } = beginWalk(steps)
   const cheap = commands.filter((step) => !isSearch(step))
