@@ -61,6 +61,8 @@ const KUBERNETES: Patterns = {
   'objects are applied': '对象总是以 apply 的方式提交',
   'release Secrets have no custom labels': 'Release 的 Secret 没有自定义标签',
   '{}; remove it from the configuration': '{}，请把它从配置中删除',
+  'discovery from a URL; copy the file to the node, and give its path':
+    '通过 URL 发现集群，请把文件复制到节点上，并给出它的路径',
   'IPv6; use an IPv4 subnet': 'IPv6，请使用 IPv4 子网',
   'the IPv6 subnet {} in {}': '{2}中的 IPv6 子网{1}',
   'a stacked etcd; use etcd.local': '堆叠式 etcd，请使用 etcd.local',
