@@ -30,7 +30,7 @@ test('it lists the steps of the chosen design, and names the current one', () =>
 })
 
 test('it lists the Pods of each group', () => {
-  expect(twinOf('canary-share')).toMatch(/<li>Deployment v1: (v1-\w+(, )?){4}<\/li><li>Deployment v2: no Pods<\/li>/)
+  expect(twinOf('canary-share')).toMatch(/<li>v1 \(works\): (v1-\w+(, )?){4}<\/li><li>v2 \(has a bug\): no Pods<\/li>/)
 })
 
 test('it gives the outcome and the times of each run', () => {
