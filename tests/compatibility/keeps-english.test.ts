@@ -2,16 +2,17 @@
 import { readFileSync } from 'node:fs'
 import { afterEach, expect, test, vi } from 'vitest'
 import { keepEnglish, keepsEnglish } from '../../lessons/site/page/keeps-english.ts'
+import { memoryStorage } from '../helpers/memory-storage.ts'
 
 const KEY = 'kubefold.keeps-english'
 
 const fixture = (version: number): string =>
   readFileSync(new URL(`./testdata/keeps-english-${version}.json`, import.meta.url), 'utf8')
 
-function storageWith(text: string | null): Map<string, string | null> {
-  const values = new Map([[KEY, text]])
-  vi.stubGlobal('localStorage', { getItem: values.get.bind(values), setItem: values.set.bind(values) })
-  return values
+function storageWith(text: string | null): Storage {
+  const storage = memoryStorage(text === null ? {} : { [KEY]: text })
+  vi.stubGlobal('localStorage', storage)
+  return storage
 }
 
 afterEach(() => void vi.unstubAllGlobals())
@@ -22,8 +23,8 @@ test.each([1, 2])('a choice of version %i still counts', (version) => {
 })
 
 test.each([null, 'null', '{'])('%j is no choice, and the latest version replaces it', (text) => {
-  const values = storageWith(text)
+  const storage = storageWith(text)
   expect(keepsEnglish()).toBe(false)
   keepEnglish()
-  expect(JSON.parse(values.get(KEY)!)).toEqual(JSON.parse(fixture(2)))
+  expect(JSON.parse(storage.getItem(KEY)!)).toEqual(JSON.parse(fixture(2)))
 })
