@@ -65,6 +65,22 @@ test('an answer is graded immediately, and the lesson list marks the lesson as s
   await page.locator('.menu-lessons .solved').waitFor()
 })
 
+test('a task is met when the cluster changes later, without a command or a write to the API', async () => {
+  const { page } = await site.open('/networking/services/')
+  await startExercise(page)
+  await runCommand(page, `kubectl patch service cart -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'`)
+  await page.locator('.task.met').waitFor()
+  // kube-proxy waits a second between two updates, so it has not applied the second one when the command ends.
+  await page.locator('.time-bar [data-action=pause]').click()
+  await runCommand(page, 'kubectl set selector service web app=web')
+  await runCommand(page, 'kubectl expose deployment cart --name=cart-api --port=8080 --target-port=80')
+  await page.locator('.tasks:not(.outdated)').waitFor()
+  const task = page.locator('.task').nth(2)
+  expect(await task.getAttribute('class')).toContain('pending')
+  await page.locator('.time-bar [data-action=play]').click()
+  await task.and(page.locator('.met')).waitFor()
+})
+
 test.each(['', '/zh-cn'])(
   'the menu of %s/ lists the lessons when it opens, and marks the current one',
   async (root) => {

@@ -70,7 +70,7 @@ export function useAttempt(
   const [message, setMessage] = useState<RunningAttempt['message']>(undefined)
   const [settled, setSettled] = useState<Graded | undefined>(undefined)
   const actionCount = useUiState((state) => state.actionCount)
-  const { graded: live } = useGrade(exercise, actionCount > 0 && !attempt.outcome)
+  const { graded: live } = useGrade(exercise)
   const isChecking = useRef(false)
   /** Rereads the attempt, so that another tab's changes are preserved. */
   const current = () => loadAttempt(code) ?? attempt

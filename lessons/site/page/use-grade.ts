@@ -19,8 +19,8 @@ const GRADING_BACKOFF_FACTOR = 5
 export const dependsOnTraffic = (graded: Graded | undefined): boolean =>
   graded?.tasks.some(({ unmet }) => unmet?.facts.asked !== undefined) ?? false
 
-/** The grading interval for such tasks, in simulated time. */
-const TRAFFIC_GRADING_INTERVAL = 10_000
+/** A grading that only the passing of time asks for waits this many intervals longer, as it rarely finds anything new. */
+const IDLE_INTERVALS = 2
 
 const busyTerminals = ({ frame }: UiState): string => `${frame?.busy} ${frame?.second.busy}`
 
@@ -38,18 +38,21 @@ interface Attempt {
   readonly hasFailed?: boolean
 }
 
-/** Grades the exercise again after every write or answer. With `isTimed`, also as time passes. */
-export function useGrade(exercise: string, isTimed = false): Grading {
+/**
+ * Grades the exercise again after every write or answer, and as time passes, because a cluster also changes without a
+ * write: kube-proxy installs its rules, or the kubelet updates a volume.
+ */
+export function useGrade(exercise: string): Grading {
   const isOpen = useUiState(({ scene }) => scene !== undefined)
   const revision = useUiState(({ frame, scene }) => (frame?.isViewingPast ? undefined : scene?.revision))
   const busy = useUiState(busyTerminals)
   const session = useUiState(lastSession)
   const [last, setLast] = useState<Attempt>({})
-  const time = useUiState(({ frame }) => Math.floor((frame?.end ?? 0) / TRAFFIC_GRADING_INTERVAL))
-  const tick = isTimed || dependsOnTraffic(last.graded) ? time : 0
+  const hasBegun = useUiState(({ actionCount }) => actionCount > 0) || dependsOnTraffic(last.graded)
+  const [sampledTime, setSampledTime] = useState<number>()
   const isCurrent = last.session === session && (revision === undefined || last.busy === busy)
   const isScheduled = useRef(false)
-  const lastDuration = useRef(0)
+  const interval = useRef(MIN_GRADING_INTERVAL)
   const grade = async (finished?: FinishedJob, isDeferring = true): Promise<void> => {
     const startedAt = performance.now()
     const asked = { session: lastSession(), busy: busyTerminals(getState()) }
@@ -62,7 +65,7 @@ export function useGrade(exercise: string, isTimed = false): Grading {
       setLast(({ graded: outdated }) => (outdated ? { graded: outdated } : {}))
       return finishJob(graded.awaits).then((next) => grade(next, next !== undefined))
     }
-    lastDuration.current = performance.now() - startedAt
+    interval.current = Math.max(MIN_GRADING_INTERVAL, GRADING_BACKOFF_FACTOR * (performance.now() - startedAt))
     setLast((before) => (graded ? { ...asked, graded } : { ...before, ...asked, hasFailed: true }))
   }
   useEffect(() => {
@@ -72,8 +75,13 @@ export function useGrade(exercise: string, isTimed = false): Grading {
       isScheduled.current = false
       void grade()
     }
-    setTimeout(begin, Math.max(MIN_GRADING_INTERVAL, GRADING_BACKOFF_FACTOR * lastDuration.current))
-  }, [revision, busy, session, tick])
+    setTimeout(begin, interval.current)
+  }, [revision, busy, session, sampledTime])
+  useEffect(() => {
+    if (!hasBegun || !isCurrent || last.hasFailed) return
+    const timer = setInterval(() => setSampledTime(getState().frame?.end), IDLE_INTERVALS * interval.current)
+    return () => clearInterval(timer)
+  }, [last, hasBegun, isCurrent])
   if (!isCurrent && (isOpen || last.graded)) return { graded: last.graded, pending: 'grading' }
   return { graded: last.graded, pending: last.hasFailed ? 'gradingFailed' : undefined }
 }

@@ -65,7 +65,7 @@ export function TerminalWork({ task, offersHint, card, language, finish }: Termi
   const strings = PRACTICE_STRINGS[language]
   const isOpen = useUiState(({ frame, crashed }) => frame !== undefined && crashed === undefined)
   const actionCount = useUiState((state) => state.actionCount)
-  const { graded: live } = useGrade(exercise, actionCount > 0)
+  const { graded: live } = useGrade(exercise)
   const isSolvedNow = live?.done === true
   const hasBrokenConstraint = useHasBrokenConstraint(task, live)
   const hasUsedHelp = useHasAskedWhy()
