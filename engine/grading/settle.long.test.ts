@@ -72,3 +72,11 @@ test('a task that is first met while another is being confirmed earns its points
 
 test('grading outlasts a ConfigMap update and the longest back-off (395 s), and then ends', () =>
   expect([areFinished([395]), areFinished([540])]).toEqual([true, false]))
+
+test('a task that is met late and without a write to the API earns its points', () => {
+  const tasks = [{ ...EXERCISE.tasks[0]!, check: { command: 'kubectl logs web', contains: 'finished' } }]
+  const isMetAfter = (sleep: number) =>
+    settleAndGrade({ ...EXERCISE, tasks }, INITIAL, typeLine(INITIAL, shell(`sleep ${sleep}; echo finished; sleep 1d`)))
+      .done
+  expect([100, 420, 540].map(isMetAfter)).toEqual([true, true, false])
+})

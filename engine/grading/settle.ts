@@ -5,7 +5,7 @@
  */
 import { act, run, runUntil, settle } from '../cluster/run.ts'
 import { isReadyForLine } from '../cluster/terminal/terminal.ts'
-import { storeOf, terminalOf, type World } from '../cluster/world.ts'
+import { terminalOf, type World } from '../cluster/world.ts'
 import { sortedEntries } from '../std/sorted.ts'
 import { type Millis, minutes, seconds } from '../std/time.ts'
 import { finishTraffic, isBackgroundTerminal } from './background-activity.ts'
@@ -90,7 +90,7 @@ function resultOf(exercise: Exercise, tasks: readonly TaskResult[]): GradeResult
 
 /**
  * Lets running commands and the exercise's traffic end, and grades a minute later. A task that is met then keeps its
- * points. The others are graded again for as long as a back-off can last, if the cluster is still changing.
+ * points. The others are graded again for as long as a back-off can last.
  */
 export function gradeWhenSettled(
   protectedExercise: Exercise,
@@ -102,13 +102,9 @@ export function gradeWhenSettled(
   const start = finishTraffic(finishCommands(submittedWorld), exercise.traffic)
   let world = runUntilIdleAfter(start, start.now + FIRST_GRADING)
   let { tasks } = gradeWorld(exercise, world, gradingOf(exercise, initial, world))
-  // A confirmation does not count as a grading: a task that is first met during one still needs its own.
-  let gradedRevision = storeOf(world).revision
   for (const delay of laterGradings(exercise, tasks)) {
     if (!tasks.some(({ state }) => state === 'pending')) break
     world = runUntilIdleAfter(world, start.now + delay)
-    if (storeOf(world).revision === gradedRevision) continue
-    gradedRevision = storeOf(world).revision
     const later = regrade(exercise, initial, world, tasks)
     if (later.filter(isMet).length === tasks.filter(isMet).length) {
       tasks = later
