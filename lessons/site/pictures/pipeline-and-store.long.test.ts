@@ -6,6 +6,7 @@ import '../../../engine/parts/index.ts'
 import { readFigure } from '../figures/file/read.ts'
 import { applyCommand, startFigure } from '../figures/run/commands.ts'
 import { loadPictureData } from '../worker/picture.ts'
+import { inFigure } from './pipeline/data.ts'
 import { view as pipeline } from './pipeline/view.tsx'
 import { view as store } from './store/view.tsx'
 
@@ -24,14 +25,20 @@ show:
     ${name}: { values: { price: "kubectl get configmap tea -o jsonpath={.data.price}", list: "echo '1|a'; echo '2|<b>'" }, ${diagram} }
 `
 
-/** The cells of the text twin, after the buttons have been pressed. */
-async function cellsOf(name: keyof typeof VIEWS, diagram: string, ...buttons: string[]) {
+/** The diagram's data, after the buttons have been pressed. */
+async function dataOf(name: keyof typeof VIEWS, diagram: string, ...buttons: string[]) {
   await loadPictureData(name)
   const read = readFigure(fileWith(name, diagram))
   if (typeof read === 'string') throw new Error(read)
   let run = startFigure(read.figure)
   for (const control of buttons) run = applyCommand(applyCommand(run, { type: 'press', control }), { type: 'tick' })
-  const html = render(h(VIEWS[name].Text as never, { data: run.picture!.data, language: 'en' } as never))
+  return run.picture!.data
+}
+
+/** The cells of the text twin. */
+async function cellsOf(name: keyof typeof VIEWS, diagram: string, ...buttons: string[]) {
+  const data = await dataOf(name, diagram, ...buttons)
+  const html = render(h(VIEWS[name].Text as never, { data, language: 'en' } as never))
   return [...html.matchAll(/<td>(.*?)<\/td>/g)].map(([, cell]) => cell)
 }
 
@@ -44,6 +51,12 @@ test('a request does not reach the gates behind a closed one', async () => {
 
 test('a gate opens when the cluster changes, and a hidden gate stops nothing', async () => {
   expect(await cellsOf('pipeline', GATES, 'add')).toEqual(['A', 'Passes', 'C', 'Passes · costs 10'])
+})
+
+test('the results tell apart two requests that stop at the same gate', async () => {
+  const request = (price: number) => `{ label: B, at: [{ is: stop }], result: { when: { price: ${price} }, is: good } }`
+  const data = await dataOf('pipeline', `gates: [{ label: A }], requests: [${request(10)}, ${request(20)}]`, 'add')
+  expect(inFigure.measures(data)).toEqual({ passed: '0/0', results: 'good/none' })
 })
 
 test('a store gains a revision with each change, and its copy keeps the first', async () => {

@@ -42,7 +42,7 @@ show:
             - [{ when: { answer: jane }, text: { en: It believes the subject, zh-cn: 它相信证书的主体 } }, { is: stop }]
           result:
             - { when: { answer: "*Unauthorized*" }, is: bad, text: 401 Unauthorized }
-            - { is: good, text: { en: "You are `{answer}`", zh-cn: "你是 `{answer}`" } }
+            - { when: { answer: jane }, is: good, text: { en: "You are `{answer}`", zh-cn: "你是 `{answer}`" } }
 settings:
   - name: signer
     label: { en: Signed by, zh-cn: 签名者 }

@@ -65,7 +65,7 @@ claims:
   - says: Deleting the CSR changes nothing
     steps: [choose: { remedy: Delete the CSR }, finish, expect: { picture.passed: 3 }]
   - says: Taking away her permissions does help
-    steps: [choose: { remedy: Remove her permissions }, finish, expect: { picture.passed: 2 }]
+    steps: [choose: { remedy: Remove her permissions }, finish, expect: { picture.passed: 2, picture.results: good }]
   - says: Only when the certificate expires is the finder stopped at the first gate
     steps: [choose: { remedy: Wait ten minutes }, finish, expect: { picture.passed: 1 }]
 ---

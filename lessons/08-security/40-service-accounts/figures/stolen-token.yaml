@@ -52,7 +52,7 @@ claims:
   - says: the thief is backup
     steps: [expect: { picture.passed: 3 }]
   - says: Removing the binding stops the thief as well
-    steps: [choose: { remedy: Remove the binding }, finish, expect: { picture.passed: 2 }]
+    steps: [choose: { remedy: Remove the binding }, finish, expect: { picture.passed: 2, picture.results: good }]
   - says: The copy is turned away at the first gate
     steps: [choose: { remedy: Delete the Pod }, finish, expect: { picture.passed: 1 }]
 ---

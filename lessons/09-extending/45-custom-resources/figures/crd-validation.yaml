@@ -54,10 +54,12 @@ show:
               - { is: skip, text: { en: Not checked, zh-cn: 不检查 } }
             - - { when: { answer: "*is invalid*failover needs*" }, is: stop, text: { en: It has only one replica, zh-cn: 它只有一个副本 } }
               - { when: { answer: "*created" }, is: skip, text: { en: Not checked, zh-cn: 不检查 } }
-              - { is: stop }
+              - { is: wait }
           result:
             - { when: { answer: "*created" }, is: bad, text: { en: The mistake is stored, zh-cn: 错误被存了进去 } }
-            - { is: good, text: { en: "Refused, and Jane is told why", zh-cn: 被拒绝，Jane 得知原因 } }
+            - { when: { answer: "*BadRequest*unknown field*" }, is: good, text: { en: "Refused, and Jane is told why", zh-cn: 被拒绝，Jane 得知原因 } }
+            - { when: { answer: "*must be of type integer*" }, is: good, text: { en: "Refused, and Jane is told why", zh-cn: 被拒绝，Jane 得知原因 } }
+            - { when: { answer: "*is invalid*failover needs*" }, is: good, text: { en: "Refused, and Jane is told why", zh-cn: 被拒绝，Jane 得知原因 } }
 settings:
   - name: mistake
     label: { en: Jane writes, zh-cn: Jane 写的是 }
@@ -108,7 +110,7 @@ claims:
       - choose: { checks: Each field, mistake: Failover with 1 replica }
       - expect: { picture.passed: 3 }
       - choose: { checks: Fields and a rule }
-      - expect: { picture.passed: 2 }
+      - expect: { picture.passed: 2, picture.results: good }
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

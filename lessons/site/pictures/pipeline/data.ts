@@ -73,5 +73,8 @@ export function diagramData(run: FigureRun): Pipeline {
 }
 
 export const inFigure: PictureInFigure<Pipeline> = {
-  measures: ({ requests }) => ({ passed: requests.map(({ crossings }) => crossings.filter(goesOn).length).join('/') }),
+  measures: ({ requests }) => ({
+    passed: requests.map(({ crossings }) => crossings.filter(goesOn).length).join('/'),
+    results: requests.map(({ result }) => result.is ?? 'none').join('/'),
+  }),
 }
