@@ -30,8 +30,6 @@ const SURROUNDINGS: readonly RegExp[] = [
   new RegExp(` (${NOUNS})$| ?(${CHINESE_NOUNS})$`, 'i'),
   // The name in `KEY=value` or `--flag=value`, the signs in `${NAME}`, and the home directory.
   /^[\w-]+=|^\$\{?|\}$|^[.~]\//g,
-  // Only after a whole number: 0.2% is not the share 0.2.
-  /(?<=^\d+) ?%$/,
 ]
 
 const CHINESE_NUMBERS = '零一二三四五六七八九十'

@@ -12,7 +12,7 @@ tasks:
   highest-value:
     mode: answer
     weight: 2
-    check: { oneOf: ["5", 五, 五个], message: not-highest }
+    check: { oneOf: ["5", 5%, 5 %, 五, 五个], message: not-highest }
   resume-version:
     mode: answer
     check: { choice: "4711", options: ["4710", "4711", "4712", now] }
