@@ -7,9 +7,9 @@
 import { beginHistory, type History } from '../engine/cluster/history.ts'
 import { terminalOf, type World } from '../engine/cluster/world.ts'
 import { exitCodeProblems, logFailures, type TypedCommand } from '../engine/grading/exit-codes.ts'
+import { exitCodesIn } from '../engine/grading/exit-comment.ts'
 import { parseDuration } from '../engine/std/duration.ts'
 import { lastKey, sortedValues } from '../engine/std/sorted.ts'
-import { exitCodesIn } from './site/page/exit-comment.ts'
 import type { LessonStep } from './site/steps/model.ts'
 import { playStep } from './site/steps/worker/play.ts'
 

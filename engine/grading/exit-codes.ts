@@ -7,10 +7,9 @@ import { terminalOf, type World, withMachine, withTerminal } from '../cluster/wo
 import type { FailedCommand, FailedCommands } from '../shell/failed-commands.ts'
 import { MAIN_TASK } from '../shell/state.ts'
 import { emptySorted, getSorted, sortedValues } from '../std/sorted.ts'
+import { exitCodesIn } from './exit-comment.ts'
 
 const TERMINAL = 'main'
-
-const MARKER = /\s# exit (\d+(?:, \d+)*)\s*$/
 
 /** Makes the terminal and the login and exec sessions of all machines log their failed commands. */
 export function logFailures(world: World): World {
@@ -47,7 +46,7 @@ export interface TypedCommand {
 
 function problemsOf({ lines, world: before }: TypedCommand, after: World, name: string): readonly string[] {
   const command = lines[0] ?? ''
-  const expected = lines.flatMap((line) => MARKER.exec(line)?.[1]?.split(', ').map(Number) ?? [])
+  const expected = lines.flatMap((line) => exitCodesIn(line) ?? [])
   const failures = failuresBetween(before, after, command)
   const unexpected = failures
     .filter(({ code }) => !expected.includes(code))

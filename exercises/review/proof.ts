@@ -8,6 +8,7 @@ import { HOME_FILES } from '../../engine/cluster/presets/presets.ts'
 import { run } from '../../engine/cluster/run.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import type { Check, Exercise } from '../../engine/grading/exercise.ts'
+import { EXIT_COMMENT } from '../../engine/grading/exit-comment.ts'
 import { verifyScene } from '../../engine/grading/grade.ts'
 import { CHECK_MESSAGES, formatCheckMessage, type Locale } from '../../engine/grading/messages.ts'
 import { resolvePreset } from '../../engine/grading/resolve-preset.ts'
@@ -99,7 +100,7 @@ function caseProblems({ cases }: ReadTask): readonly string[] {
   ]
 }
 
-const commandsShown = (script: string): string => script.replace(/\s+# exit [\d, ]+$/gm, '').trim()
+const commandsShown = (script: string): string => script.replace(new RegExp(EXIT_COMMENT, 'gm'), '').trim()
 
 const partsOf = (check: Check): readonly Check[] => {
   if ('all' in check) return check.all.flatMap(partsOf)

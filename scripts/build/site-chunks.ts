@@ -65,6 +65,7 @@ export const PAGE_CHUNKS: readonly ChunkGroup[] = [
     'lessons/site/pictures/ControllerBox.tsx',
     'lessons/site/workload-tones.ts',
     'lessons/site/worker/read-json.ts',
+    'engine/grading/exit-comment.ts',
     'engine/std/duration.ts',
     'engine/std/lists.ts',
   ]),

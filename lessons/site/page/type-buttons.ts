@@ -3,11 +3,12 @@
  * title gets one that saves it as a file, and a `+5s` line gets one that advances the cluster's clock. In an essay, these are
  * its steps, and each block also gets "Catch up to here".
  */
+
+import { EXIT_COMMENT, exitCodesIn } from '../../../engine/grading/exit-comment.ts'
 import { parseDuration } from '../../../engine/std/duration.ts'
 import { catchUp, noteClick, PAGE_STEPS, registerStep } from '../steps/page-steps.ts'
 import { currentCluster, showCluster } from './clusters.ts'
 import { getState, notify, savedVersions, sendCommand, subscribe, suggestCommand } from './connection.ts'
-import { EXIT_COMMENT, exitCodesIn } from './exit-comment.ts'
 import { registerLessonCommand } from './file-offer.ts'
 import { filesToSave, type LessonFile } from './lesson-files.ts'
 import { STRINGS, type Strings } from './strings.ts'

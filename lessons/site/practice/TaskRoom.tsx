@@ -1,6 +1,7 @@
 /** One task of a review or of the placement test, next to a cluster of its own. Give each task its own `key`. */
 import type { RefObject } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
+import { EXIT_COMMENT } from '../../../engine/grading/exit-comment.ts'
 import { commandsOf } from '../../../engine/grading/prose.ts'
 import {
   type Card,
@@ -53,7 +54,7 @@ function discardTaskSessions(): void {
 
 /** An `# exit 1` comment would give a prediction away. */
 const linesOf = ({ script }: Card): readonly string[] =>
-  commandsOf(script).map((line) => line.replace(/\s+# exit [\d, ]+$/, ''))
+  commandsOf(script).map((line) => line.replace(EXIT_COMMENT, ''))
 
 function Prompt({ text, language }: { readonly text: string; readonly language: Language }) {
   const task = { id: 'prompt', text, hints: [], answered: false }
