@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { draw } from '../../../../engine/std/draw.ts'
 import { fitLayout } from './fit.ts'
 import { sectionsOf } from './groups.ts'
+import { layersOf } from './layers.ts'
 
 const LAPTOP = { width: 670, height: 290 }
 const PHONE = { width: 370, height: 540 }
@@ -146,4 +147,15 @@ test('cards that grow by a row of Pods, and a passing Pod, keep the scale and th
   const later = fitLayout(sectionsOf(graph), measureOf(graph, 20), LAPTOP, before.plan)
   expect(later.scale).toBe(before.scale)
   expect(later.cards.slice(0, -1)).toMatchObject(before.cards.map(({ id, x, y }) => ({ id, x, y })))
+})
+
+test('a full layer keeps the card with the longest chain of calls, so that wrapping adds no layer', () => {
+  const applications = [['gateway'], ['api'], ['pay'], ['web'], ['db']]
+  const links = [...['api', 'pay', 'web'].map((to) => ({ from: 'gateway', to })), { from: 'web', to: 'db' }]
+  const { layers } = layersOf({ applications, links }, true, 2, true)
+  expect(layers.map((layer) => layer.flatMap(({ cards }) => cards).sort())).toEqual([
+    ['gateway'],
+    ['api', 'web'],
+    ['db', 'pay'],
+  ])
 })

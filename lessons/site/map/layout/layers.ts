@@ -44,10 +44,18 @@ function inOrderOfCalls(slots: readonly Slot[], edges: readonly Edge[]): readonl
   return order
 }
 
+/** When a layer is full, the slots with the shortest chains behind them should move on, because they add the fewest layers. */
+function longestChainsFirst(order: readonly Slot[], edges: readonly Edge[]): readonly Slot[] {
+  const lengths = new Map<Slot, number>()
+  for (const slot of order.toReversed())
+    lengths.set(slot, Math.max(0, ...receiversOf(slot, edges).map((receiver) => lengths.get(receiver)! + 1)))
+  return order.toSorted((a, b) => lengths.get(b)! - lengths.get(a)!)
+}
+
 /** Each slot takes the first layer with room after its senders. Then each sender moves up to its nearest receiver. */
 function assignLayers(order: readonly Slot[], edges: readonly Edge[], limit: number): void {
   const isFull = (layer: number): boolean => order.filter((slot) => slot.layer === layer).length >= limit
-  for (const slot of order) {
+  for (const slot of longestChainsFirst(order, edges)) {
     let layer = Math.max(0, ...sendersOf(slot, edges).map((sender) => sender.layer + 1))
     while (isFull(layer)) layer++
     slot.layer = layer
