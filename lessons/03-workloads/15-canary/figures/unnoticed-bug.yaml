@@ -8,7 +8,7 @@ cluster:
 warmUp: 5s
 duration: 20s
 speed: 2
-clients: [{ label: { en: Customers, zh-cn: 顾客 }, service: web, path: /checkout }]
+clients: [{ label: { en: Customers at the checkout, zh-cn: 结账的顾客 }, service: web, path: /checkout }]
 buttons:
   - name: release
     label: { en: Release version 2, zh-cn: 发布版本 2 }
@@ -18,33 +18,8 @@ counters:
   - { measure: ready, label: { en: ready Pods, zh-cn: 就绪的 Pod } }
   - { measure: failed, label: { en: failed checkouts, zh-cn: 失败的结账 }, badIf: ">0" }
 show:
-  pods: [version]
+  pods: [version, probes]
   columns: 6
-  picture:
-    name: sequence
-    board: true
-    sequence:
-      actors:
-        - { name: controller, label: Deployment }
-        - { name: kubelet, label: kubelet }
-        - { name: pod, label: { en: Version 2, zh-cn: 版本 2 } }
-        - { name: customers, label: { en: Customers, zh-cn: 顾客 } }
-      messages:
-        - from: kubelet
-          to: pod
-          text: { en: The probe passes, zh-cn: 探针通过 }
-          on: readinessPassed
-          object: { where: { "spec.containers[0].image": "example.com/shop:2" } }
-        - from: kubelet
-          to: controller
-          text: { en: "Ready, so an old Pod is removed", zh-cn: 已就绪，于是移除一个旧 Pod }
-          on: deleted
-        - from: customers
-          to: pod
-          text: { en: "`/checkout`, which no probe tries, fails", zh-cn: 探针从不访问的 `/checkout` 失败 }
-          on: failed
-          client: client
-          bad: true
 narration:
   - when: { after: start }
     text:

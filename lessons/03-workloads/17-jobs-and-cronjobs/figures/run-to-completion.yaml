@@ -20,7 +20,6 @@ show:
   lanes: 1
   picture:
     name: control-loop
-    board: true
     control-loop:
       controller: kubelet
       desired: { label: "{workload}", value: "`restartPolicy: {policy}`" }
