@@ -32,6 +32,8 @@ const stage = z.object({
   mapTopic: z.enum(TOPICS).optional(),
   /** Set it to false if the topic would give away an answer of the exercise. */
   mapTopicInExercise: z.boolean().optional(),
+  /** The map gives away an answer even without a topic, so the exercise shows it only on request. */
+  mapRevealsAnswers: z.boolean().optional(),
   /** The map opens with the control plane unfolded. */
   controlPlane: z.boolean().optional(),
   /** The map has little to show, so it is folded to its tabs and the terminal gets the room. */

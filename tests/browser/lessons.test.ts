@@ -48,6 +48,23 @@ async function startExercise(page: Page): Promise<void> {
   await waitForPrompt(page)
 }
 
+test.each([
+  ['/control-plane/life-of-an-apply/', '.part.down'],
+  ['/troubleshooting/usage-logs-signals/', '.symptom'],
+])('the exercise of %s shows the map, which has its answers, only on request', async (path, answer) => {
+  const { page } = await site.open(path)
+  const tab = page.locator('.upper .tabs').getByRole('button', { name: STRINGS.en.map, exact: true })
+  await waitForPrompt(page)
+  await tab.click()
+  await page.locator('.stage .map').waitFor()
+  await startExercise(page)
+  await tab.click()
+  await page.getByText(STRINGS.en.mapRevealsAnswers).waitFor()
+  expect(await page.locator('.stage .map').count()).toBe(0)
+  await page.getByRole('button', { name: STRINGS.en.showMapAnyway }).press('Enter')
+  await page.locator(`.map-pane:focus ${answer}`).first().waitFor()
+})
+
 test('an answer is graded immediately, and the lesson list marks the lesson as solved', async () => {
   const { page } = await site.open('/networking/services/')
   await startExercise(page)

@@ -94,6 +94,7 @@ interface StageProps {
   readonly map?: MapView | undefined
   /** The fields that the map writes on its objects. */
   readonly mapTopic?: Topic | undefined
+  readonly mapRevealsAnswers?: boolean | undefined
   readonly mapTopicInExercise?: boolean | undefined
   /** The map opens with the control plane unfolded. */
   readonly controlPlane?: boolean | undefined
@@ -103,9 +104,18 @@ const UPPER_PANES: readonly Pane[] = ['map', 'browser', 'pictures', 'members', '
 const NARROW_PANES: readonly Pane[] = ['lesson', 'map', 'terminal', 'files', 'log']
 const STRICT_PANES: readonly Pane[] = ['lesson', 'terminal', 'files']
 
-function StageMap({ language, map, mapTopic, mapTopicInExercise = true, controlPlane }: StageProps) {
-  const topic = useCluster() === 'lesson' || mapTopicInExercise ? mapTopic : undefined
-  return <LazyMap language={language} view={map} topic={topic} controlPlane={controlPlane} />
+function StageMap({ language, map, mapTopic, mapTopicInExercise = true, mapRevealsAnswers, controlPlane }: StageProps) {
+  const isLesson = useCluster() === 'lesson'
+  const topic = isLesson || mapTopicInExercise ? mapTopic : undefined
+  return (
+    <LazyMap
+      language={language}
+      view={map}
+      topic={topic}
+      controlPlane={controlPlane}
+      revealsAnswers={!isLesson && mapRevealsAnswers}
+    />
+  )
 }
 
 /**

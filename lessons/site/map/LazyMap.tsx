@@ -18,7 +18,14 @@ export interface MapProps {
 
 let loaded: typeof import('./ClusterMap.tsx') | undefined
 
-export function LazyMap(props: MapProps): JSX.Element {
+/** It stays true when the learner visits another tab and returns. */
+let wasRequested = false
+
+/** A map that would reveal an exercise's answers is drawn only on request. */
+export function LazyMap({
+  revealsAnswers,
+  ...props
+}: MapProps & { readonly revealsAnswers?: boolean | undefined }): JSX.Element {
   const pane = useRef<HTMLDivElement>(null)
   const [module, setModule] = useState<typeof loaded | 'failed'>(loaded)
   useEffect(() => {
@@ -34,9 +41,21 @@ export function LazyMap(props: MapProps): JSX.Element {
     return () => observer.disconnect()
   }, [])
   const strings = STRINGS[props.language]
+  const [isRequested, setRequested] = useState(wasRequested)
+  const request = (): void => {
+    setRequested((wasRequested = true))
+    pane.current?.focus()
+  }
   return (
-    <div class="map-pane" ref={pane}>
-      {typeof module === 'object' ? (
+    <div class="map-pane" ref={pane} tabIndex={revealsAnswers ? -1 : undefined}>
+      {revealsAnswers && !isRequested ? (
+        <div class="notice">
+          <p>{strings.mapRevealsAnswers}</p>
+          <button type="button" onClick={request}>
+            {strings.showMapAnyway}
+          </button>
+        </div>
+      ) : typeof module === 'object' ? (
         <module.ClusterMap {...props} pane={pane} />
       ) : (
         <p class="opening">{module === 'failed' ? strings.paneNotLoaded : strings.opening}</p>
