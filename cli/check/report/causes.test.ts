@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { locateRemote } from '../../../engine/check/load/files/remote-copies.ts'
 import { memoryFiles } from '../../../engine/check/model/file-tree.ts'
 import { checkFiles } from '../../../tests/helpers/check-files.ts'
-import { causesOf } from './causes.ts'
+import { causesOf, reachText } from './causes.ts'
 import { reportText } from './text.ts'
 
 const causeSizes = (state) => {
@@ -113,3 +113,6 @@ test('the files that one kustomization lacks are one block', async () => {
   expect(text.match(/: error: /g)).toHaveLength(1)
   expect(text).toMatch(/Also .*out\/db\.yaml/)
 })
+
+test('the application "." is named in words, because a full stop follows', () =>
+  expect(reachText({ findings: [{}], applications: ['.'], environments: [] })).toBe('Found in the root folder'))

@@ -130,7 +130,10 @@ export function causesOf(report: Report): readonly CauseGroup[] {
 export function reachText({ findings, applications, environments }: CauseGroup): string {
   const count = findings.length > 1 ? `${findings.length} findings` : 'Found'
   if (applications.length === 0) return findings.length > 1 ? count : ''
-  const names = shortList(applications, 60)
+  const names = shortList(
+    applications.map((name) => (name === '.' ? 'the root folder' : name)),
+    60,
+  )
   const where = applications.length > 1 ? `${counted(applications.length, 'application')} (${names})` : names
   const ofEnvironments = environments.length > 1 ? ` of ${shortList(environments, 40)}` : ''
   return `${count} in ${where}${ofEnvironments}`
