@@ -35,11 +35,12 @@ tasks:
     check:
       all:
         - { finds: check.yaml, in: scene/stuck, runs: 1, original: manifests }
-        # A stuck rollout misses every deadline, so the deadlines are also read from the file.
-        - command: >-
-            sed -E 's/(^| )#.*//' check.yaml | tr -d "\"'" | grep -oE 'within: *[0-9][0-9.hms]*' |
-            jq -R '[scan("([0-9.]+)(ms|h|m|s)") | .[1] as $unit | (.[0] | tonumber) * ({ms: 0.001, s: 1, m: 60, h: 3600} | .[$unit])] | add | . > 0 and . <= 60'
-          contains: "true"
+        # A stuck rollout misses every deadline. This one takes four minutes.
+        - finds: check.yaml
+          in: scene/good/storefront.yaml
+          original: manifests
+          replacing: { sleep 4: sleep 78 }
+          runs: 1
           message: late-deadline
   accepts-good:
     mode: level

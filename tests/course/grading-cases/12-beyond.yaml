@@ -55,12 +55,29 @@ property-based-testing:
       "kubefold check": "# kubefold check"
     run: cp scene/checkout.yaml scene/mutants/recreate.yaml
 write-the-grader:
-  - title: a deadline of 75 seconds
+  - title: a deadline of four minutes
     task: completes
     failsWith: late-deadline
     solution:
       "kubefold check": "# kubefold check"
-      "within: 1m": "within: 1m15s # within: 1m"
+      "within: 1m": "within: 4m # within: 1m"
+  - title: only another expectation has a short deadline
+    task: completes
+    failsWith: late-deadline
+    solution:
+      "kubefold check": "# kubefold check"
+      "within: 1m": "within: 5m\n  - eventually: answers('web:80')\n    within: 10s"
+  - title: a short deadline after a long duration
+    task: completes
+    failsWith: late-deadline
+    solution:
+      "kubefold check": "# kubefold check"
+      "duration: 45s": "duration: 4m"
+  - title: the default duration
+    task: completes
+    solution:
+      "kubefold check": "# kubefold check"
+      "  duration: 45s\n": ""
   - title: the deadline is given in seconds
     task: completes
     solution:
