@@ -59,13 +59,14 @@ export function useGrade(exercise: string): Grading {
     const answer: Promise<Graded | Deferred> = isDeferring
       ? queryWorker({ type: 'liveGrade', exercise, finished })
       : queryWorker({ type: 'grade', exercise })
-    const graded = await answer.catch(reportError)
+    const graded = await answer.catch((error) => void reportError(error))
     // If the other worker fails, the stage's worker runs the Check itself.
     if (graded && 'awaits' in graded) {
       setLast(({ graded: outdated }) => (outdated ? { graded: outdated } : {}))
       return finishJob(graded.awaits).then((next) => grade(next, next !== undefined))
     }
-    interval.current = Math.max(MIN_GRADING_INTERVAL, GRADING_BACKOFF_FACTOR * (performance.now() - startedAt))
+    const millis = graded?.millis ?? performance.now() - startedAt
+    interval.current = Math.max(MIN_GRADING_INTERVAL, GRADING_BACKOFF_FACTOR * millis)
     setLast((before) => (graded ? { ...asked, graded } : { ...before, ...asked, hasFailed: true }))
   }
   useEffect(() => {

@@ -21,6 +21,8 @@ export interface Graded extends GradedWorld {
   readonly failedRuns?: readonly string[]
   /** The answers of open questions, which no feedback may show. */
   readonly openAnswers?: readonly string[]
+  /** How long a live grading took in the worker, without its wait behind other work. */
+  readonly millis?: number
 }
 
 /** The initial world of an exercise or a lesson. */

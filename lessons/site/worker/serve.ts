@@ -177,6 +177,12 @@ function grade(history: History, exercise: string, settled: boolean): QueryResul
   return graded
 }
 
+function timedGrade(history: History, exercise: string): QueryResults['grade'] {
+  const startedAt = performance.now()
+  const graded = grade(history, exercise, false)
+  return { ...graded, millis: performance.now() - startedAt }
+}
+
 const map = lazyPart<typeof import('../map/worker/objects.ts')>('map')
 const mapConnections = lazyPart<typeof import('../map/worker/connections.ts')>('map-connections')
 
@@ -205,7 +211,7 @@ const QUERY_HANDLERS: { [K in Query['type']]: (now: Session, query: Extract<Quer
     picture: ({ viewedWorld, history }, { name, options }) => pictureDataOf(name)(viewedWorld, history, options),
     grade: ({ history }, { exercise, settled = false }) => grade(history, exercise, settled),
     liveGrade: ({ history }, { exercise, finished }) =>
-      queries().deferringChecks(() => grade(history, exercise, false), finished),
+      queries().deferringChecks(() => timedGrade(history, exercise), finished),
     taskCause: ({ history }, query) =>
       queries().taskCause(history.preset, initialWorld!, withoutInternet(history.world), query),
     shopFiles: ({ history }) => project().shopFilesIn(history.world),
