@@ -113,7 +113,7 @@ export function useAttempt(
     isChecking.current = false
   }, [actionCount])
   useEffect(() => {
-    if (live?.done && !attempt.outcome && !settled) void check()
+    if (live?.done && !attempt.outcome && !settled && message !== 'checkFailed') void check()
   }, [live])
   return {
     attempt,

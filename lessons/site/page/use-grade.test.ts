@@ -1,6 +1,7 @@
 import { h, render } from 'preact'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { memoryStorage } from '../../../tests/helpers/memory-storage.ts'
+import { useAttempt } from '../drills/use-attempt.ts'
 import { closeStage, openStage } from './connection.ts'
 import { useGrade } from './use-grade.ts'
 
@@ -21,7 +22,7 @@ function mount(useHook: () => unknown, { millis = 10, done = false } = {}) {
     queries.push(query.type)
     busyUntil = Math.max(busyUntil, Date.now()) + millis
     const answer = { type: 'answer', id, result: { tasks: [], done, millis } }
-    setTimeout(send, busyUntil - Date.now(), answer)
+    setTimeout(send, busyUntil - Date.now(), query.settled ? { type: 'crashed', id, message: 'It failed.' } : answer)
   }
   const worker = Object.assign(new EventTarget(), { postMessage, terminate: vi.fn() })
   vi.stubGlobal('Worker', new Proxy(EventTarget, { construct: () => worker }))
@@ -64,4 +65,14 @@ test('a grading that is slow itself is repeated rarely', async () => {
   const { queries } = mount(() => useGrade('a/b'), { millis: 1000 })
   await vi.advanceTimersByTimeAsync(20_000)
   expect(queries).toHaveLength(2)
+})
+
+test('a drill whose final grading fails tries again only after the next action', async () => {
+  const useDrill = () => useAttempt({ code: 'a', exercise: 'a/b' } as never, { code: 'a' } as never, 'en')
+  const { queries, runCommand } = mount(useDrill, { done: true })
+  await vi.advanceTimersByTimeAsync(20_000)
+  expect(queries.filter((type) => type === 'grade')).toHaveLength(1)
+  await runCommand(10)
+  await vi.advanceTimersByTimeAsync(20_000)
+  expect(queries.filter((type) => type === 'grade')).toHaveLength(2)
 })
