@@ -97,6 +97,17 @@ test('a lesson answers its first command after at most 30 requests and 600 kB', 
   expect(brotliSize(files)).toBeLessThanOrEqual(600_000)
 })
 
+test("the map shows a lesson's topic in an empty cluster without the large parts of the simulator", async () => {
+  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' })
+  await context.route(/\/_astro\/(uncommon|network|programs|figures)-[\w-]{8}\.js$/, (route) => route.abort())
+  const page = await context.newPage()
+  await page.goto(`${host.address}scheduling/inside-the-scheduler/`)
+  await waitForPrompt(page)
+  await page.locator('.upper .tabs').getByRole('button', { name: 'Map', exact: true }).click()
+  await expect.poll(() => page.locator('.map-pane').textContent(), { timeout: 60_000 }).toContain('0 / 2')
+  await context.close()
+})
+
 test('the prose is readable while no script has loaded', async () => {
   const page = await browser.newPage()
   await page.route('**/*.js', (route) => route.abort())
