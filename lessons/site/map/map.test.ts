@@ -81,6 +81,20 @@ test.each([
   expect(problemsIn(after(lines))).toEqual(matchers)
 })
 
+test.each([
+  ['a headless Service without ports', 'db', []],
+  ['the address of a Pod', '$(kubectl get pod db -o jsonpath={.status.podIP})', []],
+  ['a wrong port', 'db:3307', ['Pod web: To db:3307: connection refused']],
+  ['a wrong name', 'dbb', [expect.stringContaining('name not found')]],
+])('a guessed port causes no fault, and hides none: %s', (_name, host, expected) => {
+  const it = after([
+    'kubectl run db --image=mysql:8.4 -l app=db --env=MYSQL_ROOT_PASSWORD=tea --env=MYSQL_DATABASE=wordpress',
+    'kubectl create service clusterip db --clusterip=None; sleep 60',
+    `kubectl run web --image=wordpress:6.8 --env=WORDPRESS_DB_USER=root --env=WORDPRESS_DB_PASSWORD=tea --env=WORDPRESS_DB_HOST=${host}`,
+  ])
+  expect(problemsIn(it)).toEqual(expected)
+})
+
 test('a NetworkPolicy breaks the wire of a call, and the caller stands before the Service', () => {
   const it = after([served('web'), CLIENT], { addOns: ['kube-network-policies'] })
   expect(wiresIn(it)).toContain('client ready web')

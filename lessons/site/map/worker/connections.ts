@@ -14,7 +14,7 @@ import {
 import type { World } from '../../../../engine/cluster/world.ts'
 import { INGRESSES } from '../../../../engine/controllers/ingress/ingress-class.ts'
 import { type Complaint, parseComplaint } from '../../../../engine/diagnosis/applications/complaints.ts'
-import { connectionChains } from '../../../../engine/diagnosis/applications/connections.ts'
+import { connectionChains, likelyPortOf } from '../../../../engine/diagnosis/applications/connections.ts'
 import { dataDirectoryCause } from '../../../../engine/diagnosis/applications/data-directory.ts'
 import { destinationsOf } from '../../../../engine/diagnosis/applications/destinations.ts'
 import { type Program, programOf, recentLog } from '../../../../engine/diagnosis/applications/program.ts'
@@ -64,15 +64,22 @@ function failureAmong(shares: readonly ConnectionShare[], port: number): Connect
 const programsOf = (world: World, pod: Pod): readonly Program[] =>
   [...(pod.spec.initContainers ?? []), ...pod.spec.containers].flatMap(({ name }) => programOf(world, pod, name) ?? [])
 
+/** A connection to it can still show that the name is unknown, or that the host is out of reach. */
+const GUESSED_PORT = 80
+
+const dependsOnPort = ({ failure }: ConnectionShare): boolean =>
+  failure?.reason === 'refused' || failure?.reason === 'denied'
+
 /** A setting may name a host that the program never calls, so an unknown host counts only if the program is known to need it. */
 function callsOf(world: World, from: string, programs: readonly Program[]): readonly Connection[] {
   const attempts = programs.flatMap((program) =>
     destinationsOf(program)
       .filter(({ service, isCertain, failsSilently }) => service || isCertain || (failsSilently && !program.isReady))
-      .map(({ host, service, port = service?.spec.ports?.[0]?.port ?? 80 }) => {
+      .map(({ host, service, port: knownPort = service && likelyPortOf(program, service) }) => {
         const { pod } = program
+        const port = knownPort ?? GUESSED_PORT
         const shares = canSend(world, pod) ? connectionsOf(world, clientOf(pod), host, port) : []
-        return { host, port, service, pod, shares }
+        return { host, port, service, pod, shares: shares.filter((share) => knownPort || !dependsOnPort(share)) }
       }),
   )
   return [...groupBy(attempts, ({ host, port }) => `${host}:${port}`).values()].map((same) => {
