@@ -255,6 +255,13 @@ test.each([
     'done skipped done',
     'skipped',
   ],
+  [
+    'a missing equals sign',
+    [CREATE, 'kubectl delete pod web --wait=false'],
+    [RUN, 20_000, 'kubectl delete pod web --wait false', 40_000],
+    'done open',
+    'mistyped',
+  ],
   ['missing quotes', [`echo '$A' > a`], ['echo $A > a'], 'open', 'mistyped'],
   ['another command with the same effect', ['echo tea > a'], [`printf 'tea\\n' | tee a`], 'done', undefined],
   [

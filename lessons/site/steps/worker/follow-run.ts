@@ -213,11 +213,11 @@ function blockedStep(walk: Walk, run: Run): Slip | undefined {
   return step && (step.changes || outcomeOf(run, step) === 'failed') ? blocked(step, 'shell') : undefined
 }
 
-/** A key ignores quotes, but the shell does not. */
-const isMisquoted = (run: Run, step: KnownCommand): boolean =>
+/** A key ignores quotes and the `=` after a flag, but both can change what a command does. */
+const hasWrongPunctuation = (run: Run, step: KnownCommand): boolean =>
   run.state === 'ended' &&
   !run.opener &&
-  run.typed.replace(/[^'"]/g, '') !== step.command.replace(/[^'"]/g, '') &&
+  run.typed.replace(/[^'"=]/g, '') !== step.command.replace(/[^'"=]/g, '') &&
   run.compareWith(step.command) !== undefined &&
   !isEquivalent(run, step)
 
@@ -235,7 +235,7 @@ export function followRun(walk: Walk, run: Run, attention: Attention): Slip | un
   const step = exactStep(walk, run, attention)
   const slip = !step
     ? followOwnCommand(walk, run, attention)
-    : isMisquoted(run, step)
+    : hasWrongPunctuation(run, step)
       ? followMistyped(walk, run, step)
       : followStep(walk, run, step, attention)
   return slip ?? blocked
