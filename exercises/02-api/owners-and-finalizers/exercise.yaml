@@ -11,6 +11,8 @@ protect: { except: [{ resource: serviceaccounts, namespace: winter-sale }] }
 tasks:
   delete-deployment:
     mode: level
+    keep:
+      - { object: { resource: pods, labels: { app: web } } }
     check: { absent: { resource: deployments.apps, name: web }, message: deployment-exists }
   keep-pods:
     mode: level

@@ -10,6 +10,8 @@ scene:
 protect: true
 tasks:
   install-driver:
+    keep:
+      - { object: { resource: persistentvolumeclaims, name: data-db-0 } }
     mode: level
     check:
       all:

@@ -37,3 +37,8 @@ reconcile-loop:
     failsWith: fixed-number
     run: |
       kubectl create deployment worker --image=nginx:1.27 --replicas=4 --dry-run=client -o yaml > controller.yaml
+owners-and-finalizers:
+  - title: the Pods are deleted too
+    task: delete-deployment
+    failsWith: destroyed
+    run: kubectl delete deployment web --cascade=foreground

@@ -1,4 +1,8 @@
 classes-and-recovery:
+  - title: the claim is deleted too
+    task: install-driver
+    failsWith: destroyed
+    run: kubectl apply -f add-ons/disk-driver.yaml; kubectl delete pvc data-db-0 --wait=false
   - title: a second taint with the same key
     task: node-failure
     solution: {}
