@@ -262,6 +262,14 @@ test.each([
     'done open',
     'mistyped',
   ],
+  [
+    'an optional equals sign in a function',
+    ['f() { k get po -o wide; }'],
+    ['f() { k get po -o=wide; }'],
+    'done',
+    undefined,
+  ],
+  ['an optional equals sign in a job', ['k get po -w -o=name &'], ['k get po -w -o name &'], 'done', undefined],
   ['missing quotes', [`echo '$A' > a`], ['echo $A > a'], 'open', 'mistyped'],
   ['another command with the same effect', ['echo tea > a'], [`printf 'tea\\n' | tee a`], 'done', undefined],
   [

@@ -214,12 +214,13 @@ function blockedStep(walk: Walk, run: Run): Slip | undefined {
 }
 
 /** A key ignores quotes and the `=` after a flag, but both can change what a command does. */
-const hasWrongPunctuation = (run: Run, step: KnownCommand): boolean =>
-  run.state === 'ended' &&
-  !run.opener &&
-  run.typed.replace(/[^'"=]/g, '') !== step.command.replace(/[^'"=]/g, '') &&
-  run.compareWith(step.command) !== undefined &&
-  !isEquivalent(run, step)
+function hasWrongPunctuation(run: Run, step: KnownCommand): boolean {
+  const differsIn = (marks: RegExp): boolean => run.typed.match(marks)?.join() !== step.command.match(marks)?.join()
+  const comparison = run.state === 'ended' && !run.opener && differsIn(/['"=]/g) && run.compareWith(step.command)
+  if (!comparison || isEquivalent(run, step)) return false
+  // The shell stores a function or a background job as it was spelled, so even a harmless `=` changes the state.
+  return differsIn(/['"]/g) || !comparison.hasSameOutput
+}
 
 export function followRun(walk: Walk, run: Run, attention: Attention): Slip | undefined {
   // These programs may also work on a node.
