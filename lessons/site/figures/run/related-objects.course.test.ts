@@ -1,11 +1,15 @@
 /** The data, disks and other objects that the course's figures draw. */
 import { expect, test } from 'vitest'
 import '../../../../engine/parts/index.ts'
+import { DIAGRAM_NAMES } from '../../pictures/names.ts'
+import { loadPictureData } from '../../worker/picture.ts'
 import { figureFileNamed } from '../catalogue.ts'
 import { loadFigure } from '../load.ts'
 import type { Command } from '../protocol.ts'
 import { applyCommand, startFigure } from './commands.ts'
 import { frameOf } from './frame.ts'
+
+await Promise.all(DIAGRAM_NAMES.map(loadPictureData))
 
 function framesOf(name: string, inputs: readonly Command[], ticks: number, show: object = {}) {
   const { figure } = loadFigure(figureFileNamed(name))
