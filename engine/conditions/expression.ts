@@ -13,7 +13,6 @@ import { closestName } from '../std/did-you-mean.ts'
 import { unique } from '../std/lists.ts'
 import { isUrl } from './connections/connections.ts'
 import { bodyOf, type ConditionValue, cachedEvaluator, type Expression } from './evaluate.ts'
-import { isAccessMistake } from './functions/access.ts'
 import { parseCelCompileError } from './functions/cel-errors.ts'
 import { type CelEnvironment, createCelEnvironment, type ExpressionUsage, kindNamed } from './functions/library.ts'
 import { objectAt, readinessAt, runningPods, type Snapshot, visibleObjects } from './functions/objects.ts'
@@ -23,7 +22,7 @@ import type { NameReference } from './name-reference.ts'
 import type { PartialObject } from './partial/partial-object.ts'
 import { isBanOnPodSpecs } from './pod-spec-bans.ts'
 import type { ConditionMistake } from './problems/invalid-condition.ts'
-import { constantAccess, nameReferencesIn, operandsOf } from './references.ts'
+import { callMistakeIn, nameReferencesIn, operandsOf } from './references.ts'
 
 /** A call of `answers` or `reaches` whose arguments are constants, or the written items of a `forEach`. */
 export interface ConnectionTest {
@@ -134,11 +133,7 @@ function parseAndCheck(text: string, locals: Readonly<Record<string, Type>> = {}
     functions: celEnvironment.functions,
   })
   if (isCompileFailure(program)) return compileError(program.problem, celEnvironment)
-  for (const inner of allNodes(node as Node)) {
-    const access = inner.kind === 'call' && constantAccess(inner, celEnvironment)
-    if (access && isAccessMistake(access)) return { type: 'invalid-can-call', mistake: access }
-  }
-  return { node: node as Node, resultType: program.type }
+  return callMistakeIn(node as Node, celEnvironment) ?? { node: node as Node, resultType: program.type }
 }
 
 /** The list of a `forEach`, with the type of its items. */

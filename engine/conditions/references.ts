@@ -20,7 +20,7 @@ import { containersAtStart } from './functions/lost-data.ts'
 import { allWorkloads, type Snapshot, visibleObjects } from './functions/objects.ts'
 import { allNodes, COMPARISONS, celSource, freeNames, isCallOf, stringLiteral } from './functions/syntax.ts'
 import { type NameReference, objectsReference, selectorReference } from './name-reference.ts'
-import type { AccessMistake } from './problems/invalid-condition.ts'
+import type { AccessMistake, CallMistake } from './problems/invalid-call.ts'
 import { newContext } from './questions.ts'
 
 const resourceReference = (resource: string): NameReference =>
@@ -60,16 +60,22 @@ type Locals = Readonly<Record<string, Value>>
 type EvaluateNode = (node: Node, snapshot: Snapshot, locals?: Locals) => Value
 
 /** Parses the arguments of a call of `can`. Arguments that are not constants are replaced with valid placeholders. */
-export function constantAccess(
-  { name, args }: Call,
-  { functions }: CelEnvironment,
-): AccessQuery | AccessMistake | undefined {
+function constantAccess({ name, args }: Call, { functions }: CelEnvironment): AccessQuery | AccessMistake | undefined {
   if (name !== 'can') return undefined
   const isConstant = (node: Node): boolean => allNodes(node).every(({ kind }) => kind === 'literal' || kind === 'map')
   const placeholders = ['group:system:authenticated', 'get', '*']
   return accessOf(
     args.map((node, index) => (isConstant(node) ? evaluateCel(node, { names: {}, functions }) : placeholders[index])),
   )
+}
+
+/** The first wrong argument that can be found without a cluster. */
+export function callMistakeIn(root: Node, celEnvironment: CelEnvironment): CallMistake | undefined {
+  for (const node of allNodes(root)) {
+    const access = node.kind === 'call' && constantAccess(node, celEnvironment)
+    if (access && isAccessMistake(access)) return { type: 'invalid-can-call', mistake: access }
+  }
+  return undefined
 }
 
 interface Analysis extends Expression {

@@ -7,7 +7,7 @@ import { answersReference, reachesReferences } from '../conditions/connections/d
 import { type AccessQuery, accessOf, isAccessMistake } from '../conditions/functions/access.ts'
 import { allRunningPods } from '../conditions/functions/objects.ts'
 import type { NameReference } from '../conditions/name-reference.ts'
-import { describeAccessMistake } from '../conditions/problems/invalid-condition.ts'
+import { describeAccessMistake } from '../conditions/problems/invalid-call.ts'
 import { describeUnknownInput } from '../conditions/problems/unknown-input.ts'
 import {
   clientsError,

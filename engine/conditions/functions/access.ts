@@ -19,7 +19,7 @@ import type { World } from '../../cluster/world.ts'
 import { listObjects, type Store } from '../../etcd/store.ts'
 import { isMap, type Value } from '../../lang/cel/values.ts'
 import { closestName } from '../../std/did-you-mean.ts'
-import type { AccessMistake } from '../problems/invalid-condition.ts'
+import type { AccessMistake } from '../problems/invalid-call.ts'
 
 type AccessTarget = Pick<Attributes, 'group' | 'resource' | 'subresource' | 'path'>
 

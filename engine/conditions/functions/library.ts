@@ -13,7 +13,7 @@ import { type Functions, type FunctionTable, functionsOf } from '../../lang/cel/
 import { errorValue, isList, isMap, jsonOfValue, type Value, valueEquals, valueOfJson } from '../../lang/cel/values.ts'
 import { cacheSlot, getOrCompute, memoize, weakCache } from '../../std/cache.ts'
 import { futurePodsIn } from '../future-pods.ts'
-import { type AccessMistake, describeAccessMistake } from '../problems/invalid-condition.ts'
+import { type AccessMistake, describeAccessMistake } from '../problems/invalid-call.ts'
 import type { UnknownInput } from '../problems/unknown-input.ts'
 import {
   clientsError,
