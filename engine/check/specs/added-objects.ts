@@ -35,17 +35,21 @@ function systemObjectsOf(world: World, own: readonly Manifest[]): ReadonlySet<st
   return new Set(lineages.filter((lineage) => !lineage.some((name) => ownNames.has(name))).map(([name]) => name!))
 }
 
-export function addedObjectsOf({ world, setup, inferredAddOns }: DeployedCluster): AddedObjects {
-  const given = setup.knownObjects.manifests
+/** `given` are the user's manifests, which stay visible even if an add-on has the same object. */
+export function addedObjectsIn(
+  world: World,
+  given: readonly Manifest[],
+  addOns: readonly Manifest[],
+  placeholders: readonly Manifest[] = [],
+): AddedObjects {
   const givenIds = new Set(given.map(objectIdOf))
   const isAdded = (manifest: Manifest): boolean => !givenIds.has(objectIdOf(manifest))
-  const ofPreset = world.isLaptop ? readManifests(LAPTOP_ADD_ONS, 'add-ons.yaml').manifests : []
-  const ofAddOns = [...inferredAddOns.flatMap(manifestsOfAddOn), ...ofPreset].filter(isAdded)
+  const ofAddOns = addOns.filter(isAdded)
   const namespaces = ofAddOns
     .flatMap((manifest) => (isBuiltIn(manifest, 'Namespace') ? nameOf(manifest)! : []))
     .filter((name) => getObject(world.server.store, 'namespaces', name))
     .filter((name) => !given.some((manifest) => namespaceOf(manifest) === name))
-  const stored = [...ofAddOns, ...setup.placeholders.filter(isAdded)].flatMap((manifest) => {
+  const stored = [...ofAddOns, ...placeholders.filter(isAdded)].flatMap((manifest) => {
     const served = builtInKindOf(manifest)
     if (!served) return []
     const key = keyFor(served.namespaced ? namespaceOf(manifest) : undefined, nameOf(manifest)!)
@@ -56,4 +60,10 @@ export function addedObjectsOf({ world, setup, inferredAddOns }: DeployedCluster
     system: systemObjectsOf(world, given),
     versions: new Map(stored.map(({ metadata }) => [metadata.uid, metadata.resourceVersion])),
   }
+}
+
+export function addedObjectsOf({ world, setup, inferredAddOns }: DeployedCluster): AddedObjects {
+  const ofPreset = world.isLaptop ? readManifests(LAPTOP_ADD_ONS, 'add-ons.yaml').manifests : []
+  const addOns = [...inferredAddOns.flatMap(manifestsOfAddOn), ...ofPreset]
+  return addedObjectsIn(world, setup.knownObjects.manifests, addOns, setup.placeholders)
 }

@@ -1,5 +1,6 @@
 /** Faults and plans as plain data, which fast-check can generate, shrink and print. */
 import type { FaultKind } from '../../search/faults/definitions.ts'
+import type { WaitStep } from '../expectations/types.ts'
 import type { TrafficStep } from '../traffic/types.ts'
 import type { Duration } from '../types.ts'
 
@@ -66,8 +67,17 @@ export interface Command {
 /** A fault or a command. `after` is its delay after the previous step, which is 0 by default. */
 export type PlanStep = (Fault | Command) & { readonly after?: Duration | undefined }
 
-/** A step of a plan for `verify`. Besides a fault or a command, it can be a change of a traffic rate or of an image rule. */
-export type VerifyStep = PlanStep | (TrafficStep & Pick<PlanStep, 'after'>)
+/**
+ * A step of a plan for `verify`. Besides a fault or a command, it can be a wait, or a change of a traffic rate or of an image rule. An
+ * expectation can give a step's `name` as its `after`. With `refused`, the API server must refuse the command with a message that contains
+ * that text, as in docs/check-file.md#a-step-that-must-be-refused. With `mayFail`, the run goes on if the command fails, the target
+ * of the fault does not exist, or the wait times out.
+ */
+export type VerifyStep = (Fault | (Command & { readonly refused?: string | undefined }) | WaitStep | TrafficStep) & {
+  readonly after?: Duration | undefined
+  readonly name?: string | undefined
+  readonly mayFail?: boolean | undefined
+}
 
 /** The options of `faults`. */
 export interface FaultOptions {

@@ -2,10 +2,13 @@
 import { injectionFacts, scheduleRecovery, totalDurationOf } from '../../search/faults/catalogue.ts'
 import { timedFrom } from '../../search/plan.ts'
 import { advance, followPlan, perform, type Run } from '../../search/runner.ts'
-import { millisOf, NAME, OBJECT, requireFields, requireType } from '../arguments.ts'
+import { BOOLEAN, millisOf, NAME, OBJECT, optional, requireFields, requireType } from '../arguments.ts'
 import { resolveTrafficStep } from '../traffic/methods.ts'
 import type { FaultKind, VerifyStep } from './fault-types.ts'
 import { faultText, resolveFaults } from './inject.ts'
+
+/** Only the run of a Check can wait for a condition. */
+export type TimedStep = Exclude<VerifyStep, { readonly wait: unknown }>
 
 /**
  * Advances the run through the steps, and on to the end of the last fault or ramp.
@@ -14,18 +17,19 @@ import { faultText, resolveFaults } from './inject.ts'
  */
 export function followSteps(
   run: Run,
-  steps: readonly VerifyStep[],
+  steps: readonly TimedStep[],
   callOf: (position: number) => string,
   onStep: (text: string, fault?: FaultKind) => void,
 ): void {
   const plan = steps.map((step, position) => {
     const call = callOf(position)
     requireType(call, step, OBJECT)
-    const { after = 0, ...action } = step
-    return { call, action, after: millisOf(`${call}: field "after"`, after) }
+    const { after = 0, name, mayFail, ...action } = step
+    requireFields(call, 'field', { name, mayFail }, { name: optional(NAME), mayFail: optional(BOOLEAN) })
+    return { call, action, mayFail, after: millisOf(`${call}: field "after"`, after) }
   })
   let faultsEnd = run.world.now
-  followPlan(run, timedFrom(run.world.now, plan), ({ call, action }) => {
+  followPlan(run, timedFrom(run.world.now, plan), ({ call, action, mayFail }) => {
     if ('run' in action) {
       requireFields(call, 'field', action, { run: NAME })
       onStep(`$ ${action.run}`)
@@ -37,7 +41,7 @@ export function followSteps(
       faultsEnd = Math.max(faultsEnd, run.world.now + duration)
       return perform(run, fact)
     }
-    for (const fault of resolveFaults(call, run.world, action)) {
+    for (const fault of resolveFaults(call, run.world, action, mayFail)) {
       onStep(faultText(fault), fault.fault)
       for (const fact of injectionFacts(run.world, fault)) perform(run, fact)
       run.world = scheduleRecovery(run.world, fault)

@@ -58,8 +58,8 @@ function rejectTarget(call: string, world: World, { fault, target, container }: 
   fail(`${call}: there is no ${targetType} ${target}${withContainer}.`)
 }
 
-/** One fault for each target. None if the target is an index and nothing exists that it could refer to. */
-export function resolveFaults(call: string, world: World, given: Fault): readonly ResolvedFault[] {
+/** Checks all that does not depend on the cluster, and fills in the defaults. */
+export function validFault(call: string, given: Fault): Omit<ResolvedFault, 'target'> & Pick<Fault, 'target'> {
   requireFields(call, 'field', given, FAULT_FIELDS)
   requireKnown(call, 'fault', given.fault, FAULT_KINDS)
   const { fault, target: choice, all, container, delay, notice } = given
@@ -76,11 +76,18 @@ export function resolveFaults(call: string, world: World, given: Fault): readonl
     ...(delay !== undefined && { delay: millisOf(call, delay) }),
     ...(notice !== undefined && { notice: millisOf(call, notice) }),
   }
-  if (typeof choice === 'number') return faultOnPickedTarget(world, settings, choice)
+  if (typeof choice === 'number') return { ...settings, target: choice }
   const isBarePodName = targetTypeOf(fault) === 'Pod' && !isLabelSelector(choice) && !choice.includes('/')
-  const written = { ...settings, target: isBarePodName ? `default/${choice}` : choice }
+  return { ...settings, target: isBarePodName ? `default/${choice}` : choice }
+}
+
+/** One fault for each target. It is an error if there is none, unless the target is an index or the step `mayFail`. */
+export function resolveFaults(call: string, world: World, given: Fault, mayFail = false): readonly ResolvedFault[] {
+  const { target, ...settings } = validFault(call, given)
+  if (typeof target === 'number') return faultOnPickedTarget(world, settings, target)
+  const written = { ...settings, target }
   const faults = faultsOnTargets(world, written)
-  return faults.length > 0 ? faults : rejectTarget(call, world, written)
+  return faults.length > 0 || mayFail ? faults : rejectTarget(call, world, written)
 }
 
 export const injectFault = (world: World, given: Fault): World =>

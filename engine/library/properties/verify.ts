@@ -1,7 +1,10 @@
-/** `verify`: one run of a plan, with properties checked throughout. */
+/** `verify`: one run of a plan, with expectations and properties checked throughout. */
 
+import type { ExpectationResult } from '../../check/model/check-result.ts'
+import type { CheckFile } from '../../check/specs/file/check-file.ts'
+import type { World } from '../../cluster/world.ts'
 import { descriptionOfProperty, type PropertyViolation } from '../../search/property.ts'
-import { recover, startRun } from '../../search/property-run.ts'
+import { type PropertyRun, recover, startRun } from '../../search/property-run.ts'
 import { advance } from '../../search/runner.ts'
 import { formatTimeline, type TimelineEntry } from '../../search/timeline.ts'
 import { formatDuration } from '../../std/duration.ts'
@@ -11,11 +14,14 @@ import { distinctBy } from '../../std/lists.ts'
 import type { Millis } from '../../std/time.ts'
 import { ARRAY, DURATION, fail, millisOf, optional, requireFields, requireType, type } from '../arguments.ts'
 import { clusterFrom } from '../cluster.ts'
+import { checkFrom } from '../expectations/read.ts'
+import { followCheckSteps, judgeExpectations } from '../expectations/run.ts'
+import type { Expectation } from '../expectations/types.ts'
 import { withFailureLog, withoutFailureLog } from '../terminal.ts'
 import type { Cluster, Duration } from '../types.ts'
 import { whyNotExercised } from './coverage.ts'
 import type { VerifyStep } from './fault-types.ts'
-import { followSteps } from './follow-steps.ts'
+import { followSteps, type TimedStep } from './follow-steps.ts'
 import { indexUserProperties, judgeCurrentState } from './index-properties.ts'
 import { awaitPlanCommands, failedPlanCommand } from './plan-commands.ts'
 import type { Property } from './types.ts'
@@ -23,24 +29,29 @@ import type { Property } from './types.ts'
 /** The options of `verify`. */
 export interface VerifyOptions {
   /**
-   * The properties to check. Each needs a different description.
+   * Expectations, which are written and judged as in a Check. The objects that you have created so far take the place of its manifests.
+   * @example expect: [{ eventually: 'ready', after: 'lastFault', within: '2m' }]
+   */
+  readonly expect?: readonly Expectation[] | undefined
+  /**
+   * Properties whose predicates are your own functions. Each needs a different description.
    * @example invariants: [never('a Job exists', ({ list }) => list('jobs').length)]
    */
-  readonly invariants: readonly Property[]
+  readonly invariants?: readonly Property[] | undefined
   /**
    * The faults, commands and changes of traffic, in order. By default, there are none.
    * @example plan: [{ after: '5s', fault: 'NodeCrash', target: 'node-1' }]
    */
   readonly plan?: readonly VerifyStep[] | undefined
   /**
-   * How long the invariants are still checked after the last step and the end of the last fault.
-   * @defaultValue '30s'
+   * How long the run goes on after the last step and the end of the last fault. By default, `invariants` get 30 seconds, and `expect` gets
+   * as long as in a Check without a `duration`.
    * @example observe: '10m'
    */
   readonly observe?: Duration | undefined
 }
 
-/** What `verify` returns if no property was violated. */
+/** What `verify` returns if nothing was violated. It lists an expectation like a property, under its `name` or else its text. */
 export interface Verification {
   /** The cluster at the end of the run. */
   readonly cluster: Cluster
@@ -53,6 +64,8 @@ export interface Verification {
   readonly notExercised: readonly string[]
   /** For each description in `notExercised`, why the run did not test that property. */
   readonly reasons: Readonly<Record<string, string>>
+  /** For some expectations in `exercised`, what the pass does not prove. A Check prints the same remark beside `held`. */
+  readonly remarks: Readonly<Record<string, string>>
 }
 
 const PROPERTY = type(
@@ -85,15 +98,70 @@ function violationsText(
   return sections.join('\n')
 }
 
-const OPTIONS = { invariants: ARRAY, plan: optional(ARRAY), observe: optional(DURATION) }
+/** Only the run of a Check can judge these steps. */
+const hasVerdict = (step: unknown): boolean => isRecord(step) && (step.wait ?? step.refused) !== undefined
+
+/** Returns the run at its end, or throws. With a Check, that takes the steps, so that both see the same run. */
+function judgeProperties(world: World, options: VerifyOptions, check: CheckFile | undefined): PropertyRun {
+  const { invariants: properties = [], plan = [], observe = '30s' } = options
+  const run = startRun(indexUserProperties(properties), check ? world : withFailureLog(world))
+  judgeCurrentState(run, properties)
+  const timeline: TimelineEntry[] = []
+  const callOf = (position: number): string => `verify: plan[${position}]`
+  if (!check)
+    followSteps(run, plan as readonly TimedStep[], callOf, (text) => timeline.push({ at: run.world.now, text }))
+  const unfinished = check ? followCheckSteps(run, check, timeline) : awaitPlanCommands(run, plan)
+  // Recovery is judged when the faults end, and again after `observe`, because the effect of the last step may be late.
+  const end = run.world.now + millisOf('verify', observe)
+  recover(run)
+  advance(run, end)
+  recover(run, [])
+  if (run.world.traffic) judgeCurrentState(run, properties)
+  if (run.violations.length > 0) fail(violationsText(world.now, timeline, run.violations))
+  const failed = check ? undefined : failedPlanCommand(world, run.world, plan)
+  if (failed ?? unfinished) fail(`verify: ${failed ?? unfinished}`)
+  return run
+}
+
+function verdictOfProperty({ covered }: PropertyRun, property: Property): ExpectationResult {
+  const says = descriptionOfProperty(property)
+  const reason = whyNotExercised(covered, property)
+  return reason ? { says, verdict: 'not reached', reason } : { says, verdict: 'held' }
+}
+
+function verificationOf(world: World, verdicts: readonly ExpectationResult[]): Verification {
+  const held = new Map<string, string>()
+  const untested = new Map<string, string>()
+  for (const { says, name = says, verdict, reason = '' } of verdicts) {
+    // Two expectations have the same text if they differ only in a field such as `after`.
+    let title = name
+    for (let number = 2; held.has(title) || untested.has(title); number++) title = `${name} (${number})`
+    if (verdict === 'held') held.set(title, reason)
+    else untested.set(title, reason)
+  }
+  return {
+    cluster: clusterFrom(withoutFailureLog(world)),
+    exercised: [...held.keys()],
+    notExercised: [...untested.keys()],
+    reasons: Object.fromEntries(untested),
+    remarks: Object.fromEntries([...held].filter(([, remark]) => remark)),
+  }
+}
+
+const OPTIONS = {
+  expect: optional(ARRAY),
+  invariants: optional(ARRAY),
+  plan: optional(ARRAY),
+  observe: optional(DURATION),
+}
 
 export const CLUSTER = type('a result of cluster()', (value) => isRecord(value) && typeof value.world === 'function')
 
 /**
- * Checks that properties, which are statements built with functions such as `always`, hold while a plan runs. A plan is a list of faults
- * and commands. `verify` runs it on a copy of the cluster, ends all faults, and waits for the cluster to recover. If a property is
- * violated, it throws with a timeline and the values that the predicate saw. It also throws if a command of the plan fails, or still runs
- * 15 minutes after the last step, because the run then did not test what you planned.
+ * Checks that a Check's expectations, and properties built with functions such as `always`, hold while a plan runs. A plan is a list of
+ * faults and commands. `verify` runs it on a copy of the cluster, ends all faults, and waits for the cluster to recover. At a violation, it
+ * throws with a timeline. It also throws if a command of the plan fails, because the run then did not test what you planned. A command
+ * that still runs 15 minutes after the last step leaves the expectations untested, and is an error if there are properties.
  * @example
  * import assert from 'node:assert/strict'
  * import { always, cluster, verify } from 'kubefold'
@@ -116,34 +184,17 @@ export const CLUSTER = type('a result of cluster()', (value) => isRecord(value) 
 export function verify(cluster: Cluster, options: VerifyOptions): Verification {
   requireType('verify: the first argument', cluster, CLUSTER)
   requireFields('verify', 'option', options, OPTIONS)
-  const { invariants: properties, plan = [], observe = '30s' } = options
-  requireProperties('verify', properties)
+  const { expect = [], invariants = [], plan = [] } = options
+  const needsCheck = expect.length > 0 || plan.some(hasVerdict)
+  if (!needsCheck && !options.invariants)
+    fail('verify: there is nothing to check. Give "expect", "invariants" or both.')
+  requireProperties('verify', invariants)
   const world = cluster.world()
-  const run = startRun(indexUserProperties(properties), withFailureLog(world))
-  judgeCurrentState(run, properties)
-  const timeline: TimelineEntry[] = []
-  const callOf = (position: number): string => `verify: plan[${position}]`
-  followSteps(run, plan, callOf, (text) => timeline.push({ at: run.world.now, text }))
-  const unfinished = awaitPlanCommands(run, plan)
-  // Recovery is judged when the faults end, and again after `observe`, because the effect of the last step may be late.
-  const end = run.world.now + millisOf('verify', observe)
-  recover(run)
-  advance(run, end)
-  recover(run, [])
-  if (run.world.traffic) judgeCurrentState(run, properties)
-  if (run.violations.length > 0) fail(violationsText(world.now, timeline, run.violations))
-  const commandProblem = failedPlanCommand(world, run.world, plan) ?? unfinished
-  if (commandProblem) fail(`verify: ${commandProblem}`)
-  const descriptions = properties.map(descriptionOfProperty)
-  const reasons = properties.flatMap((property) => {
-    const reason = whyNotExercised(run.covered, property)
-    return reason ? [[descriptionOfProperty(property), reason] as const] : []
-  })
-  const notExercised = reasons.map(([description]) => description)
-  return {
-    cluster: clusterFrom(withoutFailureLog(run.world)),
-    exercised: descriptions.filter((one) => !notExercised.includes(one)),
-    notExercised,
-    reasons: Object.fromEntries(reasons),
-  }
+  const observe = options.observe === undefined ? undefined : millisOf('verify', options.observe)
+  const check = needsCheck ? checkFrom(world, plan, expect, observe) : undefined
+  const judged = check && judgeExpectations(world, check)
+  if (judged && invariants.length === 0) return verificationOf(judged.finalWorld, judged.verdicts)
+  const run = judgeProperties(world, options, check)
+  const verdicts = [...invariants.map((property) => verdictOfProperty(run, property)), ...(judged?.verdicts ?? [])]
+  return verificationOf(judged?.finalWorld ?? run.world, verdicts)
 }

@@ -1,0 +1,125 @@
+/** Runs the Check that `verify` has made, with the search and the verdicts of every other Check. */
+import { checkBrokenRule } from '../../check/findings/checks/check-broken.ts'
+import { checkStepFailedRule } from '../../check/findings/checks/check-step-failed.ts'
+import { reproductionLines } from '../../check/findings/checks/check-wording.ts'
+import { invalidCheckRule } from '../../check/findings/checks/invalid-check.ts'
+import { describeStepCause } from '../../check/findings/checks/step-cause.ts'
+import { causeUnder, type FindingText } from '../../check/findings/rule.ts'
+import type { ExpectationResult } from '../../check/model/check-result.ts'
+import type { Finding } from '../../check/model/finding.ts'
+import type { CheckFieldPath, CheckFile, Step } from '../../check/specs/file/check-file.ts'
+import { imageChangeText, rateChangeText } from '../../check/specs/file/step-text.ts'
+import { withGeneratedVerdicts } from '../../check/specs/generate/generated-verdicts.ts'
+import { watchRoutes } from '../../check/specs/routes/watch-routes.ts'
+import type { CheckRun } from '../../check/specs/run/check-run.ts'
+import { TERMINAL } from '../../check/specs/run/commands.ts'
+import { runOnce } from '../../check/specs/run/run.ts'
+import { search } from '../../check/specs/search/search.ts'
+import { judgeSearch } from '../../check/specs/verdicts/verdicts.ts'
+import { isAtPrompt } from '../../cluster/terminal/terminal.ts'
+import { terminalOf, type World } from '../../cluster/world.ts'
+import { moveTo, type Run } from '../../search/runner.ts'
+import type { TimelineEntry } from '../../search/timeline.ts'
+import { fail } from '../arguments.ts'
+import { faultText } from '../properties/inject.ts'
+import { runLine } from '../terminal.ts'
+import { applicationIn, NO_PLACE } from './application.ts'
+import { invalidOptionText } from './read.ts'
+
+/** `plan[2]` */
+const optionAt = ([, list, index]: CheckFieldPath = []): string =>
+  index === undefined ? 'plan' : `${list === 'steps' ? 'plan' : list}[${index}]`
+
+const locate = (path?: CheckFieldPath) => ({ place: NO_PLACE, object: optionAt(path) })
+
+const problemText = (option: string, { message, because = [], fix }: FindingText): string =>
+  [`${option}: ${message}`, ...because.map((line) => `  ${line}`), ...(fix ? [fix] : [])].join('\n')
+
+/** Undefined if the finding only explains why an expectation was not tested. */
+function failureText(finding: Finding): string | undefined {
+  if (causeUnder(invalidCheckRule, finding)?.type === 'misused-field') return invalidOptionText(finding)
+  const broken = causeUnder(checkBrokenRule, finding)
+  if (!broken && !causeUnder(checkStepFailedRule, finding)) return undefined
+  // The same call repeats the run, so the steps and flags for the command line are left out.
+  const omitted = broken?.type === 'expectation-violated' ? reproductionLines(broken.reproduction) : []
+  const because = (finding.because ?? []).filter((line) => !omitted.includes(line))
+  return problemText(`verify: ${finding.object}`, { ...finding, because })
+}
+
+/** The steps turn on `set -e`, which must not apply to what the caller runs afterwards. */
+const withoutErrexit = (world: World): World =>
+  isAtPrompt(terminalOf(world, TERMINAL), world.now) ? runLine(world, 'set +e')[0] : world
+
+export interface JudgedExpectations {
+  readonly verdicts: readonly ExpectationResult[]
+  readonly finalWorld: World
+}
+
+/** Throws if an expectation is broken, or a step fails. */
+export function judgeExpectations(world: World, written: CheckFile): JudgedExpectations {
+  const { generated: _, ...check } = written
+  const { initial, manifests } = applicationIn(world)
+  const routes = watchRoutes(check, world, manifests)
+  const result = search({
+    check,
+    initialState: () => initial,
+    runs: 1,
+    seed: 1,
+    hasOneSeed: true,
+    endsAtFirstFailure: true,
+    onFirstRunState: routes.observe,
+    onCallGraph: routes.observe,
+  })
+  const finalWorld = result.finalWorld!
+  routes.finish(finalWorld)
+  // Without manifests, a violation names its objects and no lines of files.
+  const monitored = judgeSearch({ check, initial, result, routes, locate, manifests: [], isVerdictsOnly: false })
+  const { expectations, findings } = withGeneratedVerdicts(monitored, written, {
+    deployed: world,
+    afterSteps: () => (result.failure || result.incomplete ? undefined : finalWorld),
+    manifests,
+    seed: 1,
+    locate,
+  })
+  const failures = findings.flatMap((finding) => failureText(finding) ?? [])
+  if (failures.length > 0) fail(failures.join('\n'))
+  return {
+    verdicts: expectations,
+    finalWorld: check.steps.some((step) => 'run' in step) ? withoutErrexit(finalWorld) : finalWorld,
+  }
+}
+
+function planStepText(step: Step): string {
+  if ('run' in step) return `$ ${step.run}`
+  if ('wait' in step) return step.wait.text
+  if ('image' in step) return `image ${step.image} changes: ${imageChangeText(step)}`
+  return 'traffic' in step ? `traffic ${step.traffic} changes: ${rateChangeText(step)}` : faultText(step)
+}
+
+/**
+ * Takes another run through the same states as the Check, until its steps and faults are over. The deadlines of `invariants` count from
+ * there, however long the expectations need. Returns the problem of a command that did not do what was planned.
+ */
+export function followCheckSteps(follower: Run, check: CheckFile, timeline: TimelineEntry[]): string | undefined {
+  let leader: CheckRun
+  let areFaultsOver = false
+  const expect = check.expect.filter(({ path }) => path[1] === 'steps')
+  const { problems } = runOnce({ ...check, expect, duration: 0 }, applicationIn(follower.world).initial, [], {
+    onStart(run) {
+      leader = run
+    },
+    onStep(step, at) {
+      if (!follower.isStopped) timeline.push({ at, text: planStepText(step) })
+    },
+    onFact(before, after, fact) {
+      if (follower.isStopped || leader.isStopped) leader.isStopped = true
+      else if (areFaultsOver && !leader.active) {
+        follower.world = before
+        leader.isStopped = true
+      } else moveTo(follower, after, fact)
+      areFaultsOver ||= fact.type === 'faults/healed'
+    },
+  })
+  const problem = problems.find(({ path, kind }) => path && kind !== 'no match')
+  return problem && problemText(optionAt(problem.path), describeStepCause(problem.cause))
+}
