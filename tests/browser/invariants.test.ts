@@ -58,6 +58,23 @@ test('an invariant is written, broken, reloaded, attacked, repaired and saved', 
   expect(complaints).toEqual([])
 })
 
+test('in a lesson, the search starts from its scene and from what the learner has done', async () => {
+  const { page, complaints } = await site.open('/networking/flannel/')
+  await waitForPrompt(page)
+  await runCommand(page, 'kubectl create deployment till --image=nginx:1.27 && kubectl rollout status deployment till')
+  await waitForOutput(page, /successfully rolled out/)
+  await press(page, 'Invariants')
+  await page.locator('.condition-input .cm-content').click()
+  await page.keyboard.insertText("pods.labelled('app=till').ready().size() >= 1")
+  await page.keyboard.press('Enter')
+  await page.locator('.invariant[data-status=holds]').waitFor()
+  await page.locator('.invariants').getByRole('button', { name: 'Try to break it' }).click()
+  await page.locator('.search-view[data-outcome=broken]').waitFor()
+  await page.locator('.player-panel .player-moment.is-violation').waitFor()
+  await page.screenshot({ path: `${SCREENSHOT_DIR}/invariant-in-lesson.png` })
+  expect(complaints).toEqual([])
+})
+
 test('an exercise shows the run that failed, and marks a grade that is out of date', async () => {
   const { page, complaints } = await site.open('/workloads/rollouts/')
   await page.locator('.start-exercise').scrollIntoViewIfNeeded()

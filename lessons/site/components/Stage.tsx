@@ -8,6 +8,7 @@ import { isProject } from '../../../exercises/scene-names.ts'
 import { LazyBrowserPane } from '../browser/LazyBrowserPane.tsx'
 import { offerBrowser } from '../browser/open.ts'
 import { FileDrop } from '../files/FileDrop.tsx'
+import { canSearchOn } from '../invariants/can-search.ts'
 import { LazyInvariantsPane } from '../invariants/LazyInvariantsPane.tsx'
 import { LazyMap, type MapView } from '../map/LazyMap.tsx'
 import type { Topic } from '../map/topics.ts'
@@ -117,13 +118,6 @@ function StageMap({ language, map, mapTopic, mapTopicInExercise = true, mapRevea
     />
   )
 }
-
-/**
- * A search replays the session, whose recording lacks the manifests and the exercise of an embedding page. In an exam or a drill, the cause
- * that it names would be a free hint.
- */
-const canSearchOn = ({ origin, withholdsHelp, whyCost }: StageProps): boolean =>
-  !origin.exercise && !origin.manifests?.length && !withholdsHelp && !whyCost
 
 function UpperPane({ pane, strings, ...props }: StageProps & { readonly pane: Pane; readonly strings: Strings }) {
   if (pane === 'invariants')
