@@ -55,6 +55,22 @@ expectTypeOf(list('widgets')).toEqualTypeOf<KubernetesObject[]>()
 expectTypeOf(get<any>('pods', 'a')).toBeAny()
 `
 
+const FAST_CHECK_3_TEST = `import fc from 'fast-check'
+import { apiObjects, cluster, type Fault, faultPlans, faults, type PlanStep, verify } from 'kubefold'
+import { expect, expectTypeOf, test } from 'vitest'
+
+test('the arbitraries are those of version 3', () => {
+  const base = cluster()
+  const plans = faultPlans({ kinds: ['NodeCrash'] }).noBias()
+  expectTypeOf(plans).toEqualTypeOf<fc.Arbitrary<PlanStep[]>>()
+  expectTypeOf(fc.noShrink(faults())).toEqualTypeOf<fc.Arbitrary<Fault>>()
+  const kinds = apiObjects(base, 'configmaps').map(({ kind }) => kind)
+  expect(fc.sample(fc.record({ kind: kinds.noShrink() }), 1)).toEqual([{ kind: 'ConfigMap' }])
+  const property = fc.property(plans, (plan) => void verify(base, { plan, expect: [{ always: 'nodes.size() > 0' }] }))
+  fc.assert(property, { numRuns: 3, seed: 1 })
+})
+`
+
 const OPERATOR_TEST = `import { explore } from 'kubefold'
 import { afterEach, expect, test } from 'vitest'
 import buggy from './buggy.mjs'
@@ -328,5 +344,12 @@ describe('the library', () => {
       typeCheck(['guide'], { skipLibCheck: true, types: ['node'] })
       expect(runTests('guide').numPassedTests).toBeGreaterThanOrEqual(count)
     })
+  })
+
+  test('compiles and runs with the oldest supported fast-check', () => {
+    succeed('npm', ['install', '--no-audit', '--no-fund', '--save-dev', 'fast-check@3.20.0'])
+    write('oldest/arbitraries.test.ts', FAST_CHECK_3_TEST)
+    typeCheck(['oldest'], { skipLibCheck: true, types: ['node'] })
+    expect(runTests('oldest').numPassedTests).toBe(1)
   })
 })

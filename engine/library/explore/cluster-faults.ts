@@ -5,6 +5,7 @@ import type { World } from '../../cluster/world.ts'
 import { explorePointsOf, FAULT_KINDS, targetsOf, targetTypeOf } from '../../search/faults/catalogue.ts'
 import { draw, pick } from '../../std/draw.ts'
 import { fail } from '../arguments.ts'
+import { withVersion3Random } from '../properties/fast-check-3.ts'
 import type { ClusterFault, ExploreOptions } from './types.ts'
 
 /** Most of the work that a step causes is done within a few seconds. */
@@ -18,7 +19,7 @@ export function randomClusterFaults(
   if (!faults) return []
   const drawn = (purpose: string, ordinal = 0): number => draw(seed, 'cluster fault', purpose, index, ordinal)
   const sampling = { seed: Math.floor(drawn('seed') * 2 ** 31), numRuns: drawn('count') < 0.5 ? 1 : 2, unbiased: true }
-  return fc.sample(faults, sampling).map((fault, ordinal) => ({
+  return fc.sample(withVersion3Random(faults), sampling).map((fault, ordinal) => ({
     step: pick(Object.keys(steps), drawn('step', ordinal)),
     after: Math.floor(drawn('delay', ordinal) ** 2 * MAX_DELAY),
     ...fault,

@@ -19,6 +19,7 @@ import { fail, NAME, requireKnown, requireOptions, requireType } from '../argume
 import type { KubernetesObject } from '../resource-types.ts'
 import { resolveResource } from '../resources.ts'
 import type { Cluster } from '../types.ts'
+import { withVersion3Methods } from './fast-check-3.ts'
 import { CLUSTER } from './verify.ts'
 
 /** The options of `apiObjects`. */
@@ -127,5 +128,5 @@ export function apiObjects(
     const edited = applyEdits(space.root, object, edits)
     return edited !== object && isAllowed(edited) ? edited : object
   })
-  return shrinkingByFields(varied, isAllowed)
+  return withVersion3Methods(shrinkingByFields(varied, isAllowed))
 }

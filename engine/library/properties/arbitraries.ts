@@ -11,6 +11,7 @@ import {
   targetTypeOf,
 } from '../../search/faults/catalogue.ts'
 import { DURATION, fail, integer, millisOf, requireKnown, requireOptions, STRINGS, type } from '../arguments.ts'
+import { withVersion3Methods } from './fast-check-3.ts'
 import type { Fault, FaultKind, FaultOptions, PlanOptions, PlanStep } from './fault-types.ts'
 
 const NAMES = type('a non-empty array of strings', (value) => STRINGS.accepts(value) && (value as string[]).length > 0)
@@ -52,7 +53,7 @@ function faultArbitrary(call: string, options: FaultOptions): Arbitrary<Fault> {
  */
 export function faults(options: FaultOptions = {}): Arbitrary<Fault> {
   requireOptions('faults', options, FAULT_OPTIONS)
-  return faultArbitrary('faults', options)
+  return withVersion3Methods(faultArbitrary('faults', options))
 }
 
 /**
@@ -88,5 +89,5 @@ export function faultPlans(options: PlanOptions = {}): Arbitrary<PlanStep[]> {
   const delay = fc.nat(Math.floor(millisOf('faultPlans', maxDelay)))
   const step = fc.tuple(delay, action).map(([after, action]): PlanStep => ({ after, ...action }))
   // With `minLength: 1`, fast-check would never try to remove the last step.
-  return fc.array(step, { maxLength: maxSteps, size: 'max' }).filter((steps) => steps.length > 0)
+  return withVersion3Methods(fc.array(step, { maxLength: maxSteps, size: 'max' })).filter((steps) => steps.length > 0)
 }
