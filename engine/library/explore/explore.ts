@@ -9,7 +9,7 @@ import { simplify } from '../../search/shrink.ts'
 import { draw, pick } from '../../std/draw.ts'
 import { fail } from '../arguments.ts'
 import { sourcesOf } from '../controller/define.ts'
-import { whyNotExercised } from '../properties/coverage.ts'
+import { remainingDoubt, whyNotExercised } from '../properties/coverage.ts'
 import { resolveResource } from '../resources.ts'
 import { clusterFaultPoints, randomClusterFaults } from './cluster-faults.ts'
 import { ALL_FAULT_TYPES, FAULT_TYPES, faultPoints, pointTypesOf, sample } from './fault-points.ts'
@@ -212,10 +212,11 @@ function reportOf({ outcomes, failures, points, isExhaustive }: Findings, option
     isExhaustive,
     comparisons: outcomes.reduce((sum, { comparisons }) => sum + comparisons, 0),
     faults: faults.filter((count) => count.points > 0),
-    invariants: (options.invariants ?? []).map((property) => ({
-      description: descriptionOfProperty(property),
-      exercised: outcomes.filter(({ covered }) => !whyNotExercised(new Set(covered), property)).length,
-    })),
+    invariants: (options.invariants ?? []).map((property) => {
+      const exercised = outcomes.filter(({ covered }) => !whyNotExercised(new Set(covered), property)).length
+      const reason = exercised === 0 && remainingDoubt(new Set(outcomes.flatMap(({ covered }) => covered)), property)
+      return { description: descriptionOfProperty(property), exercised, ...(reason && { reason }) }
+    }),
     failures: failures.map(({ failure }) => failure),
   }
   return { ...report, text: reportText(report) }

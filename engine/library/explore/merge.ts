@@ -30,10 +30,10 @@ const addCounts = (one: Counts, other: Counts): Counts => ({
     const { fired = 0, failed = 0 } = other.faults[index] ?? {}
     return { ...count, fired: count.fired + fired, failed: count.failed + failed }
   }),
-  invariants: one.invariants.map((count, index) => ({
-    ...count,
-    exercised: count.exercised + (other.invariants[index]?.exercised ?? 0),
-  })),
+  invariants: one.invariants.map((count, index) => {
+    const exercised = count.exercised + (other.invariants[index]?.exercised ?? 0)
+    return exercised > 0 ? { description: count.description, exercised } : { ...other.invariants[index], ...count }
+  }),
 })
 
 export function mergedReport(parts: readonly SearchPart[]): ExploreReport {

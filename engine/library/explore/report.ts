@@ -63,11 +63,11 @@ export function reportText(report: Omit<ExploreReport, 'text'>): string {
   const row = (name: string, ...cells: readonly (string | number)[]): string =>
     `  ${name.padEnd(18)}${cells.map((cell) => String(cell).padStart(8)).join('')}`
   const table = faults.map(({ type, points, fired, failed }) => row(type, points, fired, failed))
-  const judged = invariants.map(({ description, exercised }) =>
-    exercised > 0
-      ? `  "${description}" was exercised in ${counted(exercised, 'run')}.`
-      : `  "${description}" was never exercised, so it proves nothing.`,
-  )
+  const judged = invariants.map(({ description, exercised, reason }) => {
+    if (exercised > 0) return `  "${description}" was exercised in ${counted(exercised, 'run')}.`
+    if (reason) return `  "${description}" proves nothing, because ${reason.replace(/\.$/, '')}.`
+    return `  "${description}" was never exercised, so it proves nothing.`
+  })
   const verdict = failures.length > 0 ? counted(failures.length, 'distinct failure') : 'No failure'
   return [
     ...failures.map(failureText),

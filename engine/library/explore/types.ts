@@ -216,9 +216,9 @@ export interface ExploreReport {
   readonly faults: readonly FaultCount[]
   /**
    * For each invariant, `exercised` is the number of runs that tested it. A run does not count if, for example, the invariant's `when` was
-   * never true.
+   * never true. If no run counts because the predicate cannot fail, `reason` says why.
    */
-  readonly invariants: readonly { readonly description: string; readonly exercised: number }[]
+  readonly invariants: readonly { readonly description: string; readonly exercised: number; readonly reason?: string }[]
   /**
    * One failure for each distinct symptom, and at most ten in all. Each is shrunk, which means reduced to the smallest plan that was found
    * to cause it.

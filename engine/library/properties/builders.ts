@@ -18,6 +18,7 @@ import {
   type,
 } from '../arguments.ts'
 import { servedCopy, sourceOf } from '../stored-objects.ts'
+import { marksOfDoubts } from './coverage.ts'
 import { type Definition, type Describe, judge, judgeSituation, judgeState } from './judge.ts'
 import type { Property, PropertyBuilder, WritePropertyBuilder } from './types.ts'
 import { memoizeByReads, readerOf } from './view.ts'
@@ -120,7 +121,8 @@ export const sometimes: PropertyBuilder<'sometimes'> = (description: string, opt
     description,
     sometimes: description,
     because: definition.because,
-    isReached: (_change: LoggedChange, world: World) => judged(world).isExercised,
+    // `judgeState` decides, after the same writes, because it also records the doubts.
+    isReached: () => false,
     judgeState: judged,
   } as Property
 }
@@ -135,6 +137,7 @@ export const eachWrite: WritePropertyBuilder = (description: string, options: un
   const definition = definitionOf('eachWrite', description, options, 'holds', { ...JUDGING, of: NAME })
   const sourceIn = memoizeByReads(({ world }) => sourceOf(definition.call, world, definition.of!))
   const probes = createProbes()
+  const marks: string[] = []
   const verdictOf = ({ resource, before, after }: LoggedChange, world: World): Describe | true | undefined => {
     const source = sourceIn(world)
     if (source.stored === 'events') fail(`${definition.call}: writes of Events are not observed. Use "never" instead.`)
@@ -142,7 +145,9 @@ export const eachWrite: WritePropertyBuilder = (description: string, options: un
     const type = !before ? 'create' : after ? 'update' : 'delete'
     const write = { type, before: before && servedCopy(source, before), after: after && servedCopy(source, after) }
     const reader = readerOf(world, probes)
-    return judge(definition, true, reader, [write, reader.view])
+    const verdict = judge(definition, true, reader, [write, reader.view])
+    marks.push(...marksOfDoubts(description, reader))
+    return verdict
   }
   return {
     ...{ description, eachStep: description, because: definition.because },
@@ -151,6 +156,7 @@ export const eachWrite: WritePropertyBuilder = (description: string, options: un
       const verdict = verdictOf(change, world)
       return verdict === true ? undefined : verdict?.()
     },
+    takeMarks: () => marks.splice(0),
   }
 }
 

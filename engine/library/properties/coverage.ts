@@ -4,7 +4,7 @@
  */
 import { descriptionOfProperty, type Property } from '../../search/property.ts'
 import { isRecord } from '../../std/json-value.ts'
-import type { Lookup } from './view.ts'
+import type { Lookup, Reader } from './view.ts'
 
 /** An object comes from a list, so it is enough that the call matches for one of them. */
 const argumentText = (argument: unknown): string =>
@@ -31,14 +31,28 @@ export interface AbsenceTests {
 export const markOf = (description: string, call: string, isMatched: boolean): string =>
   [description, isMatched, call].join('\0')
 
+/** The texts that have been marked as unmatched, and never as matched. */
+function unmatchedIn(covered: ReadonlySet<string>, key: string): readonly string[] {
+  const prefix = markOf(key, '', false)
+  return [...covered]
+    .flatMap((mark) => (mark.startsWith(prefix) ? mark.slice(prefix.length) : []))
+    .filter((text) => !covered.has(markOf(key, text, true)))
+}
+
+const doubtsKey = (description: string): string => `${description}\0doubt`
+
+export const marksOfDoubts = (description: string, { doubts }: Reader): readonly string[] =>
+  [...doubts].map(([doubt, isDispelled]) => markOf(doubtsKey(description), doubt, isDispelled))
+
+/** Why the results of the predicate prove nothing, as for one that cannot fail. */
+export const remainingDoubt = (covered: ReadonlySet<string>, property: Property): string | undefined =>
+  unmatchedIn(covered, doubtsKey(descriptionOfProperty(property)))[0]
+
 /** Undefined if the run has tested the property. */
 export function whyNotExercised(covered: ReadonlySet<string>, property: Property): string | undefined {
   const description = descriptionOfProperty(property)
   const { absenceTests } = (property as { readonly judgeState?: Partial<AbsenceTests> }).judgeState ?? {}
-  const prefix = markOf(description, '', false)
-  const unmatched = [...covered]
-    .flatMap((mark) => (mark.startsWith(prefix) ? mark.slice(prefix.length) : []))
-    .find((call) => !covered.has(markOf(description, call, true)) && !absenceTests?.get(call)?.())
+  const unmatched = unmatchedIn(covered, description).find((call) => !absenceTests?.get(call)?.())
   if (unmatched) return `${unmatched} never matched anything`
-  return covered.has(description) ? undefined : 'its situation never occurred'
+  return remainingDoubt(covered, property) ?? (covered.has(description) ? undefined : 'its situation never occurred')
 }

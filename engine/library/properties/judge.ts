@@ -11,7 +11,8 @@ import { withoutOtherClusters } from '../other-cluster.ts'
 import { unknownInputText } from '../questions.ts'
 import type { KubernetesObject } from '../resource-types.ts'
 import { sourceOf } from '../stored-objects.ts'
-import { type AbsenceTests, callText, callTextForAnyObject, markOf } from './coverage.ts'
+import { whyCannotFail } from './cannot-fail.ts'
+import { type AbsenceTests, callText, callTextForAnyObject, markOf, marksOfDoubts } from './coverage.ts'
 import { measuredBy } from './measured.ts'
 import type { ClusterView } from './types.ts'
 import { type Lookup, memoizeByReads, type Reader, readsNodes, startReading } from './view.ts'
@@ -31,9 +32,12 @@ export interface Definition {
   readonly within?: unknown
 }
 
-function isTrue(predicate: Callback, args: readonly unknown[]): boolean {
+/** With a reader, that records whether the result could have been otherwise. */
+function isTrue(predicate: Callback, args: readonly unknown[], reader?: Reader): boolean {
   const result = predicate(...args)
   if (isRecord(result) && typeof result.then === 'function') fail('it returned a Promise, but must be synchronous')
+  const doubt = reader && whyCannotFail(predicate, result)
+  if (doubt) reader.doubts.set(doubt, false)
   return Boolean(result)
 }
 
@@ -51,12 +55,14 @@ function judgeInAllReadings(
 ): Describe | true {
   const isAsExpected = (reading: Reading): boolean => {
     startReading(reader, reading)
-    return isTrue(predicate, args) === expected
+    return isTrue(predicate, args, reader) === expected
   }
   const holds = isAsExpected('certain') && (!reader.context.ambiguousIn.has('any-way') || isAsExpected('any-way'))
-  const { reading } = reader.context
+  const { reading, unmodelled } = reader.context
   const unknown = unknownInputText(reader.context)
-  if (unknown) return () => `the property cannot be judged: ${unknown}`
+  // These answers are true of the simulation, and only too weak as evidence.
+  if (unmodelled?.type === 'borrowed-port' || unmodelled?.type === 'failing-server') reader.doubts.set(unknown!, false)
+  else if (unknown) return () => `the property cannot be judged: ${unknown}`
   if (holds) return true
   const own = message?.(...args)
   if (own) return () => String(own)
@@ -144,7 +150,12 @@ export function judgeState(definition: Definition, expected: boolean): ((world: 
         absenceTests.set(callText(lookup), () => testsAbsence(definition, expected, reader.view, lookup))
       return markOf(description, callText(lookup), isMatched)
     })
-    return { isExercised: verdicts.length > 0, violations, marks: unique(marks), readsNodes: readsNodes(reader) }
+    return {
+      isExercised: verdicts.length > 0,
+      violations,
+      marks: [...unique(marks), ...marksOfDoubts(description, reader)],
+      readsNodes: readsNodes(reader),
+    }
   })
   return Object.assign(judged, { absenceTests })
 }
@@ -154,10 +165,15 @@ export const judgeSituation = (definition: Definition): ((world: World) => Judge
   memoizeByReads((reader) => {
     const isExercised = withoutOtherClusters(definition.call, () => {
       try {
-        return subjectsOf(definition, reader.view).some(([, args]) => isTrue(definition.predicate, args))
+        return subjectsOf(definition, reader.view).some(([, args]) => isTrue(definition.predicate, args, reader))
       } catch (cause) {
         throw new Error(`${definition.call} threw: ${messageOf(cause)}`, { cause })
       }
     })
-    return { isExercised, violations: [], marks: [], readsNodes: readsNodes(reader) }
+    return {
+      isExercised,
+      violations: [],
+      marks: marksOfDoubts(definition.description, reader),
+      readsNodes: readsNodes(reader),
+    }
   })

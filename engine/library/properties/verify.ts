@@ -59,7 +59,7 @@ export interface Verification {
   readonly exercised: readonly string[]
   /**
    * The descriptions of the properties that are not in `exercised`. These passed without being tested, for example because their `when` was
-   * never true, or a label selector never matched.
+   * never true, a label selector never matched, or their predicate cannot fail.
    */
   readonly notExercised: readonly string[]
   /** For each description in `notExercised`, why the run did not test that property. */

@@ -3,7 +3,7 @@
 import { keyFor, type ResourceName } from '../../api/object.ts'
 import { CRD_RESOURCE } from '../../apiserver/resources.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
-import { AUTHORIZATION_INPUTS } from '../../conditions/evaluate.ts'
+import { AUTHORIZATION_INPUTS } from '../../conditions/functions/access.ts'
 import { createProbes, type EvaluationContext, type Probes, type Reading } from '../../conditions/questions.ts'
 import { collectionOf, getObject, listObjects } from '../../etcd/store.ts'
 import { cacheSlot } from '../../std/cache.ts'
@@ -14,6 +14,7 @@ import { selectFrom, servedCopy, sourceOf, sourceOfKind } from '../stored-object
 import { trafficReportOf } from '../traffic/report.ts'
 import type { ListOptions } from '../types.ts'
 import type { ClusterView } from './types.ts'
+import { watchEvery } from './watched-list.ts'
 
 /** These stand for the traffic, the nodes and the clock among the resources that are read. No resource has such a name. */
 const TRAFFIC = '(traffic)'
@@ -34,6 +35,8 @@ export interface Reader {
   readonly view: ClusterView
   readonly resources: Set<ResourceName>
   readonly lookups: Lookup[]
+  /** Why the results of the predicate may prove nothing. The value is true if this state has dispelled the doubt. */
+  readonly doubts: Map<string, boolean>
   /** It is replaced for each reading. The `dependencies` stay the same list. */
   context: EvaluationContext
 }
@@ -107,15 +110,19 @@ function answerIn({ resources, lookups, context }: Reader, question: Question): 
 
 export function readerOf(world: World, probes: Probes): Reader {
   const resources = new Set([CRD_RESOURCE])
+  const onEvery = (test: unknown, hasItems: boolean): void => {
+    const doubt = `the list before every(${String(test).replace(/\s+/g, ' ')}) was always empty`
+    if (!reader.doubts.get(doubt)) reader.doubts.set(doubt, hasItems)
+  }
   const view: ClusterView = {
     ...questionsAskedOf(probes, (question) => answerIn(reader, question)),
     get: (resource: string, key: string, namespace?: string) => getIn(reader, resource, key, namespace),
-    list: (resource: string, scope?: string | ListOptions) => listIn(reader, resource, scope),
+    list: (resource: string, scope?: string | ListOptions) => watchEvery(listIn(reader, resource, scope), onEvery),
     runningPods: (options) => {
       const pods = runningPodsIn(world, options)
       resources.add(MACHINES)
       reader.lookups.push({ method: 'runningPods', args: [options], isMatched: pods.length > 0 })
-      return pods
+      return watchEvery(pods, onEvery)
     },
     traffic: (name, window) => {
       resources.add(CLOCK).add(TRAFFIC)
@@ -126,7 +133,7 @@ export function readerOf(world: World, probes: Probes): Reader {
       return world.now
     },
   }
-  const reader: Reader = { world, view, resources, lookups: [], context: contextOf(world) }
+  const reader: Reader = { world, view, resources, lookups: [], doubts: new Map(), context: contextOf(world) }
   return reader
 }
 
