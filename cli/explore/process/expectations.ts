@@ -47,7 +47,15 @@ export const snapshotOf = ({ spec, world: start }: Prepared, world: World): Snap
   objectWithUnknownReadiness: undefined,
 })
 
-const snapshotNow = (run: ActiveRun): Snapshot => snapshotOf(run.prepared, run.session.server.live.now())
+const snapshotNow = (run: ActiveRun): Snapshot => ({
+  ...snapshotOf(run.prepared, run.session.server.live.now()),
+  stepStarts: run.stepStarts,
+})
+
+/** Keeps the state before a step, for the function `at`. */
+export function recordStepStart(run: ActiveRun, name: string): void {
+  run.stepStarts = new Map(run.stepStarts).set(name, snapshotNow(run))
+}
 
 export const titleOf = ({ name, text }: Expectation): string => `expectation ${name ? `"${name}"` : `\`${text}\``}`
 

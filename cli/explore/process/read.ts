@@ -1,4 +1,5 @@
 /** Reads and validates an Exploration. Nothing here starts its command. */
+
 import { basename, dirname, resolve } from 'node:path'
 import { resolveSource } from '../../../engine/check/config/read.ts'
 import { readManifests } from '../../../engine/check/load/files/read-manifests.ts'
@@ -7,6 +8,7 @@ import type { SourceConfig } from '../../../engine/check/model/config.ts'
 import { type FieldProblem, validate } from '../../../engine/check/schema/problems.ts'
 import { readExpectations, START_POINT_NAMES } from '../../../engine/check/specs/file/read-expectations.ts'
 import { readCommand } from '../../../engine/check/specs/file/read-steps.ts'
+import { validateStepReferences } from '../../../engine/check/specs/file/step-references.ts'
 import { diskFiles } from '../../check/files.ts'
 import { UsageError } from '../../command.ts'
 import { unknownVariables } from './environment.ts'
@@ -91,6 +93,7 @@ function readValue(value: unknown, file: string, folder: string, placeOf: Explor
     timing: { ...DEFAULT_TIMING, ...result.value.timing } as Timing,
     placeOf,
   }
+  validateStepReferences(reader, spec.expect, steps)
   // A warning is about a field that would have no effect.
   const problems = [...reader.errors, ...reader.warnings]
   return problems.length > 0 ? rejectProblems(spec, problems) : spec

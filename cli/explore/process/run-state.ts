@@ -3,7 +3,9 @@
  *
  * A fault point fires when it is injected. A shared run injects the points of several steps, one after another.
  */
+
 import type { World } from '../../../engine/cluster/world.ts'
+import type { Snapshot } from '../../../engine/conditions/functions/objects.ts'
 import type { Store } from '../../../engine/etcd/store.ts'
 import type { Deletion } from '../../../engine/library/explore/end-state.ts'
 import type { ObservedWrite, Problem } from '../../../engine/library/explore/writes.ts'
@@ -81,6 +83,7 @@ export interface RunRecord {
 export interface ActiveRun extends RunRecord {
   readonly prepared: Prepared
   readonly session: Session
+  stepStarts?: Snapshot['stepStarts']
   /** The leader election locks that the process uses, each once. */
   readonly locks: Map<string, readonly [resource: string, key: string]>
   process: Incarnation

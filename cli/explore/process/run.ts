@@ -2,6 +2,7 @@
  * One run of an Exploration: starts the process, performs the steps with at most one fault at a time, and judges the
  * state after each.
  */
+
 import { START_POINTS } from '../../../engine/check/specs/file/check-file.ts'
 import { run as runWorld } from '../../../engine/cluster/run.ts'
 import type { World } from '../../../engine/cluster/world.ts'
@@ -9,7 +10,14 @@ import { faultFreeProblems, stuckDeletions } from '../../../engine/library/explo
 import type { Problem } from '../../../engine/library/explore/writes.ts'
 import type { FaultPoint } from '../../../engine/library/process-types.ts'
 import { type Millis, minutes, seconds } from '../../../engine/std/time.ts'
-import { AT_END, decideDeadlines, type Expectations, startExpectations, watchExpectations } from './expectations.ts'
+import {
+  AT_END,
+  decideDeadlines,
+  type Expectations,
+  recordStepStart,
+  startExpectations,
+  watchExpectations,
+} from './expectations.ts'
 import {
   endFault,
   injectAfterStep,
@@ -204,6 +212,7 @@ async function runSteps(run: ActiveRun, plan: RunPlan, expectations: Expectation
       await beginStep(run, step.name)
       takeNextPoint(run, plan.laterPoints)
       await injectBeforeStep(run)
+      recordStepStart(run, step.name)
       await performStep(run, step)
     } else await startProcess(run)
     const { name } = currentStep(run)

@@ -20,6 +20,8 @@ export interface Overload {
   readonly parameterTypes: readonly Type[]
   readonly resultType: Type
   readonly implementation: Implementation
+  /** Instead of the value of the last argument, the implementation gets a function that evaluates it with other values of variables. */
+  readonly defersLastArgument?: true
 }
 
 /** The listed prefixes are namespaces; any other prefix is a receiver type. */

@@ -8,7 +8,7 @@ import { enforce, isLimitError, type Limit, spend } from '../../std/budget.ts'
 import { memoize } from '../../std/cache.ts'
 import { has, select } from './access.ts'
 import { qualifiedNameOf } from './checker.ts'
-import { callOverload, type Functions } from './functions.ts'
+import { callOverload, type Functions, type Overload } from './functions.ts'
 import { type Loop, MACROS } from './macros.ts'
 import {
   CALL_COST,
@@ -50,6 +50,7 @@ interface Local {
 }
 
 interface Run extends Activation, Meter {
+  names: Activation['names']
   readonly budget: CostBudget
   locals: Local | undefined
 }
@@ -138,9 +139,22 @@ function countCompilation(pattern: Value | undefined, { budget: { patterns, step
   spend(steps, compileSteps(pattern))
 }
 
+function evaluateDeferring({ implementation }: Overload, { args }: Call, run: Run): Value {
+  const outer = run.names
+  const evaluateLast = (names: Activation['names']): Value => {
+    run.names = { ...outer, ...names }
+    const value = evaluateNode(args.at(-1)!, run)
+    run.names = outer
+    return value
+  }
+  return implementation(...args.slice(0, -1).map((node) => evaluateNode(node, run)), evaluateLast)
+}
+
 function evaluateFunction(call: Call, run: Run): Value {
   const qualified = qualifiedNameOf(call, run.functions)
   const name = qualified ?? call.name
+  const overloads = run.functions.get(name) ?? []
+  if (overloads[0]?.defersLastArgument) return evaluateDeferring(overloads[0], call, run)
   const isMember = !qualified && call.target !== undefined
   const args = isMember ? [evaluateNode(call.target!, run)] : []
   for (const node of call.args) args.push(evaluateNode(node, run))
@@ -148,7 +162,7 @@ function evaluateFunction(call: Call, run: Run): Value {
   if (PATTERN_FUNCTIONS.includes(name) && call.args[isMember ? 0 : 1]?.kind !== 'literal')
     countCompilation(args[1], run)
   if (!isFree(call)) charge(run, callCost(name, args, run.resolved?.has(call.at) === true))
-  return callOverload(run.functions.get(name) ?? [], isMember, args)
+  return callOverload(overloads, isMember, call.convertArguments?.(args) ?? args)
 }
 
 function evaluateCall(call: Call, run: Run): Value {

@@ -25,6 +25,7 @@ import { readExpectations } from './read-expectations.ts'
 import { readGenerated } from './read-generated.ts'
 import { readSteps } from './read-steps.ts'
 import { CHECK_DEFAULTS, checkSchema, type SpecFields } from './schema.ts'
+import { validateStepReferences } from './step-references.ts'
 
 export interface ReadCheck {
   /** Undefined if there are errors. */
@@ -121,6 +122,7 @@ export function readCheckFile(tree: JsonObject): ReadCheck {
   const errors: CheckFieldProblem[] = []
   const warnings: CheckFieldProblem[] = []
   const check = readSpec({ errors, warnings }, result.value.metadata.name, result.value.spec)
+  validateStepReferences({ errors, warnings }, withStepExpectations(check).expect, check.steps)
   if (!canBreak(result.value.spec)) errors.push(misusedField(['spec'], { type: 'nothing-expected' }))
   return {
     check: errors.length === 0 ? withStepExpectations(check) : undefined,

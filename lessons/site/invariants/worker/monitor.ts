@@ -1,8 +1,10 @@
 /** Follows one condition through the states of a cluster, and remembers when it was false. */
+
 import { credentialMask } from '../../../../engine/check/specs/explain/mask-credentials.ts'
 import { measuredValues } from '../../../../engine/check/specs/playback/properties/measured-values.ts'
 import { storeOf, type World } from '../../../../engine/cluster/world.ts'
 import { compileCondition } from '../../../../engine/conditions/expression.ts'
+import { stepsNamedIn } from '../../../../engine/conditions/functions/at-step.ts'
 import type { Snapshot } from '../../../../engine/conditions/functions/objects.ts'
 import type { Millis } from '../../../../engine/std/time.ts'
 import { conditionErrorOf, mismatchText } from '../../conditions/errors.ts'
@@ -19,8 +21,12 @@ export interface Monitor {
   readonly statusIn: (snapshot: Snapshot, language: Language) => InvariantStatus
 }
 
-export const compileInvariant = (text: string): ReturnType<typeof compileCondition> =>
-  compileCondition(text, 'bool', { expected: true })
+/** A session has no named steps. */
+export function compileInvariant(text: string): ReturnType<typeof compileCondition> {
+  const compiled = compileCondition(text, 'bool', { expected: true })
+  const steps = 'source' in compiled && 'root' in compiled.source ? stepsNamedIn(compiled.source.root) : []
+  return steps.length > 0 ? { type: 'unknown-step-in-at', name: steps[0] } : compiled
+}
 
 export const bareStatus = (text: string, since: Millis, type: InvariantStatus['type']): InvariantStatus => ({
   text,
