@@ -9,7 +9,12 @@ import type { ContainerStatus, DaemonSet, Deployment, Pod, StatefulSet } from '.
 import { BOOTSTRAPPING_LABEL } from '../../api/well-known-names.ts'
 import type { World } from '../../cluster/world.ts'
 import { controllingWorkload } from '../../diagnosis/model/pod-owner.ts'
-import { objectNotReady, type Readiness, readinessIn } from '../../diagnosis/readiness/readiness.ts'
+import {
+  deploymentReadiness,
+  objectNotReady,
+  type Readiness,
+  readinessIn,
+} from '../../diagnosis/readiness/readiness.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { recordsIn } from '../../node/kubelet/compact-pod.ts'
 import { hasSorted, sortedValues } from '../../std/sorted.ts'
@@ -39,6 +44,8 @@ export interface Snapshot {
   readonly world: World
   /** The cluster at the start of the run. By default, `world`. */
   readonly start?: World
+  /** By the name of each step that has begun, the state just before it. */
+  readonly stepStarts?: ReadonlyMap<string, Snapshot> | undefined
   /** The objects that `ready` covers. */
   readonly applied: readonly StoredObjectRef[]
   readonly added?: AddedObjects | undefined
@@ -150,7 +157,16 @@ function customReadiness(object: KubeObject): Readiness {
 const hasShutDown = (object: KubeObject): boolean =>
   object.kind === 'Pod' && isDeleting(object) && (object as Pod).status?.phase === 'Succeeded'
 
+/** During a rollout, the status of a Deployment counts its old Pods as available, and its new ones as updated even if they cannot start. */
+function withoutOldReplicas(deployment: Deployment): Deployment {
+  const { replicas = 0, updatedReplicas = 0, availableReplicas = 0 } = deployment.status ?? {}
+  const available = Math.max(0, availableReplicas - (replicas - updatedReplicas))
+  return { ...deployment, status: { ...deployment.status, availableReplicas: available } }
+}
+
 export function objectReadiness(world: World, object: KubeObject): Readiness {
+  if (object.kind === 'Deployment' && object.apiVersion === 'apps/v1')
+    return deploymentReadiness(world, withoutOldReplicas(object as Deployment))
   if (hasShutDown(object)) return objectNotReady({ type: 'ready-condition', status: 'False' })
   const served = kindOfObject(object.apiVersion, object.kind)
   return served ? readinessIn(world, resourceNameOf(served), keyOf(object)) : customReadiness(object)

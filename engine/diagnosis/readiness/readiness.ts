@@ -98,7 +98,7 @@ function daemonSetReadiness(world: World, object: DaemonSet): Readiness {
   return actual >= desired ? READY : podsNotReady(world, object, { type: 'daemon-pods-not-ready', actual, desired })
 }
 
-function deploymentReadiness(world: World, deployment: Deployment): Readiness {
+export function deploymentReadiness(world: World, deployment: Deployment): Readiness {
   const { spec, status = {} } = deployment
   if (spec?.paused) return unjudged('the Deployment is paused, so it creates no Pods')
   const desired = spec?.replicas ?? 1

@@ -36,8 +36,8 @@ export type IncompleteRunsCause =
   | { readonly type: 'unused-nodes'; readonly preset: string }
   | { readonly type: 'fault-without-targets'; readonly kind: string; readonly targetType: string }
 
-/** A cause that concerns one expectation. */
-export type UntestedCause = { readonly expectationName: string | undefined } & (
+/** Why the runs are no evidence for an expectation. */
+export type EvidenceGap =
   | {
       readonly type: 'not-modelled'
       /** The result of `describeUnmodelled`. It is text here because the files of shards store it as text. */
@@ -50,7 +50,9 @@ export type UntestedCause = { readonly expectationName: string | undefined } & (
   | { readonly type: 'generation-gap'; readonly gap: GenerationGap }
   | { readonly type: 'never-measured'; readonly sources: readonly string[] }
   | { readonly type: 'never-evaluated'; readonly runs: number }
-)
+  | { readonly type: 'no-last-fault' }
+
+export type UntestedCause = EvidenceGap & { readonly expectationName: string | undefined }
 
 export type InconclusiveCause = IncompleteRunsCause | UntestedCause
 
@@ -120,6 +122,11 @@ export function inconclusiveReason(cause: InconclusiveCause): CheckProblemText {
       return checkProblemText(
         `there were no requests of the traffic ${cause.sources.map((name) => `"${name}"`).join(' or ')} to measure`,
         'Give it a rate above 0, and check that "from" selects running Pods. With "after", the "duration" must leave time for a whole window.',
+      )
+    case 'no-last-fault':
+      return checkProblemText(
+        'it applies after the last fault, but the Check has no fault, so it was judged before the steps',
+        'Remove "after", or give it the name of a step.',
       )
     case 'never-evaluated':
       return checkProblemText(`it was never evaluated in ${counted(cause.runs, 'run')}`)

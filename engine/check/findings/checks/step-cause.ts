@@ -1,4 +1,5 @@
 /** The wording for a step of a Check that failed or had no effect. */
+
 import { type CheckProblemText, checkProblemText } from '../../../conditions/problems/problem-text.ts'
 import { suggestionFix } from '../../../std/did-you-mean.ts'
 import { formatDuration } from '../../../std/duration.ts'
@@ -36,7 +37,7 @@ export type StepCause =
   | (StepTranscript & { readonly type: 'command-failed'; readonly exitCode: number })
   | (StepTranscript & { readonly type: 'command-not-modelled' | 'selector-matched-nothing' })
   | (StepTranscript & { readonly type: 'failed-without-refusal' | 'command-mistaken' })
-  | (StepTranscript & { readonly type: 'unknown-account'; readonly account: string })
+  | (StepTranscript & UnrelatedRefusal)
   | (StepTranscript & {
       readonly type: 'command-unfinished'
       readonly timeout: Millis
@@ -44,6 +45,17 @@ export type StepCause =
       readonly blocksCommands: boolean
     })
   | (CommandTranscript & { readonly type: 'drain-unfinished'; readonly timeout: Millis })
+
+/** Why a refusal proves nothing. */
+export type UnrelatedRefusal =
+  | { readonly type: 'unknown-account'; readonly account: string }
+  | {
+      readonly type: 'unknown-name'
+      readonly kind: 'user' | 'group' | 'namespace' | 'object'
+      readonly name: string
+      readonly suggestion: string | undefined
+    }
+  | { readonly type: 'only-read-refused'; readonly verb: string; readonly resource: string }
 
 const BLOCKED_DRAIN_FIX =
   'A PodDisruptionBudget that allows no eviction blocks a drain. Add replicas or capacity, or relax the budget.'
@@ -121,7 +133,17 @@ export function describeStepCause(cause: StepCause): CheckProblemText {
     case 'unknown-account':
       return text(
         `${checkStepTitle(cause)} acts as the ServiceAccount ${cause.account}, which does not exist`,
-        'Correct --as, or add the ServiceAccount to the manifests.',
+        'Write --as system:serviceaccount:NAMESPACE:NAME, or add the ServiceAccount to the manifests.',
+      )
+    case 'unknown-name':
+      return text(
+        `${checkStepTitle(cause)} names the ${cause.kind} "${cause.name}", which the cluster does not know, so a refusal proves nothing`,
+        suggestionFix(cause.suggestion) ?? 'Correct the name, or add the Namespace to the manifests.',
+      )
+    case 'only-read-refused':
+      return text(
+        `${checkStepTitle(cause)} was refused only because kubectl reads the object first: RBAC allows its user to ${cause.verb} ${cause.resource}`,
+        'Remove that permission, because another client can use it without the read.',
       )
     case 'command-not-modelled':
       return text(`${checkStepTitle(cause)} uses something that is not modelled`, 'Rewrite the step without it.')

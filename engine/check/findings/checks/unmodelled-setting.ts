@@ -1,5 +1,7 @@
 /** The wording for the settings on the route of a request that the simulation leaves out. It quotes no value, which may be secret. */
+
 import { type CheckProblemText, checkProblemText } from '../../../conditions/problems/problem-text.ts'
+import { type BorrowedPort, describeUnknownInput } from '../../../conditions/problems/unknown-input.ts'
 
 /** `object` is a title: `Ingress shop/web`. */
 export type UnmodelledSetting =
@@ -11,6 +13,7 @@ export type UnmodelledSetting =
   /** `at` is a file and a line in the container. */
   | { readonly type: 'directive'; readonly object: string; readonly name: string; readonly at: string }
   | { readonly type: 'kept-address'; readonly object: string; readonly service: string; readonly isHeadless: boolean }
+  | BorrowedPort
   | { readonly type: 'object'; readonly object: string }
   | { readonly type: 'endpoint-delay'; readonly source: string; readonly overriddenBy?: string }
 
@@ -49,6 +52,8 @@ function describeSetting(setting: UnmodelledSetting): CheckProblemText {
           ? 'Let "proxy_pass" name a Service that has a cluster IP.'
           : 'Update the Service instead of replacing it, or give it a fixed "clusterIP".',
       )
+    case 'borrowed-port':
+      return describeUnknownInput(setting)
     case 'object':
       return checkProblemText(`${setting.object} may apply to the requests, and is not modelled`, WITHOUT_IT)
     case 'endpoint-delay': {

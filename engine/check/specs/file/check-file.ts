@@ -228,6 +228,9 @@ export function conditionsOf(expectation: Property): readonly CelCondition[] {
   return expectation.is === 'when' ? [expectation.condition, expectation.consequence] : [expectation.condition]
 }
 
+/** They take all Pods of a node away at once. A drain does not, if a PodDisruptionBudget forbids it. */
+export const NODE_LOSSES: readonly FaultKind[] = ['NodeCrash', 'NodeIsolation', 'NetworkPartition', 'SpotReclaim']
+
 /** Whether a step or the search may inject this kind of fault. */
 export const injectsFault = ({ steps, faults }: CheckFile, kind: FaultKind): boolean =>
   faults?.kinds.includes(kind) || steps.some((step) => 'fault' in step && step.fault === kind)

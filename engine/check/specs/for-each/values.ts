@@ -1,4 +1,5 @@
 /** Lists the zones, nodes or workloads for the steps with `forEach`, and makes the Check that tests one of them. */
+
 import { keyOf } from '../../../api/object.ts'
 import type { Deployment } from '../../../api/types.generated.ts'
 import { HOSTNAME_LABEL, ZONE_LABEL } from '../../../api/well-known-names.ts'
@@ -10,6 +11,7 @@ import { shellWord } from '../../../std/shell-word.ts'
 import type { DeployedCluster } from '../../deploy/cluster/deploy.ts'
 import { isBuiltIn } from '../../model/identity.ts'
 import type { CheckFile, ForEachSubject, Step, StepFault } from '../file/check-file.ts'
+import { NODE_LOSSES } from '../file/check-file.ts'
 import { podsOfTitledWorkload } from '../run/step-faults.ts'
 
 export interface StepValue {
@@ -74,9 +76,6 @@ function stepWithValue({ forEach: _, ...step }: Step, { variables, targetOf }: S
   const assignments = Object.entries(variables).map(([name, value]) => `${name}=${shellWord(value)}`)
   return 'run' in step ? { ...step, run: `export ${assignments.join(' ')}; ${step.run}` } : step
 }
-
-/** They take all Pods of a node away at once. A drain does not, if a PodDisruptionBudget forbids it. */
-const NODE_LOSSES: readonly FaultKind[] = ['NodeCrash', 'NodeIsolation', 'NetworkPartition', 'SpotReclaim']
 
 const lostDomainOf = ({ steps }: CheckFile): CheckFile['lostDomain'] =>
   (['zone', 'node'] as const).find((domain) =>

@@ -15,6 +15,7 @@ import type { ViolationExplanation } from '../explain/explanation.ts'
 import type { CheckFile, CommandStep, Step, WaitStep } from '../file/check-file.ts'
 import type { CapacityGuesses } from '../traffic/guessed-overload.ts'
 import type { ExpectationMonitor } from './expectations.ts'
+import type { Disturbance } from './freshness.ts'
 import type { OverloadEvent, OverloadEvents } from './overload.ts'
 import type { Races } from './races.ts'
 import type { StepProblem } from './step-problem.ts'
@@ -75,7 +76,7 @@ export interface Violation {
 export type Scheduled = Timed &
   (
     | { readonly step: GeneratedStep }
-    | { readonly repair: Fault; readonly name: string | undefined }
+    | { readonly repair: Fault; readonly name: string | undefined; readonly isGenerated?: boolean }
     | { readonly endOfRamp: string | undefined }
   )
 
@@ -105,8 +106,11 @@ export interface CheckRun extends Run {
   active: (QueuedCommand & { readonly outputStart: number; readonly emptySelectionLimit: number }) | undefined
   /** When the command of a step last finished, as a time of the world. */
   lastCommandEnd?: Millis
-  /** The world into which the latest fault was injected. */
-  beforeLastFault?: World
+  /** Undefined once the cluster has reacted to the latest step or fault. */
+  disturbance: Disturbance | undefined
+  /** Those of the latest disturbance, which a long command or fault needs again at its end. */
+  statesBefore: Disturbance['statesBefore']
+  stepStarts: Snapshot['stepStarts']
   /** The steps, and the repairs of injected faults, that are still due. Times count from the start of the run. */
   schedule: Scheduled[]
   /** The `wait` step that holds back the later steps, which are not in `schedule` meanwhile. */

@@ -22,6 +22,7 @@ import {
   unfinishedCommand,
   unfinishedDrain,
 } from './commands.ts'
+import { beginDisturbance, recordStepStart, restartReaction } from './disturbances.ts'
 import { finishOptionalStep, finishRefusedStep } from './failing-step.ts'
 import { startExpectationsAt } from './monitors.ts'
 import { withoutScriptLog, withScriptLog } from './script-log.ts'
@@ -50,6 +51,7 @@ function finishCommand(run: CheckRun, step: CommandStep, outputStart: number): v
   else if (step.mayFail) finishOptionalStep(run, step, output)
   if (expectsFailure(step)) run.world = withoutScriptLog(run.world)
   run.lastCommandEnd = run.world.now
+  restartReaction(run)
   startExpectationsAt(run, step.name)
 }
 
@@ -64,7 +66,11 @@ export function runCommands(run: CheckRun): void {
       emptySelectionLimit: emptySelectionLimit(run.world, next.line),
     }
     if (!next) return
-    if (next.step) run.listener.onStep?.(next.step, run.world.now)
+    if (next.step) {
+      recordStepStart(run, next.step)
+      beginDisturbance(run)
+      run.listener.onStep?.(next.step, run.world.now)
+    }
     if (next.step && expectsFailure(next.step)) run.world = withScriptLog(run.world)
     performAction(run, { type: 'line/entered', terminal: TERMINAL, line: next.line })
   }

@@ -8,6 +8,7 @@
 import type { KubeObject } from '../../../api/object.ts'
 import type { ConditionValue } from '../../../conditions/evaluate.ts'
 import type { CelCondition } from '../../../conditions/expression.ts'
+import type { AccessQuery } from '../../../conditions/functions/access.ts'
 import { type Snapshot, shortTitle } from '../../../conditions/functions/objects.ts'
 import type { MissingMeasurement } from '../../../conditions/functions/traffic.ts'
 import { deadlineOf, isActive, type Monitor, newMonitor, observe, type Requirement } from '../../../search/monitor.ts'
@@ -19,9 +20,13 @@ import { explainCondition } from '../explain/explain.ts'
 import type { ViolationExplanation } from '../explain/explanation.ts'
 import { type Expectation, START_POINTS } from '../file/check-file.ts'
 import { changedObject } from './convergence.ts'
+import { type Disturbance, isRelapse, type Provisional, provisionalFor } from './freshness.ts'
 import { awaitedItems, type ItemTimes, satisfiedItems } from './item-progress.ts'
 import { misleadingReadinessIn, type ReadyWorkloads, readyWorkloadsOf } from './misleading-readiness.ts'
+import { isSatisfied, requiredConditionOf, type StateExpectation, valuesByItem } from './satisfaction.ts'
 import { addSightings, type Sightings } from './sightings.ts'
+
+export { requiredConditionOf, satisfiesExpectation } from './satisfaction.ts'
 
 export interface ExpectationMonitor extends Monitor {
   readonly expectation: Expectation
@@ -30,17 +35,29 @@ export interface ExpectationMonitor extends Monitor {
   lastChangedObject?: KubeObject
   /** `steady`: for each item, the first value, each value at which it changed direction, and the current value. */
   extremes?: ReadonlyMap<string, readonly number[]>
-  itemTimes?: ItemTimes
+  itemTimes?: ItemTimes | undefined
+  /** Set while a state that satisfies it may be left over from before a step or a fault. */
+  provisional?: Provisional | undefined
+  /** The condition that it waits for was false in some state that it saw. */
+  hasBeenFalse?: boolean
+  /** `when`: the items whose condition was true in the last state. */
+  triggered?: readonly string[]
+  /** `when`: the items whose `then` was only provisionally true when they were triggered. */
+  provisionalItems?: readonly string[]
   /** Set only in the run whose objects the verdict counts. */
   sightings?: Sightings
   /** The first thing that a condition depended on and that is not simulated. */
   unmodelled?: UnmodelledDependency
+  /** The first guess that a condition rested on. Unlike `unmodelled`, it excuses no violation. */
+  unconfirmed?: UnmodelledDependency
   /** It was violated while it depended on something that is not simulated, so the run goes on without it. */
   isAbandoned?: true
   /** The shortest time that was left until a deadline. */
   leastTimeLeft?: Millis
   /** `refused`: what happened instead. The monitor opens when its step has ended. */
   missedRefusal?: ViolationExplanation
+  /** `refused`: the requests that RBAC did not allow. */
+  deniedAccess?: readonly AccessQuery[]
   /** A `wait` with `mayFail` has reached its deadline. */
   hasTimedOut?: true
   /** The first workload that the expectation saw as ready while it could not serve. */
@@ -59,11 +76,14 @@ function requirementOf(expectation: Expectation): Requirement {
 export const monitorOf = (expectation: Expectation): ExpectationMonitor => ({
   ...newMonitor(requirementOf(expectation)),
   expectation,
+  provisional: undefined,
+  hasBeenFalse: false,
 })
 
 function evaluateMonitored(monitor: ExpectationMonitor, condition: CelCondition, snapshot: Snapshot): ConditionValue {
   const evaluation = condition.evaluate(snapshot)
   if (evaluation.unmodelled) monitor.unmodelled ??= evaluation.unmodelled
+  if (evaluation.unconfirmed) monitor.unconfirmed ??= evaluation.unconfirmed
   if (monitor.sightings) addSightings(monitor.sightings, condition, evaluation, snapshot)
   return evaluation
 }
@@ -92,12 +112,13 @@ function observeConvergence(monitor: ExpectationMonitor, snapshot: Snapshot): Vi
   monitor.revision = world.server.store.revision
   if (changed) monitor.lastChangedObject = changed
   const isQuiet = changed === undefined
+  if (!isQuiet) monitor.isReached = false
   if (!isQuiet && observe(monitor, now, isQuiet))
     return withElapsedTime(now - monitor.openedAt!, startPointText(monitor.expectation), {
       message: `${shortTitle(changed)} is still changing`,
     })
   // The quiet period goes on, or a new one begins.
-  observe(monitor, now, true)
+  if (!monitor.isReached) observe(monitor, now, true)
   return undefined
 }
 
@@ -123,7 +144,7 @@ function observeSteadiness(
   monitor.isReached = true
   const extremes = new Map(monitor.extremes)
   monitor.extremes = extremes
-  const problems = [...(value.items ?? [['', value] as const])].flatMap(([title, { count, error }]) => {
+  const problems = [...valuesByItem(value)].flatMap(([title, { count, error }]) => {
     const ofItem = title && ` for ${title}`
     if (count === undefined) return `${condition.text} cannot be evaluated${ofItem}: ${error ?? 'it is not an integer'}`
     const values = updateExtremes(extremes.get(title) ?? [], count)
@@ -133,25 +154,6 @@ function observeSteadiness(
   })
   return problems.length > 0 ? { message: problems.join('; ') } : undefined
 }
-
-/** The expectations that judge one state at a time. */
-type StateExpectation = Exclude<Expectation, { readonly is: 'converges' | 'steady' | 'refused' }>
-
-export const requiredConditionOf = (expectation: StateExpectation): CelCondition =>
-  expectation.is === 'when' ? expectation.consequence : expectation.condition
-
-/**
- * A condition that cannot be evaluated satisfies no expectation. A connection may succeed with only some endpoints of a
- * Service: `mustHold` says that the condition is true whichever endpoint is chosen, and `mayHold` that it is true for
- * some choice.
- */
-function isSatisfied({ is }: StateExpectation, { mustHold, mayHold, error }: ConditionValue): boolean {
-  if (is === 'never') return !mayHold && error === undefined
-  return is === 'sometimes' ? mayHold : mustHold
-}
-
-export const satisfiesExpectation = (expectation: StateExpectation, snapshot: Snapshot): boolean =>
-  isSatisfied(expectation, requiredConditionOf(expectation).evaluate(snapshot))
 
 function observeReadiness(monitor: ExpectationMonitor, snapshot: Snapshot): void {
   if (monitor.misleadingReadiness) return
@@ -166,6 +168,7 @@ function observeMissingMeasurement(
   now: Millis,
   isSettled: boolean,
 ): undefined {
+  monitor.hasBeenFalse = true
   if (!('within' in monitor.expectation) || !observe(monitor, now, false, isSettled)) return
   monitor.isAbandoned = true
   monitor.isReached = false
@@ -177,8 +180,51 @@ function observeRefusal(monitor: ExpectationMonitor): ViolationExplanation | und
   return monitor.missedRefusal
 }
 
-const mayHoldForAny = ({ items, mayHold }: ConditionValue): boolean =>
-  items ? [...items.values()].some((item) => item.mayHold) : mayHold
+const itemsThatMayHold = (value: ConditionValue): readonly string[] =>
+  value.mayHold || value.items ? [...valuesByItem(value)].flatMap(([title, { mayHold }]) => (mayHold ? title : [])) : []
+
+type When = Extract<Expectation, { readonly is: 'when' }>
+
+/**
+ * The items whose `then` is required now. If a disturbance triggers one while its `then` is still true from before, the trigger may be over by
+ * the time that `then` becomes false. Such an item is triggered again at that moment.
+ */
+function triggeredItems(
+  monitor: ExpectationMonitor,
+  expectation: When,
+  snapshot: Snapshot,
+  disturbance: Disturbance | undefined,
+): readonly string[] {
+  const { condition, consequence } = expectation
+  const triggered = itemsThatMayHold(evaluateMonitored(monitor, condition, snapshot))
+  const { provisional, provisionalItems = [] } = monitor
+  const earlier =
+    monitor.triggered ?? itemsThatMayHold(condition.evaluate(disturbance?.statesBefore.at(-1) ?? snapshot))
+  monitor.triggered = triggered
+  const watched = provisional ? provisionalItems : []
+  const added = disturbance ? triggered.filter((title) => !earlier.includes(title) && !watched.includes(title)) : []
+  if (watched.length + added.length === 0) return triggered
+  const values = valuesByItem(consequence.evaluate(snapshot))
+  monitor.provisionalItems = [...watched, ...added].filter((title) => values.get(title)?.mustHold)
+  if (monitor.provisionalItems.length === 0) monitor.provisional = undefined
+  else if (!provisional) {
+    monitor.provisional = provisionalFor(expectation, disturbance!, snapshot)
+    monitor.hasBeenFalse = false
+  }
+  const lost = watched.filter((title) => values.get(title)?.mustHold === false && !triggered.includes(title))
+  return lost.length > 0 && isRelapse(expectation, provisional!, snapshot.world.now)
+    ? [...triggered, ...lost]
+    : triggered
+}
+
+/** For a monitor that is provisionally met. Returns whether it has lost its evidence, and so waits again. */
+function losesEvidence(monitor: ExpectationMonitor, expectation: StateExpectation, snapshot: Snapshot): boolean {
+  const value = expectation.condition.evaluate(snapshot)
+  if (value.missingMeasurement || (isSatisfied(expectation, value) && value.items?.size !== 0)) return false
+  if (isRelapse(expectation, monitor.provisional!, snapshot.world.now)) monitor.isReached = false
+  else monitor.provisional = undefined
+  return !monitor.isReached
+}
 
 interface Progress {
   readonly holds: boolean
@@ -190,15 +236,14 @@ function progressOf(
   monitor: ExpectationMonitor,
   expectation: StateExpectation,
   value: ConditionValue,
-  snapshot: Snapshot,
+  triggered: readonly string[],
+  now: Millis,
 ): Progress {
   const { items } = value
-  const { now } = snapshot.world
   if (!items || expectation.is === 'always' || expectation.is === 'never')
     return { holds: isSatisfied(expectation, value) }
   if (expectation.is === 'when') {
-    const triggers = evaluateMonitored(monitor, expectation.condition, snapshot).items ?? new Map()
-    const awaited = awaitedItems(monitor.itemTimes, triggers, items, now)
+    const awaited = awaitedItems(monitor.itemTimes, triggered, items, now)
     monitor.itemTimes = awaited
     monitor.since = Math.min(now, ...awaited.values())
     return {
@@ -207,7 +252,8 @@ function progressOf(
     }
   }
   // What must stay true for some time is not satisfied by an earlier state.
-  const earlier = 'for' in expectation && expectation.for > 0 ? undefined : monitor.itemTimes
+  const mustLast = monitor.provisional || ('for' in expectation && expectation.for > 0)
+  const earlier = mustLast ? undefined : monitor.itemTimes
   const satisfied = satisfiedItems(earlier, items, (item) => isSatisfied(expectation, item), now)
   monitor.itemTimes = satisfied
   const lateItems = [...items.keys()].filter((title) => !satisfied.has(title))
@@ -219,28 +265,43 @@ export function observeExpectation(
   monitor: ExpectationMonitor,
   snapshot: Snapshot,
   isSettled: boolean,
+  disturbance?: Disturbance,
 ): ViolationExplanation | undefined {
   const { expectation } = monitor
-  const { now } = snapshot.world
-  if (!isActive(monitor)) return undefined
+  if (!isActive(monitor) && !monitor.provisional) return undefined
   if (expectation.is === 'refused') return observeRefusal(monitor)
-  observeReadiness(monitor, snapshot)
+  if (isActive(monitor)) observeReadiness(monitor, snapshot)
   if (expectation.is === 'converges') return observeConvergence(monitor, snapshot)
   if (expectation.is === 'steady') return observeSteadiness(monitor, expectation, snapshot)
+  if (!isActive(monitor) && !losesEvidence(monitor, expectation, snapshot)) return undefined
+  return observeCondition(monitor, expectation, snapshot, isSettled, disturbance)
+}
+
+function observeCondition(
+  monitor: ExpectationMonitor,
+  expectation: StateExpectation,
+  snapshot: Snapshot,
+  isSettled: boolean,
+  disturbance: Disturbance | undefined,
+): ViolationExplanation | undefined {
+  const { now } = snapshot.world
+  const triggered = expectation.is === 'when' ? triggeredItems(monitor, expectation, snapshot, disturbance) : []
   // For `when`, `since` is the time from which `then` has been awaited. It is undefined while nothing is awaited.
   const awaitsTrigger = expectation.is === 'when' && monitor.since === undefined
-  if (awaitsTrigger && !mayHoldForAny(evaluateMonitored(monitor, expectation.condition, snapshot))) return undefined
+  if (awaitsTrigger && triggered.length === 0) return undefined
   const goal = requiredConditionOf(expectation)
   const value = evaluateMonitored(monitor, goal, snapshot)
   if (value.missingMeasurement) return observeMissingMeasurement(monitor, value.missingMeasurement, now, isSettled)
   const timeLeft = deadlineOf(monitor) - now
   if (timeLeft < (monitor.leastTimeLeft ?? Number.POSITIVE_INFINITY)) monitor.leastTimeLeft = timeLeft
-  const { holds, lateItems } = progressOf(monitor, expectation, value, snapshot)
+  const { holds, lateItems } = progressOf(monitor, expectation, value, triggered, now)
+  if (!holds) monitor.hasBeenFalse = true
   const isViolated = observe(monitor, now, holds, isSettled)
   if (!isViolated) return undefined
   if (expectation.mayFail) {
     monitor.isReached = true
     monitor.hasTimedOut = true
+    monitor.provisional = undefined
     return undefined
   }
   const expectedValue = expectation.is !== 'never'

@@ -1,4 +1,5 @@
 /** Records in a run what became of a step that may fail (`mayFail`) or must fail (`refused`). */
+
 import { webhooksIn } from '../../../apiserver/admission/policies/webhooks.ts'
 import { toleratedFailureText } from '../../findings/checks/step-cause.ts'
 import type { CommandStep, Refusal } from '../file/check-file.ts'
@@ -6,7 +7,8 @@ import type { CheckRun } from './check-run.ts'
 import { lastExitCode, transcriptOfStep } from './commands.ts'
 import { observeAll } from './monitors.ts'
 import { judgeRefusal } from './refusal.ts'
-import { hasScriptMistake, scriptLogOf, unknownImpersonatedAccount } from './script-log.ts'
+import { deniedAccessOf, unrelatedRefusalIn } from './refusal-reason.ts'
+import { hasScriptMistake, scriptLogOf } from './script-log.ts'
 
 /** The admission controller that kubefold does not run, and that might refuse a change of one of the resources. */
 function externalJudgeOf({ world, initial }: CheckRun, changed: readonly string[]): string | undefined {
@@ -22,16 +24,16 @@ export function finishRefusedStep(run: CheckRun, step: CommandStep, refusal: Ref
   const { path } = step
   const log = scriptLogOf(run.world)
   const transcript = transcriptOfStep(step, output)
-  const account = unknownImpersonatedAccount(log, run.world)
+  const unrelated = unrelatedRefusalIn(log, run.world)
   const outcome = judgeRefusal(refusal.reason, log)
-  if (account !== undefined)
-    run.problems.push({ kind: 'failed', path, cause: { type: 'unknown-account', account, ...transcript } })
+  if (unrelated) run.problems.push({ kind: 'failed', path, cause: { ...unrelated, ...transcript } })
   else if (outcome.type === 'failed' || hasScriptMistake(step.run, log, output))
     run.problems.push({ kind: 'failed', path, cause: { type: 'failed-without-refusal', ...transcript } })
   else {
     const monitor = run.monitors.find(({ expectation }) => expectation === refusal)
     if (!monitor) return
     monitor.openedAt = run.world.now
+    monitor.deniedAccess = log.calls.flatMap((call) => deniedAccessOf(call, run.world))
     if (outcome.type === 'violated')
       monitor.missedRefusal = { message: outcome.message, details: outcome.details, request: outcome.request }
     const judge = outcome.type === 'violated' && externalJudgeOf(run, outcome.changed)

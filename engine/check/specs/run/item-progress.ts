@@ -13,12 +13,12 @@ type Items = NonNullable<ConditionValue['items']>
 /** An item that leaves the list, such as a deleted Pod, is no longer awaited. */
 export function awaitedItems(
   before: ItemTimes | undefined,
-  triggers: Items,
+  triggered: readonly string[],
   consequences: Items,
   now: Millis,
 ): ItemTimes {
-  const awaited = [...triggers].filter(
-    ([title, { mayHold }]) => (mayHold || before?.has(title)) && !consequences.get(title)?.mustHold,
+  const awaited = [...consequences].filter(
+    ([title, { mustHold }]) => !mustHold && (before?.has(title) || triggered.includes(title)),
   )
   return new Map(awaited.map(([title]) => [title, before?.get(title) ?? now]))
 }

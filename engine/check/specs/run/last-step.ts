@@ -1,11 +1,10 @@
 /** Decides how long a run must be judged, whatever its `duration`, so that no expectation holds only because the run ended with a step. */
-import { type Millis, minutes } from '../../../std/time.ts'
+import { REACTION_TIME } from '../../../search/reaction.ts'
+import type { Millis } from '../../../std/time.ts'
 import { defaultMillis, type Expectation, lastStepEndOf } from '../file/check-file.ts'
 import { CHECK_DEFAULTS } from '../file/schema.ts'
 import type { CheckRun } from './check-run.ts'
-
-/** A long script may do its work at its end. This is twice the default grace period of a Pod that it deletes. */
-export const AFTER_COMMAND: Millis = minutes(1)
+import { awaitedReactionsOf } from './disturbances.ts'
 
 /** The others have a deadline of their own, for which the run waits anyway. */
 const judgesEveryState = ({ is }: Expectation): boolean => is !== 'eventually' && is !== 'converges'
@@ -13,12 +12,18 @@ const judgesEveryState = ({ is }: Expectation): boolean => is !== 'eventually' &
 /** The time of the world by which the generated faults have had their effect. */
 export const effectOfFaultsEnd = ({ initial, waitingTime, injected }: CheckRun): Millis =>
   initial.world.now +
-  Math.max(0, ...injected.map((step) => ('fault' in step ? waitingTime + step.at + AFTER_COMMAND : 0)))
+  Math.max(0, ...injected.map((step) => ('fault' in step ? waitingTime + step.at + REACTION_TIME : 0)))
 
 /** The time of the world by which the steps have had their effect. A generated fault may change that effect. */
-export function effectOfStepsEnd({ check, initial, waitingTime, lastCommandEnd }: CheckRun): Millis {
+function effectOfStepsEnd({ check, initial, waitingTime, lastCommandEnd }: CheckRun): Millis {
   const start = initial.world.now
   if (check.steps.length === 0 || !check.expect.some(judgesEveryState)) return start
   const afterSteps = start + waitingTime + lastStepEndOf(check) + defaultMillis(CHECK_DEFAULTS.afterSteps)
-  return lastCommandEnd === undefined ? afterSteps : Math.max(afterSteps, lastCommandEnd + AFTER_COMMAND)
+  return lastCommandEnd === undefined ? afterSteps : Math.max(afterSteps, lastCommandEnd + REACTION_TIME)
+}
+
+/** The time of the world until which the run must be judged, as far as is known now. */
+export function judgedUntil(run: CheckRun): Millis {
+  const reactions = awaitedReactionsOf(run, run.check.expect.some(judgesEveryState))
+  return Math.max(effectOfStepsEnd(run), ...reactions.map(({ until }) => until))
 }

@@ -9,13 +9,15 @@ import type { Millis } from '../../../std/time.ts'
 import { guessedReplicasIn } from '../traffic/guessed-replicas.ts'
 import type { CheckRun } from './check-run.ts'
 import { type ExpectationMonitor, observeExpectation } from './expectations.ts'
+import { provisionalFor } from './freshness.ts'
 import { nextMeasurementOf, withMeasuredPeriod } from './measured-period.ts'
 import { observeClients } from './missing-clients.ts'
 
-export const snapshotOf = ({ world, initial, trafficPeriod }: CheckRun): Snapshot => ({
+export const snapshotOf = ({ world, initial, trafficPeriod, stepStarts }: CheckRun): Snapshot => ({
   world,
   start: initial.world,
   trafficPeriod,
+  stepStarts,
   applied: initial.applied,
   added: initial.added,
   objectWithUnknownReadiness: initial.objectWithUnknownReadiness,
@@ -35,7 +37,7 @@ export function observeAll(run: CheckRun, isSettled = false): void {
   if (run.stopWhen) run.isStopped = run.stopWhen(snapshot)
   if (run.check.traffic) observeClients(run.check, run.monitors, run.world)
   for (const monitor of observedMonitors(run)) {
-    const explanation = observeExpectation(monitor, withMeasuredPeriod(snapshot, monitor), isSettled)
+    const explanation = observeExpectation(monitor, withMeasuredPeriod(snapshot, monitor), isSettled, run.disturbance)
     if (!explanation) continue
     const guess = run.check.traffic && (run.guessedOverload ?? guessedReplicasIn(snapshot, monitor.expectation))
     if (guess) monitor.unmodelled ??= guess
@@ -56,11 +58,19 @@ export function observeAll(run: CheckRun, isSettled = false): void {
   run.listener.onObserved?.()
 }
 
+export function openMonitor(run: CheckRun, monitor: ExpectationMonitor): void {
+  const { expectation } = monitor
+  monitor.openedAt = run.world.now
+  // A `when` starts to wait only once it is triggered.
+  if (run.disturbance && expectation.is !== 'when')
+    monitor.provisional = provisionalFor(expectation, run.disturbance, snapshotOf(run))
+}
+
 export function startExpectationsAt(run: CheckRun, startPoint: string | undefined, monitors = run.monitors): void {
   const starting = monitors.filter(
     ({ expectation, openedAt }) => expectation.appliesFrom === startPoint && openedAt === undefined,
   )
-  for (const monitor of starting) monitor.openedAt = run.world.now
+  for (const monitor of starting) openMonitor(run, monitor)
   if (starting.length > 0) observeAll(run)
 }
 

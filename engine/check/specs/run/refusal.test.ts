@@ -40,6 +40,14 @@ test.each([
   [apply(BAD, BAD.replace('Pod', 'Pdo')), 'PodSecurity', 'undecided', 'Pdo'],
   ['kubectl delete pod none', 'not found', 'undecided', 'did not refuse'],
   ['kubectl get secrets --as system:serviceaccount:shop:wbe', 'forbidden', 'undecided', 'shop/wbe'],
+  ['kubectl get pods -n defualt --as ada', 'cannot list', 'undecided', 'Did you mean "default"'],
+  ['kubectl get secrets -n elsewhere --as ada', 'cannot list', 'held', ''],
+  ['kubectl get pods -n shop --as ada', 'cannot list', 'held', ''],
+  ['kubectl get pods --as adda', 'cannot list', 'undecided', 'Did you mean "ada"'],
+  ['kubectl get pods --as stranger', 'cannot list', 'held', ''],
+  ['kubectl get pods --as system:serviceaccount:shop:default', 'cannot list', 'held', ''],
+  ['kubectl get pods --as serviceaccount:shop/default', 'cannot list', 'undecided', 'NAMESPACE:NAME'],
+  ['kubectl get pods --as stranger --as-group=system:mastres', 'cannot list', 'undecided', '"system:masters"'],
   [`${PRIVILEGED} && ${PRIVILEGED}`, 'quota', undefined, '"&&"'],
   [`${PRIVILEGED} &`, 'quota', undefined, '"&"'],
   [PRIVILEGED, true, undefined, 'must be the reason'],
@@ -58,6 +66,32 @@ test.each([
   const step = { run: `kubectl drain node-1 --ignore-daemonsets ${flag}`, refused: 'disruption budget' }
   const { verdicts, text } = withStep(step, {}, serverYaml('web') + budget)
   expect(verdicts, text).toEqual([verdict])
+})
+
+const WRITER = `---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: prices}}
+---
+{apiVersion: v1, kind: ServiceAccount, metadata: {name: ci}}
+---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: ci},
+ rules: [{apiGroups: [''], resources: [configmaps], resourceNames: [prices], verbs: [patch, delete]}]}
+---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: ci},
+ subjects: [{kind: ServiceAccount, name: ci, namespace: default}], roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: ci}}
+`
+const AS_CI = '--as system:serviceaccount:default:ci'
+
+test.each([
+  [`kubectl label configmap prices a=b ${AS_CI}`, 'undecided', 'allows its user to patch configmaps'],
+  [`kubectl label configmap kube-root-ca.crt a=b ${AS_CI}`, 'held', ''],
+  [`kubectl get configmap prices ${AS_CI}`, 'held', ''],
+  [`kubectl delete configmap pirces ${AS_CI}`, 'undecided', 'Did you mean "prices"'],
+  [`kubectl delete configmap other ${AS_CI}`, 'held', ''],
+  ['kubectl delete configmap prices --as ci', 'undecided', 'system:serviceaccount:default:ci'],
+])('if an account may change one object that it cannot read, the refusal of %j is %s', (run, verdict, words) => {
+  const { verdicts, text } = withStep({ run, refused: 'forbidden' }, {}, WRITER)
+  expect(verdicts, text).toEqual([verdict])
+  expect(text).toContain(words)
 })
 
 const webhookFor = (resource: string) =>

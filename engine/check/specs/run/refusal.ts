@@ -22,7 +22,7 @@ export type RefusalOutcome =
       readonly changed: readonly string[]
     }
 
-const isRefusal = ({ code, error }: AnsweredRequest): boolean => code >= 400 && code !== 404 && error !== ''
+export const isRefusal = ({ code, error }: AnsweredRequest): boolean => code >= 400 && code !== 404 && error !== ''
 
 /** Reviews and tokens are requested with POST, but are not stored. */
 const isChange = ({ method, path }: AnsweredRequest): boolean =>
@@ -48,7 +48,7 @@ function requestTitle(request: AnsweredRequest): string {
   return `the request to ${words.filter(Boolean).join(' ')}`
 }
 
-function unrefusedRequest(request: AnsweredRequest): UnrefusedRequest {
+export function parsedRequest(request: AnsweredRequest): UnrefusedRequest {
   const { method, path, impersonated, error } = request
   const [, namespace = '', resource = path, nameInPath, subresource = ''] = RESOURCE_PATH.exec(path) ?? []
   const readVerb = nameInPath ? 'get' : 'list'
@@ -102,7 +102,7 @@ export function judgeRefusal(reason: string, { calls, failureCodes }: ScriptLog)
   if (message !== undefined) {
     const hint = accepted.length > 0 && refusals.length > 0 ? [ALL_MUST_BE_REFUSED] : []
     const changed = accepted.filter(isChange).flatMap(({ path }) => RESOURCE_PATH.exec(path)?.[2] ?? [])
-    const request = unrefusedRequest(accepted[0] ?? refusals.find((one) => !givesReason(one, reason))!)
+    const request = parsedRequest(accepted[0] ?? refusals.find((one) => !givesReason(one, reason))!)
     return {
       type: 'violated',
       message,

@@ -23,11 +23,11 @@ import type { CheckRun, GeneratedStep, InitialState, RunListener, Scheduled } fr
 import type { Checkpoints } from './checkpoints.ts'
 import { awaitCommands, performAction, performOrQueue, runCommands } from './command-queue.ts'
 import { failedJob, outputEnd, outputSince } from './commands.ts'
+import { followReactions } from './disturbances.ts'
 import { type ExpectationMonitor, monitorOf } from './expectations.ts'
 import { advanceSkippingIdleLoops } from './idle-loops.ts'
 import { INSTALLATION_OBSERVER, judgesInstallation, stateBeforeInstall, withOnlyInstallation } from './installation.ts'
-import { effectOfFaultsEnd, effectOfStepsEnd } from './last-step.ts'
-import { monitorsMetEarly, restartOnLateEffect } from './late-effects.ts'
+import { effectOfFaultsEnd, judgedUntil } from './last-step.ts'
 import { countWakeUp } from './loop-limit.ts'
 import { reportMissingClients } from './missing-clients.ts'
 import {
@@ -45,7 +45,7 @@ import { copyOfRaces, newRaces, observeRaces } from './races.ts'
 import { followSchedule, takeNextItem } from './schedule.ts'
 import { observeSharedClaims, reportSharedClaims } from './shared-claims.ts'
 import { observeUnknownEffects, reportUnknownEffects } from './unknown-effects.ts'
-import { endWait, isWaitOver, openWait } from './wait.ts'
+import { endWait, isWaitOver, nextPauseOfWait, openWait } from './wait.ts'
 
 function onFact(run: CheckRun, before: World, fact: Fact): void {
   const { world, check } = run
@@ -60,6 +60,7 @@ function onFact(run: CheckRun, before: World, fact: Fact): void {
   // without traffic keeps the verdict of earlier releases, and lists the webhook's answer as an assumption.
   if (check.traffic) run.unknownEffects = observeUnknownEffects(run.unknownEffects, before, snapshotOf(run))
   observeSharedClaims(run, before)
+  if (world.now > before.now) followReactions(run, before, world.now - 1)
   observeAll(run)
   countWakeUp(run, before, fact)
 }
@@ -96,10 +97,11 @@ const OBSERVER: Observer<CheckRun> = {
       nextOverloadTime(run.overloads),
       nextMeasurementTime(run),
       nextProxySync(run),
-      run.wait?.until ?? Number.POSITIVE_INFINITY,
+      nextPauseOfWait(run),
     ),
   onPause: (run) => {
     if (run.world.now >= nextMeasurementTime(run)) measureTraffic(run)
+    followReactions(run, run.world, run.world.now)
     observeAll(run, true)
     performOverloads(run)
   },
@@ -172,6 +174,9 @@ function newCheckRun(
     active: undefined,
     schedule: mergeSteps(check.steps, added).map((step) => ({ at: step.at, step })),
     waitingTime: 0,
+    disturbance: undefined,
+    statesBefore: [],
+    stepStarts: undefined,
     wakeUps: 0,
     world: initial.world,
     images: initial.images,
@@ -184,7 +189,10 @@ function newCheckRun(
   listener.onStart?.(run)
   if (initial.installation) return run
   observeSharedClaims(run)
-  for (const source of check.traffic ?? []) performAction(run, { type: 'traffic/started', source })
+  // In a cluster of the library, the sources are already sending.
+  const sending = initial.world.traffic?.sources.map(({ source }) => source) ?? []
+  for (const source of check.traffic ?? [])
+    if (!sending.includes(source)) performAction(run, { type: 'traffic/started', source })
   if (run.world.autoscaler) performAction(run, { type: 'autoscaler/scaleDownEnabled' })
   if (check.overload) trackOverload(run.overloads, check.overload, run.world)
   startExpectationsAt(run, START_POINTS.installStart)
@@ -251,30 +259,28 @@ function awaitDeadlines(run: CheckRun): void {
   measureLastRequests(run)
 }
 
-/**
- * Goes on until the steps have had their effect. A copy goes first, and the run follows only if that time changes a verdict, so that the
- * measurements of a run that holds cover the `duration` that was asked for.
- */
-function awaitEffectOfSteps(run: CheckRun): void {
-  const end = effectOfStepsEnd(run)
-  if (run.isStopped || end <= run.world.now) return
-  const copy: CheckRun = { ...copyOfRun(run), listener: {} }
-  advanceSkippingIdleLoops(copy, end)
-  awaitDeadlines(copy)
-  const hasNewDoubt = copy.monitors.some(({ unmodelled }, index) => unmodelled !== run.monitors[index]!.unmodelled)
-  if (!copy.violation && !hasNewDoubt && copy.unknownEffects.first === run.unknownEffects.first) return
-  advance(run, end)
-  awaitDeadlines(run)
+function advanceThroughReactions(run: CheckRun, advanceTo: (run: CheckRun, end: Millis) => void): void {
+  while (!run.isStopped && judgedUntil(run) > run.world.now) {
+    advanceTo(run, judgedUntil(run))
+    followReactions(run, run.world, run.world.now)
+    awaitDeadlines(run)
+  }
 }
 
-/** As in `awaitEffectOfSteps`, the run follows a copy only if that finds a violation. */
-function awaitLateEffects(run: CheckRun): void {
-  const early = monitorsMetEarly(run)
-  if (early.length === 0) return
-  const copy: CheckRun = { ...copyOfRun({ ...run, monitors: early }), listener: {} }
-  restartOnLateEffect(copy, copy.monitors)
-  awaitDeadlines(copy)
-  if (copy.violation) restartOnLateEffect(run, early)
+/**
+ * Goes on until the cluster has reacted to the steps and faults. A copy goes first, and the run follows only if that time changes a verdict,
+ * so that the measurements of a run that holds cover the `duration` that was asked for.
+ */
+function awaitReactions(run: CheckRun): void {
+  if (run.isStopped || judgedUntil(run) <= run.world.now) return
+  const copy: CheckRun = { ...copyOfRun(run), listener: {} }
+  advanceThroughReactions(copy, advanceSkippingIdleLoops)
+  const hasNewDoubt = run.monitors.some(({ unmodelled, isReached }, index) => {
+    const later = copy.monitors[index]!
+    return unmodelled !== later.unmodelled || (isReached && !later.isReached)
+  })
+  if (copy.violation || hasNewDoubt || copy.unknownEffects.first !== run.unknownEffects.first)
+    advanceThroughReactions(run, advance)
 }
 
 /**
@@ -300,7 +306,6 @@ export function runOnce(
   const postponed = run.monitors.filter((monitor) => !monitor.isAbandoned && awaitsFirstJob(run, monitor))
   const others = run.monitors.filter((monitor) => !postponed.includes(monitor))
   if (!run.isStopped) startExpectationsAt(run, START_POINTS.end, others)
-  awaitLateEffects(run)
   awaitCurrentJobs(run)
   // This comes after the start point `end`, so that it gives `eventually` no extra time.
   awaitAutoscaler(run)
@@ -308,7 +313,7 @@ export function runOnce(
   awaitDeadlines(run)
   awaitJobs(run, postponed)
   awaitDeadlines(run)
-  awaitEffectOfSteps(run)
+  awaitReactions(run)
   if (!run.isStopped) reportMissingClients(run.monitors, run.world)
   if (!run.isStopped) reportUnknownEffects(run.monitors, run.unknownEffects)
   if (!run.isStopped) reportSharedClaims(run)

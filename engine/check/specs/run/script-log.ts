@@ -4,7 +4,6 @@
  */
 import type { AnsweredRequest } from '../../../cluster/terminal/client-log.ts'
 import { terminalOf, type World, withTerminal } from '../../../cluster/world.ts'
-import { getObject } from '../../../etcd/store.ts'
 import { emptySorted, sortedValues } from '../../../std/sorted.ts'
 import { reportsUnreadableInput } from './command-output.ts'
 import { TERMINAL } from './commands.ts'
@@ -77,12 +76,4 @@ export function hasScriptMistake(
   const hasComputedArguments = /\$\(|`|\bxargs\b/.test(script)
   const failed = calls.filter(({ exitCode }) => exitCode)
   return failed.some(({ requests }) => (requests.length === 0 ? !hasComputedArguments : requests.some(lacksNamespace)))
-}
-
-/** RBAC refuses everything to a misspelt ServiceAccount. Returns it as `namespace/name`. */
-export function unknownImpersonatedAccount({ calls }: ScriptLog, { server }: World): string | undefined {
-  return calls
-    .flatMap(({ requests }) => requests)
-    .flatMap(({ impersonated }) => /^system:serviceaccount:(.+)/.exec(impersonated)?.[1]?.replace(':', '/') ?? [])
-    .find((key) => !getObject(server.store, 'serviceaccounts', key))
 }

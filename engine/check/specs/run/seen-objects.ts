@@ -14,8 +14,8 @@ import {
   freeNames,
   isCallOf,
   literalArgumentOf,
+  operandsOf,
 } from '../../../conditions/functions/syntax.ts'
-import { operandsOf } from '../../../conditions/references.ts'
 import { evaluate } from '../../../lang/cel/interpreter.ts'
 import type { Comprehension, Node } from '../../../lang/cel/parser.ts'
 import { childrenOf } from '../../../lang/cel/tree.ts'

@@ -9,8 +9,11 @@ import type { Millis } from '../../../std/time.ts'
 import { hasFixedTime, type WaitStep } from '../file/check-file.ts'
 import type { CheckRun, Scheduled } from './check-run.ts'
 import { COMMAND_TIMEOUT } from './commands.ts'
+import { recordStepStart } from './disturbances.ts'
 import { type ExpectationMonitor, satisfiesExpectation } from './expectations.ts'
+import { willRelapse } from './freshness.ts'
 import { withMeasuredPeriod } from './measured-period.ts'
+import { openMonitor, snapshotOf } from './monitors.ts'
 
 export interface ActiveWait {
   readonly step: WaitStep
@@ -39,17 +42,37 @@ export function openWait(run: CheckRun, wait: ActiveWait): boolean {
   const monitor = monitorOfWait(run, wait)
   const hasCommand = run.active?.step !== undefined || run.queue.some(({ step }) => step)
   if (monitor.openedAt !== undefined || (hasCommand && now < wait.until)) return false
-  monitor.openedAt = now
+  recordStepStart(run, wait.step)
+  openMonitor(run, monitor)
+  const { provisional } = monitor
+  const snapshot = withMeasuredPeriod(snapshotOf(run), monitor)
+  if (
+    provisional &&
+    satisfiesExpectation(wait.step.wait, snapshot) &&
+    !willRelapse(wait.step.wait, provisional, snapshot)
+  )
+    monitor.provisional = undefined
   run.wait = { ...wait, until: now + wait.step.wait.within }
   run.listener.onStep?.(wait.step, now)
   return true
+}
+
+/** Its condition has been true from the start, but is about to become false. */
+const awaitsRelapse = ({ isReached, provisional, hasBeenFalse }: ExpectationMonitor): boolean =>
+  isReached && provisional !== undefined && !hasBeenFalse
+
+/** When the wait may start or end even if nothing happens. */
+export function nextPauseOfWait(run: CheckRun): Millis {
+  if (!run.wait) return Number.POSITIVE_INFINITY
+  const monitor = monitorOfWait(run, run.wait)
+  return !run.stopWhen && awaitsRelapse(monitor) ? monitor.provisional!.reaction.until : run.wait.until
 }
 
 /** A run that is continued after its violation observes no monitors, so it tests the condition here. */
 export function isWaitOver(run: CheckRun, wait: ActiveWait, snapshot: Snapshot): boolean {
   const monitor = monitorOfWait(run, wait)
   if (monitor.openedAt === undefined) return false
-  if (!run.stopWhen) return monitor.isReached || monitor.isAbandoned === true
+  if (!run.stopWhen) return (monitor.isReached && !awaitsRelapse(monitor)) || monitor.isAbandoned === true
   return run.world.now >= wait.until || satisfiesExpectation(wait.step.wait, withMeasuredPeriod(snapshot, monitor))
 }
 

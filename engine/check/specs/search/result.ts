@@ -67,7 +67,9 @@ export interface SearchResult {
   /** The worst that each source has seen in a run without a violation. */
   traffic?: readonly TrafficResult[]
   series?: RunSeries | undefined
-  /** The state at the end of the first run, which has no generated fault. */
+  /** It has no generated fault. */
+  firstRun?: CheckRun
+  /** The state at the end of the first run. */
   finalWorld?: World
 }
 
@@ -108,10 +110,15 @@ export function recordRun(result: SearchResult, seed: number, run: CheckRun): vo
   const traffic = !run.violation && trafficResultsOf(run)
   if (traffic) result.traffic = worstTrafficResults(result.traffic, traffic)
   for (const step of run.injected) if ('fault' in step) result.injected.add(step.fault)
-  for (const { expectation, isReached, unmodelled, misleadingReadiness, hasTimedOut } of run.monitors) {
+  recordMonitors(result, run)
+}
+
+function recordMonitors(result: SearchResult, run: CheckRun): void {
+  for (const { expectation, isReached, unmodelled, unconfirmed, misleadingReadiness, hasTimedOut } of run.monitors) {
     if (hasTimedOut) result.timedOut.add(expectation)
     if (misleadingReadiness) result.misleadingReadiness.set(expectation, misleadingReadiness)
     if (isReached) result.reached.add(expectation)
-    if (unmodelled) result.unmodelled.set(expectation, describeUnmodelled(unmodelled))
+    const doubt = unmodelled ?? unconfirmed
+    if (doubt) result.unmodelled.set(expectation, describeUnmodelled(doubt))
   }
 }

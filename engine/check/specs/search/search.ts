@@ -67,6 +67,7 @@ function searchWithoutFaults(task: CheckSearch, result: SearchResult): PlanSpace
     const watch = runWatchIfNeeded(task, initial, seeds)
     const run = performCountedRun(task, result, plan, { ...records, pods, watch })
     task.onSearchEvent?.({ type: 'run', run: finishedRunOf(seed, run) })
+    result.firstRun ??= run
     result.finalWorld ??= run.world
     result.tried.seeds.push(seed)
     if (lacksTarget(run)) {

@@ -5,7 +5,6 @@
  * is not simulated.
  */
 
-import type { NameReference } from '../../../conditions/name-reference.ts'
 import { describeMismatch } from '../../../conditions/problems/name-mismatch.ts'
 import { hasDuration, targetTypeOf } from '../../../search/faults/catalogue.ts'
 import { groupBy } from '../../../std/group-by.ts'
@@ -18,43 +17,26 @@ import {
   type UntestedCause,
 } from '../../findings/checks/check-inconclusive.ts'
 import { checkStepFailedRule } from '../../findings/checks/check-step-failed.ts'
-import {
-  apiViewCaveat,
-  connectionOnlyCaveat,
-  installationCaveat,
-  type RunReproduction,
-  sparedSingletonCaveat,
-  TIMED_OUT_CAVEAT,
-} from '../../findings/checks/check-wording.ts'
+import type { RunReproduction } from '../../findings/checks/check-wording.ts'
 import { type InvalidCheckCause, invalidCheckRule } from '../../findings/checks/invalid-check.ts'
-import { describeUnmodelledSettings } from '../../findings/checks/unmodelled-setting.ts'
-import { defaultSpreadCaveat, describeSpreadByChance } from '../../findings/checks/unrequested-spread.ts'
-import { describeUntestedJobs } from '../../findings/checks/untested-jobs.ts'
 import type { ViolationAdvice } from '../../findings/checks/violation-advice.ts'
 import { createFinding } from '../../findings/rule.ts'
 import type { CheckResult, Counterexample, ExpectationResult, FaultBounds, Verdict } from '../../model/check-result.ts'
 import type { Finding } from '../../model/finding.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { RunPlan } from '../../model/run-plan.ts'
-import { type CheckFile, conditionsOf, type Expectation, trafficQueriesOf } from '../file/check-file.ts'
+import type { Expectation } from '../file/check-file.ts'
 import type { LocateInCheck } from '../file/locate.ts'
-import type { RouteWatch } from '../routes/watch-routes.ts'
-import type { CheckRun, InitialState, Violation } from '../run/check-run.ts'
+import type { CheckRun, Violation } from '../run/check-run.ts'
 import { conclusiveViolation, stepError } from '../run/failure.ts'
 import { replayRecordingOf } from '../run/run.ts'
 import type { StepProblem } from '../run/step-problem.ts'
 import { runPlanOf } from '../search/progress.ts'
-import type { FailedRun, SearchResult } from '../search/result.ts'
-import { latencyCaveat } from '../traffic/caveats.ts'
+import type { FailedRun } from '../search/result.ts'
 import { allStepsOf, reproduce, stepsText, violationLengthOf } from './counterexample.ts'
-import { endedBeforeFaults } from './finished-jobs.ts'
+import { evidenceFor, type FinishedSearch, unmatchedReferences } from './evidence/evidence.ts'
 import { locatedViolationsOf, violatingObjectOf } from './located-violations.ts'
-import { sparedSingletonsOf } from './spared-singletons.ts'
 import { timelineLines } from './timeline/timeline.ts'
-import { violationTimeInInstallation } from './unjudged-installation.ts'
-import { unrequestedSpreadOf } from './unrequested-spread.ts'
-import { leavesUnreached, untestedJobsOf } from './untested-jobs.ts'
-import { untestedStatusOf } from './untested-status.ts'
 
 /** `shared` is the recording of the failed run, which the browser can replay. */
 export type Verdicts = Pick<
@@ -62,16 +44,10 @@ export type Verdicts = Pick<
   'expectations' | 'findings' | 'faultBounds' | 'counterexample' | 'playbacks' | 'shared' | 'traffic' | 'series'
 >
 
-export interface VerdictContext {
-  readonly check: CheckFile
-  readonly initial: InitialState
-  readonly result: SearchResult
-  readonly routes?: Pick<RouteWatch, 'settingsOf'>
+export interface VerdictContext extends FinishedSearch {
   readonly locate: LocateInCheck
   /** Those that are deployed, and then those of the steps. */
   readonly manifests: readonly Manifest[]
-  /** A violation gets no counterexample and no finding. */
-  readonly isVerdictsOnly: boolean
   /** A counterexample is followed to the end of its run, and gets time series. */
   readonly recordsSeries?: boolean
   /** Tries the remedies that the cause of a violation points to. */
@@ -94,12 +70,6 @@ export function verdictOf(
 /** Undefined if the run had no generated fault or start-up time, so that the Check itself repeats it. */
 const generatedReproduction = ({ seed, run }: FailedRun): RunReproduction | undefined =>
   run.injected.length === 0 ? undefined : { seed, steps: stepsText(allStepsOf(run)) }
-
-/** The names and selectors in the conditions of an expectation that matched nothing in any run. */
-const unmatchedReferences = ({ result }: VerdictContext, expectation: Expectation): readonly NameReference[] =>
-  conditionsOf(expectation)
-    .flatMap((condition) => condition.references)
-    .filter((reference) => result.unmatched.has(reference))
 
 /** The waits that ended before another one failed. With `faults`, the runs that would test them were not all made. */
 function passedWaitsOf({ check, result }: VerdictContext, run: CheckRun): readonly Expectation[] {
@@ -230,41 +200,7 @@ function incompleteRunsOf(context: VerdictContext): readonly IncompleteRuns[] {
   return found
 }
 
-/** Why it proves nothing that the runs evaluated an expectation and found it true. */
-function whyUnproven(context: VerdictContext, expectation: Expectation): UntestedCause | undefined {
-  const expectationName = expectation.name
-  const { check, initial, result, routes } = context
-  const ended = endedBeforeFaults(check, initial, result, expectation)
-  if (ended) return { ...ended, expectationName }
-  const spread = unrequestedSpreadOf(check, expectation, initial, result.finalWorld)
-  const doubt =
-    spread && !spread.hasDefaultConstraints
-      ? describeSpreadByChance(spread)
-      : describeUnmodelledSettings(routes?.settingsOf(expectation) ?? [])
-  return doubt && { type: 'not-modelled', expectationName, dependency: doubt }
-}
-
-/** Why the runs say nothing about an expectation. Incomplete runs already explain why it was not reached. */
-function whyUntested(
-  context: VerdictContext,
-  expectation: Expectation,
-  areRunsComplete: boolean,
-): UntestedCause | undefined {
-  const { runs, reached, unmodelled } = context.result
-  const { name: expectationName, is: form } = expectation
-  const dependency = unmodelled.get(expectation)
-  if (dependency) return { type: 'not-modelled', expectationName, dependency }
-  const jobs = untestedJobsOf(context, expectation)
-  if (jobs && leavesUnreached(jobs, expectation, context.initial)) return { ...jobs, expectationName }
-  const [unmatched] = unmatchedReferences(context, expectation)
-  if (unmatched) return { type: 'unmatched-name', expectationName, mismatch: unmatched.mismatchIn(context.initial) }
-  if (reached.has(expectation)) return whyUnproven(context, expectation)
-  if (!areRunsComplete) return undefined
-  if (form === 'when' || form === 'sometimes') return { type: 'never-true', expectationName, form, runs }
-  const sources = unique(trafficQueriesOf(expectation).map(({ source }) => source))
-  if (sources.length > 0) return { type: 'never-measured', expectationName, sources }
-  return { type: 'never-evaluated', expectationName, runs }
-}
+const MISSING_SITUATIONS: readonly UntestedCause['type'][] = ['never-true', 'never-measured', 'never-evaluated']
 
 interface JudgedExpectation {
   readonly verdict: ExpectationResult
@@ -287,43 +223,22 @@ function judgeUnviolated(
       finding: createFinding(invalidCheckRule, context.locate(expectation.path), cause),
     }
   }
-  const untested = whyUntested(context, expectation, incomplete === undefined)
-  if (untested) {
+  const evidence = evidenceFor(context, expectation)
+  // Incomplete runs already explain why a situation did not occur.
+  if (incomplete && ('remarks' in evidence || MISSING_SITUATIONS.includes(evidence.gap.type)))
+    return { verdict: verdictOf(expectation, 'undecided', inconclusiveReason(incomplete.cause).message) }
+  if ('gap' in evidence) {
+    const untested: UntestedCause = { ...evidence.gap, expectationName: expectation.name }
     const verdict = untested.type === 'not-modelled' ? 'undecided' : 'not reached'
     return {
       verdict: verdictOf(expectation, verdict, inconclusiveReason(untested).message),
       finding: createFinding(checkInconclusiveRule, context.locate(expectation.path), untested),
     }
   }
-  if (incomplete) return { verdict: verdictOf(expectation, 'undecided', inconclusiveReason(incomplete.cause).message) }
   const saw = context.result.seen.get(expectation) ?? []
   return {
-    verdict: { ...verdictOf(expectation, 'held', caveatOf(context, expectation)), ...(saw.length > 0 && { saw }) },
+    verdict: { ...verdictOf(expectation, 'held', evidence.remarks.join('; ')), ...(saw.length > 0 && { saw }) },
   }
-}
-
-/** What the verdict `held` does not mean. */
-function caveatOf(context: VerdictContext, expectation: Expectation): string | undefined {
-  const { check, initial, result } = context
-  if (result.timedOut.has(expectation)) return TIMED_OUT_CAVEAT
-  const misleading = result.misleadingReadiness.get(expectation)
-  if (misleading) return apiViewCaveat(misleading)
-  const spread = unrequestedSpreadOf(check, expectation, initial, result.finalWorld)
-  if (spread) return defaultSpreadCaveat(spread)
-  const untested = untestedStatusOf(
-    expectation,
-    result.finalWorld ? [initial.world, result.finalWorld] : [initial.world],
-  )
-  if (untested) return connectionOnlyCaveat(untested)
-  const jobs = untestedJobsOf(context, expectation)
-  if (jobs) return `but ${describeUntestedJobs(jobs).message}`
-  const violatedAt = context.isVerdictsOnly ? undefined : violationTimeInInstallation(check, initial, expectation)
-  if (violatedAt !== undefined) return installationCaveat(violatedAt)
-  const isDrainTested = result.injected.has('NodeDrain')
-  const spared = result.finalWorld && !isDrainTested ? sparedSingletonsOf(expectation, initial, result.finalWorld) : []
-  return (
-    latencyCaveat(check, expectation, result.traffic) ?? (spared.length > 0 ? sparedSingletonCaveat(spared) : undefined)
-  )
 }
 
 function faultBoundsOf({ check: { faults }, result }: VerdictContext): FaultBounds | undefined {

@@ -1,12 +1,12 @@
 /** Finds the invariants that held in every run, although the first installation, which they do not judge, violated them. */
-import { memoizeWithDependency } from '../../../std/cache.ts'
-import type { Millis } from '../../../std/time.ts'
-import { type CheckFile, type Expectation, START_POINTS } from '../file/check-file.ts'
-import type { InitialState } from '../run/check-run.ts'
-import { satisfiesExpectation } from '../run/expectations.ts'
-import { stateBeforeInstall } from '../run/installation.ts'
-import { runOnce } from '../run/run.ts'
-import { listsKind } from '../run/seen-objects.ts'
+import { memoizeWithDependency } from '../../../../std/cache.ts'
+import type { Millis } from '../../../../std/time.ts'
+import { type CheckFile, type Expectation, START_POINTS } from '../../file/check-file.ts'
+import type { InitialState } from '../../run/check-run.ts'
+import { satisfiesExpectation } from '../../run/expectations.ts'
+import { stateBeforeInstall } from '../../run/installation.ts'
+import { runOnce } from '../../run/run.ts'
+import { listsKind } from '../../run/seen-objects.ts'
 
 type Invariant = Extract<Expectation, { readonly is: 'always' | 'never' | 'sometimes' }>
 

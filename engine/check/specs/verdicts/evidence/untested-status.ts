@@ -1,10 +1,10 @@
 /** Finds a server that accepted the connections of `answers` or `reaches`, although it fails HTTP requests. */
-import type { World } from '../../../cluster/world.ts'
-import { isUrl, parseDestination } from '../../../conditions/connections/connections.ts'
-import { testRequests, testSourceOf } from '../../../conditions/connections/requests.ts'
-import type { TrafficCause } from '../../../traffic/graph.ts'
-import type { UntestedStatus } from '../../findings/checks/check-wording.ts'
-import { conditionsOf, type Expectation } from '../file/check-file.ts'
+import type { World } from '../../../../cluster/world.ts'
+import { isUrl, parseDestination } from '../../../../conditions/connections/connections.ts'
+import { testRequests, testSourceOf } from '../../../../conditions/connections/requests.ts'
+import type { TrafficCause } from '../../../../traffic/graph.ts'
+import type { UntestedStatus } from '../../../findings/checks/check-wording.ts'
+import { conditionsOf, type Expectation } from '../../file/check-file.ts'
 
 /** A server whose call fails answers with an error too. */
 const isServerError = ({ status = 0, via = [] }: TrafficCause): boolean => status >= 500 || via.length > 0

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import '../../../parts/index.ts'
-import { alwaysYaml, runTrafficCheck, serverYaml } from '../traffic/fixtures.ts'
+import '../../../../parts/index.ts'
+import { alwaysYaml, runTrafficCheck, serverYaml } from '../../traffic/fixtures.ts'
 
 const JOB = `---
 apiVersion: batch/v1
@@ -53,7 +53,13 @@ test.each([
   ['a constraint on zones', spread('topology.kubernetes.io/zone'), 2, /^held$/],
   ['more nodes than a zone has', spread('kubernetes.io/hostname'), 3, /^held$/],
   ['one allowed node in each zone', `${spread('kubernetes.io/hostname')}, nodeSelector: {pool: web}`, 2, /^held$/],
-  ['no constraint', '', 2, /^held.*default preference/],
+  ['no constraint', '', 2, /^undecided.*by chance/],
+  [
+    'a preference',
+    spread('topology.kubernetes.io/zone').replace('DoNotSchedule', 'ScheduleAnyway'),
+    2,
+    /^held.*preference/,
+  ],
   ['a constraint on other Pods', spread('topology.kubernetes.io/zone', 'other'), 4, /^undecided.*by chance/],
 ])('the loss of each zone with %s', (_title, pod, replicas, words) => {
   const { verdict, reason = '' } = runTrafficCheck(

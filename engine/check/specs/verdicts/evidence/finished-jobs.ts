@@ -1,18 +1,18 @@
 /** Finds an expectation that no fault could affect, because it is only about Jobs and Pods that ended during the installation. */
-import type { KubeObject } from '../../../api/object.ts'
-import type { Job, Pod } from '../../../api/types.generated.ts'
-import type { World } from '../../../cluster/world.ts'
-import type { CelCondition } from '../../../conditions/expression.ts'
-import { allNodes, isCallOf } from '../../../conditions/functions/syntax.ts'
-import { objectsSeenBy } from '../../../conditions/seen-objects.ts'
-import { isFinishedJob } from '../../../controllers/job/job.ts'
-import { isPodTerminal } from '../../../kinds/core/pod/pod-state.ts'
-import { sum, unique } from '../../../std/lists.ts'
-import type { EndedBeforeFaults } from '../../findings/checks/untested-jobs.ts'
-import { type CheckFile, conditionsOf, type Expectation, START_POINTS, type Step } from '../file/check-file.ts'
-import type { InitialState } from '../run/check-run.ts'
-import { looksAt } from '../run/seen-objects.ts'
-import type { SearchResult } from '../search/result.ts'
+import type { KubeObject } from '../../../../api/object.ts'
+import type { Job, Pod } from '../../../../api/types.generated.ts'
+import type { World } from '../../../../cluster/world.ts'
+import type { CelCondition } from '../../../../conditions/expression.ts'
+import { allNodes, isCallOf } from '../../../../conditions/functions/syntax.ts'
+import { objectsSeenBy } from '../../../../conditions/seen-objects.ts'
+import { isFinishedJob } from '../../../../controllers/job/job.ts'
+import { isPodTerminal } from '../../../../kinds/core/pod/pod-state.ts'
+import { sum, unique } from '../../../../std/lists.ts'
+import type { EndedBeforeFaults } from '../../../findings/checks/untested-jobs.ts'
+import { type CheckFile, conditionsOf, type Expectation, START_POINTS, type Step } from '../../file/check-file.ts'
+import type { InitialState } from '../../run/check-run.ts'
+import { looksAt } from '../../run/seen-objects.ts'
+import type { SearchResult } from '../../search/result.ts'
 
 /** Other commands, such as a second `kubectl apply`, can test that a finished Job is left alone. */
 const isDisruption = (step: Step): boolean => 'fault' in step || ('run' in step && /\sdrain\s/.test(step.run))
@@ -21,7 +21,11 @@ const hasEnded = (object: KubeObject): boolean =>
   object.kind === 'Job' ? isFinishedJob(object as Job) : object.kind === 'Pod' && isPodTerminal(object as Pod)
 
 const readsOnlySeenObjects = ({ view, source }: CelCondition): boolean =>
-  view === 'api' && !('root' in source && allNodes(source.root).some((node) => isCallOf(node, 'objects', 'can')))
+  view === 'api' &&
+  !(
+    'root' in source &&
+    allNodes(source.root).some((node) => isCallOf(node, 'objects', 'can', 'permissions', 'clients', 'destinations'))
+  )
 
 /** A `wait` before the first disruption only states where the test starts. */
 function isAboutDisruptions({ steps, faults }: CheckFile, expectation: Expectation): boolean {

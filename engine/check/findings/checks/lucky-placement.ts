@@ -1,0 +1,29 @@
+/** The wording for an expectation that held with a placement of Pods which their specs do not require. */
+import { HOSTNAME_LABEL, ZONE_LABEL } from '../../../api/well-known-names.ts'
+import { type CheckProblemText, checkProblemText } from '../../../conditions/problems/problem-text.ts'
+import { joinNames } from '../wording.ts'
+
+export type LuckyPlacement = {
+  /** The Pods do not even state a preference for the placement that they got. */
+  readonly isByChance: boolean
+  /** The Check is about placement, and fails with the other one. */
+  readonly isDecisive: boolean
+} & (
+  | { readonly type: 'shared-domain'; readonly workload: string; readonly domain: 'zone' | 'node' }
+  | { readonly type: 'other-nodes'; readonly workloads: readonly string[]; readonly nodes: readonly string[] }
+)
+
+export function describeLuckyPlacement(luck: LuckyPlacement): CheckProblemText {
+  const reason = luck.isByChance ? 'only by chance' : 'only by a preference'
+  if (luck.type === 'other-nodes')
+    return checkProblemText(
+      `the Pods of ${joinNames(luck.workloads)} got suitable nodes ${reason}: the scheduler may also put them on ${joinNames(luck.nodes)}`,
+      'Require the placement with topologySpreadConstraints, affinity or a nodeSelector.',
+    )
+  const { workload, domain } = luck
+  const topologyKey = domain === 'zone' ? ZONE_LABEL : HOSTNAME_LABEL
+  return checkProblemText(
+    `the Pods of ${workload} were spread over ${domain}s ${reason}: the scheduler may let more of them share one ${domain}`,
+    `Give it topologySpreadConstraints with \`topologyKey: ${topologyKey}\`, \`maxSkew: 1\`, \`whenUnsatisfiable: DoNotSchedule\` and a labelSelector that matches its own Pods.`,
+  )
+}

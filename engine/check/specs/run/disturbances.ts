@@ -1,0 +1,69 @@
+/** Records the steps and faults of a run, and follows the cluster's reaction to them. `freshness.ts` says what that means for a monitor. */
+import type { World } from '../../../cluster/world.ts'
+import { REACTION_TIME, type Reaction, reactionAfter, reactionTo, reactionUntil } from '../../../search/reaction.ts'
+import type { Millis } from '../../../std/time.ts'
+import type { Step } from '../file/check-file.ts'
+import type { CheckRun } from './check-run.ts'
+import type { Disturbance } from './freshness.ts'
+import { withMeasuredPeriod } from './measured-period.ts'
+import { snapshotOf } from './monitors.ts'
+
+/** Each may have to be simulated again, and a long series of steps must not make that quadratic. */
+const MAX_STATES_BEFORE = 8
+
+/** The runs without a generated fault have waited for slow effects, and the many others would take several times as long. */
+const awaitsSlowEffects = ({ injected }: CheckRun): boolean => injected.length === 0
+
+/** Keeps the state before a named step, for the function `at`. */
+export function recordStepStart(run: CheckRun, { name }: Step): void {
+  if (name !== undefined) run.stepStarts = new Map(run.stepStarts).set(name, snapshotOf(run))
+}
+
+/** Call it when a command, a change of rate or the fault of a step has ended. The cluster reacts to that too. */
+export function restartReaction(run: CheckRun): void {
+  const { world, statesBefore } = run
+  const reaction = awaitsSlowEffects(run) ? reactionTo(world) : reactionUntil(world.now + REACTION_TIME)
+  run.disturbance = { reaction, statesBefore }
+}
+
+/** Call it just before a step or a fault changes the cluster. */
+export function beginDisturbance(run: CheckRun): void {
+  const snapshot = snapshotOf(run)
+  for (const monitor of run.monitors) {
+    const { provisional, isReached, hasBeenFalse, expectation } = monitor
+    if (!provisional || !isReached) continue
+    const hasRecovered = hasBeenFalse || expectation.is === 'converges'
+    monitor.provisional = hasRecovered
+      ? undefined
+      : { undisturbed: withMeasuredPeriod(snapshot, monitor), ...provisional }
+  }
+  run.statesBefore = [...(run.disturbance?.statesBefore ?? []), snapshot].slice(-MAX_STATES_BEFORE)
+  restartReaction(run)
+}
+
+function remainderOf<Pending extends Disturbance>(
+  run: CheckRun,
+  pending: Pending | undefined,
+  world: World,
+  time: Millis,
+): Pending | undefined {
+  if (!pending || time < pending.reaction.until) return pending
+  const reaction = awaitsSlowEffects(run) && reactionAfter(pending.reaction, world, time)
+  return reaction ? { ...pending, reaction } : undefined
+}
+
+/** Ends or extends the reactions, once everything has happened that was due at `time`. `world` is the state then. */
+export function followReactions(run: CheckRun, world: World, time: Millis): void {
+  run.disturbance = remainderOf(run, run.disturbance, world, time)
+  for (const monitor of run.monitors) monitor.provisional = remainderOf(run, monitor.provisional, world, time)
+}
+
+/** The reactions whose rest could still change a verdict. With a `duration`, an invariant is not judged through slow effects. */
+export function awaitedReactionsOf(run: CheckRun, hasInvariant: boolean): readonly Reaction[] {
+  const awaited = run.monitors.flatMap(
+    ({ provisional, isReached, isAbandoned }) => (isReached && !isAbandoned && provisional) || [],
+  )
+  if (run.disturbance && hasInvariant && awaitsSlowEffects(run) && run.check.duration === undefined)
+    awaited.push(run.disturbance)
+  return awaited.map(({ reaction }) => reaction)
+}

@@ -1,0 +1,121 @@
+/**
+ * RBAC refuses a request with a misspelt name just as it refuses a forbidden one, and kubectl gives up if it may not even read its object.
+ * This file finds a refusal that therefore says nothing about what the step meant to attempt.
+ */
+import { SERVICE_ACCOUNT } from '../../../apiserver/implicit-groups.ts'
+import { policyOf } from '../../../cluster/rbac-policy.ts'
+import { storeOf, type World } from '../../../cluster/world.ts'
+import {
+  type AccessQuery,
+  accessOf,
+  bindingsIn,
+  isAccessMistake,
+  isAuthorized,
+  qualifiedResource,
+} from '../../../conditions/functions/access.ts'
+import { grantedVariantsOf } from '../../../conditions/functions/banned-access.ts'
+import { misspeltAs } from '../../../conditions/name-reference.ts'
+import { listObjects } from '../../../etcd/store.ts'
+import { closestName } from '../../../std/did-you-mean.ts'
+import type { UnrelatedRefusal } from '../../findings/checks/step-cause.ts'
+import { isRefusal, parsedRequest } from './refusal.ts'
+import type { ClientCall, ScriptLog } from './script-log.ts'
+
+const namesOf = (world: World, resource: string, namespace?: string): readonly string[] =>
+  listObjects(storeOf(world), resource, namespace).map(({ metadata }) => metadata.name)
+
+/** The requests of a command with `--as` that RBAC does not allow. */
+export function deniedAccessOf({ requests }: ClientCall, world: World): readonly AccessQuery[] {
+  return requests
+    .filter(isRefusal)
+    .map(parsedRequest)
+    .flatMap(({ verb, resource, group, namespace, name, impersonated }) => {
+      const target = group ? resource.replace(/^[^/]+/, `$&.${group}`) : resource
+      const access = accessOf([`user:${impersonated}`, verb, target, new Map(Object.entries({ namespace, name }))])
+      return isAccessMistake(access) || isAuthorized(world, access) ? [] : access
+    })
+}
+
+const flagValues = (argv: readonly string[], flag: string): readonly string[] =>
+  argv.flatMap((word, index) => {
+    if (word.startsWith(`${flag}=`)) return word.slice(flag.length + 1)
+    return argv[index - 1] === flag ? word : []
+  })
+
+/** A user or a group that no binding names may stand for any stranger, unless it resembles a subject that one does name. */
+function unknownSubjectOf({ argv, requests }: ClientCall, world: World): UnrelatedRefusal | undefined {
+  const user = requests.find(({ impersonated }) => impersonated)?.impersonated
+  if (user === undefined) return undefined
+  const [, namespace, account] = SERVICE_ACCOUNT.exec(user) ?? []
+  if (account && namesOf(world, 'serviceaccounts', namespace).includes(account)) return undefined
+  if (/^(system:)?serviceaccounts?:/.test(user))
+    return { type: 'unknown-account', account: account ? `${namespace}/${account}` : user }
+  const subjects = bindingsIn(policyOf(world)).flatMap(({ subjects = [] }) => subjects)
+  const boundNames = (kind: string): readonly string[] =>
+    subjects.flatMap((subject) => (subject.kind === kind ? subject.name : []))
+  const groups = flagValues(argv, '--as-group')
+  for (const name of groups) {
+    const suggestion = misspeltAs(name, boundNames('Group'))
+    if (suggestion) return { type: 'unknown-name', kind: 'group', name, suggestion }
+  }
+  if (boundNames('User').includes(user) || groups.length > 0) return undefined
+  const namesake = subjects.find(({ kind, name }) => kind === 'ServiceAccount' && name === user)
+  const suggestion = namesake
+    ? `system:serviceaccount:${namesake.namespace}:${user}`
+    : misspeltAs(user, boundNames('User'))
+  return suggestion ? { type: 'unknown-name', kind: 'user', name: user, suggestion } : undefined
+}
+
+/** A name that does not exist matters only if the request could have been allowed with another. */
+function unknownTargetOf(access: AccessQuery, { argv }: ClientCall, world: World): UnrelatedRefusal | undefined {
+  const { namespace = '', name = '' } = access
+  const namespaces = namesOf(world, 'namespaces')
+  if (namespace && !namespaces.includes(namespace)) {
+    const mayBeAllowed =
+      flagValues(argv, '--as-group').length > 0 || grantedVariantsOf(world, { ...access, namespace: '*' }).length > 0
+    return mayBeAllowed
+      ? { type: 'unknown-name', kind: 'namespace', name: namespace, suggestion: closestName(namespace, namespaces) }
+      : undefined
+  }
+  const suggestion = misspeltAs(name, namesOf(world, qualifiedResource(access), namespace || undefined))
+  return suggestion && isAuthorized(world, { ...access, name: suggestion })
+    ? { type: 'unknown-name', kind: 'object', name, suggestion }
+    : undefined
+}
+
+/** What the commands that first read their object go on to request. */
+const REQUESTS_AFTER_READ: readonly (readonly [commands: string, request: Partial<AccessQuery>])[] = [
+  ['apply', { verb: 'create' }],
+  ['apply annotate label patch set restart undo pause cordon drain taint', { verb: 'patch' }],
+  ['replace', { verb: 'update' }],
+  ['delete', { verb: 'delete' }],
+  ['scale', { verb: 'patch', subresource: 'scale' }],
+  ['exec cp', { verb: 'create', group: '', resource: 'pods', subresource: 'exec' }],
+  ['port-forward', { verb: 'create', group: '', resource: 'pods', subresource: 'portforward' }],
+  ['logs', { verb: 'get', group: '', resource: 'pods', subresource: 'log' }],
+]
+
+function unsentRequestOf(read: AccessQuery, { argv }: ClientCall, world: World): UnrelatedRefusal | undefined {
+  if (!['get', 'list'].includes(read.verb) || argv.includes('get')) return undefined
+  const allowed = REQUESTS_AFTER_READ.filter(([commands]) =>
+    commands.split(' ').some((command) => argv.includes(command)),
+  )
+    .map(([, request]) => ({ ...read, ...request }))
+    .find((request) => isAuthorized(world, request))
+  return (
+    allowed && {
+      type: 'only-read-refused',
+      verb: allowed.verb,
+      resource: [allowed.resource, allowed.subresource].filter(Boolean).join('/'),
+    }
+  )
+}
+
+export const unrelatedRefusalIn = ({ calls }: ScriptLog, world: World): UnrelatedRefusal | undefined =>
+  calls.flatMap(
+    (call) =>
+      unknownSubjectOf(call, world) ??
+      deniedAccessOf(call, world).flatMap(
+        (access) => unknownTargetOf(access, call, world) ?? unsentRequestOf(access, call, world) ?? [],
+      ),
+  )[0]

@@ -1,0 +1,132 @@
+/**
+ * Decides whether an expectation that no run violated has held. Evidence counts only if it could have come out otherwise, so it must be:
+ *
+ * - fresh: the cluster had reacted to the steps and faults. The monitors see to that during a run (`run/freshness.ts`).
+ * - independent: it does not rest on a guess of kubefold's, or on luck.
+ * - for the claimed reason: the names in the condition match something, and its situation occurred.
+ *
+ * Evidence that counts still has a scope, which the remarks of the verdict state. Checks, the library and the trials of fixes all end here.
+ */
+
+import type { NameReference } from '../../../../conditions/name-reference.ts'
+import type { CheckProblemText } from '../../../../conditions/problems/problem-text.ts'
+import { untriedWaysOf, untriedWaysOfAccess } from '../../../../conditions/scope.ts'
+import { unique } from '../../../../std/lists.ts'
+import type { EvidenceGap } from '../../../findings/checks/check-inconclusive.ts'
+import {
+  apiViewCaveat,
+  connectionOnlyCaveat,
+  installationCaveat,
+  sparedSingletonCaveat,
+  TIMED_OUT_CAVEAT,
+  untestedStepsCaveat,
+} from '../../../findings/checks/check-wording.ts'
+import { describeLuckyPlacement } from '../../../findings/checks/lucky-placement.ts'
+import { describeUnmodelledSettings } from '../../../findings/checks/unmodelled-setting.ts'
+import { describeUntestedJobs } from '../../../findings/checks/untested-jobs.ts'
+import { type CheckFile, conditionsOf, type Expectation, trafficQueriesOf } from '../../file/check-file.ts'
+import type { RouteWatch } from '../../routes/watch-routes.ts'
+import type { InitialState } from '../../run/check-run.ts'
+import type { SearchResult } from '../../search/result.ts'
+import { latencyCaveat } from '../../traffic/caveats.ts'
+import { endedBeforeFaults } from './finished-jobs.ts'
+import { luckyPlacementOf } from './lucky-placement.ts'
+import { sparedSingletonsOf } from './spared-singletons.ts'
+import { violationTimeInInstallation } from './unjudged-installation.ts'
+import { leavesUnreached, untestedJobsOf } from './untested-jobs.ts'
+import { untestedStatusOf } from './untested-status.ts'
+import { awaitsMissingFault, untestedStepsOf } from './untested-steps.ts'
+
+export interface FinishedSearch {
+  readonly check: CheckFile
+  readonly initial: InitialState
+  readonly result: SearchResult
+  readonly routes?: Pick<RouteWatch, 'settingsOf'>
+  /** A violation gets no counterexample and no finding. */
+  readonly isVerdictsOnly: boolean
+}
+
+export type Evidence =
+  | { readonly gap: EvidenceGap }
+  /** Each says what the verdict `held` does not mean. */
+  | { readonly remarks: readonly string[] }
+
+/** The names and selectors in the conditions of an expectation that matched nothing in any run. */
+export const unmatchedReferences = ({ result }: FinishedSearch, expectation: Expectation): readonly NameReference[] =>
+  conditionsOf(expectation)
+    .flatMap((condition) => condition.references)
+    .filter((reference) => result.unmatched.has(reference))
+
+const restingOn = (dependency: CheckProblemText | undefined): EvidenceGap | undefined =>
+  dependency && { type: 'not-modelled', dependency }
+
+function missingSubjectOf(search: FinishedSearch, expectation: Expectation): EvidenceGap | undefined {
+  const jobs = untestedJobsOf(search, expectation)
+  if (jobs && leavesUnreached(jobs, expectation, search.initial)) return jobs
+  const [unmatched] = unmatchedReferences(search, expectation)
+  return unmatched && { type: 'unmatched-name', mismatch: unmatched.mismatchIn(search.initial) }
+}
+
+function missingSituationOf(
+  { result: { runs, reached } }: FinishedSearch,
+  expectation: Expectation,
+): EvidenceGap | undefined {
+  const { is: form } = expectation
+  if (reached.has(expectation)) return undefined
+  if (form === 'when' || form === 'sometimes') return { type: 'never-true', form, runs }
+  const sources = unique(trafficQueriesOf(expectation).map(({ source }) => source))
+  return sources.length > 0 ? { type: 'never-measured', sources } : { type: 'never-evaluated', runs }
+}
+
+function stalenessOf(search: FinishedSearch, expectation: Expectation): EvidenceGap | undefined {
+  if (awaitsMissingFault(search, expectation)) return { type: 'no-last-fault' }
+  return endedBeforeFaults(search.check, search.initial, search.result, expectation)
+}
+
+function untriedWaysAround({ initial, result }: FinishedSearch, expectation: Expectation): readonly string[] {
+  const final = { ...initial, world: result.finalWorld ?? initial.world }
+  const { deniedAccess = [] } = result.firstRun?.monitors.find((monitor) => monitor.expectation === expectation) ?? {}
+  return unique([
+    ...conditionsOf(expectation).flatMap((condition) => untriedWaysOf(condition, final)),
+    ...deniedAccess.flatMap((access) => untriedWaysOfAccess(access, final)),
+  ])
+}
+
+function scopeOf(search: FinishedSearch, expectation: Expectation): readonly string[] {
+  const { check, initial, result } = search
+  const { firstRun, finalWorld = initial.world } = result
+  const misleading = result.misleadingReadiness.get(expectation)
+  const status = untestedStatusOf(expectation, unique([initial.world, finalWorld]))
+  const jobs = untestedJobsOf(search, expectation)
+  const steps = firstRun && untestedStepsOf(firstRun, expectation)
+  const violatedAt = search.isVerdictsOnly ? undefined : violationTimeInInstallation(check, initial, expectation)
+  const spared = result.injected.has('NodeDrain') ? [] : sparedSingletonsOf(expectation, initial, finalWorld)
+  const remarks = [
+    result.timedOut.has(expectation) && TIMED_OUT_CAVEAT,
+    misleading && apiViewCaveat(misleading),
+    status && connectionOnlyCaveat(status),
+    jobs && `but ${describeUntestedJobs(jobs).message}`,
+    steps && untestedStepsCaveat(steps),
+    violatedAt !== undefined && installationCaveat(violatedAt),
+    latencyCaveat(check, expectation, result.traffic),
+    spared.length > 0 && sparedSingletonCaveat(spared),
+    ...untriedWaysAround(search, expectation).map((way) => `but ${way}`),
+  ]
+  return remarks.filter((remark) => typeof remark === 'string')
+}
+
+export function evidenceFor(search: FinishedSearch, expectation: Expectation): Evidence {
+  const { result, routes } = search
+  const gap =
+    restingOn(result.unmodelled.get(expectation)) ??
+    missingSubjectOf(search, expectation) ??
+    missingSituationOf(search, expectation) ??
+    stalenessOf(search, expectation) ??
+    restingOn(describeUnmodelledSettings(routes?.settingsOf(expectation) ?? []))
+  if (gap) return { gap }
+  const luck = result.firstRun && luckyPlacementOf(result.firstRun, expectation)
+  if (!luck) return { remarks: scopeOf(search, expectation) }
+  const dependency = describeLuckyPlacement(luck)
+  if (luck.isDecisive) return { gap: { type: 'not-modelled', dependency } }
+  return { remarks: [...scopeOf(search, expectation), `but ${dependency.message}`] }
+}

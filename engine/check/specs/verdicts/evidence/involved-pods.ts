@@ -1,0 +1,29 @@
+/** Finds the Pods that an expectation is about. */
+import type { Pod } from '../../../../api/types.generated.ts'
+import { allPods, type World } from '../../../../cluster/world.ts'
+import { type Snapshot, visibleObjects } from '../../../../conditions/functions/objects.ts'
+import { objectsSeenBy } from '../../../../conditions/seen-objects.ts'
+import { activePodsOf } from '../../../../search/faults/targets.ts'
+import { serverLoads } from '../../../../traffic/statistics.ts'
+import { conditionsOf, type Expectation, trafficQueriesOf } from '../../file/check-file.ts'
+import { workloadOfObject, workloadOfPod } from '../../run/pod-workload.ts'
+import { relatedTo } from '../timeline/timeline.ts'
+
+/** The Pods that its conditions name, and those that serve requests if it measures traffic. */
+export function podsInvolvedIn(expectation: Expectation, initial: Snapshot, { traffic }: World): readonly Pod[] {
+  const pods = allPods(initial.world)
+  const involved = conditionsOf(expectation).flatMap((condition) => condition.involvedObjects(initial))
+  const isRelated = relatedTo(involved, [...pods, ...visibleObjects(initial, 'replicasets.apps')])
+  const loads = traffic && trafficQueriesOf(expectation).length > 0 ? serverLoads(traffic) : []
+  const serving = new Set(loads.map(({ workload }) => workload))
+  return pods.filter((pod) => isRelated(pod) || serving.has(workloadOfPod(initial.world, pod)))
+}
+
+/** All active Pods of the workloads that it is about. `final` is the end of a run. */
+export function podsOfWorkloadsIn(expectation: Expectation, state: Snapshot, final: World): readonly Pod[] {
+  const { world } = state
+  const named = podsInvolvedIn(expectation, state, final)
+  const objects = named.length > 0 ? named : conditionsOf(expectation).flatMap((one) => objectsSeenBy(one, state))
+  const workloads = new Set(objects.map((object) => workloadOfObject(world, object)))
+  return activePodsOf(world).filter((pod) => workloads.has(workloadOfPod(world, pod)))
+}

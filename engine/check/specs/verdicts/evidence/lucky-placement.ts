@@ -1,0 +1,145 @@
+/** Finds an expectation that held thanks to where the scheduler happened to put the Pods, by trying other placements that their specs allow. */
+
+import { keyOf } from '../../../../api/object.ts'
+import type { Pod } from '../../../../api/types.generated.ts'
+import { HOSTNAME_LABEL } from '../../../../api/well-known-names.ts'
+import { indexRules } from '../../../../apiserver/indexes.ts'
+import type { World } from '../../../../cluster/world.ts'
+import { isBanOnConnections } from '../../../../conditions/connections/connection-bans.ts'
+import type { Snapshot } from '../../../../conditions/functions/objects.ts'
+import { put } from '../../../../etcd/store.ts'
+import { nodeLabelsOf, workerNodes } from '../../../../search/faults/targets.ts'
+import { groupBy } from '../../../../std/group-by.ts'
+import { distinctBy, unique } from '../../../../std/lists.ts'
+import { type Millis, minutes } from '../../../../std/time.ts'
+import type { LuckyPlacement } from '../../../findings/checks/lucky-placement.ts'
+import {
+  type CheckFile,
+  conditionsOf,
+  type Expectation,
+  injectsFault,
+  NODE_LOSSES,
+  START_POINTS,
+} from '../../file/check-file.ts'
+import type { CheckRun } from '../../run/check-run.ts'
+import { snapshotOf } from '../../run/monitors.ts'
+import { workloadOfPod } from '../../run/pod-workload.ts'
+import { runOnce } from '../../run/run.ts'
+import { satisfiesExpectation } from '../../run/satisfaction.ts'
+import { podsOfWorkloadsIn } from './involved-pods.ts'
+import { isPlacedByScheduler, placedNear, zoneOfNode } from './other-placements.ts'
+
+const movablePodsOf = (expectation: Expectation, state: Snapshot, final: World): readonly Pod[] =>
+  podsOfWorkloadsIn(expectation, state, final).filter((pod) => isPlacedByScheduler(state.world, pod))
+
+/** Nodes that differ only in their names are alike, unless `text` names them. */
+const distinctNodesOf = (world: World, text = ''): readonly string[] =>
+  distinctBy(workerNodes(world), (node) =>
+    text.includes(node) ? node : JSON.stringify({ ...nodeLabelsOf(world, node), [HOSTNAME_LABEL]: '' }),
+  )
+
+function withPods(state: Snapshot, pods: readonly Pod[]): Snapshot {
+  const { world } = state
+  let { store } = world.server
+  for (const pod of pods) [store] = put(store, indexRules, 'pods', keyOf(pod), pod)
+  return { ...state, world: { ...world, server: { ...world.server, store } } }
+}
+
+/** After these steps, Pods are where they are because of nodes that were closed to them, and that may be open again at the end. */
+const closesNodes = ({ steps }: CheckFile): boolean =>
+  steps.some((step) =>
+    'run' in step
+      ? /\b(drain|cordon|taint|nodes?)\b/.test(step.run)
+      : 'fault' in step && !/^(Pod|Container)/.test(step.fault),
+  )
+
+/** For a condition on where Pods run. It tries all workloads near one node, and each near a node of its own. */
+function luckInCondition(run: CheckRun, expectation: Expectation): LuckyPlacement | undefined {
+  if (expectation.is !== 'always' && expectation.is !== 'never' && expectation.is !== 'eventually') return undefined
+  const { text, listText = '' } = expectation.condition
+  const state = closesNodes(run.check) ? run.initial : { ...snapshotOf(run), stepStarts: undefined }
+  const { world } = state
+  // A controller such as the descheduler may be what corrects the placement.
+  if (!/nodeName|topology\.kubernetes\.io/.test(text + listText) || world.userControllers) return undefined
+  if (state === run.initial && expectation.appliesFrom !== START_POINTS.deployed) return undefined
+  if (!satisfiesExpectation(expectation, state)) return undefined
+  const pods = movablePodsOf(expectation, state, run.world)
+  const workloads = unique(pods.map((pod) => workloadOfPod(world, pod)))
+  const nodes = workerNodes(world)
+  const targets = [
+    ...distinctNodesOf(world, text).map((node) => () => node),
+    (pod: Pod) => nodes[workloads.indexOf(workloadOfPod(world, pod)) % nodes.length]!,
+  ]
+  for (const isByChance of [true, false]) {
+    const placed = targets
+      .map((targetOf) => placedNear(world, pods, targetOf, isByChance))
+      .find((other) => other && !satisfiesExpectation(expectation, withPods(state, other)))
+    if (placed)
+      return {
+        type: 'other-nodes',
+        workloads,
+        nodes: unique(placed.map(({ spec }) => spec.nodeName!)),
+        isByChance,
+        isDecisive: isByChance,
+      }
+  }
+  return undefined
+}
+
+/** After this time, Kubernetes replaces the Pods of a lost node wherever they were. */
+const EVICTION_TIME: Millis = minutes(5)
+
+function needsSurvivors(expectation: Expectation): boolean {
+  const conditions = conditionsOf(expectation)
+  const isImmediate =
+    expectation.is === 'when' ? expectation.within <= EVICTION_TIME : ['always', 'never'].includes(expectation.is)
+  return (
+    isImmediate &&
+    !conditions.every(isBanOnConnections) &&
+    conditions.some(({ readsStatus, view }) => readsStatus || view !== 'api')
+  )
+}
+
+/** Repeats the run, but its faults take away the nodes of these Pods, as if they shared one node or zone. */
+function breaksWithout({ check, initial }: CheckRun, expectation: Expectation, pods: readonly Pod[]): boolean {
+  const nodes = unique(pods.map(({ spec }) => spec.nodeName!))
+  const steps = check.steps.flatMap((step) =>
+    'fault' in step && NODE_LOSSES.includes(step.fault) ? nodes.map((target) => ({ ...step, target })) : [step],
+  )
+  const alreadyBroken = check.expect.filter((other) => other !== expectation && other.appliesFrom !== START_POINTS.wait)
+  return runOnce({ ...check, steps, alreadyBroken }, initial, []).violation?.monitor.expectation === expectation
+}
+
+/** For an expectation that survived the loss of a node or a zone, although more replicas of a workload could have been there. */
+function luckInLoss(run: CheckRun, expectation: Expectation): LuckyPlacement | undefined {
+  const { check, initial } = run
+  const { world } = initial
+  if (!NODE_LOSSES.some((kind) => injectsFault(check, kind)) || !needsSurvivors(expectation)) return undefined
+  const domain = check.lostDomain ?? 'node'
+  const domainOf = ({ spec }: Pod): string => (domain === 'zone' && zoneOfNode(world, spec.nodeName!)) || spec.nodeName!
+  const mostTogether = (pods: readonly Pod[] = []): number =>
+    Math.max(0, ...[...groupBy(pods, domainOf).values()].map(({ length }) => length))
+  let remark: LuckyPlacement | undefined
+  for (const [workload, pods] of groupBy(movablePodsOf(expectation, initial, run.world), (pod) =>
+    workloadOfPod(world, pod),
+  )) {
+    const mostPossible = (followsPreferences: boolean): number =>
+      Math.max(
+        ...distinctNodesOf(world).map((node) => mostTogether(placedNear(world, pods, () => node, followsPreferences))),
+      )
+    if (pods.length < 2 || mostPossible(false) <= mostTogether(pods)) continue
+    const together = mostPossible(true)
+    const isByChance = together > mostTogether(pods)
+    const luck = { type: 'shared-domain', workload, domain, isByChance } as const
+    if (!isByChance || !check.lostDomain) remark ??= { ...luck, isDecisive: false }
+    else if (breaksWithout(run, expectation, [...groupBy(pods, domainOf).values()].flat().slice(0, together)))
+      return { ...luck, isDecisive: true }
+  }
+  return remark
+}
+
+/** `run` has no generated fault. A `wait` only describes the situation in which the test goes on. */
+export const luckyPlacementOf = (run: CheckRun, expectation: Expectation): LuckyPlacement | undefined =>
+  expectation.appliesFrom === START_POINTS.wait
+    ? undefined
+    : (luckInCondition(run, expectation) ?? luckInLoss(run, expectation))

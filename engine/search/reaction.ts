@@ -1,0 +1,86 @@
+/**
+ * Decides for how long a cluster is still reacting to a step or a fault. Until then, what is true of it may be left over from before: the
+ * Pods of a crashed node are still Ready, and old Pods still answer.
+ */
+import { isDeleting, type KubeObject } from '../api/object.ts'
+import type { Node, Pod } from '../api/types.generated.ts'
+import { stepWithFact } from '../cluster/run.ts'
+import { allPods, storeOf, type World } from '../cluster/world.ts'
+import { allWorkloads, pendingRollout } from '../conditions/functions/objects.ts'
+import { getObject } from '../etcd/store.ts'
+import { isPodActive } from '../kinds/core/pod/pod-state.ts'
+import { nextDue } from '../std/agenda.ts'
+import { type Millis, minutes, seconds } from '../std/time.ts'
+
+/** Longer than Kubernetes takes to notice a lost node, and twice the default grace period of a Pod. */
+export const REACTION_TIME: Millis = minutes(1)
+
+/** Longer than the default progress deadline of a Deployment, after which a rollout counts as stuck. */
+const MAX_REACTION_TIME: Millis = minutes(11)
+
+/** It lasts at least `until`. If the cluster has unfinished work then, it lasts for another `REACTION_TIME`, and so on up to `limit`. */
+export interface Reaction {
+  readonly until: Millis
+  readonly limit: Millis
+}
+
+export const reactionUntil = (until: Millis): Reaction => ({ until, limit: until })
+
+/** A readiness or liveness probe takes this long to report a container that fails from now on. */
+function slowestProbeIn(world: World): Millis {
+  let slowest = 0
+  for (const { readinessProbe, livenessProbe } of allPods(world).flatMap(({ spec }) => spec.containers))
+    for (const { periodSeconds = 0, failureThreshold = 0 } of [readinessProbe ?? {}, livenessProbe ?? {}])
+      slowest = Math.max(slowest, seconds(periodSeconds * (failureThreshold + 1)))
+  return slowest
+}
+
+/** The reaction to a step that ends in this state. */
+export function reactionTo(world: World): Reaction {
+  const limit = world.now + MAX_REACTION_TIME
+  return { until: Math.min(limit, world.now + Math.max(REACTION_TIME, slowestProbeIn(world))), limit }
+}
+
+function awaitsEviction(world: World, { spec }: Pod): boolean {
+  const node = getObject(storeOf(world), 'nodes', spec.nodeName ?? '') as Node | undefined
+  return (node?.spec?.taints ?? []).some(
+    (taint) =>
+      taint.effect === 'NoExecute' &&
+      spec.tolerations?.some(({ key = taint.key, tolerationSeconds }) => key === taint.key && tolerationSeconds),
+  )
+}
+
+export const unfinishedRolloutsIn = (world: World): readonly KubeObject[] =>
+  allWorkloads({ world }).filter(pendingRollout)
+
+const hasUnfinishedWork = (world: World): boolean =>
+  unfinishedRolloutsIn(world).length > 0 ||
+  allPods(world).some((pod) => isDeleting(pod) || (isPodActive(pod) && awaitsEviction(world, pod)))
+
+/** What is left of a reaction once everything has happened that was due at `time`. `world` is the state then. */
+export function reactionAfter(reaction: Reaction, world: World, time: Millis): Reaction | undefined {
+  const { until, limit } = reaction
+  if (time < until) return reaction
+  if (time >= limit || !hasUnfinishedWork(world)) return undefined
+  const periods = Math.floor((time - until) / REACTION_TIME) + 1
+  return { until: Math.min(limit, until + periods * REACTION_TIME), limit }
+}
+
+/** A container that loops without sleeping must not make the look ahead endless. */
+const MAX_FACTS = 100_000
+
+/** Lets a copy of the cluster react, with no further step or fault, and returns the first state in which `holds` is false. */
+export function firstStateWithout(
+  start: World,
+  reaction: Reaction,
+  holds: (world: World) => boolean,
+): World | undefined {
+  let world = start
+  let left: Reaction | undefined = reaction
+  while (holds(world)) {
+    left = reactionAfter(left, world, (nextDue(world.agenda) ?? Number.POSITIVE_INFINITY) - 1)
+    if (!left || world.factCount - start.factCount > MAX_FACTS) return undefined
+    world = stepWithFact(world)![0]
+  }
+  return world
+}
