@@ -2,6 +2,7 @@
 
 import type { KubeObject } from '../api/object.ts'
 import { closestName } from '../std/did-you-mean.ts'
+import { similarName } from '../std/similar-name.ts'
 import type { Snapshot } from './functions/objects.ts'
 import type { NameMismatch } from './problems/name-mismatch.ts'
 import { matcherFor, type Selection } from './selection.ts'
@@ -21,6 +22,23 @@ export const objectsReference = (find: FindObjects, mismatchIn: NameReference['m
   matches: (snapshot) => find(snapshot).length > 0,
   mismatchIn,
   involvedObjects: find,
+})
+
+/** The one of `names` that `name` is probably a typo for. */
+export const misspeltAs = (name: string, names: readonly string[]): string | undefined =>
+  names.includes(name) ? undefined : similarName(name, names)
+
+/** A name whose absence a condition tests. It need not occur, unless it looks like a typo for one that does. */
+export const absentNameReference = (
+  sought: { readonly field: string; readonly value: string; readonly list: string },
+  namesIn: (snapshot: Snapshot) => readonly string[],
+): NameReference => ({
+  matches: (snapshot) => misspeltAs(sought.value, namesIn(snapshot)) === undefined,
+  mismatchIn: (snapshot) => ({
+    type: 'value-never-seen',
+    ...sought,
+    suggestion: misspeltAs(sought.value, namesIn(snapshot)),
+  }),
 })
 
 /** The label that is closest to the first term of the selector that no candidate has. */

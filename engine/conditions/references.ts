@@ -8,17 +8,37 @@
 import { evaluate as evaluateCel } from '../lang/cel/interpreter.ts'
 import type { Call, Comprehension, Node } from '../lang/cel/parser.ts'
 import { childrenOf } from '../lang/cel/tree.ts'
-import { isList, isMap, type Value } from '../lang/cel/values.ts'
+import type { Value } from '../lang/cel/values.ts'
 import { closestName } from '../std/did-you-mean.ts'
 import { sortedKeys } from '../std/sorted.ts'
 import { accessReferences } from './access-references.ts'
+import { allowListAt, writtenAllowList } from './allowed/calls.ts'
+import { allowListReferences } from './allowed/list-references.ts'
 import { answersReference, reachesReferences } from './connections/destination-references.ts'
 import { bodyOf, type Expression, widestReadingOf } from './evaluate.ts'
 import { type AccessQuery, accessOf, isAccessMistake } from './functions/access.ts'
 import { accessIn, type CelEnvironment, kubeObjectsIn, selectionIn, workloadsFor } from './functions/library.ts'
 import { containersAtStart } from './functions/lost-data.ts'
 import { allWorkloads, type Snapshot, visibleObjects } from './functions/objects.ts'
-import { allNodes, COMPARISONS, celSource, freeNames, isCallOf, stringLiteral } from './functions/syntax.ts'
+import {
+  ALLOW_LIST_METHODS,
+  allNodes,
+  COMPARISONS,
+  celSource,
+  freeNames,
+  isCallOf,
+  operandsOf,
+  stringLiteral,
+} from './functions/syntax.ts'
+import {
+  containerReferences,
+  countReferences,
+  type EvaluateNode,
+  existsMeantBy,
+  type Locals,
+  localsIn,
+  macroReferences,
+} from './list-references.ts'
 import { type NameReference, objectsReference, selectorReference } from './name-reference.ts'
 import type { AccessMistake, CallMistake } from './problems/invalid-call.ts'
 import { newContext } from './questions.ts'
@@ -55,10 +75,6 @@ const containerReference = (workload: string, container: string): NameReference 
   }),
 })
 
-type Locals = Readonly<Record<string, Value>>
-
-type EvaluateNode = (node: Node, snapshot: Snapshot, locals?: Locals) => Value
-
 /** Parses the arguments of a call of `can`. Arguments that are not constants are replaced with valid placeholders. */
 function constantAccess({ name, args }: Call, { functions }: CelEnvironment): AccessQuery | AccessMistake | undefined {
   if (name !== 'can') return undefined
@@ -74,6 +90,8 @@ export function callMistakeIn(root: Node, celEnvironment: CelEnvironment): CallM
   for (const node of allNodes(root)) {
     const access = node.kind === 'call' && constantAccess(node, celEnvironment)
     if (access && isAccessMistake(access)) return { type: 'invalid-can-call', mistake: access }
+    const list = node.kind === 'call' && writtenAllowList(node, celEnvironment.functions)
+    if (list && 'mistake' in list) return list
   }
   return undefined
 }
@@ -119,23 +137,12 @@ function callReferences(
 const referencesOfAccess = (access: AccessQuery | AccessMistake): readonly NameReference[] =>
   isAccessMistake(access) ? [] : accessReferences(access)
 
-/** Each combination of values that the variables of the enclosing macros take. */
-function* localsIn(
-  evaluate: EvaluateNode,
-  snapshot: Snapshot,
-  [outermost, ...inner]: readonly Comprehension[],
-  locals: Locals = {},
-): Iterable<Locals> {
-  if (!outermost) yield locals
-  else
-    for (const item of rangeItems(evaluate(outermost.range, snapshot, locals)))
-      yield* localsIn(evaluate, snapshot, inner, { ...locals, [outermost.names[0]!]: item })
-}
-
 /** A call whose arguments are computed, as in `labelled('app=' + d.metadata.name)`, must match for at least one item. */
 function computedReference(analysis: Analysis, call: Call, loops: readonly Comprehension[]): NameReference {
   const { evaluate } = analysis
   const unmatchedWith = (snapshot: Snapshot, locals: Locals): NameReference | undefined => {
+    const list = allowListAt(call, (node) => evaluate(node, snapshot, locals))
+    if (list) return allowListReferences(list).find(({ matches }) => !matches(snapshot))
     const values = call.args.map((argument) => evaluate(argument, snapshot, locals))
     const references =
       call.name === 'can' ? referencesOfAccess(accessIn(values)) : callReferences(analysis, call, values, locals)
@@ -161,94 +168,10 @@ function computedReference(analysis: Analysis, call: Call, loops: readonly Compr
   }
 }
 
-/** What a macro iterates over: the items of a list, or the keys of a map. */
-function rangeItems(value: Value): readonly Value[] {
-  if (isList(value)) return value
-  return isMap(value) ? [...value.keys()] : []
-}
-
-const nonEmptyReference = (range: Node, evaluate: EvaluateNode): NameReference => ({
-  matches: (snapshot) => rangeItems(evaluate(range, snapshot)).length > 0,
-  mismatchIn: () => ({ type: 'empty-list', list: celSource(range) }),
-})
-
-export const operandsOf = (node: Node, operator: string): readonly Node[] =>
-  node.kind === 'call' && node.name === operator
-    ? node.args.flatMap((operand) => operandsOf(operand, operator))
-    : [node]
-
-/** The comparisons that pick items by name, namespace or label, as in `d.metadata.name == 'web' && …`. */
-function identityGuards({ name, names, steps: [body] }: Comprehension): readonly Call[] {
-  // `all` picks by excluding the other items: `d.metadata.name != 'web' || …`.
-  const joiner = name === 'all' ? '_||_' : '_&&_'
-  const comparison = name === 'all' ? '_!=_' : '_==_'
-  const terms = operandsOf(body!, joiner)
-  // Outside `filter`, a lone comparison is what the condition tests, and picks nothing.
-  if (name !== 'filter' && terms.length < 2) return []
-  const isIdentity = (source: string): boolean =>
-    source.startsWith(`${names[0]}.`) && /^\w+\.metadata\.(name$|namespace$|labels\b)/.test(source)
-  return terms.filter(
-    (term): term is Call =>
-      term.kind === 'call' &&
-      term.name === comparison &&
-      isIdentity(celSource(term.args[0]!)) &&
-      stringLiteral(term.args[1]) !== undefined,
-  )
-}
-
-function guardReference(
-  { range, names }: Comprehension,
-  { args: [field, literal] }: Call,
-  evaluate: EvaluateNode,
-): NameReference {
-  const expected = stringLiteral(literal)!
-  const valuesIn = (snapshot: Snapshot): readonly string[] =>
-    rangeItems(evaluate(range, snapshot))
-      .map((item) => evaluate(field!, snapshot, { [names[0]!]: item }))
-      .filter((value) => typeof value === 'string')
-  return {
-    matches: (snapshot) => valuesIn(snapshot).includes(expected),
-    mismatchIn: (snapshot) => ({
-      type: 'value-never-seen',
-      field: celSource(field!),
-      value: expected,
-      list: celSource(range),
-      suggestion: closestName(expected, valuesIn(snapshot)),
-    }),
-  }
-}
-
-function macroReferences({ evaluate, root, isForEach }: Analysis, walk: Comprehension): readonly NameReference[] {
-  // `all` is true of an empty list, and a whole list such as `pods` is rarely meant to be empty.
-  const needsItems =
-    (isForEach && walk === root) || walk.name === 'all' || (walk.name === 'exists' && walk.range.kind === 'name')
-  const guards = walk.names.length === 1 ? identityGuards(walk) : []
-  return [
-    ...(needsItems ? [nonEmptyReference(walk.range, evaluate)] : []),
-    ...guards.map((guard) => guardReference(walk, guard, evaluate)),
-  ]
-}
-
 /** The variable `ready` tests nothing if the Check has no manifests. */
 const MANIFESTS_REFERENCE: NameReference = {
   matches: ({ applied, objectWithUnknownReadiness }) => applied.length > 0 || objectWithUnknownReadiness !== undefined,
   mismatchIn: () => ({ type: 'ready-without-manifests' }),
-}
-
-/** `jobs` in `jobs.filter(…).size()`. */
-function wholeListOf(node: Node): Node {
-  if (node.kind === 'walk') return wholeListOf(node.range)
-  return node.kind === 'call' && isCallOf(node, 'size', 'ready') ? wholeListOf(node.target ?? node.args[0]!) : node
-}
-
-/** "At most one Job" says nothing if there never is a Job. A comparison that asks whether the list is empty needs no item. */
-function countReferences({ name, args: [left, right] }: Call, evaluate: EvaluateNode): readonly NameReference[] {
-  if (!isCallOf(left, 'size') || right?.kind !== 'literal') return []
-  const list = wholeListOf(left!)
-  const asksWhetherEmpty = right.value === 0n || (right.value === 1n && ['_<_', '_>=_'].includes(name))
-  return !asksWhetherEmpty && (list.kind === 'name' || isCallOf(list, 'runningPods'))
-    ? [nonEmptyReference(list, evaluate)]
-    : []
 }
 
 const readsVariableOf = (loops: readonly Comprehension[], node: Node): boolean =>
@@ -266,6 +189,11 @@ function loopsByWrittenItem(
 }
 
 function referencesOfCall(analysis: Analysis, call: Call, loops: readonly Comprehension[]): readonly NameReference[] {
+  if (isCallOf(call, ...ALLOW_LIST_METHODS)) {
+    const list = writtenAllowList(call, analysis.celEnvironment.functions)
+    if (list && 'entries' in list) return allowListReferences(list)
+    return loopsByWrittenItem(analysis, loops).map((one) => computedReference(analysis, call, one))
+  }
   const access = constantAccess(call, analysis.celEnvironment)
   const ofAccess = access ? referencesOfAccess(access) : []
   if (!readsVariableOf(loops, call))
@@ -280,11 +208,16 @@ function referencesOfCall(analysis: Analysis, call: Call, loops: readonly Compre
 }
 
 function referencesIn(analysis: Analysis, node: Node, loops: readonly Comprehension[]): readonly NameReference[] {
+  const exists = node.kind === 'call' && COMPARISONS.includes(node.name) && existsMeantBy(node)
+  if (exists) return referencesIn(analysis, exists, loops)
+  const { evaluate, isForEach, root } = analysis
   const inner = childrenOf(node).flatMap((child) =>
     referencesIn(analysis, child, node.kind === 'walk' && child !== node.range ? [...loops, node] : loops),
   )
   if (node.kind === 'call') return [...inner, ...referencesOfCall(analysis, node, loops)]
-  if (node.kind === 'walk' && !readsVariableOf(loops, node.range)) return [...inner, ...macroReferences(analysis, node)]
+  if (node.kind === 'walk' && readsVariableOf(loops, node.range))
+    return [...inner, ...containerReferences(node, loops, evaluate)]
+  if (node.kind === 'walk') return [...inner, ...macroReferences(node, evaluate, isForEach && node === root)]
   return node.kind === 'name' && node.name === 'ready' ? [MANIFESTS_REFERENCE] : inner
 }
 
