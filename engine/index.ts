@@ -33,7 +33,7 @@ export type {
   ReconcileResult,
 } from './library/controller/types.ts'
 export { descheduler } from './library/descheduler/descheduler.ts'
-export type { Condition, Expectation } from './library/expectations/types.ts'
+export type { Condition, Expectation, WaitStep } from './library/expectations/types.ts'
 export { explore } from './library/explore/explore.ts'
 export type {
   ControllerFault,

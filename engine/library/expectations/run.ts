@@ -19,7 +19,6 @@ import { judgeSearch } from '../../check/specs/verdicts/verdicts.ts'
 import { isAtPrompt } from '../../cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../cluster/world.ts'
 import { moveTo, type Run } from '../../search/runner.ts'
-import type { TimelineEntry } from '../../search/timeline.ts'
 import { fail } from '../arguments.ts'
 import { faultText } from '../properties/inject.ts'
 import { runLine } from '../terminal.ts'
@@ -100,7 +99,11 @@ function planStepText(step: Step): string {
  * Takes another run through the same states as the Check, until its steps and faults are over. The deadlines of `invariants` count from
  * there, however long the expectations need. Returns the problem of a command that did not do what was planned.
  */
-export function followCheckSteps(follower: Run, check: CheckFile, timeline: TimelineEntry[]): string | undefined {
+export function followCheckSteps(
+  follower: Run,
+  check: CheckFile,
+  onStep: (text: string, before: World) => void,
+): string | undefined {
   let leader: CheckRun
   let areFaultsOver = false
   const expect = check.expect.filter(({ path }) => path[1] === 'steps')
@@ -108,8 +111,8 @@ export function followCheckSteps(follower: Run, check: CheckFile, timeline: Time
     onStart(run) {
       leader = run
     },
-    onStep(step, at) {
-      if (!follower.isStopped) timeline.push({ at, text: planStepText(step) })
+    onStep(step) {
+      if (!follower.isStopped) onStep(planStepText(step), leader.world)
     },
     onFact(before, after, fact) {
       if (follower.isStopped || leader.isStopped) leader.isStopped = true

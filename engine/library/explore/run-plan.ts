@@ -16,6 +16,7 @@ import { watchedResources } from '../controller/cache.ts'
 import { reconcileErrors, withControllers } from '../controller/install.ts'
 import { isControllerError, messageOf } from '../controller/runner.ts'
 import { followSteps } from '../properties/follow-steps.ts'
+import { watchRelapses } from '../properties/relapses.ts'
 import type { Cluster } from '../types.ts'
 import { type Comparison, comparisonFor, type Deletion, extraDeletions, stateDifferences } from './end-state.ts'
 import { faultFreeProblems } from './health.ts'
@@ -255,6 +256,18 @@ function judgeEnd(current: ExploreRun, { invariants }: Scenario): Verdict | unde
   return violated(recording.properties.violations)
 }
 
+/** Only the fault-free run waits for slow effects of the steps. The others must reach the same state. */
+function judgeRelapses(
+  { world, checkpoints, recording }: ExploreRun,
+  { start, invariants, options }: Scenario,
+): Verdict | undefined {
+  if (invariants.eventually.length === 0) return undefined
+  const unrecorded = (state: World): World => withControllers('explore', state, options.controllers)
+  const statesBefore = [start, ...[...checkpoints.values()].slice(0, -1).map((checkpoint) => checkpoint.world)]
+  const watches = watchRelapses(recording.properties, statesBefore.map(unrecorded), world)
+  return violated(watches.flatMap(({ finish }) => finish(unrecorded(world))))
+}
+
 function healthProblems({ recording, checkpoints }: ExploreRun, scenario: Scenario): readonly Problem[] {
   const { start, startWrites, options } = scenario
   const all = [...checkpoints.values()]
@@ -281,7 +294,8 @@ function runSteps(current: ExploreRun, scenario: Scenario, baseline: ExploreRun 
     if (baseline) recording.deletions = [...baseline.checkpoints.get(name)!.deletions]
     if (verdict) return violated(recording.properties.violations) ?? verdict
   }
-  return judgeEnd(current, scenario) ?? (baseline ? undefined : unhealthy(healthProblems(current, scenario)))
+  if (baseline) return judgeEnd(current, scenario)
+  return judgeEnd(current, scenario) ?? unhealthy(healthProblems(current, scenario)) ?? judgeRelapses(current, scenario)
 }
 
 /** A step that throws has often waited for something that is stuck, which is then named too. */

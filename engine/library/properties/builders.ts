@@ -74,6 +74,7 @@ export const never: PropertyBuilder<'never'> = (description: string, options: un
 /**
  * Builds a property that may be false during faults, but must be true again within 5 minutes after they end. After the description, pass
  * either a predicate, or an object of options with the predicate in its field `holds`. The option `within` changes the deadline.
+ * If the property is still true from before a step, and becomes false while the cluster reacts, it has that long to become true again.
  * @example
  * import assert from 'node:assert/strict'
  * import { always, cluster, eventually, verify } from 'kubefold'

@@ -24,6 +24,7 @@ import type { VerifyStep } from './fault-types.ts'
 import { followSteps, type TimedStep } from './follow-steps.ts'
 import { indexUserProperties, judgeCurrentState } from './index-properties.ts'
 import { awaitPlanCommands, failedPlanCommand } from './plan-commands.ts'
+import { watchRelapses } from './relapses.ts'
 import type { Property } from './types.ts'
 
 /** The options of `verify`. */
@@ -101,6 +102,20 @@ function violationsText(
 /** Only the run of a Check can judge these steps. */
 const hasVerdict = (step: unknown): boolean => isRecord(step) && (step.wait ?? step.refused) !== undefined
 
+/** Ends the faults. `eventually` is judged then, while the cluster reacts to the steps, and once more after `observe`. */
+function awaitRecovery(run: PropertyRun, statesBefore: readonly World[], observe: Millis): void {
+  const end = run.world.now + observe
+  recover(run)
+  const watches = watchRelapses(run, statesBefore, run.world)
+  advance(run, end, () => {
+    for (const { see } of watches) see(run.world)
+    return false
+  })
+  const observed = run.world
+  recover(run, [])
+  if (!run.isStopped) run.violations.push(...watches.flatMap(({ finish }) => finish(observed)))
+}
+
 /** Returns the run at its end, or throws. With a Check, that takes the steps, so that both see the same run. */
 function judgeProperties(world: World, options: VerifyOptions, check: CheckFile | undefined): PropertyRun {
   const { invariants: properties = [], plan = [], observe = '30s' } = options
@@ -108,14 +123,14 @@ function judgeProperties(world: World, options: VerifyOptions, check: CheckFile 
   judgeCurrentState(run, properties)
   const timeline: TimelineEntry[] = []
   const callOf = (position: number): string => `verify: plan[${position}]`
-  if (!check)
-    followSteps(run, plan as readonly TimedStep[], callOf, (text) => timeline.push({ at: run.world.now, text }))
-  const unfinished = check ? followCheckSteps(run, check, timeline) : awaitPlanCommands(run, plan)
-  // Recovery is judged when the faults end, and again after `observe`, because the effect of the last step may be late.
-  const end = run.world.now + millisOf('verify', observe)
-  recover(run)
-  advance(run, end)
-  recover(run, [])
+  const statesBefore: World[] = []
+  const onStep = (text: string, before: World): void => {
+    timeline.push({ at: before.now, text })
+    statesBefore.push(before)
+  }
+  if (!check) followSteps(run, plan as readonly TimedStep[], callOf, (text) => onStep(text, run.world))
+  const unfinished = check ? followCheckSteps(run, check, onStep) : awaitPlanCommands(run, plan)
+  awaitRecovery(run, statesBefore, millisOf('verify', observe))
   if (run.world.traffic) judgeCurrentState(run, properties)
   if (run.violations.length > 0) fail(violationsText(world.now, timeline, run.violations))
   const failed = check ? undefined : failedPlanCommand(world, run.world, plan)
