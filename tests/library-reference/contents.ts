@@ -46,6 +46,7 @@ const CONTENTS: Readonly<Record<string, readonly Listing[]>> = {
   'Check properties': [
     ['library/properties/verify.ts', 'verify VerifyOptions Verification:result'],
     ['library/properties/fault-types.ts', 'VerifyStep PlanStep Command'],
+    ['library/expectations/types.ts', 'WaitStep Expectation Condition'],
     ['library/traffic/types.ts', 'TrafficStep'],
     [
       'library/properties/builders.ts',
