@@ -20,7 +20,7 @@ test.each([
   ['pods.size() > 0', 'Role', false],
   ['pods.size() > 0', 'Deployment', false],
   ['secrets.size() > 0', 'Role', false],
-  ['pods.all(p, dyn(p).events)', 'Secret', false],
+  ['pods.all(p, dyn(p).metadata.labels.events)', 'Secret', false],
   ["objects('secrets').size() > 0", 'Secret', true],
   ['runningPods().size() > 0', 'Secret', true],
   ['ready', 'Secret', true],

@@ -5,24 +5,25 @@
 
 import { jsonType } from '../api/expressions/native-type.ts'
 import type { KubeObject } from '../api/object.ts'
-import { allServed, resourceNameOf } from '../api/schema-table.ts'
-import { compile, isCompileFailure } from '../lang/cel/cel.ts'
+import { resourceNameOf } from '../api/schema-table.ts'
 import { type Node, parse } from '../lang/cel/parser.ts'
 import { BOOL, isAny, listOf, type Type, typeText } from '../lang/cel/types.ts'
-import { closestName } from '../std/did-you-mean.ts'
 import { unique } from '../std/lists.ts'
 import { isUrl } from './connections/connections.ts'
 import { bodyOf, type ConditionValue, cachedEvaluator, type Expression } from './evaluate.ts'
-import { parseCelCompileError } from './functions/cel-errors.ts'
-import { type CelEnvironment, createCelEnvironment, type ExpressionUsage, kindNamed } from './functions/library.ts'
+import { createCelEnvironment, type ExpressionUsage, kindNamed } from './functions/library.ts'
 import { objectAt, readinessAt, runningPods, type Snapshot, visibleObjects } from './functions/objects.ts'
-import { allNodes, freeNames, isCallOf, stringLiteral } from './functions/syntax.ts'
+import { allNodes, freeNames, isCallOf, operandsOf, stringLiteral } from './functions/syntax.ts'
 import { type TrafficQuery, trafficCallsIn } from './functions/traffic-queries.ts'
 import type { NameReference } from './name-reference.ts'
 import type { PartialObject } from './partial/partial-object.ts'
 import { isBanOnPodSpecs } from './pod-spec-bans.ts'
 import type { ConditionMistake } from './problems/invalid-condition.ts'
-import { callMistakeIn, nameReferencesIn, operandsOf } from './references.ts'
+import { callMistakeIn, nameReferencesIn } from './references.ts'
+import { checkSource, syntaxMistake } from './schema/check-source.ts'
+import { compileOrCorrect } from './schema/corrections.ts'
+import { itemsOf, type Origins, traceOrigins } from './schema/origins.ts'
+import { schemaReferencesIn, schemaScopeOf } from './schema/schema-references.ts'
 
 /** A call of `answers` or `reaches` whose arguments are constants, or the written items of a `forEach`. */
 export interface ConnectionTest {
@@ -58,14 +59,6 @@ export interface CelCondition {
   readonly references: readonly NameReference[]
   /** The objects that the condition is about. */
   readonly involvedObjects: (snapshot: Snapshot) => readonly KubeObject[]
-}
-
-function compileError(output: string, celEnvironment: CelEnvironment): ConditionMistake {
-  const { description, column, undeclaredName } = parseCelCompileError(output)
-  const names = ['ready', ...allServed().map(({ plural }) => plural), ...celEnvironment.functions.keys()]
-  const isMisspelt = undeclaredName !== undefined && !names.includes(undeclaredName)
-  const suggestion = isMisspelt ? closestName(undeclaredName, names) : undefined
-  return { type: 'invalid-cel', compilerError: description, column, suggestion }
 }
 
 const unreadyObjects = ({ world, applied }: Snapshot): readonly KubeObject[] =>
@@ -120,21 +113,30 @@ interface TypedNode {
   readonly resultType: Type
 }
 
-function parseAndCheck(text: string, locals: Readonly<Record<string, Type>> = {}): TypedNode | ConditionMistake {
+/** `list` is that of the `forEach`, with the type of its items. */
+function checkText(text: string, list: TypedNode | undefined): TypedNode | ConditionMistake {
   const node = parse(text)
-  // Without a `kind`, `node` is a syntax error, which `compile` reports below.
-  const trafficMistake = 'kind' in node && trafficCallsIn(node).find((call) => 'type' in call)
+  if (!('kind' in node)) return syntaxMistake(text, node)
+  const trafficMistake = trafficCallsIn(node).find((call) => 'type' in call)
   if (trafficMistake) return trafficMistake
-  const usage = 'kind' in node ? usageOf(node, undefined) : { kinds: [], readsReady: false, readsStatus: false }
+  const usage = usageOf(node, undefined)
   const celEnvironment = createCelEnvironment(usage)
   const lists = Object.fromEntries(usage.kinds.map((kind) => [kind.plural, listOf(jsonType(kind))]))
-  const program = compile(text, {
-    variables: { ready: BOOL, ...lists, ...locals },
+  const schemas = schemaScopeOf(usage.kinds)
+  const checked = checkSource(text, node, {
+    variables: { ...(list && { [ITEM]: list.resultType }), ready: BOOL, ...lists },
     functions: celEnvironment.functions,
+    schemas: list ? { ...schemas, variables: new Map(schemas.variables).set(ITEM, itemOrigins(list.node)) } : schemas,
   })
-  if (isCompileFailure(program)) return compileError(program.problem, celEnvironment)
-  return callMistakeIn(node as Node, celEnvironment) ?? { node: node as Node, resultType: program.type }
+  if ('type' in checked) return checked
+  return callMistakeIn(node, celEnvironment) ?? { node, resultType: checked.types.get(node)! }
 }
+
+const itemOrigins = (list: Node): Origins =>
+  itemsOf(traceOrigins(list, schemaScopeOf(usageOf(list, undefined).kinds)).get(list)!)
+
+const parseAndCheck = (text: string, list?: TypedNode): TypedNode | ConditionMistake =>
+  compileOrCorrect(text, (attempt) => checkText(attempt, list))
 
 /** The list of a `forEach`, with the type of its items. */
 export function parseItemList(text: string): TypedNode | ConditionMistake {
@@ -150,7 +152,7 @@ function conditionOf(text: string, root: Node, { expected, forEach }: ConditionO
   const usage = usageOf(root, expected)
   const { kinds, readsReady, readsStatus } = usage
   const source = { root, celEnvironment: createCelEnvironment(usage), expected, isForEach: forEach !== undefined }
-  const references = nameReferencesIn(source)
+  const references = [...nameReferencesIn(source), ...schemaReferencesIn(root, kinds)]
   const calls = (...names: readonly string[]): boolean => allNodes(root).some((node) => isCallOf(node, ...names))
   const readsRunningPods = calls('runningPods')
   const involvedObjects = (snapshot: Snapshot): readonly KubeObject[] => {
@@ -190,7 +192,7 @@ export function compileCondition(
 ): CelCondition | ConditionMistake {
   const list = options.forEach === undefined ? undefined : parseItemList(options.forEach)
   if (list && !('node' in list)) return list
-  const body = parseAndCheck(text, list && { [ITEM]: list.resultType })
+  const body = parseAndCheck(text, list)
   if (!('node' in body)) return body
   const actual = typeText(body.resultType)
   // The fields of an item have no known type if the list has several kinds.

@@ -5,11 +5,12 @@ import type { CustomResourceDefinition } from '../../api/types.generated.ts'
 import { CRD_RESOURCE } from '../../apiserver/resources.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { closestName } from '../../std/did-you-mean.ts'
-import { fieldPathText } from '../../std/field-path.ts'
-import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, jsonKeysAt } from '../../std/json-value.ts'
+import type { JsonObject } from '../../std/json-value.ts'
 import type { ClusterView } from '../functions/objects.ts'
 import type { NameReference } from '../name-reference.ts'
 import type { NameMismatch } from '../problems/name-mismatch.ts'
+import { schemaOfCustomKind } from '../schema/field-schema.ts'
+import { checkPartialObject, partialPathText } from './validate.ts'
 
 export interface CustomKindName {
   readonly apiVersion: string
@@ -27,28 +28,6 @@ export function definitionOf(
   return definitionsIn(view).find(({ spec }) => spec.group === group && spec.names.kind === kind)
 }
 
-interface UnknownField {
-  readonly path: readonly (string | number)[]
-  readonly suggestion: string | undefined
-}
-
-/** The fields that the API server would prune. */
-function unknownFields(
-  value: JsonValue | undefined,
-  schema: unknown,
-  parent: UnknownField['path'],
-): readonly UnknownField[] {
-  if (isList(value))
-    return value.flatMap((item, index) => unknownFields(item, jsonAtPath(schema, 'items'), [...parent, index]))
-  if (!isMap(value) || !isMap(schema) || schema['x-kubernetes-embedded-resource']) return []
-  return Object.entries(value).flatMap(([key, field]) => {
-    const path = [...parent, key]
-    const fieldSchema = jsonAtPath(schema, 'properties', key) ?? schema.additionalProperties
-    if (fieldSchema || schema['x-kubernetes-preserve-unknown-fields']) return unknownFields(field, fieldSchema, path)
-    return [{ path, suggestion: closestName(key, jsonKeysAt(schema, 'properties')) }]
-  })
-}
-
 function mismatchWithDefinition(
   view: ClusterView,
   name: CustomKindName,
@@ -63,15 +42,10 @@ function mismatchWithDefinition(
     )
     return { type: 'unknown-custom-kind', apiVersion, kind, suggestion: closestName(`${apiVersion} ${kind}`, others) }
   }
-  const [unknown] = unknownFields(content, served.schema?.openAPIV3Schema, [])
-  return (
-    unknown && {
-      type: 'unknown-custom-field',
-      kind,
-      field: fieldPathText(unknown.path),
-      suggestion: unknown.suggestion,
-    }
-  )
+  const [found] = checkPartialObject(content, schemaOfCustomKind(kind, served)).mistakes
+  if (!found) return undefined
+  const { path, mistake } = found
+  return { type: 'custom-schema-mismatch', kind, field: partialPathText(path), mistake, suggestion: mistake.suggestion }
 }
 
 /** A step may create the definition, so a mistake is certain only after the runs. `content` has no `metadata`. */

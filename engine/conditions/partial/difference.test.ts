@@ -86,14 +86,15 @@ test.each([
   [`{${WIDGET}, spec: {parts: [{nmae: a}]}}`, { field: 'spec.parts[0].nmae', suggestion: 'name' }],
   [`{${WIDGET}, spec: {labels: {a: {b: c}}}}`, { field: 'spec.labels.a.b' }],
   ['{apiVersion: example.com/v2, kind: Widget}', { type: 'unknown-custom-kind' }],
-  ['{kind: Pod, metadata: {name: wbe, labels: {app: web}}}', undefined],
+  ['{kind: Pod, metadata: {name: debug, labels: {app: web}}}', undefined],
+  ['{kind: Pod, metadata: {name: wbe, labels: {app: web}}}', { type: 'value-never-seen', suggestion: 'web' }],
   ['{kind: Pod, metadata: {name: wbe, annotations: {a: b}}}', { type: 'unmatched-object', suggestion: 'web' }],
   ['{kind: Pod, metadata: {name: web, labels: {app: db}}, spec: {nodeName: a}}', { suggestion: undefined }],
   ['{kind: Pod, spec: {hostname: Evictd, volumes: [{name: mian, emptyDir: {}}]}}', undefined],
   ['{kind: Pod, spec: {containers: [{name: main, image: mian}]}}', undefined],
   ['{kind: Pod, status: {message: Redy, conditions: [{message: Redy}], reason: Evicted123}}', undefined],
-  ['{kind: Pod, status: {reason: Evicted12}}', { field: 'status.reason', suggestion: 'Evicted' }],
-  ['{kind: Event, reason: Evictd}', { type: 'unmatched-object' }],
+  ['{kind: Pod, status: {reason: Evictedxy}}', { field: 'PodStatus.reason', suggestion: 'Evicted' }],
+  ['{kind: Event, reason: Evicted}', { type: 'unmatched-object' }],
 ])('%s has the likely typo %j', (text, expected) => {
   const mismatches = conditionOf(text).references.flatMap(({ matches, mismatchIn }) =>
     matches(snapshot) ? [] : mismatchIn(snapshot),

@@ -4,6 +4,7 @@ import { typeOf } from '../../api/schema-table.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { getOwn } from '../../std/own.ts'
 import { compareQuantities, parseQuantity } from '../../std/quantity.ts'
+import { hasQuantityUnit } from '../schema/quantities.ts'
 
 export interface Difference {
   /** An item of a list with a key is named as `type=Ready`. */
@@ -98,7 +99,8 @@ const mappingDifference = (
   )
 
 function isSameScalar(expected: JsonValue, actual: JsonValue, { type }: ValueSchema): boolean {
-  if (!(type && 'scalar' in type && type.scalar === 'quantity')) return expected === actual
+  const isQuantity = type ? 'scalar' in type && type.scalar === 'quantity' : hasQuantityUnit(expected)
+  if (!isQuantity) return expected === actual
   const wanted = parseQuantity(String(expected))
   const stored = parseQuantity(String(actual))
   return wanted !== undefined && stored !== undefined && compareQuantities(wanted, stored) === 0

@@ -12,7 +12,7 @@ import { EVENTS } from '../../etcd/event-store.ts'
 import { collectionOf, listObjects } from '../../etcd/store.ts'
 import { closestName } from '../../std/did-you-mean.ts'
 import { flowYaml } from '../../std/flow-yaml.ts'
-import { isList, isMap, type JsonObject, type JsonValue, jsonMapAt } from '../../std/json-value.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonMapAt, jsonTextAt } from '../../std/json-value.ts'
 import { isSameList } from '../../std/lists.ts'
 import type { ConditionValue } from '../evaluate.ts'
 import type { CelCondition } from '../expression.ts'
@@ -20,12 +20,15 @@ import { unwrittenStatusOf } from '../functions/library.ts'
 import { type Snapshot, visibleObjects } from '../functions/objects.ts'
 import { futurePodsIn, READ_FOR_FUTURE_PODS } from '../future-pods.ts'
 import type { NameReference } from '../name-reference.ts'
+import { absentNameReference } from '../name-reference.ts'
 import { FIELDS_OF_RUNNING_PODS } from '../pod-spec-bans.ts'
 import type { UnknownInput } from '../problems/unknown-input.ts'
+import { schemaOfCustomKind, schemaOfKind } from '../schema/field-schema.ts'
+import { suspectReference } from '../schema/schema-references.ts'
 import { type CustomKindName, definitionOf, definitionReference } from './custom-kind.ts'
 import { type Difference, firstDifference } from './difference.ts'
 import { freeTextReferences, namespaceReference } from './free-text.ts'
-import { type LocatedMistake, mistakesIn } from './validate.ts'
+import { checkPartialObject, type LocatedMistake } from './validate.ts'
 
 export interface PartialObject extends CustomKindName {
   /** Undefined for a custom resource. */
@@ -65,14 +68,13 @@ function resolveKind({ apiVersion, kind }: JsonObject): ServedKind | LocatedMist
   return { path: ['apiVersion'], mistake: { type: 'other-api-version', kind, apiVersion: preferred } }
 }
 
-function mistakesOf({ served, kind, identity, fields }: PartialObject): readonly LocatedMistake[] {
-  const { metadata = null, ...content } = fields
-  if (!served)
-    return [
-      ...mistakesIn(metadata, { type: 'meta.v1.ObjectMeta' }, ['metadata']),
-      ...mistakesIn(content, undefined, []),
-    ]
-  const mistakes = [...mistakesIn(fields, { type: served.type }, [])]
+const schemaFindingsOf = ({ served, kind, fields }: PartialObject) =>
+  checkPartialObject(fields, served ? schemaOfKind(served) : schemaOfCustomKind(kind))
+
+function mistakesOf(partial: PartialObject): readonly LocatedMistake[] {
+  const { served, kind, identity, fields } = partial
+  const { mistakes } = schemaFindingsOf(partial)
+  if (!served) return mistakes
   if (kind === 'Secret' && 'stringData' in fields)
     mistakes.push({ path: ['stringData'], mistake: { type: 'string-data' } })
   if (!served.namespaced && identity.namespace)
@@ -159,6 +161,21 @@ function identityReference(partial: PartialObject): NameReference {
   }
 }
 
+function absentIdentityReferences(partial: PartialObject): readonly NameReference[] {
+  const labels = Object.keys(jsonMapAt(partial.identity, 'labels')).map((key) => ['labels', key])
+  return [['name'], ...labels].flatMap((path) => {
+    const value = jsonTextAt(partial.identity, ...path)
+    const namesIn = (snapshot: Snapshot): readonly string[] =>
+      objectsOfKind(partial, snapshot).map((object) => jsonTextAt(object, 'metadata', ...path))
+    return value
+      ? absentNameReference(
+          { field: `metadata.${path.join('.')}`, value, list: `the ${partial.kind} objects` },
+          namesIn,
+        )
+      : []
+  })
+}
+
 /**
  * The names that must occur in some run. A partial object with only an identity asks whether the object exists, so its
  * identity need not match.
@@ -166,14 +183,16 @@ function identityReference(partial: PartialObject): NameReference {
 function referencesOf(partial: PartialObject): readonly NameReference[] {
   const { metadata, ...content } = partial.fields
   const { namespace } = partial.identity
+  const selected = (snapshot: Snapshot) => selectedObjects(partial, snapshot)
   const hasOtherFields = Object.keys({ ...content, ...jsonMapAt(metadata) }).some(
     (key) => !IDENTITY_FIELDS.includes(key),
   )
   return [
     ...(partial.served ? [] : [definitionReference(partial, content)]),
     ...(typeof namespace === 'string' ? [namespaceReference(namespace)] : []),
-    ...(hasOtherFields ? [identityReference(partial)] : []),
-    ...freeTextReferences(content, (snapshot) => selectedObjects(partial, snapshot)),
+    ...(hasOtherFields ? [identityReference(partial)] : absentIdentityReferences(partial)),
+    ...freeTextReferences(content, selected),
+    ...schemaFindingsOf(partial).suspects.map((suspect) => suspectReference(suspect, selected)),
   ]
 }
 

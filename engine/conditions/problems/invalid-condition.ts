@@ -4,6 +4,7 @@ import { suggestionFix } from '../../std/did-you-mean.ts'
 import { type CallMistake, describeCallMistake } from './invalid-call.ts'
 import { describePartialObjectMistake, type PartialObjectMistake } from './invalid-partial-object.ts'
 import { type CheckProblemText, checkProblemText } from './problem-text.ts'
+import { describeSchemaMistake, type SchemaMistake } from './schema-mistake.ts'
 
 const TRAFFIC_CALL_EXAMPLES = {
   errorRate: "errorRate('shop', '1m')",
@@ -19,6 +20,42 @@ export type TrafficCallMistake =
   | { readonly type: 'percent-error-rate'; readonly percent: number }
   | { readonly type: 'latency-without-duration' }
 
+/** What is known about the cause of a compile error. */
+export type CelAdvice =
+  | SchemaMistake
+  | { readonly type: 'syntax' }
+  | { readonly type: 'operands' }
+  | { readonly type: 'usage'; readonly forms: readonly string[] }
+  | { readonly type: 'unknown-function'; readonly name: string; readonly suggestion: string | undefined }
+  | {
+      readonly type: 'unknown-variable'
+      readonly name: string
+      readonly suggestion: string | undefined
+      /** Those that are in scope, the innermost first. */
+      readonly variables: readonly string[]
+      /** The lists of objects, such as `pods`, are in scope too. */
+      readonly hasLists: boolean
+    }
+
+function adviceText(advice: CelAdvice): string | undefined {
+  switch (advice.type) {
+    case 'syntax':
+      return 'Close each quote and bracket, and give each operator its operands, as in `pods.size() >= 1 && ready`.'
+    case 'operands':
+      return 'Give the operands matching types. Count a list with size(), convert with int() or string(), and end a path that has `.?` with orValue().'
+    case 'usage':
+      return `Call it as in ${advice.forms.map((form) => `\`${form}\``).join(' or ')}.`
+    case 'unknown-function':
+      return 'Use a function of CEL, such as size(), all(), exists() or filter(), or one from docs/check-file.md.'
+    case 'unknown-variable':
+      return advice.hasLists
+        ? 'Name a built-in kind in the plural, as in `pods`, or a custom one as in `objects(\'widgets.example.com\')`. Put text in quotes. `object` needs "forEach".'
+        : 'Start the path with `object`, and put text in quotes.'
+    default:
+      return describeSchemaMistake(advice).fix
+  }
+}
+
 export type ConditionMistake =
   | TrafficCallMistake
   | {
@@ -26,9 +63,19 @@ export type ConditionMistake =
       /** The words of the CEL compiler. */
       readonly compilerError: string
       readonly column: number | undefined
+      /** The name that was probably meant, or the whole corrected expression. */
       readonly suggestion: string | undefined
+      readonly advice: CelAdvice
+    }
+  | {
+      readonly type: 'impossible-value'
+      readonly source: string
+      readonly column: number | undefined
+      readonly mistake: SchemaMistake
     }
   | { readonly type: 'wrong-result-type'; readonly expected: 'bool' | 'int'; readonly actual: string }
+  /** `name` is undefined if it is not a constant. */
+  | { readonly type: 'unknown-step-in-at'; readonly name: string | undefined; readonly suggestion?: string | undefined }
   | { readonly type: 'not-a-list'; readonly actual: string }
   | { readonly type: 'partial-object-for-each' }
   | { readonly type: 'invalid-partial-object'; readonly mistake: PartialObjectMistake }
@@ -38,8 +85,13 @@ export function describeConditionMistake(mistake: ConditionMistake): CheckProble
   switch (mistake.type) {
     case 'invalid-cel': {
       const position = mistake.column === undefined ? '' : ` at column ${mistake.column}`
-      const fix = suggestionFix(mistake.suggestion) ?? 'Correct the expression.'
+      const fix = suggestionFix(mistake.suggestion) ?? adviceText(mistake.advice)
       return checkProblemText(`invalid CEL expression: ${mistake.compilerError}${position}`, fix)
+    }
+    case 'impossible-value': {
+      const { message, fix } = describeSchemaMistake(mistake.mistake)
+      const subject = mistake.mistake.type === 'unknown-value' ? 'the field' : 'the value'
+      return checkProblemText(`in \`${mistake.source}\`, ${subject} ${message}`, fix)
     }
     case 'wrong-result-type':
       return mistake.expected === 'int'
@@ -73,6 +125,13 @@ export function describeConditionMistake(mistake: ConditionMistake): CheckProble
         `Write ${Number((percentile / 100).toPrecision(9))} for p${percentile}.`,
       )
     }
+    case 'unknown-step-in-at':
+      return checkProblemText(
+        mistake.name === undefined
+          ? 'at(): the name of the step must be a constant'
+          : `at(): there is no step named "${mistake.name}"`,
+        suggestionFix(mistake.suggestion) ?? "Give a step of a Check a name, and write it as in at('upgrade', pods).",
+      )
     case 'not-a-list':
       return checkProblemText(
         `expected a list, but the expression has the type ${mistake.actual}`,

@@ -3,16 +3,15 @@
 import { suggestionFix } from '../../std/did-you-mean.ts'
 import { withArticle } from '../../std/sentences.ts'
 import { type CheckProblemText, checkProblemText } from './problem-text.ts'
+import { describeSchemaMistake, type SchemaMistake } from './schema-mistake.ts'
 
 /** `suggestion` is a valid name that is close to the wrong one. */
 export type PartialObjectMistake = { readonly suggestion?: string | undefined } & (
-  | { readonly type: 'without-kind' | 'expression-as-field' | 'string-data' | 'not-a-quantity' }
+  | { readonly type: 'without-kind' | 'expression-as-field' | 'string-data' }
   | { readonly type: 'unknown-kind'; readonly kind: string }
   | { readonly type: 'other-api-version'; readonly kind: string; readonly apiVersion: string }
-  | { readonly type: 'unknown-field'; readonly owner: string }
   | { readonly type: 'cluster-scoped'; readonly kind: string }
-  | { readonly type: 'wrong-type'; readonly expected: string; readonly needsQuotes: boolean }
-  | { readonly type: 'unknown-value'; readonly values: readonly string[] }
+  | SchemaMistake
 )
 
 /** The message does not name the field. */
@@ -34,19 +33,13 @@ export function describePartialObjectMistake(mistake: PartialObjectMistake): Che
         `conditions see ${withArticle(mistake.kind)} as ${mistake.apiVersion}`,
         `Write \`apiVersion: ${mistake.apiVersion}\`, or leave it out.`,
       )
-    case 'unknown-field':
-      return text(`${mistake.owner} has no such field`, 'Remove it, or check its indentation.')
     case 'expression-as-field':
       return text("Chainsaw's expressions and bindings are not supported", 'Write the condition in CEL.')
     case 'string-data':
       return text('the API server does not store this field', 'Use "data", with values in base64.')
     case 'cluster-scoped':
       return text(`${withArticle(mistake.kind)} has no namespace`, 'Remove it.')
-    case 'wrong-type':
-      return text(`must be ${mistake.expected}`, mistake.needsQuotes ? 'Put the value in quotes.' : 'Change the value.')
-    case 'not-a-quantity':
-      return text('must be a quantity', 'Write a value such as 500m or 1Gi.')
-    case 'unknown-value':
-      return text('never has this value', `Use one of ${mistake.values.join(', ')}.`)
+    default:
+      return describeSchemaMistake(mistake)
   }
 }

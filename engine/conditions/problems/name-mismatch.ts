@@ -1,6 +1,7 @@
 /** The wording for a selector or a name in a condition of a Check that matched nothing in any run. */
 
 import { suggestionFix } from '../../std/did-you-mean.ts'
+import { describePartialObjectMistake, type PartialObjectMistake } from './invalid-partial-object.ts'
 import { type CheckProblemText, checkProblemText } from './problem-text.ts'
 
 /** `list` and `field` are CEL source text. `service` is a title: `Service web`. */
@@ -19,13 +20,29 @@ export type UnmatchedName =
   /** `workload` is undefined for `rolledOut()`, which means all workloads. */
   | { readonly type: 'unknown-workload'; readonly workload: string | undefined }
   | { readonly type: 'empty-list'; readonly list: string }
-  | { readonly type: 'value-never-seen'; readonly field: string; readonly value: string; readonly list: string }
+  | {
+      readonly type: 'value-never-seen'
+      readonly field: string
+      readonly value: string
+      readonly list: string
+      readonly usualValues?: readonly string[]
+    }
   | { readonly type: 'ready-without-manifests' }
   /** `selection` is the kind and the identity of a partial object: `Pod with {name: web}`. */
   | { readonly type: 'unmatched-object'; readonly selection: string }
-  | { readonly type: 'unknown-custom-kind'; readonly apiVersion: string; readonly kind: string }
-  | { readonly type: 'unknown-custom-field'; readonly kind: string; readonly field: string }
+  | DefinitionMismatch
   | UnmatchedAccessName
+
+/** The condition does not fit the CustomResourceDefinition of its kind. */
+type DefinitionMismatch =
+  | { readonly type: 'unknown-custom-kind'; readonly apiVersion: string; readonly kind: string }
+  | {
+      readonly type: 'custom-schema-mismatch'
+      readonly kind: string
+      readonly field: string
+      readonly mistake: PartialObjectMistake
+    }
+  | { readonly type: 'later-schema-mismatch'; readonly resource: string }
 
 /** A name in the arguments of `can`. */
 type UnmatchedAccessName =
@@ -55,6 +72,26 @@ function describeAccessName(mismatch: UnmatchedAccessName): CheckProblemText {
       return checkProblemText(
         `there is no namespace "${mismatch.namespace}"`,
         "Name a namespace of the cluster, or '*' for all.",
+      )
+  }
+}
+
+function describeDefinitionMismatch(mismatch: DefinitionMismatch): CheckProblemText {
+  switch (mismatch.type) {
+    case 'unknown-custom-kind':
+      return checkProblemText(
+        `no CustomResourceDefinition defines ${mismatch.kind} in ${mismatch.apiVersion}`,
+        'Add its CustomResourceDefinition to the manifests.',
+      )
+    case 'custom-schema-mismatch': {
+      const { message, fix } = describePartialObjectMistake(mismatch.mistake)
+      const reason = mismatch.mistake.type === 'wrong-type' ? `: the value ${message}` : ''
+      return checkProblemText(`the schema of ${mismatch.kind} does not allow ${mismatch.field}${reason}`, fix)
+    }
+    case 'later-schema-mismatch':
+      return checkProblemText(
+        `the condition has a field or a value that the schema of ${mismatch.resource} does not allow`,
+        'To see which one, add the CustomResourceDefinition to the manifests, and not in a step.',
       )
   }
 }
@@ -100,7 +137,9 @@ function describeWithoutSuggestion(mismatch: UnmatchedName): CheckProblemText {
     case 'value-never-seen':
       return checkProblemText(
         `${mismatch.field} was never "${mismatch.value}" for any of ${mismatch.list}`,
-        'Compare it with a value that occurs in the manifests.',
+        mismatch.usualValues
+          ? `Its usual values are ${mismatch.usualValues.join(', ')}.`
+          : 'Compare it with a value that occurs in the manifests.',
       )
     case 'ready-without-manifests':
       return checkProblemText(
@@ -113,15 +152,9 @@ function describeWithoutSuggestion(mismatch: UnmatchedName): CheckProblemText {
         'Correct its name, namespace or labels. To test only whether it exists, remove its other fields.',
       )
     case 'unknown-custom-kind':
-      return checkProblemText(
-        `no CustomResourceDefinition defines ${mismatch.kind} in ${mismatch.apiVersion}`,
-        'Add its CustomResourceDefinition to the manifests.',
-      )
-    case 'unknown-custom-field':
-      return checkProblemText(
-        `the schema of ${mismatch.kind} has no field ${mismatch.field}`,
-        'Remove it, or check its indentation.',
-      )
+    case 'custom-schema-mismatch':
+    case 'later-schema-mismatch':
+      return describeDefinitionMismatch(mismatch)
     default:
       return describeAccessName(mismatch)
   }

@@ -127,11 +127,14 @@ function expectType(ctx: CheckContext, { at }: Node, expected: Type, found: Type
 export const qualifiedNameOf = ({ name, target }: Call, functions: Functions): string | undefined =>
   target?.kind === 'name' && functions.has(`${target.name}.${name}`) ? `${target.name}.${name}` : undefined
 
+/** The lists and maps in the arguments of these functions may mix types. Only the conditions of Checks have the last two. */
+const TAKES_MIXED_LITERALS = ['format', 'exactly', 'atMost']
+
 function checkCall(ctx: CheckContext, call: Call): Type {
   if (call.name === '_&&_' || call.name === '_||_') return checkLogical(ctx, call)
   const qualified = qualifiedNameOf(call, ctx.functions)
   const target = qualified || !call.target ? [] : [checkNode(ctx, call.target)]
-  const within = call.name === 'format' ? { ...ctx, validatorErrors: [] } : ctx
+  const within = TAKES_MIXED_LITERALS.includes(call.name) ? { ...ctx, validatorErrors: [] } : ctx
   const argTypes = [...target, ...call.args.map((node) => checkNode(within, node))]
   const invalid = literalError(call, ctx.functions, ctx.types)
   if (invalid) ctx.validatorErrors.push(invalid)

@@ -33,6 +33,8 @@ export interface Call extends Positioned {
   readonly name: string
   readonly target: Node | undefined
   readonly args: readonly Node[]
+  /** An analysis that knows more about the arguments than their types may set this. The API server never does. */
+  convertArguments?: (args: readonly Value[]) => readonly Value[]
 }
 
 /** A comprehension: `list.all(x, x > 1)`. */

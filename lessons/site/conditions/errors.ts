@@ -1,5 +1,4 @@
 /** Words the mistakes of a condition for the field in which it was typed. The CEL compiler's own words stay in English. */
-import { isSyntaxError } from '../../../engine/conditions/functions/cel-errors.ts'
 import {
   type ConditionMistake,
   describeConditionMistake,
@@ -43,15 +42,20 @@ const WORDS: Readonly<Record<Language, typeof EN>> = { en: EN, 'zh-cn': ZH_CN }
 export function conditionErrorOf(mistake: ConditionMistake, language: Language): ConditionError {
   const words = WORDS[language]
   if (mistake.type === 'invalid-cel') {
-    const { column, compilerError, suggestion } = mistake
+    const { column, compilerError, suggestion, advice } = mistake
     const place = column === undefined ? '' : words.atColumn(column)
-    const reason = isSyntaxError(compilerError) ? words.syntax : words.invalid(compilerError)
+    const reason = advice.type === 'syntax' ? words.syntax : words.invalid(compilerError)
     return { message: place + reason + (suggestion ? words.suggest(suggestion) : ''), column }
   }
   if (mistake.type === 'wrong-result-type' && mistake.expected === 'bool')
     return { message: mistake.actual.startsWith('list') ? words.list : words.value(mistake.actual) }
   const { message, fix = '' } = describeConditionMistake(mistake)
-  return { message: `${words.invalid(message)} ${fix}` }
+  if (mistake.type !== 'impossible-value') return { message: `${words.invalid(message)} ${fix}` }
+  const { suggestion } = mistake.mistake
+  return {
+    message: words.invalid(message) + (suggestion ? words.suggest(suggestion) : ` ${fix}`),
+    column: mistake.column,
+  }
 }
 
 function unmatchedName(mismatch: NameMismatch): string {

@@ -2,6 +2,7 @@
 import type { ServedKind } from '../../../api/schema.ts'
 import { kindsIn } from '../../../apiserver/resources.ts'
 import type { World } from '../../../cluster/world.ts'
+import { schemaOfKind } from '../../../conditions/schema/field-schema.ts'
 import { listObjects } from '../../../etcd/store.ts'
 import { closestName } from '../../../std/did-you-mean.ts'
 import { stringifyJson } from '../../../std/int64.ts'
@@ -22,7 +23,6 @@ import type { LocateInCheck } from '../file/locate.ts'
 import { type Verdicts, verdictOf } from '../verdicts/verdicts.ts'
 import { compileWhere } from './cel/where.ts'
 import { EFFORT } from './search/explore.ts'
-import { schemaOfKind } from './space/field-schema.ts'
 import { type AdmissionClaim, type ClaimResult, testClaim } from './test-claim.ts'
 
 export interface GenerationContext {

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { kindsIn } from '../../../apiserver/resources.ts'
+import { schemaOfKind } from '../../../conditions/schema/field-schema.ts'
 import { cluster } from '../../../index.ts'
 import { describeGeneratedObject } from '../../findings/checks/generated-objects.ts'
 import { compileWhere } from './cel/where.ts'
 import { namespaceWith, policyWith, STRICT_RULES, TWINS, WIDGETS } from './fixtures.ts'
 import { EFFORT } from './search/explore.ts'
-import { schemaOfKind } from './space/field-schema.ts'
 import { testClaim } from './test-claim.ts'
 
 /** A search that finds nothing uses all its effort, so it gets little here. */

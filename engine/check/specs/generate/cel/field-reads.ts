@@ -2,6 +2,8 @@
  * Finds the fields of an object that CEL expressions read, and the constants that each field is compared with. It follows variables,
  * parameters and comprehensions. The result only steers the generator, so it may contain too much.
  */
+
+import { isUntyped } from '../../../../conditions/schema/field-schema.ts'
 import type { Call, Comprehension, Node } from '../../../../lang/cel/parser.ts'
 import { childrenOf } from '../../../../lang/cel/tree.ts'
 import { jsonOfValue } from '../../../../lang/cel/values.ts'
@@ -10,7 +12,7 @@ import { isRecord } from '../../../../std/json-value.ts'
 import { unique } from '../../../../std/lists.ts'
 import { getOwn } from '../../../../std/own.ts'
 import { CONTAINER_NAME, exampleKeysOf, smallestValue } from '../space/examples.ts'
-import { childField, fieldText, ITEM, isUntyped, type SchemaField } from '../space/field-schema.ts'
+import { childField, fieldText, ITEM, type SchemaField } from '../space/field-schema.ts'
 import type { Constant } from '../space/near-misses.ts'
 import { textsMatching } from '../space/pattern-texts.ts'
 

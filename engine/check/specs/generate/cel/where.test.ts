@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import '../../../../parts/index.ts'
 import { FUNCTIONS } from '../../../../api/expressions/cel-environment.ts'
 import { servedKind } from '../../../../api/schema-table.ts'
+import { schemaOfKind } from '../../../../conditions/schema/field-schema.ts'
 import { evaluate } from '../../../../lang/cel/interpreter.ts'
-import { schemaOfKind } from '../space/field-schema.ts'
 import { compileWhere, whereValueOf } from './where.ts'
 
 const compiled = (text: string) => compileWhere(text, schemaOfKind(servedKind('pods')!))
@@ -47,9 +47,22 @@ test.each([
   expect([text, `!(${text})`].map((one) => evaluate(compiled(one), activation))).toEqual([expected, !expected])
 })
 
+test('an invalid quantity may test the pattern of a custom resource', () => {
+  const openAPIV3Schema = { properties: { memory: { type: 'string', pattern: '^[0-9]+[KMGTPE]i$' } } }
+  const schema = schemaOfKind({ kind: 'Widget', custom: { schema: { openAPIV3Schema } } })
+  expect(compileWhere("object.memory == '1GB'", schema).kind).toBe('call')
+})
+
+test('quantities are compared by value', () => {
+  const names = { object: whereValueOf({ spec: { overhead: { memory: '1Gi' } } }) }
+  const where = compiled("object.spec.overhead.memory > '512Mi' && !(object.spec.overhead.memory != '1024Mi')")
+  expect(evaluate(where, { names, functions: FUNCTIONS })).toBe(true)
+})
+
 test.each([
   ['object.spec.hostNetwrok', 'invalid-cel'],
-  ["object.spec.hostNetwork == 'true'", 'invalid-cel'],
+  ["object.spec.hostNetwork == 'true'", 'impossible-value'],
+  ["object.spec.restartPolicy != 'always'", 'impossible-value'],
   ['object.spec.(', 'invalid-cel'],
   ['object.spec.containers', 'wrong-result-type'],
 ])('%s is rejected', (text, type) => {

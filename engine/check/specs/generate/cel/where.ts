@@ -6,14 +6,14 @@
 import { FUNCTIONS } from '../../../../api/expressions/cel-environment.ts'
 import type { Scalar } from '../../../../api/schema.ts'
 import type { ConditionMistake } from '../../../../conditions/problems/invalid-condition.ts'
-import { check } from '../../../../lang/cel/checker.ts'
-import type { SourceError } from '../../../../lang/cel/lexer.ts'
+import { checkSource, syntaxMistake } from '../../../../conditions/schema/check-source.ts'
+import { compileOrCorrect } from '../../../../conditions/schema/corrections.ts'
+import type { FieldSchema } from '../../../../conditions/schema/field-schema.ts'
 import { type Call, type Node, parse } from '../../../../lang/cel/parser.ts'
 import { childrenOf } from '../../../../lang/cel/tree.ts'
 import { BOOL, DYN, INT, isAny, listOf, mapOf, STRING, type Type, typeText } from '../../../../lang/cel/types.ts'
 import { optionalValue, type Value, valueOfJson } from '../../../../lang/cel/values.ts'
 import { isMap } from '../../../../std/json-value.ts'
-import type { FieldSchema } from '../space/field-schema.ts'
 
 interface FieldType extends Type {
   /** The value that the API server drops from the field. */
@@ -161,13 +161,6 @@ function lenientTest(node: Node, types: Types): Node {
   return conjunction([...needs, test])
 }
 
-const invalidCel = ({ at, text }: SourceError): ConditionMistake => ({
-  type: 'invalid-cel',
-  compilerError: text,
-  column: at < 0 ? undefined : at + 1,
-  suggestion: undefined,
-})
-
 /** In a policy, `object` has no type, so people write `list == null` and `struct.orValue({})`. Returns the positions of such calls. */
 function untypedCallsIn(node: Node): readonly number[] {
   const isNothing = (one: Node): boolean => isNull(one) || (one.kind === 'map' && one.entries.length === 0)
@@ -185,14 +178,26 @@ export function whereValueOf(json: unknown): Value {
   return fields
 }
 
+function checkWhere(
+  text: string,
+  schema: FieldSchema,
+): { readonly node: Node; readonly types: Types } | ConditionMistake {
+  const node = parse(text)
+  if (!('kind' in node)) return syntaxMistake(text, node)
+  const checked = checkSource(text, node, {
+    variables: { object: celTypeOf(schema) },
+    functions: FUNCTIONS,
+    schemas: { variables: new Map([['object', [schema]]]), objects: () => [] },
+    untypedOffsets: new Set(untypedCallsIn(node)),
+    allowsInvalidQuantities: schema.custom !== undefined,
+  })
+  return 'type' in checked ? checked : { node, types: checked.types }
+}
+
 export function compileWhere(text: string, schema: FieldSchema): Node | ConditionMistake {
-  const written = parse(text)
-  if (!('kind' in written)) return invalidCel(written[0]!)
-  const variables = { object: celTypeOf(schema) }
-  const { types, errors } = check(written, { variables, functions: FUNCTIONS })
-  const untyped = new Set(untypedCallsIn(written))
-  const error = errors.find(({ at }) => !untyped.has(at))
-  if (error) return invalidCel(error)
+  const checked = compileOrCorrect(text, (attempt) => checkWhere(attempt, schema))
+  if (!('node' in checked)) return checked
+  const { node: written, types } = checked
   const result = types.get(written)!
   if (result.name !== 'bool' && !isAny(result))
     return { type: 'wrong-result-type', expected: 'bool', actual: typeText(result) }

@@ -2,6 +2,7 @@
 import type { ServedKind } from '../../../../api/schema.ts'
 import { apiVersionOf } from '../../../../apiserver/resources.ts'
 import type { World } from '../../../../cluster/world.ts'
+import { schemaOfKind } from '../../../../conditions/schema/field-schema.ts'
 import { listObjects } from '../../../../etcd/store.ts'
 import type { Node } from '../../../../lang/cel/parser.ts'
 import { type Budget, type Limit, newBudget } from '../../../../std/budget.ts'
@@ -14,7 +15,7 @@ import { alternativesOf } from '../cel/alternatives.ts'
 import { type FieldReads, fieldOrigins, type ReadField, traceReads } from '../cel/field-reads.ts'
 import type { Edit } from '../space/edit.ts'
 import { smallestValue } from '../space/examples.ts'
-import { fieldName, isWritable, type SchemaField, schemaOfKind } from '../space/field-schema.ts'
+import { fieldName, isWritable, type SchemaField } from '../space/field-schema.ts'
 import { editsOf } from '../space/near-misses.ts'
 
 const SEARCH_WORK: Limit = { what: 'steps of CEL in one search for generated objects', max: 100_000_000 }

@@ -1,7 +1,8 @@
 /** The edits that may make an invalid object valid: those at and around the fields that the API server's errors name. */
 import type { Status } from '../../../../api/status.ts'
+import { isUntyped } from '../../../../conditions/schema/field-schema.ts'
 import type { Edit } from '../space/edit.ts'
-import { childField, ITEM, isUntyped, isWritable, type SchemaField } from '../space/field-schema.ts'
+import { childField, ITEM, isWritable, type SchemaField } from '../space/field-schema.ts'
 import { editsOf } from '../space/near-misses.ts'
 import { childFieldsOf } from './random-edits.ts'
 

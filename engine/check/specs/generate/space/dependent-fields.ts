@@ -2,6 +2,8 @@
  * Keeps an object valid after one of its fields has changed, by adjusting the fields that validation ties to it. For example, a volume
  * mount needs a volume. This only saves attempts: the API server decides what is valid.
  */
+
+import type { StructSchema } from '../../../../conditions/schema/field-schema.ts'
 import {
   type JsonObject,
   jsonAtPath,
@@ -14,7 +16,6 @@ import { unique } from '../../../../std/lists.ts'
 import { getOwn } from '../../../../std/own.ts'
 import { compareQuantities, parseQuantity } from '../../../../std/quantity.ts'
 import { EXAMPLE } from './examples.ts'
-import type { StructSchema } from './field-schema.ts'
 
 type Adjust = (value: JsonObject, changed: string, schema: StructSchema) => JsonObject
 

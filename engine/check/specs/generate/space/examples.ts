@@ -3,9 +3,20 @@
  * the tables here do. They only save attempts: the API server decides what is valid.
  */
 import type { Scalar } from '../../../../api/schema.ts'
+import type { ScalarSchema } from '../../../../conditions/schema/field-schema.ts'
+import { memoize } from '../../../../std/cache.ts'
 import type { JsonObject, JsonValue } from '../../../../std/json-value.ts'
 import { getOwn } from '../../../../std/own.ts'
-import { childField, fieldText, ITEM, type ScalarSchema, type SchemaField } from './field-schema.ts'
+import { childField, fieldText, ITEM, type SchemaField } from './field-schema.ts'
+import { textsMatching } from './pattern-texts.ts'
+
+/** Values that meet the bounds or the pattern that a CustomResourceDefinition gives a field. */
+const declaredExamples = memoize(({ custom = {} }: ScalarSchema): readonly JsonValue[] => {
+  const { pattern, minimum, maximum, minLength } = custom
+  const longEnough = minLength ? textsMatching(`a{${minLength}}`) : []
+  const examples = [custom.default, minimum, maximum, ...(pattern ? textsMatching(pattern) : longEnough)]
+  return examples.filter((value) => value !== undefined) as readonly JsonValue[]
+})
 
 export const EXAMPLE = 'example'
 
@@ -69,7 +80,7 @@ export function examplesOf(field: SchemaField, schema: ScalarSchema): readonly J
   const general = BY_SCALAR[schema.scalar]
   const text = fieldText(field)
   const row = BY_PATH.find(([pattern, [value]]) => typeof value === typeof general[0] && pattern.test(text))
-  return [...(schema.examples ?? []), ...(row?.[1] ?? general)]
+  return [...declaredExamples(schema), ...(row?.[1] ?? general)]
 }
 
 export const exampleKeysOf = ({ schema }: SchemaField): readonly string[] =>

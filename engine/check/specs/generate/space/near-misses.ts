@@ -1,4 +1,6 @@
 /** The edits that are worth trying for a field: ordinary values, the constants that it is compared with, and values that just miss them. */
+
+import type { ScalarSchema, StructSchema } from '../../../../conditions/schema/field-schema.ts'
 import { isList, isMap, type JsonValue, jsonMapAt } from '../../../../std/json-value.ts'
 import { unique } from '../../../../std/lists.ts'
 import { getOwn } from '../../../../std/own.ts'
@@ -6,7 +8,7 @@ import { parseQuantity } from '../../../../std/quantity.ts'
 import { isChoice, withDependentFields } from './dependent-fields.ts'
 import { type Change, type Edit, withFurtherItem } from './edit.ts'
 import { EXAMPLE, examplesOf, smallestValue } from './examples.ts'
-import { childField, fieldName, ITEM, type ScalarSchema, type SchemaField, type StructSchema } from './field-schema.ts'
+import { childField, fieldName, ITEM, type SchemaField } from './field-schema.ts'
 
 export type Constant = string | number
 
