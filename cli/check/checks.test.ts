@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { Ajv } from 'ajv'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { checkJsonSchema } from '../../engine/check/specs/file/aliases.ts'
+import { checkJsonSchema } from '../../engine/check/specs/file/editor-schema.ts'
 import { readCheckFile } from '../../engine/check/specs/file/read-check.ts'
 
 describe('generated files (update them with `vitest run cli/check/checks --update`)', () => {

@@ -20,6 +20,8 @@ const UNIT: Readonly<Record<string, number>> = {
   h: 3_600_000,
 }
 
+export const DURATION_UNITS: readonly string[] = Object.keys(UNIT)
+
 /** 2^63 nanoseconds. */
 const MAX_DURATION: Millis = 2 ** 63 / 1e6
 

@@ -60,7 +60,7 @@ const fields = z.strictObject({
     }),
 })
 
-const CHART_ONLY_FIELDS = ['values', 'set', 'release'] as const
+export const CHART_ONLY_FIELDS = ['values', 'set', 'release'] as const
 
 function toSource(source: z.output<typeof fields>, context: z.core.ParsePayload): SourceConfig {
   const { path, chart, values = [], set = [], release, name, namespace } = source

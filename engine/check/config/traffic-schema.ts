@@ -25,7 +25,7 @@ const setting = <Schema extends z.ZodType>(schema: Schema, description: string, 
 
 const SECONDS_IN = { s: 1, m: 60, min: 60, h: 3600 } as const
 
-const RATE = /^(-?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?)(?: ?\/ ?(s|m|min|h))?$/
+export const RATE = /^(-?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?)(?: ?\/ ?(s|m|min|h))?$/
 
 function toRequestsPerSecond(input: string | number, context: z.core.ParsePayload): number {
   const [, count, unit] = RATE.exec(String(input)) ?? []
@@ -46,10 +46,10 @@ function toRequestsPerSecond(input: string | number, context: z.core.ParsePayloa
 /** `30/m`, in requests per second. */
 export const requestRate = z.union([z.string(), z.number()]).meta({ title: 'rate' }).transform(toRequestsPerSecond)
 
-const HTTP_URL = /^https?:\/\/\w[\w.-]*(?::(\d+))?(?:\/\S*)?$/
+export const HTTP_URL = /^https?:\/\/\w[\w.-]*(?::(\d+))?(?:\/\S*)?$/
 const HTTP_URL_WITH_USER = /^https?:\/\/[^/?]*@/
 const HTTP_URL_WITHOUT_PATH = /^https?:\/\/[^/?]+\?/
-const HOST_AND_PORT = /^\w[\w.-]*:(\d+)$/
+export const HOST_AND_PORT = /^\w[\w.-]*:(\d+)$/
 
 export const MAX_PORT = 65_535
 

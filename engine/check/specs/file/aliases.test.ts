@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { checkJsonSchema, pathAsWritten, withStandardNames } from './aliases.ts'
+import { pathAsWritten, withStandardNames } from './aliases.ts'
 
 test('deprecated fields get their current names', () => {
   expect(withStandardNames({ spec: { lasts: '1m', steps: [{ on: 'web' }] } })).toEqual({
@@ -25,11 +25,4 @@ test.each([
 test('the earlier name of a fault is replaced only where a kind of fault is expected', () => {
   const [step] = withStandardNames({ spec: { steps: [{ name: 'LinkCut', fault: 'LinkCut' }] } }).spec.steps
   expect(step).toEqual({ name: 'LinkCut', fault: 'NetworkPartition' })
-})
-
-test('the JSON Schema for editors accepts the earlier names', () => {
-  const { on, fault, run } = checkJsonSchema().properties.spec.properties.steps.items.properties
-  expect(on).toEqual({ deprecated: true, description: 'An earlier name of "target".' })
-  expect(fault.enum).toContain('LinkCut')
-  expect(Object.keys(run).sort()).toEqual(['description', 'examples', 'minLength', 'type'])
 })

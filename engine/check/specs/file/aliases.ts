@@ -2,8 +2,6 @@
 import { FAULT_ALIASES } from '../../../search/faults/catalogue.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../../../std/json-value.ts'
 import { getOwn, hasOwn } from '../../../std/own.ts'
-import { type JsonSchema, jsonSchemaOf } from '../../schema/json-schema.ts'
-import { checkSchema } from './schema.ts'
 
 /**
  * The current name for each deprecated field, by the path of its parent without list indexes. YAML 1.1 reads the key
@@ -17,9 +15,9 @@ const FIELD_ALIASES: Readonly<Record<string, Readonly<Record<string, string>>>> 
 }
 
 /** The fields whose values are kinds of fault. */
-const KIND_FIELDS = ['spec.steps.fault', 'spec.faults.kinds']
+export const KIND_FIELDS = ['spec.steps.fault', 'spec.faults.kinds']
 
-const aliasesAt = (path: readonly string[]): ReadonlyMap<string, string> =>
+export const aliasesAt = (path: readonly string[]): ReadonlyMap<string, string> =>
   new Map(Object.entries(getOwn(FIELD_ALIASES, path.join('.')) ?? {}))
 
 export function withStandardNames(value: JsonValue, path: readonly string[] = []): JsonValue {
@@ -48,21 +46,3 @@ export function pathAsWritten(tree: JsonObject, path: readonly string[]): readon
   const written = [...aliases].find(([alias, name]) => name === path.at(-1) && isMap(parent) && hasOwn(parent, alias))
   return written ? [...parentPath, written[0]] : path
 }
-
-function withAliases(schema: JsonSchema, path: readonly string[]): JsonSchema {
-  if (schema.items) return { ...schema, items: withAliases(schema.items, path) }
-  if (KIND_FIELDS.includes(path.join('.'))) return { ...schema, enum: [...schema.enum!, ...Object.keys(FAULT_ALIASES)] }
-  if (!schema.properties) return schema
-  const fields = Object.entries(schema.properties).map(([name, field]) => [name, withAliases(field, [...path, name])])
-  const aliases = [...aliasesAt(path)].map(([alias, name]) => [
-    alias,
-    { deprecated: true, description: `An earlier name of "${name}".` },
-  ])
-  return { ...schema, properties: Object.fromEntries([...fields, ...aliases]) }
-}
-
-/**
- * The JSON Schema for editors. It accepts the aliases, and marks them as deprecated.
- * @internal A test writes it to cli/schemas.
- */
-export const checkJsonSchema = (): JsonSchema => withAliases(jsonSchemaOf(checkSchema), [])

@@ -66,7 +66,7 @@ const EXPECTED_VALUES: ReadonlyMap<string, boolean> = new Map([
 const WORKLOAD_LISTS = ['deployments', 'statefulsets', 'daemonsets']
 const ALL_WORKLOADS = WORKLOAD_LISTS.map((list) => `dyn(${list})`).join(' + ')
 
-/** The items of a mixed list have no type. A field that none of its kinds has is a typo, which `has()` would hide. */
+/** The items of a mixed list have no type. A call that suits none of its kinds would fail only during the run. */
 function mistakeForEveryWorkload(text: string, type: 'bool' | 'int'): ConditionMistake | undefined {
   const [first, ...others] = WORKLOAD_LISTS.map((forEach) => compileCondition(text, type, { forEach }))
   return first && 'type' in first && others.every((other) => jsonEquals(other, first)) ? first : undefined
@@ -94,7 +94,7 @@ export function readCondition(
 }
 
 /** The forms of an expectation, and the further fields that each one uses. */
-const FORMS = {
+export const EXPECTATION_FORMS = {
   always: ['forEach'],
   never: ['forEach'],
   sometimes: ['forEach'],
@@ -105,7 +105,9 @@ const FORMS = {
   steady: ['forEach', 'maxReversals'],
 } as const
 
-type Form = keyof typeof FORMS
+type Form = keyof typeof EXPECTATION_FORMS
+
+export const COMMON_EXPECTATION_FIELDS = ['name', 'because', 'after']
 
 function readProperty(
   collector: ProblemCollector,
@@ -195,10 +197,10 @@ function readExpectation(
   const fields = spec.expect[index]!
   if ('generate' in fields) return undefined
   const path = [...parent, 'expect', String(index)]
-  const forms = Object.keys(FORMS) as readonly Form[]
+  const forms = Object.keys(EXPECTATION_FORMS) as readonly Form[]
   const [form, second] = forms.filter((name) => name in fields)
   if (!form || second) return addFieldError(collector, path, { type: 'not-exactly-one-form', forms })
-  warnUnused(collector, fields, path, form, ['name', 'because', 'after', form, ...FORMS[form]])
+  warnUnused(collector, fields, path, form, [...COMMON_EXPECTATION_FIELDS, form, ...EXPECTATION_FORMS[form]])
   const { name, because, after } = fields
   const property = readProperty(collector, fields, form, path)
   if (property) validateTrafficQueries(collector, property, spec, [...path, form])

@@ -18,6 +18,10 @@ const TARGETS_BY_SUBJECT: Readonly<Record<ForEachSubject, readonly TargetType[]>
   workload: [...SINGLE_NODE_TARGETS, 'Pod'],
 }
 
+/** The values of `forEach` that a fault can hit. */
+export const subjectsOf = (fault: FaultKind): readonly string[] =>
+  Object.entries(TARGETS_BY_SUBJECT).flatMap(([subject, types]) => (types.includes(targetTypeOf(fault)) ? subject : []))
+
 export const canHitWorkload = (fault: FaultKind): boolean => TARGETS_BY_SUBJECT.workload.includes(targetTypeOf(fault))
 
 /** A script that ignores its value would do the same for each. `envsubst` and a script in a file read it from the environment. */
@@ -34,7 +38,7 @@ export function validateForEach(collector: ProblemCollector, fields: StepFields,
   if (run !== undefined) {
     if (!usesValue(run, subject)) addFieldError(collector, [...stepPath, 'run'], { type: 'for-each-unused', subject })
   } else if (fault === undefined) addFieldError(collector, path, { type: 'for-each-without-action' })
-  else if (!TARGETS_BY_SUBJECT[subject].includes(targetTypeOf(fault)))
+  else if (!subjectsOf(fault).includes(subject))
     addFieldError(collector, path, { type: 'for-each-wrong-fault', subject, fault, targetType: targetTypeOf(fault) })
   else if (target !== undefined)
     addFieldError(collector, [...stepPath, 'target'], { type: 'for-each-with-target', subject })

@@ -1,13 +1,14 @@
 /** Reads the expectations of a Check that have `generate`. Their kinds are looked up later, because a manifest may define them. */
 import { type CheckFieldPath, type CheckFile, type ObjectExpectation, START_POINTS } from './check-file.ts'
 import { addFieldError, type ProblemCollector } from './field-problems.ts'
+import { COMMON_EXPECTATION_FIELDS } from './read-expectations.ts'
 import type { SpecFields } from './schema.ts'
 
 type Fields = NonNullable<SpecFields['expect']>[number]
 
-const OWN_FIELDS = ['namespace', 'where', 'refused', 'admitted']
+export const GENERATE_FIELDS = ['namespace', 'where', 'refused', 'admitted']
 
-const USED_FIELDS = ['name', 'because', 'after', 'generate', ...OWN_FIELDS]
+const USED_FIELDS = [...COMMON_EXPECTATION_FIELDS, 'generate', ...GENERATE_FIELDS]
 
 function asWritten({ generate, namespace, where, refused }: Fields): string {
   const words = [`every ${generate}`]
@@ -26,7 +27,7 @@ function readOne(
 ): ObjectExpectation | undefined {
   const { generate: kind, name, because, namespace, where = 'true', refused, admitted, after } = fields
   if (kind === undefined) {
-    const misplaced = OWN_FIELDS.find((field) => field in fields)
+    const misplaced = GENERATE_FIELDS.find((field) => field in fields)
     return misplaced
       ? addFieldError(collector, [...path, misplaced], {
           type: 'invalid-generate',

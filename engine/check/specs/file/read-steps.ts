@@ -42,11 +42,27 @@ const WORKLOAD_TITLE = /^[A-Z]\S* [^\s/]+\/\S+$/
 const takesOwner = (fault: FaultKind, { target = '' }: StepFields): boolean =>
   isLabelSelector(target) && canHitWorkload(fault)
 
-const optionalFieldsOf = (fault: FaultKind, fields: StepFields): readonly string[] => [
+export const COMMON_STEP_FIELDS = ['name', 'after']
+
+/** Where one of these does not fit the action, it is an error, and not only unused. */
+const RESTRICTED_FIELDS = ['at', 'refused', 'forEach']
+
+/** The actions of a step, and the further fields that each one uses. */
+export const STEP_FORMS = {
+  run: ['mayFail'],
+  wait: ['within', 'mayFail'],
+  fault: ['target', 'mayFail'],
+  traffic: ['rate', 'over'],
+  image: ['startup', 'request', 'paths'],
+} as const
+
+export const faultFieldsOf = (fault: FaultKind): readonly string[] => [
   ...parametersOf(fault),
-  ...(takesOwner(fault, fields) ? ['owner'] : []),
   ...(hasDuration(fault) ? ['duration'] : []),
 ]
+
+const optionalFieldsOf = (fault: FaultKind, fields: StepFields): readonly string[] =>
+  takesOwner(fault, fields) ? [...faultFieldsOf(fault), 'owner'] : faultFieldsOf(fault)
 
 function readFault(
   collector: ProblemCollector,
@@ -80,31 +96,37 @@ function readWait(collector: ProblemCollector, fields: StepFields, stepPath: Che
 
 function readAction(collector: ProblemCollector, fields: StepFields, path: CheckFieldPath): StepAction | undefined {
   const { run, fault } = fields
-  const warnUnlessUsed = (form: string, ...used: readonly string[]) =>
-    warnUnused(collector, fields, path, form, ['name', 'after', 'at', 'refused', 'forEach', ...used])
+  const warnUnlessUsed = (action: keyof typeof STEP_FORMS, form: string = action, used: readonly string[] = []) =>
+    warnUnused(collector, fields, path, form, [
+      ...COMMON_STEP_FIELDS,
+      ...RESTRICTED_FIELDS,
+      action,
+      ...STEP_FORMS[action],
+      ...used,
+    ])
   if (run !== undefined && fields.wait === undefined) {
-    warnUnlessUsed('run', 'run', 'mayFail')
+    warnUnlessUsed('run')
     return readCommand(collector, run, path)
   }
   if (fields.wait !== undefined) {
     if (run !== undefined || fault !== undefined || fields.image !== undefined || fields.traffic !== undefined)
       return addFieldError(collector, [...path, 'wait'], { type: 'wait-with-action' })
-    warnUnlessUsed('wait', 'wait', 'within', 'mayFail')
+    warnUnlessUsed('wait')
     return readWait(collector, fields, path)
   }
   if (fault !== undefined) {
-    warnUnlessUsed(fault, 'fault', 'target', 'mayFail', ...optionalFieldsOf(fault, fields))
+    warnUnlessUsed('fault', fault, optionalFieldsOf(fault, fields))
     return readFault(collector, fault, fields, path)
   }
   const { traffic, rate, over = 0, image, startup, request, paths } = fields
   if (traffic !== undefined) {
-    warnUnlessUsed('traffic', 'traffic', 'rate', 'over')
+    warnUnlessUsed('traffic')
     return rate === undefined
       ? addFieldError(collector, path, { type: 'traffic-without-rate' })
       : { traffic, rate, over }
   }
   if (image === undefined) return addFieldError(collector, path, { type: 'step-without-action' })
-  warnUnlessUsed('image', 'image', 'startup', 'request', 'paths')
+  warnUnlessUsed('image')
   if (startup !== undefined || Object.keys({ ...request, ...paths }).length > 0)
     return definedFields({ image, startup, request, paths })
   return addFieldError(collector, path, { type: 'image-without-change' })

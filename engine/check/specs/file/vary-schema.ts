@@ -40,7 +40,7 @@ const fields = z.strictObject({
 
 type VaryFields = z.output<typeof fields>
 
-const SUBJECT_FIELDS = ['replicas', 'value', 'startup', 'rate', 'object'] as const
+export const SUBJECT_FIELDS = ['replicas', 'value', 'startup', 'rate', 'object'] as const
 
 /** `web.pools[0].size`. A dot within a name is escaped, as for `helm --set`. */
 const VALUE_KEY = /^(?:[^\s.,=[\]\\]|\\\.)+(?:\[\d{1,3}\])*(?:\.(?:[^\s.,=[\]\\]|\\\.)+(?:\[\d{1,3}\])*)*$/
