@@ -7,7 +7,6 @@ type Edit = readonly [pattern: RegExp, replacement: string, only?: string]
 
 /** The habits of JavaScript, Python, SQL and word processors, and functions that CEL has under another name. */
 const EDITS: readonly Edit[] = [
-  [/\u00a0/g, ' '],
   [/[‘’“”]/g, "'"],
   [/\s(?:and|&)\s/gi, ' && '],
   [/\s(?:or|\|)\s/gi, ' || '],
