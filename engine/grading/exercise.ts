@@ -5,7 +5,10 @@
  *
  * Left out: forbidden commands, budgets.
  */
+
 import type { World } from '../cluster/world.ts'
+import type { Access } from '../conditions/allowed/compare-permissions.ts'
+import type { Connections, PodSet } from '../conditions/allowed/peers.ts'
 import { FAULT_KINDS, type FaultKind, hasDuration, isFaultKind } from '../search/faults/catalogue.ts'
 import { isRecord } from '../std/json-value.ts'
 import { getOwn, hasOwn } from '../std/own.ts'
@@ -45,30 +48,6 @@ export interface Identity {
   readonly group?: string
   readonly serviceAccount?: string
   readonly groups?: readonly string[]
-}
-
-/** Verbs on resources (`pods/log`, `deployments.apps`), or the rules of a ClusterRole. The namespace `*` is cluster-wide. */
-export interface Access {
-  readonly namespace?: string
-  readonly verbs?: readonly string[]
-  readonly resources?: readonly string[]
-  readonly names?: readonly string[]
-  readonly clusterRole?: string
-}
-
-/** The Pods of a namespace, or those of them with a name or with labels that match a selector such as `app=web`. */
-export interface PodSet {
-  readonly namespace?: string
-  readonly name?: string
-  readonly selector?: string
-}
-
-/** Connections with some Pods, with the addresses of a CIDR, or else with any peer. The namespace `*` is every namespace. */
-export interface Connections extends PodSet {
-  readonly cidr?: string
-  readonly except?: readonly string[]
-  /** `80`, `53/UDP` or `8000-8080/TCP`. The default is every port of every protocol. */
-  readonly ports?: readonly (number | string)[]
 }
 
 /** What NetworkPolicies allow. `exactly` and `atLeast` are required; `exactly` and `atMost` forbid all others. */
