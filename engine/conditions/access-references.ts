@@ -4,13 +4,15 @@
  * simulated cluster, the `World`. If one never exists, `can` would be false only because of the typo.
  */
 
-import { CLUSTER_ROLES, ROLES, type RoleObject, type Subject } from '../apiserver/rbac.ts'
+import { CLUSTER_ROLES, type PolicyRule, ROLES, type RoleObject, type Subject } from '../apiserver/rbac.ts'
 import { CRD_RESOURCE } from '../apiserver/resources.ts'
 import { policyOf } from '../cluster/rbac-policy.ts'
 import type { World } from '../cluster/world.ts'
 import { listObjects } from '../etcd/store.ts'
 import { closestName } from '../std/did-you-mean.ts'
+import { editDistance } from '../std/edit-distance.ts'
 import { type AccessQuery, bindingsIn, isBuiltInGroup, qualifiedResource } from './functions/access.ts'
+import { grantedVariantsOf } from './functions/banned-access.ts'
 import type { NameReference } from './name-reference.ts'
 import type { UnmatchedName } from './problems/name-mismatch.ts'
 
@@ -20,7 +22,7 @@ const storedKeysOf = ({ server }: World, resource: string): readonly string[] =>
   )
 
 /** `unmatched` is what to report if `expected` is never among the names. */
-function nameReference(
+export function nameReference(
   expected: string,
   namesIn: (world: World) => readonly string[],
   unmatched: UnmatchedName,
@@ -42,7 +44,7 @@ const IMPLICIT_SUBJECTS = [
 ]
 
 /** Users and groups are not objects, so only a binding shows how one is spelt. */
-function subjectReference({ kind, namespace, name }: Subject): NameReference {
+export function subjectReference({ kind, namespace, name }: Subject): NameReference {
   const key = `${namespace}/${name}`
   const accountsIn = (world: World) => [
     ...storedKeysOf(world, 'serviceaccounts'),
@@ -60,16 +62,16 @@ function subjectReference({ kind, namespace, name }: Subject): NameReference {
   return nameReference(name, knownIn, { type: 'unbound-subject', kind, name })
 }
 
+const rulesIn = (world: World): readonly PolicyRule[] =>
+  [ROLES, CLUSTER_ROLES]
+    .flatMap((resource) => listObjects(world.server.store, resource) as readonly RoleObject[])
+    .flatMap(({ rules }) => rules ?? [])
+
 /** A role may grant a resource whose CRD is installed separately. */
 function customResourcesIn(world: World): readonly string[] {
-  const roles = [ROLES, CLUSTER_ROLES].flatMap(
-    (resource) => listObjects(world.server.store, resource) as readonly RoleObject[],
+  const granted = rulesIn(world).flatMap(({ apiGroups = [], resources = [] }) =>
+    apiGroups.flatMap((group) => resources.map((resource) => `${resource.split('/')[0]}.${group}`)),
   )
-  const granted = roles
-    .flatMap(({ rules }) => rules ?? [])
-    .flatMap(({ apiGroups = [], resources = [] }) =>
-      apiGroups.flatMap((group) => resources.map((resource) => `${resource.split('/')[0]}.${group}`)),
-    )
   return [...storedKeysOf(world, CRD_RESOURCE), ...granted]
 }
 
@@ -86,15 +88,51 @@ function customResourceReference(access: AccessQuery): NameReference {
   return nameReference(expected, knownIn, { type: 'unknown-custom-resource', resource: expected })
 }
 
+export function namespaceReferences(namespace = '*'): readonly NameReference[] {
+  if (namespace === '*' || namespace === '') return []
+  return [
+    nameReference(namespace, (world) => storedKeysOf(world, 'namespaces'), { type: 'unknown-namespace', namespace }),
+  ]
+}
+
+/** True of `db-pasword` and `db-password`, but not of `tenant-a` and `tenant-b`, or of `key1` and `key2`. */
+function isMisspellingOf(typed: string, name: string): boolean {
+  const wordsOf = (text: string): readonly string[] => text.match(/[a-z]{3,}/gi) ?? []
+  const lettersOf = (text: string): string => [...text].sort().join('')
+  const distance = editDistance(typed, name)
+  const isOneSlip = distance === 1 || (distance === 2 && lettersOf(typed) === lettersOf(name))
+  return isOneSlip && wordsOf(typed).join() !== wordsOf(name).join()
+}
+
+/** The object need not be in the manifests. Its name is suspect only if the answer would be another for nearly the same name. */
+function objectNameReference(access: AccessQuery, name: string): NameReference {
+  const resource = qualifiedResource(access)
+  const meantIn = (world: World): string | undefined => {
+    const isGranted = (candidate: string): boolean =>
+      grantedVariantsOf(world, { ...access, name: candidate }).length > 0
+    const ofRules = rulesIn(world).flatMap(({ resourceNames = [] }) => resourceNames)
+    const exists = listObjects(world.server.store, resource).some(({ metadata }) => metadata.name === name)
+    if (exists || ofRules.includes(name)) return undefined
+    return ofRules.find((other) => isMisspellingOf(name, other) && isGranted(other) && !isGranted(name))
+  }
+  return {
+    matches: ({ world }) => meantIn(world) === undefined,
+    mismatchIn: ({ world }) => ({
+      type: 'value-never-seen',
+      field: 'the name',
+      value: name,
+      list: resource,
+      suggestion: meantIn(world),
+    }),
+  }
+}
+
 export function accessReferences(access: AccessQuery): readonly NameReference[] {
-  const { subject, group, namespace = '*' } = access
-  const namespaceReference = nameReference(namespace, (world) => storedKeysOf(world, 'namespaces'), {
-    type: 'unknown-namespace',
-    namespace,
-  })
+  const { subject, group, namespace, name } = access
   return [
     subjectReference(subject),
     ...(isBuiltInGroup(group) ? [] : [customResourceReference(access)]),
-    ...(namespace === '*' || namespace === '' ? [] : [namespaceReference]),
+    ...namespaceReferences(namespace),
+    ...(name ? [objectNameReference(access, name)] : []),
   ]
 }

@@ -2,8 +2,6 @@
 
 import type { ServedKind } from '../api/schema.ts'
 import { resourceNameOf } from '../api/schema-table.ts'
-import { CLUSTER_ROLE_BINDINGS, CLUSTER_ROLES, ROLE_BINDINGS, ROLES } from '../apiserver/rbac.ts'
-import { CRD_RESOURCE } from '../apiserver/resources.ts'
 import { collectionOf } from '../etcd/store.ts'
 import { evaluate } from '../lang/cel/interpreter.ts'
 import type { Node } from '../lang/cel/parser.ts'
@@ -11,6 +9,9 @@ import { errorValue, isErrorValue, isList, jsonOfValue, type Value } from '../la
 import { optimizationsEnabled } from '../std/cache.ts'
 import { groupBy } from '../std/group-by.ts'
 import { isSameList } from '../std/lists.ts'
+import { forbidsConnections } from './connections/connection-bans.ts'
+import { READ_FOR_OPEN_PATHS } from './connections/connection-tester.ts'
+import { AUTHORIZATION_INPUTS } from './functions/access.ts'
 import { assumedFieldFinder } from './functions/assumed-values.ts'
 import { type CelEnvironment, type ExpressionUsage, kubeObjectOf } from './functions/library.ts'
 import { type Snapshot, shortTitle, WORKLOAD_RESOURCES } from './functions/objects.ts'
@@ -35,6 +36,8 @@ export interface ConditionValue {
   readonly missingMeasurement?: MissingMeasurement | undefined
   /** The result depends on something that is not modelled. */
   readonly unmodelled?: UnknownInput
+  /** Why the expected value would be no evidence. Unlike `unmodelled`, it casts no doubt on a violation. */
+  readonly unconfirmed?: UnknownInput
   /** With `forEach`: the value for each item of the list, by the item's title. */
   readonly items?: ReadonlyMap<string, ConditionValue>
 }
@@ -69,13 +72,20 @@ function valueInAllReadings(expression: Expression, evaluateIn: Evaluate): Condi
   const widest = widestReadingOf(expression)
   const isViolated = expression.expected !== undefined && first !== expression.expected
   const reading = isViolated ? 'possible' : widest
-  const [second, { unmodelled }] = context.ambiguousIn.has(reading) ? evaluateIn(reading) : [first, context]
+  const [second, { unmodelled, failingServer }] = context.ambiguousIn.has(reading)
+    ? evaluateIn(reading)
+    : [first, context]
   const other = isErrorValue(second) ? first : second
+  // In `migrated || !reaches(…)`, a server that is not ready yet is just what is meant.
+  const isBan =
+    failingServer && expression.expected !== undefined && forbidsConnections(expression.root, expression.expected)
+  const unconfirmed = isBan ? failingServer : !isViolated && context.borrowedPort
   return {
     mustHold: first === true && other === true,
     mayHold: first === true || other === true,
     ...(typeof first === 'bigint' && { count: Number(first) }),
     ...(isErrorValue(first) && { error: first.errorMessage, missingMeasurement: context.missingMeasurement }),
+    ...(unconfirmed && { unconfirmed }),
     ...(unmodelled && { unmodelled }),
   }
 }
@@ -90,11 +100,13 @@ function combinedValue(macro: string, values: readonly ConditionValue[]): Condit
   const combine = macro === 'exists' ? 'some' : 'every'
   const { error, missingMeasurement } = values.find((value) => value.error !== undefined) ?? {}
   const unmodelled = values.find((value) => value.unmodelled)?.unmodelled
+  const unconfirmed = values.find((value) => value.unconfirmed)?.unconfirmed
   return {
     mustHold: values[combine](({ mustHold }) => mustHold),
     mayHold: values[combine](({ mayHold }) => mayHold),
     ...(values[0]?.count !== undefined && { count: values[0].count }),
     ...(error !== undefined && { error, missingMeasurement }),
+    ...(unconfirmed && { unconfirmed }),
     ...(unmodelled && { unmodelled }),
   }
 }
@@ -130,14 +142,6 @@ function evaluateNow(expression: Expression, snapshot: Snapshot): Evaluation {
   }
 }
 
-export const AUTHORIZATION_INPUTS: readonly string[] = [
-  ROLES,
-  ROLE_BINDINGS,
-  CLUSTER_ROLES,
-  CLUSTER_ROLE_BINDINGS,
-  CRD_RESOURCE,
-]
-
 /** The readiness of these objects follows from their own status. */
 const SELF_REPORTING = ['pods', 'nodes', 'jobs.batch', 'replicasets.apps', ...WORKLOAD_RESOURCES]
 
@@ -167,7 +171,8 @@ function storeInputsOf(
   const resources = [
     ...kinds.map(resourceNameOf),
     ...(bansPodSpecs ? READ_FOR_FUTURE_PODS : []),
-    ...(uses('can') ? AUTHORIZATION_INPUTS : []),
+    ...(uses('can', 'permissions') ? AUTHORIZATION_INPUTS : []),
+    ...(uses('clients', 'destinations') ? READ_FOR_OPEN_PATHS : []),
     ...(uses('rolledOut') ? WORKLOAD_RESOURCES : []),
   ]
   return ({ world }) => resources.map((resource) => collectionOf(world.server.store, resource))

@@ -8,7 +8,8 @@
 
 import { keyOf } from '../api/object.ts'
 import type { World } from '../cluster/world.ts'
-import { getOrCompute } from '../std/cache.ts'
+import { getOrCompute, memoize } from '../std/cache.ts'
+import { borrowedPortOf } from './connections/borrowed-ports.ts'
 import {
   type ConnectionTester,
   createConnectionTester,
@@ -23,6 +24,8 @@ import {
   parseDestination,
 } from './connections/connections.ts'
 import type { OpenPaths } from './connections/open-paths.ts'
+import { backendFailureIn, isTurnedAway } from './connections/refusals.ts'
+import { testRequests, testSourceOf } from './connections/requests.ts'
 import { type AccessQuery, isAuthorized } from './functions/access.ts'
 import { unknownRoleFor } from './functions/assumed-values.ts'
 import { grantedVariantsOf, isForAnyNamespace } from './functions/banned-access.ts'
@@ -50,6 +53,10 @@ export interface EvaluationContext extends MeasuringContext {
   readonly ways: (() => string)[]
   /** The first thing that the result depends on and that is not simulated. */
   unmodelled?: UnknownInput | undefined
+  /** An answer is true only because of this guess. */
+  borrowedPort?: UnknownInput | undefined
+  /** An answer is false only because a server does not work. */
+  failingServer?: UnknownInput | undefined
 }
 
 export const newContext = (snapshot: Snapshot, reading: Reading = 'certain'): EvaluationContext => ({
@@ -63,6 +70,7 @@ export const newContext = (snapshot: Snapshot, reading: Reading = 'certain'): Ev
 /** The tests of one destination from some clients. They cache their results. */
 export interface Probe {
   readonly destination: string
+  readonly clients?: Selection | undefined
   readonly test: ConnectionTester
   /** Undefined if the clients are the nodes. */
   readonly findOpenPaths: ((view: ClusterView) => OpenPaths) | undefined
@@ -74,13 +82,12 @@ export type Probes = (destination: string, clients?: Selection) => Probe
 export function createProbes(): Probes {
   const probes = new Map<string, Probe>()
   return (destination, clients) =>
-    getOrCompute(probes, `${destination} ${clients && selectionKey(clients)}`, () => ({
-      destination,
-      test: isUrl(destination)
+    getOrCompute(probes, `${destination} ${clients && selectionKey(clients)}`, () => {
+      const test = isUrl(destination)
         ? createRequestTester(destination, clients?.selector)
-        : createConnectionTester(destination, clients && clientFilterOf(clients)),
-      findOpenPaths: clients && createOpenPathFinder(destination, clients),
-    }))
+        : createConnectionTester(destination, clients && clientFilterOf(clients))
+      return { destination, clients, test, findOpenPaths: clients && createOpenPathFinder(destination, clients, test) }
+    })
 }
 
 /** Why the arguments of `reaches` cannot be used. */
@@ -98,7 +105,7 @@ function dependOn<Result>(context: EvaluationContext, read: (snapshot: Snapshot)
 }
 
 /** A NetworkPolicy whose effect is not simulated in this cluster, so that the result of a connection proves nothing. */
-function unenforcedPolicy(world: World): UnknownInput | undefined {
+export function unenforcedPolicy(world: World): UnknownInput | undefined {
   const [policy] = visibleObjects({ world }, 'networkpolicies.networking.k8s.io')
   if (!policy || objectReadiness(world, policy).status !== 'unjudged') return undefined
   return { type: 'unenforced-policy', policyKey: keyOf(policy) }
@@ -109,16 +116,37 @@ function externalHost(world: World, destination: string, results: ConnectionResu
   return isExternal ? { type: 'external-host', destination } : undefined
 }
 
-export function isAnswered(context: EvaluationContext, { destination, test, findOpenPaths }: Probe): boolean {
+/** A backend that fails after a step or a fault is an outage, which a condition may well be about. One that has never worked is not. */
+function neverWorkingBackend(
+  { world, start = world }: Snapshot,
+  { destination, clients }: Probe,
+  results: ConnectionResults,
+): UnknownInput | undefined {
+  const failure = backendFailureIn(results)
+  if (!failure) return undefined
+  const workedAtStart = getOrCompute(
+    successesIn(start),
+    `${destination} ${clients?.selector}`,
+    () => testRequests(start, testSourceOf(destination, clients?.selector)).successes > 0,
+  )
+  return workedAtStart ? undefined : { type: 'failing-server', destination, server: failure.subject }
+}
+
+const successesIn = memoize((_start: World) => new Map<string, boolean>())
+
+export function isAnswered(context: EvaluationContext, probe: Probe): boolean {
+  const { destination, clients, test, findOpenPaths } = probe
   const { world } = context.snapshot
   const results = dependOn(context, (snapshot) => test(snapshot.world))
   const { successes, failures } = results
   context.unmodelled ??= unenforcedPolicy(world)
-  // A server that refuses the request itself would refuse it from other clients too.
-  const mayHaveOtherWay = findOpenPaths && successes === 0 && !failures.some(({ cause }) => cause?.status)
+  if (successes > 0) context.borrowedPort ??= borrowedPortOf(world, destination, clients)
+  else context.failingServer ??= neverWorkingBackend(context.snapshot, probe, results)
+  const mayHaveOtherWay = findOpenPaths && successes === 0 && !isTurnedAway(world, destination, results)
   if (mayHaveOtherWay && context.reading === 'any-way') {
-    const { paths, unknown } = dependOn(context, findOpenPaths)
+    const { paths, unknown, failingServer } = dependOn(context, findOpenPaths)
     context.unmodelled ??= unknown
+    if (failingServer) context.failingServer ??= { type: 'failing-server', destination, server: failingServer }
     context.ways.push(...paths.map((path) => () => openPathText(destination, path)))
     return paths.length > 0
   }

@@ -16,6 +16,7 @@ import {
   isAnswered,
   isPermitted,
   newContext,
+  type Probe,
   type Probes,
   type Reading,
 } from '../conditions/questions.ts'
@@ -62,6 +63,13 @@ function accessFrom(...[subject, verb, resource, options = {}]: Parameters<Quest
   return fail(`can: ${message}. ${fix}`)
 }
 
+/** The caller gets only a boolean, so one that rests on a guess must not reach it. */
+function isAnsweredWithoutGuess(context: EvaluationContext, probe: Probe): boolean {
+  const answer = isAnswered(context, probe)
+  if (answer) context.unmodelled ??= context.borrowedPort
+  return answer
+}
+
 export const questionsAskedOf = (
   probes: Probes,
   ask: (question: Question) => boolean,
@@ -82,7 +90,7 @@ export const questionsAskedOf = (
       method: 'answers',
       args: [destination],
       references: () => [answersReference(probe)],
-      answerIn: (context) => isAnswered(context, probe),
+      answerIn: (context) => isAnsweredWithoutGuess(context, probe),
     })
   },
   reaches: (clients, destination) => {
@@ -96,7 +104,7 @@ export const questionsAskedOf = (
       method: 'reaches',
       args: [clients, destination],
       references: () => reachesReferences(probes, selection, destination, mayBeBan),
-      answerIn: (context) => isAnswered(context, probes(destination, selection)),
+      answerIn: (context) => isAnsweredWithoutGuess(context, probes(destination, selection)),
     })
   },
 })

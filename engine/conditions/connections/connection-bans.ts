@@ -14,7 +14,7 @@ const mayGrowOnLoss = (list: Node): boolean =>
         ('name' in node && ['status', 'pods'].includes(node.name)),
     )
 
-function forbidsConnections(node: Node, expected: boolean): boolean {
+export function forbidsConnections(node: Node, expected: boolean): boolean {
   if (node.kind === 'walk')
     return (
       node.name === (expected ? 'all' : 'exists') &&
@@ -24,6 +24,8 @@ function forbidsConnections(node: Node, expected: boolean): boolean {
   if (node.kind !== 'call') return false
   if (node.name === '!_') return forbidsConnections(node.args[0]!, !expected)
   if (isCallOf(node, '_&&_', '_||_')) return node.args.every((operand) => forbidsConnections(operand, expected))
+  // An allow list reads only the policies, so even `exactly` needs no running Pod.
+  if (isCallOf(node.target ?? undefined, 'clients', 'destinations')) return expected
   return !expected && isCallOf(node, 'reaches', 'answers')
 }
 

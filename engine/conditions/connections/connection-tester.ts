@@ -23,6 +23,7 @@ import {
   testConnections,
 } from './connections.ts'
 import { type OpenPaths, openPathsIn } from './open-paths.ts'
+import { isAnsweredWithError } from './refusals.ts'
 import { testGraphOf, testRequests, testSourceOf } from './requests.ts'
 
 /** Returns the same object for as long as nothing changes that affects the results. */
@@ -97,11 +98,15 @@ export function createRequestTester(url: string, selector?: string): ConnectionT
   return (world) => testIn(world).results
 }
 
-const READ_FOR_OPEN_PATHS = ['namespaces', 'services', POLICIES, ...WORKLOAD_RESOURCES.values()]
+export const READ_FOR_OPEN_PATHS = ['namespaces', 'services', POLICIES, ...WORKLOAD_RESOURCES.values()]
 
 /** Returns the same object for as long as nothing changes that affects the paths. */
-export function createOpenPathFinder(destination: string, selection: Selection): (view: ClusterView) => OpenPaths {
-  const latest = cacheSlot<{ readonly world: World; readonly paths: OpenPaths }>()
+export function createOpenPathFinder(
+  destination: string,
+  selection: Selection,
+  test: ConnectionTester,
+): (view: ClusterView) => OpenPaths {
+  const latest = cacheSlot<{ readonly world: World; readonly hasAnswered: boolean; readonly paths: OpenPaths }>()
   const mayDiffer = (before: World, after: World): boolean =>
     READ_FOR_OPEN_PATHS.some(
       (resource) => collectionOf(storeOf(before), resource) !== collectionOf(storeOf(after), resource),
@@ -109,7 +114,9 @@ export function createOpenPathFinder(destination: string, selection: Selection):
   return (view) => {
     const { world } = view
     const last = latest.get()
-    const paths = last && !mayDiffer(last.world, world) ? last.paths : openPathsIn(view, destination, selection)
-    return latest.set({ world, paths }).paths
+    const hasAnswered = isAnsweredWithError(test(world))
+    const isCurrent = last?.hasAnswered === hasAnswered && !mayDiffer(last.world, world)
+    const paths = isCurrent ? last.paths : openPathsIn(view, destination, selection, hasAnswered)
+    return latest.set({ world, hasAnswered, paths }).paths
   }
 }

@@ -47,15 +47,21 @@ const namespaceLabelsIn = (store: Store): readonly Labels[] =>
 
 /** Policies see a Pod on the host's network only as the address of its node. */
 export function existingPodEnds(store: Store): readonly End[] {
+  const pods = listObjects(store, 'pods') as readonly Pod[]
+  return podEnds(
+    store,
+    pods.filter(({ spec }) => !spec.hostNetwork),
+  )
+}
+
+export function podEnds(store: Store, pods: readonly Pod[]): readonly End[] {
   const namespaces = namespaceLabelsIn(store)
-  return (listObjects(store, 'pods') as readonly Pod[])
-    .filter(({ spec }) => !spec.hostNetwork)
-    .map((pod) => ({
-      kind: 'pod',
-      address: pod.status?.podIP ?? DEFAULT_POD_ADDRESS,
-      pod,
-      namespaceLabels: namespaces.find((labels) => labels[NAMESPACE_NAME_LABEL] === pod.metadata.namespace) ?? {},
-    }))
+  return pods.map((pod) => ({
+    kind: 'pod',
+    address: pod.status?.podIP ?? DEFAULT_POD_ADDRESS,
+    pod,
+    namespaceLabels: namespaces.find((labels) => labels[NAMESPACE_NAME_LABEL] === pod.metadata.namespace) ?? {},
+  }))
 }
 
 /** A label of an existing namespace is a usual way to name it, so no new namespace has that label. */

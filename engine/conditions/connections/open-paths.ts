@@ -1,12 +1,13 @@
 /**
  * Finds the connections that no NetworkPolicy prevents, among those that cannot be tried. A client that has no Pod, or that cannot resolve
- * the name of the destination, fails to connect, but that proves no isolation.
+ * the name of the destination, fails to connect, but that proves no isolation. Neither does an error from the server.
  */
 
 import type { NetworkPolicy, Pod } from '../../api/types.generated.ts'
 import { isAddress } from '../../cluster/network.ts'
 import { hostAddresses } from '../../cluster/traffic/routes/host-names.ts'
 import { lookUpOnce } from '../../cluster/traffic/routes/lookups.ts'
+import { workloadOf } from '../../cluster/traffic/workload.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { labelsText } from '../../diagnosis/requests/pods.ts'
 import {
@@ -26,7 +27,7 @@ import { type Matcher, matcherFor, onlyExcludes, type Selection } from '../selec
 import { hasNetwork, isNodeAgent, isUrl, parseDestination } from './connections.ts'
 import { distinctionsOf } from './ends.ts'
 import { knownClientsIn, newClientsOf, type PossibleClient } from './possible-clients.ts'
-import { isOutsideHost, type Target, targetsOf } from './targets.ts'
+import { intendedTargetsOf, isOutsideHost, type Target, targetsOf } from './targets.ts'
 
 export interface OpenPath {
   readonly client: PossibleClient
@@ -39,6 +40,8 @@ export interface OpenPaths {
   readonly paths: readonly OpenPath[]
   /** Why there may be others. */
   readonly unknown?: UnknownInput | undefined
+  /** The title of a workload to which a path would be open if it were ready and listened. */
+  readonly failingServer?: string
 }
 
 function pathTo(world: World, client: PossibleClient, { server, address, port }: Target): OpenPath | undefined {
@@ -88,7 +91,7 @@ function pathsOfNewClients(world: World, selection: Selection, targets: readonly
   // A new namespace has no egress rules, so only a ban for one namespace can keep new Pods from leaving the cluster.
   const distinctTargets = distinctBy(
     targets.filter(({ server }) => server || selection.namespace !== undefined),
-    ({ server }) => `${server?.metadata.namespace} ${labelsText(server?.metadata.labels)}`,
+    ({ server, port }) => `${port} ${server?.metadata.namespace} ${labelsText(server?.metadata.labels)}`,
   )
   for (const target of distinctTargets) {
     const clients = newClientsOf(world, selection, target.server)
@@ -101,25 +104,53 @@ function pathsOfNewClients(world: World, selection: Selection, targets: readonly
   return { paths: [] }
 }
 
-/** One path for each client that has one. A Pod that no workload describes is given only if there is no other example. */
-export function openPathsIn(view: ClusterView, text: string, selection: Selection): OpenPaths {
-  const { world } = view
-  const destination = parseDestination(text)
+function selectedClientsIn(view: ClusterView, selection: Selection): readonly PossibleClient[] {
   const isSelected = matcherFor(selection) as Matcher
   // The cluster's own components count only if the selector names them.
   const namesClients = !onlyExcludes(selection)
-  const clients = knownClientsIn(world).filter(
+  return knownClientsIn(view.world).filter(
     ({ pod, object }) => isSelected(pod) && (namesClients || isVisible(view, object!)),
   )
-  const targetsFrom = lazyTable((namespace: string) => targetsOf(world, namespace, destination))
-  const paths = clients.flatMap((client) =>
+}
+
+/**
+ * One path for each client that the policies let through to a target. A Pod that no workload describes is given only if there is no other
+ * example. `findTargets` takes the namespace of a client.
+ */
+export function pathsToTargets(
+  view: ClusterView,
+  selection: Selection,
+  findTargets: (namespace: string) => readonly Target[],
+  isExcused: (pod: Pod, target: Target) => boolean = () => false,
+): OpenPaths {
+  const { world } = view
+  const targetsFrom = lazyTable(findTargets)
+  const paths = selectedClientsIn(view, selection).flatMap((client) =>
     targetsFrom(client.pod.metadata.namespace!)
-      .filter((target) => !wasTried(world, client.pod, text, target))
+      .filter((target) => !isExcused(client.pod, target))
       .flatMap((target) => pathTo(world, client, target) ?? [])
       .slice(0, 1),
   )
-  if (paths.length > 0) return { paths }
-  if (isOutsideHost(world, destination.host) && mayBeInAllowedRange(world, clients, destination.port))
-    return { paths, unknown: { type: 'external-host', destination: text } }
-  return pathsOfNewClients(world, selection, targetsFrom(selection.namespace ?? 'default'))
+  return paths.length > 0
+    ? { paths }
+    : pathsOfNewClients(world, selection, targetsFrom(selection.namespace ?? 'default'))
+}
+
+/** `hasAnswered`: the requests that were tried got an error from the server, so their failure shows nothing. */
+export function openPathsIn(view: ClusterView, text: string, selection: Selection, hasAnswered = false): OpenPaths {
+  const { world } = view
+  const destination = parseDestination(text)
+  const targetsFrom = lazyTable((namespace: string) => targetsOf(world, namespace, destination))
+  const wasKeptOut = (pod: Pod, target: Target): boolean => !hasAnswered && wasTried(world, pod, text, target)
+  const open = pathsToTargets(view, selection, targetsFrom, wasKeptOut)
+  if (open.paths.length > 0 || open.unknown) return open
+  if (
+    isOutsideHost(world, destination.host) &&
+    mayBeInAllowedRange(world, selectedClientsIn(view, selection), destination.port)
+  )
+    return { paths: [], unknown: { type: 'external-host', destination: text } }
+  const [ifServing] = pathsToTargets(view, selection, (namespace) =>
+    targetsFrom(namespace).length > 0 ? [] : intendedTargetsOf(world, namespace, destination),
+  ).paths
+  return ifServing ? { paths: [], failingServer: workloadOf(ifServing.server!) } : open
 }

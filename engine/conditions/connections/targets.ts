@@ -1,5 +1,7 @@
 /** Finds the addresses and ports that a destination stands for, without a DNS lookup. */
 
+import { isDeleting } from '../../api/object.ts'
+import { matchesSelector } from '../../api/selector.ts'
 import type { Node, Pod, Service } from '../../api/types.generated.ts'
 import { imageSettingsOf } from '../../cluster/configure-images.ts'
 import { isAddress } from '../../cluster/network.ts'
@@ -13,7 +15,8 @@ import {
 } from '../../cluster/traffic/routes/host-names.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { hasSelector } from '../../diagnosis/requests/endpoints.ts'
-import { declaredPorts, listeningPorts, podWithAddress } from '../../diagnosis/requests/pods.ts'
+import { activePods, declaredPorts, listeningPorts, podWithAddress } from '../../diagnosis/requests/pods.ts'
+import { ANY_POD_ADDRESS } from '../../diagnosis/requests/policies/denials.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { arePortsGuessed } from '../../node/programs/guessed-ports.ts'
 import { type Destination, isExternalHost } from './connections.ts'
@@ -75,6 +78,20 @@ export function targetsOf(world: World, namespace: string, { host, port }: Desti
   if (service) return endpointsOf({ service })
   return isAddressOfNode(world, host) ? [] : targetsAt(world, host, () => port)
 }
+
+/** The Pods that the Service of a destination selects, whether or not they are ready and listen. */
+export const intendedTargetsOf = (world: World, namespace: string, { host, port }: Destination): readonly Target[] =>
+  servicesMeantBy(world, namespace, host)
+    .filter(({ service }) => hasSelector(service))
+    .flatMap(({ service, hostname }) =>
+      activePods(world, service.metadata.namespace)
+        .filter(({ metadata }) => matchesSelector({ matchLabels: service.spec.selector! }, metadata.labels))
+        .filter((server) => !isDeleting(server) && (!hostname || server.spec.hostname === hostname))
+        .flatMap((server) => {
+          const target = targetPortOf(service, port, server)
+          return target === undefined ? [] : { server, address: server.status?.podIP ?? ANY_POD_ADDRESS, port: target }
+        }),
+    )
 
 function isAddressOfNode(world: World, address: string): boolean {
   const nodes = listObjects(storeOf(world), 'nodes') as readonly Node[]

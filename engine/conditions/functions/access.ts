@@ -9,11 +9,13 @@ import {
   type Attributes,
   type BindingObject,
   CLUSTER_ROLE_BINDINGS,
+  CLUSTER_ROLES,
   ROLE_BINDINGS,
+  ROLES,
   type Subject,
 } from '../../apiserver/rbac.ts'
 import type { User } from '../../apiserver/request.ts'
-import { resourceIn } from '../../apiserver/resources.ts'
+import { CRD_RESOURCE, resourceIn } from '../../apiserver/resources.ts'
 import { policyOf } from '../../cluster/rbac-policy.ts'
 import type { World } from '../../cluster/world.ts'
 import { listObjects, type Store } from '../../etcd/store.ts'
@@ -21,7 +23,7 @@ import { isMap, type Value } from '../../lang/cel/values.ts'
 import { closestName } from '../../std/did-you-mean.ts'
 import type { AccessMistake } from '../problems/invalid-call.ts'
 
-type AccessTarget = Pick<Attributes, 'group' | 'resource' | 'subresource' | 'path'>
+export type AccessTarget = Pick<Attributes, 'group' | 'resource' | 'subresource' | 'path'>
 
 export interface AccessQuery extends AccessTarget {
   readonly subject: Subject
@@ -34,7 +36,7 @@ export interface AccessQuery extends AccessTarget {
 export const isAccessMistake = (value: object): value is AccessMistake => 'type' in value
 
 /** `serviceaccount:shop/web`, `user:alice`, `group:admins`, or the user name of a ServiceAccount. */
-function parseAccessSubject(text: string): Subject | AccessMistake {
+export function parseAccessSubject(text: string): Subject | AccessMistake {
   const [, namespace, account] =
     SERVICE_ACCOUNT.exec(text.replace(/^user:/, '')) ?? /^serviceaccount:([^:/]+)\/([^:/]+)$/i.exec(text) ?? []
   if (namespace && account) return { kind: 'ServiceAccount', namespace, name: account }
@@ -74,7 +76,7 @@ function unknownResource(name: string, plural: string): AccessMistake {
 }
 
 /** `secrets`, `deployments`, `deployments.apps/scale` or `/healthz`. */
-function parseAccessTarget(text: string): AccessTarget | AccessMistake {
+export function parseAccessTarget(text: string): AccessTarget | AccessMistake {
   if (text.startsWith('/')) return { group: '', resource: '', subresource: '', path: text }
   // In `deployments.apps/scale`, the groups are `deployments.apps`, `deployments`, `apps` and `scale`.
   const [, name = '', resource = '', group, subresource = ''] = /^(([^./]*)(?:\.([^/]*))?)(?:\/(.*))?$/s.exec(text)!
@@ -111,12 +113,16 @@ export function accessOf([subjectText, verb, targetText, optionsMap]: readonly (
   if (isAccessMistake(target)) return target
   const options = parseAccessOptions(optionsMap)
   if (isAccessMistake(options)) return options
-  const verbs = target.path === undefined ? RESOURCE_VERBS : PATH_VERBS
-  if (typeof verb === 'string' && verbs.includes(verb)) return { subject, verb, ...target, ...options }
-  return { type: 'unknown-verb', verb: String(verb), validVerbs: verbs, suggestion: closestName(String(verb), verbs) }
+  return verbMistake(String(verb), target) ?? { subject, verb: String(verb), ...target, ...options }
 }
 
-function userOf({ kind, namespace, name }: Subject): User {
+export function verbMistake(verb: string, { path }: AccessTarget): AccessMistake | undefined {
+  const validVerbs = path === undefined ? RESOURCE_VERBS : PATH_VERBS
+  if (validVerbs.includes(verb)) return undefined
+  return { type: 'unknown-verb', verb, validVerbs, suggestion: closestName(verb, validVerbs) }
+}
+
+export function userOf({ kind, namespace, name }: Subject): User {
   if (kind === 'Group')
     return {
       name: '',
@@ -132,14 +138,16 @@ const impliedGroups = (group: string): readonly string[] =>
 export const qualifiedResource = ({ group, resource }: AccessTarget): string =>
   group && group !== '*' ? `${resource}.${group}` : resource
 
+export function isClusterScoped(store: Store, target: AccessTarget): boolean {
+  const resource = qualifiedResource(target)
+  const isAuthorizationOnly = target.resource !== '*' && AUTHORIZATION_ONLY_RESOURCES.includes(resource)
+  return target.path !== undefined || isAuthorizationOnly || resourceIn(store, resource)?.namespaced === false
+}
+
 /** A request about one Namespace counts as a request in it. */
 export function attributesOf(store: Store, access: AccessQuery): Attributes {
   const { subject, name = '', namespace = subject.namespace ?? 'default', ...request } = access
-  const isClusterScoped =
-    request.path !== undefined || resourceIn(store, qualifiedResource(request))?.namespaced === false
-  const isAuthorizationOnly =
-    request.resource !== '*' && AUTHORIZATION_ONLY_RESOURCES.includes(qualifiedResource(request))
-  const scope = isClusterScoped || isAuthorizationOnly || namespace === '*' ? '' : namespace
+  const scope = isClusterScoped(store, request) || namespace === '*' ? '' : namespace
   return {
     ...request,
     user: userOf(subject),
@@ -147,6 +155,14 @@ export function attributesOf(store: Store, access: AccessQuery): Attributes {
     namespace: qualifiedResource(request) === 'namespaces' ? name : scope,
   }
 }
+
+export const AUTHORIZATION_INPUTS: readonly string[] = [
+  ROLES,
+  ROLE_BINDINGS,
+  CLUSTER_ROLES,
+  CLUSTER_ROLE_BINDINGS,
+  CRD_RESOURCE,
+]
 
 export const bindingsIn = (store: Store): readonly BindingObject[] =>
   [ROLE_BINDINGS, CLUSTER_ROLE_BINDINGS].flatMap((resource) => listObjects(store, resource) as readonly BindingObject[])

@@ -48,7 +48,7 @@ test.each([
     HAS_STATUS,
     [widget('a'), pod('operator', { containers: [{ command: ['kubectl'] }] })],
   ],
-  ['the status of a built-in kind', undefined, "objects('secrets').all(s, has(s.status))", [object('Secret', 'a')]],
+  ['the status of a built-in kind', undefined, "objects('services').all(s, has(s.status))", [object('Service', 'a')]],
   ['the number of custom resources', undefined, `${WIDGETS}.size() == 1`, [widget('a')]],
   ['an external host', 'external-host', "answers('example.com:443')", []],
   [

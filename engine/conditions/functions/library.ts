@@ -10,10 +10,26 @@ import type { ServedKind } from '../../api/schema.ts'
 import { allServed, resourceNameOf, servedKind } from '../../api/schema-table.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { type Functions, type FunctionTable, functionsOf } from '../../lang/cel/functions.ts'
-import { errorValue, isList, isMap, jsonOfValue, type Value, valueEquals, valueOfJson } from '../../lang/cel/values.ts'
+import {
+  errorValue,
+  isList,
+  isMap,
+  isTaggedValue,
+  jsonOfValue,
+  type Value,
+  valueEquals,
+  valueOfJson,
+} from '../../lang/cel/values.ts'
 import { cacheSlot, getOrCompute, memoize, weakCache } from '../../std/cache.ts'
+import { type AllowList, allowListOf } from '../allowed/allow-list.ts'
+import { createAllowListMatcher } from '../allowed/matches.ts'
 import { futurePodsIn } from '../future-pods.ts'
-import { type AccessMistake, describeAccessMistake } from '../problems/invalid-call.ts'
+import {
+  type AccessMistake,
+  type AllowListMistake,
+  describeAccessMistake,
+  describeCallMistake,
+} from '../problems/invalid-call.ts'
 import type { UnknownInput } from '../problems/unknown-input.ts'
 import {
   clientsError,
@@ -25,6 +41,7 @@ import {
 } from '../questions.ts'
 import { matcherFor, podsSelectedBy, type Selection, subjectOfObject } from '../selection.ts'
 import { type AccessQuery, accessOf, isAccessMistake } from './access.ts'
+import { atStepFunction } from './at-step.ts'
 import { dataLossIn } from './lost-data.ts'
 import {
   allReady,
@@ -158,6 +175,39 @@ function can(context: EvaluationContext, values: readonly Value[]): Value {
   return errorValue(`${message}. ${fix}`)
 }
 
+/** The CEL type of what `permissions`, `clients` and `destinations` return. Its value is the name and the argument of the call. */
+const ALLOWED = 'allowed'
+
+/** Reads a call of `exactly` or `atMost`. Undefined if the receiver or the entries could not be evaluated. */
+export function allowListIn(method: string, receiver: Value, entries: Value): AllowList | AllowListMistake | undefined {
+  if (!isTaggedValue(receiver) || receiver.type !== ALLOWED || !isList(entries)) return undefined
+  const [callee, argument] = receiver.value as readonly [string, Value]
+  const owner = typeof argument === 'string' ? argument : kubeObjectOf(argument)
+  return allowListOf(callee, owner, entries.map(jsonOfValue), method === 'exactly')
+}
+
+function allowListFunctions(context: () => EvaluationContext): FunctionTable {
+  const matches = createAllowListMatcher()
+  const allowed =
+    (callee: string) =>
+    (argument: Value): Value => ({ type: ALLOWED, value: [callee, argument] })
+  const compare =
+    (method: string) =>
+    (receiver: Value, entries: Value): Value => {
+      const list = allowListIn(method, receiver, entries)!
+      if (!('mistake' in list)) return matches(context(), list)
+      const { message, fix } = describeCallMistake(list)
+      return errorValue(`${message}. ${fix}`)
+    }
+  return {
+    'permissions(dyn): allowed': allowed('permissions'),
+    'clients(dyn): allowed': allowed('clients'),
+    'destinations(dyn): allowed': allowed('destinations'),
+    'allowed.exactly(list(dyn)): bool': compare('exactly'),
+    'allowed.atMost(list(dyn)): bool': compare('atMost'),
+  }
+}
+
 /** The environment of one condition. It keeps the condition's connection testers, and with them their cached results. */
 export interface CelEnvironment {
   readonly functions: Functions
@@ -168,6 +218,7 @@ export interface CelEnvironment {
 
 const functionTable = (context: () => EvaluationContext, probes: Probes, readsStatus: boolean): FunctionTable => ({
   ...trafficFunctions(context),
+  ...allowListFunctions(context),
   'ready(dyn): bool': (object: Value) => isReadyValue(context(), object),
   'list(A).ready(): list(A)': (objects: readonly Value[]) =>
     objects.filter((object) => isReadyValue(context(), object)),
@@ -235,6 +286,7 @@ export function createCelEnvironment({
     functions: new Map([
       ...FUNCTIONS,
       ...MIXED_EQUALITY,
+      ...atStepFunction(() => current, bindContext),
       ...functionsOf(functionTable(() => current, probes, readsStatus)),
     ]),
     bindContext,

@@ -53,6 +53,12 @@ export const CONDITION_TERMS: Readonly<Record<'objects' | 'cluster' | 'traffic',
         'Is true if all replicas of a workload are updated and available. Write the workload as `KIND/NAME` or `NAMESPACE/KIND/NAME`. Without an argument, it covers all workloads.',
       example: "rolledOut('deployment/web')",
     },
+    {
+      forms: ['at(step, expression)'],
+      description:
+        'Gives the value that an expression had just before the step with this name began. Until then, it gives the present value.',
+      example: "pods.all(p, !(p.metadata.uid in at('upgrade', pods.map(old, old.metadata.uid))))",
+    },
   ],
   cluster: [
     {
@@ -78,6 +84,23 @@ export const CONDITION_TERMS: Readonly<Record<'objects' | 'cluster' | 'traffic',
       description:
         'Is true if RBAC allows the subject to do this, as `kubectl auth can-i` would say. The options are `namespace` and `name`.',
       example: "can('serviceaccount:shop/web', 'get', 'secrets', {'namespace': 'billing', 'name': 'db'})",
+    },
+    {
+      forms: ['permissions(subject)'],
+      description: 'Stands for everything that RBAC allows the subject to do. Follow it with `exactly` or `atMost`.',
+      example: "permissions('serviceaccount:shop/web').atMost([{'verbs': ['get'], 'resources': ['configmaps']}])",
+    },
+    {
+      forms: ['clients(selector)', 'destinations(selector)'],
+      description:
+        'Stands for all connections that NetworkPolicies allow into, or out of, the Pods that match a label selector. Follow it with `exactly` or `atMost`.',
+      example: "clients('app=db').exactly([{'selector': 'app=web', 'ports': [5432]}])",
+    },
+    {
+      forms: ['allowed.exactly(entries)', 'allowed.atMost(entries)'],
+      description:
+        '`atMost` is true if nothing is allowed beyond [the entries](#only-these-may). `exactly` also requires that each entry is allowed.',
+      example: "destinations('app=db').atMost([])",
     },
   ],
   traffic: [

@@ -5,8 +5,22 @@ import { jsonOfValue } from '../../lang/cel/values.ts'
 
 export const COMPARISONS = ['_==_', '_!=_', '_<_', '_<=_', '_>_', '_>=_']
 
+/** The methods that complete an allow list. */
+export const ALLOW_LIST_METHODS = ['exactly', 'atMost']
+
 /** They cannot be evaluated without a cluster. */
-export const CLUSTER_FUNCTIONS = ['answers', 'reaches', 'can', 'objects', 'runningPods', 'rolledOut', 'lostData']
+export const CLUSTER_FUNCTIONS = [
+  'answers',
+  'reaches',
+  'can',
+  'objects',
+  'runningPods',
+  'rolledOut',
+  'lostData',
+  'permissions',
+  'clients',
+  'destinations',
+]
 
 /** Children come before their parents. */
 export const allNodes = (node: Node): readonly Node[] => [...childrenOf(node).flatMap(allNodes), node]
@@ -17,6 +31,11 @@ export function freeNames(node: Node): readonly string[] {
   if (node.kind !== 'walk') return childrenOf(node).flatMap(freeNames)
   return [...freeNames(node.range), ...node.steps.flatMap(freeNames).filter((name) => !node.names.includes(name))]
 }
+
+export const operandsOf = (node: Node, operator: string): readonly Node[] =>
+  node.kind === 'call' && node.name === operator
+    ? node.args.flatMap((operand) => operandsOf(operand, operator))
+    : [node]
 
 export const stringLiteral = (node: Node | undefined): string | undefined =>
   node?.kind === 'literal' && typeof node.value === 'string' ? node.value : undefined

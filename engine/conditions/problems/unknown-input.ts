@@ -1,6 +1,15 @@
 /** What the value of a condition can depend on that the simulation does not know, and the wording for it. */
 import { type CheckProblemText, checkProblemText } from './problem-text.ts'
 
+/** A port on which a stand-in listens only because a Service forwards to it. `service` and `workload` are titles. */
+export interface BorrowedPort {
+  readonly type: 'borrowed-port'
+  readonly service: string
+  readonly workload: string
+  readonly port: number
+  readonly declared: readonly number[]
+}
+
 /** `object` is a title: `Certificate shop/web`. */
 export type UnknownInput =
   /** `readinessMessage` is the message of the object's `Readiness`. */
@@ -11,6 +20,9 @@ export type UnknownInput =
   | { readonly type: 'assumed-field'; readonly object: string; readonly field: string }
   | { readonly type: 'unknown-role'; readonly name: string }
   | { readonly type: 'too-many-clients'; readonly selector: string }
+  | { readonly type: 'too-many-rules' }
+  | BorrowedPort
+  | { readonly type: 'failing-server'; readonly destination: string; readonly server: string }
   | { readonly type: 'external-host'; readonly destination: string }
 
 const unknownReadinessText = (object: string, reason: string): CheckProblemText =>
@@ -49,6 +61,21 @@ export function describeUnknownInput(input: UnknownInput): CheckProblemText {
       return checkProblemText(
         `the NetworkPolicies distinguish too many kinds of Pod to try all that match "${input.selector}"`,
         'Select the clients by a label that they have, or use "forEach: workload".',
+      )
+    case 'too-many-rules':
+      return checkProblemText(
+        'the rules distinguish too many cases to compare them all with the list',
+        'Ask about single requests with can(), or about single connections with reaches().',
+      )
+    case 'borrowed-port':
+      return checkProblemText(
+        `${input.service} forwards to port ${input.port}, but ${input.workload} declares only port ${input.declared.join(', ')}, so the real program may not answer where its stand-in does`,
+        `Correct the targetPort of the Service. If the program does listen on ${input.port}, add that containerPort, or list its ports under "listens" in an image rule.`,
+      )
+    case 'failing-server':
+      return checkProblemText(
+        `nothing blocks the way to ${input.destination}, which fails only because ${input.server} does not serve it`,
+        'Make the server work, so that the ban is tested. To expect an outage, use "sometimes" or a "wait" step.',
       )
     case 'external-host':
       return checkProblemText(

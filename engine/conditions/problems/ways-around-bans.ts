@@ -1,26 +1,33 @@
 /** The wording for the rules of NetworkPolicies and RBAC that allow what a condition forbids. */
 
 import { keyOf } from '../../api/object.ts'
+import type { PolicyType } from '../../api/types.generated.ts'
 import type { Attributes, BindingObject } from '../../apiserver/rbac.ts'
 import { policyOf } from '../../cluster/rbac-policy.ts'
 import type { World } from '../../cluster/world.ts'
 import { labelsText } from '../../diagnosis/requests/pods.ts'
 import { decisionsOf, type PolicyConnection } from '../../diagnosis/requests/policies/denials.ts'
 import { joinWords } from '../../std/sentences.ts'
+import type { WrongConnection } from '../allowed/compare-connections.ts'
 import type { OpenPath } from '../connections/open-paths.ts'
 import type { PossibleClient } from '../connections/possible-clients.ts'
 import { attributesOf, qualifiedResource } from '../functions/access.ts'
 import type { GrantedAccess } from '../functions/banned-access.ts'
 import { shortTitle } from '../functions/objects.ts'
 
+export const policyRuleText = (
+  direction: PolicyType,
+  { policy, index }: NonNullable<WrongConnection['rule']>,
+): string => `spec.${direction.toLowerCase()}[${index}] of NetworkPolicy ${keyOf(policy)}`
+
 export function whyAllowed(connection: PolicyConnection): string {
   const rules = decisionsOf(connection).flatMap(({ direction, allowedBy }) =>
-    allowedBy.map(({ policy, index }) => `spec.${direction.toLowerCase()}[${index}] of NetworkPolicy ${keyOf(policy)}`),
+    allowedBy.map((rule) => policyRuleText(direction, rule)),
   )
   return rules.length > 0 ? `it is allowed by ${joinWords(rules, 'and')}` : 'no NetworkPolicy restricts it'
 }
 
-function clientText({ pod, object, newNamespaceLabels }: PossibleClient): string {
+export function clientText({ pod, object, newNamespaceLabels }: PossibleClient): string {
   if (object) return object === pod ? shortTitle(pod) : `a future Pod of ${shortTitle(object)}`
   const labels = labelsText(pod.metadata.labels)
   const namespace = newNamespaceLabels

@@ -4,7 +4,7 @@ import type { Language } from '../page/strings.ts'
 
 export interface Term {
   readonly name: string
-  /** It is called on a list. */
+  /** It is called on a value, such as a list. */
   readonly isMethod: boolean
   /** With its parentheses. A variable has none. */
   readonly parameters: string
@@ -46,10 +46,15 @@ const CHINESE: Readonly<Record<string, string>> = {
   'list.ready()': '`list.ready()` 保留列表中已就绪的对象；`ready(object)` 判断单个对象是否就绪。',
   ready: '清单中的所有对象都就绪时为真。',
   'rolledOut(workload)': '工作负载的所有副本都已更新且可用时为真。不带参数时涵盖所有工作负载。',
+  'at(step, expression)': '给出表达式在该名称的步骤即将开始时的值。在此之前，给出的是当前值。',
   'answers(destination)': '从正常运行的节点能访问目标时为真。`HOST:PORT` 测试 TCP 连接，URL 则发送 GET 请求。',
   'reaches(selector, destination)': '从与标签选择算符匹配的 Pod 能访问目标时为真，包括 DNS 查询。',
   'lostData(workload, container, directory)': '工作负载的某个副本丢失了运行开始时保存该目录的存储时为真。',
   'can(subject, verb, resource)': 'RBAC 允许该主体执行此操作时为真，与 `kubectl auth can-i` 一致。',
+  'permissions(subject)': '表示 RBAC 允许该主体执行的全部操作。后面接 `exactly` 或 `atMost`。',
+  'clients(selector)':
+    '表示 NetworkPolicy 允许进出所选 Pod 的全部连接：`clients` 为入站，`destinations` 为出站。后面接 `exactly` 或 `atMost`。',
+  'allowed.exactly(entries)': '除所列条目外不允许任何其他内容时，`atMost` 为真；`exactly` 还要求每个条目都被允许。',
   'failedRequests(source)': '统计某个流量源到目前为止失败的请求数。',
   'errorRate(source, window)': '时间窗口内重试后仍然失败的请求比例，取值为 0 到 1。',
   'latency(source, quantile, window)': '时间窗口内请求耗时的分位数。请与 `duration` 比较。',
@@ -66,7 +71,7 @@ const withoutLinks = (markdown: string): string => markdown.replace(/\[([^\]]+)\
 export const termsIn = (language: Language): readonly Term[] =>
   [...Object.values(CONDITION_TERMS).flat(), ...CEL_TERMS].flatMap(({ forms, description, example }) =>
     forms.map((form) => {
-      const [, receiver, name = '', parameters = ''] = /^(list\.)?(\w+)(.*)$/.exec(form)!
+      const [, receiver, name = '', parameters = ''] = /^(\w+\.)?(\w+)(.*)$/.exec(form)!
       const translation = language === 'en' ? undefined : CHINESE[forms[0]!]
       return {
         name,

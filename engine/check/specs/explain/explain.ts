@@ -6,6 +6,7 @@
  */
 
 import type { KubeObject } from '../../../api/object.ts'
+import { allowListAt } from '../../../conditions/allowed/calls.ts'
 import { type Expression, itemTitle, widestReadingOf } from '../../../conditions/evaluate.ts'
 import type { CelCondition } from '../../../conditions/expression.ts'
 import type { AccessQuery } from '../../../conditions/functions/access.ts'
@@ -37,6 +38,7 @@ import { type Activation, evaluate } from '../../../lang/cel/interpreter.ts'
 import type { Call, Comprehension, Node } from '../../../lang/cel/parser.ts'
 import { isErrorValue, isList, isMap, jsonOfValue, type Value } from '../../../lang/cel/values.ts'
 import { explainCan } from './explain-access.ts'
+import { allowListViolation } from './explain-allow-list.ts'
 import { measurementText } from './explain-measurement.ts'
 import { explainPartialObject } from './explain-partial-object.ts'
 import { explainSuccess, explainTraffic } from './explain-traffic.ts'
@@ -133,6 +135,8 @@ function explainCall(call: Call, scope: ExplanationScope, actual: boolean): Viol
   // One operand decides a true `||` or a false `&&`. CEL names an operator with `_` for each operand.
   if (call.name === (actual ? '_||_' : '_&&_'))
     return explainNode(evaluate(left!, scope) === actual ? left! : right!, scope, actual)
+  const list = allowListAt(call, (node) => evaluate(node, scope))
+  if (list) return allowListViolation(scope.snapshot, list)?.explanation
   if (!COMPARISONS.includes(call.name)) return explainFunction(call, scope, actual)
   const sides = call.args.filter((side) => side.kind !== 'literal' && literalArgumentOf(side, 'duration') === undefined)
   const values = sides.map((side) => `${celSource(side)} is ${operandText(side, scope)}`)

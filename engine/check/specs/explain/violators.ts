@@ -4,6 +4,7 @@
  */
 
 import type { FieldPath } from '../../../api/pod-template.ts'
+import { allowListAt } from '../../../conditions/allowed/calls.ts'
 import { asTruthValue } from '../../../conditions/evaluate.ts'
 import type { CelCondition } from '../../../conditions/expression.ts'
 import { kubeObjectOf, kubeObjectsIn } from '../../../conditions/functions/library.ts'
@@ -16,6 +17,7 @@ import { isErrorValue, isList, isMap, type Value } from '../../../lang/cel/value
 import { getOwn } from '../../../std/own.ts'
 import { type Violator, violatorsOfTrueCall } from './call-violators.ts'
 import { celValueText, type ExplanationScope, explainError, explainNode, scopesOf } from './explain.ts'
+import { allowListViolation } from './explain-allow-list.ts'
 
 interface Search {
   readonly scope: ExplanationScope
@@ -89,6 +91,8 @@ function violatorsOfCall(search: Search, call: Call, actual: boolean): readonly 
   if (name === '_||_' || name === '_&&_')
     return violatorsOfNode(search, args.find((operand) => isErrorValue(evaluate(operand, scope))) ?? args[1]!, actual)
   if (COMPARISONS.includes(name)) return surplusItems(search, call)
+  const list = allowListAt(call, (node) => evaluate(node, scope))
+  if (list) return allowListViolation(scope.snapshot, list)?.violators ?? []
   if (evaluate(call, scope) !== true) return []
   return violatorsOfTrueCall(
     name,

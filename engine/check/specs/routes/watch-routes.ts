@@ -4,8 +4,10 @@
  * A setting that is known neither to be modelled nor to be harmless turns the verdict `held` into `undecided`. The builder of the call
  * graph reports each hop.
  */
+
 import { imageSettingsOf } from '../../../cluster/configure-images.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'
+import { borrowedPortsOnRoute } from '../../../conditions/connections/borrowed-ports.ts'
 import { isUrl } from '../../../conditions/connections/connections.ts'
 import { testSourceOf } from '../../../conditions/connections/requests.ts'
 import { GATEWAYS, ROUTES } from '../../../controllers/gateway/objects.ts'
@@ -67,6 +69,17 @@ const routingInputsOf = (world: World): readonly unknown[] => [
 const hasInjection = (world: World): boolean =>
   ['namespaces', 'pods'].some((resource) => listObjects(storeOf(world), resource).some(asksForInjection))
 
+function settingsOnRouteOf(
+  { source, isConnectionTest }: Client,
+  world: World,
+  context: RouteContext,
+): readonly UnmodelledSetting[] {
+  const settings = unmodelledSettingsOnRoute(world, source, context)
+  if (isConnectionTest) return settings.filter(({ type }) => type === 'object' || type === 'injection')
+  // `answers` and `reaches` report a borrowed port themselves.
+  return context.sources.includes(source) ? [...settings, ...borrowedPortsOnRoute(world, source)] : settings
+}
+
 export function watchRoutes(check: CheckFile, initial: World, manifests: readonly Manifest[]): RouteWatch {
   const context: RouteContext = { initial, sources: check.traffic ?? [], policies: manifests.filter(mayRouteRequests) }
   const clients = distinctBy(
@@ -78,9 +91,7 @@ export function watchRoutes(check: CheckFile, initial: World, manifests: readonl
     const mayBeIntercepted = context.policies.length > 0 || hasInjection(world)
     for (const client of clients.filter(({ isConnectionTest }) => !isConnectionTest || mayBeIntercepted)) {
       const known = found.get(clientKey(client))!
-      for (const setting of unmodelledSettingsOnRoute(world, client.source, context))
-        if (!client.isConnectionTest || setting.type === 'object' || setting.type === 'injection')
-          known.set(JSON.stringify(setting), setting)
+      for (const setting of settingsOnRouteOf(client, world, context)) known.set(JSON.stringify(setting), setting)
     }
   }
   let followedInputs: readonly unknown[] = []

@@ -111,7 +111,7 @@ export function addHandlerFor(
   port: number,
   { request, key }: Message,
 ): BranchEnd {
-  builder.onHop?.({ type: 'server', listener })
+  builder.onHop?.({ type: 'server', listener, port })
   if (!isStandIn(listener.instance)) {
     const id = `${listener.container.id} ${port} ${key}`
     return addRequestHandler(builder, addServer(builder, listener), id, () =>

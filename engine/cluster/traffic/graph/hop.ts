@@ -21,5 +21,5 @@ export type Hop =
   /** A container sends it. */
   | { readonly type: 'call'; readonly caller: Caller; readonly destination: Destination }
   /** A container receives it. */
-  | { readonly type: 'server'; readonly listener: Listener }
+  | { readonly type: 'server'; readonly listener: Listener; readonly port: number }
   | ProxyHop

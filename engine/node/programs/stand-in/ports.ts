@@ -13,6 +13,8 @@ import { boundedWeakCache } from '../../../std/cache.ts'
 import { isLoopback } from '../../../std/host.ts'
 import { getOwn } from '../../../std/own.ts'
 import { portNumber } from '../../kubelet/kuberuntime/container-ports.ts'
+import type { Machine } from '../../machine-state.ts'
+import type { ContainerRecord } from '../../runtime/cri.ts'
 import { imageOf } from '../../runtime/image-store.ts'
 import type { NodeState } from '../node-host.ts'
 import { longRunningContainers } from './mesh-proxy.ts'
@@ -71,8 +73,8 @@ function targetPortsOf(view: View, { metadata: { namespace, labels = {} } }: Pod
 const COMMON_PORTS = [80, 8080]
 
 /** The well-known port of the image's server, if kubefold knows one. */
-function defaultPortsOf({ ctx, running }: NodeState): readonly number[] {
-  const content = imageOf(ctx.machine.images, running.imageDigest)?.content
+export function defaultPortsOf({ images }: Machine, { imageDigest }: ContainerRecord): readonly number[] {
+  const content = imageOf(images, imageDigest)?.content
   const [program = '', argument] = content?.executables?.[0]?.program.split(' ') ?? []
   const port = program === 'stand-in' ? Number(argument) : profileOfProgram(program)?.port
   return port ? [port] : (content?.exposes ?? [])
@@ -90,7 +92,10 @@ function unclaimedPorts(nodeState: NodeState): readonly number[] {
   })
   const claimed = [...containers, ...initContainers].flatMap(portsNamedBy)
   const isFirst = first?.name === container.name
-  const ports = [...(isFirst ? targetPortsOf(ctx.env.view, pod) : []), ...defaultPortsOf(nodeState)]
+  const ports = [
+    ...(isFirst ? targetPortsOf(ctx.env.view, pod) : []),
+    ...defaultPortsOf(ctx.machine, nodeState.running),
+  ]
   if (isFirst && ports.length + claimed.length === 0 && !hostNetwork) return COMMON_PORTS
   return ports.filter((port) => !claimed.includes(port))
 }

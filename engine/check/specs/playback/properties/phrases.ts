@@ -1,7 +1,12 @@
 /** Puts the common forms of a CEL condition into words. Any other form has no phrase, and is shown as code. */
 
 import { kindNamed } from '../../../../conditions/functions/library.ts'
-import { isCallOf, literalArgumentOf, stringLiteral } from '../../../../conditions/functions/syntax.ts'
+import {
+  ALLOW_LIST_METHODS,
+  isCallOf,
+  literalArgumentOf,
+  stringLiteral,
+} from '../../../../conditions/functions/syntax.ts'
 import { isTrafficMetric, type TrafficQuery, trafficCallsIn } from '../../../../conditions/functions/traffic-queries.ts'
 import type { Call, Node } from '../../../../lang/cel/parser.ts'
 import { formatDuration } from '../../../../std/duration.ts'
@@ -132,6 +137,23 @@ function functionPhrase({ name, args }: Call, isTrue: boolean): Sentence | undef
   }
 }
 
+const LISTED: ReadonlyMap<string, string> = new Map([
+  ['permissions', '权限'],
+  ['clients', '客户端'],
+  ['destinations', '访问目标'],
+])
+
+function allowListPhrase({ name, target }: Call): Sentence | undefined {
+  if (target?.kind !== 'call' || !LISTED.has(target.name)) return undefined
+  const owner = stringLiteral(target.args[0])
+  if (!owner) return undefined
+  const extent = name === 'exactly' ? phrase('exactly', '恰好是') : phrase('at most', '不超出')
+  return phrase(
+    `${asCode(owner)} has ${extent.en} the listed ${target.name}`,
+    `${asCode(owner)} 的${LISTED.get(target.name)}${extent['zh-cn']}所列的范围`,
+  )
+}
+
 function conjunctionPhrase({ args }: Call): Sentence | undefined {
   const [left, right] = args.map(claimPhrase)
   return left && right && phrase(`${left.en}, and ${right.en}`, `${left['zh-cn']}，且 ${right['zh-cn']}`)
@@ -143,6 +165,7 @@ export function claimPhrase(node: Node): Sentence | undefined {
   if (node.kind !== 'call') return undefined
   if (RELATIONS.has(node.name)) return comparisonPhrase(node)
   if (isCallOf(node, '_&&_')) return conjunctionPhrase(node)
+  if (isCallOf(node, ...ALLOW_LIST_METHODS)) return allowListPhrase(node)
   const [operand] = node.args
   return isCallOf(node, '!_') && operand?.kind === 'call' ? functionPhrase(operand, false) : functionPhrase(node, true)
 }

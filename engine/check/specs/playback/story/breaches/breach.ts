@@ -1,6 +1,7 @@
 /** Says what is wrong in the state that violates an expectation, from the parts of its condition that decide the value. */
 
 import type { KubeObject } from '../../../../../api/object.ts'
+import { allowListAt } from '../../../../../conditions/allowed/calls.ts'
 import type { CelCondition } from '../../../../../conditions/expression.ts'
 import type { AccessQuery } from '../../../../../conditions/functions/access.ts'
 import {
@@ -35,6 +36,7 @@ import type { Breach } from '../words/model.ts'
 import { measurementSentence } from '../words/requests.ts'
 import { kindAndName, paragraph, say, subjectFor, zh } from '../words/sentences.ts'
 import { accessBreach, refusalBreach } from './access.ts'
+import { allowListBreach } from './allow-lists.ts'
 import { connectionBreach } from './connections.ts'
 import { countBreach } from './counts.ts'
 import { fieldBreach, partialObjectBreach, requirementWords } from './fields.ts'
@@ -120,6 +122,8 @@ function callBreach(call: Call, { scope, actual }: DecidingPart): Breach | undef
   const query = trafficCallsIn(call).find((one): one is TrafficQuery => 'source' in one)
   if (query) return breachAbout('requests', [], measurementSentence(snapshot, query))
   if (COMPARISONS.includes(name)) return countBreach(call, scope)
+  const list = allowListAt(call, (node) => evaluate(node, scope))
+  if (list) return allowListBreach(snapshot, list)
   const values = call.args.map((argument) => evaluate(argument, scope))
   const [first, second] = values
   if (name === 'can') return accessBreach(snapshot.world, accessIn(values) as AccessQuery, actual)

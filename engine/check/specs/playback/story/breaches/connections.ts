@@ -21,6 +21,7 @@ import { code, fullCode } from '../../../../../diagnosis/text/cause-text.ts'
 import { listObjects } from '../../../../../etcd/store.ts'
 import { isPodActive } from '../../../../../kinds/core/pod/pod-state.ts'
 import { flowYaml } from '../../../../../std/flow-yaml.ts'
+import { capitalize } from '../../../../../std/sentences.ts'
 import type { Sentence } from '../../../../model/recorded-run.ts'
 import type { ExplanationScope } from '../../../explain/explain.ts'
 import { explainTraffic, serverAt, serviceOf } from '../../../explain/explain-traffic.ts'
@@ -29,9 +30,9 @@ import type { Breach, Reason } from '../words/model.ts'
 import { objectsTitled, requestCauseSentence } from '../words/requests.ts'
 import { kindAndName, NO_WORDS, paragraph, say, settingText, subjectFor, zh } from '../words/sentences.ts'
 
-function clientWords({ pod, object, newNamespaceLabels }: PossibleClient): Sentence {
+export function clientWords({ pod, object, newNamespaceLabels }: PossibleClient): Sentence {
   if (object === pod) return say(kindAndName(pod), kindAndName(pod))
-  if (object) return say(`A Pod of ${kindAndName(object)}`, `${kindAndName(object)}的Pod`)
+  if (object) return say(`a Pod of ${kindAndName(object)}`, `${kindAndName(object)}的Pod`)
   const labels = labelsText(pod.metadata.labels)
   const which = labels
     ? say(`with the labels ${code(labels)}`, `带有标签${code(labels)}的`)
@@ -40,10 +41,10 @@ function clientWords({ pod, object, newNamespaceLabels }: PossibleClient): Sente
   const where = newNamespaceLabels
     ? say('another namespace', '其他命名空间')
     : say(`the namespace ${namespace}`, `命名空间${namespace}`)
-  return say(`Any new Pod ${which.en} in ${where.en}`, `${zh(where)}中任何${zh(which)}新Pod`)
+  return say(`any new Pod ${which.en} in ${where.en}`, `${zh(where)}中任何${zh(which)}新Pod`)
 }
 
-function unselectedReason(world: World, pod: Pod, isServer: boolean): Reason {
+export function unselectedReason(world: World, pod: Pod, isServer: boolean): Reason {
   const title = kindAndName(topWorkloadOf(world, pod))
   const direction = isServer ? say('incoming', '入站') : say('outgoing', '出站')
   const policies = listObjects(
@@ -85,20 +86,23 @@ function unselectedReason(world: World, pod: Pod, isServer: boolean): Reason {
   }
 }
 
+export const HOST_NETWORK_CLIENT: Reason = {
+  cause: say(
+    'The client has `hostNetwork: true`, and no NetworkPolicy keeps a node from its own Pods.',
+    '客户端设置了`hostNetwork: true`，而NetworkPolicy无法阻止节点访问自己的Pod。',
+  ),
+  cure: say('Remove `hostNetwork` from the client.', '去掉客户端的`hostNetwork`。'),
+}
+
 function openPathReason(world: World, { client, server, connection }: OpenPath): Reason {
-  if (client.pod.spec.hostNetwork)
-    return {
-      cause: say(
-        'The client has `hostNetwork: true`, and no NetworkPolicy keeps a node from its own Pods.',
-        '客户端设置了`hostNetwork: true`，而NetworkPolicy无法阻止节点访问自己的Pod。',
-      ),
-      cure: say('Remove `hostNetwork` from the client.', '去掉客户端的`hostNetwork`。'),
-    }
+  if (client.pod.spec.hostNetwork) return HOST_NETWORK_CLIENT
   const decision = decisionsOf(connection).at(-1)
   const [allowing] = decision?.allowedBy ?? []
   if (!allowing) return unselectedReason(world, server ?? client.pod, server !== undefined)
-  const { policy, index } = allowing
-  const isIngress = decision!.direction === 'Ingress'
+  return allowingRuleReason(allowing.policy, allowing.index, decision!.direction === 'Ingress')
+}
+
+export function allowingRuleReason(policy: NetworkPolicy, index: number, isIngress: boolean): Reason {
   const list = isIngress ? 'from' : 'to'
   const peers = (isIngress ? policy.spec.ingress?.[index]?.from : policy.spec.egress?.[index]?.to) ?? []
   const rule = `${isIngress ? 'ingress' : 'egress'}[${index}]`
@@ -211,11 +215,11 @@ export function connectionBreach(
     type: 'rule',
     sentence: isOnlyAllowed
       ? say(
-          `${who.en} is allowed to connect to ${fullCode(destination)}, and should not be. That counts even while existing Pods fail to connect at this instant.`,
+          `${capitalize(who.en)} is allowed to connect to ${fullCode(destination)}, and should not be. That counts even while existing Pods fail to connect at this instant.`,
           `${zh(who)}被允许连接到${fullCode(destination)}，而这本应被禁止。即使现有的Pod此刻连接不上，这也算违反条件。`,
         )
       : say(
-          `${who.en} can connect to ${fullCode(destination)}, and should not be able to.`,
+          `${capitalize(who.en)} can connect to ${fullCode(destination)}, and should not be able to.`,
           `${zh(who)}可以连接到${fullCode(destination)}，而这本应被禁止。`,
         ),
     objects,

@@ -1,0 +1,43 @@
+/** A way around a ban that the ban does not cover, and the wording for it. */
+
+import type { Subject } from '../../apiserver/rbac.ts'
+import { joinWords } from '../../std/sentences.ts'
+import { rbacName } from './ways-around-bans.ts'
+
+/** `server` is the title of a workload. */
+export type UntriedWay =
+  /** `requests` are written as `patch deployments.apps/scale`. */
+  | { readonly type: 'other-requests'; readonly subject: Subject; readonly requests: readonly string[] }
+  | { readonly type: 'outside-clients'; readonly server: string; readonly address: string }
+  | { readonly type: 'other-port'; readonly server: string; readonly port: number }
+  | {
+      readonly type: 'outside-destinations'
+      readonly address: string
+      readonly port: number
+      readonly protocol: string
+    }
+  | { readonly type: 'error-status'; readonly destination: string; readonly server: string; readonly status: number }
+  | { readonly type: 'no-server'; readonly destination: string }
+
+const MAX_REQUESTS = 4
+
+/** A clause that can follow "but". */
+export function describeUntriedWay(way: UntriedWay): string {
+  switch (way.type) {
+    case 'other-requests': {
+      const { kind, namespace, name } = way.subject
+      const requests = joinWords(way.requests.slice(0, MAX_REQUESTS), 'and')
+      return `${kind} ${rbacName(namespace, name)} can also ${requests}, which was not tried: permissions(…).atMost(…) covers every request`
+    }
+    case 'outside-clients':
+      return `outside addresses were not tried, and ${way.server} admits some, such as ${way.address}: clients(…).atMost(…) covers them`
+    case 'other-port':
+      return `other ports were not tried, and port ${way.port} of ${way.server} is open to such a client: clients(…).atMost(…) covers every port`
+    case 'outside-destinations':
+      return `other outside addresses and ports were not tried, and ${way.address}:${way.port}/${way.protocol} is allowed: destinations(…).atMost(…) covers them`
+    case 'error-status':
+      return `a request to ${way.destination} does get to ${way.server}, which answers with status ${way.status}`
+    case 'no-server':
+      return `${way.destination} has no Pod in the end, so nothing shows that a new one would be protected`
+  }
+}

@@ -1,0 +1,83 @@
+/**
+ * States the scope of a ban that has held: the ways around it that it does not cover. Only those that are open in the cluster are named,
+ * so a ban without a gap gets no remark.
+ */
+
+import { type Activation, evaluate } from '../lang/cel/interpreter.ts'
+import type { Call, Node } from '../lang/cel/parser.ts'
+import { isList, type Value } from '../lang/cel/values.ts'
+import { distinctBy, unique } from '../std/lists.ts'
+import { untriedConnectionsOf } from './connections/untried-connections.ts'
+import type { CelCondition } from './expression.ts'
+import { type AccessQuery, isAccessMistake } from './functions/access.ts'
+import { grantedEquivalentsOf } from './functions/equivalent-access.ts'
+import { accessIn, selectionIn } from './functions/library.ts'
+import type { Snapshot } from './functions/objects.ts'
+import { allNodes, isCallOf } from './functions/syntax.ts'
+import { describeUntriedWay, type UntriedWay } from './problems/untried-way.ts'
+import { newContext, type Probes } from './questions.ts'
+
+interface BannedCall {
+  readonly name: string
+  readonly values: readonly Value[]
+}
+
+const isQuestion = (node: Node): boolean => isCallOf(node, 'can', 'reaches', 'answers')
+
+/** The questions that are false, and that the node needs to be false. For a list or its size, `expected: false` means empty. */
+function bannedCallsIn(node: Node, expected: boolean, scope: Activation): readonly BannedCall[] {
+  if (!allNodes(node).some(isQuestion)) return []
+  if (node.kind === 'walk') {
+    const items = evaluate(node.range, scope)
+    if (!isList(items) || node.names.length > 1) return []
+    return items.flatMap((item) =>
+      bannedCallsIn(node.steps[0]!, expected, { ...scope, names: { ...scope.names, [node.names[0]!]: item } }),
+    )
+  }
+  return node.kind === 'call' ? bannedCallsInCall(node, expected, scope) : []
+}
+
+function bannedCallsInCall(node: Call, expected: boolean, scope: Activation): readonly BannedCall[] {
+  const { name, target, args } = node
+  const [left, right] = args
+  if (name === '!_') return bannedCallsIn(left!, !expected, scope)
+  if (name === 'size') return bannedCallsIn(target ?? left!, expected, scope)
+  if (isCallOf(node, '_==_', '_!=_', '_>_') && right?.kind === 'literal') {
+    const isNegation = (name === '_==_') === !right.value
+    return bannedCallsIn(left!, expected !== isNegation, scope)
+  }
+  if (isCallOf(node, '_&&_', '_||_')) {
+    // A guard exempts the item, as in `isAdmin || !can(…)`.
+    const isDecidedByLeft = expected === (name === '_||_') && evaluate(left!, scope) === expected
+    return (isDecidedByLeft ? [left!] : args).flatMap((operand) => bannedCallsIn(operand, expected, scope))
+  }
+  if (expected || !isQuestion(node) || evaluate(node, scope) !== false) return []
+  return [{ name, values: args.map((argument) => evaluate(argument, scope)) }]
+}
+
+function waysOfAccess(access: AccessQuery, { world }: Snapshot): readonly UntriedWay[] {
+  const requests = unique(grantedEquivalentsOf(world, access))
+  return requests.length > 0 ? [{ type: 'other-requests', subject: access.subject, requests }] : []
+}
+
+function waysOfCall({ name, values }: BannedCall, probes: Probes, snapshot: Snapshot): readonly UntriedWay[] {
+  if (name === 'can') {
+    const access = accessIn(values)
+    return isAccessMistake(access) ? [] : waysOfAccess(access, snapshot)
+  }
+  const clients = name === 'reaches' ? selectionIn(values[0]!) : undefined
+  return untriedConnectionsOf(snapshot, probes(values.at(-1) as string, clients))
+}
+
+/** Clauses that can follow "but", with one example of each kind of way. */
+export function untriedWaysOf({ source }: CelCondition, snapshot: Snapshot): readonly string[] {
+  if (!('root' in source) || source.expected === undefined || !allNodes(source.root).some(isQuestion)) return []
+  const { bindContext, functions, probes } = source.celEnvironment
+  const calls = bannedCallsIn(source.root, source.expected, { names: bindContext(newContext(snapshot)), functions })
+  const ways = calls.flatMap((call) => waysOfCall(call, probes, snapshot))
+  return distinctBy(ways, ({ type }) => type).map(describeUntriedWay)
+}
+
+/** The same for one request that RBAC has refused. */
+export const untriedWaysOfAccess = (access: AccessQuery, snapshot: Snapshot): readonly string[] =>
+  waysOfAccess(access, snapshot).map(describeUntriedWay)
