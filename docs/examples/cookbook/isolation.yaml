@@ -5,7 +5,8 @@ metadata: {name: isolation}
 spec:
   expect:
   - always: reaches('app=web', 'db:5432')
-  - never: reaches('app!=web,app!=db', 'db:5432')
+  - always: >-
+      clients('app=db').exactly([{'selector': 'app=web', 'ports': [5432]}])
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -16,6 +17,7 @@ spec:
   - from:
     - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: default}}
       podSelector: {matchLabels: {app: web}}
+    ports: [{port: 5432}]
 ---
 apiVersion: v1
 kind: Service

@@ -7,8 +7,11 @@ spec:
   - run: kubectl delete deployment web --as system:serviceaccount:default:ci
     refused: cannot delete
   expect:
-  - always: can('serviceaccount:default/ci', 'patch', 'deployments')
-  - never: can('serviceaccount:default/ci', 'get', 'secrets')
+  - always: >-
+      permissions('serviceaccount:default/ci').exactly([
+      {'verbs': ['get', 'patch'], 'resources': ['deployments']},
+      {'verbs': ['get'], 'resources': ['configmaps'], 'names': ['web']}
+      ])
 ---
 apiVersion: v1
 kind: ServiceAccount
