@@ -60,8 +60,8 @@ function judgeInAllReadings(
   const holds = isAsExpected('certain') && (!reader.context.ambiguousIn.has('any-way') || isAsExpected('any-way'))
   const { reading, unmodelled } = reader.context
   const unknown = unknownInputText(reader.context)
-  // These answers are true of the simulation, and only too weak as evidence.
-  if (unmodelled?.type === 'borrowed-port' || unmodelled?.type === 'failing-server') reader.doubts.set(unknown!, false)
+  // Such an answer is true of the simulation, and only too weak as evidence.
+  if (unmodelled?.type === 'borrowed-port') reader.doubts.set(unknown!, false)
   else if (unknown) return () => `the property cannot be judged: ${unknown}`
   if (holds) return true
   const own = message?.(...args)
