@@ -2,15 +2,18 @@
 
 import { advanceHistory } from '../../cluster/history.ts'
 import type { World } from '../../cluster/world.ts'
+import { memoize } from '../../std/cache.ts'
 import { type DeployedCluster, isReadyGivenMissingObjects } from '../deploy/cluster/deploy.ts'
 import type { ViolationAdvice } from '../findings/checks/violation-advice.ts'
 import { titleOf } from '../model/identity.ts'
 import { changedManifestOf, type ObjectChange } from '../model/remedy.ts'
 import { type AdviceRequest, advise, type ReplayOutcome } from './advice/advise.ts'
 import { inputsWithChanges } from './advice/changed-inputs.ts'
+import { fairTrial, type TrialRun } from './advice/fair-trial.ts'
 import { lastingFaultOf } from './advice/lasting-fault.ts'
 import { observedLeads } from './advice/observed-leads.ts'
-import { replayIn, replayOnEachNode } from './advice/replay.ts'
+import { effectsToKeepOf } from './advice/original-run.ts'
+import { type ReplaySetting, replayIn, replayOnEachNode } from './advice/replay.ts'
 import { type CheckOptions, DEFAULT_ENVIRONMENT } from './check-options.ts'
 import type { CheckFile } from './file/check-file.ts'
 import { cachedDeployBySeed, initialStateOf } from './initial-state.ts'
@@ -32,23 +35,36 @@ export interface Adviser {
 
 export function adviserFor(check: CheckFile, inputs: LoadedInputs, options: CheckOptions): Adviser {
   const { environment = DEFAULT_ENVIRONMENT, manifest, skipsFixTrials } = options
+  const effectsToKeep = memoize(effectsToKeepOf)
+  const settingOf = (deployed: DeployedCluster, used: LoadedInputs, { seed, run }: FailedRun): ReplaySetting => ({
+    seed,
+    initial: { ...initialStateOf(deployed), capacityGuesses: run.initial.capacityGuesses },
+    manifests: [...used.manifests, ...manifestsInSteps(check, used, manifest.place.file), ...environment.existing],
+    locate: () => ({ place: manifest.place }),
+  })
   // A cluster that is in use goes on while a change takes effect, and may finish a rollout or a recovery meanwhile.
-  const mayPassByWaiting = ({ seed, run }: FailedRun, { beforeInstall, world }: DeployedCluster): boolean => {
+  const mayPassByWaiting = (failure: FailedRun, { beforeInstall, world }: DeployedCluster): boolean => {
     const start = options.start && advanceHistory(beforeInstall, world.now)
     if (!start) return false
-    return (
-      replayIn(initialStateOf(cachedDeployBySeed(check, inputs, { ...options, start })(seed)), run, []) !== 'failed'
-    )
+    const unchanged = cachedDeployBySeed(check, inputs, { ...options, start })(failure.seed)
+    return replayIn(settingOf(unchanged, inputs, failure), failure.run, []).type !== 'failed'
   }
-  const replay = ({ seed, run }: FailedRun, changes: readonly ObjectChange[], repeat = replayIn): ReplayOutcome => {
+  const replay = (failure: FailedRun, changes: readonly ObjectChange[], repeat = replayIn): ReplayOutcome => {
+    const { seed, run } = failure
     const changed = skipsFixTrials ? undefined : inputsWithChanges(check, inputs, manifest.place.file, changes)
     if (!changed) return { type: 'unknown' }
-    const deployed = cachedDeployBySeed(check, changed.inputs, options)(seed)
-    if (!isReadyGivenMissingObjects(deployed)) return { type: 'failed' }
-    const initial = { ...initialStateOf(deployed), capacityGuesses: run.initial.capacityGuesses }
-    const type = repeat(initial, run, changes.map(changedManifestOf).map(titleOf))
+    const deployWith = cachedDeployBySeed(check, changed.inputs, options)
+    // A cluster that is in use is the same for every seed, and so is replayed only once.
+    const replayOn = memoize((deployed: DeployedCluster): TrialRun => {
+      if (!isReadyGivenMissingObjects(deployed)) return { type: 'failed', effects: [] }
+      return repeat(settingOf(deployed, changed.inputs, failure), run, changes.map(changedManifestOf).map(titleOf))
+    })
+    const { type } = fairTrial(
+      () => effectsToKeep(run)(changes),
+      (offset) => replayOn(deployWith(seed + offset)),
+    )
     if (type !== 'passed') return { type }
-    return mayPassByWaiting({ seed, run }, deployed) ? { type: 'unknown' } : { type, stepFiles: changed.stepFiles }
+    return mayPassByWaiting(failure, deployWith(seed)) ? { type: 'unknown' } : { type, stepFiles: changed.stepFiles }
   }
   let cure: readonly ObjectChange[] | undefined
   let lastFailure: FailedRun | undefined

@@ -51,6 +51,8 @@ export interface CheckSearch {
     only?: Counterexample,
     images?: readonly ImageRule[],
   ) => CheckResult | string
+  /** Says why it is no evidence that the Check holds with these changes, such as that a step has lost its effect. */
+  readonly whyUntested?: (changes: readonly ObjectChange[]) => string | undefined
   readonly onBest?: ((text: string) => void) | undefined
 }
 
@@ -96,7 +98,7 @@ interface Judge {
   readonly obstacles: ReadonlySet<string>
 }
 
-function judgeOf({ before, seed: firstSeed, simulate, onBest }: CheckSearch): Judge {
+function judgeOf({ before, seed: firstSeed, simulate, whyUntested, onBest }: CheckSearch): Judge {
   const offer = bestSoFar(onBest)
   const known = problemsOfCheck(before)
   const counts = { replays: 0, wholeChecks: 0 }
@@ -122,6 +124,8 @@ function judgeOf({ before, seed: firstSeed, simulate, onBest }: CheckSearch): Ju
     const [first, second] = seedsFrom(firstSeed)
     offer(set, 1, 'not verified yet')
     const result = wholeCheck(set, first)
+    const objection = result && whyUntested?.(changesOf(set))
+    if (objection) return void obstacles.add(objection)
     if (result) offer(set, 0, 'the Check holds with one seed')
     // The set must pass with both seeds, and the result with the first is returned.
     return result && wholeCheck(set, second) && result
@@ -201,6 +205,8 @@ function withSlowStart(
   const slow = judgeOf({
     ...search,
     onBest: undefined,
+    // A set must also pass with an instant start, which tests its steps.
+    whyUntested: () => undefined,
     simulate: (changes, seed, only) => search.simulate(changes, seed, only, images),
   })
   const both: Judge = { ...slow, passing: (set) => slow.passing(set) && instant.passing(set) }

@@ -1,4 +1,5 @@
 /** The trials of a Check. If its steps read files, a trial runs on the patched files, so that a step cannot apply the old ones again. */
+
 import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import { lazy } from '../../../std/cache.ts'
 import { type JsonValue, jsonMapAt, withoutKey } from '../../../std/json-value.ts'
@@ -16,13 +17,20 @@ import { readCheckFile } from '../../specs/file/read-check.ts'
 import { secretsOfCheck } from '../../specs/inputs/check-secrets.ts'
 import { inputsFor, type LoadedInputs, manifestsInSteps } from '../../specs/inputs/inputs.ts'
 import { runCheck } from '../../specs/run-check.ts'
-import { type CheckFlags, checksIn, type FoundCheck, inputSourceOfCheck } from '../../specs/run-checks.ts'
+import {
+  type CheckFlags,
+  checkOptionsOf,
+  checksIn,
+  type FoundCheck,
+  inputSourceOfCheck,
+} from '../../specs/run-checks.ts'
 import { withChangedFiles } from '../patch/draft.ts'
 import { patchFor } from '../patch/patch-for.ts'
 import { withChanges } from '../patch/with-changes.ts'
 import { targetsIn } from '../remedies/catalogue.ts'
 import { pathsInScope, type SubjectContext } from './application-subject.ts'
 import { type CheckSearch, searchCheckRemedies } from './check-search.ts'
+import { stepTestFor } from './disabled-steps.ts'
 import { editedFilesOf } from './edited-files.ts'
 import { problemsOfCheck } from './problems.ts'
 import type { SearchOutcome } from './search-outcome.ts'
@@ -151,6 +159,8 @@ export function checkSubjects(found: FoundCheck, flags: CheckFlags, context: Sub
   const settings = { ...context.settings, images: rules }
   const asItIs = lazy(() => run({ inputs, seed }))
   const search = (): SearchOutcome => {
+    const options = { ...checkOptionsOf(files, found, flags), inputsOf: () => inputs }
+    const testSteps = stepTestFor(check, options, asItIs().counterexample?.plan)
     const outcome = searchCheckRemedies({
       manifests: inputs.manifests,
       seed,
@@ -160,6 +170,7 @@ export function checkSubjects(found: FoundCheck, flags: CheckFlags, context: Sub
       images: rules,
       timedInSteps: check.steps.flatMap((step) => ('image' in step && step.startup !== undefined ? step.image : [])),
       simulate,
+      whyUntested: (changes) => testSteps(changes, inputsWith(changes)!),
     })
     return withCopyCaveats(outcome, check, inputs, found.path)
   }

@@ -10,8 +10,12 @@ import { requestWatches } from '../experiment/suspects/general-watches.ts'
 import { kubectlTarget } from '../experiment/targets.ts'
 import { movableWorkloadsOf, titlesOf } from './steps.ts'
 
-const scaleCommand = (workload: RunningWorkload, replicas: number): string =>
+const scaleCommand = (workload: RunningWorkload, replicas: number | string): string =>
   `kubectl scale ${kubectlTarget(workload)} --replicas=${replicas}`
+
+/** A shell word for one more than it has. A fix may add a replica, so the number is not named. */
+const oneMoreReplica = (workload: RunningWorkload): string =>
+  `$(($(kubectl get ${kubectlTarget(workload)} -o 'jsonpath={.spec.replicas}') + 1))`
 
 export function whyNotScaled(subject: Subject, workload: RunningWorkload): string | undefined {
   if (workload.kind === 'DaemonSet') return 'a DaemonSet has one Pod on each node'
@@ -22,8 +26,8 @@ export function whyNotScaled(subject: Subject, workload: RunningWorkload): strin
 /** Each workload loses a replica and gets it back. One with a single replica gets the second first. */
 export const scalings: ExperimentFamily = (subject) => {
   const workloads = movableWorkloadsOf(subject).filter((workload) => !whyNotScaled(subject, workload))
-  const scaleTo = (replicasFor: (count: number) => number): string =>
-    workloads.map((workload) => scaleCommand(workload, replicasFor(workload.pods.length))).join('\n')
+  const scaleTo = (replicasFor: (workload: RunningWorkload) => number | string): string =>
+    workloads.map((workload) => scaleCommand(workload, replicasFor(workload))).join('\n')
   return [
     {
       trigger: 'a replica is added or removed',
@@ -31,8 +35,8 @@ export const scalings: ExperimentFamily = (subject) => {
       operation: 'scaling',
       targets: titlesOf(workloads),
       steps: [
-        { run: scaleTo((count) => (count > 1 ? count - 1 : 2)) },
-        { after: '1m', run: scaleTo((count) => count) },
+        { run: scaleTo((one) => (one.pods.length > 1 ? one.pods.length - 1 : oneMoreReplica(one))) },
+        { after: '1m', run: scaleTo(({ pods }) => pods.length) },
       ],
       watches: requestWatches(subject),
     },

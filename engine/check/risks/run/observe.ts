@@ -1,10 +1,12 @@
 /** Runs an experiment once with the runner of Checks, goes on after each violation, and measures the harm that each watch has seen. */
+
 import { lazy } from '../../../std/cache.ts'
 import { type Millis, minutes } from '../../../std/time.ts'
 import { describeStepCause } from '../../findings/checks/step-cause.ts'
 import { describeUnmodelled } from '../../findings/checks/unmodelled.ts'
 import type { ApplicationModel, CheckSetup } from '../../model/application-model.ts'
 import type { TrafficResult } from '../../model/run-metrics.ts'
+import { type StepEffect, watchEffects } from '../../specs/advice/step-effects.ts'
 import type { PrepareCheck } from '../../specs/generated-checks.ts'
 import type { CheckRun, RunListener, Violation } from '../../specs/run/check-run.ts'
 import { satisfiesExpectation } from '../../specs/run/expectations.ts'
@@ -37,6 +39,7 @@ export interface Observed {
     readonly watch: RunWatch
     readonly measured: Measured
     readonly isReady: boolean
+    readonly effects: readonly StepEffect[]
     /** The requests up to the end of the Check, after which the run may have been continued. */
     readonly traffic: readonly TrafficResult[]
   }
@@ -119,7 +122,9 @@ export function observeExperiment(
   const watch = watchRun(initial, scriptSummary)
   const monitor = monitorRun(deployed)
   const incident = check.traffic && watchIncident(initial)
-  const run = runOnce(check, initial, [], { ...collector, ...combineListeners(watch, incident, monitor, collector) })
+  const steps = watchEffects()
+  const listener = combineListeners(watch, incident, monitor, collector, steps)
+  const run = runOnce(check, initial, [], { ...collector, ...listener })
   const traffic = trafficResultsOf(run) ?? []
   awaitRecovery(run, monitor)
   const allowances = [
@@ -133,6 +138,6 @@ export function observeExperiment(
     harms: watches.map((one) => harmSeenBy(one, measured)),
     doubt: doubtOf(run),
     undoubted: undoubtedWorkloads(run, model),
-    recorded: { run, watch, measured, traffic, isReady: deployed.readyAfter !== undefined },
+    recorded: { run, watch, measured, traffic, effects: steps.effects(), isReady: deployed.readyAfter !== undefined },
   }
 }

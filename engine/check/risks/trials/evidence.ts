@@ -62,6 +62,7 @@ export function measuredIn({ harms, doubt, undoubted = [], recorded }: Observed)
       undoubted.includes(workload) ? index : [],
     ),
     undoubtedSources: traffic.map(({ name }) => name).filter(isUndoubted),
+    effects: recorded?.effects ?? [],
     isReady: recorded?.isReady,
   }
 }

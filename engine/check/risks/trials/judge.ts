@@ -1,5 +1,7 @@
 /** Decides from two runs of one experiment whether a fix has passed its trial. */
+
 import type { Harm } from '../../model/risk-report.ts'
+import type { StepEffect } from '../../specs/advice/step-effects.ts'
 import { isClearlySmaller } from '../run/harm.ts'
 
 export interface MeasuredHarm {
@@ -21,6 +23,7 @@ export interface Measured {
   readonly undoubted?: readonly number[]
   /** The same for the sources of traffic, which share one watch. */
   readonly undoubtedSources?: readonly string[]
+  readonly effects: readonly StepEffect[]
   /** Undefined if the run could not start. */
   readonly isReady: boolean | undefined
 }

@@ -2,20 +2,23 @@
  * Tries the fixes of risks. Those that `--fix` may write are merged into one patch for each workload, and the patches of all workloads are
  * deployed together. A fix that depends on a condition or needs a decision is tried apart from them.
  */
+
 import type { JsonObject } from '../../../std/json-value.ts'
 import { withChanges } from '../../fixes/patch/with-changes.ts'
 import { type Executor, inTime } from '../../model/executor.ts'
 import { kindOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
+import type { ObjectChange } from '../../model/remedy.ts'
 import type { Harm, RiskCondition } from '../../model/risk-report.ts'
 import type { Secrets } from '../../model/secrets.ts'
+import { fairTrial, requiredEffects, type TrialRun } from '../../specs/advice/fair-trial.ts'
 import { type GeneratedCheckOptions, type PrepareCheck, preparerFor } from '../../specs/generated-checks.ts'
 import { remediesOfFix } from '../experiment/suspects/fixes.ts'
 import { expectationOf, failedRequestsAtMost, setupWith, specOf } from '../run/check-spec.ts'
 import { observePlanned, type PlannedExperiment, type Symptom } from '../run/outcome.ts'
 import { savedWatchOf } from '../run/saved-watch.ts'
 import { type Candidate, candidatesIn, measuredIn, type OutcomeWithEvidence, performWithEvidence } from './evidence.ts'
-import { failedIn, judgeTrial, type Measured } from './judge.ts'
+import { failedIn, judgeTrial, type Measured, type TrialVerdict } from './judge.ts'
 import { changesOfPatches, patchesOf, patchKey, type WorkloadFix } from './patches.ts'
 import { type Attempt, type Laboratory, tryTogether } from './rounds.ts'
 
@@ -106,28 +109,59 @@ function subjectOf({ experiment, symptom, condition }: Group[number], context: T
   }
 }
 
-const laboratoryOf = ({ options, onRun }: TrialContext): Laboratory<TrialSubject, Fix> => ({
+/** Gives undefined if there is no time left. */
+type RunExperiment = (planned: PlannedExperiment) => Measured | undefined
+
+function runnerWith({ options, onRun }: TrialContext, changes: readonly ObjectChange[], seed: number): RunExperiment {
+  const byPart = new Map<readonly Manifest[], PrepareCheck>()
+  // One experiment may show several symptoms.
+  const runs = new Map<PlannedExperiment, Measured>()
+  return (planned) => {
+    const { manifests } = planned
+    if (runs.has(planned)) return runs.get(planned)
+    if (!byPart.has(manifests))
+      byPart.set(manifests, preparerFor({ ...options, seed }, withChanges(manifests, changes)))
+    const observed = ifTimeAllows(options, () => observePlanned({ ...planned, prepare: byPart.get(manifests)! }))
+    if (!observed) return undefined
+    onRun()
+    runs.set(planned, measuredIn(observed))
+    return runs.get(planned)
+  }
+}
+
+function verdictOn({ planned, symptom, before }: TrialSubject, after: Measured): TrialVerdict {
+  const awaiting = planned.experiment.watches.flatMap((one, index) =>
+    'awaitsOperation' in one && one.awaitsOperation ? index : [],
+  )
+  return judgeTrial(before, after, symptom.watch, awaiting)
+}
+
+const laboratoryOf = (context: TrialContext): Laboratory<TrialSubject, Fix> => ({
   patchKey,
   deploy(fixes) {
     const changes = changesOfPatches(fixes)
-    const byPart = new Map<readonly Manifest[], PrepareCheck>()
-    // One experiment may show several symptoms.
-    const runs = new Map<PlannedExperiment, Measured>()
+    const runners: RunExperiment[] = []
+    const measure = ({ planned }: TrialSubject, offset: number): Measured | undefined => {
+      runners[offset] ??= runnerWith(context, changes, context.options.seed + offset)
+      return runners[offset](planned)
+    }
     return (subject) => {
-      const { planned, symptom, before } = subject
-      const { manifests, experiment } = planned
-      if (!runs.has(planned)) {
-        if (!byPart.has(manifests)) byPart.set(manifests, preparerFor(options, withChanges(manifests, changes)))
-        const observed = ifTimeAllows(options, () => observePlanned({ ...planned, prepare: byPart.get(manifests)! }))
-        if (!observed) return undefined
-        onRun()
-        runs.set(planned, measuredIn(observed))
+      const after = measure(subject, 0)
+      if (!after) return undefined
+      subject.after = after
+      const verdict = verdictOn(subject, after)
+      if (verdict !== 'cures') return verdict
+      // One experiment acts on many workloads, and the others have trials of their own.
+      const own = [...subject.writable, ...subject.others].filter((fix) => fixes.includes(fix))
+      const effects = subject.before.effects
+        .filter(({ object }) => own.some((fix) => fix.object === object))
+        .filter(({ fault }) => fault !== undefined || !subject.planned.experiment.stagesPlacement)
+      // With another seed, a step may hit other workloads too, whose harm says nothing against this fix.
+      const runWith = (offset: number): TrialRun => {
+        const run = measure(subject, offset)
+        return { type: run && verdictOn(subject, run) === 'cures' ? 'passed' : 'unknown', effects: run?.effects ?? [] }
       }
-      subject.after = runs.get(planned)!
-      const awaiting = experiment.watches.flatMap((one, index) =>
-        'awaitsOperation' in one && one.awaitsOperation ? index : [],
-      )
-      return judgeTrial(before, subject.after, symptom.watch, awaiting)
+      return fairTrial(() => requiredEffects(effects, changes, []), runWith).type === 'passed' ? 'cures' : 'fails'
     }
   },
 })

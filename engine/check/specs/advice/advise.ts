@@ -18,6 +18,7 @@ import {
 import { targetsIn } from '../../fixes/remedies/catalogue.ts'
 import { declinedFor } from '../../fixes/remedies/declined.ts'
 import { wasDownAtViolation } from '../../fixes/remedies/down-at-violation.ts'
+import { addsPods, blamedSettingOf, hidesCause } from '../../fixes/remedies/hidden-cause.ts'
 import type { Candidate, Lead } from '../../fixes/remedies/lead.ts'
 import type { RemedySettings, Target } from '../../fixes/remedies/remedy.ts'
 import { leadsOf } from '../../fixes/remedies/violation-leads.ts'
@@ -27,12 +28,11 @@ import type { Manifest } from '../../model/manifest.ts'
 import type { RecordedRun } from '../../model/recorded-run.ts'
 import type { ObjectChange } from '../../model/remedy.ts'
 import type { Reason } from '../playback/story/words/model.ts'
-import { addsPods, blamedSettingOf, hidesCause } from './hidden-cause.ts'
 
-/** `unknown`: the replay could not be made, or says nothing about the expectation. */
+/** `unknown`: the replay could not be made, or says nothing about the expectation. `untested`: the changes disable a step. */
 export type ReplayOutcome =
   | { readonly type: 'passed'; readonly stepFiles: readonly string[] }
-  | { readonly type: 'failed' | 'unknown' }
+  | { readonly type: 'failed' | 'unknown' | 'untested' }
 
 export interface AdviceRequest {
   readonly cause: Pick<CheckBrokenCause, 'remedy' | 'spread'>

@@ -8,11 +8,15 @@ import { activePodsOf, isApplicationPod, workerNodes } from '../../../search/fau
 import { byTime } from '../../../search/plan.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import type { Step } from '../file/check-file.ts'
-import type { CheckRun, InitialState } from '../run/check-run.ts'
+import { type RunSetting, watchVerdicts } from '../playback/record/run-verdicts.ts'
+import type { CheckRun } from '../run/check-run.ts'
 import { failureKey, lacksTarget } from '../run/failure.ts'
+import { combineListeners } from '../run/listeners.ts'
 import { workloadOfPod } from '../run/pod-workload.ts'
 import { awaitEffectOfFaults, runOnce } from '../run/run.ts'
 import { worldDuringRun } from '../run/world-at.ts'
+import type { TrialRun } from './fair-trial.ts'
+import { watchEffects } from './step-effects.ts'
 
 const podsByWorkload = (world: World): ReadonlyMap<string, readonly Pod[]> =>
   groupBy(activePodsOf(world).filter(isApplicationPod), (pod) => workloadOfPod(world, pod))
@@ -83,39 +87,48 @@ export function retargetedSteps(
   return done
 }
 
-/** `unknown` if a fault found no target, or if the violated expectation was not really tested. */
-type ReplayResult = 'passed' | 'failed' | 'unknown'
-
-function replaySteps(initial: InitialState, failed: CheckRun, steps: readonly Step[]): ReplayResult {
-  const run = runOnce(failed.check, initial, steps)
-  // A preStop sleep may only postpone the violation until after the end of the run.
-  awaitEffectOfFaults(run)
-  if (lacksTarget(run)) return 'unknown'
-  if (failureKey(run)) return 'failed'
-  const isIncomplete =
-    run.violation !== undefined || run.problems.length > 0 || run.injected.length < failed.injected.length
-  const violated = run.monitors.find(({ expectation }) => expectation === failed.violation?.monitor.expectation)
-  return isIncomplete || !violated?.isReached || violated.unmodelled ? 'unknown' : 'passed'
+/** The cluster with the changed manifests. */
+export interface ReplaySetting extends Omit<RunSetting, 'check'> {
+  readonly seed: number
 }
 
-export const replayIn = (initial: InitialState, failed: CheckRun, changedWorkloads: readonly string[]): ReplayResult =>
-  replaySteps(initial, failed, retargetedSteps(failed, { ...failed, initial }, failed.injected, changedWorkloads))
+/** It has `passed` only if the violated expectation gets the verdict `held`. */
+function replaySteps(setting: ReplaySetting, failed: CheckRun, steps: readonly Step[]): TrialRun {
+  const { check } = failed
+  const verdicts = watchVerdicts({ ...setting, check }, setting.seed)
+  const watch = watchEffects()
+  const run = runOnce(check, setting.initial, steps, combineListeners(verdicts, watch))
+  // A preStop sleep may only postpone the violation until after the end of the run.
+  awaitEffectOfFaults(run)
+  const effects = watch.effects()
+  if (failureKey(run)) return { type: lacksTarget(run) ? 'unknown' : 'failed', effects }
+  if (run.violation || run.injected.length < failed.injected.length) return { type: 'unknown', effects }
+  const violated = check.expect.indexOf(failed.violation!.monitor.expectation)
+  const hasHeld = verdicts.judge(run, check.alreadyBroken ?? [])[violated]?.verdict === 'held'
+  return { type: hasHeld ? 'passed' : 'unknown', effects }
+}
+
+const stepsFor = ({ initial }: ReplaySetting, failed: CheckRun, changedWorkloads: readonly string[]): readonly Step[] =>
+  retargetedSteps(failed, { ...failed, initial }, failed.injected, changedWorkloads)
+
+export const replayIn = (setting: ReplaySetting, failed: CheckRun, changedWorkloads: readonly string[]): TrialRun =>
+  replaySteps(setting, failed, stepsFor(setting, failed, changedWorkloads))
 
 const MAX_OTHER_NODES = 8
 
 /** Also aims the last fault on a node at the other nodes, so that a change does not pass by putting the same crowd of Pods elsewhere. */
 export function replayOnEachNode(
-  initial: InitialState,
+  setting: ReplaySetting,
   failed: CheckRun,
   changedWorkloads: readonly string[],
-): ReplayResult {
-  const steps = retargetedSteps(failed, { ...failed, initial }, failed.injected, changedWorkloads)
-  const result = replaySteps(initial, failed, steps)
-  const nodes = workerNodes(initial.world)
+): TrialRun {
+  const steps = stepsFor(setting, failed, changedWorkloads)
+  const result = replaySteps(setting, failed, steps)
+  const nodes = workerNodes(setting.initial.world)
   const last = steps.filter((step) => 'fault' in step).findLast(({ target }) => nodes.includes(target))
-  if (result !== 'passed' || !last) return result
+  if (result.type !== 'passed' || !last) return result
   const failsOn = (target: string): boolean =>
-    replaySteps(initial, failed, steps.with(steps.indexOf(last), { ...last, target })) === 'failed'
+    replaySteps(setting, failed, steps.with(steps.indexOf(last), { ...last, target })).type === 'failed'
   const others = nodes.filter((node) => node !== last.target).slice(0, MAX_OTHER_NODES)
-  return others.some(failsOn) ? 'failed' : 'passed'
+  return others.some(failsOn) ? { ...result, type: 'failed' } : result
 }

@@ -4,10 +4,10 @@ import { code, fullCode, named } from '../../../../diagnosis/text/cause-text.ts'
 import { flowYaml } from '../../../../std/flow-yaml.ts'
 import { jsonAtPath } from '../../../../std/json-value.ts'
 import { getOwn } from '../../../../std/own.ts'
+import { blamedSettingOf } from '../../../fixes/remedies/hidden-cause.ts'
 import { writtenMetadata } from '../../../model/metadata.ts'
 import type { RecordedRun, Sentence } from '../../../model/recorded-run.ts'
 import type { ObjectChange } from '../../../model/remedy.ts'
-import { blamedSettingOf } from '../../advice/hidden-cause.ts'
 import { paragraph, say, shortFieldText, zh } from './words/sentences.ts'
 
 /** By the name of a field that is set, or the kind of an object that is added. Each completes "so that …". */

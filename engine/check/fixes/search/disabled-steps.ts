@@ -1,0 +1,52 @@
+/** Tests whether a Check that holds with some remedies still does in its steps what it did without them. */
+import { lazy } from '../../../std/cache.ts'
+import { unique } from '../../../std/lists.ts'
+import type { ObjectChange } from '../../model/remedy.ts'
+import type { RunPlan } from '../../model/run-plan.ts'
+import { fairTrial, lostEffectText, type TrialRun } from '../../specs/advice/fair-trial.ts'
+import { effectsToKeepOf } from '../../specs/advice/original-run.ts'
+import { watchEffects } from '../../specs/advice/step-effects.ts'
+import { type CheckOptions, environmentOfCheck } from '../../specs/check-options.ts'
+import type { CheckFile } from '../../specs/file/check-file.ts'
+import { checkWithValues, stepValuesOf } from '../../specs/for-each/values.ts'
+import { cachedDeployBySeed, initialStateOf } from '../../specs/initial-state.ts'
+import type { LoadedInputs } from '../../specs/inputs/inputs.ts'
+import { failureKey } from '../../specs/run/failure.ts'
+import { runOnce } from '../../specs/run/run.ts'
+
+/** Says why the verdict with these changes is no evidence, if it is none. */
+type StepTest = (changes: readonly ObjectChange[], changed: LoadedInputs) => string | undefined
+
+/**
+ * The generated faults are left out, because the search of the whole Check aims them at every workload anew.
+ * @param plan That of the counterexample.
+ */
+export function stepTestFor(written: CheckFile, given: CheckOptions, plan: RunPlan | undefined): StepTest {
+  const options = { ...given, environment: environmentOfCheck(written, given.environment) }
+  const { seed } = plan ?? given
+  const subjects = unique(written.steps.flatMap(({ forEach }) => forEach ?? []))
+  const original = lazy(() => {
+    const deployed = cachedDeployBySeed(written, given.inputsOf(written), options)(seed)
+    const values = subjects.flatMap(
+      (one) => stepValuesOf(one, written, deployed).find(({ title }) => plan?.values?.includes(title) ?? true) ?? [],
+    )
+    const check = checkWithValues(written, values)
+    return { check, effectsToKeep: effectsToKeepOf({ check, initial: initialStateOf(deployed), injected: [] }) }
+  })
+  const hitsEveryNode = subjects.some((subject) => subject !== 'workload')
+  return (changes, changed) => {
+    if (written.steps.length === 0) return undefined
+    const { check, effectsToKeep } = original()
+    const required = effectsToKeep(changes).filter(({ type }) => type !== 'disrupts' || !hitsEveryNode)
+    if (required.length === 0) return undefined
+    const deployWith = cachedDeployBySeed(written, changed, options)
+    const runWith = (offset: number): TrialRun => {
+      const watch = watchEffects()
+      const run = runOnce(check, initialStateOf(deployWith(seed + offset)), [], watch)
+      return { type: failureKey(run) ? 'failed' : 'passed', effects: watch.effects() }
+    }
+    const result = fairTrial(() => required, runWith)
+    if (result.type === 'untested') return `some remedies pass only because ${lostEffectText(result.lost)}`
+    return result.type === 'passed' ? undefined : 'some remedies pass only with a lucky placement of the Pods'
+  }
+}

@@ -1,0 +1,76 @@
+/**
+ * Decides whether the trial of a fix has tested it. A run that passes shows nothing if the fix has taken away the effect of a step, as
+ * `replicas: 3` does to a step that scales to 3, or if the Pods happen to have left the node that a step drains. The advice of a Check,
+ * the player, `--find-fixes` and `kubefold risks` all ask here.
+ */
+import { titleOf } from '../../model/identity.ts'
+import type { ObjectChange } from '../../model/remedy.ts'
+import { effectKey, type StepEffect } from './step-effects.ts'
+
+export interface TrialRun {
+  /** `unknown`: nothing is violated, but the expectation has not held either. */
+  readonly type: 'passed' | 'failed' | 'unknown'
+  readonly effects: readonly StepEffect[]
+}
+
+export type TrialResult = { readonly type: TrialRun['type'] } | { readonly type: 'untested'; readonly lost: StepEffect }
+
+/** With three nodes, a Pod misses one of them under all of these seeds in one trial of a hundred. */
+const MAX_SEEDS = 12
+
+const isDisruption = ({ type }: StepEffect): boolean => type === 'disrupts'
+
+/** To leave `spec.replicas` to an autoscaler is meant to keep an apply from resetting it. */
+const isMeantToEnd = ({ type, object }: StepEffect, change: ObjectChange): boolean =>
+  type === 'scales down' &&
+  change.type === 'set' &&
+  change.value === undefined &&
+  change.path.join('.') === 'spec.replicas' &&
+  titleOf(change.target) === object
+
+/**
+ * The effects of the run without a fix that its trial must have too. A node also runs Pods that have no part in the failure, so only the
+ * disruptions of the first list of `suspects` that has any are required. If none has, all are.
+ */
+export function requiredEffects(
+  before: readonly StepEffect[],
+  changes: readonly ObjectChange[],
+  suspects: readonly (readonly string[])[],
+): readonly StepEffect[] {
+  const disruptions = before.filter(isDisruption)
+  const ofSuspects = suspects
+    .map((workloads) => disruptions.filter(({ object }) => workloads.includes(object)))
+    .find(({ length }) => length > 0)
+  const writes = before.filter((one) => !isDisruption(one) && !changes.some((change) => isMeantToEnd(one, change)))
+  return [...writes, ...(ofSuspects ?? disruptions)]
+}
+
+function lostIn({ effects }: TrialRun, required: readonly StepEffect[]): readonly StepEffect[] {
+  // A rollout or a new number of replicas is a change too.
+  const kept = new Set(effects.flatMap((effect) => [effectKey(effect), effectKey({ ...effect, type: 'changes' })]))
+  return required.filter((effect) => !kept.has(effectKey(effect)))
+}
+
+/**
+ * If the Pods have escaped a disruption, further seeds are tried until the scheduler puts them in its way.
+ * @param runWith Makes the run with the fix. Its argument is added to the seed.
+ */
+export function fairTrial(required: () => readonly StepEffect[], runWith: (offset: number) => TrialRun): TrialResult {
+  const first = runWith(0)
+  if (first.type === 'failed') return { type: 'failed' }
+  let lost = lostIn(first, required())
+  if (first.type === 'unknown' && lost.every(isDisruption)) return { type: 'unknown' }
+  for (let offset = 1; offset < MAX_SEEDS && lost.length > 0 && lost.every(isDisruption); offset++) {
+    const run = runWith(offset)
+    const stillLost = lostIn(run, lost)
+    if (run.type === 'failed' && stillLost.length < lost.length) return { type: 'failed' }
+    if (run.type === 'passed') lost = stillLost
+  }
+  return lost[0] ? { type: 'untested', lost: lost[0] } : { type: 'passed' }
+}
+
+/** Completes "With the fix, …". */
+export function lostEffectText({ type, object, step, fault }: StepEffect): string {
+  if (step === undefined) return `${fault ? `the ${fault} no longer hits` : 'no step hits'} a Pod of ${object}`
+  return `step ${step} no longer ${type} ${type === 'creates' || type === 'deletes' ? 'any ' : ''}${object}`
+}

@@ -1,0 +1,50 @@
+/** Repeats a run without any fix, to learn which effects of its steps the trial of a fix must keep. */
+import { lazy } from '../../../std/cache.ts'
+import { titleOf } from '../../model/identity.ts'
+import { changedManifestOf, type ObjectChange } from '../../model/remedy.ts'
+import { conditionsOf } from '../file/check-file.ts'
+import type { CheckRun } from '../run/check-run.ts'
+import { workloadOfObject } from '../run/pod-workload.ts'
+import { runOnce } from '../run/run.ts'
+import { requiredEffects } from './fair-trial.ts'
+import { type StepEffect, watchEffects } from './step-effects.ts'
+
+type RunInputs = Pick<CheckRun, 'check' | 'initial' | 'injected'>
+
+interface OriginalRun {
+  readonly effects: readonly StepEffect[]
+  /** The workloads that the violated expectations speak of. */
+  readonly involved: readonly string[]
+}
+
+const hasStepsLeft = ({ schedule, wait, active, queue }: CheckRun): boolean =>
+  schedule.some((item) => 'step' in item) || wait !== undefined || active !== undefined || queue.length > 0
+
+/** It goes on after a violation, because a fix must not disable a later step either. */
+function repeatRun({ check, initial, injected }: RunInputs): OriginalRun {
+  const watch = watchEffects()
+  const involved: string[] = []
+  let violated: CheckRun | undefined
+  if (check.steps.length + injected.length === 0) return { effects: [], involved }
+  runOnce(check, initial, injected, {
+    ...watch,
+    onViolationAndGoOn({ monitor }, run) {
+      violated = run
+      const objects = conditionsOf(monitor.expectation).flatMap(({ involvedObjects }) => involvedObjects(initial))
+      involved.push(...objects.map((object) => workloadOfObject(initial.world, object)))
+    },
+    onObserved() {
+      if (violated && !hasStepsLeft(violated)) violated.isStopped = true
+    },
+  })
+  return { effects: watch.effects(), involved }
+}
+
+export type EffectsToKeep = (changes: readonly ObjectChange[]) => readonly StepEffect[]
+
+/** The run is repeated once, and only when the result is first called. */
+export function effectsToKeepOf(run: RunInputs): EffectsToKeep {
+  const original = lazy(() => repeatRun(run))
+  return (changes) =>
+    requiredEffects(original().effects, changes, [original().involved, changes.map(changedManifestOf).map(titleOf)])
+}

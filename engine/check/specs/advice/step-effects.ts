@@ -1,0 +1,92 @@
+/** Observes what the steps and faults of a run do to the application, in a form that can be compared between runs with other manifests. */
+import { type KubeObject, keyOf } from '../../../api/object.ts'
+import { LAST_APPLIED_ANNOTATION } from '../../../api/well-known-names.ts'
+import type { World } from '../../../cluster/world.ts'
+import { getObject, type LoggedChange, objectChangesSince } from '../../../etcd/store.ts'
+import { activePodsOf, isApplicationPod } from '../../../search/faults/targets.ts'
+import { jsonAtPath, jsonEquals, jsonListAt, jsonMapAt, withoutKey } from '../../../std/json-value.ts'
+import type { CommandStep } from '../file/check-file.ts'
+import type { CheckRun, RunListener } from '../run/check-run.ts'
+import { workloadOfObject, workloadOfPod } from '../run/pod-workload.ts'
+
+export interface StepEffect {
+  /** `disrupts`: a Pod of the workload, or its node, is hit. Only that depends on where the scheduler has put the Pods. */
+  readonly type: 'disrupts' | 'scales up' | 'scales down' | 'rolls out' | 'changes' | 'creates' | 'deletes'
+  /** A title. What is created or deleted has only its kind, because its name may be generated. */
+  readonly object: string
+  /** The number of the step, from 1. Absent for `disrupts`, because it does not matter which of several drains meets a Pod. */
+  readonly step?: number
+  readonly fault?: string
+}
+
+export interface EffectWatch extends RunListener {
+  readonly effects: () => readonly StepEffect[]
+}
+
+export const effectKey = ({ type, object, step, fault }: StepEffect): string => [type, object, step, fault].join('\n')
+
+/** `names` are those of nodes, or the keys of Pods. */
+const disruptionsOf = (world: World, names: readonly string[]): readonly StepEffect[] =>
+  activePodsOf(world)
+    .filter(isApplicationPod)
+    .filter((pod) => names.includes(keyOf(pod)) || names.includes(pod.spec.nodeName ?? ''))
+    .map((pod) => ({ type: 'disrupts', object: workloadOfPod(world, pod) }))
+
+const repelsPods = ({ before, after }: LoggedChange): boolean =>
+  after === undefined ||
+  (jsonAtPath(after, 'spec', 'unschedulable') === true && !jsonAtPath(before, 'spec', 'unschedulable')) ||
+  jsonListAt(after, 'spec', 'taints').length > jsonListAt(before, 'spec', 'taints').length
+
+const contentOf = ({ metadata, ...content }: KubeObject): object => ({
+  ...withoutKey(jsonMapAt(content), 'status'),
+  labels: metadata.labels,
+  annotations: withoutKey(jsonMapAt(metadata, 'annotations'), LAST_APPLIED_ANNOTATION),
+})
+
+function typesOfUpdate(before: KubeObject, after: KubeObject, atStart?: KubeObject): readonly StepEffect['type'][] {
+  const templateOf = (object: KubeObject | undefined): unknown => jsonAtPath(object, 'spec', 'template')
+  const hasNewTemplate = !jsonEquals(templateOf(before), templateOf(after))
+  // A script may roll back only if a rollout fails, which is just what a fix prevents.
+  if (hasNewTemplate && jsonEquals(templateOf(after), templateOf(atStart))) return []
+  const addedReplicas = Number(jsonAtPath(after, 'spec', 'replicas')) - Number(jsonAtPath(before, 'spec', 'replicas'))
+  const types: StepEffect['type'][] = hasNewTemplate ? ['rolls out'] : []
+  if (addedReplicas > 0) types.push('scales up')
+  if (addedReplicas < 0) types.push('scales down')
+  return types.length > 0 || jsonEquals(contentOf(before), contentOf(after)) ? types : ['changes']
+}
+
+function effectsOfWrite(write: LoggedChange, step: number, world: World, start: World): readonly StepEffect[] {
+  const { resource, key, before, after } = write
+  if (resource === 'nodes') return repelsPods(write) ? disruptionsOf(world, [key]) : []
+  if (resource === 'pods' && before) return disruptionsOf(world, [key])
+  // Helm writes the record of a release even if the release changes nothing.
+  if ((after ?? before)!.metadata.labels?.owner === 'helm') return []
+  if (!before || !after) return [{ type: after ? 'creates' : 'deletes', object: (after ?? before)!.kind, step }]
+  const types = typesOfUpdate(before, after, getObject(start.server.store, resource, key))
+  return types.map((type) => ({ type, object: workloadOfObject(world, after), step }))
+}
+
+export function watchEffects(): EffectWatch {
+  const effects = new Map<string, StepEffect>()
+  const add = (effect: StepEffect): void => void effects.set(effectKey(effect), effect)
+  let run: CheckRun
+  let command: CommandStep | undefined
+  return {
+    effects: () => [...effects.values()],
+    onStart(started) {
+      run = started
+    },
+    onStep(step) {
+      if ('run' in step) command = step
+      if (!('fault' in step)) return
+      for (const effect of disruptionsOf(run.world, step.target.split(' '))) add({ ...effect, fault: step.fault })
+    },
+    onFact(before, after, fact) {
+      // A step that must be refused is cured by having no effect.
+      if (!command || command.refusal || !('terminal' in fact)) return
+      const step = Number(command.path?.at(-1)) + 1
+      for (const write of objectChangesSince(after.server.store, before.server.store.revision) ?? [])
+        effectsOfWrite(write, step, before, run.initial.world).forEach(add)
+    },
+  }
+}
