@@ -9,6 +9,7 @@ import {
 import { POLICY_AGENT } from '../../../cluster/network-policies.ts'
 import { PRESETS } from '../../../cluster/presets/presets.ts'
 import type { World } from '../../../cluster/world.ts'
+import { listObjects } from '../../../etcd/store.ts'
 import type { ImageSettings } from '../../../images/registry/image-settings.ts'
 import { optimizationsEnabled } from '../../../std/cache.ts'
 import { type Millis, minutes } from '../../../std/time.ts'
@@ -131,7 +132,7 @@ function presetCluster(preset: string, inventory: ManifestIndex, options: Deploy
     ...options,
     addOns,
   })
-  const needsStorage = claimsOf(inventory).length > 0
+  const needsStorage = claimsOf(inventory).length > 0 && !options.replacesProvisioners
   const history = needsStorage ? installDefaultStorage(started) : started
   const installed = needsStorage ? [...addOns, 'local-path-storage'] : addOns
   const [first] = inventory.workloads
@@ -351,5 +352,11 @@ export function deploy(manifests: readonly Manifest[], options: DeployOptions): 
   if (optimizationsEnabled() && isOnlyNodes(preset) && exceedsCapacity(manifests, empty.history.world))
     return onNodePools()
   const onPreset = deployAsDescribed(empty, manifests, options)
-  return isReadyGivenMissingObjects(onPreset) || !isOnlyNodes(preset) ? onPreset : onNodePools()
+  if (isReadyGivenMissingObjects(onPreset)) return onPreset
+  if (isOnlyNodes(preset)) return onNodePools()
+  // The preset keeps its nodes, but it may lack the provisioner that a claim needs.
+  const claims = listObjects(onPreset.world.server.store, 'persistentvolumeclaims')
+  if (claims.every(({ status }) => status?.phase === 'Bound')) return onPreset
+  const withStandIn = { ...options, replacesProvisioners: true }
+  return deployAsDescribed(presetCluster(preset, inventory, withStandIn), manifests, withStandIn)
 }

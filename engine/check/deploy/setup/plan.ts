@@ -30,6 +30,8 @@ import { planWebhooks } from './webhooks.ts'
 
 export interface PlanOptions extends MissingObjectOptions, Pick<KnownPresence, 'createdByPipeline'> {
   readonly environment: Environment
+  /** A preset gets the stand-in CSI driver in place of every provisioner, as other clusters always do. */
+  readonly replacesProvisioners?: boolean
   /** Manifests that are applied later: the cluster is prepared for them too. */
   readonly laterManifests?: readonly Manifest[]
   /** The user has listed what the cluster already has, so anything else is missing. By default, `describesCluster(environment)`. */
@@ -119,11 +121,9 @@ export function planCluster(
   planSelectors(setup, options)
   planBundledCrds(setup, (name) => existsIn(world, { kind: 'CustomResourceDefinition', namespace: '', name }))
   planWebhooks(setup, isPreset)
-  if (isPreset) planStandInDriver(setup)
-  else {
-    planStorage(setup, options)
-    planExternalComponents(setup)
-  }
+  if (isPreset && !options.replacesProvisioners) planStandInDriver(setup)
+  else planStorage(setup, options)
+  if (!isPreset) planExternalComponents(setup)
   if (environment.liveCluster) planLiveCluster(setup, environment.liveCluster)
   return setup
 }
