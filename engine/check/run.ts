@@ -259,12 +259,16 @@ function assumptionErrorsOf({ applications, checks }: CheckedRevision): readonly
 function emptyReport(options: RunOptions): Report {
   const { config, nodeCount, snapshot } = options
   const base = options.base ?? (snapshot && baseOfSnapshot(snapshot))
+  const liveSources = [options.base, snapshot && baseOfSnapshot(snapshot)].flatMap((one) =>
+    one && 'dump' in one ? one.info.name : [],
+  )
   return {
     files: 0,
     ...(config.file && { configFile: config.file }),
     ...(config.version && { kubernetesVersion: config.version }),
     ...(nodeCount && { nodes: nodeCount }),
     ...(base && { base: base.info }),
+    ...(liveSources.length > 0 && { liveSources }),
     seed: options.seed,
     timeout: options.timeout,
     isStatic: options.isStatic,

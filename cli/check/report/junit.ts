@@ -19,7 +19,7 @@ import { environmentsByImportance } from '../../../engine/check/report/results/i
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { distinctBy } from '../../../engine/std/lists.ts'
 import { acceptedText, leftOutLines, versionText } from './coverage-wording.ts'
-import { withoutUnchanged } from './plan-wording.ts'
+import { checkScopeText, withoutUnchanged } from './plan-wording.ts'
 import { printable, printableLines } from './printable.ts'
 import { searchText, searchTitle } from './search-wording.ts'
 import {
@@ -209,13 +209,14 @@ function searchSuite({ searches = [] }: Report): readonly Suite[] {
   return cases.length > 0 ? [{ name: 'search-values', cases }] : []
 }
 
-/** Only present if the coverage keeps the run from passing, if findings were accepted, or if a Kubernetes version was given. */
+/** Only present if the coverage keeps the run from passing, or if there is a remark on accepted findings, a version or a base. */
 function coverageSuite(report: Report): readonly Suite[] {
   const { problem } = runVerdictOf(report)
   const accepted = acceptedText(report)
-  const output = [versionText(report), ...leftOutLines(report), accepted].filter(Boolean).join('\n')
+  const scope = checkScopeText(report)
+  const output = [versionText(report), scope, ...leftOutLines(report), accepted].filter(Boolean).join('\n')
   const cases = [{ name: 'coverage', skipped: problem && `Inconclusive: ${problem}` }]
-  return problem || accepted || report.kubernetesVersion ? [{ name: 'coverage', cases, output }] : []
+  return problem || accepted || scope || report.kubernetesVersion ? [{ name: 'coverage', cases, output }] : []
 }
 
 export function junit(whole: Report, exit: number): string {

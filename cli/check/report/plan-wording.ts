@@ -13,6 +13,7 @@ import type {
 import { levelOf } from '../../../engine/check/model/finding-level.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
 import { closesNeededConnection } from '../../../engine/check/report/plan/connection-order.ts'
+import { comparedBaseOf } from '../../../engine/check/report/results/comparison.ts'
 import { countActions } from '../../../engine/check/report/results/counts.ts'
 import { importanceRank } from '../../../engine/check/report/results/importance.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
@@ -77,8 +78,21 @@ function summaryGroupOf(change: ChangeResult): (typeof SUMMARY_GROUPS)[number] {
   return change.plan ? 'with no object changes' : 'changed'
 }
 
+const baseNameText = (name: string): string => (name === '-' ? 'standard input' : name)
+
+/** What the verdicts of Checks do not cover, although the command line may suggest it. */
+export function checkScopeText({ base, checks, liveSources }: Report): string {
+  if (!base || checks.length === 0) return ''
+  const limit = liveSources
+    ? `use the objects of ${liveSources.map(baseNameText).join(' or ')}`
+    : `test the upgrade from ${base.name}`
+  return `A Check starts from a new simulated cluster, and does not ${limit}.`
+}
+
 /** `Compared with origin/main (1a2b3c4d): 1 application changed, 99 unchanged.` Empty without a base. */
-export function baseText({ base, applications, notRendered }: Report): string {
+function comparisonText(report: Report): string {
+  const { applications, notRendered } = report
+  const base = comparedBaseOf(report)
   if (!base) return ''
   const byGroup = groupBy(
     applications.flatMap(({ change }) => change ?? []),
@@ -90,13 +104,16 @@ export function baseText({ base, applications, notRendered }: Report): string {
     return `${subject} ${group}`
   })
   const commit = base.commit?.slice(0, SHORT_COMMIT)
-  const given = base.name === '-' ? 'standard input' : base.name
+  const given = baseNameText(base.name)
   const name = commit && !given.startsWith(commit) ? `${given} (${commit})` : given
   const partial = notRendered
     ? ` Old findings of ${counted(notRendered, 'application')} are not listed; --render-all lists them.`
     : ''
   return counts.length > 0 ? `Compared with ${name}: ${counts.join(', ')}.${partial}` : `Compared with ${name}.`
 }
+
+export const baseText = (report: Report): string =>
+  [comparisonText(report), checkScopeText(report)].filter(Boolean).join(' ')
 
 const ACTIONS: Readonly<Record<ObjectChange['action'], string>> = {
   create: 'to create',

@@ -2,8 +2,11 @@ import { expect, test } from 'vitest'
 import type { ChangePlan, ObjectChange } from '../../../engine/check/model/change-result.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
 import { reportJson } from '../../../engine/check/report/results/json.ts'
+import { checkYaml, configMapYaml, HOLDS } from '../../../engine/check/specs/fixtures.ts'
+import { checkFiles } from '../../../tests/helpers/check-files.ts'
 import { html } from './html/page.ts'
 import { reportText } from './index.ts'
+import { junit } from './junit.ts'
 import { markdown } from './markdown.ts'
 import { outsideFilesText } from './wording.ts'
 
@@ -67,6 +70,23 @@ test('the text starts with the plan, folds version labels, and only counts uncha
 test('a dump on standard input is named in words', () => {
   const report = { ...reportOf(application('legacy')), base: { type: 'dump', name: '-' } }
   expect(reportText(report, { color: false })).toContain('Compared with standard input: 1 application unchanged.')
+})
+
+test('no format claims that a Check was compared with live objects', async () => {
+  const files = { 'check.yaml': `${checkYaml(HOLDS)}---\n${configMapYaml('a')}` }
+  const checked = await checkFiles(files, 'check.yaml')
+  const report = { ...checked, base: { type: 'cluster', name: 'prod' }, liveSources: ['prod'] }
+  for (const text of [reportText(report, {}), markdown(report, 0), html(report, 0, {}), junit(report, 0)]) {
+    expect(text).not.toContain('Compared with')
+    expect(text).toContain('does not use the objects of prod')
+  }
+  expect(reportJson(report, 0)).not.toHaveProperty('base')
+  expect(reportJson(report, 0).notUsedByChecks).toEqual(['prod'])
+  const withApplication = { ...report, applications: [application('legacy')] }
+  expect(reportText(withApplication, {})).toContain('Compared with prod: 1 application unchanged. A Check starts')
+  expect(reportText({ ...checked, base: { type: 'git', name: 'main' } }, {})).toContain(
+    'not test the upgrade from main',
+  )
 })
 
 test('a field that changes in every object is shown once', () => {

@@ -21,6 +21,7 @@ import { minorText, SIMULATED_MINOR } from '../../model/kubernetes-version.ts'
 import type { ApplicationResult, Report } from '../../model/report.ts'
 import type { ReplicaSeries, WorkloadOutcome } from '../../model/scenario-result.ts'
 import { outputNamesOf } from '../../rules/output-names.ts'
+import { comparedBaseOf } from './comparison.ts'
 import { countActions, countFindings, countsOf } from './counts.ts'
 import { coverageOf } from './coverage.ts'
 import { applicationOutcome, environmentsOf } from './environments.ts'
@@ -243,6 +244,7 @@ function environmentsJson(report: Report) {
 
 export function reportJson(report: Report, exit: number) {
   const names = uniqueNames(report.applications)
+  const base = comparedBaseOf(report)
   const applications = report.applications.map((one, index) => ({ ...one, name: names[index]! }))
   return {
     exit,
@@ -256,7 +258,8 @@ export function reportJson(report: Report, exit: number) {
     ...(report.kubernetesVersion && {
       kubernetesVersion: { api: report.kubernetesVersion.gitVersion, behavior: minorText(SIMULATED_MINOR) },
     }),
-    ...(report.base && { base: report.base }),
+    ...(base && { base }),
+    ...(report.liveSources && report.checks.length > 0 && { notUsedByChecks: report.liveSources }),
     ...(report.notRendered && { notRendered: report.notRendered }),
     readyAfterSeconds: inSeconds(readyAfterOf(report)),
     coverage: { ...coverageOf(report), problem: runVerdictOf(report).problem ?? null },
