@@ -165,3 +165,77 @@ test('the second round tries every value of a step, and credits no expectation t
   expect(statuses).toEqual(['breakable', 'breakable', 'exempt'])
   expect(checks[0].expectations.map(({ brokenBy }) => brokenBy.length)).toEqual([4, 1, 0])
 })
+
+test('a strict part does not cover for a loose one, and a guard is no part', async () => {
+  const expectations = [
+    '{always: "deployments.all(d, d.spec.replicas >= 2 && d.spec.replicas < 99)"}',
+    '{forEach: deployments, never: "object.spec.replicas < 2 || object.spec.replicas > 3"}',
+    `{when: "true", then: "deployments.all(d, d.spec.replicas >= 2) && pods.size() < 99", within: 1s}`,
+    '{always: "deployments.all(d, has(d.spec.replicas) && d.spec.replicas >= 2)"}',
+  ]
+  const { exit, checks } = await mutate(withWeb(`expect: [${expectations}]`))
+  expect(exit).toBe(1)
+  expect(checks[0].expectations.map(({ parts }) => parts.map(({ status }) => status))).toEqual([
+    ['breakable', 'never broken'],
+    ['breakable', 'breakable'],
+    ['breakable', 'never broken'],
+    ['breakable'],
+  ])
+})
+
+const anyContainer = (test) => `{never: "pods.exists(p, p.spec.containers.exists(c, ${test}))"}`
+
+test('a ban on a mistake that no mutant makes is reported, and passes', async () => {
+  const bans = [
+    `{never: "pods.exists(p, p.metadata.name == 'debug')"}`,
+    '{always: "secrets.size() == 0"}',
+    '{always: "pods.all(p, !p.spec.?shareProcessNamespace.orValue(false))"}',
+    '{never: {kind: Service, spec: {type: ExternalName}}}',
+    `{never: "can('group:system:authenticated', 'get', 'secrets')"}`,
+    anyContainer("c.image.contains('busybox')"),
+  ]
+  const { exit, checks } = await mutate(withWeb(`expect: [${bans}]`))
+  expect(checks[0].expectations).toMatchObject(bans.map(() => ({ status: 'exempt', isOutOfReach: true })))
+  expect(exit).toBe(0)
+})
+
+test.each([
+  '{never: "pods.size() > 40"}',
+  '{never: "deployments.exists(d, d.spec.replicas == 40)"}',
+  '{never: "false"}',
+  '{never: "pods.exists(p, has(p.spec.hostAliases) && false)"}',
+  `{never: "pods.exists(p, p.spec.dnsPolicy == 'None' && p.spec.dnsPolicy == 'Default')"}`,
+  '{never: {kind: Pod, status: {phase: Failed}}}',
+  anyContainer("c.image.endsWith(':lastest')"),
+  anyContainer('c.?securityContext.?privileged.orValue(false) && p.spec.?hostPID.orValue(false)'),
+])('%s is too loose or is never put to the test, and fails', async (ban) => {
+  expect(await mutate(withWeb(`expect: [${ban}]`))).toMatchObject({ exit: 1, statuses: ['never broken'] })
+})
+
+test('a connection that two policies block is out of the reach of one mistake', async () => {
+  const policy = (name) =>
+    `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: ${name}}, spec: {podSelector: {}}}`
+  const service =
+    '{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}'
+  const files = withWeb(`expect: [{never: "reaches('app=api', 'web:80')"}]`)
+  files['web.yaml'] = [WEB, WEB.replaceAll('web', 'api'), service, policy('a'), policy('b')].join('\n---\n')
+  expect(await mutate(files)).toMatchObject({ exit: 0, statuses: ['exempt'] })
+})
+
+test('the misses that touch what the Check reads come first', async () => {
+  const files = withWeb(`expect: [{always: "pods.labelled('app=web').ready().size() >= 2"}]`)
+  files['web.yaml'] = `${WEB.replaceAll('web', 'api')}---\n${WEB}`
+  const { text } = await runCommand(check, join(folderWith(files), 'check.yaml'), '--mutate', '--jobs=1')
+  const [related, others] = text.split('Missed.')[1].split('These seem unrelated')
+  expect(related).toContain('default/web has the strategy Recreate')
+  expect(related).not.toMatch(/default\/api|privileged/)
+  expect(others).toContain('default/api has the strategy Recreate')
+})
+
+test('the value at a step can be one part of a condition', async () => {
+  const replaced = "pods.all(p, !(p.metadata.uid in at('restart', pods.map(q, q.metadata.uid))))"
+  const steps = '[{name: restart, run: kubectl rollout restart deploy/web}]'
+  const expected = `{eventually: "rolledOut() && ${replaced}", after: restart}`
+  const { checks } = await mutate(withWeb(`steps: ${steps}, expect: [${expected}]`))
+  expect(checks[0].expectations).toMatchObject([{ parts: [{ status: 'breakable' }, { status: 'breakable' }] }])
+})

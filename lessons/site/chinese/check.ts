@@ -109,6 +109,13 @@ const SENTENCES: Patterns = {
   'Run it without --mutate for the details, and make it hold first.': '请去掉 --mutate 运行以查看详情，先让它成立。',
   '✓ caught {n} mistake(s): {}': '✓ 抓到{}个错误：{}',
   '✗ no mutant breaks it: {}': '✗ 没有变异体能打破它：{}',
+  '- no mutant makes the mistake that it bans: {}': '- 没有变异体会犯它所禁止的错误：{}',
+  'Not every part of it caught a mistake:': '它的某些部分没有抓到任何错误：',
+  'These seem unrelated to what the expectations read:': '以下错误看起来与期望读取的内容无关：',
+  'Passed, but no mutant tested {n} ban(s). To test a ban, make its mistake by hand.':
+    '通过，但有{}条禁令没有被任何变异体检验。要检验一条禁令，请手动制造它所禁止的错误。',
+  'Failed: {n} part(s) of the expectations caught no mistake. Make the condition stricter, or add the step or the fault that would violate it.':
+    '未通过：期望中有{}个部分没有抓到任何错误。请收紧条件，或者加入会违反它的步骤或故障。',
   'and {n} more, which --verbose lists': '还有{}个，可以用 --verbose 列出',
   'Missed. The Checks still hold with each of these mistakes:':
     '以下错误被漏掉了，出现其中任何一个，Check 都仍然成立：',

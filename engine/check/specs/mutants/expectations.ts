@@ -1,7 +1,18 @@
-/** Says which expectations a mutant must break, and takes expectations out of a Check, so that their violations no longer end its runs. */
-import { type JsonObject, type JsonValue, jsonMapAt, withJsonAtPath, withoutKey } from '../../../std/json-value.ts'
+/**
+ * Says which expectations a mutant must break. It adds their parts to a Check as further expectations, and takes expectations out of it, so
+ * that their violations no longer end its runs.
+ */
+import {
+  type JsonObject,
+  type JsonValue,
+  jsonListAt,
+  jsonMapAt,
+  withJsonAtPath,
+  withoutKey,
+} from '../../../std/json-value.ts'
 import { type CheckFile, type Expectation, type ObjectExpectation, START_POINTS } from '../file/check-file.ts'
 import { readCheckFile } from '../file/read-check.ts'
+import { partsOfCondition } from './parts.ts'
 import type { Subject } from './subject.ts'
 
 export type AnyExpectation = Expectation | ObjectExpectation
@@ -20,8 +31,45 @@ function withLenientStep(document: JsonValue, expectation: AnyExpectation): Json
   return withJsonAtPath(document, path, { ...withoutKey(jsonMapAt(document, ...path), 'refused'), mayFail: true })
 }
 
-export function checkWithout({ options }: Subject, removed: readonly AnyExpectation[]): CheckFile {
-  const document = removed.filter(isOfStep).reduce<JsonValue>(withLenientStep, options.manifest.object)
+/** A Check in which each part of a condition is also an expectation of its own. */
+export interface PartedCheck {
+  readonly document: JsonObject
+  readonly check: CheckFile
+  /** The key of the expectation from which each part comes. */
+  readonly parents: ReadonlyMap<AnyExpectation, string>
+}
+
+const withExpectations = (document: JsonObject, expect: readonly JsonValue[]): JsonObject =>
+  withJsonAtPath(document, ['spec', 'expect'], expect) as JsonObject
+
+/** A part that is no valid condition without the others is left out. */
+function writtenPartsOf(document: JsonObject, expectation: Expectation): readonly JsonObject[] {
+  if (isOfStep(expectation) || isExempt(expectation) || expectation.is === 'steady') return []
+  const { is, path } = expectation
+  const written = withoutKey(jsonMapAt(document, 'spec', 'expect', Number(path[2])), 'name')
+  const field = is === 'when' ? 'then' : path.at(-1)!
+  const condition = written[field]
+  if (typeof condition !== 'string') return []
+  return partsOfCondition(condition, is !== 'never')
+    .map((part) => ({ ...written, [field]: part }))
+    .filter((part) => readCheckFile(withExpectations(document, [part])).check)
+}
+
+export function partedCheckOf({ check: whole, options }: Subject): PartedCheck {
+  const { object } = options.manifest
+  const parts = whole.expect.flatMap((parent) => writtenPartsOf(object, parent).map((written) => ({ parent, written })))
+  if (parts.length === 0) return { document: object, check: whole, parents: new Map() }
+  const document = withExpectations(object, [
+    ...jsonListAt(object, 'spec', 'expect'),
+    ...parts.map(({ written }) => written),
+  ])
+  const check = readCheckFile(document).check!
+  const added = check.expect.filter((one) => !isOfStep(one)).slice(-parts.length)
+  return { document, check, parents: new Map(added.map((part, index) => [part, expectationKey(parts[index]!.parent)])) }
+}
+
+export function checkWithout(parted: PartedCheck, removed: readonly AnyExpectation[]): CheckFile {
+  const document = removed.filter(isOfStep).reduce<JsonValue>(withLenientStep, parted.document)
   const check = readCheckFile(document as JsonObject).check!
   const isRemoved = (one: AnyExpectation): boolean =>
     !isOfStep(one) && removed.map(expectationKey).includes(expectationKey(one))

@@ -3,7 +3,8 @@ import { groupBy } from '../../../std/group-by.ts'
 import { jsonAtPath, jsonListAt, toPlainJson } from '../../../std/json-value.ts'
 import { distinctBy, interleave, unique } from '../../../std/lists.ts'
 import { type Place, placeText } from '../../model/finding.ts'
-import { builtInKindOf, kindOf } from '../../model/identity.ts'
+import { builtInKindOf, kindOf, nameOf } from '../../model/identity.ts'
+import { indexManifests } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { Mutation } from '../../mutations/mutation.ts'
 import { listMutations } from '../../mutations/mutations.ts'
@@ -19,6 +20,8 @@ export interface Candidate {
   readonly place: Place
   /** An expectation names the changed field, or is about something that such a mistake usually decides. */
   readonly isOnTopic: boolean
+  /** It is on the topic of an expectation that is not just about other objects. */
+  readonly isRelated: boolean
 }
 
 /** One mistake in the files, as each Check that deploys its object sees it. */
@@ -26,8 +29,8 @@ export type Mutant = readonly Candidate[]
 
 /** Words of an expectation, and the kinds, fields and types of mutation that usually decide it. This only directs the effort. */
 const TOPICS = [
-  ['can', 'wider-role wider-binding RoleBinding ClusterRoleBinding'],
-  ['reaches', 'NetworkPolicy'],
+  ['can permissions', 'wider-role wider-binding RoleBinding ClusterRoleBinding'],
+  ['reaches clients destinations', 'NetworkPolicy'],
   [
     'refused admitted',
     'ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding Namespace ResourceQuota LimitRange wider-role',
@@ -36,13 +39,16 @@ const TOPICS = [
   ['lostData', 'ephemeral-storage'],
   ['jobs Job', 'concurrencyPolicy suspend initContainers helm.sh/hook'],
   [
-    'ready runningPods answers failedRequests errorRate latency throughput',
+    'ready rolledOut readyReplicas availableReplicas runningPods answers failedRequests errorRate latency throughput',
     'replicas strategy updateStrategy initContainers readinessProbe livenessProbe startupProbe preStop terminationGracePeriodSeconds topologySpreadConstraints affinity PodDisruptionBudget HorizontalPodAutoscaler',
   ],
 ].map((topic) => topic.map((words) => words.split(' ')))
 
 /** In the selector `app=web`, `app` picks objects, and is not a field that the expectation judges. */
 const LABEL_KEY = /(?<=['",])[\w./-]+!?=(?!=)/g
+
+/** Nor is `resources` in the argument `{'resources': ['secrets']}`. */
+const OPTION_KEY = /[{,]\s*'\w+'\s*:/g
 
 /** The words of each expectation as it was written, and of each step that must be refused. */
 function wordsOfExpectations({ object }: Manifest): readonly (readonly string[])[] {
@@ -53,6 +59,7 @@ function wordsOfExpectations({ object }: Manifest): readonly (readonly string[])
       text
         .replaceAll('\\n', ' ')
         .replace(LABEL_KEY, '')
+        .replace(OPTION_KEY, ' ')
         .match(/\w[\w-]*/g) ?? []
     )
   })
@@ -61,7 +68,8 @@ function wordsOfExpectations({ object }: Manifest): readonly (readonly string[])
 /** How many of the things that the words speak of a weakening bears on. */
 function sharedTopics({ type, site, isBreaking }: Mutation, target: Manifest, words: readonly string[]): number {
   const keys = site!.path.filter((step) => typeof step === 'string')
-  const traits = [type, kindOf(target), ...keys]
+  // A privileged init container is about privileges, and not about the order of a start.
+  const traits = [type, kindOf(target), ...(type === 'unsafe-setting' ? [] : keys)]
   const isNamed = (word = ''): boolean => words.includes(word)
   const topics = TOPICS.filter(
     ([said, decisive]) => said!.some(isNamed) && decisive!.some((one) => traits.includes(one)),
@@ -77,9 +85,24 @@ function decidesStatus({ site, isBreaking }: Mutation, target: Manifest, words: 
   )
 }
 
-function candidatesOf(subject: Subject, words: readonly string[]): readonly Candidate[] {
+const isOnTopicOf = (mutation: Mutation, target: Manifest, words: readonly string[]): boolean =>
+  sharedTopics(mutation, target, words) > 0 || decidesStatus(mutation, target, words)
+
+/** A request may reach any workload through the calls of others. */
+const REQUEST_WORDS = ['http', 'https', 'failedRequests', 'errorRate', 'latency', 'throughput']
+
+/** Whether the words name some workloads, and the target is another one. */
+function isAboutOthers(target: Manifest, workloads: readonly Manifest[], words: readonly string[]): boolean {
+  if (!workloads.includes(target) || REQUEST_WORDS.some((word) => words.includes(word))) return false
+  const named = workloads.filter((workload) => words.includes(nameOf(workload) ?? ''))
+  return named.length > 0 && !named.includes(target)
+}
+
+function candidatesOf(subject: Subject, expectations: readonly (readonly string[])[]): readonly Candidate[] {
+  const words = expectations.flat()
   const manifests = mutableManifestsOf(subject.inputs)
   const objects = manifests.map(({ object }) => object)
+  const workloads = indexManifests(manifests).workloads.map(({ manifest }) => manifest)
   const siteOf = ({ object, field }: Mutation): string => `${object} ${field}`
   // The weakenings decide which whole objects are left out.
   const breaking = listMutations(objects, subject.options.seed).filter(
@@ -94,7 +117,10 @@ function candidatesOf(subject: Subject, words: readonly string[]): readonly Cand
       mutation,
       target,
       place: { file, line, column },
-      isOnTopic: sharedTopics(mutation, target, words) > 0 || decidesStatus(mutation, target, words),
+      isOnTopic: isOnTopicOf(mutation, target, words),
+      isRelated: expectations.some(
+        (own) => isOnTopicOf(mutation, target, own) && !isAboutOthers(target, workloads, own),
+      ),
     }
   })
 }
@@ -116,7 +142,7 @@ function rankedFor(words: readonly string[], candidates: readonly Candidate[]): 
 export function listMutants(subjects: readonly Subject[]): readonly Mutant[] {
   const rankings = subjects.flatMap((subject) => {
     const expectations = wordsOfExpectations(subject.options.manifest)
-    const candidates = candidatesOf(subject, expectations.flat())
+    const candidates = candidatesOf(subject, expectations)
     return (expectations.length > 0 ? expectations : [[]]).map((words) => rankedFor(words, candidates))
   })
   const mistakeOf = ({ place, mutation }: Candidate): string => `${placeText(place)} ${mutation.description}`

@@ -1,9 +1,15 @@
 /** Decides whether Checks pass their test. A missed mistake does not fail it, because no Check is meant to catch every mistake. */
-import type { MutationReport } from './result.ts'
+import type { MutationReport, TestedPart } from './result.ts'
 
-export function mutationOutcomeOf({ checks }: MutationReport): 'passed' | 'failed' | 'inconclusive' {
-  const statuses = checks.flatMap(({ expectations }) => expectations.map(({ status }) => status))
+export const expectationsAndPartsOf = ({ checks }: MutationReport): readonly TestedPart[] =>
+  checks.flatMap(({ expectations }) => expectations).flatMap((one) => [one, ...(one.parts ?? [])])
+
+export function mutationOutcomeOf(report: MutationReport): 'passed' | 'failed' | 'inconclusive' {
+  const { checks } = report
+  const tested = expectationsAndPartsOf(report)
+  const statuses = tested.map(({ status }) => status)
   if (statuses.includes('never broken') || checks.some(({ original }) => original === 'failed')) return 'failed'
-  const isShown = statuses.includes('breakable') && !statuses.includes('undecided')
+  const hasResult = tested.some(({ status, isOutOfReach }) => status === 'breakable' || isOutOfReach)
+  const isShown = hasResult && !statuses.includes('undecided')
   return isShown && checks.every(({ original }) => original === 'held') ? 'passed' : 'inconclusive'
 }

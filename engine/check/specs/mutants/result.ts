@@ -16,20 +16,30 @@ export interface MutantResult {
   readonly description: string
   readonly place: Place
   readonly outcome: MutantOutcome
+  /** It changes something that an expectation reads, or that usually decides it. */
+  readonly isRelated: boolean
   /** It was missed in the runs with the required faults, and did not get the further ones. */
   readonly isShortened?: true
   /** Why it is neither caught nor missed. */
   readonly reason?: string | undefined
 }
 
-export interface TestedExpectation {
-  readonly name?: string | undefined
+/** An expectation, or the same expectation with only one part of its condition. */
+export interface TestedPart {
   readonly says: string
-  readonly place: Place
-  /** `undecided`: not all mutants were tried on it. `exempt`: no mutant has to break a `wait` or a `sometimes`. */
+  /** `undecided`: not all mutants were tried on it. `exempt`: it is a `wait`, a `sometimes`, or out of reach. */
   readonly status: 'breakable' | 'never broken' | 'undecided' | 'exempt'
+  /** It is a ban on a mistake that no mutant makes. */
+  readonly isOutOfReach?: true
   /** Positions in `mutants`. A mutant stops at its first violation, so others may break it too. */
   readonly brokenBy: readonly number[]
+}
+
+export interface TestedExpectation extends TestedPart {
+  readonly name?: string | undefined
+  readonly place: Place
+  /** Present if it is breakable, and its condition joins several requirements. */
+  readonly parts?: readonly TestedPart[]
 }
 
 export interface TestedCheck {

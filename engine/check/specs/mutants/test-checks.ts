@@ -3,7 +3,7 @@
  * expectations that no mistake breaks.
  *
  * A mutant stops at its first violation, which may hide others. So in a second round, the expectations that are still unbroken get the caught
- * mutants to themselves, and the whole search on those whose search was shortened.
+ * mutants to themselves, and the whole search on those whose search was shortened. The parts of an `&&` join them there.
  * That round depends on the results of the first, which only the main thread has.
  */
 import { BATCH_IDS, IN_ORDER } from '../../model/executor.ts'
@@ -13,9 +13,16 @@ import { maskResult } from '../../report/mask/mask-results.ts'
 import { allExpectationsOf } from '../file/check-file.ts'
 import { secretsOfCheck } from '../inputs/check-secrets.ts'
 import type { CheckFlags, FoundCheck } from '../run-checks.ts'
-import { type AnyExpectation, checkWithout, expectationKey, isExempt } from './expectations.ts'
+import { type AnyExpectation, checkWithout, expectationKey, isExempt, partedCheckOf } from './expectations.ts'
 import { listMutants, type Mutant } from './list-mutants.ts'
-import { MUTANT_OUTCOMES, type MutantResult, type MutationReport, type TestedExpectation } from './result.ts'
+import { isOutOfReach } from './out-of-reach.ts'
+import {
+  MUTANT_OUTCOMES,
+  type MutantResult,
+  type MutationReport,
+  type TestedExpectation,
+  type TestedPart,
+} from './result.ts'
 import { runOriginal, type Subject } from './subject.ts'
 import { unlessOutOfTime } from './time-limit.ts'
 import { firstTrial, runTrial, type Trial } from './trial.ts'
@@ -55,7 +62,8 @@ function testExpectations(
   { executor }: CheckFlags,
   announce: Announce,
 ): readonly TestedExpectation[] {
-  const expect = allExpectationsOf(subject.check)
+  const parted = partedCheckOf(subject)
+  const expect = allExpectationsOf(parted.check)
   const own = mutants.flatMap((mutant, index) =>
     mutant.flatMap((candidate, at) =>
       candidate.subject === subject ? { candidate, index, trial: trials[index]?.[at] } : [],
@@ -72,28 +80,39 @@ function testExpectations(
     announce(`the unbroken expectations, on up to ${pending.length} more mutants`)
     const next = pending[0]!
     const settled = expect.filter(isSettled)
-    const trial = unlessOutOfTime(executor, () => runTrial(next.candidate, checkWithout(subject, settled)))
+    const trial = unlessOutOfTime(executor, () => runTrial(next.candidate, checkWithout(parted, settled)))
     if (!trial) break
     judged.push({ ...next, trial })
     // The new violation may hide yet another.
     if (expect.filter(isSettled).length === settled.length) pending.shift()
   }
   const isComplete = own.length > 0 && pending.length === 0 && own.every(({ index }) => index < trials.length)
-  const statusOf = (expectation: AnyExpectation): TestedExpectation['status'] => {
-    if (brokenBy(expectation).length > 0) return 'breakable'
-    if (isExempt(expectation)) return 'exempt'
-    return isComplete ? 'never broken' : 'undecided'
+  const deployed = own.filter(({ trial }) => trial?.outcome !== 'not deployed').map(({ candidate }) => candidate)
+  const statusOf = (expectation: AnyExpectation): Pick<TestedPart, 'status' | 'isOutOfReach'> => {
+    if (brokenBy(expectation).length > 0) return { status: 'breakable' }
+    if (isExempt(expectation)) return { status: 'exempt' }
+    const isExcused = isComplete
+      ? unlessOutOfTime(executor, () => isOutOfReach(expectation, parted, deployed))
+      : undefined
+    if (isExcused === undefined) return { status: 'undecided' }
+    return isExcused ? { status: 'exempt', isOutOfReach: true } : { status: 'never broken' }
   }
-  return expect.map((expectation) => ({
-    name: expectation.name,
-    says: expectation.text,
-    place: subject.options.manifest.placeOf(expectation.path),
-    status: statusOf(expectation),
-    brokenBy: brokenBy(expectation),
-  }))
+  const resultOf = (one: AnyExpectation): TestedPart => ({ says: one.text, ...statusOf(one), brokenBy: brokenBy(one) })
+  const written = expect.filter((one) => !parted.parents.has(one))
+  return written.map((expectation) => {
+    const whole = resultOf(expectation)
+    const parts = expect.filter((one) => parted.parents.get(one) === expectationKey(expectation))
+    return {
+      name: expectation.name,
+      place: subject.options.manifest.placeOf(expectation.path),
+      ...whole,
+      ...(whole.status === 'breakable' && parts.length > 0 && { parts: parts.map(resultOf) }),
+    }
+  })
 }
 
-function resultOfMutant([candidate]: Mutant, trials: readonly Trial[]): MutantResult {
+function resultOfMutant(mutant: Mutant, trials: readonly Trial[]): MutantResult {
+  const [candidate] = mutant
   const { type, object, field, description } = candidate!.mutation
   const { outcome, reason } = MUTANT_OUTCOMES.flatMap((one) => trials.filter((trial) => trial.outcome === one))[0]!
   const isShortened = outcome === 'missed' && trials.some((trial) => trial.isShortened)
@@ -105,6 +124,7 @@ function resultOfMutant([candidate]: Mutant, trials: readonly Trial[]): MutantRe
     place: candidate!.place,
     outcome,
     reason,
+    isRelated: mutant.some(({ isRelated }) => isRelated),
     ...(isShortened && { isShortened }),
   }
 }

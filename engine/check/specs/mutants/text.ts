@@ -3,7 +3,7 @@
 import { counted } from '../../../std/plural.ts'
 import { printable, withoutWorkflowCommand } from '../../../std/printable.ts'
 import type { Place } from '../../model/finding.ts'
-import { mutationOutcomeOf } from './outcome.ts'
+import { expectationsAndPartsOf, mutationOutcomeOf } from './outcome.ts'
 import {
   MUTANT_OUTCOMES,
   type MutantOutcome,
@@ -29,11 +29,21 @@ function mutantLines(mutants: readonly MutantResult[], indent: string, max = mut
   return lines.map((line) => indent + line)
 }
 
-function expectationLine({ name, says, place, status, brokenBy }: TestedExpectation): string {
+function expectationLine({ name, says, place, status, isOutOfReach, brokenBy }: TestedExpectation): string {
   const text = `${name ? `${name}: ` : ''}${says.trim().replace(/\s*\n\s*/g, ' ')}`
   if (status === 'breakable') return `  ✓ caught ${counted(brokenBy.length, 'mistake')}: ${text}`
+  if (isOutOfReach) return `  - no mutant makes the mistake that it bans: ${text} (${fileAndLine(place)})`
   if (status === 'exempt') return `  - need not catch a mistake: ${text}`
   return `  ${status === 'undecided' ? '? not broken so far' : '✗ no mutant breaks it'}: ${text} (${fileAndLine(place)})`
+}
+
+function partLines({ parts = [], place }: TestedExpectation): readonly string[] {
+  const unbroken = parts.filter(({ status }) => status !== 'breakable')
+  if (unbroken.length === 0) return []
+  return [
+    '    Not every part of it caught a mistake:',
+    ...unbroken.map((part) => `  ${expectationLine({ ...part, place })}`),
+  ]
 }
 
 function checkLines(check: TestedCheck, { mutants }: MutationReport, isVerbose: boolean): readonly string[] {
@@ -55,6 +65,7 @@ function checkLines(check: TestedCheck, { mutants }: MutationReport, isVerbose: 
         '      ',
         isVerbose ? undefined : SHOWN_CATCHES,
       ),
+      ...partLines(expectation),
     ]),
   ]
 }
@@ -66,15 +77,33 @@ const HEADINGS = {
   inconclusive: 'These mistakes break no expectation, but make a Check inconclusive:',
 } as const
 
+/** Those that touch what the Checks read come first, and the others get the room that is left. */
+function missedLines(missed: readonly MutantResult[], max: number): readonly string[] {
+  const related = missed.filter(({ isRelated }) => isRelated)
+  const others = missed.filter(({ isRelated }) => !isRelated)
+  return [
+    ...mutantLines(related, '  ', max),
+    ...(others.length > 0 ? ['  These seem unrelated to what the expectations read:'] : []),
+    ...mutantLines(others, '    ', Math.max(max - related.length, 1)),
+  ]
+}
+
 function conclusionOf(report: MutationReport): string {
   const outcome = mutationOutcomeOf(report)
+  const bans = expectationsAndPartsOf(report).filter(({ isOutOfReach }) => isOutOfReach)
+  if (outcome === 'passed' && bans.length > 0)
+    return `Passed, but no mutant tested ${counted(bans.length, 'ban')}. To test a ban, make its mistake by hand.`
   if (outcome === 'passed') return 'Passed: each expectation can fail.'
   if (outcome === 'inconclusive') return 'Inconclusive: not every expectation was shown to be able to fail.'
   const unbroken = report.checks
     .flatMap(({ expectations }) => expectations)
     .filter(({ status }) => status === 'never broken')
-  if (unbroken.length === 0) return 'Failed: a Check does not hold on the unchanged manifests.'
-  return `Failed: ${counted(unbroken.length, 'expectation')} caught no mistake. Make the condition stricter, or add the step or the fault that would violate it.`
+  const advice = 'Make the condition stricter, or add the step or the fault that would violate it.'
+  if (unbroken.length > 0) return `Failed: ${counted(unbroken.length, 'expectation')} caught no mistake. ${advice}`
+  const parts = expectationsAndPartsOf(report).filter(({ status }) => status === 'never broken')
+  if (parts.length > 0)
+    return `Failed: ${counted(parts.length, 'part')} of the expectations caught no mistake. ${advice}`
+  return 'Failed: a Check does not hold on the unchanged manifests.'
 }
 
 export function mutationText(report: MutationReport, isVerbose: boolean): string {
@@ -87,7 +116,9 @@ export function mutationText(report: MutationReport, isVerbose: boolean): string
     .filter((outcome) => isVerbose || outcome === 'missed')
     .map((outcome) => [
       HEADINGS[outcome],
-      ...mutantLines(withOutcome(outcome), '  ', isVerbose ? undefined : SHOWN_MISSES),
+      ...(outcome === 'missed'
+        ? missedLines(withOutcome(outcome), isVerbose ? mutants.length : SHOWN_MISSES)
+        : mutantLines(withOutcome(outcome), '  ')),
     ])
   const counts = outcomes.map((outcome) => `${withOutcome(outcome).length} ${outcome}`).join(', ')
   const shortened = mutants.filter(({ isShortened }) => isShortened).length

@@ -1,0 +1,101 @@
+/**
+ * Recognises the conditions that forbid a particular thing, such as a kind of object, a setting, a permission or a connection. A limit, as in
+ * `pods.size() > 40`, is no such ban, because it may be too loose. Neither is a condition that nothing could violate.
+ */
+import type { CelCondition } from '../../../conditions/expression.ts'
+import {
+  allNodes,
+  celSource,
+  freeNames,
+  isCallOf,
+  operandsOf,
+  stringLiteral,
+} from '../../../conditions/functions/syntax.ts'
+import type { Call, Node } from '../../../lang/cel/parser.ts'
+import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
+import { countRequiredZero, listRequiredEmpty } from './empty-list.ts'
+
+export interface Ban {
+  /** The fields, keys and values that it names. */
+  readonly words: readonly string[]
+  readonly isAboutConnections: boolean
+}
+
+const QUESTIONS = ['can', 'reaches']
+const MATCHES = ['@in', 'startsWith', 'endsWith', 'contains', 'matches', 'hasValue', 'orValue']
+
+const isConstant = (node: Node): boolean =>
+  freeNames(node).length === 0 && !allNodes(node).some((one) => isCallOf(one, ...QUESTIONS, 'objects', 'atMost'))
+
+/** Any comparison of a size or of an order, except that with zero. */
+const isLimit = (node: Node): boolean =>
+  node.kind === 'call' &&
+  (isCallOf(node, '_<_', '_<=_', '_>_', '_>=_') || node.args.some((operand) => isCallOf(operand, 'size'))) &&
+  !countRequiredZero(node, true) &&
+  !countRequiredZero(node, false)
+
+/** As in `a == 'x' && a == 'y'`, where `||` was meant, or in `a && !a`. */
+function contradictEachOther(terms: readonly Node[], expected: boolean): boolean {
+  const subjectsOf = (operator: string): readonly string[] =>
+    terms.flatMap((term) => (term.kind === 'call' && term.name === operator ? celSource(term.args[0]!) : []))
+  const fixed = subjectsOf(expected ? '_!=_' : '_==_')
+  const isRepeated = new Set(fixed).size < fixed.length
+  const isExcluded = subjectsOf(expected ? '_==_' : '_!=_').some((subject) => fixed.includes(subject))
+  return isRepeated || isExcluded || subjectsOf('!_').some((subject) => terms.map(celSource).includes(subject))
+}
+
+/** For `==` and `!=`. */
+function forbidsValue({ name, args }: Call, expected: boolean): boolean {
+  const [left, right] = args
+  const mustEqual = (name === '_==_') === expected
+  if (right?.kind === 'literal' && typeof right.value === 'boolean')
+    return forbidsSomething(left!, mustEqual === right.value) || (!mustEqual && left!.kind === 'field')
+  return !mustEqual && args.some(isConstant) && !args.some((operand) => isCallOf(operand, 'size'))
+}
+
+/** For `&&` and `||`. If a violation needs all terms, some of them may only pick the objects. */
+function forbidsByTerms(call: Call, expected: boolean): boolean {
+  const terms = operandsOf(call, call.name)
+  const forbids = (term: Node): boolean => forbidsSomething(term, expected)
+  if (call.name === (expected ? '_&&_' : '_||_')) return terms.every(forbids)
+  return terms.some(forbids) && !terms.some(isConstant) && !contradictEachOther(terms, expected)
+}
+
+function forbidsByCall(call: Call, expected: boolean): boolean {
+  const empty = listRequiredEmpty(call, expected)
+  if (empty?.kind === 'walk' && empty.name === 'filter') return forbidsSomething(empty.steps[0]!, false)
+  if (countRequiredZero(call, expected)) return true
+  if (isCallOf(call, '!_')) return forbidsSomething(call.args[0]!, !expected)
+  if (isCallOf(call, '_&&_', '_||_')) return forbidsByTerms(call, expected)
+  if (isCallOf(call, '_==_', '_!=_')) return forbidsValue(call, expected)
+  // A list of permissions that the mutant with cluster-admin does not exceed is too loose.
+  if (isCallOf(call, 'atMost')) return expected && !isCallOf(call.target, 'permissions')
+  return !expected && isCallOf(call, ...QUESTIONS, ...MATCHES)
+}
+
+/** Whether the expression loses its expected value when something that it names appears. */
+function forbidsSomething(node: Node, expected: boolean): boolean {
+  if (isConstant(node)) return false
+  if (node.kind === 'has' || node.kind === 'field') return !expected
+  if (node.kind === 'call') return forbidsByCall(node, expected)
+  return (
+    node.kind === 'walk' && node.name === (expected ? 'all' : 'exists') && forbidsSomething(node.steps[0]!, expected)
+  )
+}
+
+function wordsIn(value: JsonValue | undefined): readonly string[] {
+  if (isList(value)) return value.flatMap(wordsIn)
+  return isMap(value) ? Object.entries(value).flatMap(([key, inner]) => [key, ...wordsIn(inner)]) : [String(value)]
+}
+
+export function banOf({ source }: CelCondition, expected: boolean): Ban | undefined {
+  if (!('root' in source)) return expected ? undefined : { words: wordsIn(source.fields), isAboutConnections: false }
+  const nodes = allNodes(source.root)
+  if (nodes.some(isLimit) || !forbidsSomething(source.root, expected)) return undefined
+  return {
+    words: nodes.flatMap((node) =>
+      node.kind === 'field' || node.kind === 'has' ? node.name : (stringLiteral(node) ?? []),
+    ),
+    isAboutConnections: nodes.some((node) => isCallOf(node, 'reaches', 'atMost')),
+  }
+}

@@ -1,0 +1,56 @@
+/** Tells a ban on a mistake that no mutant makes from an expectation that is too loose, or whose Check never puts it to the test. */
+import { closestName } from '../../../std/did-you-mean.ts'
+import { kindOf } from '../../model/identity.ts'
+import type { Edit } from '../../mutations/mutation.ts'
+import { allExpectationsOf } from '../file/check-file.ts'
+import { type Ban, banOf } from './bans.ts'
+import { type AnyExpectation, checkWithout, expectationKey, type PartedCheck } from './expectations.ts'
+import type { Candidate } from './list-mutants.ts'
+import { mutantInputs } from './mutant-inputs.ts'
+import { runTrial } from './trial.ts'
+
+/**
+ * Whether the edit gives a field of the ban a value that the ban should have noticed. A text has too many values for any one to count,
+ * unless the ban nearly names it, as `image == 'latest'` and `endsWith(':lastest')` do with `web:latest`.
+ */
+function slipsThrough(edit: Edit, { words }: Ban): boolean {
+  if (edit.type !== 'set' || !words.includes(String(edit.path.at(-1)))) return false
+  const { path, value } = edit
+  // A port, like a name, identifies something, and is no amount.
+  if (typeof value !== 'string') return typeof value !== 'object' && !/port$/i.test(String(path.at(-1)))
+  const ending = value.split(/\W/).at(-1)!
+  return words.flatMap((word) => word.split(/\W/)).some((word) => closestName(word, [ending]) !== undefined)
+}
+
+/** Several NetworkPolicies may each block a connection, so that no single mistake opens it. */
+function breaksWithoutPolicies(ban: AnyExpectation, parted: PartedCheck, candidates: readonly Candidate[]): boolean {
+  const [first, ...others] = candidates.filter(
+    ({ mutation, target }) => mutation.type === 'omitted-object' && kindOf(target) === 'NetworkPolicy',
+  )
+  if (!first) return false
+  const inputs = others.reduce(
+    (left, { target, mutation }) => mutantInputs(left, target, mutation),
+    first.subject.inputs,
+  )
+  const otherExpectations = allExpectationsOf(parted.check).filter((one) => one !== ban)
+  const trial = runTrial({ ...first, subject: { ...first.subject, inputs } }, checkWithout(parted, otherExpectations))
+  return trial.broken.includes(expectationKey(ban))
+}
+
+/** @param deployed The mutants that were installed. None of them has broken the expectation. */
+export function isOutOfReach(
+  expectation: AnyExpectation,
+  parted: PartedCheck,
+  deployed: readonly Candidate[],
+): boolean {
+  if (expectation.is !== 'always' && expectation.is !== 'never') return false
+  const { condition } = expectation
+  const ban = banOf(condition, expectation.is === 'always')
+  if (!ban) return false
+  if (ban.isAboutConnections) return breaksWithoutPolicies(expectation, parted, deployed)
+  const { steps, faults, traffic } = parted.check
+  // No status changes in a Check in which nothing happens.
+  if (condition.readsStatus && steps.length === 0 && !faults && !traffic) return false
+  const weakenings = deployed.filter(({ mutation }) => !mutation.isBreaking)
+  return !weakenings.some(({ mutation }) => mutation.edits.some((edit) => slipsThrough(edit, ban)))
+}
