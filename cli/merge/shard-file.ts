@@ -17,7 +17,7 @@ import { withScenarioGaps } from './format-3.ts'
 import { withRulesAndCauses } from './format-5.ts'
 import { withDoubtsForFlags } from './format-13.ts'
 
-export const SHARD_FORMAT = 18
+export const SHARD_FORMAT = 19
 
 /** Format 2 only adds optional fields, so format 1 is migrated in the same way. */
 function toFormat3(file: Partial<ShardFile>): Partial<ShardFile> {
@@ -102,6 +102,12 @@ const toFormat18 = (file: Partial<ShardFile>): Partial<ShardFile> =>
     ? { ...file, kubefoldShard: 18, ...(file.command === 'risks' && { hasOutdatedExperiments: true }) }
     : file
 
+/** Format 19 adds what the steps of an experiment did, which the trial of a fix needs, and why an invariant of `explore` cannot fail. */
+const toFormat19 = (file: Partial<ShardFile>): Partial<ShardFile> =>
+  file.kubefoldShard === 18
+    ? { ...file, kubefoldShard: 19, ...(file.command === 'risks' && { hasOutdatedExperiments: true }) }
+    : file
+
 const MIGRATIONS = [
   toFormat3,
   toFormat4,
@@ -119,6 +125,7 @@ const MIGRATIONS = [
   toFormat16,
   toFormat17,
   toFormat18,
+  toFormat19,
 ]
 
 export const SHARD_START = '{"kubefoldShard":'

@@ -218,7 +218,9 @@ test.each(['shards-16-risks.jsonl', 'shards-17.jsonl'])(
   },
 )
 
-test('shards of format 18 keep the risks and the results of each workload', async () => {
-  const { code, risks, table } = await mergeFixture('shards-18.jsonl', { 'app.yaml': fixture('shards-18-app.yaml') })
+test.each([18, 19])('shards of format %i keep the risks and the results of each workload', async (format) => {
+  const { code, risks, table } = await mergeFixture(`shards-${format}.jsonl`, {
+    'app.yaml': fixture('shards-18-app.yaml'),
+  })
   expect([code, risks[0].type, table[0].workload]).toEqual([1, 'bare-pod', 'Pod default/web'])
 })
