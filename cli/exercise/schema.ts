@@ -2,8 +2,8 @@
 import * as z from 'zod'
 import { parseSelector } from '../../engine/api/selector-parser.ts'
 import { ADD_ON_NAMES } from '../../engine/cluster/presets/add-ons.ts'
-import { portRangeOf } from '../../engine/grading/connections/traffic.ts'
-import type { Check, Connections, Exercise, Mode, Task } from '../../engine/grading/exercise.ts'
+import { type Connections, isPortRange } from '../../engine/conditions/allowed/peers.ts'
+import type { Check, Exercise, Mode, Task } from '../../engine/grading/exercise.ts'
 import { unknownName } from '../suggest.ts'
 
 const text = z.string()
@@ -39,11 +39,6 @@ const access = z.array(
 
 const selector = text.refine((value) => Array.isArray(parseSelector(value)), 'must be a label selector, like app=web')
 const podSet = { namespace: text, name: text, selector }
-
-function isPortRange(written: string): boolean {
-  const { first, last } = portRangeOf(written)
-  return /^\d+(-\d+)?(\/(TCP|UDP|SCTP))?$/.test(written) && first >= 1 && first <= last && last <= 65_535
-}
 
 const portRange = scalar.refine(
   (value) => isPortRange(String(value)),

@@ -16,7 +16,6 @@ import {
   isAnswered,
   isPermitted,
   newContext,
-  type Probe,
   type Probes,
   type Reading,
 } from '../conditions/questions.ts'
@@ -32,7 +31,7 @@ export const contextOf = (world: World, reading?: Reading): EvaluationContext =>
   newContext({ world, applied: [], objectWithUnknownReadiness: undefined }, reading)
 
 /** Why the answers in this context prove nothing. */
-export function unknownInputText({ unmodelled }: EvaluationContext): string | undefined {
+export function unknownInputText({ unmodelled }: Pick<EvaluationContext, 'unmodelled'>): string | undefined {
   if (!unmodelled) return undefined
   const { message, fix } = describeUnknownInput(unmodelled)
   return `${message}. ${unmodelled.type === 'unenforced-policy' ? "Create the cluster with addOns: ['kube-network-policies']." : fix}`
@@ -63,13 +62,6 @@ function accessFrom(...[subject, verb, resource, options = {}]: Parameters<Quest
   return fail(`can: ${message}. ${fix}`)
 }
 
-/** The caller gets only a boolean, so one that rests on a guess must not reach it. */
-function isAnsweredWithoutGuess(context: EvaluationContext, probe: Probe): boolean {
-  const answer = isAnswered(context, probe)
-  if (answer) context.unmodelled ??= context.borrowedPort
-  return answer
-}
-
 export const questionsAskedOf = (
   probes: Probes,
   ask: (question: Question) => boolean,
@@ -90,7 +82,7 @@ export const questionsAskedOf = (
       method: 'answers',
       args: [destination],
       references: () => [answersReference(probe)],
-      answerIn: (context) => isAnsweredWithoutGuess(context, probe),
+      answerIn: (context) => isAnswered(context, probe),
     })
   },
   reaches: (clients, destination) => {
@@ -104,7 +96,7 @@ export const questionsAskedOf = (
       method: 'reaches',
       args: [clients, destination],
       references: () => reachesReferences(probes, selection, destination, mayBeBan),
-      answerIn: (context) => isAnsweredWithoutGuess(context, probes(destination, selection)),
+      answerIn: (context) => isAnswered(context, probes(destination, selection)),
     })
   },
 })

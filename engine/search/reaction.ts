@@ -3,7 +3,7 @@
  * Pods of a crashed node are still Ready, and old Pods still answer.
  */
 import { isDeleting, type KubeObject } from '../api/object.ts'
-import type { Node, Pod } from '../api/types.generated.ts'
+import type { Deployment, Node, Pod } from '../api/types.generated.ts'
 import { stepWithFact } from '../cluster/run.ts'
 import { allPods, storeOf, type World } from '../cluster/world.ts'
 import { allWorkloads, pendingRollout } from '../conditions/functions/objects.ts'
@@ -14,6 +14,9 @@ import { type Millis, minutes, seconds } from '../std/time.ts'
 
 /** Longer than Kubernetes takes to notice a lost node, and twice the default grace period of a Pod. */
 export const REACTION_TIME: Millis = minutes(1)
+
+/** The time in which controllers react to a new spec and to each other. No container starts that quickly. */
+export const CONTROLLER_TIME: Millis = 250
 
 /** Longer than the default progress deadline of a Deployment, after which a rollout counts as stuck. */
 const MAX_REACTION_TIME: Millis = minutes(11)
@@ -53,6 +56,12 @@ function awaitsEviction(world: World, { spec }: Pod): boolean {
 export const unfinishedRolloutsIn = (world: World): readonly KubeObject[] =>
   allWorkloads({ world }).filter(pendingRollout)
 
+/** Whether the status of some workload describes an earlier spec. */
+export const hasOutdatedStatus = (world: World): boolean =>
+  (allWorkloads({ world }) as readonly Deployment[]).some(
+    ({ metadata, status }) => status?.observedGeneration !== metadata.generation,
+  )
+
 const hasUnfinishedWork = (world: World): boolean =>
   unfinishedRolloutsIn(world).length > 0 ||
   allPods(world).some((pod) => isDeleting(pod) || (isPodActive(pod) && awaitsEviction(world, pod)))
@@ -84,3 +93,10 @@ export function firstStateWithout(
   }
   return world
 }
+
+/** In a copy of the cluster, the same thing happens at nearly the same time. */
+const TOLERANCE: Millis = seconds(1)
+
+/** Whether `holds` was true before a step, and would still be true at `time` without that step. If not, as when a Job ends, the step is not to blame. */
+export const wouldHaveLasted = (before: World, time: Millis, holds: (world: World) => boolean): boolean =>
+  firstStateWithout(before, reactionUntil(time + TOLERANCE), holds) === undefined

@@ -10,12 +10,8 @@ import { explainCondition } from '../../../engine/check/specs/explain/explain.ts
 import type { ViolationExplanation } from '../../../engine/check/specs/explain/explanation.ts'
 import { conditionsOf, type Expectation, START_POINTS } from '../../../engine/check/specs/file/check-file.ts'
 import { changedObject } from '../../../engine/check/specs/run/convergence.ts'
-import {
-  type ExpectationMonitor,
-  monitorOf,
-  observeExpectation,
-  satisfiesExpectation,
-} from '../../../engine/check/specs/run/expectations.ts'
+import { type ExpectationMonitor, monitorOf, observeExpectation } from '../../../engine/check/specs/run/expectations.ts'
+import { satisfiesExpectation } from '../../../engine/check/specs/run/satisfaction.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { type Snapshot, shortTitle } from '../../../engine/conditions/functions/objects.ts'
 import type { NameReference } from '../../../engine/conditions/name-reference.ts'

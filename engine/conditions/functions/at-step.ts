@@ -22,6 +22,7 @@ export function atStepFunction(
     const earlier: EvaluationContext = { ...context, snapshot, dependencies: [] }
     const value = evaluateWith(bindContext(earlier))
     context.unmodelled ??= earlier.unmodelled
+    context.borrowedPort ??= earlier.borrowedPort
     if (earlier.missingMeasurement) context.missingMeasurement ??= earlier.missingMeasurement
     bindContext(context)
     return value

@@ -76,6 +76,7 @@ export type ConditionMistake =
   | { readonly type: 'wrong-result-type'; readonly expected: 'bool' | 'int'; readonly actual: string }
   /** `name` is undefined if it is not a constant. */
   | { readonly type: 'unknown-step-in-at'; readonly name: string | undefined; readonly suggestion?: string | undefined }
+  | { readonly type: 'step-not-begun'; readonly name: string }
   | { readonly type: 'not-a-list'; readonly actual: string }
   | { readonly type: 'partial-object-for-each' }
   | { readonly type: 'invalid-partial-object'; readonly mistake: PartialObjectMistake }
@@ -131,6 +132,11 @@ export function describeConditionMistake(mistake: ConditionMistake): CheckProble
           ? 'at(): the name of the step must be a constant'
           : `at(): there is no step named "${mistake.name}"`,
         suggestionFix(mistake.suggestion) ?? "Give a step of a Check a name, and write it as in at('upgrade', pods).",
+      )
+    case 'step-not-begun':
+      return checkProblemText(
+        `at(): the condition could be met before the step "${mistake.name}" begins`,
+        `Write \`after: ${mistake.name}\`, or move a wait behind that step.`,
       )
     case 'not-a-list':
       return checkProblemText(

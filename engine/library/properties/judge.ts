@@ -58,11 +58,15 @@ function judgeInAllReadings(
     return isTrue(predicate, args, reader) === expected
   }
   const holds = isAsExpected('certain') && (!reader.context.ambiguousIn.has('any-way') || isAsExpected('any-way'))
-  const { reading, unmodelled } = reader.context
+  const { reading, borrowedPort, failingServer } = reader.context
   const unknown = unknownInputText(reader.context)
-  // Such an answer is true of the simulation, and only too weak as evidence.
-  if (unmodelled?.type === 'borrowed-port') reader.doubts.set(unknown!, false)
-  else if (unknown) return () => `the property cannot be judged: ${unknown}`
+  if (unknown) return () => `the property cannot be judged: ${unknown}`
+  // These answers are true of the simulation, and only too weak as evidence. A predicate that also reads objects may mean a failing server.
+  const asksOnlyForConnections = reader.lookups.every(({ method }) => method === 'reaches' || method === 'answers')
+  const weakness = unknownInputText({
+    unmodelled: borrowedPort ?? (asksOnlyForConnections ? failingServer : undefined),
+  })
+  if (holds && weakness) reader.doubts.set(weakness, false)
   if (holds) return true
   const own = message?.(...args)
   if (own) return () => String(own)

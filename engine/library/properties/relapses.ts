@@ -1,28 +1,19 @@
-/**
- * Keeps `eventually` from passing on a truth that is left over from before a step or a fault. If the property becomes false while the
- * cluster is still reacting, it has its `within` to become true again. As in a Check, that does not apply if a copy of the cluster from
- * before the step shows that it would have become false anyway, as when a Job ends.
- */
-import type { Deployment } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
-import { allWorkloads } from '../../conditions/functions/objects.ts'
 import { newMonitor, observe } from '../../search/monitor.ts'
 import type { Eventually, PropertyViolation } from '../../search/property.ts'
 import { type PropertyRun, pendingViolations } from '../../search/property-run.ts'
-import { firstStateWithout, type Reaction, reactionAfter, reactionTo, reactionUntil } from '../../search/reaction.ts'
+import {
+  CONTROLLER_TIME,
+  firstStateWithout,
+  hasOutdatedStatus,
+  type Reaction,
+  reactionAfter,
+  reactionTo,
+  reactionUntil,
+  wouldHaveLasted,
+} from '../../search/reaction.ts'
 import { nextDue } from '../../std/agenda.ts'
 import type { Millis } from '../../std/time.ts'
-
-/** The time in which controllers react to a new spec and to each other. */
-const CONTROLLER_TIME: Millis = 250
-
-/** In a copy of the cluster, the same thing happens at nearly the same time. */
-const TOLERANCE: Millis = 1000
-
-const hasOutdatedStatus = (world: World): boolean =>
-  (allWorkloads({ world }) as readonly Deployment[]).some(
-    ({ metadata, status }) => status?.observedGeneration !== metadata.generation,
-  )
 
 export interface RelapseWatch {
   /** Takes the next state, and returns whether later ones still matter. */
@@ -55,7 +46,7 @@ function watchProperty(
   }
   const wasLeftOver = (falseAt: Millis): boolean =>
     (falseAt <= start.now + CONTROLLER_TIME && hasOutdatedStatus(start)) ||
-    statesBefore.toReversed().some((before) => !firstStateWithout(before, reactionUntil(falseAt + TOLERANCE), holds))
+    statesBefore.toReversed().some((before) => wouldHaveLasted(before, falseAt, holds))
   const finish = (world: World): readonly PropertyViolation[] => {
     firstStateWithout(world, latest, see)
     if (!late || !wasLeftOver(monitor.since!)) return []

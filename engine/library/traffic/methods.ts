@@ -28,7 +28,8 @@ function parsed<Schema extends z.ZodType>(call: string, schema: Schema, input: u
 }
 
 /** A file must give the unit that a number has in the library. */
-export const withUnit = (value: unknown, unit: string): unknown => (typeof value === 'number' ? `${value}${unit}` : value)
+export const withUnit = (value: unknown, unit: string): unknown =>
+  typeof value === 'number' ? `${value}${unit}` : value
 
 function startFact(options: TrafficOptions): Fact {
   requireType('startTraffic: the source', options, OBJECT)

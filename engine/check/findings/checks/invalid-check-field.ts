@@ -27,7 +27,6 @@ export type CheckFieldMistake =
     }
   | { readonly type: 'conflicting-field'; readonly other: string }
   | { readonly type: 'duplicate-name'; readonly name: string }
-  | { readonly type: 'step-not-begun'; readonly name: string }
   | { readonly type: 'unknown-step'; readonly name: string; readonly suggestion: string | undefined }
   | {
       readonly type: 'unknown-traffic'
@@ -98,11 +97,6 @@ export function describeFieldMistake(mistake: CheckFieldMistake): CheckProblemTe
       return describeGenerateMistake(mistake.mistake)
     case 'duplicate-name':
       return checkProblemText(`the name "${mistake.name}" is already in use`, 'Choose another name.')
-    case 'step-not-begun':
-      return checkProblemText(
-        `at(): the condition could be met before the step "${mistake.name}" begins`,
-        `Write \`after: ${mistake.name}\`, or move a wait behind that step.`,
-      )
     case 'unknown-step': {
       const fix = suggestionFix(mistake.suggestion) ?? 'Use "deployed", "lastFault" or the name of a step.'
       return checkProblemText(`there is no step named "${mistake.name}"`, fix)

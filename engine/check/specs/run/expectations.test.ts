@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { checkWith, pod, snapshotWith, worldWith } from '../fixtures.ts'
-import { monitorOf, observeExpectation, satisfiesExpectation } from './expectations.ts'
+import { monitorOf, observeExpectation } from './expectations.ts'
+import { satisfiesExpectation } from './satisfaction.ts'
 
 /** Observes a cluster once a second, with the given numbers of Pods. Returns the first violation. */
 function violationOf(expectation: string, podCounts: readonly number[]) {

@@ -26,8 +26,6 @@ import { misleadingReadinessIn, type ReadyWorkloads, readyWorkloadsOf } from './
 import { isSatisfied, requiredConditionOf, type StateExpectation, valuesByItem } from './satisfaction.ts'
 import { addSightings, type Sightings } from './sightings.ts'
 
-export { requiredConditionOf, satisfiesExpectation } from './satisfaction.ts'
-
 export interface ExpectationMonitor extends Monitor {
   readonly expectation: Expectation
   /** `converges`: the store revision that was last observed, and the object that changed last. */

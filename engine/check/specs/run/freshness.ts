@@ -1,17 +1,16 @@
-/**
- * Keeps a monitor from accepting a truth that is left over from before a step or a fault, which are called disturbances here. Such a truth is
- * provisional until the cluster has reacted. If the condition becomes false in that time, the monitor waits for it again.
- *
- * Only the disturbance itself can take the evidence away. Copies of the cluster show whether the condition would have become false anyway,
- * as when a Job ends, or only because of a later step.
- */
-import type { Deployment } from '../../../api/types.generated.ts'
 import type { World } from '../../../cluster/world.ts'
 import type { CelCondition } from '../../../conditions/expression.ts'
-import { allWorkloads, type Snapshot } from '../../../conditions/functions/objects.ts'
+import type { Snapshot } from '../../../conditions/functions/objects.ts'
 import { allNodes } from '../../../conditions/functions/syntax.ts'
-import { firstStateWithout, type Reaction, reactionUntil } from '../../../search/reaction.ts'
-import { type Millis, seconds } from '../../../std/time.ts'
+import {
+  CONTROLLER_TIME,
+  firstStateWithout,
+  hasOutdatedStatus,
+  type Reaction,
+  reactionUntil,
+  wouldHaveLasted,
+} from '../../../search/reaction.ts'
+import type { Millis } from '../../../std/time.ts'
 import type { Expectation } from '../file/check-file.ts'
 import { satisfiedItemsIn } from './satisfaction.ts'
 
@@ -28,19 +27,12 @@ export interface Provisional extends Disturbance {
   readonly undisturbed?: Snapshot
 }
 
-/** The time in which controllers react to a new spec and to each other. No container starts that quickly. */
-const CONTROLLER_TIME: Millis = 250
-
-/** In a copy of the cluster, the same thing happens at nearly the same time. */
-const TOLERANCE: Millis = seconds(1)
-
 function readsOutdatedStatus({ source, readsStatus }: CelCondition, snapshot: Snapshot): boolean {
   const nodes = 'root' in source ? allNodes(source.root) : []
   const comparesGenerations = nodes.some(
     (node) => 'name' in node && ['rolledOut', 'observedGeneration'].includes(node.name),
   )
-  const isOutdated = ({ metadata, status }: Deployment): boolean => status?.observedGeneration !== metadata.generation
-  return readsStatus && !comparesGenerations && (allWorkloads(snapshot) as readonly Deployment[]).some(isOutdated)
+  return readsStatus && !comparesGenerations && hasOutdatedStatus(snapshot.world)
 }
 
 /** For an expectation that starts to wait for its condition now. Undefined if any state that satisfies it will be fresh. */
@@ -58,15 +50,18 @@ export function provisionalFor(
   return { reaction: reactionUntil(now.world.now + CONTROLLER_TIME), statesBefore: [] }
 }
 
-/** When a copy of the cluster that is left alone stops satisfying the expectation. Undefined if it does not during the reaction. */
-function relapseTime(expectation: Expectation, start: Snapshot, reaction: Reaction): Millis | undefined {
+/** Tests whether a copy of the cluster that has gone on from `start` satisfies the expectation for as many items. */
+function stillSatisfies(expectation: Expectation, start: Snapshot): (world: World) => boolean {
   const { length: satisfied } = satisfiedItemsIn(expectation, start)
-  const holds = (world: World): boolean => {
+  return (world) => {
     const trafficPeriod = start.trafficPeriod && { from: start.trafficPeriod.from, until: world.now }
     return satisfiedItemsIn(expectation, { ...start, world, trafficPeriod }).length >= Math.max(satisfied, 1)
   }
-  return firstStateWithout(start.world, reaction, holds)?.now
 }
+
+/** Undefined if a cluster that is left alone satisfies the expectation throughout the reaction. */
+const relapseTime = (expectation: Expectation, start: Snapshot, reaction: Reaction): Millis | undefined =>
+  firstStateWithout(start.world, reaction, stillSatisfies(expectation, start))?.now
 
 /** Whether it is due to the disturbance that the condition is false again at `time`. */
 export function isRelapse(
@@ -76,9 +71,10 @@ export function isRelapse(
 ): boolean {
   if (expectation.is === 'converges') return true
   if (undisturbed && relapseTime(expectation, undisturbed, reaction) === undefined) return false
-  const wouldHaveLasted = (before: Snapshot): boolean =>
-    relapseTime(expectation, before, reactionUntil(time + TOLERANCE)) === undefined
-  return statesBefore.length === 0 || statesBefore.toReversed().some(wouldHaveLasted)
+  return (
+    statesBefore.length === 0 ||
+    statesBefore.toReversed().some((before) => wouldHaveLasted(before.world, time, stillSatisfies(expectation, before)))
+  )
 }
 
 /** A `wait` cannot watch and see, because the later steps depend on it. */

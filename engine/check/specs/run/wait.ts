@@ -10,10 +10,11 @@ import { hasFixedTime, type WaitStep } from '../file/check-file.ts'
 import type { CheckRun, Scheduled } from './check-run.ts'
 import { COMMAND_TIMEOUT } from './commands.ts'
 import { recordStepStart } from './disturbances.ts'
-import { type ExpectationMonitor, satisfiesExpectation } from './expectations.ts'
+import type { ExpectationMonitor } from './expectations.ts'
 import { willRelapse } from './freshness.ts'
 import { withMeasuredPeriod } from './measured-period.ts'
 import { openMonitor, snapshotOf } from './monitors.ts'
+import { satisfiesExpectation } from './satisfaction.ts'
 
 export interface ActiveWait {
   readonly step: WaitStep

@@ -24,7 +24,7 @@ export interface Monitor {
 /** A session has no named steps. */
 export function compileInvariant(text: string): ReturnType<typeof compileCondition> {
   const compiled = compileCondition(text, 'bool', { expected: true })
-  const steps = 'source' in compiled && 'root' in compiled.source ? stepsNamedIn(compiled.source.root) : []
+  const steps = 'evaluate' in compiled && 'root' in compiled.source ? stepsNamedIn(compiled.source.root) : []
   return steps.length > 0 ? { type: 'unknown-step-in-at', name: steps[0] } : compiled
 }
 

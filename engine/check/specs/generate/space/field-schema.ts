@@ -1,8 +1,6 @@
 /** Paths into the schema of a kind, which name the fields that a generator of objects varies. */
 import { type FieldSchema, isUntyped } from '../../../../conditions/schema/field-schema.ts'
 
-export { schemaOfKind } from '../../../../conditions/schema/field-schema.ts'
-
 /** The step of a path that stands for an item of a list. */
 export const ITEM = 0
 

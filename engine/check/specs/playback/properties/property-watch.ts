@@ -6,9 +6,10 @@ import type { Millis } from '../../../../std/time.ts'
 import type { PropertyState } from '../../../model/recorded-run.ts'
 import { conditionsOf, type Expectation, START_POINTS } from '../../file/check-file.ts'
 import type { CheckRun } from '../../run/check-run.ts'
-import { type ExpectationMonitor, requiredConditionOf, satisfiesExpectation } from '../../run/expectations.ts'
+import type { ExpectationMonitor } from '../../run/expectations.ts'
 import { withMeasuredPeriod } from '../../run/measured-period.ts'
 import { snapshotOf } from '../../run/monitors.ts'
+import { requiredConditionOf, satisfiesExpectation } from '../../run/satisfaction.ts'
 import { measuredValues } from './measured-values.ts'
 
 type StateType = PropertyState['type']

@@ -13,9 +13,9 @@ import {
   CLUSTER_FUNCTIONS,
   freeNames,
   isCallOf,
+  operandsOf,
   stringLiteral,
 } from '../../../../conditions/functions/syntax.ts'
-import { operandsOf } from '../../../../conditions/references.ts'
 import { matcherFor } from '../../../../conditions/selection.ts'
 import { listObjects } from '../../../../etcd/store.ts'
 import type { Node } from '../../../../lang/cel/parser.ts'

@@ -3,9 +3,9 @@ import { memoizeWithDependency } from '../../../../std/cache.ts'
 import type { Millis } from '../../../../std/time.ts'
 import { type CheckFile, type Expectation, START_POINTS } from '../../file/check-file.ts'
 import type { InitialState } from '../../run/check-run.ts'
-import { satisfiesExpectation } from '../../run/expectations.ts'
 import { stateBeforeInstall } from '../../run/installation.ts'
 import { runOnce } from '../../run/run.ts'
+import { satisfiesExpectation } from '../../run/satisfaction.ts'
 import { listsKind } from '../../run/seen-objects.ts'
 
 type Invariant = Extract<Expectation, { readonly is: 'always' | 'never' | 'sometimes' }>

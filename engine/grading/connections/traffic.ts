@@ -1,1 +1,0 @@
-export { portRangeOf } from '../../conditions/allowed/peers.ts'
