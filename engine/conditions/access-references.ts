@@ -95,8 +95,8 @@ export function namespaceReferences(namespace = '*'): readonly NameReference[] {
   ]
 }
 
-/** True of `db-pasword` and `db-password`, but not of `tenant-a` and `tenant-b`, or of `key1` and `key2`. */
-function isMisspellingOf(typed: string, name: string): boolean {
+/** Stricter than `isMisspelling`: `db-pasword` is one slip from `db-password`, but `mq-password` and `db-password2` are not. */
+function isOneSlipFrom(typed: string, name: string): boolean {
   const wordsOf = (text: string): readonly string[] => text.match(/[a-z]{3,}/gi) ?? []
   const lettersOf = (text: string): string => [...text].sort().join('')
   const distance = editDistance(typed, name)
@@ -113,7 +113,7 @@ function objectNameReference(access: AccessQuery, name: string): NameReference {
     const ofRules = rulesIn(world).flatMap(({ resourceNames = [] }) => resourceNames)
     const exists = listObjects(world.server.store, resource).some(({ metadata }) => metadata.name === name)
     if (exists || ofRules.includes(name)) return undefined
-    return ofRules.find((other) => isMisspellingOf(name, other) && isGranted(other) && !isGranted(name))
+    return ofRules.find((other) => isOneSlipFrom(name, other) && isGranted(other) && !isGranted(name))
   }
   return {
     matches: ({ world }) => meantIn(world) === undefined,
