@@ -25,6 +25,7 @@ const verdictsOf = (spec, objects) => runBriefly(spec, objects).expectations.map
 
 describe('permissions', () => {
   const ACCOUNT = { kind: 'ServiceAccount', name: 'default', namespace: 'default' }
+  const RBAC = 'rbac.authorization.k8s.io'
   const OWN = "permissions('serviceaccount:default/default')"
   const rule = (resource, fields = {}) => ({ apiGroups: [''], resources: [resource], verbs: ['get'], ...fields })
   const grant = (name, granted, kind = 'RoleBinding', subject = ACCOUNT) => [
@@ -49,6 +50,10 @@ describe('permissions', () => {
     ['can impersonate users', grant('x', rule('users', { verbs: ['impersonate'] }), 'ClusterRoleBinding')],
     ['can sync apps.acme.io', grant('x', rule('apps', { apiGroups: ['acme.io'], verbs: ['sync'] }))],
     ['can get /metrics', grant('x', { nonResourceURLs: ['/metrics'], verbs: ['get'] }, 'ClusterRoleBinding')],
+    ['can post /*', grant('x', { nonResourceURLs: ['*'], verbs: ['post'] }, 'ClusterRoleBinding')],
+    ['can bind clusterroles', grant('x', rule('clusterroles', { apiGroups: [RBAC], verbs: ['bind'] }))],
+    ['can bind clusterroles', grant('x', rule('clusterroles', { apiGroups: [RBAC], verbs: ['*'] }))],
+    ['kubeadm:x', grant('kubeadm:x', rule('secrets'), 'RoleBinding', { kind: 'Group', name: 'system:authenticated' })],
     ['at the cluster scope', grant('x', rule('pods', { resourceNames: ['web'] }), 'ClusterRoleBinding')],
     ...['system:authenticated', 'system:serviceaccounts', 'system:serviceaccounts:default'].map((name) => [
       'ClusterRoleBinding system:x',
@@ -64,10 +69,17 @@ describe('permissions', () => {
   test.each([
     [`exactly(${entry('pods')})`, 'cannot get pods', []],
     [`atMost(${entry('pods')})`, 'held', []],
+    [`exactly(${entry('a.b/c\\nd')})`, 'cannot get', []],
+    [`exactly(${entry('/*')})`, 'held', grant('x', { nonResourceURLs: ['*'], verbs: ['get'] }, 'ClusterRoleBinding')],
     [
       `exactly(${entry('deployments/scale')})`,
       'held',
       grant('x', rule('deployments/scale', { apiGroups: ['apps', 'extensions'] })),
+    ],
+    [
+      "exactly([{'verbs': ['bind'], 'resources': ['clusterroles'], 'namespace': 'default'}])",
+      'held',
+      grant('x', rule('clusterroles', { apiGroups: [RBAC], verbs: ['bind'] })),
     ],
     [`exactly(${entry('nodes')})`, 'held', grant('x', rule('nodes'), 'ClusterRoleBinding')],
     [`exactly(${entry('pods.*')})`, 'held', grant('x', rule('pods', { apiGroups: ['*'] }))],
@@ -80,7 +92,7 @@ describe('permissions', () => {
   })
 
   test('aggregated roles, unknown roles and later changes count', () => {
-    const rbac = (...args) => manifest('rbac.authorization.k8s.io/v1', ...args)
+    const rbac = (...args) => manifest(`${RBAC}/v1`, ...args)
     const binding = rbac('RoleBinding', 'a', {
       roleRef: { kind: 'ClusterRole', name: 'platform' },
       subjects: [ACCOUNT],
@@ -92,6 +104,8 @@ describe('permissions', () => {
     const spec = { expect: [{ always: `${OWN}.atMost([])` }] }
     expect(verdictsOf(spec, [binding])).toEqual(['undecided'])
     expect(verdictsOf(spec, objects)).toEqual(['held'])
+    const run = `kubectl patch clusterrole system:basic-user -p '${JSON.stringify({ rules: [rule('secrets')] })}'`
+    expect(verdictsOf({ ...spec, steps: [{ run }] }, objects)).toEqual(['broken'])
     expect(verdictsOf({ ...spec, steps: [{ run: 'kubectl label clusterrole part part=a' }] }, objects)).toEqual([
       'broken',
     ])
@@ -198,6 +212,7 @@ test.each([
   ["clients('a').atMost(['app=web'])", "{'selector'"],
   ["clients('a').atMost([{'ports': [70000]}])", '53/UDP'],
   ["clients('a').atMost([{'ports': []}])", '53/UDP'],
+  ["clients('a').atMost([{'ports': [{'toString': 1}]}])", '53/UDP'],
   ["clients('a').atMost([{'cidr': '10.0.0/8'}])", '192.0.2.0/24'],
   ["clients('a').atMost([{'cidr': '10.0.0.0/8', 'selector': 'a'}])", 'two entries'],
 ])('%s is a mistake', (text, fix) => {

@@ -43,6 +43,7 @@ type EntryKeys = Readonly<Record<string, { readonly isValid: ValueTest; readonly
 
 const isText = (value: unknown): value is string => typeof value === 'string' && value !== ''
 const isSelector: ValueTest = (value) => typeof value === 'string' && typeof matcherFor(value) !== 'string'
+const isPort: ValueTest = (value) => typeof value !== 'object' && isPortRange(String(value))
 const isCidr: ValueTest = (value) =>
   isText(value) && /^[\d.]+\/([12]?\d|3[0-2])$/.test(value) && parseIpv4(value.split('/')[0]!) !== undefined
 
@@ -67,7 +68,7 @@ const CONNECTION_KEYS: EntryKeys = {
   namespace: NAMESPACE,
   cidr: { isValid: isCidr, example: "'192.0.2.0/24'" },
   except: { isValid: listOf(isCidr), example: "['10.0.0.0/8']" },
-  ports: { isValid: listOf((port) => isPortRange(String(port))), example: "[5432, '53/UDP', '8000-8080']" },
+  ports: { isValid: listOf(isPort), example: "[5432, '53/UDP', '8000-8080']" },
 }
 
 function shapeMistake(entry: unknown, keys: EntryKeys): EntryMistake | undefined {

@@ -58,7 +58,7 @@ export const anyoneLike = ({ groups }: User): User => ({
 /** Builds a rule for a resource or path that is written as `pods/log`, `deployments.apps/scale`, `*` or `/healthz`. */
 function ruleFor(text: string, { verbs = [], names }: Access): PolicyRule {
   if (text.startsWith('/')) return { verbs, nonResourceURLs: [text] }
-  const [, plural, group = text === '*' ? '*' : '', subresource = ''] = /^([^./]*)(?:\.([^/]*))?(.*)$/.exec(text)!
+  const [, plural, group = text === '*' ? '*' : '', subresource = ''] = /^([^./]*)(?:\.([^/]*))?(.*)$/s.exec(text)!
   return { verbs, apiGroups: [group], resources: [plural + subresource], ...(names && { resourceNames: names }) }
 }
 
@@ -86,6 +86,8 @@ function isEffective(permission: Permission, namespace: string): boolean {
   if (permission.path !== undefined) return namespace === ALL_NAMESPACES
   const [name = '', subresource] = resourceText(permission).split('/')
   if (subresource !== undefined && COLLECTION_VERBS.includes(permission.verb)) return false
+  // The API server asks for `bind` in the namespace of the new RoleBinding.
+  if (name === CLUSTER_ROLES && ['bind', '*'].includes(permission.verb)) return true
   const served = resourceNamed(name)
   if (served) return served.namespaced || namespace === ALL_NAMESPACES || name === 'namespaces'
   return !CLOSED_GROUPS.includes(permission.group) || VIRTUAL_RESOURCES.includes(permission.resource.split('/')[0]!)

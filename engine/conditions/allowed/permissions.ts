@@ -1,12 +1,13 @@
 /** Finds how the permissions of a subject differ from an allow list. */
 
-import type { BindingObject, Subject } from '../../apiserver/rbac.ts'
+import { bootstrapPolicy } from '../../apiserver/bootstrap/rbac-policy.ts'
+import { type BindingObject, bindsUser, type PolicyRule, type RoleObject, type Subject } from '../../apiserver/rbac.ts'
+import type { User } from '../../apiserver/request.ts'
 import { policyOf } from '../../cluster/rbac-policy.ts'
 import type { World } from '../../cluster/world.ts'
 import type { Store } from '../../etcd/store.ts'
 import { sum } from '../../std/lists.ts'
 import { type AccessQuery, type AccessTarget, isClusterScoped, userOf } from '../functions/access.ts'
-import { isBootstrapped } from '../functions/objects.ts'
 import { listedTarget, type PermissionList, requestMistake } from './allow-list.ts'
 import {
   type Access,
@@ -37,8 +38,19 @@ function rulesOfEntry(store: Store, subject: Subject, entry: Access): readonly S
   return clusterRole ? [...ofResources, rulesIn(store, { namespace: home, ...rest, clusterRole })] : ofResources
 }
 
-const isOfCluster = (binding: BindingObject): boolean =>
-  isBootstrapped(binding) || binding.metadata.name.startsWith('kubeadm:')
+/** What Kubernetes grants to everyone. The stored roles and bindings cannot tell, because a manifest may change or imitate them. */
+function defaultRulesOf(user: User): ScopedRules {
+  const ofKind = (name: string): readonly unknown[] => bootstrapPolicy.filter(({ kind }) => kind === name)
+  const bound = (ofKind('ClusterRoleBinding') as readonly BindingObject[])
+    .filter((binding) => bindsUser(binding, anyoneLike(user)))
+    .map(({ roleRef }) => roleRef.name)
+  const roles = (ofKind('ClusterRole') as readonly RoleObject[]).filter(({ metadata }) => bound.includes(metadata.name))
+  return { namespace: ALL_NAMESPACES, rules: roles.flatMap(({ rules }) => rules ?? []) }
+}
+
+/** A list writes "every path" with a slash, because a lone asterisk means every resource there. */
+const withAbsolutePaths = (rule: PolicyRule): PolicyRule =>
+  rule.nonResourceURLs?.includes('*') ? { ...rule, nonResourceURLs: ['/*'] } : rule
 
 /** Old roles still name resources that Kubernetes has removed, such as `podsecuritypolicies`. */
 const authorizesRequest = ({ permission }: WrongPermission): boolean =>
@@ -57,16 +69,19 @@ export function wrongPermissionsOf(
   const granted = boundRules(store, user)
   const listed = entries.flatMap((entry) => rulesOfEntry(store, subject, entry))
   if (sum([...granted, ...listed].map(countOf)) > MAX_PERMISSIONS) return 'too-complex'
-  const common = boundRules(store, anyoneLike(user)).filter(({ binding }) => isOfCluster(binding))
-  const excess = excessPermissions(user, granted, [...listed, ...common]).filter(authorizesRequest)
+  const listable = granted.map((bound) => ({ ...bound, rules: bound.rules.map(withAbsolutePaths) }))
+  const excess = excessPermissions(user, listable, [...listed, defaultRulesOf(user)]).filter(authorizesRequest)
   const missing = isExact && excess.length === 0 && missingPermission(user, granted, listed)
   return missing ? [missing] : excess
 }
 
 /** A request that shows the difference. */
-export function accessQueryOf(subject: Subject, { permission, namespace }: WrongPermission): AccessQuery {
+export function accessQueryOf(subject: Subject, { permission, namespace, binding }: WrongPermission): AccessQuery {
   const [resource = '', subresource = ''] = permission.resource.split('/')
   // A RoleBinding applies only to the Namespace object that it is in.
   const ownNamespace = resource === 'namespaces' && namespace !== ALL_NAMESPACES && { name: namespace }
-  return { ...ownNamespace, ...permission, subject, resource, subresource, namespace }
+  // Of all verbs on ClusterRoles, it can grant only `bind`.
+  const isOfClusterRoles = binding?.metadata.namespace && resource === 'clusterroles'
+  const verb = isOfClusterRoles && permission.verb === '*' ? 'bind' : permission.verb
+  return { ...ownNamespace, ...permission, verb, subject, resource, subresource, namespace }
 }

@@ -144,10 +144,11 @@ export function isClusterScoped(store: Store, target: AccessTarget): boolean {
   return target.path !== undefined || isAuthorizationOnly || resourceIn(store, resource)?.namespaced === false
 }
 
-/** A request about one Namespace counts as a request in it. */
+/** A request about one Namespace counts as a request in it. A ClusterRole can be bound in a single namespace. */
 export function attributesOf(store: Store, access: AccessQuery): Attributes {
   const { subject, name = '', namespace = subject.namespace ?? 'default', ...request } = access
-  const scope = isClusterScoped(store, request) || namespace === '*' ? '' : namespace
+  const bindsInNamespace = request.verb === 'bind' && access.namespace !== undefined
+  const scope = (isClusterScoped(store, request) && !bindsInNamespace) || namespace === '*' ? '' : namespace
   return {
     ...request,
     user: userOf(subject),
