@@ -25,7 +25,6 @@ import {
 } from './connections/connections.ts'
 import type { OpenPaths } from './connections/open-paths.ts'
 import { backendFailureIn, isTurnedAway } from './connections/refusals.ts'
-import { testRequests, testSourceOf } from './connections/requests.ts'
 import { type AccessQuery, isAuthorized } from './functions/access.ts'
 import { unknownRoleFor } from './functions/assumed-values.ts'
 import { grantedVariantsOf, isForAnyNamespace } from './functions/banned-access.ts'
@@ -72,6 +71,7 @@ export interface Probe {
   readonly destination: string
   readonly clients?: Selection | undefined
   readonly test: ConnectionTester
+  readonly succeedsAtStart: (start: World) => boolean
   /** Undefined if the clients are the nodes. */
   readonly findOpenPaths: ((view: ClusterView) => OpenPaths) | undefined
 }
@@ -83,10 +83,18 @@ export function createProbes(): Probes {
   const probes = new Map<string, Probe>()
   return (destination, clients) =>
     getOrCompute(probes, `${destination} ${clients && selectionKey(clients)}`, () => {
-      const test = isUrl(destination)
-        ? createRequestTester(destination, clients?.selector)
-        : createConnectionTester(destination, clients && clientFilterOf(clients))
-      return { destination, clients, test, findOpenPaths: clients && createOpenPathFinder(destination, clients, test) }
+      const createTester = (): ConnectionTester =>
+        isUrl(destination)
+          ? createRequestTester(destination, clients?.selector)
+          : createConnectionTester(destination, clients && clientFilterOf(clients))
+      const test = createTester()
+      return {
+        destination,
+        clients,
+        test,
+        succeedsAtStart: memoize((start: World) => createTester()(start).successes > 0),
+        findOpenPaths: clients && createOpenPathFinder(destination, clients, test),
+      }
     })
 }
 
@@ -116,23 +124,12 @@ function externalHost(world: World, destination: string, results: ConnectionResu
   return isExternal ? { type: 'external-host', destination } : undefined
 }
 
-/** A backend that fails after a step or a fault is an outage, which a condition may well be about. One that has never worked is not. */
-function neverWorkingBackend(
-  { world, start = world }: Snapshot,
-  { destination, clients }: Probe,
-  results: ConnectionResults,
-): UnknownInput | undefined {
-  const failure = backendFailureIn(results)
-  if (!failure) return undefined
-  const workedAtStart = getOrCompute(
-    successesIn(start),
-    `${destination} ${clients?.selector}`,
-    () => testRequests(start, testSourceOf(destination, clients?.selector)).successes > 0,
-  )
-  return workedAtStart ? undefined : { type: 'failing-server', destination, server: failure.subject }
+/** A server that fails after a step or a fault is an outage, which a condition may well be about. One that has never answered is not. */
+function noteFailingServer(context: EvaluationContext, probe: Probe, server: string | undefined): void {
+  const { world, start = world } = context.snapshot
+  if (server && !probe.succeedsAtStart(start))
+    context.failingServer ??= { type: 'failing-server', destination: probe.destination, server }
 }
-
-const successesIn = memoize((_start: World) => new Map<string, boolean>())
 
 export function isAnswered(context: EvaluationContext, probe: Probe): boolean {
   const { destination, clients, test, findOpenPaths } = probe
@@ -141,12 +138,12 @@ export function isAnswered(context: EvaluationContext, probe: Probe): boolean {
   const { successes, failures } = results
   context.unmodelled ??= unenforcedPolicy(world)
   if (successes > 0) context.borrowedPort ??= borrowedPortOf(world, destination, clients)
-  else context.failingServer ??= neverWorkingBackend(context.snapshot, probe, results)
+  else noteFailingServer(context, probe, backendFailureIn(results)?.subject)
   const mayHaveOtherWay = findOpenPaths && successes === 0 && !isTurnedAway(world, destination, results)
   if (mayHaveOtherWay && context.reading === 'any-way') {
     const { paths, unknown, failingServer } = dependOn(context, findOpenPaths)
     context.unmodelled ??= unknown
-    if (failingServer) context.failingServer ??= { type: 'failing-server', destination, server: failingServer }
+    noteFailingServer(context, probe, failingServer)
     context.ways.push(...paths.map((path) => () => openPathText(destination, path)))
     return paths.length > 0
   }

@@ -102,12 +102,15 @@ describe('the reason of a ban', () => {
     ).toEqual([verdict])
   })
 
-  test('an outage can still be expected', () => {
+  test.each([
+    'kubectl scale deployment web --replicas=0',
+    'kubectl exec deployment/web -- rm /usr/share/nginx/html/index.html',
+  ])('an outage can still be expected after %s', (run) => {
     const outages = ["!answers('http://shop.example.com/')", "!reaches('app=client', 'web:80')"].map((eventually) => ({
       eventually,
     }))
-    const steps = [{ run: 'kubectl scale deployment web --replicas=0' }]
-    expect(verdictsOf(outages, [...web(), ...CLIENT, ingress('/')], { steps })).toEqual(['held', 'held'])
+    const server = web({ image: 'nginx:1.28', readinessProbe: { httpGet: { port: 80 } } })
+    expect(verdictsOf(outages, [...server, ...CLIENT, ingress('/')], { steps: [{ run }] })).toEqual(['held', 'held'])
   })
 })
 
