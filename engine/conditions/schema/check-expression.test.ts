@@ -23,6 +23,7 @@ test.each([
   ["['Nodeport'].exists(t, services[0].spec.type == t)", '"NodePort"'],
   ["services.exists(s, s.spec.?type.orValue('') == 'Nodeport')", '"NodePort"'],
   ["services.exists(s, s.spec.?type.orValue('ClusterIp') == 'ClusterIP')", '"ClusterIP"'],
+  ["services.exists(s, s.spec.?type.orValue('ClusterIp') == 'ClusterIp')", '"ClusterIP"'],
   ["services.exists(s, s.spec.?type == optional.of('Nodeport'))", '"NodePort"'],
   ["at('up', services).exists(s, s.spec.type == 'Nodeport')", '"NodePort"'],
   ["networkpolicies.exists(n, n.spec.policyTypes == ['ingress'])", '"Ingress"'],
@@ -60,6 +61,8 @@ test.each([
   ofPod("(has(p.status.phase) ? p.status.phase : 'new') == 'new'"),
   ofContainer("c.resources.limits.?memory.orValue('none') != 'none' && c.resources.limits.cpu != ''"),
   "['Running', 'web'].exists(x, x == 'web')",
+  ofPod("[['web', 'Running']].all(pair, p.metadata.name == pair[0] && p.status.phase == pair[1])"),
+  ofPod("p.status.conditions[0].?status.orValue('false') == 'True'"),
 ])('%s is no error', (text) => {
   expect(fixOf(text)).toBeUndefined()
 })
@@ -95,6 +98,7 @@ test.each([
   ofContainer("c.resources.?requests.cpu.orValue('') == '' && c.resources.limits.cpu != ''"),
   ofContainer("c.resources.limits.?memory == optional.of('1024Mi')"),
   ofContainer("dyn(c).resources.limits.cpu < 1 && dyn(c).resources.limits.memory == quantity('1Gi')"),
+  ofContainer("c.resources.limits.memory in {'1Gi': 'small'}"),
   ofWidget("w.spec.memory > '512Mi'"),
   widget({ spec: { memory: '1024Mi' } }),
   "'1Gi' != '1024Mi'",
@@ -150,6 +154,13 @@ test.each([
 ])('%s and %j get the same fix: %s', (text, partial, fix) => {
   expect(mismatchFixOf(text)).toContain(fix)
   expect(mismatchFixOf(partial)).toBe(mismatchFixOf(text))
+})
+
+test.each([
+  "'Pulling' in events.map(e, e.reason)",
+  ofWidget("w.status.conditions.exists(c, c.type in ['Upgraded', 'Processing'])"),
+])('a common value is no typo of a similar one: %s', (text) => {
+  expect(mismatchFixOf(text)).toBe('none')
 })
 
 test('a second spelling beside the usual one is not suspect', () => {

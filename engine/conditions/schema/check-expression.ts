@@ -128,24 +128,24 @@ function checkComparison(inspection: Inspection, comparison: Comparison): void {
 
 const PLACEHOLDER = /^(none|unknown|default)$/
 
-/** The argument of `orValue` may be any placeholder, so only a near miss of a real value is a mistake. */
-function defaultMistake(fields: Origins, value: string): SchemaMistake | undefined {
+/** The argument of `orValue` may be any placeholder, so it is a mistake only as a near miss of a value that is tested for. */
+function defaultMistake({ comparedValues }: Inspection, fields: Origins, value: string): SchemaMistake | undefined {
   const mistake = unanimous(fields.map((field) => valueMistake(field, value)))
   if (mistake?.type === 'not-a-quantity') return mistake.suggestion ? mistake : undefined
   const known = fields.flatMap((field) => enumValuesOf(field) ?? [])
-  return !PLACEHOLDER.test(value) && nearMissOf(value, known.filter(Boolean)) ? mistake : undefined
+  const intended = !PLACEHOLDER.test(value) && nearMissOf(value, known.filter(Boolean))
+  const compared = comparedValues.get(fields[0]?.field)
+  return intended && (compared?.has(intended) || compared?.has(value)) ? mistake : undefined
 }
 
-function argumentMistake(
-  { originsOf }: Inspection,
-  { name, target, args: [argument] }: Call,
-): SchemaMistake | undefined {
+function argumentMistake(inspection: Inspection, { name, target, args: [argument] }: Call): SchemaMistake | undefined {
+  const { originsOf } = inspection
   const text = stringLiteral(argument)
   if (name === 'ready' && argument && (text !== undefined || areLists(originsOf(argument))))
     return { type: 'not-one-object' }
   if (text === undefined) return undefined
   if (name === 'quantity') return quantityMistake(text)
-  return name === 'orValue' && target ? defaultMistake(originsOf(target), text) : undefined
+  return name === 'orValue' && target ? defaultMistake(inspection, originsOf(target), text) : undefined
 }
 
 function valuesByField(comparisons: readonly Comparison[]): Inspection['comparedValues'] {

@@ -61,11 +61,11 @@ const openValues = lazy(
     [/^custom\..*\.conditions\.status$/, 'True False Unknown'],
     [
       /(^custom\..*\.conditions|Condition)\.type$/,
-      'Ready Available Progressing Degraded Accepted Programmed Established DisruptionAllowed',
+      'Ready Available Progressing Degraded Accepted Programmed Established DisruptionAllowed Upgraded Processing',
     ],
     [
       /\.Event\.reason$/,
-      'BackOff Unhealthy Killing Evicted Preempted Failed FailedScheduling FailedMount FailedCreate',
+      'BackOff Unhealthy Pulling Killing Evicted Preempted Failed FailedScheduling FailedMount FailedCreate',
     ],
     [/\.Capabilities\.(add|drop)$/, ['ALL', ...CAPABILITY_NAMES].join(' ')],
     [CONTAINER_RESOURCES, 'cpu memory ephemeral-storage'],

@@ -54,7 +54,9 @@ const RETURNS_FIRST_OPERAND = ['dyn', 'value', 'labelled', 'distinct', 'slice', 
 function callOrigins({ name, target, args }: Call, operands: readonly Origins[], { objects }: Trace): Origins {
   const [first = [UNTYPED], ...others] = operands
   if (RETURNS_FIRST_OPERAND.includes(name) || (name === 'ready' && target)) return first
-  if ([...INDEX_OPERATORS, 'first', 'last'].includes(name)) return itemsOf(first)
+  if ([...INDEX_OPERATORS, 'first', 'last'].includes(name))
+    // In a pair such as `['web', 'NodePort']`, each position has its own meaning.
+    return itemsOf(first).map((item) => (item.constant === undefined ? item : UNTYPED))
   switch (name) {
     case 'objects':
       return listsOf(objects(stringLiteral(args[0]) ?? ''))

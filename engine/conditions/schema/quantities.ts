@@ -29,6 +29,8 @@ function amountsIn(value: Value): Value {
 
 /** Turns the operands of a comparison into numbers. They stay as they are if one is another text, as from `orValue('')`. */
 export function asAmounts(operands: readonly Value[]): readonly Value[] {
+  // `in` looks among the keys of a map, which are text.
+  if (operands.filter(isMap).length === 1) return operands
   const amounts = operands.map(amountsIn)
   return amounts.some((amount) => typeof amount === 'string') ? operands : amounts
 }
