@@ -13,7 +13,6 @@ import type {
 import { levelOf } from '../../../engine/check/model/finding-level.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
 import { closesNeededConnection } from '../../../engine/check/report/plan/connection-order.ts'
-import { comparedBaseOf } from '../../../engine/check/report/results/comparison.ts'
 import { countActions } from '../../../engine/check/report/results/counts.ts'
 import { importanceRank } from '../../../engine/check/report/results/importance.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
@@ -90,10 +89,11 @@ export function checkScopeText({ base, checks, liveSources }: Report): string {
 }
 
 /** `Compared with origin/main (1a2b3c4d): 1 application changed, 99 unchanged.` Empty without a base. */
-function comparisonText(report: Report): string {
-  const { applications, notRendered } = report
-  const base = comparedBaseOf(report)
+function comparisonText({ base, applications, checks, notRendered }: Report): string {
   if (!base) return ''
+  // An old revision decides which Checks run, but live objects are compared only with applications.
+  const isLive = base.type === 'cluster' || base.type === 'dump'
+  if (isLive && checks.length > 0 && applications.length === 0) return ''
   const byGroup = groupBy(
     applications.flatMap(({ change }) => change ?? []),
     summaryGroupOf,

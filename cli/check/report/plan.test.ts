@@ -80,8 +80,7 @@ test('no format claims that a Check was compared with live objects', async () =>
     expect(text).not.toContain('Compared with')
     expect(text).toContain('does not use the objects of prod')
   }
-  expect(reportJson(report, 0)).not.toHaveProperty('base')
-  expect(reportJson(report, 0).notUsedByChecks).toEqual(['prod'])
+  expect(reportJson(report, 0)).toMatchObject({ base: report.base, notUsedByChecks: ['prod'] })
   const withApplication = { ...report, applications: [application('legacy')] }
   expect(reportText(withApplication, {})).toContain('Compared with prod: 1 application unchanged. A Check starts')
   expect(reportText({ ...checked, base: { type: 'git', name: 'main' } }, {})).toContain(

@@ -21,7 +21,6 @@ import { minorText, SIMULATED_MINOR } from '../../model/kubernetes-version.ts'
 import type { ApplicationResult, Report } from '../../model/report.ts'
 import type { ReplicaSeries, WorkloadOutcome } from '../../model/scenario-result.ts'
 import { outputNamesOf } from '../../rules/output-names.ts'
-import { comparedBaseOf } from './comparison.ts'
 import { countActions, countFindings, countsOf } from './counts.ts'
 import { coverageOf } from './coverage.ts'
 import { applicationOutcome, environmentsOf } from './environments.ts'
@@ -244,7 +243,6 @@ function environmentsJson(report: Report) {
 
 export function reportJson(report: Report, exit: number) {
   const names = uniqueNames(report.applications)
-  const base = comparedBaseOf(report)
   const applications = report.applications.map((one, index) => ({ ...one, name: names[index]! }))
   return {
     exit,
@@ -258,7 +256,7 @@ export function reportJson(report: Report, exit: number) {
     ...(report.kubernetesVersion && {
       kubernetesVersion: { api: report.kubernetesVersion.gitVersion, behavior: minorText(SIMULATED_MINOR) },
     }),
-    ...(base && { base }),
+    ...(report.base && { base: report.base }),
     ...(report.liveSources && report.checks.length > 0 && { notUsedByChecks: report.liveSources }),
     ...(report.notRendered && { notRendered: report.notRendered }),
     readyAfterSeconds: inSeconds(readyAfterOf(report)),
