@@ -185,6 +185,13 @@ test('a strict part does not cover for a loose one, and a guard is no part', asy
 
 const anyContainer = (test) => `{never: "pods.exists(p, p.spec.containers.exists(c, ${test}))"}`
 
+test('both halves of the usual rule for image tags catch a mistake', async () => {
+  const pinned = anyContainer("!c.image.contains(':') || c.image.endsWith(':latest')")
+  const other = anyContainer("c.name in ['web', 'nginx'] && c.image.contains('busybox')")
+  const result = await mutate(withWeb(`expect: [${pinned}, ${other}]`))
+  expect(result).toMatchObject({ exit: 0, statuses: ['breakable', 'exempt'] })
+})
+
 test('a ban on a mistake that no mutant makes is reported, and passes', async () => {
   const bans = [
     `{never: "pods.exists(p, p.metadata.name == 'debug')"}`,

@@ -28,8 +28,20 @@ const descendants = (field: Field): readonly Field[] =>
     .filter((child) => !['selector', 'status'].includes(keyOfField(child)))
     .flatMap((child) => [child, ...descendants(child)])
 
+type OtherValue = readonly [change: string, value: JsonValue]
+
+function otherImages(image: string): readonly OtherValue[] {
+  const untagged = image.replace(/(:[\w.-]+)?(@.*)?$/, '')
+  const others: readonly OtherValue[] = [
+    ['has the tag latest', `${untagged}:latest`],
+    ['is from another registry', `other.example/${image.split('/').at(-1)}`],
+    ['has no tag', untagged],
+  ]
+  return others.filter(([, other]) => other !== image)
+}
+
 /** The texts never quote the old value, which may be secret. */
-function otherValues(field: Field): readonly (readonly [change: string, value: JsonValue])[] {
+function otherValues(field: Field): readonly OtherValue[] {
   const { value } = field
   if (isList(value) || isMap(value)) return []
   if (typeof value === 'boolean') return [[`is ${!value}`, !value]]
@@ -41,11 +53,7 @@ function otherValues(field: Field): readonly (readonly [change: string, value: J
           ['is ten times as large', value * 10],
         ]
   const text = String(value)
-  if (keyOfField(field) === 'image')
-    return [
-      ['has the tag latest', `${text.replace(/(:[\w.-]+)?(@.*)?$/, '')}:latest`],
-      ['is from another registry', `other.example/${text.split('/').at(-1)}`],
-    ]
+  if (keyOfField(field) === 'image') return otherImages(text)
   if (/^\d+(m|[KMGT]i?)?$/.test(text)) return [['is ten times as large', text.replace(/\d+/, '$&0')]]
   return [['has another value', 'other']]
 }

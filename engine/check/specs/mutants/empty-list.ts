@@ -12,7 +12,8 @@ export function countRequiredZero(node: Node, expected: boolean): Node | undefin
   return isNumber && (expected ? IS_ZERO : IS_NOT_ZERO).includes(`${node.name} ${limit.value}`) ? count : undefined
 }
 
-export function listRequiredEmpty(node: Node, expected: boolean): Node | undefined {
-  const count = countRequiredZero(node, expected)
-  return count?.kind === 'call' && count.name === 'size' ? (count.target ?? count.args[0]) : undefined
-}
+export const listCountedBy = (count: Node | undefined): Node | undefined =>
+  count?.kind === 'call' && count.name === 'size' ? (count.target ?? count.args[0]) : undefined
+
+export const listRequiredEmpty = (node: Node, expected: boolean): Node | undefined =>
+  listCountedBy(countRequiredZero(node, expected))

@@ -18,6 +18,8 @@ function slipsThrough(edit: Edit, { words }: Ban): boolean {
   const { path, value } = edit
   // A port, like a name, identifies something, and is no amount.
   if (typeof value !== 'string') return typeof value !== 'object' && !/port$/i.test(String(path.at(-1)))
+  // An image without a tag ends in its name, which the ban may use to pick the Pods.
+  if (path.at(-1) === 'image' && !/:[^/]*$/.test(value)) return false
   const ending = value.split(/\W/).at(-1)!
   return words.flatMap((word) => word.split(/\W/)).some((word) => closestName(word, [ending]) !== undefined)
 }

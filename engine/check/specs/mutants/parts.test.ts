@@ -19,6 +19,9 @@ test.each([
   ["has(m.l) && 'k' in m.l && m.l.k == 'v'", true, ["m.l.k == 'v'"]],
   ['l.size() > 0 && l.all(x, x)', true, ['l.all(x, x)']],
   ['l.all(x, x) && l.size() > 0', true, ['l.all(x, x)']],
+  ['l.size() == 1 && l[0].a > 1', true, ['l[0].a > 1']],
+  ['l.size() != 2 || l.exists(x, x)', false, ['l.exists(x, x)']],
+  ['l.size() == 1 && m.all(x, x)', true, ['l.size() == 1', 'm.all(x, x)']],
   ['l.size() >= 1 && l.size() <= 40', true, ['l.size() >= 1', 'l.size() <= 40']],
   ['has(a.b) && has(a.c)', true, ['has(a.b)', 'has(a.c)']],
 ])('%s, expected to be %s, has the parts %j', (condition, expected, parts) => {

@@ -7,7 +7,7 @@ import { type Token, tokenize } from '../../../lang/cel/lexer.ts'
 import { type Node, parse } from '../../../lang/cel/parser.ts'
 import { childrenOf } from '../../../lang/cel/tree.ts'
 import { unique } from '../../../std/lists.ts'
-import { listRequiredEmpty } from './empty-list.ts'
+import { listCountedBy, listRequiredEmpty } from './empty-list.ts'
 
 /** A bracket has the depth of what surrounds it. */
 type NestedToken = Token & { readonly depth: number }
@@ -32,7 +32,7 @@ function bare(text: string): string {
   return isEnclosed ? bare(text.slice(endOf(first), last.at)) : text.slice(first.at, endOf(last))
 }
 
-/** The value whose presence a term tests, as in `has(a.b)`, `'b' in a`, `a.?b.hasValue()` or `a.size() > 0`. */
+/** The value whose presence a term tests, as in `has(a.b)`, `'b' in a`, `a.?b.hasValue()`, `a.size() > 0` or `a.size() == 1`. */
 function valueGuardedBy(term: Node, expected: boolean): string | undefined {
   if (term.kind === 'has') return expected ? `${celSource(term.operand)}.${term.name}` : undefined
   if (term.kind !== 'call') return undefined
@@ -40,7 +40,8 @@ function valueGuardedBy(term: Node, expected: boolean): string | undefined {
   if (term.name === '!_') return valueGuardedBy(left!, !expected)
   if (term.name === '@in') return `${celSource(right!)}[${celSource(left!)}]`
   if (term.name === 'hasValue') return celSource(term.target!)
-  const list = listRequiredEmpty(term, !expected)
+  const isExactCount = term.name === (expected ? '_==_' : '_!=_') && right?.kind === 'literal' && right.value !== 0n
+  const list = isExactCount ? listCountedBy(left) : listRequiredEmpty(term, !expected)
   return list && celSource(list)
 }
 
