@@ -108,7 +108,8 @@ function leadOfRemedy(remedy: ViolationRemedy, index: ManifestIndex): Lead {
 function secondReplicaLeads(remedy: ViolationRemedy, targets: readonly Target[]): readonly Lead[] {
   if (remedy.type !== 'add-pre-stop') return []
   const isSingle = targets.some((target) => titleOfTarget(target) === remedy.workload && minReplicasOf(target) === 1)
-  return isSingle ? [{ workloads: [remedy.workload], remedies: remedyNamesFor({ type: 'single-replica' }) }] : []
+  const remedies = [...remedyNamesFor({ type: 'single-replica' }), ...remedyNamesFor({ type: 'unspread-replicas' })]
+  return isSingle ? [{ workloads: [remedy.workload], remedies }] : []
 }
 
 /** The likeliest comes first. */

@@ -105,8 +105,6 @@ export interface ExpectationWatch extends Explained {
 export type Watch = RequestWatch | ExpectationWatch
 
 export interface Experiment {
-  /** Its commands only bring about a placement for its fault, which a fix is meant to prevent. */
-  readonly stagesPlacement?: true
   /** These four are explained at `ExperimentResult`. */
   readonly trigger: string
   readonly category: string

@@ -97,7 +97,6 @@ function crowdedLosses(
       category: `the loss of any ${domain}`,
       operation,
       timesPerYear: OPERATIONS[operation].timesPerYear * CROWDED_SHARE,
-      stagesPlacement: true,
       targets: titlesOf(workloads),
       steps: [
         {

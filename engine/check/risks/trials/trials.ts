@@ -153,9 +153,7 @@ const laboratoryOf = (context: TrialContext): Laboratory<TrialSubject, Fix> => (
       if (verdict !== 'cures') return verdict
       // One experiment acts on many workloads, and the others have trials of their own.
       const own = [...subject.writable, ...subject.others].filter((fix) => fixes.includes(fix))
-      const effects = subject.before.effects
-        .filter(({ object }) => own.some((fix) => fix.object === object))
-        .filter(({ fault }) => fault !== undefined || !subject.planned.experiment.stagesPlacement)
+      const effects = subject.before.effects.filter(({ object }) => own.some((fix) => fix.object === object))
       // With another seed, a step may hit other workloads too, whose harm says nothing against this fix.
       const runWith = (offset: number): TrialRun => {
         const run = measure(subject, offset)

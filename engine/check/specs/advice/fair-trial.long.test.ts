@@ -64,6 +64,25 @@ test('a step that keeps its direction still tests a fix', () => {
   expect(objectionTo('{run: kubectl scale deploy/web --replicas=5}', 'spec.replicas', 3)).toBeUndefined()
 })
 
+test('spreading may end a rollout that only crowds unspread Pods', () => {
+  const lookup = "kubectl get deploy/web -o 'jsonpath={.spec.template.spec.topologySpreadConstraints[*].topologyKey}'"
+  const step = JSON.stringify({ run: `${lookup} | grep -q hostname || kubectl rollout restart deploy/web` })
+  const rules = [{ maxSkew: 1, topologyKey: 'kubernetes.io/hostname', whenUnsatisfiable: 'ScheduleAnyway' }]
+  const field = 'spec.template.spec.topologySpreadConstraints'
+  expect(objectionTo(step, field, rules)).toBeUndefined()
+  const addsRules = patch({ template: { spec: { topologySpreadConstraints: rules } } })
+  expect(objectionTo(addsRules, field, rules)).toContain('no longer rolls out')
+})
+
+test.each([GRACEFUL, 'readinessProbe: {tcpSocket: {port: 80}}'])(
+  'a second replica survives the loss of each node only if it is spread, with %s',
+  async (container) => {
+    const files = { 'check.yaml': checkOf('{forEach: node, fault: SpotReclaim}'), 'web.yaml': web(1, container) }
+    const advice = findingsText(await checkFiles(files, 'check.yaml'), 'check-broken')
+    expect(advice).toMatch(/Fix: (?=.*run 2 replicas)(?=.*different nodes)/)
+  },
+)
+
 test('an upgrade with Helm must keep its effect too', () => {
   const withReplicas = (count) =>
     load(checkOf('{run: helm upgrade web ./chart --set replicas=4}', '{chart: chart}'), {

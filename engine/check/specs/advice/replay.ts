@@ -15,6 +15,7 @@ import { combineListeners } from '../run/listeners.ts'
 import { workloadOfPod } from '../run/pod-workload.ts'
 import { awaitEffectOfFaults, runOnce } from '../run/run.ts'
 import { worldDuringRun } from '../run/world-at.ts'
+import { luckyPlacementOf } from '../verdicts/evidence/lucky-placement.ts'
 import type { TrialRun } from './fair-trial.ts'
 import { watchEffects } from './step-effects.ts'
 
@@ -103,7 +104,10 @@ function replaySteps(setting: ReplaySetting, failed: CheckRun, steps: readonly S
   const effects = watch.effects()
   if (failureKey(run)) return { type: lacksTarget(run) ? 'unknown' : 'failed', effects }
   if (run.violation || run.injected.length < failed.injected.length) return { type: 'unknown', effects }
-  const violated = check.expect.indexOf(failed.violation!.monitor.expectation)
+  const { expectation } = failed.violation!.monitor
+  // The same run fails if the scheduler puts the replicas together, and nothing keeps it from that.
+  if (check.lostDomain && luckyPlacementOf(run, expectation)?.isDecisive) return { type: 'failed', effects }
+  const violated = check.expect.indexOf(expectation)
   const hasHeld = verdicts.judge(run, check.alreadyBroken ?? [])[violated]?.verdict === 'held'
   return { type: hasHeld ? 'passed' : 'unknown', effects }
 }

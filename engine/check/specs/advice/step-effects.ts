@@ -66,6 +66,12 @@ function effectsOfWrite(write: LoggedChange, step: number, world: World, start: 
   return types.map((type) => ({ type, object: workloadOfObject(world, after), step }))
 }
 
+/** Such a step crowds the Pods of a workload unless they ask to be spread, as in an experiment of `kubefold risks` or a Check saved from it. */
+const SPREADING_LOOKUP = /jsonpath=\S*\.topologySpreadConstraints/
+
+const isCuredByNoEffect = ({ refusal, run }: CommandStep): boolean =>
+  refusal !== undefined || SPREADING_LOOKUP.test(run)
+
 export function watchEffects(): EffectWatch {
   const effects = new Map<string, StepEffect>()
   const add = (effect: StepEffect): void => void effects.set(effectKey(effect), effect)
@@ -77,13 +83,12 @@ export function watchEffects(): EffectWatch {
       run = started
     },
     onStep(step) {
-      if ('run' in step) command = step
+      if ('run' in step) command = isCuredByNoEffect(step) ? undefined : step
       if (!('fault' in step)) return
       for (const effect of disruptionsOf(run.world, step.target.split(' '))) add({ ...effect, fault: step.fault })
     },
     onFact(before, after, fact) {
-      // A step that must be refused is cured by having no effect.
-      if (!command || command.refusal || !('terminal' in fact)) return
+      if (!command || !('terminal' in fact)) return
       const step = Number(command.path?.at(-1)) + 1
       for (const write of objectChangesSince(after.server.store, before.server.store.revision) ?? [])
         effectsOfWrite(write, step, before, run.initial.world).forEach(add)
