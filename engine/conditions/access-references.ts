@@ -10,7 +10,7 @@ import { policyOf } from '../cluster/rbac-policy.ts'
 import type { World } from '../cluster/world.ts'
 import { listObjects } from '../etcd/store.ts'
 import { closestName } from '../std/did-you-mean.ts'
-import { editDistance } from '../std/edit-distance.ts'
+import { isOneSlipFrom } from '../std/similar-name.ts'
 import { type AccessQuery, bindingsIn, isBuiltInGroup, qualifiedResource } from './functions/access.ts'
 import { grantedVariantsOf } from './functions/banned-access.ts'
 import type { NameReference } from './name-reference.ts'
@@ -93,15 +93,6 @@ export function namespaceReferences(namespace = '*'): readonly NameReference[] {
   return [
     nameReference(namespace, (world) => storedKeysOf(world, 'namespaces'), { type: 'unknown-namespace', namespace }),
   ]
-}
-
-/** Stricter than `isMisspelling`: `db-pasword` is one slip from `db-password`, but `mq-password` and `db-password2` are not. */
-function isOneSlipFrom(typed: string, name: string): boolean {
-  const wordsOf = (text: string): readonly string[] => text.match(/[a-z]{3,}/gi) ?? []
-  const lettersOf = (text: string): string => [...text].sort().join('')
-  const distance = editDistance(typed, name)
-  const isOneSlip = distance === 1 || (distance === 2 && lettersOf(typed) === lettersOf(name))
-  return isOneSlip && wordsOf(typed).join() !== wordsOf(name).join()
 }
 
 /** The object need not be in the manifests. Its name is suspect only if the answer would be another for nearly the same name. */

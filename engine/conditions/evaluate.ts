@@ -142,6 +142,10 @@ function evaluateNow(expression: Expression, snapshot: Snapshot): Evaluation {
   }
 }
 
+/** Evaluates one operand of the expression, which must not be inside a macro. */
+export const valueOfPart = (expression: Expression, part: Node, snapshot: Snapshot): ConditionValue =>
+  evaluateNow({ ...expression, root: part }, snapshot).value
+
 /** The readiness of these objects follows from their own status. */
 const SELF_REPORTING = ['pods', 'nodes', 'jobs.batch', 'replicasets.apps', ...WORKLOAD_RESOURCES]
 

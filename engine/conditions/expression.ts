@@ -57,6 +57,8 @@ export interface CelCondition {
   readonly source: Expression | PartialObject
   /** The selectors and names in the condition. It tests nothing unless each of them matches an object at some time. */
   readonly references: readonly NameReference[]
+  /** Those with `isOptional`, which are not in `references`. */
+  readonly optionalReferences?: readonly NameReference[]
   /** The objects that the condition is about. */
   readonly involvedObjects: (snapshot: Snapshot) => readonly KubeObject[]
 }
@@ -152,7 +154,8 @@ function conditionOf(text: string, root: Node, { expected, forEach }: ConditionO
   const usage = usageOf(root, expected)
   const { kinds, readsReady, readsStatus } = usage
   const source = { root, celEnvironment: createCelEnvironment(usage), expected, isForEach: forEach !== undefined }
-  const references = [...nameReferencesIn(source), ...schemaReferencesIn(root, kinds)]
+  const allReferences = [...nameReferencesIn(source), ...schemaReferencesIn(root, kinds)]
+  const references = allReferences.filter(({ isOptional }) => !isOptional)
   const calls = (...names: readonly string[]): boolean => allNodes(root).some((node) => isCallOf(node, ...names))
   const readsRunningPods = calls('runningPods')
   const involvedObjects = (snapshot: Snapshot): readonly KubeObject[] => {
@@ -174,6 +177,7 @@ function conditionOf(text: string, root: Node, { expected, forEach }: ConditionO
     evaluate: cachedEvaluator(source, usage),
     source,
     references,
+    optionalReferences: allReferences.filter(({ isOptional }) => isOptional),
     involvedObjects,
   }
 }

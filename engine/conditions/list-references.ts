@@ -42,6 +42,8 @@ interface Guard {
   readonly term: Node
   readonly field: Node
   readonly value: string
+  /** It tests a part of the text, as `startsWith` does. */
+  readonly isPartial: boolean
 }
 
 const TEXT_TESTS = ['startsWith', 'endsWith', 'contains', 'matches']
@@ -54,7 +56,7 @@ function guardOf(term: Node, picks: boolean, test: Node = term): Guard | undefin
   const sides = test.target ? [test.target, ...test.args] : test.args
   const [value] = sides.flatMap((side) => stringLiteral(side) ?? [])
   const field = sides.find(({ kind }) => kind !== 'literal')
-  return value && field ? { term, field, value } : undefined
+  return value && field ? { term, field, value, isPartial: test.target !== undefined } : undefined
 }
 
 /** `p.metadata.labels.app`, also for `p.metadata.?labels.?app.orValue('')`. */
@@ -102,7 +104,7 @@ function guardReference(guard: Guard, loops: readonly Comprehension[], evaluate:
       ),
     mismatchIn: (snapshot) => ({
       type: 'value-never-seen',
-      field: celSource(field),
+      field: guard.isPartial ? `the tested part of ${celSource(field)}` : celSource(field),
       value,
       list: celSource(walk.range),
       suggestion: closestName(value, valuesOf(guard, loops, evaluate, snapshot)),
@@ -156,18 +158,32 @@ export function countReferences(comparison: Call, evaluate: EvaluateNode): reado
 const asksForExistence = (walk: Comprehension, guards: readonly Guard[]): boolean =>
   walk.name !== 'filter' && guards.length === termsOf(walk).length
 
-function absenceReference(guard: Guard, walk: Comprehension, evaluate: EvaluateNode): NameReference {
+function absenceReference(guard: Guard, loops: readonly Comprehension[], evaluate: EvaluateNode): NameReference {
+  const walk = loops.at(-1)!
+  const { length } = guard.value
+  const comparedParts = (name: string): readonly string[] =>
+    guard.isPartial ? [name.slice(0, length), name.slice(-length)] : [name]
   const namesIn = (snapshot: Snapshot): readonly string[] =>
     pathOf(guard.field).endsWith('.metadata.namespace')
       ? visibleObjects(snapshot, 'namespaces').map(({ metadata }) => metadata.name)
-      : valuesOf(guard, [walk], evaluate, snapshot)
+      : valuesOf(guard, loops, evaluate, snapshot).flatMap(comparedParts)
   const absent = absentNameReference(
     { field: celSource(guard.field), value: guard.value, list: celSource(walk.range) },
     namesIn,
   )
-  const present = guardReference(guard, [walk], evaluate)
+  const present = guardReference(guard, loops, evaluate)
   return { ...absent, matches: (snapshot) => absent.matches(snapshot) || present.matches(snapshot) }
 }
+
+/** For a guard that may well pick what is forbidden, as in "no Pod whose name starts with debug is running". */
+const optionalGuardReferences = (
+  guard: Guard,
+  loops: readonly Comprehension[],
+  evaluate: EvaluateNode,
+): readonly NameReference[] => [
+  absenceReference(guard, loops, evaluate),
+  { ...guardReference(guard, loops, evaluate), isOptional: true },
+]
 
 /** For a macro whose list does not depend on an enclosing one. */
 export function macroReferences(
@@ -178,8 +194,12 @@ export function macroReferences(
   const guards = guardsOf(walk, /^\w+\.metadata\.(name$|namespace$|labels\b)/)
   const items = nonEmptyReference(walk.range, evaluate)
   if (asksForExistence(walk, guards))
-    return [...(isForEach ? [items] : []), ...guards.map((guard) => absenceReference(guard, walk, evaluate))]
-  const picked = guards.map((guard) => guardReference(guard, [walk], evaluate))
+    return [...(isForEach ? [items] : []), ...guards.map((guard) => absenceReference(guard, [walk], evaluate))]
+  const picked = guards.flatMap((guard) =>
+    guard.isPartial && walk.name !== 'all'
+      ? optionalGuardReferences(guard, [walk], evaluate)
+      : guardReference(guard, [walk], evaluate),
+  )
   if (isForEach || walk.name === 'all') return [items, ...picked]
   return walk.name === 'exists' ? [...wholeListReferences(walk.range, evaluate), ...picked] : picked
 }
@@ -193,5 +213,9 @@ export function containerReferences(
   const isOverContainers =
     /[cC]ontainer(s|Statuses)$/.test(pathOf(walk.range)) && loops.every(({ names }) => names.length === 1)
   const guards = isOverContainers ? guardsOf(walk, /^\w+\.name$/) : []
-  return asksForExistence(walk, guards) ? [] : guards.map((guard) => guardReference(guard, [...loops, walk], evaluate))
+  if (asksForExistence(walk, guards)) return []
+  const nested = [...loops, walk]
+  return guards.flatMap((guard) =>
+    walk.name === 'all' ? guardReference(guard, nested, evaluate) : optionalGuardReferences(guard, nested, evaluate),
+  )
 }

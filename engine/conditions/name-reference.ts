@@ -2,7 +2,7 @@
 
 import type { KubeObject } from '../api/object.ts'
 import { closestName } from '../std/did-you-mean.ts'
-import { similarName } from '../std/similar-name.ts'
+import { isOneSlipFrom } from '../std/similar-name.ts'
 import type { Snapshot } from './functions/objects.ts'
 import type { NameMismatch } from './problems/name-mismatch.ts'
 import { matcherFor, type Selection } from './selection.ts'
@@ -10,6 +10,8 @@ import { matcherFor, type Selection } from './selection.ts'
 export interface NameReference {
   /** If it never matches, the Check is invalid, and not only inconclusive. */
   readonly isRequired?: true
+  /** It may be meant to match nothing, so that is only worth a remark. */
+  readonly isOptional?: true
   readonly matches: (snapshot: Snapshot) => boolean
   /** What to report if it never matched. */
   readonly mismatchIn: (snapshot: Snapshot) => NameMismatch
@@ -26,7 +28,7 @@ export const objectsReference = (find: FindObjects, mismatchIn: NameReference['m
 
 /** The one of `names` that `name` is probably a typo for. */
 export const misspeltAs = (name: string, names: readonly string[]): string | undefined =>
-  names.includes(name) ? undefined : similarName(name, names)
+  names.includes(name) ? undefined : names.find((other) => isOneSlipFrom(name, other))
 
 /** A name whose absence a condition tests. It need not occur, unless it looks like a typo for one that does. */
 export const absentNameReference = (

@@ -132,7 +132,7 @@ function describeWithoutSuggestion(mismatch: UnmatchedName): CheckProblemText {
     case 'empty-list':
       return checkProblemText(
         `the list ${mismatch.list} was always empty`,
-        'Add the manifests or steps that create such objects. To expect an empty list, compare its size() with 0.',
+        'Add the manifests or steps that create such objects. To expect none, compare the size() of the whole list with 0.',
       )
     case 'value-never-seen':
       return checkProblemText(

@@ -49,6 +49,14 @@ test.each<[Predicate, RegExp]>([
 
 test.each<Predicate>([
   ({ get }) => get('deployment', 'web'),
+  ({ list }) =>
+    list('pods')
+      .flatMap(({ spec }) => spec.initContainers ?? [])
+      .every(Boolean),
+  ({ get }) => {
+    const found = get('deployment', 'web')!.metadata.name.match(/w/)
+    return found
+  },
   ({ get }) => get('deployment', 'web')?.status.conditions,
   ({ get }) => get('deployment', 'web')?.status.readyReplicas,
   ({ get }) => get('deployment', 'web')?.metadata.name.match(/^w/),

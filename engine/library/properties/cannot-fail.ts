@@ -16,12 +16,15 @@ function outlineOf(code: string): string {
   return shorter === code ? code : outlineOf(shorter)
 }
 
-/** Whether it ends in a search, as in `entries.find(…)` or `table[name]`, or has a branch, as in `pods.length > 0 && pods`. */
-const mayReturnFalsy = memoize((predicate: Predicate): boolean =>
-  /(\.(find|findLast|at|get|match|exec|pop|shift)#|[\w#.]\[[^[\]]*\])[\s;}]*$|&&|\s\?\s|\bif\b/.test(
-    outlineOf(codeOf(predicate)),
-  ),
-)
+/** A list of the cluster, a method or a constructor that makes a container, or a literal. */
+const ENDS_IN_CONTAINER =
+  /(\b(list|runningPods|filter|map|flatMap|flat|slice|concat|sort|toSorted|keys|values|entries|from|Set|Map)#|(=>|return)\s*(#|\[.*\]|\{[^;]*:[^;]*\}))[\s;}]*$/
+
+/** It may if it has a branch, as in `pods.length > 0 && pods`, or ends in anything else, such as `find(…)` or a helper. */
+const mayReturnFalsy = memoize((predicate: Predicate): boolean => {
+  const outline = outlineOf(codeOf(predicate))
+  return !ENDS_IN_CONTAINER.test(outline) || /&&|\s\?\s|\bif\b/.test(outline)
+})
 
 /** Calls that only read, besides the methods of arrays. */
 const READS = /^(get|list|now|traffic|can|answers|reaches|runningPods|startsWith|endsWith|test|if|for)$/

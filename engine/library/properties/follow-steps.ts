@@ -33,7 +33,8 @@ export function followSteps(
     if ('run' in action) {
       requireFields(call, 'field', action, { run: NAME })
       onStep(`$ ${action.run}`)
-      return perform(run, { type: 'line/entered', terminal: 'main', line: action.run })
+      const line = mayFail ? `{ ${action.run}\n} || true` : action.run
+      return perform(run, { type: 'line/entered', terminal: 'main', line })
     }
     if ('traffic' in action || 'image' in action) {
       const { fact, text, duration } = resolveTrafficStep(call, run.world, action)

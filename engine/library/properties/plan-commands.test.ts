@@ -30,3 +30,10 @@ test('a command may be allowed to fail or to keep running', () => {
   ]
   expect(verify(base, { invariants, plan }).exercised).toEqual(['web exists'])
 })
+
+test('mayFail excuses all commands of its own step, and no other step', () => {
+  const run = 'kubectl get cm x; kubectl get cm y'
+  const verifyPlan = (...plan) => verify(cluster(), { invariants: [], plan })
+  expect(() => verifyPlan({ run, mayFail: true })).not.toThrow()
+  expect(() => verifyPlan({ run, mayFail: true }, { run })).toThrow('failed with exit code 1')
+})

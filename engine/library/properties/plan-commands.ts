@@ -19,13 +19,10 @@ interface PlanCommand {
   /** `plan[2]` */
   readonly title: string
   readonly line: string
-  readonly mayFail: boolean | undefined
 }
 
 const commandsIn = (plan: readonly VerifyStep[]): readonly PlanCommand[] =>
-  plan.flatMap((step, position) =>
-    'run' in step ? { title: `plan[${position}]`, line: step.run, mayFail: step.mayFail } : [],
-  )
+  plan.flatMap((step, position) => ('run' in step ? { title: `plan[${position}]`, line: step.run } : []))
 
 /** Advances until the last command has ended, and returns the problem if it does not. */
 export function awaitPlanCommands(run: Run, plan: readonly VerifyStep[]): string | undefined {
@@ -59,7 +56,7 @@ export function failedPlanCommand(start: World, end: World, plan: readonly Verif
   if (invalid) return `${invalid.title} failed, because it is not a complete, valid shell command.\n  $ ${invalid.line}`
   for (const { text, code, hasFallback } of sortedValues(terminalOf(end, TERMINAL).failedCommands!)) {
     const command = commands.find(({ line }) => line.includes(text.trim()))
-    if (!command || command.mayFail || hasFallback) continue
+    if (!command || hasFallback) continue
     const output = [...new Set(errorLinesSince(start, end))].slice(0, MAX_OUTPUT_LINES)
     return [
       `${command.title} failed with exit code ${code}, so the plan was not tested.`,

@@ -64,3 +64,11 @@ test.each([
   })
   expect([ok, text.includes('"it" is violated')], text).toEqual([isRight, !isRight])
 })
+
+test('a change just before verify is reacted to as well', () => {
+  const changed = cluster()
+  changed.run('kubectl create deployment web --image=nginx')
+  changed.settle()
+  changed.run('kubectl set image deploy/web nginx=ngnix')
+  expect(() => verify(changed, { plan: [{ wait: 'ready' }] })).toThrow('is not ready')
+})

@@ -1,3 +1,8 @@
+/**
+ * Keeps a predicate's `eventually` from passing on a truth that is left over from before a step or a fault. If the cluster's reaction makes
+ * it false, that is a relapse, and it has its `within` to become true again.
+ */
+
 import type { World } from '../../cluster/world.ts'
 import { newMonitor, observe } from '../../search/monitor.ts'
 import type { Eventually, PropertyViolation } from '../../search/property.ts'

@@ -2,7 +2,8 @@
 
 type ArrayMethod = (...args: readonly unknown[]) => unknown
 
-const DERIVING_METHODS = ['filter', 'map', 'flatMap', 'flat', 'slice', 'concat', 'toSorted'] as const
+/** `flatMap` is left out, because the lists inside objects, such as their variables, may rightly be empty. */
+const DERIVING_METHODS = ['filter', 'map', 'slice', 'concat', 'toSorted'] as const
 
 /** Also watches the lists that are made from this one. A subclass of Array would fail `assert.deepStrictEqual(list, [])`. */
 export function watchEvery<Item>(items: Item[], onEvery: (test: unknown, hasItems: boolean) => void): Item[] {

@@ -86,17 +86,20 @@ function lastsWithout(runs, step, holds, until) {
 }
 
 /** A truth is stale if the cluster had it before the steps, and loses it by reacting to them. A later step cannot make it stale. */
-function isStale(runs, start, { from, to }, holds, length = 0) {
+function isStale(runs, start, { from, to }, holds, length = 0, parts = []) {
   const run = runs.at(-1)
   const pending = pendingSteps(run, start)
   if (pending.length === 0) return false
+  const wasTrue = pending.some((step) => holds(run.states[run.marks[step].before]))
   const { at } = run.marks[pending[0]]
   if (timeOf(run, to) > reactionEnd(run, at)) return false
   const later = run.marks.findIndex(
     (mark) => mark.before >= from && mark.before < to && mark.at >= timeOf(run, from) + length,
   )
   if (later >= 0 && (from > start || lastsWithout(runs, later, holds, reactionEnd(runs[later], at)))) return false
-  return pending.some((step) => lastsWithout(runs, step, holds, timeOf(run, to) + 1000))
+  // If the step itself made the condition true, an operand of its `&&` can still be left over.
+  const lost = wasTrue || !holds(run.states[start]) ? [holds] : parts.filter((part) => !part(run.states[to]))
+  return pending.some((step) => lost.some((part) => lastsWithout(runs, step, part, timeOf(run, to) + 1000)))
 }
 
 /** So is a status that is rewritten as soon as the controllers have seen a new spec. */
@@ -107,14 +110,22 @@ const isOutdatedStatus = (run, start, { to }, { readsStatus, text }, holds) =>
   timeOf(run, to) <= timeOf(run, start) + 250 &&
   allWorkloads(run.states[start]).some(({ metadata, status }) => metadata.generation !== status.observedGeneration)
 
-function isMet(runs, start, { condition, within, for: length = 0 }, holds) {
+function isMet(runs, start, { condition, within, for: length = 0 }, reading) {
   const run = runs.at(-1)
+  const holds = reading(condition)
+  const parts = condition.text
+    .split(' && ')
+    .map((always) => reading(checkOf({ expect: [{ always }] }).expect[0].condition))
+  const hasOldPart = pendingSteps(run, start).some((step) =>
+    parts.some((part) => part(run.states[run.marks[step].before])),
+  )
+  const isLeftOver = (span) =>
+    hasOldPart ? isStale(runs, start, span, holds, length, parts) : isOutdatedStatus(run, start, span, condition, holds)
   return spansOf(run, start, holds).some(
     (span) =>
       timeOf(run, span.from) <= timeOf(run, start) + within &&
       timeOf(run, span.to) >= timeOf(run, span.from) + length &&
-      !isStale(runs, start, span, holds, length) &&
-      !isOutdatedStatus(run, start, span, condition, holds),
+      (length >= MINUTE || length > within || !isLeftOver(span)),
   )
 }
 
@@ -178,11 +189,9 @@ export function meaningOf(runs, start, expectation, until) {
     case 'steady':
       return heldIf(reversalsOf(states.map((state) => condition.evaluate(state).count)) <= expectation.maxReversals)
     case 'sometimes':
-      return isMet(runs, start, { condition, within: until - timeOf(run, start) }, possibly(condition))
-        ? 'held'
-        : 'not reached'
+      return isMet(runs, start, { condition, within: until - timeOf(run, start) }, possibly) ? 'held' : 'not reached'
     case 'eventually':
-      return heldIf(isMet(runs, start, expectation, certainly(condition)))
+      return heldIf(isMet(runs, start, expectation, certainly))
     case 'converges':
       return heldIf(converges(run, start, expectation))
     default:

@@ -50,7 +50,7 @@ export type EvidenceGap =
   | { readonly type: 'generation-gap'; readonly gap: GenerationGap }
   | { readonly type: 'never-measured'; readonly sources: readonly string[] }
   | { readonly type: 'never-evaluated'; readonly runs: number }
-  | { readonly type: 'no-last-fault' }
+  | { readonly type: 'no-last-fault' | 'only-left-over' }
 
 export type UntestedCause = EvidenceGap & { readonly expectationName: string | undefined }
 
@@ -122,6 +122,11 @@ export function inconclusiveReason(cause: InconclusiveCause): CheckProblemText {
       return checkProblemText(
         `there were no requests of the traffic ${cause.sources.map((name) => `"${name}"`).join(' or ')} to measure`,
         'Give it a rate above 0, and check that "from" selects running Pods. With "after", the "duration" must leave time for a whole window.',
+      )
+    case 'only-left-over':
+      return checkProblemText(
+        'the condition was true only until the cluster had reacted to the step or the fault',
+        'To say that it outlasts a step for some time, use "stable" with a "for" that is longer than its "within".',
       )
     case 'no-last-fault':
       return checkProblemText(

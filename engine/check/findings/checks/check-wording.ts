@@ -71,7 +71,7 @@ export type UntestedSteps =
 export function untestedStepsCaveat(gap: UntestedSteps): string {
   switch (gap.type) {
     case 'false-at-end':
-      return 'but it was false again at the end of the run: "stable" requires it to last'
+      return 'but it was false again at the end of the run: "stable" with a longer "for" requires it to last'
     case 'true-before':
       return `but it was also true before the step "${gap.step}", so it does not show that the step worked`
     case 'uncovered-workload':

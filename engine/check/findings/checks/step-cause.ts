@@ -138,7 +138,7 @@ export function describeStepCause(cause: StepCause): CheckProblemText {
     case 'unknown-name':
       return text(
         `${checkStepTitle(cause)} names the ${cause.kind} "${cause.name}", which the cluster does not know, so a refusal proves nothing`,
-        suggestionFix(cause.suggestion) ?? 'Correct the name, or add the Namespace to the manifests.',
+        suggestionFix(cause.suggestion)!,
       )
     case 'only-read-refused':
       return text(

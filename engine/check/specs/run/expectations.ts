@@ -20,9 +20,10 @@ import { explainCondition } from '../explain/explain.ts'
 import type { ViolationExplanation } from '../explain/explanation.ts'
 import { type Expectation, START_POINTS } from '../file/check-file.ts'
 import { changedObject } from './convergence.ts'
-import { type Disturbance, isRelapse, type Provisional, provisionalFor } from './freshness.ts'
+import type { Disturbance, Provisional } from './freshness.ts'
 import { awaitedItems, type ItemTimes, satisfiedItems } from './item-progress.ts'
 import { misleadingReadinessIn, type ReadyWorkloads, readyWorkloadsOf } from './misleading-readiness.ts'
+import { losesEvidence, triggeredItems } from './provisional-truth.ts'
 import { isSatisfied, requiredConditionOf, type StateExpectation, valuesByItem } from './satisfaction.ts'
 import { addSightings, type Sightings } from './sightings.ts'
 
@@ -38,6 +39,7 @@ export interface ExpectationMonitor extends Monitor {
   provisional?: Provisional | undefined
   /** The condition that it waits for was false in some state that it saw. */
   hasBeenFalse?: boolean
+  hasRelapsed?: true
   /** `when`: the items whose condition was true in the last state. */
   triggered?: readonly string[]
   /** `when`: the items whose `then` was only provisionally true when they were triggered. */
@@ -178,52 +180,6 @@ function observeRefusal(monitor: ExpectationMonitor): ViolationExplanation | und
   return monitor.missedRefusal
 }
 
-const itemsThatMayHold = (value: ConditionValue): readonly string[] =>
-  value.mayHold || value.items ? [...valuesByItem(value)].flatMap(([title, { mayHold }]) => (mayHold ? title : [])) : []
-
-type When = Extract<Expectation, { readonly is: 'when' }>
-
-/**
- * The items whose `then` is required now. If a disturbance triggers one while its `then` is still true from before, the trigger may be over by
- * the time that `then` becomes false. Such an item is triggered again at that moment.
- */
-function triggeredItems(
-  monitor: ExpectationMonitor,
-  expectation: When,
-  snapshot: Snapshot,
-  disturbance: Disturbance | undefined,
-): readonly string[] {
-  const { condition, consequence } = expectation
-  const triggered = itemsThatMayHold(evaluateMonitored(monitor, condition, snapshot))
-  const { provisional, provisionalItems = [] } = monitor
-  const earlier =
-    monitor.triggered ?? itemsThatMayHold(condition.evaluate(disturbance?.statesBefore.at(-1) ?? snapshot))
-  monitor.triggered = triggered
-  const watched = provisional ? provisionalItems : []
-  const added = disturbance ? triggered.filter((title) => !earlier.includes(title) && !watched.includes(title)) : []
-  if (watched.length + added.length === 0) return triggered
-  const values = valuesByItem(consequence.evaluate(snapshot))
-  monitor.provisionalItems = [...watched, ...added].filter((title) => values.get(title)?.mustHold)
-  if (monitor.provisionalItems.length === 0) monitor.provisional = undefined
-  else if (!provisional) {
-    monitor.provisional = provisionalFor(expectation, disturbance!, snapshot)
-    monitor.hasBeenFalse = false
-  }
-  const lost = watched.filter((title) => values.get(title)?.mustHold === false && !triggered.includes(title))
-  return lost.length > 0 && isRelapse(expectation, provisional!, snapshot.world.now)
-    ? [...triggered, ...lost]
-    : triggered
-}
-
-/** For a monitor that is provisionally met. Returns whether it has lost its evidence, and so waits again. */
-function losesEvidence(monitor: ExpectationMonitor, expectation: StateExpectation, snapshot: Snapshot): boolean {
-  const value = expectation.condition.evaluate(snapshot)
-  if (value.missingMeasurement || (isSatisfied(expectation, value) && value.items?.size !== 0)) return false
-  if (isRelapse(expectation, monitor.provisional!, snapshot.world.now)) monitor.isReached = false
-  else monitor.provisional = undefined
-  return !monitor.isReached
-}
-
 interface Progress {
   readonly holds: boolean
   /** The items of a `forEach` whose deadline comes next. */
@@ -283,7 +239,16 @@ function observeCondition(
   disturbance: Disturbance | undefined,
 ): ViolationExplanation | undefined {
   const { now } = snapshot.world
-  const triggered = expectation.is === 'when' ? triggeredItems(monitor, expectation, snapshot, disturbance) : []
+  const triggered =
+    expectation.is === 'when'
+      ? triggeredItems(
+          monitor,
+          expectation,
+          evaluateMonitored(monitor, expectation.condition, snapshot),
+          snapshot,
+          disturbance,
+        )
+      : []
   // For `when`, `since` is the time from which `then` has been awaited. It is undefined while nothing is awaited.
   const awaitsTrigger = expectation.is === 'when' && monitor.since === undefined
   if (awaitsTrigger && triggered.length === 0) return undefined
@@ -302,8 +267,22 @@ function observeCondition(
     monitor.provisional = undefined
     return undefined
   }
+  return explainViolation(monitor, expectation, snapshot, lateItems)
+}
+
+const RELAPSE_DETAIL =
+  'The condition was true at first, but only until the cluster had reacted to the step or the fault.'
+
+function explainViolation(
+  monitor: ExpectationMonitor,
+  expectation: StateExpectation,
+  snapshot: Snapshot,
+  lateItems: Progress['lateItems'],
+): ViolationExplanation {
+  const { now } = snapshot.world
   const expectedValue = expectation.is !== 'never'
-  const explanation = explainCondition(goal, snapshot, expectedValue, lateItems)
+  const found = explainCondition(requiredConditionOf(expectation), snapshot, expectedValue, lateItems)
+  const explanation = monitor.hasRelapsed ? { ...found, details: [...(found.details ?? []), RELAPSE_DETAIL] } : found
   if (expectation.is === 'when')
     return withElapsedTime(expectation.within, 'the "when" condition became true', explanation)
   return expectation.is === 'eventually'

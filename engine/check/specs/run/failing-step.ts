@@ -5,7 +5,7 @@ import { toleratedFailureText } from '../../findings/checks/step-cause.ts'
 import type { CommandStep, Refusal } from '../file/check-file.ts'
 import type { CheckRun } from './check-run.ts'
 import { lastExitCode, transcriptOfStep } from './commands.ts'
-import { observeAll } from './monitors.ts'
+import { monitorIn, observeAll } from './monitors.ts'
 import { judgeRefusal } from './refusal.ts'
 import { deniedAccessOf, unrelatedRefusalIn } from './refusal-reason.ts'
 import { hasScriptMistake, scriptLogOf } from './script-log.ts'
@@ -30,7 +30,7 @@ export function finishRefusedStep(run: CheckRun, step: CommandStep, refusal: Ref
   else if (outcome.type === 'failed' || hasScriptMistake(step.run, log, output))
     run.problems.push({ kind: 'failed', path, cause: { type: 'failed-without-refusal', ...transcript } })
   else {
-    const monitor = run.monitors.find(({ expectation }) => expectation === refusal)
+    const monitor = monitorIn(run, refusal)
     if (!monitor) return
     monitor.openedAt = run.world.now
     monitor.deniedAccess = log.calls.flatMap((call) => deniedAccessOf(call, run.world))

@@ -34,6 +34,7 @@ test.each([
   ['eventually: {kind: Deployment, metadata: {generation: 2}, status: {readyReplicas: 2}}, after: up', 'broken'],
   ['forEach: deployments, eventually: ready(object), after: up', 'broken'],
   ['when: "deployments.exists(d, d.metadata.generation != d.status.observedGeneration)", then: ready', 'broken'],
+  [`eventually: "deployments[0].metadata.generation == 2 && answers('web:80')", after: up`, 'broken'],
   ['sometimes: ready, after: up', 'not reached'],
 ])('{%s} holds after a good release, and is %s after a bad one', (expectation, verdict) => {
   expect(['acme/web:2', 'ngnix'].flatMap((image) => verdictsOf(upgradeTo(image), expectation))).toEqual([
@@ -107,6 +108,24 @@ test.each([
   expect(verdictsOf(step, expectation, serverYaml('web', options), { images: "[{match: 'acme/*'}]" })).toEqual([
     'broken',
   ])
+})
+
+test.each([
+  ['within: 1s, for: 15s', 'held'],
+  ['for: 1m', 'held'],
+  ['for: 15s', 'broken'],
+  ['for: 2m', 'broken'],
+])('if Pods are evicted after 90s, stable readiness with {%s} is %s', (fields, verdict) => {
+  const pod = 'tolerations: [{key: a, operator: Exists, effect: NoExecute, tolerationSeconds: 90}]'
+  expect(
+    verdictsOf(TAINT.replace('{', '{name: up, '), `stable: ready, after: up, ${fields}`, serverYaml('web', { pod })),
+  ).toEqual([verdict])
+})
+
+test('a wait with mayFail holds back no step beyond its deadline', () => {
+  const steps =
+    '{fault: NodeCrash, target: app=web, duration: 2m}, {wait: ready, within: 1s, mayFail: true}, {run: kubectl create secret generic a}'
+  expect(verdictsOf(steps, 'eventually: secrets.size() == 1, after: deployed, within: 25s')).toEqual(['held', 'held'])
 })
 
 test('without a fault, nothing happens after the last one', () => {

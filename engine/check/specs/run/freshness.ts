@@ -1,16 +1,24 @@
+/**
+ * Keeps a monitor from accepting a truth that is left over from before a step or a fault, which are called disturbances here. Such a truth is
+ * provisional until the cluster has reacted. If the reaction makes the condition false, that is a relapse, and the monitor waits again.
+ *
+ * Copies of the cluster show whether the condition would have become false anyway, as when a Job ends, or only because of a later step.
+ */
+
 import type { World } from '../../../cluster/world.ts'
+import { valueOfPart } from '../../../conditions/evaluate.ts'
 import type { CelCondition } from '../../../conditions/expression.ts'
 import type { Snapshot } from '../../../conditions/functions/objects.ts'
-import { allNodes } from '../../../conditions/functions/syntax.ts'
+import { allNodes, operandsOf } from '../../../conditions/functions/syntax.ts'
 import {
   CONTROLLER_TIME,
   firstStateWithout,
   hasOutdatedStatus,
+  REACTION_TIME,
   type Reaction,
   reactionUntil,
   wouldHaveLasted,
 } from '../../../search/reaction.ts'
-import type { Millis } from '../../../std/time.ts'
 import type { Expectation } from '../file/check-file.ts'
 import { satisfiedItemsIn } from './satisfaction.ts'
 
@@ -25,6 +33,8 @@ export interface Disturbance {
 export interface Provisional extends Disturbance {
   /** The state before the first later disturbance, if the condition had been true throughout until then. */
   readonly undisturbed?: Snapshot
+  /** Set if only these operands of an `&&` were true before, and the step itself made the others true. */
+  readonly parts?: readonly Expectation[]
 }
 
 function readsOutdatedStatus({ source, readsStatus }: CelCondition, snapshot: Snapshot): boolean {
@@ -35,6 +45,25 @@ function readsOutdatedStatus({ source, readsStatus }: CelCondition, snapshot: Sn
   return readsStatus && !comparesGenerations && hasOutdatedStatus(snapshot.world)
 }
 
+type WithCondition = Extract<Expectation, { readonly condition: CelCondition }>
+
+function partsOf(expectation: WithCondition): readonly Expectation[] {
+  const { condition } = expectation
+  const { source } = condition
+  if (!('root' in source)) return []
+  return operandsOf(source.root, '_&&_').map((part) => ({
+    ...expectation,
+    condition: { ...condition, evaluate: (snapshot) => valueOfPart(source, part, snapshot) },
+  }))
+}
+
+/** Such an expectation says itself for how long the condition must outlast the step, as in "the Pods run for another 15 seconds". */
+const statesItsOwnLength = (expectation: Expectation): boolean =>
+  'for' in expectation && (expectation.for >= REACTION_TIME || expectation.for > expectation.within)
+
+const isSatisfiedIn = (expectation: Expectation, state: Snapshot): boolean =>
+  satisfiedItemsIn(expectation, state).length > 0
+
 /** For an expectation that starts to wait for its condition now. Undefined if any state that satisfies it will be fresh. */
 export function provisionalFor(
   expectation: Expectation,
@@ -42,43 +71,46 @@ export function provisionalFor(
   now: Snapshot,
 ): Provisional | undefined {
   if (expectation.is === 'converges') return disturbance
+  if (statesItsOwnLength(expectation)) return undefined
   if (expectation.is !== 'eventually' && expectation.is !== 'sometimes' && expectation.is !== 'when') return undefined
-  const isSatisfiedIn = (state: Snapshot): boolean => satisfiedItemsIn(expectation, state).length > 0
-  if (disturbance.statesBefore.some(isSatisfiedIn)) return disturbance
-  if (expectation.is === 'when' || !readsOutdatedStatus(expectation.condition, now) || !isSatisfiedIn(now))
-    return undefined
+  const wasSatisfied = (claim: Expectation): boolean =>
+    disturbance.statesBefore.some((before) => isSatisfiedIn(claim, before))
+  if (wasSatisfied(expectation)) return disturbance
+  if (expectation.is === 'when' || !isSatisfiedIn(expectation, now)) return undefined
+  const parts = partsOf(expectation).filter(wasSatisfied)
+  if (parts.length > 0) return { ...disturbance, parts }
+  if (!readsOutdatedStatus(expectation.condition, now)) return undefined
   return { reaction: reactionUntil(now.world.now + CONTROLLER_TIME), statesBefore: [] }
 }
+
+const continuedTo = (start: Snapshot, world: World): Snapshot => ({
+  ...start,
+  world,
+  trafficPeriod: start.trafficPeriod && { from: start.trafficPeriod.from, until: world.now },
+})
 
 /** Tests whether a copy of the cluster that has gone on from `start` satisfies the expectation for as many items. */
 function stillSatisfies(expectation: Expectation, start: Snapshot): (world: World) => boolean {
   const { length: satisfied } = satisfiedItemsIn(expectation, start)
-  return (world) => {
-    const trafficPeriod = start.trafficPeriod && { from: start.trafficPeriod.from, until: world.now }
-    return satisfiedItemsIn(expectation, { ...start, world, trafficPeriod }).length >= Math.max(satisfied, 1)
-  }
+  return (world) => satisfiedItemsIn(expectation, continuedTo(start, world)).length >= Math.max(satisfied, 1)
 }
 
 /** Undefined if a cluster that is left alone satisfies the expectation throughout the reaction. */
-const relapseTime = (expectation: Expectation, start: Snapshot, reaction: Reaction): Millis | undefined =>
-  firstStateWithout(start.world, reaction, stillSatisfies(expectation, start))?.now
+const firstUnsatisfyingState = (expectation: Expectation, start: Snapshot, reaction: Reaction): World | undefined =>
+  firstStateWithout(start.world, reaction, stillSatisfies(expectation, start))
 
-/** Whether it is due to the disturbance that the condition is false again at `time`. */
-export function isRelapse(
-  expectation: Expectation,
-  { reaction, statesBefore, undisturbed }: Provisional,
-  time: Millis,
-): boolean {
-  if (expectation.is === 'converges') return true
-  if (undisturbed && relapseTime(expectation, undisturbed, reaction) === undefined) return false
-  return (
-    statesBefore.length === 0 ||
-    statesBefore.toReversed().some((before) => wouldHaveLasted(before.world, time, stillSatisfies(expectation, before)))
-  )
+/** Whether it is due to the disturbance that the condition is false again in this state. */
+export function isRelapse(expectation: Expectation, provisional: Provisional, state: Snapshot): boolean {
+  const { reaction, statesBefore, undisturbed, parts } = provisional
+  if (undisturbed && !firstUnsatisfyingState(expectation, undisturbed, reaction)) return false
+  const lost = parts?.filter((part) => !isSatisfiedIn(part, state)) ?? [expectation]
+  const isLeftOverFrom = (before: Snapshot): boolean =>
+    lost.some((claim) => wouldHaveLasted(before.world, state.world.now, stillSatisfies(claim, before)))
+  return statesBefore.length === 0 || statesBefore.toReversed().some(isLeftOverFrom)
 }
 
 /** A `wait` cannot watch and see, because the later steps depend on it. */
 export function willRelapse(expectation: Expectation, provisional: Provisional, now: Snapshot): boolean {
-  const time = relapseTime(expectation, now, provisional.reaction)
-  return time !== undefined && isRelapse(expectation, provisional, time)
+  const world = firstUnsatisfyingState(expectation, now, provisional.reaction)
+  return world !== undefined && isRelapse(expectation, provisional, continuedTo(now, world))
 }

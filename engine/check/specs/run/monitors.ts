@@ -6,6 +6,7 @@
 import type { Snapshot } from '../../../conditions/functions/objects.ts'
 import { deadlineOf } from '../../../search/monitor.ts'
 import type { Millis } from '../../../std/time.ts'
+import type { Expectation } from '../file/check-file.ts'
 import { guessedReplicasIn } from '../traffic/guessed-replicas.ts'
 import type { CheckRun } from './check-run.ts'
 import { type ExpectationMonitor, observeExpectation } from './expectations.ts'
@@ -23,6 +24,9 @@ export const snapshotOf = ({ world, initial, trafficPeriod, stepStarts }: CheckR
   objectWithUnknownReadiness: initial.objectWithUnknownReadiness,
   assumed: initial.assumed,
 })
+
+export const monitorIn = ({ monitors }: CheckRun, expectation: Expectation): ExpectationMonitor | undefined =>
+  monitors.find((monitor) => monitor.expectation === expectation)
 
 const observedMonitors = ({ monitors, stopWhen }: CheckRun): readonly ExpectationMonitor[] =>
   stopWhen ? [] : monitors.filter(({ isAbandoned }) => !isAbandoned)

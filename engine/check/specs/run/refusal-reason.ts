@@ -66,15 +66,17 @@ function unknownSubjectOf({ argv, requests }: ClientCall, world: World): Unrelat
   return suggestion ? { type: 'unknown-name', kind: 'user', name: user, suggestion } : undefined
 }
 
-/** A name that does not exist matters only if the request could have been allowed with another. */
+/** A name that does not exist matters only if the request could have been allowed with a similar one. */
 function unknownTargetOf(access: AccessQuery, { argv }: ClientCall, world: World): UnrelatedRefusal | undefined {
   const { namespace = '', name = '' } = access
   const namespaces = namesOf(world, 'namespaces')
   if (namespace && !namespaces.includes(namespace)) {
     const mayBeAllowed =
       flagValues(argv, '--as-group').length > 0 || grantedVariantsOf(world, { ...access, namespace: '*' }).length > 0
-    return mayBeAllowed
-      ? { type: 'unknown-name', kind: 'namespace', name: namespace, suggestion: closestName(namespace, namespaces) }
+    const suggestion =
+      closestName(namespace, namespaces) ?? namespaces.find((other) => other.split('-').includes(namespace))
+    return mayBeAllowed && suggestion
+      ? { type: 'unknown-name', kind: 'namespace', name: namespace, suggestion }
       : undefined
   }
   const suggestion = misspeltAs(name, namesOf(world, qualifiedResource(access), namespace || undefined))
@@ -85,7 +87,6 @@ function unknownTargetOf(access: AccessQuery, { argv }: ClientCall, world: World
 
 /** What the commands that first read their object go on to request. */
 const REQUESTS_AFTER_READ: readonly (readonly [commands: string, request: Partial<AccessQuery>])[] = [
-  ['apply', { verb: 'create' }],
   ['apply annotate label patch set restart undo pause cordon drain taint', { verb: 'patch' }],
   ['replace', { verb: 'update' }],
   ['delete', { verb: 'delete' }],
@@ -97,10 +98,12 @@ const REQUESTS_AFTER_READ: readonly (readonly [commands: string, request: Partia
 
 function unsentRequestOf(read: AccessQuery, { argv }: ClientCall, world: World): UnrelatedRefusal | undefined {
   if (!['get', 'list'].includes(read.verb) || argv.includes('get')) return undefined
+  const creates =
+    argv.includes('apply') && !namesOf(world, qualifiedResource(read), read.namespace || undefined).includes(read.name!)
   const allowed = REQUESTS_AFTER_READ.filter(([commands]) =>
     commands.split(' ').some((command) => argv.includes(command)),
   )
-    .map(([, request]) => ({ ...read, ...request }))
+    .map(([, request]) => ({ ...read, ...request, ...(creates && { verb: 'create' }) }))
     .find((request) => isAuthorized(world, request))
   return (
     allowed && {

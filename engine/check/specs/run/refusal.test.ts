@@ -42,6 +42,7 @@ test.each([
   ['kubectl get secrets --as system:serviceaccount:shop:wbe', 'forbidden', 'undecided', 'shop/wbe'],
   ['kubectl get pods -n defualt --as ada', 'cannot list', 'undecided', 'Did you mean "default"'],
   ['kubectl get secrets -n elsewhere --as ada', 'cannot list', 'held', ''],
+  ['kubectl get pods -n production --as ada', 'cannot list', 'held', ''],
   ['kubectl get pods -n shop --as ada', 'cannot list', 'held', ''],
   ['kubectl get pods --as adda', 'cannot list', 'undecided', 'Did you mean "ada"'],
   ['kubectl get pods --as stranger', 'cannot list', 'held', ''],

@@ -12,6 +12,7 @@ import type { Snapshot } from '../../../conditions/functions/objects.ts'
 import type { NameReference } from '../../../conditions/name-reference.ts'
 import { injectionFacts, recoveryFacts } from '../../../search/faults/catalogue.ts'
 import { byTime } from '../../../search/plan.ts'
+import { hasOutdatedStatus } from '../../../search/reaction.ts'
 import { advance, type Observer } from '../../../search/runner.ts'
 import { nextDue } from '../../../std/agenda.ts'
 import { memoizeWithDependency } from '../../../std/cache.ts'
@@ -23,7 +24,7 @@ import type { CheckRun, GeneratedStep, InitialState, RunListener, Scheduled } fr
 import type { Checkpoints } from './checkpoints.ts'
 import { awaitCommands, performAction, performOrQueue, runCommands } from './command-queue.ts'
 import { failedJob, outputEnd, outputSince } from './commands.ts'
-import { followReactions } from './disturbances.ts'
+import { followReactions, restartReaction } from './disturbances.ts'
 import { type ExpectationMonitor, monitorOf } from './expectations.ts'
 import { advanceSkippingIdleLoops } from './idle-loops.ts'
 import { INSTALLATION_OBSERVER, judgesInstallation, stateBeforeInstall, withOnlyInstallation } from './installation.ts'
@@ -189,6 +190,8 @@ function newCheckRun(
   listener.onStart?.(run)
   if (initial.installation) return run
   observeSharedClaims(run)
+  // A user of the library may have changed a workload just before the run.
+  if (hasOutdatedStatus(run.world)) restartReaction(run)
   // In a cluster of the library, the sources are already sending.
   const sending = initial.world.traffic?.sources.map(({ source }) => source) ?? []
   for (const source of check.traffic ?? [])

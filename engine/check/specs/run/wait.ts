@@ -66,13 +66,16 @@ const awaitsRelapse = ({ isReached, provisional, hasBeenFalse }: ExpectationMoni
 export function nextPauseOfWait(run: CheckRun): Millis {
   if (!run.wait) return Number.POSITIVE_INFINITY
   const monitor = monitorOfWait(run, run.wait)
-  return !run.stopWhen && awaitsRelapse(monitor) ? monitor.provisional!.reaction.until : run.wait.until
+  if (run.stopWhen || !awaitsRelapse(monitor)) return run.wait.until
+  const { until } = monitor.provisional!.reaction
+  return monitor.expectation.mayFail ? Math.min(until, run.wait.until) : until
 }
 
 /** A run that is continued after its violation observes no monitors, so it tests the condition here. */
 export function isWaitOver(run: CheckRun, wait: ActiveWait, snapshot: Snapshot): boolean {
   const monitor = monitorOfWait(run, wait)
   if (monitor.openedAt === undefined) return false
+  if (monitor.expectation.mayFail && awaitsRelapse(monitor) && run.world.now >= wait.until) return true
   if (!run.stopWhen) return (monitor.isReached && !awaitsRelapse(monitor)) || monitor.isAbandoned === true
   return run.world.now >= wait.until || satisfiesExpectation(wait.step.wait, withMeasuredPeriod(snapshot, monitor))
 }

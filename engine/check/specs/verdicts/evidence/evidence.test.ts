@@ -18,6 +18,8 @@ test.each([
   [APART, '', /^undecided.*web got suitable nodes only by chance/],
   [APART, required('podAntiAffinity', 'wbe'), /^undecided/],
   [APART, required('podAntiAffinity', 'web'), /^held$/],
+  [APART.replace('pods', 'runningPods()'), '', /^undecided/],
+  ["!pods.exists(p, p.metadata.name.startsWith('api') && true)", '', /^held but.*was never "api"/],
   [APART, PREFERRED, /^held but.*only by a preference/],
   [WITH_CACHE, '', /^undecided/],
   [WITH_CACHE, required('podAffinity', 'cache'), /^held$/],
@@ -47,6 +49,8 @@ const ANSWERS = `"answers('web:80')"`
 test.each([
   ['kubectl set image deploy/web main=ngnix', `always: ${ANSWERS}`, /^held but Deployment web still had its old Pods/],
   ['kubectl set image deploy/web main=acme/web:2', 'eventually: ready, after: change', /^held$/],
+  ['kubectl get nodes', `eventually: "${APART}"`, /^undecided/],
+  ['kubectl drain node-1 --ignore-daemonsets', `eventually: "${APART}"`, /^undecided/],
   ['kubectl create configmap a', `eventually: ${ANSWERS}, after: change`, /^held but it was also true before/],
   ['kubectl delete deploy/web', 'eventually: ready, after: deployed', /^held but it was false again/],
   ['kubectl create deploy canary --image=ngnix', 'eventually: ready', /^held but Deployment canary was not ready/],

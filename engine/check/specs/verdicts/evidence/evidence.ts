@@ -9,8 +9,10 @@
  */
 
 import type { NameReference } from '../../../../conditions/name-reference.ts'
+import { describeMismatch } from '../../../../conditions/problems/name-mismatch.ts'
 import type { CheckProblemText } from '../../../../conditions/problems/problem-text.ts'
 import { untriedWaysOf, untriedWaysOfAccess } from '../../../../conditions/scope.ts'
+import { getObject } from '../../../../etcd/store.ts'
 import { unique } from '../../../../std/lists.ts'
 import type { EvidenceGap } from '../../../findings/checks/check-inconclusive.ts'
 import {
@@ -27,6 +29,7 @@ import { describeUntestedJobs } from '../../../findings/checks/untested-jobs.ts'
 import { type CheckFile, conditionsOf, type Expectation, trafficQueriesOf } from '../../file/check-file.ts'
 import type { RouteWatch } from '../../routes/watch-routes.ts'
 import type { InitialState } from '../../run/check-run.ts'
+import { monitorIn } from '../../run/monitors.ts'
 import type { SearchResult } from '../../search/result.ts'
 import { latencyCaveat } from '../../traffic/caveats.ts'
 import { endedBeforeFaults } from './finished-jobs.ts'
@@ -68,11 +71,12 @@ function missingSubjectOf(search: FinishedSearch, expectation: Expectation): Evi
 }
 
 function missingSituationOf(
-  { result: { runs, reached } }: FinishedSearch,
+  { result: { runs, reached, firstRun } }: FinishedSearch,
   expectation: Expectation,
 ): EvidenceGap | undefined {
   const { is: form } = expectation
   if (reached.has(expectation)) return undefined
+  if (firstRun && monitorIn(firstRun, expectation)?.hasRelapsed) return { type: 'only-left-over' }
   if (form === 'when' || form === 'sometimes') return { type: 'never-true', form, runs }
   const sources = unique(trafficQueriesOf(expectation).map(({ source }) => source))
   return sources.length > 0 ? { type: 'never-measured', sources } : { type: 'never-evaluated', runs }
@@ -85,10 +89,18 @@ function stalenessOf(search: FinishedSearch, expectation: Expectation): Evidence
 
 function untriedWaysAround({ initial, result }: FinishedSearch, expectation: Expectation): readonly string[] {
   const final = { ...initial, world: result.finalWorld ?? initial.world }
-  const { deniedAccess = [] } = result.firstRun?.monitors.find((monitor) => monitor.expectation === expectation) ?? {}
+  const { deniedAccess = [] } = (result.firstRun && monitorIn(result.firstRun, expectation)) ?? {}
+  const missingNamespaces = deniedAccess.flatMap(({ namespace }) =>
+    namespace && !getObject(final.world.server.store, 'namespaces', namespace) ? namespace : [],
+  )
+  const unmatched = conditionsOf(expectation)
+    .flatMap(({ optionalReferences = [] }) => optionalReferences)
+    .filter(({ matches }) => !matches(initial) && !matches(final))
   return unique([
     ...conditionsOf(expectation).flatMap((condition) => untriedWaysOf(condition, final)),
     ...deniedAccess.flatMap((access) => untriedWaysOfAccess(access, final)),
+    ...missingNamespaces.map((namespace) => describeMismatch({ type: 'unknown-namespace', namespace }).message),
+    ...unmatched.map(({ mismatchIn }) => `at the start and the end, ${describeMismatch(mismatchIn(final)).message}`),
   ])
 }
 

@@ -6,6 +6,7 @@ import { HOSTNAME_LABEL } from '../../../../api/well-known-names.ts'
 import { indexRules } from '../../../../apiserver/indexes.ts'
 import type { World } from '../../../../cluster/world.ts'
 import { isBanOnConnections } from '../../../../conditions/connections/connection-bans.ts'
+import { compileCondition } from '../../../../conditions/expression.ts'
 import type { Snapshot } from '../../../../conditions/functions/objects.ts'
 import { put } from '../../../../etcd/store.ts'
 import { nodeLabelsOf, workerNodes } from '../../../../search/faults/targets.ts'
@@ -25,7 +26,7 @@ import type { CheckRun } from '../../run/check-run.ts'
 import { snapshotOf } from '../../run/monitors.ts'
 import { workloadOfPod } from '../../run/pod-workload.ts'
 import { runOnce } from '../../run/run.ts'
-import { satisfiesExpectation } from '../../run/satisfaction.ts'
+import { requiredConditionOf, type StateExpectation, satisfiesExpectation } from '../../run/satisfaction.ts'
 import { podsOfWorkloadsIn } from './involved-pods.ts'
 import { isPlacedByScheduler, placedNear, zoneOfNode } from './other-placements.ts'
 
@@ -49,20 +50,34 @@ function withPods(state: Snapshot, pods: readonly Pod[]): Snapshot {
 const closesNodes = ({ steps }: CheckFile): boolean =>
   steps.some((step) =>
     'run' in step
-      ? /\b(drain|cordon|taint|nodes?)\b/.test(step.run)
+      ? /\b(drain|cordon|taint|(label|patch|delete) nodes?)\b/.test(step.run)
       : 'fault' in step && !/^(Pod|Container)/.test(step.fault),
   )
 
+/** Other placements exist only in the API, so `pods` takes the place of `runningPods()`. */
+function claimAboutStoredPods(expectation: StateExpectation): StateExpectation {
+  const written = requiredConditionOf(expectation)
+  const isBan = expectation.is === 'never'
+  const stored = (text: string): string =>
+    text.replaceAll('runningPods()', "pods.filter(p, p.status.phase == 'Running')")
+  const options = { expected: !isBan, forEach: written.listText && stored(written.listText) }
+  const compiled = written.view === 'api' ? written : compileCondition(stored(written.text), 'bool', options)
+  return { ...expectation, is: isBan ? 'never' : 'always', condition: 'evaluate' in compiled ? compiled : written }
+}
+
 /** For a condition on where Pods run. It tries all workloads near one node, and each near a node of its own. */
 function luckInCondition(run: CheckRun, expectation: Expectation): LuckyPlacement | undefined {
-  if (expectation.is !== 'always' && expectation.is !== 'never' && expectation.is !== 'eventually') return undefined
-  const { text, listText = '' } = expectation.condition
+  if (!('condition' in expectation) || expectation.is === 'steady' || expectation.is === 'sometimes') return undefined
+  const { text, listText = '' } = requiredConditionOf(expectation)
   const state = closesNodes(run.check) ? run.initial : { ...snapshotOf(run), stepStarts: undefined }
   const { world } = state
   // A controller such as the descheduler may be what corrects the placement.
   if (!/nodeName|topology\.kubernetes\.io/.test(text + listText) || world.userControllers) return undefined
-  if (state === run.initial && expectation.appliesFrom !== START_POINTS.deployed) return undefined
-  if (!satisfiesExpectation(expectation, state)) return undefined
+  // A condition that names a node may say that a drain has emptied it.
+  const namesNode = workerNodes(world).some((node) => text.includes(node))
+  if (state === run.initial && expectation.appliesFrom !== START_POINTS.deployed && namesNode) return undefined
+  const claim = claimAboutStoredPods(expectation)
+  if (!satisfiesExpectation(claim, state)) return undefined
   const pods = movablePodsOf(expectation, state, run.world)
   const workloads = unique(pods.map((pod) => workloadOfPod(world, pod)))
   const nodes = workerNodes(world)
@@ -73,7 +88,7 @@ function luckInCondition(run: CheckRun, expectation: Expectation): LuckyPlacemen
   for (const isByChance of [true, false]) {
     const placed = targets
       .map((targetOf) => placedNear(world, pods, targetOf, isByChance))
-      .find((other) => other && !satisfiesExpectation(expectation, withPods(state, other)))
+      .find((other) => other && !satisfiesExpectation(claim, withPods(state, other)))
     if (placed)
       return {
         type: 'other-nodes',

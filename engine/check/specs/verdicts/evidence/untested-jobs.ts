@@ -1,18 +1,12 @@
 /** Finds a CronJob or a Job that an expectation speaks of, and for which the runs were too short. */
 import { controllerOf, keyOf } from '../../../../api/object.ts'
 import type { UntestedJobs } from '../../../findings/checks/untested-jobs.ts'
-import { type CheckFile, conditionsOf, type Expectation } from '../../file/check-file.ts'
+import { conditionsOf, type Expectation } from '../../file/check-file.ts'
 import { MAX_SCHEDULE_WAIT, SCHEDULE_EVENTS } from '../../run/await-jobs.ts'
 import type { InitialState } from '../../run/check-run.ts'
 import { cronJobsSeenBy, isRunningJob, jobsSeenBy, seesPodsBesides, untestedScheduleOf } from '../../run/seen-jobs.ts'
 import { listsKind, looksAt } from '../../run/seen-objects.ts'
-import type { SearchResult } from '../../search/result.ts'
-
-interface FinishedSearch {
-  readonly check: CheckFile
-  readonly initial: InitialState
-  readonly result: SearchResult
-}
+import type { FinishedSearch } from './evidence.ts'
 
 export function untestedJobsOf(
   { check, initial, result }: FinishedSearch,

@@ -7,7 +7,7 @@ import { unfinishedRolloutsIn } from '../../../../search/reaction.ts'
 import type { UntestedSteps } from '../../../findings/checks/check-wording.ts'
 import { conditionsOf, type Expectation, START_POINTS } from '../../file/check-file.ts'
 import type { CheckRun } from '../../run/check-run.ts'
-import { snapshotOf } from '../../run/monitors.ts'
+import { monitorIn, snapshotOf } from '../../run/monitors.ts'
 import { workloadOfObject, workloadOfPod } from '../../run/pod-workload.ts'
 import { satisfiesExpectation } from '../../run/satisfaction.ts'
 import { podsOfWorkloadsIn } from './involved-pods.ts'
@@ -36,7 +36,7 @@ function uncoveredWorkloadOf(run: CheckRun, expectation: Expectation): string | 
 function gapOfEventually(run: CheckRun, expectation: Expectation): UntestedSteps | undefined {
   if (expectation.is !== 'eventually' || !satisfiesExpectation(expectation, run.initial)) return undefined
   if (!satisfiesExpectation(expectation, snapshotOf(run))) return { type: 'false-at-end' }
-  const { hasBeenFalse } = run.monitors.find((monitor) => monitor.expectation === expectation)!
+  const { hasBeenFalse } = monitorIn(run, expectation)!
   const followsCommand = run.check.steps.some((step) => 'run' in step && step.name === expectation.appliesFrom)
   const before = run.stepStarts?.get(expectation.appliesFrom)
   const isUnchanged = followsCommand && !hasBeenFalse && before && satisfiesExpectation(expectation, before)
