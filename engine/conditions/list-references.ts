@@ -2,9 +2,11 @@
  * Finds what a macro or a count needs in order to test anything: a list with items, and items that its selection picks. The spellings of one
  * question, such as `exists`, `all` and the size of a `filter`, need the same.
  */
+
 import type { Call, Comprehension, Node } from '../lang/cel/parser.ts'
 import { isList, isMap, type Value } from '../lang/cel/values.ts'
 import { closestName } from '../std/did-you-mean.ts'
+import { listCountedBy, listRequiredEmpty } from './functions/empty-list.ts'
 import { type Snapshot, visibleObjects } from './functions/objects.ts'
 import { allNodes, celSource, isCallOf, operandsOf, stringLiteral } from './functions/syntax.ts'
 import { absentNameReference, type NameReference } from './name-reference.ts'
@@ -126,9 +128,9 @@ function countIn(comparison: Call): Count | undefined {
   if (left?.kind === 'literal' && isCallOf(right, 'size'))
     return countIn({ ...comparison, name: MIRRORED[name] ?? name, args: args.toReversed() })
   if (right?.kind === 'list' && right.items.length === 0) return { list: left!, asksWhetherEmpty: true }
-  if (left?.kind !== 'call' || left.name !== 'size' || right?.kind !== 'literal') return undefined
-  const asksWhetherEmpty = right.value === 0n || (right.value === 1n && ['_<_', '_>=_'].includes(name))
-  return { list: left.target ?? left.args[0]!, asksWhetherEmpty }
+  const list = listCountedBy(left)
+  if (!list || right?.kind !== 'literal') return undefined
+  return { list, asksWhetherEmpty: [true, false].some((expected) => listRequiredEmpty(comparison, expected)) }
 }
 
 /** The `exists` that a comparison such as `jobs.filter(…).size() > 0` stands for. */

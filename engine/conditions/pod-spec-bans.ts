@@ -2,6 +2,7 @@
 
 import type { Node } from '../lang/cel/parser.ts'
 import { unique } from '../std/lists.ts'
+import { listRequiredEmpty } from './functions/empty-list.ts'
 import { allNodes, freeNames, isCallOf } from './functions/syntax.ts'
 
 /** Only a Pod that really exists has these. */
@@ -19,9 +20,6 @@ const fieldsIn = (root: Node): readonly string[] =>
 const isNegation = (node: Node): boolean =>
   isCallOf(node, '!_', '_!=_') || (node.kind === 'literal' && node.value === false)
 
-const IS_EMPTY = ['_==_ 0', '_<=_ 0', '_<_ 1']
-const IS_NOT_EMPTY = ['_!=_ 0', '_>_ 0', '_>=_ 1']
-
 /** Whether one item of a list is enough to keep the expression from having the expected value, because that item is forbidden. */
 function forbidsItems(node: Node, expected: boolean): boolean {
   // Each term of a conjunction must be about the spec, because "no Pod has this label" is about the Pods that exist.
@@ -34,7 +32,7 @@ function forbidsItems(node: Node, expected: boolean): boolean {
   if (node.name === (expected ? '_&&_' : '_||_')) return node.args.every((operand) => forbidsItems(operand, expected))
   if (right?.kind !== 'literal') return false
   if (node.name === '_==_' && typeof right.value === 'boolean') return forbidsItems(left!, expected === right.value)
-  return isCallOf(left, 'size') && (expected ? IS_EMPTY : IS_NOT_EMPTY).includes(`${node.name} ${right.value}`)
+  return listRequiredEmpty(node, expected) !== undefined
 }
 
 export function isBanOnPodSpecs(root: Node, expected: boolean): boolean {

@@ -3,6 +3,7 @@
  * `pods.size() > 40`, is no such ban, because it may be too loose. Neither is a condition that nothing could violate.
  */
 import type { CelCondition } from '../../../conditions/expression.ts'
+import { countRequiredZero, listRequiredEmpty } from '../../../conditions/functions/empty-list.ts'
 import {
   allNodes,
   celSource,
@@ -13,7 +14,6 @@ import {
 } from '../../../conditions/functions/syntax.ts'
 import type { Call, Node } from '../../../lang/cel/parser.ts'
 import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
-import { countRequiredZero, listRequiredEmpty } from './empty-list.ts'
 
 export interface Ban {
   /** The fields, keys and values that it names. */

@@ -2,12 +2,13 @@
  * Splits a condition into the parts that must each have its expected value, so that a strict part cannot cover for a loose one. Each part
  * is a whole condition in its author's spelling: `pods.all(p, a && b)` has the parts `pods.all(p, a)` and `pods.all(p, b)`.
  */
+
+import { listCountedBy, listRequiredEmpty } from '../../../conditions/functions/empty-list.ts'
 import { allNodes, celSource, isCallOf } from '../../../conditions/functions/syntax.ts'
 import { type Token, tokenize } from '../../../lang/cel/lexer.ts'
 import { type Node, parse } from '../../../lang/cel/parser.ts'
 import { childrenOf } from '../../../lang/cel/tree.ts'
 import { unique } from '../../../std/lists.ts'
-import { listCountedBy, listRequiredEmpty } from './empty-list.ts'
 
 /** A bracket has the depth of what surrounds it. */
 type NestedToken = Token & { readonly depth: number }

@@ -51,6 +51,7 @@ export function watchVerdicts(setting: RunSetting, seed: number): VerdictWatch {
     judge(run, alreadyBroken) {
       recordRun(result, seed, run)
       routes.finish(run.world)
+      if (run.injected.length === 0) result.firstRun = run
       const [problem] = run.problems
       const { expectations } = judgeSearch({
         ...setting,

@@ -83,7 +83,7 @@ function missingSituationOf(
 }
 
 function stalenessOf(search: FinishedSearch, expectation: Expectation): EvidenceGap | undefined {
-  if (awaitsMissingFault(search, expectation)) return { type: 'no-last-fault' }
+  if (search.result.injected.size === 0 && awaitsMissingFault(search, expectation)) return { type: 'no-last-fault' }
   return endedBeforeFaults(search.check, search.initial, search.result, expectation)
 }
 

@@ -1,5 +1,5 @@
 /** Recognises the comparisons that require a number to be zero, or a list to be empty. */
-import type { Node } from '../../../lang/cel/parser.ts'
+import type { Node } from '../../lang/cel/parser.ts'
 
 const IS_ZERO = ['_==_ 0', '_<=_ 0', '_<_ 1']
 const IS_NOT_ZERO = ['_!=_ 0', '_>_ 0', '_>=_ 1']
