@@ -3,6 +3,7 @@
  * so a ban without a gap gets no remark.
  */
 
+import type { Pod } from '../api/types.generated.ts'
 import { type Activation, evaluate } from '../lang/cel/interpreter.ts'
 import type { Call, Node } from '../lang/cel/parser.ts'
 import { isList, type Value } from '../lang/cel/values.ts'
@@ -10,9 +11,12 @@ import { distinctBy, unique } from '../std/lists.ts'
 import { untriedConnectionsOf } from './connections/untried-connections.ts'
 import type { CelCondition } from './expression.ts'
 import { type AccessQuery, isAccessMistake } from './functions/access.ts'
+import { grantedVariantsOf } from './functions/banned-access.ts'
 import { grantedEquivalentsOf } from './functions/equivalent-access.ts'
 import { accessIn, selectionIn } from './functions/library.ts'
+import { untriedLossesOf } from './functions/lost-data.ts'
 import type { Snapshot } from './functions/objects.ts'
+import { visibleObjects } from './functions/objects.ts'
 import { allNodes, isCallOf } from './functions/syntax.ts'
 import { describeUntriedWay, type UntriedWay } from './problems/untried-way.ts'
 import { newContext, type Probes } from './questions.ts'
@@ -22,7 +26,7 @@ interface BannedCall {
   readonly values: readonly Value[]
 }
 
-const isQuestion = (node: Node): boolean => isCallOf(node, 'can', 'reaches', 'answers')
+const isQuestion = (node: Node): boolean => isCallOf(node, 'can', 'reaches', 'answers', 'lostData')
 
 /** The questions that are false, and that the node needs to be false. For a list or its size, `expected: false` means empty. */
 function bannedCallsIn(node: Node, expected: boolean, scope: Activation): readonly BannedCall[] {
@@ -60,10 +64,24 @@ function waysOfAccess(access: AccessQuery, { world }: Snapshot): readonly Untrie
   return requests.length > 0 ? [{ type: 'other-requests', subject: access.subject, requests }] : []
 }
 
+/** A ban on a ServiceAccount is usually meant for the Pods in its namespace, which may run as another. */
+function waysOfUsedAccounts(access: AccessQuery, snapshot: Snapshot): readonly UntriedWay[] {
+  const { subject } = access
+  const pods = (visibleObjects(snapshot, 'pods') as readonly Pod[]).filter(
+    ({ metadata }) => metadata.namespace === subject.namespace,
+  )
+  const accounts = unique(pods.map(({ spec }) => spec.serviceAccountName ?? 'default'))
+  if (accounts.includes(subject.name)) return []
+  return accounts
+    .filter((name) => grantedVariantsOf(snapshot.world, { ...access, subject: { ...subject, name } }).length > 0)
+    .map((name) => ({ type: 'unused-account', used: `${subject.namespace}/${name}` }))
+}
+
 function waysOfCall({ name, values }: BannedCall, probes: Probes, snapshot: Snapshot): readonly UntriedWay[] {
+  if (name === 'lostData') return untriedLossesOf(snapshot, ...(values as [string, string, string]))
   if (name === 'can') {
     const access = accessIn(values)
-    return isAccessMistake(access) ? [] : waysOfAccess(access, snapshot)
+    return isAccessMistake(access) ? [] : [...waysOfAccess(access, snapshot), ...waysOfUsedAccounts(access, snapshot)]
   }
   const clients = name === 'reaches' ? selectionIn(values[0]!) : undefined
   return untriedConnectionsOf(snapshot, probes(values.at(-1) as string, clients))

@@ -2,7 +2,7 @@
  * Decides for how long a cluster is still reacting to a step or a fault. Until then, what is true of it may be left over from before: the
  * Pods of a crashed node are still Ready, and old Pods still answer.
  */
-import { isDeleting, type KubeObject } from '../api/object.ts'
+import { isDeleting } from '../api/object.ts'
 import type { Deployment, Node, Pod } from '../api/types.generated.ts'
 import { stepWithFact } from '../cluster/run.ts'
 import { allPods, storeOf, type World } from '../cluster/world.ts'
@@ -53,9 +53,6 @@ function awaitsEviction(world: World, { spec }: Pod): boolean {
   )
 }
 
-export const unfinishedRolloutsIn = (world: World): readonly KubeObject[] =>
-  allWorkloads({ world }).filter(pendingRollout)
-
 /** Whether the status of some workload describes an earlier spec. */
 export const hasOutdatedStatus = (world: World): boolean =>
   (allWorkloads({ world }) as readonly Deployment[]).some(
@@ -63,7 +60,7 @@ export const hasOutdatedStatus = (world: World): boolean =>
   )
 
 const hasUnfinishedWork = (world: World): boolean =>
-  unfinishedRolloutsIn(world).length > 0 ||
+  allWorkloads({ world }).some(pendingRollout) ||
   allPods(world).some((pod) => isDeleting(pod) || (isPodActive(pod) && awaitsEviction(world, pod)))
 
 /** What is left of a reaction once everything has happened that was due at `time`. `world` is the state then. */

@@ -12,7 +12,7 @@ const DELETE = ['delete', 'deletecollection']
 const CONNECT = ['create', 'get']
 
 const each = (verbs: readonly string[], resources: readonly string[]): readonly string[] =>
-  resources.flatMap((resource) => verbs.map((verb) => `${verb} ${resource}`))
+  verbs.flatMap((verb) => resources.map((resource) => `${verb} ${resource}`))
 
 const RUN_PODS = each(
   ['create', ...CHANGE],

@@ -6,10 +6,12 @@ import { podsByWorkload } from '../../cluster/pod-workloads.ts'
 import type { World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
 import { isWithinNormalized } from '../../images/file-tree.ts'
+import { knownImageOf } from '../../images/products/recognize.ts'
 import { volumesBelowMounts } from '../../images/registry/image-volumes.ts'
 import { serverImageOf } from '../../images/registry/server-image.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
 import { memoize } from '../../std/cache.ts'
+import type { UntriedWay } from '../problems/untried-way.ts'
 import { allContainerStatuses, type Snapshot, shortTitle, workloadsNamed } from './objects.ts'
 
 /** `external` is storage that no object stands for, such as an NFS share. */
@@ -85,6 +87,29 @@ const replicasAtStart = (snapshot: Snapshot, reference: string): readonly (reado
 /** The containers that `lostData` can name for this workload. */
 export const containersAtStart = (snapshot: Snapshot, reference: string): readonly string[] =>
   replicasAtStart(snapshot, reference).flatMap(([, { spec }]) => spec.containers.map(({ name }) => name))
+
+/** How the data could still be lost, although no run has lost the directory. */
+export function untriedLossesOf(
+  snapshot: Snapshot,
+  reference: string,
+  containerName: string,
+  directory: string,
+): readonly UntriedWay[] {
+  const { world, start = world } = snapshot
+  return replicasAtStart(snapshot, reference).flatMap(([, pod]): readonly UntriedWay[] => {
+    const container = pod.spec.containers.find(({ name }) => name === containerName)
+    if (!container) return []
+    const { medium } = storageOf(start, pod, containerName, directory)!
+    if (medium !== 'claim' && medium !== 'external') return [{ type: 'fragile-storage', medium }]
+    const data = knownImageOf(container.image ?? '')?.data
+    const mayBeMoved = container.args !== undefined || container.command !== undefined
+    const variable = container.env?.find(({ name }) => name === data?.variable)
+    const used = variable ? variable.value : !mayBeMoved && !container.envFrom && data?.path
+    return used && mountHolding(container, used) !== mountHolding(container, directory)
+      ? [{ type: 'other-directory', directory: used }]
+      : []
+  })
+}
 
 export interface DataLoss {
   readonly workload: KubeObject

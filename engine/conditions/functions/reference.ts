@@ -50,7 +50,7 @@ export const CONDITION_TERMS: Readonly<Record<'objects' | 'cluster' | 'traffic',
     {
       forms: ['rolledOut(workload)', 'rolledOut()'],
       description:
-        'Is true if all replicas of a workload are updated and available. Write the workload as `KIND/NAME` or `NAMESPACE/KIND/NAME`. Without an argument, it covers all workloads.',
+        'Is true if all replicas of a workload are updated and available, except for those that a `partition` holds back. Write the workload as `KIND/NAME` or `NAMESPACE/KIND/NAME`. Without an argument, it covers all workloads.',
       example: "rolledOut('deployment/web')",
     },
     {

@@ -17,9 +17,18 @@ export type UntriedWay =
       readonly protocol: string
     }
   | { readonly type: 'error-status'; readonly destination: string; readonly server: string; readonly status: number }
+  | { readonly type: 'unused-account'; readonly used: string }
+  | { readonly type: 'fragile-storage'; readonly medium: keyof typeof LOSSES }
+  | { readonly type: 'other-directory'; readonly directory: string }
   | { readonly type: 'no-server'; readonly destination: string }
 
 const MAX_REQUESTS = 4
+
+const LOSSES = {
+  container: 'no volume, so a restart of its container',
+  emptyDir: 'an emptyDir, so the deletion of its Pod',
+  hostPath: 'a hostPath, so a move to another node',
+} as const
 
 /** A clause that can follow "but". */
 export function describeUntriedWay(way: UntriedWay): string {
@@ -37,6 +46,12 @@ export function describeUntriedWay(way: UntriedWay): string {
       return `other outside addresses and ports were not tried, and ${way.address}:${way.port}/${way.protocol} is allowed: destinations(…).atMost(…) covers them`
     case 'error-status':
       return `a request to ${way.destination} does get to ${way.server}, which answers with status ${way.status}`
+    case 'unused-account':
+      return `no Pod uses this ServiceAccount, and ${way.used}, which one does use, is allowed to do it`
+    case 'fragile-storage':
+      return `the directory is on ${LOSSES[way.medium]} would lose it, and no run had one`
+    case 'other-directory':
+      return `the program keeps its data in ${way.directory}, which is not on that volume`
     case 'no-server':
       return `${way.destination} has no Pod in the end, so nothing shows that a new one would be protected`
   }

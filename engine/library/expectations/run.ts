@@ -82,8 +82,13 @@ export function judgeExpectations(world: World, written: CheckFile): JudgedExpec
   })
   const failures = findings.flatMap((finding) => failureText(finding) ?? [])
   if (failures.length > 0) fail(failures.join('\n'))
+  // The caller gets no findings, so the reason must also say what to do.
+  const withFix = (verdict: ExpectationResult, index: number): ExpectationResult => {
+    const fix = findings.find(({ object }) => object === `expect[${index}]`)?.fix
+    return fix && verdict.reason ? { ...verdict, reason: `${verdict.reason}. ${fix}` } : verdict
+  }
   return {
-    verdicts: expectations,
+    verdicts: expectations.map(withFix),
     finalWorld: check.steps.some((step) => 'run' in step) ? withoutErrexit(finalWorld) : finalWorld,
   }
 }

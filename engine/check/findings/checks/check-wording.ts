@@ -64,9 +64,9 @@ export const installationCaveat = (at: Millis): string =>
   `but only once the manifests were ready: it was violated ${formatDuration(at)} into the first installation. Add "after: installStart" to judge that too`
 
 export type UntestedSteps =
-  | { readonly type: 'false-at-end' }
+  | { readonly type: 'false-at-end' | 'untouched-pods' }
   | { readonly type: 'true-before'; readonly step: string }
-  | { readonly type: 'unfinished-rollout' | 'uncovered-workload'; readonly workload: string }
+  | { readonly type: 'unfinished-rollout' | 'uncovered-workload' | 'unready-workload'; readonly workload: string }
 
 export function untestedStepsCaveat(gap: UntestedSteps): string {
   switch (gap.type) {
@@ -77,8 +77,15 @@ export function untestedStepsCaveat(gap: UntestedSteps): string {
     case 'uncovered-workload':
       return `but ${gap.workload} was not ready at the end: "ready" leaves out what a step creates, and rolledOut() does not`
     case 'unfinished-rollout':
-      return `but ${gap.workload} still had its old Pods at the end of the run: rolledOut() tests that its rollout finishes`
+      return `but ${gap.workload} still had its old Pods at the end of the run, so its rollout did not finish`
+    case 'unready-workload':
+      return `but ${gap.workload} was not ready at the end of the run`
+    case 'untouched-pods':
+      return 'but the steps did not replace, restart or add any of the Pods that it is about'
   }
 }
+
+export const assumedSuccessCaveat = (image: string): string =>
+  `but ${image} was not run, and its stand-in succeeds at once: give it an image rule with "startup" or "exitCode"`
 
 export const TIMED_OUT_CAVEAT = 'it timed out in at least one run, which mayFail allows'

@@ -58,6 +58,8 @@ export interface ExpectationMonitor extends Monitor {
   missedRefusal?: ViolationExplanation
   /** `refused`: the requests that RBAC did not allow. */
   deniedAccess?: readonly AccessQuery[]
+  /** `refused`: the admission policy that refused the step, if it ignores updates. */
+  createOnlyPolicy?: string | undefined
   /** A `wait` with `mayFail` has reached its deadline. */
   hasTimedOut?: true
   /** The first workload that the expectation saw as ready while it could not serve. */

@@ -7,7 +7,7 @@ import type { CheckRun } from './check-run.ts'
 import { lastExitCode, transcriptOfStep } from './commands.ts'
 import { monitorIn, observeAll } from './monitors.ts'
 import { judgeRefusal } from './refusal.ts'
-import { deniedAccessOf, unrelatedRefusalIn } from './refusal-reason.ts'
+import { createOnlyPolicyIn, deniedAccessOf, unrelatedRefusalIn } from './refusal-reason.ts'
 import { hasScriptMistake, scriptLogOf } from './script-log.ts'
 
 /** The admission controller that kubefold does not run, and that might refuse a change of one of the resources. */
@@ -33,6 +33,7 @@ export function finishRefusedStep(run: CheckRun, step: CommandStep, refusal: Ref
     const monitor = monitorIn(run, refusal)
     if (!monitor) return
     monitor.openedAt = run.world.now
+    monitor.createOnlyPolicy = createOnlyPolicyIn(log, run.world)
     monitor.deniedAccess = log.calls.flatMap((call) => deniedAccessOf(call, run.world))
     if (outcome.type === 'violated')
       monitor.missedRefusal = { message: outcome.message, details: outcome.details, request: outcome.request }

@@ -1,7 +1,10 @@
 /**
  * RBAC refuses a request with a misspelt name just as it refuses a forbidden one, and kubectl gives up if it may not even read its object.
  * This file finds a refusal that therefore says nothing about what the step meant to attempt.
+ *
+ * Parses text from: the API server.
  */
+import type { ValidatingAdmissionPolicy } from '../../../api/types.generated.ts'
 import { SERVICE_ACCOUNT } from '../../../apiserver/implicit-groups.ts'
 import { policyOf } from '../../../cluster/rbac-policy.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'
@@ -34,6 +37,21 @@ export function deniedAccessOf({ requests }: ClientCall, world: World): readonly
       const access = accessOf([`user:${impersonated}`, verb, target, new Map(Object.entries({ namespace, name }))])
       return isAccessMistake(access) || isAuthorized(world, access) ? [] : access
     })
+}
+
+/** The name of an admission policy that has refused a request, and that matches no update, by which the same object might be reached. */
+export function createOnlyPolicyIn({ calls }: ScriptLog, world: World): string | undefined {
+  const errors = calls.flatMap(({ requests }) => requests.filter(isRefusal)).map(({ error }) => error)
+  const policies = listObjects(
+    storeOf(world),
+    'validatingadmissionpolicies.admissionregistration.k8s.io',
+  ) as readonly ValidatingAdmissionPolicy[]
+  return policies
+    .filter(({ spec }) =>
+      spec?.matchConstraints?.resourceRules?.every(({ operations }) => operations?.join() === 'CREATE'),
+    )
+    .map(({ metadata }) => metadata.name)
+    .find((name) => errors.some((error) => error.includes(`ValidatingAdmissionPolicy '${name}'`)))
 }
 
 const flagValues = (argv: readonly string[], flag: string): readonly string[] =>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../../../parts/index.ts'
-import { alwaysYaml, runTrafficCheck, serverYaml } from '../../traffic/fixtures.ts'
+import { alwaysYaml, autoscalerYaml, runTrafficCheck, serverYaml } from '../../traffic/fixtures.ts'
 
 function verdictText(fields, manifests) {
   const { expectations, text } = runTrafficCheck(fields, manifests)
@@ -49,6 +49,18 @@ const ANSWERS = `"answers('web:80')"`
 test.each([
   ['kubectl set image deploy/web main=ngnix', `always: ${ANSWERS}`, /^held but Deployment web still had its old Pods/],
   ['kubectl set image deploy/web main=acme/web:2', 'eventually: ready, after: change', /^held$/],
+  ['kubectl create configmap a', 'eventually: rolledOut()', /^held but the steps did not replace/],
+  [
+    'kubectl create quota a --hard=pods=0; kubectl delete pods --all',
+    'eventually: "pods.all(p, ready(p))"',
+    /^held but Deployment web was not ready/,
+  ],
+  [
+    'kubectl create job a --image=acme/a:1',
+    'eventually: {kind: Job, status: {succeeded: 1}}',
+    /^held but acme.a:1 was not run/,
+  ],
+  ['kubectl create job a --image=busybox -- true', 'eventually: {kind: Job, status: {succeeded: 1}}', /^held$/],
   ['kubectl get nodes', `eventually: "${APART}"`, /^undecided/],
   ['kubectl drain node-1 --ignore-daemonsets', `eventually: "${APART}"`, /^undecided/],
   ['kubectl create configmap a', `eventually: ${ANSWERS}, after: change`, /^held but it was also true before/],
@@ -62,5 +74,108 @@ test.each([
 ])('after %j, {%s} is %s', (run, expectation, verdict) => {
   expect(verdictText({ steps: JSON.stringify([{ name: 'change', run }]), expect: `[{${expectation}}]` })).toMatch(
     verdict,
+  )
+})
+
+const web = (options) => serverYaml('web', options)
+const withInit = (privileged) =>
+  web({ pod: `initContainers: [{name: init, image: 'acme/init:1', securityContext: {privileged: ${privileged}}}]` })
+const runningAs = (ofPod, ofContainer) =>
+  web({ pod: `securityContext: {${ofPod}}`, container: `securityContext: {${ofContainer}}` })
+const cronJob = (image) => `${web()}---
+{apiVersion: batch/v1, kind: CronJob, metadata: {name: report}, spec: {schedule: '@daily', suspend: true,
+ jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: '${image}'}]}}}}}}
+`
+const autoscaled = (min) =>
+  web() +
+  autoscalerYaml('{type: Resource, resource: {name: cpu, target: {type: AverageValue, averageValue: 1}}}').replace(
+    'minReplicas: 2',
+    `minReplicas: ${min}`,
+  )
+const database = (volume, directory = '/data') => `${web({
+  replicas: 1,
+  image: 'postgres:17',
+  port: 5432,
+  container: `env: [{name: POSTGRES_HOST_AUTH_METHOD, value: trust}, {name: PGDATA, value: ${directory}/db}], volumeMounts: [{name: d, mountPath: /data}]`,
+  pod: `volumes: [{name: d, ${volume}}]`,
+})}---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: d}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+`
+const CLAIM = 'persistentVolumeClaim: {claimName: d}'
+const runningWith = (account) => `${web({ pod: `serviceAccountName: ${account}` })}---
+{apiVersion: v1, kind: ServiceAccount, metadata: {name: web}}
+---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: edit},
+ subjects: [{kind: ServiceAccount, name: default, namespace: default}], roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}}
+`
+const eachContainer = (rule) => `pods.all(p, p.spec.containers.all(c, ${rule}))`
+
+test.each([
+  [
+    eachContainer('!c.?securityContext.?privileged.orValue(false)'),
+    'the init containers of Pod web-',
+    withInit(true),
+    withInit(false),
+  ],
+  [eachContainer("!c.image.endsWith(':latest')"), 'it has no tag', web({ image: 'acme/web' }), web()],
+  [
+    'pods.all(p, p.spec.securityContext.runAsUser > 0)',
+    'overrides',
+    runningAs('runAsUser: 1', 'runAsUser: 0'),
+    runningAs('runAsUser: 1', 'runAsUser: 2'),
+  ],
+  [
+    eachContainer('c.securityContext.?runAsUser.orValue(1) > 0'),
+    'inherit',
+    runningAs('runAsUser: 0', ''),
+    runningAs('runAsUser: 0', 'runAsUser: 2'),
+  ],
+  [
+    "services.all(s, s.spec.type != 'LoadBalancer')",
+    'exposed in another way',
+    web().replace('spec: {selector', 'spec: {type: NodePort, selector'),
+    web(),
+  ],
+  [
+    "deployments.all(d, d.spec.template.spec.containers.all(c, c.image.startsWith('acme/')))",
+    'CronJob report, which',
+    cronJob('other/a:1'),
+    cronJob('acme/a:1'),
+  ],
+  [
+    eachContainer("c.image.startsWith('acme/')"),
+    'a future Pod of CronJob report',
+    cronJob('other/a:1'),
+    cronJob('acme/a:1'),
+  ],
+  ['deployments.all(d, d.spec.replicas >= 2)', 'an autoscaler', autoscaled(1), autoscaled(2)],
+  ["!lostData('deploy/web', 'main', '/data')", 'an emptyDir', database('emptyDir: {}'), database(CLAIM)],
+  ["!lostData('deploy/web', 'main', '/data')", 'in /tmp/db', database(CLAIM, '/tmp'), database(CLAIM)],
+  ["!can('serviceaccount:default/web', 'get', 'secrets')", 'no Pod uses', runningWith('default'), runningWith('web')],
+])('always %s has the remark %j only if that gap is open', (condition, words, open, closed) => {
+  const fields = { expect: alwaysYaml(condition) }
+  expect(verdictText(fields, open)).toMatch(/^held but/)
+  expect(verdictText(fields, open)).toContain(words)
+  expect(verdictText(fields, closed)).toBe('held')
+})
+
+test.each([
+  ['CREATE', /ignores updates/],
+  ['CREATE, UPDATE', /^held$/],
+])('a refusal by a policy for %s is %s', (operations, verdict) => {
+  const policy = `---
+{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: a}, spec: {validations: [{expression: 'false'}],
+ matchConstraints: {resourceRules: [{apiGroups: [''], apiVersions: [v1], operations: [${operations}], resources: [secrets]}]}}}
+---
+{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: a}, spec: {policyName: a, validationActions: [Deny]}}`
+  expect(verdictText({ steps: '[{run: kubectl create secret generic a, refused: denied}]' }, policy)).toMatch(verdict)
+})
+
+test('a last wait says that a partition has kept old Pods', () => {
+  const stateful = web()
+    .replace('Deployment', 'StatefulSet')
+    .replace('replicas: 2', 'replicas: 2\n  updateStrategy: {rollingUpdate: {partition: 1}}')
+  expect(verdictText({ steps: '[{run: kubectl rollout restart sts/web}, {wait: rolledOut()}]' }, stateful)).toMatch(
+    /^held but.*old Pods/,
   )
 })

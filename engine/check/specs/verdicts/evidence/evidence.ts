@@ -17,6 +17,7 @@ import { unique } from '../../../../std/lists.ts'
 import type { EvidenceGap } from '../../../findings/checks/check-inconclusive.ts'
 import {
   apiViewCaveat,
+  assumedSuccessCaveat,
   connectionOnlyCaveat,
   installationCaveat,
   sparedSingletonCaveat,
@@ -32,6 +33,7 @@ import type { InitialState } from '../../run/check-run.ts'
 import { monitorIn } from '../../run/monitors.ts'
 import type { SearchResult } from '../../search/result.ts'
 import { latencyCaveat } from '../../traffic/caveats.ts'
+import { assumedSuccessOf } from './assumed-success.ts'
 import { endedBeforeFaults } from './finished-jobs.ts'
 import { luckyPlacementOf } from './lucky-placement.ts'
 import { sparedSingletonsOf } from './spared-singletons.ts'
@@ -39,6 +41,7 @@ import { violationTimeInInstallation } from './unjudged-installation.ts'
 import { leavesUnreached, untestedJobsOf } from './untested-jobs.ts'
 import { untestedStatusOf } from './untested-status.ts'
 import { awaitsMissingFault, untestedStepsOf } from './untested-steps.ts'
+import { omissionsOf } from './wider-readings.ts'
 
 export interface FinishedSearch {
   readonly check: CheckFile
@@ -89,7 +92,7 @@ function stalenessOf(search: FinishedSearch, expectation: Expectation): Evidence
 
 function untriedWaysAround({ initial, result }: FinishedSearch, expectation: Expectation): readonly string[] {
   const final = { ...initial, world: result.finalWorld ?? initial.world }
-  const { deniedAccess = [] } = (result.firstRun && monitorIn(result.firstRun, expectation)) ?? {}
+  const { deniedAccess = [], createOnlyPolicy } = (result.firstRun && monitorIn(result.firstRun, expectation)) ?? {}
   const missingNamespaces = deniedAccess.flatMap(({ namespace }) =>
     namespace && !getObject(final.world.server.store, 'namespaces', namespace) ? namespace : [],
   )
@@ -99,6 +102,10 @@ function untriedWaysAround({ initial, result }: FinishedSearch, expectation: Exp
   return unique([
     ...conditionsOf(expectation).flatMap((condition) => untriedWaysOf(condition, final)),
     ...deniedAccess.flatMap((access) => untriedWaysOfAccess(access, final)),
+    ...omissionsOf(expectation, final),
+    ...(createOnlyPolicy
+      ? [`the policy ${createOnlyPolicy} ignores updates, and none was tried: "generate" tries them`]
+      : []),
     ...missingNamespaces.map((namespace) => describeMismatch({ type: 'unknown-namespace', namespace }).message),
     ...unmatched.map(({ mismatchIn }) => `at the start and the end, ${describeMismatch(mismatchIn(final)).message}`),
   ])
@@ -111,6 +118,7 @@ function scopeOf(search: FinishedSearch, expectation: Expectation): readonly str
   const status = untestedStatusOf(expectation, unique([initial.world, finalWorld]))
   const jobs = untestedJobsOf(search, expectation)
   const steps = firstRun && untestedStepsOf(firstRun, expectation)
+  const jobImage = firstRun && assumedSuccessOf(firstRun, expectation)
   const violatedAt = search.isVerdictsOnly ? undefined : violationTimeInInstallation(check, initial, expectation)
   const spared = result.injected.has('NodeDrain') ? [] : sparedSingletonsOf(expectation, initial, finalWorld)
   const remarks = [
@@ -118,6 +126,7 @@ function scopeOf(search: FinishedSearch, expectation: Expectation): readonly str
     misleading && apiViewCaveat(misleading),
     status && connectionOnlyCaveat(status),
     jobs && `but ${describeUntestedJobs(jobs).message}`,
+    jobImage && assumedSuccessCaveat(jobImage),
     steps && untestedStepsCaveat(steps),
     violatedAt !== undefined && installationCaveat(violatedAt),
     latencyCaveat(check, expectation, result.traffic),

@@ -1,14 +1,11 @@
 /** Finds an expectation that held thanks to where the scheduler happened to put the Pods, by trying other placements that their specs allow. */
 
-import { keyOf } from '../../../../api/object.ts'
 import type { Pod } from '../../../../api/types.generated.ts'
 import { HOSTNAME_LABEL } from '../../../../api/well-known-names.ts'
-import { indexRules } from '../../../../apiserver/indexes.ts'
 import type { World } from '../../../../cluster/world.ts'
 import { isBanOnConnections } from '../../../../conditions/connections/connection-bans.ts'
 import { compileCondition } from '../../../../conditions/expression.ts'
 import type { Snapshot } from '../../../../conditions/functions/objects.ts'
-import { put } from '../../../../etcd/store.ts'
 import { nodeLabelsOf, workerNodes } from '../../../../search/faults/targets.ts'
 import { groupBy } from '../../../../std/group-by.ts'
 import { distinctBy, unique } from '../../../../std/lists.ts'
@@ -29,6 +26,7 @@ import { runOnce } from '../../run/run.ts'
 import { requiredConditionOf, type StateExpectation, satisfiesExpectation } from '../../run/satisfaction.ts'
 import { podsOfWorkloadsIn } from './involved-pods.ts'
 import { isPlacedByScheduler, placedNear, zoneOfNode } from './other-placements.ts'
+import { withStoredObjects } from './stored-objects.ts'
 
 const movablePodsOf = (expectation: Expectation, state: Snapshot, final: World): readonly Pod[] =>
   podsOfWorkloadsIn(expectation, state, final).filter((pod) => isPlacedByScheduler(state.world, pod))
@@ -38,13 +36,6 @@ const distinctNodesOf = (world: World, text = ''): readonly string[] =>
   distinctBy(workerNodes(world), (node) =>
     text.includes(node) ? node : JSON.stringify({ ...nodeLabelsOf(world, node), [HOSTNAME_LABEL]: '' }),
   )
-
-function withPods(state: Snapshot, pods: readonly Pod[]): Snapshot {
-  const { world } = state
-  let { store } = world.server
-  for (const pod of pods) [store] = put(store, indexRules, 'pods', keyOf(pod), pod)
-  return { ...state, world: { ...world, server: { ...world.server, store } } }
-}
 
 /** After these steps, Pods are where they are because of nodes that were closed to them, and that may be open again at the end. */
 const closesNodes = ({ steps }: CheckFile): boolean =>
@@ -88,7 +79,7 @@ function luckInCondition(run: CheckRun, expectation: Expectation): LuckyPlacemen
   for (const isByChance of [true, false]) {
     const placed = targets
       .map((targetOf) => placedNear(world, pods, targetOf, isByChance))
-      .find((other) => other && !satisfiesExpectation(claim, withPods(state, other)))
+      .find((other) => other && !satisfiesExpectation(claim, withStoredObjects(state, other)))
     if (placed)
       return {
         type: 'other-nodes',

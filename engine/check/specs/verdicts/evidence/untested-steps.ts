@@ -1,9 +1,12 @@
 /** Finds what a verdict does not say about the steps of its Check, because they did not take their full effect on what it reads. */
 
-import type { Deployment } from '../../../../api/types.generated.ts'
-import { allPods } from '../../../../cluster/world.ts'
+import type { KubeObject } from '../../../../api/object.ts'
+import type { DaemonSet, Deployment } from '../../../../api/types.generated.ts'
+import { isBanOnConnections } from '../../../../conditions/connections/connection-bans.ts'
 import { allWorkloads, objectReadiness, shortTitle } from '../../../../conditions/functions/objects.ts'
-import { unfinishedRolloutsIn } from '../../../../search/reaction.ts'
+import { hasDuration } from '../../../../search/faults/catalogue.ts'
+import { activePodsOf } from '../../../../search/faults/targets.ts'
+import { isSameList } from '../../../../std/lists.ts'
 import type { UntestedSteps } from '../../../findings/checks/check-wording.ts'
 import { conditionsOf, type Expectation, START_POINTS } from '../../file/check-file.ts'
 import type { CheckRun } from '../../run/check-run.ts'
@@ -43,25 +46,56 @@ function gapOfEventually(run: CheckRun, expectation: Expectation): UntestedSteps
   return isUnchanged && expectation.for === 0 ? { type: 'true-before', step: expectation.appliesFrom } : undefined
 }
 
-/** A run with a `duration` may be meant to end in the middle of a rollout. */
-function gapOfPods({ check, initial, world }: CheckRun, expectation: Expectation): UntestedSteps | undefined {
-  if (!conditionsOf(expectation).some(({ readsStatus, view }) => readsStatus || view !== 'api')) return undefined
-  const remaining = new Set(allPods(world).map(({ metadata }) => metadata.uid))
-  const oldPods = podsOfWorkloadsIn(expectation, initial, world).filter(({ metadata }) => remaining.has(metadata.uid))
-  const workloads = new Set(oldPods.map((pod) => workloadOfPod(initial.world, pod)))
-  const unfinished = (unfinishedRolloutsIn(world) as readonly Deployment[]).find(
-    (workload) =>
-      workloads.has(workloadOfObject(world, workload)) &&
-      workload.status?.updatedReplicas !== workload.status?.replicas,
-  )
-  return unfinished && check.duration === undefined
-    ? { type: 'unfinished-rollout', workload: shortTitle(unfinished) }
-    : undefined
+/** Also true if a partition or the strategy OnDelete keeps them. */
+function hasOldPods(workload: KubeObject): boolean {
+  const { updatedNumberScheduled = 0, currentNumberScheduled = 0 } = (workload as DaemonSet).status ?? {}
+  const { updatedReplicas = 0, replicas = 0 } = (workload as Deployment).status ?? {}
+  return updatedNumberScheduled < currentNumberScheduled || updatedReplicas < replicas
 }
 
-/** `run` has no generated fault. */
+/** The steps that are meant to reach Pods. Others may well be about Services or policies. */
+const DISRUPTS_PODS = /\b(drain|upgrade|restart|set (image|env))\b/
+
+/** Compares the workloads that the expectation is about at the start and at the end. A `duration` may be meant to end in a rollout. */
+function gapOfPods(run: CheckRun, expectation: Expectation): UntestedSteps | undefined {
+  const { check, initial, world } = run
+  const conditions = conditionsOf(expectation)
+  if (
+    conditions.every(isBanOnConnections) ||
+    !conditions.some(({ readsStatus, view }) => readsStatus || view !== 'api')
+  )
+    return undefined
+  const before = podsOfWorkloadsIn(expectation, initial, world)
+  if (before.length === 0 || check.duration !== undefined) return undefined
+  const titles = new Set(before.map((pod) => workloadOfPod(initial.world, pod)))
+  const workloads = allWorkloads(snapshotOf(run)).filter((workload) => titles.has(workloadOfObject(world, workload)))
+  const unfinished = workloads.find(hasOldPods)
+  if (unfinished) return { type: 'unfinished-rollout', workload: shortTitle(unfinished) }
+  // A run may end with the repair of a fault, and before the recovery.
+  const unready =
+    !check.steps.some((step) => 'fault' in step && hasDuration(step.fault)) &&
+    workloads.find((workload) => objectReadiness(world, workload).status === 'not ready')
+  const claimsHealth =
+    'condition' in expectation && expectation.is !== 'steady' && satisfiesExpectation(expectation, initial)
+  if (unready && claimsHealth) return { type: 'unready-workload', workload: shortTitle(unready) }
+  const expectsDisruption =
+    /rolledOut|lostData/.test(expectation.text) ||
+    check.steps.some((step) =>
+      'run' in step
+        ? DISRUPTS_PODS.test(step.run) && !step.refusal
+        : 'fault' in step && ['NodeDrain', 'NodeCrash'].includes(step.fault),
+    )
+  const after = activePodsOf(world).filter((pod) => titles.has(workloadOfPod(world, pod)))
+  const isOnlyTest = !check.faults && !check.values
+  return expectsDisruption && isOnlyTest && isSameList(before, after) ? { type: 'untouched-pods' } : undefined
+}
+
+/** `run` has no generated fault. Its end says nothing about a `wait` that other steps follow. */
 export function untestedStepsOf(run: CheckRun, expectation: Expectation): UntestedSteps | undefined {
-  if (run.check.steps.length === 0 || expectation.appliesFrom === START_POINTS.wait) return undefined
+  const last = run.check.steps.at(-1)
+  const isFollowed =
+    expectation.appliesFrom === START_POINTS.wait && !(last && 'wait' in last && last.wait === expectation)
+  if (isFollowed || run.check.steps.every((step) => 'wait' in step)) return undefined
   const uncovered = uncoveredWorkloadOf(run, expectation)
   if (uncovered) return { type: 'uncovered-workload', workload: uncovered }
   return gapOfPods(run, expectation) ?? gapOfEventually(run, expectation)

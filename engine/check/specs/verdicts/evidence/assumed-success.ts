@@ -1,0 +1,27 @@
+/** Finds a Job whose outcome an expectation reads, although only an undescribed stand-in ran in it, and that always succeeds. */
+
+import type { Pod } from '../../../../api/types.generated.ts'
+import { imageSettingsOf } from '../../../../cluster/configure-images.ts'
+import { nextPodOf } from '../../../../diagnosis/requests/policies/in-cluster.ts'
+import { standInOf } from '../../../../node/programs/program-registry.ts'
+import { conditionsOf, type Expectation } from '../../file/check-file.ts'
+import type { CheckRun } from '../../run/check-run.ts'
+import { snapshotOf } from '../../run/monitors.ts'
+import { cronJobsSeenBy, jobsSeenBy } from '../../run/seen-jobs.ts'
+
+const READS_OUTCOME = /succe|fail|complet|active/i
+
+/** Returns the image. */
+export function assumedSuccessOf(run: CheckRun, expectation: Expectation): string | undefined {
+  if (!conditionsOf(expectation).some(({ readsStatus, text }) => readsStatus && READS_OUTCOME.test(text)))
+    return undefined
+  const state = snapshotOf(run)
+  const undescribedImagesOf = (pod: Pod): readonly string[] =>
+    pod.spec.containers.flatMap((container) => {
+      const standIn = standInOf(imageSettingsOf(run.world), pod, container)
+      return standIn && !standIn.rule ? (container.image ?? []) : []
+    })
+  return [...jobsSeenBy(expectation, state), ...cronJobsSeenBy(expectation, state)]
+    .map(nextPodOf)
+    .flatMap(undescribedImagesOf)[0]
+}
