@@ -162,19 +162,14 @@ const asksForExistence = (walk: Comprehension, guards: readonly Guard[]): boolea
 
 function absenceReference(guard: Guard, loops: readonly Comprehension[], evaluate: EvaluateNode): NameReference {
   const walk = loops.at(-1)!
-  const { length } = guard.value
-  const comparedParts = (name: string): readonly string[] =>
-    guard.isPartial ? [name.slice(0, length), name.slice(-length)] : [name]
   const namesIn = (snapshot: Snapshot): readonly string[] =>
     pathOf(guard.field).endsWith('.metadata.namespace')
       ? visibleObjects(snapshot, 'namespaces').map(({ metadata }) => metadata.name)
-      : valuesOf(guard, loops, evaluate, snapshot).flatMap(comparedParts)
-  const absent = absentNameReference(
+      : valuesOf(guard, loops, evaluate, snapshot)
+  return absentNameReference(
     { field: celSource(guard.field), value: guard.value, list: celSource(walk.range) },
     namesIn,
   )
-  const present = guardReference(guard, loops, evaluate)
-  return { ...absent, matches: (snapshot) => absent.matches(snapshot) || present.matches(snapshot) }
 }
 
 /** For a guard that may well pick what is forbidden, as in "no Pod whose name starts with debug is running". */
@@ -183,7 +178,7 @@ const optionalGuardReferences = (
   loops: readonly Comprehension[],
   evaluate: EvaluateNode,
 ): readonly NameReference[] => [
-  absenceReference(guard, loops, evaluate),
+  ...(guard.isPartial ? [] : [absenceReference(guard, loops, evaluate)]),
   { ...guardReference(guard, loops, evaluate), isOptional: true },
 ]
 
@@ -196,7 +191,10 @@ export function macroReferences(
   const guards = guardsOf(walk, /^\w+\.metadata\.(name$|namespace$|labels\b)/)
   const items = nonEmptyReference(walk.range, evaluate)
   if (asksForExistence(walk, guards))
-    return [...(isForEach ? [items] : []), ...guards.map((guard) => absenceReference(guard, [walk], evaluate))]
+    return [
+      ...(isForEach ? [items] : []),
+      ...guards.filter(({ isPartial }) => !isPartial).map((guard) => absenceReference(guard, [walk], evaluate)),
+    ]
   const picked = guards.flatMap((guard) =>
     guard.isPartial && walk.name !== 'all'
       ? optionalGuardReferences(guard, [walk], evaluate)

@@ -105,7 +105,7 @@ export function untriedLossesOf(
     const mayBeMoved = container.args !== undefined || container.command !== undefined
     const variable = container.env?.find(({ name }) => name === data?.variable)
     const used = variable ? variable.value : !mayBeMoved && !container.envFrom && data?.path
-    return used && mountHolding(container, used) !== mountHolding(container, directory)
+    return used && !used.includes('$(') && mountHolding(container, used) !== mountHolding(container, directory)
       ? [{ type: 'other-directory', directory: used }]
       : []
   })

@@ -90,16 +90,23 @@ function isStale(runs, start, { from, to }, holds, length = 0, parts = []) {
   const run = runs.at(-1)
   const pending = pendingSteps(run, start)
   if (pending.length === 0) return false
-  const wasTrue = pending.some((step) => holds(run.states[run.marks[step].before]))
+  const wasTrue = (part) => pending.some((step) => part(run.states[run.marks[step].before]))
   const { at } = run.marks[pending[0]]
   if (timeOf(run, to) > reactionEnd(run, at)) return false
   const later = run.marks.findIndex(
     (mark) => mark.before >= from && mark.before < to && mark.at >= timeOf(run, from) + length,
   )
   if (later >= 0 && (from > start || lastsWithout(runs, later, holds, reactionEnd(runs[later], at)))) return false
-  // If the step itself made the condition true, an operand of its `&&` can still be left over.
-  const lost = wasTrue || !holds(run.states[start]) ? [holds] : parts.filter((part) => !part(run.states[to]))
-  return pending.some((step) => lost.some((part) => lastsWithout(runs, step, part, timeOf(run, to) + 1000)))
+  const wouldHaveLasted = (part) => pending.some((step) => lastsWithout(runs, step, part, timeOf(run, to) + 1000))
+  if (wasTrue(holds) || !holds(run.states[start])) return wouldHaveLasted(holds)
+  // If the step itself made one operand of an `&&` true for good, the other can still be left over.
+  const undisturbed = runs[run.marks.filter(({ before }) => before < to).length]
+  const end = reactionEnd(undisturbed, at)
+  const stays = (part) => undisturbed.states.slice(to).every((state) => state.world.now > end || part(state))
+  return (
+    parts.every((part) => wasTrue(part) || stays(part)) &&
+    parts.some((part) => !part(run.states[to]) && wouldHaveLasted(part))
+  )
 }
 
 /** So is a status that is rewritten as soon as the controllers have seen a new spec. */
@@ -116,11 +123,10 @@ function isMet(runs, start, { condition, within, for: length = 0 }, reading) {
   const parts = condition.text
     .split(' && ')
     .map((always) => reading(checkOf({ expect: [{ always }] }).expect[0].condition))
-  const hasOldPart = pendingSteps(run, start).some((step) =>
-    parts.some((part) => part(run.states[run.marks[step].before])),
-  )
+  const wasTrue = pendingSteps(run, start).some((step) => holds(run.states[run.marks[step].before]))
   const isLeftOver = (span) =>
-    hasOldPart ? isStale(runs, start, span, holds, length, parts) : isOutdatedStatus(run, start, span, condition, holds)
+    isStale(runs, start, span, holds, length, parts) ||
+    (!wasTrue && isOutdatedStatus(run, start, span, condition, holds))
   return spansOf(run, start, holds).some(
     (span) =>
       timeOf(run, span.from) <= timeOf(run, start) + within &&

@@ -81,11 +81,11 @@ export function untestedStepsCaveat(gap: UntestedSteps): string {
     case 'unready-workload':
       return `but ${gap.workload} was not ready at the end of the run`
     case 'untouched-pods':
-      return 'but the steps did not replace, restart or add any of the Pods that it is about'
+      return 'but the steps did not replace or restart any of the Pods that it is about'
   }
 }
 
 export const assumedSuccessCaveat = (image: string): string =>
-  `but ${image} was not run, and its stand-in succeeds at once: give it an image rule with "startup" or "exitCode"`
+  `but the programs of ${image} were assumed to succeed at once: describe them in an image rule with "startup" or "exitCode"`
 
 export const TIMED_OUT_CAVEAT = 'it timed out in at least one run, which mayFail allows'

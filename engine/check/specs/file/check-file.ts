@@ -136,6 +136,8 @@ export type Expectation = Property & {
   readonly mayFail?: true
   /** It was written without `within`. */
   readonly hasDefaultDeadline?: true
+  /** It was written with `for`. */
+  readonly hasWrittenLength?: true
   readonly path: CheckFieldPath
 }
 

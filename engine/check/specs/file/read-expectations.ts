@@ -214,7 +214,8 @@ function readExpectation(
     ...(because && { because }),
   }
   const deadline = form === 'eventually' && fields.within === undefined && { hasDefaultDeadline: true as const }
-  return { ...property, ...description, ...deadline, appliesFrom, path: [...path, form] }
+  const length = fields.for !== undefined && { hasWrittenLength: true as const }
+  return { ...property, ...description, ...deadline, ...length, appliesFrom, path: [...path, form] }
 }
 
 /** `parent` is the path of the object that has the field `expect`. */

@@ -39,6 +39,7 @@ export interface ExpectationMonitor extends Monitor {
   provisional?: Provisional | undefined
   /** The condition that it waits for was false in some state that it saw. */
   hasBeenFalse?: boolean
+  /** It was met, but only on a truth that was left over from before a step or a fault. */
   hasRelapsed?: true
   /** `when`: the items whose condition was true in the last state. */
   triggered?: readonly string[]

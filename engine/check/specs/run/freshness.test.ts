@@ -103,6 +103,12 @@ test.each([
     'always: runningPods().size() > 0',
     { pod: 'terminationGracePeriodSeconds: 200', container: 'lifecycle: {preStop: {sleep: {seconds: 190}}}' },
   ],
+  [
+    'a slow probe, for stable',
+    "{name: up, image: 'acme/*', paths: {/: {status: 500}}}",
+    'stable: ready, after: up',
+    { container: SLOW_PROBE },
+  ],
   ['a slow probe', "{image: 'acme/*', paths: {/: {status: 500}}}", 'eventually: ready', { container: SLOW_PROBE }],
 ])('a run waits for the effect of %s', (_cause, step, expectation, options) => {
   expect(verdictsOf(step, expectation, serverYaml('web', options), { images: "[{match: 'acme/*'}]" })).toEqual([
@@ -126,6 +132,12 @@ test('a wait with mayFail holds back no step beyond its deadline', () => {
   const steps =
     '{fault: NodeCrash, target: app=web, duration: 2m}, {wait: ready, within: 1s, mayFail: true}, {run: kubectl create secret generic a}'
   expect(verdictsOf(steps, 'eventually: secrets.size() == 1, after: deployed, within: 25s')).toEqual(['held', 'held'])
+})
+
+test('a wait can be for a moment of the reaction', () => {
+  const wait = '{wait: "pods.exists(p, has(p.metadata.deletionTimestamp)) && runningPods().size() == 2", within: 5s}'
+  const manifests = serverYaml('web', { container: 'lifecycle: {preStop: {sleep: {seconds: 15}}}' })
+  expect(verdictsOf(`{run: kubectl delete pods --all --wait=false}, ${wait}`, undefined, manifests)).toEqual(['held'])
 })
 
 test('without a fault, nothing happens after the last one', () => {

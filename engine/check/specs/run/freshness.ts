@@ -19,6 +19,7 @@ import {
   reactionUntil,
   wouldHaveLasted,
 } from '../../../search/reaction.ts'
+import type { Millis } from '../../../std/time.ts'
 import type { Expectation } from '../file/check-file.ts'
 import { satisfiedItemsIn } from './satisfaction.ts'
 
@@ -29,12 +30,14 @@ export interface Disturbance {
   readonly statesBefore: readonly Snapshot[]
 }
 
-/** Why the truth that one monitor sees is provisional. Without `statesBefore`, it rests on a status that is about to be rewritten. */
+/** Why the truth that one monitor sees is provisional. */
 export interface Provisional extends Disturbance {
   /** The state before the first later disturbance, if the condition had been true throughout until then. */
   readonly undisturbed?: Snapshot
-  /** Set if only these operands of an `&&` were true before, and the step itself made the others true. */
-  readonly parts?: readonly Expectation[]
+  /** Set if only some operands of an `&&` were true before, and the step itself made the others true. */
+  readonly parts?: { readonly old: readonly Expectation[]; readonly added: readonly Expectation[] }
+  /** Until then, it rests on a status that is about to be rewritten. */
+  readonly outdatedUntil?: Millis | undefined
 }
 
 function readsOutdatedStatus({ source, readsStatus }: CelCondition, snapshot: Snapshot): boolean {
@@ -59,7 +62,9 @@ function partsOf(expectation: WithCondition): readonly Expectation[] {
 
 /** Such an expectation says itself for how long the condition must outlast the step, as in "the Pods run for another 15 seconds". */
 const statesItsOwnLength = (expectation: Expectation): boolean =>
-  'for' in expectation && (expectation.for >= REACTION_TIME || expectation.for > expectation.within)
+  'for' in expectation &&
+  expectation.hasWrittenLength === true &&
+  (expectation.for >= REACTION_TIME || expectation.for > expectation.within)
 
 const isSatisfiedIn = (expectation: Expectation, state: Snapshot): boolean =>
   satisfiedItemsIn(expectation, state).length > 0
@@ -77,10 +82,14 @@ export function provisionalFor(
     disturbance.statesBefore.some((before) => isSatisfiedIn(claim, before))
   if (wasSatisfied(expectation)) return disturbance
   if (expectation.is === 'when' || !isSatisfiedIn(expectation, now)) return undefined
-  const parts = partsOf(expectation).filter(wasSatisfied)
-  if (parts.length > 0) return { ...disturbance, parts }
-  if (!readsOutdatedStatus(expectation.condition, now)) return undefined
-  return { reaction: reactionUntil(now.world.now + CONTROLLER_TIME), statesBefore: [] }
+  const outdatedUntil = readsOutdatedStatus(expectation.condition, now) ? now.world.now + CONTROLLER_TIME : undefined
+  const parts = partsOf(expectation)
+  const old = parts.filter(wasSatisfied)
+  if (old.length > 0)
+    return { ...disturbance, outdatedUntil, parts: { old, added: parts.filter((part) => !old.includes(part)) } }
+  return outdatedUntil === undefined
+    ? undefined
+    : { reaction: reactionUntil(outdatedUntil), statesBefore: [], outdatedUntil }
 }
 
 const continuedTo = (start: Snapshot, world: World): Snapshot => ({
@@ -101,12 +110,15 @@ const firstUnsatisfyingState = (expectation: Expectation, start: Snapshot, react
 
 /** Whether it is due to the disturbance that the condition is false again in this state. */
 export function isRelapse(expectation: Expectation, provisional: Provisional, state: Snapshot): boolean {
-  const { reaction, statesBefore, undisturbed, parts } = provisional
+  const { reaction, statesBefore, undisturbed, parts, outdatedUntil = -1 } = provisional
   if (undisturbed && !firstUnsatisfyingState(expectation, undisturbed, reaction)) return false
-  const lost = parts?.filter((part) => !isSatisfiedIn(part, state)) ?? [expectation]
+  if (state.world.now <= outdatedUntil) return true
+  // If what the step made true passes too, the condition describes a moment of the reaction, and not its result.
+  if (parts?.added.some((part) => firstUnsatisfyingState(part, state, reaction))) return false
+  const lost = parts?.old.filter((part) => !isSatisfiedIn(part, state)) ?? [expectation]
   const isLeftOverFrom = (before: Snapshot): boolean =>
     lost.some((claim) => wouldHaveLasted(before.world, state.world.now, stillSatisfies(claim, before)))
-  return statesBefore.length === 0 || statesBefore.toReversed().some(isLeftOverFrom)
+  return statesBefore.toReversed().some(isLeftOverFrom)
 }
 
 /** A `wait` cannot watch and see, because the later steps depend on it. */

@@ -58,9 +58,20 @@ test.each([
   [
     'kubectl create job a --image=acme/a:1',
     'eventually: {kind: Job, status: {succeeded: 1}}',
-    /^held but acme.a:1 was not run/,
+    /^held but the programs of acme.a:1/,
   ],
   ['kubectl create job a --image=busybox -- true', 'eventually: {kind: Job, status: {succeeded: 1}}', /^held$/],
+  [
+    'kubectl drain node-1 --ignore-daemonsets',
+    `when: "nodes.exists(n, has(n.spec.unschedulable))", then: "pods.all(p, p.spec.?nodeName.orValue('') != 'node-1')"`,
+    /^held/,
+  ],
+  ['kubectl create deploy api --image=nginx', 'eventually: rolledOut()', /^held$/],
+  [
+    'kubectl patch svc web -p "spec: {type: NodePort}"',
+    `always: "services.all(s, s.metadata.name != 'web' || s.spec.type == 'NodePort')", after: change`,
+    /^held$/,
+  ],
   ['kubectl get nodes', `eventually: "${APART}"`, /^undecided/],
   ['kubectl drain node-1 --ignore-daemonsets', `eventually: "${APART}"`, /^undecided/],
   ['kubectl create configmap a', `eventually: ${ANSWERS}, after: change`, /^held but it was also true before/],

@@ -36,12 +36,12 @@ import { latencyCaveat } from '../../traffic/caveats.ts'
 import { assumedSuccessOf } from './assumed-success.ts'
 import { endedBeforeFaults } from './finished-jobs.ts'
 import { luckyPlacementOf } from './lucky-placement.ts'
+import { omissionsOf } from './omissions.ts'
 import { sparedSingletonsOf } from './spared-singletons.ts'
 import { violationTimeInInstallation } from './unjudged-installation.ts'
 import { leavesUnreached, untestedJobsOf } from './untested-jobs.ts'
 import { untestedStatusOf } from './untested-status.ts'
 import { awaitsMissingFault, untestedStepsOf } from './untested-steps.ts'
-import { omissionsOf } from './wider-readings.ts'
 
 export interface FinishedSearch {
   readonly check: CheckFile

@@ -6,8 +6,10 @@ import type { World } from '../../../../cluster/world.ts'
 import { isBanOnConnections } from '../../../../conditions/connections/connection-bans.ts'
 import { compileCondition } from '../../../../conditions/expression.ts'
 import type { Snapshot } from '../../../../conditions/functions/objects.ts'
+import { allWorkloads } from '../../../../conditions/functions/objects.ts'
 import { nodeLabelsOf, workerNodes } from '../../../../search/faults/targets.ts'
 import { groupBy } from '../../../../std/group-by.ts'
+import { jsonAtPath, jsonEquals } from '../../../../std/json-value.ts'
 import { distinctBy, unique } from '../../../../std/lists.ts'
 import { type Millis, minutes } from '../../../../std/time.ts'
 import type { LuckyPlacement } from '../../../findings/checks/lucky-placement.ts'
@@ -56,6 +58,16 @@ function claimAboutStoredPods(expectation: StateExpectation): StateExpectation {
   return { ...expectation, is: isBan ? 'never' : 'always', condition: 'evaluate' in compiled ? compiled : written }
 }
 
+/** A condition that applies later may say that a drain has emptied a node that it names, or be about a rule that a step adds. */
+function isAboutStart(run: CheckRun, { appliesFrom, text }: Expectation): boolean {
+  if (appliesFrom === START_POINTS.deployed) return true
+  const specsIn = (state: Snapshot): unknown =>
+    allWorkloads(state).map((workload) => jsonAtPath(workload, 'spec', 'template', 'spec'))
+  const namesNode =
+    /unschedulable|taints/.test(text) || workerNodes(run.initial.world).some((node) => text.includes(node))
+  return !namesNode && jsonEquals(specsIn(run.initial), specsIn(snapshotOf(run)))
+}
+
 /** For a condition on where Pods run. It tries all workloads near one node, and each near a node of its own. */
 function luckInCondition(run: CheckRun, expectation: Expectation): LuckyPlacement | undefined {
   if (!('condition' in expectation) || expectation.is === 'steady' || expectation.is === 'sometimes') return undefined
@@ -64,9 +76,8 @@ function luckInCondition(run: CheckRun, expectation: Expectation): LuckyPlacemen
   const { world } = state
   // A controller such as the descheduler may be what corrects the placement.
   if (!/nodeName|topology\.kubernetes\.io/.test(text + listText) || world.userControllers) return undefined
-  // A condition that names a node may say that a drain has emptied it.
-  const namesNode = workerNodes(world).some((node) => text.includes(node))
-  if (state === run.initial && expectation.appliesFrom !== START_POINTS.deployed && namesNode) return undefined
+  if (state === run.initial && !isAboutStart(run, expectation)) return undefined
+  if (expectation.is === 'when' && !expectation.condition.evaluate(state).mayHold) return undefined
   const claim = claimAboutStoredPods(expectation)
   if (!satisfiesExpectation(claim, state)) return undefined
   const pods = movablePodsOf(expectation, state, run.world)

@@ -5,7 +5,6 @@ import type { DaemonSet, Deployment } from '../../../../api/types.generated.ts'
 import { isBanOnConnections } from '../../../../conditions/connections/connection-bans.ts'
 import { allWorkloads, objectReadiness, shortTitle } from '../../../../conditions/functions/objects.ts'
 import { hasDuration } from '../../../../search/faults/catalogue.ts'
-import { activePodsOf } from '../../../../search/faults/targets.ts'
 import { isSameList } from '../../../../std/lists.ts'
 import type { UntestedSteps } from '../../../findings/checks/check-wording.ts'
 import { conditionsOf, type Expectation, START_POINTS } from '../../file/check-file.ts'
@@ -85,7 +84,7 @@ function gapOfPods(run: CheckRun, expectation: Expectation): UntestedSteps | und
         ? DISRUPTS_PODS.test(step.run) && !step.refusal
         : 'fault' in step && ['NodeDrain', 'NodeCrash'].includes(step.fault),
     )
-  const after = activePodsOf(world).filter((pod) => titles.has(workloadOfPod(world, pod)))
+  const after = podsOfWorkloadsIn(expectation, snapshotOf(run), world)
   const isOnlyTest = !check.faults && !check.values
   return expectsDisruption && isOnlyTest && isSameList(before, after) ? { type: 'untouched-pods' } : undefined
 }

@@ -15,17 +15,20 @@ import {
 } from '../../../../conditions/functions/objects.ts'
 import { futurePodsIn, futurePodTitle, isFuturePod } from '../../../../conditions/future-pods.ts'
 import { withoutTagAndDigest } from '../../../../images/registry/image-reference.ts'
-import { jsonEquals, jsonMapAt } from '../../../../std/json-value.ts'
+import { type JsonValue, jsonEquals, jsonMapAt, withJsonAtPath } from '../../../../std/json-value.ts'
 import { distinctBy } from '../../../../std/lists.ts'
 import type { Expectation } from '../../file/check-file.ts'
 import { satisfiesExpectation } from '../../run/satisfaction.ts'
 import { withStoredObjects } from './stored-objects.ts'
 
-interface WiderReading {
+interface OmissionRule {
   /** It applies to a condition whose text matches all of these. */
-  readonly words: readonly RegExp[]
+  readonly words: readonly Pick<RegExp, 'test'>[]
   /** Objects of the cluster, each with what the condition would have to see in order to cover it. */
-  readonly objectsIn: (state: Snapshot) => readonly (readonly [original: KubeObject, widened: KubeObject])[]
+  readonly objectsIn: (
+    state: Snapshot,
+    violates: (objects: readonly KubeObject[]) => boolean,
+  ) => readonly (readonly [original: KubeObject, widened: KubeObject])[]
   /** Completes "it does not cover …". */
   readonly omission: (title: string) => string
 }
@@ -35,28 +38,24 @@ const workloadsAndJobsIn = (state: Snapshot): readonly KubeObject[] => [
   ...['cronjobs.batch', 'jobs.batch'].flatMap((resource) => visibleObjects(state, resource)),
 ]
 
-function withValueAt(object: object, [key, ...rest]: readonly string[], value: unknown): KubeObject {
-  return {
-    ...object,
-    [key!]: rest.length > 0 ? withValueAt(jsonMapAt(object, key!), rest, value) : value,
-  } as unknown as KubeObject
-}
+const withField = (object: KubeObject, path: readonly string[], value: unknown): KubeObject =>
+  withJsonAtPath(jsonMapAt(object), path, value as JsonValue) as unknown as KubeObject
 
 const inEachPodSpec =
-  (widen: (spec: PodSpec) => readonly PodSpec[]): WiderReading['objectsIn'] =>
+  (widen: (spec: PodSpec) => readonly PodSpec[]): OmissionRule['objectsIn'] =>
   (state) =>
     [...workloadsAndJobsIn(state), ...visibleObjects(state, 'pods')].flatMap((object) => {
       const path = [...podTemplatePathOf(object.kind)!, 'spec']
       const spec = jsonMapAt(object, ...path) as unknown as PodSpec
       return widen(spec)
         .filter((other) => !jsonEquals(other, spec))
-        .map((other) => [object, withValueAt(object, path, other)] as const)
+        .map((other) => [object, withField(object, path, other)] as const)
     })
 
-const inEachContainer = (widen: (container: Container, spec: PodSpec) => Container): WiderReading['objectsIn'] =>
+const inEachContainer = (widen: (container: Container, spec: PodSpec) => Container): OmissionRule['objectsIn'] =>
   inEachPodSpec((spec) => [{ ...spec, containers: spec.containers.map((container) => widen(container, spec)) }])
 
-const atAutoscalerBounds: WiderReading['objectsIn'] = (state) =>
+const atAutoscalerBounds: OmissionRule['objectsIn'] = (state) =>
   (visibleObjects(state, 'horizontalpodautoscalers.autoscaling') as readonly HorizontalPodAutoscaler[]).flatMap(
     ({ metadata, spec }) =>
       allWorkloads(state)
@@ -66,25 +65,27 @@ const atAutoscalerBounds: WiderReading['objectsIn'] = (state) =>
         )
         .flatMap((workload) =>
           [spec.minReplicas, spec.maxReplicas].map(
-            (replicas) => [workload, withValueAt(workload, ['spec', 'replicas'], replicas)] as const,
+            (replicas) => [workload, withField(workload, ['spec', 'replicas'], replicas)] as const,
           ),
         ),
   )
 
 function asDeployment(workload: KubeObject): KubeObject {
   const template = jsonMapAt(workload, ...podTemplatePathOf(workload.kind)!)
-  return withValueAt({ ...workload, apiVersion: 'apps/v1', kind: 'Deployment' }, ['spec', 'template'], template)
+  return withField({ ...workload, apiVersion: 'apps/v1', kind: 'Deployment' }, ['spec', 'template'], template)
 }
+
+const without = (word: RegExp): Pick<RegExp, 'test'> => ({ test: (text) => !word.test(text) })
 
 const EXPOSING_TYPES = ['LoadBalancer', 'NodePort']
 
 /** These make sense for every container. A probe does not, in an init container or a Job. */
 const OF_ANY_CONTAINER = /securityContext|image|resources|env|volume|host[A-Z]|[sS]erviceAccount/
-const WITHOUT_PROBES = /^(?![\s\S]*(Probe|lifecycle))/
+const WITHOUT_PROBES = without(/Probe|lifecycle/)
 
-const READINGS: readonly WiderReading[] = [
+const OMISSION_RULES: readonly OmissionRule[] = [
   {
-    words: [/containers/, OF_ANY_CONTAINER, WITHOUT_PROBES],
+    words: [/containers/, OF_ANY_CONTAINER, WITHOUT_PROBES, without(/containers\.size|image ==/)],
     objectsIn: inEachPodSpec((spec) => [{ ...spec, containers: [...spec.containers, ...(spec.initContainers ?? [])] }]),
     omission: (title) => `the init containers of ${title}`,
   },
@@ -93,7 +94,7 @@ const READINGS: readonly WiderReading[] = [
     objectsIn: (state) =>
       visibleObjects(state, 'pods').map((pod) => [
         pod,
-        withValueAt(pod, ['status', 'containerStatuses'], allContainerStatuses(pod as Pod)),
+        withField(pod, ['status', 'containerStatuses'], allContainerStatuses(pod as Pod)),
       ]),
     omission: (title) => `the init containers of ${title}`,
   },
@@ -124,17 +125,25 @@ const READINGS: readonly WiderReading[] = [
     omission: (title) => `the securityContext that the containers of ${title} inherit from the Pod`,
   },
   {
-    words: [/LoadBalancer|NodePort|ClusterIP/, /^never |!/],
-    objectsIn: (state) =>
+    words: [/LoadBalancer|NodePort|ClusterIP/],
+    objectsIn: (state, violates) =>
       (visibleObjects(state, 'services') as readonly Service[])
         .filter(({ spec }) => EXPOSING_TYPES.includes(spec.type ?? '') || spec.externalIPs)
+        // The rule may also require that the Service is exposed.
+        .filter((service) => !violates([withField(service, ['spec', 'type'], 'ClusterIP')]))
         .flatMap((service) =>
-          EXPOSING_TYPES.map((type) => [service, withValueAt(service, ['spec', 'type'], type)] as const),
+          EXPOSING_TYPES.map((type) => [service, withField(service, ['spec', 'type'], type)] as const),
         ),
     omission: (title) => `${title}, which is exposed in another way`,
   },
   {
-    words: [/\bdeployments\b|Deployment/, /template/, OF_ANY_CONTAINER, WITHOUT_PROBES],
+    words: [
+      /\bdeployments\b|Deployment/,
+      /template/,
+      OF_ANY_CONTAINER,
+      WITHOUT_PROBES,
+      without(/strategy|replicas|image ==/),
+    ],
     objectsIn: (state) =>
       workloadsAndJobsIn(state).flatMap((workload) =>
         workload.kind === 'Deployment' ? [] : [[workload, asDeployment(workload)] as const],
@@ -142,7 +151,7 @@ const READINGS: readonly WiderReading[] = [
     omission: (title) => `${title}, which is not a Deployment`,
   },
   {
-    words: [/\bpods\b/, OF_ANY_CONTAINER, WITHOUT_PROBES, /^(?![\s\S]*(status|ready|size\(\) [=<]))/],
+    words: [/\bpods\b/, OF_ANY_CONTAINER, WITHOUT_PROBES, without(/status|ready|size\(\) [=<]/)],
     objectsIn: (state) => futurePodsIn(state).map((pod) => [pod, pod]),
     omission: (title) => title,
   },
@@ -156,21 +165,19 @@ const READINGS: readonly WiderReading[] = [
 /** Clauses that can follow "but". */
 export function omissionsOf(expectation: Expectation, state: Snapshot): readonly string[] {
   if (expectation.is !== 'always' && expectation.is !== 'never') return []
-  const readings = READINGS.filter(({ words }) => words.every((word) => word.test(expectation.text)))
-  if (readings.length === 0 || !satisfiesExpectation(expectation, state)) return []
-  return readings.flatMap(({ objectsIn, omission }) => {
-    const [original] =
-      firstViolation(
-        objectsIn(state),
-        (objects) => !satisfiesExpectation(expectation, withStoredObjects(state, objects)),
-      ) ?? []
+  const rules = OMISSION_RULES.filter(({ words }) => words.every((word) => word.test(expectation.text)))
+  if (rules.length === 0 || !satisfiesExpectation(expectation, state)) return []
+  const violates = (objects: readonly KubeObject[]): boolean =>
+    !satisfiesExpectation(expectation, withStoredObjects(state, objects))
+  return rules.flatMap(({ objectsIn, omission }) => {
+    const [original] = firstViolation(objectsIn(state, violates), violates) ?? []
     return original
       ? `it does not cover ${omission(isFuturePod(original) ? futurePodTitle(original) : shortTitle(original))}, for which it would fail`
       : []
   })
 }
 
-type Candidates = ReturnType<WiderReading['objectsIn']>
+type Candidates = ReturnType<OmissionRule['objectsIn']>
 
 /** Each evaluation reads all objects, so many are tried at once. Two versions of one object cannot be stored together. */
 function firstViolation(
@@ -181,7 +188,7 @@ function firstViolation(
   const together = distinctBy(candidates, ([{ metadata }]) => metadata.uid)
   if (!violates(together.map(([, widened]) => widened)))
     return firstViolation(
-      candidates.filter((one) => !together.includes(one)),
+      candidates.filter((candidate) => !together.includes(candidate)),
       violates,
     )
   if (together.length === 1) return together[0]
