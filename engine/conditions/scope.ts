@@ -3,11 +3,13 @@
  * so a ban without a gap gets no remark.
  */
 
-import type { Pod } from '../api/types.generated.ts'
+import type { NetworkPolicy, Pod } from '../api/types.generated.ts'
+import { POLICIES } from '../diagnosis/requests/policies/denials.ts'
 import { type Activation, evaluate } from '../lang/cel/interpreter.ts'
 import type { Call, Node } from '../lang/cel/parser.ts'
 import { isList, type Value } from '../lang/cel/values.ts'
 import { distinctBy, unique } from '../std/lists.ts'
+import { distinctionsOf } from './connections/ends.ts'
 import { untriedConnectionsOf } from './connections/untried-connections.ts'
 import type { CelCondition } from './expression.ts'
 import { type AccessQuery, isAccessMistake } from './functions/access.ts'
@@ -86,12 +88,25 @@ function waysOfCall({ name, values }: BannedCall, probes: Probes, snapshot: Snap
   return untriedConnectionsOf(snapshot, probes(values.at(-1) as string, clients))
 }
 
+function ipv6RangesIn(snapshot: Snapshot): readonly UntriedWay[] {
+  const peers = (visibleObjects(snapshot, POLICIES) as readonly NetworkPolicy[]).flatMap(
+    ({ spec: { ingress = [], egress = [] } }) => [
+      ...ingress.flatMap(({ from = [] }) => from),
+      ...egress.flatMap(({ to = [] }) => to),
+    ],
+  )
+  return distinctionsOf(peers).cidrs.flatMap((cidr) => (cidr.includes(':') ? { type: 'ipv6', cidr } : []))
+}
+
 /** Clauses that can follow "but", with one example of each kind of way. */
 export function untriedWaysOf({ source }: CelCondition, snapshot: Snapshot): readonly string[] {
-  if (!('root' in source) || source.expected === undefined || !allNodes(source.root).some(isQuestion)) return []
+  if (!('root' in source) || source.expected === undefined) return []
+  const listsPeers = allNodes(source.root).some((node) => isCallOf(node, 'clients', 'destinations'))
+  if (!listsPeers && !allNodes(source.root).some(isQuestion)) return []
   const { bindContext, functions, probes } = source.celEnvironment
   const calls = bannedCallsIn(source.root, source.expected, { names: bindContext(newContext(snapshot)), functions })
   const ways = calls.flatMap((call) => waysOfCall(call, probes, snapshot))
+  if (listsPeers) ways.push(...ipv6RangesIn(snapshot))
   return distinctBy(ways, ({ type }) => type).map(describeUntriedWay)
 }
 

@@ -20,6 +20,7 @@ const UNIT: Readonly<Record<string, number>> = {
   h: 3_600_000,
 }
 
+/** @internal For the JSON Schema of a Check, which a test generates. */
 export const DURATION_UNITS: readonly string[] = Object.keys(UNIT)
 
 /** 2^63 nanoseconds. */

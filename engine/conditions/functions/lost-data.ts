@@ -76,6 +76,23 @@ function hasLeftNode(start: World, world: World, workload: KubeObject, { spec }:
   return !nodes.includes(spec.nodeName) && nodes.some((node) => !formerNodes.includes(node))
 }
 
+/** Whether the Pods that have replaced this one mount another claim, or another part of it. They may mount it at another path. */
+function hasLeftClaim(world: World, workload: KubeObject, pod: Pod, storage: Storage): boolean {
+  if (storage.medium !== 'claim' || currentVersionOf(world, 'pods', pod)) return false
+  const { claim, mount } = storage
+  const keepsMount = ({ metadata, spec }: Pod): boolean => {
+    const volumes = (spec.volumes ?? []).filter((volume) => claimNameOf(metadata.name, volume) === claim.metadata.name)
+    const mounts = spec.containers.flatMap(({ volumeMounts = [] }) => volumeMounts)
+    return mounts.some(
+      ({ name, subPath }) => subPath === mount.subPath && volumes.some((volume) => volume.name === name),
+    )
+  }
+  const successors = podsOf(world, workload).filter(
+    ({ metadata }) => workload.kind !== 'StatefulSet' || metadata.name === pod.metadata.name,
+  )
+  return successors.some(({ status }) => status?.phase === 'Running') && !successors.some(keepsMount)
+}
+
 /** The replicas at the start of the run, each with its workload. */
 const replicasAtStart = (snapshot: Snapshot, reference: string): readonly (readonly [KubeObject, Pod])[] => {
   const world = snapshot.start ?? snapshot.world
@@ -116,6 +133,8 @@ export interface DataLoss {
   /** The replica and its storage, as they were at the start of the run. */
   readonly pod: Pod
   readonly storage: Storage
+  /** The claim still has the data, but the workload no longer mounts it. */
+  readonly isLeftBehind?: true
 }
 
 /** The first replica that has lost the directory. */
@@ -136,6 +155,7 @@ export function findDataLoss(
       (storage.medium === 'hostPath' && hasLeftNode(start, world, workload, pod)) ||
       (storage.medium === 'claim' && !currentVersionOf(world, 'persistentvolumeclaims', storage.claim))
     if (isLost) return { workload, pod, storage }
+    if (hasLeftClaim(world, workload, pod, storage)) return { workload, pod, storage, isLeftBehind: true }
   }
   return undefined
 }
@@ -153,6 +173,7 @@ export function dataLossIn(
   const subject = `${directory} of ${shortTitle(pod)}`
   if (storage.medium === 'container')
     return `${subject} was on no volume, and was deleted with container "${container}"`
+  if (loss.isLeftBehind) return `${subject} was on a claim or a subPath that the Pod's replacement does not mount`
   if (storage.medium === 'claim') return `${subject} was on ${shortTitle(storage.claim)}, which was deleted`
   if (storage.medium === 'emptyDir')
     return `${subject} was on the emptyDir "${storage.mount.name}", which was deleted with the Pod`

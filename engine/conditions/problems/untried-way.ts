@@ -20,6 +20,7 @@ export type UntriedWay =
   | { readonly type: 'unused-account'; readonly used: string }
   | { readonly type: 'fragile-storage'; readonly medium: keyof typeof LOSSES }
   | { readonly type: 'other-directory'; readonly directory: string }
+  | { readonly type: 'ipv6'; readonly cidr: string }
   | { readonly type: 'no-server'; readonly destination: string }
 
 const MAX_REQUESTS = 4
@@ -52,6 +53,8 @@ export function describeUntriedWay(way: UntriedWay): string {
       return `the directory is on ${LOSSES[way.medium]} would lose it, and no run had one`
     case 'other-directory':
       return `the program keeps its data in ${way.directory}, which is not on that volume`
+    case 'ipv6':
+      return `IPv6 is not modelled, and a NetworkPolicy allows ${way.cidr}`
     case 'no-server':
       return `${way.destination} has no Pod in the end, so nothing shows that a new one would be protected`
   }

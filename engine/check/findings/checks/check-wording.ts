@@ -88,4 +88,7 @@ export function untestedStepsCaveat(gap: UntestedSteps): string {
 export const assumedSuccessCaveat = (image: string): string =>
   `but the programs of ${image} were assumed to succeed at once: describe them in an image rule with "startup" or "exitCode"`
 
+export const TERMINATING_PODS_CAVEAT =
+  "but only thanks to terminating Pods, which are still Ready: a Deployment's status.readyReplicas leaves them out"
+
 export const TIMED_OUT_CAVEAT = 'it timed out in at least one run, which mayFail allows'

@@ -25,6 +25,8 @@ function permissionViolation({ world }: Snapshot, list: PermissionList): ListVio
   const explanation = explainAccess(world, accessQueryOf(list.subject, wrong[0]!))
   if (!wrong[0]!.binding) return { explanation, violators: [] }
   const details = [`The list does not include ${joinNames(unique(wrong.map(permissionText)))}.`]
+  if (list.entries.some(({ names }) => names))
+    details.push('An entry with "names" covers only a rule that has those resourceNames.')
   const violators = distinctBy(wrong, ({ binding }) => binding).map((excess) => ({
     object: excess.binding!,
     path: ['roleRef'],

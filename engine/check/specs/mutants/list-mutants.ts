@@ -91,6 +91,11 @@ const isOnTopicOf = (mutation: Mutation, target: Manifest, words: readonly strin
 /** A request may reach any workload through the calls of others. */
 const REQUEST_WORDS = ['http', 'https', 'failedRequests', 'errorRate', 'latency', 'throughput']
 
+const isDestinationOf = (target: Manifest, words: readonly string[]): boolean =>
+  kindOf(target) === 'Service' &&
+  words.includes(nameOf(target) ?? '') &&
+  (words.includes('answers') || words.includes('reaches'))
+
 /** Whether the words name some workloads, and the target is another one. */
 function isAboutOthers(target: Manifest, workloads: readonly Manifest[], words: readonly string[]): boolean {
   if (!workloads.includes(target) || REQUEST_WORDS.some((word) => words.includes(word))) return false
@@ -119,7 +124,9 @@ function candidatesOf(subject: Subject, expectations: readonly (readonly string[
       place: { file, line, column },
       isOnTopic: isOnTopicOf(mutation, target, words),
       isRelated: expectations.some(
-        (own) => isOnTopicOf(mutation, target, own) && !isAboutOthers(target, workloads, own),
+        (own) =>
+          (isOnTopicOf({ ...mutation, isBreaking: false }, target, own) || isDestinationOf(target, own)) &&
+          !isAboutOthers(target, workloads, own),
       ),
     }
   })

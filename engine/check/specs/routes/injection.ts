@@ -24,6 +24,9 @@ const MESHES: readonly RegExp[] = [
   /^openservicemesh\.io\//,
 ]
 
+/** These configure a proxy that another key has asked for, and applications ship them for users who have Istio. */
+const PROXY_SETTING = /^proxy\.istio\.io\/config$|^sidecar\.istio\.io\/(?:proxy(?:CPU|Memory)|rewriteAppHTTPProbers)/
+
 /** These add secrets, certificates, credentials, volumes or telemetry. */
 const HARMLESS_INJECTOR =
   /(?:^|\.)(?:vault\.hashicorp\.com|banzaicloud\.io|1password\.io|infisical\.com|opentelemetry\.io|jaegertracing\.io|dynatrace\.com|amazonaws?\.com|azure\.workload\.identity|gke-gcsfuse)\//
@@ -46,6 +49,7 @@ interface InjectorKey {
 }
 
 function injectorOf(key: string, value: string): InjectorKey['injector'] | undefined {
+  if (PROXY_SETTING.test(key)) return undefined
   const mesh = MESHES.find((keys) => keys.test(key))
   if (mesh) return mesh
   if (isDescriptiveKey(key) || HARMLESS_INJECTOR.test(key)) return undefined

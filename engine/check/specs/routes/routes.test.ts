@@ -166,6 +166,7 @@ test.each([
 })
 
 test.each([
+  podWith({ 'proxy.istio.io/config': 'holdApplicationUntilProxyStarts' }),
   ISTIO + podWith({ 'sidecar.istio.io/inject': 'false', 'sidecar.istio.io/proxyCPU': '1' }),
   meshedNamespace({ 'istio-injection': 'disabled', team: 'mesh', sidecar: 'true' }) + podWith({}),
   podWith({

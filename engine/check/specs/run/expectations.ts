@@ -26,6 +26,7 @@ import { misleadingReadinessIn, type ReadyWorkloads, readyWorkloadsOf } from './
 import { losesEvidence, triggeredItems } from './provisional-truth.ts'
 import { isSatisfied, requiredConditionOf, type StateExpectation, valuesByItem } from './satisfaction.ts'
 import { addSightings, type Sightings } from './sightings.ts'
+import { needsTerminatingPods } from './terminating-pods.ts'
 
 export interface ExpectationMonitor extends Monitor {
   readonly expectation: Expectation
@@ -47,6 +48,8 @@ export interface ExpectationMonitor extends Monitor {
   provisionalItems?: readonly string[]
   /** Set only in the run whose objects the verdict counts. */
   sightings?: Sightings
+  /** Set only in that run too. */
+  neededTerminatingPods?: boolean
   /** The first thing that a condition depended on and that is not simulated. */
   unmodelled?: UnmodelledDependency
   /** The first guess that a condition rested on. Unlike `unmodelled`, it excuses no violation. */
@@ -87,7 +90,10 @@ function evaluateMonitored(monitor: ExpectationMonitor, condition: CelCondition,
   const evaluation = condition.evaluate(snapshot)
   if (evaluation.unmodelled) monitor.unmodelled ??= evaluation.unmodelled
   if (evaluation.unconfirmed) monitor.unconfirmed ??= evaluation.unconfirmed
-  if (monitor.sightings) addSightings(monitor.sightings, condition, evaluation, snapshot)
+  if (monitor.sightings && monitor.sightings.lastValues.get(condition) !== evaluation) {
+    addSightings(monitor.sightings, condition, evaluation, snapshot)
+    monitor.neededTerminatingPods ||= needsTerminatingPods(monitor.expectation, snapshot)
+  }
   return evaluation
 }
 

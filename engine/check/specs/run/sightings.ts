@@ -24,7 +24,6 @@ export function addSightings(
   value: ConditionValue,
   snapshot: Snapshot,
 ): void {
-  if (lastValues.get(condition) === value) return
   lastValues.set(condition, value)
   for (const object of objectsSeenBy(condition, snapshot)) objects.set(object.metadata.uid, object)
 }

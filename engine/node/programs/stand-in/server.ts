@@ -131,7 +131,10 @@ function start(host: NodeHost): Step {
   }
   const startsAt = host.now() + time
   const cpu = rule.milliCpu && { milliCpu: rule.milliCpu.startup ?? rule.milliCpu.idle ?? 1 }
-  return [{ startsAt }, { wakeAt: startsAt, ...memory, ...cpu }]
+  // For a Job, this time is that of its work, during which its probes must not kill it.
+  const { livenessProbe, startupProbe } = nodeState.container
+  const probed = (livenessProbe ?? startupProbe) && runsToCompletion(nodeState) && { listens: standInPorts(nodeState) }
+  return [{ startsAt }, { wakeAt: startsAt, ...memory, ...cpu, ...probed }]
 }
 
 function wake(state: State, host: NodeHost): Step {

@@ -5,6 +5,8 @@ import { childField, fieldName, fieldText, ITEM, type SchemaField, type Step } f
 import type { Candidate } from './candidate.ts'
 import type { ObjectSpace } from './object-space.ts'
 
+const SCALABLE_KINDS = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController']
+
 function hasField(value: unknown, [step, ...rest]: readonly Step[]): boolean {
   if (step === undefined || value === undefined) return value !== undefined
   if (step === ITEM) return isList(value) && value.some((item) => hasField(item, rest))
@@ -27,6 +29,13 @@ export function untriedFields(
   const unread = isAboutContainers ? ['initContainers', 'ephemeralContainers'] : []
   return [
     ...untried.map(fieldText),
+    ...(whereFields.some(({ path }) => path.join('.') === 'spec.replicas') &&
+    SCALABLE_KINDS.includes(String(smallest.kind))
+      ? ['the subresource scale']
+      : []),
+    ...(isAboutContainers && whereFields.some(({ path }) => path.includes('resources'))
+      ? ['the subresource resize']
+      : []),
     ...optOuts.map((name) => `spec.${name}`),
     ...references.map((field) => `a ${fieldName(field)} that does not exist`),
     ...unread.filter((list) => !whereFields.some(({ path }) => path[1] === list)).map((list) => `spec.${list}`),

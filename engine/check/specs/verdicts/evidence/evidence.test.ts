@@ -119,6 +119,8 @@ const runningWith = (account) => `${web({ pod: `serviceAccountName: ${account}` 
 {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: edit},
  subjects: [{kind: ServiceAccount, name: default, namespace: default}], roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}}
 `
+const admitting = (peers) => `${web()}---
+{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a}, spec: {podSelector: {}, ingress: [${peers}]}}`
 const eachContainer = (rule) => `pods.all(p, p.spec.containers.all(c, ${rule}))`
 
 test.each([
@@ -159,6 +161,7 @@ test.each([
     cronJob('other/a:1'),
     cronJob('acme/a:1'),
   ],
+  ["clients('app=web').atMost([])", 'IPv6', admitting("{from: [{ipBlock: {cidr: '::/0'}}]}"), admitting('')],
   ['deployments.all(d, d.spec.replicas >= 2)', 'an autoscaler', autoscaled(1), autoscaled(2)],
   ["!lostData('deploy/web', 'main', '/data')", 'an emptyDir', database('emptyDir: {}'), database(CLAIM)],
   ["!lostData('deploy/web', 'main', '/data')", 'in /tmp/db', database(CLAIM, '/tmp'), database(CLAIM)],
@@ -189,4 +192,43 @@ test('a last wait says that a partition has kept old Pods', () => {
   expect(verdictText({ steps: '[{run: kubectl rollout restart sts/web}, {wait: rolledOut()}]' }, stateful)).toMatch(
     /^held but.*old Pods/,
   )
+})
+
+test.each([
+  ['kubectl delete pods --all', /^held but only thanks to terminating Pods/],
+  ['kubectl rollout restart deploy/web', /^held$/],
+])('with a preStop hook and %j, two ready Pods are %s', (run, verdict) => {
+  const fields = { steps: JSON.stringify([{ run }]), expect: alwaysYaml('pods.ready().size() >= 2') }
+  expect(verdictText(fields, web({ container: 'lifecycle: {preStop: {sleep: {seconds: 15}}}' }))).toMatch(verdict)
+})
+
+test.each([
+  ['subPath: v2', 'broken'],
+  ['mountPropagation: None', 'held'],
+])('a release that adds {%s} to the mount of its data is %s', (field, verdict) => {
+  const run = `kubectl patch deploy web -p 'spec: {template: {spec: {containers: [{name: main, volumeMounts: [{mountPath: /data, ${field}}]}]}}}'`
+  const fields = {
+    addOns: '[local-path-storage]',
+    steps: JSON.stringify([{ run }]),
+    expect: alwaysYaml("!lostData('deploy/web', 'main', '/data')"),
+  }
+  expect(verdictText(fields, database(CLAIM))).toBe(verdict)
+})
+
+test('the stand-in of a Job passes its liveness probe while it works', () => {
+  const fields = {
+    images: '[{match: acme/a, startup: 90s}]',
+    steps: '[{run: kubectl create job a --from=cronjob/report}]',
+    expect: '[{eventually: {kind: Job, status: {succeeded: 1}}}]',
+  }
+  expect(
+    verdictText(fields, cronJob('acme/a:1').replace("'acme/a:1'", '$&, livenessProbe: {httpGet: {port: 8080}}')),
+  ).toBe('held')
+})
+
+test('generated objects say that they do not try a subresource', () => {
+  const fields = {
+    expect: '[{generate: Deployment, namespace: default, where: object.spec.replicas > 10, admitted: true}]',
+  }
+  expect(verdictText(fields)).toContain('not covered: the subresource scale')
 })

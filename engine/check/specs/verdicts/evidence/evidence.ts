@@ -21,6 +21,7 @@ import {
   connectionOnlyCaveat,
   installationCaveat,
   sparedSingletonCaveat,
+  TERMINATING_PODS_CAVEAT,
   TIMED_OUT_CAVEAT,
   untestedStepsCaveat,
 } from '../../../findings/checks/check-wording.ts'
@@ -124,6 +125,7 @@ function scopeOf(search: FinishedSearch, expectation: Expectation): readonly str
   const remarks = [
     result.timedOut.has(expectation) && TIMED_OUT_CAVEAT,
     misleading && apiViewCaveat(misleading),
+    firstRun && monitorIn(firstRun, expectation)?.neededTerminatingPods && TERMINATING_PODS_CAVEAT,
     status && connectionOnlyCaveat(status),
     jobs && `but ${describeUntestedJobs(jobs).message}`,
     jobImage && assumedSuccessCaveat(jobImage),

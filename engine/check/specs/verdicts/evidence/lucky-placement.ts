@@ -26,9 +26,9 @@ import { snapshotOf } from '../../run/monitors.ts'
 import { workloadOfPod } from '../../run/pod-workload.ts'
 import { runOnce } from '../../run/run.ts'
 import { requiredConditionOf, type StateExpectation, satisfiesExpectation } from '../../run/satisfaction.ts'
+import { withStoredObjects } from '../../run/stored-objects.ts'
 import { podsOfWorkloadsIn } from './involved-pods.ts'
 import { isPlacedByScheduler, placedNear, zoneOfNode } from './other-placements.ts'
-import { withStoredObjects } from './stored-objects.ts'
 
 const movablePodsOf = (expectation: Expectation, state: Snapshot, final: World): readonly Pod[] =>
   podsOfWorkloadsIn(expectation, state, final).filter((pod) => isPlacedByScheduler(state.world, pod))

@@ -19,7 +19,7 @@ import { type JsonValue, jsonEquals, jsonMapAt, withJsonAtPath } from '../../../
 import { distinctBy } from '../../../../std/lists.ts'
 import type { Expectation } from '../../file/check-file.ts'
 import { satisfiesExpectation } from '../../run/satisfaction.ts'
-import { withStoredObjects } from './stored-objects.ts'
+import { withStoredObjects } from '../../run/stored-objects.ts'
 
 interface OmissionRule {
   /** It applies to a condition whose text matches all of these. */

@@ -51,8 +51,8 @@ function grantReason(world: World, attributes: Attributes, who: string): Reason 
     cure:
       binding.roleRef.kind === 'Role'
         ? say(
-            `Narrow that rule of ${role} to the verbs and resources that are needed.`,
-            `收窄${role}的这条规则，只保留必需的动作和资源。`,
+            `Narrow that rule of ${role} to the verbs, resources and names that are needed.`,
+            `收窄${role}的这条规则，只保留必需的动作、资源和名称。`,
           )
         : say(
             `Replace ${title} with a RoleBinding to a Role that lists only what is needed.`,

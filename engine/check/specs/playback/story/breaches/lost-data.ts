@@ -64,6 +64,17 @@ function misplacedClaimReason(
   }
 }
 
+const LEFT_BEHIND = {
+  cause: say(
+    'The new Pod mounts another volume or `subPath`, so it does not see the files.',
+    '新Pod挂载了其他的卷或`subPath`，因此看不到这些文件。',
+  ),
+  cure: say(
+    'Keep the claim and the `subPath`, or move the files first.',
+    '保留原来的申领和`subPath`，或者先迁移文件。',
+  ),
+}
+
 export function dataBreach(snapshot: Snapshot, reference: string, container: string, directory: string): Breach {
   const loss = findDataLoss(snapshot, reference, container, directory)!
   const { workload, pod, storage } = loss
@@ -94,8 +105,8 @@ export function dataBreach(snapshot: Snapshot, reference: string, container: str
     objects: 'claim' in storage && storage.claim ? [workload, storage.claim] : [workload],
     subjects: [subjectFor(pod)],
     reason: {
-      cause: paragraph(misplaced?.cause, setup, lifetime),
-      cure: misplaced?.cure ?? cure,
+      cause: paragraph(misplaced?.cause, setup, loss.isLeftBehind ? LEFT_BEHIND.cause : lifetime),
+      cure: loss.isLeftBehind ? LEFT_BEHIND.cure : (misplaced?.cure ?? cure),
       subjects: [subjectFor(workload, `${directory}: ${storage.medium}`)],
     },
   }

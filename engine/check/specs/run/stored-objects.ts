@@ -1,10 +1,10 @@
 /** Makes a state that a condition can be evaluated in, but that cannot be simulated, because no component has seen the changes. */
 
-import { type KubeObject, keyOf } from '../../../../api/object.ts'
-import { kindOfObject, resourceNameOf } from '../../../../api/schema-table.ts'
-import { indexRules } from '../../../../apiserver/indexes.ts'
-import type { Snapshot } from '../../../../conditions/functions/objects.ts'
-import { put } from '../../../../etcd/store.ts'
+import { type KubeObject, keyOf } from '../../../api/object.ts'
+import { kindOfObject, resourceNameOf } from '../../../api/schema-table.ts'
+import { indexRules } from '../../../apiserver/indexes.ts'
+import type { Snapshot } from '../../../conditions/functions/objects.ts'
+import { put } from '../../../etcd/store.ts'
 
 /** The objects must be of built-in kinds. */
 export function withStoredObjects(state: Snapshot, objects: readonly KubeObject[]): Snapshot {
