@@ -33,7 +33,10 @@ export interface Adviser {
   readonly cure: (proposal?: readonly ObjectChange[]) => readonly ObjectChange[] | undefined
 }
 
-export function adviserFor(check: CheckFile, inputs: LoadedInputs, options: CheckOptions): Adviser {
+/** Repeats a failed run with changes to its manifests. */
+type Replayer = (failure: FailedRun, changes: readonly ObjectChange[], repeat?: typeof replayIn) => ReplayOutcome
+
+function replayerFor(check: CheckFile, inputs: LoadedInputs, options: CheckOptions): Replayer {
   const { environment = DEFAULT_ENVIRONMENT, manifest, skipsFixTrials } = options
   const effectsToKeep = memoize(effectsToKeepOf)
   const settingOf = (deployed: DeployedCluster, used: LoadedInputs, { seed, run }: FailedRun): ReplaySetting => ({
@@ -49,7 +52,7 @@ export function adviserFor(check: CheckFile, inputs: LoadedInputs, options: Chec
     const unchanged = cachedDeployBySeed(check, inputs, { ...options, start })(failure.seed)
     return replayIn(settingOf(unchanged, inputs, failure), failure.run, []).type !== 'failed'
   }
-  const replay = (failure: FailedRun, changes: readonly ObjectChange[], repeat = replayIn): ReplayOutcome => {
+  return (failure, changes, repeat = replayIn) => {
     const { seed, run } = failure
     const changed = skipsFixTrials ? undefined : inputsWithChanges(check, inputs, manifest.place.file, changes)
     if (!changed) return { type: 'unknown' }
@@ -66,6 +69,11 @@ export function adviserFor(check: CheckFile, inputs: LoadedInputs, options: Chec
     if (type !== 'passed') return { type }
     return mayPassByWaiting(failure, deployWith(seed)) ? { type: 'unknown' } : { type, stepFiles: changed.stepFiles }
   }
+}
+
+export function adviserFor(check: CheckFile, inputs: LoadedInputs, options: CheckOptions): Adviser {
+  const { environment = DEFAULT_ENVIRONMENT, manifest } = options
+  const replay = replayerFor(check, inputs, options)
   let cure: readonly ObjectChange[] | undefined
   let lastFailure: FailedRun | undefined
   let tryFurther: (() => void) | undefined

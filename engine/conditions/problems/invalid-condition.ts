@@ -82,22 +82,8 @@ export type ConditionMistake =
   | { readonly type: 'invalid-partial-object'; readonly mistake: PartialObjectMistake }
   | CallMistake
 
-export function describeConditionMistake(mistake: ConditionMistake): CheckProblemText {
+function describeArgumentMistake(mistake: TrafficCallMistake | CallMistake): CheckProblemText {
   switch (mistake.type) {
-    case 'invalid-cel': {
-      const position = mistake.column === undefined ? '' : ` at column ${mistake.column}`
-      const fix = suggestionFix(mistake.suggestion) ?? adviceText(mistake.advice)
-      return checkProblemText(`invalid CEL expression: ${mistake.compilerError}${position}`, fix)
-    }
-    case 'impossible-value': {
-      const { message, fix } = describeSchemaMistake(mistake.mistake)
-      const subject = mistake.mistake.type === 'unknown-value' ? 'the field' : 'the value'
-      return checkProblemText(`in \`${mistake.source}\`, ${subject} ${message}`, fix)
-    }
-    case 'wrong-result-type':
-      return mistake.expected === 'int'
-        ? checkProblemText(`must be an integer, but has the type ${mistake.actual}`, 'Use size() or int().')
-        : checkProblemText(`must be true or false, but has the type ${mistake.actual}`, 'Add a comparison.')
     case 'invalid-traffic-arguments':
       return checkProblemText(
         `${mistake.metric}(): wrong arguments`,
@@ -126,6 +112,27 @@ export function describeConditionMistake(mistake: ConditionMistake): CheckProble
         `Write ${Number((percentile / 100).toPrecision(9))} for p${percentile}.`,
       )
     }
+    default:
+      return describeCallMistake(mistake)
+  }
+}
+
+export function describeConditionMistake(mistake: ConditionMistake): CheckProblemText {
+  switch (mistake.type) {
+    case 'invalid-cel': {
+      const position = mistake.column === undefined ? '' : ` at column ${mistake.column}`
+      const fix = suggestionFix(mistake.suggestion) ?? adviceText(mistake.advice)
+      return checkProblemText(`invalid CEL expression: ${mistake.compilerError}${position}`, fix)
+    }
+    case 'impossible-value': {
+      const { message, fix } = describeSchemaMistake(mistake.mistake)
+      const subject = mistake.mistake.type === 'unknown-value' ? 'the field' : 'the value'
+      return checkProblemText(`in \`${mistake.source}\`, ${subject} ${message}`, fix)
+    }
+    case 'wrong-result-type':
+      return mistake.expected === 'int'
+        ? checkProblemText(`must be an integer, but has the type ${mistake.actual}`, 'Use size() or int().')
+        : checkProblemText(`must be true or false, but has the type ${mistake.actual}`, 'Add a comparison.')
     case 'unknown-step-in-at':
       return checkProblemText(
         mistake.name === undefined
@@ -151,6 +158,6 @@ export function describeConditionMistake(mistake: ConditionMistake): CheckProble
     case 'invalid-partial-object':
       return describePartialObjectMistake(mistake.mistake)
     default:
-      return describeCallMistake(mistake)
+      return describeArgumentMistake(mistake)
   }
 }

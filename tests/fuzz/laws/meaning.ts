@@ -159,16 +159,23 @@ function verdictOfWhen(runs, start, { condition, consequence, within }, until) {
   return triggers.length > 0 ? 'held' : 'not reached'
 }
 
-function converges(run, start, { within, for: length }) {
-  const writes = run.states.flatMap((state, position) =>
-    position > start && changedObject(state, run.states[position - 1].world.server.store.revision) ? position : [],
+const writesIn = ({ states }, start) =>
+  states.flatMap((state, position) =>
+    position > start && changedObject(state, states[position - 1].world.server.store.revision) ? position : [],
   )
+
+function converges(runs, start, { within, for: length }) {
+  const run = runs.at(-1)
+  const writes = writesIn(run, start)
   const [pending] = pendingSteps(run, start)
   const reacted = pending === undefined ? 0 : reactionEnd(run, run.marks[pending].at)
   return [start, ...writes].some((position, index) => {
     const quietUntil = timeOf(run, writes[index])
     const metAt = timeOf(run, position) + length
-    const isFresh = quietUntil > reacted || run.marks.some(({ at }) => at >= metAt && at <= quietUntil)
+    const undisturbed = runs[run.marks.findIndex(({ at }) => at >= metAt && at <= quietUntil)]
+    const staysQuiet = () =>
+      timeOf(undisturbed, writesIn(undisturbed, position)[0]) > reactionEnd(undisturbed, run.marks[pending].at)
+    const isFresh = length > within || quietUntil > reacted || (undisturbed && staysQuiet())
     return timeOf(run, position) <= timeOf(run, start) + within && quietUntil > metAt && isFresh
   })
 }
@@ -199,7 +206,7 @@ export function meaningOf(runs, start, expectation, until) {
     case 'eventually':
       return heldIf(isMet(runs, start, expectation, certainly))
     case 'converges':
-      return heldIf(converges(run, start, expectation))
+      return heldIf(converges(runs, start, expectation))
     default:
       return verdictOfWhen(runs, start, expectation, until)
   }

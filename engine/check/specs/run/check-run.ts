@@ -110,6 +110,8 @@ export interface CheckRun extends Run {
   disturbance: Disturbance | undefined
   /** Those of the latest disturbance, which a long command or fault needs again at its end. */
   statesBefore: Disturbance['statesBefore']
+  /** The end of the copy that went on until the cluster had reacted, if the run itself did not. */
+  worldAfterReaction?: World
   stepStarts: Snapshot['stepStarts']
   /** The steps, and the repairs of injected faults, that are still due. Times count from the start of the run. */
   schedule: Scheduled[]

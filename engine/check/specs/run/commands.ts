@@ -82,6 +82,9 @@ export function failedJob(steps: readonly Step[], output: readonly string[]): St
  */
 export const emptySelectionsIn = (world: World): number => terminalOf(world, TERMINAL).emptySelections ?? 0
 
+export const hasBackgroundJob = (world: World): boolean =>
+  Object.values(terminalOf(world, TERMINAL).shell.tasks).some(({ job, code }) => job !== undefined && code === null)
+
 const SELECTOR_FLAG = /\s(?:-l|--selector)/
 
 /**

@@ -1,9 +1,11 @@
 /** Records the steps and faults of a run, and follows the cluster's reaction to them. `freshness.ts` says what that means for a monitor. */
+
 import type { World } from '../../../cluster/world.ts'
 import { REACTION_TIME, type Reaction, reactionAfter, reactionTo, reactionUntil } from '../../../search/reaction.ts'
 import type { Millis } from '../../../std/time.ts'
 import type { Step } from '../file/check-file.ts'
 import type { CheckRun } from './check-run.ts'
+import { hasBackgroundJob } from './commands.ts'
 import type { Disturbance } from './freshness.ts'
 import { withMeasuredPeriod } from './measured-period.ts'
 import { snapshotOf } from './monitors.ts'
@@ -30,10 +32,9 @@ export function restartReaction(run: CheckRun): void {
 export function beginDisturbance(run: CheckRun): void {
   const snapshot = snapshotOf(run)
   for (const monitor of run.monitors) {
-    const { provisional, isReached, hasBeenFalse, expectation } = monitor
+    const { provisional, isReached, hasBeenFalse } = monitor
     if (!provisional || !isReached) continue
-    const hasRecovered = hasBeenFalse || expectation.is === 'converges'
-    monitor.provisional = hasRecovered
+    monitor.provisional = hasBeenFalse
       ? undefined
       : { undisturbed: withMeasuredPeriod(snapshot, monitor), ...provisional }
   }
@@ -48,7 +49,8 @@ function remainderOf<Pending extends Disturbance>(
   time: Millis,
 ): Pending | undefined {
   if (!pending || time < pending.reaction.until) return pending
-  const reaction = awaitsSlowEffects(run) && reactionAfter(pending.reaction, world, time)
+  // The unfinished work may be new, and come from a script that still runs.
+  const reaction = awaitsSlowEffects(run) && !hasBackgroundJob(world) && reactionAfter(pending.reaction, world, time)
   return reaction ? { ...pending, reaction } : undefined
 }
 

@@ -20,7 +20,7 @@ import { explainCondition } from '../explain/explain.ts'
 import type { ViolationExplanation } from '../explain/explanation.ts'
 import { type Expectation, START_POINTS } from '../file/check-file.ts'
 import { changedObject } from './convergence.ts'
-import type { Disturbance, Provisional } from './freshness.ts'
+import { type Disturbance, type Provisional, wouldHaveStayedQuiet } from './freshness.ts'
 import { awaitedItems, type ItemTimes, satisfiedItems } from './item-progress.ts'
 import { misleadingReadinessIn, type ReadyWorkloads, readyWorkloadsOf } from './misleading-readiness.ts'
 import { losesEvidence, triggeredItems } from './provisional-truth.ts'
@@ -121,13 +121,18 @@ function observeConvergence(monitor: ExpectationMonitor, snapshot: Snapshot): Vi
   monitor.revision = world.server.store.revision
   if (changed) monitor.lastChangedObject = changed
   const isQuiet = changed === undefined
-  if (!isQuiet) monitor.isReached = false
+  if (!isQuiet && monitor.isReached) {
+    const { undisturbed: _, ...provisional } = monitor.provisional!
+    monitor.isReached = wouldHaveStayedQuiet(monitor.provisional!)
+    monitor.provisional = monitor.isReached ? undefined : provisional
+  }
+  if (monitor.isReached) return undefined
   if (!isQuiet && observe(monitor, now, isQuiet))
     return withElapsedTime(now - monitor.openedAt!, startPointText(monitor.expectation), {
       message: `${shortTitle(changed)} is still changing`,
     })
   // The quiet period goes on, or a new one begins.
-  if (!monitor.isReached) observe(monitor, now, true)
+  observe(monitor, now, true)
   return undefined
 }
 

@@ -21,6 +21,7 @@ import {
 } from '../../../search/reaction.ts'
 import type { Millis } from '../../../std/time.ts'
 import type { Expectation } from '../file/check-file.ts'
+import { changedObject } from './convergence.ts'
 import { satisfiedItemsIn } from './satisfaction.ts'
 
 /** What the cluster is still reacting to. It is replaced and never changed, because copies of a run share it. */
@@ -75,8 +76,8 @@ export function provisionalFor(
   disturbance: Disturbance,
   now: Snapshot,
 ): Provisional | undefined {
-  if (expectation.is === 'converges') return disturbance
   if (statesItsOwnLength(expectation)) return undefined
+  if (expectation.is === 'converges') return disturbance
   if (expectation.is !== 'eventually' && expectation.is !== 'sometimes' && expectation.is !== 'when') return undefined
   const wasSatisfied = (claim: Expectation): boolean =>
     disturbance.statesBefore.some((before) => isSatisfiedIn(claim, before))
@@ -119,6 +120,13 @@ export function isRelapse(expectation: Expectation, provisional: Provisional, st
   const isLeftOverFrom = (before: Snapshot): boolean =>
     lost.some((claim) => wouldHaveLasted(before.world, state.world.now, stillSatisfies(claim, before)))
   return statesBefore.toReversed().some(isLeftOverFrom)
+}
+
+/** For `converges`: whether nothing would have changed any more without a later disturbance. */
+export function wouldHaveStayedQuiet({ undisturbed, reaction }: Provisional): boolean {
+  if (!undisturbed) return false
+  const { revision } = undisturbed.world.server.store
+  return !firstStateWithout(undisturbed.world, reaction, (world) => !changedObject({ ...undisturbed, world }, revision))
 }
 
 /** A `wait` cannot watch and see, because the later steps depend on it. */

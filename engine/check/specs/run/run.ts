@@ -284,6 +284,7 @@ function awaitReactions(run: CheckRun): void {
   })
   if (copy.violation || hasNewDoubt || copy.unknownEffects.first !== run.unknownEffects.first)
     advanceThroughReactions(run, advance)
+  else run.worldAfterReaction = copy.world
 }
 
 /**

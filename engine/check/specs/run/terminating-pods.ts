@@ -1,24 +1,33 @@
 /** A deleted Pod stays Ready until it stops, although Services and budgets no longer count it. An invariant may hold only thanks to that. */
 
 import { isDeleting } from '../../../api/object.ts'
+import type { Pod } from '../../../api/types.generated.ts'
 import { allPods } from '../../../cluster/world.ts'
 import { valueOfPart } from '../../../conditions/evaluate.ts'
 import type { Snapshot } from '../../../conditions/functions/objects.ts'
 import { isPodReady } from '../../../kinds/core/pod/pod-state.ts'
 import type { Expectation } from '../file/check-file.ts'
-import { isSatisfied } from './satisfaction.ts'
+import { isSatisfied, type StateExpectation } from './satisfaction.ts'
 import { withStoredObjects } from './stored-objects.ts'
+
+const isAboutReadyPods = (expectation: Expectation): expectation is StateExpectation =>
+  (expectation.is === 'always' || expectation.is === 'never') &&
+  expectation.condition.view === 'api' &&
+  /\bpods\b.*ready\(/s.test(expectation.text)
+
+/** Whether it is an invariant on the readiness of Pods that is satisfied even if these are not ready. */
+export function holdsIfUnready(expectation: Expectation, snapshot: Snapshot, pods: readonly Pod[]): boolean {
+  if (!isAboutReadyPods(expectation)) return false
+  const { source } = expectation.condition
+  const unready = pods.map((pod) => ({ ...pod, status: { ...pod.status, conditions: [] } }))
+  return (
+    'root' in source && isSatisfied(expectation, valueOfPart(source, source.root, withStoredObjects(snapshot, unready)))
+  )
+}
 
 /** The expectation must be satisfied in this state. */
 export function needsTerminatingPods(expectation: Expectation, snapshot: Snapshot): boolean {
-  if (expectation.is !== 'always' && expectation.is !== 'never') return false
-  const { source, text, view } = expectation.condition
-  if (!('root' in source) || view !== 'api' || !text.includes('ready(')) return false
-  const unready = allPods(snapshot.world)
-    .filter((pod) => isDeleting(pod) && isPodReady(pod))
-    .map((pod) => ({ ...pod, status: { ...pod.status, conditions: [] } }))
-  return (
-    unready.length > 0 &&
-    !isSatisfied(expectation, valueOfPart(source, source.root, withStoredObjects(snapshot, unready)))
-  )
+  if (!isAboutReadyPods(expectation)) return false
+  const terminating = allPods(snapshot.world).filter((pod) => isDeleting(pod) && isPodReady(pod))
+  return terminating.length > 0 && !holdsIfUnready(expectation, snapshot, terminating)
 }

@@ -35,7 +35,12 @@ const SURVIVES = 'always: runningPods().size() >= 1'
 
 test.each([
   ['forEach: node', SURVIVES, '', /^undecided.*spread over nodes only by chance/],
-  ['forEach: node', `when: "!answers('web:80')", then: "answers('web:80')", within: 70s`, '', /^undecided/],
+  [
+    'forEach: node',
+    `when: "!answers('web:80')", then: "answers('web:80')", within: 70s`,
+    '',
+    /^held but.*only by chance/,
+  ],
   ['forEach: node', SURVIVES, required('podAntiAffinity', 'web'), /^held$/],
   ['forEach: node', 'always: runningPods().size() <= 2', '', /^held$/],
   ['target: app=web', SURVIVES, '', /^held but.*only by chance/],

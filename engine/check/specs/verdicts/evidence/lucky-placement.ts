@@ -27,6 +27,7 @@ import { workloadOfPod } from '../../run/pod-workload.ts'
 import { runOnce } from '../../run/run.ts'
 import { requiredConditionOf, type StateExpectation, satisfiesExpectation } from '../../run/satisfaction.ts'
 import { withStoredObjects } from '../../run/stored-objects.ts'
+import { holdsIfUnready } from '../../run/terminating-pods.ts'
 import { podsOfWorkloadsIn } from './involved-pods.ts'
 import { isPlacedByScheduler, placedNear, zoneOfNode } from './other-placements.ts'
 
@@ -136,6 +137,8 @@ function luckInLoss(run: CheckRun, expectation: Expectation): LuckyPlacement | u
   const domainOf = ({ spec }: Pod): string => (domain === 'zone' && zoneOfNode(world, spec.nodeName!)) || spec.nodeName!
   const mostTogether = (pods: readonly Pod[] = []): number =>
     Math.max(0, ...[...groupBy(pods, domainOf).values()].map(({ length }) => length))
+  // `breaksWithout` takes away more nodes than the real loss would, so it cannot judge a recovery.
+  const canDecide = check.lostDomain !== undefined && expectation.is !== 'when'
   let remark: LuckyPlacement | undefined
   for (const [workload, pods] of groupBy(movablePodsOf(expectation, initial, run.world), (pod) =>
     workloadOfPod(world, pod),
@@ -144,11 +147,12 @@ function luckInLoss(run: CheckRun, expectation: Expectation): LuckyPlacement | u
       Math.max(
         ...distinctNodesOf(world).map((node) => mostTogether(placedNear(world, pods, () => node, followsPreferences))),
       )
-    if (pods.length < 2 || mostPossible(false) <= mostTogether(pods)) continue
+    if (pods.length < 2 || holdsIfUnready(expectation, initial, pods) || mostPossible(false) <= mostTogether(pods))
+      continue
     const together = mostPossible(true)
     const isByChance = together > mostTogether(pods)
     const luck = { type: 'shared-domain', workload, domain, isByChance } as const
-    if (!isByChance || !check.lostDomain) remark ??= { ...luck, isDecisive: false }
+    if (!isByChance || !canDecide) remark ??= { ...luck, isDecisive: false }
     else if (breaksWithout(run, expectation, [...groupBy(pods, domainOf).values()].flat().slice(0, together)))
       return { ...luck, isDecisive: true }
   }

@@ -95,7 +95,8 @@ export function untestedStepsOf(run: CheckRun, expectation: Expectation): Untest
   const isFollowed =
     expectation.appliesFrom === START_POINTS.wait && !(last && 'wait' in last && last.wait === expectation)
   if (isFollowed || run.check.steps.every((step) => 'wait' in step)) return undefined
-  const uncovered = uncoveredWorkloadOf(run, expectation)
+  const reacted = { ...run, world: run.worldAfterReaction ?? run.world }
+  const uncovered = uncoveredWorkloadOf(reacted, expectation)
   if (uncovered) return { type: 'uncovered-workload', workload: uncovered }
-  return gapOfPods(run, expectation) ?? gapOfEventually(run, expectation)
+  return gapOfPods(reacted, expectation) ?? gapOfEventually(run, expectation)
 }
