@@ -1,6 +1,6 @@
 /** `npm run build`, which `prepare` also runs: builds what the package ships, and skips what is up to date. */
 
-import { cpSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { command, descriptions, library } from './bundle.js'
 import { type CourseOptions, course } from './course.ts'
@@ -28,14 +28,18 @@ const types: Target = {
   build: async () => (await import('./declarations.ts')).buildDeclarations(),
 }
 
-/** Editors are pointed at node_modules/kubefold/schemas. */
+/** Editors are pointed at node_modules/kubefold/schemas. Indentation would be most of their size. */
 const schemas: Target = {
   name: 'schemas',
-  sources: ['cli/schemas'],
+  sources: ['cli/schemas', 'scripts/build'],
   output: 'schemas/config.json',
   build() {
     rmSync(fromRoot('schemas'), { recursive: true, force: true })
-    cpSync(fromRoot('cli/schemas'), fromRoot('schemas'), { recursive: true })
+    mkdirSync(fromRoot('schemas'))
+    for (const name of readdirSync(fromRoot('cli/schemas'))) {
+      const schema: unknown = JSON.parse(readFileSync(fromRoot(`cli/schemas/${name}`), 'utf8'))
+      writeFileSync(fromRoot(`schemas/${name}`), JSON.stringify(schema))
+    }
   },
 }
 

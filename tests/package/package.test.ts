@@ -129,7 +129,9 @@ describe('the installed package', () => {
   test.each(['config', 'check', 'exploration'])('exports schemas/%s.json', (name) => {
     const path = succeed('node', ['-p', `require.resolve('kubefold/schemas/${name}.json')`]).trim()
     expect(path).toBe(join(PROJECT, `node_modules/kubefold/schemas/${name}.json`))
-    expect(readFileSync(path, 'utf8')).toBe(readFileSync(join(ROOT, `cli/schemas/${name}.json`), 'utf8'))
+    expect(readFileSync(path, 'utf8')).toBe(
+      JSON.stringify(JSON.parse(readFileSync(join(ROOT, `cli/schemas/${name}.json`), 'utf8'))),
+    )
   })
 
   test('has the licence notices of bundled libraries', () => {
