@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
+import { deployedCheckOf, workload } from '../exhaustive-fixtures.ts'
 import { runTrafficCheck, serverYaml, shopTraffic } from '../traffic/fixtures.ts'
+import { runOnce } from './run.ts'
 
 const NO_NEW_PODS = '{at: 0s, run: kubectl create quota none --hard=pods=0}'
 const deletionAt = (time) => `{at: ${time}, fault: PodDeletion, target: app=web}`
@@ -138,6 +140,24 @@ test('a wait can be for a moment of the reaction', () => {
   const wait = '{wait: "pods.exists(p, has(p.metadata.deletionTimestamp)) && runningPods().size() == 2", within: 5s}'
   const manifests = serverYaml('web', { container: 'lifecycle: {preStop: {sleep: {seconds: 15}}}' })
   expect(verdictsOf(`{run: kubectl delete pods --all --wait=false}, ${wait}`, undefined, manifests)).toEqual(['held'])
+})
+
+test('the cluster also gets time to react to a generated fault', () => {
+  const spec = {
+    steps: [{ run: 'kubectl create quota none --hard=pods=0' }],
+    expect: [{ eventually: 'ready', after: 'lastFault', within: '10s' }],
+  }
+  const { check, initial } = deployedCheckOf(spec, workload('web'))
+  const { violation } = runOnce(check, initial, [{ at: 20_000, fault: 'PodDeletion', target: 'app=web', duration: 0 }])
+  expect(violation.explanation.message).toContain('Deployment web is not ready')
+})
+
+test.each([
+  ['ngnix', 'broken'],
+  ['acme/web:2', 'held'],
+])('after a release of %s, convergence is %s whatever a later step does', (image, verdict) => {
+  const steps = `${upgradeTo(image)}, {after: 40s, run: kubectl create secret generic a}`
+  expect(verdictsOf(steps, 'converges: true, after: up, within: 30s, for: 1s')).toEqual([verdict])
 })
 
 test('without a fault, nothing happens after the last one', () => {

@@ -49,6 +49,16 @@ test.each([
   expect(verdictText(fields, serverYaml('web', { pod }))).toMatch(verdict)
 })
 
+test('a volume that was provisioned on the node of its Pod does not make that placement required', () => {
+  const claims = '[{metadata: {name: d}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]'
+  const manifests = serverYaml('web')
+    .replace('Deployment', 'StatefulSet')
+    .replace('replicas: 2', `replicas: 2\n  volumeClaimTemplates: ${claims}`)
+  expect(verdictText({ addOns: '[local-path-storage]', expect: alwaysYaml(APART) }, manifests)).toMatch(
+    /^undecided.*by chance/,
+  )
+})
+
 const ANSWERS = `"answers('web:80')"`
 
 test.each([
@@ -77,6 +87,7 @@ test.each([
     `always: "services.all(s, s.metadata.name != 'web' || s.spec.type == 'NodePort')", after: change`,
     /^held$/,
   ],
+  ['kubectl create quota a --hard=pods=0; kubectl delete pods --all', 'eventually: "!ready"', /^held$/],
   ['kubectl get nodes', `eventually: "${APART}"`, /^undecided/],
   ['kubectl drain node-1 --ignore-daemonsets', `eventually: "${APART}"`, /^undecided/],
   ['kubectl create configmap a', `eventually: ${ANSWERS}, after: change`, /^held but it was also true before/],
