@@ -49,7 +49,7 @@ export function boundRules(store: Store, user: User): readonly BoundRules[] {
 
 export const EVERYONE = ['system:authenticated', 'system:unauthenticated', 'system:serviceaccounts']
 
-/** A user who has only those of this user's groups that nobody has to be added to. */
+/** A user without a name, who keeps only the cluster-wide groups that authentication assigns automatically. */
 export const anyoneLike = ({ groups }: User): User => ({
   name: '',
   groups: groups.filter((name) => EVERYONE.includes(name)),

@@ -18,7 +18,7 @@ import { runOnce } from '../../specs/run/run.ts'
 type StepTest = (changes: readonly ObjectChange[], changed: LoadedInputs) => string | undefined
 
 /**
- * The generated faults are left out, because the search of the whole Check aims them at every workload anew.
+ * The generated faults are left out, because the search of the whole Check generates them again for every workload.
  * @param plan That of the counterexample.
  */
 export function stepTestFor(written: CheckFile, given: CheckOptions, plan: RunPlan | undefined): StepTest {
