@@ -37,6 +37,8 @@ export interface WhyOptions {
 export interface Explanation {
   /** The root cause, in one sentence. */
   readonly cause: string
+  /** The type of the root cause, such as `image-not-found`. A later release may give a more specific one. */
+  readonly type: string
   /** False if something is wrong and kubefold cannot tell why. */
   readonly isKnown: boolean
   /** True if the problem will go away by itself, because something is only starting or stopping. */

@@ -26,6 +26,7 @@ function explanationOf(chain: Chain, language: Language, remedy?: Remedy): Expla
   const { cause: root, object, field } = rootOf(chain)
   return {
     cause,
+    type: root.type,
     isKnown: isKnown(chain),
     isTransient: isTransient(root),
     ...(object && {

@@ -35,12 +35,6 @@ export const groupOf = (manifest: Manifest): string => splitGroupVersion(apiVers
 export const builtInKindOf = (manifest: Manifest): ServedKind | undefined =>
   kindOfObject(apiVersionOf(manifest), kindOf(manifest))
 
-/** The suffix that kustomize adds to the name of a generated object: `-5f7g9h2k4m`. */
-const KUSTOMIZE_HASH_SUFFIX = /-[2456789bcdfghkmt]{10}$/
-
-/** A reference to an object that kustomize generates may or may not have its hash. */
-export const withoutHashSuffix = (name: string): string => name.replace(KUSTOMIZE_HASH_SUFFIX, '')
-
 export const isBuiltIn = (manifest: Manifest, kind: string): boolean =>
   manifest.object.kind === kind && builtInKindOf(manifest) !== undefined
 

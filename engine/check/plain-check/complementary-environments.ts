@@ -3,6 +3,8 @@
  * system, or two clusters, deploy some of the same objects. The parts of one cluster deploy none twice.
  * Lints accept a reference to an object of such an environment.
  */
+
+import { stageIn } from '../../links/names/stage.ts'
 import { lazy, lazyTable } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { type ClusterQueries, queriesOf } from '../load/references/cluster-queries.ts'
@@ -10,7 +12,6 @@ import type { Application } from '../model/application.ts'
 import { groupOf, kindOf, titleOf } from '../model/identity.ts'
 import { indexManifests } from '../model/inventory.ts'
 import type { Manifest } from '../model/manifest.ts'
-import { stageIn } from '../model/stage.ts'
 
 /** Each part may repeat its Namespace and the source that it is read from. */
 const isRepeatable = (manifest: Manifest): boolean =>

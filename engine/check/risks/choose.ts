@@ -1,5 +1,6 @@
 /** Groups the applications of the input by the cluster that they share, and puts the most important group first. */
 
+import { isExamplePath, stageOf } from '../../links/names/stage.ts'
 import { jsonTextAt } from '../../std/json-value.ts'
 import { distinctBy, unique } from '../../std/lists.ts'
 import { similarName } from '../../std/similar-name.ts'
@@ -9,7 +10,6 @@ import type { FileTree } from '../model/file-tree.ts'
 import { kindOf, objectIdOf } from '../model/identity.ts'
 import { indexManifests } from '../model/inventory.ts'
 import type { Manifest } from '../model/manifest.ts'
-import { isExamplePath, stageOf } from '../model/stage.ts'
 import { claimsToBeWorkload } from './gate/untested.ts'
 
 /** Applications that are deployed to one cluster. */

@@ -1,9 +1,9 @@
 /** For a reference to an object that the input lacks, finds the object of the input that it may have meant. */
 
+import { differingStage, isSimilarName, isVariantOfName, withoutHashSuffix } from '../../../links/names/near-misses.ts'
+import { isSlip } from '../../../links/names/slips.ts'
 import { dataKeysOf } from '../../../links/resolve.ts'
 import type { IntendedObject, IntendedScaleTarget } from '../../findings/cluster/missing-object.ts'
-import { differingStage, isSimilarName, isVariantOfName } from '../../load/absence/near-misses.ts'
-import { isSlip } from '../../load/absence/slips.ts'
 import type { SameClusterApplications } from '../../load/environments.ts'
 import { type ClusterQueries, queriesOf } from '../../load/references/cluster-queries.ts'
 import { referencesWithCustomWorkloads } from '../../load/references/custom-workloads.ts'
@@ -11,7 +11,7 @@ import { targetTitle } from '../../load/references/edge.ts'
 import { type GeneratedObject, isKnownProducer } from '../../load/references/generated-objects.ts'
 import { containsName } from '../../load/references/operators.ts'
 import type { ClusterSetup } from '../../model/cluster-setup.ts'
-import { builtInKindOf, nameOf, titleOf, withoutHashSuffix } from '../../model/identity.ts'
+import { builtInKindOf, nameOf, titleOf } from '../../model/identity.ts'
 import type { ObjectQueries } from '../../model/object-queries.ts'
 import type { Reference, ReferencedKind } from '../../model/references.ts'
 

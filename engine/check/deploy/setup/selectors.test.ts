@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { matchesExceptForTypos } from '../../load/absence/near-misses.ts'
+import { matchesExceptForTypos } from '../../../links/names/near-misses.ts'
 import {
   apiObject,
   autoscaler,

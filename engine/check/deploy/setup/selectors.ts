@@ -7,12 +7,6 @@ import { containersOf, POD_TEMPLATE_PATH } from '../../../api/pod-template.ts'
 import { splitGroupVersion } from '../../../api/schema-table.ts'
 import type { LabelSelector } from '../../../api/selector.ts'
 import type { HorizontalPodAutoscaler, Service } from '../../../api/types.generated.ts'
-import { memoize } from '../../../std/cache.ts'
-import { isMap, jsonAtPath } from '../../../std/json-value.ts'
-import { type IntendedScaleTarget, missingObjectRule } from '../../findings/cluster/missing-object.ts'
-import { type IntendedBackend, noEndpointsRule } from '../../findings/cluster/no-endpoints.ts'
-import { createFinding } from '../../findings/rule.ts'
-import { changeOfLink, changeOfSelector, unlessTakenOver } from '../../load/absence/link-change.ts'
 import {
   addsToLabels,
   isSimilarName,
@@ -20,7 +14,13 @@ import {
   matchesExceptForSlip,
   matchesExceptForTypos,
   namesSameProgram,
-} from '../../load/absence/near-misses.ts'
+} from '../../../links/names/near-misses.ts'
+import { memoize } from '../../../std/cache.ts'
+import { isMap, jsonAtPath } from '../../../std/json-value.ts'
+import { type IntendedScaleTarget, missingObjectRule } from '../../findings/cluster/missing-object.ts'
+import { type IntendedBackend, noEndpointsRule } from '../../findings/cluster/no-endpoints.ts'
+import { createFinding } from '../../findings/rule.ts'
+import { changeOfLink, changeOfSelector, unlessTakenOver } from '../../load/absence/link-change.ts'
 import { isKnownToExist, isListedAsAbsent, proofOfAbsence } from '../../load/absence/presence.ts'
 import { type AbsenceEvidence, judgeAbsence } from '../../load/absence/verdict.ts'
 import { queriesOf } from '../../load/references/cluster-queries.ts'

@@ -1,12 +1,12 @@
 /** Recognises the workloads of an earlier stage, such as staging, where a single replica is taken as deliberate. */
 
 import { withoutTagAndDigest } from '../../../images/registry/image-reference.ts'
+import { type Stage, stageIn, stageOf } from '../../../links/names/stage.ts'
 import { lazy } from '../../../std/cache.ts'
 import type { Application } from '../../model/application.ts'
 import { titleOf } from '../../model/identity.ts'
 import { indexManifests } from '../../model/inventory.ts'
 import { parentOf } from '../../model/paths.ts'
-import { type Stage, stageIn, stageOf } from '../../model/stage.ts'
 import type { Workload } from '../../model/workload.ts'
 
 /** The folders above a checked path say where the files are kept, and not where they are deployed. */

@@ -2,9 +2,11 @@
 
 import type { Service } from '../../../api/types.generated.ts'
 import { isByName } from '../../../links/edge.ts'
+import { withoutHashSuffix } from '../../../links/names/near-misses.ts'
+import { isSlip } from '../../../links/names/slips.ts'
 import { memoize } from '../../../std/cache.ts'
 import { jsonKeysAt } from '../../../std/json-value.ts'
-import { nameOf, withoutHashSuffix } from '../../model/identity.ts'
+import { nameOf } from '../../model/identity.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { writtenMetadata } from '../../model/metadata.ts'
@@ -12,7 +14,6 @@ import { type ClusterQueries, namespaceOrEmptyOf, queriesOf } from '../reference
 import { type ObjectReference, type ReferenceByName, targetTitle } from '../references/edge.ts'
 import { edgesOf } from '../references/edges.ts'
 import { isOfKind, lookupIn } from '../references/lookup.ts'
-import { isSlip } from './slips.ts'
 
 type Link = Pick<ReferenceByName, 'from' | 'target' | 'purpose'>
 

@@ -3,6 +3,7 @@
  * and the defaults of a chart. `unknown-deployment.ts` deals with an application that has no evidence either way.
  */
 
+import { stageIn } from '../../../links/names/stage.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
 import type { Application } from '../../model/application.ts'
@@ -12,7 +13,6 @@ import { placeText } from '../../model/finding.ts'
 import { indexManifests } from '../../model/inventory.ts'
 import { baseName } from '../../model/paths.ts'
 import type { SourceCommand } from '../../model/pipeline.ts'
-import { stageIn } from '../../model/stage.ts'
 import type { Sources } from '../discovery/discover.ts'
 import type { EntryPointFacts } from '../entry-points/facts.ts'
 import {

@@ -1,8 +1,9 @@
 /** What the user asked to check, and what the names of folders say about their use. */
+
+import { isExamplePath, isStageName, stageFolderOf, stageIn } from '../../../links/names/stage.ts'
 import { isWithin } from '../../../std/paths.ts'
 import { type FileTree, isFolder } from '../../model/file-tree.ts'
 import { clean, join, relative } from '../../model/paths.ts'
-import { isExamplePath, isStageName, stageFolderOf, stageIn } from '../../model/stage.ts'
 import type { SourceOptions } from '../files/discovery-context.ts'
 
 export interface Scope {

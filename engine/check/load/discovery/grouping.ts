@@ -4,6 +4,7 @@
  * namespace. A unit (`FileSet`) is what is joined: a folder, or one alternative in a folder.
  */
 
+import { stageIn } from '../../../links/names/stage.ts'
 import { lazy } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { type JsonObject, jsonEquals } from '../../../std/json-value.ts'
@@ -14,7 +15,6 @@ import type { Guess } from '../../model/guess.ts'
 import { titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { baseName, commonFolder, parentOf, segmentsOf, sharedDepth } from '../../model/paths.ts'
-import { stageIn } from '../../model/stage.ts'
 import { objectLinkKey, providedBy, requiredObjectsOf, writtenNamespace } from '../files/links.ts'
 import { startOf } from '../files/positions.ts'
 import type { SourceFile } from './classify.ts'

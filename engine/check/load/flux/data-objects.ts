@@ -4,6 +4,8 @@
  * input and was built. Only then does it certainly lack an object that is not among the deployed ones.
  */
 
+import { withoutHashSuffix } from '../../../links/names/near-misses.ts'
+import { isSlip } from '../../../links/names/slips.ts'
 import { textOfBase64 } from '../../../std/base64.ts'
 import { jsonAtPath, jsonMapAt } from '../../../std/json-value.ts'
 import { isWithin } from '../../../std/paths.ts'
@@ -14,9 +16,8 @@ import { SECRET_WRITERS } from '../../knowledge/secret-writers.ts'
 import type { Assumption } from '../../model/assumption.ts'
 import type { Doubt } from '../../model/doubt.ts'
 import { type Finding, placeText } from '../../model/finding.ts'
-import { kindOf, locationIn, nameOf, namespaceOf, pathText, withoutHashSuffix } from '../../model/identity.ts'
+import { kindOf, locationIn, nameOf, namespaceOf, pathText } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import { isSlip } from '../absence/slips.ts'
 import { type AbsenceVerdict, judgeAbsence } from '../absence/verdict.ts'
 import { DECRYPTED_STAND_IN, isCiphertext } from '../files/sops.ts'
 import type { RenderScope } from '../gitops/tool.ts'

@@ -7,10 +7,11 @@
  */
 
 import type { Chart } from '../../../helm/chart/chart.ts'
+import { withoutHashSuffix } from '../../../links/names/near-misses.ts'
 import { lazy, memoizeByString } from '../../../std/cache.ts'
 import { isMap } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
-import { builtInKindOf, kindOf, withoutHashSuffix } from '../../model/identity.ts'
+import { builtInKindOf, kindOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { isShortWord, MASK, type ReleaseOrigin, type Secrets } from '../../model/secrets.ts'
 import {

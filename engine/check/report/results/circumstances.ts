@@ -3,6 +3,7 @@
  * that others wrote, or about NetworkPolicies that the network plugin ignores. This changes only how much room a report gives them.
  */
 
+import { isExamplePath } from '../../../links/names/stage.ts'
 import { mayBeMeant, unseen } from '../../findings/doubts.ts'
 import { isRecordedState } from '../../load/files/recorded-state.ts'
 import { fileText } from '../../load/files/text.ts'
@@ -13,7 +14,6 @@ import { type Finding, placeText } from '../../model/finding.ts'
 import { withDoubts } from '../../model/grade.ts'
 import { join, relative } from '../../model/paths.ts'
 import type { ApplicationResult, Report } from '../../model/report.ts'
-import { isExamplePath } from '../../model/stage.ts'
 
 /** A vendored folder, a packaged or unpacked chart with its version, or a release bundle such as `cnpg-1.22.1.yaml`. */
 const THIRD_PARTY_PATH =

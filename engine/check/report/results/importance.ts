@@ -3,8 +3,8 @@
  * what no tool deploys, and within each, production comes first. Names decide only the order, never a result.
  */
 
+import { STAGES, stageOf } from '../../../links/names/stage.ts'
 import type { ApplicationResult, Report } from '../../model/report.ts'
-import { STAGES, stageOf } from '../../model/stage.ts'
 import { type EnvironmentResult, environmentsOf } from './environments.ts'
 
 /** Lower is more important. */

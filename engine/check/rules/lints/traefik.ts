@@ -6,8 +6,8 @@
 
 import type { Ingress, Service } from '../../../api/types.generated.ts'
 import { serviceBackendsOf } from '../../../links/backends.ts'
+import { isSlip } from '../../../links/names/slips.ts'
 import { isMisspelling } from '../../../std/similar-name.ts'
-import { isSlip } from '../../load/absence/slips.ts'
 import { referencesByNameOf } from '../../load/references/edges.ts'
 import { isTraefikResource, isTraefikRoute } from '../../load/references/traefik.ts'
 import { isBuiltIn, kindOf, nameOf, namespaceOf } from '../../model/identity.ts'

@@ -1,11 +1,11 @@
 /** Reports references to a container that the workload does not have, or to a key that the Secret does not have. */
 
 import { containersOf } from '../../../../api/pod-template.ts'
+import { isSlip } from '../../../../links/names/slips.ts'
 import { dataKeysOf, type MissingPart, missingPartsOf, targetWithKeys } from '../../../../links/resolve.ts'
 import { didYouMean } from '../../../../std/did-you-mean.ts'
 import { unique } from '../../../../std/lists.ts'
 import { joinNames, quote } from '../../../findings/wording.ts'
-import { isSlip } from '../../../load/absence/slips.ts'
 import { type ReferenceByName, targetTitle } from '../../../load/references/edge.ts'
 import { hasUnknownData } from '../../../model/unknown-data.ts'
 import type { LintProblem } from '../input/lint.ts'

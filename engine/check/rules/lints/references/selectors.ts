@@ -4,11 +4,11 @@
  */
 
 import { type LabelSelector, type Labels, matchesSelector } from '../../../../api/selector.ts'
+import { matchesExceptForSlip, matchesExceptForTypos } from '../../../../links/names/near-misses.ts'
 import { proofLines } from '../../../findings/cluster/absence-proof.ts'
 import { unseen, WHAT_EXISTS } from '../../../findings/doubts.ts'
 import { formatSelector, joinNames, quote } from '../../../findings/wording.ts'
 import { changeOfSelector } from '../../../load/absence/link-change.ts'
-import { matchesExceptForSlip, matchesExceptForTypos } from '../../../load/absence/near-misses.ts'
 import type { LabelledObject } from '../../../load/references/cluster-queries.ts'
 import type { ReferenceBySelector } from '../../../load/references/edge.ts'
 import { selectorReferenceOf } from '../../../load/references/edges.ts'

@@ -1,9 +1,9 @@
 /** Finds hints that the target of a reference belongs in the input, such as an object with a related name. They decide whether to ask the user. */
 
 import { specFieldOf, stringAt } from '../../../../links/fields.ts'
+import { differsByAffix } from '../../../../links/names/near-misses.ts'
 import { withArticle } from '../../../../std/sentences.ts'
 import { isMisspelling } from '../../../../std/similar-name.ts'
-import { differsByAffix } from '../../../load/absence/near-misses.ts'
 import { referencesIn } from '../../../load/absence/slipped-target.ts'
 import { namespaceOrEmptyOf, writtenLabelsOf } from '../../../load/references/cluster-queries.ts'
 import { type ObjectReference, type ReferenceByName, targetTitle } from '../../../load/references/edge.ts'

@@ -1,9 +1,15 @@
-/** Recognises names and labels that nearly match, which show that a reference was meant for an object of the input. */
+/** Recognises names and labels that nearly match, which show that a reference was meant for another object. */
 
-import type { Labels } from '../../../api/selector.ts'
-import { isMisspelling } from '../../../std/similar-name.ts'
-import { isStageName } from '../../model/stage.ts'
+import type { Labels } from '../../api/selector.ts'
+import { isMisspelling } from '../../std/similar-name.ts'
 import { isSlip } from './slips.ts'
+import { isStageName } from './stage.ts'
+
+/** The suffix that kustomize adds to the name of a generated object: `-5f7g9h2k4m`. */
+const KUSTOMIZE_HASH_SUFFIX = /-[2456789bcdfghkmt]{10}$/
+
+/** A reference to an object that kustomize generates may or may not have its hash. */
+export const withoutHashSuffix = (name: string): string => name.replace(KUSTOMIZE_HASH_SUFFIX, '')
 
 const extendsName = (long: string, short: string): boolean => long.startsWith(`${short}-`) || long.endsWith(`-${short}`)
 

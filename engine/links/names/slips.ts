@@ -1,6 +1,6 @@
 /** Recognises a typo: a name that differs from another by one keystroke, and is unlikely to be the name of a second object. */
 
-import { isStageName } from '../../model/stage.ts'
+import { isStageName } from './stage.ts'
 
 const KEYBOARD = ['qwertyuiop', 'asdfghjkl', 'zxcvbnm']
 
