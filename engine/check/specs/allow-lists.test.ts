@@ -3,10 +3,10 @@ import '../../parts/index.ts'
 import { describe, expect, test } from 'vitest'
 import { compileCondition } from '../../conditions/expression.ts'
 import { describeCallMistake } from '../../conditions/problems/invalid-call.ts'
+import { breachOf } from './causes/breaches/breach.ts'
 import { manifest, runBriefly, workload } from './exhaustive-fixtures.ts'
 import { explainCondition } from './explain/explain.ts'
 import { object, pod, snapshotWith } from './fixtures.ts'
-import { breachOf } from './playback/story/breaches/breach.ts'
 
 /** `held`, or the explanation. The player must have a story for it too. */
 function outcomeOf(text: string, ...objects): string {

@@ -27,7 +27,7 @@ import { indexManifests } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { RecordedRun } from '../../model/recorded-run.ts'
 import type { ObjectChange } from '../../model/remedy.ts'
-import type { Reason } from '../playback/story/words/model.ts'
+import type { Reason } from '../causes/words/model.ts'
 
 /** `unknown`: the replay could not be made, or says nothing about the expectation. `untested`: the changes disable a step. */
 export type ReplayOutcome =

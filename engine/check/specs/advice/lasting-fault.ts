@@ -4,8 +4,8 @@ import { podsByWorkload } from '../../../cluster/pod-workloads.ts'
 import type { World } from '../../../cluster/world.ts'
 import { isNodeUp } from '../../../diagnosis/lookup/cluster-state.ts'
 import { isReadyReplica } from '../../deploy/monitor/workload.ts'
-import { diagnosedReason } from '../playback/story/words/diagnosed.ts'
-import type { Reason } from '../playback/story/words/model.ts'
+import { diagnosedReason } from '../causes/words/diagnosed.ts'
+import type { Reason } from '../causes/words/model.ts'
 
 /** @param world The cluster after the time for a recovery. A Pod that lacks a working node does not count, as replicas do help with that. */
 export function lastingFaultOf(world: World, workload: string): Reason | undefined {

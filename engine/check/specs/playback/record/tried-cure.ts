@@ -5,8 +5,8 @@ import type { Manifest } from '../../../model/manifest.ts'
 import { writtenMetadata } from '../../../model/metadata.ts'
 import type { RecordedRun } from '../../../model/recorded-run.ts'
 import { type ObjectChange, setField } from '../../../model/remedy.ts'
+import type { FieldEdit } from '../../causes/words/model.ts'
 import { cureSentence } from '../story/cure.ts'
-import type { FieldEdit } from '../story/words/model.ts'
 
 /** Undefined unless every edit is of a manifest. */
 export function changesOfPatch(

@@ -8,7 +8,7 @@ import { blamedSettingOf } from '../../../fixes/remedies/hidden-cause.ts'
 import { writtenMetadata } from '../../../model/metadata.ts'
 import type { RecordedRun, Sentence } from '../../../model/recorded-run.ts'
 import type { ObjectChange } from '../../../model/remedy.ts'
-import { paragraph, say, shortFieldText, zh } from './words/sentences.ts'
+import { paragraph, say, shortFieldText, zh } from '../../causes/words/sentences.ts'
 
 /** By the name of a field that is set, or the kind of an object that is added. Each completes "so that …". */
 const PURPOSES: Readonly<Record<string, Sentence>> = {

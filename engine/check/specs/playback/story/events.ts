@@ -15,10 +15,19 @@ import { counted } from '../../../../std/plural.ts'
 import { joinWords } from '../../../../std/sentences.ts'
 import { type Millis, seconds } from '../../../../std/time.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
+import type { Past, StoryAction, StoryMoment, StoryWrite } from '../../causes/words/model.ts'
+import { firstWrite, isOnLostNode, podsHitBy, servingPods, troubledPods } from '../../causes/words/pods.ts'
+import {
+  kindAndName,
+  MAX_LISTED,
+  nameList,
+  objectList,
+  paragraph,
+  say,
+  subjectFor,
+  zh,
+} from '../../causes/words/sentences.ts'
 import { stepSentence } from './labels.ts'
-import type { Past, StoryAction, StoryMoment, StoryWrite } from './words/model.ts'
-import { firstWrite, isOnLostNode, podsHitBy, servingPods, troubledPods } from './words/pods.ts'
-import { kindAndName, MAX_LISTED, nameList, objectList, paragraph, say, subjectFor, zh } from './words/sentences.ts'
 
 function terminationClause({ reason, actor, preemptorPod }: PodTermination, pods: Sentence): Sentence | undefined {
   switch (reason) {

@@ -5,9 +5,9 @@ import { type Fault, type FaultKind, hasDuration } from '../../../../search/faul
 import { ALL_REGISTRIES } from '../../../../search/faults/fault.ts'
 import { amountText } from '../../../findings/checks/traffic-results.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
+import { say, timeSpan, zh } from '../../causes/words/sentences.ts'
 import type { StepAction } from '../../file/check-file.ts'
 import { imageChangeText } from '../../file/step-text.ts'
-import { say, timeSpan, zh } from './words/sentences.ts'
 
 const FAULT_CLAUSES: Readonly<Record<FaultKind, (target: string) => readonly [en: string, chinese: string]>> = {
   NodeCrash: (node) => [`${node} loses power`, `${node}断电`],

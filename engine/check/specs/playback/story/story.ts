@@ -13,20 +13,29 @@ import { counted } from '../../../../std/plural.ts'
 import { type Millis, seconds } from '../../../../std/time.ts'
 import type { Spread } from '../../../findings/checks/failure-spread.ts'
 import type { Cure, Sentence } from '../../../model/recorded-run.ts'
+import { breachOf } from '../../causes/breaches/breach.ts'
+import { reasonFrom } from '../../causes/detectors/outage-texts.ts'
+import { reasonOf, worstStageOf } from '../../causes/detectors/reason.ts'
+import type { StoryWatch } from '../../causes/watch.ts'
+import type { Breach, Past, Reason, StoryMoment } from '../../causes/words/model.ts'
+import { placementSentence, podsHitBy, podsOfWorkloads, servingPods, troubledPods } from '../../causes/words/pods.ts'
+import { objectsTitled, stageSentence } from '../../causes/words/requests.ts'
+import {
+  kindAndName,
+  NO_WORDS,
+  objectList,
+  paragraph,
+  say,
+  subjectFor,
+  timeSpan,
+  zh,
+} from '../../causes/words/sentences.ts'
 import { conditionsOf, type Expectation, START_POINTS } from '../../file/check-file.ts'
 import type { Violation } from '../../run/check-run.ts'
-import { breachOf } from './breaches/breach.ts'
 import { lateReportSentence, leadUpOf } from './events.ts'
 import { stepLabel } from './labels.ts'
-import { reasonFrom } from './reasons/outage-texts.ts'
-import { reasonOf, worstStageOf } from './reasons/reason.ts'
-import type { StoryWatch } from './watch.ts'
-import type { Breach, Past, Reason, StoryMoment } from './words/model.ts'
-import { placementSentence, podsHitBy, podsOfWorkloads, servingPods, troubledPods } from './words/pods.ts'
-import { objectsTitled, stageSentence } from './words/requests.ts'
-import { kindAndName, NO_WORDS, objectList, paragraph, say, subjectFor, timeSpan, zh } from './words/sentences.ts'
 
-export { watchStory } from './watch.ts'
+export { watchStory } from '../../causes/watch.ts'
 
 export interface RunOutcome {
   readonly violation?: Violation | undefined

@@ -1,19 +1,19 @@
 /** Tells of an object whose field has another value than a condition requires. */
 
-import type { KubeObject } from '../../../../../api/object.ts'
-import type { FieldPath } from '../../../../../api/pod-template.ts'
-import type { World } from '../../../../../cluster/world.ts'
-import type { Snapshot } from '../../../../../conditions/functions/objects.ts'
-import { isFuturePod } from '../../../../../conditions/future-pods.ts'
+import type { KubeObject } from '../../../../api/object.ts'
+import type { FieldPath } from '../../../../api/pod-template.ts'
+import type { World } from '../../../../cluster/world.ts'
+import type { Snapshot } from '../../../../conditions/functions/objects.ts'
+import { isFuturePod } from '../../../../conditions/future-pods.ts'
 import {
   differenceFrom,
   matchingObjects,
   type PartialObject,
   selectedObjects,
-} from '../../../../../conditions/partial/partial-object.ts'
-import { topWorkloadOf } from '../../../../../diagnosis/model/pod-owner.ts'
-import { code, fullCode } from '../../../../../diagnosis/text/cause-text.ts'
-import type { Sentence } from '../../../../model/recorded-run.ts'
+} from '../../../../conditions/partial/partial-object.ts'
+import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
+import { code, fullCode } from '../../../../diagnosis/text/cause-text.ts'
+import type { Sentence } from '../../../model/recorded-run.ts'
 import type { Breach } from '../words/model.ts'
 import { kindAndName, paragraph, say, settingText, shortFieldText, subjectFor, zh } from '../words/sentences.ts'
 

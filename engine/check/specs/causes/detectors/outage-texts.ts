@@ -1,11 +1,11 @@
 /** Words the causes of outages and incidents that the diagnosis finds, each with an untried cure. */
 
-import type { World } from '../../../../../cluster/world.ts'
-import { TOPOLOGY_KEY_OF_DOMAIN } from '../../../../../diagnosis/outages/causes.ts'
-import { titleOfReference } from '../../../../../diagnosis/outages/titles.ts'
-import type { IncidentCause } from '../../../../../diagnosis/outages/traffic/causes.ts'
-import { code } from '../../../../../diagnosis/text/cause-text.ts'
-import type { MomentSubject } from '../../../../model/recorded-run.ts'
+import type { World } from '../../../../cluster/world.ts'
+import { TOPOLOGY_KEY_OF_DOMAIN } from '../../../../diagnosis/outages/causes.ts'
+import { titleOfReference } from '../../../../diagnosis/outages/titles.ts'
+import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
+import { code } from '../../../../diagnosis/text/cause-text.ts'
+import type { MomentSubject } from '../../../model/recorded-run.ts'
 import { diagnosedReason } from '../words/diagnosed.ts'
 import type { Reason } from '../words/model.ts'
 import { objectsTitled, titleCode } from '../words/requests.ts'

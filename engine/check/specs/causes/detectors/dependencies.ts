@@ -1,6 +1,6 @@
 /** Explains a violation by a fault that hits something on which the application depends, and none of its Pods. */
 
-import type { FaultKind } from '../../../../../search/faults/catalogue.ts'
+import type { FaultKind } from '../../../../search/faults/catalogue.ts'
 import type { Breach, Past, Reason } from '../words/model.ts'
 import { reasonFrom } from './outage-texts.ts'
 

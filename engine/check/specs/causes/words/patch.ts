@@ -1,8 +1,8 @@
 /** Builds the edits with which the cure of a story can be tried. */
 
-import type { KubeObject } from '../../../../../api/object.ts'
-import { type FieldPath, podTemplatePathOf } from '../../../../../api/pod-template.ts'
-import { type JsonValue, jsonAtPath, jsonListAt } from '../../../../../std/json-value.ts'
+import type { KubeObject } from '../../../../api/object.ts'
+import { type FieldPath, podTemplatePathOf } from '../../../../api/pod-template.ts'
+import { type JsonValue, jsonAtPath, jsonListAt } from '../../../../std/json-value.ts'
 import type { FieldEdit } from './model.ts'
 
 export const fieldEdit = (

@@ -1,9 +1,9 @@
 /** Tells where a directory was stored, and why that storage is gone. */
 
-import { type DataLoss, findDataLoss } from '../../../../../conditions/functions/lost-data.ts'
-import type { Snapshot } from '../../../../../conditions/functions/objects.ts'
-import { code } from '../../../../../diagnosis/text/cause-text.ts'
-import type { Sentence } from '../../../../model/recorded-run.ts'
+import { type DataLoss, findDataLoss } from '../../../../conditions/functions/lost-data.ts'
+import type { Snapshot } from '../../../../conditions/functions/objects.ts'
+import { code } from '../../../../diagnosis/text/cause-text.ts'
+import type { Sentence } from '../../../model/recorded-run.ts'
 import type { Breach, Reason } from '../words/model.ts'
 import { kindAndName, paragraph, say, subjectFor, zh } from '../words/sentences.ts'
 

@@ -1,13 +1,13 @@
 /** Tells of a comparison that counts objects, such as `pods.labelled('app=web').ready().size() >= 2`. */
 
-import { allServed } from '../../../../../api/schema-table.ts'
-import { kubeObjectsIn } from '../../../../../conditions/functions/library.ts'
-import { allNodes, celSource } from '../../../../../conditions/functions/syntax.ts'
-import { code, fullCode } from '../../../../../diagnosis/text/cause-text.ts'
-import { evaluate } from '../../../../../lang/cel/interpreter.ts'
-import type { Call, Node } from '../../../../../lang/cel/parser.ts'
-import type { Sentence } from '../../../../model/recorded-run.ts'
-import type { ExplanationScope } from '../../../explain/explain.ts'
+import { allServed } from '../../../../api/schema-table.ts'
+import { kubeObjectsIn } from '../../../../conditions/functions/library.ts'
+import { allNodes, celSource } from '../../../../conditions/functions/syntax.ts'
+import { code, fullCode } from '../../../../diagnosis/text/cause-text.ts'
+import { evaluate } from '../../../../lang/cel/interpreter.ts'
+import type { Call, Node } from '../../../../lang/cel/parser.ts'
+import type { Sentence } from '../../../model/recorded-run.ts'
+import type { ExplanationScope } from '../../explain/explain.ts'
 import type { Breach } from '../words/model.ts'
 import { NO_WORDS, objectList, say, subjectFor, zh } from '../words/sentences.ts'
 

@@ -1,37 +1,37 @@
 /** Says what is wrong in the state that violates an expectation, from the parts of its condition that decide the value. */
 
-import type { KubeObject } from '../../../../../api/object.ts'
-import { allowListAt } from '../../../../../conditions/allowed/calls.ts'
-import type { CelCondition } from '../../../../../conditions/expression.ts'
-import type { AccessQuery } from '../../../../../conditions/functions/access.ts'
+import type { KubeObject } from '../../../../api/object.ts'
+import { allowListAt } from '../../../../conditions/allowed/calls.ts'
+import type { CelCondition } from '../../../../conditions/expression.ts'
+import type { AccessQuery } from '../../../../conditions/functions/access.ts'
 import {
   accessIn,
   kubeObjectOf,
   kubeObjectsIn,
   selectionIn,
   workloadsFor,
-} from '../../../../../conditions/functions/library.ts'
+} from '../../../../conditions/functions/library.ts'
 import {
   objectAt,
   pendingRollout,
   readinessAt,
   type Snapshot,
   shortTitle,
-} from '../../../../../conditions/functions/objects.ts'
-import { allNodes, COMPARISONS, celSource } from '../../../../../conditions/functions/syntax.ts'
-import { type TrafficQuery, trafficCallsIn } from '../../../../../conditions/functions/traffic-queries.ts'
-import { code, fullCode } from '../../../../../diagnosis/text/cause-text.ts'
-import { evaluate } from '../../../../../lang/cel/interpreter.ts'
-import type { Call, Comprehension, Node } from '../../../../../lang/cel/parser.ts'
-import { isErrorValue, isList } from '../../../../../lang/cel/values.ts'
-import type { Sentence } from '../../../../model/recorded-run.ts'
-import type { Violator } from '../../../explain/call-violators.ts'
-import { celValueText, type ExplanationScope, scopesOf } from '../../../explain/explain.ts'
-import { violatorsOf } from '../../../explain/violators.ts'
-import type { Violation } from '../../../run/check-run.ts'
-import { withMeasuredPeriod } from '../../../run/measured-period.ts'
-import { requiredConditionOf } from '../../../run/satisfaction.ts'
-import { soughtName } from '../../properties/measured-values.ts'
+} from '../../../../conditions/functions/objects.ts'
+import { allNodes, COMPARISONS, celSource } from '../../../../conditions/functions/syntax.ts'
+import { type TrafficQuery, trafficCallsIn } from '../../../../conditions/functions/traffic-queries.ts'
+import { code, fullCode } from '../../../../diagnosis/text/cause-text.ts'
+import { evaluate } from '../../../../lang/cel/interpreter.ts'
+import type { Call, Comprehension, Node } from '../../../../lang/cel/parser.ts'
+import { isErrorValue, isList } from '../../../../lang/cel/values.ts'
+import type { Sentence } from '../../../model/recorded-run.ts'
+import type { Violator } from '../../explain/call-violators.ts'
+import { celValueText, type ExplanationScope, scopesOf } from '../../explain/explain.ts'
+import { violatorsOf } from '../../explain/violators.ts'
+import { soughtName } from '../../playback/properties/measured-values.ts'
+import type { Violation } from '../../run/check-run.ts'
+import { withMeasuredPeriod } from '../../run/measured-period.ts'
+import { requiredConditionOf } from '../../run/satisfaction.ts'
 import type { Breach } from '../words/model.ts'
 import { measurementSentence } from '../words/requests.ts'
 import { kindAndName, paragraph, say, subjectFor, zh } from '../words/sentences.ts'

@@ -1,11 +1,11 @@
 /** Finds probes that test too much, such as another server, and rollouts that nothing holds back because they test too little. */
 
-import { controllerOf } from '../../../../../api/object.ts'
-import type { Container, Pod } from '../../../../../api/types.generated.ts'
-import { topWorkloadOf } from '../../../../../diagnosis/model/pod-owner.ts'
-import { ruleOfContainer } from '../../../../../diagnosis/outages/containers.ts'
-import { code } from '../../../../../diagnosis/text/cause-text.ts'
-import { pathKeyFor } from '../../../../../traffic/paths.ts'
+import { controllerOf } from '../../../../api/object.ts'
+import type { Container, Pod } from '../../../../api/types.generated.ts'
+import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
+import { ruleOfContainer } from '../../../../diagnosis/outages/containers.ts'
+import { code } from '../../../../diagnosis/text/cause-text.ts'
+import { pathKeyFor } from '../../../../traffic/paths.ts'
 import { diagnosedReason } from '../words/diagnosed.ts'
 import type { Breach, Past, Reason, StoryWrite } from '../words/model.ts'
 import { containerEdits } from '../words/patch.ts'

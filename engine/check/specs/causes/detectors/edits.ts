@@ -1,11 +1,11 @@
 /** Blames what a step has changed or deleted, if nothing else explains a violation. */
 
-import { keyOf } from '../../../../../api/object.ts'
-import { storeOf } from '../../../../../cluster/world.ts'
-import { code } from '../../../../../diagnosis/text/cause-text.ts'
-import { objectChangesSince } from '../../../../../etcd/store.ts'
-import { jsonAtPath } from '../../../../../std/json-value.ts'
-import { differingPaths } from '../../../../load/steps/differences.ts'
+import { keyOf } from '../../../../api/object.ts'
+import { storeOf } from '../../../../cluster/world.ts'
+import { code } from '../../../../diagnosis/text/cause-text.ts'
+import { objectChangesSince } from '../../../../etcd/store.ts'
+import { jsonAtPath } from '../../../../std/json-value.ts'
+import { differingPaths } from '../../../load/steps/differences.ts'
 import type { Past, Reason, StoryWrite } from '../words/model.ts'
 import { kindAndName, shortFieldText, subjectFor } from '../words/sentences.ts'
 import { reasonFrom } from './outage-texts.ts'

@@ -1,13 +1,13 @@
 /** What the parts of a story hand to one another. A story tells a run in a few moments, with the cause of its violation and a cure. */
 
-import type { KubeObject } from '../../../../../api/object.ts'
-import type { FieldPath } from '../../../../../api/pod-template.ts'
-import type { World } from '../../../../../cluster/world.ts'
-import type { ImageSettings } from '../../../../../images/registry/image-settings.ts'
-import type { JsonValue } from '../../../../../std/json-value.ts'
-import type { Moment, MomentSubject, Sentence } from '../../../../model/recorded-run.ts'
-import type { Step } from '../../../file/check-file.ts'
-import type { ChangeDetail } from '../../../verdicts/timeline/changes.ts'
+import type { KubeObject } from '../../../../api/object.ts'
+import type { FieldPath } from '../../../../api/pod-template.ts'
+import type { World } from '../../../../cluster/world.ts'
+import type { ImageSettings } from '../../../../images/registry/image-settings.ts'
+import type { JsonValue } from '../../../../std/json-value.ts'
+import type { Moment, MomentSubject, Sentence } from '../../../model/recorded-run.ts'
+import type { Step } from '../../file/check-file.ts'
+import type { ChangeDetail } from '../../verdicts/timeline/changes.ts'
 
 export interface Scene {
   readonly sentence: Sentence

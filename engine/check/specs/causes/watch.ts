@@ -1,20 +1,20 @@
 /** Records the steps, faults and writes of a run with the worlds around them, and selects those that concern some objects. */
 
-import { controllerOf, type KubeObject } from '../../../../api/object.ts'
-import { podTemplatePathOf } from '../../../../api/pod-template.ts'
-import type { World } from '../../../../cluster/world.ts'
+import { controllerOf, type KubeObject } from '../../../api/object.ts'
+import { podTemplatePathOf } from '../../../api/pod-template.ts'
+import type { World } from '../../../cluster/world.ts'
 import {
   isVisible,
   type Snapshot,
   shortTitle,
   visibleObjects,
   WORKLOAD_RESOURCES,
-} from '../../../../conditions/functions/objects.ts'
-import { distinctBy } from '../../../../std/lists.ts'
-import type { Millis } from '../../../../std/time.ts'
-import type { CheckRun, RunListener } from '../../run/check-run.ts'
-import { relatedTo } from '../../verdicts/timeline/timeline.ts'
-import { type RecordedEntry, writeRecorder } from '../../verdicts/timeline/write-entries.ts'
+} from '../../../conditions/functions/objects.ts'
+import { distinctBy } from '../../../std/lists.ts'
+import type { Millis } from '../../../std/time.ts'
+import type { CheckRun, RunListener } from '../run/check-run.ts'
+import { relatedTo } from '../verdicts/timeline/timeline.ts'
+import { type RecordedEntry, writeRecorder } from '../verdicts/timeline/write-entries.ts'
 import type { Past, StoryAction, StoryWrite } from './words/model.ts'
 
 export interface StoryWatch extends Required<Pick<RunListener, 'onStart' | 'onFact' | 'onStep' | 'onOverload'>> {

@@ -1,11 +1,11 @@
 /** Turns an answer of the diagnosis, which has both languages, into the reason of a story. */
 
-import type { KubeObject } from '../../../../../api/object.ts'
-import { kindOfObject, resourceNameOf } from '../../../../../api/schema-table.ts'
-import type { World } from '../../../../../cluster/world.ts'
-import { type Chain, isFault, type Link, rootOf } from '../../../../../diagnosis/model/chain.ts'
-import { type ObjectReference, referenceTo, type Subject } from '../../../../../diagnosis/model/subject.ts'
-import { diagnosisPart } from '../../../../../diagnosis/part.ts'
+import type { KubeObject } from '../../../../api/object.ts'
+import { kindOfObject, resourceNameOf } from '../../../../api/schema-table.ts'
+import type { World } from '../../../../cluster/world.ts'
+import { type Chain, isFault, type Link, rootOf } from '../../../../diagnosis/model/chain.ts'
+import { type ObjectReference, referenceTo, type Subject } from '../../../../diagnosis/model/subject.ts'
+import { diagnosisPart } from '../../../../diagnosis/part.ts'
 import type { Reason } from './model.ts'
 import { fieldSubject, say } from './sentences.ts'
 

@@ -1,11 +1,11 @@
 /** Finds why there are too many objects at once, or why the cluster keeps changing. */
 
-import { controllerOf, isDeleting } from '../../../../../api/object.ts'
-import type { CronJob, Deployment, Job } from '../../../../../api/types.generated.ts'
-import { allPods } from '../../../../../cluster/world.ts'
-import { topWorkloadOf } from '../../../../../diagnosis/model/pod-owner.ts'
-import { code } from '../../../../../diagnosis/text/cause-text.ts'
-import { unique } from '../../../../../std/lists.ts'
+import { controllerOf, isDeleting } from '../../../../api/object.ts'
+import type { CronJob, Deployment, Job } from '../../../../api/types.generated.ts'
+import { allPods } from '../../../../cluster/world.ts'
+import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
+import { code } from '../../../../diagnosis/text/cause-text.ts'
+import { unique } from '../../../../std/lists.ts'
 import type { Breach, Past, Reason } from '../words/model.ts'
 import { fieldEdit } from '../words/patch.ts'
 import { kindAndName, nameList, subjectFor, zh } from '../words/sentences.ts'

@@ -1,11 +1,11 @@
 /** Chooses the cause of a violation among those that its state, its history and its traffic point to. */
 
-import { reportsReady } from '../../../../../conditions/functions/objects.ts'
-import type { IncidentCause } from '../../../../../diagnosis/outages/traffic/causes.ts'
-import type { RequestStage } from '../../../../../diagnosis/outages/traffic/stages.ts'
-import { counted } from '../../../../../std/plural.ts'
-import type { Millis } from '../../../../../std/time.ts'
-import type { Spread } from '../../../../findings/checks/failure-spread.ts'
+import { reportsReady } from '../../../../conditions/functions/objects.ts'
+import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
+import type { RequestStage } from '../../../../diagnosis/outages/traffic/stages.ts'
+import { counted } from '../../../../std/plural.ts'
+import type { Millis } from '../../../../std/time.ts'
+import type { Spread } from '../../../findings/checks/failure-spread.ts'
 import { diagnosedReason, observedReason } from '../words/diagnosed.ts'
 import type { Breach, Past, Reason } from '../words/model.ts'
 import { fieldEdit } from '../words/patch.ts'
