@@ -17,7 +17,7 @@ import { withScenarioGaps } from './format-3.ts'
 import { withRulesAndCauses } from './format-5.ts'
 import { withDoubtsForFlags } from './format-13.ts'
 
-export const SHARD_FORMAT = 19
+export const SHARD_FORMAT = 20
 
 /** Format 2 only adds optional fields, so format 1 is migrated in the same way. */
 function toFormat3(file: Partial<ShardFile>): Partial<ShardFile> {
@@ -108,6 +108,12 @@ const toFormat19 = (file: Partial<ShardFile>): Partial<ShardFile> =>
     ? { ...file, kubefoldShard: 19, ...(file.command === 'risks' && { hasOutdatedExperiments: true }) }
     : file
 
+/** Format 20 adds the root cause of a finding, and has other causes in the experiments of `kubefold risks`. */
+const toFormat20 = (file: Partial<ShardFile>): Partial<ShardFile> =>
+  file.kubefoldShard === 19
+    ? { ...file, kubefoldShard: 20, ...(file.command === 'risks' && { hasOutdatedExperiments: true }) }
+    : file
+
 const MIGRATIONS = [
   toFormat3,
   toFormat4,
@@ -126,6 +132,7 @@ const MIGRATIONS = [
   toFormat17,
   toFormat18,
   toFormat19,
+  toFormat20,
 ]
 
 export const SHARD_START = '{"kubefoldShard":'

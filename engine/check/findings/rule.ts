@@ -39,7 +39,17 @@ export interface RuleDocumentation {
 export interface FindingText
   extends Pick<
     Finding,
-    'message' | 'because' | 'fix' | 'isFixTried' | 'gap' | 'isInconclusive' | 'isAdvice' | 'foldPattern' | 'isWrongKey'
+    | 'message'
+    | 'because'
+    | 'fix'
+    | 'isFixTried'
+    | 'gap'
+    | 'isInconclusive'
+    | 'isAdvice'
+    | 'foldPattern'
+    | 'isWrongKey'
+    | 'rootCause'
+    | 'baselineId'
   > {
   /** The impact: the severity if the finding is true. Uncertainty belongs in `doubt`, and `grade.ts` weighs the two. */
   readonly severity?: Severity

@@ -41,6 +41,16 @@ export interface Cause {
   readonly isMasked?: true
 }
 
+/** The root of a diagnosis, as every command names it. It holds no value of the input, so it outlasts masking. */
+export interface NamedCause {
+  /** Such as `rbac-rule-lacks`. */
+  readonly type: string
+  /** The title of the object to change, which need not be that of the finding. */
+  readonly object?: string
+  /** Such as `rules[0].verbs`. The manifest may lack it. */
+  readonly field?: string
+}
+
 export interface Finding {
   /** It follows from `impact` and `doubts`; see `grade.ts`. */
   readonly severity: Severity
@@ -64,11 +74,12 @@ export interface Finding {
   readonly object?: string
   readonly message: string
   readonly cause: Cause
+  readonly rootCause?: NamedCause
   /** Findings of one rule with the same pattern differ only in names, so a report may fold them. It is not reported. */
   readonly foldPattern?: string
   /** It is about a key that the schema lacks. Unlike the cause, this is still there once the finding is masked. It is not reported. */
   readonly isWrongKey?: true
-  /** Set when a value in the message is masked: the `id` that a baseline has for the original message. */
+  /** The `id` that a baseline has for it, if that is not the digest of this message, as when a value in the message is masked. */
   readonly baselineId?: string
   /** How earlier releases reported the same problem, so that their baselines accept it. It is not reported. */
   readonly formerIdentity?: { readonly rule: string; readonly object: string; readonly baselineId: string }
