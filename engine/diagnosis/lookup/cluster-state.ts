@@ -5,6 +5,7 @@ import type { Event, Node, PersistentVolume, PersistentVolumeClaim, Pod } from '
 import { ZONE_LABEL } from '../../api/well-known-names.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
+import { isForOneNode } from '../../kinds/core/persistentvolume/access-modes.ts'
 import { matchesRequiredNodeAffinity, selectsNode } from '../../scheduler/node-selector.ts'
 import { tolerates } from '../../scheduler/tolerations.ts'
 import { hasSorted } from '../../std/sorted.ts'
@@ -53,7 +54,7 @@ export function mountedClaimsOf(world: World, { metadata, spec }: Pod): readonly
 
 /** Whether only one node at a time can use the volume. */
 export const isExclusive = ({ claim, volume }: MountedClaim): boolean =>
-  ((volume ?? claim).spec?.accessModes ?? []).every((mode) => mode.startsWith('ReadWriteOnce'))
+  isForOneNode((volume ?? claim).spec?.accessModes)
 
 export function isReachableFrom({ volume }: MountedClaim, node: Node): boolean {
   const required = volume?.spec?.nodeAffinity?.required

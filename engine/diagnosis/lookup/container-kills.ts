@@ -1,7 +1,8 @@
 /** Finds out why the kubelet stopped a container, from its Killing Events. */
 
-import type { ContainerStateTerminated, Event, Pod, Probe } from '../../api/types.generated.ts'
+import type { ContainerStateTerminated, Event, Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
+import { gracePeriodOf } from '../../kinds/core/pod/lifecycle.ts'
 import { fieldPathOf } from '../../node/kubelet/kuberuntime/container-kind.ts'
 import { instantOf, type Millis, seconds } from '../../std/time.ts'
 import { type KillReason, parseKillReason } from '../reports/container-failures.ts'
@@ -35,16 +36,9 @@ export function killThatEnded(
   run: ContainerStateTerminated,
 ): ContainerKill | undefined {
   const finishedAt = timeOf(run.finishedAt)
-  const gracePeriod = seconds(pod.spec.terminationGracePeriodSeconds ?? 30)
+  const gracePeriod = seconds(gracePeriodOf(pod))
   const earliest = Math.max(finishedAt - gracePeriod - SLACK, timeOf(run.startedAt))
   return killsOf(world, pod, container).findLast(
     ({ event }) => timeOf(event.firstTimestamp) <= finishedAt && timeOf(event.lastTimestamp) >= earliest,
   )
 }
-
-/** The least time from the start of a container to the failure that restarts it. */
-export const secondsAllowedBy = ({
-  initialDelaySeconds = 0,
-  periodSeconds = 10,
-  failureThreshold = 3,
-}: Probe): number => initialDelaySeconds + periodSeconds * (failureThreshold - 1)

@@ -9,7 +9,7 @@ export interface EarlyShutdown {
   readonly container: string
   /** The Ingress whose controller sends the requests. Without one, kube-proxy does. */
   readonly ingress: string | undefined
-  /** `no-time`: terminationGracePeriodSeconds is 0. `runs-in-image`: an exec or HTTP hook, whose duration is unknown. */
+  /** `no-time`: terminationGracePeriodSeconds is 0. `runs-in-image`: a hook that does more than sleep, so its duration is unknown. */
   readonly preStop: 'no-time' | 'none' | 'sleep' | 'runs-in-image'
   readonly image: string | undefined
   /** Whether kubefold.yaml says what the image does on SIGTERM. */

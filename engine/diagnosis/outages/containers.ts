@@ -1,20 +1,20 @@
 /** Explains failed requests and restarts by a container's probes, lifecycle hooks and pull policy. */
 
 import { appContainersFirst, type ContainerWithPath, type FieldPath } from '../../api/pod-template.ts'
-import type { Pod } from '../../api/types.generated.ts'
+import type { Container, Pod } from '../../api/types.generated.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
 import { isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { ruleFor } from '../../images/registry/image-rules.ts'
 import type { ImageRule } from '../../images/registry/image-settings.ts'
 import { statusOfContainer } from '../../kinds/core/pod/derived-names.ts'
+import { hasPreStop, isAlwaysPulled, preStopDoesWork, secondsAllowedBy } from '../../kinds/core/pod/lifecycle.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { unique } from '../../std/lists.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import { eventsAbout } from '../lookup/cluster-state.ts'
-import { secondsAllowedBy } from '../lookup/container-kills.ts'
 import { probeKillIn } from '../reports/event-messages.ts'
-import type { EarlyShutdown, KilledByProbe } from './causes.ts'
+import type { EarlyShutdown, KilledByProbe, SidecarOrder } from './causes.ts'
 import { atWorkload, type Moment, type OutageCause, type WorkloadOutage } from './outage.ts'
 
 interface ContainerInfo extends ContainerWithPath {
@@ -65,12 +65,17 @@ interface LateRequests {
   /** The Ingress whose controller sends them. Without one, kube-proxy does. */
   readonly ingress?: string | undefined
   readonly endpointDelay?: Millis | undefined
+  /** They may need any other container of the Pod. */
+  readonly mayNeedSidecar?: boolean
 }
 
 /** Why a terminating Pod stops listening while requests are still sent to it. */
-export function shutdownCause(outage: WorkloadOutage, { port, ingress, endpointDelay }: LateRequests): OutageCause {
+export function shutdownCause(outage: WorkloadOutage, requests: LateRequests): OutageCause {
+  const { port, ingress, endpointDelay, mayNeedSidecar = false } = requests
   const { workload } = outage
   const { container, path, rule } = containerForPort(outage, port)
+  const [ofSidecar] = earlySidecarCauses(outage, (server) => mayNeedSidecar && server === container)
+  if (ofSidecar) return ofSidecar
   const shutdownAt = (preStop: EarlyShutdown['preStop'], field: FieldPath): OutageCause => ({
     cause: {
       type: 'early-shutdown',
@@ -85,9 +90,8 @@ export function shutdownCause(outage: WorkloadOutage, { port, ingress, endpointD
   })
   if (workload.spec.terminationGracePeriodSeconds === 0)
     return shutdownAt('no-time', [...workload.specPath, 'terminationGracePeriodSeconds'])
-  const hook = container.lifecycle?.preStop
-  if (!hook) return shutdownAt('none', [...path, 'lifecycle'])
-  return shutdownAt(hook.sleep ? 'sleep' : 'runs-in-image', [...path, 'lifecycle', 'preStop'])
+  if (!hasPreStop(container)) return shutdownAt('none', [...path, 'lifecycle'])
+  return shutdownAt(preStopDoesWork(container) ? 'runs-in-image' : 'sleep', [...path, 'lifecycle', 'preStop'])
 }
 
 /** Why a Pod is Ready although it does not listen. */
@@ -112,6 +116,15 @@ interface SidecarRequests {
   readonly hasStopped: boolean
 }
 
+const atSidecar = (
+  { workload }: Containers,
+  { container, path, rule }: ContainerInfo,
+  order: Pick<SidecarOrder, 'type' | 'container' | 'isInferred'>,
+): OutageCause<SidecarOrder> => ({
+  cause: { ...order, sidecar: container.name, image: container.image, isSigtermKnown: Boolean(rule?.onSigterm) },
+  ...atWorkload(workload, ...path, 'name'),
+})
+
 /** Why a Pod receives requests while a sidecar that they need does not run. */
 export function sidecarCause(outage: WorkloadOutage, requests: SidecarRequests): OutageCause {
   const { port, sidecarPort, inferredSidecar, hasStopped } = requests
@@ -120,18 +133,31 @@ export function sidecarCause(outage: WorkloadOutage, requests: SidecarRequests):
   const isNeeded = (other: ContainerInfo): boolean =>
     sidecarPort === undefined ? other.rule?.meshProxy === true : declaresPort(other, sidecarPort)
   const inferred = others.find(({ container }) => container.name === inferredSidecar)
-  const { container, path, rule } = inferred ?? others.find(isNeeded) ?? others[0] ?? server
-  return {
-    cause: {
-      type: hasStopped ? 'sidecar-exits-first' : 'sidecar-starts-late',
-      sidecar: container.name,
-      container: server.container.name,
-      image: container.image,
-      isSigtermKnown: Boolean(rule?.onSigterm),
-      ...(inferred && { isInferred: true }),
-    },
-    ...atWorkload(outage.workload, ...path, 'name'),
-  }
+  const sidecar = inferred ?? others.find(isNeeded) ?? others[0] ?? server
+  const type = hasStopped ? 'sidecar-exits-first' : 'sidecar-starts-late'
+  return atSidecar(outage, sidecar, { type, container: server.container.name, ...(inferred && { isInferred: true }) })
+}
+
+/** A container without a preStop hook gets SIGTERM at once, while one with a hook still serves requests that may need it. */
+export function earlySidecarCauses(
+  outage: Containers,
+  needs: (server: Container, sidecar: Container) => boolean,
+): readonly OutageCause<SidecarOrder>[] {
+  const { containers } = outage.workload.spec
+  return containersWithRules(outage)
+    .filter(({ container }) => containers.includes(container) && !hasPreStop(container))
+    .flatMap((sidecar) => {
+      const server = containers.find((one) => hasPreStop(one) && needs(one, sidecar.container))
+      return server
+        ? atSidecar(outage, sidecar, { type: 'sidecar-exits-first', container: server.name, isInferred: true })
+        : []
+    })
+}
+
+/** A database proxy often has its port only in an argument, such as `--port=5432`. */
+export function likelyPortsOf({ ports = [], command = [], args = [] }: Container): readonly number[] {
+  const mentioned = [...command, ...args].join(' ').split(/\D+/).map(Number)
+  return ports.length > 0 ? ports.map(({ containerPort }) => containerPort) : mentioned
 }
 
 /** The probe for which the kubelet killed one of the workload's containers, if it did. */
@@ -193,11 +219,13 @@ export function undetectedHangCause(outage: WorkloadOutage, hang: Hang): OutageC
 
 const PULL_FAILURES: readonly (string | undefined)[] = ['ErrImagePull', 'ImagePullBackOff']
 
-/** Undefined unless a container of the Pod, which has run before, waits for its image. */
-export function pullPolicyCause({ workload, after }: WorkloadOutage, { pod }: OfPod): OutageCause | undefined {
-  const status = podAt(after, pod)?.status ?? {}
-  const waiting = appContainersFirst(workload).find(({ container }) =>
-    PULL_FAILURES.includes(statusOfContainer(status, container.name)?.state?.waiting?.reason),
+/** Undefined unless a container that is always pulled waits for its image, in `pod` or else in any Pod of the workload. */
+export function pullPolicyCause({ workload, after }: WorkloadOutage, { pod }: Partial<OfPod>): OutageCause | undefined {
+  const pods = pod === undefined ? after.pods : [podAt(after, pod) ?? []].flat()
+  const waitsIn = ({ status = {} }: Pod, { name }: Container): boolean =>
+    PULL_FAILURES.includes(statusOfContainer(status, name)?.state?.waiting?.reason)
+  const waiting = appContainersFirst(workload).find(
+    ({ container }) => isAlwaysPulled(container) && pods.some((one) => waitsIn(one, container)),
   )
   if (!waiting) return undefined
   return {

@@ -12,6 +12,7 @@ import {
 } from '../../../diagnosis/readiness/pod-problems.ts'
 import { podsOf, readinessIn, type StoreAddress } from '../../../diagnosis/readiness/readiness.ts'
 import { getObject } from '../../../etcd/store.ts'
+import { gracePeriodOf } from '../../../kinds/core/pod/lifecycle.ts'
 import { type Millis, minutes, seconds } from '../../../std/time.ts'
 import { AUTOSCALER_DELAY, isWithinAutoscalerRange } from './autoscalers.ts'
 import { createPacer, type Pacer } from './pacing.ts'
@@ -90,9 +91,7 @@ function timeToFail({ initialDelaySeconds = 0, periodSeconds = 10, failureThresh
 /** Long enough for every liveness probe to fail, and for the kubelet to restart the container. */
 function observationTime({ spec }: Pod): Millis {
   const probes = spec.containers.flatMap(({ livenessProbe }) => livenessProbe ?? [])
-  return (
-    Math.max(minutes(1), ...probes.map(timeToFail)) + seconds(spec.terminationGracePeriodSeconds ?? 30) + seconds(5)
-  )
+  return Math.max(minutes(1), ...probes.map(timeToFail)) + seconds(gracePeriodOf({ spec })) + seconds(5)
 }
 
 const totalRestarts = (pod: Pod): number => statusesOf(pod).reduce((sum, { restartCount }) => sum + restartCount, 0)

@@ -1,5 +1,6 @@
 /** Says why the catalogue withholds a remedy from a workload. */
 
+import { preStopDoesWork } from '../../../kinds/core/pod/lifecycle.ts'
 import { unique } from '../../../std/lists.ts'
 import type { RemedyName } from '../../model/fix-result.ts'
 import { budget } from './budget.ts'
@@ -41,14 +42,13 @@ export function declinedFor(target: Target): readonly Declined[] {
       declined(remedy, `does not get the remedy "${remedy}"`, '--skip-remedy leaves it out'),
     ),
     ...servers.flatMap((container) => {
-      const { name, lifecycle, readinessProbe } = container
-      const hasOtherHook = lifecycle?.preStop && !lifecycle.preStop.sleep
+      const { name, readinessProbe } = container
       const lacksPort = !readinessProbe && probePortsOf(target, container).length === 0
       return [
         ...declined(
           'pre-stop-sleep',
           'gets no preStop sleep',
-          hasOtherHook && `container "${name}" has a hook that a sleep would replace`,
+          preStopDoesWork(container) && `container "${name}" has a hook that a sleep would replace`,
         ),
         ...declined(
           'readiness-probe',

@@ -4,12 +4,13 @@
  * and a Check tries them in the order of `rank`.
  */
 
+import { DEFAULT_GRACE_SECONDS, gracePeriodOf, hasPreStop } from '../../../kinds/core/pod/lifecycle.ts'
 import type { Proposal, Target } from './remedy.ts'
-import { DEFAULT_GRACE_SECONDS, gracePeriodOf, longestSleepOf, setGracePeriod } from './shutdown.ts'
+import { longestSleepOf, setGracePeriod } from './shutdown.ts'
 
 export function gracePeriod({ workload }: Target): readonly Proposal[] {
   const current = gracePeriodOf(workload)
-  const hasHook = workload.spec.containers.some(({ lifecycle }) => lifecycle?.preStop)
+  const hasHook = workload.spec.containers.some(hasPreStop)
   const periods = [DEFAULT_GRACE_SECONDS, 60, 120].filter(
     (period) => period > Math.max(current, longestSleepOf(workload)),
   )

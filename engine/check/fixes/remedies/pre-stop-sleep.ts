@@ -1,21 +1,41 @@
 /** The remedy that keeps a terminating container serving until its endpoint is removed. */
-import { setField } from '../../model/remedy.ts'
+
+import type { ContainerWithPath } from '../../../api/pod-template.ts'
+import { gracePeriodOf, preStopDoesWork, preStopSleepSeconds } from '../../../kinds/core/pod/lifecycle.ts'
+import { type FieldChange, setField } from '../../model/remedy.ts'
 import { servesRequests } from './related-objects.ts'
 import { appContainersOf, type Proposal, type Target } from './remedy.ts'
-import { gracePeriodOf, setGracePeriod } from './shutdown.ts'
+import { setGracePeriod } from './shutdown.ts'
 
 const SLEEP_SECONDS = [5, 15] as const
 
 const VERSION_CAVEAT = 'The sleep action needs Kubernetes 1.30 or later.'
 
+/** A command stays a command, because the cluster may be too old for the sleep action. */
+function setSleep(
+  { workload: { manifest } }: Target,
+  { container, path }: ContainerWithPath,
+  seconds: number,
+): FieldChange {
+  const hook = [...path, 'lifecycle', 'preStop']
+  const command = container.lifecycle?.preStop?.exec?.command
+  if (!command) return setField(manifest, [...hook, 'sleep', 'seconds'], seconds)
+  const last = command.length - 1
+  return setField(
+    manifest,
+    [...hook, 'exec', 'command', last],
+    String(command[last]).replace(/[\d.]+[smh]?/, String(seconds)),
+  )
+}
+
 export function preStopSleep(target: Target, durations: readonly number[] = SLEEP_SECONDS): readonly Proposal[] {
   const { workload } = target
   const grace = gracePeriodOf(workload)
-  return appContainersOf(target).flatMap(({ container: { name, lifecycle }, path }) => {
+  return appContainersOf(target).flatMap(({ container, path }) => {
+    const { name, lifecycle } = container
     const hook = lifecycle?.preStop
-    // A hook that runs a command or sends a request does work that a sleep would not.
-    if (hook && !hook.sleep) return []
-    const longer = durations.filter((seconds) => seconds > Number(hook?.sleep?.seconds ?? 0))
+    if (preStopDoesWork(container)) return []
+    const longer = durations.filter((seconds) => seconds > preStopSleepSeconds(container))
     return longer.map((seconds, rank): Proposal => {
       // The sleep counts against the grace period. If it would take over half of it, the program keeps the time that it had.
       const longerGrace = grace < 2 * seconds ? seconds + Math.max(grace, SLEEP_SECONDS[0]) : undefined
@@ -25,7 +45,7 @@ export function preStopSleep(target: Target, durations: readonly number[] = SLEE
         container: name,
         summary: `give container "${name}" a preStop sleep of ${seconds}s${withGrace}`,
         changes: [
-          setField(workload.manifest, [...path, 'lifecycle', 'preStop', 'sleep', 'seconds'], seconds),
+          setSleep(target, { container, path }, seconds),
           ...(longerGrace ? [setGracePeriod(workload, longerGrace)] : []),
         ],
         parameters: { seconds, isNew: !hook },

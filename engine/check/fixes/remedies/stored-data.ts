@@ -1,5 +1,6 @@
 /** The signs that the Pods of a workload store data: in volumes, or in a database file that their settings name. */
 import type { PersistentVolume, PersistentVolumeClaim, Volume } from '../../../api/types.generated.ts'
+import { isForOneNode } from '../../../kinds/core/persistentvolume/access-modes.ts'
 import { jsonListAt, jsonTextAt } from '../../../std/json-value.ts'
 import type { Target } from './remedy.ts'
 import { settingsOf, textsOf } from './settings.ts'
@@ -38,7 +39,7 @@ function whyOnOneNode(source: object): string | undefined {
 function whyClaimIsExclusive({ workload: { namespace }, index }: Target, claimName: string): string | undefined {
   const claim = index.find<PersistentVolumeClaim>('PersistentVolumeClaim', namespace, claimName)?.object.spec
   const modes = claim?.accessModes ?? []
-  if (!modes.some((mode) => mode.endsWith('Many'))) return `is ${modes[0] ?? 'not known to be ReadWriteMany'}`
+  if (isForOneNode(modes)) return `is ${modes[0] ?? 'not known to be ReadWriteMany'}`
   for (const { name, object } of index.all<PersistentVolume>('PersistentVolume')) {
     const spec = object.spec ?? {}
     const isAvailable = spec.claimRef

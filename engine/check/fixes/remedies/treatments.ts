@@ -4,11 +4,11 @@
  */
 import type { DomainType } from '../../../diagnosis/outages/causes.ts'
 import type { IncidentCause } from '../../../diagnosis/outages/traffic/causes.ts'
+import { DEFAULT_GRACE_SECONDS } from '../../../kinds/core/pod/lifecycle.ts'
 import { unique } from '../../../std/lists.ts'
 import { getOwn } from '../../../std/own.ts'
 import type { RemedyName } from '../../model/fix-result.ts'
 import type { Adjustment, RemedyParameters, TypedRemedy } from './remedy.ts'
-import { DEFAULT_GRACE_SECONDS } from './shutdown.ts'
 
 /** What was seen of a workload, if the diagnosis names no cause. */
 type Observed =

@@ -2,12 +2,12 @@
 
 import { clusterNodes } from '../../../diagnosis/lookup/cluster-state.ts'
 import { explainOutage } from '../../../diagnosis/outages/explain.ts'
+import { gracePeriodOf } from '../../../kinds/core/pod/lifecycle.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { distinctBy } from '../../../std/lists.ts'
 import { shellWord } from '../../../std/shell-word.ts'
 import { nodeOf } from '../../deploy/monitor/workload.ts'
 import { budgetsOf } from '../../fixes/remedies/related-objects.ts'
-import { gracePeriodOf } from '../../fixes/remedies/shutdown.ts'
 import type { RunningWorkload } from '../experiment/dependents.ts'
 import type { ExpectationWatch, ExperimentFamily, Observation, Subject, Suspect } from '../experiment/experiment.ts'
 import { jobsUnderBudgetOf } from '../experiment/suspects/budgets.ts'

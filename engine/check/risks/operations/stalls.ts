@@ -1,5 +1,6 @@
 /** A program that hangs: whether its Pod is taken out and restarted, and what happens to its callers. */
 import type { Container } from '../../../api/types.generated.ts'
+import { DEFAULT_GRACE_SECONDS, secondsAllowedBy } from '../../../kinds/core/pod/lifecycle.ts'
 import { stateOf } from '../../fixes/remedies/single-instance.ts'
 import { runningWorkloadsOf } from '../experiment/dependents.ts'
 import type { ExpectationWatch, Experiment, ExperimentFamily, Subject, Suspect } from '../experiment/experiment.ts'
@@ -7,7 +8,7 @@ import { endsHangOf } from '../experiment/lost-safeguards.ts'
 import { noticesHang } from '../experiment/suspects/hangs.ts'
 import { faultTargetOf } from '../experiment/targets.ts'
 import { mainContainersOf, type SubjectContainer, someStatus } from '../unknowns/containers.ts'
-import { secondsText, toleranceOf } from '../unknowns/probes.ts'
+import { secondsText } from '../unknowns/probes.ts'
 import { faultOnAllPods, titlesOf } from './steps.ts'
 
 type Probes = Pick<Container, 'livenessProbe' | 'readinessProbe'>
@@ -22,10 +23,10 @@ const MIN_HANG_SECONDS = 120
 const MAX_HANG_SECONDS = 900
 
 /** It outlasts the liveness probe, and the grace period, for which a hung program ignores SIGTERM. */
-export function hangSecondsFor({ livenessProbe: probe }: Probes, gracePeriod = 30): number {
+export function hangSecondsFor({ livenessProbe: probe }: Probes, gracePeriod = DEFAULT_GRACE_SECONDS): number {
   if (!probe || !noticesHang(probe)) return MIN_HANG_SECONDS
   const attempt = Math.max(probe.periodSeconds || 10, probe.timeoutSeconds || 1)
-  const detection = (probe.initialDelaySeconds ?? 0) + toleranceOf({ ...probe, periodSeconds: attempt }) + 2 * attempt
+  const detection = secondsAllowedBy({ ...probe, periodSeconds: attempt }) + 2 * attempt
   const seconds = 60 * Math.ceil((detection + (probe.terminationGracePeriodSeconds ?? gracePeriod) + 10) / 60)
   return Math.min(MAX_HANG_SECONDS, Math.max(MIN_HANG_SECONDS, seconds))
 }

@@ -1,6 +1,7 @@
 /** A probe that calls a dependency fails in every Pod at once when that dependency is slow. */
 import { HEALTH_CHECK } from '../../../images/grpc-health.ts'
 import { productOf, wordsOf } from '../../../images/products/recognize.ts'
+import { toleranceOf } from '../../../kinds/core/pod/lifecycle.ts'
 import { type JsonObject, jsonKeysAt, jsonListAt, jsonTextAt } from '../../../std/json-value.ts'
 import { pathKeyFor } from '../../../traffic/paths.ts'
 import { servesRequests } from '../../fixes/remedies/related-objects.ts'
@@ -18,15 +19,7 @@ import {
   somePod,
   subjectContainersOf,
 } from './containers.ts'
-import {
-  connectOnlyFixes,
-  type ProbeField,
-  pathName,
-  probedPathOf,
-  restartWatch,
-  secondsText,
-  toleranceOf,
-} from './probes.ts'
+import { connectOnlyFixes, type ProbeField, pathName, probedPathOf, restartWatch, secondsText } from './probes.ts'
 
 interface Dependency {
   readonly name: string

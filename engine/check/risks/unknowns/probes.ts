@@ -1,5 +1,3 @@
-/** What the probes of a container ask for, how much they tolerate, and how a fix changes them. */
-import type { Probe } from '../../../api/types.generated.ts'
 import { HEALTH_CHECK } from '../../../images/grpc-health.ts'
 import { probedRequestOf } from '../../../node/programs/stand-in/probed-request.ts'
 import { formatDuration } from '../../../std/duration.ts'
@@ -23,10 +21,6 @@ export function probedPathOf({ spec }: SubjectContainer, field: ProbeField): str
 }
 
 export const pathName = (path: string): string => (path === HEALTH_CHECK ? 'the gRPC health check' : path)
-
-/** The seconds from the first failure of the probe to the one at which the kubelet acts. */
-export const toleranceOf = ({ periodSeconds, failureThreshold }: Probe): number =>
-  (periodSeconds || 10) * ((failureThreshold || 3) - 1)
 
 /** Replaces the handler of the probe. The owner has a better choice, a path that calls nothing, but only the owner knows one. */
 export function connectOnlyFixes(

@@ -1,18 +1,14 @@
 /** A container that needs longer to finish its work than its grace period leaves is killed in the middle of it. */
+
+import { DEFAULT_GRACE_SECONDS, gracePeriodOf, preStopSleepSeconds } from '../../../kinds/core/pod/lifecycle.ts'
 import { parseDuration } from '../../../std/duration.ts'
 import { jsonTextAt } from '../../../std/json-value.ts'
-import { DEFAULT_GRACE_SECONDS, gracePeriodOf, setGracePeriod } from '../../fixes/remedies/shutdown.ts'
+import { setGracePeriod } from '../../fixes/remedies/shutdown.ts'
 import type { RiskCondition } from '../../model/risk-report.ts'
 import type { Experiment, ExperimentFamily } from '../experiment/experiment.ts'
 import { isKnown, mainContainersOf, questionAbout, rolloutOf, type SubjectContainer, someStatus } from './containers.ts'
 import { longWorkEvidenceOf } from './evidence.ts'
 import { secondsText } from './probes.ts'
-
-/** The grace period includes the preStop hook. */
-function hookSecondsOf({ spec }: SubjectContainer): number {
-  const { sleep, exec } = spec.lifecycle?.preStop ?? {}
-  return Number(sleep?.seconds ?? /\bsleep (\d+)/.exec(exec?.command?.join(' ') ?? '')?.[1] ?? 0)
-}
 
 interface Shutdown {
   readonly container: SubjectContainer
@@ -40,7 +36,7 @@ const MIN_WAIT_SECONDS = 2
 
 function shutdownOf(container: SubjectContainer): Shutdown | undefined {
   const grace = gracePeriodOf(container.workload)
-  const hook = hookSecondsOf(container)
+  const hook = preStopSleepSeconds(container.spec)
   const left = Math.max(MIN_WAIT_SECONDS, grace - hook)
   if (isKnown(container, 'onSigterm')) {
     const stated = parseDuration(jsonTextAt(container.rule, 'onSigterm', 'exitAfter'))
@@ -56,7 +52,7 @@ function shutdownOf(container: SubjectContainer): Shutdown | undefined {
 function experimentOf({ container, length, condition }: Shutdown): Experiment {
   const { workload, name } = container
   const grace = gracePeriodOf(workload)
-  const hook = hookSecondsOf(container)
+  const hook = preStopSleepSeconds(container.spec)
   const period = 30 * Math.ceil((hook + length + 10) / 30)
   const suspect = {
     type: 'slow-shutdown',

@@ -3,6 +3,8 @@
  *
  * Without any hint of a slow start, the question is asked about one entry point, and only if the report has room for it.
  */
+
+import { secondsAllowedBy } from '../../../kinds/core/pod/lifecycle.ts'
 import { parseDuration } from '../../../std/duration.ts'
 import { jsonMapAt, jsonTextAt } from '../../../std/json-value.ts'
 import { setField } from '../../model/remedy.ts'
@@ -17,7 +19,7 @@ import {
   subjectContainersOf,
 } from './containers.ts'
 import { slowStartEvidenceOf } from './evidence.ts'
-import { secondsText, toleranceOf } from './probes.ts'
+import { secondsText } from './probes.ts'
 
 /** A probe that waits longer than this was set up for a slow start. */
 const GENEROUS_SECONDS = 60
@@ -25,7 +27,7 @@ const GENEROUS_SECONDS = 60
 /** The seconds after which the kubelet may kill a container that does not listen yet. */
 function allowanceOf({ spec }: SubjectContainer): number {
   const probe = spec.startupProbe ?? spec.livenessProbe
-  return probe ? (probe.initialDelaySeconds ?? 0) + toleranceOf(probe) : Infinity
+  return probe ? secondsAllowedBy(probe) : Infinity
 }
 
 /** The longest that the user gave, in seconds. */

@@ -1,10 +1,12 @@
 /** A liveness probe that tolerates only a few seconds turns a short slowdown, as under a burst of load, into a restart of every Pod. */
+
+import { toleranceOf } from '../../../kinds/core/pod/lifecycle.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { setField } from '../../model/remedy.ts'
 import { isNeeded } from '../experiment/dependents.ts'
 import type { Experiment, ExperimentFamily } from '../experiment/experiment.ts'
 import { mainContainersOf, pathStep, type SubjectContainer } from './containers.ts'
-import { probedPathOf, restartWatch, secondsText, toleranceOf } from './probes.ts'
+import { probedPathOf, restartWatch, secondsText } from './probes.ts'
 
 /** With its defaults, a probe tolerates 20 seconds. */
 const STRICT_TOLERANCE_SECONDS = 10

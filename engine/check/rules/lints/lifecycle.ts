@@ -2,6 +2,7 @@
 
 import { allContainers } from '../../../api/pod-template.ts'
 import type { Container, Job, Pod } from '../../../api/types.generated.ts'
+import { DEFAULT_GRACE_SECONDS, gracePeriodOf, preStopSleepSeconds } from '../../../kinds/core/pod/lifecycle.ts'
 import { type JsonValue, jsonEquals } from '../../../std/json-value.ts'
 import { asWritten } from '../../model/as-written.ts'
 import type { Manifest } from '../../model/manifest.ts'
@@ -49,15 +50,9 @@ const unknownProbePorts = (container: Container, { lintInput }: LintContext): Li
     ]
   })
 
-/** Also reads a command such as `sh -c "sleep 30"`, which was the only way to wait before the sleep action existed. */
-function preStopSeconds({ lifecycle }: Container): number {
-  const { sleep, exec } = lifecycle?.preStop ?? {}
-  return sleep?.seconds ?? Number(/\bsleep\s+(\d+)/.exec(exec?.command?.join(' ') ?? '')?.[1] ?? 0)
-}
-
 function slowPreStop(container: Container, { pod }: LintContext): LintResult {
-  const sleep = preStopSeconds(container)
-  const grace = pod?.spec.terminationGracePeriodSeconds ?? 30
+  const sleep = preStopSleepSeconds(container)
+  const grace = pod ? gracePeriodOf(pod) : DEFAULT_GRACE_SECONDS
   return (
     sleep > 0 &&
     sleep >= grace &&

@@ -10,6 +10,7 @@ import type {
   VolumeMount,
 } from '../../../api/types.generated.ts'
 import type { World } from '../../../cluster/world.ts'
+import { isForOneNode } from '../../../kinds/core/persistentvolume/access-modes.ts'
 import { specWithStorageClass, storageClassNameOf } from '../../../kinds/core/persistentvolume/storage-class.ts'
 import { isDefaultStorageClass } from '../../../kinds/storage/storageclass/default-class.ts'
 import { findStorageClass } from '../../deploy/setup/storage-classes.ts'
@@ -72,7 +73,7 @@ export function isNewDisk(
   { lintInput }: LintContext,
 ): boolean {
   // Such a claim gets a copy of other data, an existing volume, or shared storage.
-  if (dataSource || selector || !accessModes.every((mode) => mode.startsWith('ReadWriteOnce'))) return false
+  if (dataSource || selector || !isForOneNode(accessModes)) return false
   const stored = storedObject<StorageClass>(
     lintInput.world,
     'storageclasses.storage.k8s.io',

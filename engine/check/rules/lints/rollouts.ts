@@ -8,6 +8,7 @@ import type { StallCause } from '../../../diagnosis/outages/causes.ts'
 import type { WorkloadOutage } from '../../../diagnosis/outages/outage.ts'
 import { creationRefusalOf, stallCause } from '../../../diagnosis/outages/replacements.ts'
 import { parseAttachFailure, parsePodRefusal, parseSchedulerMessage } from '../../../diagnosis/reports/symptoms.ts'
+import { isForOneNode } from '../../../kinds/core/persistentvolume/access-modes.ts'
 import { specWithStorageClass } from '../../../kinds/core/persistentvolume/storage-class.ts'
 import { memoize } from '../../../std/cache.ts'
 import { scaledIntOrString } from '../../../std/int-or-string.ts'
@@ -54,7 +55,7 @@ const claimsOfVolumes = (
 /** The access modes of a claim that was assumed to exist are a guess. */
 const hasExclusiveVolume = ({ world, isApplied }: IndexedLintInput, { metadata, spec }: Pod): boolean =>
   claimsOfVolumes(world, metadata.namespace, spec).some(
-    (claim) => claim && isApplied(claim) && claim.spec?.accessModes?.every((mode) => mode.startsWith('ReadWriteOnce')),
+    (claim) => claim?.spec?.accessModes && isApplied(claim) && isForOneNode(claim.spec.accessModes),
   )
 
 function mayGetStuck(lintInput: IndexedLintInput, entry: AppliedObject): boolean {

@@ -2,7 +2,7 @@
 
 import { proxyBackendsOf } from '../../../cluster/traffic/observer/backends.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'
-import { containerForPort } from '../../../diagnosis/outages/containers.ts'
+import { containerForPort, likelyPortsOf } from '../../../diagnosis/outages/containers.ts'
 import type { DeployedCluster } from '../../deploy/cluster/deploy.ts'
 import { receivedContainerOf } from '../../deploy/container/received-container.ts'
 import type { Route } from '../../deploy/monitor/routes.ts'
@@ -22,12 +22,7 @@ export function withNeededSidecars(
   if (server.rule?.paths) return route
   const called = calledLoopbackPortsOf(receivedContainerOf(workload, server, [setup.input]))
   const neededSidecars = workload.spec.containers
-    .filter(({ name, ports = [], command = [], args = [] }) => {
-      // A database proxy often has its port only in an argument, such as `--port=5432`.
-      const mentioned = [...command, ...args].join(' ').split(/\D+/).map(Number)
-      const own = ports.length > 0 ? ports.map(({ containerPort }) => containerPort) : mentioned
-      return name !== server.container.name && own.some((port) => called.includes(port))
-    })
+    .filter((one) => one.name !== server.container.name && likelyPortsOf(one).some((port) => called.includes(port)))
     .map(({ name }) => name)
   return neededSidecars.length > 0 ? { ...route, neededSidecars } : route
 }

@@ -2,8 +2,8 @@
 
 import type { Container, Pod } from '../../../api/types.generated.ts'
 import { REVISION_HASH_LABEL } from '../../../api/well-known-names.ts'
+import { secondsAllowedBy } from '../../../kinds/core/pod/lifecycle.ts'
 import { stringifyJson } from '../../../std/int64.ts'
-import { secondsAllowedBy } from '../../lookup/container-kills.ts'
 import { secondsSince } from '../../lookup/recorded-events.ts'
 import type { Cause } from '../../model/cause.ts'
 import { type Chain, rootOf } from '../../model/chain.ts'

@@ -2,8 +2,9 @@
 
 import type { FieldPath } from '../../../api/pod-template.ts'
 import type { Event } from '../../../api/types.generated.ts'
+import { secondsAllowedBy } from '../../../kinds/core/pod/lifecycle.ts'
 import { portNumber } from '../../../node/kubelet/kuberuntime/container-ports.ts'
-import { killsOf, secondsAllowedBy } from '../../lookup/container-kills.ts'
+import { killsOf } from '../../lookup/container-kills.ts'
 import type { ProbeCause, ProbeField } from '../../model/causes/workloads.ts'
 import type { Link } from '../../model/chain.ts'
 import type { ProbeFaultType } from '../../readiness/container-fault.ts'

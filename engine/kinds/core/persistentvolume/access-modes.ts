@@ -1,5 +1,5 @@
 /**
- * The abbreviations of access modes in tables.
+ * What access modes allow, and their abbreviations in tables.
  *
  * Upstream: pkg/apis/core/helper/helpers.go (GetAccessModesAsString)
  */
@@ -15,3 +15,7 @@ export const accessModesText = (modes: readonly string[] = []): string =>
     .filter(([mode]) => modes.includes(mode))
     .map(([, short]) => short)
     .join(',')
+
+/** Whether only one node at a time can use the volume. */
+export const isForOneNode = (modes: readonly string[] = []): boolean =>
+  modes.every((mode) => mode.startsWith('ReadWriteOnce'))

@@ -3,6 +3,7 @@
  * outage. The times are steps of the experiment, so they need no deployment of their own, and a saved Check has them too.
  */
 import type { Container } from '../../../../api/types.generated.ts'
+import { secondsAllowedBy } from '../../../../kinds/core/pod/lifecycle.ts'
 import { memoize } from '../../../../std/cache.ts'
 import { groupBy } from '../../../../std/group-by.ts'
 import { type JsonObject, jsonTextAt } from '../../../../std/json-value.ts'
@@ -24,8 +25,7 @@ const ASSUMED_SECONDS = 10
 export function assumedSecondsOf({ startupProbe, livenessProbe }: Container): number {
   const probe = startupProbe ?? livenessProbe
   if (!probe) return ASSUMED_SECONDS
-  const allowance = (probe.initialDelaySeconds ?? 0) + (probe.periodSeconds || 10) * ((probe.failureThreshold || 3) - 1)
-  return Math.min(ASSUMED_SECONDS, Math.floor(allowance / 2))
+  return Math.min(ASSUMED_SECONDS, Math.floor(secondsAllowedBy(probe) / 2))
 }
 
 /** A start-up time would replace a modelled program with a stand-in, and a CPU limit can stretch a start whose `cpu` is stated. */
