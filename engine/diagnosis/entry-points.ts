@@ -1,6 +1,7 @@
 /** What the part `diagnosis` provides. */
 export { diagnose } from './diagnose.ts'
 export { observationsOf } from './observations/observations.ts'
+export { proposalsFor } from './remedies/proposals.ts'
 export { diagnoseTerminal } from './terminal/last-line.ts'
 export { runWhy } from './terminal/why.ts'
 export { answerOf } from './text/answer.ts'

@@ -1,11 +1,12 @@
 /** Records the run in which a task of an exercise has failed, for the player. It names no cure, because finding one is the exercise. */
 import type { KubeObject } from '../../../engine/api/object.ts'
 import type { Marker, PropertyState, RecordedRun, Sentence } from '../../../engine/check/model/recorded-run.ts'
+import { watchPast } from '../../../engine/check/specs/causes/watch.ts'
 import { credentialMask } from '../../../engine/check/specs/explain/mask-credentials.ts'
 import { untranslated } from '../../../engine/check/specs/playback/properties/phrases.ts'
 import { framedMoments } from '../../../engine/check/specs/playback/record/moments.ts'
 import { stepLabel } from '../../../engine/check/specs/playback/story/labels.ts'
-import { tellStory, watchStory } from '../../../engine/check/specs/playback/story/story.ts'
+import { tellStory } from '../../../engine/check/specs/playback/story/story.ts'
 import type { History } from '../../../engine/cluster/history.ts'
 import { withoutInternet } from '../../../engine/cluster/internet.ts'
 import { storeOf, type World } from '../../../engine/cluster/world.ts'
@@ -75,9 +76,9 @@ function stepAt(
 function followSteps(
   states: readonly ReplayedState[],
   task: Task,
-): { readonly watch: ReturnType<typeof watchStory>; readonly markers: readonly Marker[] } {
+): { readonly watch: ReturnType<typeof watchPast>; readonly markers: readonly Marker[] } {
   const start = states[0]!.world
-  const watch = watchStory(learnerSnapshot(start))
+  const watch = watchPast(learnerSnapshot(start))
   const markers: Marker[] = []
   for (const [index, { world, fact }] of states.entries()) {
     const at = world.now - start.now

@@ -27,7 +27,9 @@ import { indexManifests } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { RecordedRun } from '../../model/recorded-run.ts'
 import type { ObjectChange } from '../../model/remedy.ts'
-import type { Reason } from '../causes/words/model.ts'
+import type { RunCause } from '../../model/run-cause.ts'
+
+type Reason = Pick<RunCause, 'sentence' | 'cure'>
 
 /** `unknown`: the replay could not be made, or says nothing about the expectation. `untested`: the changes disable a step. */
 export type ReplayOutcome =
@@ -114,7 +116,7 @@ function causeHiddenBy(passed: CandidateSet, request: AdviceRequest, leads: read
   if (scaling.length === 0 || lacksCapacity(leads)) return undefined
   const { cause, cure, moments } = request.story()
   const changes = passed.flatMap((candidate) => candidate.changes)
-  if (cause && hidesCause(changes, blamedSettingOf({ moments }))) return { cause, cure: cure?.sentence }
+  if (cause && hidesCause(changes, blamedSettingOf({ moments }))) return { sentence: cause, cure: cure?.sentence }
   return scaling
     .flatMap(({ workload }) => workload ?? [])
     .map(request.lastingFaultOf)
@@ -122,7 +124,11 @@ function causeHiddenBy(passed: CandidateSet, request: AdviceRequest, leads: read
 }
 
 /** More Pods have only hidden the cause, so the other changes are tried without them. */
-function adviceWithoutMorePods(request: AdviceRequest, search: Search, { cause, cure }: Reason): ViolationAdvice {
+function adviceWithoutMorePods(
+  request: AdviceRequest,
+  search: Search,
+  { sentence: cause, cure }: Reason,
+): ViolationAdvice {
   const others = search.sets
     .map((set) => set.filter(({ changes }) => !changes.some(addsPods)))
     .filter((set) => isWorthReplay(set, search.targets))

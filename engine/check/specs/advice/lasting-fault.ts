@@ -4,12 +4,12 @@ import { podsByWorkload } from '../../../cluster/pod-workloads.ts'
 import type { World } from '../../../cluster/world.ts'
 import { isNodeUp } from '../../../diagnosis/lookup/cluster-state.ts'
 import { isReadyReplica } from '../../deploy/monitor/workload.ts'
-import { diagnosedReason } from '../causes/words/diagnosed.ts'
-import type { Reason } from '../causes/words/model.ts'
+import type { RunCause } from '../../model/run-cause.ts'
+import { diagnosedCause } from '../causes/words/diagnosed.ts'
 
 /** @param world The cluster after the time for a recovery. A Pod that lacks a working node does not count, as replicas do help with that. */
-export function lastingFaultOf(world: World, workload: string): Reason | undefined {
+export function lastingFaultOf(world: World, workload: string): RunCause | undefined {
   const pods = podsByWorkload(world).get(workload) ?? []
   const placed = pods.filter((pod) => !isDeleting(pod) && pod.spec.nodeName && isNodeUp(world, pod.spec.nodeName))
-  return pods.some(isReadyReplica) ? undefined : diagnosedReason(world, placed)
+  return pods.some(isReadyReplica) ? undefined : diagnosedCause(world, placed)
 }

@@ -15,9 +15,9 @@ import type { Millis } from '../../../std/time.ts'
 import type { CheckRun, RunListener } from '../run/check-run.ts'
 import { relatedTo } from '../verdicts/timeline/timeline.ts'
 import { type RecordedEntry, writeRecorder } from '../verdicts/timeline/write-entries.ts'
-import type { Past, StoryAction, StoryWrite } from './words/model.ts'
+import type { Past, PastAction, PastWrite } from './words/model.ts'
 
-export interface StoryWatch extends Required<Pick<RunListener, 'onStart' | 'onFact' | 'onStep' | 'onOverload'>> {
+export interface PastWatch extends Required<Pick<RunListener, 'onStart' | 'onFact' | 'onStep' | 'onOverload'>> {
   readonly initial: Snapshot
   readonly latest: () => World
   /** The last recorded world up to this time, but none before `earliest`. */
@@ -29,7 +29,7 @@ function concerning(
   objects: readonly KubeObject[],
   initial: Snapshot,
   world: World,
-  all: readonly StoryWrite[],
+  all: readonly PastWrite[],
 ): Pick<Past, 'workloads' | 'writes'> {
   const resources = ['pods', 'replicasets.apps', 'jobs.batch', 'cronjobs.batch', ...WORKLOAD_RESOURCES]
   const stored = [initial, { ...initial, world }].flatMap((view) =>
@@ -52,19 +52,19 @@ function concerning(
   return { workloads: distinctBy(tops, shortTitle), writes: all.filter(({ object }) => isRelated(object)) }
 }
 
-const isEdit = ({ actor, object, detail }: StoryWrite): boolean =>
+const isEdit = ({ actor, object, detail }: PastWrite): boolean =>
   ['kubectl', 'helm'].includes(actor) &&
   ['updated', 'deleted'].includes(detail.type) &&
   !['Pod', 'Node'].includes(object.kind) &&
   object.metadata.labels?.owner !== 'helm'
 
 /** Without a Check, call `onStep` before each step or fault, and `onFact` after each fact. */
-export function watchStory(initial: Snapshot): StoryWatch {
+export function watchPast(initial: Snapshot): PastWatch {
   const entries: RecordedEntry[] = []
   const recordWrites = writeRecorder(entries, initial.world.now)
-  const transitions: Pick<StoryWrite, 'before' | 'world'>[] = []
-  const actions: StoryAction[] = []
-  const starting: Pick<StoryAction, 'step' | 'isOverload'>[] = []
+  const transitions: Pick<PastWrite, 'before' | 'world'>[] = []
+  const actions: PastAction[] = []
+  const starting: Pick<PastAction, 'step' | 'isOverload'>[] = []
   const instants = [initial.world]
   let run: CheckRun | undefined
   return {

@@ -1,6 +1,6 @@
 /** Tells of a permission that is granted or missing, and of a request that the API server should have refused. */
 
-import { type KubeObject, keyFor } from '../../../../api/object.ts'
+import type { KubeObject } from '../../../../api/object.ts'
 import type { FieldPath } from '../../../../api/pod-template.ts'
 import type { PolicyRule } from '../../../../api/types.generated.ts'
 import { type Attributes, grantsFor, ruleAllows } from '../../../../apiserver/rbac.ts'
@@ -8,21 +8,19 @@ import { policyOf } from '../../../../cluster/rbac-policy.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
 import { type AccessQuery, attributesOf, isAuthorized } from '../../../../conditions/functions/access.ts'
 import { grantedVariantsOf } from '../../../../conditions/functions/banned-access.ts'
-import { type Chain, rootOf } from '../../../../diagnosis/model/chain.ts'
 import { code, fullCode, named } from '../../../../diagnosis/text/cause-text.ts'
 import { getObject, listObjects } from '../../../../etcd/store.ts'
-import { type JsonObject, jsonListAt } from '../../../../std/json-value.ts'
+import { jsonListAt } from '../../../../std/json-value.ts'
 import { unique } from '../../../../std/lists.ts'
 import { joinWords } from '../../../../std/sentences.ts'
-import { allowingRoleRule } from '../../../fixes/remedies/violation-leads.ts'
 import type { MomentSubject } from '../../../model/recorded-run.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
 import type { UnrefusedRequest } from '../../explain/explanation.ts'
-import { lastingChains, reasonOfChain } from '../words/diagnosed.ts'
-import type { Breach, Reason } from '../words/model.ts'
-import { fieldEdit } from '../words/patch.ts'
+import { causeOfChain, lastingChains } from '../words/diagnosed.ts'
+import type { Breach } from '../words/model.ts'
 import { kindAndName, objectList, paragraph, say, settingText, subjectAt, subjectFor, zh } from '../words/sentences.ts'
 
-function grantReason(world: World, attributes: Attributes, who: string): Reason | undefined {
+function grantCause(world: World, attributes: Attributes, who: string): RunCause | undefined {
   const allows = (rule: PolicyRule): boolean => ruleAllows(rule, attributes)
   const [grant, ...others] = grantsFor(policyOf(world), attributes.user, attributes.namespace).filter(({ rules }) =>
     rules.some(allows),
@@ -41,7 +39,8 @@ function grantReason(world: World, attributes: Attributes, who: string): Reason 
   const namespace = binding.roleRef.kind === 'Role' ? binding.metadata.namespace! : 'default'
   const isEverywhere = binding.kind === 'ClusterRoleBinding'
   return {
-    cause: paragraph(
+    type: 'rbac-grants-access',
+    sentence: paragraph(
       say(
         `${title} gives ${who} the ${role}${isEverywhere ? ' in every namespace' : ''}, and that role has the rule ${code(rule)}.`,
         `${title}${isEverywhere ? '在所有命名空间中' : ''}把${role}授予了${who}，而该角色包含规则${code(rule)}。`,
@@ -65,14 +64,6 @@ function grantReason(world: World, attributes: Attributes, who: string): Reason 
   }
 }
 
-/** A separate rule grants only the request. Widening an existing rule could grant more. */
-function missingRuleEdits(world: World, chain: Chain, rule: JsonObject): Reason['patch'] {
-  const { object } = rootOf(chain)
-  const role =
-    object?.kind.endsWith('Role') && getObject(storeOf(world), object.resource, keyFor(object.namespace, object.name))
-  return role ? [fieldEdit(role, ['rules'], [...jsonListAt(role, 'rules'), rule])] : undefined
-}
-
 export function accessBreach(world: World, query: AccessQuery, isGranted: boolean): Breach {
   const [variant] = isGranted && !isAuthorized(world, query) ? grantedVariantsOf(world, query) : []
   const attributes = attributesOf(policyOf(world), variant?.access ?? query)
@@ -93,7 +84,7 @@ export function accessBreach(world: World, query: AccessQuery, isGranted: boolea
       `${who} is allowed to ${action} ${where.en}, and should not be.`,
       `${who}可以${zh(where)}执行${action}，而这本应被禁止。`,
     )
-    return { ...about, sentence, reason: grantReason(world, attributes, who) }
+    return { ...about, sentence, cause: grantCause(world, attributes, who) }
   }
   const request = { user: user.name, userGroups: user.groups, verb, group, resource, namespace, name }
   const [chain] = lastingChains(world, { type: 'access', request })
@@ -104,17 +95,14 @@ export function accessBreach(world: World, query: AccessQuery, isGranted: boolea
   return {
     ...about,
     sentence,
-    reason: chain && {
-      ...reasonOfChain(world, chain),
-      patch: missingRuleEdits(world, chain, allowingRoleRule(attributes)),
-    },
+    cause: chain && causeOfChain(world, chain),
   }
 }
 
-function impersonationReason(
+function impersonationCause(
   world: World,
   { impersonated, verb, group, resource: full, namespace, name }: UnrefusedRequest,
-): Reason | undefined {
+): RunCause | undefined {
   const [, accountNamespace, account] = /^system:serviceaccount:([^:]+):(.+)$/.exec(impersonated) ?? []
   const groups = [
     'system:authenticated',
@@ -122,7 +110,7 @@ function impersonationReason(
   ]
   const [resource = '', subresource = ''] = full.split('/')
   const attributes = { user: { name: impersonated, groups }, verb, group, resource, subresource, namespace, name }
-  return grantReason(
+  return grantCause(
     world,
     attributes,
     named({ kind: account ? 'ServiceAccount' : 'User', name: account ?? impersonated }),
@@ -153,11 +141,12 @@ function guardsOf(world: World, { resource, namespace }: UnrefusedRequest): read
   ].slice(0, 3)
 }
 
-function admissionReason(world: World, request: UnrefusedRequest): Reason {
+function admissionCause(world: World, request: UnrefusedRequest): RunCause {
   const subjects = guardsOf(world, request)
   if (subjects.length === 0)
     return {
-      cause: say(
+      type: 'request-not-guarded',
+      sentence: say(
         'Nothing guards against this request: no Pod Security level, admission policy, quota or disruption budget applies to it.',
         '没有任何机制拦截这个请求：没有适用于它的Pod安全级别、准入策略、配额或干扰预算。',
       ),
@@ -170,7 +159,8 @@ function admissionReason(world: World, request: UnrefusedRequest): Reason {
     ({ kind, key, detail }) => `${named({ kind, name: key })}${detail ? ` (${code(detail)})` : ''}`,
   )
   return {
-    cause: say(
+    type: 'request-not-guarded',
+    sentence: say(
       `Only ${joinWords(guards, 'and')} could have stopped the request, and that setting lets it pass.`,
       `能拦截这个请求的只有${guards.join('、')}，而该设置放行了它。`,
     ),
@@ -197,8 +187,9 @@ export function refusalBreach(world: World, expected: string, request: Unrefused
         `The API server refuses the request to ${action}, but not with ${fullCode(expected)}.`,
         `API服务器拒绝了${action}请求，但理由不是${fullCode(expected)}。`,
       ),
-      reason: {
-        cause: say(
+      cause: {
+        type: 'refused-for-other-reason',
+        sentence: say(
           `Something else refuses it first: ${fullCode(request.error)}.`,
           `它先因别的原因被拒绝了：${fullCode(request.error)}。`,
         ),
@@ -210,6 +201,6 @@ export function refusalBreach(world: World, expected: string, request: Unrefused
       `The API server accepts the request to ${action}. It should have refused it with ${fullCode(expected)}.`,
       `API服务器接受了${action}请求，而它本应以${fullCode(expected)}为由拒绝。`,
     ),
-    reason: (request.impersonated && impersonationReason(world, request)) || admissionReason(world, request),
+    cause: (request.impersonated && impersonationCause(world, request)) || admissionCause(world, request),
   }
 }

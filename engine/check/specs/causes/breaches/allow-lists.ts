@@ -10,28 +10,30 @@ import type { Snapshot } from '../../../../conditions/functions/objects.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { capitalize } from '../../../../std/sentences.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
-import type { Breach, Reason } from '../words/model.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
+import type { Breach } from '../words/model.ts'
 import { kindAndName, say, subjectFor, zh } from '../words/sentences.ts'
 import { accessBreach } from './access.ts'
-import { allowingRuleReason, clientWords, HOST_NETWORK_CLIENT, unselectedReason } from './connections.ts'
+import { allowingRuleCause, clientWords, HOST_NETWORK_CLIENT, unselectedCause } from './connections.ts'
 
 function endWords(snapshot: Snapshot, end: End): Sentence {
   const client = clientAt(snapshot, end)
   return client ? clientWords(client) : say(`the outside address ${code(end.address)}`, `外部地址${code(end.address)}`)
 }
 
-function connectionReason(
+function connectionCause(
   { world }: Snapshot,
   { entries }: ConnectionList,
   { source, target, type, isOpen, rule }: WrongConnection,
-): Reason | undefined {
+): RunCause | undefined {
   const isIngress = type === 'Ingress'
   const own = (isIngress ? target : source).pod!
   const field = code(type.toLowerCase())
   if (!isOpen) {
     const side = isIngress ? say('server', '服务端') : say('client', '客户端')
     return {
-      cause: say(
+      type: 'policy-blocks-connection',
+      sentence: say(
         `NetworkPolicies select the ${side.en}, and none of their ${field} rules allows this connection.`,
         `有NetworkPolicy选中了${zh(side)}，但它们的${field}规则都不允许这个连接。`,
       ),
@@ -40,21 +42,23 @@ function connectionReason(
   }
   if (own.spec.hostNetwork)
     return {
-      cause: say(
+      type: 'host-network',
+      sentence: say(
         `${code(own.metadata.name)} has \`hostNetwork: true\`, so no NetworkPolicy applies to it.`,
         `${code(own.metadata.name)}设置了\`hostNetwork: true\`，因此NetworkPolicy对它不起作用。`,
       ),
       cure: say('Remove `hostNetwork` from it.', '去掉它的`hostNetwork`。'),
     }
   if (source.pod?.spec.hostNetwork) return HOST_NETWORK_CLIENT
-  if (!rule) return own.metadata.uid ? unselectedReason(world, own, isIngress) : undefined
+  if (!rule) return own.metadata.uid ? unselectedCause(world, own, isIngress) : undefined
   const isListedPeer = entries.some((entry) =>
     includesPeer(entry, isIngress ? source : target, own.metadata.namespace!),
   )
-  if (!isListedPeer) return allowingRuleReason(rule.policy, rule.index, isIngress)
+  if (!isListedPeer) return allowingRuleCause(rule.policy, rule.index, isIngress)
   const path = `${type.toLowerCase()}[${rule.index}]`
   return {
-    cause: say(
+    type: 'policy-allows-connection',
+    sentence: say(
       `The rule ${code(path)} of ${kindAndName(rule.policy)} allows more ports than the list does.`,
       `${kindAndName(rule.policy)}的规则${code(path)}放行的端口比列表中的多。`,
     ),
@@ -88,6 +92,6 @@ export function allowListBreach(snapshot: Snapshot, list: AllowList): Breach | u
         ),
     objects,
     subjects: objects.map((object) => subjectFor(object)),
-    reason: connectionReason(snapshot, list, wrong),
+    cause: connectionCause(snapshot, list, wrong),
   }
 }

@@ -32,6 +32,7 @@ import { soughtName } from '../../playback/properties/measured-values.ts'
 import type { Violation } from '../../run/check-run.ts'
 import { withMeasuredPeriod } from '../../run/measured-period.ts'
 import { requiredConditionOf } from '../../run/satisfaction.ts'
+import { fieldOf } from '../words/causes.ts'
 import type { Breach } from '../words/model.ts'
 import { measurementSentence } from '../words/requests.ts'
 import { kindAndName, paragraph, say, subjectFor, zh } from '../words/sentences.ts'
@@ -167,7 +168,7 @@ function absenceBreach(node: Comprehension, scope: ExplanationScope, item: KubeO
     ? say(`There is no ${code(name)} among the ${list}.`, `${list}中没有${code(name)}。`)
     : say(`No item of ${list} satisfies ${test}.`, `${list}中没有任何一项满足${test}。`)
   if (!item) return breachAbout('state', kubeObjectsIn(evaluate(node.range, scope)), sentence)
-  const cause = say(
+  const lack = say(
     `${kindAndName(item)} needs a matching item in ${list}, and has none.`,
     `${kindAndName(item)}需要${list}中有与之匹配的一项，但实际没有。`,
   )
@@ -179,7 +180,10 @@ function absenceBreach(node: Comprehension, scope: ExplanationScope, item: KubeO
   const isWritten = !allNodes(node.range).some(
     (inner) => 'name' in inner && ['status', 'pods', 'runningPods'].includes(inner.name),
   )
-  return { ...breachAbout('state', [item], forItem(item, sentence)), reason: isWritten ? { cause, cure } : undefined }
+  return {
+    ...breachAbout('state', [item], forItem(item, sentence)),
+    cause: isWritten ? { type: 'missing-counterpart', ...fieldOf(item), sentence: lack, cure } : undefined,
+  }
 }
 
 /** For a part that no function of the library explains: what it requires, and the values that it compares. */

@@ -12,21 +12,25 @@ import {
 import type { OpenPath } from '../../../../conditions/connections/open-paths.ts'
 import type { PossibleClient } from '../../../../conditions/connections/possible-clients.ts'
 import type { Selection } from '../../../../conditions/selection.ts'
+import type { Chain } from '../../../../diagnosis/model/chain.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { referenceTo } from '../../../../diagnosis/model/subject.ts'
 import { labelsText } from '../../../../diagnosis/requests/pods.ts'
 import { decisionsOf } from '../../../../diagnosis/requests/policies/denials.ts'
-import { connectionIn } from '../../../../diagnosis/requests/policies/in-cluster.ts'
+import { connectionIn, endsIn, whyDenied } from '../../../../diagnosis/requests/policies/in-cluster.ts'
+import { sideEffectOfAdditions } from '../../../../diagnosis/requests/policies/side-effects.ts'
 import { code, fullCode } from '../../../../diagnosis/text/cause-text.ts'
 import { listObjects } from '../../../../etcd/store.ts'
 import { isPodActive } from '../../../../kinds/core/pod/pod-state.ts'
 import { flowYaml } from '../../../../std/flow-yaml.ts'
+import { distinctBy } from '../../../../std/lists.ts'
 import { capitalize } from '../../../../std/sentences.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
 import type { ExplanationScope } from '../../explain/explain.ts'
-import { explainTraffic, serverAt, serviceOf } from '../../explain/explain-traffic.ts'
-import { diagnosedReason, lastingChains, reasonOfChain } from '../words/diagnosed.ts'
-import type { Breach, Reason } from '../words/model.ts'
+import { serverAt, serviceOf } from '../../explain/explain-traffic.ts'
+import { causeOfChain, diagnosedCause, lastingChains } from '../words/diagnosed.ts'
+import type { Breach } from '../words/model.ts'
 import { objectsTitled, requestCauseSentence } from '../words/requests.ts'
 import { kindAndName, NO_WORDS, paragraph, say, settingText, subjectFor, zh } from '../words/sentences.ts'
 
@@ -44,7 +48,7 @@ export function clientWords({ pod, object, newNamespaceLabels }: PossibleClient)
   return say(`any new Pod ${which.en} in ${where.en}`, `${zh(where)}中任何${zh(which)}新Pod`)
 }
 
-export function unselectedReason(world: World, pod: Pod, isServer: boolean): Reason {
+export function unselectedCause(world: World, pod: Pod, isServer: boolean): RunCause {
   const title = kindAndName(topWorkloadOf(world, pod))
   const direction = isServer ? say('incoming', '入站') : say('outgoing', '出站')
   const policies = listObjects(
@@ -56,14 +60,15 @@ export function unselectedReason(world: World, pod: Pod, isServer: boolean): Rea
     allPods(world).filter((one) => isPodActive(one) && matchesSelector(spec.podSelector ?? {}, one.metadata.labels))
   const idle = policies.find((policy) => selected(policy).length === 0)
   const selector = idle && settingText(world, idle, ['spec', 'podSelector'])
-  const cause = say(
+  const sentence = say(
     `No NetworkPolicy restricts the ${direction.en} connections of ${code(pod.metadata.name)}, so Kubernetes allows them all.`,
     `没有NetworkPolicy限制${code(pod.metadata.name)}的${zh(direction)}连接，因此Kubernetes会全部放行。`,
   )
   const subjects = [subjectFor(pod, labelsText(pod.metadata.labels))]
   if (!selector)
     return {
-      cause,
+      type: 'pod-not-isolated',
+      sentence,
       subjects,
       cure: say(
         `Select the Pods of ${title} with a NetworkPolicy that allows only the intended ${direction.en} connections.`,
@@ -71,8 +76,9 @@ export function unselectedReason(world: World, pod: Pod, isServer: boolean): Rea
       ),
     }
   return {
-    cause: paragraph(
-      cause,
+    type: 'pod-not-isolated',
+    sentence: paragraph(
+      sentence,
       say(
         `${kindAndName(idle)} has ${code(selector)}, which the labels of this Pod do not match.`,
         `${kindAndName(idle)}的设置是${code(selector)}，与这个Pod的标签不匹配。`,
@@ -86,29 +92,31 @@ export function unselectedReason(world: World, pod: Pod, isServer: boolean): Rea
   }
 }
 
-export const HOST_NETWORK_CLIENT: Reason = {
-  cause: say(
+export const HOST_NETWORK_CLIENT: RunCause = {
+  type: 'host-network',
+  sentence: say(
     'The client has `hostNetwork: true`, and no NetworkPolicy keeps a node from its own Pods.',
     '客户端设置了`hostNetwork: true`，而NetworkPolicy无法阻止节点访问自己的Pod。',
   ),
   cure: say('Remove `hostNetwork` from the client.', '去掉客户端的`hostNetwork`。'),
 }
 
-function openPathReason(world: World, { client, server, connection }: OpenPath): Reason {
+function openPathCause(world: World, { client, server, connection }: OpenPath): RunCause {
   if (client.pod.spec.hostNetwork) return HOST_NETWORK_CLIENT
   const decision = decisionsOf(connection).at(-1)
   const [allowing] = decision?.allowedBy ?? []
-  if (!allowing) return unselectedReason(world, server ?? client.pod, server !== undefined)
-  return allowingRuleReason(allowing.policy, allowing.index, decision!.direction === 'Ingress')
+  if (!allowing) return unselectedCause(world, server ?? client.pod, server !== undefined)
+  return allowingRuleCause(allowing.policy, allowing.index, decision!.direction === 'Ingress')
 }
 
-export function allowingRuleReason(policy: NetworkPolicy, index: number, isIngress: boolean): Reason {
+export function allowingRuleCause(policy: NetworkPolicy, index: number, isIngress: boolean): RunCause {
   const list = isIngress ? 'from' : 'to'
   const peers = (isIngress ? policy.spec.ingress?.[index]?.from : policy.spec.egress?.[index]?.to) ?? []
   const rule = `${isIngress ? 'ingress' : 'egress'}[${index}]`
   const setting = `${list}: ${flowYaml(peers)}`
   return {
-    cause: paragraph(
+    type: 'policy-allows-connection',
+    sentence: paragraph(
       say(
         `The rule ${code(rule)} of ${kindAndName(policy)} lets it through, with ${code(setting)}.`,
         `${kindAndName(policy)}的规则${code(rule)}放行了它：${code(setting)}。`,
@@ -135,18 +143,34 @@ function takenPath(world: World, destination: string, { firstSuccess }: Connecti
   return { client: { pod, object: pod }, server, connection }
 }
 
-function requestReason(
+function requestChains(
   world: World,
   destination: string,
   client: Pod | undefined,
   service: Service | undefined,
-): Reason | undefined {
+): readonly Chain[] {
   const { host, port } = parseDestination(destination)
   const url = isUrl(destination) ? destination : `tcp://${host}:${port}`
   // The diagnosis would blame the name of a Service, which only a Pod can look up.
-  if (service && !client) return undefined
-  const [chain] = lastingChains(world, { type: 'request', url, ...(client && { from: referenceTo('pods', client) }) })
-  return chain && reasonOfChain(world, chain)
+  if (service && !client) return []
+  return lastingChains(world, { type: 'request', url, ...(client && { from: referenceTo('pods', client) }) })
+}
+
+/** Undefined unless NetworkPolicies deny the connection. It needs a change at each end that does. */
+function denialCause(world: World, chains: readonly Chain[]): RunCause | undefined {
+  const denials = chains.filter((chain) => chain.some(({ cause }) => cause.type === 'policy-blocks-connection'))
+  const [first, second] = denials.map((chain) => causeOfChain(world, chain))
+  if (!first) return undefined
+  const edits = first.edits?.map((set) =>
+    distinctBy([...set, ...(second?.edits?.[0] ?? [])], (edit) => JSON.stringify(edit)),
+  )
+  const hasSideEffect = sideEffectOfAdditions(denials, () => [...endsIn(world).values()])
+  return {
+    ...first,
+    sentence: paragraph(first.sentence, second?.sentence),
+    cure: paragraph(first.cure, second?.cure),
+    edits: hasSideEffect ? [] : edits,
+  }
 }
 
 function failureSentence(
@@ -186,12 +210,20 @@ function failureBreach(world: World, destination: string, results: ConnectionRes
     ...(service ? [service] : []),
     ...(failure.cause ? objectsTitled(world, [failure.cause.subject]) : []),
   ]
-  const { remedy } = explainTraffic(world, destination, results)
-  if (remedy?.type === 'allow-connection')
-    return { type: 'rule', sentence, subjects, objects, reason: reasonOfChain(world, [remedy.blockedBy[0]!.root]) }
-  const reason =
-    (service && diagnosedReason(world, [service])) ?? requestReason(world, destination, failure.pod, service)
-  return { type: remedy?.type === 'diagnosed' && reason ? 'rule' : 'requests', sentence, subjects, objects, reason }
+  const about = { sentence, subjects, objects }
+  const { pod: source, denied: packet } = failure
+  const dialedPort = parseDestination(destination).port
+  const chains = packet
+    ? whyDenied(world, { packet, source, target: serverAt(world, packet.destination, service), dialedPort })
+    : requestChains(world, destination, source, service)
+  const denial = denialCause(world, chains)
+  if (denial) return { ...about, type: 'rule', cause: denial }
+  const cause = (service && diagnosedCause(world, [service])) ?? (chains[0] && causeOfChain(world, chains[0]))
+  // No fault makes a name or a port wrong, but one may have stopped a Pod, or deleted those of a selector.
+  const isWritten = cause?.object
+    ? cause.object.kind === 'Service' && cause.field?.includes('ports')
+    : cause?.cure && !service && !failure.cause
+  return { ...about, type: isWritten ? 'rule' : 'requests', cause }
 }
 
 export function connectionBreach(
@@ -224,6 +256,6 @@ export function connectionBreach(
         ),
     objects,
     subjects: objects.map((object) => subjectFor(object)),
-    reason: path && openPathReason(world, path),
+    cause: path && openPathCause(world, path),
   }
 }

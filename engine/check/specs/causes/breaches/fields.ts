@@ -2,6 +2,7 @@
 
 import type { KubeObject } from '../../../../api/object.ts'
 import type { FieldPath } from '../../../../api/pod-template.ts'
+import type { Pod } from '../../../../api/types.generated.ts'
 import type { World } from '../../../../cluster/world.ts'
 import type { Snapshot } from '../../../../conditions/functions/objects.ts'
 import { isFuturePod } from '../../../../conditions/future-pods.ts'
@@ -11,9 +12,10 @@ import {
   type PartialObject,
   selectedObjects,
 } from '../../../../conditions/partial/partial-object.ts'
-import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
+import { fieldInWorkload, topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { code, fullCode } from '../../../../diagnosis/text/cause-text.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
+import { fieldOf } from '../words/causes.ts'
 import type { Breach } from '../words/model.ts'
 import { kindAndName, paragraph, say, settingText, shortFieldText, subjectFor, zh } from '../words/sentences.ts'
 
@@ -51,7 +53,7 @@ export function fieldBreach(world: World, object: KubeObject, path: FieldPath, r
   const field = code(shortFieldText(path))
   const reason = setting
     ? {
-        cause:
+        sentence:
           setting === shortFieldText(path)
             ? fact
             : say(`${title} is configured with ${code(setting)}.`, `${title}的配置是${code(setting)}。`),
@@ -61,10 +63,17 @@ export function fieldBreach(world: World, object: KubeObject, path: FieldPath, r
         ),
       }
     : {
-        cause: say(`The manifest of ${title} does not set ${field}.`, `${title}的清单没有设置${field}。`),
+        sentence: say(`The manifest of ${title} does not set ${field}.`, `${title}的清单没有设置${field}。`),
         cure: say(`Add ${field} to ${title}.`, `为${title}添加${field}。`),
       }
-  return { ...breach, reason: { ...reason, subjects: [subjectFor(owner, setting, path)] } }
+  return {
+    ...breach,
+    cause: {
+      type: 'wrong-field',
+      ...reason,
+      ...(object.kind === 'Pod' ? fieldInWorkload(world, object as Pod, path) : fieldOf(object, ...path)),
+    },
+  }
 }
 
 export const requirementWords = (text: string, isForbidden: boolean): Sentence =>

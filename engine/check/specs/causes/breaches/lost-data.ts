@@ -4,7 +4,8 @@ import { type DataLoss, findDataLoss } from '../../../../conditions/functions/lo
 import type { Snapshot } from '../../../../conditions/functions/objects.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
-import type { Breach, Reason } from '../words/model.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
+import type { Breach } from '../words/model.ts'
 import { kindAndName, paragraph, say, subjectFor, zh } from '../words/sentences.ts'
 
 function storageWords({ storage, pod }: DataLoss): readonly [place: Sentence, lifetime: Sentence] {
@@ -39,11 +40,11 @@ function storageWords({ storage, pod }: DataLoss): readonly [place: Sentence, li
 }
 
 /** The container has a claim, but at another path. */
-function misplacedClaimReason(
+function misplacedClaimCause(
   { pod: { spec }, storage }: DataLoss,
   container: string,
   directory: string,
-): Reason | undefined {
+): Pick<RunCause, 'sentence' | 'cure'> | undefined {
   const mounts = spec.containers.find(({ name }) => name === container)?.volumeMounts ?? []
   const mount = mounts.find(({ name }) =>
     spec.volumes?.some((volume) => volume.name === name && volume.persistentVolumeClaim),
@@ -52,7 +53,7 @@ function misplacedClaimReason(
   const volume = code(mount.name)
   const path = code(directory)
   return {
-    cause: say(
+    sentence: say(
       `The persistent volume ${volume} is mounted at ${code(mount.mountPath)}, which does not cover ${path}.`,
       `持久卷${volume}挂载在${code(mount.mountPath)}，并不包含${path}。`,
     ),
@@ -65,7 +66,7 @@ function misplacedClaimReason(
 }
 
 const LEFT_BEHIND = {
-  cause: say(
+  sentence: say(
     'The new Pod mounts another volume or `subPath`, so it does not see the files.',
     '新Pod挂载了其他的卷或`subPath`，因此看不到这些文件。',
   ),
@@ -84,7 +85,7 @@ export function dataBreach(snapshot: Snapshot, reference: string, container: str
     `${kindAndName(workload)} keeps ${path} in ${place.en}.`,
     `${kindAndName(workload)}把${path}保存在${zh(place)}中。`,
   )
-  const misplaced = misplacedClaimReason(loss, container, directory)
+  const misplaced = misplacedClaimCause(loss, container, directory)
   const cure =
     storage.medium === 'claim'
       ? say(
@@ -104,8 +105,9 @@ export function dataBreach(snapshot: Snapshot, reference: string, container: str
     setup,
     objects: 'claim' in storage && storage.claim ? [workload, storage.claim] : [workload],
     subjects: [subjectFor(pod)],
-    reason: {
-      cause: paragraph(misplaced?.cause, setup, loss.isLeftBehind ? LEFT_BEHIND.cause : lifetime),
+    cause: {
+      type: 'data-not-persistent',
+      sentence: paragraph(misplaced?.sentence, setup, loss.isLeftBehind ? LEFT_BEHIND.sentence : lifetime),
       cure: loss.isLeftBehind ? LEFT_BEHIND.cure : (misplaced?.cure ?? cure),
       subjects: [subjectFor(workload, `${directory}: ${storage.medium}`)],
     },

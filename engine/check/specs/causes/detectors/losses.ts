@@ -1,7 +1,6 @@
 /** Finds why a workload had too few Pods, or why its requests failed, from the last thing that took one of its Pods. */
 
 import { controllerOf, isDeleting, type KubeObject, keyOf } from '../../../../api/object.ts'
-import type { FieldPath } from '../../../../api/pod-template.ts'
 import { AUTOSCALERS, findAutoscaler } from '../../../../api/scale-target.ts'
 import type { Deployment, Pod } from '../../../../api/types.generated.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
@@ -10,22 +9,22 @@ import { maxUnavailable } from '../../../../controllers/deployment/deployment.ts
 import { clusterNodes, zoneOf } from '../../../../diagnosis/lookup/cluster-state.ts'
 import { topWorkloadOf, workloadReference } from '../../../../diagnosis/model/pod-owner.ts'
 import { budgetsOf } from '../../../../diagnosis/outages/evictions.ts'
-import { explainAt, type Incident } from '../../../../diagnosis/outages/traffic/blame.ts'
-import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
+import { titleOfReference } from '../../../../diagnosis/outages/titles.ts'
+import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { listObjects } from '../../../../etcd/store.ts'
 import type { FaultKind } from '../../../../search/faults/catalogue.ts'
 import { unique } from '../../../../std/lists.ts'
 import { getOwn } from '../../../../std/own.ts'
 import { instantOf, type Millis, seconds } from '../../../../std/time.ts'
-import { workloadOfObject } from '../../run/pod-workload.ts'
-import { diagnosedReason } from '../words/diagnosed.ts'
-import type { Breach, Past, Reason, StoryWrite } from '../words/model.ts'
-import { fieldEdit } from '../words/patch.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
+import { causeFrom, containerField, fieldOf, likely, podField } from '../words/causes.ts'
+import { diagnosedCause } from '../words/diagnosed.ts'
+import type { Breach, Past, PastWrite } from '../words/model.ts'
 import { isOnLostNode, podsHitBy, podsOfWorkloads, servingPods } from '../words/pods.ts'
-import { kindAndName, paragraph, say, settingText, subjectFor, timeSpan, zh } from '../words/sentences.ts'
-import { likely, outageReason, reasonFrom } from './outage-texts.ts'
-import { unmatchedBudgetReason } from './safeguards.ts'
+import { kindAndName, paragraph, say, settingText, timeSpan, zh } from '../words/sentences.ts'
+import { knownCause, symptomCause } from './outages.ts'
+import { unmatchedBudgetCause } from './safeguards.ts'
 
 type LossType =
   | 'rollout'
@@ -66,7 +65,7 @@ const TERMINATION_LOSSES: Readonly<Record<string, LossType>> = {
   DeletionByTaintManager: 'taint',
 }
 
-function writtenLoss({ detail, object, before }: StoryWrite): readonly Loss[] {
+function writtenLoss({ detail, object, before }: PastWrite): readonly Loss[] {
   const about = { pod: object as Pod, before }
   if (object.kind !== 'Pod' || isOnLostNode(before, about.pod)) return []
   if (detail.type === 'pod-terminated')
@@ -98,32 +97,11 @@ interface Outage {
   readonly needed: number
 }
 
-const incidentIn = (world: World, { images }: Past): Incident => ({ stages: [], images, worldBefore: () => world })
-
-function symptomReason(
-  past: Past,
-  world: World,
-  workload: KubeObject,
-  symptomOf: Parameters<typeof explainAt>[2],
-): Reason | undefined {
-  const occurrence = { at: 0, workload: workloadOfObject(world, workload) }
-  return outageReason(world, explainAt(incidentIn(world, past), occurrence, symptomOf)[0])
-}
-
-export const knownReason = (
-  world: World,
-  workload: KubeObject,
-  cause: IncidentCause['cause'],
-  ...field: FieldPath
-): Reason | undefined =>
-  outageReason(world, { cause, subject: workloadOfObject(world, workload), object: workloadReference(workload), field })
-
-function headroomReason({ workload, losses, replicas, needed, past }: Outage): Reason | undefined {
+function headroomCause({ workload, losses, replicas, needed, past }: Outage): RunCause | undefined {
   const title = kindAndName(workload)
   const lost = unique(losses.map(({ pod }) => pod.metadata.uid)).length
-  const subject = subjectFor(workload, `replicas: ${replicas}`, ['spec', 'replicas'])
   if (!['Deployment', 'StatefulSet', 'ReplicaSet'].includes(workload.kind)) return undefined
-  if (replicas === 1) return symptomReason(past, losses[0]!.before, workload, () => ({ type: 'down-with-pod' }))
+  if (replicas === 1) return symptomCause(past, losses[0]!.before, workload, () => ({ type: 'down-with-pod' }))
   const why =
     lost > 1
       ? say(
@@ -145,10 +123,16 @@ function headroomReason({ workload, losses, replicas, needed, past }: Outage): R
           'No setting keeps every Pod ready through a fault. Run a spare replica, and require only a minimum number of ready Pods.',
           '没有任何设置能让所有Pod在故障中都保持就绪。请多运行一个副本，并只要求最少的就绪Pod数。',
         )
-  return { cause: why, cure, subjects: [subject] }
+  return {
+    type: 'no-spare-replica',
+    ...fieldOf(workload, 'spec', 'replicas'),
+    sentence: why,
+    cure,
+    enoughReplicas: needed > 0 ? enough : undefined,
+  }
 }
 
-function nodeLossReason({ past, workload, losses, replicas }: Outage): Reason | undefined {
+function nodeLossCause({ past, workload, losses, replicas }: Outage): RunCause | undefined {
   const { before } = losses[0]!
   const nodes = unique(losses.map(({ pod }) => pod.spec.nodeName ?? ''))
   const zones = unique(
@@ -159,54 +143,55 @@ function nodeLossReason({ past, workload, losses, replicas }: Outage): Reason | 
   const isZone = nodes.length > 1 && zones.length === 1 && zones[0] !== undefined
   if (nodes.length > 1 && !isZone) return undefined
   const domain = { type: isZone ? 'zone' : 'node', name: isZone ? zones[0]! : nodes[0]!, nodes } as const
-  const ofAll = symptomReason(past, before, workload, () => ({ type: 'down-with-domain', domain }))
+  const ofAll = symptomCause(past, before, workload, () => ({ type: 'down-with-domain', domain }))
   const lost = unique(losses.map(({ pod }) => keyOf(pod))).length
   if (ofAll || lost < 2) return ofAll
-  return reasonFrom([
+  const blamed = podField(before, losses[0]!.pod, 'topologySpreadConstraints')
+  const shared = causeFrom('unspread-replicas', blamed, [
     `${lost} of the ${replicas} Pods of ${kindAndName(workload)} share the ${domain.type} ${code(domain.name)}, so one failure takes them together.`,
     `Spread them evenly with \`topologySpreadConstraints\`, and run enough replicas to lose one ${domain.type}.`,
     `${kindAndName(workload)}的${replicas}个Pod中有${lost}个都在${code(domain.name)}，一次故障就会同时失去它们。`,
     '用`topologySpreadConstraints`均匀分散Pod，并运行足够多的副本。',
   ])
+  const cause = {
+    type: 'unspread-replicas',
+    replicas,
+    domain,
+    inferredNodes: undefined,
+    prefersSpreading: false,
+  } as const
+  return { ...shared, outage: { cause, subject: titleOfReference(blamed.object), ...blamed } }
 }
 
-function evictionReason({ last: { before, pod }, workload, replicas, needed, losses }: Outage): Reason | undefined {
+function evictionCause({ last: { before, pod }, workload, replicas, needed, losses }: Outage): RunCause | undefined {
   if (replicas <= Math.max(1, needed) || losses.length === 1) return undefined
   const [budget] = budgetsOf(before, pod)
   if (!budget)
-    return unmatchedBudgetReason(before, workload) ?? knownReason(before, workload, { type: 'missing-budget' })
-  const setting = settingText(before, budget, [
-    'spec',
-    budget.spec.minAvailable === undefined ? 'maxUnavailable' : 'minAvailable',
-  ])
+    return unmatchedBudgetCause(before, workload) ?? knownCause(before, { type: 'missing-budget' }, fieldOf(workload))
+  const limit = budget.spec.minAvailable === undefined ? 'maxUnavailable' : 'minAvailable'
+  const setting = settingText(before, budget, ['spec', limit])
   if (!setting || (budget.status?.desiredHealthy ?? 0) >= needed) return undefined
-  const reason = reasonFrom(
+  return causeFrom(
+    'lax-budget',
+    fieldOf(budget, 'spec', limit),
     [
       `${kindAndName(budget)} has ${code(setting)}, which allows too many evictions at once.`,
       `Give the budget \`minAvailable: ${needed}\` instead.`,
       `${kindAndName(budget)}设置了${code(setting)}，允许同时驱逐的Pod太多。`,
       `把该预算改为\`minAvailable: ${needed}\`。`,
     ],
-    subjectFor(budget, setting),
+    limit === 'minAvailable' ? needed : replicas - needed,
   )
-  return {
-    ...reason,
-    patch: [
-      budget.spec.minAvailable === undefined
-        ? fieldEdit(budget, ['spec', 'maxUnavailable'], replicas - needed)
-        : fieldEdit(budget, ['spec', 'minAvailable'], needed),
-    ],
-  }
 }
 
-function rolloutReason({ past, workload, last, replicas }: Outage): Reason | undefined {
-  const ofAll = symptomReason(past, last.before, workload, () => ({ type: 'down-in-rollout' }))
+function rolloutCause({ past, workload, last, replicas }: Outage): RunCause | undefined {
+  const ofAll = symptomCause(past, last.before, workload, () => ({ type: 'down-in-rollout' }))
   if (ofAll || workload.kind !== 'Deployment' || maxUnavailable(workload as never) === 0) return ofAll
   const cause = { type: 'all-may-be-unavailable', replicas, maxUnavailable: undefined, isExpected: false } as const
-  return knownReason(last.before, workload, cause, 'spec', 'strategy', 'rollingUpdate', 'maxUnavailable')
+  return knownCause(last.before, cause, fieldOf(workload, 'spec', 'strategy', 'rollingUpdate', 'maxUnavailable'))
 }
 
-function scaleDownReason({ past: { writes, world }, workload, needed }: Outage): Reason | undefined {
+function scaleDownCause({ past: { writes, world }, workload, needed }: Outage): RunCause | undefined {
   const write = writes.findLast(
     ({ object, detail }) =>
       object.metadata.uid === workload.metadata.uid && detail.type === 'scaled' && detail.to < detail.from,
@@ -217,66 +202,75 @@ function scaleDownReason({ past: { writes, world }, workload, needed }: Outage):
     workloadReference(workload),
   )
   if (!autoscaler || write.actor !== 'horizontal-pod-autoscaler')
-    return knownReason(
+    return knownCause(
       world,
-      workload,
       { ...write.detail, type: 'scaled-down', isAutoscaled: autoscaler !== undefined },
-      'spec',
-      'replicas',
+      fieldOf(workload, 'spec', 'replicas'),
     )
   const setting = `minReplicas: ${autoscaler.spec.minReplicas ?? 1}`
-  const reason = reasonFrom(
+  return causeFrom(
+    'autoscaler-minimum-too-low',
+    fieldOf(autoscaler, 'spec', 'minReplicas'),
     [
       `${kindAndName(autoscaler)} removes Pods while the load is low, down to ${code(setting)}.`,
       'Raise `minReplicas` to the number of Pods that must always run.',
       `负载较低时，${kindAndName(autoscaler)}会缩容，直到${code(setting)}。`,
       '把`minReplicas`提高到必须始终运行的Pod数量。',
     ],
-    subjectFor(autoscaler, setting, ['spec', 'minReplicas']),
+    ...(needed > 0 ? [needed] : []),
   )
-  return { ...reason, patch: needed > 0 ? [fieldEdit(autoscaler, ['spec', 'minReplicas'], needed)] : undefined }
 }
 
 /** What the kind of the loss points to, beyond the number of replicas. */
-function specificReason(outage: Outage): Reason | undefined {
+function specificCause(outage: Outage): RunCause | undefined {
   const { past, workload, last, losses } = outage
   const { world } = past
-  const container = last.container ?? last.pod.spec.containers[0]!.name
+  const { containers } = last.pod.spec
+  const stopped = containers.find(({ name }) => name === last.container) ?? containers[0]!
+  const container = last.container ?? stopped.name
   switch (last.type) {
     case 'node':
-      return nodeLossReason(outage)
+      return nodeLossCause(outage)
     case 'eviction':
-      return evictionReason(outage)
+      return evictionCause(outage)
     case 'scale-down':
-      return scaleDownReason(outage)
+      return scaleDownCause(outage)
     case 'taint':
-      return reasonFrom(
-        [
-          `The Pods of ${kindAndName(workload)} do not tolerate the \`NoExecute\` taint indefinitely, and that kind of eviction ignores every PodDisruptionBudget.`,
-          'Add a toleration if the Pods should stay. To move them safely, use `NoSchedule`, and drain the node.',
-          `${kindAndName(workload)}的Pod不能一直容忍该\`NoExecute\`污点，而这种驱逐不受PodDisruptionBudget限制。`,
-          '如果Pod应当留下，请添加容忍度。要安全地迁移它们，请改用`NoSchedule`并腾空节点。',
-        ],
-        subjectFor(workload, 'tolerations'),
-      )
+      return causeFrom('evicted-by-taint', podField(world, last.pod, 'tolerations'), [
+        `The Pods of ${kindAndName(workload)} do not tolerate the \`NoExecute\` taint indefinitely, and that kind of eviction ignores every PodDisruptionBudget.`,
+        'Add a toleration if the Pods should stay. To move them safely, use `NoSchedule`, and drain the node.',
+        `${kindAndName(workload)}的Pod不能一直容忍该\`NoExecute\`污点，而这种驱逐不受PodDisruptionBudget限制。`,
+        '如果Pod应当留下，请添加容忍度。要安全地迁移它们，请改用`NoSchedule`并腾空节点。',
+      ])
     case 'preemption':
-      return knownReason(world, workload, { type: 'preempted' })
+      return knownCause(world, { type: 'preempted' }, podField(world, last.pod, 'priorityClassName'))
     case 'memory':
-      return diagnosedReason(world, [last.pod]) ?? knownReason(world, workload, { type: 'out-of-memory', container })
+      return (
+        diagnosedCause(world, [last.pod]) ??
+        knownCause(
+          world,
+          { type: 'out-of-memory', container },
+          containerField(world, last.pod, stopped, 'resources', 'limits', 'memory'),
+        )
+      )
     case 'probe':
-      return diagnosedReason(world, [last.pod]) ?? symptomReason(past, world, workload, () => ({ type: 'restarted' }))
+      return diagnosedCause(world, [last.pod]) ?? symptomCause(past, world, workload, () => ({ type: 'restarted' }))
     case 'pressure':
-      return diagnosedReason(world, [last.pod])
+      return diagnosedCause(world, [last.pod])
     case 'hang':
       if (!servingPods(world, [workload]).some((pod) => keyOf(pod) === keyOf(last.pod))) return undefined
-      return knownReason(world, workload, { type: 'undetected-hang', container, receivesRequests: true })
+      return knownCause(
+        world,
+        { type: 'undetected-hang', container, receivesRequests: true },
+        containerField(world, last.pod, stopped, 'readinessProbe'),
+      )
     default:
       if (!losses.some(({ type }) => type === 'rollout')) return undefined
-      return (outage.replicas < outage.needed ? scaleDownReason(outage) : undefined) ?? rolloutReason(outage)
+      return (outage.replicas < outage.needed ? scaleDownCause(outage) : undefined) ?? rolloutCause(outage)
   }
 }
 
-const UNNOTICED_FAILURE: Reason = reasonFrom([
+const UNNOTICED_FAILURE: RunCause = causeFrom('unnoticed-failure', undefined, [
   'A Pod that fails without warning keeps getting requests until Kubernetes notices the failure.',
   'No manifest closes that gap. Let the clients retry, or allow a short outage with `when`, `then` and `within`.',
   'Pod毫无预警地失效后，在Kubernetes发现之前仍会收到请求。',
@@ -284,49 +278,51 @@ const UNNOTICED_FAILURE: Reason = reasonFrom([
 ])
 
 /** Other Pods could serve, but requests go to one that cannot. */
-function misroutedReason({ past, workload, last }: Outage): Reason | undefined {
+function misroutedCause({ past, workload, last }: Outage): RunCause | undefined {
   if (servingPods(past.world, [workload]).every((pod) => keyOf(pod) === keyOf(last.pod))) return undefined
   if (last.type === 'rollout' && (workload as Deployment).spec.strategy?.type === 'Recreate') return undefined
   if (last.type === 'node' || last.type === 'crash') return UNNOTICED_FAILURE
   if (!isDeleting(last.pod)) return undefined
   const { containers } = last.pod.spec
   const sidecar = containers.find(({ lifecycle }) => !lifecycle?.preStop)
-  const ofSidecar = symptomReason(past, last.before, workload, ({ port, container }) =>
+  const ofSidecar = symptomCause(past, last.before, workload, ({ port, container }) =>
     sidecar && container.lifecycle?.preStop && port !== undefined
       ? { type: 'sidecar-down', port, sidecarPort: undefined, inferredSidecar: sidecar.name, hasStopped: true }
       : undefined,
   )
-  return likely(ofSidecar) ?? symptomReason(past, last.before, workload, ({ port }) => ({ type: 'stopped', port }))
+  return likely(ofSidecar) ?? symptomCause(past, last.before, workload, ({ port }) => ({ type: 'stopped', port }))
 }
 
 /** A Pod has become ready in less time than its program needs to start. */
-export function earlyReadinessReason(past: Past): Reason | undefined {
+export function earlyReadinessCause(past: Past): RunCause | undefined {
   const { world } = past
   const ageOf = ({ status }: Pod): Millis =>
     world.now - (instantOf(status?.containerStatuses?.[0]?.state?.running?.startedAt ?? '') ?? 0)
   const [newest] = servingPods(world, past.workloads).toSorted((one, other) => ageOf(one) - ageOf(other))
   if (!newest) return undefined
-  return symptomReason(past, world, topWorkloadOf(world, newest), ({ port, container, rule }) => {
+  return symptomCause(past, world, topWorkloadOf(world, newest), ({ port, container, rule }) => {
     const isUntested = !container.readinessProbe || (container.readinessProbe.exec && rule?.minStartup === undefined)
     const isStarting = isUntested && ageOf(newest) < (rule?.startup ?? 0)
     return isStarting && port !== undefined ? { type: 'not-listening', port } : undefined
   })
 }
 
-function unmanagedReason({ workload, last }: Outage): Reason | undefined {
+function unmanagedCause({ workload, last }: Outage): RunCause | undefined {
   const title = kindAndName(workload)
   if (workload.kind !== 'Pod' || controllerOf(workload)) return undefined
   if (last.type === 'crash' && last.pod.spec.restartPolicy === 'Never')
-    return reasonFrom(
+    return causeFrom(
+      'never-restarted',
+      fieldOf(workload, 'spec', 'restartPolicy'),
       [
         `${title} has \`restartPolicy: Never\`, so the kubelet does not restart its container.`,
         'Set `restartPolicy: Always`.',
         `${title}设置了\`restartPolicy: Never\`，因此kubelet不会重启它的容器。`,
         '设置`restartPolicy: Always`。',
       ],
-      subjectFor(workload, 'restartPolicy: Never'),
+      'Always',
     )
-  return reasonFrom([
+  return causeFrom('unmanaged-pod', fieldOf(workload), [
     `${title} is a single Pod without a controller, so no other Pod takes its place.`,
     'Run it through a Deployment, which replaces lost Pods and can keep several replicas.',
     `${title}是没有控制器的单个Pod，不会有其他Pod接替它。`,
@@ -334,27 +330,36 @@ function unmanagedReason({ workload, last }: Outage): Reason | undefined {
   ])
 }
 
-function slowFailoverReason({ workload, last, past }: Outage): Reason | undefined {
+const SHORT_TOLERATION_SECONDS = 30
+
+function slowFailoverCause({ workload, last, past }: Outage): RunCause | undefined {
   if (last.type !== 'node') return undefined
   // The node may have come back just before the deadline.
   const wasLost = past.writes.some(({ world }) => world.now > last.before.now && isOnLostNode(world, last.pod))
   if (!wasLost && !isOnLostNode(past.world, last.pod)) return undefined
   if (workload.kind === 'StatefulSet')
-    return reasonFrom([
+    return causeFrom('slow-failover', fieldOf(workload), [
       'A StatefulSet never replaces a Pod on a node that does not respond, because that Pod may still be running.',
       'Once the node is known to be off, deleting its Node object releases the Pod.',
       'StatefulSet不会替换无响应节点上的Pod，因为它可能仍在运行。',
       '确认节点已关机后，删除对应的Node对象即可释放该Pod。',
     ])
-  const wait = last.pod.spec.tolerations?.find(({ key }) => key?.endsWith('/unreachable'))?.tolerationSeconds
-  if (!wait) return undefined
-  const time = timeSpan(seconds(wait))
-  return reasonFrom([
-    `Kubernetes waits ${time.en} for an unreachable node before it replaces the Pods there.`,
-    'A lower `tolerationSeconds` for `node.kubernetes.io/unreachable` shortens the wait. The one for `not-ready` does not apply.',
-    `节点不可达时，Kubernetes要等待${zh(time)}才会替换上面的Pod。`,
-    '调小`node.kubernetes.io/unreachable`的`tolerationSeconds`可以缩短这段等待，`not-ready`的容忍度在此不起作用。',
-  ])
+  const toleration = last.pod.spec.tolerations?.find(({ key }) => key?.endsWith('/unreachable'))
+  if (!toleration?.tolerationSeconds) return undefined
+  const time = timeSpan(seconds(toleration.tolerationSeconds))
+  const others =
+    (workload as Deployment).spec.template?.spec?.tolerations?.filter(({ key }) => key !== toleration.key) ?? []
+  return causeFrom(
+    'slow-failover',
+    podField(last.before, last.pod, 'tolerations'),
+    [
+      `Kubernetes waits ${time.en} for an unreachable node before it replaces the Pods there.`,
+      'A lower `tolerationSeconds` for `node.kubernetes.io/unreachable` shortens the wait. The one for `not-ready` does not apply.',
+      `节点不可达时，Kubernetes要等待${zh(time)}才会替换上面的Pod。`,
+      '调小`node.kubernetes.io/unreachable`的`tolerationSeconds`可以缩短这段等待，`not-ready`的容忍度在此不起作用。',
+    ],
+    [...others, { ...toleration, tolerationSeconds: SHORT_TOLERATION_SECONDS }],
+  )
 }
 
 function lastOutage(past: Past, needed: number): Outage | undefined {
@@ -374,14 +379,14 @@ function lastOutage(past: Past, needed: number): Outage | undefined {
 }
 
 /** The setting, other than the number of replicas, that has left a workload with fewer Pods than it needs. */
-export function excessLossReason(past: Past, needed: number): Reason | undefined {
+export function excessLossCause(past: Past, needed: number): RunCause | undefined {
   const outage = lastOutage(past, needed)
   return outage && (outage.replicas > needed || ['rollout', 'scale-down'].includes(outage.last.type))
-    ? specificReason(outage)
+    ? specificCause(outage)
     : undefined
 }
 
-export function lossReason(past: Past, breach: Breach, hasDeadline: boolean): Reason | undefined {
+export function lossCause(past: Past, breach: Breach, hasDeadline: boolean): RunCause | undefined {
   const outage = lastOutage(past, breach.needed ?? Number(breach.type === 'requests'))
   if (!outage) return undefined
   const { last, workload } = outage
@@ -389,19 +394,42 @@ export function lossReason(past: Past, breach: Breach, hasDeadline: boolean): Re
   if (hasDeadline && outage.needed === 0 && last.type === 'rollout') return undefined
   const isOwnFault = ['hang', 'probe', 'memory', 'preemption', 'pressure', 'taint'].includes(last.type)
   // More replicas would not repair a condition that is not about their number.
-  if (breach.type === 'state') return isOwnFault ? specificReason(outage) : undefined
-  const reason =
-    (breach.type === 'requests' ? misroutedReason(outage) : undefined) ??
-    (workload.kind === 'Pod' && !isOwnFault ? undefined : specificReason(outage)) ??
-    unmanagedReason(outage) ??
-    headroomReason(outage)
-  return hasDeadline ? withSlowFailover(outage, reason) : reason
+  if (breach.type === 'state') return isOwnFault ? specificCause(outage) : undefined
+  const cause =
+    (breach.type === 'requests' ? misroutedCause(outage) : undefined) ??
+    (workload.kind === 'Pod' && !isOwnFault ? undefined : specificCause(outage)) ??
+    unmanagedCause(outage) ??
+    headroomCause(outage)
+  return hasDeadline ? withSlowFailover(outage, cause) : cause
 }
 
-function withSlowFailover(outage: Outage, reason: Reason | undefined): Reason | undefined {
-  const slow = slowFailoverReason(outage)
-  if (!reason || !slow) return reason
+function withSlowFailover(outage: Outage, cause: RunCause | undefined): RunCause | undefined {
+  const slow = slowFailoverCause(outage)
+  if (!cause || !slow) return cause
   return outage.needed === 0
     ? slow
-    : { ...reason, cause: paragraph(slow.cause, reason.cause), cure: paragraph(reason.cure, slow.cure) }
+    : {
+        ...cause,
+        sentence: paragraph(slow.sentence, cause.sentence),
+        cure: paragraph(cause.cure, slow.cure),
+        edits: [...(cause.edits ?? []), ...(slow.edits ?? [])],
+      }
+}
+
+/** A step has deleted a workload that the condition is about, and nothing has created it again. */
+export function deletedWorkloadCause({ world, workloads, edits }: Past): RunCause | undefined {
+  const deleted = workloads.find(
+    (one) =>
+      one.kind !== 'Pod' &&
+      edits.some(({ object }) => shortTitle(object) === shortTitle(one)) &&
+      !storedObject(storeOf(world), fieldOf(one).object),
+  )
+  if (!deleted) return undefined
+  const title = kindAndName(deleted)
+  return causeFrom('workload-deleted', fieldOf(deleted), [
+    `A step deletes ${title}, and its Pods with it.`,
+    'Wait until a replacement is ready before that step.',
+    `一个步骤删除了${title}，它的Pod也随之被删除。`,
+    '在该步骤之前，先等待替代它的工作负载就绪。',
+  ])
 }

@@ -1,32 +1,13 @@
 /** Words the causes of outages and incidents that the diagnosis finds, each with an untried cure. */
 
-import type { World } from '../../../../cluster/world.ts'
 import { TOPOLOGY_KEY_OF_DOMAIN } from '../../../../diagnosis/outages/causes.ts'
-import { titleOfReference } from '../../../../diagnosis/outages/titles.ts'
 import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
-import type { MomentSubject } from '../../../model/recorded-run.ts'
-import { diagnosedReason } from '../words/diagnosed.ts'
-import type { Reason } from '../words/model.ts'
-import { objectsTitled, titleCode } from '../words/requests.ts'
-import { fieldSubject, say, zh } from '../words/sentences.ts'
+import { titleCode } from '../words/requests.ts'
 
 type AnyCause = IncidentCause['cause']
 
 type Texts = readonly [cause: string, cure: string, chineseCause: string, chineseCure: string]
-
-export const reasonFrom = (
-  [cause, cure, chineseCause, chineseCure]: Texts,
-  ...subjects: readonly MomentSubject[]
-): Reason => ({
-  cause: say(cause, chineseCause),
-  cure: say(cure, chineseCure),
-  subjects,
-})
-
-/** For a cause that the run only suggests. */
-export const likely = (reason: Reason | undefined): Reason | undefined =>
-  reason && { ...reason, cause: say(`Likely cause: ${reason.cause.en}`, `可能的原因：${zh(reason.cause)}`) }
 
 /** A cause that is missing here is worded by the diagnosis of its workload, which knows more about it. */
 const OUTAGE_TEXTS: {
@@ -236,11 +217,5 @@ const OUTAGE_TEXTS: {
   ],
 }
 
-export function outageReason(world: World, found: IncidentCause | undefined): Reason | undefined {
-  if (!found) return undefined
-  const { cause, subject, object, field } = found
-  const textsOf = OUTAGE_TEXTS[cause.type] as ((workload: string, cause: AnyCause) => Texts) | undefined
-  const texts = textsOf?.(titleCode(subject), cause)
-  if (texts) return reasonFrom(texts, fieldSubject(world, object, field))
-  return diagnosedReason(world, objectsTitled(world, [titleOfReference(object), subject]))
-}
+export const outageTexts = (cause: AnyCause, subject: string): Texts | undefined =>
+  (OUTAGE_TEXTS[cause.type] as ((workload: string, cause: AnyCause) => Texts) | undefined)?.(titleCode(subject), cause)

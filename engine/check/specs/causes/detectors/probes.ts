@@ -4,14 +4,14 @@ import { controllerOf } from '../../../../api/object.ts'
 import type { Container, Pod } from '../../../../api/types.generated.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { ruleOfContainer } from '../../../../diagnosis/outages/containers.ts'
-import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { pathKeyFor } from '../../../../traffic/paths.ts'
-import { diagnosedReason } from '../words/diagnosed.ts'
-import type { Breach, Past, Reason, StoryWrite } from '../words/model.ts'
-import { containerEdits } from '../words/patch.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
+import { causeFrom, containerField, fieldOf, podField, setTo } from '../words/causes.ts'
+import { diagnosedCause } from '../words/diagnosed.ts'
+import type { Breach, Past, PastWrite } from '../words/model.ts'
 import { isOnLostNode, podsHitBy, servingPods } from '../words/pods.ts'
 import { kindAndName, nameList, paragraph, subjectFor, zh } from '../words/sentences.ts'
-import { reasonFrom } from './outage-texts.ts'
+import { knownCause } from './outages.ts'
 
 type ProbeField = 'livenessProbe' | 'readinessProbe'
 
@@ -24,10 +24,10 @@ function addressesProbedBy(past: Past, container: Container, probe: ProbeField):
 }
 
 /** The writes in which a Pod that had been ready fails, although nothing has hit it or is stopping it. */
-function unprovokedFailures({ start, writes, actions, workloads }: Past): readonly StoryWrite[] {
+function unprovokedFailures({ start, writes, actions, workloads }: Past): readonly PastWrite[] {
   const hit = new Set(actions.flatMap((action) => podsHitBy(action, workloads)).map(({ metadata }) => metadata.uid))
   const ready = new Set(servingPods(start, workloads).map(({ metadata }) => metadata.uid))
-  const failures: StoryWrite[] = []
+  const failures: PastWrite[] = []
   for (const write of writes.filter(({ object }) => object.kind === 'Pod')) {
     const { object, detail, world } = write
     const { uid, deletionTimestamp } = object.metadata
@@ -38,7 +38,7 @@ function unprovokedFailures({ start, writes, actions, workloads }: Past): readon
   return failures
 }
 
-export function dependentProbeReason(past: Past): Reason | undefined {
+export function dependentProbeCause(past: Past): RunCause | undefined {
   const failures = unprovokedFailures(past)
   const failure = failures.findLast(({ detail }) => detail.type === 'container-stopped') ?? failures.at(-1)
   if (!failure) return undefined
@@ -50,37 +50,32 @@ export function dependentProbeReason(past: Past): Reason | undefined {
     (one) => (!isKilled || one.name === detail.container) && addressesProbedBy(past, one, probe).length > 0,
   )
   if (!container) return undefined
-  const workload = topWorkloadOf(world, object)
   const [ownPath] =
     Object.entries(ruleOfContainer(past.images, container)?.paths ?? {}).find(
       ([key, { calls }]) => !key.includes('*') && !calls?.length,
     ) ?? []
-  // A query may hold a token, which could not be masked once it is cut short.
-  const path = (container[probe]!.httpGet!.path ?? '/').split('?')[0]!
-  const servers = nameList(addressesProbedBy(past, container, probe))
-  const reason = reasonFrom(
-    [
-      `The ${code(probe)} of ${kindAndName(workload)} requests ${code(path)}, which calls ${servers.en}. While such a call fails, ${isKilled ? 'the kubelet restarts healthy containers' : 'healthy Pods are taken out of service'}.`,
-      `Point the ${code(probe)} at a path that tests only the container itself.`,
-      `${kindAndName(workload)}的${code(probe)}访问${code(path)}，而该路径会调用${zh(servers)}。调用失败期间，${isKilled ? 'kubelet会重启健康的容器' : '健康的Pod也不再接收请求'}。`,
-      `让${code(probe)}访问只检测容器自身的路径。`,
-    ],
-    subjectFor(workload, `${probe}.httpGet.path: ${path}`),
+  const blamed = containerField(world, object as Pod, container, probe)
+  const cause = knownCause(
+    world,
+    {
+      type: 'probe-calls-dependency',
+      probe: isKilled ? 'liveness' : 'readiness',
+      container: container.name,
+      dependency: addressesProbedBy(past, container, probe)[0]!,
+    },
+    blamed,
   )
-  return {
-    ...reason,
-    patch: ownPath ? containerEdits(workload, container.name, [probe, 'httpGet', 'path'], ownPath) : undefined,
-  }
+  return cause && { ...cause, edits: ownPath ? [[setTo(blamed, ownPath, 'httpGet', 'path')]] : [] }
 }
 
-export function neededServerReason(past: Past): Reason | undefined {
+export function neededServerCause(past: Past): RunCause | undefined {
   const pod = unprovokedFailures(past).at(-1)?.object as Pod | undefined
   const addresses =
     pod?.spec.containers.flatMap((container) => ruleOfContainer(past.images, container)?.needs ?? []) ?? []
   if (!pod || addresses.length === 0) return undefined
   const title = kindAndName(topWorkloadOf(past.world, pod))
   const servers = nameList(addresses)
-  return reasonFrom([
+  return causeFrom('needed-server-down', fieldOf(topWorkloadOf(past.world, pod)), [
     `The Pods of ${title} are ready only while they reach ${servers.en}, so one outage there makes them all unready.`,
     `Keep ${servers.en} available, for example with more replicas, or let the probes test only the container itself.`,
     `${title}的Pod只有在能访问${zh(servers)}时才就绪，因此那里一旦中断，它们就全部不可用。`,
@@ -89,7 +84,7 @@ export function neededServerReason(past: Past): Reason | undefined {
 }
 
 /** A request fails at a new Pod that counts as ready. */
-export function untestedReleaseReason({ start, world, workloads }: Past, { subjects }: Breach): Reason | undefined {
+export function untestedReleaseCause({ start, world, workloads }: Past, { subjects }: Breach): RunCause | undefined {
   const owners = servingPods(start, workloads).map((one) => controllerOf(one)?.uid)
   const pod = servingPods(world, workloads).find(
     (one) => !owners.includes(controllerOf(one)?.uid) && subjects.some(({ key }) => key === subjectFor(one).key),
@@ -98,19 +93,18 @@ export function untestedReleaseReason({ start, world, workloads }: Past, { subje
   const workload = topWorkloadOf(world, pod)
   const title = kindAndName(workload)
   const hasProbe = pod.spec.containers.some(({ readinessProbe }) => readinessProbe)
-  return reasonFrom(
-    [
-      `The new version of ${title} does not answer this request, but counts as ready, because ${hasProbe ? 'its `readinessProbe` tests something else' : 'it has no `readinessProbe`'}.`,
-      'Use a `readinessProbe` on the port and path of the requests, and check that the new version serves the `targetPort` of the Service.',
-      `${title}的新版本无法应答该请求，却被视为就绪，因为${hasProbe ? '它的`readinessProbe`检测的是别的内容' : '它没有`readinessProbe`'}。`,
-      '让`readinessProbe`检测请求所用的端口和路径，并确认新版本在Service的`targetPort`上提供服务。',
-    ],
-    subjectFor(workload),
-  )
+  return causeFrom('ready-without-serving', podField(world, pod, 'containers', 0, 'readinessProbe'), [
+    `The new version of ${title} does not answer this request, but counts as ready, because ${hasProbe ? 'its `readinessProbe` tests something else' : 'it has no `readinessProbe`'}.`,
+    'Use a `readinessProbe` on the port and path of the requests, and check that the new version serves the `targetPort` of the Service.',
+    `${title}的新版本无法应答该请求，却被视为就绪，因为${hasProbe ? '它的`readinessProbe`检测的是别的内容' : '它没有`readinessProbe`'}。`,
+    '让`readinessProbe`检测请求所用的端口和路径，并确认新版本在Service的`targetPort`上提供服务。',
+  ])
 }
 
+const MIN_READY_SECONDS = [30, 120]
+
 /** A rollout has given up old Pods for new ones that were ready at first, and then failed. */
-export function hastyRolloutReason(past: Past): Reason | undefined {
+export function hastyRolloutCause(past: Past): RunCause | undefined {
   const old = past.writes.findLast(({ detail }) => detail.type === 'pod-terminated' && detail.reason === 'Rollout')
   const workload = old && topWorkloadOf(old.world, old.object)
   if (!old || workload?.kind !== 'Deployment') return undefined
@@ -122,15 +116,21 @@ export function hastyRolloutReason(past: Past): Reason | undefined {
   if (!pod) return undefined
   const title = kindAndName(workload)
   const hasProbe = pod.spec.containers.some(({ readinessProbe }) => readinessProbe)
-  const reason = reasonFrom(
+  const cause = causeFrom(
+    'hasty-rollout',
+    fieldOf(workload, 'spec', 'minReadySeconds'),
     [
       `The new Pods of ${title} count as ready${hasProbe ? '' : ', because they have no `readinessProbe`,'} and fail only afterwards. By then, the rollout has stopped old Pods that worked.`,
       `To stall a bad version, ${hasProbe ? '' : 'add a `readinessProbe`, and '}set \`minReadySeconds\` to longer than a new Pod takes to fail.`,
       `${title}的新Pod${hasProbe ? '' : '没有`readinessProbe`，'}先被视为就绪，之后才失败。此时滚动更新已经终止了正常的旧Pod。`,
       `要拦住有问题的版本，请${hasProbe ? '' : '添加`readinessProbe`，并'}让\`minReadySeconds\`长于它出错所需的时间。`,
     ],
-    subjectFor(workload),
+    ...MIN_READY_SECONDS,
   )
-  const failure = diagnosedReason(past.world, [pod])
-  return { ...reason, cause: paragraph(failure?.cause, reason.cause), cure: paragraph(failure?.cure, reason.cure) }
+  const failure = diagnosedCause(past.world, [pod])
+  return {
+    ...cause,
+    sentence: paragraph(failure?.sentence, cause.sentence),
+    cure: paragraph(failure?.cure, cause.cure),
+  }
 }

@@ -4,54 +4,51 @@
  * Parses text from: kubectl.
  */
 
-import { controllerOf, type KubeObject, keyOf } from '../../../../api/object.ts'
+import { controllerOf, keyOf } from '../../../../api/object.ts'
 import type { Container, Pod } from '../../../../api/types.generated.ts'
-import { allPods } from '../../../../cluster/world.ts'
+import { allPods, type World } from '../../../../cluster/world.ts'
 import { allContainerStatuses, reportsReady } from '../../../../conditions/functions/objects.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { code, fullCode } from '../../../../diagnosis/text/cause-text.ts'
 import { isPodActive } from '../../../../kinds/core/pod/pod-state.ts'
 import type { FaultKind } from '../../../../search/faults/catalogue.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
 import { outputEnd, outputSince } from '../../run/commands.ts'
-import { diagnosedReason } from '../words/diagnosed.ts'
-import type { Breach, Past, Reason, StoryAction } from '../words/model.ts'
-import { containerEdits } from '../words/patch.ts'
+import { causeFrom, containerField, fieldOf, podField, setTo } from '../words/causes.ts'
+import { diagnosedCause } from '../words/diagnosed.ts'
+import type { Breach, Past, PastAction } from '../words/model.ts'
 import { podsHitBy, podsOfWorkloads, servingPods } from '../words/pods.ts'
-import { kindAndName, objectList, paragraph, say, subjectFor, zh } from '../words/sentences.ts'
-import { reasonFrom } from './outage-texts.ts'
+import { kindAndName, objectList, paragraph, say, zh } from '../words/sentences.ts'
 
-const faultsOf = ({ actions }: Past, kind: FaultKind): readonly StoryAction[] =>
+const faultsOf = ({ actions }: Past, kind: FaultKind): readonly PastAction[] =>
   actions.filter(({ step }) => 'fault' in step && step.fault === kind)
 
-const httpProbeEdits = (workload: KubeObject, { spec }: Pod): Reason['patch'] =>
-  spec.containers.flatMap((container) =>
+const quickProbes = (probe: Container['livenessProbe']): readonly unknown[] =>
+  probe ? [{ ...probe, periodSeconds: 3, failureThreshold: 3 }] : []
+
+function tcpProbeCause(world: World, pod: Pod, isServing: boolean): RunCause {
+  const title = kindAndName(topWorkloadOf(world, pod))
+  const probes = pod.spec.containers.flatMap((container) =>
     (['readinessProbe', 'livenessProbe'] as const).flatMap((probe) => {
       const port = container[probe]?.tcpSocket?.port
-      return port === undefined
-        ? []
-        : [
-            ...containerEdits(workload, container.name, [probe, 'httpGet'], { path: '/', port }),
-            ...containerEdits(workload, container.name, [probe, 'tcpSocket'], undefined),
-          ]
+      return port === undefined ? [] : { port, blamed: containerField(world, pod, container, probe) }
     }),
   )
-
-function tcpProbeReason(workload: KubeObject, pod: Pod, isServing: boolean): Reason {
-  const title = kindAndName(workload)
-  const reason = reasonFrom(
-    [
-      `${title} is probed with \`tcpSocket\`, which passes during a hang, because the port stays open. So the Pod ${isServing ? 'stays ready, keeps getting requests, and ' : ''}is not restarted.`,
-      'Use probes that need an answer from the program, such as `httpGet`, for both readiness and liveness.',
-      `${title}使用\`tcpSocket\`探针。程序失去响应时端口仍然打开，探针照样通过，因此Pod${isServing ? '保持就绪，继续接收请求，也' : ''}不会被重启。`,
-      '让就绪探针和存活探针都使用需要程序应答的方式，例如`httpGet`。',
-    ],
-    subjectFor(workload, 'tcpSocket'),
-  )
-  return { ...reason, patch: httpProbeEdits(workload, pod) }
+  const cause = causeFrom('undetected-hang', probes[0]!.blamed, [
+    `${title} is probed with \`tcpSocket\`, which passes during a hang, because the port stays open. So the Pod ${isServing ? 'stays ready, keeps getting requests, and ' : ''}is not restarted.`,
+    'Use probes that need an answer from the program, such as `httpGet`, for both readiness and liveness.',
+    `${title}使用\`tcpSocket\`探针。程序失去响应时端口仍然打开，探针照样通过，因此Pod${isServing ? '保持就绪，继续接收请求，也' : ''}不会被重启。`,
+    '让就绪探针和存活探针都使用需要程序应答的方式，例如`httpGet`。',
+  ])
+  const edits = probes.flatMap(({ blamed, port }) => [
+    setTo(blamed, { path: '/', port }, 'httpGet'),
+    setTo(blamed, undefined, 'tcpSocket'),
+  ])
+  return { ...cause, edits: [edits] }
 }
 
 /** A hang that still lasts, in a container that has not been restarted since. */
-export function unrestartedHangReason(past: Past, hasDeadline: boolean): Reason | undefined {
+export function unrestartedHangCause(past: Past, hasDeadline: boolean): RunCause | undefined {
   const hung = faultsOf(past, 'ContainerHang').flatMap((action) => podsHitBy(action, past.workloads))
   const pod = hung.find(
     ({ metadata }) =>
@@ -70,32 +67,37 @@ export function unrestartedHangReason(past: Past, hasDeadline: boolean): Reason 
   const isShallow = isServing
     ? probes.length > 0 && probes.every(({ tcpSocket }) => tcpSocket)
     : hasDeadline && pod.spec.containers.some(({ livenessProbe }) => livenessProbe?.tcpSocket)
-  if (isShallow) return tcpProbeReason(workload, pod, isServing)
+  if (isShallow) return tcpProbeCause(past.world, pod, isServing)
   if (!hasDeadline) return undefined
+  const probed = pod.spec.containers.find((one) => one.readinessProbe ?? one.livenessProbe) ?? pod.spec.containers[0]!
   const timingOf = (field: 'livenessProbe' | 'readinessProbe'): string | undefined => {
-    const probe = pod.spec.containers.find((container) => container[field])?.[field]
+    const probe = probed[field]
     return probe && code(`periodSeconds: ${probe.periodSeconds}, failureThreshold: ${probe.failureThreshold}`)
   }
   const timing = timingOf('livenessProbe')
   const readiness = isServing && timingOf('readinessProbe')
   if (readiness)
-    return reasonFrom(
+    return causeFrom(
+      'undetected-hang',
+      containerField(past.world, pod, probed, 'readinessProbe'),
       [
         `The \`readinessProbe\` of ${title}, with ${readiness}, has not noticed the hang in time, so the Pod keeps getting requests. No \`livenessProbe\` has restarted it either.`,
         'Let a `readinessProbe` and a `livenessProbe` send a real request to the program every few seconds.',
         `${title}的\`readinessProbe\`（${readiness}）没有及时发现程序失去响应，Pod因此继续接收请求，也没有\`livenessProbe\`让它重启。`,
         '让`readinessProbe`和`livenessProbe`每隔几秒就向程序发送一次真实请求。',
       ],
-      subjectFor(workload, 'readinessProbe'),
+      ...quickProbes(probed.readinessProbe),
     )
-  return reasonFrom(
+  return causeFrom(
+    'undetected-hang',
+    containerField(past.world, pod, probed, 'livenessProbe'),
     [
       `A container that hangs has not exited, so only a \`livenessProbe\` can have it restarted. ${timing ? `That of ${title}, with ${timing}, has not noticed the hang in time.` : `${title} has none.`}`,
       'Use a `livenessProbe` that sends a real request every few seconds. If the program starts slowly, add a `startupProbe` too.',
       `失去响应的容器并没有退出，只有\`livenessProbe\`才能让它重启。${timing ? `${title}的这个探针（${timing}）没有及时发现问题。` : `${title}没有这个探针。`}`,
       '配置每隔几秒发送一次真实请求的`livenessProbe`。如果程序启动较慢，再加上`startupProbe`。',
     ],
-    subjectFor(workload),
+    ...quickProbes(probed.livenessProbe ?? probed.readinessProbe),
   )
 }
 
@@ -108,7 +110,7 @@ export const hasOnlyInjectedExits = (past: Past, pod: Pod): boolean => {
 }
 
 /** A container that ran well exits by itself after an injected crash. Only its volumes can differ from its first start. */
-export function leftoverReason(past: Past): Reason | undefined {
+export function leftoverCause(past: Past): RunCause | undefined {
   const { world, workloads } = past
   const crashed = faultsOf(past, 'ContainerCrash')
     .flatMap((action) => podsHitBy(action, workloads))
@@ -128,44 +130,46 @@ export function leftoverReason(past: Past): Reason | undefined {
     .find(({ name }) => name === volume?.name)
   if (!mount || hasOtherCause) return undefined
   const path = code(mount.mountPath)
-  const reason = reasonFrom(
-    [
-      `Its first start worked, but the volume at ${path} outlives a restart, with whatever the crashed container left there.`,
-      'Keep files such as locks off that volume, or let the program clear them when it starts.',
-      `第一次启动是正常的，但挂载在${path}的卷在重启后仍然存在，崩溃的容器留下的文件也还在。`,
-      '不要把锁文件之类的内容放在该卷上，或让程序在启动时清理它们。',
-    ],
-    subjectFor(topWorkloadOf(world, pod!), `mountPath: ${mount.mountPath}`),
-  )
+  const cause = causeFrom('leftover-files', podField(world, pod!, 'volumes', pod!.spec.volumes!.indexOf(volume!)), [
+    `Its first start worked, but the volume at ${path} outlives a restart, with whatever the crashed container left there.`,
+    'Keep files such as locks off that volume, or let the program clear them when it starts.',
+    `第一次启动是正常的，但挂载在${path}的卷在重启后仍然存在，崩溃的容器留下的文件也还在。`,
+    '不要把锁文件之类的内容放在该卷上，或让程序在启动时清理它们。',
+  ])
   const exits =
-    diagnosedReason(world, [pod!])?.cause ??
+    diagnosedCause(world, [pod!])?.sentence ??
     say('The container exits again after each restart.', '容器每次重启后都会再次退出。')
-  return { ...reason, cause: paragraph(exits, reason.cause) }
+  return { ...cause, sentence: paragraph(exits, cause.sentence) }
 }
 
+const LONGER_GRACE_SECONDS = [30, 120]
+
 /** For requests that a stopping container has cut off. */
-export function abortedRequestsReason({ writes }: Past): Reason | undefined {
+export function abortedRequestsCause({ writes }: Past): RunCause | undefined {
   const last = writes.findLast(
     ({ detail, object }) =>
       detail.type === 'pod-terminated' || (detail.type === 'container-stopped' && !object.metadata.deletionTimestamp),
   )
   if (last?.detail.type !== 'pod-terminated') return undefined
   const workload = topWorkloadOf(last.before, last.object)
-  const setting = `terminationGracePeriodSeconds: ${(last.object as Pod).spec.terminationGracePeriodSeconds}`
-  return reasonFrom(
+  const grace = (last.object as Pod).spec.terminationGracePeriodSeconds ?? 0
+  const setting = `terminationGracePeriodSeconds: ${grace}`
+  return causeFrom(
+    'requests-cut-off',
+    podField(last.before, last.object as Pod, 'terminationGracePeriodSeconds'),
     [
       `A Pod of ${kindAndName(workload)} ends before its requests do: it is killed after ${code(setting)}, which includes any \`preStop\` hook, unless it exits on SIGTERM even earlier.`,
       'Make the grace period longer than the hook and the slowest request together. If the program exits at once on SIGTERM, let a `preStop` sleep cover that request.',
       `${kindAndName(workload)}的Pod在请求完成之前就结束了：超过${code(setting)}（包括\`preStop\`回调的时间）就会被强制终止，也可能在收到SIGTERM时就已退出。`,
       '让宽限期长于回调与最慢请求的耗时之和。如果程序收到SIGTERM就立即退出，请用`preStop`休眠等待请求完成。',
     ],
-    subjectFor(workload, setting),
+    ...LONGER_GRACE_SECONDS.map((more) => grace + more),
   )
 }
 
-export function injectedRestartReason(past: Past, { objects: [pod], field }: Breach): Reason | undefined {
+export function injectedRestartCause(past: Past, { objects: [pod], field }: Breach): RunCause | undefined {
   if (field?.at(-1) !== 'restartCount' || !hasOnlyInjectedExits(past, pod as Pod)) return undefined
-  return reasonFrom([
+  return causeFrom('injected-restart', undefined, [
     'The kubelet restarts a container after each crash, as it should, and counts every restart.',
     'No manifest prevents an injected crash. Allow one restart for each fault, or require instead that the Pod becomes ready again.',
     'kubelet会在每次崩溃后照常重启容器，并记录每一次重启。',
@@ -174,10 +178,10 @@ export function injectedRestartReason(past: Past, { objects: [pod], field }: Bre
 }
 
 /** A Pod whose script runs kubectl looks after objects that no built-in controller owns. */
-export function ownControllerReason(
+export function ownControllerCause(
   { start, writes, actions, workloads }: Past,
   { type, objects }: Breach,
-): Reason | undefined {
+): RunCause | undefined {
   const runsKubectl = ({ command = [], args = [] }: Container): boolean =>
     [...command, ...args].some((text) => text.includes('kubectl '))
   const controller = allPods(start).find((pod) => isPodActive(pod) && pod.spec.containers.some(runsKubectl))
@@ -192,25 +196,28 @@ export function ownControllerReason(
     'In every round, let the controller list what exists, and compare that with what should exist, instead of relying on its memory or on events.',
     '让控制器每一轮都列出实际存在的对象并与期望状态比较，而不是依赖内存或事件。',
   )
-  const subjects = [subjectFor(controller)]
+  const about = { type: 'controller-loses-track', ...fieldOf(topWorkloadOf(start, controller)) } as const
   if (type === 'shortage')
     return {
-      cause: say(`The controller ${who.en} does not create what is missing.`, `控制器${zh(who)}没有补上缺少的对象。`),
+      sentence: say(
+        `The controller ${who.en} does not create what is missing.`,
+        `控制器${zh(who)}没有补上缺少的对象。`,
+      ),
       cure: compare,
-      subjects,
+      ...about,
     }
   if (writes.some(({ detail, actor }) => detail.type === 'created' && actor === controller.metadata.name))
     return {
-      cause: say(
+      sentence: say(
         `The controller ${who.en} creates more, although enough exist.`,
         `控制器${zh(who)}在对象已经足够时又创建了新的。`,
       ),
       cure: compare,
-      subjects,
+      ...about,
     }
   if (objects.length === 0 || !wasHit) return undefined
   return {
-    cause: say(
+    sentence: say(
       `The controller ${who.en} does not clean up ${objectList(objects).en}. Without an owner reference, Kubernetes does not either.`,
       `控制器${zh(who)}没有清理${zh(objectList(objects))}。没有属主引用，Kubernetes也不会清理。`,
     ),
@@ -218,23 +225,28 @@ export function ownControllerReason(
       'Set `ownerReferences` on what the controller creates, so that the garbage collector deletes it with its owner.',
       '为控制器创建的对象设置`ownerReferences`，让垃圾收集器随属主一起删除它们。',
     ),
-    subjects,
+    ...about,
   }
 }
 
-export function failedCommandReason({ start, world, actions }: Past): Reason | undefined {
+export function failedCommandCause({ start, world, actions }: Past): RunCause | undefined {
   const error = outputSince(world, outputEnd(start)).find((line) =>
     /^(Error from server|error:|Unable to connect|The connection to)/.test(line),
   )
   if (!error) return undefined
-  const cause = say(
+  const sentence = say(
     `A command fails with ${fullCode(error)}, and the steps go on without its result.`,
     `一条命令失败了（${fullCode(error)}），而后续步骤照常继续。`,
   )
   if (!actions.some(({ step }) => 'fault' in step && step.fault !== 'NodeDrain'))
-    return { cause, cure: say('Fix the cause of that error.', '修正该错误指出的问题。') }
+    return {
+      type: 'step-command-failed',
+      sentence,
+      cure: say('Fix the cause of that error.', '修正该错误指出的问题。'),
+    }
   return {
-    cause,
+    type: 'step-command-failed',
+    sentence,
     cure: say('Repeat that command until it succeeds, and go on only then.', '重试该命令，成功之后再继续。'),
   }
 }

@@ -1,22 +1,36 @@
-/** Turns an answer of the diagnosis, which has both languages, into the reason of a story. */
+/** Turns an answer of the diagnosis, which has both languages, into the cause of a broken run. */
 
 import type { KubeObject } from '../../../../api/object.ts'
-import { kindOfObject, resourceNameOf } from '../../../../api/schema-table.ts'
 import type { World } from '../../../../cluster/world.ts'
 import { type Chain, isFault, type Link, rootOf } from '../../../../diagnosis/model/chain.ts'
-import { type ObjectReference, referenceTo, type Subject } from '../../../../diagnosis/model/subject.ts'
+import type { Edit } from '../../../../diagnosis/model/edit.ts'
+import type { ObjectReference, Subject } from '../../../../diagnosis/model/subject.ts'
 import { diagnosisPart } from '../../../../diagnosis/part.ts'
-import type { Reason } from './model.ts'
-import { fieldSubject, say } from './sentences.ts'
+import type { Proposal } from '../../../../diagnosis/remedies/proposal.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
+import { fieldOf } from './causes.ts'
+import { paragraph, say } from './sentences.ts'
 
-export function reasonOfChain(world: World, chain: Chain): Reason {
+const isEdit = (step: Proposal[number]): step is Edit => ['set', 'add', 'delete'].includes(step.type)
+
+/** A manifest cannot restart anything. */
+const editsFor = (world: World, chain: Chain): readonly (readonly Edit[])[] =>
+  diagnosisPart()
+    .proposalsFor(world, chain)
+    .map((steps) => steps.filter(isEdit))
+    .filter((edits) => edits.length > 0)
+
+export function causeOfChain(world: World, chain: Chain): RunCause {
   const english = diagnosisPart().answerOf(chain, 'en')
   const chinese = diagnosisPart().answerOf(chain, 'zh-cn')
-  const { object, field } = rootOf(chain)
+  const { cause, object, field } = rootOf(chain)
   return {
-    cause: say(english.cause, chinese.cause),
+    type: cause.type,
+    object,
+    field,
+    sentence: say(english.cause, chinese.cause),
     cure: english.fix && chinese.fix ? say(english.fix, chinese.fix) : undefined,
-    subjects: object ? [fieldSubject(world, object, field)] : [],
+    edits: editsFor(world, chain),
   }
 }
 
@@ -32,15 +46,21 @@ export const lastingChains = (world: World, subject: Subject): readonly Chain[] 
 const MAX_DIAGNOSED = 10
 
 const referencesTo = (objects: readonly KubeObject[]): readonly ObjectReference[] =>
-  objects.slice(0, MAX_DIAGNOSED).flatMap((object) => {
-    const served = kindOfObject(object.apiVersion, object.kind)
-    return served ? referenceTo(resourceNameOf(served), object) : []
-  })
+  objects
+    .slice(0, MAX_DIAGNOSED)
+    .map((one) => fieldOf(one).object)
+    .filter(({ resource }) => resource)
 
-export function diagnosedReason(world: World, objects: readonly KubeObject[]): Reason | undefined {
+export function diagnosedCause(world: World, objects: readonly KubeObject[]): RunCause | undefined {
   for (const object of referencesTo(objects)) {
-    const [chain] = lastingChains(world, { type: 'object', object })
-    if (chain) return reasonOfChain(world, chain)
+    const [chain, ...others] = lastingChains(world, { type: 'object', object })
+    if (!chain) continue
+    const cause = causeOfChain(world, chain)
+    // A lack of room stops a rollout only if no old Pod may make way, so either can be changed.
+    const surge = others.find((other) => rootOf(other).cause.type === 'rollout-needs-spare-room')
+    if (!surge) return cause
+    const { sentence, edits = [] } = causeOfChain(world, surge)
+    return { ...cause, sentence: paragraph(cause.sentence, sentence), edits: [...edits, ...(cause.edits ?? [])] }
   }
   return undefined
 }
@@ -58,9 +78,9 @@ const BLOCKING_STATES: readonly Link['cause']['type'][] = [
   'app-variable-outdated',
 ]
 
-export function observedReason(world: World, objects: readonly KubeObject[]): Reason | undefined {
+export function observedCause(world: World, objects: readonly KubeObject[]): RunCause | undefined {
   const chain = diagnosisPart()
     .observationsOf(world, referencesTo(objects))
     .find((one) => BLOCKING_STATES.includes(rootOf(one).cause.type))
-  return chain && reasonOfChain(world, chain)
+  return chain && causeOfChain(world, chain)
 }

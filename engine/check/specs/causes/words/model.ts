@@ -1,11 +1,11 @@
-/** What the parts of a story hand to one another. A story tells a run in a few moments, with the cause of its violation and a cure. */
+/** What the detectors of causes read: the violating state, and the part of the run that led to it. */
 
 import type { KubeObject } from '../../../../api/object.ts'
 import type { FieldPath } from '../../../../api/pod-template.ts'
 import type { World } from '../../../../cluster/world.ts'
 import type { ImageSettings } from '../../../../images/registry/image-settings.ts'
-import type { JsonValue } from '../../../../std/json-value.ts'
 import type { Moment, MomentSubject, Sentence } from '../../../model/recorded-run.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
 import type { Step } from '../../file/check-file.ts'
 import type { ChangeDetail } from '../../verdicts/timeline/changes.ts'
 
@@ -20,34 +20,17 @@ export interface StoryMoment extends Scene {
   readonly world: World
 }
 
-export interface FieldEdit {
-  readonly object: { readonly kind: string; readonly namespace?: string | undefined; readonly name: string }
-  readonly path: FieldPath
-  /** Undefined removes the field. */
-  readonly value: JsonValue | undefined
-}
-
-export interface Reason {
-  readonly cause: Sentence
-  /** It has not been tried. */
-  readonly cure?: Sentence | undefined
-  /** Edits that carry out the cure, so that it can be tried. */
-  readonly patch?: readonly FieldEdit[] | undefined
-  /** The objects to change, with their fields. */
-  readonly subjects?: readonly MomentSubject[]
-}
-
 /** What is wrong in the state that violates an expectation. */
 export interface Breach extends Scene {
   /**
    * `shortage`: too few objects exist or are ready. `surplus`: too many do. `requests`: some fail or are slow. `unrest`: the cluster keeps
-   * changing. `rule`: the `reason` is the whole explanation. `state`: anything else.
+   * changing. `rule`: the `cause` is the whole explanation. `state`: anything else.
    */
   readonly type: 'shortage' | 'surplus' | 'requests' | 'unrest' | 'rule' | 'state'
   /** Those that it is about. By default, all that the expectation involves. */
   readonly objects: readonly KubeObject[]
   /** What this state alone gives as the cause. The history of the run may give a better one. */
-  readonly reason?: Reason | undefined
+  readonly cause?: RunCause | undefined
   /** The field of the first object that decides. */
   readonly field?: FieldPath
   readonly setup?: Sentence
@@ -63,12 +46,12 @@ interface Transition {
 }
 
 /** A step, a fault, or the crash of an overloaded node. */
-export interface StoryAction extends Transition {
+export interface PastAction extends Transition {
   readonly step: Step
   readonly isOverload?: boolean
 }
 
-export interface StoryWrite extends Transition {
+export interface PastWrite extends Transition {
   readonly actor: string
   readonly object: KubeObject
   readonly detail: ChangeDetail
@@ -81,8 +64,8 @@ export interface Past {
   readonly images: Pick<ImageSettings, 'rules'>
   /** The top-level owners of the Pods concerned. A Pod without one stands for itself. */
   readonly workloads: readonly KubeObject[]
-  readonly actions: readonly StoryAction[]
-  readonly writes: readonly StoryWrite[]
+  readonly actions: readonly PastAction[]
+  readonly writes: readonly PastWrite[]
   /** What commands have changed or deleted, in any object but a Pod or a Node. */
-  readonly edits: readonly StoryWrite[]
+  readonly edits: readonly PastWrite[]
 }

@@ -14,7 +14,7 @@ import { unique } from '../../../../std/lists.ts'
 import { hasSorted } from '../../../../std/sorted.ts'
 import { isReadyReplica } from '../../../deploy/monitor/workload.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
-import type { Past, Scene, StoryAction, StoryWrite } from './model.ts'
+import type { Past, PastAction, PastWrite, Scene } from './model.ts'
 import { kindAndName, NO_WORDS, nameList, objectList, say, subjectFor, zh } from './sentences.ts'
 
 export function podsOfWorkloads(world: World, workloads: readonly KubeObject[]): readonly Pod[] {
@@ -103,7 +103,7 @@ export function placementSentence(world: World, workload: KubeObject): Sentence 
 }
 
 /** The Pods that a fault hits, directly or through their node. */
-export const podsHitBy = ({ step, before }: StoryAction, workloads: readonly KubeObject[]): readonly Pod[] =>
+export const podsHitBy = ({ step, before }: PastAction, workloads: readonly KubeObject[]): readonly Pod[] =>
   podsOfWorkloads(before, workloads).filter(
     (pod) =>
       'fault' in step &&
@@ -115,6 +115,6 @@ export const podsHitBy = ({ step, before }: StoryAction, workloads: readonly Kub
 export const firstWrite = (
   { writes }: Past,
   { metadata }: KubeObject,
-  type: StoryWrite['detail']['type'],
-): StoryWrite | undefined =>
+  type: PastWrite['detail']['type'],
+): PastWrite | undefined =>
   writes.find(({ object, detail }) => detail.type === type && object.metadata.uid === metadata.uid)

@@ -6,7 +6,9 @@ import { getOrCompute } from '../../../../std/cache.ts'
 import type { Spread } from '../../../findings/checks/failure-spread.ts'
 import type { Marker, PropertyTrack, RecordedRun } from '../../../model/recorded-run.ts'
 import type { ObjectChange } from '../../../model/remedy.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
 import type { RunPlan } from '../../../model/run-plan.ts'
+import { watchPast } from '../../causes/watch.ts'
 import type { Expectation } from '../../file/check-file.ts'
 import type { CheckRun } from '../../run/check-run.ts'
 import { combineListeners } from '../../run/listeners.ts'
@@ -16,7 +18,7 @@ import { type Frame, framesToKeep, runFramesAt, trackAt } from '../../verdicts/f
 import { spreadOf, watchIncident } from '../../verdicts/incident/spread.ts'
 import { watchRun } from '../../verdicts/metrics/run-watch.ts'
 import { propertyTitle } from '../properties/title.ts'
-import { tellStory, watchStory } from '../story/story.ts'
+import { tellStory } from '../story/story.ts'
 import { watchMarkers } from './markers.ts'
 import { framedMoments } from './moments.ts'
 import { stepsOfPlan } from './plan-steps.ts'
@@ -32,6 +34,7 @@ export interface PlanRecording {
   /** The expectations that broke before that one. */
   readonly brokenEarlier: readonly Expectation[]
   readonly spread: Spread | undefined
+  readonly cause: RunCause | undefined
   /** The cure of the story, as changes of the manifests. */
   readonly proposal: readonly ObjectChange[] | undefined
   readonly worldAt: (frame: number) => World
@@ -100,7 +103,7 @@ export function recordPlan(given: RunSetting, plan: RunPlan): PlanRecording {
   const setting = settingOfPlan({ ...given, check: { ...given.check, alreadyBroken: [] } }, wanted)
   const { check, initial } = setting
   const { expect: expectations, alreadyBroken = [] } = check
-  const story = watchStory(initial)
+  const story = watchPast(initial)
   const markerWatch = watchMarkers(plan, initial.world.now)
   const verdictWatch = watchVerdicts(setting, plan.seed)
   const traffic =
@@ -119,11 +122,13 @@ export function recordPlan(given: RunSetting, plan: RunPlan): PlanRecording {
   const spread = violation && traffic && spreadOf(...traffic, run)
   const isUndecided = !violation && verdicts.some(({ verdict }) => verdict !== 'held')
   const recoveredAt = violation?.property.recoveredAt
-  const {
-    moments,
-    patch = [],
-    ...words
-  } = tellStory(story, { violation, recoveredAt, expectations, spread, isUndecided })
+  const { moments, runCause, ...words } = tellStory(story, {
+    violation,
+    recoveredAt,
+    expectations,
+    spread,
+    isUndecided,
+  })
 
   const markers = markerWatch.list()
   const observations = { ...frameWatch.finish(run.world), violation: violation?.observation }
@@ -147,7 +152,8 @@ export function recordPlan(given: RunSetting, plan: RunPlan): PlanRecording {
     run,
     brokenEarlier: violation ? broken.slice(0, broken.indexOf(violation.monitor.expectation)) : [],
     spread,
-    proposal: changesOfPatch(patch, setting.manifests),
+    cause: runCause,
+    proposal: changesOfPatch(runCause?.edits?.[0] ?? [], setting.manifests),
     worldAt: worldsOf(kept.frames, observations, run),
   }
 }

@@ -15,7 +15,7 @@ import { counted } from '../../../../std/plural.ts'
 import { joinWords } from '../../../../std/sentences.ts'
 import { type Millis, seconds } from '../../../../std/time.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
-import type { Past, StoryAction, StoryMoment, StoryWrite } from '../../causes/words/model.ts'
+import type { Past, PastAction, PastWrite, StoryMoment } from '../../causes/words/model.ts'
 import { firstWrite, isOnLostNode, podsHitBy, servingPods, troubledPods } from '../../causes/words/pods.ts'
 import {
   kindAndName,
@@ -63,7 +63,7 @@ type Weighted = readonly [weight: number, clause: Sentence | undefined]
 /** Those who only apply manifests, which the step or the start has said already. */
 const APPLYING_ACTORS = ['kubectl', 'kube-apiserver']
 
-function creationClause({ object, world, actor }: StoryWrite, all: readonly KubeObject[]): Weighted | undefined {
+function creationClause({ object, world, actor }: PastWrite, all: readonly KubeObject[]): Weighted | undefined {
   const owner = topWorkloadOf(world, object)
   if (APPLYING_ACTORS.includes(actor)) return undefined
   const who = owner === object ? code(actor) : kindAndName(owner)
@@ -75,7 +75,7 @@ function creationClause({ object, world, actor }: StoryWrite, all: readonly Kube
   return [object.kind === 'Pod' && owner !== object ? 2 : 4, clause]
 }
 
-function podClause(write: StoryWrite, all: readonly KubeObject[]): Weighted | undefined {
+function podClause(write: PastWrite, all: readonly KubeObject[]): Weighted | undefined {
   const { detail, object, world } = write
   const pods = objectList(all)
   const pod = code(object.metadata.name)
@@ -135,7 +135,7 @@ function podClause(write: StoryWrite, all: readonly KubeObject[]): Weighted | un
 /** Their writes only repeat those of workloads and Pods. */
 const DERIVED_KINDS = ['ReplicaSet', 'EndpointSlice']
 
-function writeClause(write: StoryWrite, all: readonly KubeObject[]): Weighted | undefined {
+function writeClause(write: PastWrite, all: readonly KubeObject[]): Weighted | undefined {
   const { detail, object, actor, world } = write
   if (object.kind === 'Pod') return podClause(write, all)
   const title = kindAndName(object)
@@ -184,8 +184,8 @@ interface WeightedMoment extends StoryMoment {
 const BURST: Millis = seconds(2)
 
 /** Writes of one kind that follow one another closely make one moment. */
-function burstsOf(writes: readonly StoryWrite[], past: Past): readonly (readonly StoryWrite[])[] {
-  const bursts: StoryWrite[][] = []
+function burstsOf(writes: readonly PastWrite[], past: Past): readonly (readonly PastWrite[])[] {
+  const bursts: PastWrite[][] = []
   for (const write of writes) {
     const last = bursts.at(-1)
     const isClose = last && write.world.now - last[0]!.world.now <= BURST
@@ -202,7 +202,7 @@ function burstsOf(writes: readonly StoryWrite[], past: Past): readonly (readonly
   return bursts
 }
 
-function writeKind({ object, detail, world }: StoryWrite): string {
+function writeKind({ object, detail, world }: PastWrite): string {
   const owner = object.kind === 'Pod' ? shortTitle(topWorkloadOf(world, object)) : object.kind
   const variant = [
     detail.type === 'pod-terminated' && detail.reason,
@@ -212,7 +212,7 @@ function writeKind({ object, detail, world }: StoryWrite): string {
 }
 
 /** The Pods of a Job come and go, and the writes of the Job tell that better. */
-const isRoutine = ({ object, detail, actor }: StoryWrite): boolean =>
+const isRoutine = ({ object, detail, actor }: PastWrite): boolean =>
   actor === 'generic-garbage-collector' ||
   (controllerOf(object)?.kind === 'Job' && ['created', 'ready', 'not-ready'].includes(detail.type))
 
@@ -246,7 +246,7 @@ function effectMoments(past: Past): readonly WeightedMoment[] {
   const crashed = crashes.flatMap((action) => podsHitBy(action, workloads)).map(keyOf)
   const hit = new Set(actions.flatMap((action) => podsHitBy(action, workloads)).map(({ metadata }) => metadata.uid))
   // Where a replacement lands matters most if a later fault hits it there.
-  const isFateful = ({ detail, object }: StoryWrite): boolean =>
+  const isFateful = ({ detail, object }: PastWrite): boolean =>
     detail.type === 'created' && hit.has(object.metadata.uid)
   const news = writes
     .filter((write) => !isRoutine(write))
@@ -291,7 +291,7 @@ function effectMoments(past: Past): readonly WeightedMoment[] {
 }
 
 /** What a fault means for the workload that it hits. */
-function stakeOf(group: readonly StoryAction[], hit: readonly Pod[]): Sentence | undefined {
+function stakeOf(group: readonly PastAction[], hit: readonly Pod[]): Sentence | undefined {
   const { before, step } = group[0]!
   const [first] = hit
   if (!first || !('fault' in step) || step.fault === 'NetworkPartition' || step.fault === 'NodeDrain') return undefined
@@ -309,7 +309,7 @@ function stakeOf(group: readonly StoryAction[], hit: readonly Pod[]): Sentence |
   return paragraph(share, troubledPods(before, [workload]).sentence)
 }
 
-function actionSentence({ step, isOverload }: StoryAction): Sentence {
+function actionSentence({ step, isOverload }: PastAction): Sentence {
   if (!isOverload || !('fault' in step)) return stepSentence(step)
   return say(`${code(step.target)} is overloaded, and crashes.`, `${code(step.target)}因过载而宕机。`)
 }

@@ -4,98 +4,12 @@ import { deploySource } from '../deployed-source.ts'
 import { playPlan } from '../play.ts'
 import { recordPlan } from '../record/record-plan.ts'
 
-function web({ replicas = 1, spec = {}, pod = {}, container = {} } = {}) {
-  const labels = { app: 'web' }
-  const containers = [{ name: 'web', image: 'registry.example/web:1', ports: [{ containerPort: 80 }], ...container }]
-  const template = { metadata: { labels }, spec: { containers, ...pod } }
-  return [
-    {
-      apiVersion: 'apps/v1',
-      kind: 'Deployment',
-      metadata: { name: 'web' },
-      spec: { replicas, selector: { matchLabels: labels }, template, ...spec },
-    },
-    { apiVersion: 'v1', kind: 'Service', metadata: { name: 'web' }, spec: { selector: labels, ports: [{ port: 80 }] } },
-  ]
-}
-
-const EDITOR = {
-  apiVersion: 'rbac.authorization.k8s.io/v1',
-  kind: 'RoleBinding',
-  metadata: { name: 'editor' },
-  roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'edit' },
-  subjects: [{ kind: 'User', name: 'intern' }],
-}
-const QUOTA = { apiVersion: 'v1', kind: 'ResourceQuota', metadata: { name: 'small' }, spec: { hard: { pods: '1' } } }
-const PROBED = { readinessProbe: { httpGet: { port: 80 } } }
-const SLOW = [{ match: 'registry.example/web*', startup: '20s' }]
-const ONE_READY = [{ always: "pods.labelled('app=web').ready().size() >= 1" }]
-const ANSWERS = [{ always: "answers('web:80')" }]
-const RESTART = [{ run: 'kubectl rollout restart deploy/web' }]
-const PLAN = { seed: 1, faults: [] }
-
-const fault = (kind, target = 'app=web', duration = undefined) => ({ fault: kind, target, duration })
-
-function sourceOf(spec, objects) {
-  const check = {
-    apiVersion: 'kubefold/v1',
-    kind: 'Check',
-    metadata: { name: 'a' },
-    spec: { cluster: 'two-nodes', ...spec },
-  }
-  return {
-    path: 'check.yaml',
-    files: { 'check.yaml': [check, ...objects].map((one) => JSON.stringify(one)).join('\n---\n') },
-  }
-}
+import { fault, ONE_READY, PLAN, PROBED, SLOW, STORIES, sourceOf, web } from './fixtures.ts'
 
 const recordedRun = (spec, objects) => recordPlan(deploySource(sourceOf(spec, objects), PLAN, {}), PLAN).recorded
 
-test.each([
-  [
-    'drain-and-crash',
-    { steps: [fault('NodeDrain', 'node-2'), fault('NodeCrash', 'node-1', '1s')], expect: ONE_READY },
-    web({ replicas: 2 }),
-  ],
-  [
-    'two-drains',
-    { images: SLOW, steps: [fault('NodeDrain', 'node-1', '5s'), fault('NodeDrain', 'node-2')], expect: ONE_READY },
-    web({ replicas: 2, container: PROBED }),
-  ],
-  ['recreate', { steps: RESTART, expect: ANSWERS }, web({ replicas: 2, spec: { strategy: { type: 'Recreate' } } })],
-  ['no-readiness-probe', { images: SLOW, expect: ANSWERS }, web()],
-  ['quota', { steps: RESTART, expect: [{ eventually: 'rolledOut()' }] }, [...web(), QUOTA]],
-  [
-    'hang',
-    {
-      steps: [fault('ContainerHang', 'app=web', '2m')],
-      expect: [{ stable: "answers('http://web/')", after: 'deployed', within: '1m' }],
-    },
-    web({ container: PROBED }),
-  ],
-  [
-    'restart-count',
-    {
-      steps: [fault('ContainerCrash')],
-      expect: [{ never: 'pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0))' }],
-    },
-    web(),
-  ],
-  [
-    'lost-data',
-    { steps: [fault('ContainerCrash')], expect: [{ never: "lostData('deployment/web', 'web', '/data')" }] },
-    web(),
-  ],
-  ['open-connection', { expect: [{ never: "reaches('app!=web', 'web:80')" }] }, web()],
-  [
-    'not-refused',
-    { steps: [{ run: 'kubectl delete deploy web --as intern', refused: 'cannot delete' }] },
-    [...web(), EDITOR],
-  ],
-  ['static-rule', { expect: [{ forEach: 'deployments', always: 'object.spec.replicas >= 2' }] }, web()],
-  ['held', { steps: [fault('PodDeletion')], expect: ONE_READY }, web({ replicas: 2 })],
-])('the story of %s', async (name, spec, objects) => {
-  const { moments, cause, cure } = recordedRun(spec, objects)
+test.each(STORIES)('the story of $name', async ({ name, source }) => {
+  const { moments, cause, cure } = recordPlan(deploySource(source, PLAN, {}), PLAN).recorded
   const parts = [...moments, { type: 'cause', sentence: cause }, { type: 'cure', sentence: cure?.sentence }]
   const lines = parts.flatMap(({ type, sentence }) =>
     sentence ? `${type}: ${sentence.en}\n  ${sentence['zh-cn']}\n` : [],
@@ -117,7 +31,7 @@ const PINNED = { nodeSelector: { 'kubernetes.io/hostname': 'node-1' } }
 const DATABASE = JSON.parse(JSON.stringify(web()).replaceAll('web', 'db'))
 
 test.each([
-  ['{app: wbe}', { steps: [DRAIN], expect: ONE_READY }, [...web({ replicas: 2, pod: PINNED }), budget('a', 'wbe')]],
+  ['`app=wbe`', { steps: [DRAIN], expect: ONE_READY }, [...web({ replicas: 2, pod: PINNED }), budget('a', 'wbe')]],
   [
     'more than one.',
     {
@@ -133,7 +47,7 @@ test.each([
     web({ container: { livenessProbe: { tcpSocket: { port: 80 } } } }),
   ],
   [
-    'which calls `db:80`',
+    '`db:80`',
     {
       images: [{ match: 'registry.example/web*', paths: { '/': { calls: ['db:80'] } } }],
       steps: [{ run: 'kubectl delete deploy db' }],
@@ -149,11 +63,7 @@ test.each([
     },
     web({ replicas: 2 }),
   ],
-  [
-    'Likely cause: A step deletes Deployment',
-    { steps: [{ run: 'kubectl delete deploy web' }], expect: ONE_READY },
-    web(),
-  ],
+  ['A step deletes Deployment', { steps: [{ run: 'kubectl delete deploy web' }], expect: ONE_READY }, web()],
 ])('a cause says "%s", and has a cure', (words, spec, objects) => {
   const { cause, cure } = recordedRun(spec, objects)
   expect(cause.en).toContain(words)

@@ -1,26 +1,24 @@
 /**
- * Tells a run in a few moments, in English and Chinese. `breaches/` says what is wrong in the violating state, `reasons/` finds why and
- * what may cure it, and `events.ts` chooses what led there. The commands of steps are quoted, so the caller masks the secrets in them.
+ * Tells a run in a few moments, in English and Chinese. `causes/` says what is wrong and why, and `events.ts` chooses what led there.
+ * The commands of steps are quoted, so the caller masks the secrets in them.
  */
 
-import { controllerOf, type KubeObject } from '../../../../api/object.ts'
-import type { World } from '../../../../cluster/world.ts'
-import { type Snapshot, shortTitle } from '../../../../conditions/functions/objects.ts'
+import type { KubeObject } from '../../../../api/object.ts'
+import { shortTitle } from '../../../../conditions/functions/objects.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
-import type { RequestStage } from '../../../../diagnosis/outages/traffic/stages.ts'
 import { distinctBy } from '../../../../std/lists.ts'
 import { counted } from '../../../../std/plural.ts'
 import { type Millis, seconds } from '../../../../std/time.ts'
-import type { Spread } from '../../../findings/checks/failure-spread.ts'
 import type { Cure, Sentence } from '../../../model/recorded-run.ts'
-import { breachOf } from '../../causes/breaches/breach.ts'
-import { reasonFrom } from '../../causes/detectors/outage-texts.ts'
-import { reasonOf, worstStageOf } from '../../causes/detectors/reason.ts'
-import type { StoryWatch } from '../../causes/watch.ts'
-import type { Breach, Past, Reason, StoryMoment } from '../../causes/words/model.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
+import { explainRun, involvedIn, type RunFailure } from '../../causes/find-cause.ts'
+import type { PastWatch } from '../../causes/watch.ts'
+import { statedCause } from '../../causes/words/causes.ts'
+import type { Breach, Past, StoryMoment } from '../../causes/words/model.ts'
 import { placementSentence, podsHitBy, podsOfWorkloads, servingPods, troubledPods } from '../../causes/words/pods.ts'
-import { objectsTitled, stageSentence } from '../../causes/words/requests.ts'
+import { stageSentence } from '../../causes/words/requests.ts'
 import {
+  fieldSubject,
   kindAndName,
   NO_WORDS,
   objectList,
@@ -30,38 +28,23 @@ import {
   timeSpan,
   zh,
 } from '../../causes/words/sentences.ts'
-import { conditionsOf, type Expectation, START_POINTS } from '../../file/check-file.ts'
+import { type Expectation, START_POINTS } from '../../file/check-file.ts'
 import type { Violation } from '../../run/check-run.ts'
 import { lateReportSentence, leadUpOf } from './events.ts'
-import { stepLabel } from './labels.ts'
 
-export { watchStory } from '../../causes/watch.ts'
-
-export interface RunOutcome {
-  readonly violation?: Violation | undefined
-  /** For a run without a Check, in place of `violation`: what broke, and the workloads, Services or Pods concerned. */
-  readonly failure?:
-    | {
-        readonly world: World
-        readonly sentence: Sentence
-        readonly objects: readonly KubeObject[]
-        /** How many ready Pods were required. The default is one. */
-        readonly needed?: number | undefined
-      }
-    | undefined
+export interface RunOutcome extends RunFailure {
   /** The time of the world at which the property held again. */
   readonly recoveredAt?: Millis | undefined
   readonly expectations?: readonly Expectation[]
   /** Nothing broke, but not everything was tested. */
   readonly isUndecided?: boolean
-  readonly spread?: Spread | undefined
 }
 
 export interface Story {
   readonly moments: readonly StoryMoment[]
   readonly cause?: Sentence
   readonly cure?: Cure
-  readonly patch?: Reason['patch']
+  readonly runCause?: RunCause
 }
 
 const MAX_SUBJECTS = 8
@@ -84,11 +67,6 @@ function startMoment({ start, workloads, writes }: Past, breach?: Breach): Story
     subjects: podsOfWorkloads(start, shown).map((pod) => subjectFor(pod)),
   }
 }
-
-const involvedIn = (expectations: readonly Expectation[], initial: Snapshot, world: World): readonly KubeObject[] =>
-  expectations
-    .flatMap(conditionsOf)
-    .flatMap(({ involvedObjects }) => [...involvedObjects(initial), ...involvedObjects({ ...initial, world })])
 
 /** What a workload that lost Pods had left at its worst moment. */
 function marginSentence({ writes, actions, workloads, world }: Past): Sentence | undefined {
@@ -113,7 +91,7 @@ function marginSentence({ writes, actions, workloads, world }: Past): Sentence |
   return say(`${title} had no ready Pod for a while, and came back.`, `${title}曾短暂没有就绪的Pod，随后恢复了。`)
 }
 
-function heldMoments(watch: StoryWatch, { expectations = [], isUndecided }: RunOutcome): readonly StoryMoment[] {
+function heldMoments(watch: PastWatch, { expectations = [], isUndecided }: RunOutcome): readonly StoryMoment[] {
   const world = watch.latest()
   const past = watch.pastOf(involvedIn(expectations, watch.initial, world), world)
   const sentence = isUndecided
@@ -157,7 +135,7 @@ function justReadySentence(
 }
 
 function closingMoments(
-  watch: StoryWatch,
+  watch: PastWatch,
   past: Past,
   breach: Breach,
   { recoveredAt, violation }: RunOutcome,
@@ -191,56 +169,11 @@ function deadlineSentence(violation: Violation | undefined): Sentence | undefine
   return say(`The deadline of ${time.en} has passed.`, `${zh(time)}的期限已过。`)
 }
 
-/** All that is known if no setting is to blame. */
-function triggerReason({ actions, start, world }: Past): Reason {
-  const last = actions.at(-1)
-  if (!last)
-    return reasonFrom([
-      `The manifests break the condition ${world.now === start.now ? 'as they are written' : 'as time passes'}, without any step or fault.`,
-      'Change the objects that the violation names, or the condition if it asks for too much.',
-      '无需任何步骤或故障，清单本身就会违反条件。',
-      '修改违反条件的对象；如果条件过于严格，则修改条件。',
-    ])
-  const label = stepLabel(last.step)
-  return reasonFrom([
-    `No single setting was found to blame. The last step or fault before the violation was this: ${label.en}.`,
-    'Run the Check without it, to see whether it is the cause. If it is, protect what it hits, or allow time to recover with `when`, `then` and `within`.',
-    `没有找到导致问题的具体设置。违反条件之前的最后一个步骤或故障是：${zh(label)}。`,
-    '去掉它再运行一次，确认它是否就是原因。如果是，请保护受它影响的对象，或用`when`、`then`和`within`留出恢复时间。',
-  ])
-}
-
-function concernedObjects(
-  breach: Breach,
-  world: World,
-  stage: RequestStage | undefined,
-  spread: Spread | undefined,
-): readonly KubeObject[] {
-  // A Pod without an owner does not lead to the others that are gone by now.
-  if (breach.type === 'shortage' && breach.objects.some((one) => one.kind === 'Pod' && !controllerOf(one))) return []
-  const titles = stage
-    ? [stage.cause.subject, ...(stage.cause.via ?? []), ...spread!.causes.map(({ subject }) => subject)]
-    : []
-  return [...breach.objects, ...objectsTitled(world, titles)]
-}
-
-function brokenStory(
-  watch: StoryWatch,
-  world: World,
-  breach: Breach,
-  { violation, spread, recoveredAt }: RunOutcome,
-): Story {
-  const { initial } = watch
-  const stage = breach.type === 'requests' ? worstStageOf(spread, world.now - initial.world.now) : undefined
-  const concerned = concernedObjects(breach, world, stage, spread)
-  const past = watch.pastOf(
-    concerned.length > 0 || !violation
-      ? [...concerned, ...breach.objects]
-      : involvedIn([violation.monitor.expectation], initial, world),
-    world,
-  )
-  const deadline = deadlineSentence(violation)
-  const reason = reasonOf(past, breach, deadline !== undefined, spread) ?? triggerReason(past)
+function brokenStory(watch: PastWatch, outcome: RunOutcome): Story {
+  const { past, breach, stage, cause } = explainRun(watch, outcome)
+  const { world } = past
+  const deadline = deadlineSentence(outcome.violation)
+  const blamed = cause.object ? [fieldSubject(world, cause.object, cause.field)] : []
   const isAboutPods = breach.type !== 'rule' || breach.objects.length > 0
   const leadUp = leadUpOf(isAboutPods ? past : { ...past, writes: [] })
   const trigger = leadUp.filter(
@@ -260,32 +193,20 @@ function brokenStory(
       justReadySentence(past, breach, deadline !== undefined),
       stage ? stageSentence(stage) : (trigger.length === 0 || troubled.subjects.length > 1) && troubled.sentence,
     ),
-    subjects: [...(reason.subjects ?? []), ...breach.subjects, ...troubled.subjects],
+    subjects: [...(cause.subjects ?? []), ...blamed, ...breach.subjects, ...troubled.subjects],
   }
   const earlier = leadUp.filter((moment) => !trigger.includes(moment))
   return {
-    moments: [
-      startMoment(past, breach),
-      ...earlier,
-      violated,
-      ...closingMoments(watch, past, breach, { recoveredAt, violation }),
-    ],
-    cause: reason.cause,
-    ...(reason.patch && { patch: reason.patch }),
-    ...(reason.cure && { cure: { sentence: reason.cure, isTried: false } }),
+    moments: [startMoment(past, breach), ...earlier, violated, ...closingMoments(watch, past, breach, outcome)],
+    cause: statedCause(cause),
+    runCause: cause,
+    ...(cause.cure && { cure: { sentence: cause.cure, isTried: false } }),
   }
 }
 
-function untrimmedStory(watch: StoryWatch, outcome: RunOutcome): Story {
-  const { violation, failure } = outcome
-  if (violation) return brokenStory(watch, violation.snapshot.world, breachOf(violation), outcome)
-  if (!failure) return { moments: heldMoments(watch, outcome) }
-  const type = failure.world.traffic || failure.objects.some(({ kind }) => kind === 'Service') ? 'requests' : 'shortage'
-  return brokenStory(watch, failure.world, { ...failure, type, needed: failure.needed ?? 1, subjects: [] }, outcome)
-}
-
-export function tellStory(watch: StoryWatch, outcome: RunOutcome): Story {
-  const story = untrimmedStory(watch, outcome)
+export function tellStory(watch: PastWatch, outcome: RunOutcome): Story {
+  const story =
+    outcome.violation || outcome.failure ? brokenStory(watch, outcome) : { moments: heldMoments(watch, outcome) }
   const moments = story.moments.map(({ type, world, sentence, subjects }) => ({
     type,
     world,

@@ -1,0 +1,140 @@
+/** Several causes may fit one broken run. This file groups their detectors, and decides which group is asked first. */
+
+import { reportsReady } from '../../../../conditions/functions/objects.ts'
+import type { Spread } from '../../../findings/checks/failure-spread.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
+import { likely } from '../words/causes.ts'
+import { diagnosedCause, observedCause } from '../words/diagnosed.ts'
+import type { Breach, Past } from '../words/model.ts'
+import { podsOfWorkloads } from '../words/pods.ts'
+import { say } from '../words/sentences.ts'
+import { dependencyCause } from './dependencies.ts'
+import { deletedWorkloadCause, earlyReadinessCause, lossCause } from './losses.ts'
+import {
+  blockedDrainCause,
+  changedConfigCause,
+  exhaustedJobCause,
+  overloadedNodeCause,
+  registryCause,
+  replacedJobCause,
+  replicaCountCause,
+  slowStartCause,
+  startOrderCause,
+  unevenPlacementCause,
+  webhookDeadlockCause,
+} from './obstacles.ts'
+import { lateSchedulingCause, localTrafficCause, strandedPodCause } from './placement.ts'
+import { dependentProbeCause, hastyRolloutCause, neededServerCause, untestedReleaseCause } from './probes.ts'
+import {
+  failedCommandCause,
+  hasOnlyInjectedExits,
+  injectedRestartCause,
+  leftoverCause,
+  ownControllerCause,
+  unrestartedHangCause,
+} from './programs.ts'
+import { autoscalersOf, brokenAutoscalerCause, unreadyEndpointCause } from './safeguards.ts'
+import { surplusCause, unrestCause } from './surplus.ts'
+import { trafficCause } from './traffic.ts'
+import { waitCause } from './waits.ts'
+
+export interface BrokenRun {
+  readonly past: Past
+  readonly breach: Breach
+  readonly hasDeadline: boolean
+  readonly spread: Spread | undefined
+}
+
+type Group = (run: BrokenRun) => RunCause | undefined
+
+/** A field that is wrong from one instant to the next was written that way. One that stays wrong may be waiting for a rollout. */
+const violatingState: Group = ({ past, breach, hasDeadline }) =>
+  breach.type === 'state' && !hasDeadline
+    ? (startOrderCause(past, breach) ?? injectedRestartCause(past, breach) ?? breach.cause)
+    : undefined
+
+/** Each needs a particular sequence of events, of which the later groups would see only the end, such as a missing Pod. */
+const chainReactions: Group = ({ past }) =>
+  overloadedNodeCause(past) ??
+  registryCause(past) ??
+  exhaustedJobCause(past) ??
+  replacedJobCause(past) ??
+  webhookDeadlockCause(past) ??
+  likely(leftoverCause(past))
+
+/** What explains only one type of violation. */
+const ofSymptom: Group = ({ past, breach, spread }) => {
+  if (breach.type === 'requests') return trafficCause(past, spread) ?? earlyReadinessCause(past)
+  if (breach.type === 'unrest') return likely(unrestCause(past))
+  const surplus = breach.type === 'surplus' ? surplusCause(past, breach) : undefined
+  if (surplus || !breach.objects.some(({ kind }) => kind === 'Node')) return surplus
+  return likely(observedCause(past.world, past.workloads) ?? unevenPlacementCause(past, breach))
+}
+
+/** A probe misjudges a Pod, or the fault lies outside the Pods. More of them would fail in the same way. */
+const misjudgedHealth: Group = ({ past, breach, hasDeadline }) =>
+  (hasDeadline || breach.type === 'requests' ? unrestartedHangCause(past, hasDeadline) : undefined) ??
+  (breach.type === 'surplus' ? undefined : likely(dependentProbeCause(past) ?? hastyRolloutCause(past))) ??
+  likely(dependencyCause(past, breach, hasDeadline))
+
+const heldBackCause = (past: Past): RunCause | undefined =>
+  likely(brokenAutoscalerCause(past) ?? observedCause(past.world, [...past.workloads, ...autoscalersOf(past)]))
+
+/** What keeps Pods away. The diagnosis would blame the program for a crash that was injected. */
+const obstacles: Group = ({ past, breach, hasDeadline }) => {
+  const { world, workloads, actions } = past
+  const isInjected = podsOfWorkloads(world, workloads).some(
+    (pod) => !reportsReady(pod) && hasOnlyInjectedExits(past, pod),
+  )
+  const stuck =
+    blockedDrainCause(past) ??
+    changedConfigCause(past) ??
+    (isInjected ? undefined : diagnosedCause(world, [...workloads, ...breach.objects]))
+  if (stuck || !hasDeadline) return stuck
+  const hadFault = actions.some(({ step }) => 'fault' in step)
+  return (
+    strandedPodCause(past) ??
+    lateSchedulingCause(past) ??
+    likely(waitCause(past)) ??
+    (hadFault ? undefined : heldBackCause(past))
+  )
+}
+
+/** What has taken Pods away, or sends requests past those that are left. If nothing has, the violating state explains itself. */
+const losses: Group = ({ past, breach, hasDeadline }) =>
+  (breach.type === 'state' ? breach.cause : undefined) ??
+  (breach.type === 'requests'
+    ? likely(unreadyEndpointCause(past, breach) ?? localTrafficCause(past, breach))
+    : undefined) ??
+  likely(ownControllerCause(past, breach)) ??
+  (breach.type === 'surplus' ? undefined : (deletedWorkloadCause(past) ?? lossCause(past, breach, hasDeadline))) ??
+  breach.cause
+
+/** These are also true of many runs that pass. */
+const circumstances: Group = ({ past, breach, hasDeadline }) =>
+  heldBackCause(past) ??
+  replicaCountCause(past, breach) ??
+  likely(
+    (breach.type === 'requests' ? untestedReleaseCause(past, breach) : undefined) ??
+      neededServerCause(past) ??
+      failedCommandCause(past) ??
+      (hasDeadline ? slowStartCause(past) : undefined),
+  )
+
+const UNKNOWN: RunCause = {
+  type: 'unknown',
+  sentence: say('No cause was found for this violation.', '没有找到违反条件的原因。'),
+}
+
+/** The more a group has to find in a run, the less it can be a coincidence, and the earlier it is asked. */
+export function causeOfRun(run: BrokenRun): RunCause {
+  const { breach, hasDeadline } = run
+  if (breach.type === 'rule') return breach.cause ?? UNKNOWN
+  // What takes a Pod away breaks a condition at once. What keeps it away misses a deadline.
+  const ofPods = hasDeadline || breach.type === 'state' ? [obstacles, losses] : [losses, obstacles]
+  for (const group of [violatingState, chainReactions, ofSymptom, misjudgedHealth, ...ofPods, circumstances]) {
+    const cause = group(run)
+    if (cause) return cause
+  }
+  return UNKNOWN
+}

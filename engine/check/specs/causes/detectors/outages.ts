@@ -1,0 +1,65 @@
+/** Asks the explainer of outages, and turns its answer into the cause of a broken run. */
+
+import type { KubeObject } from '../../../../api/object.ts'
+import type { PodSpec } from '../../../../api/types.generated.ts'
+import { HOSTNAME_LABEL } from '../../../../api/well-known-names.ts'
+import { storeOf, type World } from '../../../../cluster/world.ts'
+import type { Edit } from '../../../../diagnosis/model/edit.ts'
+import { titleOfReference } from '../../../../diagnosis/outages/titles.ts'
+import { explainAt } from '../../../../diagnosis/outages/traffic/blame.ts'
+import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
+import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
+import { jsonAtPath } from '../../../../std/json-value.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
+import { workloadOfObject } from '../../run/pod-workload.ts'
+import { causeFrom, type ObjectField, setTo } from '../words/causes.ts'
+import { diagnosedCause } from '../words/diagnosed.ts'
+import type { Past } from '../words/model.ts'
+import { objectsTitled } from '../words/requests.ts'
+import { outageTexts } from './outage-texts.ts'
+
+/** Pods with a hostPath volume may need the node that they select. */
+function unpinningEdits(world: World, { object, field }: ObjectField): readonly Edit[] {
+  if (field.at(-1) !== 'nodeSelector') return []
+  const spec = jsonAtPath(storedObject(storeOf(world), object), ...field.slice(0, -1)) as PodSpec | undefined
+  const labels = Object.keys(spec?.nodeSelector ?? {})
+  if (!labels.includes(HOSTNAME_LABEL) || spec?.volumes?.some(({ hostPath }) => hostPath)) return []
+  return [setTo({ object, field }, undefined, ...(labels.length > 1 ? [HOSTNAME_LABEL] : []))]
+}
+
+/** The cures that the catalogue of remedies lacks. */
+function outageEdits(world: World, found: IncidentCause): readonly Edit[] {
+  switch (found.cause.type) {
+    case 'restart-needs-registry':
+      return [setTo(found, 'IfNotPresent')]
+    case 'local-traffic-policy':
+      return [setTo(found, 'Cluster')]
+    case 'overlapping-budgets':
+      return [{ type: 'delete', target: found.object }]
+    default:
+      return unpinningEdits(world, found)
+  }
+}
+
+export function outageCause(world: World, outage: IncidentCause | undefined): RunCause | undefined {
+  if (!outage) return undefined
+  const { cause, subject, object, field } = outage
+  const texts = outageTexts(cause, subject)
+  if (!texts) return diagnosedCause(world, objectsTitled(world, [titleOfReference(object), subject]))
+  const edits = outageEdits(world, outage)
+  return { ...causeFrom(cause.type, { object, field }, texts), outage, edits: edits.length > 0 ? [edits] : [] }
+}
+
+export function symptomCause(
+  { images }: Past,
+  world: World,
+  workload: KubeObject,
+  symptomOf: Parameters<typeof explainAt>[2],
+): RunCause | undefined {
+  const occurrence = { at: 0, workload: workloadOfObject(world, workload) }
+  return outageCause(world, explainAt({ stages: [], images, worldBefore: () => world }, occurrence, symptomOf)[0])
+}
+
+/** For a cause that the run itself has shown. */
+export const knownCause = (world: World, cause: IncidentCause['cause'], blamed: ObjectField): RunCause | undefined =>
+  outageCause(world, { cause, subject: titleOfReference(blamed.object), ...blamed })

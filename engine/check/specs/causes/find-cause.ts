@@ -1,0 +1,86 @@
+/**
+ * Why did this run break? `watch.ts` records the run, `breaches/` says what is wrong in its violating state, and `detectors/` finds the
+ * cause, asking the diagnosis wherever that knows it. The caller masks the secrets in the answer.
+ */
+
+import { controllerOf, type KubeObject } from '../../../api/object.ts'
+import type { World } from '../../../cluster/world.ts'
+import type { Snapshot } from '../../../conditions/functions/objects.ts'
+import type { RequestStage } from '../../../diagnosis/outages/traffic/stages.ts'
+import type { Spread } from '../../findings/checks/failure-spread.ts'
+import type { Sentence } from '../../model/recorded-run.ts'
+import type { RunCause } from '../../model/run-cause.ts'
+import { conditionsOf, type Expectation } from '../file/check-file.ts'
+import type { Violation } from '../run/check-run.ts'
+import { breachOf } from './breaches/breach.ts'
+import { type BrokenRun, causeOfRun } from './detectors/groups.ts'
+import { worstStageOf } from './detectors/traffic.ts'
+import type { PastWatch } from './watch.ts'
+import type { Breach } from './words/model.ts'
+import { objectsTitled } from './words/requests.ts'
+
+export interface RunFailure {
+  readonly violation?: Violation | undefined
+  /** For a run without a Check, in place of `violation`: what broke, and the workloads, Services or Pods concerned. */
+  readonly failure?:
+    | {
+        readonly world: World
+        readonly sentence: Sentence
+        readonly objects: readonly KubeObject[]
+        /** How many ready Pods were required. The default is one. */
+        readonly needed?: number | undefined
+      }
+    | undefined
+  readonly spread?: Spread | undefined
+}
+
+export const involvedIn = (
+  expectations: readonly Expectation[],
+  initial: Snapshot,
+  world: World,
+): readonly KubeObject[] =>
+  expectations
+    .flatMap(conditionsOf)
+    .flatMap(({ involvedObjects }) => [...involvedObjects(initial), ...involvedObjects({ ...initial, world })])
+
+function concernedObjects(
+  breach: Breach,
+  world: World,
+  stage: RequestStage | undefined,
+  spread: Spread | undefined,
+): readonly KubeObject[] {
+  // A Pod without an owner does not lead to the others that are gone by now.
+  if (breach.type === 'shortage' && breach.objects.some((one) => one.kind === 'Pod' && !controllerOf(one))) return []
+  const titles = stage
+    ? [stage.cause.subject, ...(stage.cause.via ?? []), ...spread!.causes.map(({ subject }) => subject)]
+    : []
+  return [...breach.objects, ...objectsTitled(world, titles)]
+}
+
+function breachOfFailure({ world, sentence, objects, needed = 1 }: NonNullable<RunFailure['failure']>): Breach {
+  const type = world.traffic || objects.some(({ kind }) => kind === 'Service') ? 'requests' : 'shortage'
+  return { type, sentence, objects, needed, subjects: [] }
+}
+
+export interface ExplainedRun extends BrokenRun {
+  /** The worst stage of the requests, if the violation is about them. */
+  readonly stage: RequestStage | undefined
+  readonly cause: RunCause
+}
+
+/** The cause, with the evidence from which the player chooses its moments. */
+export function explainRun(watch: PastWatch, { violation, failure, spread }: RunFailure): ExplainedRun {
+  const { initial } = watch
+  const { world } = violation?.snapshot ?? failure!
+  const expectation = violation?.monitor.expectation
+  const breach = violation ? breachOf(violation) : breachOfFailure(failure!)
+  const stage = breach.type === 'requests' ? worstStageOf(spread, world.now - initial.world.now) : undefined
+  const concerned = concernedObjects(breach, world, stage, spread)
+  const objects =
+    concerned.length > 0 || !expectation ? [...concerned, ...breach.objects] : involvedIn([expectation], initial, world)
+  const hasDeadline = expectation !== undefined && 'within' in expectation
+  const run = { past: watch.pastOf(objects, world), breach, hasDeadline, spread }
+  return { ...run, stage, cause: causeOfRun(run) }
+}
+
+export const findCause = (watch: PastWatch, failure: RunFailure): RunCause => explainRun(watch, failure).cause

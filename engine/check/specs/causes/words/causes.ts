@@ -1,0 +1,64 @@
+/** Builds the cause of a broken run from its type, its field, its words and its edits. */
+
+import type { KubeObject } from '../../../../api/object.ts'
+import type { FieldPath } from '../../../../api/pod-template.ts'
+import { kindOfObject, resourceNameOf } from '../../../../api/schema-table.ts'
+import type { Container, Pod } from '../../../../api/types.generated.ts'
+import type { World } from '../../../../cluster/world.ts'
+import type { Edit } from '../../../../diagnosis/model/edit.ts'
+import { fieldInWorkload } from '../../../../diagnosis/model/pod-owner.ts'
+import { type ObjectReference, referenceTo } from '../../../../diagnosis/model/subject.ts'
+import type { JsonValue } from '../../../../std/json-value.ts'
+import type { Sentence } from '../../../model/recorded-run.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
+import { say, zh } from './sentences.ts'
+
+/** A field to change. It need not exist yet. */
+export interface ObjectField {
+  readonly object: ObjectReference
+  readonly field: FieldPath
+}
+
+/** The resource of a custom kind is left empty. */
+export function fieldOf(object: KubeObject, ...field: FieldPath): ObjectField {
+  const served = kindOfObject(object.apiVersion, object.kind)
+  return { object: referenceTo(served ? resourceNameOf(served) : '', object), field }
+}
+
+/** A field of the Pod's spec, in the template of its workload. */
+export const podField = (world: World, pod: Pod, ...path: FieldPath): ObjectField =>
+  fieldInWorkload(world, pod, ['spec', ...path])
+
+export const containerField = (world: World, pod: Pod, container: Container, ...path: FieldPath): ObjectField =>
+  podField(world, pod, 'containers', pod.spec.containers.indexOf(container), ...path)
+
+/** A field in the spec of a Job, or of the Jobs of a CronJob. */
+export const jobField = (workload: KubeObject, name: string): ObjectField =>
+  fieldOf(workload, ...(workload.kind === 'CronJob' ? ['spec', 'jobTemplate'] : []), 'spec', name)
+
+/** Sets the field, or the one at `below` within it. Undefined removes it. */
+export const setTo = ({ object, field }: ObjectField, value: unknown, ...below: FieldPath): Edit => ({
+  type: 'set',
+  target: object,
+  path: [...field, ...below],
+  value: value as JsonValue | undefined,
+})
+
+/** @param values Each is a value of the blamed field that may cure it. */
+export const causeFrom = (
+  type: RunCause['type'],
+  blamed: ObjectField | undefined,
+  [statement, cure, chineseStatement, chineseCure]: readonly [string, string, string, string],
+  ...values: readonly unknown[]
+): RunCause => ({
+  type,
+  ...blamed,
+  sentence: say(statement, chineseStatement),
+  cure: say(cure, chineseCure),
+  edits: blamed ? values.map((value) => [setTo(blamed, value)]) : [],
+})
+
+export const likely = (cause: RunCause | undefined): RunCause | undefined => cause && { ...cause, isLikely: true }
+
+export const statedCause = ({ sentence, isLikely }: RunCause): Sentence =>
+  isLikely ? say(`Likely cause: ${sentence.en}`, `可能的原因：${zh(sentence)}`) : sentence
