@@ -193,7 +193,9 @@ export function macroReferences(
   if (asksForExistence(walk, guards))
     return [
       ...(isForEach ? [items] : []),
-      ...guards.filter(({ isPartial }) => !isPartial).map((guard) => absenceReference(guard, [walk], evaluate)),
+      ...guards.flatMap((guard) =>
+        guard.isPartial ? optionalGuardReferences(guard, [walk], evaluate) : absenceReference(guard, [walk], evaluate),
+      ),
     ]
   const picked = guards.flatMap((guard) =>
     guard.isPartial && walk.name !== 'all'

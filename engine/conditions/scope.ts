@@ -8,7 +8,9 @@ import { POLICIES } from '../diagnosis/requests/policies/denials.ts'
 import { type Activation, evaluate } from '../lang/cel/interpreter.ts'
 import type { Call, Node } from '../lang/cel/parser.ts'
 import { isList, type Value } from '../lang/cel/values.ts'
+import { selectsPod } from '../node/network/network-policy.ts'
 import { distinctBy, unique } from '../std/lists.ts'
+import { podClassesIn } from './allowed/connections.ts'
 import { distinctionsOf } from './connections/ends.ts'
 import { untriedConnectionsOf } from './connections/untried-connections.ts'
 import type { CelCondition } from './expression.ts'
@@ -88,12 +90,17 @@ function waysOfCall({ name, values }: BannedCall, probes: Probes, snapshot: Snap
   return untriedConnectionsOf(snapshot, probes(values.at(-1) as string, clients))
 }
 
-function ipv6RangesIn(snapshot: Snapshot): readonly UntriedWay[] {
-  const peers = (visibleObjects(snapshot, POLICIES) as readonly NetworkPolicy[]).flatMap(
-    ({ spec: { ingress = [], egress = [] } }) => [
-      ...ingress.flatMap(({ from = [] }) => from),
-      ...egress.flatMap(({ to = [] }) => to),
-    ],
+/** For a call of `clients` or `destinations`. If its argument is the variable of a macro, any policy may concern it. */
+function ipv6RangesOf({ name, args }: Call, scope: Activation, snapshot: Snapshot): readonly UntriedWay[] {
+  const selection = selectionIn(evaluate(args[0]!, scope))
+  const judged = selection && podClassesIn(snapshot, selection).filter(({ isJudged }) => isJudged)
+  const policies = (visibleObjects(snapshot, POLICIES) as readonly NetworkPolicy[]).filter(
+    (policy) =>
+      judged?.some(({ pod }) => pod.metadata.namespace === policy.metadata.namespace && selectsPod(policy, pod)) ??
+      true,
+  )
+  const peers = policies.flatMap(({ spec: { ingress = [], egress = [] } }) =>
+    name === 'clients' ? ingress.flatMap(({ from = [] }) => from) : egress.flatMap(({ to = [] }) => to),
   )
   return distinctionsOf(peers).cidrs.flatMap((cidr) => (cidr.includes(':') ? { type: 'ipv6', cidr } : []))
 }
@@ -101,12 +108,13 @@ function ipv6RangesIn(snapshot: Snapshot): readonly UntriedWay[] {
 /** Clauses that can follow "but", with one example of each kind of way. */
 export function untriedWaysOf({ source }: CelCondition, snapshot: Snapshot): readonly string[] {
   if (!('root' in source) || source.expected === undefined) return []
-  const listsPeers = allNodes(source.root).some((node) => isCallOf(node, 'clients', 'destinations'))
-  if (!listsPeers && !allNodes(source.root).some(isQuestion)) return []
+  const peerLists = allNodes(source.root).filter((node): node is Call => isCallOf(node, 'clients', 'destinations'))
+  if (peerLists.length === 0 && !allNodes(source.root).some(isQuestion)) return []
   const { bindContext, functions, probes } = source.celEnvironment
-  const calls = bannedCallsIn(source.root, source.expected, { names: bindContext(newContext(snapshot)), functions })
+  const scope = { names: bindContext(newContext(snapshot)), functions }
+  const calls = bannedCallsIn(source.root, source.expected, scope)
   const ways = calls.flatMap((call) => waysOfCall(call, probes, snapshot))
-  if (listsPeers) ways.push(...ipv6RangesIn(snapshot))
+  ways.push(...peerLists.flatMap((call) => ipv6RangesOf(call, scope, snapshot)))
   return distinctBy(ways, ({ type }) => type).map(describeUntriedWay)
 }
 

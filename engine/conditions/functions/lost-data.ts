@@ -5,7 +5,7 @@ import type { Container, PersistentVolume, PersistentVolumeClaim, Pod, VolumeMou
 import { podsByWorkload } from '../../cluster/pod-workloads.ts'
 import type { World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
-import { isWithinNormalized } from '../../images/file-tree.ts'
+import { isWithinNormalized, normalizePath } from '../../images/file-tree.ts'
 import { knownImageOf } from '../../images/products/recognize.ts'
 import { volumesBelowMounts } from '../../images/registry/image-volumes.ts'
 import { serverImageOf } from '../../images/registry/server-image.ts'
@@ -76,16 +76,30 @@ function hasLeftNode(start: World, world: World, workload: KubeObject, { spec }:
   return !nodes.includes(spec.nodeName) && nodes.some((node) => !formerNodes.includes(node))
 }
 
+const mountedPartOf = ({ subPath, subPathExpr }: VolumeMount): string => subPath ?? subPathExpr ?? ''
+
 /** Whether the Pods that have replaced this one mount another claim, or another part of it. They may mount it at another path. */
-function hasLeftClaim(world: World, workload: KubeObject, pod: Pod, storage: Storage): boolean {
+function hasLeftClaim(
+  world: World,
+  { workload, pod, storage }: DataLoss,
+  container: string,
+  directory: string,
+): boolean {
   if (storage.medium !== 'claim' || currentVersionOf(world, 'pods', pod)) return false
   const { claim, mount } = storage
+  const pathInVolume = (holder: VolumeMount): string =>
+    normalizePath(mountedPartOf(holder) + normalizePath(directory).slice(normalizePath(holder.mountPath).length))
   const keepsMount = ({ metadata, spec }: Pod): boolean => {
     const volumes = (spec.volumes ?? []).filter((volume) => claimNameOf(metadata.name, volume) === claim.metadata.name)
-    const mounts = spec.containers.flatMap(({ volumeMounts = [] }) => volumeMounts)
-    return mounts.some(
-      ({ name, subPath }) => subPath === mount.subPath && volumes.some((volume) => volume.name === name),
-    )
+    const sameContainer = spec.containers.find(({ name }) => name === container)
+    return (sameContainer ? [sameContainer] : spec.containers)
+      .flatMap(({ volumeMounts = [] }) => volumeMounts)
+      .filter(({ name }) => volumes.some((volume) => volume.name === name))
+      .some((later) =>
+        isWithinNormalized(directory, later.mountPath)
+          ? pathInVolume(later) === pathInVolume(mount)
+          : isWithinNormalized(pathInVolume(mount), mountedPartOf(later)),
+      )
   }
   const successors = podsOf(world, workload).filter(
     ({ metadata }) => workload.kind !== 'StatefulSet' || metadata.name === pod.metadata.name,
@@ -154,8 +168,9 @@ export function findDataLoss(
       (storage.medium === 'emptyDir' && !current) ||
       (storage.medium === 'hostPath' && hasLeftNode(start, world, workload, pod)) ||
       (storage.medium === 'claim' && !currentVersionOf(world, 'persistentvolumeclaims', storage.claim))
-    if (isLost) return { workload, pod, storage }
-    if (hasLeftClaim(world, workload, pod, storage)) return { workload, pod, storage, isLeftBehind: true }
+    const loss = { workload, pod, storage }
+    if (isLost) return loss
+    if (hasLeftClaim(world, loss, container, directory)) return { ...loss, isLeftBehind: true }
   }
   return undefined
 }

@@ -175,7 +175,7 @@ function converges(runs, start, { within, for: length }) {
     const undisturbed = runs[run.marks.findIndex(({ at }) => at >= metAt && at <= quietUntil)]
     const staysQuiet = () =>
       timeOf(undisturbed, writesIn(undisturbed, position)[0]) > reactionEnd(undisturbed, run.marks[pending].at)
-    const isFresh = length > within || quietUntil > reacted || (undisturbed && staysQuiet())
+    const isFresh = quietUntil > reacted || (undisturbed && staysQuiet())
     return timeOf(run, position) <= timeOf(run, start) + within && quietUntil > metAt && isFresh
   })
 }

@@ -137,7 +137,7 @@ export type Expectation = Property & {
   /** It was written without `within`. */
   readonly hasDefaultDeadline?: true
   /** It was written with `for`. */
-  readonly hasWrittenLength?: true
+  readonly hasExplicitFor?: true
   readonly path: CheckFieldPath
 }
 

@@ -214,7 +214,7 @@ function readExpectation(
     ...(because && { because }),
   }
   const deadline = form === 'eventually' && fields.within === undefined && { hasDefaultDeadline: true as const }
-  const length = fields.for !== undefined && { hasWrittenLength: true as const }
+  const length = fields.for !== undefined && { hasExplicitFor: true as const }
   return { ...property, ...description, ...deadline, ...length, appliesFrom, path: [...path, form] }
 }
 

@@ -91,7 +91,7 @@ function judgeUnbroken(space: ObjectSpace, claim: AdmissionClaim, { seen, base }
       count: judged.length,
       kind: claim.kind.kind,
       namespaces: namespace === undefined ? [] : [namespace],
-      untriedFields: untriedFields(space, seen),
+      untriedFields: untriedFields(space, seen, claim.kind),
       omitsRejected,
       celError,
       dependsOnUser: space.policies.some(({ policy }) => readsUser({ object: policy })),

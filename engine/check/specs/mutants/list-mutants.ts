@@ -123,6 +123,7 @@ function candidatesOf(subject: Subject, expectations: readonly (readonly string[
       target,
       place: { file, line, column },
       isOnTopic: isOnTopicOf(mutation, target, words),
+      // A breaking mutation is never on topic, but it can still touch what an expectation reads.
       isRelated: expectations.some(
         (own) =>
           (isOnTopicOf({ ...mutation, isBreaking: false }, target, own) || isDestinationOf(target, own)) &&

@@ -4,6 +4,7 @@
  */
 
 import { terminalOf, type World } from '../../../cluster/world.ts'
+import { isRunning } from '../../../shell/interpreter/tasks.ts'
 import { parseScript } from '../../../shell/parse.ts'
 import { MAIN_TASK } from '../../../shell/state.ts'
 import { isRefusal, type Notice } from '../../../std/notice.ts'
@@ -82,8 +83,8 @@ export function failedJob(steps: readonly Step[], output: readonly string[]): St
  */
 export const emptySelectionsIn = (world: World): number => terminalOf(world, TERMINAL).emptySelections ?? 0
 
-export const hasBackgroundJob = (world: World): boolean =>
-  Object.values(terminalOf(world, TERMINAL).shell.tasks).some(({ job, code }) => job !== undefined && code === null)
+export const hasBackgroundCommand = (world: World): boolean =>
+  Object.values(terminalOf(world, TERMINAL).shell.tasks).some((task) => task.job !== undefined && isRunning(task))
 
 const SELECTOR_FLAG = /\s(?:-l|--selector)/
 

@@ -1,11 +1,13 @@
 /** Records the steps and faults of a run, and follows the cluster's reaction to them. `freshness.ts` says what that means for a monitor. */
 
 import type { World } from '../../../cluster/world.ts'
+import { allWorkloads } from '../../../conditions/functions/objects.ts'
 import { REACTION_TIME, type Reaction, reactionAfter, reactionTo, reactionUntil } from '../../../search/reaction.ts'
+import { isSameList } from '../../../std/lists.ts'
 import type { Millis } from '../../../std/time.ts'
 import type { Step } from '../file/check-file.ts'
 import type { CheckRun } from './check-run.ts'
-import { hasBackgroundJob } from './commands.ts'
+import { hasBackgroundCommand } from './commands.ts'
 import type { Disturbance } from './freshness.ts'
 import { withMeasuredPeriod } from './measured-period.ts'
 import { snapshotOf } from './monitors.ts'
@@ -25,7 +27,7 @@ export function recordStepStart(run: CheckRun, { name }: Step): void {
 export function restartReaction(run: CheckRun): void {
   const { world, statesBefore } = run
   const reaction = awaitsSlowEffects(run) ? reactionTo(world) : reactionUntil(world.now + REACTION_TIME)
-  run.disturbance = { reaction, statesBefore }
+  run.disturbance = { reaction, start: world, statesBefore }
 }
 
 /** Call it just before a step or a fault changes the cluster. */
@@ -42,6 +44,13 @@ export function beginDisturbance(run: CheckRun): void {
   restartReaction(run)
 }
 
+const generationsIn = (world: World): readonly (number | undefined)[] =>
+  allWorkloads({ world }).map(({ metadata }) => metadata.generation)
+
+/** A script that keeps changing workloads never lets the cluster finish. */
+const hasNewBackgroundWork = ({ start }: Disturbance, world: World): boolean =>
+  start !== undefined && hasBackgroundCommand(world) && !isSameList(generationsIn(start), generationsIn(world))
+
 function remainderOf<Pending extends Disturbance>(
   run: CheckRun,
   pending: Pending | undefined,
@@ -49,8 +58,8 @@ function remainderOf<Pending extends Disturbance>(
   time: Millis,
 ): Pending | undefined {
   if (!pending || time < pending.reaction.until) return pending
-  // The unfinished work may be new, and come from a script that still runs.
-  const reaction = awaitsSlowEffects(run) && !hasBackgroundJob(world) && reactionAfter(pending.reaction, world, time)
+  const reaction =
+    awaitsSlowEffects(run) && !hasNewBackgroundWork(pending, world) && reactionAfter(pending.reaction, world, time)
   return reaction ? { ...pending, reaction } : undefined
 }
 

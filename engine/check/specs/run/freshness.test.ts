@@ -111,6 +111,12 @@ test.each([
     'stable: ready, after: up',
     { container: SLOW_PROBE },
   ],
+  [
+    'a long preStop hook, beside a command in the background',
+    "{run: 'sleep 600 &'}, {run: kubectl create quota none --hard=pods=0}, {run: kubectl delete pods --all --wait=false}",
+    'always: runningPods().size() > 0',
+    { pod: 'terminationGracePeriodSeconds: 200', container: 'lifecycle: {preStop: {sleep: {seconds: 190}}}' },
+  ],
   ['a slow probe', "{image: 'acme/*', paths: {/: {status: 500}}}", 'eventually: ready', { container: SLOW_PROBE }],
 ])('a run waits for the effect of %s', (_cause, step, expectation, options) => {
   expect(verdictsOf(step, expectation, serverYaml('web', options), { images: "[{match: 'acme/*'}]" })).toEqual([
@@ -158,6 +164,7 @@ test.each([
 ])('after a release of %s, convergence is %s whatever a later step does', (image, verdict) => {
   const steps = `${upgradeTo(image)}, {after: 40s, run: kubectl create secret generic a}`
   expect(verdictsOf(steps, 'converges: true, after: up, within: 30s, for: 1s')).toEqual([verdict])
+  expect(verdictsOf(upgradeTo(image), 'converges: true, after: up, within: 2m, for: 1m')).toEqual([verdict])
 })
 
 test('without a fault, nothing happens after the last one', () => {

@@ -27,6 +27,8 @@ import { satisfiedItemsIn } from './satisfaction.ts'
 /** What the cluster is still reacting to. It is replaced and never changed, because copies of a run share it. */
 export interface Disturbance {
   readonly reaction: Reaction
+  /** The state in which the reaction began. */
+  readonly start?: World
   /** The state before each of the latest steps and faults whose reactions overlap. */
   readonly statesBefore: readonly Snapshot[]
 }
@@ -64,7 +66,7 @@ function partsOf(expectation: WithCondition): readonly Expectation[] {
 /** Such an expectation says itself for how long the condition must outlast the step, as in "the Pods run for another 15 seconds". */
 const statesItsOwnLength = (expectation: Expectation): boolean =>
   'for' in expectation &&
-  expectation.hasWrittenLength === true &&
+  expectation.hasExplicitFor === true &&
   (expectation.for >= REACTION_TIME || expectation.for > expectation.within)
 
 const isSatisfiedIn = (expectation: Expectation, state: Snapshot): boolean =>
@@ -76,8 +78,9 @@ export function provisionalFor(
   disturbance: Disturbance,
   now: Snapshot,
 ): Provisional | undefined {
-  if (statesItsOwnLength(expectation)) return undefined
+  // The pauses of a back-off grow longer than any `for`.
   if (expectation.is === 'converges') return disturbance
+  if (statesItsOwnLength(expectation)) return undefined
   if (expectation.is !== 'eventually' && expectation.is !== 'sometimes' && expectation.is !== 'when') return undefined
   const wasSatisfied = (claim: Expectation): boolean =>
     disturbance.statesBefore.some((before) => isSatisfiedIn(claim, before))
@@ -114,7 +117,7 @@ export function isRelapse(expectation: Expectation, provisional: Provisional, st
   const { reaction, statesBefore, undisturbed, parts, outdatedUntil = -1 } = provisional
   if (undisturbed && !firstUnsatisfyingState(expectation, undisturbed, reaction)) return false
   if (state.world.now <= outdatedUntil) return true
-  // If what the step made true passes too, the condition describes a moment of the reaction, and not its result.
+  // If what the step made true becomes false again, the condition describes a moment of the reaction, and not its result.
   if (parts?.added.some((part) => firstUnsatisfyingState(part, state, reaction))) return false
   const lost = parts?.old.filter((part) => !isSatisfiedIn(part, state)) ?? [expectation]
   const isLeftOverFrom = (before: Snapshot): boolean =>

@@ -4,22 +4,38 @@ import { isDeleting } from '../../../api/object.ts'
 import type { Pod } from '../../../api/types.generated.ts'
 import { allPods } from '../../../cluster/world.ts'
 import { valueOfPart } from '../../../conditions/evaluate.ts'
+import type { CelCondition } from '../../../conditions/expression.ts'
 import type { Snapshot } from '../../../conditions/functions/objects.ts'
+import { allNodes, isCallOf, stringLiteral } from '../../../conditions/functions/syntax.ts'
 import { isPodReady } from '../../../kinds/core/pod/pod-state.ts'
+import { memoize } from '../../../std/cache.ts'
 import type { Expectation } from '../file/check-file.ts'
 import { isSatisfied, type StateExpectation } from './satisfaction.ts'
 import { withStoredObjects } from './stored-objects.ts'
 
+const readsPodReadiness = memoize(({ source, view }: CelCondition): boolean => {
+  const nodes = 'root' in source && view === 'api' ? allNodes(source.root) : []
+  return (
+    nodes.some((node) => node.kind === 'name' && node.name === 'pods') &&
+    nodes.some((node) => isCallOf(node, 'ready') || stringLiteral(node) === 'Ready')
+  )
+})
+
 const isAboutReadyPods = (expectation: Expectation): expectation is StateExpectation =>
-  (expectation.is === 'always' || expectation.is === 'never') &&
-  expectation.condition.view === 'api' &&
-  /\bpods\b.*ready\(/s.test(expectation.text)
+  (expectation.is === 'always' || expectation.is === 'never') && readsPodReadiness(expectation.condition)
+
+function asUnready(pod: Pod): Pod {
+  const conditions = (pod.status?.conditions ?? []).map((condition) =>
+    condition.type === 'Ready' ? { ...condition, status: 'False' } : condition,
+  )
+  return { ...pod, status: { ...pod.status, conditions } }
+}
 
 /** Whether it is an invariant on the readiness of Pods that is satisfied even if these are not ready. */
 export function holdsIfUnready(expectation: Expectation, snapshot: Snapshot, pods: readonly Pod[]): boolean {
   if (!isAboutReadyPods(expectation)) return false
   const { source } = expectation.condition
-  const unready = pods.map((pod) => ({ ...pod, status: { ...pod.status, conditions: [] } }))
+  const unready = pods.map(asUnready)
   return (
     'root' in source && isSatisfied(expectation, valueOfPart(source, source.root, withStoredObjects(snapshot, unready)))
   )

@@ -11,11 +11,13 @@ import { drawResponse, failureText } from '../../traffic/single-request.ts'
 import type { NodeHost, NodeProgram } from '../node-host.ts'
 import { shell } from '../shell.ts'
 import { probedRequestOf } from './probed-request.ts'
+import { runsToCompletion } from './server.ts'
 import { hasStarted } from './started.ts'
 
+/** The start-up time of a Job is that of its work. */
 function isUp(host: NodeHost): boolean {
   const { podRecord, running } = host.nodeState()
-  return hasStarted(processById(podRecord.processes, running.id)?.state)
+  return hasStarted(processById(podRecord.processes, running.id)?.state) || runsToCompletion(host.nodeState())
 }
 
 const STARTING: ProgramOutput = { stderr: 'the application is still starting', exit: 1 }

@@ -40,7 +40,7 @@ const NO_RULE: ImageRule = { match: '' }
 const ruleOf = ({ running }: NodeState): ImageRule => running.standIn?.rule ?? NO_RULE
 
 /** Init containers and Jobs run to completion. So does a bare Pod that is not restarted, unless it looks like a server. */
-function runsToCompletion(nodeState: NodeState): boolean {
+export function runsToCompletion(nodeState: NodeState): boolean {
   const { podRecord, container } = nodeState
   const { metadata, spec } = podRecord.pod
   if (spec.initContainers?.some(({ name }) => name === container.name)) return !isSidecar(container)

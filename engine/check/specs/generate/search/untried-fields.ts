@@ -1,11 +1,10 @@
 /** Finds the fields that `where` is about and that no valid generated object had, so that a verdict can name them. */
+import type { ServedKind } from '../../../../api/schema.ts'
 import { isList, jsonAtPath } from '../../../../std/json-value.ts'
 import { REFERENCE_FIELDS } from '../admission/built-in-reads.ts'
 import { childField, fieldName, fieldText, ITEM, type SchemaField, type Step } from '../space/field-schema.ts'
 import type { Candidate } from './candidate.ts'
 import type { ObjectSpace } from './object-space.ts'
-
-const SCALABLE_KINDS = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController']
 
 function hasField(value: unknown, [step, ...rest]: readonly Step[]): boolean {
   if (step === undefined || value === undefined) return value !== undefined
@@ -16,6 +15,7 @@ function hasField(value: unknown, [step, ...rest]: readonly Step[]): boolean {
 export function untriedFields(
   { root, whereFields, smallest, optOuts }: ObjectSpace,
   seen: readonly Candidate[],
+  { subresources = [] }: ServedKind,
 ): readonly string[] {
   const wasTried = (path: readonly Step[]): boolean =>
     seen.some(({ object, answer }) => hasField(object, path) && answer().outcome !== 'invalid')
@@ -30,7 +30,7 @@ export function untriedFields(
   return [
     ...untried.map(fieldText),
     ...(whereFields.some(({ path }) => path.join('.') === 'spec.replicas') &&
-    SCALABLE_KINDS.includes(String(smallest.kind))
+    subresources.some(({ name }) => name === 'scale')
       ? ['the subresource scale']
       : []),
     ...(isAboutContainers && whereFields.some(({ path }) => path.includes('resources'))

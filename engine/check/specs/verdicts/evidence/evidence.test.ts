@@ -20,6 +20,7 @@ test.each([
   [APART, required('podAntiAffinity', 'web'), /^held$/],
   [APART.replace('pods', 'runningPods()'), '', /^undecided/],
   ["!pods.exists(p, p.metadata.name.startsWith('api') && true)", '', /^held but.*was never "api"/],
+  ["!pods.exists(p, p.metadata.name.startsWith('wbe'))", '', /^held but.*was never "wbe"/],
   [APART, PREFERRED, /^held but.*only by a preference/],
   [WITH_CACHE, '', /^undecided/],
   [WITH_CACHE, required('podAffinity', 'cache'), /^held$/],
@@ -81,6 +82,8 @@ test.each([
     `when: "nodes.exists(n, has(n.spec.unschedulable))", then: "pods.all(p, p.spec.?nodeName.orValue('') != 'node-1')"`,
     /^held/,
   ],
+  ['kubectl rollout restart deploy/web', `when: "!rolledOut()", then: "rolledOut() && ${APART}"`, /^undecided/],
+  ['kubectl cordon node-3; kubectl set image deploy/web main=acme/web:2', `eventually: "${APART}"`, /^undecided/],
   ['kubectl create deploy api --image=nginx', 'eventually: rolledOut()', /^held$/],
   [
     'kubectl patch svc web -p "spec: {type: NodePort}"',
@@ -177,7 +180,12 @@ test.each([
     cronJob('other/a:1'),
     cronJob('acme/a:1'),
   ],
-  ["clients('app=web').atMost([])", 'IPv6', admitting("{from: [{ipBlock: {cidr: '::/0'}}]}"), admitting('')],
+  [
+    "clients('app=web').atMost([])",
+    'IPv6',
+    admitting("{from: [{ipBlock: {cidr: '::/0'}}]}"),
+    admitting('').replace('ingress: []', "egress: [{to: [{ipBlock: {cidr: '::/0'}}]}]"),
+  ],
   ['deployments.all(d, d.spec.replicas >= 2)', 'an autoscaler', autoscaled(1), autoscaled(2)],
   ["!lostData('deploy/web', 'main', '/data')", 'an emptyDir', database('emptyDir: {}'), database(CLAIM)],
   ["!lostData('deploy/web', 'main', '/data')", 'in /tmp/db', database(CLAIM, '/tmp'), database(CLAIM)],
@@ -214,32 +222,41 @@ test.each([
   ['kubectl delete pods --all', /^held but only thanks to terminating Pods/],
   ['kubectl rollout restart deploy/web', /^held$/],
 ])('with a preStop hook and %j, two ready Pods are %s', (run, verdict) => {
-  const fields = { steps: JSON.stringify([{ run }]), expect: alwaysYaml('pods.ready().size() >= 2') }
-  expect(verdictText(fields, web({ container: 'lifecycle: {preStop: {sleep: {seconds: 15}}}' }))).toMatch(verdict)
+  const byCondition = "filter(p, p.status.?conditions.orValue([]).exists(c, c.type == 'Ready' && c.status == 'True'))"
+  for (const ready of ['ready()', byCondition]) {
+    const fields = { steps: JSON.stringify([{ run }]), expect: alwaysYaml(`pods.${ready}.size() >= 2`) }
+    expect(verdictText(fields, web({ container: 'lifecycle: {preStop: {sleep: {seconds: 15}}}' }))).toMatch(verdict)
+  }
 })
 
 test.each([
-  ['subPath: v2', 'broken'],
-  ['mountPropagation: None', 'held'],
-])('a release that adds {%s} to the mount of its data is %s', (field, verdict) => {
-  const run = `kubectl patch deploy web -p 'spec: {template: {spec: {containers: [{name: main, volumeMounts: [{mountPath: /data, ${field}}]}]}}}'`
+  ['mountPath: /data, subPath: v2', 'broken'],
+  ['mountPath: /data, subPathExpr: v2', 'broken'],
+  ['mountPath: /data/db', 'broken'],
+  ['mountPath: /data/db, subPath: db', 'held'],
+  [
+    'mountPath: /other',
+    'held but the directory is on no volume, so a restart of its container would lose it, and no run had one',
+  ],
+])('a release that mounts its data with {%s} is %s', (field, verdict) => {
+  const main = `{name: main, image: acme/web, volumeMounts: [{name: d, ${field}}]}`
+  const backup = '{name: backup, image: acme/backup, volumeMounts: [{name: d, mountPath: /data}]}'
+  const run = `kubectl patch deploy web --type=merge -p 'spec: {template: {spec: {containers: [${main}, ${backup}]}}}'`
   const fields = {
     addOns: '[local-path-storage]',
     steps: JSON.stringify([{ run }]),
-    expect: alwaysYaml("!lostData('deploy/web', 'main', '/data')"),
+    expect: alwaysYaml("!lostData('deploy/web', 'main', '/data/db')"),
   }
   expect(verdictText(fields, database(CLAIM))).toBe(verdict)
 })
 
-test('the stand-in of a Job passes its liveness probe while it works', () => {
+test.each(['httpGet: {port: 8080}', 'exec: {command: [/health]}'])('the stand-in of a Job passes {%s}', (probe) => {
   const fields = {
     images: '[{match: acme/a, startup: 90s}]',
     steps: '[{run: kubectl create job a --from=cronjob/report}]',
     expect: '[{eventually: {kind: Job, status: {succeeded: 1}}}]',
   }
-  expect(
-    verdictText(fields, cronJob('acme/a:1').replace("'acme/a:1'", '$&, livenessProbe: {httpGet: {port: 8080}}')),
-  ).toBe('held')
+  expect(verdictText(fields, cronJob('acme/a:1').replace("'acme/a:1'", `$&, livenessProbe: {${probe}}`))).toBe('held')
 })
 
 test('generated objects say that they do not try a subresource', () => {

@@ -58,14 +58,18 @@ function claimAboutStoredPods(expectation: StateExpectation): StateExpectation {
   return { ...expectation, is: isBan ? 'never' : 'always', condition: 'evaluate' in compiled ? compiled : written }
 }
 
+const SCHEDULING_FIELDS = ['affinity', 'topologySpreadConstraints', 'nodeSelector', 'nodeName', 'tolerations']
+
 /** A condition that applies later may say that a drain has emptied a node that it names, or be about a rule that a step adds. */
-function isAboutStart(run: CheckRun, { appliesFrom, text }: Expectation): boolean {
-  if (appliesFrom === START_POINTS.deployed) return true
-  const specsIn = (state: Snapshot): unknown =>
-    allWorkloads(state).map((workload) => jsonAtPath(workload, 'spec', 'template', 'spec'))
+function canJudgeInitialPlacement(run: CheckRun, { is, appliesFrom, text }: Expectation): boolean {
+  if (appliesFrom === START_POINTS.deployed && is !== 'when') return true
+  const rulesIn = (state: Snapshot): unknown =>
+    allWorkloads(state).map((workload) =>
+      SCHEDULING_FIELDS.map((field) => jsonAtPath(workload, 'spec', 'template', 'spec', field)),
+    )
   const namesNode =
     /unschedulable|taints/.test(text) || workerNodes(run.initial.world).some((node) => text.includes(node))
-  return !namesNode && jsonEquals(specsIn(run.initial), specsIn(snapshotOf(run)))
+  return !namesNode && jsonEquals(rulesIn(run.initial), rulesIn(snapshotOf(run)))
 }
 
 /** For a condition on where Pods run. It tries all workloads near one node, and each near a node of its own. */
@@ -76,8 +80,7 @@ function luckInCondition(run: CheckRun, expectation: Expectation): LuckyPlacemen
   const { world } = state
   // A controller such as the descheduler may be what corrects the placement.
   if (!/nodeName|topology\.kubernetes\.io/.test(text + listText) || world.userControllers) return undefined
-  if (state === run.initial && !isAboutStart(run, expectation)) return undefined
-  if (expectation.is === 'when' && !expectation.condition.evaluate(state).mayHold) return undefined
+  if (state === run.initial && !canJudgeInitialPlacement(run, expectation)) return undefined
   const claim = claimAboutStoredPods(expectation)
   if (!satisfiesExpectation(claim, state)) return undefined
   const pods = movablePodsOf(expectation, state, run.world)
