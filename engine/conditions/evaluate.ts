@@ -164,7 +164,6 @@ function storeInputsOf(
 ): (snapshot: Snapshot) => readonly unknown[] {
   const names = allNodes(root).flatMap((node) => ('name' in node && node.kind !== 'field' ? [node.name] : []))
   const uses = (...candidates: readonly string[]) => names.some((name) => candidates.includes(name))
-  if (uses('runningPods')) return ({ world }) => [world.server.store, world.machines, world.faults]
   if (uses('lostData')) return ({ world, start }) => [world.server.store, start]
   if (uses('events', 'objects')) return ({ world }) => [world.server.store]
   // The Node authorizer reads Pods and what they refer to.

@@ -21,6 +21,7 @@ import {
   valueOfJson,
 } from '../../lang/cel/values.ts'
 import { cacheSlot, getOrCompute, memoize, weakCache } from '../../std/cache.ts'
+import { isSameList } from '../../std/lists.ts'
 import { type AllowList, allowListOf } from '../allowed/allow-list.ts'
 import { createAllowListMatcher } from '../allowed/matches.ts'
 import { futurePodsIn } from '../future-pods.ts'
@@ -224,7 +225,11 @@ const functionTable = (context: () => EvaluationContext, probes: Probes, readsSt
     objects.filter((object) => isReadyValue(context(), object)),
   'list(A).labelled(dyn): list(A)': labelled,
   'objects(string): list(dyn)': (resource: string) => customObjects(context(), resource, readsStatus),
-  'runningPods(): list(dyn)': () => runningPods(context().snapshot).map(celValueOf),
+  'runningPods(): list(dyn)': () => {
+    const pods = runningPods(context().snapshot)
+    context().dependencies.push((snapshot) => isSameList(runningPods(snapshot), pods))
+    return pods.map(celValueOf)
+  },
   'rolledOut(): bool': () => areRolledOut(workloadsFor(context().snapshot, undefined)),
   'rolledOut(dyn): bool': (workload: Value) => areRolledOut(workloadsFor(context().snapshot, workload)),
   'lostData(string, string, string): bool': (workload: string, container: string, directory: string) =>

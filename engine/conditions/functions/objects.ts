@@ -17,6 +17,8 @@ import {
 } from '../../diagnosis/readiness/readiness.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { recordsIn } from '../../node/kubelet/compact-pod.ts'
+import type { Machine } from '../../node/machine-state.ts'
+import { memoize, memoizeWithDependency } from '../../std/cache.ts'
 import { hasSorted, sortedValues } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 
@@ -111,13 +113,21 @@ export function isVisible(view: ClusterView, object: KubeObject): boolean {
 export const visibleObjects = (view: ClusterView, resource: ResourceName): readonly KubeObject[] =>
   listObjects(view.world.server.store, resource).filter((object) => isVisible(view, object))
 
-/** The Pods that have a running container on a node that is up, whether or not the API server still has them. */
-export const allRunningPods = (world: World): readonly KubeObject[] =>
-  sortedValues(world.machines)
-    .filter(({ name }) => !hasSorted(world.faults.down, name))
-    .flatMap(recordsIn)
+const runningPodsOn = memoize((machine: Machine): readonly KubeObject[] =>
+  recordsIn(machine)
     .filter(({ runtime }) => runtime.containers.some(({ state }) => state === 'running'))
-    .map(({ pod }) => pod)
+    .map(({ pod }) => pod),
+)
+
+const runningPodsOnAll = memoizeWithDependency((machines: World['machines'], down: World['faults']['down']) =>
+  sortedValues(machines)
+    .filter(({ name }) => !hasSorted(down, name))
+    .flatMap(runningPodsOn),
+)
+
+/** The Pods that have a running container on a node that is up, whether or not the API server still has them. */
+export const allRunningPods = ({ machines, faults }: World): readonly KubeObject[] =>
+  runningPodsOnAll(machines, faults.down)
 
 export const runningPods = (view: ClusterView): readonly KubeObject[] =>
   allRunningPods(view.world).filter((pod) => isVisible(view, pod))
