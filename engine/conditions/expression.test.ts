@@ -22,7 +22,7 @@ test.each([
   ['secrets.size() > 0', 'Role', false],
   ['pods.all(p, dyn(p).metadata.labels.events)', 'Secret', false],
   ["objects('secrets').size() > 0", 'Secret', true],
-  ['runningPods().size() > 0', 'Secret', true],
+  ['runningPods().size() > 0', 'Secret', false],
   ['ready', 'Secret', true],
   ['pods.all(p, ready(p))', 'Secret', false],
   ['services.all(s, ready(s))', 'Secret', true],
