@@ -66,7 +66,7 @@ test('it does not pass if the drain then takes the only replica down', async () 
 
 test('overlapping budgets block a drain, and get a suggestion', () => {
   expect(fixesOfType(found, 'overlapping-budgets')).toEqual({ twice: undefined })
-  expect(riskOfType(found, 'overlapping-budgets')!.suggestion).toContain('Remove a budget')
+  expect(riskOfType(found, 'overlapping-budgets')!.suggestion).toContain('only one PodDisruptionBudget')
 })
 
 test('only replicas that nothing keeps apart may fail with one node', () => {

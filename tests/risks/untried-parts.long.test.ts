@@ -92,7 +92,7 @@ test('a bad release that never ran was not tested', async () => {
 
 test('the cause of a bad release names Recreate', async () => {
   const { risks } = await reportOf(postgresWith({ strategy: { type: 'Recreate' } }), badReleases)
-  expect(risks[0]!.instances[0]!.cause).toContain('the strategy Recreate')
+  expect(risks[0]!.instances[0]!.cause).toContain('the Recreate strategy')
 })
 
 test('a claim template keeps data in a crash, and replaces the volume of its name', async () => {

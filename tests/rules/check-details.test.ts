@@ -1,6 +1,6 @@
 /** The places, values and fixes that findings give. */
 import { expect, test } from 'vitest'
-import { describeStrictBudget } from '../../engine/check/findings/scenarios/budget-text.ts'
+import { describeDisruptionCause } from '../../engine/check/findings/scenarios/disruption-cause.ts'
 import { readManifests } from '../../engine/check/load/files/read-manifests.ts'
 import { generatedObjects } from '../../engine/check/load/references/generated-objects.ts'
 import { checkFiles, findingsText } from '../helpers/check-files.ts'
@@ -34,7 +34,8 @@ spec: {target: {configMap: {key: ca}, secret: {key: ca}}}`
 })
 
 test('a budget that an unready Pod has used up needs no other maxUnavailable', () => {
-  const { fix } = describeStrictBudget({
+  const { fix } = describeDisruptionCause({
+    type: 'strict-budget',
     budget: 'web',
     field: 'maxUnavailable',
     value: 1,

@@ -7,7 +7,7 @@ import type { JsonObject } from '../../std/json-value.ts'
 import type { Millis } from '../../std/time.ts'
 import type { ApplicationModel } from './application-model.ts'
 import type { Assumption } from './assumption.ts'
-import type { Finding, Place, Severity } from './finding.ts'
+import type { Finding, NamedCause, Place, Severity } from './finding.ts'
 import type { ShownPatch } from './fix-result.ts'
 import type { AcceptedFinding } from './report.ts'
 import type { OperationName } from './risk-operations.ts'
@@ -76,6 +76,7 @@ export interface RiskInstance extends Occurrence {
   readonly name: string
   readonly place: Place
   readonly cause: string
+  readonly rootCause?: NamedCause
   /** How often it happens, times the harm, in seconds of total outage a year. It serves only for ranking. */
   readonly weight: number
   /** The worst of all its experiments, however rare. */

@@ -22,7 +22,7 @@ export interface EarlyShutdown {
 export interface ReadyTooEarly {
   readonly type: 'ready-too-early'
   readonly container: string
-  readonly port: number
+  readonly port: number | undefined
   readonly hasReadinessProbe: boolean
   /** The start-up time of the image, if kubefold.yaml has one. */
   readonly startup: Millis | undefined
@@ -52,6 +52,8 @@ export interface UndetectedHang {
   readonly type: 'undetected-hang'
   readonly container: string
   readonly receivesRequests: boolean
+  /** The probe would fail in the end. */
+  readonly isProbeSlow?: true
 }
 
 /** A container cannot restart while its registry is down, although its node has the image. */
@@ -149,6 +151,8 @@ export interface AllMayBeUnavailable {
   readonly maxUnavailable: MaxUnavailable | undefined
   /** The workload has a reason to stop its Pod before it starts the next. */
   readonly isExpected: boolean
+  /** Some Pods stay, but fewer than a Check expects. */
+  readonly keepsSome?: true
   readonly replicas: number
 }
 

@@ -1,7 +1,7 @@
 /** Explains failed requests and restarts by a container's probes, lifecycle hooks and pull policy. */
 
 import { appContainersFirst, type ContainerWithPath, type FieldPath } from '../../api/pod-template.ts'
-import type { Container, Pod } from '../../api/types.generated.ts'
+import type { Container, Pod, Probe } from '../../api/types.generated.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
 import { isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
@@ -10,6 +10,7 @@ import type { ImageRule } from '../../images/registry/image-settings.ts'
 import { statusOfContainer } from '../../kinds/core/pod/derived-names.ts'
 import { hasPreStop, isAlwaysPulled, preStopDoesWork, secondsAllowedBy } from '../../kinds/core/pod/lifecycle.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
+import { mayNoticeHang } from '../../node/kubelet/prober/exec-tcp-grpc.ts'
 import { unique } from '../../std/lists.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import { eventsAbout } from '../lookup/cluster-state.ts'
@@ -94,17 +95,18 @@ export function shutdownCause(outage: WorkloadOutage, requests: LateRequests): O
   return shutdownAt(preStopDoesWork(container) ? 'runs-in-image' : 'sleep', [...path, 'lifecycle', 'preStop'])
 }
 
-/** Why a Pod is Ready although it does not listen. */
-export function readinessCause(outage: WorkloadOutage, { port }: { readonly port: number }): OutageCause {
+export function earlyReadinessCause(outage: Containers, port: number | undefined): OutageCause {
   const { container, path, rule } = containerForPort(outage, port)
   const hasReadinessProbe = Boolean(container.readinessProbe)
-  return (
-    probeKillCause(outage) ?? {
-      cause: { type: 'ready-too-early', container: container.name, port, hasReadinessProbe, startup: rule?.startup },
-      ...atWorkload(outage.workload, ...path, 'readinessProbe'),
-    }
-  )
+  return {
+    cause: { type: 'ready-too-early', container: container.name, port, hasReadinessProbe, startup: rule?.startup },
+    ...atWorkload(outage.workload, ...path, 'readinessProbe'),
+  }
 }
+
+/** Why a Pod is Ready although it does not listen. */
+export const readinessCause = (outage: WorkloadOutage, { port }: { readonly port: number }): OutageCause =>
+  probeKillCause(outage) ?? earlyReadinessCause(outage, port)
 
 interface SidecarRequests {
   readonly port: number
@@ -203,6 +205,10 @@ interface Hang extends OfPod {
   readonly receivesRequests: boolean
 }
 
+/** The kernel accepts connections for a program that hangs, and its files and processes are still there. */
+export const noticesHang = (probe: Probe | undefined): boolean =>
+  probe !== undefined && !probe.tcpSocket && (!probe.exec || mayNoticeHang(probe.exec.command ?? []))
+
 /** Undefined unless the hanging Pod is still Ready and has not been restarted. */
 export function undetectedHangCause(outage: WorkloadOutage, hang: Hang): OutageCause | undefined {
   const { port, receivesRequests } = hang
@@ -211,9 +217,11 @@ export function undetectedHangCause(outage: WorkloadOutage, hang: Hang): OutageC
   const { container, path } = containerForPort(outage, port)
   const restartsOf = ({ status = {} }: Pod) => statusOfContainer(status, container.name)?.restartCount
   if (!before || !after || !isPodReady(after) || restartsOf(after) !== restartsOf(before)) return undefined
+  const probe = receivesRequests ? 'readinessProbe' : 'livenessProbe'
+  const slow = noticesHang(container[probe]) && ({ isProbeSlow: true } as const)
   return {
-    cause: { type: 'undetected-hang', container: container.name, receivesRequests },
-    ...atWorkload(outage.workload, ...path, receivesRequests ? 'readinessProbe' : 'livenessProbe'),
+    cause: { type: 'undetected-hang', container: container.name, receivesRequests, ...slow },
+    ...atWorkload(outage.workload, ...path, probe),
   }
 }
 

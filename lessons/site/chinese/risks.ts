@@ -52,8 +52,7 @@ const PHRASES: Patterns = {
   '{n} main risk(s) and {n} other(s)': '{}项主要风险和{}项其他风险',
   '{} or longer': '{}或更久',
   'a release with a wrong image is rolled back after a minute': '发布一个镜像有误的版本，并在一分钟后回滚',
-  'with the strategy Recreate, it stops its only Pod before the new one is ready':
-    '它使用 Recreate 策略，在新 Pod 就绪之前就停止了唯一的 Pod',
+  'the Recreate strategy stops all Pods before it starts new ones': 'Recreate 策略会先终止所有旧 Pod，再启动新 Pod',
   'It cannot simply get a second replica: its {} is ReadWriteOnce.': '不能简单地增加副本：它的{}是 ReadWriteOnce。',
   'a moment': '片刻',
   'the Pod of {} is replaced': '{}的 Pod 被替换',
@@ -66,13 +65,14 @@ const PHRASES: Patterns = {
   'the nodes are upgraded': '升级节点',
   '{} is rolled out': '{}更新',
   'it has no volume for its data': '它没有保存数据的卷',
-  'it has no readinessProbe, so a Pod that does not answer still gets requests':
-    '它没有 readinessProbe，因此不应答的 Pod 仍会收到请求',
+  'container {*} has no readinessProbe': '容器{}没有 readinessProbe',
+  '"{}" of {}': '"{}"（属于{}）',
   'it has no rule that keeps its replicas spread over nodes': '它没有让副本分散到不同节点的规则',
   'it has no PodDisruptionBudget that keeps a replica running': '它没有能保住一个副本的 PodDisruptionBudget',
-  '{} has no preStop hook, so it stops while requests still arrive':
-    '{}没有 preStop 钩子，因此在仍有请求到达时就停止了',
-  'no probe of {} notices that the container {} hangs': '{}没有探针能发现容器{}卡死',
+  'container {*} has no preStop hook, so it exits on SIGTERM while a proxy still sends it requests':
+    '容器{}没有 preStop 钩子，因此收到 SIGTERM 就退出了，而代理仍在向它发送请求',
+  'no probe of container {*} reaches its failureThreshold while it hangs':
+    '容器{}卡死期间，没有探针达到 failureThreshold',
   'the cause is unknown': '原因不明',
   '{,} has {,}': '{}{}',
   '{,} have {,}': '{}{}',
@@ -104,7 +104,8 @@ const PHRASES: Patterns = {
   'Give container {} a preStop sleep of {}.': '让容器{}在 preStop 中休眠{}。',
   'The sleep action needs Kubernetes 1.30 or later.': 'sleep 动作需要 Kubernetes 1.30 或更高版本。',
   'To see what happens to {}, add {} and play the experiment.': '要查看{}发生了什么，请加上{}并回放实验。',
-  'Let a probe of {} send a request, with httpGet or grpc.': '让{}的探针用 httpGet 或 grpc 发送请求。',
+  'Add a {} that needs a response from the application, such as httpGet.': '添加需要应用程序应答的{}，例如 httpGet。',
+  'A tcpSocket probe does not.': 'tcpSocket 探针不需要应答。',
   'Give {} a livenessProbe that sends a request to a path that calls nothing.':
     '给{}添加 livenessProbe，让它请求一个不调用其他服务的路径。',
   '{*}. Not tested: {*}': '{}。未测试：{}',

@@ -3,8 +3,7 @@
 import type { StallCause } from '../../../diagnosis/outages/causes.ts'
 import { unseen, WHICH_NODES, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
-import type { DisruptionText } from '../scenarios/disruption-text.ts'
-import { describeStall } from '../scenarios/stall-text.ts'
+import { type DisruptionText, describeDisruptionCause } from '../scenarios/disruption-cause.ts'
 
 /** The new revision still refers to an object that the change deletes. */
 export interface DeletedReference {
@@ -48,7 +47,7 @@ function describeObstacle(cause: ObservedStall): Omit<DisruptionText, 'summary'>
       fix: 'Check what the new Pods find that the old revision has left, or no longer find.',
       notes: cause.evidence,
     }
-  const text = describeStall(cause)
+  const text = describeDisruptionCause(cause)
   if (cause.leftRunning.length === 0) return text
   return { ...text, fix: `Delete ${cause.leftRunning.join(', ')} first: the change leaves it running.` }
 }

@@ -2,10 +2,10 @@
 
 import type { AddressCause } from '../../../diagnosis/outages/addresses.ts'
 import type { RolloutCause } from '../../../diagnosis/outages/causes.ts'
+import { maxUnavailableText } from '../../../diagnosis/outages/text/redundancy.ts'
 import type { OptionalDoubt } from '../../model/doubt.ts'
 import type { Severity } from '../../model/finding.ts'
 import { unseen, withEvidence } from '../doubts.ts'
-import { maxUnavailableText } from '../scenarios/max-unavailable.ts'
 
 /** A refused connection is not among them, because a Pod without probes may still be starting. */
 const LASTING_CALL_FAILURES = {
@@ -61,7 +61,7 @@ function stoppingStrategyText(strategy: RolloutCause, kind: string): string {
   if (strategy.type === 'recreate-strategy') return 'the Recreate strategy stops all Pods before it starts new ones'
   if (strategy.type === 'single-replica' || (!strategy.maxUnavailable && strategy.replicas === 1))
     return `a ${kind} stops its only Pod before it starts the new one`
-  return `${maxUnavailableText(strategy.maxUnavailable)}, so all old Pods stop before a new one is ready`
+  return `maxUnavailable ${maxUnavailableText(strategy.maxUnavailable)}, so all old Pods stop before a new one is ready`
 }
 
 type ReasonOfType<Type> = Extract<OutageReason, { readonly type: Type }>

@@ -4,26 +4,14 @@
  */
 
 import type { DisruptionCause } from '../../../diagnosis/outages/causes.ts'
+import { IN_ONE_DOMAIN } from '../../../diagnosis/outages/text/redundancy.ts'
+import { plainOutageText } from '../../../diagnosis/outages/text/texts.ts'
+import type { OptionalDoubt } from '../../model/doubt.ts'
+import type { Severity } from '../../model/finding.ts'
 import { severityOf } from '../../model/grade.ts'
+import { durationText } from '../../model/simulated-time.ts'
 import type { FindingText } from '../rule.ts'
-import {
-  describeOverlappingBudgets,
-  describeStrictBudget,
-  MISSING_BUDGET_TEXT,
-  waitingBudgetNote,
-} from './budget-text.ts'
-import {
-  describeDependsOnDns,
-  describeEarlyShutdown,
-  describeReadyTooEarly,
-  describeRestartNeedsRegistry,
-  describeSidecarOrder,
-  describeUndetectedHang,
-} from './container-text.ts'
-import type { DisruptionText } from './disruption-text.ts'
-import { describeConfinedReplicas, describeSingleReplica, describeUnspreadReplicas } from './placement-text.ts'
-import { describeStall } from './stall-text.ts'
-import { describeAllMayBeUnavailable, describeRecreateStrategy, describeReplicasReset } from './update-text.ts'
+import { assessmentOf, assumptionNoteOf } from './assessment.ts'
 
 /** A root cause, with how the scenarios showed it. */
 export type ScenarioCause = DisruptionCause & {
@@ -34,60 +22,47 @@ export type ScenarioCause = DisruptionCause & {
   readonly mayFail?: boolean
 }
 
-function textOfDisruptionType(cause: DisruptionCause): DisruptionText {
+export interface DisruptionText {
+  readonly summary: string
+  readonly severity: Severity
+  readonly doubt?: OptionalDoubt
+  readonly message: string
+  readonly fix: string
+  /** Further evidence, and the assumptions on which the result depends. */
+  readonly notes?: readonly string[]
+}
+
+/** Adds what the scenario saw. Baselines hold digests of these messages, so two of them keep a sentence of their own. */
+function scenarioMessage(cause: DisruptionCause, reason: string, result: string): string {
   switch (cause.type) {
-    case 'early-shutdown':
-      return describeEarlyShutdown(cause)
-    case 'ready-too-early':
-      return describeReadyTooEarly(cause)
-    case 'sidecar-exits-first':
-    case 'sidecar-starts-late':
-      return describeSidecarOrder(cause)
-    case 'undetected-hang':
-      return describeUndetectedHang(cause)
-    case 'restart-needs-registry':
-      return describeRestartNeedsRegistry(cause)
-    case 'single-replica':
-      return describeSingleReplica(cause)
-    case 'confined-replicas':
-      return describeConfinedReplicas(cause)
-    case 'unspread-replicas':
-      return describeUnspreadReplicas(cause)
-    case 'overlapping-budgets':
-      return describeOverlappingBudgets(cause)
-    case 'strict-budget':
-      return describeStrictBudget(cause)
     case 'missing-budget':
-      return MISSING_BUDGET_TEXT
-    case 'recreate-strategy':
-      return describeRecreateStrategy(cause)
-    case 'all-may-be-unavailable':
-      return describeAllMayBeUnavailable(cause)
-    case 'replicas-reset':
-      return describeReplicasReset(cause)
-    case 'depends-on-dns':
-      return describeDependsOnDns(cause)
-    case 'unexplained-outage':
-      return {
-        summary: 'no replica stays ready',
-        severity: 'error',
-        message: 'all replicas are unavailable at the same time',
-        fix: 'Find in the timeline why the remaining Pods stop being ready, and limit how many are replaced at once.',
-      }
+      return 'loses its last ready replica while the replacements of the others are still starting, because no PodDisruptionBudget makes the next drain wait'
+    case 'unspread-replicas':
+      return `the scheduler placed all ${cause.replicas} replicas ${IN_ONE_DOMAIN[cause.domain.type]} (${cause.domain.name}), and no rule requires it to spread them`
+    case 'killed-by-probe': {
+      const needed = cause.startup ? `the ${durationText(cause.startup)} that it needs to start` : 'its start-up'
+      return `${reason}, less than ${needed}${result} before it can serve`
+    }
+    case 'exclusive-volume':
+      return cause.isRollout ? `the rolling update never finishes: ${reason}` : reason
     default:
-      return describeStall(cause)
+      return `${'surge' in cause && cause.surge ? 'the rollout never finishes: ' : ''}${reason}${result}`
   }
 }
 
 export function describeDisruptionCause(cause: DisruptionCause): Required<DisruptionText> {
-  const { summary, severity, doubt = false, message, fix, notes = [] } = textOfDisruptionType(cause)
+  const { summary, isWarning, doubt = false, evidence = [] } = assessmentOf(cause)
+  const { reason, result, fix } = plainOutageText(cause, 'it', '')
+  const waiting =
+    cause.waitingBudget &&
+    `The drain never finishes: PodDisruptionBudget "${cause.waitingBudget.name}" allows no further eviction until the evicted Pod has been replaced.`
   return {
     summary,
-    severity: cause.isOnlyDegraded ? 'warning' : severity,
+    severity: isWarning || cause.isOnlyDegraded ? 'warning' : 'error',
     doubt,
-    message,
+    message: scenarioMessage(cause, reason, result),
     fix,
-    notes: cause.waitingBudget ? [waitingBudgetNote(cause.waitingBudget.name), ...notes] : notes,
+    notes: [waiting, ...evidence, assumptionNoteOf(cause)].filter((note) => note !== undefined),
   }
 }
 

@@ -69,9 +69,13 @@ const BEHIND_DB = { reason: 'refused', subject: 'db', via: ['web'] }
 const NODE_SHARE = { nodeShare: { node: 'a' } }
 
 test.each([
-  ['a liveness probe that calls a dependency', [probeFailed('liveness', BEHIND_DB)], 'depends on db'],
+  ['a liveness probe that calls a dependency', [probeFailed('liveness', BEHIND_DB)], 'a path that calls nothing'],
   ['a rejection without a known cause', [event('creation-rejected', { refusal: 'denied' })], 'pass admission'],
-  ['Pods that fit no node', [event('unschedulable', { aboutNodes: '2 Insufficient cpu.' })], 'Make room'],
+  [
+    'Pods that fit no node',
+    [event('unschedulable', { aboutNodes: '2 Insufficient cpu.' })],
+    'lower the requests, add nodes',
+  ],
   ['Pods that no node allows', [event('unschedulable', { aboutNodes: '' })], 'scheduling constraints'],
   ['a pull that fails without an outage', [event('image-pull-failed')], 'image names'],
   [
@@ -113,7 +117,7 @@ test.each([
     [probeFailed('readiness', STARVED), NO_ENDPOINTS, overloaded(NODE_SHARE, { failed: 1 })],
     'cpu-request.',
   ],
-  ['the loss of the only node', [nodeLost(), NO_ENDPOINTS], 'all 2 replicas run on'],
+  ['the loss of the only node', [nodeLost(), NO_ENDPOINTS], 'Add a node to the cluster'],
   [
     'a termination without preStop',
     [terminated({ at: START - 60_000 }), event('scaled-up'), REFUSED],

@@ -1,17 +1,28 @@
-/** Gives a lead for each cause that the diagnosis has found in an incident with traffic. */
-import type { DisruptionCause } from '../../../diagnosis/outages/causes.ts'
+import { plainOutageText } from '../../../diagnosis/outages/text/texts.ts'
 import type { IncidentCause } from '../../../diagnosis/outages/traffic/causes.ts'
 import { unique } from '../../../std/lists.ts'
 import type { TrafficReason } from '../../../traffic/graph.ts'
 import type { Spread } from '../../findings/checks/failure-spread.ts'
-import { describeDisruptionCause } from '../../findings/scenarios/disruption-cause.ts'
 import { remediesFor } from './catalogue.ts'
 import { demandOf } from './demand.ts'
 import type { Lead } from './lead.ts'
 import { type Target, titleOfTarget } from './remedy.ts'
 import { isResetByStep } from './replicas.ts'
-import { suggestionFor } from './suggestions.ts'
 import { addresses, REPLICA_COMPANIONS, remedyNamesFor, remedyNamesOf, treatmentOf } from './treatments.ts'
+
+/** For these, the advice goes beyond the remedies, so it still applies once those have failed their trials. */
+const HAS_FURTHER_ADVICE: readonly IncidentCause['cause']['type'][] = [
+  'quota-exceeded',
+  'unschedulable-pod',
+  'scaled-down',
+  'out-of-memory',
+  'probe-calls-dependency',
+  'probe-waits-for-workers',
+  'scaled-up-late',
+  'warming-up',
+  'overloaded-dependency',
+  'retry-storm',
+]
 
 function leadOf({ cause, subject }: IncidentCause, spread: Spread, target: Target | undefined): Lead {
   // A step that omits `spec.replicas` did not ask for the scale-down, so the advice is about how the field is removed.
@@ -22,14 +33,12 @@ function leadOf({ cause, subject }: IncidentCause, spread: Spread, target: Targe
   const { adjustments, remedies } = treatmentOf(cause, demandOf(subject, spread))
   // These leads also name what the catalogue withholds, so that the advice can say why.
   if (cause.type === 'single-replica') return { remedies: remedyNamesOf([...remedies, ...REPLICA_COMPANIONS]) }
-  const suggestion = suggestionFor(cause, subject)
-  if (suggestion || adjustments.length > 0)
-    return { adjustments, remedies: remedyNamesOf(remedies), ...(suggestion && { suggestion }) }
+  const { fix: suggestion } = plainOutageText(cause, subject)
+  const all = { adjustments, remedies: remedyNamesOf(remedies) }
+  if (HAS_FURTHER_ADVICE.includes(cause.type)) return { ...all, suggestion }
+  if (adjustments.length > 0) return all
   const offered = target ? remediesFor(target).filter((remedy) => addresses(remedy, cause)) : []
-  if (offered.length > 0) return { remedies: remedyNamesOf(offered) }
-  // The finding of a scenario is about one workload. That of a Check is not, so its advice names the workload.
-  const { message, fix } = describeDisruptionCause(cause as DisruptionCause)
-  return { suggestion: `In ${subject}, ${message}. ${fix}` }
+  return offered.length > 0 ? { remedies: remedyNamesOf(offered) } : { suggestion }
 }
 
 /** The reasons for which a request fails if one container of its Pod stops too early. */

@@ -45,6 +45,7 @@ const instanceJson = ({
   effect,
   trigger,
   cause,
+  rootCause,
   weight,
   fix,
   check,
@@ -54,6 +55,7 @@ const instanceJson = ({
   ...placeJson(place),
   harm: harmJson(harm),
   experiment: worst?.experiment ?? experiment,
+  ...(rootCause && { rootCause }),
   heaviest: { experiment, effect, trigger, cause, weight },
   fix: fix
     ? {

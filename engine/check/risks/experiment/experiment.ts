@@ -11,6 +11,7 @@ import type { Spread } from '../../findings/checks/failure-spread.ts'
 import type { RemedySettings, TypedRemedy } from '../../fixes/remedies/remedy.ts'
 import type { ApplicationModel, CheckSetup } from '../../model/application-model.ts'
 import type { Config } from '../../model/config.ts'
+import type { NamedCause } from '../../model/finding.ts'
 import type { FieldPath } from '../../model/identity.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
@@ -43,6 +44,8 @@ export interface CandidateFix extends Omit<RiskFix, 'remainingHarm'> {
 export interface Suspect {
   /** The kind of cause. Experiments with the same kind and manifest show one risk, whatever their trigger. */
   readonly type: string
+  /** What the diagnosis has found. A family's own prediction has none. */
+  readonly rootCause?: NamedCause
   readonly manifest: Manifest
   /** The field to change, which need not exist yet. */
   readonly field: FieldPath

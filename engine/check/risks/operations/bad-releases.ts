@@ -1,6 +1,5 @@
 /** Releases whose Pods never work. The strategy and the readiness probe decide whether the old Pods stay until the rollback. */
 
-import { explainOutage } from '../../../diagnosis/outages/explain.ts'
 import type { JsonObject } from '../../../std/json-value.ts'
 import { distinctBy } from '../../../std/lists.ts'
 import { shellWord } from '../../../std/shell-word.ts'
@@ -9,9 +8,7 @@ import { isRecreated, whyLeftAlone } from '../../fixes/remedies/single-instance.
 import { exclusiveVolumeOf } from '../../fixes/remedies/stored-data.ts'
 import type { Experiment, ExperimentFamily, Observation, Subject } from '../experiment/experiment.ts'
 import { startupOf } from '../experiment/general/start-times.ts'
-import { availabilityWatch } from '../experiment/suspects/general-watches.ts'
-import { blameOf, suspectsOfCause } from '../experiment/suspects/of-cause.ts'
-import { outageOf } from '../experiment/suspects/of-workloads.ts'
+import { availabilityWatch, suspectsOfSymptom } from '../experiment/suspects/general-watches.ts'
 import { kubectlTarget } from '../experiment/targets.ts'
 import { imageStep, mainContainersOf, type SubjectContainer } from '../unknowns/containers.ts'
 import { replacesPodsOnUpdate, restartStep } from './steps.ts'
@@ -46,10 +43,7 @@ const releaseOf = (
   watches: containers.map(({ workload }) => ({
     ...availabilityWatch(subject, workload),
     suspects: (observation: Observation) =>
-      suspectsOfCause(
-        { ...blameOf(subject, workload), who: 'it' },
-        explainOutage(outageOf(workload, observation), { type: 'down-in-rollout' }),
-      ),
+      suspectsOfSymptom(subject, workload, observation, { type: 'down-in-rollout' }),
   })),
 })
 

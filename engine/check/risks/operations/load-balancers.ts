@@ -3,10 +3,10 @@ import type { Ingress } from '../../../api/types.generated.ts'
 import { servicesOf } from '../../fixes/remedies/related-objects.ts'
 import { longestSleepOf } from '../../fixes/remedies/shutdown.ts'
 import type { EntryPoint } from '../../model/application-model.ts'
-import { setField } from '../../model/remedy.ts'
 import { type RunningWorkload, runningWorkloadsOf } from '../experiment/dependents.ts'
 import type { Experiment, ExperimentFamily, Subject, Suspect } from '../experiment/experiment.ts'
 import { remedyTargetOf } from '../experiment/suspects/fixes.ts'
+import { clusterPolicyFix } from '../experiment/suspects/routing.ts'
 import { sleepFixes } from '../experiment/suspects/shutdown.ts'
 import { drainStep, restartStep } from './steps.ts'
 
@@ -30,19 +30,13 @@ function localPolicySuspects(subject: Subject, workload: RunningWorkload): reado
   )
   if (!service) return []
   const field = ['spec', 'externalTrafficPolicy']
-  const toCluster = {
-    summary: 'set externalTrafficPolicy: Cluster',
-    changes: [setField(service.manifest, field, 'Cluster')],
-    caveat: 'The Pods then no longer see the addresses of their clients.',
-    needsDecision: true,
-  } as const
   return [
     {
       type: SUSPECT_TYPE,
       manifest: service.manifest,
       field,
       cause: `${shutdownTimeText(workload)}, and with externalTrafficPolicy: Local its node then drops the requests`,
-      fixes: [...sleepFixes({ target }, SLEEP_SECONDS), toCluster],
+      fixes: [...sleepFixes({ target }, SLEEP_SECONDS), clusterPolicyFix(service.manifest, 'externalTrafficPolicy')],
     },
   ]
 }

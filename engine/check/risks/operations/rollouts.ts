@@ -10,9 +10,8 @@ import type { RiskCondition } from '../../model/risk-report.ts'
 import { type RunningWorkload, runningWorkloadsOf } from '../experiment/dependents.ts'
 import type { Experiment, ExperimentFamily, Observation, Subject, Suspect } from '../experiment/experiment.ts'
 import { recoveryWatch, requestWatches } from '../experiment/suspects/general-watches.ts'
-import { blameOf } from '../experiment/suspects/of-cause.ts'
+import { blameOf, suspectOf } from '../experiment/suspects/of-cause.ts'
 import { outageOf } from '../experiment/suspects/of-workloads.ts'
-import { unschedulableSuspects } from '../experiment/suspects/replacements.ts'
 import { provesSpareNode } from './spare-nodes.ts'
 import { nodeOfPodWord, nodesOf, replacesPodsOnUpdate, restartCommand, restartStep } from './steps.ts'
 
@@ -71,7 +70,10 @@ function pendingSurgeSuspects(
   observation: Observation,
 ): readonly Suspect[] {
   const { cause, field } = explainOutage(outageOf(workload, observation), { type: 'not-replaced', isRollout: true })
-  return cause.type === 'unschedulable-pod' ? unschedulableSuspects(blameOf(subject, workload, field), cause) : []
+  if (cause.type !== 'unschedulable-pod') return []
+  // The condition of the experiment states which nodes there are.
+  const { guess: _guess, ...suspect } = suspectOf(blameOf(subject, workload, field), cause)
+  return [suspect]
 }
 
 /** If the user has described the nodes, the plain rollout already decides this. */

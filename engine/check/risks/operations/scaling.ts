@@ -5,8 +5,9 @@ import { autoscalerOf } from '../../fixes/remedies/related-objects.ts'
 import { whyNoMoreReplicas } from '../../fixes/remedies/single-instance.ts'
 import type { RunningWorkload } from '../experiment/dependents.ts'
 import type { Experiment, ExperimentFamily, Subject } from '../experiment/experiment.ts'
-import { fixesFor, remedyTargetOf } from '../experiment/suspects/fixes.ts'
+import { remedyTargetOf } from '../experiment/suspects/fixes.ts'
 import { requestWatches } from '../experiment/suspects/general-watches.ts'
+import { blameOf, suspectOf } from '../experiment/suspects/of-cause.ts'
 import { kubectlTarget } from '../experiment/targets.ts'
 import { movableWorkloadsOf, titlesOf } from './steps.ts'
 
@@ -46,19 +47,12 @@ export const scalings: ExperimentFamily = (subject) => {
 /** The step scales in the autoscaler's place, and applies the configuration that kubectl has stored, so that it names no file. */
 function reApplyOf(subject: Subject, workload: RunningWorkload): readonly Experiment[] {
   const { manifest, kind, name, namespace, model, maxReplicas, pods } = workload
-  const target = remedyTargetOf(subject, workload)
+  const autoscaler = autoscalerOf(remedyTargetOf(subject, workload))?.name
   const declared = jsonAtPath(manifest.object, 'spec', 'replicas')
   const replicas = Math.min(maxReplicas, 3 * pods.length)
-  if (!autoscalerOf(target) || typeof declared !== 'number' || declared >= replicas) return []
+  if (!autoscaler || typeof declared !== 'number' || declared >= replicas) return []
   const apply = `kubectl apply view-last-applied ${kubectlTarget(workload)} | kubectl apply -f -`
-  const suspect = {
-    type: 'replicas-and-autoscaler',
-    manifest,
-    field: ['spec', 'replicas'],
-    cause: 'the manifest sets spec.replicas, which overrides its HorizontalPodAutoscaler',
-    fixes: fixesFor(target, { type: 'replicas-reset' }),
-    suggestion: `Remove spec.replicas from ${model.name}.`,
-  }
+  const reset = { type: 'replicas-reset', autoscaler, from: replicas, to: declared, declared } as const
   return [
     {
       trigger: `the manifest of ${model.name} is applied again under load`,
@@ -77,7 +71,7 @@ function reApplyOf(subject: Subject, workload: RunningWorkload): readonly Experi
             within: '1s',
           },
           effect: `${model.name} drops from ${replicas} replicas to ${declared}`,
-          suspects: () => [suspect],
+          suspects: () => [suspectOf(blameOf(subject, workload, ['spec', 'replicas']), reset)],
         },
       ],
     },

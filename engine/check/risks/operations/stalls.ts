@@ -1,11 +1,11 @@
 /** A program that hangs: whether its Pod is taken out and restarted, and what happens to its callers. */
 import type { Container } from '../../../api/types.generated.ts'
+import { noticesHang } from '../../../diagnosis/outages/containers.ts'
 import { DEFAULT_GRACE_SECONDS, secondsAllowedBy } from '../../../kinds/core/pod/lifecycle.ts'
 import { stateOf } from '../../fixes/remedies/single-instance.ts'
 import { runningWorkloadsOf } from '../experiment/dependents.ts'
 import type { ExpectationWatch, Experiment, ExperimentFamily, Subject, Suspect } from '../experiment/experiment.ts'
 import { endsHangOf } from '../experiment/lost-safeguards.ts'
-import { noticesHang } from '../experiment/suspects/hangs.ts'
 import { faultTargetOf } from '../experiment/targets.ts'
 import { mainContainersOf, type SubjectContainer, someStatus } from '../unknowns/containers.ts'
 import { secondsText } from '../unknowns/probes.ts'

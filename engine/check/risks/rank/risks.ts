@@ -56,7 +56,7 @@ const checkNameOf = ({ suspect }: Blamed): string =>
 
 function instanceOf(blamed: Blamed, outcomes: ReadonlyMap<number, Outcome>, trial: Trial | undefined): RiskInstance {
   const { suspect, weight, worst } = blamed
-  const { object, name, place, cause } = suspect
+  const { object, name, place, cause, rootCause } = suspect
   const occurrenceOf = ({ experiment, symptom }: Blamed): Occurrence => ({
     experiment: [...outcomes.keys()].indexOf(experiment),
     effect: symptom.effect,
@@ -69,6 +69,7 @@ function instanceOf(blamed: Blamed, outcomes: ReadonlyMap<number, Outcome>, tria
     place,
     ...occurrenceOf(blamed),
     cause,
+    ...(rootCause && { rootCause }),
     weight,
     harm: (worst ?? blamed).symptom.harm,
     ...(worst && { worst: occurrenceOf(worst) }),

@@ -1,9 +1,10 @@
 /** Performs an experiment, and reduces it to plain data, which a thread or a shard can hand over. */
 
 import type { ApplicationModel, CheckSetup } from '../../model/application-model.ts'
-import type { Place } from '../../model/finding.ts'
+import type { NamedCause, Place } from '../../model/finding.ts'
 import { locationIn, nameOf, titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
+import { namedCause } from '../../model/named-cause.ts'
 import { timesPerYearOf } from '../../model/risk-operations.ts'
 import type { ExperimentResult, Harm } from '../../model/risk-report.ts'
 import type { PrepareCheck } from '../../specs/generated-checks.ts'
@@ -32,6 +33,7 @@ export interface SuspectSummary extends Pick<Suspect, 'type' | 'cause' | 'sugges
   readonly object: string
   readonly name: string
   readonly place: Place
+  readonly rootCause?: NamedCause
 }
 
 /** The harm that one watch has seen. */
@@ -56,10 +58,13 @@ export interface Outcome {
 export const observePlanned = ({ experiment, model, prepare }: PlannedExperiment): Observed =>
   observeExperiment(prepare, model, experiment, setupWith(model.setup, experiment.setup))
 
-function summaryOf({ type, cause, suggestion, manifest, field }: Suspect, model: ApplicationModel): SuspectSummary {
+function summaryOf(suspect: Suspect, model: ApplicationModel): SuspectSummary {
+  const { type, cause, suggestion, manifest, field } = suspect
   const object = titleOf(manifest)
   const name = model.workloads.find(({ workload }) => workload === object)?.name ?? nameOf(manifest) ?? object
-  return { type, cause, ...(suggestion && { suggestion }), object, name, place: locationIn(manifest, field).place }
+  const { place } = locationIn(manifest, field)
+  const rootCause = suspect.rootCause ?? namedCause(type, object, field)
+  return { type, cause, ...(suggestion && { suggestion }), object, name, place, rootCause }
 }
 
 function courseOf(

@@ -9,7 +9,7 @@ import type { Millis } from '../../../std/time.ts'
 import type { DeployedCluster } from '../../deploy/cluster/deploy.ts'
 import type { MonitoredWorkload } from '../../deploy/monitor/tracks.ts'
 import type { DeployedWorkload } from '../../deploy/monitor/workload.ts'
-import type { Gap, Place } from '../../model/finding.ts'
+import type { Gap, NamedCause, Place } from '../../model/finding.ts'
 import type { FieldPath } from '../../model/identity.ts'
 import type { ReplicaSeries } from '../../model/scenario-result.ts'
 
@@ -29,6 +29,7 @@ export interface ScenarioBaseline {
 export interface LocatedCause<Found = DisruptionCause> {
   readonly cause: Found
   readonly place: Place
+  readonly rootCause?: NamedCause
 }
 
 export interface ObservedProblem extends LocatedCause {

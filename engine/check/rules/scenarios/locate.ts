@@ -8,9 +8,11 @@ import { clusterNodes } from '../../../diagnosis/lookup/cluster-state.ts'
 import type { DisruptionCause } from '../../../diagnosis/outages/causes.ts'
 import { type ExplanationOf, explainOutage, type WorkloadSymptom } from '../../../diagnosis/outages/explain.ts'
 import type { OutageCause, WorkloadOutage } from '../../../diagnosis/outages/outage.ts'
+import { titleOfReference } from '../../../diagnosis/outages/titles.ts'
 import type { Track } from '../../deploy/monitor/tracks.ts'
 import { type DeployedWorkload, declaredReplicas } from '../../deploy/monitor/workload.ts'
 import type { Place } from '../../model/finding.ts'
+import { namedCause } from '../../model/named-cause.ts'
 import { type LocatedCause, placeInWorkload, type ScenarioBaseline } from './experiment.ts'
 
 /** The healthy cluster before a disruption, and the cluster in which the symptom shows. */
@@ -58,6 +60,8 @@ export function locateCause<Observed extends WorkloadSymptom>(
     inferredNodes: baseline.hasInferredNodes ? clusterNodes(baseline.world).length : undefined,
   }
   const found: OutageCause | undefined = explainOutage<WorkloadSymptom>(outage, symptom)
-  const located = found && { cause: found.cause, place: placeOfCause(baseline, workload, found) }
-  return located as never
+  if (!found) return undefined as never
+  const { cause, object, field } = found
+  const rootCause = namedCause(cause.type, titleOfReference(object), field)
+  return { cause, place: placeOfCause(baseline, workload, found), rootCause } as never
 }

@@ -62,9 +62,9 @@ function losesVolume({ world }: ScenarioBaseline, { initialPods }: Track, { node
 /** A replacement that is Pending because its volume is lost. More nodes would not help, so it is reported on inferred nodes too. */
 function lostVolumeProblems(experiment: Experiment, track: Track, domain: Domain): readonly ObservedProblem[] {
   if (!losesVolume(experiment.baseline, track, domain)) return []
-  const { cause, place } = locateCause(experiment, track, { type: 'not-replaced' })
+  const { cause, ...location } = locateCause(experiment, track, { type: 'not-replaced' })
   if (cause.type !== 'unschedulable-pod' || cause.obstacle !== 'volume-affinity') return []
-  const degraded: LocatedCause = { cause: { ...cause, inferredNodes: undefined, isOnlyDegraded: true }, place }
+  const degraded: LocatedCause = { cause: { ...cause, inferredNodes: undefined, isOnlyDegraded: true }, ...location }
   return [stallProblem(experiment, track, degraded, `its volume is lost with the ${domain.type}`)]
 }
 
@@ -105,14 +105,14 @@ function judgeDomainLoss(experiment: Experiment, track: Track, domain: Domain): 
 export function reportMissingReplicas(experiment: Experiment, track: Track): Partial<Observation> {
   const { baseline, monitor } = experiment
   const { world } = monitor
-  const { cause, place } = locateCause(experiment, track, { type: 'not-replaced' })
+  const { cause, ...location } = locateCause(experiment, track, { type: 'not-replaced' })
   // A real quota controller releases the share of a Pod on a lost node at its next resync, which is not modelled.
   if (cause.type === 'quota-exceeded')
     return { finishes: undefined, note: 'the replacement waits for the ResourceQuota to be recounted' }
   if (baseline.hasInferredNodes && cause.type === 'unschedulable-pod')
     return { problems: [], note: describeDisruptionCause(cause).summary }
   const state = `${liveReplicas(world, track).length} of ${desiredReplicas(world, track.workload)} replicas are ready`
-  const degraded: LocatedCause = { cause: { ...cause, isOnlyDegraded: true }, place }
+  const degraded: LocatedCause = { cause: { ...cause, isOnlyDegraded: true }, ...location }
   return { problems: [stallProblem(experiment, track, degraded, state)] }
 }
 

@@ -163,13 +163,13 @@ function problemKeyOf({ cause }: Occurrence): string {
 /** One finding for all occurrences of a root cause in a workload. The first of the most severe ones supplies the timeline. */
 function scenarioFinding(occurrences: readonly Occurrence[]): Finding {
   const worst = occurrences.find(({ cause }) => isCertainOutage(cause)) ?? occurrences[0]!
-  const { scenario, workload, timeline, cause, place } = worst
+  const { scenario, workload, timeline, cause, place, rootCause } = worst
   const alsoFoundBy = unique(occurrences.map((occurrence) => occurrence.scenario)).filter((name) => name !== scenario)
   const rule = isFaultKind(scenario) ? FAULT_SCENARIO_RULES.get(scenario)! : SCENARIO_RULES[scenario]
   const race = occurrences.every(({ mayFail }) => mayFail) && { mayFail: true }
   const finding = createFinding(rule, { place, object: workload.title }, { ...cause, timeline, alsoFoundBy, ...race })
   const predictedBy = lintsPredicting(cause)
-  return predictedBy.length > 0 ? { ...finding, predictedBy } : finding
+  return { ...finding, ...(rootCause && { rootCause }), ...(predictedBy.length > 0 && { predictedBy }) }
 }
 
 const occurrencesIn = (scenario: StandaloneScenario, run: ScenarioRun): readonly Occurrence[] =>

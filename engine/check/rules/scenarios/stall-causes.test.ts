@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { describeStall } from '../../findings/scenarios/stall-text.ts'
+import { describeDisruptionCause } from '../../findings/scenarios/disruption-cause.ts'
 import { severityOf } from '../../model/grade.ts'
 import { claim, container, deployment, factsOf, mountingClaim, statefulSet } from '../fixtures.ts'
 import { causeOfSymptom, podEvent, stallOf } from './fixtures.ts'
@@ -93,7 +93,7 @@ test.each([
   [true, 'warning'],
   [false, 'error'],
 ])('with hasInferredNodes %s, a lack of capacity has the severity %s', (hasInferredNodes, severity) => {
-  const text = describeStall(stallCause(stallOf({ ...NO_CPU, hasInferredNodes })).cause)
+  const text = describeDisruptionCause(stallCause(stallOf({ ...NO_CPU, hasInferredNodes })).cause)
   expect(severityOf(text.severity, text.doubt ? [text.doubt] : [])).toBe(severity)
 })
 
@@ -103,7 +103,7 @@ test.each([
 ])('a %s probe that kills its container has its own fix', (type, imageRules, message, fix) => {
   const workload = deployment({ main: { [`${type}Probe`]: { tcpSocket: { port: 80 } } } })
   const killing = podEvent('Killing', `Container main failed ${type} probe, will be restarted`)
-  const text = describeStall(stallCause(stallOf({ objects: [workload, killing], imageRules })).cause)
+  const text = describeDisruptionCause(stallCause(stallOf({ objects: [workload, killing], imageRules })).cause)
   expect(text.message).toContain(message)
   expect(text.fix).toContain(fix)
   expect(text.notes).toHaveLength(imageRules.length)

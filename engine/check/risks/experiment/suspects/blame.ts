@@ -1,11 +1,15 @@
 /** What the suspects of all causes are made from. */
+
+import { plainOutageText } from '../../../../diagnosis/outages/text/texts.ts'
 import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
 import type { Target } from '../../../fixes/remedies/remedy.ts'
 import type { Demand } from '../../../fixes/remedies/treatments.ts'
-import type { FieldPath } from '../../../model/identity.ts'
+import { type FieldPath, titleOf } from '../../../model/identity.ts'
 import type { Manifest } from '../../../model/manifest.ts'
+import { namedCause } from '../../../model/named-cause.ts'
 import type { Subject, Suspect } from '../experiment.ts'
 import type { SubjectWorkload } from '../targets.ts'
+import { riskTypeOf } from './risk-types.ts'
 
 export interface Blame {
   readonly subject: Subject
@@ -24,3 +28,16 @@ export const guessOfNodes = ({ config }: Subject): Pick<Suspect, 'guess'> =>
   config.nodes ? {} : { guess: 'the result depends on the nodes, which kubefold.yaml does not describe' }
 
 export type CauseOfType<Type extends IncidentCause['cause']['type']> = IncidentCause['cause'] & { readonly type: Type }
+
+/**
+ * What the risk of a cause has beyond the words of the diagnosis and the remedies of its treatment. Some risks are shown at another
+ * `field`, which has to stay, because a baseline records its file.
+ */
+export type Refinement = Partial<Suspect>
+
+/** @param name That of the workload or Service at which the failure begins. */
+export function wordedSuspect(cause: IncidentCause['cause'], at: Blame['at'], name: string, who = name): Suspect {
+  const { reason, fix } = plainOutageText(cause, name, who)
+  const rootCause = namedCause(cause.type, titleOf(at.manifest), at.field)
+  return { type: riskTypeOf(cause), rootCause, ...at, cause: reason, fixes: [], suggestion: fix }
+}

@@ -37,7 +37,7 @@ export const recoveryWatch = (subject: Subject, workload: SubjectWorkload, isRol
 })
 
 /** The effect has named the workload. */
-const suspectsOfSymptom = (
+export const suspectsOfSymptom = (
   subject: Subject,
   workload: SubjectWorkload,
   observation: Observation,

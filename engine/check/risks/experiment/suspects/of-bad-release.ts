@@ -1,11 +1,12 @@
 /** Corrects the blame for a bad release, which would have replaced any number of replicas. */
+
+import { earlyReadinessCause } from '../../../../diagnosis/outages/containers.ts'
 import { explainOutage } from '../../../../diagnosis/outages/explain.ts'
 import { titleOf } from '../../../model/identity.ts'
 import type { Experiment, Observation, Subject, Suspect } from '../experiment.ts'
 import { workloadsOf } from '../targets.ts'
-import { blameOf } from './of-cause.ts'
+import { blameOf, suspectsOfCause } from './of-cause.ts'
 import { outageOf } from './of-workloads.ts'
-import { readinessSuspects } from './shutdown.ts'
 
 /** If the strategy keeps the only Pod until its successor is ready, it was lost because no probe tests the successor. */
 export function correctedForBadRelease(
@@ -18,6 +19,7 @@ export function correctedForBadRelease(
   if (operation !== 'bad-release' || suspect.type !== 'single-replica' || !targets.includes(title)) return [suspect]
   const workload = workloadsOf(subject).find(({ model }) => model.workload === title)!
   const isProbed = workload.spec.containers.some(({ readinessProbe, startupProbe }) => readinessProbe ?? startupProbe)
-  if (isProbed || explainOutage(outageOf(workload, observation), { type: 'down-in-rollout' })) return [suspect]
-  return readinessSuspects(blameOf(subject, workload, ['spec', 'template', 'spec', 'containers', 0]))
+  const outage = outageOf(workload, observation)
+  if (isProbed || explainOutage(outage, { type: 'down-in-rollout' })) return [suspect]
+  return suspectsOfCause(blameOf(subject, workload), earlyReadinessCause(outage, undefined))
 }

@@ -30,7 +30,11 @@ const DETAILS = {
   preStop: 'none',
   hasReadinessProbe: true,
   timeUntilKill: 30_000,
-  domain: { type: 'node' },
+  domain: { type: 'node', name: 'a' },
+  replicas: 2,
+  expectedPods: 2,
+  claim: 'a',
+  accessMode: 'ReadWriteOnce',
   confinement: { by: 'podAffinity' },
   budget: 'a',
   budgets: ['a', 'b'],
@@ -96,7 +100,7 @@ test.each([
   ['volume-blocks-replacement', false, mounting('files', { kind: 'Job' })],
 ])('a volume that is in use gives %s (in a rollout: %s)', (type, isRollout, other) => {
   expect(suspectsOf({ type: 'exclusive-volume', claim: 'files', isRollout }, [mounting('files'), other])).toMatchObject(
-    [{ type, cause: expect.stringContaining('the claim files') }],
+    [{ type, cause: expect.stringMatching(/the claim files|PersistentVolumeClaim "files"/) }],
   )
 })
 
@@ -111,14 +115,4 @@ test.each([
   expect(
     suspectsOf({ ...DETAILS, type: 'webhook-unavailable' }, [workload(), service(), configuration], at),
   ).toMatchObject([{ type }])
-})
-
-test.each([
-  ['undetected-hang', 'main', true],
-  ['undetected-hang', 'side', false],
-  ['out-of-memory', 'main', false],
-])('%s in the container %s is blamed on the slow probe of main: %s', (type, container, isBlamed) => {
-  const probed = workload({ container: { readinessProbe: { httpGet: { port: 80 } } } })
-  const [{ cause }] = suspectsOf({ ...DETAILS, type, container }, [probed])
-  expect(cause.includes('is slow to notice')).toBe(isBlamed)
 })

@@ -2,21 +2,13 @@
 import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
 import type { Subject, Suspect } from '../experiment.ts'
 import type { SubjectWorkload } from '../targets.ts'
-import { type Blame, guessOfNodes } from './blame.ts'
-import { overlappingBudgetSuspects, strictBudgetSuspects } from './budgets.ts'
-import { clauseOf } from './clauses.ts'
+import { type Blame, guessOfNodes, type Refinement, wordedSuspect } from './blame.ts'
+import { refineStrictBudget } from './budgets.ts'
 import { fixesFor, remedyTargetOf } from './fixes.ts'
-import { lateProbeClause } from './hangs.ts'
-import {
-  confinedSuspects,
-  missingBudgetSuspects,
-  singleReplicaSuspects,
-  strategySuspects,
-  unspreadSuspects,
-} from './redundancy.ts'
-import { exclusiveVolumeSuspects, quotaSuspects, unschedulableSuspects, webhookSuspects } from './replacements.ts'
-import { localPolicySuspects } from './routing.ts'
-import { earlyProbeSuspects, earlyShutdownSuspects, readinessSuspects } from './shutdown.ts'
+import { refineConfinement, refineSingleReplica, refineSpreading, refineStrategy } from './redundancy.ts'
+import { refineExclusiveVolume, refinePullPolicy, refineWebhook } from './replacements.ts'
+import { clusterPolicyFix } from './routing.ts'
+import { refineEarlyShutdown } from './shutdown.ts'
 
 /** Blames the workload itself. */
 export const blameOf = (subject: Subject, workload: SubjectWorkload, field: Blame['at']['field'] = []): Blame => ({
@@ -27,53 +19,43 @@ export const blameOf = (subject: Subject, workload: SubjectWorkload, field: Blam
   at: { manifest: workload.manifest, field },
 })
 
-function suspectsOfBlame(blame: Blame, cause: IncidentCause['cause']): readonly Suspect[] {
+function refinementOf(blame: Blame, cause: IncidentCause['cause']): Refinement {
   switch (cause.type) {
     case 'single-replica':
-      return singleReplicaSuspects(blame)
+      return refineSingleReplica(blame)
     case 'unspread-replicas':
-      return unspreadSuspects(blame, cause)
+      return refineSpreading(blame, cause)
     case 'confined-replicas':
-      return confinedSuspects(blame, cause)
-    case 'missing-budget':
-      return missingBudgetSuspects(blame)
+      return refineConfinement(blame, cause)
     case 'recreate-strategy':
     case 'all-may-be-unavailable':
-      return strategySuspects(blame, cause)
+      return refineStrategy(blame, cause)
     case 'early-shutdown':
-      return earlyShutdownSuspects(blame, cause)
+      return refineEarlyShutdown(blame, cause)
     case 'ready-too-early':
-      return cause.hasReadinessProbe ? earlyProbeSuspects(blame, cause) : readinessSuspects(blame)
+      // Every container that serves gets the probe.
+      return { fixes: cause.hasReadinessProbe ? [] : fixesFor(blame.target, { type: cause.type }) }
     case 'strict-budget':
-      return strictBudgetSuspects(blame, cause)
-    case 'overlapping-budgets':
-      return overlappingBudgetSuspects(blame, cause)
+      return refineStrictBudget(blame, cause)
     case 'webhook-unavailable':
-      return webhookSuspects(blame, cause)
-    case 'quota-exceeded':
-      return quotaSuspects(blame, cause)
+      return refineWebhook(blame, cause)
     case 'unschedulable-pod':
-      return unschedulableSuspects(blame, cause).map((suspect) => ({ ...suspect, ...guessOfNodes(blame.subject) }))
+      return guessOfNodes(blame.subject)
     case 'exclusive-volume':
-      return exclusiveVolumeSuspects(blame, cause)
+      return refineExclusiveVolume(blame, cause)
+    case 'restart-needs-registry':
+      return refinePullPolicy(blame)
     case 'local-traffic-policy':
-      return localPolicySuspects(blame.at.manifest, cause)
-    case 'unexplained-outage':
-    case 'replacements-not-ready':
-      return []
-    default: {
-      const { spec, model } = blame.workload
-      const hung = cause.type === 'undetected-hang' && spec.containers.find(({ name }) => name === cause.container)
-      return [
-        {
-          ...clauseOf(cause, model.name),
-          ...(hung && lateProbeClause(hung, model.name)),
-          ...blame.at,
-          fixes: fixesFor(blame.target, cause, blame.demand),
-        },
-      ]
-    }
+      return { fixes: [clusterPolicyFix(blame.at.manifest, cause.policy)] }
+    default:
+      return {}
   }
+}
+
+export function suspectOf(blame: Blame, cause: IncidentCause['cause']): Suspect {
+  const { at, workload, who, target, demand } = blame
+  const { fixes = fixesFor(target, cause, demand), ...refinement } = refinementOf(blame, cause)
+  return { ...wordedSuspect(cause, at, workload.model.name, who), fixes, ...refinement }
 }
 
 type FoundCause = Pick<IncidentCause, 'cause' | 'object' | 'field'>
@@ -85,5 +67,7 @@ export function blameAt(blame: Blame, { object: { kind, namespace = '', name }, 
 }
 
 /** Empty only if the diagnosis has found no cause. */
-export const suspectsOfCause = (blame: Blame, found: FoundCause | undefined): readonly Suspect[] =>
-  found ? suspectsOfBlame(blameAt(blame, found), found.cause) : []
+export function suspectsOfCause(blame: Blame, found: FoundCause | undefined): readonly Suspect[] {
+  if (!found || found.cause.type === 'unexplained-outage' || found.cause.type === 'replacements-not-ready') return []
+  return [suspectOf(blameAt(blame, found), found.cause)]
+}

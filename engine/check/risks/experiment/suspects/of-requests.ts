@@ -8,11 +8,13 @@ import { demandOf } from '../../../fixes/remedies/demand.ts'
 import { titleOf } from '../../../model/identity.ts'
 import type { Observation, Subject, Suspect } from '../experiment.ts'
 import { workloadsOf } from '../targets.ts'
-import { clauseOf } from './clauses.ts'
+import { wordedSuspect } from './blame.ts'
 import { blameOf, suspectsOfCause } from './of-cause.ts'
-import { lastingSuspects } from './of-workloads.ts'
-import { localPolicySuspects, staleAddressSuspects } from './routing.ts'
+import { lastingSuspects, outageOf } from './of-workloads.ts'
+import { clusterPolicyFix, staleAddressSuspects } from './routing.ts'
 import { sidecarSuspects } from './shutdown.ts'
+
+const CAUSES_AT_SERVICES = ['local-traffic-policy', 'optional-call-hangs', 'too-many-connections']
 
 function suspectsOfIncident(subject: Subject, found: IncidentCause, spread: Spread): readonly Suspect[] {
   const { cause, object } = found
@@ -20,11 +22,9 @@ function suspectsOfIncident(subject: Subject, found: IncidentCause, spread: Spre
   if (workload)
     return suspectsOfCause({ ...blameOf(subject, workload), demand: demandOf(found.subject, spread) }, found)
   const manifest = subject.index.find(object.kind, object.namespace ?? '', object.name)?.manifest
-  if (!manifest) return []
-  if (cause.type === 'local-traffic-policy') return localPolicySuspects(manifest, cause)
-  // Of the other causes, only those in the behaviour of clients are found at a Service.
-  if (cause.type !== 'optional-call-hangs' && cause.type !== 'too-many-connections') return []
-  return [{ ...clauseOf(cause, object.name), manifest, field: [], fixes: [] }]
+  if (!manifest || !CAUSES_AT_SERVICES.includes(cause.type)) return []
+  const fixes = cause.type === 'local-traffic-policy' ? [clusterPolicyFix(manifest, cause.policy)] : []
+  return [{ ...wordedSuspect(cause, { manifest, field: found.field }, `the ${object.kind} ${object.name}`), fixes }]
 }
 
 /** The workloads whose Pods were terminated while requests failed in them. */
@@ -59,7 +59,7 @@ export function requestSuspects(subject: Subject, observation: Observation): rea
   const stopped = stoppedOnRoute(spread)
   const ofSidecars = workloads
     .filter(({ model }) => stopped.has(model.workload))
-    .flatMap((workload) => sidecarSuspects(blameOf(subject, workload)))
+    .flatMap((workload) => sidecarSuspects(blameOf(subject, workload), outageOf(workload, observation)))
   const isAboutShutdown = ({ type }: Suspect): boolean => type === 'no-pre-stop'
   const all = [
     ...remainingSuspects(subject, observation, spread),

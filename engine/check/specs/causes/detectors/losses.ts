@@ -187,7 +187,13 @@ function evictionCause({ last: { before, pod }, workload, replicas, needed, loss
 function rolloutCause({ past, workload, last, replicas }: Outage): RunCause | undefined {
   const ofAll = symptomCause(past, last.before, workload, () => ({ type: 'down-in-rollout' }))
   if (ofAll || workload.kind !== 'Deployment' || maxUnavailable(workload as never) === 0) return ofAll
-  const cause = { type: 'all-may-be-unavailable', replicas, maxUnavailable: undefined, isExpected: false } as const
+  const cause = {
+    type: 'all-may-be-unavailable',
+    replicas,
+    maxUnavailable: undefined,
+    isExpected: false,
+    keepsSome: true,
+  } as const
   return knownCause(last.before, cause, fieldOf(workload, 'spec', 'strategy', 'rollingUpdate', 'maxUnavailable'))
 }
 

@@ -5,6 +5,7 @@ import type { PodSpec } from '../../../../api/types.generated.ts'
 import { HOSTNAME_LABEL } from '../../../../api/well-known-names.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
 import type { Edit } from '../../../../diagnosis/model/edit.ts'
+import { outageWordingOf } from '../../../../diagnosis/outages/text/texts.ts'
 import { titleOfReference } from '../../../../diagnosis/outages/titles.ts'
 import { explainAt } from '../../../../diagnosis/outages/traffic/blame.ts'
 import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
@@ -16,7 +17,6 @@ import { causeFrom, type ObjectField, setTo } from '../words/causes.ts'
 import { diagnosedCause } from '../words/diagnosed.ts'
 import type { Past } from '../words/model.ts'
 import { objectsTitled } from '../words/requests.ts'
-import { outageTexts } from './outage-texts.ts'
 
 /** Pods with a hostPath volume may need the node that they select. */
 function unpinningEdits(world: World, { object, field }: ObjectField): readonly Edit[] {
@@ -41,11 +41,20 @@ function outageEdits(world: World, found: IncidentCause): readonly Edit[] {
   }
 }
 
+/** The diagnosis of the workload may know more about these. */
+const VAGUE_CAUSES = ['pods-refused', 'image-not-pulled', 'autoscaler-inactive', 'replacements-not-ready']
+
 export function outageCause(world: World, outage: IncidentCause | undefined): RunCause | undefined {
   if (!outage) return undefined
   const { cause, subject, object, field } = outage
-  const texts = outageTexts(cause, subject)
-  if (!texts) return diagnosedCause(world, objectsTitled(world, [titleOfReference(object), subject]))
+  const diagnosed =
+    VAGUE_CAUSES.includes(cause.type) &&
+    diagnosedCause(world, objectsTitled(world, [titleOfReference(object), subject]))
+  if (diagnosed) return diagnosed
+  if (cause.type === 'replacements-not-ready') return undefined
+  const english = outageWordingOf(outage, 'en')
+  const chinese = outageWordingOf(outage, 'zh-cn')
+  const texts = [english.statement, english.fix, chinese.statement, chinese.fix] as const
   const edits = outageEdits(world, outage)
   return { ...causeFrom(cause.type, { object, field }, texts), outage, edits: edits.length > 0 ? [edits] : [] }
 }

@@ -1,5 +1,6 @@
 /** Finds why requests failed or were slow, from what the traffic of a run has measured. */
 
+import { titleCode } from '../../../../diagnosis/outages/text/texts.ts'
 import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
 import type { RequestStage } from '../../../../diagnosis/outages/traffic/stages.ts'
 import { counted } from '../../../../std/plural.ts'
@@ -9,7 +10,7 @@ import type { RunCause } from '../../../model/run-cause.ts'
 import { causeFrom, fieldOf, likely } from '../words/causes.ts'
 import type { Past } from '../words/model.ts'
 import { servingPods } from '../words/pods.ts'
-import { objectsTitled, titleCode } from '../words/requests.ts'
+import { objectsTitled } from '../words/requests.ts'
 import { paragraph } from '../words/sentences.ts'
 import { excessLossCause } from './losses.ts'
 import { outageCause } from './outages.ts'

@@ -5,9 +5,10 @@ import { storeOf, type World } from '../../../../cluster/world.ts'
 import type { Snapshot } from '../../../../conditions/functions/objects.ts'
 import { measure } from '../../../../conditions/functions/traffic.ts'
 import type { TrafficQuery } from '../../../../conditions/functions/traffic-queries.ts'
+import { titleCode } from '../../../../diagnosis/outages/text/texts.ts'
 import { referenceOfTitle } from '../../../../diagnosis/outages/titles.ts'
 import type { RequestStage } from '../../../../diagnosis/outages/traffic/stages.ts'
-import { code, named } from '../../../../diagnosis/text/cause-text.ts'
+import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { getObject } from '../../../../etcd/store.ts'
 import { counted } from '../../../../std/plural.ts'
 import type { TrafficCause, TrafficReason } from '../../../../traffic/graph.ts'
@@ -63,12 +64,6 @@ const REQUEST_CAUSES: Readonly<
   ],
   'slow-network': () => ['The network delays the requests.', '网络拖慢了请求。'],
   'slow-server': (server) => [`${server} is slow to answer.`, `${server}响应缓慢。`],
-}
-
-/** `title` is that of an object, such as `Deployment shop/web`, or a host name. */
-export function titleCode(title: string): string {
-  const reference = referenceOfTitle(title)
-  return reference.name ? named(reference) : code(title)
 }
 
 export const objectsTitled = (world: World, titles: readonly string[]): readonly KubeObject[] =>
