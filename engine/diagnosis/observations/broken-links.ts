@@ -3,13 +3,14 @@
 import type { KubeObject } from '../../api/object.ts'
 import { allContainers, podTemplatePathOf } from '../../api/pod-template.ts'
 import type { Pod, StatefulSet } from '../../api/types.generated.ts'
-import { listObjects, type Store } from '../../etcd/store.ts'
+import type { Store } from '../../etcd/store.ts'
 import { isByName, type NameEdge } from '../../links/edge.ts'
 import { dataKeysOf, resolveEdge } from '../../links/resolve.ts'
 import { edgesFrom } from '../../links/table.ts'
 import { unmountedVolumesOf } from '../../links/unmounted-volumes.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
 import { nearestName } from '../commands/typing.ts'
+import { nearMissOf } from '../lookup/near-miss.ts'
 import type { Link } from '../model/chain.ts'
 import { getShows } from '../model/evidence.ts'
 import type { ObjectReference } from '../model/subject.ts'
@@ -31,17 +32,13 @@ function brokenName(store: Store, edge: NameEdge): Link | undefined {
   const resolution = resolveEdge(edge, stored)
   if (resolution.type === 'resolved') return undefined
   const missing = resolution.type === 'parts-missing' ? resolution.parts[0] : undefined
-  const others = stored ? [] : listObjects(store, target.resource).map(({ metadata }) => metadata)
-  const choices = stored
-    ? dataKeysOf(stored)
-    : others.filter((one) => one.namespace === target.namespace).map((one) => one.name)
   return {
     cause: {
       type: 'observed-broken-link',
       target,
       missing,
-      similar: nearestName(String(missing?.value ?? name), choices),
-      otherNamespace: others.find((one) => one.name === name)?.namespace,
+      similar: stored && nearestName(String(missing?.value), dataKeysOf(stored)),
+      near: stored ? undefined : nearMissOf(store, target),
       isOptional: edge.isOptional === true,
     },
     field: (missing ?? edge).path,

@@ -1,10 +1,13 @@
 /** Lays out findings for a terminal: the cause, the chain, the evidence, the lesson, and on request the fix. */
+
+import { groupBy } from '../../std/group-by.ts'
+import { distinctBy } from '../../std/lists.ts'
 import { getOwn } from '../../std/own.ts'
 import { wrapText } from '../../std/wrap-text.ts'
-import type { Chain } from '../model/chain.ts'
+import { type Chain, rootOf } from '../model/chain.ts'
 import type { Remedy } from '../remedies/remedy.ts'
 import { type Answer, answerOf } from '../text/answer.ts'
-import { code, type Language } from '../text/cause-text.ts'
+import { code, type Language, named } from '../text/cause-text.ts'
 import { actionsText } from '../text/remedy.ts'
 import type { Findings } from './findings.ts'
 import { LESSON_TITLES } from './lesson-titles.ts'
@@ -69,22 +72,31 @@ function adviceText(chain: Chain, { lesson, fix }: Answer, layout: Layout, lists
   return lessonRow + (fixText(chain, layout) || (listsOthers ? '' : wrapText(texts.noFix, width)))
 }
 
-function listText(heading: string, chains: readonly Chain[], layout: Layout): string {
+/**
+ * A cause that several objects share is stated once, and the others follow it with their own fixes.
+ * @param stated The chain that the answer has begun with.
+ */
+function listText(heading: string, chains: readonly Chain[], layout: Layout, stated?: Chain): string {
   const { language, width } = layout
   const texts = REPORT_TEXTS[language]
-  const rows = chains
+  const byCause = groupBy(stated ? [stated, ...chains] : chains, (chain) => answerOf(chain, language).cause)
+  const items = [...byCause]
+    .flatMap(([cause, same]) =>
+      distinctBy(same, (chain) => JSON.stringify(rootOf(chain).object)).map((chain, index) => {
+        const { object } = rootOf(chain)
+        return { chain, text: index > 0 && object ? texts.sameCause(named(object)) : cause }
+      }),
+    )
+    .filter(({ chain }) => chain !== stated)
+  const rows = items
     .slice(0, MAX_FURTHER)
-    .map((chain) => wrapText(answerOf(chain, language).cause, width, '  - ') + fixText(chain, layout, '    '))
-  const rest = chains.length > MAX_FURTHER ? `  ${texts.more(chains.length - MAX_FURTHER)}\n` : ''
+    .map(({ chain, text }) => wrapText(text, width, '  - ') + fixText(chain, layout, '    '))
+  const rest = items.length > MAX_FURTHER ? `  ${texts.more(items.length - MAX_FURTHER)}\n` : ''
   return rows.length === 0 ? '' : `${heading}\n${rows.join('')}${rest}`
 }
 
-/** An answer of up to this many rows is short enough to need no summary. */
-const MAX_ROWS_WITHOUT_SUMMARY = 20
-
 const joinSections = (sections: readonly string[]): string => sections.filter(Boolean).join('\n')
 
-/** A long answer closes with its cause, because its first sentence has scrolled out of view. */
 function answerText([first, ...further]: readonly Chain[], layout: Layout, command = '', appendix = ''): string {
   if (!first) return ''
   const texts = REPORT_TEXTS[layout.language]
@@ -97,11 +109,9 @@ function answerText([first, ...further]: readonly Chain[], layout: Layout, comma
   // Only a few remedies are tried, and that of the first cause matters most.
   layout.remedyOf?.(first)
   const withheld = further.length > 0 ? wrapText(texts.askAgain, layout.width) : ''
-  const others = [layout.namesOneCause ? withheld : listText(texts.also, further, layout), appendix]
+  const others = [layout.namesOneCause ? withheld : listText(texts.also, further, layout, first), appendix]
   const advice = adviceText(first, answer, layout, others.some(Boolean))
-  const plain = joinSections([...opening, advice, ...others])
-  if (plain.trimEnd().split('\n').length <= MAX_ROWS_WITHOUT_SUMMARY) return plain
-  return joinSections([...opening, ...others, wrapText(answer.cause, layout.width, texts.cause) + advice])
+  return joinSections([...opening, advice, ...others])
 }
 
 export function reportText(findings: Findings, layout: Layout): string {

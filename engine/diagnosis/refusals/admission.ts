@@ -6,12 +6,13 @@ import { getObject, listObjects, type Store } from '../../etcd/store.ts'
 import { getOwn } from '../../std/own.ts'
 import { addQuantities, compareQuantities, parseQuantity } from '../../std/quantity.ts'
 import { similarName } from '../../std/similar-name.ts'
+import { nearMissOf } from '../lookup/near-miss.ts'
 import type { LimitViolation, QuotaExcess } from '../model/causes/refusals.ts'
 import type { Chain, Inquiry, Link } from '../model/chain.ts'
 import { describeShows, getShows, inNamespace, kubectlShows } from '../model/evidence.ts'
 import { type ObjectReference, type RefusalSubject, referenceTo } from '../model/subject.ts'
 import type { Refusal } from './messages.ts'
-import { namespaceOfRefusal, podSpecPlace } from './sender.ts'
+import { namespaceOfRefusal, podSpecPlace, storedObject } from './sender.ts'
 import { configuredWebhooks, missingBackendChain } from './webhooks.ts'
 
 type RefusalOf<Type> = Refusal & { readonly type: Type }
@@ -185,17 +186,10 @@ export function missingReferenceLink(
   const { kind, resource, field } = REFERENCES[refusal.type]
   const { name } = refusal
   const namespace = refusal.type === 'no-service-account' ? refusal.namespace : undefined
-  const names = listObjects(store, resource, namespace).map(({ metadata }) => metadata.name)
-  if (names.includes(name)) return undefined
-  const similar = similarName(name, names)
+  const missing = { kind, name, ...(namespace && { namespace }) }
+  if (storedObject(store, { ...missing, resource })) return undefined
   return {
-    cause: {
-      type: 'admission-reference-missing',
-      kind,
-      name,
-      ...(namespace && { namespace }),
-      ...(similar && { similar }),
-    },
+    cause: { type: 'admission-reference-missing', ...missing, near: nearMissOf(store, { ...missing, resource }) },
     ...podSpecPlace(world, subject.from, field),
     evidence: [kubectlShows(['get', kind.toLowerCase(), name, ...inNamespace(namespace)], 'not found')],
   }

@@ -178,7 +178,7 @@ describe('admission', () => {
     [['kubectl delete namespace shop --wait=false', pod()], { type: 'namespace-refuses-content' }],
     [
       [pod({}, { serviceAccountName: 'apps' })],
-      { type: 'admission-reference-missing', kind: 'ServiceAccount', similar: 'app' },
+      { type: 'admission-reference-missing', kind: 'ServiceAccount', near: { name: 'app' } },
     ],
     [[pod({}, { priorityClassName: 'high' })], { type: 'admission-reference-missing', kind: 'PriorityClass' }],
   ])('case %#', (lines, cause) => expect(rootAfter(...lines).cause).toMatchObject(cause))

@@ -6,10 +6,11 @@ import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import type { ServiceBackend } from '../../links/backends.ts'
 import { resolveEdge, servicePortsFor } from '../../links/resolve.ts'
-import { similarName } from '../../std/similar-name.ts'
+import { nearMissOf } from '../lookup/near-miss.ts'
 import type { Chain, Inquiry, Link } from '../model/chain.ts'
 import { explainedBy, followObject } from '../model/chain.ts'
 import { getShows, inNamespace, kubectlShows } from '../model/evidence.ts'
+import { intendedNameOf } from '../model/near-object.ts'
 import type { ObjectReference } from '../model/subject.ts'
 import { only, orElse, yamlShows } from './chains.ts'
 import { serviceReference } from './endpoints.ts'
@@ -46,20 +47,13 @@ export function brokenReferenceLink(world: World, backend: Backend): Link | unde
   const values = { ...routerOf(object), service: name }
   if (!service) {
     const names = servicesIn(world, namespace).map(({ metadata }) => metadata.name)
-    const similar = similarName(name, names)
-    const services = similar ? [similar] : names.filter((one) => one !== 'kubernetes').slice(0, MAX_LISTED)
-    const namesake = listObjects(storeOf(world), 'services').find(({ metadata }) => metadata.name === name)
-    // A rule that names a namespace, or nearly names a Service beside it, is not in the wrong namespace.
-    const otherNamespace = similar || namespace !== object.namespace ? undefined : namesake?.metadata.namespace
-    const elsewhere = otherNamespace ? [kubectlShows(['get', 'services', '-A'], `${otherNamespace} ${name}`)] : []
+    const near = nearMissOf(storeOf(world), { resource: 'services', kind: 'Service', namespace, name })
+    const meant = intendedNameOf(near)
+    const services = meant ? [meant] : names.filter((one) => one !== 'kubernetes').slice(0, MAX_LISTED)
+    const elsewhere =
+      near?.type === 'other-namespace' ? [kubectlShows(['get', 'services', '-A'], `${near.namespace} ${name}`)] : []
     return {
-      cause: {
-        type: 'route-backend-missing',
-        ...values,
-        namespace,
-        services,
-        ...(otherNamespace && { otherNamespace }),
-      },
+      cause: { type: 'route-backend-missing', ...values, namespace, services, near },
       object,
       field: [...field, 'name'],
       evidence: [yamlShows(object, `name: ${name}`), serviceMissing(name, namespace), ...elsewhere],
@@ -129,12 +123,11 @@ export function missingCertificateLink(
   secret: string,
 ): Link {
   const exists = getObject(storeOf(world), 'secrets', keyFor(namespace, secret)) !== undefined
-  const namesake = exists
+  const near = exists
     ? undefined
-    : listObjects(storeOf(world), 'secrets').find(({ metadata }) => metadata.name === secret)
-  const elsewhere = namesake && { otherNamespace: namesake.metadata.namespace! }
+    : nearMissOf(storeOf(world), { resource: 'secrets', kind: 'Secret', namespace, name: secret })
   return {
-    cause: { type: 'route-certificate-missing', ...routerOf(object), secret, namespace, ...elsewhere },
+    cause: { type: 'route-certificate-missing', ...routerOf(object), secret, namespace, near },
     object,
     field,
     evidence: [kubectlShows(['get', 'secret', secret, ...inNamespace(namespace)], exists ? secret : 'not found')],

@@ -70,7 +70,7 @@ test.each([
   [{ type: 'gap-in-controller', role: 'scheduler' }, [pod('web', { schedulerName: 'batch' })]],
   [{ type: 'unknown-node-name', similar: 'node-1' }, [pod('web', { nodeName: 'ndoe-1' })]],
   [{ type: 'component-down' }, [(cluster) => cluster.crashController('kube-scheduler', '1m'), pod('web')]],
-  [{ type: 'pod-claim-missing', similar: 'data' }, [claim('data'), pod('web', usingClaim('dta'))]],
+  [{ type: 'pod-claim-missing', near: { name: 'data' } }, [claim('data'), pod('web', usingClaim('dta'))]],
   [{ type: 'unknown-storage-class' }, [claim('data', { storageClassName: 'fast' }), pod('web', usingClaim('data'))]],
   [
     { type: 'volume-out-of-reach', nodes: ['node-1'] },

@@ -7,8 +7,8 @@ import { getObject, listObjects } from '../../etcd/store.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
 import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { recordIn } from '../../node/kubelet/compact-pod.ts'
-import { similarName } from '../../std/similar-name.ts'
 import { getSorted } from '../../std/sorted.ts'
+import { nearMissOf } from '../lookup/near-miss.ts'
 import { podSpecField } from '../lookup/pod-origin.ts'
 import { eventShows, latestEventOf } from '../lookup/recorded-events.ts'
 import { type Chain, followObject, type Inquiry, type Link } from '../model/chain.ts'
@@ -40,17 +40,10 @@ export const podsUsingClaim = (world: World, { metadata }: PersistentVolumeClaim
   )
 
 function missingClaimLink(world: World, pod: Pod, { name, index }: PodClaim): Link {
-  const { namespace } = pod.metadata
-  const names = listObjects(storeOf(world), CLAIMS, namespace).map(({ metadata }) => metadata.name)
-  const otherNamespace = listObjects(storeOf(world), CLAIMS).find(({ metadata }) => metadata.name === name)?.metadata
-    .namespace
+  const namespace = pod.metadata.namespace!
+  const near = nearMissOf(storeOf(world), { resource: CLAIMS, kind: 'PersistentVolumeClaim', namespace, name })
   return {
-    cause: {
-      type: 'pod-claim-missing',
-      claim: name,
-      similar: similarName(name, names),
-      ...(otherNamespace && { otherNamespace }),
-    },
+    cause: { type: 'pod-claim-missing', claim: name, near },
     ...podSpecField(world, pod, 'volumes', index, 'persistentVolumeClaim', 'claimName'),
     evidence: [kubectlShows(['get', 'persistentvolumeclaim', name, ...inNamespace(namespace)], 'not found')],
   }

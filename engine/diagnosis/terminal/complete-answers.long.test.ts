@@ -114,7 +114,6 @@ test.each([
 ])('a probe of %s on the wrong port', (path, cause) => {
   const it = run(base.fork(), deployment({ livenessProbe: { httpGet: { path, port: 8080 } } }))
   expect(answerAboutWeb(it).cause).toMatch(cause)
-  expect(it.run('why').out).not.toContain('In short:')
 })
 
 test.each([

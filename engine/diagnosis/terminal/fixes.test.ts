@@ -106,16 +106,12 @@ test('why --fix does not repeat a refusal after the manifest was applied', () =>
   expect(run('why --fix').out).not.toContain('Never')
 })
 
-test('no step repeats the cause, and only a long answer has it in its last rows', () => {
+test('even a long answer states each cause once', () => {
   const it = base.fork()
-  it.run('kubectl create deployment app --image=ngnix; kubectl expose deployment app --port=80')
+  it.run('kubectl create deployment app --image=ngnix')
+  it.run('for image in ngnix reddis bussybox alpin htpd; do kubectl run $image --image=$image; done')
   it.advance('30s')
-  expect(it.run('why service/app').out).not.toContain('In short:')
-  it.run('for image in reddis bussybox alpin htpd; do kubectl run $image --image=$image; done')
-  it.advance('30s')
-  const [{ cause }] = it.why('pods')
-  const { out } = it.run('why pods --fix')
-  expect(out).toContain('In short:')
-  expect(flat(out)).not.toContain(`. ${cause}`)
-  expect(flat(out.split('\n').slice(-13).join(' '))).toContain(cause)
+  const answer = flat(it.run('why pods --fix').out)
+  for (const { cause } of it.why('pods')) expect(answer.split(cause)).toHaveLength(2)
+  expect(answer).toContain('The same holds for Pod `ngnix`.')
 })

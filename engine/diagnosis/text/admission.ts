@@ -3,6 +3,7 @@
 import { shellWord } from '../../std/shell-word.ts'
 import type { AdmissionCause, LimitViolation } from '../model/causes/refusals.ts'
 import { type CauseTexts, code, fullCode, named } from './cause-text.ts'
+import { nearEn, nearZh } from './near-object.ts'
 
 const BOUNDS = { minimum: 'a minimum', maximum: 'a maximum', ratio: 'a maximum ratio of limit to request' }
 const BOUNDS_ZH = { minimum: '最小值', maximum: '最大值', ratio: '限制与请求的最大比值' }
@@ -149,17 +150,13 @@ export const ADMISSION_TEXTS: CauseTexts<AdmissionCause> = {
   },
   'admission-reference-missing': {
     lesson: 'security/admission',
-    en: ({ kind, name, namespace, similar }) => ({
-      statement: `The Pod spec names ${named({ kind, name })}, which does not exist${namespace ? ` in namespace ${code(namespace)}` : ''}, so the Pod cannot be created.`,
-      fix: similar
-        ? `Name ${named({ kind, name: similar })} instead.`
-        : `Correct the name, or create the ${kind}${namespace ? `: ${fullCode(`kubectl create serviceaccount ${shellWord(name)} -n ${shellWord(namespace)}`)}` : ''}.`,
+    en: ({ kind, name, namespace, near }) => ({
+      statement: `The Pod spec names ${named({ kind, name })}, which does not exist${namespace ? ` in namespace ${code(namespace)}` : ''}, so the Pod cannot be created.${nearEn(near)}`,
+      fix: `Correct the name, or create the ${kind}${namespace ? `: ${fullCode(`kubectl create serviceaccount ${shellWord(name)} -n ${shellWord(namespace)}`)}` : ''}.`,
     }),
-    'zh-cn': ({ kind, name, namespace, similar }) => ({
-      statement: `Pod 规约指定的 ${named({ kind, name })} ${namespace ? `在命名空间 ${code(namespace)} 中` : ''}不存在，所以无法创建 Pod。`,
-      fix: similar
-        ? `改为 ${named({ kind, name: similar })}。`
-        : `改正名称，或创建该 ${kind}${namespace ? `：${fullCode(`kubectl create serviceaccount ${shellWord(name)} -n ${shellWord(namespace)}`)}` : ''}。`,
+    'zh-cn': ({ kind, name, namespace, near }) => ({
+      statement: `Pod 规约指定的 ${named({ kind, name })} ${namespace ? `在命名空间 ${code(namespace)} 中` : ''}不存在，所以无法创建 Pod。${nearZh(near)}`,
+      fix: `改正名称，或创建该 ${kind}${namespace ? `：${fullCode(`kubectl create serviceaccount ${shellWord(name)} -n ${shellWord(namespace)}`)}` : ''}。`,
     }),
   },
 }

@@ -5,6 +5,7 @@ import type { AutoscalerLimit, ObservationCause, Recurrence } from '../model/cau
 import type { Link } from '../model/chain.ts'
 import { kubectlArguments } from '../model/evidence.ts'
 import { type CauseText, type CauseTexts, code, fullCode, type Language, named } from './cause-text.ts'
+import { nearEn, nearZh } from './near-object.ts'
 import { didYouMean, didYouMeanZh } from './places.ts'
 
 type Sentences = readonly [statement: string, fix: string]
@@ -368,12 +369,12 @@ export const OBSERVATION_TEXTS: CauseTexts<ObservationCause> = {
   })),
   'observed-broken-link': observed(
     'troubleshooting/broken-workloads',
-    ({ it }, { target, missing, similar, otherNamespace, isOptional }) => ({
+    ({ it }, { target, missing, similar, near, isOptional }) => ({
       en: [
         [
           `${it} refers to ${named(target)}, which ${missing ? `has no ${missing.part} ${code(missing.value)}` : 'does not exist'}.`,
           isOptional ? ' The reference is optional, so Kubernetes reports no error.' : '',
-          otherNamespace ? ` There is one in namespace ${code(otherNamespace)}.` : didYouMean(similar),
+          nearEn(near) || didYouMean(similar),
         ].join(''),
         `Correct the reference, or ${missing ? `add the ${missing.part} to` : 'create'} ${named(target)}.`,
       ],
@@ -381,7 +382,7 @@ export const OBSERVATION_TEXTS: CauseTexts<ObservationCause> = {
         [
           `${it} 引用了 ${named(target)}，但${missing ? `其中没有${PARTS_ZH[missing.part]} ${code(missing.value)}` : '该对象不存在'}。`,
           isOptional ? '这个引用是可选的，所以 Kubernetes 不会报错。' : '',
-          otherNamespace ? `命名空间 ${code(otherNamespace)} 中有同名对象。` : didYouMeanZh(similar),
+          nearZh(near) || didYouMeanZh(similar),
         ].join(''),
         `请改正引用，或${missing ? `把该${PARTS_ZH[missing.part]}添加到` : '创建'} ${named(target)}。`,
       ],

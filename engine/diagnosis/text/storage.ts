@@ -2,6 +2,7 @@
 
 import type { StorageCause } from '../model/causes/storage.ts'
 import { type CauseTexts, code, fullCode, named } from './cause-text.ts'
+import { nearEn, nearZh } from './near-object.ts'
 import { didYouMean, didYouMeanZh, listEn, listZh, placeOf, recreateEn, recreateZh } from './places.ts'
 
 export const STORAGE_TEXTS: CauseTexts<StorageCause> = {
@@ -25,13 +26,13 @@ export const STORAGE_TEXTS: CauseTexts<StorageCause> = {
   },
   'pod-claim-missing': {
     lesson: 'storage/volumes-and-claims',
-    en: ({ claim, similar, otherNamespace }, link) => ({
-      statement: `${named(link.object!)} uses the PersistentVolumeClaim ${code(claim)}, which does not exist in its namespace.${otherNamespace ? ` Namespace ${code(otherNamespace)} has one, but a Pod can use only the claims of its own.` : ''}`,
-      fix: `Create the claim, or correct ${placeOf(link)}.${didYouMean(similar)}${recreateEn(link)}`,
+    en: ({ claim, near }, link) => ({
+      statement: `${named(link.object!)} uses the PersistentVolumeClaim ${code(claim)}, which does not exist in its namespace.${nearEn(near)}`,
+      fix: `Create the claim, or correct ${placeOf(link)}.${recreateEn(link)}`,
     }),
-    'zh-cn': ({ claim, similar, otherNamespace }, link) => ({
-      statement: `${named(link.object!)} 使用的 PersistentVolumeClaim ${code(claim)} 在它的命名空间中不存在。${otherNamespace ? `命名空间 ${code(otherNamespace)} 中有同名申领，但 Pod 只能使用自己命名空间中的申领。` : ''}`,
-      fix: `创建该申领，或改正 ${placeOf(link)}。${didYouMeanZh(similar)}${recreateZh(link)}`,
+    'zh-cn': ({ claim, near }, link) => ({
+      statement: `${named(link.object!)} 使用的 PersistentVolumeClaim ${code(claim)} 在它的命名空间中不存在。${nearZh(near)}`,
+      fix: `创建该申领，或改正 ${placeOf(link)}。${recreateZh(link)}`,
     }),
   },
   'pod-claim-terminating': {

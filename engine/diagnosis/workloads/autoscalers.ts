@@ -8,7 +8,7 @@ import { containerWithoutRequest } from '../../controllers/podautoscaler/replica
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { conditionOf } from '../../kinds/core/pod/pod-state.ts'
 import { jsonAtPath, jsonTextAt } from '../../std/json-value.ts'
-import { similarName } from '../../std/similar-name.ts'
+import { nearMissOf } from '../lookup/near-miss.ts'
 import { fieldShows, secondsSince } from '../lookup/recorded-events.ts'
 import { type Chain, explainedBy, followObject, type Inquiry, type Link } from '../model/chain.ts'
 import { describeShows, kubectlShows } from '../model/evidence.ts'
@@ -116,12 +116,9 @@ export function autoscalerChains(inquiry: Inquiry, autoscaler: HorizontalPodAuto
   const resource = WORKLOAD_RESOURCES.get(kind)
   const target = resource && getObject(store, resource, keyFor(namespace, name))
   if (resource && !target) {
-    const names = listObjects(store, resource, namespace).map(({ metadata }) => metadata.name)
-    const link = workloadLink(
-      { type: 'autoscaler-target-missing', workload, kind, name, similarName: similarName(name, names) },
-      `${kind}/${name}`,
-    )
-    return [[{ ...link, field: ['spec', 'scaleTargetRef', 'name'] }]]
+    const near = nearMissOf(store, { ...workload, resource, kind, name })
+    const link = workloadLink({ type: 'autoscaler-target-missing', workload, kind, name, near }, `${kind}/${name}`)
+    return [[{ ...link, field: ['spec', 'scaleTargetRef', near?.type === 'other-kind' ? 'kind' : 'name'] }]]
   }
   const pods = target ? podsOf(world, target).filter(({ metadata }) => !metadata.deletionTimestamp) : []
   const ages = pods.map(({ metadata }) => secondsSince(world, metadata.creationTimestamp))

@@ -210,9 +210,18 @@ describe('references', () => {
   const usesKey = deployment(fromKey('configMapKeyRef', 'db_host'))
 
   test.each([
-    ['kubectl create configmap setings', { similarName: 'setings' }],
-    ['kubectl create configmap settings -n kube-public', { otherNamespace: 'kube-public' }],
-    ['kubectl create secret generic settings', { otherKind: 'Secret' }],
+    ['kubectl create configmap setings', { near: { type: 'similar-name', name: 'setings' } }],
+    ['kubectl create configmap prod-settings', { near: { type: 'unused', name: 'prod-settings' } }],
+    [
+      'kubectl create configmap settings-5f7g9h2k4m -n kube-public',
+      { near: { type: 'hashed-in-other-namespace', namespace: 'kube-public' } },
+    ],
+    ['kubectl create configmap other', { near: undefined }],
+    [
+      'kubectl create configmap settings -n kube-public',
+      { near: { type: 'other-namespace', namespace: 'kube-public' } },
+    ],
+    ['kubectl create secret generic settings', { near: { type: 'other-kind', kind: 'Secret' } }],
     ['kubectl create configmap settings --from-literal DB_HOST=db', { key: 'db_host', similarKey: 'DB_HOST' }],
   ])('after %s', (command, cause) => {
     expect(rootIn(worldAfter(command, usesKey, 20)).cause).toMatchObject(cause)

@@ -1,8 +1,10 @@
 /** For a reference to an object that the input lacks, finds the object of the input that it may have meant. */
 
-import { differingStage, isSimilarName, isVariantOfName, withoutHashSuffix } from '../../../links/names/near-misses.ts'
+import { nearMissOfName, unusedCounterpart } from '../../../links/names/intended-object.ts'
+import { differingStage, isSimilarName, isVariantOfName } from '../../../links/names/near-misses.ts'
 import { isSlip } from '../../../links/names/slips.ts'
 import { dataKeysOf } from '../../../links/resolve.ts'
+import { lazy } from '../../../std/cache.ts'
 import type { IntendedObject, IntendedScaleTarget } from '../../findings/cluster/missing-object.ts'
 import type { SameClusterApplications } from '../../load/environments.ts'
 import { type ClusterQueries, queriesOf } from '../../load/references/cluster-queries.ts'
@@ -68,30 +70,19 @@ function unusedGeneratedObject(
   return meant && { type: 'unused-generated', name: meant.name, creator: titleOf(meant.from) }
 }
 
-/**
- * The only object of the application that nothing uses and that could take the place of the missing one: it has the keys that are read,
- * and its name is a variant of the missing one. Of a ConfigMap, the keys alone are enough.
- */
 function unusedObject(
   { input }: ClusterSetup,
   references: readonly Reference[],
   { releaseName }: OtherObjects,
 ): IntendedObject | undefined {
   const { kind, namespace, name } = references[0]!
-  // Classes and Namespaces come in families, such as `nginx` and `nginx-internal`, and other applications use them.
-  if (namespace === '') return undefined
   const keys = references.flatMap((reference) => reference.keys ?? []).map(({ key }) => key)
-  const fitting = input.allInNamespace(kind, namespace).filter((candidate) => {
-    const present = dataKeysOf(candidate.manifest.object)
-    // A chart's `name` and `fullname` differ by the name of the release.
-    const lacksRelease = releaseName !== undefined && candidate.name.replace(`-${releaseName}-`, '-') === name
-    const isRelated = isVariantOfName(candidate.name, name) || lacksRelease || (kind === 'ConfigMap' && keys.length > 0)
-    return isRelated && keys.every((key) => present.includes(key))
-  })
-  if (fitting.length === 0) return undefined
-  const used = new Set(referencesWithCustomWorkloads(input).map(targetTitle))
-  const unused = fitting.filter((candidate) => !used.has(targetTitle(candidate)))
-  return unused.length === 1 ? { type: 'unused', name: unused[0]!.name } : undefined
+  const candidates = input
+    .allInNamespace(kind, namespace)
+    .map(({ name, manifest }) => ({ name, keys: dataKeysOf(manifest.object) }))
+  const used = lazy(() => new Set(referencesWithCustomWorkloads(input).map(targetTitle)))
+  const isUsed = (other: string): boolean => used().has(targetTitle({ kind, namespace, name: other }))
+  return unusedCounterpart({ kind, namespace, name, keys }, candidates, isUsed, releaseName)
 }
 
 /** An object of the same kind and name in any namespace. */
@@ -116,21 +107,8 @@ export function intendedObject(
   ]
   // Input that was not read may hold an object with any name, but hardly one with a typo.
   if (others.isIncomplete && !names.some((other) => isSlip(name, other, { isUsed: true }))) return undefined
-  const similar = [...names, ...(ALWAYS_PRESENT[kind] ?? [])].find((other) => isSimilarName(name, other))
-  if (similar) return { type: 'similar-name', name: similar }
-
-  const isHashed = (candidateName: string): boolean =>
-    candidateName !== name && withoutHashSuffix(candidateName) === name
-  const hashed = names.find(isHashed)
-  if (hashed) return { type: 'hashed-name', name: hashed }
-  const hashedElsewhere = setup.input.all(kind).find((candidate) => isHashed(candidate.name))
-  if (hashedElsewhere)
-    return {
-      type: 'hashed-in-other-namespace',
-      name: hashedElsewhere.name,
-      namespace: hashedElsewhere.namespace,
-      neededNamespace: namespace,
-    }
+  const nearMiss = nearMissOfName(reference, [...names, ...(ALWAYS_PRESENT[kind] ?? [])], setup.input.all(kind))
+  if (nearMiss) return nearMiss
 
   // The reference names the custom resource, such as a Certificate, instead of the Secret that is created for it.
   const created = generated.find((candidate) => nameOf(candidate.from) === name && !builtInKindOf(candidate.from))

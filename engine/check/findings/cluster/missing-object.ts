@@ -1,5 +1,6 @@
 /** The rule `missing-object`: a manifest refers to an object that does not exist. The fix names the object that was probably meant. */
 
+import type { NearMiss } from '../../../links/names/intended-object.ts'
 import type { Finding } from '../../model/finding.ts'
 import type { LinkChange } from '../../model/link-change.ts'
 import { ifCreatedElsewhere } from '../assume-fix.ts'
@@ -18,20 +19,10 @@ interface MissingReference {
 
 /** An object of the input that a reference may have meant. A `creator` is the title of the custom resource for which an operator creates it. */
 export type IntendedObject =
-  | { readonly type: 'similar-name'; readonly name: string }
-  | { readonly type: 'hashed-name' | 'unused'; readonly name: string }
-  /** The reference has the word `stage`, such as `uat`, where that name has another stage. */
-  | { readonly type: 'other-stage'; readonly name: string; readonly stage: string }
+  | NearMiss
   /** `count` other references have that name. Its object need not be in the input. */
   | { readonly type: 'named-by-others'; readonly name: string; readonly count: number }
-  | {
-      readonly type: 'hashed-in-other-namespace'
-      readonly name: string
-      readonly namespace: string
-      readonly neededNamespace: string
-    }
   | { readonly type: 'named-after-creator' | 'unused-generated'; readonly name: string; readonly creator: string }
-  | { readonly type: 'other-namespace'; readonly namespace: string | undefined }
 
 /** Why an object that Flux reads values from is thought to be missing by mistake. */
 export type FluxMistake =

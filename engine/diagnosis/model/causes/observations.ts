@@ -1,5 +1,7 @@
 /** What is valid or deliberate, and may still surprise. `diagnose` does not report these as problems. */
 
+import type { NearObject } from '../near-object.ts'
+
 type Of<Type extends string, Values = unknown> = Readonly<{ type: Type } & Values>
 
 /** The schedules that can be said in a few words. */
@@ -21,9 +23,9 @@ interface BrokenLink {
   target: { readonly kind: string; readonly name: string }
   /** What the target lacks. Undefined if the target does not exist. */
   missing: { readonly part: 'key' | 'port' | 'container'; readonly value: string | number } | undefined
-  /** The name or the key that was probably meant. */
+  /** The key that was probably meant. */
   similar: string | undefined
-  otherNamespace: string | undefined
+  near: NearObject | undefined
   isOptional: boolean
 }
 

@@ -1,5 +1,7 @@
 /** Why the API server refuses a request: authentication, RBAC, admission and validation. */
 
+import type { NearObject } from '../near-object.ts'
+
 /** A request in the terms of RBAC. An empty `namespace` is the cluster scope. */
 export interface AccessRequest {
   /** Empty if the question is about any member of a group. */
@@ -94,7 +96,7 @@ export type AdmissionCause =
       readonly kind: 'ServiceAccount' | 'PriorityClass' | 'RuntimeClass'
       readonly name: string
       readonly namespace?: string
-      readonly similar?: string
+      readonly near: NearObject | undefined
     }
 
 /** `target` is the kind and the name of what was sent. */

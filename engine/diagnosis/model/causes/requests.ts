@@ -2,6 +2,7 @@
 
 import type { PolicyType } from '../../../api/types.generated.ts'
 import type { JsonObject } from '../../../std/json-value.ts'
+import type { NearObject } from '../near-object.ts'
 import type { ObjectReference } from '../subject.ts'
 
 type Of<Type extends string, Values> = Readonly<{ type: Type } & Values>
@@ -113,13 +114,13 @@ export type RoutingCause =
   | Of<'routed-to-service', Router & { service: string }>
   | Of<
       'route-backend-missing',
-      Router & { service: string; namespace: string; services: readonly string[]; otherNamespace?: string }
+      Router & { service: string; namespace: string; services: readonly string[]; near: NearObject | undefined }
     >
   | Of<'route-backend-port-unknown', Router & { service: string; port: string; ports: readonly string[] }>
   | Of<'route-class-unknown', Router & { className?: string; classes: readonly string[] }>
   | Of<'route-controller-missing', Router>
   | Of<'route-controller-down', Router>
-  | Of<'route-certificate-missing', Router & { secret: string; namespace: string; otherNamespace?: string }>
+  | Of<'route-certificate-missing', Router & { secret: string; namespace: string; near: NearObject | undefined }>
   | Of<'route-reference-not-granted', Router & { target: string; targetKind: string; namespace: string }>
   | Of<'route-host-unknown', { host: string; hosts: readonly string[] }>
   | Of<'route-path-unknown', Router & { path: string; paths: readonly string[] }>

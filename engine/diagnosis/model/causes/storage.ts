@@ -1,5 +1,7 @@
 /** Why a PersistentVolumeClaim is not bound, or its volume does not reach a Pod. */
 
+import type { NearObject } from '../near-object.ts'
+
 export type VolumeProperty = 'storageClassName' | 'capacity' | 'accessModes' | 'volumeMode' | 'labels'
 
 export type StorageCause =
@@ -8,8 +10,7 @@ export type StorageCause =
   | {
       readonly type: 'pod-claim-missing'
       readonly claim: string
-      readonly similar: string | undefined
-      readonly otherNamespace?: string
+      readonly near: NearObject | undefined
     }
   | { readonly type: 'pod-claim-terminating' }
   | { readonly type: 'claim-volume-missing'; readonly volume: string; readonly similar: string | undefined }

@@ -1,6 +1,7 @@
 /** The causes that lie in Pods, in their containers and in the controllers that run them. */
 
 import type { MountObstacle } from '../../../node/kubelet/kuberuntime/mount-points.ts'
+import type { NearObject } from '../near-object.ts'
 import type { ObjectReference } from '../subject.ts'
 
 interface OfImage {
@@ -34,11 +35,7 @@ export type ReferenceCause =
       readonly kind: string
       readonly name: string
       readonly namespace: string
-      readonly similarName: string | undefined
-      /** A namespace that has an object of this kind and name. */
-      readonly otherNamespace: string | undefined
-      /** A Secret that has the name of the missing ConfigMap, or the reverse. */
-      readonly otherKind: string | undefined
+      readonly near: NearObject | undefined
       readonly existing: readonly string[]
     }
   | {
@@ -198,7 +195,7 @@ export type ControllerCause = OfWorkload &
         readonly type: 'autoscaler-target-missing'
         readonly kind: string
         readonly name: string
-        readonly similarName: string | undefined
+        readonly near: NearObject | undefined
       }
     | { readonly type: 'autoscaler-needs-requests'; readonly container: string; readonly resource: string }
     | { readonly type: 'autoscaler-lacks-metrics-api'; readonly api: string; readonly isInstalled: boolean }

@@ -4,6 +4,7 @@ import { containersOf, type FieldPath } from '../../../api/pod-template.ts'
 import type { PodSpec } from '../../../api/types.generated.ts'
 import { storeOf } from '../../../cluster/world.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
+import { intendedNameOf } from '../../model/near-object.ts'
 import { storedObject } from '../../refusals/sender.ts'
 import { earlierValue } from '../earlier-value.ts'
 import { fieldValue, type Problem, type Proposal, type Proposers, setFields, setToEach } from '../proposal.ts'
@@ -53,5 +54,6 @@ export const ADMISSION_PROPOSERS: Proposers = {
   'pod-security-violation': (problem) =>
     [undefined, UNPRIVILEGED_UID].map((user) => meetLevel(problem, problem.cause.level, user)),
   'quota-exceeded': rollWithoutSurge,
-  'admission-reference-missing': (problem) => setToEach(problem, [problem.cause.similar, earlierValue(problem)]),
+  'admission-reference-missing': (problem) =>
+    setToEach(problem, [intendedNameOf(problem.cause.near), earlierValue(problem)]),
 }

@@ -3,6 +3,7 @@
 import { allContainers } from '../../../api/pod-template.ts'
 import { allPods, type World } from '../../../cluster/world.ts'
 import { unique } from '../../../std/lists.ts'
+import { intendedNameOf } from '../../model/near-object.ts'
 import { topWorkloadOf } from '../../model/pod-owner.ts'
 import { environmentReferences, volumeReferences } from '../../workloads/pods/references.ts'
 import { earlierValue } from '../earlier-value.ts'
@@ -21,7 +22,8 @@ function keysInUse(world: World, namespace: string | undefined, kind: string, na
 }
 
 export const REFERENCE_PROPOSERS: Proposers = {
-  'referenced-object-missing': (problem) => setToEach(problem, [problem.cause.similarName, earlierValue(problem)]),
+  'referenced-object-missing': (problem) =>
+    setToEach(problem, [intendedNameOf(problem.cause.near), earlierValue(problem)]),
   'referenced-key-missing': (problem) => {
     const { kind, name, key, similarKey, existing } = problem.cause
     const namespace = problem.object?.namespace ?? ''

@@ -2,10 +2,10 @@
 
 import { keyFor } from '../../../api/object.ts'
 import type { Service } from '../../../api/types.generated.ts'
-import { TLS_SECRET_TYPE } from '../../../api/well-known-names.ts'
 import { storeOf } from '../../../cluster/world.ts'
-import { getObject, listObjects } from '../../../etcd/store.ts'
+import { getObject } from '../../../etcd/store.ts'
 import { similarName } from '../../../std/similar-name.ts'
+import { intendedNameOf } from '../../model/near-object.ts'
 import { withoutRole } from '../../requests/meant-service.ts'
 import { servicesIn } from '../../requests/names.ts'
 import { fieldValue, type Problem, type Proposers, setFields, setToEach } from '../proposal.ts'
@@ -29,13 +29,13 @@ function meantServicePort(problem: Problem, name: string, written: string): numb
 
 export const ROUTE_PROPOSERS: Proposers = {
   'route-backend-missing': (problem) => {
-    const { service, namespace, otherNamespace, name: route } = problem.cause
-    if (otherNamespace) return []
+    const { service, namespace, near, name: route } = problem.cause
+    if (near?.type === 'other-namespace') return []
     const names = servicesIn(problem.world, namespace).map(({ metadata }) => metadata.name)
     const withSameStem = names.find((name) => withoutRole(name) === withoutRole(service))
     // The Service has the name of the route, and the backend has a prefix or a suffix too.
     const namesake = names.find((name) => name === route && `-${service}-`.includes(`-${name}-`))
-    return setToEach(problem, [similarName(service, names), withSameStem, namesake])
+    return setToEach(problem, [intendedNameOf(near), withSameStem, namesake])
   },
   'route-backend-port-unknown': (problem) => {
     const { kind, service, port } = problem.cause
@@ -48,15 +48,8 @@ export const ROUTE_PROPOSERS: Proposers = {
     return setToEach(problem, [similarName(className, classes), onlyOne(classes)])
   },
   'route-certificate-missing': (problem) => {
-    const { world, cause, field = [] } = problem
-    const certificates = listObjects(storeOf(world), 'secrets', cause.namespace)
-      .filter(({ type }) => type === TLS_SECRET_TYPE)
-      .map(({ metadata }) => metadata.name)
-    return setToEach(
-      problem,
-      [similarName(cause.secret, certificates)],
-      cause.kind === 'Ingress' ? field : [...field, 'name'],
-    )
+    const { cause, field = [] } = problem
+    return setToEach(problem, [intendedNameOf(cause.near)], cause.kind === 'Ingress' ? field : [...field, 'name'])
   },
   'route-parent-missing': (problem) => {
     const { field = [], cause } = problem

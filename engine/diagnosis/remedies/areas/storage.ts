@@ -6,6 +6,7 @@ import { HOSTNAME_LABEL } from '../../../api/well-known-names.ts'
 import { storeOf } from '../../../cluster/world.ts'
 import { listObjects } from '../../../etcd/store.ts'
 import { jsonAtPath, jsonEquals, jsonListAt, jsonMapAt, jsonTextAt } from '../../../std/json-value.ts'
+import { intendedNameOf } from '../../model/near-object.ts'
 import { topWorkloadOf, workloadReference } from '../../model/pod-owner.ts'
 import { podsUsingClaim } from '../../storage/pod-volumes.ts'
 import { earlierValue } from '../earlier-value.ts'
@@ -42,7 +43,7 @@ function onlyClass({ world }: Problem): string | undefined {
 }
 
 export const STORAGE_PROPOSERS: Proposers = {
-  'pod-claim-missing': (problem) => setToEach(problem, [problem.cause.similar, earlierValue(problem)]),
+  'pod-claim-missing': (problem) => setToEach(problem, [intendedNameOf(problem.cause.near), earlierValue(problem)]),
   'claim-consumer-skips-scheduler': (problem) => {
     const { field = [], cause } = problem
     const path = field.with(-1, 'nodeSelector')

@@ -2,6 +2,7 @@
 
 import { storeOf } from '../../../cluster/world.ts'
 import { jsonMapAt } from '../../../std/json-value.ts'
+import { intendedNameOf } from '../../model/near-object.ts'
 import { storedObject } from '../../refusals/sender.ts'
 import { restoreField } from '../earlier-value.ts'
 import { appending, fieldValue, type Proposers, removeField, setFields, setToEach } from '../proposal.ts'
@@ -14,7 +15,10 @@ export const WORKLOAD_PROPOSERS: Proposers = {
   // With one replica, this would trade a stuck rollout for an outage.
   'rollout-needs-spare-room': (problem) =>
     Number(fieldValue(problem, ['spec', 'replicas'])) > 1 ? setToEach(problem, [1]) : [],
-  'autoscaler-target-missing': (problem) => setToEach(problem, [problem.cause.similarName]),
+  'autoscaler-target-missing': (problem) => {
+    const { near } = problem.cause
+    return setToEach(problem, [near?.type === 'other-kind' ? near.kind : intendedNameOf(near)])
+  },
   'job-held-by-sidecar': (problem) => {
     const { world, object, field = [] } = problem
     if (!object || typeof field.at(-1) !== 'number') return []

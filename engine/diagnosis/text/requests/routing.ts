@@ -3,6 +3,7 @@
 import { BACKEND_PROTOCOL_ANNOTATION } from '../../../api/well-known-names.ts'
 import type { RoutingCause } from '../../model/causes/requests.ts'
 import { type CauseTexts, code } from '../cause-text.ts'
+import { nearEn, nearZh } from '../near-object.ts'
 import { listEn, listZh } from '../places.ts'
 
 const REWRITE_TARGET = 'nginx.ingress.kubernetes.io/rewrite-target'
@@ -19,17 +20,19 @@ export const ROUTING_TEXTS: CauseTexts<RoutingCause> = {
   },
   'route-backend-missing': {
     lesson: 'networking/ingress',
-    en: ({ kind, name, service, namespace, services, otherNamespace }) => ({
-      statement: `${kind} ${code(name)} sends requests to Service ${code(service)}, which does not exist in namespace ${code(namespace)}${otherNamespace ? `, but in ${code(otherNamespace)}` : ''}.`,
-      fix: otherNamespace
-        ? `Create the ${kind} in namespace ${code(otherNamespace)}, beside its Service, and remove the rule from this one.`
-        : `Create this Service${services.length > 0 ? `, or name an existing one: ${listEn(services)}` : ''}.`,
+    en: ({ kind, name, service, namespace, services, near }, { object }) => ({
+      statement: `${kind} ${code(name)} sends requests to Service ${code(service)}, which does not exist in namespace ${code(namespace)}.${nearEn(near)}`,
+      fix:
+        near?.type === 'other-namespace' && namespace === object?.namespace
+          ? `Create the ${kind} in namespace ${code(near.namespace!)}, beside its Service, and remove the rule from this one.`
+          : `Create this Service${services.length > 0 ? `, or name an existing one: ${listEn(services)}` : ''}.`,
     }),
-    'zh-cn': ({ kind, name, service, namespace, services, otherNamespace }) => ({
-      statement: `${kind} ${code(name)} 把请求发给 Service ${code(service)}，但命名空间 ${code(namespace)} 中没有它${otherNamespace ? `，它在 ${code(otherNamespace)} 中` : ''}。`,
-      fix: otherNamespace
-        ? `在 Service 所在的命名空间 ${code(otherNamespace)} 中创建该 ${kind}，并从现在这个中删除该规则。`
-        : `创建该 Service${services.length > 0 ? `，或改用现有的：${listZh(services)}` : ''}。`,
+    'zh-cn': ({ kind, name, service, namespace, services, near }, { object }) => ({
+      statement: `${kind} ${code(name)} 把请求发给 Service ${code(service)}，但命名空间 ${code(namespace)} 中没有它。${nearZh(near)}`,
+      fix:
+        near?.type === 'other-namespace' && namespace === object?.namespace
+          ? `在 Service 所在的命名空间 ${code(near.namespace!)} 中创建该 ${kind}，并从现在这个中删除该规则。`
+          : `创建该 Service${services.length > 0 ? `，或改用现有的：${listZh(services)}` : ''}。`,
     }),
   },
   'route-backend-port-unknown': {
@@ -78,12 +81,12 @@ export const ROUTING_TEXTS: CauseTexts<RoutingCause> = {
   },
   'route-certificate-missing': {
     lesson: 'networking/ingress',
-    en: ({ kind, name, secret, namespace, otherNamespace }) => ({
-      statement: `${kind} ${code(name)} takes its certificate from Secret ${code(secret)}, but namespace ${code(namespace)} has no such Secret with a certificate.${otherNamespace ? ` The Secret of that name is in namespace ${code(otherNamespace)}.` : ''}`,
+    en: ({ kind, name, secret, namespace, near }) => ({
+      statement: `${kind} ${code(name)} takes its certificate from Secret ${code(secret)}, but namespace ${code(namespace)} has no such Secret with a certificate.${nearEn(near)}`,
       fix: `Correct the name, or create the Secret in namespace ${code(namespace)} with \`kubectl create secret tls\`.`,
     }),
-    'zh-cn': ({ kind, name, secret, namespace, otherNamespace }) => ({
-      statement: `${kind} ${code(name)} 从 Secret ${code(secret)} 读取证书，但命名空间 ${code(namespace)} 中没有含证书的同名 Secret。${otherNamespace ? `同名的 Secret 位于命名空间 ${code(otherNamespace)}。` : ''}`,
+    'zh-cn': ({ kind, name, secret, namespace, near }) => ({
+      statement: `${kind} ${code(name)} 从 Secret ${code(secret)} 读取证书，但命名空间 ${code(namespace)} 中没有含证书的同名 Secret。${nearZh(near)}`,
       fix: `改正名称，或用 \`kubectl create secret tls\` 在命名空间 ${code(namespace)} 中创建它。`,
     }),
   },

@@ -2,6 +2,7 @@
 
 import type { ControllerCause } from '../../model/causes/workloads.ts'
 import { type CauseTexts, code, named } from '../cause-text.ts'
+import { nearEn, nearZh } from '../near-object.ts'
 import { changeEn, changeZh } from '../places.ts'
 
 export const CONTROLLER_TEXTS: CauseTexts<ControllerCause> = {
@@ -177,19 +178,13 @@ export const CONTROLLER_TEXTS: CauseTexts<ControllerCause> = {
   },
   'autoscaler-target-missing': {
     lesson: 'scheduling/autoscaling',
-    en: ({ workload, similarName, kind, name }, link) => ({
-      statement: `${named(workload)} is meant to scale ${named({ kind, name })}, which does not exist in its namespace.`,
-      fix: changeEn(
-        `${similarName ? `Use the name ${code(similarName)}.` : 'Correct the kind and the name of the target, or create it.'}`,
-        link,
-      ),
+    en: ({ workload, near, kind, name }, link) => ({
+      statement: `${named(workload)} is meant to scale ${named({ kind, name })}, which does not exist in its namespace.${nearEn(near)}`,
+      fix: changeEn('Correct the kind and the name of the target, or create it.', link),
     }),
-    'zh-cn': ({ workload, similarName, kind, name }, link) => ({
-      statement: `${named(workload)} 要扩缩的 ${named({ kind, name })} 在它的命名空间中不存在。`,
-      fix: changeZh(
-        `${similarName ? `请改用名称 ${code(similarName)}。` : '请更正目标的类别和名称，或创建该目标。'}`,
-        link,
-      ),
+    'zh-cn': ({ workload, near, kind, name }, link) => ({
+      statement: `${named(workload)} 要扩缩的 ${named({ kind, name })} 在它的命名空间中不存在。${nearZh(near)}`,
+      fix: changeZh('请更正目标的类别和名称，或创建该目标。', link),
     }),
   },
   'autoscaler-needs-requests': {

@@ -10,6 +10,7 @@ import { dataKeysOf, type MissingPart, resolveEdge } from '../../../links/resolv
 import { readNameEdges } from '../../../links/row.ts'
 import { ENV, ENV_FROM, PULL_SECRETS, VOLUME_DATA } from '../../../links/rows/dependencies.ts'
 import { similarName } from '../../../std/similar-name.ts'
+import { nearMissOf } from '../../lookup/near-miss.ts'
 import type { Link } from '../../model/chain.ts'
 import { describeShows, getShows } from '../../model/evidence.ts'
 
@@ -33,7 +34,7 @@ const ROOT_CA_CONFIG_MAP = 'kube-root-ca.crt'
 /** `db_password` and `DB-PASSWORD` are the same name to a person. */
 const simplified = (name: string): string => name.toLowerCase().replace(/[-_.]/g, '')
 
-const intendedName = (name: string, existing: readonly string[]): string | undefined =>
+const intendedKey = (name: string, existing: readonly string[]): string | undefined =>
   existing.find((other) => simplified(other) === simplified(name)) ?? similarName(name, existing)
 
 /** Its `field` is that of the reference. The caller adds the object, and the path to where the reference starts. */
@@ -43,28 +44,29 @@ function missingObject(
   world: World,
   namespace: string,
   kind: DataKind,
-  { target: { name }, path }: NameEdge,
+  { target: { name }, path, keys = [] }: NameEdge,
 ): MissingReference {
   const { store } = world.server
   const resource = RESOURCES[kind]
   const existing = listObjects(store, resource, namespace)
     .map(({ metadata }) => metadata.name)
     .filter((other) => other !== ROOT_CA_CONFIG_MAP)
-  const twinKind = kind === 'Secret' ? 'ConfigMap' : 'Secret'
-  const hasTwin = getObject(store, RESOURCES[twinKind], keyFor(namespace, name))
+  const target = { resource, kind, name, namespace }
   return {
     cause: {
       type: 'referenced-object-missing',
       kind,
       name,
       namespace,
-      similarName: intendedName(name, existing),
-      otherNamespace: listObjects(store, resource).find(({ metadata }) => metadata.name === name)?.metadata.namespace,
-      otherKind: hasTwin ? twinKind : undefined,
+      near: nearMissOf(
+        store,
+        target,
+        keys.map(({ value }) => value),
+      ),
       existing,
     },
     field: path,
-    evidence: [getShows({ resource, kind, name, namespace }, [], 'not found')],
+    evidence: [getShows(target, [], 'not found')],
   }
 }
 
@@ -72,7 +74,7 @@ function missingKey(namespace: string, kind: DataKind, object: KubeObject, missi
   const existing = dataKeysOf(object)
   const key = String(missing.value)
   const { name } = object.metadata
-  const similarKey = intendedName(key, existing)
+  const similarKey = intendedKey(key, existing)
   return {
     cause: { type: 'referenced-key-missing', kind, name, key, similarKey, existing },
     field: missing.path,

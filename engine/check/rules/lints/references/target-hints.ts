@@ -1,6 +1,7 @@
 /** Finds hints that the target of a reference belongs in the input, such as an object with a related name. They decide whether to ask the user. */
 
 import { specFieldOf, stringAt } from '../../../../links/fields.ts'
+import { isConfusable } from '../../../../links/names/intended-object.ts'
 import { differsByAffix } from '../../../../links/names/near-misses.ts'
 import { withArticle } from '../../../../std/sentences.ts'
 import { isMisspelling } from '../../../../std/similar-name.ts'
@@ -23,12 +24,6 @@ export interface MistakeEvidence {
   readonly reason?: string
   readonly fix?: string
 }
-
-const WORKLOAD_KIND = /^(?:Deployment|StatefulSet|DaemonSet|Rollout)$/
-
-/** `Issuer` and `ClusterIssuer`, or two kinds of workload. */
-const isConfusable = (kind: string, wanted: string): boolean =>
-  kind === `Cluster${wanted}` || wanted === `Cluster${kind}` || (WORKLOAD_KIND.test(kind) && WORKLOAD_KIND.test(wanted))
 
 /** An object with the same name, in another namespace or of a kind that is easily confused. */
 function sameNameElsewhere(
