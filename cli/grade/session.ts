@@ -23,8 +23,9 @@ function responseOf(response: unknown): FetchedResponse {
   return { error: 'no-such-host', why: typeof why === 'string' ? why : 'the request failed' }
 }
 
-const helpSettingsOf = ({ language, help, width, hostsSearches }: Fields): HelpSettings => ({
+const helpSettingsOf = ({ language, help, width, hostsSearches, showsShop }: Fields): HelpSettings => ({
   ...(hostsSearches === true && { hostsSearches }),
+  ...(showsShop === true && { showsShop }),
   ...(language === 'zh-cn' && { language }),
   ...((help === 'hints' || help === 'withheld') && { help }),
   ...(typeof width === 'number' && Number.isSafeInteger(width) && width > 0 && { width }),

@@ -127,7 +127,7 @@ export const canUndo = (history: History): boolean =>
   history.actions.length > 0 && isAfterStart(history, history.actions.at(-1)!)
 
 /** The version of the format of share links and saved sessions. `migrations/session-5.ts` has its history. */
-export const SESSION_VERSION = 17
+export const SESSION_VERSION = 18
 
 /** The contents of a share link. */
 export interface ReplayRecording extends SessionUpgrades {

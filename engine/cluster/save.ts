@@ -11,7 +11,7 @@ import { toFormat6 } from './migrations/format-6/migrate.ts'
 import { toFormat12 } from './migrations/format-12.ts'
 import type { World } from './world.ts'
 
-export const FORMAT = 'kubefold world 18'
+export const FORMAT = 'kubefold world 19'
 
 /** For each format that can be loaded, the migration of its worlds to the current one. */
 const MIGRATIONS: ReadonlyMap<string, (world: unknown) => unknown> = new Map([
@@ -53,6 +53,8 @@ const MIGRATIONS: ReadonlyMap<string, (world: unknown) => unknown> = new Map([
   ['kubefold world 16', (world: unknown): unknown => world],
   // Format 18 added optional fields, such as the notices of a command, the data directory of an etcd member and a file's `samplePath`.
   ['kubefold world 17', (world: unknown): unknown => world],
+  // Format 19 added the optional `showsShop` of a terminal.
+  ['kubefold world 18', (world: unknown): unknown => world],
   [FORMAT, (world: unknown): unknown => world],
 ])
 

@@ -25,6 +25,8 @@ import { objectChains } from './objects.ts'
 import { rbacChains } from './refusals/rbac.ts'
 import { refusalChains } from './refusals/refusal.ts'
 import { requestChains } from './requests/request.ts'
+import { shopChains } from './requests/shop.ts'
+import { trafficChains } from './requests/traffic.ts'
 import { clusterChains } from './survey/survey.ts'
 
 function chainsOf(inquiry: Inquiry, subject: Subject): readonly Chain[] {
@@ -37,6 +39,10 @@ function chainsOf(inquiry: Inquiry, subject: Subject): readonly Chain[] {
       return objectChains(inquiry, subject)
     case 'request':
       return requestChains(inquiry, subject)
+    case 'traffic':
+      return trafficChains(inquiry)
+    case 'shop':
+      return shopChains(inquiry)
     case 'refusal':
       return refusalChains(inquiry, subject)
     case 'access':

@@ -107,6 +107,7 @@ const FIELDS: Readonly<Record<Fact['type'], Fields>> = {
     help: optional(oneOf('hints', 'withheld')),
     width: optional(integer(1)),
     hostsSearches: FLAG,
+    showsShop: FLAG,
   },
   'key/pressed': { ...TERMINAL, press: oneOf('interrupt', 'endOfInput') },
   'file/saved': { ...TERMINAL, path: NAME, text: STRING },

@@ -1,19 +1,17 @@
 /** Applies the shop's NetworkPolicies to a visit as if it came from the Pod with which the trials visit the shop. */
 
-import type { NetworkPolicy, Node, Pod } from '../../engine/api/types.generated.ts'
+import type { NetworkPolicy, Node } from '../../engine/api/types.generated.ts'
 import { NAMESPACE_NAME_LABEL } from '../../engine/api/well-known-names.ts'
 import { isEnforcing } from '../../engine/cluster/network-policies.ts'
 import { machineOf, storeOf, type World } from '../../engine/cluster/world.ts'
+import { CUSTOMER_POD } from '../../engine/diagnosis/model/shop.ts'
 import { getObject } from '../../engine/etcd/store.ts'
 import { evaluatePolicies, type PodWithPolicies, selectsPod } from '../../engine/node/network/network-policy.ts'
 import type { Connection } from '../../engine/node/network/trace.ts'
 import { CUSTOMER, shopObjects, shopPods } from './trials/shop.ts'
 
-const labelsOf = (pairs: string): Readonly<Record<string, string>> =>
-  Object.fromEntries(pairs.split(',').map((pair) => pair.split('=')))
-
-const CUSTOMER_POD: PodWithPolicies = {
-  pod: { metadata: { name: CUSTOMER.pod, namespace: CUSTOMER.namespace, labels: labelsOf(CUSTOMER.labels) } } as Pod,
+const CUSTOMER_END: PodWithPolicies = {
+  pod: CUSTOMER_POD,
   namespaceLabels: { [NAMESPACE_NAME_LABEL]: CUSTOMER.namespace },
   policies: [],
 }
@@ -33,5 +31,5 @@ export function policyAgainstCustomer(world: World, { reached }: Connection): st
   )
   const packet = { ...reached.packet, source: podAddressOn(world, node) ?? reached.packet.source }
   const target = { pod, policies, namespaceLabels: undefined }
-  return evaluatePolicies({ packet, source: CUSTOMER_POD, target }).allowed ? undefined : policies[0]!.metadata.name
+  return evaluatePolicies({ packet, source: CUSTOMER_END, target }).allowed ? undefined : policies[0]!.metadata.name
 }

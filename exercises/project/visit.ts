@@ -1,14 +1,8 @@
-/**
- * One customer's visit to the shop: a request for `/` that enters the cluster at a node, and goes through Service `web`
- * to WordPress, which connects to its database. It is sent in a copy of the cluster, so it changes nothing.
- * NetworkPolicies see it as the trials' customer, which is a Pod: a node would match other rules, and reach its own Pods.
- * `lessons/site/project/storefront/` draws the shop's page from the response, in the project and in lessons.
- */
-import type { Pod } from '../../engine/api/types.generated.ts'
 import { failureOf, machinesOf, reachedServer } from '../../engine/cluster/network.ts'
 import { entryLocation } from '../../engine/cluster/traffic/observer/entry.ts'
 import { sendSingleRequest } from '../../engine/cluster/traffic/observer/single-request.ts'
 import { machineOf, type World } from '../../engine/cluster/world.ts'
+import { wordpressImage } from '../../engine/diagnosis/model/shop.ts'
 import { STATUS_TEXTS } from '../../engine/images/http-clients.ts'
 import { type FetchFailure, isFetchFailure } from '../../engine/images/program.ts'
 import { recordIn } from '../../engine/node/kubelet/compact-pod.ts'
@@ -51,9 +45,6 @@ export interface ShopVisit {
 const CUSTOMER_TIMEOUT = TRAFFIC_DEFAULTS.sourceTimeout
 
 const TIMED_OUT: ShopVisit = { outcome: 'timeout', millis: CUSTOMER_TIMEOUT }
-
-export const wordpressImage = ({ spec }: Pod): string | undefined =>
-  spec.containers.find(({ image }) => image?.includes('wordpress'))?.image
 
 /** The modelled WordPress redirects to its installation page once it has a database. That stands for the shop. */
 export function visitOf(response: HttpResponse | FetchFailure, isWordpress: boolean): ShopVisit {

@@ -151,7 +151,7 @@ test('a terminal session', () => {
   const actions = deeds.map(({ at, happened, fact }) => ({ at, factCount: happened, fact }))
   expect(readShared(openSlot('pods/your-first-pod').text!)).toEqual({
     ...rest,
-    version: 17,
+    version: 18,
     upgradedAt: {
       7: rest.until,
       8: rest.until,

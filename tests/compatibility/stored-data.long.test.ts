@@ -100,7 +100,7 @@ test('a session of version 5 opens unchanged', () => {
   const text = fixture('session-5.json').toString()
   expect(readShared(text)).toEqual({
     ...JSON.parse(text),
-    version: 17,
+    version: 18,
     upgradedAt: {
       7: JSON.parse(text).until,
       8: JSON.parse(text).until,
@@ -240,7 +240,7 @@ test.each<readonly [string, () => World]>([
       const stored = JSON.parse(fixture('session-10.json').toString())
       expect(shared).toEqual({
         ...stored,
-        version: 17,
+        version: 18,
         upgradedAt: { 11: stored.until, 13: stored.until, 17: stored.until },
       })
       return (openShared(shared, presetWorld(shared.preset, shared.seed)!, isValidFact) as History).world
@@ -264,7 +264,7 @@ test('a world of version 13 goes on with its traffic, which a local traffic poli
 test.each([11, 12])('a session of version %i replays with its image rules and former behaviours', (version) => {
   const text = fixture(`session-${version}.json`).toString()
   const shared = readShared(text) as ReplayRecording
-  expect(shared).toEqual({ ...JSON.parse(text), version: 17, upgradedAt: { 13: shared.until, 17: shared.until } })
+  expect(shared).toEqual({ ...JSON.parse(text), version: 18, upgradedAt: { 13: shared.until, 17: shared.until } })
   const { world } = openShared(shared, presetWorld(shared.preset, shared.seed)!, isValidFact) as History
   expect(isReplayingWith(world, 'nginx-follows-dns')).toBe(true)
   expect(clusterFrom(world).run('kubectl get pod shop').out).toMatch(/1\/1 +Running/)
@@ -275,10 +275,15 @@ test.each([
   [14, 15],
   [15, 16],
   [16, 17],
+  [17, 18],
 ])('a session of version %i and a world of version %i open with the same running stand-in', (session, format) => {
   const text = fixture(`session-${session}.json`).toString()
   const shared = readShared(text) as ReplayRecording
-  expect(shared).toEqual({ ...JSON.parse(text), version: 17, upgradedAt: { 17: shared.until } })
+  expect(shared).toEqual({
+    ...JSON.parse(text),
+    version: 18,
+    ...(session < 17 && { upgradedAt: { 17: shared.until } }),
+  })
   const replayed = (openShared(shared, presetWorld(shared.preset, shared.seed)!, isValidFact) as History).world
   const saved = loadWorld(gunzipSync(fixture(`world-${format}-stand-in.json.gz`)).toString()) as World
   const [fromSession, fromWorld] = [replayed, saved].map((world) => clusterFrom(world).run('kubectl get pods').out)

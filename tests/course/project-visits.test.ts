@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest'
 import { hashWorld } from '../../engine/cluster/hash.ts'
 import { act, run } from '../../engine/cluster/run.ts'
-import type { World } from '../../engine/cluster/world.ts'
+import { terminalOf, type World } from '../../engine/cluster/world.ts'
+import { diagnoseTerminal } from '../../engine/diagnosis/terminal/last-line.ts'
 import { runLine } from '../../engine/library/terminal.ts'
 import { lazy } from '../../engine/std/cache.ts'
 import { seconds } from '../../engine/std/time.ts'
@@ -12,6 +13,7 @@ import { kubectl, podsBehind, whyClosed } from '../../exercises/project/trials/s
 import { visitShop } from '../../exercises/project/visit.ts'
 import { liveVisit } from '../../lessons/site/project/storefront/live-visit.ts'
 import { RECENT_VISITS, withRecentVisit } from '../../lessons/site/project/storefront/recent-visits.ts'
+import { expectEvidenceToShow } from '../diagnosis/evidence.ts'
 import { filesAfter } from './project-files.ts'
 import '../../engine/parts/index.ts'
 
@@ -29,6 +31,26 @@ const openShop = lazy(() => shopAfter('compose'))
 const NEVER_LISTENS = '[{"op":"add","path":"/spec/template/spec/containers/0/command","value":["sleep","infinity"]}]'
 
 const live = (world: World) => liveVisit(world, 0, 'en')
+
+/** The first cause that `why` names under the shop's window. */
+function whyUnderWindow(before: World): string | undefined {
+  const world = act(before, { type: 'line/entered', terminal: 'main', line: 'true', showsShop: true })
+  const { chains } = diagnoseTerminal(world, terminalOf(world, 'main'))
+  for (const chain of chains) expectEvidenceToShow(world, chain)
+  return chains[0]?.at(-1).cause.type
+}
+
+test.each([
+  ['scale deployment/web --replicas=3', undefined],
+  ['scale deployment/web --replicas=0', 'service-backend-scaled-to-zero'],
+  ['scale deployment/db --replicas=0', 'service-backend-scaled-to-zero'],
+  ['delete service web', 'name-of-no-service'],
+  ['patch service web --type=merge -p {"spec":{"ports":[{"port":81,"targetPort":80}]}}', 'service-port-unknown'],
+  ['set image deployment/web web=nginx:1.27', 'shop-runs-other-program'],
+  ['run stray --image=nginx:1.27 -l app=web', 'service-selects-foreign-pod'],
+])('why begins with the window after kubectl %s', (line, cause) => {
+  expect(whyUnderWindow(after(openShop(), ...line.split(' ')))).toBe(cause)
+})
 
 test('without the Service, there is no server', () => {
   expect(visitShop(projectWorld())).toEqual({ outcome: 'no-service', millis: 0 })
@@ -90,6 +112,7 @@ test.each([
   expect(whyClosed(world)?.reason).toBe(isOpen ? undefined : 'unreachable')
   const outcomes = Array.from({ length: 12 }, (_, attempt) => visitShop(world, attempt).outcome)
   expect(new Set(outcomes)).toEqual(new Set([isOpen ? 'shop' : 'timeout']))
+  expect(whyUnderWindow(world)).toEqual(isOpen ? undefined : expect.stringMatching(/^policy-/))
   expect(live(world).cause).toEqual(isOpen ? undefined : expect.stringContaining('NetworkPolicy `front`'))
 })
 
@@ -129,7 +152,7 @@ test('in an overload, some customers wait for seconds and the others are turned 
   const attempts = Array.from({ length: 20 }, (_, attempt) => liveVisit(world, attempt, 'en'))
   const refused = attempts.find(({ visit }) => visit.outcome === 'http-error')
   expect(refused.visit.text).toBeUndefined()
-  expect(refused.cause).toContain('Deployment default/web get more requests than their CPU')
+  expect(refused.cause).toContain('Deployment `web` get more requests than their CPU')
 })
 
 test('after a wait, the strip counts only new visits, which fail about as often as the traffic', () => {

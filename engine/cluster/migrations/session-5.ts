@@ -1,5 +1,5 @@
 /**
- * Migrates a share link or a saved session to version 17. Version 5 has the standard names for its keys and facts. A
+ * Migrates a share link or a saved session to version 18. Version 5 has the standard names for its keys and facts. A
  * session records the user's actions on a simulated cluster, each as a fact.
  *
  * Version 2 added the facts `machine/added` and `images/configured`, version 3 `controllers` and more faults, and version 4 the terminal
@@ -12,7 +12,7 @@
  * and connections to unused Service addresses. Version 14 added the fact `files/imported`, and the preset `laptop`.
  * Version 15 added the fact `faults/isolated`, and `exitCode` and `kubectlImages` in the settings of images.
  * Version 16 added the fact `search/ended`, and the optional `hostsSearches` of an entered line.
- * Version 17 corrected procedures, such as the restore of etcd.
+ * Version 17 corrected procedures, such as the restore of etcd. Version 18 added the optional `showsShop` of an entered line.
  */
 import { type LegacyFact, migrateFact } from './format-6/facts.ts'
 
@@ -75,5 +75,5 @@ export function migrateSession(stored: StoredSession): object {
   let session = migrateToVersion8(stored)
   for (const [version, predecessors] of CORRECTIONS)
     if (predecessors.includes(session.version)) session = toCorrectedVersion(session, version, stored)
-  return session
+  return session.version === 17 ? { ...session, version: 18 } : session
 }

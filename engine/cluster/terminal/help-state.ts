@@ -10,6 +10,8 @@ export interface HelpSettings {
   readonly width?: number | undefined
   /** The host runs `kubefold check` itself (hosted-search.ts). */
   readonly hostsSearches?: true | undefined
+  /** The host shows what a customer of the course's shop sees, so `why` begins there. */
+  readonly showsShop?: true | undefined
 }
 
 const DEFAULT_WIDTH = 80
@@ -19,9 +21,11 @@ const MAX_WIDTH = 100
 export const helpWidthOf = ({ width = DEFAULT_WIDTH }: HelpSettings): number =>
   Math.min(Math.max(width, MIN_WIDTH), MAX_WIDTH)
 
-/** Other lines record no width, so that a session does not depend on the size of the window. */
-export const settingsForLine = ({ width, ...settings }: HelpSettings, line: string): HelpSettings =>
-  width && /\b(?:why|hint|help)\b/.test(line) ? { ...settings, width: Math.round(width) } : settings
+/** Other lines record nothing about the layout, so that a session does not depend on the window. */
+export function settingsForLine({ width, showsShop, ...settings }: HelpSettings, line: string): HelpSettings {
+  if (!/\b(?:why|hint|help)\b/.test(line)) return settings
+  return { ...settings, ...(width && { width: Math.round(width) }), ...(showsShop && { showsShop }) }
+}
 
 export interface HelpCounts {
   readonly why: number

@@ -239,15 +239,18 @@ function onLine(world: World, name: string, line: string): World {
 }
 
 function withSettingsOf(world: World, fact: Extract<UserFact, { readonly type: 'line/entered' }>): World {
-  const { terminal: name, inPause, language, help, width, hostsSearches } = fact
+  const { terminal: name, inPause, language, help, width, hostsSearches, showsShop } = fact
   const terminal = terminalOf(world, name)
   const isSame =
     terminal.inPause === inPause &&
     terminal.language === language &&
     terminal.help === help &&
     terminal.width === width &&
-    terminal.hostsSearches === hostsSearches
-  return isSame ? world : withTerminal(world, name, { ...terminal, inPause, language, help, width, hostsSearches })
+    terminal.hostsSearches === hostsSearches &&
+    terminal.showsShop === showsShop
+  return isSame
+    ? world
+    : withTerminal(world, name, { ...terminal, inPause, language, help, width, hostsSearches, showsShop })
 }
 
 function onPress(world: World, name: string, press: 'interrupt' | 'endOfInput'): World {

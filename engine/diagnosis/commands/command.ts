@@ -299,6 +299,16 @@ const withShortOutput = (subject: CommandSubject): CommandSubject => ({
   output: subject.output.slice(-MAX_SEARCHED),
 })
 
+/** Undefined if the line sends no request. A client that prints nothing, and writes no file, has had no answer. */
+export function failedRequestChains(inquiry: Inquiry, subject: CommandSubject): readonly Chain[] | undefined {
+  const attempt = attemptsOf(inquiry, withShortOutput(subject)).find(clientOf)
+  if (!attempt) return undefined
+  const isSilent = subject.output.trim() === '' && !/ -\w*[oO] [^-]|>|&$/.test(subject.line)
+  const hasFailed =
+    isSilent || /\^C|^000\b/m.test(subject.output) || isFailureOfContainer(subject.output) || hasQuietFailure(attempt)
+  return hasFailed ? networkClientChains(attempt) : []
+}
+
 export function commandChains(inquiry: Inquiry, given: CommandSubject): readonly Chain[] {
   const subject = withShortOutput(given)
   const { exitCode, output, notices = [] } = subject

@@ -23,6 +23,13 @@ export const referenceTo = (resource: ResourceName, { kind = '', metadata }: Kub
 export interface ClusterSubject {
   readonly type: 'cluster'
   readonly namespace?: string
+  /** What the user is watching. Its failures come first. */
+  readonly watched?: readonly ClientsSubject[]
+}
+
+/** Why the requests of the running traffic fail, or those of a customer of the course's shop. */
+interface ClientsSubject {
+  readonly type: 'traffic' | 'shop'
 }
 
 /** Why an object is not healthy, or does not go away. */
@@ -102,6 +109,7 @@ export interface CommandSubject {
 
 export type Subject =
   | ClusterSubject
+  | ClientsSubject
   | ObjectSubject
   | RequestSubject
   | RefusalSubject

@@ -1,6 +1,6 @@
 /** What a question examined, and what it found. */
 import { type Chain, rootOf } from '../model/chain.ts'
-import type { ObjectReference, Subject } from '../model/subject.ts'
+import type { ClusterSubject, ObjectReference, Subject } from '../model/subject.ts'
 
 /** What was examined: one subject, the objects that share a name, or all objects of a kind. */
 export type Topic =
@@ -23,6 +23,13 @@ export interface Findings {
   /** The problems of the cluster, if the cause of a failed command is unknown, or an object has none of its own. */
   readonly clusterProblems?: readonly Chain[]
 }
+
+/** The cluster as its user sees it: with its traffic, and with the shop if the host shows that. */
+export const watchedCluster = (namespace?: string, showsShop = false): ClusterSubject => ({
+  type: 'cluster',
+  ...(namespace && { namespace }),
+  watched: showsShop ? [{ type: 'shop' }, { type: 'traffic' }] : [{ type: 'traffic' }],
+})
 
 export const isKnown = (chain: Chain): boolean => rootOf(chain).cause.type !== 'unknown'
 

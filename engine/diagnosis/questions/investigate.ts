@@ -2,6 +2,7 @@
 
 import { isDeleting, keyFor } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
+import { destinationOfUrl } from '../../cluster/traffic/graph/destination.ts'
 import type { World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { isPodActive, isPodReady } from '../../kinds/core/pod/pod-state.ts'
@@ -15,7 +16,7 @@ import { storedObject } from '../refusals/sender.ts'
 import { allPodsOf } from '../workloads/failing-pods.ts'
 import { podsOfWorkloads, withFailedPods } from './all-clear.ts'
 import { findKind, findObjects, isVisibleIn, objectsOf } from './find-objects.ts'
-import { distinctChains, type Findings, isKnown, type Topic } from './findings.ts'
+import { distinctChains, type Findings, isKnown, type Topic, watchedCluster } from './findings.ts'
 import { isQuestionError, type Question, type QuestionError } from './question.ts'
 
 /** Where a question is asked. */
@@ -54,7 +55,7 @@ function surveyedChainsOf(world: World, objects: readonly ObjectReference[]): re
     asked.some(
       (one) => one.resource === object?.resource && one.namespace === object.namespace && one.name === object.name,
     )
-  return diagnose(world, { type: 'cluster', namespace }).filter((chain) => chain.some(isAsked))
+  return diagnose(world, watchedCluster(namespace)).filter((chain) => chain.some(isAsked))
 }
 
 export function findingsAbout(world: World, topic: Topic, objects: readonly ObjectReference[]): Findings {
@@ -156,12 +157,20 @@ function senderOf(world: World, word: string, namespace: string): ObjectReferenc
 
 const POLICIES = 'networkpolicies.networking.k8s.io'
 
+function isOverloadOf(url: string, chain: Chain): boolean {
+  const { cause } = chain[0]!
+  const isSameHost = cause.type === 'traffic-fails' && destinationOfUrl(cause.url).host === destinationOfUrl(url).host
+  return isSameHost && rootOf(chain).cause.type === 'server-cannot-keep-up'
+}
+
 function aboutRequest(world: World, url: string, question: Question, place: Place): Outcome {
   if (question.event) return { error: 'event-without-pod' }
   const namespace = question.namespace ?? place.namespace
   const from = question.from ? senderOf(world, question.from, namespace) : place.host
   if (from && isQuestionError(from)) return from
   const findings = findingsOf(world, { type: 'request', url, namespace, ...(from && { from }) })
+  const underLoad = diagnose(world, { type: 'traffic' }).filter((chain) => isOverloadOf(url, chain))
+  if (underLoad.length > 0) return { ...findings, chains: [...underLoad, ...findings.chains] }
   // The user may be asking why a policy does not stop the request.
   const [policy] = findings.chains.length > 0 ? [] : listObjects(world.server.store, POLICIES)
   return policy ? { ...findings, observations: observationsOf(world, [referenceTo(POLICIES, policy)]) } : findings
@@ -183,7 +192,6 @@ export function investigate(world: World, question: Question, place: Place): Out
   if (url) return aboutRequest(world, url, question, place)
   if (from !== undefined) return { error: 'from-without-address' }
   if (file !== undefined) return aboutFile(world, file, place)
-  if (words.length === 0)
-    return withFailedPods(world, findingsOf(world, { type: 'cluster', ...(namespace && { namespace }) }), namespace)
+  if (words.length === 0) return withFailedPods(world, findingsOf(world, watchedCluster(namespace)), namespace)
   return aboutWords(world, question, namespace ?? place.namespace)
 }

@@ -39,9 +39,10 @@ export const objectsIn = (world: World, chain: Chain): readonly ObjectReference[
 export function symptomSubjects(world: World, topic: Topic, chain: Chain): readonly Subject[] {
   const asked = topic.type === 'request' || topic.type === 'command' ? followedSubjects(world, topic) : []
   const key = faultKey(world, chain)
-  const requests = asked
-    .filter(({ type }) => type === 'request' || type === 'refusal')
-    .filter((subject) => diagnose(world, subject).some((found) => faultKey(world, found) === key))
+  const watched = (topic.type === 'cluster' && topic.watched) || []
+  const requests = [...watched, ...asked.filter(({ type }) => type === 'request' || type === 'refusal')].filter(
+    (subject) => diagnose(world, subject).some((found) => faultKey(world, found) === key),
+  )
   return [...requests.slice(0, 1), ...objectsIn(world, chain).map((object): Subject => ({ type: 'object', object }))]
 }
 

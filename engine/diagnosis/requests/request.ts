@@ -37,7 +37,7 @@ function destinationOf({ url, hostHeader }: RequestSubject): Destination | undef
 }
 
 /** A node reaches cluster IPs and Pod IPs, but it does not ask the cluster DNS. */
-function whyFailsFromNode(
+export function whyFailsFromNode(
   inquiry: Inquiry,
   node: string,
   namespace: string,

@@ -2,8 +2,9 @@
 
 import { listObjects } from '../../etcd/store.ts'
 import { groupBy } from '../../std/group-by.ts'
+import { distinctBy } from '../../std/lists.ts'
 import { isTransient } from '../model/cause.ts'
-import { type Chain, type Inquiry, rootOf } from '../model/chain.ts'
+import { type Chain, type Inquiry, isFault, rootOf } from '../model/chain.ts'
 import type { ClusterSubject } from '../model/subject.ts'
 import { isApiServerUp } from '../nodes/control-plane.ts'
 import { infrastructureChains } from '../nodes/node.ts'
@@ -17,7 +18,7 @@ const clusterWide = (chains: readonly Chain[], stage: Stage): readonly Finding[]
   chains.map((chain) => ({ chain, stage, depth: 0, isIsolated: false }))
 
 /** The arguments of a cause may name the Pod in which it was seen, so they count only where there is no field. */
-function rootKey({ chain }: Finding): string {
+function rootKey(chain: Chain): string {
   const { cause, object, field } = rootOf(chain)
   return JSON.stringify([cause.type, object?.resource, object?.namespace, object?.name, object ? field : cause])
 }
@@ -36,11 +37,11 @@ function byRank(one: Finding, other: Finding): number {
 
 /** A root cause has the rank of its most urgent finding, and the chain that begins farthest from it. */
 const eachRootOnce = (findings: readonly Finding[]): readonly Chain[] =>
-  [...groupBy(findings.toSorted(byRank), rootKey).values()].map((same) =>
+  [...groupBy(findings.toSorted(byRank), ({ chain }) => rootKey(chain)).values()].map((same) =>
     same.map(({ chain }) => chain).reduce((longest, chain) => (chain.length > longest.length ? chain : longest)),
   )
 
-export function clusterChains(inquiry: Inquiry, { namespace }: ClusterSubject): readonly Chain[] {
+function surveyedChains(inquiry: Inquiry, namespace: string | undefined): readonly Chain[] {
   const { world } = inquiry
   const infrastructure = clusterWide(infrastructureChains(inquiry), 'infrastructure')
   // The objects are then as they were when it stopped, and no command could show them.
@@ -54,4 +55,16 @@ export function clusterChains(inquiry: Inquiry, { namespace }: ClusterSubject): 
     ...writeServiceFindings(world, graph, namespace),
   ])
   return chains.length > 0 ? chains : failingPodChains(inquiry, listObjects(world.server.store, 'pods', namespace))
+}
+
+/** It only repeats the symptom, or says to wait. The survey may know more. */
+const isVague = (chain: Chain): boolean =>
+  !isFault(chain) || ['unknown', 'http-error-status'].includes(rootOf(chain).cause.type)
+
+export function clusterChains(inquiry: Inquiry, { namespace, watched = [] }: ClusterSubject): readonly Chain[] {
+  const surveyed = surveyedChains(inquiry, namespace)
+  const seen = watched
+    .flatMap(inquiry.follow)
+    .filter((chain) => namespace === undefined || chain.some(({ object }) => object?.namespace === namespace))
+  return distinctBy([...seen.filter((chain) => !isVague(chain)), ...surveyed, ...seen.filter(isVague)], rootKey)
 }

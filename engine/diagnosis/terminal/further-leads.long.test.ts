@@ -28,7 +28,7 @@ test('a request to a node port reports the certificate of its own host', () => {
     'echo 172.18.0.3 a.example b.example | sudo tee -a /etc/hosts',
     60,
   ])
-  expect(answerTo(it, 'why https://a.example:30443/')).toMatch(/no such Secret.* is in namespace `kube-public`/)
+  expect(answerTo(it, 'why https://a.example:30443/')).toMatch(/no such Secret.* is one in namespace `kube-public`/)
   expect(answerTo(it, 'why https://b.example:30443/')).not.toContain('Secret')
   expect(answerTo(it, 'why http://a.example:30080/')).not.toContain('Secret')
 })

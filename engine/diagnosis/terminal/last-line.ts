@@ -3,18 +3,19 @@
 import type { RemoteShell } from '../../cluster/terminal/help-commands.ts'
 import { type EndedLine, INTERRUPTED } from '../../cluster/terminal/help-state.ts'
 import type { Terminal } from '../../cluster/terminal/terminal.ts'
-import { lastEndedLine, transcriptOf } from '../../cluster/terminal/typed-lines.ts'
+import { echoBefore, lastEndedLine, transcriptOf } from '../../cluster/terminal/typed-lines.ts'
 import { commandNamesOf } from '../../cluster/terminal/user-input.ts'
 import type { World } from '../../cluster/world.ts'
 import { isIdle, MAIN_TASK } from '../../shell/state.ts'
 import { getOwn } from '../../std/own.ts'
+import { failedRequestChains } from '../commands/command.ts'
 import { isCorrectionOf } from '../commands/correction.ts'
 import { EXPANSION } from '../commands/line.ts'
-import { diagnose } from '../diagnose.ts'
+import { diagnose, inquiryInto } from '../diagnose.ts'
 import type { CommandSubject, Subject } from '../model/subject.ts'
 import { observationsAfter } from '../observations/observations.ts'
 import { withFailedPods } from '../questions/all-clear.ts'
-import { type Findings, isKnown } from '../questions/findings.ts'
+import { type Findings, isKnown, watchedCluster } from '../questions/findings.ts'
 import { currentNamespace, hostNamed, localFiles, remoteFiles } from './workstation.ts'
 
 export const hasFailed = ({ exitCode }: Pick<EndedLine, 'exitCode'>): boolean =>
@@ -49,13 +50,29 @@ export interface TerminalFindings extends Findings {
   readonly topic: Subject
 }
 
+/** A user often looks around with a few commands before asking. */
+const RECENT_LINES = 5
+
+/** The latest request among the recent lines, if it failed or was interrupted, and would fail again. */
+function recentRequestFindings(world: World, terminal: Terminal, last: EndedLine): TerminalFindings | undefined {
+  let echo: number | undefined = last.echo
+  for (let count = 0; count < RECENT_LINES && echo !== undefined; count++) {
+    // Only the last line's exit code is kept, so the output has to show a failure.
+    const topic = commandSubject(world, terminal, { echo, exitCode: 0 }, undefined)
+    const chains = topic && failedRequestChains(inquiryInto(world, topic), topic)
+    if (topic && chains) return chains.length > 0 ? { topic: { ...topic, exitCode: 1 }, chains } : undefined
+    echo = echoBefore(terminal, echo)
+  }
+  return undefined
+}
+
 export function findingsAfter(
   world: World,
   terminal: Terminal,
   ended: EndedLine | undefined,
   remote?: RemoteShell,
 ): TerminalFindings {
-  const cluster: Subject = { type: 'cluster' }
+  const cluster = watchedCluster(undefined, terminal.showsShop)
   const command = ended && commandSubject(world, terminal, ended, remote)
   const chains = command ? diagnose(world, command) : []
   if (command && chains.some(isKnown)) return { topic: command, chains }
@@ -63,6 +80,8 @@ export function findingsAfter(
   // A failed line without a chain gave an answer, as `grep` does when nothing matches.
   if (command && hasFailed(command) && chains.length > 0) return { topic: command, chains, clusterProblems: problems }
   if (problems.length > 0) return { topic: cluster, chains: problems }
+  const ofRequest = ended && !remote && recentRequestFindings(world, terminal, ended)
+  if (ofRequest) return ofRequest
   const observations = observationsAfter(world, command, command?.namespace ?? currentNamespace(world, terminal))
   return withFailedPods(world, { topic: cluster, chains: [], observations }, undefined)
 }

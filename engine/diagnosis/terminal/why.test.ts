@@ -56,7 +56,7 @@ describe('why alone', () => {
     for (const line of ['', '# note', 'hint', 'help', 'why --help', 'why pod/box', 'why --nonsense']) it.run(line)
     expect(clusterFrom(loadWorld(saveWorld(it.world()))).run('why | cat').out).toBe(first)
     it.run('ls')
-    expect(subjectOf(it)).toEqual({ type: 'cluster' })
+    expect(subjectOf(it)).toEqual({ type: 'cluster', watched: [{ type: 'traffic' }] })
   })
 
   test("sees a here-document, the output, the files and the context's namespace", () => {
@@ -229,7 +229,7 @@ test('the exit code alone does not decide whether a line is explained', () => {
   it.run('kubectl get pod bxo | cat')
   expect(subjectOf(it)).toMatchObject({ type: 'command', exitCode: 0 })
   it.run('echo a | grep b')
-  expect(subjectOf(it)).toEqual({ type: 'cluster' })
+  expect(subjectOf(it)).toEqual({ type: 'cluster', watched: [{ type: 'traffic' }] })
 })
 
 test('where hints are counted, an answer names one cause', () => {

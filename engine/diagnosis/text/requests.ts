@@ -2,6 +2,7 @@
 
 import type { RequestCause } from '../model/causes/requests.ts'
 import type { CauseTexts } from './cause-text.ts'
+import { CLIENT_TEXTS } from './requests/clients.ts'
 import { CONNECTION_TEXTS } from './requests/connections.ts'
 import { NAME_TEXTS } from './requests/names.ts'
 import { NETWORK_POLICY_TEXTS } from './requests/network-policies.ts'
@@ -13,5 +14,6 @@ export const REQUEST_TEXTS: CauseTexts<RequestCause> = {
   ...NAME_TEXTS,
   ...NETWORK_POLICY_TEXTS,
   ...ROUTING_TEXTS,
+  ...CLIENT_TEXTS,
   ...CONNECTION_TEXTS,
 }

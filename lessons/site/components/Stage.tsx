@@ -442,7 +442,10 @@ export function Stage(props: StageProps) {
   const isInProject = isProject(props.origin.preset)
   const hasShop = useShopOfLesson(props.shop ?? false, props.exercise) || isInProject
   const isTerminalOnly = strict ? !showsFiles : isFolded
-  useEffect(() => changeHelpSettings({ language, isWithheld: withholdsHelp }), [withholdsHelp])
+  useEffect(
+    () => changeHelpSettings({ language, isWithheld: withholdsHelp, showsShop: hasShop }),
+    [withholdsHelp, hasShop],
+  )
   useEffect(() => {
     void openForPage(free ? { ...props, origin: { ...props.origin, hasNotes: true } } : props)
     return closeClusters

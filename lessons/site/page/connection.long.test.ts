@@ -27,7 +27,7 @@ const sessionOf = (preset: string, ...lines: string[]) => {
     factCount: 1,
     fact: { type: 'line/entered', terminal: 'main', line },
   }))
-  return { version: 17, preset, seed: 1, until: 1, actions }
+  return { version: 18, preset, seed: 1, until: 1, actions }
 }
 
 function stubBrowser() {

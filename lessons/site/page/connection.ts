@@ -101,6 +101,7 @@ interface PageHelp {
   readonly isWithheld: boolean
   /** The page answers `hint`. */
   readonly hasHints: boolean
+  readonly showsShop?: boolean
 }
 
 export const INITIAL_STATE: UiState = {
@@ -197,11 +198,16 @@ export const printNote = (terminal: TerminalName, text: string): void =>
   print(terminal, [{ stream: 'note', text: `${text.trim().replace(/\p{Cc}/gu, ' ')}\n` }], false)
 
 function sendHelpSettings(): void {
-  const { language, isWithheld, hasHints } = pageHelp
+  const { language, isWithheld, hasHints, showsShop } = pageHelp
   const help = isWithheld ? 'withheld' : hasHints ? 'hints' : undefined
   sendCommand({
     type: 'setHelp',
-    settings: { ...(language !== 'en' && { language }), ...(help && { help }), hostsSearches: true },
+    settings: {
+      ...(language !== 'en' && { language }),
+      ...(help && { help }),
+      ...(showsShop && { showsShop }),
+      hostsSearches: true,
+    },
   })
 }
 

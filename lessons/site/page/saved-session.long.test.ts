@@ -6,7 +6,7 @@ import { deleteOtherSessions, openSlot } from './saved-session.ts'
 import { type StorageProblem, watchStorageProblem } from './storage.ts'
 
 const session = (...lines: string[]): ReplayRecording => ({
-  version: 17,
+  version: 18,
   preset: 'one-node',
   seed: 1,
   until: 100,

@@ -18,7 +18,7 @@ afterEach(() => {
 })
 
 const session = (preset, line, until = 9) => ({
-  version: 17,
+  version: 18,
   preset,
   seed: 1,
   until,

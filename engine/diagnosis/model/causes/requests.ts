@@ -153,4 +153,14 @@ export type ConnectionCause =
   | Of<'http-error-status', { pod: string; path: string; status: number }>
   | Of<'request-url-invalid', { url: string }>
 
-export type RequestCause = ServiceCause | NameCause | NetworkPolicyCause | RoutingCause | ConnectionCause
+export const SERVER_LIMITS = ['cpu-saturated', 'workers-busy', 'too-many-connections', 'hung', 'slow-server'] as const
+
+/** What the running traffic and the customers of the course's shop meet. */
+export type ClientCause =
+  | Of<'traffic-fails', { url: string; percent: number }>
+  | Of<'server-cannot-keep-up', { limit: (typeof SERVER_LIMITS)[number] }>
+  | Of<'shop-visit-fails', unknown>
+  | Of<'shop-without-cluster-ip', { alias: string | undefined }>
+  | Of<'shop-runs-other-program', { pod: string; image: string }>
+
+export type RequestCause = ClientCause | ServiceCause | NameCause | NetworkPolicyCause | RoutingCause | ConnectionCause

@@ -4,6 +4,7 @@ import { type KubeObject, keyFor } from '../../../api/object.ts'
 import { podTemplatePathOf } from '../../../api/pod-template.ts'
 import { matchesSelector } from '../../../api/selector.ts'
 import type { NetworkPolicy, Pod } from '../../../api/types.generated.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../api/well-known-names.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'
 import { getObject, listObjects } from '../../../etcd/store.ts'
 import { selectsPod } from '../../../node/network/network-policy.ts'
@@ -26,7 +27,9 @@ function policyEndOf(world: World, pod: Pod | undefined): PolicyEnd | undefined 
   const policies = listObjects(storeOf(world), POLICIES, namespace) as readonly NetworkPolicy[]
   return {
     pod,
-    namespaceLabels: getObject(storeOf(world), 'namespaces', namespace)?.metadata.labels,
+    namespaceLabels: getObject(storeOf(world), 'namespaces', namespace)?.metadata.labels ?? {
+      [NAMESPACE_NAME_LABEL]: namespace,
+    },
     policies: policies.filter((policy) => selectsPod(policy, pod)),
     workload: topWorkloadOf(world, pod),
     controller: controllingWorkload(world, pod),

@@ -3,17 +3,16 @@
 import { isDeleting } from '../../../../engine/api/object.ts'
 import type { Pod } from '../../../../engine/api/types.generated.ts'
 import { newTerminal } from '../../../../engine/cluster/terminal/terminal.ts'
-import { entryLocation } from '../../../../engine/cluster/traffic/observer/entry.ts'
 import { type World, withTerminal } from '../../../../engine/cluster/world.ts'
 import { diagnose } from '../../../../engine/diagnosis/diagnose.ts'
-import { type Chain, rootOf } from '../../../../engine/diagnosis/model/chain.ts'
+import { rootOf } from '../../../../engine/diagnosis/model/chain.ts'
+import { wordpressImage } from '../../../../engine/diagnosis/model/shop.ts'
 import type { Subject } from '../../../../engine/diagnosis/model/subject.ts'
 import { wordingOf } from '../../../../engine/diagnosis/text/texts.ts'
 import type { HttpResponse } from '../../../../engine/std/http.ts'
-import { serverLoads } from '../../../../engine/traffic/statistics.ts'
 import { countOrders, settingOf } from '../../../../exercises/project/trials/orders.ts'
-import { kubectl, podsBehind, SHOP_PORTS, shopPods, shopService } from '../../../../exercises/project/trials/shop.ts'
-import { type ShopVisit, visitOf, visitShop, wordpressImage } from '../../../../exercises/project/visit.ts'
+import { podsBehind, SHOP_PORTS, shopPods } from '../../../../exercises/project/trials/shop.ts'
+import { type ShopVisit, visitOf, visitShop } from '../../../../exercises/project/visit.ts'
 import type { Language } from '../../page/strings.ts'
 import type { TimedVisit } from './recent-visits.ts'
 import { STOREFRONT_STRINGS } from './strings.ts'
@@ -31,36 +30,19 @@ function databaseUrl(world: World): string {
 }
 
 /** The connection that failed: that of WordPress to its database, or the customer's. */
-function failedRequest(world: World, { outcome, pod }: ShopVisit): Subject | undefined {
+function failedRequest(world: World, { outcome, pod }: ShopVisit): Subject {
   if (outcome === 'database-error' && pod !== undefined) {
     const from = { resource: 'pods', kind: 'Pod', namespace: 'default', name: pod }
     return { type: 'request', url: databaseUrl(world), from }
   }
-  const entry = entryLocation(world)
-  if (entry?.kind !== 'machine') return undefined
-  const from = { resource: 'nodes', kind: 'Node', name: entry.node }
-  return { type: 'request', url: `http://${shopService(world, 'web')?.spec.clusterIP}/`, from }
+  return { type: 'shop' }
 }
-
-const isAboutPolicy = (chain: Chain): boolean => chain.some(({ cause }) => cause.type === 'policy-blocks-connection')
-
-const overloadedWorkload = ({ traffic }: World): string | undefined =>
-  traffic &&
-  serverLoads(traffic).find(({ rate, capacity, bottleneck }) => bottleneck === 'cpu-saturated' && rate > capacity)
-    ?.workload
 
 function causeOf(world: World, visit: ShopVisit, language: Language): string | undefined {
   if (visit.policy !== undefined) return STOREFRONT_STRINGS[language].blocked(visit.policy)
-  const alias = shopService(world, 'web')?.spec.externalName
-  if (alias !== undefined) return STOREFRONT_STRINGS[language].externalName(alias)
-  const overloaded = visit.outcome === 'http-error' ? overloadedWorkload(world) : undefined
-  if (overloaded !== undefined) return STOREFRONT_STRINGS[language].overloaded(overloaded)
-  const request = failedRequest(world, visit)
-  if (!request) return undefined
-  let chains = diagnose(world, request)
-  // The customer's request is diagnosed from a node, which a policy may block although it admits the customer.
-  if (visit.outcome !== 'database-error' && chains.some(isAboutPolicy))
-    chains = diagnose(kubectl(world, 'delete', 'networkpolicies', '--all').world, request)
+  const ofLoad =
+    visit.outcome === 'http-error' || visit.outcome === 'timeout' ? diagnose(world, { type: 'traffic' }) : []
+  const chains = [...diagnose(world, failedRequest(world, visit)), ...ofLoad]
   const root = chains.map(rootOf).find(({ cause }) => cause.type !== 'unknown')
   // The general text advises a new attempt, which the page makes by itself.
   if (root?.cause.type === 'service-rules-updating') return STOREFRONT_STRINGS[language].rulesUpdating

@@ -30,10 +30,6 @@ const EN = {
   rulesUpdating: 'The Pods behind a Service have just changed, and the nodes do not know it yet.',
   blocked: (policy: string) =>
     `NetworkPolicy \`${policy}\` isolates \`web\`, and no rule admits a customer from another namespace.`,
-  externalName: (alias: string) =>
-    `Service \`web\` is of type \`ExternalName\`: a DNS alias of \`${alias}\`, without a cluster IP. This window does not follow an alias.`,
-  overloaded: (workload: string) =>
-    `The Pods of ${workload} get more requests than their CPU can serve, so requests queue until there is no room.`,
   failed: 'The shop could not be visited.',
 }
 
@@ -65,9 +61,6 @@ const ZH_CN: StorefrontStrings = {
   noService: '这是顾客看到的页面。还没有 Service `web`：请运行 `kubectl apply -f shop`。',
   rulesUpdating: 'Service 背后的 Pod 刚刚发生变化，各节点还不知道。',
   blocked: (policy) => `NetworkPolicy \`${policy}\` 隔离了 \`web\`，而且没有规则放行来自其他命名空间的顾客。`,
-  externalName: (alias) =>
-    `Service \`web\` 的类型是 \`ExternalName\`：它是 \`${alias}\` 的 DNS 别名，没有集群 IP。此窗口不会跟随别名。`,
-  overloaded: (workload) => `${workload} 的 Pod 收到的请求超出了其 CPU 的处理能力，请求不断排队，直到队列占满。`,
   failed: '无法访问网店。',
 }
 
