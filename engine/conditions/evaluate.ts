@@ -176,6 +176,7 @@ function storeInputsOf(
     ...(bansPodSpecs ? READ_FOR_FUTURE_PODS : []),
     ...(uses('can', 'permissions') ? AUTHORIZATION_INPUTS : []),
     ...(uses('clients', 'destinations') ? READ_FOR_OPEN_PATHS : []),
+    ...(uses('runningPods') && uses('ready') ? ['pods'] : []),
     ...(uses('rolledOut') ? WORKLOAD_RESOURCES : []),
   ]
   return ({ world }) => resources.map((resource) => collectionOf(world.server.store, resource))

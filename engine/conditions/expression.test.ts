@@ -23,6 +23,7 @@ test.each([
   ['pods.all(p, dyn(p).metadata.labels.events)', 'Secret', false],
   ["objects('secrets').size() > 0", 'Secret', true],
   ['runningPods().size() > 0', 'Secret', false],
+  ['runningPods().all(p, ready(p))', 'Pod', true],
   ['ready', 'Secret', true],
   ['pods.all(p, ready(p))', 'Secret', false],
   ['services.all(s, ready(s))', 'Secret', true],

@@ -76,7 +76,7 @@ function hasLeftNode(start: World, world: World, workload: KubeObject, { spec }:
   return !nodes.includes(spec.nodeName) && nodes.some((node) => !formerNodes.includes(node))
 }
 
-const mountedPartOf = ({ subPath, subPathExpr }: VolumeMount): string => subPath ?? subPathExpr ?? ''
+const mountedPartOf = ({ subPath, subPathExpr }: VolumeMount): string => subPath || subPathExpr || ''
 
 /** Whether the Pods that have replaced this one mount another claim, or another part of it. They may mount it at another path. */
 function hasLeftClaim(
@@ -89,22 +89,22 @@ function hasLeftClaim(
   const { claim, mount } = storage
   const pathInVolume = (holder: VolumeMount): string =>
     normalizePath(mountedPartOf(holder) + normalizePath(directory).slice(normalizePath(holder.mountPath).length))
-  const keepsMount = ({ metadata, spec }: Pod): boolean => {
+  const keepsDirectory = ({ metadata, spec }: Pod): boolean => {
     const volumes = (spec.volumes ?? []).filter((volume) => claimNameOf(metadata.name, volume) === claim.metadata.name)
     const sameContainer = spec.containers.find(({ name }) => name === container)
-    return (sameContainer ? [sameContainer] : spec.containers)
-      .flatMap(({ volumeMounts = [] }) => volumeMounts)
-      .filter(({ name }) => volumes.some((volume) => volume.name === name))
-      .some((later) =>
-        isWithinNormalized(directory, later.mountPath)
-          ? pathInVolume(later) === pathInVolume(mount)
-          : isWithinNormalized(pathInVolume(mount), mountedPartOf(later)),
+    const isOfClaim = ({ name }: VolumeMount): boolean => volumes.some((volume) => volume.name === name)
+    return (sameContainer ? [sameContainer] : spec.containers).some((successor) => {
+      const holder = mountHolding(successor, directory)
+      if (holder) return isOfClaim(holder) && pathInVolume(holder) === pathInVolume(mount)
+      return successor.volumeMounts?.some(
+        (other) => isOfClaim(other) && isWithinNormalized(pathInVolume(mount), mountedPartOf(other)),
       )
+    })
   }
   const successors = podsOf(world, workload).filter(
     ({ metadata }) => workload.kind !== 'StatefulSet' || metadata.name === pod.metadata.name,
   )
-  return successors.some(({ status }) => status?.phase === 'Running') && !successors.some(keepsMount)
+  return successors.some(({ status }) => status?.phase === 'Running') && !successors.some(keepsDirectory)
 }
 
 /** The replicas at the start of the run, each with its workload. */

@@ -27,7 +27,7 @@ export function recordStepStart(run: CheckRun, { name }: Step): void {
 export function restartReaction(run: CheckRun): void {
   const { world, statesBefore } = run
   const reaction = awaitsSlowEffects(run) ? reactionTo(world) : reactionUntil(world.now + REACTION_TIME)
-  run.disturbance = { reaction, start: world, statesBefore }
+  run.disturbance = { reaction, statesBefore }
 }
 
 /** Call it just before a step or a fault changes the cluster. */
@@ -47,9 +47,11 @@ export function beginDisturbance(run: CheckRun): void {
 const generationsIn = (world: World): readonly (number | undefined)[] =>
   allWorkloads({ world }).map(({ metadata }) => metadata.generation)
 
-/** A script that keeps changing workloads never lets the cluster finish. */
-const hasNewBackgroundWork = ({ start }: Disturbance, world: World): boolean =>
-  start !== undefined && hasBackgroundCommand(world) && !isSameList(generationsIn(start), generationsIn(world))
+/** A script that still changes workloads after the first minute never lets the cluster finish. */
+const hasNewBackgroundWork = ({ extendedIn }: Disturbance, world: World): boolean =>
+  extendedIn !== undefined &&
+  hasBackgroundCommand(world) &&
+  !isSameList(generationsIn(extendedIn), generationsIn(world))
 
 function remainderOf<Pending extends Disturbance>(
   run: CheckRun,
@@ -60,7 +62,7 @@ function remainderOf<Pending extends Disturbance>(
   if (!pending || time < pending.reaction.until) return pending
   const reaction =
     awaitsSlowEffects(run) && !hasNewBackgroundWork(pending, world) && reactionAfter(pending.reaction, world, time)
-  return reaction ? { ...pending, reaction } : undefined
+  return reaction ? { ...pending, reaction, extendedIn: world } : undefined
 }
 
 /** Ends or extends the reactions, once everything has happened that was due at `time`. `world` is the state then. */

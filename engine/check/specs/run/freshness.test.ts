@@ -113,7 +113,7 @@ test.each([
   ],
   [
     'a long preStop hook, beside a command in the background',
-    "{run: 'sleep 600 &'}, {run: kubectl create quota none --hard=pods=0}, {run: kubectl delete pods --all --wait=false}",
+    "{run: 'sleep 600 &'}, {run: '(sleep 5; kubectl scale deploy/web --replicas=0) &'}",
     'always: runningPods().size() > 0',
     { pod: 'terminationGracePeriodSeconds: 200', container: 'lifecycle: {preStop: {sleep: {seconds: 190}}}' },
   ],

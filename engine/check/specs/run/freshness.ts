@@ -27,8 +27,8 @@ import { satisfiedItemsIn } from './satisfaction.ts'
 /** What the cluster is still reacting to. It is replaced and never changed, because copies of a run share it. */
 export interface Disturbance {
   readonly reaction: Reaction
-  /** The state in which the reaction began. */
-  readonly start?: World
+  /** The state in which the reaction was last extended. */
+  readonly extendedIn?: World
   /** The state before each of the latest steps and faults whose reactions overlap. */
   readonly statesBefore: readonly Snapshot[]
 }

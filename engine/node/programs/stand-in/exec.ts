@@ -14,7 +14,7 @@ import { probedRequestOf } from './probed-request.ts'
 import { runsToCompletion } from './server.ts'
 import { hasStarted } from './started.ts'
 
-/** The start-up time of a Job is that of its work. */
+/** A Job works during its `startup` time, so its probes pass from the start. */
 function isUp(host: NodeHost): boolean {
   const { podRecord, running } = host.nodeState()
   return hasStarted(processById(podRecord.processes, running.id)?.state) || runsToCompletion(host.nodeState())

@@ -232,6 +232,7 @@ test.each([
 test.each([
   ['mountPath: /data, subPath: v2', 'broken'],
   ['mountPath: /data, subPathExpr: v2', 'broken'],
+  ['mountPath: /data}, {name: d, mountPath: /data/db, subPath: v2', 'broken'],
   ['mountPath: /data/db', 'broken'],
   ['mountPath: /data/db, subPath: db', 'held'],
   [
