@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest'
+import { slowLoadBalancers } from '../../engine/check/risks/operations/load-balancers.ts'
+import { registryOutages } from '../../engine/check/risks/operations/registry-outages.ts'
 import { rollouts } from '../../engine/check/risks/operations/rollouts.ts'
-import { expectSavedCheckToProve, risksIn } from './fixtures.ts'
-import { budget, deployment, filesOf, fixesOfType, riskOfType, SERVER, service } from './operations-fixtures.ts'
+import { expectSavedCheckToProve, fixedFiles, risksIn } from './fixtures.ts'
+import { budget, deployment, filesOf, fixesOfType, object, riskOfType, SERVER, service } from './operations-fixtures.ts'
 
 test('a slow load balancer loses requests under externalTrafficPolicy: Local, and a TCP probe misses a hang', async () => {
   const files = filesOf(
@@ -43,4 +45,55 @@ test('a sidecar without a preStop hook exits while the server still calls it thr
   const files = filesOf(deployment('web', { pod: { containers } }), service('web'), budget('web'))
   const found = await risksIn(files, { families: [rollouts] })
   expect(fixesOfType(found, 'sidecar-exits-first')).toEqual({ web: 'give container "proxy" a preStop sleep of 10s' })
+})
+
+test.each([[['sleep', '10']], [['sh', '-c', 'sleep 10']]])(
+  'the hook %j counts as a sleep, and a fix lengthens it',
+  async (command) => {
+    const files = filesOf(
+      deployment('web', { container: { ...SERVER, lifecycle: { preStop: { exec: { command } } } } }),
+      service('web', { type: 'LoadBalancer', externalTrafficPolicy: 'Local' }),
+    )
+    const found = await risksIn(files, { families: [slowLoadBalancers] })
+    const risk = riskOfType(found, 'slow-load-balancer')!
+    expect(risk.cause).toContain('web stops after 10s')
+    expect(fixedFiles(files, found, risk)['app.yaml']).toContain(JSON.stringify(command).replace('10', '20'))
+  },
+)
+
+const guarded = (podSelector: object, container: object = SERVER) =>
+  filesOf(
+    deployment('web', { container }),
+    service('web'),
+    object('networking.k8s.io/v1', 'NetworkPolicy', 'guard', {
+      spec: { podSelector: {}, ingress: [{ from: [{ podSelector }] }] },
+    }),
+  )
+
+test('behind a policy that admits the namespace, requests come from Pods, and find only real risks', async () => {
+  const families = [rollouts, registryOutages]
+  const { report } = await risksIn(guarded({}), { families })
+  expect(report.model.setup.traffic).toMatchObject([{ from: 'app=web' }])
+  expect(report.experiments.map(({ verdict }) => verdict)).toEqual(['survived', 'survived'])
+
+  const weak = guarded({}, { ...SERVER, lifecycle: undefined })
+  const found = await risksIn(weak, { families })
+  await expectSavedCheckToProve(weak, found, riskOfType(found, 'no-pre-stop')!)
+})
+
+test.each([
+  [
+    'a policy',
+    guarded({ matchLabels: { app: 'proxy' } }),
+    /no simulated client may reach it\. .*NetworkPolicy "guard"/,
+  ],
+  [
+    'a port',
+    filesOf(deployment('web', { container: { image: 'nginx:1.27' } }), service('web')),
+    /even without a fault\. .*8080.*\b80\b/,
+  ],
+])('if %s keeps all requests out, a note names that cause', async (_cause, files, note) => {
+  const { model } = (await risksIn(files, { families: [] })).report
+  expect(model.setup.traffic).toEqual([])
+  expect(model.notes).toEqual([expect.stringMatching(note)])
 })

@@ -17,7 +17,8 @@ import { ANY_HOST, hostOf, publishedAddressesOf, type ServedPort, schemeOf, serv
 import type { Member } from './members.ts'
 import { type Application, membersAt } from './named-calls.ts'
 import { requestPathOf } from './request-paths.ts'
-import { answersUsers, serversOf, unmodelledSettingsOf, workloadAt } from './route-tests.ts'
+import { answersUsers, failureOf, selectorTextOf, serversOf, unmodelledSettingsOf, workloadAt } from './route-tests.ts'
+import { unservedNote } from './unserved.ts'
 
 /** Its `world` has the model's rules. */
 export interface DescribedApplication extends Application {
@@ -129,7 +130,7 @@ function exposedEntries(application: DescribedApplication, firsts: readonly Memb
     const [preferred] = candidates
     const direct = candidates.flatMap((one) => one.direct ?? [])
     const chosen = [...candidates, ...direct].find(({ source }) => answersUsers(world, source))
-    if (preferred && !chosen) notes.push(unservedNote(preferred.entry.name))
+    if (preferred && !chosen) notes.push(unservedNote(world, (direct[0] ?? preferred).source, preferred.entry.name))
     if (chosen && direct.includes(chosen))
       notes.push(`The traffic of ${chosen.entry.name} goes to the Service behind it, because its own URL fails.`)
     return chosen && withModelledRoute(application, chosen, notes)
@@ -152,8 +153,19 @@ function exposedEntries(application: DescribedApplication, firsts: readonly Memb
   return [...published, ...balanced]
 }
 
-export const unservedNote = (name: string): string =>
-  `No traffic is sent to ${name}, because its requests fail even without a fault.`
+/** A NetworkPolicy that keeps the nodes out may admit the server's own Pods. A single one proves nothing, because it can reach itself. */
+function fromOwnPods(
+  { world }: Application,
+  { owner }: Member,
+  candidates: readonly Candidate[],
+): Candidate | undefined {
+  if (owner.replicas < 2) return undefined
+  const from = selectorTextOf(owner.labels)
+  return candidates
+    .filter(({ source }) => failureOf(world, source)?.reason === 'denied')
+    .map(({ entry, source }) => ({ entry: { ...entry, isOwnClient: true }, source: { ...source, from } }))
+    .find(({ source }) => answersUsers(world, source))
+}
 
 export function webhookEntryPoints({ index }: Application): readonly EntryPoint[] {
   const entryPoints = ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration']
@@ -208,9 +220,14 @@ export function inferredEntrances(
   for (const first of ordered.filter(isServing)) {
     if (reached.has(first.workload) || withoutUsers.has(first.workload)) continue
     const candidates = routesOf(application, first).flatMap((route) => serviceCandidates(application, first, route))
-    const served = candidates.find(({ source }) => answersUsers(world, source))
-    if (candidates[0] && !served) notes.push(unservedNote(candidates[0].entry.name))
+    const served =
+      candidates.find(({ source }) => answersUsers(world, source)) ?? fromOwnPods(application, first, candidates)
+    if (candidates[0] && !served) notes.push(unservedNote(world, candidates[0].source, candidates[0].entry.name))
     if (!served) continue
+    if (served.entry.isOwnClient)
+      notes.push(
+        `A NetworkPolicy guards ${served.entry.name}, so its own Pods stand in for the clients that it admits.`,
+      )
     chosen.push(served)
     for (const server of serversOf(world, served.source)) reached.add(workloadAt(server))
   }
@@ -239,6 +256,6 @@ export function statedEntrances(application: DescribedApplication, stated: reado
     const entry = { type: 'service' as const, name: host, workload: first.workload, place: first.owner.manifest.place }
     return { ...(inferred?.entry ?? entry), source: source.name }
   })
-  const notes = stated.filter((source) => !sources.includes(source)).map(({ url }) => unservedNote(url))
+  const notes = stated.filter((source) => !sources.includes(source)).map((source) => unservedNote(world, source))
   return { entryPoints, sources, notes }
 }

@@ -18,7 +18,7 @@ import type { Workload } from '../model/workload.ts'
 import { checkPreparer, type GeneratedCheckOptions, type PrepareCheck } from '../specs/generated-checks.ts'
 import { runOnce } from '../specs/run/run.ts'
 import { trafficResultsOf } from '../specs/verdicts/metrics/traffic-measurements.ts'
-import { type Entrances, inferredEntrances, statedEntrances, unservedNote, webhookEntryPoints } from './entry-points.ts'
+import { type Entrances, inferredEntrances, statedEntrances, webhookEntryPoints } from './entry-points.ts'
 import { type Member, membersOf } from './members.ts'
 import { type Application, membersAt, namedCallsOf } from './named-calls.ts'
 import { callNotes, routeNotes } from './notes.ts'
@@ -26,6 +26,7 @@ import { statedRequestPaths } from './request-paths.ts'
 import { type ModelRules, rulesOf } from './rules.ts'
 import { quorumOf, storeOf } from './state.ts'
 import { withTraces } from './traces/with-traces.ts'
+import { unservedNote } from './unserved.ts'
 import { type WorkingCall, workingCallsOf } from './working-calls.ts'
 import { writtenSource } from './written-settings.ts'
 
@@ -118,12 +119,16 @@ function withoutFailingSources(prepare: PrepareCheck, images: readonly JsonObjec
     const note = `No traffic is sent, because it does not fit the image rules: ${prepared.errors[0]!.message}`
     return { entryPoints: [], sources: [], notes: [note] }
   }
-  const results = trafficResultsOf(runOnce(prepared.check, prepared.initial, [])) ?? []
+  const run = runOnce(prepared.check, prepared.initial, [])
+  const results = trafficResultsOf(run) ?? []
   const failing = new Set(results.filter(({ failed }) => failed > 0).map(({ name }) => name))
   return {
     entryPoints: all.entryPoints.filter(({ source }) => !failing.has(source!)),
     sources: all.sources.filter(({ name }) => !failing.has(name)),
-    notes: [...all.notes, ...all.sources.filter(({ name }) => failing.has(name)).map(({ url }) => unservedNote(url))],
+    notes: [
+      ...all.notes,
+      ...all.sources.filter(({ name }) => failing.has(name)).map((one) => unservedNote(run.world, one)),
+    ],
   }
 }
 

@@ -6,6 +6,7 @@ import { workloadOf } from '../../cluster/traffic/workload.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { testRequests, testSourceOf } from '../../conditions/connections/requests.ts'
 import { listObjects } from '../../etcd/store.ts'
+import type { TrafficCause } from '../../traffic/graph.ts'
 import type { TrafficSource } from '../../traffic/settings.ts'
 import type { UnmodelledSetting } from '../findings/checks/unmodelled-setting.ts'
 import type { Manifest } from '../model/manifest.ts'
@@ -18,16 +19,24 @@ function isServed(world: World, source: TrafficSource): boolean {
   return successes > 0 && failures.length === 0
 }
 
+export const failureOf = (world: World, source: TrafficSource): TrafficCause | undefined =>
+  testRequests(world, { ...source, rate: 0 }).failures[0]?.cause
+
 export const answersUsers = (world: World, source: TrafficSource): boolean =>
   (source.from !== undefined || !hostMistake(world, source.url, undefined)) && isServed(world, source)
+
+export const selectorTextOf = (labels: object = {}): string =>
+  Object.entries(labels)
+    .map((label) => label.join('='))
+    .join(',')
 
 /** Undefined if no Pod of the workload runs, as for a CronJob. */
 export function answersWorkload(world: World, workload: string, namespace: string, url: string): boolean | undefined {
   if (hostMistake(world, url, namespace)) return false
   const pods = listObjects(storeOf(world), 'pods', namespace) as readonly Pod[]
   const pod = pods.find((one) => workloadOf(one) === workload && one.status?.phase === 'Running')
-  const labels = Object.entries(pod?.metadata.labels ?? {}).map((label) => label.join('='))
-  return labels.length === 0 ? undefined : isServed(world, testSourceOf(url, labels.join(',')))
+  const selector = selectorTextOf(pod?.metadata.labels)
+  return selector === '' ? undefined : isServed(world, testSourceOf(url, selector))
 }
 
 /** The containers that receive the requests of a source, or the calls that those cause. The first to receive them comes first. */

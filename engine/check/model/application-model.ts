@@ -41,6 +41,8 @@ export interface EntryPoint {
   readonly name: string
   /** The name of its source in `CheckSetup.traffic`. A webhook has none, because the API server calls it. */
   readonly source?: string
+  /** The Pods of `workload` send the requests, because a NetworkPolicy admits no other simulated client. */
+  readonly isOwnClient?: boolean
   readonly workload: string
   readonly place: Place
 }

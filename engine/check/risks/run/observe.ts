@@ -80,9 +80,13 @@ function awaitRecovery(run: CheckRun, monitor: RunMonitor): void {
   while (isFailing() && run.world.now < limit) continueRun(run, minutes(1), () => false)
 }
 
-function doubtOf({ problems: [problem], monitors }: CheckRun): string | undefined {
+function doubtOf({ problems: [problem], monitors }: CheckRun, { entryPoints }: ApplicationModel): string | undefined {
   if (problem) return describeStepCause(problem.cause).message
-  const unmodelled = monitors.find((monitor) => monitor.unmodelled)?.unmodelled
+  // Such clients are gone only while their workload is down, which another watch measures.
+  const ownSources = entryPoints.filter(({ isOwnClient }) => isOwnClient).map(({ source }) => source)
+  const unmodelled = monitors
+    .flatMap((monitor) => monitor.unmodelled ?? [])
+    .find((one) => one.type !== 'lost-clients' || !ownSources.includes(one.source))
   return unmodelled && describeUnmodelled(unmodelled).message
 }
 
@@ -136,7 +140,7 @@ export function observeExperiment(
   const measured = { experiment, model, setup, deployed, run, monitor, violations, allowances, spreadAfter }
   return {
     harms: watches.map((one) => harmSeenBy(one, measured)),
-    doubt: doubtOf(run),
+    doubt: doubtOf(run, model),
     undoubted: undoubtedWorkloads(run, model),
     recorded: { run, watch, measured, traffic, effects: steps.effects(), isReady: deployed.readyAfter !== undefined },
   }

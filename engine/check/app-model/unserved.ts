@@ -1,0 +1,33 @@
+import { destinationOfUrl } from '../../cluster/traffic/graph/destination.ts'
+import { serviceNamed } from '../../cluster/traffic/routes/host-names.ts'
+import type { World } from '../../cluster/world.ts'
+import { clusterNodes } from '../../diagnosis/lookup/cluster-state.ts'
+import { isFault } from '../../diagnosis/model/chain.ts'
+import { referenceTo } from '../../diagnosis/model/subject.ts'
+import { diagnosisPart } from '../../diagnosis/part.ts'
+import { capitalize } from '../../std/sentences.ts'
+import type { TrafficSource } from '../../traffic/settings.ts'
+import { causeClause } from '../findings/checks/failure-spread.ts'
+import { failureOf } from './route-tests.ts'
+
+/** Like the source, it sends from each node. A node does not ask the cluster DNS, so it gets the cluster IP. */
+function diagnosedCause(world: World, { url, from }: TrafficSource): string | undefined {
+  const { host } = destinationOfUrl(url)
+  const address = serviceNamed(world, 'default', host)?.service?.spec.clusterIP
+  if (from !== undefined || !address || address === 'None') return undefined
+  const request = (url.includes('://') ? url : `tcp://${url}`).replace(`//${host}`, `//${address}`)
+  const { diagnose, answerOf } = diagnosisPart()
+  for (const node of clusterNodes(world)) {
+    const chain = diagnose(world, { type: 'request', url: request, from: referenceTo('nodes', node) }).find(isFault)
+    if (chain) return answerOf(chain, 'en').cause.replaceAll('`', '"')
+  }
+  return undefined
+}
+
+export function unservedNote(world: World, source: TrafficSource, name = source.url): string {
+  const cause = failureOf(world, source)
+  const reason =
+    cause?.reason === 'denied' ? 'no simulated client may reach it' : 'its requests fail even without a fault'
+  const explanation = cause && (diagnosedCause(world, source) ?? `${capitalize(causeClause(cause))}.`)
+  return [`No traffic is sent to ${name}, because ${reason}.`, explanation].filter(Boolean).join(' ')
+}
