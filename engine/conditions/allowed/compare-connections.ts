@@ -132,7 +132,7 @@ function examplePorts({ allowed, pods }: Comparison, rules: readonly PolicyRule[
   return PROTOCOLS.flatMap((protocol) => numbers.map((number) => ({ protocol, number })))
 }
 
-function connectionBetween(source: End, target: End, { protocol, number }: Port): NewConnection {
+export function connectionBetween(source: End, target: End, { protocol, number }: Port): NewConnection {
   const podAt = ({ pod, namespaceLabels }: End) => pod && { pod, namespaceLabels, policies: [] }
   const packet = {
     protocol: protocol.toLowerCase(),

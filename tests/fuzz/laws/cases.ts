@@ -1,8 +1,11 @@
-/** Generates specs about one small application, and gives their verdicts. */
+/** Generates specs about one small application, and gives their verdicts and causes. */
 import fc from 'fast-check'
 import '../../../engine/parts/index.ts'
+import { findCause } from '../../../engine/check/specs/causes/find-cause.ts'
+import { watchPast } from '../../../engine/check/specs/causes/watch.ts'
 import { deployedCheckOf, workload } from '../../../engine/check/specs/exhaustive-fixtures.ts'
 import { readCheckFile } from '../../../engine/check/specs/file/read-check.ts'
+import { runOnce } from '../../../engine/check/specs/run/run.ts'
 import { search } from '../../../engine/check/specs/search/search.ts'
 import { judgeSearch } from '../../../engine/check/specs/verdicts/verdicts.ts'
 import { lazyTable } from '../../../engine/std/cache.ts'
@@ -114,4 +117,14 @@ export function verdictOf({ application, steps, start }, expectation, name = 'we
   })
   if (findings.some(({ rule }) => rule === 'check-step-failed')) throw new Error(findings[0].message)
   return expectations[0].verdict
+}
+
+/** The type, the object and the field of the cause, or `held`. */
+export function causeOf({ application, steps, start }, expectation) {
+  const initial = initialOf(application)
+  const watch = watchPast(initial)
+  const { violation } = runOnce(checkOf({ steps, expect: [{ ...expectation, ...start }] }), initial, [], watch)
+  if (!violation) return 'held'
+  const { type, object, field = [] } = findCause(watch, { violation })
+  return [type, object?.kind, object?.name, ...field].join(' ')
 }

@@ -8,6 +8,7 @@ import { clusterFrom } from '../../../engine/library/cluster.ts'
 import { runParameters } from '../fuzz.ts'
 import {
   applications,
+  causeOf,
   checkOf,
   conditions,
   deadlines,
@@ -112,6 +113,50 @@ law(
   ([situation, operator, question]) =>
     agreed(spellingsOf(question).map((condition) => verdictOf(situation, operator(condition)))),
   ['held', 'broken', 'not reached'],
+)
+
+function sameCause(situation, spellings) {
+  const [type] = agreed(spellings.map((expectation) => causeOf(situation, expectation))).split(' ')
+  return ['held', 'unknown'].includes(type) ? type : 'explained'
+}
+
+law(
+  'exists, filter, all and a partial object give the same cause',
+  fc.tuple(situations, operators, questions),
+  ([situation, operator, question]) =>
+    sameCause(
+      situation,
+      [...spellingsOf(question), spellingsOf({ ...question, parts: question.parts.toReversed() })[0]].map(operator),
+    ),
+  ['explained'],
+)
+
+const WEB = "pods.labelled('app=web')"
+
+const atLeastReady = (count) => [
+  `${WEB}.ready().size() >= ${count}`,
+  `${count - 1} < size(pods.ready().labelled('app=web'))`,
+  `!(pods.filter(p, ready(p) && p.metadata.labels['app'] == 'web').size() < ${count})`,
+  ...(count === 1 ? [`${WEB}.exists(p, ready(p))`, `!${WEB}.all(p, !ready(p))`] : []),
+]
+
+law(
+  'all ways to count ready Pods give the same cause',
+  fc.tuple(situations, operators, fc.integer({ min: 1, max: 3 })),
+  ([situation, operator, count]) => sameCause(situation, atLeastReady(count).map(operator)),
+  ['explained'],
+)
+
+law(
+  'negation and the order of operands do not change the cause',
+  fc.tuple(situations, conditions, conditions, fc.constantFrom(['&&', '||'], ['||', '&&'])),
+  ([situation, one, other, [operator, dual]]) =>
+    sameCause(situation, [
+      { always: `(${one}) ${operator} (${other})` },
+      { always: `(${other}) ${operator} (${one})` },
+      { never: `!(${one}) ${dual} (${other}) == false` },
+    ]),
+  ['explained'],
 )
 
 function verdictOfLibrary({ application, steps, start }, expectation) {

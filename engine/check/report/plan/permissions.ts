@@ -1,11 +1,11 @@
 /** The permissions that a change grants to each subject or removes from it, through all of its bindings and their roles. */
 
-import { matchesSelector } from '../../../api/selector.ts'
 import type { ClusterRole } from '../../../api/types.generated.ts'
 import { bootstrapPolicy } from '../../../apiserver/bootstrap/rbac-policy.ts'
 import { groupsOf } from '../../../apiserver/implicit-groups.ts'
 import type { BindingObject, PolicyRule, RoleObject, Subject } from '../../../apiserver/rbac.ts'
 import { isHeld, type Permission, permissionsOf } from '../../../apiserver/rbac-escalation.ts'
+import { rolesAggregatedBy } from '../../../kinds/rbac/role/aggregation.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import type { PermissionChange } from '../../model/change-result.ts'
 import { ANY_USER } from '../../rules/lints/role-rules.ts'
@@ -32,17 +32,10 @@ const withBuiltIn = <T extends RoleObject | BindingObject>(
       .map((object) => [objectTitle(object), object]),
   )
 
-/** Aggregated roles may select each other. */
-function aggregatedRules(role: RoleObject, clusterRoles: readonly RoleObject[]): readonly PolicyRule[] {
-  const reached = new Set([role as ClusterRole])
-  for (const { aggregationRule } of reached)
-    for (const selector of aggregationRule?.clusterRoleSelectors ?? [])
-      for (const other of clusterRoles)
-        if (matchesSelector(selector, other.metadata.labels)) reached.add(other as ClusterRole)
-  return [...reached]
-    .flatMap(({ aggregationRule, rules }) => (aggregationRule ? [] : (rules ?? [])))
+const aggregatedRules = (role: RoleObject, clusterRoles: readonly RoleObject[]): readonly PolicyRule[] =>
+  rolesAggregatedBy(role as ClusterRole, clusterRoles as readonly ClusterRole[])
+    .flatMap(({ rules }) => rules ?? [])
     .filter(({ verbs }) => verbs)
-}
 
 function granteeOf({ kind, name, namespace }: Subject, binding: BindingObject): Pick<Grant, 'subject' | 'groups'> {
   const groupTitlesOf = (user: string) => groupsOf({ name: user, groups: [] }).map((group) => `Group ${group}`)

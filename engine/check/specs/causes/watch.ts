@@ -1,21 +1,24 @@
 /** Records the steps, faults and writes of a run with the worlds around them, and selects those that concern some objects. */
 
-import { controllerOf, type KubeObject } from '../../../api/object.ts'
+import { controllerOf, isDeleting, type KubeObject } from '../../../api/object.ts'
 import { podTemplatePathOf } from '../../../api/pod-template.ts'
-import type { World } from '../../../cluster/world.ts'
+import { storeOf, type World } from '../../../cluster/world.ts'
 import {
+  isBootstrapped,
   isVisible,
   type Snapshot,
   shortTitle,
   visibleObjects,
   WORKLOAD_RESOURCES,
 } from '../../../conditions/functions/objects.ts'
+import { objectChangesSince } from '../../../etcd/store.ts'
+import { type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import { distinctBy } from '../../../std/lists.ts'
 import type { Millis } from '../../../std/time.ts'
 import type { CheckRun, RunListener } from '../run/check-run.ts'
 import { relatedTo } from '../verdicts/timeline/timeline.ts'
 import { type RecordedEntry, writeRecorder } from '../verdicts/timeline/write-entries.ts'
-import type { Past, PastAction, PastWrite } from './words/model.ts'
+import type { Past, PastAction, PastWrite, StepEdit } from './words/model.ts'
 
 export interface PastWatch extends Required<Pick<RunListener, 'onStart' | 'onFact' | 'onStep' | 'onOverload'>> {
   readonly initial: Snapshot
@@ -52,11 +55,21 @@ function concerning(
   return { workloads: distinctBy(tops, shortTitle), writes: all.filter(({ object }) => isRelated(object)) }
 }
 
-const isEdit = ({ actor, object, detail }: PastWrite): boolean =>
-  ['kubectl', 'helm'].includes(actor) &&
-  ['updated', 'deleted'].includes(detail.type) &&
-  !['Pod', 'Node'].includes(object.kind) &&
-  object.metadata.labels?.owner !== 'helm'
+/** The API server and Helm keep their own books while they serve a command. */
+const isBookkeeping = (object: KubeObject): boolean =>
+  object.kind === 'IPAddress' || object.metadata.labels?.owner === 'helm' || isBootstrapped(object)
+
+const withoutStatus = ({ metadata: { labels, annotations }, ...object }: KubeObject): JsonValue | undefined =>
+  jsonAtPath({ ...object, metadata: { labels, annotations }, status: null })
+
+const editsBetween = (earlier: World, world: World): readonly StepEdit[] =>
+  (objectChangesSince(storeOf(world), storeOf(earlier).revision) ?? []).flatMap(({ before, after }): StepEdit | [] => {
+    const object = (after ?? before)!
+    if (isBookkeeping(object)) return []
+    if (!before) return { type: 'created', object, world }
+    if (!after || isDeleting(after)) return { type: 'deleted', object, world }
+    return jsonEquals(withoutStatus(before), withoutStatus(after)) ? [] : { type: 'changed', object, world }
+  })
 
 /** Without a Check, call `onStep` before each step or fault, and `onFact` after each fact. */
 export function watchPast(initial: Snapshot): PastWatch {
@@ -64,6 +77,7 @@ export function watchPast(initial: Snapshot): PastWatch {
   const recordWrites = writeRecorder(entries, initial.world.now)
   const transitions: Pick<PastWrite, 'before' | 'world'>[] = []
   const actions: PastAction[] = []
+  const edits: StepEdit[] = []
   const starting: Pick<PastAction, 'step' | 'isOverload'>[] = []
   const instants = [initial.world]
   let run: CheckRun | undefined
@@ -86,6 +100,7 @@ export function watchPast(initial: Snapshot): PastWatch {
       instants.push(world)
       for (const action of starting.splice(0)) actions.push({ ...action, before, world })
       recordWrites(before, world, fact)
+      if ('terminal' in fact) edits.push(...editsBetween(before, world))
       while (transitions.length < entries.length) transitions.push({ before, world })
     },
     pastOf(objects, world) {
@@ -98,7 +113,7 @@ export function watchPast(initial: Snapshot): PastWatch {
         world,
         images: run?.images ?? { rules: [] },
         actions: actions.filter(hasHappened),
-        edits: writes.filter(hasHappened).filter(isEdit),
+        edits: edits.filter(hasHappened),
         ...concerning(objects, initial, world, writes.filter(hasHappened)),
       }
     },

@@ -9,7 +9,7 @@ import { asTruthValue } from '../../../conditions/evaluate.ts'
 import type { CelCondition } from '../../../conditions/expression.ts'
 import { kubeObjectOf, kubeObjectsIn } from '../../../conditions/functions/library.ts'
 import type { Snapshot } from '../../../conditions/functions/objects.ts'
-import { allNodes, COMPARISONS, celSource } from '../../../conditions/functions/syntax.ts'
+import { allNodes, COMPARISONS, celSource, isCallOf } from '../../../conditions/functions/syntax.ts'
 import { matchingObjects } from '../../../conditions/partial/partial-object.ts'
 import { evaluate } from '../../../lang/cel/interpreter.ts'
 import type { Call, Comprehension, Node } from '../../../lang/cel/parser.ts'
@@ -37,21 +37,37 @@ function pathInside(whole: Value, part: Value): FieldPath | undefined {
 }
 
 function pathOfNode(node: Node, scope: ExplanationScope, whole: Value): FieldPath | undefined {
-  if (node.kind === 'name') {
-    const value = getOwn(scope.names, node.name)
-    return value !== undefined && isMap(value) ? pathInside(whole, value) : undefined
+  const below = (operand: Node, key: Value): FieldPath | undefined => {
+    const parent = pathOfNode(operand, scope, whole)
+    return parent && [...parent, typeof key === 'string' ? key : Number(key)]
   }
-  if (node.kind !== 'field' && node.kind !== 'has') return undefined
-  const parent = pathOfNode(node.operand, scope, whole)
-  return parent && [...parent, node.name]
+  if (node.kind === 'field' || node.kind === 'has') return below(node.operand, node.name)
+  if (node.kind === 'call' && node.name === 'orValue') return pathOfNode(node.target!, scope, whole)
+  if (node.kind !== 'name' && !isCallOf(node, '_[_]', '_[?_]')) return undefined
+  const value = node.kind === 'name' ? getOwn(scope.names, node.name) : evaluate(node, scope)
+  if (value !== undefined && isMap(value)) return pathInside(whole, value)
+  return node.kind === 'call' && node.args[1]!.kind === 'literal'
+    ? below(node.args[0]!, node.args[1]!.value)
+    : undefined
 }
 
-/** Blames the current object for the deepest of its fields that the node reads. */
+/** The deepest field of an object that a node reads, and the part of the node that reads it. A status counts before the spec that it is compared with. */
+export function fieldReadBy(
+  node: Node,
+  scope: ExplanationScope,
+  whole: Value,
+): { readonly path: FieldPath; readonly reader: Node } {
+  const reads = allNodes(node).map((reader) => ({ reader, path: pathOfNode(reader, scope, whole) ?? [] }))
+  const ofStatus = reads.filter(({ path }) => path[0] === 'status')
+  return (ofStatus.length > 0 ? ofStatus : reads).reduce((deepest, next) =>
+    next.path.length >= deepest.path.length ? next : deepest,
+  )
+}
+
 function blame({ scope, items }: Search, node: Node, message: string): readonly Violator[] {
   const whole = items.find(kubeObjectOf)
   if (whole === undefined) return []
-  const paths = allNodes(node).map((inner) => pathOfNode(inner, scope, whole) ?? [])
-  const path = paths.reduce((deepest, next) => (next.length >= deepest.length ? next : deepest))
+  const { path } = fieldReadBy(node, scope, whole)
   const others = items.filter((item) => item !== whole).map((item) => celValueText(item, scope.mask))
   return [
     {

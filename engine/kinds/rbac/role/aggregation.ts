@@ -26,6 +26,15 @@ export function aggregatedRulesOf(
   return dedupeRules(matched.flatMap(({ rules }) => rules ?? []))
 }
 
+/** The roles in which the rules of a role are written: itself, or those that it aggregates. Aggregated roles may select each other. */
+export function rolesAggregatedBy(role: ClusterRole, roles: readonly ClusterRole[]): readonly ClusterRole[] {
+  const reached = new Set([role])
+  for (const { aggregationRule } of reached)
+    for (const selector of aggregationRule?.clusterRoleSelectors ?? [])
+      for (const other of roles) if (matchesSelector(selector, other.metadata.labels)) reached.add(other)
+  return [...reached].filter(({ aggregationRule }) => !aggregationRule)
+}
+
 /** The apply configuration that sets the aggregated rules. */
 export const aggregationApplyConfig = (
   { apiVersion, kind, metadata: { name } }: ClusterRole,

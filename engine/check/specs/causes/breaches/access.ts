@@ -2,67 +2,23 @@
 
 import type { KubeObject } from '../../../../api/object.ts'
 import type { FieldPath } from '../../../../api/pod-template.ts'
-import type { PolicyRule } from '../../../../api/types.generated.ts'
-import { type Attributes, grantsFor, ruleAllows } from '../../../../apiserver/rbac.ts'
+import { groupsOf, SERVICE_ACCOUNT } from '../../../../apiserver/implicit-groups.ts'
 import { policyOf } from '../../../../cluster/rbac-policy.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
 import { type AccessQuery, attributesOf, isAuthorized } from '../../../../conditions/functions/access.ts'
 import { grantedVariantsOf } from '../../../../conditions/functions/banned-access.ts'
+import type { Edit } from '../../../../diagnosis/model/edit.ts'
 import { code, fullCode, named } from '../../../../diagnosis/text/cause-text.ts'
 import { getObject, listObjects } from '../../../../etcd/store.ts'
 import { jsonListAt } from '../../../../std/json-value.ts'
-import { unique } from '../../../../std/lists.ts'
 import { joinWords } from '../../../../std/sentences.ts'
-import type { MomentSubject } from '../../../model/recorded-run.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import type { UnrefusedRequest } from '../../explain/explanation.ts'
+import { fieldOf, type ObjectField, setTo } from '../words/causes.ts'
 import { causeOfChain, lastingChains } from '../words/diagnosed.ts'
 import type { Breach } from '../words/model.ts'
-import { kindAndName, objectList, paragraph, say, settingText, subjectAt, subjectFor, zh } from '../words/sentences.ts'
-
-function grantCause(world: World, attributes: Attributes, who: string): RunCause | undefined {
-  const allows = (rule: PolicyRule): boolean => ruleAllows(rule, attributes)
-  const [grant, ...others] = grantsFor(policyOf(world), attributes.user, attributes.namespace).filter(({ rules }) =>
-    rules.some(allows),
-  )
-  if (!grant) return undefined
-  const { binding, rules } = grant
-  const { verbs, resources, nonResourceURLs } = rules.find(allows)!
-  // A built-in role lists dozens of resources in one rule.
-  const listed = (resources ?? nonResourceURLs ?? []).map((one, _index, all) =>
-    all.length <= 4 || one === '*' || one === attributes.resource ? one : '…',
-  )
-  const rule = `verbs: [${verbs.join(', ')}], ${resources ? 'resources' : 'nonResourceURLs'}: [${unique(listed).join(', ')}]`
-  const role = named(binding.roleRef)
-  const title = kindAndName(binding)
-  const more = others.length > 0 && objectList(others.map((other) => other.binding))
-  const namespace = binding.roleRef.kind === 'Role' ? binding.metadata.namespace! : 'default'
-  const isEverywhere = binding.kind === 'ClusterRoleBinding'
-  return {
-    type: 'rbac-grants-access',
-    sentence: paragraph(
-      say(
-        `${title} gives ${who} the ${role}${isEverywhere ? ' in every namespace' : ''}, and that role has the rule ${code(rule)}.`,
-        `${title}${isEverywhere ? '在所有命名空间中' : ''}把${role}授予了${who}，而该角色包含规则${code(rule)}。`,
-      ),
-      more && say(`It is also granted by ${more.en}.`, `${zh(more)}也授予了该权限。`),
-    ),
-    cure:
-      binding.roleRef.kind === 'Role'
-        ? say(
-            `Narrow that rule of ${role} to the verbs, resources and names that are needed.`,
-            `收窄${role}的这条规则，只保留必需的动作、资源和名称。`,
-          )
-        : say(
-            `Replace ${title} with a RoleBinding to a Role that lists only what is needed.`,
-            `去掉${title}，改用RoleBinding绑定一个只包含必需权限的Role。`,
-          ),
-    subjects: [
-      subjectFor(binding, `roleRef: ${binding.roleRef.name}`),
-      subjectAt({ ...binding.roleRef, namespace }, rule),
-    ],
-  }
-}
+import { say, settingText, subjectAt, zh } from '../words/sentences.ts'
+import { grantCause } from './grants.ts'
 
 export function accessBreach(world: World, query: AccessQuery, isGranted: boolean): Breach {
   const [variant] = isGranted && !isAuthorized(world, query) ? grantedVariantsOf(world, query) : []
@@ -103,11 +59,8 @@ function impersonationCause(
   world: World,
   { impersonated, verb, group, resource: full, namespace, name }: UnrefusedRequest,
 ): RunCause | undefined {
-  const [, accountNamespace, account] = /^system:serviceaccount:([^:]+):(.+)$/.exec(impersonated) ?? []
-  const groups = [
-    'system:authenticated',
-    ...(account ? ['system:serviceaccounts', `system:serviceaccounts:${accountNamespace}`] : []),
-  ]
+  const account = SERVICE_ACCOUNT.exec(impersonated)?.[2]
+  const groups = groupsOf({ name: impersonated, groups: [] })
   const [resource = '', subresource = ''] = full.split('/')
   const attributes = { user: { name: impersonated, groups }, verb, group, resource, subresource, namespace, name }
   return grantCause(
@@ -119,22 +72,36 @@ function impersonationCause(
 
 const POLICY_BINDINGS = 'validatingadmissionpolicybindings.admissionregistration.k8s.io'
 
+interface Guard extends ObjectField {
+  readonly setting: string | undefined
+  /** Enforces a guard that only warns. */
+  readonly edit?: Edit | undefined
+}
+
+const ENFORCE = 'pod-security.kubernetes.io/enforce'
+
+function podSecurityGuards(namespace: KubeObject | undefined): readonly Guard[] {
+  const levels = Object.entries(namespace?.metadata.labels ?? {}).filter(([key]) => /^pod-security\..*\/\w+$/.test(key))
+  if (!namespace || levels.length === 0) return []
+  const blamed = fieldOf(namespace, 'metadata', 'labels', ENFORCE)
+  const [, warned = 'restricted'] = levels.find(([key]) => key !== ENFORCE) ?? []
+  return [{ ...blamed, setting: levels.map((label) => label.join(': ')).join(', '), edit: setTo(blamed, warned) }]
+}
+
 /** The objects that could have refused the request, each with the field that decides. */
-function guardsOf(world: World, { resource, namespace }: UnrefusedRequest): readonly MomentSubject[] {
+function guardsOf(world: World, { resource, namespace }: UnrefusedRequest): readonly Guard[] {
   const store = storeOf(world)
-  const withField = (objects: readonly KubeObject[], ...field: FieldPath) =>
-    objects.map((object) => subjectFor(object, settingText(world, object, field)))
+  const withField = (objects: readonly KubeObject[], ...field: FieldPath): readonly Guard[] =>
+    objects.map((object) => ({ ...fieldOf(object, ...field), setting: settingText(world, object, field) }))
   if (resource === 'pods/eviction' || resource === 'nodes')
     return withField(listObjects(store, 'poddisruptionbudgets.policy'), 'status', 'disruptionsAllowed')
-  const labels = Object.entries(getObject(store, 'namespaces', namespace)?.metadata.labels ?? {})
-  const levels = labels.filter(([key]) => /^pod-security\..*\/\w+$/.test(key)).map((label) => label.join(': '))
   const policies = listObjects(store, 'validatingadmissionpolicies.admissionregistration.k8s.io')
   const bindings = listObjects(store, POLICY_BINDINGS)
   const lenient = bindings.filter((binding) => !jsonListAt(binding, 'spec', 'validationActions').includes('Deny'))
   return [
-    ...(levels.length > 0 ? [subjectAt({ kind: 'Namespace', name: namespace }, levels.join(', '))] : []),
+    ...podSecurityGuards(getObject(store, 'namespaces', namespace)),
     ...(lenient.length > 0
-      ? withField(lenient, 'spec', 'validationActions')
+      ? withField(lenient, 'spec', 'validationActions').map((guard) => ({ ...guard, edit: setTo(guard, ['Deny']) }))
       : withField(policies, 'spec', 'validations', 0, 'expression')),
     ...withField(listObjects(store, 'resourcequotas', namespace), 'spec', 'hard'),
     ...withField(listObjects(store, 'limitranges', namespace), 'spec', 'limits', 0, 'max'),
@@ -142,8 +109,9 @@ function guardsOf(world: World, { resource, namespace }: UnrefusedRequest): read
 }
 
 function admissionCause(world: World, request: UnrefusedRequest): RunCause {
-  const subjects = guardsOf(world, request)
-  if (subjects.length === 0)
+  const found = guardsOf(world, request)
+  const [first] = found
+  if (!first)
     return {
       type: 'request-not-guarded',
       sentence: say(
@@ -155,9 +123,7 @@ function admissionCause(world: World, request: UnrefusedRequest): RunCause {
         '在请求所在的命名空间中添加应当拒绝它的策略。',
       ),
     }
-  const guards = subjects.map(
-    ({ kind, key, detail }) => `${named({ kind, name: key })}${detail ? ` (${code(detail)})` : ''}`,
-  )
+  const guards = found.map(({ object, setting }) => `${named(object)}${setting ? ` (${code(setting)})` : ''}`)
   return {
     type: 'request-not-guarded',
     sentence: say(
@@ -168,7 +134,10 @@ function admissionCause(world: World, request: UnrefusedRequest): RunCause {
       'Make that setting cover this request, and enforce it: a warning or an audit entry refuses nothing.',
       '让该设置覆盖这个请求，并强制执行：警告和审计记录不会拒绝任何请求。',
     ),
-    subjects,
+    object: first.object,
+    field: first.field,
+    edits: found.flatMap(({ edit }) => (edit ? [[edit]] : [])),
+    subjects: found.map(({ object, setting }) => subjectAt(object, setting)),
   }
 }
 

@@ -1,20 +1,23 @@
 /** Tells of a permission or a connection by which the cluster differs from the list of `exactly` or `atMost`. */
 
 import type { AllowList, ConnectionList } from '../../../../conditions/allowed/allow-list.ts'
-import type { WrongConnection } from '../../../../conditions/allowed/compare-connections.ts'
+import { connectionBetween, type WrongConnection } from '../../../../conditions/allowed/compare-connections.ts'
 import { clientAt, wrongListedConnection } from '../../../../conditions/allowed/connections.ts'
-import { includesPeer } from '../../../../conditions/allowed/peers.ts'
+import { includesPeer, portRangeOf } from '../../../../conditions/allowed/peers.ts'
 import { accessQueryOf, wrongPermissionsOf } from '../../../../conditions/allowed/permissions.ts'
 import type { End } from '../../../../conditions/connections/ends.ts'
 import type { Snapshot } from '../../../../conditions/functions/objects.ts'
+import { whyDenied } from '../../../../diagnosis/requests/policies/in-cluster.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { capitalize } from '../../../../std/sentences.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
+import { causeFrom, fieldOf } from '../words/causes.ts'
 import type { Breach } from '../words/model.ts'
 import { kindAndName, say, subjectFor, zh } from '../words/sentences.ts'
 import { accessBreach } from './access.ts'
-import { allowingRuleCause, clientWords, HOST_NETWORK_CLIENT, unselectedCause } from './connections.ts'
+import { clientWords, denialCause } from './connections.ts'
+import { allowingRuleCause, hostNetworkCause, unselectedCause } from './open-connections.ts'
 
 function endWords(snapshot: Snapshot, end: End): Sentence {
   const client = clientAt(snapshot, end)
@@ -24,47 +27,35 @@ function endWords(snapshot: Snapshot, end: End): Sentence {
 function connectionCause(
   { world }: Snapshot,
   { entries }: ConnectionList,
-  { source, target, type, isOpen, rule }: WrongConnection,
+  { source, target, type, isOpen, rule, port }: WrongConnection,
 ): RunCause | undefined {
   const isIngress = type === 'Ingress'
   const own = (isIngress ? target : source).pod!
-  const field = code(type.toLowerCase())
-  if (!isOpen) {
-    const side = isIngress ? say('server', '服务端') : say('client', '客户端')
-    return {
-      type: 'policy-blocks-connection',
-      sentence: say(
-        `NetworkPolicies select the ${side.en}, and none of their ${field} rules allows this connection.`,
-        `有NetworkPolicy选中了${zh(side)}，但它们的${field}规则都不允许这个连接。`,
-      ),
-      cure: say(`Add an ${field} rule for it.`, `为它添加一条${field}规则。`),
-    }
-  }
-  if (own.spec.hostNetwork)
-    return {
-      type: 'host-network',
-      sentence: say(
-        `${code(own.metadata.name)} has \`hostNetwork: true\`, so no NetworkPolicy applies to it.`,
-        `${code(own.metadata.name)}设置了\`hostNetwork: true\`，因此NetworkPolicy对它不起作用。`,
-      ),
-      cure: say('Remove `hostNetwork` from it.', '去掉它的`hostNetwork`。'),
-    }
-  if (source.pod?.spec.hostNetwork) return HOST_NETWORK_CLIENT
-  if (!rule) return own.metadata.uid ? unselectedCause(world, own, isIngress) : undefined
-  const isListedPeer = entries.some((entry) =>
-    includesPeer(entry, isIngress ? source : target, own.metadata.namespace!),
+  const connection = connectionBetween(source, target, port)
+  if (!isOpen)
+    return denialCause(
+      world,
+      whyDenied(world, { packet: connection.packet, source: source.pod, target: target.pod, dialedPort: port.number }),
+    )
+  const onHost = [own, source.pod].find((pod) => pod?.spec.hostNetwork)
+  if (onHost) return hostNetworkCause(world, onHost)
+  if (!rule) return own.metadata.uid ? unselectedCause(world, own, isIngress, []) : undefined
+  const listed = entries.find((entry) => includesPeer(entry, isIngress ? source : target, own.metadata.namespace!))
+  if (!listed) return allowingRuleCause({ ...rule, isIngress, connection }, [])
+  const path = code(`${type.toLowerCase()}[${rule.index}]`)
+  return causeFrom(
+    'policy-allows-connection',
+    fieldOf(rule.policy, 'spec', type.toLowerCase(), rule.index, 'ports'),
+    [
+      `The rule ${path} of ${kindAndName(rule.policy)} allows more ports than the list does.`,
+      'Give that rule only the intended `ports`.',
+      `${kindAndName(rule.policy)}的规则${path}放行的端口比列表中的多。`,
+      '在该规则的`ports`中只列出预期的端口。',
+    ],
+    listed.ports
+      ?.map(portRangeOf)
+      .map(({ protocol, first, last }) => ({ protocol, port: first, ...(last > first && { endPort: last }) })),
   )
-  if (!isListedPeer) return allowingRuleCause(rule.policy, rule.index, isIngress)
-  const path = `${type.toLowerCase()}[${rule.index}]`
-  return {
-    type: 'policy-allows-connection',
-    sentence: say(
-      `The rule ${code(path)} of ${kindAndName(rule.policy)} allows more ports than the list does.`,
-      `${kindAndName(rule.policy)}的规则${code(path)}放行的端口比列表中的多。`,
-    ),
-    cure: say('Give that rule only the intended `ports`.', '在该规则的`ports`中只列出预期的端口。'),
-    subjects: [subjectFor(rule.policy, path)],
-  }
 }
 
 export function allowListBreach(snapshot: Snapshot, list: AllowList): Breach | undefined {

@@ -1,8 +1,7 @@
 /** Tells of a connection that should fail and succeeds, or the reverse. */
 
-import { matchesSelector } from '../../../../api/selector.ts'
-import type { NetworkPolicy, Pod, Service } from '../../../../api/types.generated.ts'
-import { allPods, storeOf, type World } from '../../../../cluster/world.ts'
+import type { Pod, Service } from '../../../../api/types.generated.ts'
+import type { World } from '../../../../cluster/world.ts'
 import {
   type ConnectionResults,
   type FailedConnection,
@@ -13,26 +12,22 @@ import type { OpenPath } from '../../../../conditions/connections/open-paths.ts'
 import type { PossibleClient } from '../../../../conditions/connections/possible-clients.ts'
 import type { Selection } from '../../../../conditions/selection.ts'
 import type { Chain } from '../../../../diagnosis/model/chain.ts'
-import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { referenceTo } from '../../../../diagnosis/model/subject.ts'
 import { labelsText } from '../../../../diagnosis/requests/pods.ts'
-import { decisionsOf } from '../../../../diagnosis/requests/policies/denials.ts'
 import { connectionIn, endsIn, whyDenied } from '../../../../diagnosis/requests/policies/in-cluster.ts'
 import { sideEffectOfAdditions } from '../../../../diagnosis/requests/policies/side-effects.ts'
 import { code, fullCode } from '../../../../diagnosis/text/cause-text.ts'
-import { listObjects } from '../../../../etcd/store.ts'
-import { isPodActive } from '../../../../kinds/core/pod/pod-state.ts'
-import { flowYaml } from '../../../../std/flow-yaml.ts'
-import { distinctBy } from '../../../../std/lists.ts'
 import { capitalize } from '../../../../std/sentences.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import type { ExplanationScope } from '../../explain/explain.ts'
 import { serverAt, serviceOf } from '../../explain/explain-traffic.ts'
+import { distinctEdits } from '../words/causes.ts'
 import { causeOfChain, diagnosedCause, lastingChains } from '../words/diagnosed.ts'
 import type { Breach } from '../words/model.ts'
 import { objectsTitled, requestCauseSentence } from '../words/requests.ts'
-import { kindAndName, NO_WORDS, paragraph, say, settingText, subjectFor, zh } from '../words/sentences.ts'
+import { kindAndName, NO_WORDS, paragraph, say, subjectFor, zh } from '../words/sentences.ts'
+import { openPathCause, peersOutside } from './open-connections.ts'
 
 export function clientWords({ pod, object, newNamespaceLabels }: PossibleClient): Sentence {
   if (object === pod) return say(kindAndName(pod), kindAndName(pod))
@@ -46,93 +41,6 @@ export function clientWords({ pod, object, newNamespaceLabels }: PossibleClient)
     ? say('another namespace', '其他命名空间')
     : say(`the namespace ${namespace}`, `命名空间${namespace}`)
   return say(`any new Pod ${which.en} in ${where.en}`, `${zh(where)}中任何${zh(which)}新Pod`)
-}
-
-export function unselectedCause(world: World, pod: Pod, isServer: boolean): RunCause {
-  const title = kindAndName(topWorkloadOf(world, pod))
-  const direction = isServer ? say('incoming', '入站') : say('outgoing', '出站')
-  const policies = listObjects(
-    storeOf(world),
-    'networkpolicies.networking.k8s.io',
-    pod.metadata.namespace,
-  ) as readonly NetworkPolicy[]
-  const selected = ({ spec }: NetworkPolicy): readonly Pod[] =>
-    allPods(world).filter((one) => isPodActive(one) && matchesSelector(spec.podSelector ?? {}, one.metadata.labels))
-  const idle = policies.find((policy) => selected(policy).length === 0)
-  const selector = idle && settingText(world, idle, ['spec', 'podSelector'])
-  const sentence = say(
-    `No NetworkPolicy restricts the ${direction.en} connections of ${code(pod.metadata.name)}, so Kubernetes allows them all.`,
-    `没有NetworkPolicy限制${code(pod.metadata.name)}的${zh(direction)}连接，因此Kubernetes会全部放行。`,
-  )
-  const subjects = [subjectFor(pod, labelsText(pod.metadata.labels))]
-  if (!selector)
-    return {
-      type: 'pod-not-isolated',
-      sentence,
-      subjects,
-      cure: say(
-        `Select the Pods of ${title} with a NetworkPolicy that allows only the intended ${direction.en} connections.`,
-        `用NetworkPolicy选中${title}的Pod，只允许预期的${zh(direction)}连接。`,
-      ),
-    }
-  return {
-    type: 'pod-not-isolated',
-    sentence: paragraph(
-      sentence,
-      say(
-        `${kindAndName(idle)} has ${code(selector)}, which the labels of this Pod do not match.`,
-        `${kindAndName(idle)}的设置是${code(selector)}，与这个Pod的标签不匹配。`,
-      ),
-    ),
-    cure: say(
-      `Let the policy select a label from the manifest of ${title}, which every new Pod gets too.`,
-      `让该策略选择${title}清单中的标签，这样每个新Pod也都会带有它。`,
-    ),
-    subjects: [subjectFor(idle, selector), ...subjects],
-  }
-}
-
-export const HOST_NETWORK_CLIENT: RunCause = {
-  type: 'host-network',
-  sentence: say(
-    'The client has `hostNetwork: true`, and no NetworkPolicy keeps a node from its own Pods.',
-    '客户端设置了`hostNetwork: true`，而NetworkPolicy无法阻止节点访问自己的Pod。',
-  ),
-  cure: say('Remove `hostNetwork` from the client.', '去掉客户端的`hostNetwork`。'),
-}
-
-function openPathCause(world: World, { client, server, connection }: OpenPath): RunCause {
-  if (client.pod.spec.hostNetwork) return HOST_NETWORK_CLIENT
-  const decision = decisionsOf(connection).at(-1)
-  const [allowing] = decision?.allowedBy ?? []
-  if (!allowing) return unselectedCause(world, server ?? client.pod, server !== undefined)
-  return allowingRuleCause(allowing.policy, allowing.index, decision!.direction === 'Ingress')
-}
-
-export function allowingRuleCause(policy: NetworkPolicy, index: number, isIngress: boolean): RunCause {
-  const list = isIngress ? 'from' : 'to'
-  const peers = (isIngress ? policy.spec.ingress?.[index]?.from : policy.spec.egress?.[index]?.to) ?? []
-  const rule = `${isIngress ? 'ingress' : 'egress'}[${index}]`
-  const setting = `${list}: ${flowYaml(peers)}`
-  return {
-    type: 'policy-allows-connection',
-    sentence: paragraph(
-      say(
-        `The rule ${code(rule)} of ${kindAndName(policy)} lets it through, with ${code(setting)}.`,
-        `${kindAndName(policy)}的规则${code(rule)}放行了它：${code(setting)}。`,
-      ),
-      peers.length === 0 && say('A rule that lists no peers allows everyone.', '没有列出对端的规则会放行所有连接。'),
-      peers.length > 1 &&
-        say('It is enough to match any one item of that list.', '只要匹配列表中的任意一项就会被放行。'),
-      peers.flatMap(Object.values).some((selector) => Object.keys(selector).length === 0) &&
-        say('An empty selector matches everything.', '空的选择算符会匹配所有对象。'),
-    ),
-    cure: say(
-      `Narrow ${code(list)} in that rule, so that each item matches only the intended Pods.`,
-      `收窄该规则的${code(list)}，让每一项都只匹配预期的Pod。`,
-    ),
-    subjects: [subjectFor(policy, `${rule}.${setting}`)],
-  }
 }
 
 function takenPath(world: World, destination: string, { firstSuccess }: ConnectionResults): OpenPath | undefined {
@@ -157,13 +65,11 @@ function requestChains(
 }
 
 /** Undefined unless NetworkPolicies deny the connection. It needs a change at each end that does. */
-function denialCause(world: World, chains: readonly Chain[]): RunCause | undefined {
+export function denialCause(world: World, chains: readonly Chain[]): RunCause | undefined {
   const denials = chains.filter((chain) => chain.some(({ cause }) => cause.type === 'policy-blocks-connection'))
   const [first, second] = denials.map((chain) => causeOfChain(world, chain))
   if (!first) return undefined
-  const edits = first.edits?.map((set) =>
-    distinctBy([...set, ...(second?.edits?.[0] ?? [])], (edit) => JSON.stringify(edit)),
-  )
+  const edits = first.edits?.map((set) => distinctEdits([...set, ...(second?.edits?.[0] ?? [])]))
   const hasSideEffect = sideEffectOfAdditions(denials, () => [...endsIn(world).values()])
   return {
     ...first,
@@ -256,6 +162,6 @@ export function connectionBreach(
         ),
     objects,
     subjects: objects.map((object) => subjectFor(object)),
-    cause: path && openPathCause(world, path),
+    cause: path && openPathCause(world, path, peersOutside(clients)),
   }
 }

@@ -2,14 +2,16 @@
 
 import { allServed } from '../../../../api/schema-table.ts'
 import { kubeObjectsIn } from '../../../../conditions/functions/library.ts'
-import { allNodes, celSource } from '../../../../conditions/functions/syntax.ts'
+import { allNodes, COMPARISONS, celSource } from '../../../../conditions/functions/syntax.ts'
 import { code, fullCode } from '../../../../diagnosis/text/cause-text.ts'
 import { evaluate } from '../../../../lang/cel/interpreter.ts'
 import type { Call, Node } from '../../../../lang/cel/parser.ts'
+import { isList } from '../../../../lang/cel/values.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
 import type { ExplanationScope } from '../../explain/explain.ts'
 import type { Breach } from '../words/model.ts'
 import { NO_WORDS, objectList, say, subjectFor, zh } from '../words/sentences.ts'
+import { candidatesOf, type DecidingPart, satisfyingValue, searchOf } from './parts.ts'
 
 const isSizeCall = (node: Node): node is Call => node.kind === 'call' && node.name === 'size'
 
@@ -19,13 +21,11 @@ function derivationOf(node: Node): readonly Node[] {
   return inner ? [node, ...derivationOf(inner)] : [node]
 }
 
-const READY: Sentence = say('ready', '就绪')
-
 /** What the counted objects have in common. It follows "is" or "are". */
 function countedState(list: Node): Sentence {
   const names = allNodes(list).flatMap((node) => ('name' in node ? node.name : []))
   const calls = derivationOf(list).flatMap((node) => (node.kind === 'call' || node.kind === 'walk' ? node.name : []))
-  if (calls.includes('ready')) return READY
+  if (calls.includes('ready')) return say('ready', '就绪')
   if (calls.includes('runningPods')) return say('running', '在运行')
   if (names.includes('active') && !names.includes('!_')) return say('active', '在运行')
   const filter = derivationOf(list).find((node) => node.kind === 'walk')
@@ -34,33 +34,41 @@ function countedState(list: Node): Sentence {
   return say(`matched by ${test}`, `满足${test}`)
 }
 
-/** The count nearest to the present one with which the comparison would have its other value. */
-function allowedCount(call: Call, size: Call, limit: number, scope: ExplanationScope): number | undefined {
-  const count = Number(evaluate(size, scope))
-  const withCount = (value: number): Call => ({
-    ...call,
-    args: call.args.map((side) => (side === size ? { ...side, kind: 'literal', value: BigInt(value) } : side)),
-  })
-  return [limit + 1, limit, limit - 1]
-    .sort((one, other) => Math.abs(one - count) - Math.abs(other - count))
-    .find((value) => value >= 0 && evaluate(withCount(value), scope) !== evaluate(call, scope))
+export interface Count {
+  readonly list: Node
+  readonly found: number
+  /** The nearest count that would satisfy the comparison. */
+  readonly allowed: number
 }
 
-export function countBreach(call: Call, scope: ExplanationScope): Breach | undefined {
-  const size = call.args.find(isSizeCall)
-  const limit = evaluate(call.args.find((side) => side !== size)!, scope)
-  if (!size || typeof limit !== 'bigint') return undefined
+export function countIn(part: DecidingPart): Count | undefined {
+  const { node, scope } = part
+  const sides = node.kind === 'call' && COMPARISONS.includes(node.name) ? node.args : []
+  // If two lists are compared, the filtered one is what varies.
+  const [size] = sides.filter(isSizeCall).sort((one, other) => allNodes(other).length - allNodes(one).length)
+  if (!size) return undefined
   const list = size.target ?? size.args[0]!
-  const objects = kubeObjectsIn(evaluate(list, scope))
-  const origin = derivationOf(list).at(-1)!
-  const plural = 'name' in origin && origin.name.replace('runningPods', 'pods')
-  const kind = objects[0]?.kind ?? allServed().find((served) => served.plural === plural)?.kind
-  const allowed = allowedCount(call, size, Number(limit), scope)
-  if (!kind || allowed === undefined || objects.length !== Number(evaluate(size, scope))) return undefined
-  return describedCount(list, kind, allowed, scope)
+  const items = evaluate(list, scope)
+  const allowed = satisfyingValue(part, size, [evaluate(sides.find((side) => side !== size)!, scope)])
+  return isList(items) && typeof allowed === 'bigint'
+    ? { list, found: items.length, allowed: Number(allowed) }
+    : undefined
 }
 
-function describedCount(list: Node, kind: string, allowed: number, scope: ExplanationScope): Breach {
+/** The built-in kind from whose objects a list is derived. */
+export function listedKind(list: Node): string | undefined {
+  const origin = derivationOf(list).at(-1)!
+  const plural = origin.kind !== 'field' && 'name' in origin && origin.name.replace('runningPods', 'pods')
+  return allServed().find((served) => served.plural === plural)?.kind
+}
+
+export function countBreach(count: Count, scope: ExplanationScope): Breach | undefined {
+  const objects = kubeObjectsIn(evaluate(count.list, scope))
+  const kind = objects[0]?.kind ?? listedKind(count.list)
+  return kind && objects.length === count.found ? describedCount(count, kind, scope) : undefined
+}
+
+function describedCount({ list, allowed }: Count, kind: string, scope: ExplanationScope): Breach {
   const objects = kubeObjectsIn(evaluate(list, scope))
   const labelled = derivationOf(list).find((node): node is Call => node.kind === 'call' && node.name === 'labelled')
   const selector = labelled && evaluate(labelled.args[0]!, scope)
@@ -80,7 +88,7 @@ function describedCount(list: Node, kind: string, allowed: number, scope: Explan
       type: 'shortage',
       sentence,
       needed: allowed,
-      objects: labelled ? kubeObjectsIn(evaluate(labelled, scope)) : [],
+      objects: kubeObjectsIn(candidatesOf(searchOf(list), scope)),
       subjects: [],
     }
   }
@@ -91,8 +99,7 @@ function describedCount(list: Node, kind: string, allowed: number, scope: Explan
     `有${count}个${zh(fact)}（${zh(objectList(objects))}），而${zh(bound)}。`,
   )
   return {
-    type: allowed === 0 ? 'state' : 'surplus',
-    isAboutReadiness: state === READY,
+    type: 'surplus',
     sentence,
     objects,
     subjects: objects.map((object) => subjectFor(object)),

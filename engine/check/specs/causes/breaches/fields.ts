@@ -4,76 +4,98 @@ import type { KubeObject } from '../../../../api/object.ts'
 import type { FieldPath } from '../../../../api/pod-template.ts'
 import type { Pod } from '../../../../api/types.generated.ts'
 import type { World } from '../../../../cluster/world.ts'
-import type { Snapshot } from '../../../../conditions/functions/objects.ts'
+import { kubeObjectOf } from '../../../../conditions/functions/library.ts'
+import { reportsReady } from '../../../../conditions/functions/objects.ts'
+import { allNodes, COMPARISONS, celSource, isCallOf } from '../../../../conditions/functions/syntax.ts'
 import { isFuturePod } from '../../../../conditions/future-pods.ts'
-import {
-  differenceFrom,
-  matchingObjects,
-  type PartialObject,
-  selectedObjects,
-} from '../../../../conditions/partial/partial-object.ts'
 import { fieldInWorkload, topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
-import { code, fullCode } from '../../../../diagnosis/text/cause-text.ts'
+import { code, fullCode, named } from '../../../../diagnosis/text/cause-text.ts'
+import { jsonOfValue, type Value } from '../../../../lang/cel/values.ts'
+import { jsonAtPath } from '../../../../std/json-value.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
-import { fieldOf } from '../words/causes.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
+import { fieldReadBy } from '../../explain/violators.ts'
+import { causeFrom, fieldOf } from '../words/causes.ts'
 import type { Breach } from '../words/model.ts'
 import { kindAndName, paragraph, say, settingText, shortFieldText, subjectFor, zh } from '../words/sentences.ts'
+import { type DecidingPart, satisfyingValue } from './parts.ts'
+
+const READY_COUNTS: readonly unknown[] = ['readyReplicas', 'availableReplicas', 'numberReady', 'numberAvailable']
 
 function fieldSentence(world: World, object: KubeObject, path: FieldPath): Sentence {
   const title = kindAndName(isFuturePod(object) ? topWorkloadOf(world, object) : object)
+  if (path.length === 0) return say(`${title} breaks the condition.`, `${title}违反了条件。`)
   const setting = settingText(world, object, path)
   const field = code(shortFieldText(path))
   if (setting === shortFieldText(path))
     return say(`${title} breaks the condition in ${field}.`, `${title}的${field}违反了条件。`)
+  if (!setting && READY_COUNTS.includes(path.at(-1)))
+    return say(
+      `${title} has no ${field}: Kubernetes omits a count of 0.`,
+      `${title}没有${field}：Kubernetes会省略为0的计数。`,
+    )
   return setting
     ? say(`${title} has ${code(setting)}.`, `${title}的字段为${code(setting)}。`)
     : say(`${title} has no ${field}.`, `${title}没有${field}。`)
 }
 
-/** @param requirement Completes "The condition …". */
-export function fieldBreach(world: World, object: KubeObject, path: FieldPath, requirement: Sentence): Breach {
+export interface WrongField {
+  readonly object: KubeObject
+  readonly path: FieldPath
+  /** It completes "The condition …". */
+  readonly requirement: Sentence
+  /** The values that may satisfy the condition. Undefined removes the field. */
+  readonly values: readonly unknown[]
+}
+
+function wrongFieldCause(world: World, { object, path, requirement, values }: WrongField): RunCause {
+  const blamed = object.kind === 'Pod' ? fieldInWorkload(world, object as Pod, path) : fieldOf(object, ...path)
+  const title = named(blamed.object)
+  const field = code(shortFieldText(path))
   const setting = settingText(world, object, path)
-  const fact =
-    path.length > 0
-      ? fieldSentence(world, object, path)
-      : say(`${kindAndName(object)} breaks the condition.`, `${kindAndName(object)}违反了条件。`)
-  const sentence = paragraph(fact, say(`The condition ${requirement.en}.`, `而条件${zh(requirement)}。`))
-  const breach = {
+  const cause = causeFrom(
+    'wrong-field',
+    blamed,
+    [
+      setting ? `${title} is configured with ${code(setting)}.` : `The manifest of ${title} does not set ${field}.`,
+      `${setting ? 'Change' : 'Set'} ${field} in ${title}. The condition ${requirement.en}.`,
+      setting ? `${title}的配置是${code(setting)}。` : `${title}的清单没有设置${field}。`,
+      `${setting ? '修改' : '设置'}${title}的${field}。条件${zh(requirement)}。`,
+    ],
+    ...values,
+  )
+  const addsReplicas = path.join('.') === 'spec.replicas' && Number(values[0]) > Number(jsonAtPath(object, ...path))
+  return addsReplicas ? { ...cause, edits: [], enoughReplicas: Number(values[0]) } : cause
+}
+
+export function fieldBreach(world: World, wrong: WrongField): Breach {
+  const {
+    object,
+    path,
+    requirement,
+    values: [wanted],
+  } = wrong
+  const breach: Breach = {
     type: 'state',
-    sentence,
+    sentence: paragraph(
+      fieldSentence(world, object, path),
+      say(`The condition ${requirement.en}.`, `而条件${zh(requirement)}。`),
+    ),
     objects: [object],
-    field: path,
-    subjects: [subjectFor(object, setting, path)],
-  } as const
+    fields: [fieldOf(object, ...path)],
+    subjects: [subjectFor(object, settingText(world, object, path), path)],
+    isGuard: path.length === 0 || ['phase', 'deletionTimestamp', 'name', 'namespace'].includes(String(path[1])),
+  }
+  if (READY_COUNTS.includes(path.at(-1)))
+    return Number(wanted) < Number(jsonAtPath(object, ...path))
+      ? { ...breach, isAboutReadiness: true }
+      : { ...breach, type: 'shortage', needed: Number(wanted ?? 0) }
+  if (path[1] === 'conditions' && ['Pod', 'Deployment'].includes(object.kind) && !reportsReady(object))
+    return { ...breach, type: 'shortage' }
   // The cluster writes these, so no manifest is to blame for their values.
   if (path.length === 0 || path[0] === 'status' || path.includes('nodeName') || path.includes('deletionTimestamp'))
     return breach
-  const owner = topWorkloadOf(world, object)
-  const title = kindAndName(owner)
-  const field = code(shortFieldText(path))
-  const reason = setting
-    ? {
-        sentence:
-          setting === shortFieldText(path)
-            ? fact
-            : say(`${title} is configured with ${code(setting)}.`, `${title}的配置是${code(setting)}。`),
-        cure: say(
-          `Change ${field} in ${title}. The condition ${requirement.en}.`,
-          `修改${title}的${field}。条件${zh(requirement)}。`,
-        ),
-      }
-    : {
-        sentence: say(`The manifest of ${title} does not set ${field}.`, `${title}的清单没有设置${field}。`),
-        cure: say(`Add ${field} to ${title}.`, `为${title}添加${field}。`),
-      }
-  return {
-    ...breach,
-    cause: {
-      type: 'wrong-field',
-      ...reason,
-      ...(object.kind === 'Pod' ? fieldInWorkload(world, object as Pod, path) : fieldOf(object, ...path)),
-    },
-  }
+  return { ...breach, cause: wrongFieldCause(world, wrong) }
 }
 
 export const requirementWords = (text: string, isForbidden: boolean): Sentence =>
@@ -81,34 +103,30 @@ export const requirementWords = (text: string, isForbidden: boolean): Sentence =
     ? say(`forbids ${fullCode(text)}`, `禁止${fullCode(text)}`)
     : say(`requires ${fullCode(text)}`, `要求${fullCode(text)}`)
 
-/** The deepest field that a partial object names last, which is the one that it is about. */
-function lastFieldOf(value: unknown): FieldPath {
-  const [key, inner] =
-    (typeof value === 'object' && value && !Array.isArray(value) && Object.entries(value).at(-1)) || []
-  return key === undefined ? [] : [key, ...lastFieldOf(inner)]
-}
+/** With any other function, such as `startsWith`, a constant is no whole value of the field. */
+const WHOLE_VALUE_CALLS = [...COMPARISONS, '@in', 'quantity', 'compareTo', 'isGreaterThan', 'isLessThan']
 
-export function partialObjectBreach(partial: PartialObject, text: string, snapshot: Snapshot): Breach {
-  const [matching] = matchingObjects(partial, snapshot)
-  if (matching)
-    return fieldBreach(
-      snapshot.world,
-      matching,
-      lastFieldOf({ metadata: {}, ...partial.fields }),
-      requirementWords(text, true),
-    )
-  const [first] = selectedObjects(partial, snapshot)
-  if (first)
-    return fieldBreach(
-      snapshot.world,
-      first,
-      differenceFrom(partial, partial.fields, first)?.path ?? [],
-      requirementWords(text, false),
-    )
-  return {
-    type: 'shortage',
-    objects: [],
-    subjects: [],
-    sentence: say(`No object matches ${fullCode(text)}.`, `没有对象匹配${fullCode(text)}。`),
-  }
+/** Removing a banned value leaves the default, which an image does not have. */
+export const removalOf = (object: KubeObject, path: FieldPath): readonly undefined[] =>
+  ['string', 'number', 'boolean'].includes(typeof jsonAtPath(object, ...path)) && path.at(-1) !== 'image'
+    ? [undefined]
+    : []
+
+export function wrongFieldIn(part: DecidingPart, item: Value): WrongField {
+  const { node, scope, actual } = part
+  const object = kubeObjectOf(item)!
+  const { path, reader } = fieldReadBy(node, scope, item)
+  const wrong = { object, path, requirement: requirementWords(scope.mask(celSource(node)), actual) }
+  if (node.kind === 'has') return { ...wrong, values: removalOf(object, path) }
+  if (node === reader) return { ...wrong, values: [!actual] }
+  const rest = allNodes(node).filter((inner) => !allNodes(reader).includes(inner))
+  if (!rest.every((inner) => ['literal', 'list'].includes(inner.kind) || isCallOf(inner, ...WHOLE_VALUE_CALLS)))
+    return { ...wrong, values: [] }
+  const value = satisfyingValue(
+    part,
+    reader,
+    rest.flatMap((inner) => (inner.kind === 'literal' ? [inner.value] : [])),
+  )
+  if (value !== undefined) return { ...wrong, values: [jsonOfValue(value)] }
+  return { ...wrong, values: isCallOf(node, '_==_', '_!=_', '@in') ? removalOf(object, path) : [] }
 }

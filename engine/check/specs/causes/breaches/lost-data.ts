@@ -1,10 +1,16 @@
 /** Tells where a directory was stored, and why that storage is gone. */
 
+import type { KubeObject } from '../../../../api/object.ts'
+import type { StatefulSet } from '../../../../api/types.generated.ts'
+import type { World } from '../../../../cluster/world.ts'
 import { type DataLoss, findDataLoss } from '../../../../conditions/functions/lost-data.ts'
 import type { Snapshot } from '../../../../conditions/functions/objects.ts'
+import type { Edit } from '../../../../diagnosis/model/edit.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
+import { jsonAtPath } from '../../../../std/json-value.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
+import { appendTo, fieldOf, podField, setTo } from '../words/causes.ts'
 import type { Breach } from '../words/model.ts'
 import { kindAndName, paragraph, say, subjectFor, zh } from '../words/sentences.ts'
 
@@ -76,6 +82,73 @@ const LEFT_BEHIND = {
   ),
 }
 
+const NEW_CLAIM_SPEC = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
+
+/** Replaces the volume of this name, or adds it. The replicas of a Deployment cannot each have a claim. */
+function claimEdits({ workload }: DataLoss, name: string): readonly Edit[] {
+  const { spec, metadata } = workload as StatefulSet
+  const volumes = fieldOf(workload, 'spec', 'template', 'spec', 'volumes')
+  const existing = spec.template?.spec?.volumes ?? []
+  const index = existing.findIndex((volume) => volume.name === name)
+  if (workload.kind === 'StatefulSet')
+    return [
+      appendTo(workload, ['spec', 'volumeClaimTemplates'], { metadata: { name }, spec: NEW_CLAIM_SPEC }),
+      ...(index < 0 ? [] : [setTo(volumes, undefined, index)]),
+    ]
+  if (workload.kind !== 'Deployment' || spec.replicas !== 1) return []
+  const claimName = `${metadata.name}-${name}`
+  const claim = {
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: { name: claimName, namespace: metadata.namespace },
+    spec: NEW_CLAIM_SPEC,
+  }
+  const volume = { name, persistentVolumeClaim: { claimName } }
+  return [
+    { type: 'add', object: claim as unknown as KubeObject, beside: volumes.object },
+    index < 0 ? appendTo(workload, volumes.field, volume) : setTo(volumes, volume, index),
+    // In a rolling update, the new Pod would wait for the volume of the old one.
+    setTo(fieldOf(workload, 'spec', 'strategy'), { type: 'Recreate' }),
+  ]
+}
+
+function storageChange(
+  world: World,
+  loss: DataLoss,
+  container: string,
+  mountPath: string,
+): Pick<RunCause, 'object' | 'field' | 'edits'> {
+  const { workload, pod, storage } = loss
+  const retention = fieldOf(workload, 'spec', 'persistentVolumeClaimRetentionPolicy')
+  if (storage.medium === 'claim')
+    return Object.values(jsonAtPath(workload, ...retention.field) ?? {}).includes('Delete')
+      ? { ...retention, edits: [[setTo(retention, { whenDeleted: 'Retain', whenScaled: 'Retain' })]] }
+      : fieldOf(loss.isLeftBehind ? workload : storage.claim)
+  const name = 'mount' in storage ? storage.mount.name : 'persistent-data'
+  const edits = claimEdits(loss, name)
+  if ('mount' in storage)
+    return {
+      ...podField(
+        world,
+        pod,
+        'volumes',
+        pod.spec.volumes!.findIndex((volume) => volume.name === name),
+      ),
+      edits: edits.length > 0 ? [edits] : [],
+    }
+  const mounts = podField(
+    world,
+    pod,
+    'containers',
+    pod.spec.containers.findIndex((one) => one.name === container),
+    'volumeMounts',
+  )
+  return {
+    ...mounts,
+    edits: edits.length > 0 ? [[...edits, appendTo(workload, mounts.field, { name, mountPath })]] : [],
+  }
+}
+
 export function dataBreach(snapshot: Snapshot, reference: string, container: string, directory: string): Breach {
   const loss = findDataLoss(snapshot, reference, container, directory)!
   const { workload, pod, storage } = loss
@@ -107,6 +180,7 @@ export function dataBreach(snapshot: Snapshot, reference: string, container: str
     subjects: [subjectFor(pod)],
     cause: {
       type: 'data-not-persistent',
+      ...storageChange(snapshot.start ?? snapshot.world, loss, container, directory),
       sentence: paragraph(misplaced?.sentence, setup, loss.isLeftBehind ? LEFT_BEHIND.sentence : lifetime),
       cure: loss.isLeftBehind ? LEFT_BEHIND.cure : (misplaced?.cure ?? cure),
       subjects: [subjectFor(workload, `${directory}: ${storage.medium}`)],

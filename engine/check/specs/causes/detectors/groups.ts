@@ -48,10 +48,12 @@ export interface BrokenRun {
 type Group = (run: BrokenRun) => RunCause | undefined
 
 /** A field that is wrong from one instant to the next was written that way. One that stays wrong may be waiting for a rollout. */
-const violatingState: Group = ({ past, breach, hasDeadline }) =>
-  breach.type === 'state' && !hasDeadline
-    ? (startOrderCause(past, breach) ?? injectedRestartCause(past, breach) ?? breach.cause)
-    : undefined
+const violatingState: Group = ({ past, breach, hasDeadline }) => {
+  if (hasDeadline) return undefined
+  const written = breach.type === 'state' ? breach.cause : undefined
+  const order = startOrderCause(past, breach)
+  return (order?.isLikely ? (written ?? order) : order) ?? injectedRestartCause(past, breach) ?? written
+}
 
 /** Each needs a particular sequence of events, of which the later groups would see only the end, such as a missing Pod. */
 const chainReactions: Group = ({ past }) =>

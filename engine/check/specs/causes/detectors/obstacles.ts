@@ -1,6 +1,6 @@
 /** Finds what keeps a drain, a Pod or a Job from getting on, and what a run shows about the order and the placement of Pods. */
 
-import { controllerOf, keyFor, keyOf } from '../../../../api/object.ts'
+import { controllerOf, type KubeObject, keyFor, keyOf } from '../../../../api/object.ts'
 import { podTemplatePathOf } from '../../../../api/pod-template.ts'
 import { matchesSelector } from '../../../../api/selector.ts'
 import type { ConfigMap, CronJob, Deployment, Job, Service } from '../../../../api/types.generated.ts'
@@ -23,7 +23,7 @@ import { causeFrom, fieldOf, jobField, podField } from '../words/causes.ts'
 import { diagnosedCause } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { podsHitBy, podsOfWorkloads } from '../words/pods.ts'
-import { kindAndName, objectList, paragraph, say, zh } from '../words/sentences.ts'
+import { kindAndName, objectList, paragraph, say, subjectFor, zh } from '../words/sentences.ts'
 import { symptomCause } from './outages.ts'
 
 export function blockedDrainCause({ world, workloads, actions }: Past): RunCause | undefined {
@@ -122,24 +122,28 @@ export function exhaustedJobCause({ world, workloads, actions }: Past): RunCause
   )
 }
 
-/** Pods are ready, but should not be, while a Job of their namespace has not succeeded. */
-export function startOrderCause({ world }: Past, { objects: [pod], isAboutReadiness }: Breach): RunCause | undefined {
-  if (!isAboutReadiness || pod?.kind !== 'Pod') return undefined
-  const job = (listObjects(storeOf(world), 'jobs.batch', pod.metadata.namespace) as readonly Job[]).find(
-    ({ status }) => !status?.succeeded,
-  )
-  const workload = topWorkloadOf(world, pod)
-  if (!job || workload.kind.endsWith('Job')) return undefined
-  return causeFrom(
+const isUnfinishedJob = (object: KubeObject): boolean => object.kind === 'Job' && !(object as Job).status?.succeeded
+
+/** A workload has started too early. Unless the condition names the Job, that is only likely to be what it should wait for. */
+export function startOrderCause({ world }: Past, { objects, isAboutReadiness }: Breach): RunCause | undefined {
+  const workload = objects
+    .map((one) => topWorkloadOf(world, one))
+    .findLast(({ kind }) => !kind.endsWith('Job') && (kind === 'Pod' || podTemplatePathOf(kind)))
+  if (!workload) return undefined
+  const nearby = isAboutReadiness ? listObjects(storeOf(world), 'jobs.batch', workload.metadata.namespace) : []
+  const job = [...objects, ...nearby].find(isUnfinishedJob)
+  if (!job) return undefined
+  const cause = causeFrom(
     'job-not-awaited',
     fieldOf(workload, ...(podTemplatePathOf(workload.kind) ?? []), 'spec', 'initContainers'),
     [
       `Nothing makes ${kindAndName(workload)} wait for ${kindAndName(job)}, which has not succeeded. Kubernetes starts them side by side.`,
-      'Give the Pods an init container that waits until the Job has completed.',
+      'Wait for the Job with `kubectl wait --for=condition=complete` before the Pods are rolled out, or give them an init container that waits for it.',
       `${kindAndName(job)}还没有成功，但没有任何机制让${kindAndName(workload)}等待它。Kubernetes会同时启动两者。`,
-      '为Pod添加Init容器，等待Job完成。',
+      '先用`kubectl wait --for=condition=complete`等待Job完成再发布Pod，或为Pod添加等待它的Init容器。',
     ],
   )
+  return { ...cause, isLikely: !objects.includes(job), subjects: [subjectFor(job)] }
 }
 
 /** The condition counts the Pods of a node, and all Pods are ready. */

@@ -34,8 +34,6 @@ function outageEdits(world: World, found: IncidentCause): readonly Edit[] {
       return [setTo(found, 'IfNotPresent')]
     case 'local-traffic-policy':
       return [setTo(found, 'Cluster')]
-    case 'overlapping-budgets':
-      return [{ type: 'delete', target: found.object }]
     default:
       return unpinningEdits(world, found)
   }

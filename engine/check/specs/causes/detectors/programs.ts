@@ -167,8 +167,8 @@ export function abortedRequestsCause({ writes }: Past): RunCause | undefined {
   )
 }
 
-export function injectedRestartCause(past: Past, { objects: [pod], field }: Breach): RunCause | undefined {
-  if (field?.at(-1) !== 'restartCount' || !hasOnlyInjectedExits(past, pod as Pod)) return undefined
+export function injectedRestartCause(past: Past, { objects: [pod], fields }: Breach): RunCause | undefined {
+  if (fields?.[0]?.field.at(-1) !== 'restartCount' || !hasOnlyInjectedExits(past, pod as Pod)) return undefined
   return causeFrom('injected-restart', undefined, [
     'The kubelet restarts a container after each crash, as it should, and counts every restart.',
     'No manifest prevents an injected crash. Allow one restart for each fault, or require instead that the Pod becomes ready again.',

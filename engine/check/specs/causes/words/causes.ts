@@ -8,7 +8,8 @@ import type { World } from '../../../../cluster/world.ts'
 import type { Edit } from '../../../../diagnosis/model/edit.ts'
 import { fieldInWorkload } from '../../../../diagnosis/model/pod-owner.ts'
 import { type ObjectReference, referenceTo } from '../../../../diagnosis/model/subject.ts'
-import type { JsonValue } from '../../../../std/json-value.ts'
+import { type JsonValue, jsonListAt } from '../../../../std/json-value.ts'
+import { distinctBy } from '../../../../std/lists.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { say, zh } from './sentences.ts'
@@ -43,6 +44,15 @@ export const setTo = ({ object, field }: ObjectField, value: unknown, ...below: 
   path: [...field, ...below],
   value: value as JsonValue | undefined,
 })
+
+/** The list need not exist yet. */
+export function appendTo(object: KubeObject, list: FieldPath, item: unknown): Edit {
+  const { length } = jsonListAt(object, ...list)
+  return length > 0 ? setTo(fieldOf(object, ...list, length), item) : setTo(fieldOf(object, ...list), [item])
+}
+
+export const distinctEdits = (edits: readonly Edit[]): readonly Edit[] =>
+  distinctBy(edits, (edit) => JSON.stringify(edit))
 
 /** @param values Each is a value of the blamed field that may cure it. */
 export const causeFrom = (

@@ -1,13 +1,13 @@
 /** What the detectors of causes read: the violating state, and the part of the run that led to it. */
 
 import type { KubeObject } from '../../../../api/object.ts'
-import type { FieldPath } from '../../../../api/pod-template.ts'
 import type { World } from '../../../../cluster/world.ts'
 import type { ImageSettings } from '../../../../images/registry/image-settings.ts'
 import type { Moment, MomentSubject, Sentence } from '../../../model/recorded-run.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import type { Step } from '../../file/check-file.ts'
 import type { ChangeDetail } from '../../verdicts/timeline/changes.ts'
+import type { ObjectField } from './causes.ts'
 
 export interface Scene {
   readonly sentence: Sentence
@@ -31,12 +31,14 @@ export interface Breach extends Scene {
   readonly objects: readonly KubeObject[]
   /** What this state alone gives as the cause. The history of the run may give a better one. */
   readonly cause?: RunCause | undefined
-  /** The field of the first object that decides. */
-  readonly field?: FieldPath
+  /** The fields that decide, the main one first. */
+  readonly fields?: readonly ObjectField[]
+  /** It usually only selects what the rest of a condition is about, as a name or `has(x)` does. */
+  readonly isGuard?: boolean
   readonly setup?: Sentence
   /** For a shortage, how many are required. */
   readonly needed?: number
-  /** It counts the objects that are ready. */
+  /** Something is ready, and should not be. */
   readonly isAboutReadiness?: boolean
 }
 
@@ -57,6 +59,13 @@ export interface PastWrite extends Transition {
   readonly detail: ChangeDetail
 }
 
+/** A write by the command of a step. */
+export interface StepEdit {
+  readonly type: 'created' | 'changed' | 'deleted'
+  readonly object: KubeObject
+  readonly world: World
+}
+
 /** The part of a run that concerns some objects, up to `world`. */
 export interface Past {
   readonly start: World
@@ -66,6 +75,6 @@ export interface Past {
   readonly workloads: readonly KubeObject[]
   readonly actions: readonly PastAction[]
   readonly writes: readonly PastWrite[]
-  /** What commands have changed or deleted, in any object but a Pod or a Node. */
-  readonly edits: readonly PastWrite[]
+  /** They include those of all other objects. */
+  readonly edits: readonly StepEdit[]
 }

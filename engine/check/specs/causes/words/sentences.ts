@@ -40,12 +40,14 @@ export function paragraph(...optional: readonly (Sentence | false | undefined)[]
 
 export const MAX_LISTED = 3
 
-export function nameList(names: readonly string[]): Sentence {
-  const all = unique(names).toSorted().map(code)
+export function shortList(items: readonly string[]): Sentence {
+  const all = unique(items)
   if (all.length <= MAX_LISTED) return say(joinWords(all, 'and'), all.join('、'))
   const shown = all.slice(0, MAX_LISTED - 1)
   return say(`${shown.join(', ')} and ${all.length - shown.length} more`, `${shown.join('、')}等（共${all.length}个）`)
 }
+
+export const nameList = (names: readonly string[]): Sentence => shortList(names.toSorted().map(code))
 
 export const objectList = (objects: readonly KubeObject[]): Sentence =>
   nameList(objects.map(({ metadata }) => metadata.name))

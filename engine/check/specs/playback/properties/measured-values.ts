@@ -60,7 +60,7 @@ function valuesOfMacro({ range, names, steps: [body] }: Comprehension, scope: Ex
 }
 
 /** The name in a test such as `c.metadata.name == 'sale'`. */
-export function soughtName(node: Node): string | undefined {
+function soughtName(node: Node): string | undefined {
   const [field, name] = node.kind === 'call' && node.name === '_==_' ? node.args : []
   return field && celSource(field).endsWith('.metadata.name') && name?.kind === 'literal'
     ? String(name.value)

@@ -3,7 +3,7 @@
 import { controllerOf, type KubeObject, keyOf } from '../../../../api/object.ts'
 import type { Pod } from '../../../../api/types.generated.ts'
 import { allPods } from '../../../../cluster/world.ts'
-import { shortTitle } from '../../../../conditions/functions/objects.ts'
+import { shortTitle, statusCondition } from '../../../../conditions/functions/objects.ts'
 import { clusterNodes } from '../../../../diagnosis/lookup/cluster-state.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import type { PodTermination } from '../../../../diagnosis/outages/traffic/stages.ts'
@@ -15,7 +15,7 @@ import { counted } from '../../../../std/plural.ts'
 import { joinWords } from '../../../../std/sentences.ts'
 import { type Millis, seconds } from '../../../../std/time.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
-import type { Past, PastAction, PastWrite, StoryMoment } from '../../causes/words/model.ts'
+import type { Past, PastAction, PastWrite, StepEdit, StoryMoment } from '../../causes/words/model.ts'
 import { firstWrite, isOnLostNode, podsHitBy, servingPods, troubledPods } from '../../causes/words/pods.ts'
 import {
   kindAndName,
@@ -24,6 +24,7 @@ import {
   objectList,
   paragraph,
   say,
+  shortList,
   subjectFor,
   zh,
 } from '../../causes/words/sentences.ts'
@@ -314,8 +315,35 @@ function actionSentence({ step, isOverload }: PastAction): Sentence {
   return say(`${code(step.target)} is overloaded, and crashes.`, `${code(step.target)}因过载而宕机。`)
 }
 
+const EDIT_VERBS: Readonly<Record<StepEdit['type'], Sentence>> = {
+  created: say('creates', '创建了'),
+  changed: say('changes', '修改了'),
+  deleted: say('deletes', '删除了'),
+}
+
+/** A drain may be a fault that runs meanwhile, and its evictions have moments of their own. */
+const isOfDrain = ({ object }: StepEdit): boolean =>
+  object.kind === 'Node' || statusCondition(object, 'DisruptionTarget') !== undefined
+
+/** What the command of a step has written. */
+function editSentence({ actions, edits }: Past, action: PastAction): Sentence | undefined {
+  const own = edits.filter(
+    (edit) =>
+      !isOfDrain(edit) &&
+      action === actions.findLast(({ step, world }) => 'run' in step && world.factCount <= edit.world.factCount),
+  )
+  const clauses = [...groupBy(own, ({ type }) => type).values()].map((group) => {
+    const verb = EDIT_VERBS[group[0]!.type]
+    const titles = shortList(group.map(({ object }) => kindAndName(object)))
+    return say(`${verb.en} ${titles.en}`, zh(verb) + zh(titles))
+  })
+  if (clauses.length === 0) return undefined
+  return say(`That step ${clauses.map(({ en }) => en).join(', and ')}.`, `该步骤${clauses.map(zh).join('，并')}。`)
+}
+
 /** Faults of one kind that start together, such as those of a whole zone, make one moment. */
-function actionMoments({ actions, workloads }: Past): readonly WeightedMoment[] {
+function actionMoments(past: Past): readonly WeightedMoment[] {
+  const { actions, workloads } = past
   const groups = groupBy(actions, ({ step, world }) =>
     'fault' in step ? `${step.fault} ${world.now}` : `${world.factCount}`,
   )
@@ -331,6 +359,7 @@ function actionMoments({ actions, workloads }: Past): readonly WeightedMoment[] 
       world,
       sentence: paragraph(
         actionSentence(group[0]!),
+        editSentence(past, group[0]!),
         others && say(`The same happens to ${others.en}.`, `${zh(others)}也是如此。`),
         stakeOf(group, hit),
       ),

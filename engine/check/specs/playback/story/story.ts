@@ -31,6 +31,7 @@ import {
 import { type Expectation, START_POINTS } from '../../file/check-file.ts'
 import type { Violation } from '../../run/check-run.ts'
 import { lateReportSentence, leadUpOf } from './events.ts'
+import { recoveryMoments } from './recovery.ts'
 
 export interface RunOutcome extends RunFailure {
   /** The time of the world at which the property held again. */
@@ -103,18 +104,6 @@ function heldMoments(watch: PastWatch, { expectations = [], isUndecided }: RunOu
   return [startMoment(past), ...leadUpOf(past), { type: 'end', world, sentence, subjects: [] }]
 }
 
-/** After a deadline, the time since the violation is only the end of the wait. */
-function recoverySentence(delay: Millis, expectation: Expectation | undefined): Sentence {
-  const time = timeSpan(delay)
-  if (expectation?.is !== 'when')
-    return say(`The condition holds again, after ${time.en}.`, `经过${zh(time)}，条件重新成立。`)
-  const whole = timeSpan(expectation.within + delay)
-  return say(
-    `The condition holds after ${whole.en} in all, ${time.en} past the deadline.`,
-    `总共经过${zh(whole)}，条件才成立，比期限晚了${zh(time)}。`,
-  )
-}
-
 /** The rules of a Service follow its Pods with a delay. */
 function justReadySentence(
   { world, workloads, writes }: Past,
@@ -134,29 +123,6 @@ function justReadySentence(
   )
 }
 
-function closingMoments(
-  watch: PastWatch,
-  past: Past,
-  breach: Breach,
-  { recoveredAt, violation }: RunOutcome,
-): readonly StoryMoment[] {
-  if (breach.type === 'rule' || breach.type === 'unrest' || recoveredAt === undefined) return []
-  const world = watch.worldAt(recoveredAt, past.world)
-  const returned = servingPods(world, past.workloads).filter(
-    (pod) => !servingPods(past.world, past.workloads).some(({ metadata }) => metadata.uid === pod.metadata.uid),
-  )
-  const sentence = paragraph(
-    breach.type !== 'surplus' &&
-      returned.length > 0 &&
-      say(
-        `${objectList(returned).en} ${returned.length > 1 ? 'are' : 'is'} ready.`,
-        `${zh(objectList(returned))}已就绪。`,
-      ),
-    recoverySentence(recoveredAt - past.world.now, violation?.monitor.expectation),
-  )
-  return [{ type: 'recovery', world, sentence, subjects: returned.map((pod) => subjectFor(pod)) }]
-}
-
 function deadlineSentence(violation: Violation | undefined): Sentence | undefined {
   const expectation = violation?.monitor.expectation
   if (!expectation || !('within' in expectation)) return undefined
@@ -170,7 +136,8 @@ function deadlineSentence(violation: Violation | undefined): Sentence | undefine
 }
 
 function brokenStory(watch: PastWatch, outcome: RunOutcome): Story {
-  const { past, breach, stage, cause } = explainRun(watch, outcome)
+  const run = explainRun(watch, outcome)
+  const { past, breach, stage, cause } = run
   const { world } = past
   const deadline = deadlineSentence(outcome.violation)
   const blamed = cause.object ? [fieldSubject(world, cause.object, cause.field)] : []
@@ -197,7 +164,12 @@ function brokenStory(watch: PastWatch, outcome: RunOutcome): Story {
   }
   const earlier = leadUp.filter((moment) => !trigger.includes(moment))
   return {
-    moments: [startMoment(past, breach), ...earlier, violated, ...closingMoments(watch, past, breach, outcome)],
+    moments: [
+      startMoment(past, breach),
+      ...earlier,
+      violated,
+      ...recoveryMoments(watch, run, outcome.recoveredAt, outcome.violation?.monitor.expectation),
+    ],
     cause: statedCause(cause),
     runCause: cause,
     ...(cause.cure && { cure: { sentence: cause.cure, isTried: false } }),

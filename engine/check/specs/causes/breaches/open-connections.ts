@@ -1,0 +1,154 @@
+/** Finds why NetworkPolicies leave a connection open, and the edits that close it. */
+
+import type { KubeObject } from '../../../../api/object.ts'
+import type { Operator } from '../../../../api/selector.ts'
+import { isSelectorError, parseSelector } from '../../../../api/selector-parser.ts'
+import type { NetworkPolicy, NetworkPolicyPeer, Pod } from '../../../../api/types.generated.ts'
+import { storeOf, type World } from '../../../../cluster/world.ts'
+import type { OpenPath } from '../../../../conditions/connections/open-paths.ts'
+import type { Selection } from '../../../../conditions/selection.ts'
+import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
+import { decisionsOf, POLICIES } from '../../../../diagnosis/requests/policies/denials.ts'
+import { code } from '../../../../diagnosis/text/cause-text.ts'
+import { listObjects } from '../../../../etcd/store.ts'
+import { allowingRuleIndex, type NewConnection, selectsPod } from '../../../../node/network/network-policy.ts'
+import { flowYaml } from '../../../../std/flow-yaml.ts'
+import { jsonAtPath } from '../../../../std/json-value.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
+import { causeFrom, fieldOf, podField, setTo } from '../words/causes.ts'
+import { diagnosedCause } from '../words/diagnosed.ts'
+import { kindAndName, paragraph, say, shortFieldText, subjectFor, zh } from '../words/sentences.ts'
+
+type Peers = readonly NetworkPolicyPeer[]
+
+const OPPOSITES: Readonly<Partial<Record<Operator, string>>> = {
+  '!=': 'In',
+  notin: 'In',
+  '=': 'NotIn',
+  '==': 'NotIn',
+  in: 'NotIn',
+}
+
+/** The Pods of the server's namespace that a ban does not cover. */
+export function peersOutside(banned: Selection | undefined): Peers {
+  const selector = parseSelector(banned?.selector ?? '')
+  return (isSelectorError(selector) ? [] : selector).flatMap(({ key, operator, values }): NetworkPolicyPeer | [] => {
+    const opposite = OPPOSITES[operator]
+    if (operator === '!=') return { podSelector: { matchLabels: { [key]: values[0]! } } }
+    return opposite ? { podSelector: { matchExpressions: [{ key, operator: opposite, values }] } } : []
+  })
+}
+
+export const hostNetworkCause = (world: World, pod: Pod): RunCause =>
+  causeFrom(
+    'host-network',
+    podField(world, pod, 'hostNetwork'),
+    [
+      `${code(pod.metadata.name)} has \`hostNetwork: true\`, so NetworkPolicies take it for its node, which they do not restrict.`,
+      'Remove `hostNetwork` from it.',
+      `${code(pod.metadata.name)}设置了\`hostNetwork: true\`，NetworkPolicy会把它当作所在的节点，因而不加限制。`,
+      '去掉它的`hostNetwork`。',
+    ],
+    undefined,
+  )
+
+/** @param intended The clients that a new policy should admit, if they are known. */
+export function unselectedCause(world: World, pod: Pod, isServer: boolean, intended: Peers): RunCause {
+  const workload = topWorkloadOf(world, pod)
+  const { name, namespace } = workload.metadata
+  const title = kindAndName(workload)
+  const direction = isServer ? say('incoming', '入站') : say('outgoing', '出站')
+  const cause = causeFrom('pod-not-isolated', fieldOf(workload), [
+    `No NetworkPolicy restricts the ${direction.en} connections of ${code(pod.metadata.name)}, so Kubernetes allows them all.`,
+    `Select the Pods of ${title} with a NetworkPolicy that allows only the intended ${direction.en} connections.`,
+    `没有NetworkPolicy限制${code(pod.metadata.name)}的${zh(direction)}连接，因此Kubernetes会全部放行。`,
+    `用NetworkPolicy选中${title}的Pod，只允许预期的${zh(direction)}连接。`,
+  ])
+  const podSelector = jsonAtPath(workload, 'spec', 'selector') ?? { matchLabels: pod.metadata.labels }
+  const policies = listObjects(storeOf(world), POLICIES, namespace) as readonly NetworkPolicy[]
+  const idle = diagnosedCause(
+    world,
+    policies.filter((policy) => !selectsPod(policy, pod)),
+  )
+  if (idle?.object && idle.field?.at(-1) === 'podSelector')
+    return {
+      ...idle,
+      sentence: paragraph(cause.sentence, idle.sentence),
+      edits: [[setTo({ object: idle.object, field: idle.field }, podSelector)]],
+    }
+  if (!isServer || intended.length === 0) return cause
+  const policy = {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: `${name}-clients`, namespace },
+    spec: { podSelector, ingress: [{ from: intended }] },
+  }
+  return { ...cause, edits: [[{ type: 'add', object: policy as unknown as KubeObject, beside: cause.object! }]] }
+}
+
+interface AllowingRule {
+  readonly policy: NetworkPolicy
+  readonly index: number
+  readonly isIngress: boolean
+  readonly connection: NewConnection
+}
+
+/** The lists that could replace the peers of a rule. None admits more than they do, and none is empty, which would admit everyone. */
+function narrowerPeers(
+  { policy, isIngress, connection }: AllowingRule,
+  peers: Peers,
+  intended: Peers,
+): readonly Peers[] {
+  const admits = (peer: NetworkPolicyPeer): boolean => {
+    const spec = { ...policy.spec, ingress: [{ from: [peer] }], egress: [{ to: [peer] }] }
+    return allowingRuleIndex({ ...policy, spec }, isIngress ? 'Ingress' : 'Egress', connection) >= 0
+  }
+  // A stray dash turns "these Pods in that namespace" into two peers.
+  const isSplit = peers.length === 2 && peers.flatMap(Object.keys).sort().join() === 'namespaceSelector,podSelector'
+  const isOpen = peers.length === 0 || peers.some((peer) => Object.values(peer).flatMap(Object.keys).length === 0)
+  return [
+    isSplit ? [{ ...peers[0], ...peers[1] }] : [],
+    peers.filter((peer) => !admits(peer)),
+    isOpen && isIngress ? intended : [],
+  ].filter((narrower) => narrower.length > 0 && !narrower.some(admits))
+}
+
+export function allowingRuleCause(allowing: AllowingRule, intended: Peers): RunCause {
+  const { policy, index, isIngress } = allowing
+  const blamed = fieldOf(policy, 'spec', isIngress ? 'ingress' : 'egress', index)
+  const list = isIngress ? 'from' : 'to'
+  const peers = (isIngress ? policy.spec.ingress?.[index]?.from : policy.spec.egress?.[index]?.to) ?? []
+  const rule = shortFieldText(blamed.field)
+  const narrowings = narrowerPeers(allowing, peers, intended).map((narrower) => [setTo(blamed, narrower, list)])
+  const setting = `${list}: ${flowYaml(peers)}`
+  return {
+    type: 'policy-allows-connection',
+    sentence: paragraph(
+      say(
+        `The rule ${code(rule)} of ${kindAndName(policy)} lets it through, with ${code(setting)}.`,
+        `${kindAndName(policy)}的规则${code(rule)}放行了它：${code(setting)}。`,
+      ),
+      peers.length === 0 && say('A rule that lists no peers allows everyone.', '没有列出对端的规则会放行所有连接。'),
+      peers.length > 1 &&
+        say('It is enough to match any one item of that list.', '只要匹配列表中的任意一项就会被放行。'),
+      peers.flatMap(Object.values).some((selector) => Object.keys(selector).length === 0) &&
+        say('An empty selector matches everything.', '空的选择算符会匹配所有对象。'),
+    ),
+    cure: say(
+      `Narrow ${code(list)} in that rule, so that each item matches only the intended Pods.`,
+      `收窄该规则的${code(list)}，让每一项都只匹配预期的Pod。`,
+    ),
+    ...blamed,
+    edits: [...narrowings, [setTo(blamed, undefined)]],
+    subjects: [subjectFor(policy, `${rule}.${setting}`)],
+  }
+}
+
+export function openPathCause(world: World, { client, server, connection }: OpenPath, intended: Peers): RunCause {
+  const onHost = [client.pod, server].find((pod) => pod?.spec.hostNetwork)
+  if (onHost) return hostNetworkCause(world, onHost)
+  const decision = decisionsOf(connection).at(-1)
+  const [allowing] = decision?.allowedBy ?? []
+  if (!allowing) return unselectedCause(world, server ?? client.pod, server !== undefined, intended)
+  return allowingRuleCause({ ...allowing, isIngress: decision!.direction === 'Ingress', connection }, intended)
+}

@@ -1,0 +1,75 @@
+/** Tells why a condition that is written as a partial object has the wrong value. */
+
+import type { KubeObject } from '../../../../api/object.ts'
+import type { FieldPath } from '../../../../api/pod-template.ts'
+import type { World } from '../../../../cluster/world.ts'
+import type { Snapshot } from '../../../../conditions/functions/objects.ts'
+import { firstDifference } from '../../../../conditions/partial/difference.ts'
+import {
+  differenceFrom,
+  matchingObjects,
+  type PartialObject,
+  selectedObjects,
+} from '../../../../conditions/partial/partial-object.ts'
+import { fullCode } from '../../../../diagnosis/text/cause-text.ts'
+import { isMap, type JsonValue, jsonAtPath, jsonListAt } from '../../../../std/json-value.ts'
+import type { Sentence } from '../../../model/recorded-run.ts'
+import type { Breach } from '../words/model.ts'
+import { say } from '../words/sentences.ts'
+import { breachOfItems, jointBreach } from './combine.ts'
+import { absenceBreach, presenceBreach } from './existence.ts'
+import { fieldBreach, removalOf, requirementWords } from './fields.ts'
+
+/** The paths in `stored` of the values that a matching pattern names. */
+function matchedPaths(pattern: JsonValue | undefined, stored: JsonValue | undefined): readonly FieldPath[] {
+  const below = (key: string | number, inner: JsonValue | undefined): readonly FieldPath[] =>
+    matchedPaths(inner, jsonAtPath(stored, key)).map((path) => [key, ...path])
+  const indexOf = (item: JsonValue): number =>
+    Math.max(
+      0,
+      jsonListAt(stored).findIndex((one) => !firstDifference(item, one, {})),
+    )
+  if (Array.isArray(pattern)) return pattern.flatMap((item) => below(indexOf(item), item))
+  const entries = isMap(pattern) ? Object.entries(pattern) : []
+  return entries.length > 0 ? entries.flatMap(([key, inner]) => below(key, inner)) : [[]]
+}
+
+/** A difference names an item of a list as `name=web`. The path ends at a list that lacks the item. */
+function indexedPath(stored: JsonValue | undefined, [step, ...rest]: FieldPath): FieldPath {
+  if (step === undefined) return []
+  const [field = '', name] = String(step).split('=')
+  const key =
+    name === undefined ? step : jsonListAt(stored).findIndex((item) => String(jsonAtPath(item, field)) === name)
+  return key === -1 ? [] : [key, ...indexedPath(jsonAtPath(stored, key), rest)]
+}
+
+function matchBreach(
+  world: World,
+  { fields, identity }: PartialObject,
+  object: KubeObject,
+  requirement: Sentence,
+): Breach {
+  const breaches = matchedPaths(fields, jsonAtPath(object))
+    .filter((path) => path[0] !== 'metadata' || !jsonAtPath(identity, path[1] ?? ''))
+    .map((path) => {
+      const breach = fieldBreach(world, { object, path, requirement, values: removalOf(object, path) })
+      return path.at(-1) === 'name' ? { ...breach, isGuard: true } : breach
+    })
+  return jointBreach([presenceBreach(object), ...breaches], true)
+}
+
+export function partialObjectBreach(partial: PartialObject, text: string, snapshot: Snapshot): Breach {
+  const { world } = snapshot
+  const matches = matchingObjects(partial, snapshot)
+  if (matches.length > 0)
+    return breachOfItems(matches, (object) => matchBreach(world, partial, object, requirementWords(text, true)))
+  const nearMissOf = (object: KubeObject): Breach => {
+    const difference = differenceFrom(partial, partial.fields, object)!
+    const path = indexedPath(jsonAtPath(object), difference.path)
+    const values = path.length === difference.path.length ? [difference.expected ?? undefined] : []
+    return fieldBreach(world, { object, path, values, requirement: requirementWords(text, false) })
+  }
+  const candidates = selectedObjects(partial, snapshot)
+  const sentence = say(`No object matches ${fullCode(text)}.`, `没有对象匹配${fullCode(text)}。`)
+  return absenceBreach(world, sentence, candidates, candidates[0] && nearMissOf(candidates[0]))
+}
