@@ -25,7 +25,8 @@ export type RemedyName = (typeof REMEDY_NAMES)[number]
 export interface OfferedRemedy {
   /** `Deployment default/web` */
   readonly workload: string
-  readonly remedy: RemedyName
+  /** An `edit` is what one cause calls for. Its `workload` may be any object. */
+  readonly remedy: RemedyName | 'edit'
   /** `run 2 replicas` */
   readonly summary: string
   /** What the user must confirm before applying it. It is also among the caveats of the fix. */

@@ -9,6 +9,7 @@ import type { Environment } from '../model/environment.ts'
 import type { RemedyName } from '../model/fix-result.ts'
 import type { Manifest } from '../model/manifest.ts'
 import type { Sentence } from '../model/recorded-run.ts'
+import type { Advised } from './advice/advise.ts'
 import type { CheckFile } from './file/check-file.ts'
 import type { LoadedInputs } from './inputs/inputs.ts'
 import type { SearchEvent } from './search/progress.ts'
@@ -43,6 +44,8 @@ export interface CheckOptions {
   readonly onFirstViolation?: (outcome: CheckOutcome) => void
   /** A violation gets its advice without the replays that try it, for callers that do not show it as a fix. */
   readonly skipsFixTrials?: boolean | undefined
+  /** Gets the remedies for each violation. Their secrets are not masked. */
+  readonly onAdvice?: ((advised: Advised) => void) | undefined
   /** `--skip-remedy`: the advice for a violation does not use these. */
   readonly skippedRemedies?: readonly RemedyName[] | undefined
   /** Reports a `spec.vary` that names nothing. `inputsOf` must then render a chart again for other values. */

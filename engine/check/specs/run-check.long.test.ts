@@ -165,7 +165,7 @@ describe('permissions', () => {
 
   test('can() sees a binding that a step deletes', () => {
     const spec = `steps: [{run: kubectl delete rolebinding web}], expect: [{always: "can('group:dev', 'patch', 'deployments/scale')"}]`
-    expect(once(spec, RBAC).text).toContain('no binding grants it')
+    expect(once(spec, RBAC).text).toContain('No RoleBinding or ClusterRoleBinding gives Group `dev`')
   })
 
   test.each([
@@ -195,9 +195,9 @@ describe('reaches', () => {
     [
       'always',
       'policyTypes: [Ingress]',
-      /from Pod client-.* port 80 of Pod web-.* no ingress rule of NetworkPolicy default\/a/,
+      /NetworkPolicy `a` restricts ingress.*from Pod client-.* port 80 of Pod web-/s,
     ],
-    ['always', 'policyTypes: [Egress]', /no egress rule of NetworkPolicy default\/a allows DNS/],
+    ['always', 'policyTypes: [Egress]', /NetworkPolicy `a` restricts egress.* port 53/],
     ['never', 'ingress: [{}]', /from Pod client-.* reaches Pod web-.* spec.ingress\[0\] of NetworkPolicy default\/a/],
   ])('a broken %s names the Pods and the policy with %s', (form, spec, text) =>
     expect(once(`expect: [{${form}: "reaches('app=client', 'web:80')"}]`, policy(spec)).text).toMatch(text),

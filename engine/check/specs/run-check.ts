@@ -18,11 +18,12 @@ import type { Environment } from '../model/environment.ts'
 import type { Finding } from '../model/finding.ts'
 import type { Manifest } from '../model/manifest.ts'
 import { writtenMetadata } from '../model/metadata.ts'
-import type { RunPlan } from '../model/run-plan.ts'
 import type { LintInput } from '../rules/lints/input/lint-input.ts'
 import { findLints } from '../rules/run-lints.ts'
 import { inOrderOfLines } from '../schema/problems.ts'
-import { adviserFor } from './adviser.ts'
+import type { Advised } from './advice/advise.ts'
+import { withTriedCure } from './advice/tried-cure.ts'
+import { adviseOnRun } from './adviser.ts'
 import { behaviorAssumptions, faultDefaultAssumptions } from './check-assumptions.ts'
 import { type CheckOptions, DEFAULT_ENVIRONMENT, environmentOfCheck } from './check-options.ts'
 import { controllerFailure, missingControllers, usesOnlyBundledControllers } from './controllers.ts'
@@ -39,7 +40,6 @@ import type { WrittenSetup } from './limit/target.ts'
 import { judgeEveryExpectation } from './other-expectations.ts'
 import { recordPlan } from './playback/record/record-plan.ts'
 import type { RunSetting } from './playback/record/run-verdicts.ts'
-import { withTriedCure } from './playback/record/tried-cure.ts'
 import { watchRoutes } from './routes/watch-routes.ts'
 import type { InitialState } from './run/check-run.ts'
 import { toleratedFailuresOf } from './search/result.ts'
@@ -126,7 +126,7 @@ function lintFindingsOf(
 
 export const manifestsOfRuns = (check: CheckFile, inputs: LoadedInputs, options: CheckOptions): readonly Manifest[] => [
   ...inputs.manifests,
-  ...manifestsInSteps(check, inputs, options.manifest.place.file),
+  ...manifestsInSteps(check, inputs, options.manifest.place.file, locatorFor(options.manifest)),
   ...(options.environment?.existing ?? []),
 ]
 
@@ -137,26 +137,19 @@ function judgeAndRecord(
   initialState: (seed: number) => InitialState | undefined,
 ): Verdicts {
   const { check, locate, manifests, result } = context
-  const { advise, cure } = adviserFor(check, inputs, options)
-  const recordingOf = memoize((plan: RunPlan) => {
-    const setting: RunSetting = { check, locate, manifests, initial: initialState(plan.seed)!, titles: options.titles }
-    return recordPlan(setting, plan)
-  })
+  let advised: Advised | undefined
   const verdicts = judgeSearch({
     ...context,
-    advise: (cause, failure, counterexample, plan) =>
-      advise(
-        cause,
-        failure,
-        counterexample,
-        () => recordingOf(plan).recorded,
-        () => recordingOf(plan).run.world,
-      ),
+    advise(cause, failure, counterexample, finalWorld) {
+      advised = adviseOnRun(check, inputs, options, { cause, failure, counterexample, finalWorld })
+      options.onAdvice?.(advised)
+      return advised.advice
+    },
   })
   const plan = verdicts.counterexample?.plan
   if (!plan || !options.recordsPlaybacks) return verdicts
-  const { recorded, proposal } = recordingOf(plan)
-  const run = withTriedCure(recorded, cure(proposal), manifests, proposal)
+  const setting: RunSetting = { check, locate, manifests, initial: initialState(plan.seed)!, titles: options.titles }
+  const run = withTriedCure(recordPlan(setting, plan).recorded, advised, manifests)
   return { ...verdicts, playbacks: [{ plan, origin: result.failure!.origin!, run }] }
 }
 

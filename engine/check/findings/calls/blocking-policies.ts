@@ -54,12 +54,6 @@ export const nearMissDetails = (blocking: BlockingPolicies): readonly string[] =
 /** The addresses of the simulated cluster are made up. */
 const hasAddress = (addition: PolicyAddition): boolean => JSON.stringify(addition).includes('"ipBlock":')
 
-/** The rule or policy that `policyFixText` gives in full for this end. Undefined if it only describes a change. */
-export function exactAdditionOf(blocking: BlockingPolicies): PolicyAddition | undefined {
-  const addition = additionOf(blocking)
-  return addition && !blocking.sideEffect && !hasAddress(addition) ? addition : undefined
-}
-
 function fixAtOneEnd(blocking: BlockingPolicies): string {
   const addition = additionOf(blocking)
   if (!addition) return wordingOfRoot(blocking).fix!

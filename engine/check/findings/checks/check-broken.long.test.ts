@@ -53,7 +53,7 @@ test('the finding has the name and the purpose of the expectation, and no empty 
   expect([named.message, named.because[0]]).toEqual(['expectation "up" is broken: always false', 'Because: users wait'])
   const plain = brokenFinding({ expect: [{ always: 'false' }] })
   expect([plain.because[0], plain.because.at(-1), plain.fix]).toEqual([
-    expect.stringContaining('Timeline'),
+    'No cause was found for this violation.',
     'Reproduce it with --seed 1.',
     undefined,
   ])
@@ -70,32 +70,32 @@ test.each([
 ])('for %s after %j, a mistake in the Check is a likelier cause than the manifests', (eventually, steps, note, fix) => {
   const finding = brokenFinding({ steps, expect: [{ eventually, within: '1s' }] }, WEB)
   expect(finding.because.find((line) => line.startsWith('Note:'))).toEqual(note && expect.stringContaining(note))
-  expect(finding.fix).toContain(fix)
+  expect([...finding.because, finding.fix].join('\n')).toContain(fix)
 })
 
 test.each([
-  [{ fault: 'ContainerCrash', target: 'app=web' }, 'client-retries'],
-  [{ run: 'kubectl scale statefulset/web --replicas 2' }, 'add-readiness-probe'],
-  [{ run: 'kubectl delete pod web-0' }, 'add-pre-stop'],
-])('a refused connection after %j has the remedy %s', (step, type) => {
+  [{ fault: 'ContainerCrash', target: 'app=web' }, 'single-replica'],
+  [{ run: 'kubectl scale statefulset/web --replicas 2' }, 'ready-too-early'],
+  [{ run: 'kubectl delete pod web-0' }, 'single-replica'],
+])('a refused connection after %j has the cause %s', (step, type) => {
   const steps = [
     { name: 'slow', after: '0s', image: imageOf('web'), startup: '3s' },
     { after: '1s', ...step },
   ]
   const spec = { images: [{ match: imageOf('web') }], steps, duration: '9s', expect: [{ always: "answers('web:80')" }] }
-  expect(brokenFinding(spec, WEB).cause.remedy.type).toBe(type)
+  expect(brokenFinding(spec, WEB).rootCause.type).toBe(type)
 })
 
 test.each([
-  ["'get', '/metrics'", '{nonResourceURLs: ["/metrics"], verbs: ["get"]}`, through a ClusterRoleBinding'],
-  ["'list', 'pods'", 'resources: ["pods"], verbs: ["list"]}`, through a RoleBinding in "default"'],
-  ["'get', 'pods', {'name': 'web'}", 'resources: ["pods"], resourceNames: ["web"], verbs'],
-  ["'create', 'pods', {'name': 'web'}", 'resources: ["pods"], verbs'],
-  ["'create', 'pods/exec', {'name': 'web'}", 'resources: ["pods/exec"], resourceNames: ["web"], verbs'],
+  ["'get', '/metrics'", '{nonResourceURLs: ["/metrics"], verbs: [get]}]}`. Add ClusterRoleBinding'],
+  ["'list', 'pods'", 'resources: [pods], verbs: [list]}]}`. Add RoleBinding'],
+  ["'get', 'pods', {'name': 'web'}", 'resources: [pods], resourceNames: [web], verbs'],
+  ["'create', 'pods', {'name': 'web'}", 'resources: [pods], verbs'],
+  ["'create', 'pods/exec', {'name': 'web'}", 'resources: [pods/exec], resourceNames: [web], verbs'],
 ])('the rule that is advised for can(%s) has resourceNames only where RBAC can match them', (request, rule) => {
   const expectation = { always: `can('serviceaccount:default/a', ${request})` }
   const { cause, fix } = brokenFinding({ expect: [expectation] }, [manifest('v1', 'ServiceAccount', 'a')])
-  expect([cause.remedy.type, cause.length.type]).toEqual(['grant-access', 'forbidden-state'])
+  expect([cause.root.type, cause.length.type]).toEqual(['rbac-no-binding', 'forbidden-state'])
   expect(fix).toContain(rule)
   expect(fix).toContain('the same run violates no expectation')
 })

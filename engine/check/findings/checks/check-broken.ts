@@ -1,5 +1,6 @@
 /** The rule `check-broken`: a run violated an expectation of a Check. */
 
+import { keyFor } from '../../../api/object.ts'
 import type { ConditionView } from '../../../conditions/expression.ts'
 import { describeMismatch, type NameMismatch } from '../../../conditions/problems/name-mismatch.ts'
 import { checkProblemText } from '../../../conditions/problems/problem-text.ts'
@@ -7,7 +8,9 @@ import { formatDuration } from '../../../std/duration.ts'
 import { counted } from '../../../std/plural.ts'
 import type { Millis } from '../../../std/time.ts'
 import type { Unavailability } from '../../model/check-result.ts'
-import { type Place, placeText } from '../../model/finding.ts'
+import { type NamedCause, type Place, placeText } from '../../model/finding.ts'
+import { namedCause } from '../../model/named-cause.ts'
+import type { RunCause } from '../../model/run-cause.ts'
 import type { TrafficResult } from '../../model/run-metrics.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { expectationTitle, type RunReproduction, reproductionLines } from './check-wording.ts'
@@ -16,7 +19,6 @@ import { describeGeneratedObject, type GeneratedObjectCause } from './generated-
 import { describeStepCause, type StepCause } from './step-cause.ts'
 import { userImpactLines } from './traffic-results.ts'
 import { adviceText, type ViolationAdvice, withoutFixLines } from './violation-advice.ts'
-import type { ViolationRemedy } from './violation-remedy.ts'
 
 /** How long the expectation stayed violated when the run was continued. */
 export interface ViolationLength {
@@ -33,6 +35,11 @@ export interface LocatedViolation {
   readonly message: string
 }
 
+export interface LocatedCause extends RunCause {
+  /** The line of its field. Undefined if its object is in no file. */
+  readonly place?: Place | undefined
+}
+
 export interface CheckBrokenCause {
   readonly type: 'expectation-violated'
   readonly expectationName: string | undefined
@@ -45,7 +52,7 @@ export interface CheckBrokenCause {
   /** A command that matched nothing or did not finish. */
   readonly ineffectiveStep: StepCause | undefined
   readonly violations?: readonly LocatedViolation[]
-  readonly remedy: ViolationRemedy | undefined
+  readonly root: LocatedCause
   /** The lines of the timeline, and then the state of the objects at the violation. */
   readonly evidence: readonly string[]
   readonly length: ViolationLength | undefined
@@ -95,11 +102,21 @@ const timeOriginText = (isInInstallation = false): string =>
 
 const timelineHeading = (isInInstallation = false): string => `Timeline, from ${timeOriginText(isInInstallation)}:`
 
+function causeLine({ type, isLikely, place, sentence }: LocatedCause): string {
+  if (type === 'unknown') return sentence.en
+  return `${isLikely ? 'Likely cause' : 'Cause'}${place ? ` at ${placeText(place)}` : ''}: ${sentence.en}`
+}
+
+export const rootCauseOfRun = ({ type, object, field }: RunCause): NamedCause =>
+  namedCause(type, object && `${object.kind} ${keyFor(object.namespace, object.name)}`, field)
+
 function describeBrokenCheck(cause: CheckBrokenCause): FindingText {
   const details: string[] = []
   if (cause.purpose) details.push(`Because: ${cause.purpose}`)
   if (cause.mismatch) details.push(`Note: ${describeMismatch(cause.mismatch).message}.`)
   if (cause.ineffectiveStep) details.push(`Note: ${describeStepCause(cause.ineffectiveStep).message}.`)
+  const ofCheck = mistakeInCheckFix(cause)
+  if (!ofCheck) details.push(causeLine(cause.root))
   details.push(...violationLines(cause.violations ?? []))
   details.push(...(cause.traffic ?? []).flatMap(userImpactLines), ...(cause.spread ? spreadLines(cause.spread) : []))
   details.push(timelineHeading(cause.isInInstallation), ...cause.evidence)
@@ -107,8 +124,12 @@ function describeBrokenCheck(cause: CheckBrokenCause): FindingText {
   if (cause.unavailability) details.push(unavailabilityLine(cause.unavailability))
   details.push(...withoutFixLines(cause.advice ?? {}), ...reproductionLines(cause.reproduction))
   const message = `${expectationTitle(cause.expectationName)} is broken: ${cause.expectationText}`
-  const fix = mistakeInCheckFix(cause) ?? adviceText(cause.advice ?? {})
-  return { ...checkProblemText(message, fix, details), ...(cause.advice?.passed && { isFixTried: true }) }
+  if (ofCheck) return checkProblemText(message, ofCheck, details)
+  return {
+    ...checkProblemText(message, cause.advice ? adviceText(cause.advice) : cause.root.cure?.en, details),
+    rootCause: rootCauseOfRun(cause.root),
+    ...(cause.advice?.passed && { isFixTried: true }),
+  }
 }
 
 export const checkBrokenRule: Rule<CheckBrokenCause | GeneratedObjectCause> = {

@@ -3,7 +3,7 @@ import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
 import { capitalize } from '../../../std/sentences.ts'
 
-/** A change from the catalogue of remedies. */
+/** A remedy of the catalogue, or an edit that the cause calls for. */
 export interface AdvisedChange {
   readonly workload?: string | undefined
   readonly summary: string
@@ -15,6 +15,8 @@ export interface AdvisedChange {
 export interface ViolationAdvice {
   /** The replay of the counterexample with these changes violates no expectation. */
   readonly passed?: readonly AdvisedChange[]
+  /** That replay left out other expectations, which are broken without the changes too. */
+  readonly leavesOthers?: boolean | undefined
   /** The files that a step applies, and that got the same changes for that replay. */
   readonly stepFiles?: readonly string[]
   /** The likeliest changes with which the counterexample could not be replayed. */
@@ -23,8 +25,8 @@ export interface ViolationAdvice {
   readonly failed?: readonly AdvisedChange[]
   /** Why the catalogue withholds remedies that the cause calls for. */
   readonly declined?: readonly string[]
-  /** The cause, in sentences, if the replay passes with more replicas although they do not remove it. */
-  readonly hiddenCause?: string | undefined
+  /** The cause that remains although the replay passes with more replicas. Empty if it is the cause of the violation. */
+  readonly hiddenCause?: string
   readonly suggestion?: string | undefined
 }
 
@@ -41,13 +43,20 @@ const changesText = (changes: readonly AdvisedChange[], textOf = summaryWithFiel
 const caveatsOf = (changes: readonly AdvisedChange[]): readonly string[] =>
   unique(changes.flatMap(({ caveat }) => caveat ?? []))
 
-export function adviceText({ passed, stepFiles = [], untried = [], suggestion }: ViolationAdvice): string | undefined {
+export function adviceText({
+  passed,
+  leavesOthers,
+  stepFiles = [],
+  untried = [],
+  suggestion,
+}: ViolationAdvice): string | undefined {
   if (!passed) {
     const sentences = untried.length > 0 ? [changesText(untried), ...caveatsOf(untried)] : []
     return [...sentences, ...(suggestion ? [suggestion] : [])].join(' ') || undefined
   }
   const inSteps = stepFiles.length > 0 ? [`Do the same in ${stepFiles.join(', ')}, which a step applies.`] : []
-  const result = `With ${passed.length > 1 ? 'these changes' : 'this change'}, the same run violates no expectation.`
+  const outcome = leavesOthers ? 'this expectation holds in the same run' : 'the same run violates no expectation'
+  const result = `With ${passed.length > 1 ? 'these changes' : 'this change'}, ${outcome}.`
   return [changesText(passed), ...inSteps, result, ...caveatsOf(passed)].join(' ')
 }
 
@@ -61,6 +70,9 @@ export function withoutFixLines({
   if (passed) return []
   const tried =
     failed.length > 0 ? [`Tried, but the run still fails: ${changesText(failed, ({ summary }) => summary)}`] : []
-  const hidden = hiddenCause ? [`More replicas let this run pass, but only hide the cause. ${hiddenCause}`] : []
+  const hidden =
+    hiddenCause === undefined
+      ? []
+      : [`More replicas let this run pass, but only hide the cause. ${hiddenCause}`.trimEnd()]
   return [...hidden, ...tried, ...declined.map((reason) => `${reason}.`)]
 }

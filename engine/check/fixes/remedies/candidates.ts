@@ -4,12 +4,13 @@ import { distinctBy } from '../../../std/lists.ts'
 import type { RemedyName } from '../../model/fix-result.ts'
 import { adjustedRemedies } from './adjustments.ts'
 import { remediesFor } from './catalogue.ts'
-import type { Candidate, Lead } from './lead.ts'
+import type { Lead } from './lead.ts'
 import { minReplicasOf } from './related-objects.ts'
 import { type Target, type TypedRemedy, titleOfTarget } from './remedy.ts'
 import { HANDOVER_COMPANIONS, remedyNamesOf } from './treatments.ts'
 
-export type CandidateSet = readonly Candidate[]
+/** Those with the same slot are listed from the mildest to the strongest. */
+export type CandidateSet = readonly TypedRemedy[]
 
 const SECOND_REPLICA_CAVEAT =
   'Confirm that two copies of the program can run: it must have no sessions in memory, no data inside its container, and no scheduled jobs.'
@@ -22,16 +23,12 @@ export const targetsOfLead = ({ workloads }: Lead, targets: readonly Target[]): 
 
 function fromCatalogue(target: Target, names: readonly RemedyName[]): CandidateSet {
   const ranked = remediesFor(target).filter(({ rank }) => rank !== undefined)
-  return names
-    .flatMap((name) => ranked.filter(({ remedy }) => remedy === name))
-    .map((remedy) => ({ ...remedy, caveat: caveatOf(remedy) }))
+  return names.flatMap((name) => ranked.filter(({ remedy }) => remedy === name))
 }
 
 /** An adjustment replaces the remedy of the same name, because it knows the size that is needed. */
 function candidatesFor(target: Target, { adjustments = [], remedies = [] }: Lead): CandidateSet {
-  const adjusted = adjustments
-    .flatMap((adjustment) => adjustedRemedies(target, adjustment))
-    .map((remedy) => ({ ...remedy, caveat: caveatOf(remedy) }))
+  const adjusted = adjustments.flatMap((adjustment) => adjustedRemedies(target, adjustment))
   const others = remedies.filter((name) => adjustments.every(({ type }) => type !== name))
   return [...adjusted, ...fromCatalogue(target, others)]
 }
@@ -47,7 +44,7 @@ const singleRemedies = (candidates: CandidateSet): readonly CandidateSet[] => [
 
 /** With one replica, these change nothing but the name and the node of its Pod, so a replay could only pass by luck. */
 function needsMoreReplicas(set: CandidateSet, targets: readonly Target[]): boolean {
-  const hasOneReplica = (title: string | undefined): boolean =>
+  const hasOneReplica = (title: string): boolean =>
     targets.some((target) => titleOfTarget(target) === title && minReplicasOf(target) === 1) &&
     !set.some(({ workload, remedy }) => workload === title && remedy === 'replicas')
   return set.every(({ workload, remedy }) => ['spreading', 'budget'].includes(remedy) && hasOneReplica(workload))
@@ -66,7 +63,7 @@ export const isWorthReplay = (set: CandidateSet, targets: readonly Target[]): bo
 /** First the main remedy of each lead, then all of them together, and then the stronger ones and the alternatives. */
 export function candidateSetsOf(leads: readonly Lead[], targets: readonly Target[]): readonly CandidateSet[] {
   const byLead = leads.map((lead) => [
-    ...(lead.otherChanges ?? []),
+    ...(lead.edit ? [lead.edit] : []),
     ...targetsOfLead(lead, targets).flatMap((target) => candidatesFor(target, lead)),
   ])
   const all = byLead.flat()

@@ -34,7 +34,8 @@ export function targetsIn(manifests: readonly Manifest[], settings: RemedySettin
 const allRemediesFor = (target: Target): readonly Remedy[] =>
   whyLeftAlone(target) ? [] : CATALOGUE.flatMap((propose) => withSlots(target, propose(target)))
 
-const isSkipped = ({ settings }: Target, { remedy }: Remedy): boolean => settings.skipped?.includes(remedy) === true
+const isSkipped = ({ settings }: Target, { remedy }: Remedy): boolean =>
+  settings.skipped?.some((name) => name === remedy) === true
 
 export const remediesFor = (target: Target): readonly Remedy[] =>
   allRemediesFor(target).filter((one) => !isSkipped(target, one))

@@ -1,7 +1,6 @@
 /** Says why the catalogue withholds a remedy from a workload. */
 
 import { preStopDoesWork } from '../../../kinds/core/pod/lifecycle.ts'
-import { unique } from '../../../std/lists.ts'
 import type { RemedyName } from '../../model/fix-result.ts'
 import { budget } from './budget.ts'
 import { skippedRemediesFor } from './catalogue.ts'
@@ -10,6 +9,7 @@ import { budgetsOf, servesRequests } from './related-objects.ts'
 import { type Target, titleOfTarget } from './remedy.ts'
 import { whyLeftAlone, whyNoMoreReplicas } from './single-instance.ts'
 import { whyStrategyIsKept } from './strategy.ts'
+import { remedyNamesOf } from './treatments.ts'
 
 export interface Declined {
   /** Absent if the workload gets no remedy at all. */
@@ -38,7 +38,7 @@ export function declinedFor(target: Target): readonly Declined[] {
     ...declined('replicas', 'gets no more replicas', kind !== 'DaemonSet' && whyNoMoreReplicas(target)),
     ...declined('strategy', 'keeps its strategy', kind === 'Deployment' && whyStrategyIsKept(target)),
     ...declined('budget', 'keeps its PodDisruptionBudget', whyBudgetIsKept(target)),
-    ...unique(skippedRemediesFor(target).map(({ remedy }) => remedy)).flatMap((remedy) =>
+    ...remedyNamesOf(skippedRemediesFor(target)).flatMap((remedy) =>
       declined(remedy, `does not get the remedy "${remedy}"`, '--skip-remedy leaves it out'),
     ),
     ...servers.flatMap((container) => {

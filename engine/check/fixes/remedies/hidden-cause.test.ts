@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { blamedSettingOf, hidesCause } from './hidden-cause.ts'
+import { hidesCause } from './hidden-cause.ts'
 
 const set = (key, value) => ({ type: 'set', path: ['spec', key], value })
 const REPLICAS = set('replicas', 2)
@@ -20,13 +20,9 @@ test.each([
   ['Deployment', 'status.readyReplicas', [REPLICAS], false],
   ['Pod', 'Pending', [REPLICAS], false],
 ])('if a %s is blamed for %s, then %j hides the cause: %s', (kind, detail, changes, hides) => {
-  const moments = [
-    { type: 'start', subjects: [] },
-    { type: 'violation', subjects: [{ kind, detail, field: detail?.split('.') }] },
-  ]
-  expect(hidesCause(changes, blamedSettingOf({ moments }))).toBe(hides)
+  expect(hidesCause(changes, { object: { kind }, field: detail?.split('.') })).toBe(hides)
 })
 
-test('a run without a violation has no cause to hide', () => {
-  expect(hidesCause([REPLICAS], blamedSettingOf({ moments: [] }))).toBe(false)
+test('an unknown cause cannot be hidden', () => {
+  expect(hidesCause([REPLICAS], { type: 'unknown' })).toBe(false)
 })

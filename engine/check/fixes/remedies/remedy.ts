@@ -62,9 +62,9 @@ export interface RemedyParameters {
 
 /** A change of one workload, as data. Only reports read its summary. */
 export interface TypedRemedy {
-  /** An `edit` belongs to one kind of risk, and is not in the catalogue. */
+  /** An `edit` belongs to one cause, and is not in the catalogue. */
   readonly remedy: RemedyName | Adjustment['type'] | 'edit'
-  /** The title of the workload. */
+  /** The title of the workload, or of the first object that an `edit` changes. */
   readonly workload: string
   readonly container?: string
   readonly parameters: RemedyParameters
@@ -83,7 +83,8 @@ export interface TypedRemedy {
 
 /** A remedy of the catalogue. `treatments.ts` says for which causes it is worth a trial. */
 export interface Remedy extends TypedRemedy {
-  readonly remedy: RemedyName
+  /** Only the search for the fix of a Check adds an `edit`. */
+  readonly remedy: RemedyName | 'edit'
   /** A Check has no symptoms for each workload, so it tries the remedies by rank, from 0. Without a rank, it does not try this one. */
   readonly rank?: number | undefined
 }

@@ -1,9 +1,10 @@
+/** Gives a lead for each cause that the diagnosis has found in an outage. */
 import { plainOutageText } from '../../../diagnosis/outages/text/texts.ts'
 import type { IncidentCause } from '../../../diagnosis/outages/traffic/causes.ts'
 import { unique } from '../../../std/lists.ts'
 import type { TrafficReason } from '../../../traffic/graph.ts'
 import type { Spread } from '../../findings/checks/failure-spread.ts'
-import { remediesFor } from './catalogue.ts'
+import { remediesFor, skippedRemediesFor } from './catalogue.ts'
 import { demandOf } from './demand.ts'
 import type { Lead } from './lead.ts'
 import { type Target, titleOfTarget } from './remedy.ts'
@@ -24,7 +25,9 @@ const HAS_FURTHER_ADVICE: readonly IncidentCause['cause']['type'][] = [
   'retry-storm',
 ]
 
-function leadOf({ cause, subject }: IncidentCause, spread: Spread, target: Target | undefined): Lead {
+type Incident = Pick<Spread, 'stages' | 'causes'>
+
+function leadOf({ cause, subject }: IncidentCause, spread: Incident, target: Target | undefined): Lead {
   // A step that omits `spec.replicas` did not ask for the scale-down, so the advice is about how the field is removed.
   if (cause.type === 'scaled-down' && target && isResetByStep(target))
     return {
@@ -37,7 +40,9 @@ function leadOf({ cause, subject }: IncidentCause, spread: Spread, target: Targe
   const all = { adjustments, remedies: remedyNamesOf(remedies) }
   if (HAS_FURTHER_ADVICE.includes(cause.type)) return { ...all, suggestion }
   if (adjustments.length > 0) return all
-  const offered = target ? remediesFor(target).filter((remedy) => addresses(remedy, cause)) : []
+  const offered = target
+    ? [...remediesFor(target), ...skippedRemediesFor(target)].filter((remedy) => addresses(remedy, cause))
+    : []
   return offered.length > 0 ? { remedies: remedyNamesOf(offered) } : { suggestion }
 }
 
@@ -45,7 +50,7 @@ function leadOf({ cause, subject }: IncidentCause, spread: Spread, target: Targe
 const SHUTDOWN_REASONS: readonly TrafficReason[] = ['aborted', 'refused', 'proxy-down']
 
 /** The diagnosis names no cause if a sidecar exits first, or if requests outlast the grace period. A trial can still find the remedy. */
-function shutdownLeads({ stages }: Spread): readonly Lead[] {
+function shutdownLeads({ stages }: Incident): readonly Lead[] {
   const failing = stages.flatMap((stage) =>
     stage.type === 'requests' && SHUTDOWN_REASONS.includes(stage.cause.reason) ? stage.cause.subject : [],
   )
@@ -54,7 +59,7 @@ function shutdownLeads({ stages }: Spread): readonly Lead[] {
   return workloads.length > 0 ? [{ workloads, remedies: remedyNamesFor({ type: 'early-shutdown' }) }] : []
 }
 
-export function spreadLeads(spread: Spread, targets: readonly Target[]): readonly Lead[] {
+export function spreadLeads(spread: Incident, targets: readonly Target[]): readonly Lead[] {
   if (spread.causes.length === 0) return shutdownLeads(spread)
   return spread.causes.map((cause) => {
     const target = targets.find((one) => titleOfTarget(one) === cause.subject)

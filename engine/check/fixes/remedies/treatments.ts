@@ -8,15 +8,14 @@ import { DEFAULT_GRACE_SECONDS } from '../../../kinds/core/pod/lifecycle.ts'
 import { unique } from '../../../std/lists.ts'
 import { getOwn } from '../../../std/own.ts'
 import type { RemedyName } from '../../model/fix-result.ts'
-import type { Adjustment, RemedyParameters, TypedRemedy } from './remedy.ts'
+import type { Adjustment, Remedy, RemedyParameters, TypedRemedy } from './remedy.ts'
 
 /** What was seen of a workload, if the diagnosis names no cause. */
 type Observed =
   /** Other remedies have brought this lint about. */
   | { readonly type: 'lint'; readonly lint: string }
-  | { readonly type: 'no-replica-left' | 'rollout-unfinished' | 'stopped-while-endpoint' }
+  | { readonly type: 'no-replica-left' }
   | { readonly type: 'replicas-share-domain'; readonly domain: DomainType }
-  | { readonly type: 'pods-lost'; readonly through: 'node-fault' | 'command' | 'pod-fault' }
 
 type WithOptionalDetails<Cause> = Cause extends { readonly type: string } ? Pick<Cause, 'type'> & Partial<Cause> : never
 
@@ -71,25 +70,12 @@ const OF_LINT: Readonly<Record<string, readonly WantedRemedy[]>> = {
   'stuck-rollout': [MAKE_ROOM],
 }
 
-/** A remedy that has nothing to do with the steps and faults could pass only by luck. More replicas cost most, so they come last. */
-const OF_LOST_PODS = {
-  'node-fault': named('budget', 'spreading', 'replicas'),
-  command: named('strategy', 'budget', 'replicas'),
-  'pod-fault': named('replicas'),
-}
-
 function wantedRemediesOf(symptom: Symptom): readonly WantedRemedy[] {
   switch (symptom.type) {
     case 'lint':
       return getOwn(OF_LINT, symptom.lint) ?? []
     case 'no-replica-left':
       return named('replicas', 'strategy', 'budget', 'spreading')
-    case 'rollout-unfinished':
-      return named('strategy')
-    case 'stopped-while-endpoint':
-      return named('pre-stop-sleep')
-    case 'pods-lost':
-      return OF_LOST_PODS[symptom.through]
     case 'single-replica':
       return [SECOND_REPLICA]
     case 'unspread-replicas':
@@ -177,8 +163,8 @@ export function isWanted({ remedy, container, parameters }: TypedRemedy, wanted:
 export const addresses = (remedy: TypedRemedy, symptom: Symptom): boolean =>
   wantedRemediesOf(symptom).some((wanted) => isWanted(remedy, wanted))
 
-export const remedyNamesOf = (remedies: readonly Pick<WantedRemedy, 'remedy'>[]): readonly RemedyName[] =>
-  unique(remedies.map(({ remedy }) => remedy))
+export const remedyNamesOf = (remedies: readonly Pick<Remedy, 'remedy'>[]): readonly RemedyName[] =>
+  unique(remedies.map(({ remedy }) => remedy).filter((name) => name !== 'edit'))
 
 /** A Check tries each of these in all its strengths. */
 export const remedyNamesFor = (symptom: Symptom): readonly RemedyName[] => remedyNamesOf(wantedRemediesOf(symptom))

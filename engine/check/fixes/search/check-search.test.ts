@@ -13,9 +13,7 @@ const resultOf = (verdict, findings = []) => ({
   expectations: [{ says: 'up', verdict }],
   assumptions: [],
 })
-const pointingTo = (type) => [
-  { rule: 'check-broken', severity: 'error', cause: { type: 'expectation-violated', remedy: { type } } },
-]
+const pointingTo = (remedy) => [{ advice: {}, remedies: [], suggested: [remedy] }]
 
 /** `script` says whether the Check holds in a trial, or gives its result. Servers start at once unless `images` is empty. */
 function search(script, { before, web, ...options } = {}) {
@@ -43,6 +41,7 @@ function search(script, { before, web, ...options } = {}) {
     before: { ...resultOf('broken'), ...before },
     images: [{ match: '*', startup: 0 }],
     timedInSteps: [],
+    advised: [],
     simulate,
     ...options,
   })
@@ -77,8 +76,8 @@ test('a remedy is made milder, which may take more trials than there are without
 })
 
 test('what the cause points to is tried first, and preferred even in its stronger form', () => {
-  const before = { findings: pointingTo('add-pre-stop') }
-  const { simulated, summaries } = search(({ sleep, hasProbe }) => sleep > 5 || hasProbe, { before })
+  const advised = pointingTo('pre-stop-sleep')
+  const { simulated, summaries } = search(({ sleep, hasProbe }) => sleep > 5 || hasProbe, { advised })
   expect(simulated[0]).toMatchObject({ replicas: 1, sleep: 5, hasProbe: false })
   expect(summaries).toEqual([sleepOf(15)])
 })
@@ -132,8 +131,8 @@ test.each([
     'passes only if',
   ],
 ])('an assumed slow start %s', (_title, script, summaries, words) => {
-  const before = { findings: pointingTo('keep-a-replica') }
-  const outcome = search((trial) => trial.replicas > 1 && script(trial), { before, images: [] })
+  const advised = pointingTo('replicas')
+  const outcome = search((trial) => trial.replicas > 1 && script(trial), { advised, images: [] })
   expect(outcome).toMatchObject({ summaries, caveats: [expect.stringContaining(words)] })
   expect(outcome.assumptions).toHaveLength(words === 'also passes' ? 1 : 0)
 })
@@ -148,11 +147,9 @@ test.each([
 })
 
 test.each([
-  ['add-pre-stop', [expect.stringContaining('gets no preStop sleep')]],
-  ['keep-a-replica', []],
+  ['pre-stop-sleep', [expect.stringContaining('gets no preStop sleep')]],
+  ['replicas', []],
 ])('a withheld remedy is a caveat only if the cause calls for it: %s', (type, caveats) => {
   const web = { container: { lifecycle: { preStop: { exec: {} } } } }
-  expect(search(({ replicas }) => replicas > 1, { web, before: { findings: pointingTo(type) } }).caveats).toEqual(
-    caveats,
-  )
+  expect(search(({ replicas }) => replicas > 1, { web, advised: pointingTo(type) }).caveats).toEqual(caveats)
 })

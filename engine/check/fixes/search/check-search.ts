@@ -1,22 +1,22 @@
 /**
- * Searches for the remedies with which a Check holds. Its counterexample suggests the first sets, and ever stronger ones follow. The first
+ * Searches for the remedies with which a Check holds. The advice of its violations is the first set, and ever stronger ones follow. The first
  * set that passes then loses every remedy that it does not need, changes to better remedies, and gains what a slow start needs. A higher
  * rank means a stronger remedy. A slow start is an assumed start-up time for a container whose real one is unknown.
  */
+
 import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { distinctBy, unique } from '../../../std/lists.ts'
-import type { CheckBrokenCause } from '../../findings/checks/check-broken.ts'
 import type { CheckResult, Counterexample } from '../../model/check-result.ts'
-import type { FixEffect, RemedyName, Unfixed } from '../../model/fix-result.ts'
-import { indexManifests } from '../../model/inventory.ts'
+import type { FixEffect, Unfixed } from '../../model/fix-result.ts'
+import { REMEDY_NAMES } from '../../model/fix-result.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { ObjectChange } from '../../model/remedy.ts'
+import type { Advised } from '../../specs/advice/advise.ts'
 import { remediesFor, targetsIn } from '../remedies/catalogue.ts'
 import { declinedFor } from '../remedies/declined.ts'
 import { wasDownAtViolation } from '../remedies/down-at-violation.ts'
 import type { Remedy, RemedySettings, Target } from '../remedies/remedy.ts'
-import { leadsOf } from '../remedies/violation-leads.ts'
 import { bestSoFar } from './best-so-far.ts'
 import { brokenExpectationsOf, newProblems, type Problem, problemsOfCheck, problemText } from './problems.ts'
 import {
@@ -37,6 +37,8 @@ export interface CheckSearch {
   readonly settings: RemedySettings
   /** The result without remedies. */
   readonly before: CheckResult
+  /** For each violation of `before`. */
+  readonly advised: readonly Advised[]
   /** The image rules of the Check, and then those of the Config. */
   readonly images: readonly ImageRule[]
   /** The `match` of each rule to which a step gives a start-up time. */
@@ -61,13 +63,27 @@ const MAX_TRIALS = { replays: 80, wholeChecks: 24 }
 
 const HIGHEST_RANK = 3
 
-/** The remedies of the likeliest lead of its violation. */
-function suggestedBy({ before, manifests, settings }: CheckSearch): readonly RemedyName[] {
-  const violation = before.findings.find(({ cause }) => cause.type === 'expectation-violated')
-  const [lead] = violation
-    ? leadsOf(violation.cause as CheckBrokenCause, targetsIn(manifests, settings), indexManifests(manifests))
-    : []
-  return lead?.remedies ?? []
+const suggestedBy = ({ advised }: CheckSearch): readonly Remedy['remedy'][] =>
+  advised.flatMap(({ suggested }) => suggested)
+
+/** The advice of all violations. What the catalogue lacks has no rank, so it is tried only where it was advised. */
+function advisedSet({ advised }: CheckSearch, catalogue: RemedySet): RemedySet {
+  const strongestFirst = advised.flatMap(({ remedies }) => remedies).toSorted((a, b) => b.strength - a.strength)
+  return distinctBy(strongestFirst, ({ remedy, slot, summary }) => (remedy === 'edit' ? summary : slot)).map(
+    ({ needsDecision, ...one }) => {
+      const remedy = REMEDY_NAMES.find((name) => name === one.remedy)
+      const listed = catalogue.find(({ slot, strength }) => slot === one.slot && strength === one.strength)
+      // The Check states the load, so a number of replicas that follows from it needs no decision.
+      return (
+        listed ?? {
+          ...one,
+          remedy: remedy ?? 'edit',
+          rank: undefined,
+          ...(!remedy && needsDecision && { needsDecision }),
+        }
+      )
+    },
+  )
 }
 
 /** For each slot, the first remedy of the highest rank up to `limit`. */
@@ -79,9 +95,16 @@ function upToRank(catalogue: RemedySet, limit: number): RemedySet {
 const keyOf = (set: RemedySet): string => set.map(({ slot, summary }) => slot + summary).join('\n')
 
 /** The sets without replicas are for a cluster or a quota that has no room for them. */
-function candidateSets(catalogue: RemedySet, suggested: readonly RemedyName[]): readonly RemedySet[] {
+function candidateSets(
+  catalogue: RemedySet,
+  advised: RemedySet,
+  suggested: readonly Remedy['remedy'][],
+): readonly RemedySet[] {
   const ranked = Array.from({ length: HIGHEST_RANK + 1 }, (_item, rank) => upToRank(catalogue, rank))
+  const others = ranked[0]!.filter(({ slot }) => advised.every((one) => one.slot !== slot))
   const sets = [
+    advised,
+    advised.some(({ rank }) => rank === undefined) ? [...others, ...advised] : [],
     upToRank(catalogue, 0).filter(({ remedy }) => suggested.includes(remedy)),
     ...ranked.flatMap((set) => [set, set.filter(({ remedy }) => remedy !== 'replicas')]),
     ...ranked.flatMap((set) => [...groupBy(set, ({ remedy }) => remedy).values()]),
@@ -167,11 +190,15 @@ function minimize(judge: Judge, set: RemedySet, catalogue: RemedySet): Minimized
 }
 
 /** Lower is better. What the cause points to comes first, and then what needs no resources. */
-const costOf = ({ remedy }: Remedy, suggested: readonly RemedyName[]): number =>
-  (suggested.includes(remedy) ? 0 : 2) + (remedy === 'replicas' ? 1 : 0)
+const costOf = ({ remedy }: Remedy, suggested: readonly Remedy['remedy'][]): number =>
+  (remedy === 'edit' || suggested.includes(remedy) ? 0 : 2) + (remedy === 'replicas' ? 1 : 0)
 
 /** Sets of the same size in which one remedy has given way to a better one for its workload, beginning with the best. */
-function betterSets(set: RemedySet, catalogue: RemedySet, suggested: readonly RemedyName[]): readonly RemedySet[] {
+function betterSets(
+  set: RemedySet,
+  catalogue: RemedySet,
+  suggested: readonly Remedy['remedy'][],
+): readonly RemedySet[] {
   const unused = catalogue
     .filter(({ rank, slot }) => rank !== undefined && set.every((held) => held.slot !== slot))
     .filter(({ rank, remedy }) => rank === 0 || suggested.includes(remedy))
@@ -183,7 +210,12 @@ function betterSets(set: RemedySet, catalogue: RemedySet, suggested: readonly Re
   )
 }
 
-function bestOf(judge: Judge, passing: RemedySet, catalogue: RemedySet, suggested: readonly RemedyName[]): Minimized {
+function bestOf(
+  judge: Judge,
+  passing: RemedySet,
+  catalogue: RemedySet,
+  suggested: readonly Remedy['remedy'][],
+): Minimized {
   const smallest = minimize(judge, passing, catalogue)
   const better = betterSets(smallest.set, catalogue, suggested).find(
     (set) => !judge.isExhausted() && judge.passing(set),
@@ -276,7 +308,7 @@ function outcomeWith(
   const after = judge.passing(set)
   if (!after) return undefined
   // The finding or a slow start may call for a remedy that this fix does not use.
-  const wanted: readonly RemedyName[] = starts.length > 0 ? [...suggested, 'readiness-probe'] : suggested
+  const wanted: readonly Remedy['remedy'][] = starts.length > 0 ? [...suggested, 'readiness-probe'] : suggested
   const declined = remedied.flatMap(declinedFor).filter(({ remedy }) => remedy && wanted.includes(remedy))
   return {
     remedies: catalogue.filter((remedy) => set.includes(remedy)),
@@ -296,10 +328,13 @@ export function searchCheckRemedies(search: CheckSearch): SearchOutcome {
     ...target,
     mustStayUp: wasDownAtViolation(target, before),
   }))
-  const catalogue = targets.flatMap(remediesFor)
+  const isHidden = search.advised.some(({ advice }) => advice.hiddenCause !== undefined)
+  const listed = targets.flatMap(remediesFor).filter(({ remedy }) => !isHidden || remedy !== 'replicas')
+  const advised = advisedSet(search, listed)
+  const catalogue = unique([...listed, ...advised])
   const judge = judgeOf(search)
   const tried: Remedy[] = []
-  for (const candidate of candidateSets(catalogue, suggestedBy(search))) {
+  for (const candidate of candidateSets(catalogue, advised, suggestedBy(search))) {
     if (judge.isExhausted()) break
     tried.push(...candidate)
     const outcome = judge.passing(candidate) && outcomeWith(search, judge, targets, catalogue, candidate)

@@ -2,16 +2,19 @@
 
 import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import { lazy } from '../../../std/cache.ts'
-import { type JsonValue, jsonMapAt, withoutKey } from '../../../std/json-value.ts'
-import { unique } from '../../../std/lists.ts'
+import { type JsonValue, jsonListAt, jsonMapAt, withoutKey } from '../../../std/json-value.ts'
 import { parseYaml } from '../../../std/yaml.ts'
 import { decodeText } from '../../load/files/text.ts'
 import type { CheckResult, Counterexample } from '../../model/check-result.ts'
 import { DEFAULT_CONFIG } from '../../model/config.ts'
 import type { FileTree } from '../../model/file-tree.ts'
-import { nameOf, titleOf } from '../../model/identity.ts'
+import { nameOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import { changedManifestOf, type ObjectChange, type Patch } from '../../model/remedy.ts'
+import type { ObjectChange, Patch } from '../../model/remedy.ts'
+import type { Advised } from '../../specs/advice/advise.ts'
+import { changedStep } from '../../specs/advice/changed-inputs.ts'
+import { patchesOfCheck } from '../../specs/advice/check-patches.ts'
+import type { CheckOptions } from '../../specs/check-options.ts'
 import type { CheckFile } from '../../specs/file/check-file.ts'
 import { readCheckFile } from '../../specs/file/read-check.ts'
 import { secretsOfCheck } from '../../specs/inputs/check-secrets.ts'
@@ -25,13 +28,13 @@ import {
   inputSourceOfCheck,
 } from '../../specs/run-checks.ts'
 import { withChangedFiles } from '../patch/draft.ts'
-import { patchFor } from '../patch/patch-for.ts'
+import { editedFilesOf } from '../patch/edited-files.ts'
+import { withEdit } from '../patch/field-edits.ts'
 import { withChanges } from '../patch/with-changes.ts'
 import { targetsIn } from '../remedies/catalogue.ts'
 import { pathsInScope, type SubjectContext } from './application-subject.ts'
 import { type CheckSearch, searchCheckRemedies } from './check-search.ts'
 import { stepTestFor } from './disabled-steps.ts'
-import { editedFilesOf } from './edited-files.ts'
 import { problemsOfCheck } from './problems.ts'
 import type { SearchOutcome } from './search-outcome.ts'
 import type { PatchScope, Subject } from './subject.ts'
@@ -53,27 +56,17 @@ function replayOf(manifest: Manifest, { steps, duration }: Counterexample): Mani
   return { ...manifest, object: { ...manifest.object, spec } }
 }
 
+function withChangedSteps(manifest: Manifest, changes: readonly ObjectChange[]): Manifest {
+  const steps = jsonListAt(manifest.object, 'spec', 'steps').map((step) => changedStep(step, changes))
+  return steps.length > 0
+    ? { ...manifest, object: withEdit(manifest.object, { path: ['spec', 'steps'], value: steps }) }
+    : manifest
+}
+
 const withoutImages = (manifest: Manifest): Manifest => ({
   ...manifest,
   object: { ...manifest.object, spec: withoutKey(jsonMapAt(manifest.object, 'spec'), 'images') },
 })
-
-/** A step that applies another version of a workload takes the remedies away again, even if the Check holds until then. */
-function withCopyCaveats(outcome: SearchOutcome, check: CheckFile, inputs: LoadedInputs, path: string): SearchOutcome {
-  const inSteps = manifestsInSteps(check, inputs, path)
-  // The objects of a here-document have the Check's own path.
-  const isCopy = ({ place }: Manifest, original: string): boolean => place.file !== original || place.file === path
-  const remedies = outcome.remedies.map((remedy) => {
-    const [original] = remedy.changes.map(changedManifestOf)
-    if (!original) return remedy
-    const { place } = original
-    const copies = inSteps.filter((one) => titleOf(one) === remedy.workload && isCopy(one, place.file))
-    const files = unique(copies.map((one) => one.place.file)).join(', ')
-    const caveat = `A step applies another version of ${remedy.workload} from ${files}. Make the same changes there.`
-    return copies.length > 0 ? { ...remedy, caveat } : remedy
-  })
-  return { ...outcome, remedies }
-}
 
 function inputsOfFound(files: FileTree, found: FoundCheck, check: CheckFile, flags: CheckFlags): LoadedInputs {
   return inputsFor(check, inputSourceOfCheck(files, found, flags))
@@ -93,26 +86,36 @@ function inputsAfter(
 
 interface Trial {
   readonly inputs: LoadedInputs
+  /** Those that `inputs` have. */
+  readonly changes?: readonly ObjectChange[]
   readonly seed: number
   /** Replays this counterexample instead of the whole Check. */
   readonly only?: Counterexample | undefined
   /** Replaces the image rules of the Check and the Config. */
   readonly images?: readonly ImageRule[] | undefined
+  /** With it, every violation is found and gets its tried advice, as in the report. */
+  readonly onAdvice?: CheckOptions['onAdvice']
 }
 
-function runTrial(found: FoundCheck, flags: CheckFlags, { inputs, seed, only, images }: Trial): CheckResult {
+function runTrial(
+  found: FoundCheck,
+  flags: CheckFlags,
+  { inputs, changes = [], seed, only, images, onAdvice }: Trial,
+): CheckResult {
   const { timeout, lints, environment, runs, stopAfter, isExhaustive } = flags
   const config = environment?.config ?? DEFAULT_CONFIG
   const manifest = images ? withoutImages(found.manifest) : found.manifest
   return runCheck({
-    manifest: only ? replayOf(manifest, only) : manifest,
+    manifest: withChangedSteps(only ? replayOf(manifest, only) : manifest, changes),
     inputsOf: () => inputs,
     seed,
     timeout,
     lints,
     suppliesMissingObjects: true,
-    skipsFixTrials: true,
-    stopsAtFirstViolation: true,
+    onAdvice,
+    skippedRemedies: flags.skippedRemedies,
+    skipsFixTrials: !onAdvice,
+    stopsAtFirstViolation: !onAdvice,
     scheduling: only ? {} : { stopAfter, isExhaustive },
     ...(environment && { environment }),
     ...(images && { environment: { existing: [], ...environment, config: { ...config, images } } }),
@@ -133,15 +136,13 @@ export function checkSubjects(found: FoundCheck, flags: CheckFlags, context: Sub
     onTrial(`Check ${name}`)
     return runTrial(found, flags, trial)
   }
-  const patchesFor = (changes: readonly ObjectChange[], scope: PatchScope): readonly Patch[] => {
-    const sourceOf = (change: ObjectChange): number =>
-      inputs.applications?.findIndex(({ manifests }) => manifests.includes(changedManifestOf(change))) ?? -1
-    return unique(changes.map(sourceOf)).map((index) => {
-      const own = changes.filter((change) => sourceOf(change) === index)
-      const source = inputs.applications?.[index] ?? { manifests: inputs.manifests }
-      return patchFor(files, { ...source, checkedPaths: pathsInScope(context, source, scope), secrets }, own)
-    })
-  }
+  const inSteps = lazy(() => manifestsInSteps(check, inputs, found.path))
+  const patchesFor = (changes: readonly ObjectChange[], scope: PatchScope): readonly Patch[] =>
+    patchesOfCheck(files, inputs, inSteps(), changes, (source) => ({
+      ...source,
+      checkedPaths: pathsInScope(context, source, scope),
+      secrets,
+    }))
   const stepsReadFiles = Object.keys(inputs.files).length > 0
   const inputsWith = (changes: readonly ObjectChange[]): LoadedInputs | undefined => {
     const inMemory = { ...inputs, manifests: withChanges(inputs.manifests, changes) }
@@ -152,7 +153,7 @@ export function checkSubjects(found: FoundCheck, flags: CheckFlags, context: Sub
   const simulate: CheckSearch['simulate'] = (changes, trialSeed, only, images) => {
     const changed = inputsWith(changes)
     return changed
-      ? run({ inputs: changed, seed: trialSeed, only, images })
+      ? run({ inputs: changed, changes, seed: trialSeed, only, images })
       : 'its steps read files, and the remedies cannot be made in those'
   }
   const rules = [...(check.images ?? []), ...(environment?.config ?? DEFAULT_CONFIG).images]
@@ -160,19 +161,21 @@ export function checkSubjects(found: FoundCheck, flags: CheckFlags, context: Sub
   const asItIs = lazy(() => run({ inputs, seed }))
   const search = (): SearchOutcome => {
     const options = { ...checkOptionsOf(files, found, flags), inputsOf: () => inputs }
-    const testSteps = stepTestFor(check, options, asItIs().counterexample?.plan)
-    const outcome = searchCheckRemedies({
+    const advised: Advised[] = []
+    const before = run({ inputs, seed, onAdvice: (one) => advised.push(one) })
+    const testSteps = stepTestFor(check, options, before.counterexample?.plan)
+    return searchCheckRemedies({
       manifests: inputs.manifests,
       seed,
       onBest: (text) => context.onBest?.(secrets.mask(`Check ${name}: ${text}`)),
-      settings: { ...settings, appliedInSteps: manifestsInSteps(check, inputs, found.path) },
-      before: asItIs(),
+      settings: { ...settings, appliedInSteps: inSteps() },
+      before,
+      advised,
       images: rules,
       timedInSteps: check.steps.flatMap((step) => ('image' in step && step.startup !== undefined ? step.image : [])),
       simulate,
       whyUntested: (changes) => testSteps(changes, inputsWith(changes)!),
     })
-    return withCopyCaveats(outcome, check, inputs, found.path)
   }
   return [
     {

@@ -1,8 +1,10 @@
 /** Tests whether a Check that holds with some remedies still does in its steps what it did without them. */
+
 import { lazy } from '../../../std/cache.ts'
 import { unique } from '../../../std/lists.ts'
 import type { ObjectChange } from '../../model/remedy.ts'
 import type { RunPlan } from '../../model/run-plan.ts'
+import { changedStep } from '../../specs/advice/changed-inputs.ts'
 import { fairTrial, lostEffectText, type TrialRun } from '../../specs/advice/fair-trial.ts'
 import { effectsToKeepOf } from '../../specs/advice/original-run.ts'
 import { watchEffects } from '../../specs/advice/step-effects.ts'
@@ -40,9 +42,10 @@ export function stepTestFor(written: CheckFile, given: CheckOptions, plan: RunPl
     const required = effectsToKeep(changes).filter(({ type }) => type !== 'disrupts' || !hitsEveryNode)
     if (required.length === 0) return undefined
     const deployWith = cachedDeployBySeed(written, changed, options)
+    const steps = check.steps.map((step) => changedStep(step, changes))
     const runWith = (offset: number): TrialRun => {
       const watch = watchEffects()
-      const run = runOnce(check, initialStateOf(deployWith(seed + offset)), [], watch)
+      const run = runOnce({ ...check, steps }, initialStateOf(deployWith(seed + offset)), [], watch)
       return { type: failureKey(run) ? 'failed' : 'passed', effects: watch.effects() }
     }
     const result = fairTrial(() => required, runWith)

@@ -7,8 +7,8 @@ import { unique } from '../../../std/lists.ts'
 import type { Fix, FixSearch, Unfixed } from '../../model/fix-result.ts'
 import type { Patch } from '../../model/remedy.ts'
 import { maskResult } from '../../report/mask/mask-results.ts'
+import { editedFilesOf, whyNotWritable } from '../patch/edited-files.ts'
 import { shownPatches } from '../patch/shown-patches.ts'
-import { editedFilesOf, whyNotWritable } from './edited-files.ts'
 import { getsSecondReplica, type ReachedWorkload, reachedTitleOf } from './reached-workloads.ts'
 import { type GateInput, type GateState, judgeEdits, type SafeEdits, uneditedState } from './safety-gate.ts'
 import { changesOf, type SearchOutcome, seedsFrom } from './search-outcome.ts'
@@ -97,6 +97,8 @@ const withoutSearch = ({ type, name, failing }: FailedSubject, reason: string): 
 const NOT_DEPLOYED =
   'only what is deployed gets a fix, not the values in the ci folder of a chart or a source that nothing deploys'
 const NOT_REPRODUCED = 'the failure did not occur again when the search repeated the run'
+const NEEDS_DECISION =
+  'it may affect access, a safeguard or costs, which is your decision. Review the diff, and make the change yourself'
 
 interface Step {
   readonly state: GateState
@@ -124,7 +126,10 @@ function tryPatches(
   const decision = judgeEdits({ files, load }, state, edited, purpose)
   if ('objection' in decision) return decision.objection
   const caveats = [...(outcome.caveats ?? []), ...reachCaveats(decision.otherWorkloads)]
-  return { state: decision.state, fix: fixOf(subject, { ...outcome, caveats }, patches, seed) }
+  const fix = fixOf(subject, { ...outcome, caveats }, patches, seed)
+  if (outcome.remedies.some(({ needsDecision }) => needsDecision))
+    return { state, fix: { ...fix, notWritable: NEEDS_DECISION } }
+  return { state: decision.state, fix }
 }
 
 function fixOne(failure: FailedSubject, state: GateState, options: FixOptions): Step {

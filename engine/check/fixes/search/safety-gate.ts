@@ -6,7 +6,7 @@ import { jsonEquals } from '../../../std/json-value.ts'
 import type { FileTree } from '../../model/file-tree.ts'
 import type { FileChange } from '../../model/remedy.ts'
 import { withChangedFiles } from '../patch/draft.ts'
-import { inSequence } from './edited-files.ts'
+import { inSequence } from '../patch/edited-files.ts'
 import { newProblems, type Problem, problemOfFinding, problemText } from './problems.ts'
 import {
   getsSecondReplica,

@@ -19,7 +19,7 @@ export const remediedTargets = (targets: readonly Target[], set: RemedySet): rea
 export const changesOf = (remedies: RemedySet): readonly ObjectChange[] => remedies.flatMap(({ changes }) => changes)
 
 export interface SearchOutcome extends Pick<Fix, 'effects' | 'unfixed' | 'isMinimal' | 'trials' | 'assumptions'> {
-  readonly remedies: readonly Remedy[]
+  readonly remedies: RemedySet
   /** The caveats that belong to no single remedy. */
   readonly caveats?: readonly string[]
   /** The problems that are left with the remedies, with the first seed. */

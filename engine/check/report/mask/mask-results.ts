@@ -50,11 +50,18 @@ const RULES_THAT_SUGGEST_KEYS: ReadonlySet<string> = new Set([
   'misspelt-value',
 ])
 
+/** A step of a Check may have put a secret into the name of an object. */
+function withMaskedRoot(finding: Finding, secrets: Secrets): Finding {
+  const { rule, rootCause } = finding
+  if (rule !== 'check-broken' || !rootCause?.object) return finding
+  return { ...finding, rootCause: { ...rootCause, object: secrets.mask(rootCause.object) } }
+}
+
 /** A baseline matches a digest of the unmasked message, so a finding whose message changes keeps that digest as `baselineId`. */
 function maskFinding(finding: Finding, secrets: Secrets): Finding {
   const { fix, rule } = finding
   // Known secrets go first. The mask of a parser's error may keep the start of one, which would no longer be recognised.
-  const whole = maskParserError(maskFields(withoutCauseValues(finding), secrets))
+  const whole = maskParserError(maskFields(withoutCauseValues(withMaskedRoot(finding, secrets)), secrets))
   const masked = fix && whole.fix !== fix && RULES_THAT_SUGGEST_KEYS.has(rule) ? { ...whole, fix } : whole
   if (masked.message === finding.message) return masked
   return { ...withPatternOfMaskedMessage(masked), baselineId: baselineIdOf(finding) }

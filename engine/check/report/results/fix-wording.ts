@@ -91,7 +91,7 @@ const WITHOUT_BUDGET =
 export function reasonLines({ type, remedies }: Fix): readonly string[] {
   const names = unique(remedies.map(({ remedy }) => remedy))
   const omitsBudget = type === 'application' && names.includes('replicas') && !names.includes('budget')
-  return [...names.map((name) => REASONS[name]), ...(omitsBudget ? [WITHOUT_BUDGET] : [])]
+  return [...names.flatMap((name) => (name === 'edit' ? [] : REASONS[name])), ...(omitsBudget ? [WITHOUT_BUDGET] : [])]
 }
 
 export const unfixedItem = ({ object, failing, reason, tried }: Unfixed): FixItem => ({

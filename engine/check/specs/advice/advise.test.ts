@@ -26,15 +26,16 @@ function advised(type, script, web = {}, detail = 'replicas') {
     const outcome = script(replayed.at(-1))
     return { type: { true: 'passed', false: 'failed' }[outcome] ?? outcome, stepFiles: [] }
   }
-  const story = () => ({
-    moments: [{ type: 'violation', subjects: [{ kind: 'Deployment', detail, field: [detail] }] }],
-    cause: { en: 'The probe is wrong.' },
-    cure: { sentence: { en: 'Correct the probe.' } },
-  })
-  const advice = advise({
-    story,
+  const root = {
+    type,
+    object: { kind: 'Deployment', namespace: 'default', name: 'web' },
+    field: [detail],
+    cure: { en: 'Correct the probe.' },
+    outage: { cause: { type }, subject: WEB },
+  }
+  const { advice } = advise({
     lastingFaultOf: () => undefined,
-    cause: { remedy: { type, workload: WEB } },
+    cause: { root },
     manifests,
     settings: {},
     replay,
@@ -46,7 +47,7 @@ function advised(type, script, web = {}, detail = 'replicas') {
 const sleepOf = (seconds) => `give container "main" a preStop sleep of ${seconds}s`
 
 test('a remedy that passes costs one replay', () => {
-  const { replayed, text, notes } = advised('add-pre-stop', ({ sleep }) => sleep > 0)
+  const { replayed, text, notes } = advised('early-shutdown', ({ sleep }) => sleep > 0)
   expect([replayed.length, notes]).toEqual([1, []])
   expect(text).toBe(
     `${WEB}: ${sleepOf(5)} (\`lifecycle.preStop.sleep.seconds: 5\`). With this change, the same run violates no expectation. The sleep action needs Kubernetes 1.30 or later.`,
@@ -54,14 +55,14 @@ test('a remedy that passes costs one replay', () => {
 })
 
 test.each([
-  ['a stronger form', 'add-pre-stop', ({ sleep }) => sleep > 5, [sleepOf(15)]],
+  ['a stronger form', 'early-shutdown', ({ sleep }) => sleep > 5, [sleepOf(15)]],
   [
     'two remedies, and no third',
-    'keep-a-replica',
+    'single-replica',
     ({ replicas, sleep }) => replicas > 1 && sleep > 0,
     ['run 2 replicas', sleepOf(5)],
   ],
-  ['another remedy than the first', 'keep-a-replica', ({ sleep }) => sleep > 0, [sleepOf(5)]],
+  ['another remedy than the first', 'single-replica', ({ sleep }) => sleep > 0, [sleepOf(5)]],
 ])('the fix may be %s', (_title, type, script, summaries) => {
   const advice = advised(type, script)
   expect(advice.summaries).toEqual(summaries)
@@ -69,43 +70,43 @@ test.each([
 })
 
 test('spreading a single replica is no fix, even if the replay passes by luck', () => {
-  expect(advised('keep-a-replica', ({ isSpread }) => isSpread).summaries).toEqual([
+  expect(advised('single-replica', ({ isSpread }) => isSpread).summaries).toEqual([
     'run 2 replicas',
     'prefer different nodes for its replicas',
   ])
 })
 
 test('if every replay fails, the cause stands alone', () => {
-  const { text, notes, replayed } = advised('keep-a-replica', () => false)
+  const { text, notes, replayed } = advised('single-replica', () => false)
   expect([text, replayed.length]).toEqual([undefined, 4])
   expect(notes).toEqual([expect.stringMatching(/^Tried, but the run still fails: .*run 4 replicas/)])
 })
 
 test('a remedy that cannot be replayed does not claim to pass', () => {
-  const { text, summaries, notes } = advised('add-pre-stop', () => 'unknown')
+  const { text, summaries, notes } = advised('early-shutdown', () => 'unknown')
   expect([summaries, notes]).toEqual([undefined, []])
   expect(text).toContain(sleepOf(5))
   expect(text).not.toContain('violates no')
 })
 
 test('a remedy that has failed is not suggested in another form', () => {
-  expect(advised('add-pre-stop', ({ sleep }) => (sleep > 5 ? 'unknown' : false)).text).toBeUndefined()
+  expect(advised('early-shutdown', ({ sleep }) => (sleep > 5 ? 'unknown' : false)).text).toBeUndefined()
 })
 
 test('a database is not advised a second replica', () => {
-  const { text, notes, replayed } = advised('keep-a-replica', () => true, { container: { image: 'redis:7' } })
+  const { text, notes, replayed } = advised('single-replica', () => true, { container: { image: 'redis:7' } })
   expect([text, replayed]).toEqual([undefined, []])
   expect(notes).toEqual([expect.stringContaining('stays a single instance')])
 })
 
 test('replicas that only hide the cause are not advised', () => {
-  const { text, notes, summaries } = advised('keep-a-replica', ({ replicas }) => replicas > 1, {}, 'livenessProbe')
+  const { text, notes, summaries } = advised('single-replica', ({ replicas }) => replicas > 1, {}, 'livenessProbe')
   expect([summaries, text]).toEqual([undefined, 'Correct the probe.'])
-  expect(notes[0]).toBe('More replicas let this run pass, but only hide the cause. The probe is wrong.')
+  expect(notes[0]).toBe('More replicas let this run pass, but only hide the cause.')
   expect(notes.join()).not.toContain('run 2 replicas')
 })
 
 test('another remedy takes the place of replicas that hide the cause', () => {
-  const { summaries } = advised('keep-a-replica', ({ replicas, sleep }) => replicas > 1 || sleep > 0, {}, 'lifecycle')
+  const { summaries } = advised('single-replica', ({ replicas, sleep }) => replicas > 1 || sleep > 0, {}, 'lifecycle')
   expect(summaries).toEqual([sleepOf(5)])
 })

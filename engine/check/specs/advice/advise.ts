@@ -1,16 +1,17 @@
 /**
- * Gives a broken Check its advice. The cause of the violation points to remedies of the catalogue, and the counterexample is replayed
+ * Gives a broken Check its advice. The cause of the violation points to edits and remedies, and the counterexample is replayed
  * with them. Only a set with which the replay passes becomes the fix, and only if it does more than hide the cause behind more Pods.
  *
- * A file that a step applies gets the same change for the replay. If a step gets the object from a chart, a kustomization or a
- * here-document, the change is only suggested, as is all advice about the program, its clients or the nodes.
+ * A file that a step applies gets the same change for the replay. If a step gets the object from a chart or a kustomization,
+ * the change is only suggested, as is all advice about the program, its clients or the nodes.
  */
+
 import { distinctBy, unique } from '../../../std/lists.ts'
-import type { CheckBrokenCause } from '../../findings/checks/check-broken.ts'
 import type { AdvisedChange, ViolationAdvice } from '../../findings/checks/violation-advice.ts'
 import {
   type CandidateSet,
   candidateSetsOf,
+  caveatOf,
   isWorthReplay,
   keyOfSet,
   targetsOfLead,
@@ -18,41 +19,36 @@ import {
 import { targetsIn } from '../../fixes/remedies/catalogue.ts'
 import { declinedFor } from '../../fixes/remedies/declined.ts'
 import { wasDownAtViolation } from '../../fixes/remedies/down-at-violation.ts'
-import { addsPods, blamedSettingOf, hidesCause } from '../../fixes/remedies/hidden-cause.ts'
-import type { Candidate, Lead } from '../../fixes/remedies/lead.ts'
-import type { RemedySettings, Target } from '../../fixes/remedies/remedy.ts'
-import { leadsOf } from '../../fixes/remedies/violation-leads.ts'
+import { addsPods, hidesCause } from '../../fixes/remedies/hidden-cause.ts'
+import type { Lead } from '../../fixes/remedies/lead.ts'
+import type { Target, TypedRemedy } from '../../fixes/remedies/remedy.ts'
 import type { Counterexample } from '../../model/check-result.ts'
-import { indexManifests } from '../../model/inventory.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import type { RecordedRun } from '../../model/recorded-run.ts'
+import type { RemedyName } from '../../model/fix-result.ts'
 import type { ObjectChange } from '../../model/remedy.ts'
 import type { RunCause } from '../../model/run-cause.ts'
-
-type Reason = Pick<RunCause, 'sentence' | 'cure'>
+import { type LeadRequest, leadsOf } from './leads.ts'
 
 /** `unknown`: the replay could not be made, or says nothing about the expectation. `untested`: the changes disable a step. */
 export type ReplayOutcome =
-  | { readonly type: 'passed'; readonly stepFiles: readonly string[] }
+  | { readonly type: 'passed'; readonly stepFiles: readonly string[]; readonly leavesOthers: boolean }
   | { readonly type: 'failed' | 'unknown' | 'untested' }
 
-export interface AdviceRequest {
-  readonly cause: Pick<CheckBrokenCause, 'remedy' | 'spread'>
+export interface AdviceRequest extends LeadRequest {
   readonly counterexample: Pick<Counterexample, 'pods'> | undefined
-  /** The story of the run. It costs a replay, so it is asked for only if a fix would add Pods. */
-  readonly story: () => Pick<RecordedRun, 'moments' | 'cause' | 'cure'>
-  /** What keeps the Pods of a workload from starting after the run. It needs the same replay. */
-  readonly lastingFaultOf: (workload: string) => Reason | undefined
-  /** In place of those to which the cause points. */
-  readonly leads?: readonly Lead[]
-  readonly manifests: readonly Manifest[]
-  readonly settings: RemedySettings
+  /** What keeps the Pods of a workload from starting after the run. */
+  readonly lastingFaultOf: (workload: string) => RunCause | undefined
   readonly replay: (changes: readonly ObjectChange[]) => ReplayOutcome
-  /** Gets the changes of the fix, if there is one. */
-  readonly onFix?: (changes: readonly ObjectChange[]) => void
 }
 
-/** The most sets that are tried, and the most replays in all, with those that drop what a passing set does not need. */
+export interface Advised {
+  readonly advice: ViolationAdvice
+  /** Those of `advice.passed`, or else of `advice.untried`. */
+  readonly remedies: CandidateSet
+  /** The remedies of the catalogue to which the cause points. */
+  readonly suggested: readonly RemedyName[]
+}
+
+/** The most sets that are tried besides the edits of the cause, and the most replays in all, with those that drop what a passing set does not need. */
 const MAX_SETS = 4
 const MAX_REPLAYS = 8
 
@@ -94,8 +90,15 @@ function declinedOf(lead: Lead, targets: readonly Target[]): readonly string[] {
     .map(({ message }) => message)
 }
 
-function advisedChangeOf({ workload, summary, caveat, changes: [first] }: Candidate): AdvisedChange {
-  const advised = { workload, summary, caveat }
+function advisedChangeOf(remedy: TypedRemedy): AdvisedChange {
+  const {
+    workload,
+    summary,
+    changes: [first],
+  } = remedy
+  // The summary of an edit names its objects and fields.
+  if (remedy.remedy === 'edit') return { summary }
+  const advised = { workload, summary, caveat: caveatOf(remedy) }
   if (first?.type !== 'set' || typeof first.value !== 'number' || summary.includes(first.path.at(-1)!)) return advised
   const inContainer = first.path.slice(first.path.findLastIndex((key) => /^\d+$/.test(key)) + 1)
   return { ...advised, field: `${inContainer.join('.')}: ${first.value}` }
@@ -111,65 +114,74 @@ interface Search {
 /** If the main cause is that the Pods cannot serve their load, more of them remove it. */
 const lacksCapacity = ([main]: readonly Lead[]): boolean => (main?.adjustments ?? []).some((one) => 'pods' in one)
 
-function causeHiddenBy(passed: CandidateSet, request: AdviceRequest, leads: readonly Lead[]): Reason | undefined {
-  const scaling = passed.filter(({ changes }) => changes.some(addsPods))
-  if (scaling.length === 0 || lacksCapacity(leads)) return undefined
-  const { cause, cure, moments } = request.story()
-  const changes = passed.flatMap((candidate) => candidate.changes)
-  if (cause && hidesCause(changes, blamedSettingOf({ moments }))) return { sentence: cause, cure: cure?.sentence }
-  return scaling
-    .flatMap(({ workload }) => workload ?? [])
-    .map(request.lastingFaultOf)
-    .find(Boolean)
+function causeHiddenBy(
+  passed: CandidateSet,
+  request: AdviceRequest,
+  { leads, sets, replays }: Search,
+): RunCause | undefined {
+  const { root, spread } = request.cause
+  const scaling = passed.filter(({ remedy, changes }) => remedy !== 'edit' && changes.some(addsPods))
+  if (scaling.length === 0 || (spread && lacksCapacity(leads))) return undefined
+  const changesOf = (set: CandidateSet): readonly ObjectChange[] => set.flatMap(({ changes }) => changes)
+  // If the run fails even with the blamed field corrected, it does lack Pods.
+  const hasOwnCureFailed = !changesOf(sets[0]!).some(addsPods) && replays.outcomeOf(sets[0]!).type === 'failed'
+  if (!lacksCapacity(leads) && !hasOwnCureFailed && hidesCause(changesOf(passed), root)) return root
+  return scaling.map(({ workload }) => request.lastingFaultOf(workload)).find(Boolean)
 }
 
+type Choice = Omit<Advised, 'suggested'>
+
 /** More Pods have only hidden the cause, so the other changes are tried without them. */
-function adviceWithoutMorePods(
-  request: AdviceRequest,
-  search: Search,
-  { sentence: cause, cure }: Reason,
-): ViolationAdvice {
+function adviceWithoutMorePods(request: AdviceRequest, search: Search, hidden: RunCause): Choice {
   const others = search.sets
     .map((set) => set.filter(({ changes }) => !changes.some(addsPods)))
     .filter((set) => isWorthReplay(set, search.targets))
-  const advice = adviceFrom(request, { ...search, sets: others })
-  if (advice.passed) return advice
-  return { ...advice, hiddenCause: cause.en, suggestion: cure?.en ?? advice.suggestion }
+  const { advice, remedies } = adviceFrom(request, { ...search, sets: others })
+  const hiddenCause = hidden === request.cause.root ? '' : hidden.sentence.en
+  return { remedies, advice: { ...advice, hiddenCause, suggestion: hidden.cure?.en } }
 }
 
-function adviceFrom(request: AdviceRequest, search: Search): ViolationAdvice {
+function adviceFrom(request: AdviceRequest, search: Search): Choice {
   const { targets, leads, sets, replays } = search
   const passing = sets.find((set) => replays.outcomeOf(set).type === 'passed')
   if (passing) {
-    const passed = withoutUnneeded(passing, targets, replays)
-    const hidden = causeHiddenBy(passed, request, leads)
+    const remedies = withoutUnneeded(passing, targets, replays)
+    const hidden = causeHiddenBy(remedies, request, search)
     if (hidden) return adviceWithoutMorePods(request, search, hidden)
-    const outcome = replays.outcomeOf(passed)
-    request.onFix?.(passed.flatMap(({ changes }) => changes))
-    return { passed: passed.map(advisedChangeOf), stepFiles: outcome.type === 'passed' ? outcome.stepFiles : [] }
+    const { type: _, ...trial } = replays.outcomeOf(remedies)
+    return { remedies, advice: { ...trial, passed: remedies.map(advisedChangeOf) } }
   }
   const failed = sets.filter((set) => replays.outcomeOf(set).type === 'failed').flat()
   const isUntried = (set: CandidateSet): boolean =>
     replays.outcomeOf(set).type === 'unknown' && failed.every(({ slot }) => slot !== set[0]!.slot)
-  return {
-    untried: (sets.find(isUntried) ?? []).map(advisedChangeOf),
+  const remedies = sets.find(isUntried) ?? []
+  const [main = {}] = leads
+  const declined = unique(declinedOf(main, targets))
+  const { type, cure } = request.cause.root
+  // The cure would only repeat a remedy that is shown, has failed or is withheld.
+  const isCovered = remedies.length + declined.length > 0 || failed.some(({ remedy }) => remedy === main.remedies?.[0])
+  // Only the manifests of the steps show whether a scale-down was meant.
+  const suggestion = (type === 'scaled-down' && main.suggestion) || cure?.en
+  const advice = {
+    untried: remedies.map(advisedChangeOf),
     // The strongest form of each remedy comes last.
     failed: distinctBy(failed.toReversed(), ({ slot }) => slot)
       .toReversed()
       .map(advisedChangeOf),
-    declined: unique(leads.slice(0, 1).flatMap((lead) => declinedOf(lead, targets))),
-    // The later causes are often consequences of the first, and only a trial could justify advice about them.
-    suggestion: leads[0]?.suggestion,
+    declined,
+    suggestion: isCovered && !main.suggestion ? undefined : suggestion,
   }
+  return { remedies, advice }
 }
 
-export function advise(request: AdviceRequest): ViolationAdvice {
+export function advise(request: AdviceRequest): Advised {
   const { cause, counterexample, manifests, settings } = request
   const targets = targetsIn(manifests, settings).map((target) => ({
     ...target,
-    mustStayUp: wasDownAtViolation(target, { counterexample }),
+    mustStayUp: wasDownAtViolation(target, { counterexample }) || cause.root.type === 'wrong-field',
   }))
-  const leads = request.leads ?? leadsOf(cause, targets, indexManifests(manifests))
-  const sets = candidateSetsOf(leads, targets).slice(0, MAX_SETS)
-  return adviceFrom(request, { targets, leads, sets, replays: replaysOf(request) })
+  const leads = leadsOf(request, targets)
+  const sets = candidateSetsOf(leads, targets).slice(0, MAX_SETS + leads.filter(({ edit }) => edit).length)
+  const suggested = leads.find(({ remedies }) => remedies)?.remedies ?? []
+  return { ...adviceFrom(request, { targets, leads, sets, replays: replaysOf(request) }), suggested }
 }

@@ -1,43 +1,59 @@
-/** Makes changes in the inputs of a Check. The files that its steps apply get them too, because a step would otherwise undo them. */
-import type { JsonObject } from '../../../std/json-value.ts'
+/** Makes changes in the inputs of a Check. The files and here-documents of its steps get them too, because a step would otherwise undo them. */
+
+import { jsonEquals, jsonTextAt } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
 import { formatYaml } from '../../../std/yaml.ts'
-import { pathIn, withEdit } from '../../fixes/patch/field-edits.ts'
+import { pathIn, valueAt, withEdit } from '../../fixes/patch/field-edits.ts'
 import { withChanges } from '../../fixes/patch/with-changes.ts'
 import { readManifests } from '../../load/files/read-manifests.ts'
 import { isVersionOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { baseName, clean } from '../../model/paths.ts'
 import type { FieldChange, ObjectChange } from '../../model/remedy.ts'
-import type { CheckFile } from '../file/check-file.ts'
-import { type LoadedInputs, manifestsInSteps } from '../inputs/inputs.ts'
+import type { CheckFile, Step } from '../file/check-file.ts'
+import { HERE_DOCUMENT, type LoadedInputs, manifestsInSteps } from '../inputs/inputs.ts'
 
 export interface ChangedInputs {
   readonly inputs: LoadedInputs
-  /** The files with another version of a changed object. */
+  readonly steps: readonly Step[]
+  /** How a report names the files and here-documents with another version of a changed object. */
   readonly stepFiles: readonly string[]
 }
 
-/** A version that lacks the container of a change does not need that change. */
-function changedVersion(version: Manifest, changes: readonly FieldChange[]): JsonObject {
-  return changes
-    .filter((change) => isVersionOf(version, change.target))
-    .reduce((object, { target, path, value }) => {
-      const ownPath = pathIn(object, target.object, path)
-      return ownPath ? withEdit(object, { path: ownPath, value }) : object
-    }, version.object)
+/**
+ * The same changes for another version of their object. It does not need one whose container it lacks, and it keeps an item of a list
+ * that is not the one to be replaced or removed.
+ */
+export function changesOfVersion(version: Manifest, changes: readonly ObjectChange[]): readonly FieldChange[] {
+  return changes.flatMap((change) => {
+    if (change.type !== 'set' || !isVersionOf(version, change.target)) return []
+    const path = pathIn(version.object, change.target.object, change.path)
+    if (!path) return []
+    const isItem = Array.isArray(valueAt(version.object, path.slice(0, -1)))
+    const isOther = isItem && !jsonEquals(valueAt(version.object, path), valueAt(change.target.object, change.path))
+    return isOther ? [] : { ...change, target: version, path }
+  })
 }
 
-function changedFile(path: string, text: string, changes: readonly FieldChange[]): string {
+function changedFile(path: string, text: string, changes: readonly ObjectChange[]): string {
   const { manifests } = readManifests(text, path)
-  const objects = manifests.map((version) => changedVersion(version, changes))
+  const objects = manifests.map((version) => changesOfVersion(version, changes).reduce(withEdit, version.object))
   const isChanged = objects.some((object, index) => object !== manifests[index]!.object)
   return isChanged ? objects.map((object) => formatYaml(object)).join('---\n') : text
 }
 
+/** Changes the here-documents of a step, which may be parsed or as it is written. */
+export function changedStep<One>(step: One, changes: readonly ObjectChange[]): One {
+  const written = jsonTextAt(step, 'run')
+  const run = written.replace(HERE_DOCUMENT, (whole, _delimiter, text: string) =>
+    whole.replace(text, () => changedFile('stdin', text, changes).trimEnd()),
+  )
+  return run === written ? step : { ...step, run }
+}
+
 const BUILT_SOURCE = /^(?:kustomization(?:\.ya?ml)?|Chart\.yaml|.*\.tgz)$/i
 
-/** Undefined if a step gets a changed object from a chart, a kustomization or its own command line, which are not edited here. */
+/** Undefined if a step gets a changed object from a chart or a kustomization, which are not edited here. */
 export function inputsWithChanges(
   check: CheckFile,
   inputs: LoadedInputs,
@@ -49,12 +65,16 @@ export function inputsWithChanges(
   const versions = manifestsInSteps(check, inputs, checkPath).filter((version) =>
     fieldChanges.some((change) => isVersionOf(version, change.target)),
   )
-  if (fieldChanges.length > 0 && (buildsSource || versions.some(({ place }) => place.file === checkPath)))
-    return undefined
+  if (fieldChanges.length > 0 && buildsSource) return undefined
   const files = Object.entries(inputs.files).map(([path, text]) => [path, changedFile(path, text, fieldChanges)])
-  const ownFiles = fieldChanges.map(({ target }) => clean(target.place.file))
+  const sourceOf = (version: Manifest): string =>
+    version.place.file === checkPath && !inputs.manifests.includes(version)
+      ? 'the here-document'
+      : clean(version.place.file)
+  const ownSources = fieldChanges.map(({ target }) => sourceOf(target))
   return {
     inputs: { ...inputs, manifests: withChanges(inputs.manifests, changes), files: Object.fromEntries(files) },
-    stepFiles: unique(versions.map(({ place }) => clean(place.file))).filter((file) => !ownFiles.includes(file)),
+    steps: check.steps.map((step) => changedStep(step, fieldChanges)),
+    stepFiles: unique(versions.map(sourceOf)).filter((source) => !ownSources.includes(source)),
   }
 }

@@ -97,7 +97,12 @@ test('an upgrade with Helm must keep its effect too', () => {
 
 test('more replicas do not cure a scale-up', async () => {
   const unready = web(2).replace('selector: {app', 'publishNotReadyAddresses: true, $&')
-  const { fix, names } = await search({ 'check.yaml': checkOf(SCALE), 'web.yaml': unready })
+  // This rules out the real cure.
+  const check = checkOf(SCALE).replace(
+    'expect: [',
+    '$&{always: "services.exists(s, has(s.spec.publishNotReadyAddresses))"}, ',
+  )
+  const { fix, names } = await search({ 'check.yaml': check, 'web.yaml': unready })
   expect(names).toEqual([])
   expect(fix.unfixed[0].reason).toContain('step 1 no longer scales up Deployment default/web')
 })

@@ -42,7 +42,12 @@ export function requiredEffects(
     .map((workloads) => disruptions.filter(({ object }) => workloads.includes(object)))
     .find(({ length }) => length > 0)
   const writes = before.filter((one) => !isDisruption(one) && !changes.some((change) => isMeantToEnd(one, change)))
-  return [...writes, ...(ofSuspects ?? disruptions)]
+  // If a step brings the mistake along with a release, the corrected object may be as it was. The release must still happen.
+  const isCorrected = ({ type, object }: StepEffect): boolean =>
+    type === 'changes' && changes.some((change) => change.type === 'set' && titleOf(change.target) === object)
+  const isDispensable = (one: StepEffect): boolean =>
+    isCorrected(one) && writes.some((other) => other.step === one.step && !isCorrected(other))
+  return [...writes.filter((one) => !isDispensable(one)), ...(ofSuspects ?? disruptions)]
 }
 
 function lostIn({ effects }: TrialRun, required: readonly StepEffect[]): readonly StepEffect[] {

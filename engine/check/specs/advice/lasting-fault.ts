@@ -1,4 +1,5 @@
 /** If no new Pod of a workload can start, a spare replica keeps it up only until that one is replaced too. */
+
 import { isDeleting } from '../../../api/object.ts'
 import { podsByWorkload } from '../../../cluster/pod-workloads.ts'
 import type { World } from '../../../cluster/world.ts'

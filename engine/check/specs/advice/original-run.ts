@@ -1,8 +1,9 @@
-/** Repeats a run without any fix, to learn which effects of its steps the trial of a fix must keep. */
+/** Repeats a run without any fix, to learn which effects of its steps the trial of a fix must keep, and what else breaks. */
+
 import { lazy } from '../../../std/cache.ts'
 import { titleOf } from '../../model/identity.ts'
 import { changedManifestOf, type ObjectChange } from '../../model/remedy.ts'
-import { conditionsOf } from '../file/check-file.ts'
+import { conditionsOf, type Expectation } from '../file/check-file.ts'
 import type { CheckRun } from '../run/check-run.ts'
 import { workloadOfObject } from '../run/pod-workload.ts'
 import { runOnce } from '../run/run.ts'
@@ -15,36 +16,43 @@ interface OriginalRun {
   readonly effects: readonly StepEffect[]
   /** The workloads that the violated expectations speak of. */
   readonly involved: readonly string[]
+  readonly broken: readonly Expectation[]
 }
 
 const hasStepsLeft = ({ schedule, wait, active, queue }: CheckRun): boolean =>
   schedule.some((item) => 'step' in item) || wait !== undefined || active !== undefined || queue.length > 0
 
 /** It goes on after a violation, because a fix must not disable a later step either. */
-function repeatRun({ check, initial, injected }: RunInputs): OriginalRun {
+export function repeatRun({ check, initial, injected }: RunInputs): OriginalRun {
   const watch = watchEffects()
   const involved: string[] = []
+  const broken: Expectation[] = []
   let violated: CheckRun | undefined
-  if (check.steps.length + injected.length === 0) return { effects: [], involved }
+  if (check.steps.length + injected.length === 0 && check.expect.length === 1) return { effects: [], involved, broken }
   runOnce(check, initial, injected, {
     ...watch,
     onViolationAndGoOn({ monitor }, run) {
       violated = run
+      broken.push(monitor.expectation)
       const objects = conditionsOf(monitor.expectation).flatMap(({ involvedObjects }) => involvedObjects(initial))
       involved.push(...objects.map((object) => workloadOfObject(initial.world, object)))
     },
     onObserved() {
-      if (violated && !hasStepsLeft(violated)) violated.isStopped = true
+      if (
+        violated &&
+        broken.length + (check.alreadyBroken?.length ?? 0) >= check.expect.length &&
+        !hasStepsLeft(violated)
+      )
+        violated.isStopped = true
     },
   })
-  return { effects: watch.effects(), involved }
+  return { effects: watch.effects(), involved, broken }
 }
 
 export type EffectsToKeep = (changes: readonly ObjectChange[]) => readonly StepEffect[]
 
 /** The run is repeated once, and only when the result is first called. */
-export function effectsToKeepOf(run: RunInputs): EffectsToKeep {
-  const original = lazy(() => repeatRun(run))
+export function effectsToKeepOf(run: RunInputs, original = lazy(() => repeatRun(run))): EffectsToKeep {
   return (changes) =>
     requiredEffects(original().effects, changes, [original().involved, changes.map(changedManifestOf).map(titleOf)])
 }

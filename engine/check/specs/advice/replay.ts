@@ -7,7 +7,7 @@ import { targetTypeOf } from '../../../search/faults/catalogue.ts'
 import { activePodsOf, isApplicationPod, workerNodes } from '../../../search/faults/targets.ts'
 import { byTime } from '../../../search/plan.ts'
 import { groupBy } from '../../../std/group-by.ts'
-import type { Step } from '../file/check-file.ts'
+import type { Expectation, Step } from '../file/check-file.ts'
 import { type RunSetting, watchVerdicts } from '../playback/record/run-verdicts.ts'
 import type { CheckRun } from '../run/check-run.ts'
 import { failureKey, lacksTarget } from '../run/failure.ts'
@@ -89,20 +89,25 @@ export function retargetedSteps(
 }
 
 /** The cluster with the changed manifests. */
-export interface ReplaySetting extends Omit<RunSetting, 'check'> {
+export interface ReplaySetting extends RunSetting {
   readonly seed: number
 }
 
+export interface ReplayedRun extends TrialRun {
+  readonly violated?: Expectation | undefined
+}
+
 /** It has `passed` only if the violated expectation gets the verdict `held`. */
-function replaySteps(setting: ReplaySetting, failed: CheckRun, steps: readonly Step[]): TrialRun {
-  const { check } = failed
-  const verdicts = watchVerdicts({ ...setting, check }, setting.seed)
+function replaySteps(setting: ReplaySetting, failed: CheckRun, steps: readonly Step[]): ReplayedRun {
+  const { check } = setting
+  const verdicts = watchVerdicts(setting, setting.seed)
   const watch = watchEffects()
   const run = runOnce(check, setting.initial, steps, combineListeners(verdicts, watch))
   // A preStop sleep may only postpone the violation until after the end of the run.
   awaitEffectOfFaults(run)
   const effects = watch.effects()
-  if (failureKey(run)) return { type: lacksTarget(run) ? 'unknown' : 'failed', effects }
+  if (failureKey(run))
+    return { type: lacksTarget(run) ? 'unknown' : 'failed', effects, violated: run.violation?.monitor.expectation }
   if (run.violation || run.injected.length < failed.injected.length) return { type: 'unknown', effects }
   const { expectation } = failed.violation!.monitor
   // The same run fails if the scheduler puts the replicas together, and nothing keeps it from that.
@@ -112,21 +117,11 @@ function replaySteps(setting: ReplaySetting, failed: CheckRun, steps: readonly S
   return { type: hasHeld ? 'passed' : 'unknown', effects }
 }
 
-const stepsFor = ({ initial }: ReplaySetting, failed: CheckRun, changedWorkloads: readonly string[]): readonly Step[] =>
-  retargetedSteps(failed, { ...failed, initial }, failed.injected, changedWorkloads)
-
-export const replayIn = (setting: ReplaySetting, failed: CheckRun, changedWorkloads: readonly string[]): TrialRun =>
-  replaySteps(setting, failed, stepsFor(setting, failed, changedWorkloads))
-
 const MAX_OTHER_NODES = 8
 
 /** Also aims the last fault on a node at the other nodes, so that a change does not pass by putting the same crowd of Pods elsewhere. */
-export function replayOnEachNode(
-  setting: ReplaySetting,
-  failed: CheckRun,
-  changedWorkloads: readonly string[],
-): TrialRun {
-  const steps = stepsFor(setting, failed, changedWorkloads)
+export function replayIn(setting: ReplaySetting, failed: CheckRun, changedWorkloads: readonly string[]): ReplayedRun {
+  const steps = retargetedSteps(failed, setting, failed.injected, changedWorkloads)
   const result = replaySteps(setting, failed, steps)
   const nodes = workerNodes(setting.initial.world)
   const last = steps.filter((step) => 'fault' in step).findLast(({ target }) => nodes.includes(target))

@@ -55,7 +55,7 @@ test('a generated fault follows the Pod that the fix renames', () => {
 test('a sleep that only postpones the outage until after the run is no fix', () => {
   const spec = `images: [{match: acme/web, startup: 60s}], faults: {kinds: [PodDeletion], max: 1}, duration: 3s, ${ANSWERS}`
   const text = adviceOf(spec, { 'web.yaml': serverYaml('web', { replicas: 1, container: PROBE }) })
-  expect(text).toMatch(/Fix: .*preStop sleep of 5s.*run 2 replicas/)
+  expect(text).toMatch(/Fix: .*run 2 replicas.*preStop sleep of 5s/)
 })
 
 test.each([
@@ -120,7 +120,7 @@ test('the policy that admits a denied connection is tried', () => {
     '---\n{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}\n'
   const spec = `runs: 1, duration: 5s, expect: [{always: "reaches('app=api', 'web:80')"}]`
   expect(adviceOf(spec, { 'web.yaml': WEB + serverYaml('api') + deny })).toMatch(
-    /Fix: Add the policy .*app: api.*`\. With this change/,
+    /Fix: Add NetworkPolicy .*app: api.*`\. With this change/,
   )
 })
 

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import { findingText } from '../../model/finding.ts'
+import { runCheckOf } from '../fixtures.ts'
 import '../../../parts/index.ts'
 import { accessOf } from '../../../conditions/functions/access.ts'
 import { object, worldWith } from '../fixtures.ts'
@@ -15,6 +17,14 @@ const role = (rule = {}) =>
 const explain = (objects, resource = 'pods', options = {}, subject = 'user:alice') =>
   explainAccess(worldWith(...objects), accessOf([subject, 'get', resource, new Map(Object.entries(options))]))
 
+function causeOfDenial(objects, subject, namespace = 'default') {
+  const always = `can('${subject}', 'get', 'pods', {'namespace': '${namespace}'})`
+  const { findings } = runCheckOf({ runs: 1, expect: [{ always }] }, [object('Namespace', 'shop'), ...objects], {
+    skipsFixTrials: true,
+  })
+  return findings.map(findingText).join('\n')
+}
+
 test.each([
   ['RoleBinding `team` refers to Role `default/reader`, which does not exist', [], 'default'],
   ['RoleBinding `team` allows `get pods` only in its own namespace `default`', [role()], 'shop'],
@@ -30,18 +40,16 @@ test.each([
     'default',
   ],
 ])('access is denied because %s', (reason, roles, namespace) => {
-  expect(explain([binding(), ...roles], 'pods', { namespace }).message).toContain(
-    `User alice cannot get pods in namespace "${namespace}": ${reason}`,
-  )
+  expect(causeOfDenial([binding(), ...roles], 'user:alice', namespace)).toContain(reason)
 })
 
 test.each([
   ['dev', 'Group `dev` is bound to Role `reader`, which has no rule'],
-  ['dve', 'no binding grants it'],
+  ['dve', 'No RoleBinding or ClusterRoleBinding gives Group `dve`'],
 ])('the group %s is denied access because %s', (group, reason) => {
   const toGroup = { ...binding(), subjects: [{ kind: 'Group', name: 'dev' }] }
   const objects = [toGroup, role({ resources: ['secrets'], verbs: ['list'] })]
-  expect(explain(objects, 'pods', {}, `group:${group}`).message).toContain(reason)
+  expect(causeOfDenial(objects, `group:${group}`)).toContain(reason)
 })
 
 test.each([
@@ -50,14 +58,11 @@ test.each([
   ['*', {}, '* in namespace "default"'],
   ['deployments/scale', { name: 'web' }, 'deployments.apps/scale "web" in namespace "default"'],
 ])('a denied request for %s is described in full', (resource, options, request) => {
-  expect(explain([binding()], resource, options, 'user:bob').message).toBe(
-    `User bob cannot get ${request}: no binding grants it`,
-  )
+  expect(explain([binding()], resource, options, 'user:bob').message).toBe(`User bob cannot get ${request}`)
 })
 
 test('allowed access names the binding that grants it', () => {
   expect(explain([binding(), role()])).toEqual({
     message: `User alice can get pods in namespace "default", through ${BINDING}`,
-    remedy: { type: 'revoke-access' },
   })
 })

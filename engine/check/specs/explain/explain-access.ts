@@ -1,31 +1,17 @@
 /**
  * Explains the result of `can(subject, verb, resource)`, the CEL function with which a test asks about RBAC. It names
- * the bindings that grant the access, or gives the cause that the diagnosis finds.
+ * the bindings that grant the access.
  */
 
 import { isAllowed } from '../../../apiserver/authorizer.ts'
-import { type Attributes, grantsFor, ruleAllows } from '../../../apiserver/rbac.ts'
+import { grantsFor, ruleAllows } from '../../../apiserver/rbac.ts'
 import { policyOf } from '../../../cluster/rbac-policy.ts'
 import type { World } from '../../../cluster/world.ts'
 import { type AccessQuery, attributesOf, isAuthorized } from '../../../conditions/functions/access.ts'
 import { grantedVariantsOf } from '../../../conditions/functions/banned-access.ts'
 import { bindingText, rbacName, requestText } from '../../../conditions/problems/ways-around-bans.ts'
-import { rootOf } from '../../../diagnosis/model/chain.ts'
-import { diagnosisPart } from '../../../diagnosis/part.ts'
 import { joinNames } from '../../findings/wording.ts'
 import type { ViolationExplanation } from './explanation.ts'
-
-function causeOfDenial(
-  world: World,
-  { user, verb, group, resource, subresource, namespace, name, path }: Attributes,
-): string {
-  const fullResource = path ?? (subresource ? `${resource}/${subresource}` : resource)
-  const request = { user: user.name, userGroups: user.groups, verb, group, resource: fullResource, namespace, name }
-  const [chain] = diagnosisPart().diagnose(world, { type: 'access', request })
-  // The sentence of this cause would only repeat the request.
-  if (rootOf(chain!).cause.type === 'rbac-no-binding') return 'no binding grants it'
-  return diagnosisPart().answerOf(chain!, 'en').cause.replace(/\.$/, '')
-}
 
 export function explainAccess(world: World, access: AccessQuery): ViolationExplanation {
   const store = policyOf(world)
@@ -39,15 +25,9 @@ export function explainAccess(world: World, access: AccessQuery): ViolationExpla
     const message = `${subject} can ${requestText(attributes)}`
     if (granting.length === 0)
       return { message: `${message}, without RBAC: it is a node or a member of system:masters` }
-    return {
-      message: `${message}, through ${joinNames(granting)}`,
-      remedy: { type: 'revoke-access' },
-    }
+    return { message: `${message}, through ${joinNames(granting)}` }
   }
-  return {
-    message: `${subject} cannot ${requestText(attributes)}: ${causeOfDenial(world, attributes)}`,
-    remedy: { type: 'grant-access', request: attributes, subject: access.subject },
-  }
+  return { message: `${subject} cannot ${requestText(attributes)}` }
 }
 
 /** Under a ban, `can` is also true of a request that is narrower than the one that it names. */

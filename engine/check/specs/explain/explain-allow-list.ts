@@ -1,13 +1,12 @@
-/** Explains why `exactly` or `atMost` is false: it names the binding or the rule of a policy that allows too much, or what is missing. */
+/** Explains why `exactly` or `atMost` is false: it names a permission or a connection that differs from the list. */
 
 import type { AllowList, ConnectionList, PermissionList } from '../../../conditions/allowed/allow-list.ts'
-import type { WrongConnection } from '../../../conditions/allowed/compare-connections.ts'
 import { permissionText } from '../../../conditions/allowed/compare-permissions.ts'
 import { clientAt, wrongListedConnection } from '../../../conditions/allowed/connections.ts'
 import { accessQueryOf, wrongPermissionsOf } from '../../../conditions/allowed/permissions.ts'
 import type { End } from '../../../conditions/connections/ends.ts'
 import type { Snapshot } from '../../../conditions/functions/objects.ts'
-import { clientText, grantText, policyRuleText } from '../../../conditions/problems/ways-around-bans.ts'
+import { clientText, grantText } from '../../../conditions/problems/ways-around-bans.ts'
 import { distinctBy, unique } from '../../../std/lists.ts'
 import { joinNames } from '../../findings/wording.ts'
 import type { Violator } from './call-violators.ts'
@@ -41,45 +40,17 @@ function endText(snapshot: Snapshot, end: End): string {
   return end.kind === 'reused-address' ? `${clientText(client)} with the address ${end.address}` : clientText(client)
 }
 
-function causeOf({ source, target, type, isOpen, rule }: WrongConnection): {
-  readonly cause: string
-  readonly fix: string
-} {
-  const direction = type.toLowerCase()
-  const side = type === 'Ingress' ? 'server' : 'client'
-  if (!isOpen)
-    return {
-      cause: `no ${direction} rule of the ${side}'s NetworkPolicies allows it`,
-      fix: `Add an ${direction} rule for it, or correct the entry.`,
-    }
-  if (rule)
-    return {
-      cause: `it is allowed by ${policyRuleText(type, rule)}`,
-      fix: 'Narrow the peers or the ports of that rule, or add the connection to the list.',
-    }
-  if (source.pod?.spec.hostNetwork || target.pod?.spec.hostNetwork)
-    return {
-      cause: 'NetworkPolicies do not restrict a Pod on the network of its node',
-      fix: 'Remove hostNetwork from that Pod, or add the connection to the list.',
-    }
-  return {
-    cause: `no NetworkPolicy restricts the ${direction} of the ${side}`,
-    fix: `Select the ${side} with a NetworkPolicy that has ${type} among its policyTypes.`,
-  }
-}
-
 function connectionViolation(snapshot: Snapshot, list: ConnectionList): ListViolation | undefined {
   const wrong = wrongListedConnection(snapshot, list)
   if (typeof wrong !== 'object') return undefined
   const { source, target, port, type, isOpen, rule } = wrong
-  const { cause, fix } = causeOf(wrong)
   const destination = `port ${port.number}/${port.protocol} of ${endText(snapshot, target)}`
-  const message = `${endText(snapshot, source)} ${isOpen ? 'can' : 'cannot'} connect to ${destination}: ${cause}`
+  const message = `${endText(snapshot, source)} ${isOpen ? 'can' : 'cannot'} connect to ${destination}`
   const isOfClient = type === 'Egress' || source.pod?.spec.hostNetwork
   const object = rule?.policy ?? clientAt(snapshot, isOfClient ? source : target)?.object
   const path = rule ? ['spec', type.toLowerCase(), rule.index] : []
   return {
-    explanation: { message, remedy: { type: 'diagnosed', fix } },
+    explanation: { message },
     violators: object ? [{ object, path, message }] : [],
   }
 }

@@ -8,14 +8,9 @@ const ADDRESS = '10.0.0.2'
 const FAILS = 'a connection from client to web:80 fails'
 const PARTITION = { cutLinks: sortedFrom([['node-1 node-2', true]]) }
 
-function cluster({ restartCount = 0, readinessProbe, deletionTimestamp, faults, policies = [] } = {}) {
+function cluster({ deletionTimestamp, faults, policies = [] } = {}) {
   const world = worldWith(
-    pod(
-      'web',
-      { nodeName: 'node-1', containers: [{ readinessProbe }] },
-      { podIP: ADDRESS, containerStatuses: [{ restartCount }] },
-      { deletionTimestamp },
-    ),
+    pod('web', { nodeName: 'node-1' }, { podIP: ADDRESS }, { deletionTimestamp }),
     object('Service', 'web', { spec: { clusterIP: '10.96.0.5' } }),
     ...policies,
   )
@@ -26,16 +21,14 @@ const explain = (world, failure) =>
   explainTraffic(world, 'web:80', { successes: 0, failures: [{ client: 'client', ...failure }] })
 
 test.each([
-  ['whose node node-1 is down', 'client-retries', { faults: { down: sortedFrom([['node-1', true]]) } }, 'timed out'],
-  ['which has shut down but is still an endpoint', 'add-pre-stop', { deletionTimestamp: 'now' }, 'refused'],
-  ['on the other side of the network partition', 'client-retries', { faults: PARTITION }, 'timed out'],
-  ['which is not listening', 'add-readiness-probe', { faults: PARTITION }, 'refused'],
-  ['which is not listening', 'add-readiness-probe', {}, 'timed out'],
-  ['which is not listening', undefined, { restartCount: 1 }, 'refused'],
-  ['which is not listening', undefined, { readinessProbe: {} }, 'refused'],
-])('a connection to a Pod %s has the remedy %s', (state, type, setup, error) => {
-  const { message, remedy } = explain(cluster(setup), { address: ADDRESS, error })
-  expect([message, remedy?.type]).toEqual([`${FAILS} (${error}): it is sent to Pod web, ${state}`, type])
+  ['whose node node-1 is down', { faults: { down: sortedFrom([['node-1', true]]) } }, 'timed out'],
+  ['which has shut down but is still an endpoint', { deletionTimestamp: 'now' }, 'refused'],
+  ['on the other side of the network partition', { faults: PARTITION }, 'timed out'],
+  ['which is not listening', { faults: PARTITION }, 'refused'],
+  ['which is not listening', {}, 'timed out'],
+])('a connection is sent to a Pod %s', (state, setup, error) => {
+  const { message } = explain(cluster(setup), { address: ADDRESS, error })
+  expect(message).toBe(`${FAILS} (${error}): it is sent to Pod web, ${state}`)
 })
 
 test.each([
@@ -70,17 +63,17 @@ test.each([
 const PACKET = { protocol: 'tcp', source: '10.0.0.1', destination: ADDRESS, destinationPort: 80 }
 const policy = (app, type, rules = {}) =>
   object('NetworkPolicy', app, { spec: { podSelector: { matchLabels: { app } }, policyTypes: [type], ...rules } })
-const NO_EGRESS = 'no egress rule of NetworkPolicy default/client, which selects Pod client, allows it'
-const NO_INGRESS = 'no ingress rule of NetworkPolicy default/web, which selects Pod web, allows it'
 
 test.each([
-  [ADDRESS, `Pod web, and ${NO_EGRESS}, and ${NO_INGRESS}`],
-  ['10.0.0.9', `10.0.0.9, and ${NO_EGRESS}`],
-])('a denied connection to %s names the policy at each isolated end', (destination, text) => {
+  [ADDRESS, 'Pod web'],
+  ['10.0.0.9', '10.0.0.9'],
+])('a denied connection to %s names its server', (destination, text) => {
   const world = cluster({ policies: [policy('client', 'Egress'), policy('web', 'Ingress')] })
   const denied = { ...PACKET, destination }
   const failure = { error: 'timed out', pod: pod('client'), address: destination, isDenied: true, denied }
-  expect(explain(world, failure).message).toBe(`${FAILS} (timed out): it is sent to port 80 of ${text}`)
+  expect(explain(world, failure).message).toBe(
+    `${FAILS} (timed out): it is sent to port 80 of ${text}, and no NetworkPolicy allows it`,
+  )
 })
 
 test.each([

@@ -82,10 +82,10 @@ test('rolledOut() names the workload and what it waits for', () => {
 })
 
 test.each([
-  ["pods[0].spec.nodeName == 'a'", 'no such key: nodeName', { type: 'test-optional-field' }],
+  ["pods[0].spec.nodeName == 'a'", 'no such key: nodeName', [expect.stringContaining('has()')]],
   ['1 / jobs.size() == 1', 'division by zero', undefined],
-])('%s fails with "%s"', (text, error, remedy) => {
-  expect(explain(text, true)).toEqual({ message: `the condition cannot be evaluated: ${error}`, remedy })
+])('%s fails with "%s"', (text, error, details) => {
+  expect(explain(text, true)).toEqual({ message: `the condition cannot be evaluated: ${error}`, details })
 })
 
 const CONTAINER = 'pods[0].spec.containers[0]'

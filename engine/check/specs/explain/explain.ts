@@ -191,9 +191,11 @@ export function* scopesOf(
   }
 }
 
+const OPTIONAL_FIELD_HINT = 'Kubernetes omits empty fields. Test the field with has(), or write `x.?field.orValue(0)`.'
+
 export function explainError(error: string, mask: Mask): ViolationExplanation {
   const message = `the condition cannot be evaluated: ${mask(error)}`
-  return isMissingKeyError(error) ? { message, remedy: { type: 'test-optional-field' } } : { message }
+  return isMissingKeyError(error) ? { message, details: [OPTIONAL_FIELD_HINT] } : { message }
 }
 
 /** Why the condition does not have the expected value. `lateItems` limits a `forEach` to the items with these titles. */

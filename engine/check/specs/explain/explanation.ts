@@ -1,5 +1,4 @@
 /** Why the condition of an expectation has the wrong value in one state of the simulated cluster. */
-import type { ViolationRemedy } from '../../findings/checks/violation-remedy.ts'
 
 /** A request of a step that should have been refused for a certain reason. */
 export interface UnrefusedRequest {
@@ -21,9 +20,6 @@ export interface ViolationExplanation {
   /** The Events and container states of an object that is not ready. */
   readonly details?: readonly string[]
   readonly request?: UnrefusedRequest | undefined
-  readonly remedy?: ViolationRemedy
-  /** `not-listening`: a connection reached a Pod that refused it. */
-  readonly reason?: 'not-listening'
   /** With `forEach` and a deadline: the titles of the items that missed it. */
   readonly lateItems?: readonly string[]
   /** For `all` or `exists`: the macro's result, and the part of the message that names the deciding item and explains it. */

@@ -12,6 +12,7 @@ import type { Finding } from '../../model/finding.ts'
 import { isCheck } from '../../model/kinds.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { CheckFile } from '../file/check-file.ts'
+import type { LocateInCheck } from '../file/locate.ts'
 import { commandsOf } from './step-paths.ts'
 
 export interface CheckInputs {
@@ -73,10 +74,15 @@ export function manifestsIn(files: readonly TextFile[]): LoadedManifests {
 }
 
 /** Captures the delimiter and the text of `<<EOF … EOF`. */
-const HERE_DOCUMENT = /<<-?\s*['"]?(\w+)['"]?[^\n]*\n(.*?)\n\s*\1$/gms
+export const HERE_DOCUMENT = /<<-?\s*['"]?(\w+)['"]?[^\n]*\n(.*?)\n\s*\1$/gms
 
 /** The objects that steps may apply, from files, charts and here-documents. */
-export function manifestsInSteps(check: CheckFile, inputs: LoadedInputs, checkPath: string): readonly Manifest[] {
+export function manifestsInSteps(
+  check: CheckFile,
+  inputs: LoadedInputs,
+  checkPath: string,
+  locate?: LocateInCheck,
+): readonly Manifest[] {
   const { files, fromCharts = [] } = inputs
   const folder = checkPath.slice(0, checkPath.lastIndexOf('/') + 1)
   // The templates of a chart are not manifests until they are rendered. `web/Chart.yaml` gives the folder
@@ -87,11 +93,16 @@ export function manifestsInSteps(check: CheckFile, inputs: LoadedInputs, checkPa
   const named = Object.entries(files)
     .filter(([path]) => !path.endsWith('.tgz') && !templates.some((templateFolder) => path.startsWith(templateFolder)))
     .map(([path, text]) => ({ path: `${folder}${path}`, text }))
-  const inline = commandsOf(check).flatMap(({ run }) =>
-    [...run.matchAll(HERE_DOCUMENT)].map(([, , text]) => ({ path: checkPath, text: text! })),
-  )
+  const inline = commandsOf(check).flatMap(({ run, path }) => {
+    const { manifests } = manifestsIn(
+      [...run.matchAll(HERE_DOCUMENT)].map(([, , text]) => ({ path: checkPath, text: text! })),
+    )
+    // The lines of a here-document are not those of the Check's file, so its objects get the line of their step.
+    const place = manifests.length > 0 && locate?.(path).place
+    return place ? manifests.map(({ object }) => ({ object, place, placeOf: () => place })) : manifests
+  })
   const isApiObject = ({ object }: Manifest) => typeof object.kind === 'string' && object.kind !== 'Kustomization'
-  return [...manifestsIn([...named, ...inline]).manifests.filter(isApiObject), ...fromCharts]
+  return [...[...manifestsIn(named).manifests, ...inline].filter(isApiObject), ...fromCharts]
 }
 
 /** Where the inputs of a Check come from. Paths are relative to the folder of the Check. */

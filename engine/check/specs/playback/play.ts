@@ -8,23 +8,24 @@ import { jsonEquals } from '../../../std/json-value.ts'
 import type { Millis } from '../../../std/time.ts'
 import { titleOf } from '../../model/identity.ts'
 import type { RecordedRun } from '../../model/recorded-run.ts'
-import { changedManifestOf, type ObjectChange } from '../../model/remedy.ts'
+import { changedManifestOf } from '../../model/remedy.ts'
 import type { CheckSource, RunPlan } from '../../model/run-plan.ts'
 import { maskResult } from '../../report/mask/mask-results.ts'
+import type { Advised } from '../advice/advise.ts'
 import { retargetedSteps } from '../advice/replay.ts'
-import { adviserFor } from '../adviser.ts'
+import { withTriedCure } from '../advice/tried-cure.ts'
+import { adviseOnRun } from '../adviser.ts'
 import type { CheckRun } from '../run/check-run.ts'
 import { snapshotOf } from '../run/monitors.ts'
 import { replayRecordingOf } from '../run/run.ts'
 import { worldDuringRun } from '../run/world-at.ts'
 import { podsAtViolation } from '../verdicts/counterexample.ts'
-import { remedyOfViolation } from '../verdicts/verdicts.ts'
+import { locatedCause } from '../verdicts/located-violations.ts'
 import { type DeployedSource, deploySource } from './deployed-source.ts'
 import { type Evaluation, evaluateInFrames } from './evaluate.ts'
 import { fixedSource } from './fixed-source.ts'
 import { planIndexOf, stepsOfPlan } from './record/plan-steps.ts'
 import { type PlanRecording, recordPlan } from './record/record-plan.ts'
-import { withTriedCure } from './record/tried-cure.ts'
 import type { SourceHost, Unplayable } from './source.ts'
 
 /** Secrets are masked in `run` and by `evaluate`, but not in a world or a recording. */
@@ -39,19 +40,16 @@ export interface Playback {
 }
 
 function tryCures(
-  { check, inputs, options }: DeployedSource,
-  { run, recorded, spread, brokenEarlier, proposal }: PlanRecording,
-): readonly ObjectChange[] | undefined {
-  if (!run.violation) return undefined
-  const adviser = adviserFor(check, inputs, options)
-  const failure = { seed: options.seed, run: { ...run, check: { ...run.check, alreadyBroken: brokenEarlier } } }
-  adviser.advise(
-    { remedy: remedyOfViolation(run, run.violation), spread },
-    failure,
-    { pods: podsAtViolation(run) },
-    () => recorded,
-  )
-  return adviser.cure(proposal)
+  { check, inputs, options, manifests }: DeployedSource,
+  { run, cause, spread, brokenEarlier }: PlanRecording,
+): Advised | undefined {
+  if (!run.violation || !cause) return undefined
+  return adviseOnRun(check, inputs, options, {
+    cause: { root: locatedCause(cause, run.violation.snapshot.world, manifests), spread },
+    failure: { seed: options.seed, run: { ...run, check: { ...run.check, alreadyBroken: brokenEarlier } } },
+    counterexample: { pods: podsAtViolation(run) },
+    finalWorld: run.world,
+  })
 }
 
 function planFor(
@@ -86,8 +84,8 @@ export function playPlan(source: CheckSource, plan: RunPlan, host: SourceHost = 
   const { secrets } = deployed.options
   const recording = recordPlan(deployed, plan)
   const { run, recorded, worldAt } = recording
-  const cure = tryCures(deployed, recording)
-  const shown = withTriedCure(recorded, cure, deployed.manifests, recording.proposal)
+  const advised = tryCures(deployed, recording)
+  const shown = withTriedCure(recorded, advised, deployed.manifests)
   const snapshots = (): readonly Snapshot[] =>
     recorded.frames.times.map((_at, frame) => snapshotOf(runUntil(run, worldAt(frame))))
   return {
@@ -97,7 +95,8 @@ export function playPlan(source: CheckSource, plan: RunPlan, host: SourceHost = 
     evaluate: (expression) => evaluateInFrames(expression, snapshots, secrets),
     fixed() {
       if (!shown.cure?.isTried) return undefined
-      const fixed = cure && fixedSource(source, deployed, cure)
+      const cure = advised!.remedies.flatMap(({ changes }) => changes)
+      const fixed = fixedSource(source, deployed, cure)
       const cured = fixed && deploySource(fixed, plan, host)
       if (!cured || 'findings' in cured) return undefined
       return { source: fixed, plan: planFor(deployed, cured, plan, cure.map(changedManifestOf).map(titleOf)) }

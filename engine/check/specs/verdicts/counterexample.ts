@@ -12,6 +12,7 @@ import type { ViolationLength } from '../../findings/checks/check-broken.ts'
 import type { Spread } from '../../findings/checks/failure-spread.ts'
 import type { Counterexample } from '../../model/check-result.ts'
 import type { RunSeries, TrafficResult } from '../../model/run-metrics.ts'
+import { type PastWatch, watchPast } from '../causes/watch.ts'
 import {
   type CheckFile,
   conditionsOf,
@@ -88,6 +89,7 @@ export const allStepsOf = ({ check, injected }: CheckRun): readonly Step[] => me
 interface Replay {
   readonly run: CheckRun
   readonly entries: readonly RecordedEntry[]
+  readonly past: PastWatch
   readonly availability?: AvailabilityWatch
   readonly watch?: RunWatch | undefined
   readonly incident?: IncidentWatch | undefined
@@ -98,14 +100,16 @@ function replay(check: CheckFile, { initial, violation }: CheckRun, recordsSerie
   const availability = watchAvailability(violation!.monitor.expectation, initial)
   const watch = recordsSeries && !initial.installation ? watchRun(initial) : undefined
   const incident = check.traffic && watchIncident(initial)
+  const past = watchPast(initial)
   const listener = combineListeners(
+    past,
     recorder(entries, initial.world.now),
     { onFact: availability.observe },
     watch,
     incident,
   )
   const run = runOnce(check, initial, [], listener)
-  return { run, entries, availability, watch, incident }
+  return { run, entries, past, availability, watch, incident }
 }
 
 /** Continues the run, to see how long the expectation stays unsatisfied, and how long its workloads are unavailable. */
@@ -187,6 +191,8 @@ export interface Reproduced {
   readonly counterexample: Counterexample
   readonly violation: Violation
   readonly replayRecording: ReplayRecording
+  /** What `findCause` needs. Its latest world is the cluster after the time for a recovery. */
+  readonly past: PastWatch
   readonly series?: RunSeries | undefined
   readonly traffic?: readonly TrafficResult[] | undefined
   readonly spread?: Spread
@@ -204,7 +210,7 @@ export function reproduce({ seed, run: failedRun }: FailedRun, recordsSeries = f
   const isReproduced = withSteps.run.violation !== undefined && failureKey(withSteps.run) === failureKey(failedRun)
   const finalReplay = isReproduced ? withSteps : replay({ ...check, duration }, failedRun, recordsSeries)
   // If no replay shows a violation, the original run is reported, without its steps and writes in the timeline.
-  const replayed = finalReplay.run.violation ? finalReplay : { run: failedRun, entries: [] }
+  const replayed = finalReplay.run.violation ? finalReplay : { run: failedRun, entries: [], past: finalReplay.past }
   const { run } = replayed
   const violation = run.violation!
   const replayRecording = replayRecordingOf(run)
@@ -216,6 +222,7 @@ export function reproduce({ seed, run: failedRun }: FailedRun, recordsSeries = f
   const reproduced = {
     violation,
     replayRecording,
+    past: replayed.past,
     counterexample: { ...counterexample, ...(!isReproduced && { duration }), ...durations, pods: podsAtViolation(run) },
   }
   return withWholeRun(reproduced, replayed)

@@ -1,16 +1,20 @@
-/** Finds the line in the manifests for each object that violates an expectation. The line of a Pod is in the template of its workload. */
+/** Finds the line in the manifests for the cause of a violation, and for each violating object. The line of a Pod is in the template of its workload. */
 
 import type { KubeObject } from '../../../api/object.ts'
+import { keyFor } from '../../../api/object.ts'
 import type { FieldPath } from '../../../api/pod-template.ts'
 import type { Pod } from '../../../api/types.generated.ts'
 import type { World } from '../../../cluster/world.ts'
 import { shortTitle } from '../../../conditions/functions/objects.ts'
 import { fieldInWorkload, topWorkloadOf } from '../../../diagnosis/model/pod-owner.ts'
+import type { ObjectReference } from '../../../diagnosis/model/subject.ts'
+import { getObject } from '../../../etcd/store.ts'
 import { compareText, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
-import type { LocatedViolation } from '../../findings/checks/check-broken.ts'
+import type { LocatedCause, LocatedViolation } from '../../findings/checks/check-broken.ts'
 import type { ViolatingObject } from '../../model/check-result.ts'
 import { kindOf, nameOf, namespaceOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
+import type { RunCause } from '../../model/run-cause.ts'
 import type { Violator } from '../explain/call-violators.ts'
 import { violatorsOf } from '../explain/violators.ts'
 import { conditionsOf } from '../file/check-file.ts'
@@ -24,20 +28,38 @@ function inWorkload(world: World, { object, path }: Violator): Omit<Violator, 'm
   return { object: workload, path: workload.kind === 'CronJob' ? ['spec', 'jobTemplate', ...path] : path }
 }
 
-/** If a step applies another version, the one to blame is the one that has the value of the cluster. */
-function manifestOf(manifests: readonly Manifest[], object: KubeObject, path: FieldPath): Manifest | undefined {
-  const { name, namespace = 'default' } = object.metadata
-  const named = manifests.filter((manifest) => kindOf(manifest) === object.kind && nameOf(manifest) === name)
+/** The manifests of an object of the cluster. There are several if steps apply other versions. */
+export function versionsOf(
+  manifests: readonly Manifest[],
+  { kind, name, namespace = 'default' }: Omit<ObjectReference, 'resource'>,
+): readonly Manifest[] {
+  const named = manifests.filter((manifest) => kindOf(manifest) === kind && nameOf(manifest) === name)
   const inNamespace = named.filter((manifest) => namespaceOf(manifest) === namespace)
   // A file without a namespace may get one from the command that applies it.
-  const versions =
-    inNamespace.length > 0
-      ? inNamespace
-      : named.filter((manifest) => !jsonAtPath(manifest.object, 'metadata', 'namespace'))
+  return inNamespace.length > 0
+    ? inNamespace
+    : named.filter((manifest) => !jsonAtPath(manifest.object, 'metadata', 'namespace'))
+}
+
+/** The version to blame is the one that has the value of the cluster. */
+function manifestOf(manifests: readonly Manifest[], object: KubeObject, path: FieldPath): Manifest | undefined {
+  const versions = versionsOf(manifests, { kind: object.kind, ...object.metadata })
   return (
     versions.find((manifest) => jsonEquals(jsonAtPath(manifest.object, ...path), jsonAtPath(object, ...path))) ??
     versions[0]
   )
+}
+
+/** @param world The cluster at the violation. */
+export function locatedCause(cause: RunCause, world: World, manifests: readonly Manifest[]): LocatedCause {
+  if (!cause.object) return cause
+  const {
+    object: { resource, kind, namespace, name },
+    field = [],
+  } = cause
+  const stored = getObject(world.server.store, resource, keyFor(namespace, name))
+  const object = stored ?? ({ kind, metadata: { namespace, name } } as KubeObject)
+  return { ...cause, place: manifestOf(manifests, object, field)?.placeOf(field.map(String)) }
 }
 
 const byPlace = ({ place: one }: LocatedViolation, { place: other }: LocatedViolation): number =>

@@ -5,6 +5,7 @@
  * is not simulated.
  */
 
+import type { World } from '../../../cluster/world.ts'
 import { describeMismatch } from '../../../conditions/problems/name-mismatch.ts'
 import { hasDuration, targetTypeOf } from '../../../search/faults/catalogue.ts'
 import { groupBy } from '../../../std/group-by.ts'
@@ -24,10 +25,10 @@ import { createFinding } from '../../findings/rule.ts'
 import type { CheckResult, Counterexample, ExpectationResult, FaultBounds, Verdict } from '../../model/check-result.ts'
 import type { Finding } from '../../model/finding.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import type { RunPlan } from '../../model/run-plan.ts'
+import { findCause } from '../causes/find-cause.ts'
 import type { Expectation } from '../file/check-file.ts'
 import type { LocateInCheck } from '../file/locate.ts'
-import type { CheckRun, Violation } from '../run/check-run.ts'
+import type { CheckRun } from '../run/check-run.ts'
 import { conclusiveViolation, stepError } from '../run/failure.ts'
 import { replayRecordingOf } from '../run/run.ts'
 import type { StepProblem } from '../run/step-problem.ts'
@@ -35,7 +36,7 @@ import { runPlanOf } from '../search/progress.ts'
 import type { FailedRun } from '../search/result.ts'
 import { allStepsOf, reproduce, stepsText, violationLengthOf } from './counterexample.ts'
 import { evidenceFor, type FinishedSearch, unmatchedReferences } from './evidence/evidence.ts'
-import { locatedViolationsOf, violatingObjectOf } from './located-violations.ts'
+import { locatedCause, locatedViolationsOf, violatingObjectOf } from './located-violations.ts'
 import { timelineLines } from './timeline/timeline.ts'
 
 /** `shared` is the recording of the failed run, which the browser can replay. */
@@ -55,7 +56,7 @@ export interface VerdictContext extends FinishedSearch {
     cause: CheckBrokenCause,
     failure: FailedRun,
     counterexample: Counterexample,
-    plan: RunPlan,
+    finalWorld: World,
   ) => ViolationAdvice
 }
 
@@ -114,19 +115,13 @@ function judgeFailedStep(context: VerdictContext, failure: FailedRun, error: Ste
   }
 }
 
-/** A container that a fault has crashed does not listen, with or without a probe. */
-export function remedyOfViolation(run: CheckRun, { explanation }: Violation): CheckBrokenCause['remedy'] {
-  const hasCrashFault = allStepsOf(run).some((step) => 'fault' in step && step.fault === 'ContainerCrash')
-  return hasCrashFault && explanation.reason === 'not-listening' ? { type: 'client-retries' } : explanation.remedy
-}
-
 function judgeViolation(context: VerdictContext, failure: FailedRun): Verdicts {
   const expectations = verdictsAfterFailure(context, failure, 'the search stopped at another violation')
   if (context.isVerdictsOnly) return { expectations, findings: [] }
   // A command that did not finish, or whose selector matched nothing, may explain the violation.
   const ineffective = failure.run.problems.find(({ kind }) => kind === 'unfinished' || kind === 'no match')
   const reproduced = reproduce(failure, context.recordsSeries)
-  const { counterexample, replayRecording, violation, traffic, series, spread } = reproduced
+  const { counterexample, replayRecording, violation, traffic, series, spread, past } = reproduced
   const { seed, steps, duration, timeline, laterTimeline = [] } = counterexample
   const { expectation } = violation.monitor
   const { explanation } = violation
@@ -139,7 +134,7 @@ function judgeViolation(context: VerdictContext, failure: FailedRun): Verdicts {
     mismatch: unmatchedReferences(context, expectation)[0]?.mismatchIn(context.initial),
     ineffectiveStep: ineffective?.cause,
     violations,
-    remedy: remedyOfViolation(failure.run, violation),
+    root: locatedCause(findCause(past, { violation, spread }), violation.snapshot.world, context.manifests),
     evidence: [...timelineLines([...timeline, ...laterTimeline]), ...(explanation.details ?? [])],
     length: violationLengthOf(reproduced),
     unavailability: counterexample.unavailability,
@@ -149,7 +144,7 @@ function judgeViolation(context: VerdictContext, failure: FailedRun): Verdicts {
     reproduction: { seed, steps, duration },
   }
   const plan = { ...runPlanOf(seed, failure.run), expectation: context.check.expect.indexOf(expectation) }
-  const advice = mistakeInCheckFix(cause) ? undefined : context.advise?.(cause, failure, counterexample, plan)
+  const advice = mistakeInCheckFix(cause) ? undefined : context.advise?.(cause, failure, counterexample, past.latest())
   const finding = createFinding(checkBrokenRule, context.locate(expectation.path), { ...cause, advice })
   return {
     expectations: expectations.map((one, index) =>

@@ -5,7 +5,6 @@ import type { Timed } from '../../../../search/plan.ts'
 import { getOrCompute } from '../../../../std/cache.ts'
 import type { Spread } from '../../../findings/checks/failure-spread.ts'
 import type { Marker, PropertyTrack, RecordedRun } from '../../../model/recorded-run.ts'
-import type { ObjectChange } from '../../../model/remedy.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import type { RunPlan } from '../../../model/run-plan.ts'
 import { watchPast } from '../../causes/watch.ts'
@@ -23,7 +22,6 @@ import { watchMarkers } from './markers.ts'
 import { framedMoments } from './moments.ts'
 import { stepsOfPlan } from './plan-steps.ts'
 import { type RunSetting, type RunVerdict, watchVerdicts } from './run-verdicts.ts'
-import { changesOfPatch } from './tried-cure.ts'
 import { awaitRecovery, performWatchedRun } from './watched-run.ts'
 
 export interface PlanRecording {
@@ -35,8 +33,6 @@ export interface PlanRecording {
   readonly brokenEarlier: readonly Expectation[]
   readonly spread: Spread | undefined
   readonly cause: RunCause | undefined
-  /** The cure of the story, as changes of the manifests. */
-  readonly proposal: readonly ObjectChange[] | undefined
   readonly worldAt: (frame: number) => World
 }
 
@@ -153,7 +149,6 @@ export function recordPlan(given: RunSetting, plan: RunPlan): PlanRecording {
     brokenEarlier: violation ? broken.slice(0, broken.indexOf(violation.monitor.expectation)) : [],
     spread,
     cause: runCause,
-    proposal: changesOfPatch(runCause?.edits?.[0] ?? [], setting.manifests),
     worldAt: worldsOf(kept.frames, observations, run),
   }
 }

@@ -1,0 +1,58 @@
+/** Holds the edits that a cause calls for to the caution of the catalogue, and says which of them `--fix` may write. */
+import { jsonAtPath } from '../../../std/json-value.ts'
+import { getOwn } from '../../../std/own.ts'
+import type { RemedyName } from '../../model/fix-result.ts'
+import { type FieldPath, kindOf } from '../../model/identity.ts'
+import type { ObjectChange } from '../../model/remedy.ts'
+
+const REMEDY_OF_KEY: Readonly<Record<string, RemedyName>> = {
+  PodDisruptionBudget: 'budget',
+  replicas: 'replicas',
+  minReplicas: 'replicas',
+  topologySpreadConstraints: 'spreading',
+  readinessProbe: 'readiness-probe',
+  preStop: 'pre-stop-sleep',
+  terminationGracePeriodSeconds: 'grace-period',
+  strategy: 'strategy',
+}
+
+/** The remedy of the catalogue that changes this field. */
+export const remedyOfField = (kind: string, field: FieldPath = []): RemedyName | undefined =>
+  [kind, ...field].map((key) => getOwn(REMEDY_OF_KEY, String(key))).find(Boolean)
+
+export const remedyOfChange = (change: ObjectChange): RemedyName | undefined =>
+  change.type === 'set' ? remedyOfField(kindOf(change.target), change.path) : remedyOfField(change.object.kind)
+
+/** With a higher value of these, more Pods run, or they get more time. */
+const SAFE_TO_RAISE = ['minReplicas', 'minAvailable', 'minReadySeconds', 'terminationGracePeriodSeconds', 'maxSurge']
+
+/** Whether the change is known to widen no access and to weaken no safeguard. Any other one is the owner's decision. */
+export function isSafeToWrite(change: ObjectChange): boolean {
+  if (change.type === 'add') return change.object.kind === 'PodDisruptionBudget'
+  const { target, path, value } = change
+  if (path[0] !== 'spec') return false
+  const key = path.at(-1)!
+  const old = jsonAtPath(target.object, ...path)
+  if (SAFE_TO_RAISE.includes(key)) return Number(value) > Number(old ?? 0)
+  switch (key) {
+    case 'maxUnavailable':
+      return value === 0 || Number(value) < Number(old)
+    case 'concurrencyPolicy':
+      return value === 'Forbid'
+    case 'publishNotReadyAddresses':
+      // The members of a clustered program find one another through a headless Service before they are ready.
+      return !value && jsonAtPath(target.object, 'spec', 'clusterIP') !== 'None'
+    case 'targetPort':
+      return true
+    case 'whenUnsatisfiable':
+      return value === 'DoNotSchedule'
+    case 'startupProbe':
+    case 'livenessProbe':
+    case 'readinessProbe':
+    case 'preStop':
+    case 'topologySpreadConstraints':
+      return old === undefined
+    default:
+      return false
+  }
+}

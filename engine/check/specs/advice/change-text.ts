@@ -1,0 +1,64 @@
+/** Words a change of the manifests, with what it achieves. */
+
+import { code, fullCode, named } from '../../../diagnosis/text/cause-text.ts'
+import { flowYaml } from '../../../std/flow-yaml.ts'
+import { jsonAtPath } from '../../../std/json-value.ts'
+import { getOwn } from '../../../std/own.ts'
+import { writtenMetadata } from '../../model/metadata.ts'
+import type { Sentence } from '../../model/recorded-run.ts'
+import type { FieldChange, ObjectAddition, ObjectChange } from '../../model/remedy.ts'
+import { paragraph, say, shortFieldText, zh } from '../causes/words/sentences.ts'
+
+/** By the name of a field that is set, or the kind of an object that is added. Each completes "so that …". */
+const PURPOSES: Readonly<Record<string, Sentence>> = {
+  replicas: say('other Pods can take over', '让其他Pod可以接替或分担'),
+  minReplicas: say('spare Pods are already running', '提前留出冗余的Pod'),
+  maxReplicas: say('the autoscaler can add enough Pods', '让自动扩缩器能添加足够的Pod'),
+  preStop: say('a Pod keeps serving until no more requests are sent to it', '让Pod持续服务到不再有请求发来为止'),
+  readinessProbe: say('a Pod gets requests only while it can answer', '让Pod只在能够应答时才接收请求'),
+  topologySpreadConstraints: say('the Pods do not share one point of failure', '避免Pod因同一处故障而一起失效'),
+  PodDisruptionBudget: say('each eviction waits for a replacement', '让每次驱逐都等待替代的Pod就绪'),
+}
+
+/** Only the diff shows a longer one. */
+const MAX_VALUE_LENGTH = 300
+
+function additionClause({ object: { kind, metadata, rules, subjects, spec } }: ObjectAddition): Sentence {
+  const title = named({ kind, name: metadata.name })
+  const content = spec ?? (rules && { rules }) ?? (subjects && { subjects })
+  const text = content ? flowYaml(content) : ''
+  if (!text || text.length > MAX_VALUE_LENGTH) return say(`Add ${title}`, `添加${title}`)
+  return say(`Add ${title} with ${fullCode(text)}`, `添加${title}，内容为${fullCode(text)}`)
+}
+
+function fieldClause({ target: { object }, path, value }: FieldChange): Sentence {
+  const title = named({ kind: String(object.kind), name: String(writtenMetadata(object).name) })
+  const field = code(shortFieldText(path))
+  const old = jsonAtPath(object, ...path)
+  const text = flowYaml(value ?? old ?? null)
+  const isShown = object.kind !== 'Secret' && text.length <= MAX_VALUE_LENGTH
+  if (isShown && /^\d+$/.test(path.at(-1)!)) {
+    const list = code(shortFieldText(path.slice(0, -1)))
+    const item = fullCode(text)
+    if (value === undefined) return say(`Remove ${item} from ${list} of ${title}`, `从${title}的${list}中去掉${item}`)
+    if (old === undefined) return say(`Add ${item} to ${list} of ${title}`, `在${title}的${list}中加入${item}`)
+  }
+  if (value === undefined) return say(`Remove ${field} from ${title}`, `从${title}中去掉${field}`)
+  const setting = isShown ? fullCode(`${shortFieldText(path)}: ${text}`) : field
+  return say(`Set ${setting} in ${title}`, `在${title}中设置${setting}`)
+}
+
+function changeSentence(change: ObjectChange): Sentence {
+  const clause = change.type === 'add' ? additionClause(change) : fieldClause(change)
+  const keys = change.type === 'add' ? [String(change.object.kind)] : change.path
+  const isRemoval = change.type === 'set' && change.value === undefined
+  // The purpose of a setting does not explain a change of its details, nor a lower number.
+  const old = change.type === 'set' ? jsonAtPath(change.target.object, ...change.path) : undefined
+  const isMore = change.type === 'add' || old === undefined || Number(change.value) > Number(old)
+  const purpose = !isRemoval && isMore && keys.map((key) => getOwn(PURPOSES, key)).find(Boolean)
+  return purpose
+    ? say(`${clause.en}, so that ${purpose.en}.`, `${zh(clause)}，${zh(purpose)}。`)
+    : say(`${clause.en}.`, `${zh(clause)}。`)
+}
+
+export const changesSentence = (changes: readonly ObjectChange[]): Sentence => paragraph(...changes.map(changeSentence))

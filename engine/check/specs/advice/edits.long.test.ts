@@ -1,0 +1,70 @@
+/** The edits that a cause calls for are tried, and written where that is safe. */
+import { expect, test } from 'vitest'
+import { checkFiles, findingsText } from '../../../../tests/helpers/check-files.ts'
+import { search } from '../../../../tests/helpers/fix-search.ts'
+import { serverYaml } from '../traffic/fixtures.ts'
+
+const WEB = serverYaml('web', { container: 'readinessProbe: {tcpSocket: {port: 80}}' })
+const UNREADY = WEB.replace('selector: {app', 'publishNotReadyAddresses: true, $&')
+const SCALE = { run: 'kubectl scale deployment/web --replicas=3' }
+const ANSWERS = { always: "answers('web:80')" }
+const REMOVAL = 'Fix: Remove `publishNotReadyAddresses` from Service `web`.'
+
+function filesOf(spec, web, others = {}) {
+  const common = {
+    manifests: ['web.yaml'],
+    runs: 1,
+    images: [{ match: 'acme/web', startup: '20s' }],
+    expect: [ANSWERS],
+  }
+  const check = { apiVersion: 'kubefold/v1', kind: 'Check', metadata: { name: 'a' }, spec: { ...common, ...spec } }
+  return { 'check.yaml': JSON.stringify(check, null, 1), 'web.yaml': web, ...others }
+}
+
+const textOf = async (files) => findingsText(await checkFiles(files, 'check.yaml'), 'check-broken')
+
+test('the text names the field at its line, and --fix removes it', async () => {
+  const files = filesOf({ steps: [SCALE] }, UNREADY)
+  const line = UNREADY.split('\n').findIndex((one) => one.includes('publishNotReady')) + 1
+  const text = await textOf(files)
+  expect(text).toMatch(new RegExp(`ause at web.yaml:${line}:.*publishNotReadyAddresses`))
+  expect(text).toContain(REMOVAL)
+  expect((await search(files)).text).toBe(WEB)
+})
+
+test('--fix also edits the file that a step applies', async () => {
+  const next = UNREADY.replace('replicas: 2', 'replicas: 3')
+  const files = filesOf({ steps: [{ run: 'kubectl apply -f next/web.yaml' }] }, UNREADY, { 'next/web.yaml': next })
+  const { paths, text } = await search(files)
+  expect(paths).toEqual(['web.yaml', 'next/web.yaml'])
+  expect(text).not.toContain('publishNotReady')
+})
+
+test('a mistake that only the file of a step has is corrected there', async () => {
+  const next = UNREADY.replace('replicas: 2', 'replicas: 3')
+  const files = filesOf({ steps: [{ run: 'kubectl apply -f next/web.yaml' }] }, WEB, { 'next/web.yaml': next })
+  const text = await textOf(files)
+  expect(text).toContain('ause at next/web.yaml:')
+  expect(text).toContain(REMOVAL)
+  expect((await search(files)).paths).toEqual(['next/web.yaml'])
+})
+
+test('a change of a here-document is tried, and not written', async () => {
+  const run = `kubectl apply -f - <<EOF\n${UNREADY.replace('replicas: 2', 'replicas: 3')}\nEOF`
+  const files = filesOf({ steps: [{ run }] }, UNREADY)
+  expect(await textOf(files)).toContain(`${REMOVAL} Do the same in the here-document`)
+  expect(await search(files)).toMatchObject({ names: ['edit'], paths: [] })
+})
+
+test.each(['user:alice', 'group:dev'])('a new permission for %s is verified, and not written', async (subject) => {
+  const files = filesOf({ expect: [{ always: `can('${subject}', 'list', 'pods')` }] }, WEB)
+  const { fix, names, paths } = await search(files)
+  expect([names, paths]).toEqual([['edit'], []])
+  expect(fix.notWritable).toContain('your decision')
+})
+
+test('each of two independent mistakes has its tried fix, and the search combines them', async () => {
+  const files = filesOf({ steps: [SCALE], expect: [ANSWERS, { always: "can('user:alice', 'list', 'pods')" }] }, UNREADY)
+  expect((await textOf(files)).match(/Fix: .*this expectation holds/g)).toHaveLength(2)
+  expect((await search(files)).names).toEqual(['edit', 'edit'])
+})

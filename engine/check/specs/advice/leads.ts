@@ -1,0 +1,115 @@
+/** Turns the cause of a broken run into leads: its own edits, and then the remedies of the catalogue that treat it. */
+
+import type { Edit } from '../../../diagnosis/model/edit.ts'
+import { jsonAtPath, jsonMapAt } from '../../../std/json-value.ts'
+import { type CheckBrokenCause, type LocatedCause, rootCauseOfRun } from '../../findings/checks/check-broken.ts'
+import { isSafeToWrite, remedyOfChange, remedyOfField } from '../../fixes/remedies/edit-rules.ts'
+import type { Lead } from '../../fixes/remedies/lead.ts'
+import { autoscalerOf, minReplicasOf } from '../../fixes/remedies/related-objects.ts'
+import { type RemedySettings, type Target, type TypedRemedy, titleOfTarget } from '../../fixes/remedies/remedy.ts'
+import { spreadLeads } from '../../fixes/remedies/spread-leads.ts'
+import { remedyNamesFor } from '../../fixes/remedies/treatments.ts'
+import { titleOf } from '../../model/identity.ts'
+import type { Manifest } from '../../model/manifest.ts'
+import { addObject, changedManifestOf, type ObjectChange, setField } from '../../model/remedy.ts'
+import { versionsOf } from '../verdicts/located-violations.ts'
+import { changesSentence } from './change-text.ts'
+
+export interface LeadRequest {
+  readonly cause: Pick<CheckBrokenCause, 'root' | 'spread'>
+  readonly manifests: readonly Manifest[]
+  readonly settings: RemedySettings
+}
+
+const MAX_EDIT_SETS = 3
+
+/** Undefined if no manifest has the object. Of several versions, the one in the file of the cause is changed. */
+function changeOfEdit(edit: Edit, { cause, manifests, settings }: LeadRequest): ObjectChange | undefined {
+  if (edit.type === 'delete') return undefined
+  if (edit.type === 'add') {
+    const beside = versionsOf(manifests, edit.beside)[0] ?? manifests[0]
+    return beside && addObject(jsonMapAt(edit.object), beside)
+  }
+  const versions = versionsOf([...manifests, ...(settings.appliedInSteps ?? [])], edit.target)
+  const target = versions.find(({ place }) => place.file === cause.root.place?.file) ?? versions[0]
+  return target && setField(target, edit.path, edit.value)
+}
+
+/** The addresses of the simulated cluster are made up, so a new rule for one would be wrong in a real cluster. */
+function addsAddress(change: ObjectChange): boolean {
+  const hasAddress = (value: unknown = null): boolean => JSON.stringify(value).includes('"ipBlock":')
+  if (change.type === 'add') return hasAddress(change.object)
+  return hasAddress(change.value) && !hasAddress(jsonAtPath(change.target.object, ...change.path))
+}
+
+function remedyOfEdits(changes: readonly ObjectChange[]): TypedRemedy {
+  const { en } = changesSentence(changes)
+  return {
+    remedy: 'edit',
+    workload: titleOf(changedManifestOf(changes[0]!)),
+    parameters: {},
+    slot: 'edit',
+    strength: 0,
+    summary: en[0]!.toLowerCase() + en.slice(1, -1),
+    changes,
+    ...(!changes.every(isSafeToWrite) && { needsDecision: true }),
+  }
+}
+
+/** The catalogue decides whether a workload may run more Pods, or two versions side by side. */
+function catalogueLeadFor(change: ObjectChange, targets: readonly Target[]): Lead | undefined {
+  const changed = changedManifestOf(change)
+  const target = targets.find((one) => one.workload.manifest === changed || autoscalerOf(one)?.manifest === changed)
+  if (!target || change.type === 'add') return undefined
+  const workloads = [titleOfTarget(target)]
+  const remedy = remedyOfChange(change)
+  const pods = Number(change.value)
+  if (remedy === 'replicas' && pods > minReplicasOf(target)) return { workloads, adjustments: [{ type: remedy, pods }] }
+  const leavesRecreate = remedy === 'strategy' && jsonAtPath(changed.object, 'spec', 'strategy', 'type') === 'Recreate'
+  return leavesRecreate ? { workloads, remedies: [remedy] } : undefined
+}
+
+function editLeads(request: LeadRequest, targets: readonly Target[]): readonly Lead[] {
+  const { cause, settings } = request
+  return (cause.root.edits ?? []).flatMap((edits) => {
+    const changes = edits.flatMap((edit) => changeOfEdit(edit, request) ?? [])
+    if (changes.length === 0 || changes.length < edits.length) return []
+    if (changes.some(addsAddress)) return []
+    const ofCatalogue = changes.map((change) => catalogueLeadFor(change, targets)).find(Boolean)
+    const isSkipped = settings.skipped?.some((name) => changes.map(remedyOfChange).includes(name))
+    return ofCatalogue ?? (isSkipped ? [] : { edit: remedyOfEdits(changes) })
+  })
+}
+
+function blamedFieldLeads(root: LocatedCause): readonly Lead[] {
+  const remedy = root.object && remedyOfField(root.object.kind, root.field)
+  if (!remedy && !root.enoughReplicas) return []
+  const adjustments = root.enoughReplicas ? [{ type: 'replicas', pods: root.enoughReplicas } as const] : []
+  return [{ workloads: [rootCauseOfRun(root).object!], adjustments, remedies: [remedy ?? 'replicas'] }]
+}
+
+/** The remedies that keep a Pod ready often work only together. A workload that had no Pod left may need them whatever took it. */
+function supportingLeads(root: LocatedCause, treating: readonly Lead[], targets: readonly Target[]): readonly Lead[] {
+  const remedies = remedyNamesFor({ type: 'no-replica-left' })
+  const treated = treating.filter((lead) => lead.remedies?.some((name) => remedies.includes(name)))
+  const down = targets
+    .filter(({ mustStayUp }) => mustStayUp)
+    .map(titleOfTarget)
+    .filter((title) => root.type === 'unknown' || title === rootCauseOfRun(root).object)
+  const workloads = [...treated.flatMap((lead) => lead.workloads ?? []), ...down]
+  return workloads.length > 0 ? [{ workloads, remedies }] : []
+}
+
+/** The likeliest comes first. With traffic, the other causes of the incident follow, because a fix may have to remove several. */
+export function leadsOf(request: LeadRequest, targets: readonly Target[]): readonly Lead[] {
+  const { root, spread } = request.cause
+  const treating = root.outage
+    ? spreadLeads({ stages: spread?.stages ?? [], causes: [root.outage] }, targets)
+    : blamedFieldLeads(root)
+  const offered = [...editLeads(request, targets).slice(0, MAX_EDIT_SETS), ...treating]
+  // A supporting lead must not come first, or its failure would count against the cure of the cause.
+  const own = offered.length > 0 || spread ? offered : [{}]
+  // The condition reads that field, so no other one can help.
+  if (root.type === 'wrong-field') return own
+  return [...own, ...(spread ? spreadLeads(spread, targets) : supportingLeads(root, treating, targets))]
+}

@@ -1,0 +1,20 @@
+/** Gives a recorded run the changes with which its plan has passed. */
+import { diffOf, renderedChanges } from '../../fixes/patch/diff.ts'
+import { secretsOf } from '../../load/secrets/secrets.ts'
+import type { Manifest } from '../../model/manifest.ts'
+import type { RecordedRun } from '../../model/recorded-run.ts'
+import type { Advised } from './advise.ts'
+import { changesSentence } from './change-text.ts'
+
+/** The diff is of the objects, so it is the same for a file, a kustomization and a chart. */
+export function withTriedCure(
+  run: RecordedRun,
+  advised: Advised | undefined,
+  manifests: readonly Manifest[],
+): RecordedRun {
+  if (!advised?.advice.passed) return run
+  const changes = advised.remedies.flatMap((remedy) => remedy.changes)
+  const secrets = secretsOf({ manifests })
+  const diff = renderedChanges(changes, secrets).flatMap((change) => diffOf(change, secrets).trimEnd().split('\n'))
+  return { ...run, cure: { sentence: changesSentence(changes), diff, isTried: true } }
+}
