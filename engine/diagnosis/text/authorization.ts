@@ -1,6 +1,5 @@
 /** The texts of refusals by authentication and RBAC. */
 
-import { SERVICE_ACCOUNT } from '../../apiserver/implicit-groups.ts'
 import { shellWord } from '../../std/shell-word.ts'
 import type { AccessRequest, AuthorizationCause, RbacSubject } from '../model/causes/refusals.ts'
 import type { Link } from '../model/chain.ts'
@@ -25,11 +24,10 @@ const rule = ({ group, resource, verb }: AccessRequest): string =>
     ? code(`{nonResourceURLs: ["${resource}"], verbs: ["${verb}"]}`)
     : code(`{apiGroups: ["${group}"], resources: ["${resource}"], verbs: ["${verb}"]}`)
 
-function bindCommand({ user, namespace }: AccessRequest, role = 'ROLE'): string {
-  const [, accountNamespace, account] = SERVICE_ACCOUNT.exec(user) ?? []
-  const subject = account
-    ? `--serviceaccount=${shellWord(`${accountNamespace}:${account}`)}`
-    : `--user=${shellWord(user)}`
+function bindCommand(request: AccessRequest, role = 'ROLE'): string {
+  const { namespace } = request
+  const { kind, name, namespace: home } = requesterOf(request)
+  const subject = `--${kind.toLowerCase()}=${shellWord(home ? `${home}:${name}` : name)}`
   return fullCode(
     namespace
       ? `kubectl create rolebinding NAME --role=${shellWord(role)} ${subject} -n ${shellWord(namespace)}`

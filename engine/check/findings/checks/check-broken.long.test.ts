@@ -89,9 +89,9 @@ test.each([
 test.each([
   ["'get', '/metrics'", '{nonResourceURLs: ["/metrics"], verbs: [get]}]}`. Add ClusterRoleBinding'],
   ["'list', 'pods'", 'resources: [pods], verbs: [list]}]}`. Add RoleBinding'],
-  ["'get', 'pods', {'name': 'web'}", 'resources: [pods], resourceNames: [web], verbs'],
-  ["'create', 'pods', {'name': 'web'}", 'resources: [pods], verbs'],
-  ["'create', 'pods/exec', {'name': 'web'}", 'resources: [pods/exec], resourceNames: [web], verbs'],
+  ["'get', 'pods', {'name': 'web'}", 'resources: [pods], verbs: [get], resourceNames: [web]'],
+  ["'create', 'pods', {'name': 'web'}", 'resources: [pods], verbs: [create]}'],
+  ["'create', 'pods/exec', {'name': 'web'}", 'resources: [pods/exec], verbs: [create], resourceNames: [web]'],
 ])('the rule that is advised for can(%s) has resourceNames only where RBAC can match them', (request, rule) => {
   const expectation = { always: `can('serviceaccount:default/a', ${request})` }
   const { cause, fix } = brokenFinding({ expect: [expectation] }, [manifest('v1', 'ServiceAccount', 'a')])

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { findingText } from '../../model/finding.ts'
-import { runCheckOf } from '../fixtures.ts'
 import '../../../parts/index.ts'
 import { accessOf } from '../../../conditions/functions/access.ts'
 import { object, worldWith } from '../fixtures.ts'

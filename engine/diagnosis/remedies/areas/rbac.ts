@@ -1,13 +1,13 @@
 /** Proposals for a request that RBAC denies. They grant that request, or put a binding right that was meant to. */
 
 import { type KubeObject, keyFor } from '../../../api/object.ts'
-import { groupsOf, SERVICE_ACCOUNT } from '../../../apiserver/implicit-groups.ts'
+import { groupsOf } from '../../../apiserver/implicit-groups.ts'
 import { grantsFor, type PolicyRule } from '../../../apiserver/rbac.ts'
 import { policyOf } from '../../../cluster/rbac-policy.ts'
 import { storeOf } from '../../../cluster/world.ts'
 import { getObject } from '../../../etcd/store.ts'
 import type { AccessRequest } from '../../model/causes/refusals.ts'
-import { isAccountAsUser } from '../../model/requester.ts'
+import { isAccountAsUser, requesterOf } from '../../model/requester.ts'
 import { deniedRequestIn } from '../denied-request.ts'
 import { isSweeping } from '../harms.ts'
 import { misspeltRuleIn } from '../misspelt-rule.ts'
@@ -23,25 +23,23 @@ import {
 
 const GROUP = 'rbac.authorization.k8s.io'
 
-/** A rule cannot limit `create` by name. */
-const ruleFor = ({ verb, group, resource, name }: AccessRequest): PolicyRule => ({
-  apiGroups: [group],
-  resources: [resource],
-  verbs: [verb],
-  ...(name && verb !== 'create' && { resourceNames: [name] }),
-})
+function ruleFor({ verb, group, resource, name }: AccessRequest): PolicyRule {
+  if (resource.startsWith('/')) return { nonResourceURLs: [resource], verbs: [verb] }
+  // A request to create an object or to delete a collection has no name, so a rule with resourceNames would not match it.
+  const isNamed = name && (resource.includes('/') || !['create', 'deletecollection'].includes(verb))
+  return { apiGroups: [group], resources: [resource], verbs: [verb], ...(isNamed && { resourceNames: [name] }) }
+}
 
 /** A role and a binding for this request alone. All Pods of a namespace may run as its `default` ServiceAccount. */
 function grantRequest({ chain, object }: Problem): readonly Proposal[] {
   const request = deniedRequestIn(chain)
-  if (!request || request.resource.startsWith('/') || request.user === 'system:anonymous') return []
-  const { user, verb, resource, namespace } = request
-  const [, home, account] = SERVICE_ACCOUNT.exec(user) ?? []
-  if (account === 'default') return []
-  const name = `${account ?? user}-${verb}-${resource}`.toLowerCase().replace(/[^a-z\d]+/g, '-')
+  if (!request || request.user === 'system:anonymous') return []
+  const { verb, resource, namespace } = request
+  const subject = requesterOf(request)
+  if (subject.kind === 'ServiceAccount' && subject.name === 'default') return []
+  const name = `${subject.name}-${verb}-${resource}`.toLowerCase().replace(/[^a-z\d]+/g, '-')
   const kind = namespace ? 'Role' : 'ClusterRole'
   const common = { apiVersion: `${GROUP}/v1`, metadata: { name, ...(namespace && { namespace }) } }
-  const subject = account ? { kind: 'ServiceAccount', name: account, namespace: home } : { kind: 'User', name: user }
   const role = { ...common, kind, rules: [ruleFor(request)] }
   const binding = { ...common, kind: `${kind}Binding`, roleRef: { apiGroup: GROUP, kind, name }, subjects: [subject] }
   const beside = object ?? { resource: 'namespaces', kind: 'Namespace', name: namespace }
