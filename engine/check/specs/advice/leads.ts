@@ -95,7 +95,7 @@ function supportingLeads(root: LocatedCause, treating: readonly Lead[], targets:
   const down = targets
     .filter(({ mustStayUp }) => mustStayUp)
     .map(titleOfTarget)
-    .filter((title) => root.type === 'unknown' || title === rootCauseOfRun(root).object)
+    .filter((title) => root.type === 'unknown' || title === root.outage?.subject)
   const workloads = [...treated.flatMap((lead) => lead.workloads ?? []), ...down]
   return workloads.length > 0 ? [{ workloads, remedies }] : []
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { findingText } from '../../model/finding.ts'
+import { runCheckOf } from '../exhaustive-fixtures.ts'
 import '../../../parts/index.ts'
 import { accessOf } from '../../../conditions/functions/access.ts'
 import { object, worldWith } from '../fixtures.ts'
