@@ -42,7 +42,7 @@ test('two workloads with one ReadWriteOnce claim end up on different nodes', asy
 })
 
 test.each([
-  ['shop', 'Run at least two replicas'],
+  ['shop', 'Set spec.replicas to at least 2'],
   ['staging', 'not in production'],
 ])('a single replica in the namespace %s', async (namespace, advice) => {
   const web = deployment('web', { replicas: 1, namespace, container: SERVER })

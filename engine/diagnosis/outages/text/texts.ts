@@ -45,5 +45,7 @@ export function plainOutageText(
   const of = who === workload ? ` of ${workload}` : ''
   const naming: Naming = { workload, who, of, quote: (name) => `"${name}"`, titled: (title) => title }
   const { reason, result = '', fix } = textOf(cause, naming)
-  return { reason: withoutMarks(reason).trimStart(), result: withoutMarks(result), fix: withoutMarks(fix) }
+  // A container often has the name of its workload.
+  const clause = reason.replace(`container "${workload}"${of}`, `container "${workload}"`)
+  return { reason: withoutMarks(clause).trimStart(), result: withoutMarks(result), fix: withoutMarks(fix) }
 }
