@@ -2,6 +2,7 @@
 export { diagnose } from './diagnose.ts'
 export { observationsOf } from './observations/observations.ts'
 export { proposalsFor } from './remedies/proposals.ts'
+export { foreignPodLink } from './requests/ports.ts'
 export { diagnoseTerminal } from './terminal/last-line.ts'
 export { runWhy } from './terminal/why.ts'
 export { answerOf } from './text/answer.ts'

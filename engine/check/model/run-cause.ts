@@ -24,7 +24,6 @@ type OwnCauseType =
   | 'no-spare-replica'
   | 'replica-count'
   | 'lax-budget'
-  | 'autoscaler-minimum-too-low'
   | 'evicted-by-taint'
   | 'never-restarted'
   | 'unmanaged-pod'
@@ -38,7 +37,7 @@ type OwnCauseType =
   | 'unnoticed-failure'
   | 'unready-addresses-published'
   | 'ready-without-serving'
-  | 'requests-cut-off'
+  | 'grace-period-too-short'
   | 'dns-outage'
   | 'slow-network'
   // Delays
@@ -48,12 +47,12 @@ type OwnCauseType =
   | 'ordered-start'
   | 'control-plane-delay'
   | 'budget-keeps-unhealthy-pod'
-  | 'webhook-blocks-itself'
   | 'config-changed-in-place'
   | 'leftover-files'
   // Jobs
   | 'job-not-awaited'
   | 'job-replaced'
+  | 'job-blocks-schedule'
   | 'overlapping-jobs'
   | 'finished-jobs-kept'
   // Too many Pods, in all or on one node
@@ -68,6 +67,7 @@ type OwnCauseType =
   | 'competing-scalers'
   | 'autoscaler-counts-start-up'
   | 'autoscaler-flaps'
+  | 'autoscaler-range'
   | 'repeated-creation'
   | 'controller-loses-track'
   | 'step-command-failed'

@@ -31,6 +31,7 @@ import {
   scopeWithItem,
   searchOf,
   selectsByIdentity,
+  testsFor,
 } from './parts.ts'
 import { testBreach, withItem } from './single-tests.ts'
 
@@ -113,7 +114,7 @@ function listBreach(part: DecidingPart): Breach | undefined {
   return breach && counting ? { ...breach, sentence: counting.sentence } : breach
 }
 
-/** `!a`, `a == false` and `test ? a : b` only pass on the value of another part. */
+/** `!a`, `a == false` and `test ? a : b` only pass on the values of other parts. */
 function innerPart(part: DecidingPart): DecidingPart | undefined {
   const { node, scope, actual } = part
   if (node.kind !== 'call') return undefined
@@ -125,7 +126,8 @@ function innerPart(part: DecidingPart): DecidingPart | undefined {
   const value = test && evaluate(test, scope)
   if (!test || test.kind === 'field' || typeof value !== 'boolean') return undefined
   const branch = name === '_?_:_' ? args[value ? 1 : 2]! : undefined
-  return branch && !isConstant(branch) ? { ...part, node: branch } : { ...part, node: test, actual: value }
+  const tests = [...testsFor(test, value), ...(branch && !isConstant(branch) ? testsFor(branch, actual) : [])]
+  return { ...part, node: allOf(tests), actual: true }
 }
 
 function partBreach(part: DecidingPart): Breach {

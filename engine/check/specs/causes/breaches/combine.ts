@@ -2,9 +2,10 @@
 
 import { shortTitle } from '../../../../conditions/functions/objects.ts'
 import { distinctBy, unique } from '../../../../std/lists.ts'
+import type { Sentence } from '../../../model/recorded-run.ts'
 import { distinctEdits, likely } from '../words/causes.ts'
 import type { Breach } from '../words/model.ts'
-import { paragraph } from '../words/sentences.ts'
+import { paragraph, say } from '../words/sentences.ts'
 
 const TOPICS = ['guard', 'setting', 'status', 'surplus', 'rule', 'shortage', 'requests', 'unrest', 'job'] as const
 
@@ -48,6 +49,8 @@ export function breachOfItems<Item>(items: readonly Item[], breachOfItem: (item:
   return withAllEdits(first, [first, ...items.slice(1, MAX_CORRECTED_ITEMS).map(breachOfItem)])
 }
 
+const COMBINATION: Sentence = say('Together, that breaks the condition.', '这些情况同时出现，就违反了条件。')
+
 /** These parts break the condition only together, as in a false `a || b`. */
 export function jointBreach(breaches: readonly Breach[], isOfOneItem: boolean): Breach {
   const main = mainOf(breaches)
@@ -59,7 +62,9 @@ export function jointBreach(breaches: readonly Breach[], isOfOneItem: boolean): 
   const joint = {
     ...main,
     objects,
-    sentence: isOfOneItem ? main.sentence : paragraph(...breaches.map(({ sentence }) => sentence)),
+    sentence: isOfOneItem
+      ? main.sentence
+      : paragraph(...breaches.map(({ fact, sentence }) => fact ?? sentence), COMBINATION),
     fields: all.flatMap(({ fields = [] }) => fields),
     isAboutReadiness: all.some((one) => one.isAboutReadiness),
   }

@@ -4,6 +4,7 @@ import type { KubeObject } from '../../../../api/object.ts'
 import type { World } from '../../../../cluster/world.ts'
 import { shortTitle } from '../../../../conditions/functions/objects.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
+import { titleOfReference } from '../../../../diagnosis/outages/titles.ts'
 import { unique } from '../../../../std/lists.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
@@ -37,10 +38,16 @@ export function absenceBreach(
 /** For a condition such as "every Deployment has a PodDisruptionBudget". */
 export function counterpartCause(item: KubeObject, kind: string): RunCause {
   const title = kindAndName(item)
-  return causeFrom('missing-counterpart', fieldOf(item), [
+  const cause = causeFrom('missing-counterpart', fieldOf(item), [
     `${title} needs a matching ${kind}, and has none.`,
     `Add one for ${title}, or correct the one that was meant for it.`,
     `${title}需要一个与之匹配的${kind}，但实际没有。`,
     `为${title}添加一个，或修正本应与它匹配的那一个。`,
   ])
+  if (kind !== 'PodDisruptionBudget') return cause
+  const blamed = fieldOf(item)
+  return {
+    ...cause,
+    outage: { cause: { type: 'missing-budget' }, subject: titleOfReference(blamed.object), ...blamed },
+  }
 }

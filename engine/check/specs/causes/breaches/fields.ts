@@ -75,12 +75,11 @@ export function fieldBreach(world: World, wrong: WrongField): Breach {
     requirement,
     values: [wanted],
   } = wrong
+  const fact = fieldSentence(world, object, path)
   const breach: Breach = {
     type: 'state',
-    sentence: paragraph(
-      fieldSentence(world, object, path),
-      say(`The condition ${requirement.en}.`, `而条件${zh(requirement)}。`),
-    ),
+    fact,
+    sentence: paragraph(fact, say(`The condition ${requirement.en}.`, `而条件${zh(requirement)}。`)),
     objects: [object],
     fields: [fieldOf(object, ...path)],
     subjects: [subjectFor(object, settingText(world, object, path), path)],

@@ -31,7 +31,7 @@ export const allOf = (tests: readonly Node[]): Node =>
   tests.length > 0 ? tests.reduce((both, test) => callOf('_&&_', both, test)) : { kind: 'literal', value: true, at: 0 }
 
 /** The tests that must all pass for the node to have this value. */
-function testsFor(node: Node, value: boolean): readonly Node[] {
+export function testsFor(node: Node, value: boolean): readonly Node[] {
   if (node.kind === 'call' && node.name === '!_') return testsFor(node.args[0]!, !value)
   const operands = operandsOf(node, value ? '_&&_' : '_||_')
   if (operands.length > 1) return operands.flatMap((operand) => testsFor(operand, value))

@@ -9,17 +9,15 @@ import type { Breach, Past } from '../words/model.ts'
 import { podsOfWorkloads } from '../words/pods.ts'
 import { say } from '../words/sentences.ts'
 import { dependencyCause } from './dependencies.ts'
+import { blockedScheduleCause, exhaustedJobCause, replacedJobCause, startOrderCause } from './jobs.ts'
 import { deletedWorkloadCause, earlyReadinessCause, lossCause } from './losses.ts'
 import {
   blockedDrainCause,
   changedConfigCause,
-  exhaustedJobCause,
   overloadedNodeCause,
   registryCause,
-  replacedJobCause,
   replicaCountCause,
   slowStartCause,
-  startOrderCause,
   unevenPlacementCause,
   webhookDeadlockCause,
 } from './obstacles.ts'
@@ -29,13 +27,15 @@ import {
   failedCommandCause,
   hasOnlyInjectedExits,
   injectedRestartCause,
+  killedAtShutdownCause,
   leftoverCause,
   ownControllerCause,
   unrestartedHangCause,
 } from './programs.ts'
-import { autoscalersOf, brokenAutoscalerCause, unreadyEndpointCause } from './safeguards.ts'
-import { surplusCause, unrestCause } from './surplus.ts'
+import { autoscalersOf, brokenAutoscalerCause, foreignEndpointCause, unreadyEndpointCause } from './safeguards.ts'
+import { surplusCause } from './surplus.ts'
 import { trafficCause } from './traffic.ts'
+import { autoscaledCause, unrestCause } from './unrest.ts'
 import { waitCause } from './waits.ts'
 
 export interface BrokenRun {
@@ -47,10 +47,15 @@ export interface BrokenRun {
 
 type Group = (run: BrokenRun) => RunCause | undefined
 
+const writtenCause = (past: Past, breach: Breach): RunCause | undefined =>
+  breach.type === 'state'
+    ? (autoscaledCause(past, breach) ?? breach.cause ?? killedAtShutdownCause(past, breach))
+    : undefined
+
 /** A field that is wrong from one instant to the next was written that way. One that stays wrong may be waiting for a rollout. */
 const violatingState: Group = ({ past, breach, hasDeadline }) => {
   if (hasDeadline) return undefined
-  const written = breach.type === 'state' ? breach.cause : undefined
+  const written = writtenCause(past, breach)
   const order = startOrderCause(past, breach)
   return (order?.isLikely ? (written ?? order) : order) ?? injectedRestartCause(past, breach) ?? written
 }
@@ -66,7 +71,8 @@ const chainReactions: Group = ({ past }) =>
 
 /** What explains only one type of violation. */
 const ofSymptom: Group = ({ past, breach, spread }) => {
-  if (breach.type === 'requests') return trafficCause(past, spread) ?? earlyReadinessCause(past)
+  if (breach.type === 'requests')
+    return foreignEndpointCause(past) ?? trafficCause(past, spread) ?? earlyReadinessCause(past)
   if (breach.type === 'unrest') return likely(unrestCause(past))
   const surplus = breach.type === 'surplus' ? surplusCause(past, breach) : undefined
   if (surplus || !breach.objects.some(({ kind }) => kind === 'Node')) return surplus
@@ -97,6 +103,7 @@ const obstacles: Group = ({ past, breach, hasDeadline }) => {
   return (
     strandedPodCause(past) ??
     lateSchedulingCause(past) ??
+    blockedScheduleCause(past) ??
     likely(waitCause(past)) ??
     (hadFault ? undefined : heldBackCause(past))
   )
@@ -104,7 +111,7 @@ const obstacles: Group = ({ past, breach, hasDeadline }) => {
 
 /** What has taken Pods away, or sends requests past those that are left. If nothing has, the violating state explains itself. */
 const losses: Group = ({ past, breach, hasDeadline }) =>
-  (breach.type === 'state' ? breach.cause : undefined) ??
+  writtenCause(past, breach) ??
   (breach.type === 'requests'
     ? likely(unreadyEndpointCause(past, breach) ?? localTrafficCause(past, breach))
     : undefined) ??

@@ -3,7 +3,7 @@
 import { controllerOf, isDeleting, type KubeObject, keyOf } from '../../../../api/object.ts'
 import { AUTOSCALERS, findAutoscaler } from '../../../../api/scale-target.ts'
 import type { Deployment, Pod } from '../../../../api/types.generated.ts'
-import { storeOf, type World } from '../../../../cluster/world.ts'
+import { allPods, storeOf, type World } from '../../../../cluster/world.ts'
 import { reportsReady, shortTitle } from '../../../../conditions/functions/objects.ts'
 import { maxUnavailable } from '../../../../controllers/deployment/deployment.ts'
 import { clusterNodes, zoneOf } from '../../../../diagnosis/lookup/cluster-state.ts'
@@ -18,13 +18,14 @@ import { unique } from '../../../../std/lists.ts'
 import { getOwn } from '../../../../std/own.ts'
 import { instantOf, type Millis, seconds } from '../../../../std/time.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
-import { causeFrom, containerField, fieldOf, likely, podField } from '../words/causes.ts'
+import { causeFrom, containerField, fieldOf, likely, podField, setTo } from '../words/causes.ts'
 import { diagnosedCause } from '../words/diagnosed.ts'
 import type { Breach, Past, PastWrite } from '../words/model.ts'
 import { isOnLostNode, podsHitBy, podsOfWorkloads, servingPods } from '../words/pods.ts'
 import { kindAndName, paragraph, say, settingText, timeSpan, zh } from '../words/sentences.ts'
 import { knownCause, symptomCause } from './outages.ts'
 import { unmatchedBudgetCause } from './safeguards.ts'
+import { autoscalerRangeCause } from './unrest.ts'
 
 type LossType =
   | 'rollout'
@@ -126,7 +127,12 @@ function headroomCause({ workload, losses, replicas, needed, past }: Outage): Ru
   return {
     type: 'no-spare-replica',
     ...fieldOf(workload, 'spec', 'replicas'),
-    sentence: why,
+    sentence: paragraph(
+      why,
+      lost > 1 &&
+        losses.some(({ type }) => type === 'rollout') &&
+        say('A rollout stops one of them.', '其中一个是被滚动更新终止的。'),
+    ),
     cure,
     enoughReplicas: needed > 0 ? enough : undefined,
   }
@@ -213,18 +219,28 @@ function scaleDownCause({ past: { writes, world }, workload, needed }: Outage): 
       { ...write.detail, type: 'scaled-down', isAutoscaled: autoscaler !== undefined },
       fieldOf(workload, 'spec', 'replicas'),
     )
-  const setting = `minReplicas: ${autoscaler.spec.minReplicas ?? 1}`
-  return causeFrom(
-    'autoscaler-minimum-too-low',
-    fieldOf(autoscaler, 'spec', 'minReplicas'),
-    [
-      `${kindAndName(autoscaler)} removes Pods while the load is low, down to ${code(setting)}.`,
-      'Raise `minReplicas` to the number of Pods that must always run.',
-      `负载较低时，${kindAndName(autoscaler)}会缩容，直到${code(setting)}。`,
-      '把`minReplicas`提高到必须始终运行的Pod数量。',
-    ],
-    ...(needed > 0 ? [needed] : []),
+  return autoscalerRangeCause(autoscaler, 'minReplicas', needed)
+}
+
+function preemptionCause({ past: { world }, last: { before, pod } }: Outage): RunCause | undefined {
+  const blamed = podField(world, pod, 'priorityClassName')
+  const cause = knownCause(world, { type: 'preempted' }, blamed)
+  const preemptor = allPods(before).find(
+    ({ spec }) => !spec.nodeName && (spec.priority ?? 0) > (pod.spec.priority ?? 0),
   )
+  return cause && { ...cause, edits: preemptor ? [[setTo(blamed, preemptor.spec.priorityClassName)]] : [] }
+}
+
+/** The tolerations of the workload with those for the taints that evicted its Pod. */
+function tolerationsToStay({ workload, last: { before, pod } }: Outage): readonly unknown[] {
+  const taints = clusterNodes(before).find((node) => keyOf(node) === pod.spec.nodeName)?.spec?.taints ?? []
+  const added = taints
+    .filter(({ effect }) => effect === 'NoExecute')
+    .map(({ key, effect }) => ({ key, operator: 'Exists', effect }))
+  const kept = (workload as Deployment).spec.template?.spec?.tolerations?.filter(
+    ({ key }) => !added.some((one) => one.key === key),
+  )
+  return [...(kept ?? []), ...added]
 }
 
 /** What the kind of the loss points to, beyond the number of replicas. */
@@ -242,14 +258,19 @@ function specificCause(outage: Outage): RunCause | undefined {
     case 'scale-down':
       return scaleDownCause(outage)
     case 'taint':
-      return causeFrom('evicted-by-taint', podField(world, last.pod, 'tolerations'), [
-        `The Pods of ${kindAndName(workload)} do not tolerate the \`NoExecute\` taint indefinitely, and that kind of eviction ignores every PodDisruptionBudget.`,
-        'Add a toleration if the Pods should stay. To move them safely, use `NoSchedule`, and drain the node.',
-        `${kindAndName(workload)}的Pod不能一直容忍该\`NoExecute\`污点，而这种驱逐不受PodDisruptionBudget限制。`,
-        '如果Pod应当留下，请添加容忍度。要安全地迁移它们，请改用`NoSchedule`并腾空节点。',
-      ])
+      return causeFrom(
+        'evicted-by-taint',
+        podField(world, last.pod, 'tolerations'),
+        [
+          `The Pods of ${kindAndName(workload)} do not tolerate the \`NoExecute\` taint indefinitely, and that kind of eviction ignores every PodDisruptionBudget.`,
+          'Add a toleration if the Pods should stay. To move them safely, use `NoSchedule`, and drain the node.',
+          `${kindAndName(workload)}的Pod不能一直容忍该\`NoExecute\`污点，而这种驱逐不受PodDisruptionBudget限制。`,
+          '如果Pod应当留下，请添加容忍度。要安全地迁移它们，请改用`NoSchedule`并腾空节点。',
+        ],
+        tolerationsToStay(outage),
+      )
     case 'preemption':
-      return knownCause(world, { type: 'preempted' }, podField(world, last.pod, 'priorityClassName'))
+      return preemptionCause(outage)
     case 'memory':
       return (
         diagnosedCause(world, [last.pod]) ??
@@ -289,14 +310,12 @@ function misroutedCause({ past, workload, last }: Outage): RunCause | undefined 
   if (last.type === 'rollout' && (workload as Deployment).spec.strategy?.type === 'Recreate') return undefined
   if (last.type === 'node' || last.type === 'crash') return UNNOTICED_FAILURE
   if (!isDeleting(last.pod)) return undefined
-  const { containers } = last.pod.spec
-  const sidecar = containers.find(({ lifecycle }) => !lifecycle?.preStop)
-  const ofSidecar = symptomCause(past, last.before, workload, ({ port, container }) =>
-    sidecar && container.lifecycle?.preStop && port !== undefined
-      ? { type: 'sidecar-down', port, sidecarPort: undefined, inferredSidecar: sidecar.name, hasStopped: true }
-      : undefined,
-  )
-  return likely(ofSidecar) ?? symptomCause(past, last.before, workload, ({ port }) => ({ type: 'stopped', port }))
+  const cause = symptomCause(past, last.before, workload, ({ port }) => ({
+    type: 'stopped',
+    port,
+    mayNeedSidecar: true,
+  }))
+  return cause?.type === 'sidecar-exits-first' ? likely(cause) : cause
 }
 
 /** A Pod has become ready in less time than its program needs to start. */

@@ -1,17 +1,16 @@
-/** Finds what keeps a drain, a Pod or a Job from getting on, and what a run shows about the order and the placement of Pods. */
+/** Finds what keeps a drain or a Pod from getting on, and what a run shows about the number and the placement of Pods. */
 
-import { controllerOf, type KubeObject, keyFor, keyOf } from '../../../../api/object.ts'
-import { podTemplatePathOf } from '../../../../api/pod-template.ts'
+import { keyFor, keyOf } from '../../../../api/object.ts'
 import { matchesSelector } from '../../../../api/selector.ts'
-import type { ConfigMap, CronJob, Deployment, Job, Service } from '../../../../api/types.generated.ts'
+import type { ConfigMap, Deployment, Service } from '../../../../api/types.generated.ts'
 import { NAMESPACE_NAME_LABEL, POD_TEMPLATE_HASH_LABEL } from '../../../../api/well-known-names.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
-import { reportsReady, statusCondition } from '../../../../conditions/functions/objects.ts'
+import { reportsReady } from '../../../../conditions/functions/objects.ts'
 import { clusterNodes } from '../../../../diagnosis/lookup/cluster-state.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { budgetsOf } from '../../../../diagnosis/outages/evictions.ts'
+import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
 import { configuredWebhooks } from '../../../../diagnosis/refusals/webhooks.ts'
-import { parseWebhookFailure } from '../../../../diagnosis/reports/symptoms.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { getObject, listObjects } from '../../../../etcd/store.ts'
 import { isPodActive } from '../../../../kinds/core/pod/pod-state.ts'
@@ -19,14 +18,15 @@ import { jsonEquals } from '../../../../std/json-value.ts'
 import { counted } from '../../../../std/plural.ts'
 import { isReadyReplica } from '../../../deploy/monitor/workload.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
-import { causeFrom, fieldOf, jobField, podField } from '../words/causes.ts'
+import { appendTo, causeFrom, fieldOf, podField } from '../words/causes.ts'
 import { diagnosedCause } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { podsHitBy, podsOfWorkloads } from '../words/pods.ts'
-import { kindAndName, objectList, paragraph, say, subjectFor, zh } from '../words/sentences.ts'
+import { kindAndName, paragraph, say } from '../words/sentences.ts'
 import { symptomCause } from './outages.ts'
 
-export function blockedDrainCause({ world, workloads, actions }: Past): RunCause | undefined {
+export function blockedDrainCause(past: Past): RunCause | undefined {
+  const { world, workloads, actions } = past
   const cordoned = clusterNodes(world)
     .filter(({ spec }) => spec?.unschedulable)
     .map(keyOf)
@@ -38,13 +38,9 @@ export function blockedDrainCause({ world, workloads, actions }: Past): RunCause
   for (const pod of podsOfWorkloads(world, workloads).filter(isPodActive)) {
     if (!cordoned.includes(pod.spec.nodeName ?? '') && !drained.includes(pod.metadata.uid)) continue
     const budgets = budgetsOf(world, pod)
+    const domain = { type: 'node', name: pod.spec.nodeName!, nodes: [pod.spec.nodeName!] } as const
     if (budgets.length > 1)
-      return causeFrom('overlapping-budgets', fieldOf(budgets.at(-1)!, 'spec', 'selector'), [
-        `The PodDisruptionBudgets ${objectList(budgets).en} select the same Pod, and Kubernetes never evicts a Pod that has more than one.`,
-        'Delete a budget, or narrow its selector, so that each Pod has only one.',
-        `PodDisruptionBudget ${zh(objectList(budgets))}选中了同一个Pod，而Kubernetes不会驱逐受多个预算约束的Pod。`,
-        '删除多余的预算或收窄其选择算符，让每个Pod只对应一个预算。',
-      ])
+      return symptomCause(past, world, pod, () => ({ type: 'eviction-refused', pod, domain, message: undefined }))
     const [budget] = budgets
     if (!budget || budget.status?.disruptionsAllowed) continue
     if (!reportsReady(pod) && budget.spec.unhealthyPodEvictionPolicy !== 'AlwaysAllow')
@@ -96,54 +92,6 @@ export function overloadedNodeCause({ actions, workloads }: Past): RunCause | un
       '调高`resources.requests.cpu`，让会压垮节点的Pod无法调度上去。',
     ],
   )
-}
-
-const FURTHER_ATTEMPTS = 3
-
-/** A Job has given up after a fault hit one of its Pods. */
-export function exhaustedJobCause({ world, workloads, actions }: Past): RunCause | undefined {
-  const owners = actions.flatMap((action) => podsHitBy(action, workloads)).map((pod) => controllerOf(pod)?.uid)
-  const job = (listObjects(storeOf(world), 'jobs.batch') as readonly Job[]).find(
-    ({ metadata, status }) =>
-      owners.includes(metadata.uid) && status?.conditions?.some(({ reason }) => reason === 'BackoffLimitExceeded'),
-  )
-  if (!job) return undefined
-  const setting = `backoffLimit: ${job.spec.backoffLimit}`
-  return causeFrom(
-    'job-failed',
-    jobField(topWorkloadOf(world, job), 'backoffLimit'),
-    [
-      `A Pod that a fault ends counts as a failed attempt, and with ${code(setting)}, ${kindAndName(job)} has no attempt left.`,
-      'Raise `backoffLimit`, so that the Job tries again.',
-      `因故障而终止的Pod也算一次失败，而${kindAndName(job)}设置了${code(setting)}，已没有重试机会。`,
-      '调大`backoffLimit`，让Job可以重试。',
-    ],
-    (job.spec.backoffLimit ?? 0) + FURTHER_ATTEMPTS,
-  )
-}
-
-const isUnfinishedJob = (object: KubeObject): boolean => object.kind === 'Job' && !(object as Job).status?.succeeded
-
-/** A workload has started too early. Unless the condition names the Job, that is only likely to be what it should wait for. */
-export function startOrderCause({ world }: Past, { objects, isAboutReadiness }: Breach): RunCause | undefined {
-  const workload = objects
-    .map((one) => topWorkloadOf(world, one))
-    .findLast(({ kind }) => !kind.endsWith('Job') && (kind === 'Pod' || podTemplatePathOf(kind)))
-  if (!workload) return undefined
-  const nearby = isAboutReadiness ? listObjects(storeOf(world), 'jobs.batch', workload.metadata.namespace) : []
-  const job = [...objects, ...nearby].find(isUnfinishedJob)
-  if (!job) return undefined
-  const cause = causeFrom(
-    'job-not-awaited',
-    fieldOf(workload, ...(podTemplatePathOf(workload.kind) ?? []), 'spec', 'initContainers'),
-    [
-      `Nothing makes ${kindAndName(workload)} wait for ${kindAndName(job)}, which has not succeeded. Kubernetes starts them side by side.`,
-      'Wait for the Job with `kubectl wait --for=condition=complete` before the Pods are rolled out, or give them an init container that waits for it.',
-      `${kindAndName(job)}还没有成功，但没有任何机制让${kindAndName(workload)}等待它。Kubernetes会同时启动两者。`,
-      '先用`kubectl wait --for=condition=complete`等待Job完成再发布Pod，或为Pod添加等待它的Init容器。',
-    ],
-  )
-  return { ...cause, isLikely: !objects.includes(job), subjects: [subjectFor(job)] }
 }
 
 /** The condition counts the Pods of a node, and all Pods are ready. */
@@ -199,70 +147,32 @@ export function replicaCountCause({ world, workloads }: Past, { needed, type, ob
   return { ...cause, enoughReplicas: needed }
 }
 
-export function replacedJobCause({ workloads, writes }: Past): RunCause | undefined {
-  const cronJob = workloads.find(
-    (one) => one.kind === 'CronJob' && (one as CronJob).spec.concurrencyPolicy === 'Replace',
-  )
-  if (
-    !cronJob ||
-    !writes.some(
-      ({ object, detail }) => object.kind === 'Job' && detail.type === 'deleted' && (object as Job).status?.active,
-    )
-  )
-    return undefined
-  return causeFrom(
-    'job-replaced',
-    fieldOf(cronJob, 'spec', 'concurrencyPolicy'),
-    [
-      `A Job of ${kindAndName(cronJob)} is still running when the next is due, and \`concurrencyPolicy: Replace\` deletes it before it can finish.`,
-      'Set `concurrencyPolicy: Forbid`, or leave more time between the Jobs.',
-      `下一次调度到来时，${kindAndName(cronJob)}的Job仍在运行，而\`concurrencyPolicy: Replace\`会在它完成之前将其删除。`,
-      '设置`concurrencyPolicy: Forbid`，或加大调度间隔。',
-    ],
-    'Forbid',
-  )
-}
-
 /** The Pods that would serve a webhook are refused, because that webhook does not answer. */
-export function webhookDeadlockCause({ world, writes }: Past): RunCause | undefined {
-  if (!writes.some(({ detail }) => detail.type === 'pods-refused')) return undefined
-  const store = storeOf(world)
-  const stuck = configuredWebhooks(store).find(
-    ({
-      webhook: {
-        name,
-        clientConfig: { service },
-      },
-    }) => {
-      const matchLabels =
-        service &&
-        (getObject(store, 'services', keyFor(service.namespace, service.name)) as Service | undefined)?.spec.selector
-      const sets = matchLabels
-        ? listObjects(store, 'replicasets.apps', service.namespace).filter(({ metadata }) =>
-            matchesSelector({ matchLabels }, metadata.labels),
-          )
-        : []
-      return sets.some(
-        (set) => parseWebhookFailure(statusCondition(set, 'ReplicaFailure')?.message ?? '')?.webhook === name,
+export function webhookDeadlockCause(past: Past): RunCause | undefined {
+  const store = storeOf(past.world)
+  for (const { configuration, index, webhook } of configuredWebhooks(store)) {
+    const { namespace, name = '' } = webhook.clientConfig.service ?? {}
+    const matchLabels = (getObject(store, 'services', keyFor(namespace, name)) as Service | undefined)?.spec.selector
+    const server =
+      matchLabels &&
+      listObjects(store, 'replicasets.apps', namespace).find(({ metadata }) =>
+        matchesSelector({ matchLabels }, metadata.labels),
       )
-    },
-  )
-  if (!stuck) return undefined
-  const name = code(stuck.webhook.name)
-  const { clientConfig, namespaceSelector } = stuck.webhook
-  const exemption = { key: NAMESPACE_NAME_LABEL, operator: 'NotIn', values: [clientConfig.service!.namespace] }
-  const namespace = code(clientConfig.service!.namespace)
-  return causeFrom(
-    'webhook-blocks-itself',
-    { object: stuck.configuration, field: ['webhooks', stuck.index, 'namespaceSelector'] },
-    [
-      `The admission webhook ${name} must approve new Pods, and its own Pod is gone. It would have to approve its own replacement too, so it never comes back.`,
-      `Exempt the Pods of the webhook from it, for example with a \`namespaceSelector\` that leaves out ${namespace}.`,
-      `新Pod必须经过准入Webhook ${name}的批准，而它自己的Pod已经不在了。替代它的Pod同样需要它批准，因此它永远无法恢复。`,
-      `让该Webhook不检查自己的Pod，例如用\`namespaceSelector\`排除${namespace}。`,
-    ],
-    { ...namespaceSelector, matchExpressions: [...(namespaceSelector?.matchExpressions ?? []), exemption] },
-  )
+    const cause = server && symptomCause(past, past.world, server, () => ({ type: 'not-replaced' }))
+    if (cause?.outage?.cause.type !== 'webhook-unavailable' || cause.outage.cause.webhook !== webhook.name) continue
+    const deadlock = say(
+      'Those Pods serve that webhook, so it never comes back.',
+      '这些Pod正是该Webhook的后端，因此它永远无法恢复。',
+    )
+    const exemption = { key: NAMESPACE_NAME_LABEL, operator: 'NotIn', values: [namespace] }
+    const edit = appendTo(
+      storedObject(store, configuration)!,
+      ['webhooks', index, 'namespaceSelector', 'matchExpressions'],
+      exemption,
+    )
+    return { ...cause, sentence: paragraph(cause.sentence, deadlock), edits: [[edit]] }
+  }
+  return undefined
 }
 
 /** A Pod that is not ready reads a ConfigMap whose data was changed under the same name. */

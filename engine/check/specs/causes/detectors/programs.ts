@@ -4,7 +4,7 @@
  * Parses text from: kubectl.
  */
 
-import { controllerOf, keyOf } from '../../../../api/object.ts'
+import { controllerOf, isDeleting, keyOf } from '../../../../api/object.ts'
 import type { Container, Pod } from '../../../../api/types.generated.ts'
 import { allPods, type World } from '../../../../cluster/world.ts'
 import { allContainerStatuses, reportsReady } from '../../../../conditions/functions/objects.ts'
@@ -142,7 +142,7 @@ export function leftoverCause(past: Past): RunCause | undefined {
   return { ...cause, sentence: paragraph(exits, cause.sentence) }
 }
 
-const LONGER_GRACE_SECONDS = [30, 120]
+const LONGER_GRACE_SECONDS = [30, 120, 900]
 
 /** For requests that a stopping container has cut off. */
 export function abortedRequestsCause({ writes }: Past): RunCause | undefined {
@@ -155,7 +155,7 @@ export function abortedRequestsCause({ writes }: Past): RunCause | undefined {
   const grace = (last.object as Pod).spec.terminationGracePeriodSeconds ?? 0
   const setting = `terminationGracePeriodSeconds: ${grace}`
   return causeFrom(
-    'requests-cut-off',
+    'grace-period-too-short',
     podField(last.before, last.object as Pod, 'terminationGracePeriodSeconds'),
     [
       `A Pod of ${kindAndName(workload)} ends before its requests do: it is killed after ${code(setting)}, which includes any \`preStop\` hook, unless it exits on SIGTERM even earlier.`,
@@ -165,6 +165,16 @@ export function abortedRequestsCause({ writes }: Past): RunCause | undefined {
     ],
     ...LONGER_GRACE_SECONDS.map((more) => grace + more),
   )
+}
+
+const KILLED_EXIT_CODE = 137
+
+export function killedAtShutdownCause(past: Past, { objects: [pod] }: Breach): RunCause | undefined {
+  const statuses = pod?.kind === 'Pod' && isDeleting(pod) ? allContainerStatuses(pod as Pod) : []
+  const isKilled = statuses.some(
+    ({ state }) => state?.terminated?.exitCode === KILLED_EXIT_CODE && state.terminated.reason !== 'OOMKilled',
+  )
+  return isKilled ? abortedRequestsCause(past) : undefined
 }
 
 export function injectedRestartCause(past: Past, { objects: [pod], fields }: Breach): RunCause | undefined {

@@ -1,17 +1,20 @@
 /** Finds a budget, a Service or an autoscaler that exists, and does not do what its author expects. */
 
-import type { KubeObject } from '../../../../api/object.ts'
+import { controllerOf, type KubeObject } from '../../../../api/object.ts'
 import { AUTOSCALERS } from '../../../../api/scale-target.ts'
 import type { Deployment, PodDisruptionBudget, Service } from '../../../../api/types.generated.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
+import { selectedPods } from '../../../../diagnosis/lookup/selected-pods.ts'
 import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
+import { diagnosisPart } from '../../../../diagnosis/part.ts'
 import { labelsText } from '../../../../diagnosis/requests/pods.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { listObjects } from '../../../../etcd/store.ts'
 import { jsonAtPath } from '../../../../std/json-value.ts'
+import { isReadyReplica } from '../../../deploy/monitor/workload.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { causeFrom, fieldOf, setTo } from '../words/causes.ts'
-import { diagnosedCause } from '../words/diagnosed.ts'
+import { causeOfChain, diagnosedCause } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { podsOfWorkloads, servingPods } from '../words/pods.ts'
 import { objectsTitled } from '../words/requests.ts'
@@ -91,4 +94,21 @@ export function unreadyEndpointCause({ world, workloads }: Past, { objects }: Br
     ],
     undefined,
   )
+}
+
+/** Requests fail at a Pod that shares only its labels with the servers, so no probe or hook of its own would help. */
+export function foreignEndpointCause({ world, workloads }: Past): RunCause | undefined {
+  const concerned = podsOfWorkloads(world, workloads)
+  for (const service of listObjects(storeOf(world), 'services') as readonly Service[]) {
+    const pods = selectedPods(world, service).filter(isReadyReplica)
+    if (!pods.some((pod) => concerned.includes(pod))) continue
+    const ofJob = pods.find((pod) => controllerOf(pod)?.kind === 'Job')
+    const server = pods.find((pod) => controllerOf(pod)?.kind !== 'Job')
+    const cause =
+      ofJob && server
+        ? causeOfChain(world, [diagnosisPart().foreignPodLink(world, service, ofJob, server)])
+        : diagnosedCause(world, [service])
+    if (cause?.type === 'service-selects-foreign-pod') return cause
+  }
+  return undefined
 }

@@ -1,16 +1,15 @@
-/** Finds why there are too many objects at once, or why the cluster keeps changing. */
+/** Finds why there are too many objects at once. */
 
 import { controllerOf, isDeleting, type KubeObject } from '../../../../api/object.ts'
-import type { CronJob, Deployment, Job, Pod } from '../../../../api/types.generated.ts'
+import type { CronJob, Job } from '../../../../api/types.generated.ts'
 import { allPods } from '../../../../cluster/world.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { unique } from '../../../../std/lists.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
-import { causeFrom, fieldOf, jobField, likely, podField } from '../words/causes.ts'
+import { causeFrom, fieldOf, jobField, likely } from '../words/causes.ts'
 import type { Breach, Past } from '../words/model.ts'
-import { kindAndName, nameList, zh } from '../words/sentences.ts'
-import { autoscalersOf } from './safeguards.ts'
+import { kindAndName } from '../words/sentences.ts'
 
 function overlappingJobsCause({ world }: Past, { objects }: Breach): RunCause | undefined {
   const cronJob = objects.map((object) => topWorkloadOf(world, object)).find(({ kind }) => kind === 'CronJob') as
@@ -131,76 +130,3 @@ export const surplusCause = (past: Past, breach: Breach): RunCause | undefined =
   overlappingJobsCause(past, breach) ??
   overlappingPodsCause(past, breach) ??
   likely(repeatedCreationCause(past, breach) ?? finishedJobsCause(past, breach))
-
-function evictionLoopCause({ writes }: Past): RunCause | undefined {
-  const [earlier, last] = writes.filter(({ detail }) => detail.type === 'pod-terminated').slice(-2)
-  if (last?.detail.type !== 'pod-terminated' || earlier!.actor !== last.actor) return undefined
-  const workload = topWorkloadOf(last.before, last.object)
-  const node = (workload as Deployment).spec.template?.spec?.nodeName
-  if (node)
-    return causeFrom(
-      'eviction-loop',
-      podField(last.before, last.object as Pod, 'nodeName'),
-      [
-        `${kindAndName(workload)} has ${code(`nodeName: ${node}`)}, which bypasses the scheduler, so each replacement lands on the node that evicts it.`,
-        'Replace `nodeName` with a node affinity, so that the scheduler can avoid that node.',
-        `${kindAndName(workload)}设置了${code(`nodeName: ${node}`)}，绕过了调度器，因此每个新Pod都会落到驱逐它的节点上。`,
-        '用节点亲和性代替`nodeName`，让调度器可以避开该节点。',
-      ],
-      undefined,
-    )
-  if (last.detail.reason !== 'EvictionByEvictionAPI' || last.actor === 'kubectl') return undefined
-  return causeFrom('eviction-loop', fieldOf(workload), [
-    `${code(last.actor)} and the scheduler disagree about where the Pods of ${kindAndName(workload)} belong: one evicts a Pod, and the other puts its replacement back.`,
-    `Change the policy of ${code(last.actor)}, so that it evicts a Pod only if the scheduler would put it elsewhere.`,
-    `${code(last.actor)}与调度器对${kindAndName(workload)}的Pod该放在哪里意见不一：一个驱逐Pod，另一个又把新Pod放回原处。`,
-    `修改${code(last.actor)}的策略，只在调度器会把Pod放到别处时才驱逐。`,
-  ])
-}
-
-/** In seconds. The first is the default of Kubernetes. */
-const STABILIZATION_WINDOWS = [300, 900]
-
-function flappingCause(past: Past): RunCause | undefined {
-  const { writes, actions } = past
-  const scalings = writes.filter(({ detail, object }) => detail.type === 'scaled' && !controllerOf(object))
-  const actors = unique(scalings.map(({ actor }) => actor))
-  if (scalings.length < 2) return undefined
-  const workload = scalings[0]!.object as Deployment
-  const title = kindAndName(workload)
-  if (actors.length > 1)
-    return causeFrom('competing-scalers', fieldOf(workload, 'spec', 'replicas'), [
-      `${nameList(actors).en} each set the \`replicas\` of ${title}, and undo one another's work.`,
-      'Let only one of them set `replicas`.',
-      `${zh(nameList(actors))}都在设置${title}的\`replicas\`，互相覆盖。`,
-      '只让其中一方设置`replicas`。',
-    ])
-  if (actors[0] !== 'horizontal-pod-autoscaler') return undefined
-  const [autoscaler] = autoscalersOf(past)
-  const port = workload.spec.template?.spec?.containers[0]?.ports?.[0]?.containerPort
-  if (actions.length === 0 && workload.spec.template?.spec?.containers.every(({ readinessProbe }) => !readinessProbe))
-    return causeFrom(
-      'autoscaler-counts-start-up',
-      fieldOf(workload, 'spec', 'template', 'spec', 'containers', 0, 'readinessProbe'),
-      [
-        `${title} has no \`readinessProbe\`, so its autoscaler counts the CPU that Pods use while they start as load.`,
-        'Add a `readinessProbe` that passes only after the start-up.',
-        `${title}没有\`readinessProbe\`，自动扩缩器把Pod启动时消耗的CPU也算作了负载。`,
-        '添加一个在启动完成后才通过的`readinessProbe`。',
-      ],
-      ...(port ? [{ tcpSocket: { port } }] : []),
-    )
-  return causeFrom(
-    'autoscaler-flaps',
-    autoscaler && fieldOf(autoscaler, 'spec', 'behavior', 'scaleDown', 'stabilizationWindowSeconds'),
-    [
-      `The autoscaler of ${title} follows each rise and fall of its metric.`,
-      'Lengthen `behavior.scaleDown.stabilizationWindowSeconds`.',
-      `${title}的自动扩缩器会跟随指标的每一次起落。`,
-      '调大`behavior.scaleDown.stabilizationWindowSeconds`。',
-    ],
-    ...STABILIZATION_WINDOWS,
-  )
-}
-
-export const unrestCause = (past: Past): RunCause | undefined => flappingCause(past) ?? evictionLoopCause(past)

@@ -40,11 +40,10 @@ function longWaitOf(world: World, pod: Pod, workload: KubeObject): ObjectField |
 }
 
 export function waitCause({ world, workloads }: Past): RunCause | undefined {
-  const pods = podsOfWorkloads(world, workloads).filter((pod) => !isOnDownNode(world, pod) && !isOnLostNode(world, pod))
-  for (const pod of pods) {
+  for (const pod of podsOfWorkloads(world, workloads)) {
     const workload = topWorkloadOf(world, pod)
     const title = kindAndName(workload)
-    const wait = longWaitOf(world, pod, workload)
+    const wait = isOnDownNode(world, pod) || isOnLostNode(world, pod) ? undefined : longWaitOf(world, pod, workload)
     const setting = wait && settingText(world, workload, wait.field)
     if (setting)
       return causeFrom(

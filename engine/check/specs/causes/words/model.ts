@@ -31,6 +31,8 @@ export interface Breach extends Scene {
   readonly objects: readonly KubeObject[]
   /** What this state alone gives as the cause. The history of the run may give a better one. */
   readonly cause?: RunCause | undefined
+  /** The part of `sentence` that says what is the case, without what is required. */
+  readonly fact?: Sentence
   /** The fields that decide, the main one first. */
   readonly fields?: readonly ObjectField[]
   /** It usually only selects what the rest of a condition is about, as a name or `has(x)` does. */

@@ -33,14 +33,14 @@ const DATABASE = JSON.parse(JSON.stringify(web()).replaceAll('web', 'db'))
 test.each([
   ['`app=wbe`', { steps: [DRAIN], expect: ONE_READY }, [...web({ replicas: 2, pod: PINNED }), budget('a', 'wbe')]],
   [
-    'more than one.',
+    'select the same Pods',
     {
       steps: [DRAIN],
       expect: [{ eventually: "pods.labelled('app=web').all(p, p.spec.nodeName != 'node-1')", within: '5s' }],
     },
     [...web(), budget('a', 'web'), budget('b', 'web')],
   ],
-  ['which has `nodeSelector', { steps: [DRAIN], expect: RECOVERS }, web({ pod: PINNED })],
+  ['It has `nodeSelector', { steps: [DRAIN], expect: RECOVERS }, web({ pod: PINNED })],
   [
     '`tcpSocket`',
     { steps: [fault('ContainerHang')], expect: RECOVERS },
@@ -93,7 +93,7 @@ test('more replicas are not shown as the cure of a missing key', () => {
 })
 
 test.each([
-  ['NodeDrain', /^No remaining node accepts/],
+  ['NodeDrain', /stays Pending/],
   ['NodeCrash', /^Kubernetes waits 5 minutes/],
 ])('a %s that ends just before a deadline explains the slow recovery', (kind, cause) => {
   // biome-ignore lint/suspicious/noThenProperty: It is a field of a Check.

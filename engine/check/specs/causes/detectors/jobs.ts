@@ -1,0 +1,113 @@
+/** Finds why a Job does not finish, or why nothing waits for it. */
+
+import { controllerOf, type KubeObject } from '../../../../api/object.ts'
+import { podTemplatePathOf } from '../../../../api/pod-template.ts'
+import type { CronJob, Job } from '../../../../api/types.generated.ts'
+import { storeOf } from '../../../../cluster/world.ts'
+import { nextTime } from '../../../../controllers/cronjob/next-time.ts'
+import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
+import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
+import { code } from '../../../../diagnosis/text/cause-text.ts'
+import { listObjects } from '../../../../etcd/store.ts'
+import { instantOf, seconds } from '../../../../std/time.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
+import { causeFrom, fieldOf, jobField } from '../words/causes.ts'
+import type { Breach, Past } from '../words/model.ts'
+import { podsHitBy } from '../words/pods.ts'
+import { kindAndName, subjectFor, timeSpan, zh } from '../words/sentences.ts'
+
+const FURTHER_ATTEMPTS = 3
+
+/** A Job has given up after a fault hit one of its Pods. */
+export function exhaustedJobCause({ world, workloads, actions }: Past): RunCause | undefined {
+  const owners = actions.flatMap((action) => podsHitBy(action, workloads)).map((pod) => controllerOf(pod)?.uid)
+  const job = (listObjects(storeOf(world), 'jobs.batch') as readonly Job[]).find(
+    ({ metadata, status }) =>
+      owners.includes(metadata.uid) && status?.conditions?.some(({ reason }) => reason === 'BackoffLimitExceeded'),
+  )
+  if (!job) return undefined
+  const setting = `backoffLimit: ${job.spec.backoffLimit}`
+  return causeFrom(
+    'job-failed',
+    jobField(topWorkloadOf(world, job), 'backoffLimit'),
+    [
+      `A Pod that a fault ends counts as a failed attempt, and with ${code(setting)}, ${kindAndName(job)} has no attempt left.`,
+      'Raise `backoffLimit`, so that the Job tries again.',
+      `因故障而终止的Pod也算一次失败，而${kindAndName(job)}设置了${code(setting)}，已没有重试机会。`,
+      '调大`backoffLimit`，让Job可以重试。',
+    ],
+    (job.spec.backoffLimit ?? 0) + FURTHER_ATTEMPTS,
+  )
+}
+
+const isUnfinishedJob = (object: KubeObject): boolean => object.kind === 'Job' && !(object as Job).status?.succeeded
+
+/** A workload has started too early. Unless the condition names the Job, that is only likely to be what it should wait for. */
+export function startOrderCause({ world }: Past, { objects, isAboutReadiness }: Breach): RunCause | undefined {
+  const workload = objects
+    .map((one) => topWorkloadOf(world, one))
+    .findLast(({ kind }) => !kind.endsWith('Job') && (kind === 'Pod' || podTemplatePathOf(kind)))
+  if (!workload) return undefined
+  const nearby = isAboutReadiness ? listObjects(storeOf(world), 'jobs.batch', workload.metadata.namespace) : []
+  const job = [...objects, ...nearby].find(isUnfinishedJob)
+  if (!job) return undefined
+  const cause = causeFrom(
+    'job-not-awaited',
+    fieldOf(workload, ...(podTemplatePathOf(workload.kind) ?? []), 'spec', 'initContainers'),
+    [
+      `Nothing makes ${kindAndName(workload)} wait for ${kindAndName(job)}, which has not succeeded. Kubernetes starts them side by side.`,
+      'Wait for the Job with `kubectl wait --for=condition=complete` before the Pods are rolled out, or give them an init container that waits for it.',
+      `${kindAndName(job)}还没有成功，但没有任何机制让${kindAndName(workload)}等待它。Kubernetes会同时启动两者。`,
+      '先用`kubectl wait --for=condition=complete`等待Job完成再发布Pod，或为Pod添加等待它的Init容器。',
+    ],
+  )
+  return { ...cause, isLikely: !objects.includes(job), subjects: [subjectFor(job)] }
+}
+
+export function replacedJobCause({ workloads, writes }: Past): RunCause | undefined {
+  const cronJob = workloads.find(
+    (one) => one.kind === 'CronJob' && (one as CronJob).spec.concurrencyPolicy === 'Replace',
+  )
+  if (
+    !cronJob ||
+    !writes.some(
+      ({ object, detail }) => object.kind === 'Job' && detail.type === 'deleted' && (object as Job).status?.active,
+    )
+  )
+    return undefined
+  return causeFrom(
+    'job-replaced',
+    fieldOf(cronJob, 'spec', 'concurrencyPolicy'),
+    [
+      `A Job of ${kindAndName(cronJob)} is still running when the next is due, and \`concurrencyPolicy: Replace\` deletes it before it can finish.`,
+      'Set `concurrencyPolicy: Forbid`, or leave more time between the Jobs.',
+      `下一次调度到来时，${kindAndName(cronJob)}的Job仍在运行，而\`concurrencyPolicy: Replace\`会在它完成之前将其删除。`,
+      '设置`concurrencyPolicy: Forbid`，或加大调度间隔。',
+    ],
+    'Forbid',
+  )
+}
+
+export function blockedScheduleCause({ world, workloads }: Past): RunCause | undefined {
+  for (const workload of workloads.filter(({ kind }) => kind === 'CronJob')) {
+    const cronJob = storedObject(storeOf(world), fieldOf(workload).object) as CronJob | undefined
+    const job = cronJob?.status?.active?.[0]?.name
+    if (!job || cronJob.spec.concurrencyPolicy !== 'Forbid') continue
+    const startedAt = instantOf(cronJob.status?.lastScheduleTime ?? '') ?? world.now
+    const due = nextTime(cronJob.spec.schedule, cronJob.spec.timeZone, startedAt)
+    if (due === undefined || due >= world.now) continue
+    const time = timeSpan(world.now - startedAt)
+    return causeFrom(
+      'job-blocks-schedule',
+      jobField(cronJob, 'activeDeadlineSeconds'),
+      [
+        `Job ${code(job)} is still running ${time.en} after it was due, and with \`concurrencyPolicy: Forbid\`, ${kindAndName(cronJob)} starts no other until it ends.`,
+        'Set `activeDeadlineSeconds` in the Job template, so that a Job which hangs is stopped.',
+        `Job ${code(job)}在计划时间过去${zh(time)}后仍在运行，而${kindAndName(cronJob)}设置了\`concurrencyPolicy: Forbid\`，在它结束之前不会启动新的Job。`,
+        '在Job模板中设置`activeDeadlineSeconds`，让卡住的Job被终止。',
+      ],
+      (due - startedAt) / seconds(1),
+    )
+  }
+  return undefined
+}

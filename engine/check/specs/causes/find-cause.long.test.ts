@@ -1,0 +1,207 @@
+import { expect, test } from 'vitest'
+import '../../../parts/index.ts'
+import { deploySource } from '../playback/deployed-source.ts'
+import { playPlan } from '../playback/play.ts'
+import { recordPlan } from '../playback/record/record-plan.ts'
+import { fault, ONE_READY, PLAN, PROBED, sourceOf, web } from '../playback/story/fixtures.ts'
+
+const recordingOf = (spec, objects) => recordPlan(deploySource(sourceOf(spec, objects), PLAN, {}), PLAN)
+
+function causeOf(spec, objects) {
+  const { type, object, field = [] } = recordingOf(spec, objects).cause
+  return [type, object?.kind, object?.name, field.join('.').replace('spec.template.spec.', '')].join(' ').trim()
+}
+
+const always = (condition, ...steps) => ({ steps, expect: [{ always: condition }] })
+const never = (condition, ...steps) => ({ steps, expect: [{ never: condition }] })
+const app = (name, options) => JSON.parse(JSON.stringify(web(options)).replaceAll('web', name))
+const object = (apiVersion, kind, name, fields, labels) => ({ apiVersion, kind, metadata: { name, labels }, ...fields })
+const RBAC = 'rbac.authorization.k8s.io'
+const role = (name, fields, labels) => object(`${RBAC}/v1`, 'ClusterRole', name, fields, labels)
+const ACCOUNT = object('v1', 'ServiceAccount', 'ci')
+const binding = (name, subject = { kind: 'ServiceAccount', name: 'ci' }) =>
+  object(`${RBAC}/v1`, 'RoleBinding', 'grant', {
+    roleRef: { apiGroup: RBAC, kind: 'ClusterRole', name },
+    subjects: [subject],
+  })
+const READS = { rules: [{ apiGroups: [''], resources: ['pods', 'secrets'], verbs: ['get', 'list'] }] }
+const NO_SECRETS = never("can('serviceaccount:default/ci', 'get', 'secrets')")
+const policy = (spec) =>
+  object('networking.k8s.io/v1', 'NetworkPolicy', 'guard', {
+    spec: { podSelector: { matchLabels: { app: 'web' } }, ...spec },
+  })
+const FROM_API = { podSelector: { matchLabels: { app: 'api' } } }
+const THREE_APPS = [...web(), ...app('api'), ...app('blog')]
+const ONLY_API = {
+  expect: [{ never: "reaches('app!=api,app!=web', 'web:80')" }, { always: "reaches('app=api', 'web:80')" }],
+}
+const JOB = {
+  template: { spec: { restartPolicy: 'Never', containers: [{ name: 'job', image: 'registry.example/job:1' }] } },
+}
+const RESTART = { run: 'kubectl rollout restart deploy/web' }
+const RELEASE = { run: 'kubectl set image deploy/web web=registry.example/web:2' }
+const runs = (version) => `p.spec.containers[0].image.endsWith(':${version}')`
+const LOSES_DATA = never("lostData('deployment/web', 'web', '/data')", fault('PodDeletion'))
+const PRIVILEGED = { container: { securityContext: { privileged: true } } }
+
+test.each([
+  ['rbac-grants-access ClusterRole reader rules.0', NO_SECRETS, [ACCOUNT, role('reader', READS), binding('reader')]],
+  [
+    'rbac-grants-access ClusterRole extra rules.0',
+    NO_SECRETS,
+    [ACCOUNT, role('extra', READS, { [`${RBAC}/aggregate-to-view`]: 'true' }), binding('view')],
+  ],
+  [
+    'rbac-grants-access RoleBinding grant subjects.0',
+    NO_SECRETS,
+    [ACCOUNT, role('reader', READS), binding('reader', { kind: 'Group', name: 'system:serviceaccounts' })],
+  ],
+  ['rbac-grants-access RoleBinding grant roleRef', NO_SECRETS, [ACCOUNT, binding('edit')]],
+  [
+    'rbac-rule-lacks ClusterRole reader rules.0.verbs',
+    always("can('serviceaccount:default/ci', 'watch', 'pods')"),
+    [ACCOUNT, role('reader', READS), binding('reader')],
+  ],
+  ['pod-not-isolated Deployment web', ONLY_API, THREE_APPS],
+  [
+    'policy-allows-connection NetworkPolicy guard spec.ingress.0',
+    ONLY_API,
+    [...THREE_APPS, policy({ ingress: [{ from: [{ namespaceSelector: {} }, FROM_API] }] })],
+  ],
+  [
+    'policy-selector-mismatch NetworkPolicy guard spec.podSelector',
+    ONLY_API,
+    [...THREE_APPS, policy({ podSelector: { matchLabels: { app: 'wbe' } }, ingress: [{ from: [FROM_API] }] })],
+  ],
+  [
+    'policy-blocks-connection NetworkPolicy guard spec.ingress',
+    always("reaches('app=api', 'web:80')"),
+    [...THREE_APPS, policy({})],
+  ],
+  [
+    'wrong-field Deployment api securityContext.runAsUser',
+    always('pods.all(p, has(p.spec.securityContext.runAsUser) && p.spec.securityContext.runAsUser >= 1000)'),
+    THREE_APPS,
+  ],
+  [
+    'wrong-field Deployment web containers.0.securityContext.privileged',
+    never({ kind: 'Pod', spec: { containers: [PRIVILEGED.container] } }),
+    web(PRIVILEGED),
+  ],
+  [
+    'wrong-field Deployment web containers.0.securityContext.privileged',
+    never('pods.exists(p, p.spec.containers.exists(c, c.?securityContext.?privileged.orValue(false)))'),
+    web(PRIVILEGED),
+  ],
+  ['wrong-field Deployment web spec.replicas', always('2 <= deployments[0].spec.replicas'), web()],
+  [
+    'missing-counterpart Deployment web',
+    always('deployments.all(d, poddisruptionbudgets.exists(b, b.spec.selector == d.spec.selector))'),
+    web({ replicas: 2 }),
+  ],
+  ['data-not-persistent Deployment web containers.0.volumeMounts', LOSES_DATA, web()],
+  [
+    'data-not-persistent Deployment web volumes.0',
+    LOSES_DATA,
+    web({
+      pod: { volumes: [{ name: 'data', emptyDir: {} }] },
+      container: { volumeMounts: [{ name: 'data', mountPath: '/data' }] },
+    }),
+  ],
+  [
+    'rollout-overlap Deployment web spec.strategy',
+    never(`pods.ready().exists(p, ${runs(1)}) && pods.ready().exists(p, ${runs(2)})`, RELEASE),
+    web({ replicas: 2 }),
+  ],
+  [
+    'evicted-by-taint Deployment web tolerations',
+    { steps: [{ run: 'kubectl taint nodes --all a=b:NoExecute' }], expect: ONE_READY },
+    web(),
+  ],
+  [
+    'long-wait Deployment web spec.minReadySeconds',
+    { steps: [RESTART, { wait: 'rolledOut()', within: '50s' }] },
+    web({ spec: { minReadySeconds: 90 } }),
+  ],
+  [
+    'grace-period-too-short Deployment web terminationGracePeriodSeconds',
+    {
+      images: [{ match: 'registry.example/web', onSigterm: { exitAfter: '50s' } }],
+      ...never(
+        'pods.exists(p, p.status.?containerStatuses.orValue([]).exists(c, c.state.?terminated.exitCode.orValue(0) == 137))',
+        RESTART,
+      ),
+    },
+    web(),
+  ],
+  [
+    'job-blocks-schedule CronJob backup spec.jobTemplate.spec.activeDeadlineSeconds',
+    {
+      images: [{ match: 'registry.example/job', startup: '5s' }],
+      steps: [
+        { image: 'registry.example/job', startup: '9h' },
+        { after: '11m', image: 'registry.example/job', startup: '5s' },
+        { wait: 'jobs.exists(j, has(j.status.succeeded))', within: '25m' },
+      ],
+    },
+    [
+      object('batch/v1', 'CronJob', 'backup', {
+        spec: { schedule: '9,19,29,39,49,59 * * * *', concurrencyPolicy: 'Forbid', jobTemplate: { spec: JOB } },
+      }),
+    ],
+  ],
+])('%s has a tried cure', (cause, spec, objects) => {
+  expect(causeOf(spec, objects)).toBe(cause)
+  const { run, fixed } = playPlan(sourceOf(spec, objects), PLAN)
+  expect(run.cure.isTried).toBe(true)
+  const { source, plan } = fixed()
+  expect(playPlan(source, plan).run.properties.map(({ verdict }) => verdict)).not.toContain('broken')
+})
+
+const MIGRATED = "jobs.exists(j, j.metadata.name == 'migrate' && has(j.status.succeeded))"
+
+test.each([
+  `!pods.labelled('app=web').ready().exists(p, ${runs(2)}) || ${MIGRATED}`,
+  `${MIGRATED} || pods.filter(p, ${runs(2)} && ready(p)).size() == 0`,
+  `pods.all(p, ${MIGRATED} || !ready(p) || !${runs(2)})`,
+  `pods.ready().exists(p, ${runs(2)}) ? jobs.filter(j, j.status.?succeeded.orValue(0) > 0).size() == 1 : true`,
+  `!(jobs.exists(j, !has(j.status.succeeded)) && pods.ready().exists(p, ${runs(2)}))`,
+])('the order of a Job and a rollout breaks %s', (condition) => {
+  const release = { run: `kubectl create job migrate --image=registry.example/job:1\n${RELEASE.run}` }
+  const spec = { images: [{ match: 'registry.example/job', startup: '40s' }], ...always(condition, release) }
+  const { cause, recorded } = recordingOf(spec, web({ container: PROBED }))
+  const told = (moment) => recorded.moments.find(({ type }) => type === moment).sentence.en
+  expect(cause).toMatchObject({ type: 'job-not-awaited', object: { name: 'web' }, isLikely: false })
+  expect(told('step')).toContain('creates Job `migrate`, and changes Deployment `web`')
+  expect(told('recovery')).toMatch(/^Job `migrate` has completed\. The condition holds again/)
+})
+
+test('a recovery is not credited to a Pod that became ready meanwhile', () => {
+  const steps = [
+    { run: 'kubectl set selector service web app=wbe' },
+    { after: '5s', run: 'kubectl scale deploy/web --replicas=2' },
+    { after: '30s', run: 'kubectl set selector service web app=web' },
+  ]
+  const { moments } = recordingOf(always("answers('web:80')", ...steps), web()).recorded
+  expect(moments.at(-1).sentence.en).toMatch(/^Service `web` now has `selector/)
+})
+
+test('the Pod of a Job behind a Service is a fault of the selector', () => {
+  const job = object('batch/v1', 'Job', 'migrate', {
+    spec: { template: { ...JOB.template, metadata: { labels: { app: 'web' } } } },
+  })
+  const spec = {
+    images: [{ match: 'registry.example/job', startup: '40s' }],
+    ...always("answers('web:80')", { run: `echo '${JSON.stringify(job)}' | kubectl apply -f -` }),
+  }
+  expect(causeOf(spec, web({ container: PROBED }))).toBe('service-selects-foreign-pod Service web spec.selector')
+})
+
+test('without a known cause, the last edit gets no blame and there is no advice', () => {
+  const spec = always('configmaps.filter(c, c.metadata.name.size() == 1).size() < 2', {
+    run: 'kubectl label deploy web a=b; kubectl create cm a; kubectl create cm b',
+  })
+  const { cause, recorded } = recordingOf(spec, web())
+  expect(cause.type).toBe('unknown')
+  expect(recorded.cure).toBeUndefined()
+})
