@@ -1,3 +1,5 @@
+/** Says why the requests of a source fail although nothing is disrupted. */
+
 import { destinationOfUrl } from '../../cluster/traffic/graph/destination.ts'
 import { serviceNamed } from '../../cluster/traffic/routes/host-names.ts'
 import type { World } from '../../cluster/world.ts'

@@ -4,7 +4,8 @@ import type { NamedCause } from './finding.ts'
 
 /** @param object The title of the object to change. */
 export const namedCause = (type: string, object: string | undefined, field: FieldPath = []): NamedCause => ({
-  type,
+  // `why` has this name for the same cause.
+  type: type === 'strict-budget' ? 'budget-allows-no-disruption' : type,
   ...(object !== undefined && { object }),
   ...(field.length > 0 && { field: pathText(field) }),
 })

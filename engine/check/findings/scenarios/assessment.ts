@@ -93,7 +93,10 @@ const ASSESSMENTS: {
   'unexplained-outage': () => ({ summary: 'no replica stays ready' }),
 }
 
-export const assessmentOf = (cause: DisruptionCause): Assessment => ASSESSMENTS[cause.type](cause as never)
+export function assessmentOf(cause: DisruptionCause): Assessment {
+  const assess: (cause: never) => Assessment = ASSESSMENTS[cause.type]
+  return assess(cause as never)
+}
 
 /** The setting of kubefold.yaml on which the result depends, if there is one. */
 export function assumptionNoteOf(cause: DisruptionCause): string | undefined {

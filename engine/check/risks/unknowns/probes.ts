@@ -1,3 +1,5 @@
+/** What the probes of a container ask for, how much they tolerate, and how a fix changes them. */
+
 import { HEALTH_CHECK } from '../../../images/grpc-health.ts'
 import { probedRequestOf } from '../../../node/programs/stand-in/probed-request.ts'
 import { formatDuration } from '../../../std/duration.ts'

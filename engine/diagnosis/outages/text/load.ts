@@ -2,27 +2,23 @@
 
 import { its, type OutageTexts } from './outage-text.ts'
 
-const UNSET_REPLICAS_FIX =
-  'Remove `spec.replicas` from the manifest, and set the lower bound with `minReplicas` in the HorizontalPodAutoscaler.'
-const CHINESE_UNSET_REPLICAS_FIX = '从清单中去掉`replicas`，只让自动扩缩器设置它。'
-
 export const LOAD_TEXTS = {
   'replicas-reset': ({ autoscaler, declared }, { workload, of, quote }) => ({
     reason: `\`spec.replicas\`${of} is set although HorizontalPodAutoscaler ${quote(String(autoscaler))} (HPA) manages the scale`,
     result: `, so every apply resets the replicas to ${declared}, whatever the load`,
-    fix: UNSET_REPLICAS_FIX,
+    fix: 'Remove `spec.replicas` from the manifest, and set the lower bound with `minReplicas` in the HorizontalPodAutoscaler.',
     chinese: [
       `${workload}的清单设置了\`replicas\`，因此每次应用清单都会覆盖自动扩缩器的决定。`,
-      CHINESE_UNSET_REPLICAS_FIX,
+      '从清单中去掉`replicas`，只让自动扩缩器设置它。',
     ],
   }),
   'scaled-down': ({ from, to, isAutoscaled }, { workload, of }) => ({
     reason: `a command lowers ${its('`replicas`', of)} from ${from} to ${to}`,
     result: isAutoscaled ? ', and so overwrites the choice of its autoscaler' : '',
-    fix: isAutoscaled ? UNSET_REPLICAS_FIX : `Do not scale ${workload} down to ${to} while more Pods are needed.`,
+    fix: `Do not scale ${workload} down to ${to} while more Pods are needed.${isAutoscaled ? ' Leave `replicas` to its autoscaler, in commands and in the manifest.' : ''}`,
     chinese: [
       `一条命令把${workload}的\`replicas\`从${from}降到了${to}${isAutoscaled ? '，覆盖了自动扩缩器的决定' : ''}。`,
-      isAutoscaled ? CHINESE_UNSET_REPLICAS_FIX : '不要把副本数缩减到所需数量以下。',
+      `不要把副本数缩减到所需数量以下。${isAutoscaled ? '命令和清单都不要设置`replicas`，把它交给自动扩缩器。' : ''}`,
     ],
   }),
   'autoscaler-at-maximum': ({ maxReplicas }, { workload, of }) => ({

@@ -12,7 +12,10 @@ import { REPLACEMENT_TEXTS } from './replacements.ts'
 
 const TEXTS: Required<OutageTexts> = { ...CONTAINER_TEXTS, ...REDUNDANCY_TEXTS, ...REPLACEMENT_TEXTS, ...LOAD_TEXTS }
 
-const textOf = (cause: AnyOutageCause, naming: Naming): OutageText => TEXTS[cause.type](cause as never, naming)
+function textOf(cause: AnyOutageCause, naming: Naming): OutageText {
+  const describe: (cause: never, naming: Naming) => OutageText = TEXTS[cause.type]
+  return describe(cause as never, naming)
+}
 
 /** ``Deployment `web` `` */
 export function titleCode(title: string): string {

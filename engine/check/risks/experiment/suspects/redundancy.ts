@@ -1,3 +1,5 @@
+/** The suspects for a workload that has lost all of its replicas at once. */
+
 import type { TypedRemedy } from '../../../fixes/remedies/remedy.ts'
 import { whyNoMoreReplicas } from '../../../fixes/remedies/single-instance.ts'
 import { isNeeded } from '../dependents.ts'
