@@ -81,7 +81,7 @@ describe.skipIf(process.platform === 'win32')('with a kubectl', () => {
     await serve({ objects: [SHOP, nodeOf('a', '2'), ...runningOn(['a'], 'other/big', { cpu: '1500m' })] })
     const file = join(home, 'cluster.json')
     const live = await checkCommand('--context=prod')
-    expect(live).toMatchObject({ code: 1, text: expect.stringContaining('no node has room') })
+    expect(live).toMatchObject({ code: 1, text: expect.stringContaining('no node that it can use has more than') })
     expect(live.errors).toContain('Read the cluster of context "prod" (v1.36.3): 1 node')
     const written = await runCommand(snapshotCommand, repository, '--context=prod', '-o', file)
     expect(written).toMatchObject({ code: 0, errors: expect.stringContaining(`Wrote ${file}.`) })

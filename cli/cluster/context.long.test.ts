@@ -34,12 +34,12 @@ describe('Pod Security', () => {
   const next = deploymentOf('shop/web', { tag: '2' })
 
   test('rejects the new Pods, although the running ones violate it too', async () => {
-    expect(await errors([next], running)).toEqual(['not-ready pod-security'])
+    expect(await errors([next], running)).toEqual(['not-ready pod-security-violation'])
   })
 
   test('a label of others stays if the manifests define the Namespace', async () => {
     const report = await check([SHOP, next], running)
-    expect(errorsOf(report)).toEqual(['not-ready pod-security'])
+    expect(errorsOf(report)).toEqual(['not-ready pod-security-violation'])
     expect(report.applications[0].change.duration).toBeUndefined()
   })
 
@@ -54,7 +54,7 @@ describe('Pod Security', () => {
     const report = await check([deploymentOf('web')], [...NODES, objectOf('Namespace', namespace, {}, RESTRICTED)], {
       namespace,
     })
-    expect(errorsOf(report)).toEqual(['not-ready pod-security'])
+    expect(errorsOf(report)).toEqual(['not-ready pod-security-violation'])
     expect(planOf(report)).toEqual([`create Deployment ${namespace}/web`])
   })
 })
@@ -72,7 +72,7 @@ describe('quotas and limit ranges', () => {
 
   test('the usage of others counts, and the message has the real amounts', async () => {
     const report = await check([deploymentOf('shop/api', { cpu: '101m' })], [...running, cpuQuota('600m')])
-    expect(errorsOf(report)).toEqual(['not-ready resource-quota'])
+    expect(errorsOf(report)).toEqual(['not-ready quota-exceeded'])
     expect(allFindings(report)[0].because.join()).toContain('used: requests.cpu=500m, limited: requests.cpu=600m')
   })
 
@@ -83,7 +83,7 @@ describe('quotas and limit ranges', () => {
 
   test('a quota that the change lowers keeps its usage', async () => {
     const lowered = objectOf('ResourceQuota', 'shop/q', { spec: { hard: { 'requests.cpu': '450m' } } })
-    expect(await errors([lowered, next], [...running, cpuQuota('1')])).toContain('not-ready resource-quota')
+    expect(await errors([lowered, next], [...running, cpuQuota('1')])).toContain('not-ready quota-exceeded')
   })
 
   test('objects that are defined or referred to count once', async () => {
@@ -108,7 +108,7 @@ describe('quotas and limit ranges', () => {
 
   test('a LimitRange rejects a Pod', async () => {
     const range = objectOf('LimitRange', 'shop/r', { spec: { limits: [{ type: 'Container', min: { cpu: '200m' } }] } })
-    expect(await errors([next], [...running, range])).toEqual(['not-ready limit-range'])
+    expect(await errors([next], [...running, range])).toEqual(['not-ready limit-range-violation'])
   })
 })
 
@@ -117,20 +117,20 @@ describe('nodes', () => {
 
   test('a Pod fits into what others leave, to the millicore', async () => {
     expect(await errors([deploymentOf('shop/web', { cpu: '500m' })], busy)).toEqual([])
-    expect(await errors([deploymentOf('shop/web', { cpu: '501m' })], busy)).toEqual(['not-ready no-capacity'])
+    expect(await errors([deploymentOf('shop/web', { cpu: '501m' })], busy)).toEqual(['not-ready request-does-not-fit'])
   })
 
   test('and to the byte of memory', async () => {
     const withMemory = (memory) => [deploymentOf('shop/web', { container: { resources: { requests: { memory } } } })]
     expect(await errors(withMemory('4Gi'), busy)).toEqual([])
-    expect(await errors(withMemory('4097Mi'), busy)).toEqual(['not-ready no-capacity'])
+    expect(await errors(withMemory('4097Mi'), busy)).toEqual(['not-ready request-does-not-fit'])
   })
 
   test('the Pods that are replaced count once, also on a full node', async () => {
     const fields = { cpu: '500m', replicas: 2, spec: { strategy: { type: 'Recreate' } } }
     const full = [...busy, ...runningOn(['a', 'b'], 'shop/web', fields)]
     expect(await errors([deploymentOf('shop/web', { ...fields, tag: '2' })], full)).toEqual([])
-    expect(await errors([deploymentOf('shop/api')], full)).toEqual(['not-ready no-capacity'])
+    expect(await errors([deploymentOf('shop/api')], full)).toEqual(['not-ready request-does-not-fit'])
   })
 
   test('a workload without spec.replicas keeps the replicas that it has', async () => {
@@ -142,7 +142,7 @@ describe('nodes', () => {
       objects: [{ fields: [{ path: expect.stringContaining('requests.cpu') }] }],
       restarts: [{ pods: 4 }],
     })
-    expect(await errors(withCpu('1100m'), live)).toEqual(['not-ready no-capacity'])
+    expect(await errors(withCpu('1100m'), live)).toEqual(['not-ready request-does-not-fit'])
   })
 
   test('labels and taints decide, and a cordoned node takes nothing', async () => {
@@ -150,9 +150,9 @@ describe('nodes', () => {
     const withPool = (spec) => [SHOP, nodeOf('a', '2'), nodeOf('b', '2', { pool: 'web' }, spec)]
     expect(await errors([web], withPool({}))).toEqual([])
     expect(await errors([web], withPool({ taints: [{ key: 'gpu', effect: 'NoSchedule' }] }))).toEqual([
-      'not-ready untolerated-taint',
+      'not-ready taint-not-tolerated',
     ])
-    expect(await errors([web], withPool({ unschedulable: true }))).toEqual(['not-ready node-affinity'])
+    expect(await errors([web], withPool({ unschedulable: true }))).toEqual(['not-ready no-node-with-label'])
   })
 
   test('Pods with a lower priority make room', async () => {
@@ -166,7 +166,7 @@ describe('nodes', () => {
     const live = [...busy, objectOf('ConfigMap', 'kube-system/cluster-autoscaler-status')]
     const report = await check([deploymentOf('shop/web', { cpu: '1' })], live)
     expect(errorsOf(report)).toEqual([])
-    expect(causesAt(report, 'warning')).toEqual(['not-ready no-capacity'])
+    expect(causesAt(report, 'warning')).toEqual(['not-ready request-does-not-fit'])
   })
 
   test('of many nodes, the few that have room or the right label are simulated', async () => {
@@ -180,7 +180,9 @@ describe('nodes', () => {
     const report = await check(manifests, live)
     expect(errorsOf(report)).toEqual([])
     expect(assumed(report)).toContain('6 of 600 nodes')
-    expect(await errors([deploymentOf('shop/web', { cpu: '1', replicas: 3 })], live)).toEqual(['not-ready no-capacity'])
+    expect(await errors([deploymentOf('shop/web', { cpu: '1', replicas: 3 })], live)).toEqual([
+      'not-ready request-does-not-fit',
+    ])
   })
 
   test('nodes that the user describes win', async () => {
@@ -359,7 +361,7 @@ describe('objects', () => {
     })
     const confirmed = { config: { ...DEFAULT_CONFIG, confirm: ['.'] } }
     expect(await errors(filesWith({}), live, {}, confirmed)).toEqual([])
-    expect(await errors(filesWith(RESTRICTED), live, {}, confirmed)).toEqual(['not-ready pod-security'])
+    expect(await errors(filesWith(RESTRICTED), live, {}, confirmed)).toEqual(['not-ready pod-security-violation'])
   })
 
   test('a bound claim and a Service of others work', async () => {
@@ -474,7 +476,7 @@ describe('what others hold', () => {
 
   const onHost = (hostPort, protocol) => ({ container: { ports: [{ containerPort: hostPort, hostPort, protocol }] } })
   const withProxy = (nodes) => [SHOP, ...NODES, ...runningOn(nodes, 'other/proxy', onHost(8080))]
-  const NO_PORT = ['not-ready host-port']
+  const NO_PORT = ['not-ready host-port-taken']
 
   test.each([
     ['the same port', onHost(8080), ['a', 'b'], NO_PORT],
@@ -607,7 +609,7 @@ describe('how the input is loaded', () => {
     const report = checkWith({ ...files, 'cluster.json': text }, undefined, {
       config: { ...DEFAULT_CONFIG, snapshot: 'cluster.json' },
     })
-    expect(errorsOf(report)).toEqual(['not-ready no-capacity'])
+    expect(errorsOf(report)).toEqual(['not-ready request-does-not-fit'])
   })
 
   test.each([

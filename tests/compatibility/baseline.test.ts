@@ -68,3 +68,12 @@ test.each([
   const { objects } = check({ files }, { static: true, baseline: name })
   expect(objects.map(({ object }) => object)).toContain(`ConfigMap ${namespace}/agent`)
 })
+
+test.each([
+  ['baseline-3-not-ready.json', 'port: 8080', 0],
+  ['baseline-4.json', 'port: 8080', 0],
+  ['baseline-4.json', 'port: 80, path: /missing', 1],
+])('with %s, a Pod whose probe has "%s" gives the exit code %i', (name, probe, exit) => {
+  const files = { 'app.yaml': fixture('baseline-4-input.yaml').replace('port: 8080', probe), [name]: fixture(name) }
+  expect(check({ files }, { baseline: name }).exit).toBe(exit)
+})

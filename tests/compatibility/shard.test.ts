@@ -224,3 +224,8 @@ test.each([18, 19])('shards of format %i keep the risks and the results of each 
   })
   expect([code, risks[0].type, table[0].workload]).toEqual([1, 'bare-pod', 'Pod default/web'])
 })
+
+test('shards of format 20 keep the root cause of a finding', async () => {
+  const { findings } = await mergeFixture('shards-20.jsonl', { 'app.yaml': fixture('baseline-4-input.yaml') })
+  expect(findings).toMatchObject([{ rootCause: { type: 'probe-wrong-port', object: 'Pod default/web' } }])
+})

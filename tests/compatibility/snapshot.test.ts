@@ -29,7 +29,7 @@ test('a snapshot of format 1', () => {
 test('a snapshot of format 2', () => {
   const findings = JSON.stringify(checkWith(fixture('snapshot-2.json'), 'snapshot-2-input.yaml').findings)
   expect(findings).toContain('30080 is already allocated to Service others/holder')
-  expect(findings).toContain('its hostPort is in use on every node')
+  expect(findings).toContain('needs the host port 8080')
   expect(findings).toContain('namespace leaving is being terminated')
 })
 

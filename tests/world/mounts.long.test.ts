@@ -179,7 +179,7 @@ describe('the command of a stand-in', () => {
     [['/bin/bash', '-ec', 'echo "no $HOME" >&2 && exit 3'], 3],
     [['sh', '-c', 'echo starting; sleep 2; exit 4'], 4],
   ])('%j fails', async (command, code) =>
-    expect(await checked([podWith('empty:/a', { ...STAND_IN, command })])).toContain(`exits with code ${code}`),
+    expect(await checked([podWith('empty:/a', { ...STAND_IN, command })])).toContain(`fails with exit code ${code}`),
   )
 
   test.each([STAND_IN.image, 'node:22'])('a command line in one word fails in %s', async (image) =>
@@ -192,7 +192,7 @@ describe('the command of a stand-in', () => {
 
   test('an init container fails after its program', async () => {
     const initContainers = [{ name: 'init', ...STAND_IN, command: ['sh', '-c'], args: ['migrate up; exit 5'] }]
-    expect(await checked([podWith('empty:/a', STAND_IN, { initContainers })])).toContain('exits with code 5')
+    expect(await checked([podWith('empty:/a', STAND_IN, { initContainers })])).toContain('fails with exit code 5')
   })
 
   test.each([

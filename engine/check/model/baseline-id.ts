@@ -16,3 +16,7 @@ export function baselineIdOf(finding: Finding): string {
   const hidesValues = isAboutSecret(finding) || finding.rule === 'invalid-yaml'
   return sha256(hidesValues ? withoutValues(message) : message).slice(0, 8)
 }
+
+/** Whether the diagnosis has worded the finding. The type of its cause then identifies it, so that the words may change. */
+export const isDiagnosed = ({ baselineId, rootCause }: Finding): boolean =>
+  rootCause !== undefined && baselineId === rootCause.type

@@ -34,19 +34,23 @@ describe('an error is reported once, at its cause', () => {
       /cannot unmarshal/,
     ],
     ['a misspelt image', [deployment({ image: 'ngnix:1.27' })], /cannot pull "ngnix:1.27".* Did you mean "nginx:1.27"/],
-    ['a readiness probe', [nginx('readinessProbe: {tcpSocket: {port: 81}}')], /never passes its readiness probe/],
-    ['a liveness probe', [nginx('livenessProbe: {tcpSocket: {port: 81}}')], /liveness probe fails/],
+    ['a readiness probe', [nginx('readinessProbe: {tcpSocket: {port: 81}}')], /readiness probe .* checks port 81/],
+    ['a liveness probe', [nginx('livenessProbe: {tcpSocket: {port: 81}}')], /liveness probe .* port 81/],
     [
       'a liveness probe that begins late',
       [nginx('livenessProbe: {initialDelaySeconds: 120, tcpSocket: {port: 81}}')],
-      /liveness probe fails; it does not stay ready/,
+      /liveness probe .* port 81.*; it does not stay ready/,
     ],
-    ['a crash', [deployment({ image: 'busybox:1.36', container: 'command: [sh, -c, "exit 3"]' })], /exits with code 3/],
-    ['no command', [deployment({ image: 'busybox:1.36' })], /exits and is restarted/],
+    [
+      'a crash',
+      [deployment({ image: 'busybox:1.36', container: 'command: [sh, -c, "exit 3"]' })],
+      /fails with exit code 3/,
+    ],
+    ['no command', [deployment({ image: 'busybox:1.36' })], /has nothing left to do/],
     [
       'a quota',
       ['{apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, spec: {hard: {pods: "1"}}}', deployment()],
-      /a ResourceQuota rejects its Pods/,
+      /ResourceQuota "q" has no room/,
     ],
     [
       'Pod Security',
@@ -54,7 +58,7 @@ describe('an error is reported once, at its cause', () => {
         '{apiVersion: v1, kind: Namespace, metadata: {name: default, labels: {pod-security.kubernetes.io/enforce: restricted}}}',
         deployment(),
       ],
-      /Pod Security admission rejects/,
+      /Pod Security Standard "restricted"/,
     ],
     [
       'a selector with a typo',
@@ -65,7 +69,7 @@ describe('an error is reported once, at its cause', () => {
     [
       'an autoscaler without requests',
       [deployment(), autoscaler('web')],
-      /missing request for cpu.* Set resources\.requests\.cpu in every container of Deployment "web"/,
+      /missing request for cpu.* Set a "cpu" request for every container/,
     ],
     [
       'an autoscaler that also measures the Pods of another workload',
@@ -74,7 +78,7 @@ describe('an error is reported once, at its cause', () => {
         '{apiVersion: apps/v1, kind: Deployment, metadata: {name: worker}, spec: {selector: {matchLabels: {role: worker}}, template: {metadata: {labels: {app: web, role: worker}}, spec: {containers: [{name: a, image: "nginx:1.27"}]}}}}',
         autoscaler('web'),
       ],
-      /in every container of Deployment "worker"/,
+      /selector .* Deployment "worker"/,
     ],
     ['a removed version', [deployment().replace('apps/v1', 'extensions/v1beta1')], /Use apiVersion: apps\/v1/],
     ['a misspelt kind', [deployment().replace('Deployment', 'Deploymnet')], /Did you mean "Deployment"/],
@@ -112,7 +116,7 @@ describe('an error is reported once, at its cause', () => {
 
   test('the finding points at the responsible field', () => {
     const { findings } = checkDocuments([nginx('readinessProbe: {tcpSocket: {port: 81}}')])
-    expect(findings[0]?.place).toEqual({ file: 'app.yaml', line: 13, column: 9 })
+    expect(findings[0]?.place).toEqual({ file: 'app.yaml', line: 13, column: 38 })
   })
 })
 
@@ -161,7 +165,7 @@ test('a slow start fails a short liveness probe, also without a readiness probe'
   const config = { images: [{ match: OWN_IMAGE, startup: seconds(90) }] }
   const liveness = 'livenessProbe: {tcpSocket: {port: 80}}'
   expect(text([deployment({ container: liveness })], { config })).toEqual([
-    expect.stringContaining('add a startupProbe'),
+    expect.stringContaining('add a "startupProbe"'),
   ])
   const guarded = `${liveness}, startupProbe: {tcpSocket: {port: 80}, failureThreshold: 12}`
   expect(text([deployment({ container: guarded })], { config })).toEqual([])

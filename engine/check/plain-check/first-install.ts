@@ -1,6 +1,6 @@
 /**
  * Takes the manifests of one application through the stages of a first installation: the API server validates them, a
- * simulated cluster runs them unless `--static` is given, and lints and scenarios examine the result.
+ * simulated cluster runs them unless `--static` is given, and lints, scenarios and the diagnosis examine the result.
  */
 
 import { podsOf } from '../../diagnosis/readiness/readiness.ts'
@@ -33,6 +33,7 @@ import { assumedTargets } from '../rules/lints/assumed-targets.ts'
 import { findLints } from '../rules/run-lints.ts'
 import { withoutConfirmed } from '../rules/scenarios/confirmed-lints.ts'
 import { runScenarios } from '../rules/scenarios/run.ts'
+import { withSurvey } from '../rules/survey/survey.ts'
 import { nextVersionFindings } from '../rules/upgrade/next-version.ts'
 
 export type InstallOutcome = Omit<ApplicationResult, 'name' | 'type' | 'path'> & {
@@ -134,6 +135,11 @@ function simulateInstall(manifests: readonly Manifest[], options: ApplicationOpt
   // The stand-in for a container that waits in vain ends at once, which says nothing about the real Pod.
   const waitsInVain = linted.some((finding) => failedCallOf(finding)?.isAwaited)
   const scenarios = names.length > 0 ? runScenarios(deployed, names, onProgress) : undefined
+  const findings = [
+    ...deployed.findings,
+    ...(scenarios?.findings ?? []),
+    ...withoutConfirmed(linted, scenarios?.confirmedLints ?? []),
+  ]
   return {
     installation: { history, setup, options, applied, unvalidated, deployed },
     nodes: world.machines.size,
@@ -141,11 +147,7 @@ function simulateInstall(manifests: readonly Manifest[], options: ApplicationOpt
     objects: applied.map((one) => simulatedResult(one, deployed)),
     ...rejectedOf(deployed.rejected),
     unvalidated,
-    findings: [
-      ...deployed.findings,
-      ...(scenarios?.findings ?? []),
-      ...withoutConfirmed(linted, scenarios?.confirmedLints ?? []),
-    ],
+    findings: withSurvey(findings, deployed, options),
     assumptions: [...deployed.assumptions, ...assumedTargets(lintInput, linted), ...(scenarios?.assumptions ?? [])],
     scenarios: scenarios?.results ?? [],
   }

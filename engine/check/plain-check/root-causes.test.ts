@@ -12,7 +12,7 @@ test.each(['backoffLimit: 0', 'backoffLimit: 2', 'activeDeadlineSeconds: 20'])(
   (spec) => {
     const [error, ...others] = errorsOf([job('echo no database; exit 3', spec)], { timeout: 90_000 })
     expect(others).toEqual([])
-    expect(error!.message).toContain('exits with code 3')
+    expect(error!.message).toContain('fails with exit code 3')
     expect(error!.because).toContain('log: no database')
   },
 )

@@ -27,6 +27,7 @@ import { missingKeyRule } from '../findings/cluster/missing-key.ts'
 import { missingObjectRule } from '../findings/cluster/missing-object.ts'
 import { noEndpointsRule } from '../findings/cluster/no-endpoints.ts'
 import { notReadyRule } from '../findings/cluster/not-ready.ts'
+import { notWorkingRule } from '../findings/cluster/not-working.ts'
 import { tooLargeRule } from '../findings/cluster/too-large.ts'
 import { invalidConfigRule } from '../findings/config/invalid-config.ts'
 import { invalidIgnoreAnnotationRule } from '../findings/config/invalid-ignore-annotation.ts'
@@ -233,6 +234,7 @@ export const RULE_GROUPS: readonly RuleGroup[] = [
       missingKeyRule,
       noEndpointsRule,
       notReadyRule,
+      notWorkingRule,
       hookFailedRule,
       imagePlatformRule,
       imagePortRule,

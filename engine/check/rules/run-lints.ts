@@ -57,6 +57,7 @@ function lintFinding(
     because: [...details, problem.why ?? lint.why],
     fix: problem.fix ?? lint.fix,
     cause,
+    ...(problem.rootCause && { rootCause: problem.rootCause }),
   }
   return withDoubts(finding, doubt ? [doubt] : [])
 }

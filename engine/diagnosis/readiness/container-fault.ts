@@ -1,6 +1,5 @@
 /**
- * Decides which kind of fault keeps a container from being ready, and which of its fields is responsible. The checker reports the fault at
- * that field of a manifest, and `workloads/` follows it further.
+ * Decides which kind of fault keeps a container from being ready, and which of its fields is responsible. `workloads/` follows it further.
  */
 
 import { allContainers, containersOf, type FieldPath, type PodSpecWithPath } from '../../api/pod-template.ts'
@@ -15,7 +14,7 @@ import { type Explanation, lastTerminationOf } from './pod-problems.ts'
 export type ProbeFaultType = 'startup-probe' | 'liveness-probe' | 'readiness-probe'
 
 /** The container runtime itself needs more memory than the limit allows. */
-export interface LowMemoryLimitFault {
+interface LowMemoryLimitFault {
   readonly type: 'memory-limit-below-runtime'
   readonly container: string
   /** In the canonical form that the API server stores. */
@@ -37,7 +36,9 @@ export interface FaultAtField<Fault> {
 }
 
 /** What has been seen of the Pods that run a container. */
-export type Observation = Pick<Explanation, 'pods' | 'symptoms' | 'loopbackListeners'> & {
+export type Observation = Pick<Explanation, 'pods' | 'symptoms'> & {
+  /** The servers that do not listen on the IP address of their Pod. */
+  readonly loopbackListeners?: readonly LoopbackListener[]
   /** The kubelet is known to have ended the last run, so its exit code is only the program's reaction to SIGTERM. */
   readonly wasKilled?: boolean
 }

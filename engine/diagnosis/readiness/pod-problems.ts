@@ -10,10 +10,7 @@ import { memoize } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { unique } from '../../std/lists.ts'
 import { getSorted } from '../../std/sorted.ts'
-import type { Millis } from '../../std/time.ts'
-import { mountedClaimsOf } from '../lookup/cluster-state.ts'
 import { type Symptom, symptomsIn } from '../reports/symptoms.ts'
-import { type LoopbackListener, loopbackListenersOf } from './loopback-listeners.ts'
 
 export interface Explanation {
   /** The evidence for reports, one line each. */
@@ -24,12 +21,6 @@ export interface Explanation {
   readonly isStuck: boolean
   /** The Pods that the explanation is about. */
   readonly pods: readonly Pod[]
-  /** The servers of the first Pod that do not listen on its IP address. */
-  readonly loopbackListeners?: readonly LoopbackListener[]
-  /** A PersistentVolume that a claim of the first Pod names, and that does not exist. */
-  readonly missingVolume?: string | undefined
-  /** When the Pods were in this state. */
-  readonly now?: Millis
 }
 
 /** Why the kubelet evicted the Pod. If its containers then exit with code 0, only a condition says so. */
@@ -193,10 +184,5 @@ export function explainPods(
     symptoms: symptomsIn(...evidence.map(({ reported }) => reported)),
     isStuck: hasOtherEvidence || pods.some((pod) => podStatusEvidence(pod, containerFailures).length > 0),
     pods,
-    loopbackListeners: firstPod.flatMap((pod) => loopbackListenersOf(world, pod)),
-    missingVolume: firstPod
-      .flatMap((pod) => mountedClaimsOf(world, pod))
-      .find(({ claim, volume }) => claim.spec?.volumeName && !volume)?.claim.spec?.volumeName,
-    now: world.now,
   }
 }

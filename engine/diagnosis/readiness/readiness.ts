@@ -1,6 +1,6 @@
 /** Whether an object of the cluster has reached the state that its manifest asks for, and if not, why. */
 
-import { controllerOf, type KubeObject, type ResourceName } from '../../api/object.ts'
+import type { KubeObject, ResourceName } from '../../api/object.ts'
 import { matchesSelector } from '../../api/selector.ts'
 import type {
   DaemonSet,
@@ -18,12 +18,11 @@ import { viewOf } from '../../client/view.ts'
 import { POLICY_AGENT } from '../../cluster/network-policies.ts'
 import { simulationContextOf, type World } from '../../cluster/world.ts'
 import { isErrorMessage } from '../../controllers/podautoscaler/metrics-client.ts'
-import { containerWithoutRequest, requestsOf } from '../../controllers/podautoscaler/replica-calculator.ts'
+import { requestsOf } from '../../controllers/podautoscaler/replica-calculator.ts'
 import { listPodsBySelector, selectorIn, targetOf } from '../../controllers/podautoscaler/target.ts'
 import { getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { conditionOf } from '../../kinds/core/pod/pod-state.ts'
 import { firstSorted } from '../../std/sorted.ts'
-import { topWorkloadOf, workloadReference } from '../model/pod-owner.ts'
 import { type Explanation, explainPods, isPodReady } from './pod-problems.ts'
 import { type UnreadyState, unreadyStateText } from './unready-state.ts'
 
@@ -152,11 +151,7 @@ function utilizationProblem(world: World, autoscaler: HorizontalPodAutoscaler): 
     if (metric?.target.averageUtilization === undefined) continue
     const container = containerResource?.container
     const error = requestsOf(pods, metric.name, container)
-    if (!isErrorMessage(error)) continue
-    // The selector may also match the Pods of another workload. A custom resource that owns the Pod is taken to be the target.
-    const owner = topWorkloadOf(world, pods.find((pod) => containerWithoutRequest(pod, metric.name, container))!)
-    const { kind, name } = controllerOf(owner) ? autoscaler.spec.scaleTargetRef : workloadReference(owner)
-    return { type: 'no-utilization', error, missingRequest: { resource: metric.name, kind, name, container } }
+    if (isErrorMessage(error)) return { type: 'no-utilization', error }
   }
   return undefined
 }

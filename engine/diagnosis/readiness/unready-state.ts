@@ -2,14 +2,6 @@
 import { labelPairsText } from '../../api/selector.ts'
 import { counted } from '../../std/plural.ts'
 
-/** A request that an autoscaler needs in a workload whose Pods it measures: in the named container, or else in all of them. */
-export interface MissingRequest {
-  readonly resource: string
-  readonly kind: string
-  readonly name: string
-  readonly container: string | undefined
-}
-
 export type UnreadyState =
   | { readonly type: 'pod-not-ready'; readonly phase: string }
   | {
@@ -24,7 +16,7 @@ export type UnreadyState =
   /** The Ready condition of a custom resource is not True. */
   | { readonly type: 'ready-condition'; readonly status: unknown }
   /** `error` is that of the autoscaler's controller. */
-  | { readonly type: 'no-utilization'; readonly error: string; readonly missingRequest?: MissingRequest }
+  | { readonly type: 'no-utilization'; readonly error: string }
   | {
       readonly type:
         | 'job-incomplete'

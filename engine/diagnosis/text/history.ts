@@ -106,11 +106,11 @@ export const HISTORY_TEXTS: CauseTexts<HistoryCause> = {
   'pod-was-evicted-by-kubelet': {
     lesson: 'pods/resources',
     en: ({ message }, { object }) => ({
-      statement: `The kubelet evicted ${named(object!)}: ${code(message)}`,
+      statement: `The kubelet evicted ${object!.kind === 'Pod' ? '' : 'a Pod of '}${named(object!)}: ${code(message)}`,
       fix: 'If the message names a limit, write less to the container and its `emptyDir` volumes, or raise that limit. If the node was low on a resource, request as much of it as the Pod uses.',
     }),
     'zh-cn': ({ message }, { object }) => ({
-      statement: `kubelet 驱逐了 ${named(object!)}：${code(message)}`,
+      statement: `kubelet 驱逐了 ${named(object!)}${object!.kind === 'Pod' ? '' : ' 的一个 Pod'}：${code(message)}`,
       fix: '如果消息中提到了限制，请减少写入容器及其 `emptyDir` 卷的数据，或提高该限制。如果是节点资源不足，请按 Pod 的实际用量设置请求。',
     }),
   },

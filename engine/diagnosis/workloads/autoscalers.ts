@@ -95,7 +95,10 @@ function foreignPodChains(
   const blamed =
     reason === 'AmbiguousSelector'
       ? foreign
-      : foreign.filter(({ metadata }) => message.endsWith(` Pod ${metadata.name}`))
+      : foreign.filter(
+          (pod) =>
+            message.endsWith(` Pod ${pod.metadata.name}`) || missingRequestLink(world, autoscaler, workload, pod),
+        )
   const symptom: Link = {
     cause: { type: 'autoscaler-inactive', workload, message },
     object: workload,

@@ -1,11 +1,14 @@
 /** Why a Job fails or never completes, and why a CronJob has no successful runs. */
 
 import type { KubeObject } from '../../api/object.ts'
-import type { CronJob, Job, Pod } from '../../api/types.generated.ts'
+import { podTemplatePathOf } from '../../api/pod-template.ts'
+import type { CronJob, Job, Pod, PodSpec } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { nextTime } from '../../controllers/cronjob/next-time.ts'
 import { objectsByIndex } from '../../etcd/store.ts'
+import { unstoppedHelperOf } from '../../images/products/helper-daemons.ts'
 import { conditionOf, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
 import { seconds } from '../../std/time.ts'
 import { secondsSince, timeSince } from '../lookup/recorded-events.ts'
 import { type Chain, explainedBy, followObject, type Inquiry, isFault, type Link } from '../model/chain.ts'
@@ -85,6 +88,18 @@ function endlessContainerLink(world: World, job: Job, pod: Pod): Link | undefine
   )
 }
 
+/** The stand-in for a proxy exits at once, so the Job completes only here. */
+function endlessSidecarChains(owner: KubeObject): readonly Chain[] {
+  const workload = workloadReference(owner)
+  const specPath = [...podTemplatePathOf(workload.kind)!, 'spec']
+  const spec = jsonAtPath(owner, ...specPath) as unknown as PodSpec
+  const helper = unstoppedHelperOf(spec)
+  if (!helper) return []
+  const cause = { type: 'job-held-by-sidecar', workload, running: helper.name } as const
+  const field = [...specPath, 'containers', spec.containers.indexOf(helper)]
+  return [[{ cause, object: workload, field, evidence: [describeShows(workload, `Image: ${helper.image}`)] }]]
+}
+
 function failedJobChains(inquiry: Inquiry, job: Job, reason: string, failedPods: readonly Pod[]): readonly Chain[] {
   const workload = workloadReference(job)
   const evidence = [describeShows(workload, reason)]
@@ -100,7 +115,8 @@ function failedJobChains(inquiry: Inquiry, job: Job, reason: string, failedPods:
 export function jobChains(inquiry: Inquiry, job: Job): readonly Chain[] {
   const { world } = inquiry
   const isTrue = (type: string): boolean => conditionOf(job, type)?.status === 'True'
-  if (isTrue('Complete') || isTrue('SuccessCriteriaMet') || job.spec?.suspend || job.spec?.parallelism === 0) return []
+  if (isTrue('Complete') || isTrue('SuccessCriteriaMet')) return endlessSidecarChains(topWorkloadOf(world, job))
+  if (job.spec?.suspend || job.spec?.parallelism === 0) return []
   const pods = newestFirst(world, podsOf(world, job))
   const failedPods = pods.filter(({ status, metadata }) => status?.phase === 'Failed' && !metadata.deletionTimestamp)
   const failure = ['Failed', 'FailureTarget'].find(isTrue)
@@ -160,7 +176,7 @@ export function cronJobChains(inquiry: Inquiry, cronJob: CronJob): readonly Chai
     warning &&
     (!latest || secondsSince(world, warning.lastTimestamp) < secondsSince(world, latest.metadata.creationTimestamp))
   if (isCurrent && warning.reason !== 'MissSchedule') return creationChains(inquiry, cronJob)
-  if (!isCurrent && !hasMissedRun(world, cronJob)) return []
+  if (!isCurrent && !hasMissedRun(world, cronJob)) return endlessSidecarChains(cronJob)
   const cause = { type: 'cron-job-misses-deadline', workload, seconds: spec?.startingDeadlineSeconds ?? 0 } as const
   return [
     [

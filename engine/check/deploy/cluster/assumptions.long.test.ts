@@ -250,7 +250,7 @@ spec:
     })
     expect([nodes, findings[0]?.message]).toEqual([
       1,
-      'no node has room for its Pods; 1 of 2 replicas became available',
+      'Deployment "web" requests 3 of "cpu" for each Pod, but no node that it can use has more than "800m" that other Pods have not requested; 1 of 2 replicas became available',
     ])
   })
 })

@@ -115,7 +115,7 @@ test('a late crash is a failure, and a late exit with code 0 is not', () => {
     barePod('b', { container: shell('sleep 30') }),
   ])
   expect(findings).toMatchObject([
-    { object: 'Pod default/a', cause: { type: 'crash', state: { type: 'does-not-stay-ready' } } },
+    { object: 'Pod default/a', cause: { type: 'container-crashes', state: { type: 'does-not-stay-ready' } } },
   ])
 })
 
@@ -127,8 +127,8 @@ test('a Job that has deleted its Pods is explained by their last logs', () => {
   })
   expect(deployObjects([failing], { timeout: 60_000 }).findings).toMatchObject([
     {
+      message: expect.stringContaining('exit code 3'),
       cause: {
-        exitCode: 3,
         evidence: expect.arrayContaining(['Job has reached the specified backoff limit', 'log: broken']),
       },
     },

@@ -29,7 +29,8 @@ import { installAddOn, installDefaultStorage, NO_NODES, saveFiles, startCluster 
 import { blockedCallOf, unknownHostsOf } from '../calls/blocked-container.ts'
 import { imageAssumptions } from '../images/assumptions.ts'
 import { withJobWaits } from '../images/job-waits.ts'
-import { type BlockedCallOf, notReadyFinding, type UnreadHostsOf } from '../readiness/diagnosis.ts'
+import type { InstalledManifests } from '../readiness/chain-place.ts'
+import { type BlockedCallOf, notReadyFindings, type UnreadHostsOf } from '../readiness/diagnosis.ts'
 import { createPacer, type Pacer, RUN_WAKE_UPS, WAKE_UPS } from '../readiness/pacing.ts'
 import { autoscalerFacts, autoscalingAssumptions } from '../setup/autoscaling.ts'
 import { builtImageFallbacks, type ImageFallback } from '../setup/built-images.ts'
@@ -41,6 +42,7 @@ import { unmodelledAssumptions } from '../setup/unmodelled-settings.ts'
 import { unpullableImages } from '../setup/unpullable-images.ts'
 import { exceedsCapacity } from './capacity.ts'
 import { deployWithFailingImages, installsFailingImage } from './failing-images.ts'
+import { hookDeadlockFindings } from './hook-deadlock.ts'
 import { imageFallbacksFor } from './image-fallback.ts'
 import { completeInstall, type InstallResult, install, unfinishedWaitFindings } from './install.ts'
 import { startOnLiveNodes } from './live-nodes.ts'
@@ -80,6 +82,8 @@ interface FailedInstallation {
 export interface DeployedCluster {
   readonly failedInstallation?: FailedInstallation
   readonly world: World
+  /** For the diagnosis: the cluster after its Pods were watched, and then the first attempt, if stand-ins have replaced models since. */
+  readonly observed: readonly InstalledManifests[]
   /** Replays the cluster from its preset up to `world`. */
   readonly replayRecording: ReplayRecording
   /** The same record, from which a change can continue. */
@@ -242,6 +246,24 @@ function imagesOfDeployment(
   return options.preset === undefined ? settings : withJobWaits(settings, all)
 }
 
+function failureFindings(
+  { installed, simulated }: Attempt,
+  setup: ClusterSetup,
+  images: ImageSettings,
+  options: DeployOptions,
+): readonly Finding[] {
+  const { world, stopped } = simulated
+  const failures = simulated.failures.filter(({ manifest }) => !stopped.some((one) => one.manifest === manifest))
+  return notReadyFindings(failures, setup.input.workloads, {
+    world,
+    applied: installed.applied,
+    images,
+    isClosed: setup.isClosed && !options.isIncomplete,
+    blockedCallOf: blockedCallsIn(setup, options, world),
+    unreadHostsOf: unreadHostsIn(setup, options),
+  })
+}
+
 /** Each retry can uncover one more layer: an init container, then the container behind it. */
 const MAX_IMAGE_FALLBACK_ROUNDS = 8
 
@@ -250,9 +272,9 @@ function deployOn(emptyCluster: EmptyCluster, manifests: readonly Manifest[], op
   const { environment, timeout = DEFAULT_TIMEOUT, onProgress, preset } = options
   const isCheck = preset !== undefined
   const setup = planCluster(manifests, options, emptyCluster.history.world, emptyCluster.isPreset)
-  const workloads = new Map(setup.input.workloads.map((workload) => [titleOf(workload.manifest), workload]))
   const cronJobs = setup.input.workloads.filter(({ manifest }) => kindOf(manifest) === 'CronJob')
   const fallbacks: ImageFallback[] = [...builtImageFallbacks(setup.input, options)]
+  const withAllModels: InstalledManifests[] = []
   for (let retries = 0; ; retries++) {
     const standIns = fallbacks.map(({ rule }) => rule)
     const images = imagesOfDeployment(manifests, options, standIns)
@@ -268,21 +290,14 @@ function deployOn(emptyCluster: EmptyCluster, manifests: readonly Manifest[], op
     const first = attempt(optimizationsEnabled())
     const newFallbacks = retries < MAX_IMAGE_FALLBACK_ROUNDS ? imageFallbacksFor(first.simulated, setup, images) : []
     fallbacks.push(...newFallbacks)
+    if (newFallbacks.length > 0 && retries === 0)
+      withAllModels.push({ world: first.simulated.observed, applied: first.installed.applied })
     if (newFallbacks.length > 0) continue
     const { pacer, installed, simulated } = isCheck ? replayable(first, attempt) : first
-    const { world, readyAfter, readinessByObject, stopped } = simulated
-    const failures = simulated.failures.filter(({ manifest }) => !stopped.some((one) => one.manifest === manifest))
-    const diagnosed = failures.map((failure) =>
-      notReadyFinding(
-        failure,
-        workloads.get(titleOf(failure.manifest)),
-        images,
-        blockedCallsIn(setup, options, world),
-        unreadHostsIn(setup, options),
-      ),
-    )
+    const { world, readyAfter, readinessByObject } = simulated
     return {
       world,
+      observed: [{ world: simulated.observed, applied: installed.applied }, ...withAllModels],
       replayRecording: replayRecordingOf({ ...installed.history, world }),
       history: completeInstall(installed, world),
       beforeInstall: configured,
@@ -299,7 +314,8 @@ function deployOn(emptyCluster: EmptyCluster, manifests: readonly Manifest[], op
       findings: [
         ...installed.findings,
         ...unfinishedWaitFindings(installed, readinessByObject),
-        ...diagnosed,
+        ...(isCheck ? [] : hookDeadlockFindings(installed, simulated, setup, images)),
+        ...failureFindings({ pacer, installed, simulated }, setup, images, options),
         ...stoppedLoopFindings(simulated, pacer),
         ...unpullableImages(cronJobs, images),
       ],

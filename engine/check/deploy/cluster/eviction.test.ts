@@ -23,11 +23,13 @@ test('a described node has all its allocatable memory for Pods', () => {
 })
 
 test('eviction from a described node is the root cause', () => {
-  expect(errorsOf([deployment({ replicas: 2 })], { nodes, images: using(2020) })).toContain('the node is low on memory')
+  expect(errorsOf([deployment({ replicas: 2 })], { nodes, images: using(2020) })).toContain('of the memory of node')
 })
 
 test('an OOM kill without a limit is blamed on the node', () => {
-  expect(errorsOf([deployment({ replicas: 2 })], { nodes, images: using(3000) })).toContain('node runs out of memory')
+  expect(errorsOf([deployment({ replicas: 2 })], { nodes, images: using(3000) })).toContain(
+    'node "node-1" runs out of memory',
+  )
 })
 
 test('an emptyDir above its sizeLimit is the root cause', () => {
@@ -41,5 +43,5 @@ spec:
     image: busybox:1.36
     command: [sh, -c, 'dd if=/dev/zero of=/v/x bs=1M count=20; sleep 1d']
     volumeMounts: [{name: v, mountPath: /v}]`
-  expect(errorsOf([pod])).toContain('an emptyDir volume exceeds its sizeLimit')
+  expect(errorsOf([pod])).toContain('EmptyDir volume "v" exceeds the limit')
 })

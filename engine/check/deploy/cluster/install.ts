@@ -27,7 +27,7 @@ import { withWebhooksForInstallation } from '../setup/webhooks.ts'
 import { withoutPlaceholderFindings } from './placeholder-findings.ts'
 
 export interface InstallResult
-  extends Pick<StepInstallation, 'timedOutStep' | 'succeededHooks' | 'failedJobSnapshots'> {
+  extends Pick<StepInstallation, 'timedOutStep' | 'beforeLateHooks' | 'succeededHooks' | 'failedJobSnapshots'> {
   readonly history: History
   /** When the first object of the application was applied. */
   readonly startedAt: Millis

@@ -86,6 +86,7 @@ export function deployOnRunning(
   return {
     ...result,
     world,
+    observed: [],
     history,
     replayRecording: sharedFrom(history),
     beforeInstall: before,

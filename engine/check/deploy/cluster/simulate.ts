@@ -9,6 +9,7 @@ import type { KnownWorkload } from '../../../diagnosis/lookup/stored-workload.ts
 import { explainPods } from '../../../diagnosis/readiness/pod-problems.ts'
 import { podsOf, type Readiness, readinessIn } from '../../../diagnosis/readiness/readiness.ts'
 import type { ImageSettings } from '../../../images/registry/image-settings.ts'
+import { lazy } from '../../../std/cache.ts'
 import { unique } from '../../../std/lists.ts'
 import type { Millis } from '../../../std/time.ts'
 import { classifyImage } from '../../load/prepare/image-class.ts'
@@ -73,10 +74,18 @@ function lateFailures(start: World, ready: readonly AppliedManifest[], { images,
     timeout,
     pacer,
   )
+  const afterRepeat = lazy(() => observeRestarts(world, restarted, timeout).world)
   const failures = watched.flatMap(({ manifest, pods }): readonly ReadinessFailure[] => {
     const restartedPods = restarted.filter((pod) => pods.some(({ metadata }) => metadata.uid === pod.metadata.uid))
     return restartedPods.length > 0
-      ? [{ manifest, state: { type: 'does-not-stay-ready' }, explanation: explainPods(world, restartedPods) }]
+      ? [
+          {
+            manifest,
+            afterRepeat,
+            state: { type: 'does-not-stay-ready' },
+            explanation: explainPods(world, restartedPods),
+          },
+        ]
       : []
   })
   return { world, failures }

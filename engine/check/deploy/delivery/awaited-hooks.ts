@@ -39,28 +39,34 @@ export const hooksAwaitedBy = ({ spec, specPath }: Workload, hooks: readonly Man
       .map((hook) => ({ hook, container: container.name, path }))
   })
 
+/** Whether the tool runs the step only once the Pods are ready, if it waits at all. */
+export const isLateHook = (step: DeliveryStep): step is Extract<DeliveryStep, { readonly type: 'hook' }> =>
+  step.type === 'hook' && ['post-install', 'PostSync'].includes(step.hookPhase)
+
+/** The workloads that these steps wait for. Those of the helm command have no wait, but any user may add --wait. */
+export function workloadsAwaitedIn(steps: readonly DeliveryStep[], tool: ToolName): readonly Workload[] {
+  const awaitedType = tool === 'Helm' ? 'apply' : 'wait'
+  const awaited = steps.flatMap(({ type, manifests }) => (type === awaitedType ? manifests : []))
+  return indexManifests(awaited).workloads.filter((workload) => workload.replicas > 0 && !isBatchWorkload(workload))
+}
+
 export function awaitedHookFindings(steps: readonly DeliveryStep[], tool: ToolName): readonly Finding[] {
   return steps.flatMap((step, index) => {
-    if (step.type !== 'hook' || !['post-install', 'PostSync'].includes(step.hookPhase)) return []
+    if (!isLateHook(step)) return []
     const earlier = steps.slice(0, index)
     const existing = new Set(manifestsWrittenBy(earlier).map(titleOf))
     const hooks = step.manifests.filter((hook) => isBuiltIn(hook, 'Job') && !existing.has(titleOf(hook)))
     if (hooks.length === 0) return []
-    // The steps of the helm command have no wait, but any user may add --wait.
-    const awaitedType = tool === 'Helm' ? 'apply' : 'wait'
-    const awaited = earlier.flatMap(({ type, manifests }) => (type === awaitedType ? manifests : []))
-    return indexManifests(awaited)
-      .workloads.filter((workload) => workload.replicas > 0 && !isBatchWorkload(workload))
-      .flatMap((workload) =>
-        hooksAwaitedBy(workload, hooks).map(({ hook, container, path }) =>
-          createFinding(hookFailedRule, locationIn(workload.manifest, path), {
-            type: 'waits-for-later-hook',
-            tool,
-            container,
-            hookPhase: step.hookPhase,
-            target: titleOf(hook),
-          }),
-        ),
-      )
+    return workloadsAwaitedIn(earlier, tool).flatMap((workload) =>
+      hooksAwaitedBy(workload, hooks).map(({ hook, container, path }) =>
+        createFinding(hookFailedRule, locationIn(workload.manifest, path), {
+          type: 'waits-for-later-hook',
+          tool,
+          container,
+          hookPhase: step.hookPhase,
+          target: titleOf(hook),
+        }),
+      ),
+    )
   })
 }

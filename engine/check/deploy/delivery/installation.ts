@@ -13,7 +13,7 @@ import { hookEvents, runsOnInstall } from '../../model/hooks.ts'
 import { isBuiltIn, objectIdOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { type ApplyResult, applyOne, createMissingNamespaces, servedKindOf } from '../apply/apply.ts'
-import { awaitedHookFindings } from './awaited-hooks.ts'
+import { awaitedHookFindings, isLateHook } from './awaited-hooks.ts'
 import { applyOrderFailure, deletedHookFindings, hooksDeletedBy, manifestsWrittenBy } from './order.ts'
 import { type DeliveryRun, type StepOptions, worldOf } from './run.ts'
 import { lastWriteOfEachObject, newDeliveryRun, performStep, type StepHandlers } from './run-steps.ts'
@@ -24,6 +24,8 @@ import { writeObject } from './write.ts'
 export interface StepInstallation extends ApplyResult {
   /** The hook or wave for which the tool would have waited in vain. The cause may be the order, or the object itself. */
   readonly timedOutStep: { readonly failure: StalledStepFailure; readonly deployedBy: ToolName } | undefined
+  /** The cluster before the first post-install or PostSync hook. */
+  readonly beforeLateHooks?: World | undefined
   /** The hooks that the tool deletes. They are still in the cluster. */
   readonly succeededHooks: readonly Manifest[]
   /** For each Job, the last snapshot of the cluster that shows why its Pods fail. */
@@ -86,14 +88,15 @@ function manifestsNeedingLaterSteps(
   return manifestsWrittenBy([step]).filter((one) => lacksDefinition(one) || isBlockedPod(one))
 }
 
-/** Objects that need a later step are written last, so that they are validated and judged like the others. */
+/** Objects that need a later step are written last, so that they are validated and judged like the others. Returns `beforeLateHooks`. */
 function performInstallSteps(
   run: DeliveryRun,
   steps: readonly DeliveryStep[],
   handlers: StepHandlers,
   hasUnfinishedWait: () => boolean,
-): void {
+): World | undefined {
   const postponed: DeliveryStep[] = []
+  let beforeLateHooks: World | undefined
   const perform = (step: DeliveryStep, later: readonly DeliveryStep[]): void => {
     if (run.options.stopsAtFailedWait && hasUnfinishedWait()) return
     const performed = stepForInstallation(step, later, hasUnfinishedWait())
@@ -102,11 +105,13 @@ function performInstallSteps(
   }
   for (const [index, step] of steps.entries()) {
     const later = steps.slice(index + 1)
+    if (isLateHook(step)) beforeLateHooks ??= worldOf(run)
     const premature = manifestsNeedingLaterSteps(run, step, later)
     if (premature.length > 0) postponed.push({ ...step, manifests: premature })
     perform({ ...step, manifests: step.manifests.filter((one) => !premature.includes(one)) }, later)
   }
   for (const step of postponed) perform(step, [])
+  return beforeLateHooks
 }
 
 /** A hook for two events is written twice. */
@@ -139,7 +144,7 @@ export function installInSteps(
       return []
     },
   }
-  performInstallSteps(run, steps, handlers, () => unfinishedWaits.length > 0)
+  const beforeLateHooks = performInstallSteps(run, steps, handlers, () => unfinishedWaits.length > 0)
   const blocked = unfinishedWaits.flatMap((unfinished) =>
     'failure' in unfinished && unfinished.needsLaterObject ? [unfinished.failure] : [],
   )
@@ -166,6 +171,7 @@ export function installInSteps(
     unvalidated: [...new Set(session.unvalidated)].filter((one) => !repeated.includes(one)),
     findings: withoutRepeatedFindings([...session.findings, ...misordered, ...aboutHooks]),
     timedOutStep: hasTimedOut ? { failure: first.failure, deployedBy: delivery.tool } : undefined,
+    beforeLateHooks,
     succeededHooks: options.stopsAtFailedWait && first ? [] : hooksDeletedBy(steps).map(([hook]) => hook),
     failedJobSnapshots: run.failedJobSnapshots,
   }

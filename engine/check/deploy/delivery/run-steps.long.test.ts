@@ -387,7 +387,7 @@ describe('hooks', () => {
   test('a failing hook stops the upgrade at once', () => {
     const failing = job('migrate', 'image: busybox:1.36, command: [sh, -c, "exit 3"]', '', 'backoffLimit: 0')
     const result = deliver(chart(WEB), chart(WEB, hook(failing, 'pre-upgrade'), configMap('a')), false)
-    expect(result.errors).toEqual([expect.stringContaining('exits with code 3; the pre-upgrade hook fails')])
+    expect(result.errors).toEqual([expect.stringContaining('fails with exit code 3; the pre-upgrade hook fails')])
     expect(result.get('configmaps', 'default/a')).toBeUndefined()
     expect(result.elapsed).toBeLessThan(30_000)
   })

@@ -80,7 +80,7 @@ test.each([
     CRASHING,
     'PreSync',
     { hasInferredNodes: true, setup: { usingPlaceholders: [manifestOf(job('b'))] } },
-    failure('crash', true),
+    failure('container-crashes', true),
     false,
   ],
   [
@@ -91,7 +91,7 @@ test.each([
     { simulationLimitation: 'it reads a Secret or ConfigMap whose data is not in the input' },
     false,
   ],
-  ['small nodes', HUGE, 'PreSync', WITH_PLACEHOLDER, failure('no-capacity', false), true],
+  ['small nodes', HUGE, 'PreSync', WITH_PLACEHOLDER, failure('request-does-not-fit', false), true],
   [
     'small inferred nodes',
     HUGE,

@@ -149,7 +149,12 @@ function waitFailure(
   const world = worldOf(run)
   const [workload] = indexManifests([manifest]).workloads
   const images = imageSettingsOf(world) ?? imageSettingsIn(world)
-  const { location, cause: rootCause } = findRootCause({ manifest, explanation }, workload, images)
+  const failure = { manifest, explanation, world: failureSnapshotOf(run, item) }
+  const { location, cause: rootCause } = findRootCause(failure, workload, {
+    world,
+    applied: run.session.applied,
+    images,
+  })
   return stalledStepFailure(manifest, location, {
     type: 'unfinished-step',
     tool: run.tool,

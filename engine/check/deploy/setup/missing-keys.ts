@@ -114,6 +114,7 @@ export function reportMissingKeys(
       setup.findings.push(
         createFinding(missingKeyRule, locationIn(reference.from, path), {
           type: 'needed-by-pod',
+          user: titleOf(reference.from),
           field: pathText(path),
           target: targetTitle(reference),
           key,

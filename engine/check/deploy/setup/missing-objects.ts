@@ -222,6 +222,7 @@ function reportMissingObject(
   setup.findings.push(
     createFinding(missingObjectRule, locationIn(first.from, first.path), {
       type: 'not-in-input',
+      user: titleOf(first.from),
       field: pathText(first.path),
       kind: first.kind,
       target,

@@ -72,7 +72,7 @@ test('in a described cluster, the finding about the Pods names the missing volum
   const objects = [claim('data', { storageClassName: '', volumeName: 'disk' }), deployment('web', { pod })]
   const config = { ...environment.config, existing: [] }
   expect(deployObjects(objects, { environment: { ...environment, config } }).findings).toMatchObject([
-    { rule: 'not-ready', fix: expect.stringContaining('PersistentVolume "disk"') },
+    { rule: 'not-ready', message: expect.stringContaining('PersistentVolume "disk"') },
   ])
 })
 

@@ -156,6 +156,7 @@ function reportMissingVolume(setup: ClusterSetup, { owner, path }: Claim, option
   setup.findings.push(
     createFinding(missingObjectRule, locationIn(edge.from, edge.path), {
       type: 'not-in-input',
+      user: titleOf(edge.from),
       field: pathText(edge.path),
       kind: edge.target.kind,
       target,

@@ -290,25 +290,63 @@ testRule('not-ready', [
   ['a probe that starts in time', running(pod(probedAfter(1)))],
   [
     'a probe that starts after the timeout',
-    running(pod(probedAfter(60))),
-    'inconclusive error may-be-slow at initialDelaySeconds',
+    withFlags(simulating(manifests(pod(probedAfter(600)))), '--timeout', '2m'),
+    'inconclusive error probe-delayed at initialDelaySeconds',
   ],
   [
     'a Job that is still running',
     running(job({ main: shell('sleep 1d') })),
     'inconclusive error may-be-slow at apiVersion',
   ],
-  ['a command that fails', running(job({ main: shell('exit 2') })), 'error crash at command'],
-  ['a full quota', running(quota({ pods: '0' }), deployment()), 'error resource-quota at name'],
+  ['a command that fails', running(job({ main: shell('exit 2') })), 'error container-crashes at command'],
+  ['a full quota', running(quota({ pods: '0' }), deployment()), 'error quota-exceeded at pods'],
   ['a misspelt official image', running(pod({ image: 'ngnix:1.27' })), 'error unpullable-image at image'],
   ['an image without a registry', running(pod({ image: 'billing-service:1' })), 'error unpullable-image at image'],
-  ['a memory limit in millibytes', limited('256m'), 'error memory-limit-below-runtime at memory'],
-  ['a memory limit that lacks its unit', limited('65535'), 'error memory-limit-below-runtime at memory'],
-  ['a memory limit that may be meant as bytes', limited('65536'), 'error memory-limit-below-runtime at memory'],
-  ['a memory limit in Ki', limited('1Ki'), 'error memory-limit-below-runtime at memory'],
-  ['a server on the loopback address', redis('--bind', '127.0.0.1'), 'error loopback-listener at 127.0.0.1'],
-  ['a volume over /dev', mountedAt('/dev'), 'error refused-mount at mountPath'],
-  ['a volume over /proc', mountedAt('/proc'), 'error refused-mount at mountPath'],
+  ['a memory limit in millibytes', limited('256m'), 'error container-memory-limit-too-small at memory'],
+  ['a memory limit that lacks its unit', limited('65535'), 'error container-memory-limit-too-small at memory'],
+  ['a memory limit that may be meant as bytes', limited('65536'), 'error container-memory-limit-too-small at memory'],
+  ['a memory limit in Ki', limited('1Ki'), 'error container-memory-limit-too-small at memory'],
+  [
+    'a server on the loopback address',
+    redis('--bind', '127.0.0.1'),
+    'error probe-refused-by-bind-address at 127.0.0.1',
+  ],
+  ['a volume over /dev', mountedAt('/dev'), 'error container-mount-refused at mountPath'],
+  ['a volume over /proc', mountedAt('/proc'), 'error container-mount-refused at mountPath'],
+])
+
+const BARE_SERVICE = service({}, { selector: null })
+const INGRESS = {
+  ...object('networking.k8s.io/v1', 'Ingress', 'web'),
+  spec: { defaultBackend: { service: { name: 'web', port: { number: 80 } } } },
+}
+const ROUTE = {
+  ...object('gateway.networking.k8s.io/v1', 'HTTPRoute', 'web'),
+  spec: { rules: [{ backendRefs: [{ name: 'web', port: 80 }] }] },
+}
+const ENDPOINTS = {
+  ...object('v1', 'Endpoints', 'web'),
+  subsets: [{ addresses: [{ ip: '192.0.2.1' }], ports: [{ port: 80 }] }],
+}
+const PROXY = { name: 'proxy', image: 'gcr.io/cloudsql-docker/gce-proxy:1.11' }
+const jobBeside = (proxy) => running(job({ podSpec: { containers: [{ name: 'main', ...shell('sleep 3') }, proxy] } }))
+
+testRule('not-working', [
+  ['a backend without a selector', running(BARE_SERVICE, INGRESS), 'warning service-without-selector at selector'],
+  ['that of an HTTPRoute', running(BARE_SERVICE, ROUTE), 'warning service-without-selector at selector'],
+  [
+    'such a backend in self-contained files',
+    withFlags(running(BARE_SERVICE, INGRESS), '--self-contained'),
+    'error service-without-selector at selector',
+  ],
+  ['a backend with its own Endpoints', running(BARE_SERVICE, INGRESS, ENDPOINTS)],
+  ['a backend whose Endpoints are assumed', assuming(running(BARE_SERVICE, INGRESS), 'Endpoints default/web')],
+  ['a backend beside an operator', running(BARE_SERVICE, INGRESS, OPERATOR)],
+  ['a Service without a selector or a route', running(BARE_SERVICE)],
+  ['a proxy in a Job', jobBeside(PROXY), 'warning job-held-by-sidecar at name'],
+  ['a proxy that the Job can stop', jobBeside({ ...PROXY, args: ['--quitquitquit'] })],
+  ['a proxy in a script', jobBeside({ ...PROXY, command: ['/bin/sh', '/wrapper'] })],
+  ['a proxy as a sidecar', running(job({ podSpec: { initContainers: [{ ...PROXY, restartPolicy: 'Always' }] } }))],
 ])
 
 const helmHook = (event, one, more = {}) => annotated({ 'helm.sh/hook': event, ...more }, one)
@@ -327,7 +365,38 @@ const WAITING = deployment({
   podSpec: { initContainers: [{ name: 'wait', image: 'groundnuty/k8s-wait-for:v2.0', args: ['job', 'migrate'] }] },
 })
 
+const POSTGRES = {
+  image: 'postgres:16',
+  env: ['POSTGRES_PASSWORD', 'PGPASSWORD'].map((name) => ({ name, value: 'pw' })),
+}
+const querying = (sql) => ({
+  ...POSTGRES,
+  command: ['sh', '-c', `until psql -h db -U postgres -c '${sql}'; do sleep 3; done`],
+})
+const migratedAfter = (query) => [
+  deployment({ name: 'db', main: POSTGRES }),
+  named('db', service({}, { selector: { app: 'db' }, ports: [{ port: 5432 }] })),
+  deployment({ podSpec: { initContainers: [{ name: 'wait', ...querying(query) }] } }),
+  helmHook('post-install', job({ name: 'migrate', main: querying('create table versions (id int)') })),
+]
+
 testRule('hook-failed', [
+  [
+    'a Pod that waits for the table of a hook',
+    simulating(helm(...migratedAfter('select * from versions'))),
+    'warning needs-later-hook at name',
+  ],
+  [
+    'the same under Flux',
+    simulating(flux(...migratedAfter('select * from versions'))),
+    'warning needs-later-hook at name',
+  ],
+  ['a Pod that waits only for the database', simulating(helm(...migratedAfter('select 1')))],
+  [
+    'a Pod that reads a post-install hook',
+    simulating(helm(WEB, helmHook('post-install', configMap()))),
+    'warning needs-later-hook at name',
+  ],
   ['a hook after the object that it needs', simulating(helm(helmHook('post-install', MIGRATION), configMap()))],
   [
     'a hook before its ServiceAccount',

@@ -32,16 +32,32 @@ interface AwaitedHook {
   readonly target: string
 }
 
-export type HookFailedCause = StalledInstallation | DeletedHook | AwaitedHook
+/** In a simulation without the hooks, the workload does not become ready. */
+interface NeededHook extends Pick<AwaitedHook, 'tool' | 'hookPhase'> {
+  readonly type: 'needs-later-hook'
+  /** The titles of all hooks of that phase. */
+  readonly hooks: readonly string[]
+  readonly evidence: readonly string[]
+}
 
-/** It is a warning, because the container's command was only read. */
-function describeAwaitedHook({ tool, container, hookPhase, target }: AwaitedHook): FindingText {
+export type HookFailedCause = StalledInstallation | DeletedHook | AwaitedHook | NeededHook
+
+/** It is a warning, because Helm need not wait, and an existing installation already has what the hook provides. */
+function describeAwaitedHook(cause: AwaitedHook | NeededHook): FindingText {
+  const { tool, hookPhase } = cause
   const installer = tool === 'Helm' ? 'helm install --wait' : tool
+  const isSimulated = cause.type === 'needs-later-hook'
+  const need = isSimulated
+    ? `its Pods do not become ready without ${cause.hooks.join(' or ')}`
+    : `init container "${cause.container}" waits for ${cause.target}`
+  const deadlock = `A first installation deadlocks.${tool === 'Helm' ? ' Flux and Argo CD wait by default.' : ''}`
   return {
     severity: 'warning',
-    message: `init container "${container}" waits for ${target}, a ${hookPhase} hook that ${installer} creates only after the Pods are ready`,
-    because: [`A first installation deadlocks.${tool === 'Helm' ? ' Flux and Argo CD wait by default.' : ''}`],
-    fix: 'Make the Job an ordinary object with a new name in each revision, or run it in an earlier hook.',
+    message: `${need}, a ${hookPhase} hook that ${installer} creates only after the Pods are ready`,
+    because: [...(isSimulated ? cause.evidence : []), deadlock],
+    fix: isSimulated
+      ? 'Make the hook an ordinary object. A Job then needs a new name in each revision.'
+      : 'Make the Job an ordinary object with a new name in each revision, or run it in an earlier hook.',
   }
 }
 
@@ -73,7 +89,7 @@ function describeStalledInstallation(cause: StalledInstallation): FindingText {
 }
 
 function describeHookFailed(cause: HookFailedCause): FindingText {
-  if (cause.type === 'waits-for-later-hook') return describeAwaitedHook(cause)
+  if (cause.type === 'waits-for-later-hook' || cause.type === 'needs-later-hook') return describeAwaitedHook(cause)
   return cause.type === 'needs-deleted-hook' ? describeDeletedHook(cause) : describeStalledInstallation(cause)
 }
 

@@ -1,8 +1,5 @@
 /** A memory limit below what the container runtime needs, and its wording. */
 import { amountOf } from '../../../api/quantity-units.ts'
-import type { LowMemoryLimitFault } from '../../../diagnosis/readiness/container-fault.ts'
-
-export type LowMemoryLimit = LowMemoryLimitFault
 
 /** A plain number below this is a plausible count of mebibytes, such as `512` for 512Mi. */
 const SMALLEST_MEANT_AS_BYTES = 2 ** 16

@@ -14,7 +14,7 @@ interface MissingKey {
 }
 
 export type MissingKeyCause =
-  | (MissingKey & { readonly type: 'needed-by-pod'; readonly definedAt: Place })
+  | (MissingKey & { readonly type: 'needed-by-pod'; readonly user: string; readonly definedAt: Place })
   | (MissingKey & { readonly type: 'needed-by-helm-release' })
 
 function describeMissingKey(cause: MissingKeyCause): FindingText {
@@ -25,6 +25,7 @@ function describeMissingKey(cause: MissingKeyCause): FindingText {
     return { message: problem, fix: suggestion || `Set valuesKey to one of its keys: ${keys}.` }
   return {
     message: `${problem}, so the Pod cannot start`,
+    rootCause: { type: 'referenced-key-missing', object: cause.user, field: cause.field },
     because: [`Its keys (${placeText(cause.definedAt)}): ${keys}`],
     fix: suggestion || 'Add the key, or set optional: true on the reference.',
   }

@@ -1,6 +1,7 @@
 /** The rule `missing-object`: a manifest refers to an object that does not exist. The fix names the object that was probably meant. */
 
 import type { NearMiss } from '../../../links/names/intended-object.ts'
+import type { Cause } from '../../../diagnosis/model/cause.ts'
 import type { Finding } from '../../model/finding.ts'
 import type { LinkChange } from '../../model/link-change.ts'
 import { ifCreatedElsewhere } from '../assume-fix.ts'
@@ -39,6 +40,8 @@ export type IntendedScaleTarget =
 
 interface NotInInput extends MissingReference, AbsenceProof {
   readonly type: 'not-in-input'
+  /** The title of the object that has the field. */
+  readonly user: string
   /** cluster.existing is meant to list everything else that the cluster has. */
   readonly isDescribed: boolean
   /** Something outside the input may provide the object, so the finding is only a warning. */
@@ -104,12 +107,24 @@ function missingObjectFix({ kind, target, intended, isArgoDestination }: NotInIn
 const withAssumeHint = (fix: string, target: string, isNeeded: boolean): string =>
   isNeeded ? `${fix} ${ifCreatedElsewhere(target)}` : fix
 
+/** The diagnosis cannot find these in the checker's cluster, which has a placeholder for the missing object. */
+const ROOT_CAUSE_BY_KIND = new Map<string, Cause['type']>([
+  ['ConfigMap', 'referenced-object-missing'],
+  ['Secret', 'referenced-object-missing'],
+  ['PersistentVolumeClaim', 'pod-claim-missing'],
+  ['StorageClass', 'unknown-storage-class'],
+  ['ServiceAccount', 'admission-reference-missing'],
+  ['PriorityClass', 'admission-reference-missing'],
+])
+
 function describeNotInInput(cause: NotInInput): FindingText {
   const { field, target, otherUsers } = cause
+  const type = ROOT_CAUSE_BY_KIND.get(cause.kind)
   const searched = cause.isDescribed ? 'the input or in cluster.existing' : 'the input'
   return {
     doubt: cause.isAssumedToExist && withEvidence(mayExist(cause.target), Boolean(cause.intended ?? cause.change)),
     message: `${field}: ${target} is not in ${searched}`,
+    ...(type && { rootCause: { type, object: cause.user, field } }),
     ...citing(cause, ...(otherUsers.length > 0 ? [`It is also needed by ${otherUsers.join(', ')}.`] : [])),
     fix: withAssumeHint(missingObjectFix(cause), target, cause.isAssumedToExist && cause.intended !== undefined),
   }

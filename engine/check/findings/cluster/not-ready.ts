@@ -1,9 +1,9 @@
-/** The rule `not-ready`: an object does not become ready in the simulated cluster. root-cause.ts has the wording of the causes. */
+/** The rule `not-ready`: an object does not become ready in the simulated cluster. */
 
-import { type MissingRequest, type UnreadyState, unreadyStateText } from '../../../diagnosis/readiness/unready-state.ts'
+import { type UnreadyState, unreadyStateText } from '../../../diagnosis/readiness/unready-state.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import {
-  describeContainerCause,
+  describeImageCause,
   describeRootCause,
   type RootCauseWithEvidence,
   type UnpullableImage,
@@ -34,22 +34,11 @@ const waitingForUnreadInput = ({ message, because = [] }: FindingText, hosts: re
   gap: { reason: 'it waits for a Service that may be in a source that was left out', remedy: 'check that source too' },
 })
 
-function missingRequestFix({ resource, kind, name, container }: MissingRequest): string {
-  const containers = container === undefined ? 'every container' : `container "${container}"`
-  return `Set resources.requests.${resource} in ${containers} of ${kind} "${name}", because utilization is a percentage of the request.`
-}
-
 function describeNotReady(cause: NotReadyCause): FindingText {
-  if (!('state' in cause)) {
-    const { reason, fix } = describeContainerCause(cause)
-    return { message: reason, fix }
-  }
-  const { state } = cause
-  const text = describeRootCause(cause, unreadyStateText(state))
-  if (state.type === 'no-utilization' && state.missingRequest)
-    return { ...text, fix: missingRequestFix(state.missingRequest) }
+  if (!('state' in cause)) return describeImageCause(cause)
+  const text = describeRootCause(cause, unreadyStateText(cause.state))
   if (cause.unreadHosts) return waitingForUnreadInput(text, cause.unreadHosts)
-  return cause.type === 'may-be-slow' ? { ...text, isInconclusive: true } : text
+  return cause.isUndecided ? { ...text, isInconclusive: true } : text
 }
 
 export const notReadyRule: Rule<NotReadyCause> = {

@@ -1,4 +1,4 @@
-/** The wording for a mount that the container runtime refuses. `not-ready` and the lint `unmountable-volume` report it. */
+/** The wording for a mount that the container runtime refuses. The lint `unmountable-volume` reports it. */
 import type { RefusedMountCause } from '../../../diagnosis/readiness/mount-diagnosis.ts'
 
 const OWN_DIRECTORY = 'Mount the volume at a directory of its own, such as /data, or mount single files with subPath.'

@@ -62,8 +62,8 @@ function unfinishedStepText({ hookPhase, hasFailed, timeout }: UnfinishedStep): 
 export function describeStalledStep(cause: StalledStep): FindingText {
   if (cause.type === 'needs-later-object') return describeNeedsLaterObject(cause)
   const text = describeRootCause(cause.rootCause, `${unfinishedStepText(cause)}, so ${cause.tool} does not continue`)
-  if (cause.rootCause.type !== 'may-be-slow' || cause.hasFailed) return text
-  if (cause.rootCause.delayedProbe) return { ...text, severity: 'warning' }
+  if (!cause.rootCause.isUndecided || cause.hasFailed) return text
+  if ('chain' in cause.rootCause) return { ...text, severity: 'warning' }
   return {
     ...text,
     severity: 'warning',

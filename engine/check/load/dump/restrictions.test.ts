@@ -31,7 +31,7 @@ function compare(manifests, running) {
 
 const errorsOf = ({ findings }) => findings.filter(({ severity }) => severity === 'error').map(({ message }) => message)
 
-const REJECTED = [expect.stringContaining('Pod Security admission rejects its Pods')]
+const REJECTED = [expect.stringContaining('Pod Security Standard "restricted"')]
 
 test.each([
   ['names the namespace', 'shop', [web('shop', 2)]],
@@ -50,7 +50,7 @@ test('so does a quota that requires what the running Pods lack', () => {
     spec: { hard: { cpu: '1' } },
   }
   expect(errorsOf(compare([web('shop', 2)], [quota, web('shop', 1)]))).toEqual([
-    expect.stringContaining('a ResourceQuota rejects'),
+    expect.stringContaining('ResourceQuota "q" requires'),
   ])
 })
 

@@ -13,18 +13,10 @@ import { MASK } from '../../model/secrets.ts'
 import type { Workload } from '../../model/workload.ts'
 import type { ChosenNodes } from './nodes.ts'
 
-const SOLVED_BY_MORE_NODES = [
-  'no-capacity',
-  'node-affinity',
-  'untolerated-taint',
-  'pod-affinity',
-  'topology-spread',
-  'host-port',
-]
-
-const needsMoreNodes = (finding: Finding): boolean =>
-  finding.cause.type === 'unschedulable-pod' ||
-  SOLVED_BY_MORE_NODES.includes(causeUnder(notReadyRule, finding)?.type ?? '')
+function needsMoreNodes(finding: Finding): boolean {
+  const cause = causeUnder(notReadyRule, finding)
+  return cause && 'state' in cause ? cause.dependsOnNodes === true : finding.cause.type === 'unschedulable-pod'
+}
 
 /** The real cluster may have more nodes for the Pods than the simulated one. */
 export function nodeGuesses({ nodeAutoscaler }: ClusterSnapshot, chosen: ChosenNodes, place: Place): readonly Guess[] {

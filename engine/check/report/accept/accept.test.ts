@@ -162,7 +162,7 @@ describe('a baseline', () => {
 
   test.each([
     ['{', 'not valid JSON'],
-    ['{"kubefoldBaseline": 4}', 'format 4'],
+    ['{"kubefoldBaseline": 5}', 'format 5'],
     ['{"kubefoldBaseline": 1, "paths": [], "findings": [{}]}', 'findings[0]'],
   ])('%s is refused', (text, message) => expect(() => again({ 'base.json': text })).toThrow(message))
 

@@ -10,7 +10,7 @@ test.each([
   ['<<<<<<< HEAD', 'it has an unresolved merge conflict'],
   ['null', 'it has no field "kubefoldBaseline"'],
   ['{}', 'it has no field "kubefoldBaseline"'],
-  [baseline({ kubefoldBaseline: 4 }), 'it has format 4, and this version of kubefold reads formats 1 to 3'],
+  [baseline({ kubefoldBaseline: 5 }), 'it has format 5, and this version of kubefold reads formats 1 to 4'],
   [baseline({ paths: '.' }), '"paths" is not a list of strings'],
   [baseline({ paths: ['.', 1] }), '"paths" is not a list of strings'],
   [baseline({ findings: {} }), '"findings" is not a list'],
@@ -21,6 +21,7 @@ test.each([
       findings: [{ file: 'app.yaml', rule: 'not-ready', id: '1' }],
       ignoresPipelineSettings: true,
       keepsFormerNames: true,
+      predatesDiagnosis: true,
     },
   ],
   [

@@ -4,12 +4,12 @@
  */
 import { groupBy } from '../../../std/group-by.ts'
 import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
-import { baselineIdOf, isAboutSecret } from '../../model/baseline-id.ts'
+import { baselineIdOf, isAboutSecret, isDiagnosed } from '../../model/baseline-id.ts'
 import type { Finding } from '../../model/finding.ts'
 import { stableMessage, stableTitle, withoutValues } from '../../model/stable-text.ts'
 
-/** The formats have the same fields. They differ in how the input was read, which decides the names of its objects. */
-export const BASELINE_FORMAT = 3
+/** The formats have the same fields. They differ in how the input was read, which decides the names of its objects, and in some ids. */
+export const BASELINE_FORMAT = 4
 
 export interface BaselineEntry {
   /** Relative to the root of the repository. */
@@ -18,12 +18,14 @@ export interface BaselineEntry {
   readonly rule: string
   /** The message is for people. It is not used for matching. */
   readonly message?: string
-  /** A short digest of the message, which tells the findings of one rule in one object apart. For a risk, see `harmIdOf`. */
+  /** A short digest of the message, which tells the findings of one rule in one object apart. For a risk, see `harmIdOf`, and also `isDiagnosed`. */
   readonly id: string
   /** How many such findings are accepted, if more than one. */
   readonly count?: number
   /** The entry that earlier releases wrote for the same finding. It is not stored. */
   readonly former?: BaselineEntry
+  /** It is not stored either. */
+  readonly isDiagnosed?: true
 }
 
 export interface Baseline {
@@ -34,12 +36,15 @@ export interface Baseline {
   readonly ignoresPipelineSettings?: true
   /** It has format 1 or 2. See `SourceOptions`. */
   readonly keepsFormerNames?: true
+  /** It has a format before 4, whose entry for a diagnosed finding has the digest of a former message, and the file of the workload. */
+  readonly predatesDiagnosis?: true
 }
 
 /** How the input must be read for a baseline of each format to match. */
-const READINGS: ReadonlyMap<number, Pick<Baseline, 'ignoresPipelineSettings' | 'keepsFormerNames'>> = new Map([
-  [1, { ignoresPipelineSettings: true, keepsFormerNames: true }],
-  [2, { keepsFormerNames: true }],
+const READINGS: ReadonlyMap<number, Omit<Baseline, 'paths' | 'findings'>> = new Map([
+  [1, { ignoresPipelineSettings: true, keepsFormerNames: true, predatesDiagnosis: true }],
+  [2, { keepsFormerNames: true, predatesDiagnosis: true }],
+  [3, { predatesDiagnosis: true }],
   [BASELINE_FORMAT, {}],
 ])
 
@@ -55,6 +60,7 @@ export function baselineEntryOf(finding: Finding, file: string): BaselineEntry {
     rule,
     ...(isQuotable && { message: withoutValues(message) }),
     id: baselineIdOf(finding),
+    ...(isDiagnosed(finding) && { isDiagnosed: true }),
     ...(former && { former: { file, object: stableTitle(former.object), rule: former.rule, id: former.baselineId } }),
   }
 }
@@ -67,7 +73,12 @@ export const entryKey = ({ file, object, rule, id }: BaselineEntry): string => [
 export function baselineText({ paths, findings }: Baseline): string {
   const lines = [...groupBy(findings, entryKey)]
     .sort(([one], [other]) => (one < other ? -1 : 1))
-    .map(([, same]) => ({ ...same[0], former: undefined, ...(same.length > 1 && { count: same.length }) }))
+    .map(([, same]) => ({
+      ...same[0],
+      former: undefined,
+      isDiagnosed: undefined,
+      ...(same.length > 1 && { count: same.length }),
+    }))
     .map((entry) => `\n    ${JSON.stringify(entry)}`)
   const head = `{\n  "kubefoldBaseline": ${BASELINE_FORMAT},\n  "paths": ${JSON.stringify(paths)},`
   return `${head}\n  "findings": [${lines.join(',')}\n  ]\n}\n`

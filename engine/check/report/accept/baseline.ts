@@ -49,6 +49,17 @@ const mayHoldSameField = (file: string, other: string): boolean =>
 const keyInAnyFile = (entry: BaselineEntry): string =>
   entryKey({ ...entry, file: '', ...(isRiskRule(entry.rule) && { id: '' }) })
 
+/** Pairs each diagnosed finding with the entries that an earlier release may have written for it, first those in its own file. */
+const formerlyWorded = ({ findings, predatesDiagnosis }: Baseline, entries: ReadonlyMap<string, BaselineEntry>) =>
+  [...entries]
+    .filter(([, { isDiagnosed }]) => isDiagnosed && predatesDiagnosis)
+    .flatMap(([key, { file, object, rule }]) =>
+      findings
+        .filter((known) => known.object === object && known.rule === rule)
+        .map((known) => ({ key, known, hasMoved: known.file !== file })),
+    )
+    .sort((one, other) => Number(one.hasMoved) - Number(other.hasMoved))
+
 /** The `entryKey` that accepts each finding. An entry accepts only as many as it counts, and first those in its own file. */
 function matchEntries(baseline: Baseline, entries: ReadonlyMap<string, BaselineEntry>): ReadonlyMap<string, string> {
   const left = new Map<string, number>()
@@ -76,6 +87,7 @@ function matchEntries(baseline: Baseline, entries: ReadonlyMap<string, BaselineE
   // One line of a template stands for each values file that fills it, so what is left of an entry counts once for each file.
   for (const { key, file, known } of similar)
     if (mayHoldSameField(file, known.file)) match(key, entryKey(known), `${entryKey(known)}\0${file}`)
+  for (const { key, known } of formerlyWorded(baseline, entries)) match(key, entryKey(known))
   return matched
 }
 

@@ -4,6 +4,7 @@ import { unreadyStateText } from '../../../diagnosis/readiness/unready-state.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { notReadyRule } from '../../findings/cluster/not-ready.ts'
 import { causeUnder } from '../../findings/rule.ts'
+import { isDiagnosed } from '../../model/baseline-id.ts'
 import type { Config } from '../../model/config.ts'
 import type { Finding } from '../../model/finding.ts'
 import { bySeverity, findingKey, LEVELS, levelOf } from '../../model/finding-level.ts'
@@ -51,7 +52,7 @@ function problemKey(finding: Finding, { ignoresFileName }: Matching): string {
     .replace(/\[\d+\]/g, '[N]')
   const fileName = ignoresFileName ? '' : baseName(place.pathInChange ?? place.file)
   const subject = object === undefined ? fileName : stableTitle(object)
-  return [finding.rule, subject, message].join('\0')
+  return [finding.rule, subject, isDiagnosed(finding) ? finding.baselineId : message].join('\0')
 }
 
 /** An error is not new because the change states the fact that was guessed in the base. */

@@ -187,7 +187,8 @@ export type ControllerCause = OfWorkload &
     | { readonly type: 'job-incomplete' }
     | { readonly type: 'job-failed'; readonly reason: string }
     | { readonly type: 'job-deadline-exceeded'; readonly seconds: number }
-    | { readonly type: 'job-held-by-sidecar'; readonly finished: string; readonly running: string }
+    /** Without `finished`, this was not observed, and follows from the image of `running`. */
+    | { readonly type: 'job-held-by-sidecar'; readonly finished?: string; readonly running: string }
     | { readonly type: 'job-never-ends'; readonly container: string }
     | { readonly type: 'cron-job-run-unhealthy'; readonly job: string; readonly blocksLaterRuns: boolean }
     | { readonly type: 'cron-job-misses-deadline'; readonly seconds: number }

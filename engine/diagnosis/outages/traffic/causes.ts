@@ -1,7 +1,6 @@
 /** The causes of an incident with traffic: those of any outage, and those that only load or a longer history can show. */
 
 import type { TrafficPolicyField } from '../../../traffic/graph.ts'
-import type { PodFault } from '../../readiness/workload-fault.ts'
 import type { DisruptionCause } from '../causes.ts'
 import type { OutageCause } from '../outage.ts'
 import type { AutoscalerLimit } from './stages.ts'
@@ -12,7 +11,7 @@ export type TrafficOutageCause =
   /** The Service has ready endpoints, but not on the node at which the connections arrive. */
   | { readonly type: 'local-traffic-policy'; readonly policy: TrafficPolicyField }
   /** The API server refuses the Pods, and neither a webhook nor the limit of a quota is responsible. */
-  | { readonly type: 'pods-refused'; readonly fault: PodFault['type'] | undefined }
+  | { readonly type: 'pods-refused'; readonly fault: 'resource-quota' | 'pod-security' | 'limit-range' | undefined }
   | { readonly type: 'preempted' }
   | { readonly type: 'image-not-pulled'; readonly downRegistry: string | undefined }
   | { readonly type: 'out-of-memory'; readonly container: string }

@@ -7,7 +7,6 @@ import { distinctBy } from '../../../std/lists.ts'
 import { type Millis, minutes } from '../../../std/time.ts'
 import type { TrafficReason } from '../../../traffic/graph.ts'
 import { isSameCause } from '../../../traffic/outcome.ts'
-import { podFaultShownBy } from '../../readiness/workload-fault.ts'
 import { symptomsIn } from '../../reports/symptoms.ts'
 import { blame, explainAt, type Incident } from './blame.ts'
 import type { IncidentCause, TrafficOutageCause } from './causes.ts'
@@ -36,7 +35,8 @@ function blockedPodCauses(incident: Incident, stages: readonly WorkloadStage[]):
   const rejected = lastStageOfType(stages, 'creation-rejected')
   if (rejected) {
     const [known] = explainAt(incident, rejected, () => ({ type: 'creation-refused', message: rejected.refusal }))
-    const fault = podFaultShownBy(symptomsIn(rejected.refusal))?.type
+    const symptoms = symptomsIn(rejected.refusal)
+    const fault = (['resource-quota', 'pod-security', 'limit-range'] as const).find((one) => symptoms.has(one))
     causes.push(known ?? blame(incident, rejected, { type: 'pods-refused', fault }))
   }
   const preempted = stages.find((stage) => stage.type === 'pod-terminated' && stage.reason === 'PreemptionByScheduler')

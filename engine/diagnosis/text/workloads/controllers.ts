@@ -131,14 +131,20 @@ export const CONTROLLER_TEXTS: CauseTexts<ControllerCause> = {
   'job-held-by-sidecar': {
     lesson: 'pods/several-containers',
     en: ({ workload, finished, running }, link) => ({
-      statement: `Container ${code(finished)} has finished, but container ${code(running)} keeps running, so ${named(workload)} does not complete.`,
+      statement:
+        finished === undefined
+          ? `The real program of container ${code(running)} runs until it is stopped, so on a real cluster the Pods of ${named(workload)} never complete.`
+          : `Container ${code(finished)} has finished, but container ${code(running)} keeps running, so ${named(workload)} does not complete.`,
       fix: changeEn(
         `Move ${code(running)} to ${code('initContainers')} with ${code('restartPolicy: Always')}, so that the kubelet stops it at the end, and delete the running Job.`,
         link,
       ),
     }),
     'zh-cn': ({ workload, finished, running }, link) => ({
-      statement: `容器 ${code(finished)} 已结束，但容器 ${code(running)} 仍在运行，因此 ${named(workload)} 无法完成。`,
+      statement:
+        finished === undefined
+          ? `容器 ${code(running)} 中的真实程序会一直运行到被停止为止，因此在真实集群中，${named(workload)} 的 Pod 永远不会完成。`
+          : `容器 ${code(finished)} 已结束，但容器 ${code(running)} 仍在运行，因此 ${named(workload)} 无法完成。`,
       fix: changeZh(
         `请把 ${code(running)} 移到 ${code('initContainers')} 并设置 ${code('restartPolicy: Always')}，让 kubelet 在最后停止它，然后删除正在运行的 Job。`,
         link,

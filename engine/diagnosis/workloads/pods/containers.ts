@@ -17,7 +17,6 @@ import {
 } from '../../readiness/container-fault.ts'
 import { loopbackListenersOf } from '../../readiness/loopback-listeners.ts'
 import { lastTerminationOf } from '../../readiness/pod-problems.ts'
-import { delayedProbeOf } from '../../readiness/workload-fault.ts'
 import { type KillReason, parseNonNumericUser } from '../../reports/container-failures.ts'
 import { containerConfigErrorReason, symptomsIn } from '../../reports/symptoms.ts'
 import { crashLink, misquotedScriptLink, nothingToDoLink, startErrorLink } from './exits.ts'
@@ -272,15 +271,14 @@ function runningInitChain(inquiry: Inquiry, subject: PodContainer): Chain | unde
 }
 
 function unreadyChain(inquiry: Inquiry, subject: PodContainer): Chain | undefined {
-  const { world, pod, container, status } = subject
+  const { pod, container, status } = subject
   const isStartingUp = container.startupProbe !== undefined && !status.started
   const type = isStartingUp ? 'startup-probe' : 'readiness-probe'
   const isYoung = secondsRunning(subject) < START_SECONDS
   if (probeWarnings(subject, type).length === 0) {
-    const delayed =
-      !isYoung && delayedProbeOf({ spec: { containers: [container] }, specPath: [] }, { pods: [pod], now: world.now })
-    if (!delayed) return complaintOf(inquiry, subject)
-    const { probe, initialDelaySeconds: seconds } = delayed.fault
+    const probe = PROBE_FIELDS[type]
+    const seconds = container[probe]?.initialDelaySeconds ?? 0
+    if (isYoung || seconds <= secondsRunning(subject)) return complaintOf(inquiry, subject)
     const cause = { type: 'probe-delayed', container: container.name, probe, seconds } as const
     return [
       containerLink(subject, cause, [probe, 'initialDelaySeconds'], [podDescriptionShows(pod, `delay=${seconds}s`)]),

@@ -79,7 +79,12 @@ function evictionChains(inquiry: Inquiry, pod: Pod, node: string): readonly Chai
   const symptoms = symptomsIn(evictionMessageOf(pod) ?? '')
   const isPressure = symptoms.has('memory-pressure') || symptoms.has('disk-pressure')
   const [ofNode = []] = isPressure ? followObject(inquiry, nodeReference(node)) : []
-  return chains.map((chain) => (rootOf(chain).object?.kind === 'Node' ? chain : [...chain, ...ofNode]))
+  const field = symptoms.has('empty-dir-limit') ? ['spec', 'volumes'] : ['spec', 'containers', 0, 'resources']
+  return chains.map((chain) => {
+    const root = rootOf(chain)
+    if (root.object?.kind === 'Node') return chain
+    return [...chain.slice(0, -1), { ...root, ...fieldInWorkload(inquiry.world, pod, field) }, ...ofNode]
+  })
 }
 
 /** For a Pod that the kubelet itself has ended. */

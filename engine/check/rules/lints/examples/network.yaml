@@ -67,7 +67,7 @@ kind: Ingress
 metadata: {name: web}
 spec:
   rules:
-  - host: shop.example # fix: host: web.example
+  - host: shop.example # fix: - host: web.example
     http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}
 ### wrong-certificate
 # The certificate is for shop.example.
@@ -230,7 +230,7 @@ metadata: {name: client, labels: {app: client}}
 spec:
   containers:
   - name: client
-    image: shop:1.0
+    image: example.com/shop:1.0
     env: [{name: WEB_URL, value: "http://web"}]
 ---
 apiVersion: v1

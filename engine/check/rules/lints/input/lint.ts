@@ -23,7 +23,7 @@ import type {
 import type { BindingObject, RoleObject } from '../../../../apiserver/rbac.ts'
 import type { LintCause } from '../../../findings/lints/lint-cause.ts'
 import type { OptionalDoubt } from '../../../model/doubt.ts'
-import type { Place } from '../../../model/finding.ts'
+import type { NamedCause, Place } from '../../../model/finding.ts'
 import type { Manifest } from '../../../model/manifest.ts'
 import type { IndexedLintInput, ReplicatedObject } from './indexed-input.ts'
 
@@ -69,6 +69,8 @@ export interface LintProblem {
   readonly message: string
   /** Replaces the default cause, which is the field and the value. */
   readonly cause?: LintCause
+  /** For a cause that the diagnosis sees only when a modelled program suffers from it. */
+  readonly rootCause?: NamedCause
   /** The key or value under the lint's `field` that the finding points at. */
   readonly value?: string | undefined
   /** Replaces the lint's `field`. */

@@ -85,6 +85,7 @@ export function missingGoverningService(manifest: Manifest, context: LintContext
   const service = `${namespaceOf(manifest)}/${jsonAtPath(manifest.object, 'spec', 'serviceName')}`
   return absentGoverningService(manifest, context).map((problem) => ({
     ...problem,
+    rootCause: { type: 'headless-service-missing', object: `Service ${service}` },
     isAdvice: problem.impact !== 'error' && !configuredServices(context.lintInput).has(service),
   }))
 }

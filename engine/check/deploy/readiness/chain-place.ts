@@ -1,0 +1,29 @@
+/** Finds the objects and the field of a diagnosis in the manifests. */
+
+import { keyFor } from '../../../api/object.ts'
+import type { World } from '../../../cluster/world.ts'
+import type { Chain, Link } from '../../../diagnosis/model/chain.ts'
+import { topWorkloadOf } from '../../../diagnosis/model/pod-owner.ts'
+import { getObject } from '../../../etcd/store.ts'
+import type { AppliedManifest } from '../../model/applied-manifest.ts'
+import type { Place } from '../../model/finding.ts'
+import { locationIn } from '../../model/identity.ts'
+import type { Manifest } from '../../model/manifest.ts'
+
+export interface InstalledManifests {
+  readonly world: World
+  readonly applied: readonly AppliedManifest[]
+}
+
+/** A Pod has the manifest of its workload. A node, a placeholder and an object that the cluster already had have none. */
+export function manifestOfLink({ world, applied }: InstalledManifests, { object }: Link): Manifest | undefined {
+  const stored = object && getObject(world.server.store, object.resource, keyFor(object.namespace, object.name))
+  const owner = stored && topWorkloadOf(world, stored)
+  return owner && applied.findLast((one) => one.object.metadata.uid === owner.metadata.uid)?.manifest
+}
+
+/** The place of the root, or else of the last link that lies in the manifests. */
+export function placeOfChain(installed: InstalledManifests, chain: Chain): Place | undefined {
+  const link = chain.findLast((one) => manifestOfLink(installed, one))
+  return link && locationIn(manifestOfLink(installed, link)!, link.field).place
+}

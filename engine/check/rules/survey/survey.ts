@@ -1,0 +1,146 @@
+/**
+ * Asks the diagnosis what is wrong in the simulated cluster, as `why` does. A root cause is added to the finding that already reports it,
+ * or else may become a finding of its own.
+ */
+
+import { diagnose } from '../../../diagnosis/diagnose.ts'
+import { type Chain, rootOf } from '../../../diagnosis/model/chain.ts'
+import type { DeployedCluster } from '../../deploy/cluster/deploy.ts'
+import type { Installation } from '../../deploy/cluster/installation.ts'
+import { type InstalledManifests, manifestOfLink, placeOfChain } from '../../deploy/readiness/chain-place.ts'
+import { ownCreatorOf, peerCreatorOf } from '../../deploy/setup/absence.ts'
+import { failedCallOf } from '../../findings/calls/failed-call.ts'
+import { diagnosedBy, namedCauseOf, statementOf } from '../../findings/cluster/diagnosed.ts'
+import { type NotWorkingCause, notWorkingRule } from '../../findings/cluster/not-working.ts'
+import { createFinding } from '../../findings/rule.ts'
+import { isKnownToExist, isListedAsAbsent, pipelineCreatorOf } from '../../load/absence/presence.ts'
+import { judgeAbsence } from '../../load/absence/verdict.ts'
+import { queriesOf } from '../../load/references/cluster-queries.ts'
+import { targetTitle } from '../../load/references/edge.ts'
+import { type Finding, placeText } from '../../model/finding.ts'
+import { locationIn, namespaceOf, titleOf } from '../../model/identity.ts'
+import { referencesOf } from '../../model/references.ts'
+import { isEnabled, lintNamed } from '../lints/lints.ts'
+import { type Reporting, reportingOf } from './reporting.ts'
+
+type Options = Installation['options']
+
+/** A client may have several calls that fail, each with its own cause. */
+function isAboutOtherCall(finding: Finding, chain: Chain): boolean {
+  const host = failedCallOf(finding)?.address.host
+  return (
+    host !== undefined &&
+    !chain.some(({ cause }) => cause.type === 'app-connection-fails' && cause.address.split(':')[0] === host)
+  )
+}
+
+/** The findings that may report the root: those at its field, those of the nearest object in the chain, or those of a user of its object. */
+function findingsAbout(
+  chain: Chain,
+  candidates: readonly Finding[],
+  observed: InstalledManifests,
+  { setup }: DeployedCluster,
+): readonly Finding[] {
+  if (candidates.length === 0) return []
+  const place = placeOfChain(observed, chain)
+  const atField = candidates.filter((one) => place && placeText(one.place) === placeText(place))
+  const { object } = namedCauseOf(rootOf(chain))
+  const users = referencesOf(setup.input).flatMap((reference) =>
+    targetTitle(reference) === object ? reference.from : [],
+  )
+  const titles = [...users, ...chain.flatMap((link) => manifestOfLink(observed, link) ?? [])].map(titleOf)
+  const ofObjects = titles.map((title) =>
+    candidates.filter((one) => one.object === title && !isAboutOtherCall(one, chain)),
+  )
+  return [...ofObjects, atField].findLast((found) => found.length > 0) ?? []
+}
+
+function withRoot(finding: Finding, chain: Chain, { addsDetail }: Reporting): Finding {
+  const root = rootOf(chain)
+  const isShown = addsDetail && !failedCallOf(finding)?.address.isSecret
+  return {
+    ...finding,
+    rootCause: namedCauseOf(root),
+    ...(isShown && { because: [statementOf(root), ...(finding.because ?? [])] }),
+  }
+}
+
+function isKnown(needed: Reporting['needs'], namespace: string, deployed: DeployedCluster, options: Options): boolean {
+  const { setup, hasInferredNodes, rejected, unvalidated } = deployed
+  switch (needed) {
+    case 'values':
+      return setup.usingPlaceholders.size === 0 && !options.standInFields?.length && !options.isEditedByPipeline
+    case 'nodes':
+      return !hasInferredNodes
+    case 'all-objects': {
+      const policies = options.namespacePolicies?.namesInNamespace('NetworkPolicy', namespace) ?? []
+      const hasOtherPolicy = policies.some((name) => !setup.input.find('NetworkPolicy', namespace, name))
+      const hasOthers = options.isIncomplete || options.neighbours || hasOtherPolicy
+      return setup.isClosed === true && !hasOthers && rejected.length + unvalidated.length === 0
+    }
+    default:
+      return needed === 'manifests'
+  }
+}
+
+/** A person or an operator may write the endpoints of a Service without a selector. Undefined if that is assumed. */
+function absentEndpointsCause(chain: Chain, { setup }: DeployedCluster, options: Options): NotWorkingCause | undefined {
+  const { namespace = '', name } = rootOf(chain).object!
+  const target = { kind: 'Endpoints', namespace, name }
+  const isInFiles = [queriesOf(setup.input), options.neighbours].some(
+    (objects) =>
+      objects?.has('Endpoints', namespace, name) || objects?.namesInNamespace('EndpointSlice', namespace).length,
+  )
+  if (isInFiles || isKnownToExist(setup, target) || pipelineCreatorOf(setup, target)) return undefined
+  const hasCreator = ['endpoints', 'endpointslices']
+    .map((resource) => ({ resource, namespace, names: [name] }))
+    .some((sought) => ownCreatorOf(setup, sought) ?? peerCreatorOf(setup, sought, options))
+  const mayBeCreated = hasCreator || options.isIncomplete === true
+  // A list of the cluster's objects seldom has Endpoints.
+  const isKnownAbsent = setup.isSelfContained === true && isListedAsAbsent(setup, target)
+  const verdict = judgeAbsence({ hasNearMiss: false, isKnownAbsent, isExpected: !mayBeCreated, mayBeCreated })
+  if (verdict === 'assumption') return undefined
+  return { ...diagnosedBy(chain), absent: { title: targetTitle(target), isAssumedToExist: verdict === 'warning' } }
+}
+
+function ownFinding(
+  chain: Chain,
+  { rules, needs }: Reporting,
+  observed: InstalledManifests,
+  deployed: DeployedCluster,
+  options: Options,
+): Finding | undefined {
+  const root = rootOf(chain)
+  const manifest = manifestOfLink(observed, root)
+  const lints = rules.flatMap((name) => lintNamed(name) ?? [])
+  const isTurnedOff = lints.some((lint) => !isEnabled(lint, options.lints ?? []))
+  if (!manifest || isTurnedOff || !isKnown(needs, namespaceOf(manifest), deployed, options)) return undefined
+  const lacksEndpoints = root.cause.type === 'service-without-selector'
+  const cause = lacksEndpoints ? absentEndpointsCause(chain, deployed, options) : diagnosedBy(chain)
+  return cause && createFinding(notWorkingRule, locationIn(manifest, root.field), cause)
+}
+
+export function withSurvey(
+  reported: readonly Finding[],
+  deployed: DeployedCluster,
+  options: Options,
+): readonly Finding[] {
+  const findings = [...reported]
+  const named = new Set(reported.map(({ rootCause }) => JSON.stringify(rootCause)))
+  const surveyed = deployed.observed.flatMap((observed) =>
+    diagnose(observed.world, { type: 'cluster' }).map((chain) => ({ chain, observed })),
+  )
+  for (const { chain, observed } of surveyed) {
+    const reporting = reportingOf(rootOf(chain).cause)
+    const key = JSON.stringify(namedCauseOf(rootOf(chain)))
+    if (!reporting || named.has(key)) continue
+    named.add(key)
+    const candidates = findings.filter(({ rule }) => reporting.rules.includes(rule))
+    const [same, ...others] = findingsAbout(chain, candidates, observed, deployed)
+    if (same && !same.rootCause && others.length === 0)
+      findings[findings.indexOf(same)] = withRoot(same, chain, reporting)
+    const own = !same && ownFinding(chain, reporting, observed, deployed, options)
+    if (own) findings.push(own)
+  }
+  return findings
+}

@@ -1,0 +1,23 @@
+/** Recognises the proxies and log shippers that run beside an application until they are stopped. A name is only a sign, so it justifies no error. */
+import type { Container, PodSpec } from '../../api/types.generated.ts'
+import { imageNameOf } from './recognize.ts'
+
+const HELPER_IMAGE =
+  /^(?:gce-proxy|cloud-?sql-proxy|alloydb-auth-proxy|pgbouncer|proxysql|haproxy|envoy|oauth2-proxy|fluentd|fluent-bit|filebeat|promtail|jaeger-agent|opentelemetry-collector(?:-contrib)?)$/
+
+/** A script may wrap the daemon and end it, and an option may make it do one task. */
+const MAY_END = /\b(?:(?:ba|a)?sh|timeout|once|version|validate|dry-run)\b|exit_on_eof/i
+
+/** Such as the endpoint `/quitquitquit` of the Cloud SQL Auth Proxy, or `SHUTDOWN` in the console of PgBouncer. */
+const STOPS_ANOTHER = /quit|shutdown/i
+
+const commandOf = ({ command = [], args = [] }: Container): string => [...command, ...args].join(' ')
+
+/** A regular container that runs such a daemon, if nothing in the Pod seems to stop it. */
+export function unstoppedHelperOf({ containers, shareProcessNamespace, hostPID }: PodSpec): Container | undefined {
+  const helpers = containers.filter((container) => HELPER_IMAGE.test(imageNameOf(container)))
+  if (helpers.length === containers.length || shareProcessNamespace || hostPID) return undefined
+  const settings = containers.flatMap((one) => [commandOf(one), ...(one.env ?? []).map(({ name }) => name)])
+  if (settings.some((text) => STOPS_ANOTHER.test(text))) return undefined
+  return helpers.find((container) => !MAY_END.test(commandOf(container)))
+}
