@@ -40,6 +40,7 @@ type OwnCauseType =
   | 'grace-period-too-short'
   | 'dns-outage'
   | 'slow-network'
+  | 'slow-dependency'
   // Delays
   | 'slow-failover'
   | 'slow-start'

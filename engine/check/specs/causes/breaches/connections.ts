@@ -113,7 +113,7 @@ function failureBreach(world: World, destination: string, results: ConnectionRes
   const sentence = failureSentence(target, failure, server)
   const subjects = [failure.pod, service, server].flatMap((object) => (object ? subjectFor(object) : []))
   const objects = [
-    ...(service ? [service] : []),
+    ...[service, server].filter((object) => object !== undefined),
     ...(failure.cause ? objectsTitled(world, [failure.cause.subject]) : []),
   ]
   const about = { sentence, subjects, objects }

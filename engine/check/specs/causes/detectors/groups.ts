@@ -10,7 +10,7 @@ import { podsOfWorkloads } from '../words/pods.ts'
 import { say } from '../words/sentences.ts'
 import { dependencyCause } from './dependencies.ts'
 import { blockedScheduleCause, exhaustedJobCause, replacedJobCause, startOrderCause } from './jobs.ts'
-import { deletedWorkloadCause, earlyReadinessCause, lossCause } from './losses.ts'
+import { deletedWorkloadCause, earlyReadinessCause, lossCause, preemptionCause } from './losses.ts'
 import {
   blockedDrainCause,
   changedConfigCause,
@@ -34,7 +34,7 @@ import {
 } from './programs.ts'
 import { autoscalersOf, brokenAutoscalerCause, foreignEndpointCause, unreadyEndpointCause } from './safeguards.ts'
 import { surplusCause } from './surplus.ts'
-import { trafficCause } from './traffic.ts'
+import { slowProbeCause, trafficCause } from './traffic.ts'
 import { autoscaledCause, unrestCause } from './unrest.ts'
 import { waitCause } from './waits.ts'
 
@@ -63,6 +63,7 @@ const violatingState: Group = ({ past, breach, hasDeadline }) => {
 /** Each needs a particular sequence of events, of which the later groups would see only the end, such as a missing Pod. */
 const chainReactions: Group = ({ past }) =>
   overloadedNodeCause(past) ??
+  preemptionCause(past) ??
   registryCause(past) ??
   exhaustedJobCause(past) ??
   replacedJobCause(past) ??
@@ -80,9 +81,11 @@ const ofSymptom: Group = ({ past, breach, spread }) => {
 }
 
 /** A probe misjudges a Pod, or the fault lies outside the Pods. More of them would fail in the same way. */
-const misjudgedHealth: Group = ({ past, breach, hasDeadline }) =>
+const misjudgedHealth: Group = ({ past, breach, hasDeadline, spread }) =>
   (hasDeadline || breach.type === 'requests' ? unrestartedHangCause(past, hasDeadline) : undefined) ??
-  (breach.type === 'surplus' ? undefined : likely(dependentProbeCause(past) ?? hastyRolloutCause(past))) ??
+  (breach.type === 'surplus'
+    ? undefined
+    : likely(dependentProbeCause(past) ?? slowProbeCause(past, spread) ?? hastyRolloutCause(past))) ??
   likely(dependencyCause(past, breach, hasDeadline))
 
 const heldBackCause = (past: Past): RunCause | undefined =>
@@ -124,7 +127,7 @@ const circumstances: Group = ({ past, breach, hasDeadline }) =>
   heldBackCause(past) ??
   replicaCountCause(past, breach) ??
   likely(
-    (breach.type === 'requests' ? untestedReleaseCause(past, breach) : undefined) ??
+    (breach.type === 'requests' ? untestedReleaseCause(past, breach.objects) : undefined) ??
       neededServerCause(past) ??
       failedCommandCause(past) ??
       (hasDeadline ? slowStartCause(past) : undefined),

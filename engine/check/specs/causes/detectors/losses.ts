@@ -222,13 +222,21 @@ function scaleDownCause({ past: { writes, world }, workload, needed }: Outage): 
   return autoscalerRangeCause(autoscaler, 'minReplicas', needed)
 }
 
-function preemptionCause({ past: { world }, last: { before, pod } }: Outage): RunCause | undefined {
+/** The last Pod that was lost was preempted, and its replacement is not ready. */
+export function preemptionCause(past: Past): RunCause | undefined {
+  const { world } = past
+  const outage = lastOutage(past, 0)
+  if (outage?.last.type !== 'preemption' || servingPods(world, [outage.workload]).length >= outage.replicas)
+    return undefined
+  const { before, pod } = outage.last
   const blamed = podField(world, pod, 'priorityClassName')
   const cause = knownCause(world, { type: 'preempted' }, blamed)
   const preemptor = allPods(before).find(
     ({ spec }) => !spec.nodeName && (spec.priority ?? 0) > (pod.spec.priority ?? 0),
   )
-  return cause && { ...cause, edits: preemptor ? [[setTo(blamed, preemptor.spec.priorityClassName)]] : [] }
+  const name = preemptor?.spec.priorityClassName
+  // Those classes are for the components of the cluster.
+  return cause && { ...cause, edits: name && !name.startsWith('system-') ? [[setTo(blamed, name)]] : [] }
 }
 
 /** The tolerations of the workload with those for the taints that evicted its Pod. */
@@ -269,8 +277,7 @@ function specificCause(outage: Outage): RunCause | undefined {
         ],
         tolerationsToStay(outage),
       )
-    case 'preemption':
-      return preemptionCause(outage)
+
     case 'memory':
       return (
         diagnosedCause(world, [last.pod]) ??
@@ -417,7 +424,7 @@ export function lossCause(past: Past, breach: Breach, hasDeadline: boolean): Run
   const { last, workload } = outage
   // A rollout that is late is meant to stop its old Pods.
   if (hasDeadline && outage.needed === 0 && last.type === 'rollout') return undefined
-  const isOwnFault = ['hang', 'probe', 'memory', 'preemption', 'pressure', 'taint'].includes(last.type)
+  const isOwnFault = ['hang', 'probe', 'memory', 'pressure', 'taint'].includes(last.type)
   // More replicas would not repair a condition that is not about their number.
   if (breach.type === 'state') return isOwnFault ? specificCause(outage) : undefined
   const cause =

@@ -1,8 +1,9 @@
 /** Finds what keeps a drain or a Pod from getting on, and what a run shows about the number and the placement of Pods. */
 
 import { keyFor, keyOf } from '../../../../api/object.ts'
+import { allContainers } from '../../../../api/pod-template.ts'
 import { matchesSelector } from '../../../../api/selector.ts'
-import type { ConfigMap, Deployment, Service } from '../../../../api/types.generated.ts'
+import type { ConfigMap, Deployment, Pod, Service } from '../../../../api/types.generated.ts'
 import { NAMESPACE_NAME_LABEL, POD_TEMPLATE_HASH_LABEL } from '../../../../api/well-known-names.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
 import { reportsReady } from '../../../../conditions/functions/objects.ts'
@@ -13,9 +14,12 @@ import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
 import { configuredWebhooks } from '../../../../diagnosis/refusals/webhooks.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { getObject, listObjects } from '../../../../etcd/store.ts'
+import { isInvalidReference, parseImage } from '../../../../images/registry/image-reference.ts'
 import { isPodActive } from '../../../../kinds/core/pod/pod-state.ts'
+import { imageOnDisk } from '../../../../node/runtime/image-store.ts'
 import { jsonEquals } from '../../../../std/json-value.ts'
 import { counted } from '../../../../std/plural.ts'
+import { getSorted } from '../../../../std/sorted.ts'
 import { isReadyReplica } from '../../../deploy/monitor/workload.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { appendTo, causeFrom, fieldOf, podField } from '../words/causes.ts'
@@ -65,17 +69,19 @@ export function blockedDrainCause(past: Past): RunCause | undefined {
   return undefined
 }
 
+/** The pull policy is to blame only if the node has the image. */
 export function registryCause(past: Past): RunCause | undefined {
   const { writes, actions } = past
   if (!actions.some(({ step }) => 'fault' in step && step.fault === 'RegistryOutage')) return undefined
   const write = writes.findLast(({ detail }) => detail.type === 'container-waiting' && detail.reason === 'ErrImagePull')
-  return (
-    write &&
-    symptomCause(past, write.world, write.object, () => ({
-      type: 'crashed-without-registry',
-      pod: keyOf(write.object),
-    }))
-  )
+  if (write?.detail.type !== 'container-waiting') return undefined
+  const { world, detail } = write
+  const pod = write.object as Pod
+  const image = parseImage(allContainers(pod).find(({ name }) => name === detail.container)?.image ?? '')
+  const machine = getSorted(world.machines, pod.spec.nodeName!)
+  if (machine && !isInvalidReference(image) && imageOnDisk(machine.images, image))
+    return symptomCause(past, world, pod, () => ({ type: 'crashed-without-registry', pod: keyOf(pod) }))
+  return undefined
 }
 
 export function overloadedNodeCause({ actions, workloads }: Past): RunCause | undefined {

@@ -1,6 +1,6 @@
 /** Finds probes that test too much, such as another server, and rollouts that nothing holds back because they test too little. */
 
-import { controllerOf } from '../../../../api/object.ts'
+import { controllerOf, type KubeObject } from '../../../../api/object.ts'
 import type { Container, Pod } from '../../../../api/types.generated.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { ruleOfContainer } from '../../../../diagnosis/outages/containers.ts'
@@ -8,9 +8,9 @@ import { pathKeyFor } from '../../../../traffic/paths.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { causeFrom, containerField, fieldOf, podField, setTo } from '../words/causes.ts'
 import { diagnosedCause } from '../words/diagnosed.ts'
-import type { Breach, Past, PastWrite } from '../words/model.ts'
+import type { Past, PastWrite } from '../words/model.ts'
 import { isOnLostNode, podsHitBy, servingPods } from '../words/pods.ts'
-import { kindAndName, nameList, paragraph, subjectFor, zh } from '../words/sentences.ts'
+import { kindAndName, nameList, paragraph, zh } from '../words/sentences.ts'
 import { knownCause } from './outages.ts'
 
 type ProbeField = 'livenessProbe' | 'readinessProbe'
@@ -84,10 +84,13 @@ export function neededServerCause(past: Past): RunCause | undefined {
 }
 
 /** A request fails at a new Pod that counts as ready. */
-export function untestedReleaseCause({ start, world, workloads }: Past, { subjects }: Breach): RunCause | undefined {
+export function untestedReleaseCause(
+  { start, world, workloads }: Past,
+  failing: readonly KubeObject[],
+): RunCause | undefined {
   const owners = servingPods(start, workloads).map((one) => controllerOf(one)?.uid)
   const pod = servingPods(world, workloads).find(
-    (one) => !owners.includes(controllerOf(one)?.uid) && subjects.some(({ key }) => key === subjectFor(one).key),
+    (one) => !owners.includes(controllerOf(one)?.uid) && failing.includes(one),
   )
   if (!pod) return undefined
   const workload = topWorkloadOf(world, pod)

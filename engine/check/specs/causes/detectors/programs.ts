@@ -19,6 +19,7 @@ import { diagnosedCause } from '../words/diagnosed.ts'
 import type { Breach, Past, PastAction } from '../words/model.ts'
 import { podsHitBy, podsOfWorkloads, servingPods } from '../words/pods.ts'
 import { kindAndName, objectList, paragraph, say, zh } from '../words/sentences.ts'
+import { symptomCause } from './outages.ts'
 
 const faultsOf = ({ actions }: Past, kind: FaultKind): readonly PastAction[] =>
   actions.filter(({ step }) => 'fault' in step && step.fault === kind)
@@ -145,13 +146,19 @@ export function leftoverCause(past: Past): RunCause | undefined {
 const LONGER_GRACE_SECONDS = [30, 120, 900]
 
 /** For requests that a stopping container has cut off. */
-export function abortedRequestsCause({ writes }: Past): RunCause | undefined {
-  const last = writes.findLast(
+export function abortedRequestsCause(past: Past): RunCause | undefined {
+  const last = past.writes.findLast(
     ({ detail, object }) =>
       detail.type === 'pod-terminated' || (detail.type === 'container-stopped' && !object.metadata.deletionTimestamp),
   )
   if (last?.detail.type !== 'pod-terminated') return undefined
   const workload = topWorkloadOf(last.before, last.object)
+  const shutdown = symptomCause(past, last.before, workload, ({ port }) => ({
+    type: 'stopped',
+    port,
+    mayNeedSidecar: true,
+  }))
+  if (shutdown?.type === 'sidecar-exits-first') return shutdown
   const grace = (last.object as Pod).spec.terminationGracePeriodSeconds ?? 0
   const setting = `terminationGracePeriodSeconds: ${grace}`
   return causeFrom(

@@ -3,17 +3,20 @@
 import { titleCode } from '../../../../diagnosis/outages/text/texts.ts'
 import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
 import type { RequestStage } from '../../../../diagnosis/outages/traffic/stages.ts'
+import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { counted } from '../../../../std/plural.ts'
 import type { Millis } from '../../../../std/time.ts'
 import type { Spread } from '../../../findings/checks/failure-spread.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
-import { causeFrom, fieldOf, likely } from '../words/causes.ts'
+import { workloadOfObject } from '../../run/pod-workload.ts'
+import { causeFrom, containerField, fieldOf, likely } from '../words/causes.ts'
 import type { Past } from '../words/model.ts'
-import { servingPods } from '../words/pods.ts'
+import { podsOfWorkloads, servingPods } from '../words/pods.ts'
 import { objectsTitled } from '../words/requests.ts'
 import { paragraph } from '../words/sentences.ts'
 import { excessLossCause } from './losses.ts'
 import { outageCause } from './outages.ts'
+import { untestedReleaseCause } from './probes.ts'
 import { abortedRequestsCause, unrestartedHangCause } from './programs.ts'
 import { brokenAutoscalerCause, idleAutoscalerCause, unmatchedBudgetCause } from './safeguards.ts'
 
@@ -45,6 +48,21 @@ function capacityCause(past: Past, stage: RequestStage | undefined): RunCause | 
     : { ...cause, enoughReplicas: enough + Math.max(0, away) }
 }
 
+/** More Pods of a server whose workers wait for another would only send that one more calls. */
+function slowDependencyCause({ world }: Past, stage: RequestStage | undefined): RunCause | undefined {
+  const awaited = stage?.load?.awaited
+  if (!awaited || awaited.subject === stage.cause.subject) return undefined
+  const [workload] = objectsTitled(world, [awaited.subject])
+  const caller = titleCode(stage.cause.subject)
+  const server = titleCode(awaited.subject)
+  return causeFrom('slow-dependency', workload && fieldOf(workload), [
+    `The workers of ${caller} wait for ${server}, which is slow, so none is left for other requests.`,
+    `Give the calls to ${server} a short timeout, or workers of their own.`,
+    `${caller}的工作线程都在等待响应缓慢的${server}，无法处理其他请求。`,
+    `为对${server}的调用设置较短的超时时间，或使用单独的工作线程。`,
+  ])
+}
+
 /** The run may show more about a cause than the diagnosis of its traffic does. */
 function incidentCause(past: Past, found: IncidentCause): RunCause | undefined {
   const { world } = past
@@ -60,9 +78,41 @@ function incidentCause(past: Past, found: IncidentCause): RunCause | undefined {
 
 export function trafficCause(past: Past, spread: Spread | undefined): RunCause | undefined {
   const stage = worstStageOf(spread, past.world.now - past.start.now)
+  // The causes of a spread are those of the whole run, whose worst part may come after the violation.
+  if (!stage && worstStageOf(spread, Number.POSITIVE_INFINITY)) return undefined
+  const { reason, subject = '' } = stage?.cause ?? {}
   return (
     spread?.causes.map((found) => incidentCause(past, found)).find(Boolean) ??
-    (stage?.cause.reason === 'aborted' ? likely(abortedRequestsCause(past)) : undefined) ??
+    (reason === 'aborted' ? likely(abortedRequestsCause(past)) : undefined) ??
+    (reason === 'status'
+      ? likely(untestedReleaseCause(past, servingPods(past.world, objectsTitled(past.world, [subject]))))
+      : undefined) ??
+    slowDependencyCause(past, stage) ??
     capacityCause(past, stage)
+  )
+}
+
+const LONG_TIMEOUT_SECONDS = 10
+
+/** Only the traffic shows why a probe failed in a container that had started well. */
+export function slowProbeCause({ start, world, workloads }: Past, spread: Spread | undefined): RunCause | undefined {
+  const stage = spread?.stages.find(({ type, at }) => type === 'probe-failed' && at <= world.now - start.now)
+  if (stage?.type !== 'probe-failed' || !stage.cause) return undefined
+  const pod = podsOfWorkloads(world, workloads).find((one) => workloadOfObject(world, one) === stage.workload)
+  const container = pod?.spec.containers.find(({ name }) => name === (stage.container ?? name))
+  if (!pod || !container) return undefined
+  const dependent = spread?.causes.find(({ cause }) => cause.type === 'probe-calls-dependency')
+  if (dependent || stage.cause.via?.length || stage.cause.reason !== 'slow-server') return outageCause(world, dependent)
+  const probe = `${stage.probe}Probe`
+  return causeFrom(
+    'probe-times-out',
+    containerField(world, pod, container, probe, 'timeoutSeconds'),
+    [
+      `${titleCode(stage.workload)} has become slow to answer its ${code(probe)}, which then times out.`,
+      'Raise `timeoutSeconds`, or point the probe at a path that answers at once.',
+      `${titleCode(stage.workload)}对${code(probe)}的应答变慢，探针因此超时。`,
+      '调大`timeoutSeconds`，或让探针访问能立即应答的路径。',
+    ],
+    LONG_TIMEOUT_SECONDS,
   )
 }

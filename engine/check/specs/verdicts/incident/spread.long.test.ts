@@ -75,7 +75,10 @@ test('a rollout, the loss of the only node and the evictions are separate stages
     await pinnedReportOf(
       'node-loss',
       { nodes: '[{count: 3}]', steps },
-      serverYaml('web', { pod: 'nodeSelector: {kubernetes.io/hostname: node-1}' }),
+      serverYaml('web', {
+        pod: 'nodeSelector: {kubernetes.io/hostname: node-1}',
+        container: 'lifecycle: {preStop: {sleep: {seconds: 5}}}',
+      }),
     ),
   ).toMatch(
     /2 Pods .* in a rollout.*on node-1, which became NotReady. It had no Pod elsewhere.*2 Pods .* NoExecute taint.*the nodeSelector allows no other node/s,
