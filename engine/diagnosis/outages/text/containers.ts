@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../../std/duration.ts'
 import type { EarlyShutdown } from '../causes.ts'
-import type { Naming, OutageText, OutageTexts } from './outage-text.ts'
+import { type Naming, type OutageText, outageTexts } from './outage-text.ts'
 
 function earlyShutdownText(
   { container, ingress, preStop }: EarlyShutdown,
@@ -36,7 +36,7 @@ function earlyShutdownText(
   }
 }
 
-export const CONTAINER_TEXTS = {
+export const CONTAINER_TEXTS = outageTexts({
   'early-shutdown': earlyShutdownText,
   'sidecar-exits-first': ({ sidecar, container }, { workload, of, quote }) => ({
     reason: `container ${quote(sidecar)}${of} stops on SIGTERM while container ${quote(container)} still receives requests that need it`,
@@ -132,4 +132,4 @@ export const CONTAINER_TEXTS = {
       '让探针访问只检测容器自身的路径。',
     ],
   }),
-} satisfies OutageTexts
+})

@@ -1,8 +1,6 @@
-/** The texts of the causes that lie in the scale and the resources of a workload, and in how its requests arrive. */
+import { its, outageTexts } from './outage-text.ts'
 
-import { its, type OutageTexts } from './outage-text.ts'
-
-export const LOAD_TEXTS = {
+export const LOAD_TEXTS = outageTexts({
   'replicas-reset': ({ autoscaler, declared }, { workload, of, quote }) => ({
     reason: `\`spec.replicas\`${of} is set although HorizontalPodAutoscaler ${quote(String(autoscaler))} (HPA) manages the scale`,
     result: `, so every apply resets the replicas to ${declared}, whatever the load`,
@@ -126,4 +124,4 @@ export const LOAD_TEXTS = {
       '缩短服务器的队列，让它立即拒绝多余的请求，或减少重试。',
     ],
   }),
-} satisfies OutageTexts
+})

@@ -28,12 +28,17 @@ export interface OutageText {
   readonly chinese: readonly [statement: string, fix: string]
 }
 
-export type OutageTexts = {
+type OutageTexts = {
   readonly [Type in AnyOutageCause['type']]?: (
     cause: AnyOutageCause & { readonly type: Type },
     naming: Naming,
   ) => OutageText
 }
+
+export type Describe = (cause: never, naming: Naming) => OutageText
+
+/** Checks each entry against its own cause, and keeps only the keys in the type. */
+export const outageTexts = <Table extends OutageTexts>(table: Table): Record<keyof Table, Describe> => table as never
 
 /** `its Pods`, or `the Pods of web`. */
 export const its = (noun: string, of: Naming['of']): string => (of ? `the ${noun}${of}` : `its ${noun}`)

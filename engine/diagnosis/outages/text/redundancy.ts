@@ -8,7 +8,7 @@ import {
   type StrictBudget,
   TOPOLOGY_KEY_OF_DOMAIN,
 } from '../causes.ts'
-import type { Naming, OutageText, OutageTexts } from './outage-text.ts'
+import { type Naming, type OutageText, outageTexts } from './outage-text.ts'
 
 export const IN_ONE_DOMAIN: Readonly<Record<DomainType, string>> = { node: 'on one node', zone: 'in one zone' }
 
@@ -78,7 +78,7 @@ function strictBudgetFix({ field, value, currentHealthy, expectedPods }: StrictB
   return [`Set \`maxUnavailable: 1\` in the PodDisruptionBudget${alternative}.`, chinese]
 }
 
-export const REDUNDANCY_TEXTS = {
+export const REDUNDANCY_TEXTS = outageTexts({
   'single-replica'({ autoscaler, declaresReplicas, hasExclusiveVolume }, { workload, who, quote }) {
     const field = autoscaler ? `\`minReplicas\` of HorizontalPodAutoscaler ${quote(autoscaler)}` : '`spec.replicas`'
     const setting = ` (${field} ${autoscaler || declaresReplicas ? 'is' : 'defaults to'} 1)`
@@ -179,4 +179,4 @@ export const REDUNDANCY_TEXTS = {
     fix: 'Find in the timeline why the remaining Pods stop being ready, and limit how many are replaced at once.',
     chinese: [`${workload}的所有副本同时不可用。`, '在时间线中查找其余Pod不再就绪的原因，并限制同时替换的数量。'],
   }),
-} satisfies OutageTexts
+})

@@ -1,7 +1,7 @@
 /** The texts of the causes for which a workload does not get its new Pods. */
 
 import type { MaxUnavailable, SchedulingObstacle } from '../causes.ts'
-import { its, type OutageText, type OutageTexts } from './outage-text.ts'
+import { its, type OutageText, outageTexts } from './outage-text.ts'
 import { maxUnavailableText } from './redundancy.ts'
 
 const NO_SURGE_FIX = 'Set `maxUnavailable: 1` in `spec.strategy.rollingUpdate`, so that an old Pod makes room first'
@@ -54,7 +54,7 @@ const ADMISSION_POLICIES: ReadonlyMap<string | undefined, string> = new Map([
   ['pod-security', 'Pod Security Standard'],
 ])
 
-export const REPLACEMENT_TEXTS = {
+export const REPLACEMENT_TEXTS = outageTexts({
   'quota-exceeded': ({ quota, surge }, { workload, of, quote }) => ({
     reason: `ResourceQuota ${quote(quota)} has no room for ${surge ? 'the surge Pod (`maxSurge`)' : 'a new Pod'}${of}`,
     result: oldPodsStay(surge),
@@ -136,4 +136,4 @@ export const REPLACEMENT_TEXTS = {
     fix: 'Check what a new Pod needs that only the first Pods found.',
     chinese: [`${workload}最初的Pod就绪了，替代它们的Pod却没有。`, '检查新Pod缺少了哪些最初的Pod具备的条件。'],
   }),
-} satisfies OutageTexts
+})

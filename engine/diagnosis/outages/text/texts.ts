@@ -6,16 +6,18 @@ import { referenceOfTitle } from '../titles.ts'
 import type { IncidentCause } from '../traffic/causes.ts'
 import { CONTAINER_TEXTS } from './containers.ts'
 import { LOAD_TEXTS } from './load.ts'
-import type { AnyOutageCause, Naming, OutageText, OutageTexts } from './outage-text.ts'
+import type { AnyOutageCause, Describe, Naming, OutageText } from './outage-text.ts'
 import { REDUNDANCY_TEXTS } from './redundancy.ts'
 import { REPLACEMENT_TEXTS } from './replacements.ts'
 
-const TEXTS: Required<OutageTexts> = { ...CONTAINER_TEXTS, ...REDUNDANCY_TEXTS, ...REPLACEMENT_TEXTS, ...LOAD_TEXTS }
-
-function textOf(cause: AnyOutageCause, naming: Naming): OutageText {
-  const describe: (cause: never, naming: Naming) => OutageText = TEXTS[cause.type]
-  return describe(cause as never, naming)
+const TEXTS: Readonly<Record<AnyOutageCause['type'], Describe>> = {
+  ...CONTAINER_TEXTS,
+  ...REDUNDANCY_TEXTS,
+  ...REPLACEMENT_TEXTS,
+  ...LOAD_TEXTS,
 }
+
+const textOf = (cause: AnyOutageCause, naming: Naming): OutageText => TEXTS[cause.type](cause as never, naming)
 
 /** ``Deployment `web` `` */
 export function titleCode(title: string): string {
