@@ -32,7 +32,7 @@ test.each([
   const spec = { cluster: 'one-node', manifests: ['app.yaml'], expect: [expectation] }
   const { expectations, findings } = runCheck(checkOptionsFor(spec, [], { 'app.yaml': APP }))
   expect(expectations[0].violations.map(({ title, line }) => `${title} ${line}`)).toEqual(expected)
-  expect(findings.at(-1).because.filter((line) => line.includes('app.yaml:'))).toHaveLength(2)
+  expect(findings.at(-1).because.filter((line) => line.startsWith('  app.yaml:'))).toHaveLength(2)
 })
 
 test('every client that gets through is named', () => {
