@@ -6,6 +6,12 @@ const SENTENCES: Patterns = {
   'kubefold: {*}': 'kubefold：{}',
   '{}:{n}: {*}': '{}:{}: {}',
   'Fix: {.}': '修复：{}',
+  'Suggestion (not tried): {.}': '建议（未经验证）：{}',
+  'Cause: {.}': '原因：{}',
+  'Cause at {}: {.}': '原因（{}）：{}',
+  'Likely cause: {.}': '可能的原因：{}',
+  'Likely cause at {}: {.}': '可能的原因（{}）：{}',
+  'No cause was found for this violation.': '没有找到这次违反的原因。',
   'Because: {}': '理由：{}',
   'Note: {.}': '注意：{}',
   '{n} object(s) applied; {*}.': '已应用{}个对象，{}。',
@@ -165,6 +171,18 @@ const PHRASES: Patterns = {
   'error: Check {}: expectation {}is broken: {}': '错误：Check {}的期望{}被打破：{}',
   'warning: {}: container {} uses the mutable tag {}, because image {} has no tag {}':
     '警告：{}的容器{}使用了可变标签{}，因为镜像{}没有写标签{}',
+  'Container {} of {} has no `preStop` hook, so it exits on SIGTERM while a proxy still sends it requests.':
+    '{2}的容器{1}没有 `preStop` 钩子，收到 SIGTERM 就会退出，而此时代理仍在向它发送请求。',
+  '{} has {n} replicas, and loses {n} of them before a replacement is ready.':
+    '{}有{}个副本，在替代的 Pod 就绪之前就失去了其中{}个。',
+  'After the fault, {} does not know that it has already created a {}, and creates another one under a new name.':
+    '故障之后，{}不知道自己已经创建过{}，又用新名字创建了一个。',
+  'Derive the name of the {} from its purpose, so that the API server refuses a second one.':
+    '根据用途生成固定的{}名称，这样 API 服务器会拒绝重复创建。',
+  '{}: give container {} a preStop sleep of {} ({}).': '{}：让容器{}在 preStop 中休眠{}（{}）。',
+  '{}: run {n} replicas.': '{}：运行{}个副本。',
+  'With this change, the same run violates no expectation.': '这样修改后，同一次运行不再违反任何期望。',
+  'The sleep action needs Kubernetes 1.30 or later.': 'sleep 动作需要 Kubernetes 1.30 或更高版本。',
   'Pin a version or a digest.': '请固定版本或摘要。',
   'all ready': '全部就绪',
   '{n} not ready': '{}个未就绪',

@@ -26,7 +26,7 @@ export const remedyOfChange = (change: ObjectChange): RemedyName | undefined =>
 /** With a higher value of these, more Pods run, or they get more time. */
 const SAFE_TO_RAISE = ['minReplicas', 'minAvailable', 'minReadySeconds', 'terminationGracePeriodSeconds', 'maxSurge']
 
-/** Whether the change is known to widen no access and to weaken no safeguard. Any other one is the owner's decision. */
+/** Whether the change is known to be harmless. Even narrower access is not, because it may lock out clients that the Check does not name. */
 export function isSafeToWrite(change: ObjectChange): boolean {
   if (change.type === 'add') return change.object.kind === 'PodDisruptionBudget'
   const { target, path, value } = change
@@ -42,6 +42,9 @@ export function isSafeToWrite(change: ObjectChange): boolean {
     case 'publishNotReadyAddresses':
       // The members of a clustered program find one another through a headless Service before they are ready.
       return !value && jsonAtPath(target.object, 'spec', 'clusterIP') !== 'None'
+    case 'privileged':
+    case 'allowPrivilegeEscalation':
+      return value === false
     case 'targetPort':
       return true
     case 'whenUnsatisfiable':

@@ -68,3 +68,12 @@ test('each of two independent mistakes has its tried fix, and the search combine
   expect((await textOf(files)).match(/Fix: .*this expectation holds/g)).toHaveLength(2)
   expect((await search(files)).names).toEqual(['edit', 'edit'])
 })
+
+test('a wrong targetPort of a release is corrected', async () => {
+  const next = WEB.replace('replicas: 2', 'replicas: 3').replace(
+    /ports: \[\{port: 80[^}]*/,
+    'ports: [{port: 80, targetPort: 8080',
+  )
+  const files = filesOf({ steps: [{ run: 'kubectl apply -f next/web.yaml' }] }, WEB, { 'next/web.yaml': next })
+  expect(await textOf(files)).toMatch(/Fix: Set .*targetPort: 80`/)
+})

@@ -5,7 +5,7 @@ import { jsonAtPath, jsonMapAt } from '../../../std/json-value.ts'
 import { type CheckBrokenCause, type LocatedCause, rootCauseOfRun } from '../../findings/checks/check-broken.ts'
 import { isSafeToWrite, remedyOfChange, remedyOfField } from '../../fixes/remedies/edit-rules.ts'
 import type { Lead } from '../../fixes/remedies/lead.ts'
-import { autoscalerOf, minReplicasOf } from '../../fixes/remedies/related-objects.ts'
+import { autoscalerOf, budgetsOf, minReplicasOf } from '../../fixes/remedies/related-objects.ts'
 import { type RemedySettings, type Target, type TypedRemedy, titleOfTarget } from '../../fixes/remedies/remedy.ts'
 import { spreadLeads } from '../../fixes/remedies/spread-leads.ts'
 import { remedyNamesFor } from '../../fixes/remedies/treatments.ts'
@@ -81,11 +81,14 @@ function editLeads(request: LeadRequest, targets: readonly Target[]): readonly L
   })
 }
 
-function blamedFieldLeads(root: LocatedCause): readonly Lead[] {
+function blamedFieldLeads(root: LocatedCause, targets: readonly Target[]): readonly Lead[] {
+  const blamed = rootCauseOfRun(root).object!
+  const guarded = targets.filter((target) => budgetsOf(target).some(({ manifest }) => titleOf(manifest) === blamed))
+  if (guarded.length > 0) return [{ workloads: guarded.map(titleOfTarget), remedies: ['budget'] }]
   const remedy = root.object && remedyOfField(root.object.kind, root.field)
   if (!remedy && !root.enoughReplicas) return []
   const adjustments = root.enoughReplicas ? [{ type: 'replicas', pods: root.enoughReplicas } as const] : []
-  return [{ workloads: [rootCauseOfRun(root).object!], adjustments, remedies: [remedy ?? 'replicas'] }]
+  return [{ workloads: [blamed], adjustments, remedies: [remedy ?? 'replicas'] }]
 }
 
 /** The remedies that keep a Pod ready often work only together. A workload that had no Pod left may need them whatever took it. */
@@ -105,7 +108,7 @@ export function leadsOf(request: LeadRequest, targets: readonly Target[]): reado
   const { root, spread } = request.cause
   const treating = root.outage
     ? spreadLeads({ stages: spread?.stages ?? [], causes: [root.outage] }, targets)
-    : blamedFieldLeads(root)
+    : blamedFieldLeads(root, targets)
   const offered = [...editLeads(request, targets).slice(0, MAX_EDIT_SETS), ...treating]
   // A supporting lead must not come first, or its failure would count against the cure of the cause.
   const own = offered.length > 0 || spread ? offered : [{}]
