@@ -107,3 +107,5 @@ export function textOfUtf8(bytes: ArrayLike<number>): string {
 
 /** Like Go, it ignores line breaks, which kustomize puts into the data of a Secret. */
 export const textOfBase64 = (text: string): string => textOfUtf8(decodeBase64(text.replace(/[\r\n]/g, '')))
+
+export const isBase64 = (text: string): boolean => text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text)

@@ -6,6 +6,7 @@ import { publishedPort, servicesOnLocalPort } from '../../../engine/cluster/publ
 import { forwardedPorts } from '../../../engine/cluster/terminal/port-forward.ts'
 import { storeOf, type World } from '../../../engine/cluster/world.ts'
 import { INGRESSES } from '../../../engine/controllers/ingress/ingress-class.ts'
+import { roamingHostPathOf } from '../../../engine/diagnosis/gaps/notes.ts'
 import { getObject, listObjects, type Store } from '../../../engine/etcd/store.ts'
 import { type Bilingual, bilingual, joinBilingual } from '../../../engine/std/bilingual.ts'
 import type { EnteredCommand } from './command-reader.ts'
@@ -189,20 +190,13 @@ function unboundVolumeNotes(store: Store): readonly Bilingual[] {
     )
 }
 
-/** A tutorial for a cluster with one node expects every Pod to see the same directory. A DaemonSet means each node's own. */
+/** A tutorial for a cluster with one node expects every Pod to see the same directory. */
 function hostPathNotes(store: Store): readonly Bilingual[] {
   const [first, ...others] = listObjects(store, 'nodes')
     .filter(({ spec }) => !spec?.unschedulable)
     .map(({ metadata }) => metadata.name)
-  const isInVolume = listObjects(store, 'persistentvolumes').some(({ spec }) => spec.hostPath && !spec.nodeAffinity)
-  const isInPod = listObjects(store, 'pods').some(
-    ({ metadata, spec }) =>
-      !/^(?:kube-|local-path-)/.test(metadata.namespace ?? '') &&
-      !metadata.ownerReferences?.some(({ kind }) => kind === 'DaemonSet') &&
-      !spec.nodeSelector &&
-      spec.volumes?.some(({ hostPath }) => hostPath),
-  )
-  if (others.length === 0 || !(isInVolume || isInPod)) return []
+  const objects = [...listObjects(store, 'persistentvolumes'), ...listObjects(store, 'pods')]
+  if (others.length === 0 || !objects.some(roamingHostPathOf)) return []
   return [
     joinBilingual(
       bilingual(

@@ -2,7 +2,6 @@
 
 import type { Ingress, IngressClass, StorageClass } from '../../../engine/api/types.generated.ts'
 import { HOSTNAME_LABEL, INGRESS_CLASS_ANNOTATION, NO_PROVISIONER } from '../../../engine/api/well-known-names.ts'
-import { isPublicHost } from '../../../engine/cluster/internet.ts'
 import { hasUnenforcedPolicies } from '../../../engine/cluster/policy-agents.ts'
 import { addOnLocation, PATCH_METRICS_SERVER } from '../../../engine/cluster/presets/add-ons.ts'
 import { START_LAPTOP } from '../../../engine/cluster/presets/how-to-start.ts'
@@ -14,10 +13,9 @@ import {
   NGINX_CONTROLLER,
   OWN_CONTROLLER,
 } from '../../../engine/controllers/ingress/ingress-class.ts'
+import { notesAbout } from '../../../engine/diagnosis/gaps/notes.ts'
 import { getObject, listObjects, type Store } from '../../../engine/etcd/store.ts'
-import { normalizePath } from '../../../engine/images/file-tree.ts'
 import { storageClassNameOf } from '../../../engine/kinds/core/persistentvolume/storage-class.ts'
-import { standardPathType } from '../../../engine/node/host/standard-paths.ts'
 import { type Bilingual, bilingual, joinBilingual } from '../../../engine/std/bilingual.ts'
 import { type JsonValue, jsonAtPath } from '../../../engine/std/json-value.ts'
 import { noticeQuotedIn, noticeSummary } from '../../../engine/std/notice.ts'
@@ -102,17 +100,6 @@ const NO_LOAD_BALANCER = bilingual(
 const loadBalancerNotes: NoteSource = (store, { cloud }) =>
   !cloud && listObjects(store, 'services').some(({ spec }) => spec.type === 'LoadBalancer') ? [NO_LOAD_BALANCER] : []
 
-const externalNameNotes: NoteSource = (store) =>
-  listObjects(store, 'services')
-    .map(({ spec }) => spec.externalName?.replace(/\.$/, '') ?? '')
-    .filter(isPublicHost)
-    .map((name) =>
-      bilingual(
-        `kubefold does not model the internet, so no public DNS server resolves the ExternalName ${name}.`,
-        `kubefold 没有模拟互联网，因此没有公共 DNS 服务器来解析 ExternalName ${name}。`,
-      ),
-    )
-
 /** A manifest of a tutorial often names one of its author's nodes. */
 const nodeNameNotes: NoteSource = (store, { machines }) =>
   listObjects(store, 'pods')
@@ -122,20 +109,6 @@ const nodeNameNotes: NoteSource = (store, { machines }) =>
       bilingual(
         `kubefold does not model a node named ${name} in this preset. "kubectl get nodes" lists the names.`,
         `这个预设中没有名为 ${name} 的节点。"kubectl get nodes" 会列出节点名称。`,
-      ),
-    )
-
-/** Add-ons also mount such paths, but their models do not read them. */
-const emptyHostPathNotes: NoteSource = (store) =>
-  listObjects(store, 'pods')
-    .filter(({ metadata }) => !metadata.namespace?.startsWith('kube-'))
-    .flatMap(({ spec }) => spec.volumes ?? [])
-    .flatMap(({ hostPath }) => hostPath ?? [])
-    .filter(({ path, type }) => type === 'Socket' || standardPathType(normalizePath(path)))
-    .map(({ path }) =>
-      bilingual(
-        `kubefold does not model the contents of the hostPath ${path}.`,
-        `kubefold 没有模拟 hostPath ${path} 中的内容。`,
       ),
     )
 
@@ -228,21 +201,10 @@ const operatorNotes: NoteSource = (store) =>
       ),
     )
 
-/** Labels and annotations that ask a third-party controller or webhook to act. */
-const THIRD_PARTY_KEY =
-  /^istio-injection$|(?:^|\.)(?:istio\.io|linkerd\.io|cert-manager\.io|hashicorp\.com|dapr\.io|stakater\.com|opentelemetry\.io|external-dns\.alpha\.kubernetes\.io)\//
-
-const annotationNotes: NoteSource = (store) =>
+const settingNotes: NoteSource = (store) =>
   ['namespaces', 'pods', 'services', 'deployments.apps', INGRESSES]
     .flatMap((resource) => listObjects(store, resource))
-    .flatMap(({ metadata }) => Object.keys({ ...metadata.labels, ...metadata.annotations }))
-    .filter((key) => THIRD_PARTY_KEY.test(key))
-    .map((key) =>
-      bilingual(
-        `kubefold does not model the software that acts on the label or annotation ${key}.`,
-        `kubefold 没有模拟处理标签或注解 ${key} 的软件。`,
-      ),
-    )
+    .flatMap(notesAbout)
 
 /** Failed pulls and starts have the reason `Failed`, and their own notes. kubectl has already warned about a Pod's fields. */
 const eventNotes: NoteSource = (store, { machines }) =>
@@ -261,15 +223,13 @@ const SOURCES: readonly NoteSource[] = [
   claimNotes,
   laptopObjectNotes,
   loadBalancerNotes,
-  externalNameNotes,
   nodeNameNotes,
-  emptyHostPathNotes,
   ingressNotes,
   gatewayNotes,
   autoscalerNotes,
   policyNotes,
   operatorNotes,
-  annotationNotes,
+  settingNotes,
   eventNotes,
 ]
 

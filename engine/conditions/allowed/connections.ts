@@ -2,8 +2,8 @@
 
 import type { Pod } from '../../api/types.generated.ts'
 import { storeOf } from '../../cluster/world.ts'
-import { declaredPorts } from '../../diagnosis/requests/pods.ts'
 import { getObject } from '../../etcd/store.ts'
+import { declaredPorts } from '../../links/pod-ports.ts'
 import { memoize } from '../../std/cache.ts'
 import { distinctBy, unique } from '../../std/lists.ts'
 import { type End, podEnds } from '../connections/ends.ts'

@@ -15,9 +15,10 @@ import {
 } from '../../cluster/traffic/routes/host-names.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { hasSelector } from '../../diagnosis/requests/endpoints.ts'
-import { activePods, declaredPorts, listeningPorts, podWithAddress } from '../../diagnosis/requests/pods.ts'
+import { activePods, listeningPorts, podWithAddress } from '../../diagnosis/requests/pods.ts'
 import { ANY_POD_ADDRESS } from '../../diagnosis/requests/policies/denials.ts'
 import { listObjects } from '../../etcd/store.ts'
+import { declaredPorts } from '../../links/pod-ports.ts'
 import { arePortsGuessed } from '../../node/programs/guessed-ports.ts'
 import { type Destination, isExternalHost } from './connections.ts'
 

@@ -5,6 +5,7 @@ import { ancestors, type FileTree, isFileError, mountFor } from '../../images/fi
 import { SQL_SERVERS } from '../../images/sql/products.ts'
 import { DATA_FILE, type ServerState } from '../../images/sql/server.ts'
 import { tryObject } from '../../std/foreign-data.ts'
+import { isWithin } from '../../std/paths.ts'
 import type { Link } from '../model/chain.ts'
 import { containerField, filesOf, type Program, podSpecShows } from './program.ts'
 import { sqlStateOf } from './servers.ts'
@@ -46,7 +47,9 @@ export function dataDirectoryCause(program: Program): Link | undefined {
   const product = SQL_SERVERS.get(program.mainProcess.program)!
   const directory = (new Map(program.mainProcess.environment).get('PGDATA') ?? product.directory).replace(/\/+$/, '')
   const volumes = mountedVolumes(program)
-  const claim = volumes.find(({ volume }) => volume?.persistentVolumeClaim)
+  const claim =
+    volumes.find(({ volume }) => volume?.persistentVolumeClaim) ??
+    volumes.find(({ volume, path }) => volume?.hostPath && isWithin(directory, path))
   const mounted = volumeAt(volumes, directory)
   // A VOLUME of the image can hide a part of a mounted volume.
   if (mounted && mountFor(filesOf(program).mounts, directory).at === mounted.path)

@@ -86,7 +86,7 @@ function isMeantFor({ source, keys, mount, volume, path: mountPath }: MountedVol
   return isMisspelling(mountPath, directory) || directory.split('/').includes(mount.name)
 }
 
-function missingFileCause(program: Program, path: string, mounted: MountedVolume | undefined): Link | undefined {
+export function missingFileCause(program: Program, path: string, mounted: MountedVolume | undefined): Link | undefined {
   const container = program.container.name
   if (fileSettings(program).some(({ name }) => name === path)) return undefined
   const meant = mountedVolumes(program).find((other) => other.index !== mounted?.index && isMeantFor(other, path))

@@ -1,11 +1,12 @@
 /** A value does not reach a program as its author meant it. The checker's lints find the same in files. No value leaves this file. */
 
 import { exactSettingKind } from '../../links/values/setting-names.ts'
+import { mayBeInterpreted, writtenCommand } from '../../links/values/shell.ts'
 import { QUOTED, strayWhitespaceOf } from '../../links/values/stray-characters.ts'
 import { kubeletReferencesIn, looksLikeVariable, shellReferencesIn } from '../../links/values/variable-references.ts'
 import { similarName } from '../../std/similar-name.ts'
 import type { Link } from '../model/chain.ts'
-import { commandLineOf, containerField, type Program, podSpecShows, variablesOf } from './program.ts'
+import { containerField, type Program, podSpecShows, variablesOf } from './program.ts'
 import { isSecret, type Setting, variableSettings } from './settings.ts'
 
 /** Kubernetes expands only `$(NAME)`. A shell expands the other forms in a script, but not in the value of a variable. */
@@ -58,12 +59,31 @@ export function miswrittenVariable(program: Program, setting: Setting): Link | u
   )
 }
 
+/** In a command that no shell reads, neither `$NAME` nor an undefined `$(NAME)` is replaced. */
+function miswrittenCommand(program: Program, words: readonly string[] = []): Link | undefined {
+  if (!program.mainProcess || mayBeInterpreted(writtenCommand(words, true))) return undefined
+  const names = [...variablesOf(program).keys()]
+  const line = words.join(' ')
+  const missing = kubeletReferencesIn(line).find(({ name }) => !names.includes(name) && similarName(name, names))?.name
+  if (!missing) return shellReference(program, line)
+  return {
+    cause: {
+      type: 'observed-undefined-reference',
+      container: program.container.name,
+      missing,
+      similar: similarName(missing, names),
+    },
+    ...containerField(program),
+    evidence: [podSpecShows(program, `$(${missing})`)],
+  }
+}
+
 export function miswrittenValues(program: Program): readonly Link[] {
-  const commandLine = commandLineOf(program)
-  const hasScript = /(?:^| )-\w*c\w* /.test(commandLine)
+  const { command = [], args = [], startupProbe, readinessProbe, livenessProbe } = program.container
   return [
     ...variableSettings(program).map((setting) => miswrittenVariable(program, setting)),
-    hasScript ? undefined : shellReference(program, commandLine),
+    miswrittenCommand(program, [...command, ...args]),
+    ...[startupProbe, readinessProbe, livenessProbe].map((probe) => miswrittenCommand(program, probe?.exec?.command)),
   ].filter((link) => link !== undefined)
 }
 

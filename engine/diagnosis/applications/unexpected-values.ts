@@ -5,8 +5,6 @@ import { byteLength } from '../../std/byte-length.ts'
 import { timestamp } from '../../std/time.ts'
 import type { Link } from '../model/chain.ts'
 import { describeShows } from '../model/evidence.ts'
-import { unknownSubPaths } from './files.ts'
-import { miswrittenValues } from './miswritten-values.ts'
 import { containerField, filesOf, type Program, podReference, podSpecShows, variablesOf } from './program.ts'
 import { dataSource, fileSettings, isSecret, mountedVolumes, variableSettings } from './settings.ts'
 import { outdatedVariableCause } from './variables.ts'
@@ -64,8 +62,4 @@ export const outdatedVariables = (program: Program): readonly Link[] =>
   variableSettings(program).flatMap((setting) => outdatedVariableCause(program, setting) ?? [])
 
 export const configurationObservations = (program: Program): readonly Link[] =>
-  program.mainProcess
-    ? [outdatedVariables, addedVariables, changedFiles, finalNewlines, miswrittenValues, unknownSubPaths].flatMap(
-        (find) => find(program),
-      )
-    : []
+  program.mainProcess ? [outdatedVariables, addedVariables, changedFiles].flatMap((find) => find(program)) : []

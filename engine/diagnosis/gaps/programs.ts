@@ -68,11 +68,11 @@ export function standInGap(subject: PodContainer, port?: number): Link | undefin
 }
 
 /** The model ignores a setting that may decide where the real program listens, or what it answers. */
-function ignoredSettingGap(subject: PodContainer): Link | undefined {
+export function ignoredSettingGap(subject: PodContainer, about = /port\b/i): Link | undefined {
   const name = imageContentOf(subject)?.repository.split('/').at(-1) ?? ''
   const silent = ignoredSetting(name, subject.container)?.en
   const logged = noticesOf(subject).map(noticeSummary)
-  const notice = silent ? `kubefold does not model ${silent}` : logged.find((one) => /port\b/i.test(one))
+  const notice = silent ? `kubefold does not model ${silent}` : logged.find((one) => about.test(one))
   if (!notice || revealsSecret(subject, notice)) return undefined
   return {
     cause: { type: 'gap-reported', notice, container: subject.container.name },
@@ -117,7 +117,7 @@ function imageUserGap(subject: PodContainer): Link | undefined {
 }
 
 /** The causes that are concluded from what the program did. The others follow from the Pod's spec or from other objects. */
-const OBSERVED: readonly Cause['type'][] = [
+export const CONCLUDED_FROM_BEHAVIOUR: readonly Cause['type'][] = [
   'container-crashes',
   'container-has-nothing-to-do',
   'container-hook-failed',
@@ -140,7 +140,7 @@ export function withProgramGap(subject: PodContainer, chain: Chain): Chain {
   const { cause } = rootOf(chain)
   const ofUser = cause.type === 'container-runs-as-root' && imageUserGap(subject)
   if (ofUser) return [...chain.slice(0, -1), ofUser]
-  if (!OBSERVED.includes(cause.type)) return chain
+  if (!CONCLUDED_FROM_BEHAVIOUR.includes(cause.type)) return chain
   const port = 'port' in cause && 'probe' in cause ? Number(cause.port) : undefined
   const gap =
     standInGap(subject, port) ?? reportedGap(subject) ?? ('probe' in cause ? ignoredSettingGap(subject) : undefined)

@@ -1,8 +1,9 @@
 /** What `why` points out when nothing is faulty. Surveys, graders and the map never ask for it. */
 
 import { isDeleting, type KubeObject } from '../../api/object.ts'
-import type { Pod } from '../../api/types.generated.ts'
+import type { Ingress, Pod, Service } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
+import { INGRESSES } from '../../controllers/ingress/ingress-class.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { distinctBy } from '../../std/lists.ts'
 import { runningPrograms } from '../applications/program.ts'
@@ -13,21 +14,29 @@ import { unchangedWorkloadsIn } from '../commands/messages.ts'
 import { podOf } from '../commands/pods.ts'
 import { emptyVariableChain } from '../commands/typing.ts'
 import { inertObjectGap } from '../gaps/controllers.ts'
-import { standInGap } from '../gaps/programs.ts'
+import { notesAbout, roamingHostPathOf } from '../gaps/notes.ts'
+import { ignoredSettingGap, standInGap } from '../gaps/programs.ts'
+import { clusterNodes, eventsAbout } from '../lookup/cluster-state.ts'
 import { type Chain, type Link, withDistinctRoots } from '../model/chain.ts'
 import { topWorkloadOf, WORKLOAD_RESOURCES, workloadReference } from '../model/pod-owner.ts'
 import { type CommandSubject, type ObjectReference, referenceTo } from '../model/subject.ts'
 import { referenceOfKind, servedKindNamed, storedObject } from '../refusals/sender.ts'
 import { podContainersOf } from '../workloads/pods/pod-container.ts'
 import { brokenLinks, LINKING_RESOURCES, unmountedVolumes } from './broken-links.ts'
+import { containerMistakes } from './container-mistakes.ts'
 import { unreadHelmValues } from './helm-values.ts'
+import { ingressMistakes, serviceMistakes } from './route-mistakes.ts'
 import { isOrdinary, OBSERVED_RESOURCES, stateObservations } from './states.ts'
 import { unappliedManifests } from './unapplied.ts'
 
 /** Limits the time of an answer in a large cluster. */
 const MAX_OBJECTS = 50
 
-const asChains = (links: readonly Link[]): readonly Chain[] => withDistinctRoots(links.map((link) => [link]))
+/** That a stand-in runs is true of most of a user's own images, so it comes last. */
+function asChains(links: readonly Link[]): readonly Chain[] {
+  const rank = (link: Link): number => Number(link.cause.type === 'gap-in-program')
+  return withDistinctRoots(links.toSorted((one, other) => rank(one) - rank(other)).map((link) => [link]))
+}
 
 /** The Pods whose configuration concerns the object: itself, its own, or for a ConfigMap or a Secret those beside it. */
 function podsConcerning(
@@ -44,23 +53,57 @@ function podsConcerning(
   return distinctBy(pods, (pod) => pod.metadata.ownerReferences?.[0]?.uid ?? pod.metadata.uid).slice(0, MAX_OBJECTS)
 }
 
+/** What is probably written by mistake, although it need not cause a failure. */
+export function mistakesIn(world: World, object: ObjectReference): readonly Link[] {
+  const stored = storedObject(storeOf(world), object)
+  if (!stored) return []
+  if (object.resource === INGRESSES)
+    return ingressMistakes(world, stored as Ingress).map((link) => ({ object, ...link }))
+  if (object.resource === 'services')
+    return serviceMistakes(world, stored as Service).map((link) => ({ object, ...link }))
+  return podsConcerning(world, stored, object)
+    .filter((pod) => !isDeleting(pod))
+    .flatMap((pod) => podContainersOf(world, pod))
+    .flatMap(containerMistakes)
+}
+
+/** What a terminal mentions once in a note, which may have scrolled away. */
+function notedCauses(world: World, stored: KubeObject): readonly Link['cause'][] {
+  const { namespace = 'default', uid } = stored.metadata
+  const hasSeveralNodes = clusterNodes(world).filter(({ spec }) => !spec?.unschedulable).length > 1
+  const path = hasSeveralNodes && roamingHostPathOf(stored)
+  const events = eventsAbout(world, namespace, new Set([uid])).filter(({ reason }) => reason === 'NotModelled')
+  return [
+    ...notesAbout(stored).map((note) => ({ type: 'gap-in-setting', note }) as const),
+    ...events.map(({ message = '' }) => ({ type: 'gap-reported', notice: message }) as const),
+    ...(path ? [{ type: 'observed-host-path', path } as const] : []),
+  ]
+}
+
 function linksAbout(world: World, object: ObjectReference): readonly Link[] {
   const stored = storedObject(storeOf(world), object)
   if (!stored || isDeleting(stored)) return []
   const pods = podsConcerning(world, stored, object).filter((pod) => !isDeleting(pod))
   const programs = pods.flatMap((pod) => runningPrograms(world, pod))
   const containers = WORKLOAD_RESOURCES.has(object.kind) ? pods.flatMap((pod) => podContainersOf(world, pod)) : []
-  const gaps = [inertObjectGap(world, stored, object), ...containers.map((container) => standInGap(container))]
+  const gaps = [
+    inertObjectGap(world, stored, object),
+    ...containers.map((container) => standInGap(container) ?? ignoredSettingGap(container, /./)),
+  ]
   const edited = WORKLOAD_RESOURCES.has(object.kind) ? topWorkloadOf(world, stored) : stored
   const owner = edited === stored ? object : workloadReference(edited)
   const states = stateObservations(world, stored, object)
   const isRoutine = (link: Link): boolean => isOrdinary(link) || link.cause.type === 'observed-schedule'
   return [
+    ...mistakesIn(world, object),
     ...gaps.filter((gap) => gap !== undefined),
     ...programs.flatMap(configurationObservations),
     ...states.filter((link) => !isRoutine(link)),
     ...brokenLinks(storeOf(world), edited, owner),
     ...unmountedVolumes(edited, owner, edited === stored ? pods : podsConcerning(world, edited, owner)),
+    ...[stored, ...(containers.length > 0 ? pods : [])]
+      .flatMap((one) => notedCauses(world, one))
+      .map((cause) => ({ cause, object: owner, evidence: [] })),
     ...states.filter(isRoutine),
   ]
 }

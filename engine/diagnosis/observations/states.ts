@@ -45,12 +45,11 @@ function skippedVolume(world: World, claim: PersistentVolumeClaim): string | und
   return lacksClass ? cause.volume : undefined
 }
 
-const claimAwaitingPod: Observer = (world, claim, object) => {
+const claimBinding: Observer = (world, claim, object) => {
   const name = jsonTextAt(claim, 'spec', 'storageClassName')
   const resource = 'storageclasses.storage.k8s.io'
   const storageClass = getObject(storeOf(world), resource, name)
   const mode = jsonTextAt(storageClass, 'volumeBindingMode')
-  if (mode !== 'WaitForFirstConsumer' || jsonTextAt(claim, 'status', 'phase') !== 'Pending') return undefined
   const evidence = [getShows({ resource, kind: 'StorageClass', name }, [], mode)]
   const volume = skippedVolume(world, claim as PersistentVolumeClaim)
   if (volume && isDefaultStorageClass(storageClass))
@@ -60,6 +59,7 @@ const claimAwaitingPod: Observer = (world, claim, object) => {
       field: ['spec', 'storageClassName'],
       evidence: [getShows(object, [], name), ...evidence],
     }
+  if (mode !== 'WaitForFirstConsumer' || jsonTextAt(claim, 'status', 'phase') !== 'Pending') return undefined
   return { cause: { type: 'observed-claim-awaits-pod', storageClass: name }, object, evidence }
 }
 
@@ -109,7 +109,7 @@ const replacementPod: Observer = (world, pod, reference) => {
 }
 
 const OBSERVERS = new Map<string, readonly Observer[]>([
-  ['persistentvolumeclaims', [claimAwaitingPod]],
+  ['persistentvolumeclaims', [claimBinding]],
   [
     'deployments.apps',
     [zeroReplicas, whenFieldIs(['spec', 'paused'], true, { type: 'observed-paused' }), autoscaledReplicas],

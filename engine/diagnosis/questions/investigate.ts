@@ -18,6 +18,7 @@ import { podsOfWorkloads, withFailedPods } from './all-clear.ts'
 import { findKind, findObjects, isVisibleIn, objectsOf } from './find-objects.ts'
 import { distinctChains, type Findings, isKnown, type Topic, watchedCluster } from './findings.ts'
 import { isQuestionError, type Question, type QuestionError } from './question.ts'
+import { withSuspects } from './suspects.ts'
 
 /** Where a question is asked. */
 export interface Place {
@@ -29,7 +30,8 @@ export interface Place {
 
 type Outcome = Findings | QuestionError
 
-export const findingsOf = (world: World, topic: Subject): Findings => ({ topic, chains: diagnose(world, topic) })
+export const findingsOf = (world: World, topic: Subject): Findings =>
+  withSuspects(world, { topic, chains: diagnose(world, topic) })
 
 const chainsOfAll = (world: World, objects: readonly ObjectReference[]): readonly Chain[] =>
   distinctChains(objects.flatMap((object) => diagnose(world, { type: 'object', object })))
@@ -62,7 +64,7 @@ export function findingsAbout(world: World, topic: Topic, objects: readonly Obje
   const own = chainsOfAll(world, objects)
   const chains = own.length > 0 ? own : surveyedChainsOf(world, objects)
   const findings = { topic, chains, observations: chains.length > 0 ? [] : observationsOf(world, objects) }
-  return withFailedPods(world, findings, objects[0]?.namespace, objects)
+  return withFailedPods(world, withSuspects(world, findings), objects[0]?.namespace, objects)
 }
 
 function aboutObjects(world: World, objects: readonly ObjectReference[]): Findings {
@@ -173,7 +175,8 @@ function aboutRequest(world: World, url: string, question: Question, place: Plac
   if (underLoad.length > 0) return { ...findings, chains: [...underLoad, ...findings.chains] }
   // The user may be asking why a policy does not stop the request.
   const [policy] = findings.chains.length > 0 ? [] : listObjects(world.server.store, POLICIES)
-  return policy ? { ...findings, observations: observationsOf(world, [referenceTo(POLICIES, policy)]) } : findings
+  const ofPolicy = observationsOf(world, policy ? [referenceTo(POLICIES, policy)] : [])
+  return { ...findings, observations: [...(findings.observations ?? []), ...ofPolicy] }
 }
 
 function aboutFile(world: World, path: string, { readFile }: Place): Outcome {

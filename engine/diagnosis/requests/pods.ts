@@ -53,9 +53,6 @@ export function listeningPorts(world: World, pod: Pod): readonly number[] {
   return [...new Set([...bound, ...guessed])].sort((one, other) => one - other)
 }
 
-export const declaredPorts = ({ spec }: Pod) =>
-  [...spec.containers, ...(spec.initContainers ?? [])].flatMap(({ ports = [] }) => ports)
-
 /** The workloads that no other workload controls. Without a namespace, those of the whole cluster. */
 export const workloadsIn = (world: World, namespace?: string): readonly KubeObject[] =>
   [...WORKLOAD_RESOURCES.values()]

@@ -11,11 +11,13 @@ import { getOwn } from '../../std/own.ts'
 import { failedRequestChains } from '../commands/command.ts'
 import { isCorrectionOf } from '../commands/correction.ts'
 import { EXPANSION } from '../commands/line.ts'
+import { hasHttpError } from '../commands/messages.ts'
 import { diagnose, inquiryInto } from '../diagnose.ts'
 import type { CommandSubject, Subject } from '../model/subject.ts'
 import { observationsAfter } from '../observations/observations.ts'
 import { withFailedPods } from '../questions/all-clear.ts'
 import { type Findings, isKnown, watchedCluster } from '../questions/findings.ts'
+import { withSuspects } from '../questions/suspects.ts'
 import { currentNamespace, hostNamed, localFiles, remoteFiles } from './workstation.ts'
 
 export const hasFailed = ({ exitCode }: Pick<EndedLine, 'exitCode'>): boolean =>
@@ -75,14 +77,18 @@ export function findingsAfter(
   const cluster = watchedCluster(undefined, terminal.showsShop)
   const command = ended && commandSubject(world, terminal, ended, remote)
   const chains = command ? diagnose(world, command) : []
-  if (command && chains.some(isKnown)) return { topic: command, chains }
+  if (command && chains.some(isKnown)) return withSuspects(world, { topic: command, chains })
   const problems = diagnose(world, cluster)
   // A failed line without a chain gave an answer, as `grep` does when nothing matches.
-  if (command && hasFailed(command) && chains.length > 0) return { topic: command, chains, clusterProblems: problems }
-  if (problems.length > 0) return { topic: cluster, chains: problems }
+  if (command && hasFailed(command) && chains.length > 0)
+    return withSuspects(world, { topic: command, chains, clusterProblems: problems })
+  if (problems.length > 0) return withSuspects(world, { topic: cluster, chains: problems })
   const ofRequest = ended && !remote && recentRequestFindings(world, terminal, ended)
-  if (ofRequest) return ofRequest
+  if (ofRequest) return withSuspects(world, ofRequest)
   const observations = observationsAfter(world, command, command?.namespace ?? currentNamespace(world, terminal))
+  // A client may exit with 0 after an error page, which the user has seen all the same.
+  if (command && chains.length > 0 && observations.length === 0 && hasHttpError(command.output))
+    return { topic: command, chains }
   return withFailedPods(world, { topic: cluster, chains: [], observations }, undefined)
 }
 

@@ -490,9 +490,9 @@ describe('storage', () => {
 })
 
 test.each([
-  ['a script of a ConfigMap', 'ALL', '/scripts/run.sh'],
-  ['a capability that has nothing to do with files', 'NET_RAW', 'cp /scripts/run.sh /tmp/run.sh; /tmp/run.sh'],
-])('dropped capabilities are not blamed for a file that is not executable: %s', (_, dropped, text) => {
+  ['a script of a ConfigMap', 'ALL', '/scripts/run.sh', ['observed-mistake']],
+  ['a capability that has nothing to do with files', 'NET_RAW', 'cp /scripts/run.sh /tmp/run.sh; /tmp/run.sh', []],
+])('dropped capabilities are not blamed for a file that is not executable: %s', (_, dropped, text, further) => {
   const container = {
     ...script(text),
     securityContext: { capabilities: { drop: [dropped] } },
@@ -503,5 +503,5 @@ test.each([
     workload(container, { volumes: [{ name: 'v', configMap: { name: 'scripts' } }] }),
     40,
   ])
-  expect(roots).toEqual(['container-crashes'])
+  expect(roots).toEqual(['container-crashes', ...further])
 })

@@ -229,7 +229,7 @@ test('a file is suggested for the namespace that was asked for, and a sample doe
 test('a volume that only an injected sidecar mounts is not blamed', () => {
   const annotations = { 'sidecar.istio.io/userVolumeMount': '[{"name":"site","mountPath":"/site"}]' }
   const meshed = { ...template({}, VOLUMES), metadata: { labels: { app: 'web' }, annotations } }
-  expect(rootsAfter([SITE, workload({}, {}, { template: meshed }), 15])).toEqual([])
+  expect(rootsAfter([SITE, workload({}, {}, { template: meshed }), 15])).toEqual(['gap-in-setting'])
 
   const expression = `[JSONPatch{op: "add", path: "/spec/containers/-", value: Object.spec.containers{name: "cache", image: "redis:7",
     volumeMounts: [Object.spec.containers.volumeMounts{name: "site", mountPath: "/site"}]}}]`

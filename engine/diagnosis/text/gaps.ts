@@ -1,7 +1,7 @@
 /** The texts for what kubefold does not model. Each says what to check on a real cluster, and how to go on here. */
 
 import type { ControllerRole, GapCause } from '../model/causes/gaps.ts'
-import { type CauseTexts, code, type Language, named } from './cause-text.ts'
+import { type CauseTexts, code, fullCode, type Language, named } from './cause-text.ts'
 import { listEn, listZh } from './places.ts'
 
 const LOCAL_PATH = code('kubectl apply -f add-ons/local-path-storage.yaml')
@@ -97,6 +97,11 @@ export const GAP_TEXTS: CauseTexts<GapCause> = {
         fix: `在真实集群中，请核对名称，并确认它已安装且 Pod 正在运行。要在这里继续，请${here}。`,
       }
     },
+  },
+  'gap-in-setting': {
+    lesson: 'troubleshooting/broken-workloads',
+    en: ({ note }, { object }) => ({ statement: `${named(object!)}: ${fullCode(note.en).slice(1, -1)}` }),
+    'zh-cn': ({ note }, { object }) => ({ statement: `${named(object!)}：${fullCode(note['zh-cn']).slice(1, -1)}` }),
   },
   'gap-in-enforcement': {
     lesson: 'networking/network-policies',

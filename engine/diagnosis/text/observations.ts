@@ -6,13 +6,15 @@ import type { Link } from '../model/chain.ts'
 import { kubectlArguments } from '../model/evidence.ts'
 import { type CauseText, type CauseTexts, code, fullCode, type Language, named } from './cause-text.ts'
 import { nearEn, nearZh } from './near-object.ts'
-import { didYouMean, didYouMeanZh } from './places.ts'
+import { didYouMean, didYouMeanZh, placeOf } from './places.ts'
+import { SETTING_MISTAKES } from './setting-mistakes.ts'
 
 type Sentences = readonly [statement: string, fix: string]
 
 interface Names {
   /** ``Deployment `web` `` */
   readonly it: string
+  readonly field: string
   /** A kubectl command for the object. */
   readonly kubectl: (verb: string, flags?: string) => string
 }
@@ -62,10 +64,10 @@ function observed<Described extends ObservationCause>(
 ): CauseText<Described> {
   const inLanguage =
     (language: Language) =>
-    (cause: Described, { object }: Link) => {
+    (cause: Described, { object, field = [] }: Link) => {
       const kubectl = (verb: string, flags = '') =>
         fullCode(`kubectl ${verb} ${kubectlArguments(object!).join(' ')} ${flags}`.trim())
-      const [statement, fix] = write({ it: named(object!), kubectl }, cause)[language]
+      const [statement, fix] = write({ it: named(object!), field: placeOf({ field }), kubectl }, cause)[language]
       return { statement, fix }
     }
   return { lesson, en: inLanguage('en'), 'zh-cn': inLanguage('zh-cn') }
@@ -116,12 +118,12 @@ export const OBSERVATION_TEXTS: CauseTexts<ObservationCause> = {
     'storage/classes-and-recovery',
     ({ it }, { storageClass, volume }) => ({
       en: [
-        `${it} will not bind to PersistentVolume ${code(volume)}, which has no class, because the claim has the default StorageClass ${code(storageClass)}. It stays Pending until a Pod uses it.`,
-        `To use ${code(volume)}, delete the claim and create it again with \`storageClassName: ""\`. To use a volume of the default class, create a Pod that names the claim.`,
+        `${it} will not bind to PersistentVolume ${code(volume)}, which has no class, because the claim has the default StorageClass ${code(storageClass)}. It uses a volume of that class instead.`,
+        `To use ${code(volume)}, delete the claim and create it again with \`storageClassName: ""\`. Otherwise it is bound once a Pod names it.`,
       ],
       'zh-cn': [
-        `${it} 使用默认的 StorageClass ${code(storageClass)}，所以不会绑定到没有存储类的 PersistentVolume ${code(volume)}。在有 Pod 使用它之前，它保持 Pending。`,
-        `要使用 ${code(volume)}，请删除申领，再用 \`storageClassName: ""\` 重新创建。要使用默认存储类的卷，请创建一个引用该申领的 Pod。`,
+        `${it} 使用默认的 StorageClass ${code(storageClass)}，所以不会绑定到没有存储类的 PersistentVolume ${code(volume)}。它会改用该存储类的卷。`,
+        `要使用 ${code(volume)}，请删除申领，再用 \`storageClassName: ""\` 重新创建。否则，它会在有 Pod 引用它之后完成绑定。`,
       ],
     }),
   ),
@@ -349,11 +351,11 @@ export const OBSERVATION_TEXTS: CauseTexts<ObservationCause> = {
   ),
   'observed-undefined-reference': observed(CONFIGURATION, ({ it }, { container, variable, missing, similar }) => ({
     en: [
-      `The variable ${code(variable)} of container ${code(container)} in ${it} keeps the text ${code(`$(${missing})`)}, because \`env\` does not define ${code(missing)} before it.${didYouMean(similar)}`,
+      `${variable ? `The variable ${code(variable)}` : 'A command'} of container ${code(container)} in ${it} keeps the text ${code(`$(${missing})`)}, because \`env\` does not define ${code(missing)} before it.${didYouMean(similar)}`,
       `Correct the name, or define ${code(missing)} first. Kubernetes does not know the variables of the image.`,
     ],
     'zh-cn': [
-      `${it} 中容器 ${code(container)} 的变量 ${code(variable)} 保留了文本 ${code(`$(${missing})`)}，因为 \`env\` 没有在它之前定义 ${code(missing)}。${didYouMeanZh(similar)}`,
+      `${it} 中容器 ${code(container)} 的${variable ? `变量 ${code(variable)} ` : '命令'}保留了文本 ${code(`$(${missing})`)}，因为 \`env\` 没有在它之前定义 ${code(missing)}。${didYouMeanZh(similar)}`,
       `请改正名称，或先定义 ${code(missing)}。Kubernetes 并不知道镜像中的变量。`,
     ],
   })),
@@ -388,6 +390,29 @@ export const OBSERVATION_TEXTS: CauseTexts<ObservationCause> = {
       ],
     }),
   ),
+  'observed-mistake': observed('troubleshooting/broken-workloads', (names, { mistake, written, other = '' }) =>
+    SETTING_MISTAKES[mistake]({ ...names, written: code(written), other: code(other) }),
+  ),
+  'observed-pod-without-port': observed('networking/services', ({ it }, { workload, port }) => ({
+    en: [
+      `${it} also selects ${named(workload)}, which does not declare its target port ${code(port)}. Unless the real program listens there, some connections fail.`,
+      'Add a label to the selector that only the intended Pods have.',
+    ],
+    'zh-cn': [
+      `${it} 还选中了 ${named(workload)}，而它没有声明目标端口 ${code(port)}。除非真实程序监听该端口，否则部分连接会失败。`,
+      '请在选择算符中加入只有目标 Pod 才有的标签。',
+    ],
+  })),
+  'observed-host-path': observed('storage/volumes', ({ it }, { path }) => ({
+    en: [
+      `${it} uses the hostPath ${code(path)}, which is a separate directory on each node, so a Pod on another node finds other files.`,
+      'Keep the Pods on one node with a `nodeSelector`, or use a volume that a StorageClass provides.',
+    ],
+    'zh-cn': [
+      `${it} 使用 hostPath ${code(path)}，它在每个节点上都是独立的目录，所以其他节点上的 Pod 会看到不同的文件。`,
+      '请用 `nodeSelector` 把 Pod 固定在一个节点上，或使用 StorageClass 提供的卷。',
+    ],
+  })),
   'observed-volume-not-mounted': observed('storage/volumes', ({ it }, { volume }) => ({
     en: [
       `${it} has the volume ${code(volume)}, but no container mounts it, so no container sees its files.`,

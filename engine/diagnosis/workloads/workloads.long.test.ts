@@ -211,12 +211,15 @@ describe('references', () => {
 
   test.each([
     ['kubectl create configmap setings', { near: { type: 'similar-name', name: 'setings' } }],
-    ['kubectl create configmap prod-settings', { near: { type: 'unused', name: 'prod-settings' } }],
+    [
+      'kubectl create configmap prod-settings --from-literal db_host=db',
+      { near: { type: 'unused', name: 'prod-settings' } },
+    ],
     [
       'kubectl create configmap settings-5f7g9h2k4m -n kube-public',
       { near: { type: 'hashed-in-other-namespace', namespace: 'kube-public' } },
     ],
-    ['kubectl create configmap other', { near: undefined }],
+    ['kubectl create configmap prod-settings', { near: undefined }],
     [
       'kubectl create configmap settings -n kube-public',
       { near: { type: 'other-namespace', namespace: 'kube-public' } },

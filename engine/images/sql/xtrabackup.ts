@@ -9,17 +9,17 @@
 import { END_OF_INPUT } from '../../std/control-keys.ts'
 import { expectObject } from '../../std/foreign-data.ts'
 import { isFileError } from '../file-tree.ts'
+import { MYSQL_DATA } from '../products/mysql.ts'
 import { isFetchFailure, type Program, type ProgramHost, type ProgramOutput } from '../program.ts'
 import { textResponse } from '../web-server.ts'
 import type { ReplicationState } from './replication.ts'
 
-const DATA_DIR = '/var/lib/mysql'
 const DATA_FILE = 'kubefold.json'
 const BINLOG_POSITION = ['mysql-0-bin.000003', '154'] as const
 
 /** Reads the server's data file. */
 const backupOf = (host: ProgramHost): string | undefined => {
-  const text = host.files().read(`${DATA_DIR}/${DATA_FILE}`)
+  const text = host.files().read(`${MYSQL_DATA}/${DATA_FILE}`)
   return isFileError(text) ? undefined : text
 }
 

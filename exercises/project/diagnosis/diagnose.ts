@@ -11,6 +11,7 @@ import type { Cause } from '../../../engine/diagnosis/model/cause.ts'
 import { POLICIES } from '../../../engine/diagnosis/requests/policies/denials.ts'
 import { listObjects } from '../../../engine/etcd/store.ts'
 import { startupMebibytes } from '../../../engine/images/startup-memory.ts'
+import { hasPreStop } from '../../../engine/kinds/core/pod/lifecycle.ts'
 import { MEBIBYTE } from '../../../engine/node/kubelet/eviction/state.ts'
 import type { ReasonKey } from '../messages.ts'
 import type { TrialCause, TrialFailure } from '../result.ts'
@@ -80,7 +81,7 @@ function rollingDatabase(world: World): TrialCause | undefined {
 
 function missingPreStop(world: World): TrialCause | undefined {
   const containers = podsBehind(world, 'web').flatMap(({ spec }) => spec.containers)
-  return containers.some(({ lifecycle }) => lifecycle?.preStop) ? undefined : { says: 'no-pre-stop' }
+  return containers.some(hasPreStop) ? undefined : { says: 'no-pre-stop' }
 }
 
 function missingReadinessProbe(world: World): TrialCause | undefined {

@@ -1,10 +1,11 @@
 /** Finds out whether a simulated Pod listens on a port. */
 import { matchesSelector } from '../../../api/selector.ts'
-import type { Container, Pod, Service } from '../../../api/types.generated.ts'
+import type { Pod, Service } from '../../../api/types.generated.ts'
 import { machinesOf } from '../../../cluster/network.ts'
 import type { World } from '../../../cluster/world.ts'
 import { listObjects } from '../../../etcd/store.ts'
 import { conditionOf } from '../../../kinds/core/pod/pod-state.ts'
+import { mentionsPort } from '../../../links/pod-ports.ts'
 import { connect } from '../../../node/network/trace.ts'
 import { memoize, optimizationsEnabled } from '../../../std/cache.ts'
 import type { DecodedManifest } from '../../model/workload.ts'
@@ -33,10 +34,6 @@ export function refusesConnections(world: World, pod: Pod, port: number): boolea
   const from = { kind: 'machine', node: pod.spec.nodeName ?? '' } as const
   return connect(machinesOf(world), from, pod.status?.podIP ?? '', port).verdict.outcome === 'closed'
 }
-
-/** A port counts as known to a container if it occurs anywhere in it: in a probe, an argument or a variable. */
-export const mentionsPort = (container: Container, port: number): boolean =>
-  JSON.stringify(container).split(/\D+/).includes(String(port))
 
 /** The target port on which all Pods of a Service refuse connections, although they are ready and nothing in them mentions it. */
 export function refusedTargetPort(

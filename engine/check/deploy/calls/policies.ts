@@ -9,7 +9,6 @@ import type { NetworkPolicy, NetworkPolicyPeer, Pod } from '../../../api/types.g
 import { NAMESPACE_NAME_LABEL } from '../../../api/well-known-names.ts'
 import { DNS_PORT } from '../../../cluster/traffic/routes/dns-answers.ts'
 import type { PodPort } from '../../../diagnosis/model/causes/requests.ts'
-import { declaredPorts } from '../../../diagnosis/requests/pods.ts'
 import { DNS_POD_LABELS } from '../../../diagnosis/requests/policies/addition.ts'
 import {
   ANY_POD_ADDRESS,
@@ -19,6 +18,7 @@ import {
   type PolicyConnection,
   type PolicyEnd,
 } from '../../../diagnosis/requests/policies/denials.ts'
+import { declaredPorts } from '../../../links/pod-ports.ts'
 import { selectsPod } from '../../../node/network/network-policy.ts'
 import type { Packet } from '../../../node/network/packet.ts'
 import { memoize } from '../../../std/cache.ts'

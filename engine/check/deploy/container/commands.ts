@@ -4,6 +4,7 @@
  * Upstream: pkg/kubelet/container/helpers.go (ExpandContainerCommandAndArgs, ExpandContainerCommandOnlyStatic)
  */
 import type { ContainerWithPath } from '../../../api/pod-template.ts'
+import type { Command } from '../../../links/values/shell.ts'
 import type { FieldPath } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { ReceivedText } from './received-text.ts'
@@ -12,11 +13,8 @@ import { expandedText, type Variables } from './variables.ts'
 export const PROBES = ['startupProbe', 'readinessProbe', 'livenessProbe'] as const
 export const HOOKS = ['postStart', 'preStop'] as const
 
-export interface ReceivedCommand {
+export interface ReceivedCommand extends Command<ReceivedText> {
   readonly role: 'main' | (typeof PROBES)[number] | (typeof HOOKS)[number]
-  readonly words: readonly ReceivedText[]
-  /** The container has `args` without `command`, so the words follow the image's entrypoint, which is unknown. */
-  readonly followsEntrypoint: boolean
 }
 
 function mainCommand(

@@ -1,6 +1,6 @@
 /** Recognises, by its name or its command, a program that does its work once for the whole application, such as a scheduler. */
 import { wordsOf } from '../../../images/products/recognize.ts'
-import { simpleCommandsOf } from '../../rules/lints/containers/shell.ts'
+import { simpleCommandsOf } from '../../../links/values/shell.ts'
 
 type Command = readonly string[]
 

@@ -3,9 +3,9 @@
  *
  * A message may quote such a part alone, so each part is masked too. A part that has no name of its own gets the empty `key`.
  */
-import { textOfBase64, textOfUtf8 } from '../../../std/base64.ts'
+import { isBase64, textOfBase64, textOfUtf8 } from '../../../std/base64.ts'
 import { collectionsIn } from './scalars.ts'
-import { entriesIn, entriesOfConfigFile, isBase64, type SecretEntry, secretDataIn } from './secret-data.ts'
+import { entriesIn, entriesOfConfigFile, type SecretEntry, secretDataIn } from './secret-data.ts'
 
 /** Longer values are archives or the like, such as the releases that Helm stores. */
 export const MAX_PARSED_LENGTH = 200_000

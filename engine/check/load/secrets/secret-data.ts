@@ -5,7 +5,7 @@
  * `key`.
  */
 import { LAST_APPLIED_ANNOTATION } from '../../../api/well-known-names.ts'
-import { textOfBase64 } from '../../../std/base64.ts'
+import { isBase64, textOfBase64 } from '../../../std/base64.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonTextAt } from '../../../std/json-value.ts'
 import { isMisspelling } from '../../../std/similar-name.ts'
 import { writtenAnnotation, writtenLabel } from '../../model/metadata.ts'
@@ -16,8 +16,6 @@ export interface SecretEntry {
   readonly key: string
   readonly text: string
 }
-
-export const isBase64 = (text: string): boolean => text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text)
 
 export const entryOfScalar = ({ path, text }: ScalarAtPath): SecretEntry => ({ key: path.at(-1) ?? '', text })
 

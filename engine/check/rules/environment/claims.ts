@@ -4,6 +4,7 @@
  * Routes are those of Ingresses and HTTPRoutes, with at most 1,000 from each HTTPRoute.
  */
 import type { Ingress, Service } from '../../../api/types.generated.ts'
+import { exclusiveRoutesOf } from '../../../links/ingress/hosts.ts'
 import { stringifyJson } from '../../../std/int64.ts'
 import {
   type JsonValue,
@@ -20,7 +21,6 @@ import { type FieldPath, groupOf, isBuiltIn, kindOf, namespaceOf } from '../../m
 import { indexManifests } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { annotationText } from '../../model/metadata.ts'
-import { exclusiveRoutesOf } from '../lints/ingresses.ts'
 
 export interface Claim extends Pick<AddressConflictCause, 'type' | 'address'> {
   /** Claims with the same key conflict, unless they have the same `sharingKey`. */

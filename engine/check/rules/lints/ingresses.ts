@@ -1,34 +1,15 @@
 /** Checks the routes and certificates of Ingresses. */
 
 import type { Ingress, Secret, Service } from '../../../api/types.generated.ts'
-import { INGRESS_CLASS_ANNOTATION } from '../../../api/well-known-names.ts'
 import type { World } from '../../../cluster/world.ts'
 import { serviceBackendsOf } from '../../../links/backends.ts'
+import { exclusiveRoutesOf } from '../../../links/ingress/hosts.ts'
 import { textOfBase64 } from '../../../std/base64.ts'
 import { memoize } from '../../../std/cache.ts'
 import { type Certificate, matchesHostname, readCertificate } from '../../../std/certificate.ts'
 import { addTo } from './input/label-index.ts'
 import type { LintContext, LintResult } from './input/lint.ts'
 import { storedObject, storedObjects } from './input/lint-input.ts'
-
-/** Canary Ingresses, and those that are chosen by further conditions, repeat a route on purpose. */
-const sharesRoutes = ({ metadata }: Ingress): boolean =>
-  Object.keys(metadata.annotations ?? {}).some((key) => /\/(?:canary$|conditions\.|router\.entrypoints$)/.test(key))
-
-const ingressPathsOf = ({ spec }: Ingress) =>
-  (spec?.rules ?? []).flatMap(({ host = '*', http }) => (http?.paths ?? []).map((path) => ({ host, ...path })))
-
-export function exclusiveRoutesOf(ingress: Ingress): readonly { host: string; path: string; key: string }[] {
-  const controller = ingress.spec?.ingressClassName ?? ingress.metadata.annotations?.[INGRESS_CLASS_ANNOTATION]
-  // Without a host, each Ingress may have a load balancer of its own.
-  return (sharesRoutes(ingress) ? [] : ingressPathsOf(ingress))
-    .filter(({ host }) => host !== '*')
-    .map(({ host, path = '/', pathType }) => ({
-      host,
-      path,
-      key: `${controller} ${host} ${path} ${pathType === 'Exact'}`,
-    }))
-}
 
 const ingressesByRoute = memoize((world: World) => {
   const index = new Map<string, Ingress[]>()

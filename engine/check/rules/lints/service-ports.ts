@@ -5,13 +5,14 @@ import type { ConfigMap, Pod, Service, ServicePort } from '../../../api/types.ge
 import type { World } from '../../../cluster/world.ts'
 import { loopbackListenersOf } from '../../../diagnosis/readiness/loopback-listeners.ts'
 import { conditionOf } from '../../../kinds/core/pod/pod-state.ts'
+import { declaredPorts, mentionsPort, podsLackingPort, programsOf } from '../../../links/pod-ports.ts'
 import { missingPartsOf } from '../../../links/resolve.ts'
 import { edgesFrom } from '../../../links/table.ts'
 import { didYouMean } from '../../../std/did-you-mean.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
-import { mentionsPort, refusedTargetPort, refusesConnections } from '../../deploy/calls/listening.ts'
+import { refusedTargetPort, refusesConnections } from '../../deploy/calls/listening.ts'
 import { joinNames, kindAndName, quote } from '../../findings/wording.ts'
 import { controllerSpecOf } from '../../model/controller-spec.ts'
 import type { Manifest } from '../../model/manifest.ts'
@@ -24,8 +25,6 @@ import { isInjectedByWebhook } from './references/ports.ts'
 
 const podsBehind = (service: Service, lintInput: IndexedLintInput): readonly Pod[] =>
   lintInput.selectPods(service.metadata.namespace, selectorOfService(service))
-
-const podPorts = (pod: Pod) => allContainers(pod).flatMap(({ ports = [] }) => ports)
 
 const targetPortOf = ({ port, targetPort }: ServicePort): number | string => targetPort ?? port
 
@@ -45,7 +44,7 @@ export function unknownPortNames(service: Service, { lintInput, manifest }: Lint
   const hasNames = service.spec.ports?.some(({ targetPort }) => typeof targetPort === 'string')
   const pods = hasNames ? podsBehind(service, lintInput) : []
   if (!edge || pods.length === 0) return undefined
-  const names = unique(pods.flatMap(podPorts).flatMap(({ name }) => name ?? []))
+  const names = unique(pods.flatMap(declaredPorts).flatMap(({ name }) => name ?? []))
   const declared =
     names.length > 0 ? `The Pods declare ${joinNames(names.map(quote))}.` : 'The Pods have no named ports.'
   return missingPartsOf(edge, pods)
@@ -71,7 +70,7 @@ function mayConfigurePort(world: World, pod: Pod, port: number): boolean {
   const names = args.flatMap((arg) => /^--(?:tcp-services-)?configmap=(?:.*\/)?(.*)/.exec(arg)?.[1] ?? [])
   if (names.length === 0) return false
   const maps = storedObjects<ConfigMap>(world, 'configmaps').filter(({ metadata }) => names.includes(metadata.name))
-  const declared = podPorts(pod).filter(({ name }) => name === 'metrics')
+  const declared = declaredPorts(pod).filter(({ name }) => name === 'metrics')
   return JSON.stringify([args, declared, maps.map(({ data }) => data)])
     .split(/\D+/)
     .includes(String(port))
@@ -100,7 +99,7 @@ export function closedTargetPorts(service: Service, { lintInput, manifest }: Lin
     const target = targetPortOf(servicePort)
     return pods.flatMap((pod) => {
       const port =
-        typeof target === 'number' ? target : podPorts(pod).find(({ name }) => name === target)?.containerPort
+        typeof target === 'number' ? target : declaredPorts(pod).find(({ name }) => name === target)?.containerPort
       if (
         port === undefined ||
         !refusesConnections(lintInput.world, pod, port) ||
@@ -139,13 +138,13 @@ export function undeclaredTargetPorts(service: Service, { lintInput, manifest }:
   const usesNone =
     unknown.length === ports.length && pods.every(({ spec }) => spec.containers.every((one) => one.ports?.length))
   const unused = pods
-    .flatMap(podPorts)
+    .flatMap(declaredPorts)
     .filter((one) => !ports.map(targetPortOf).some((target) => target === one.name || target === one.containerPort))
   const hasCounterpart = ({ name, port }: ServicePort): boolean =>
     unused.some((one) => one.containerPort === port || (name && one.name === name))
   const targets = (usesNone ? unknown : unknown.filter(hasCounterpart)).map(targetPortOf)
   if (targets.length === 0 || pods.some((pod) => hasKnownListeningPorts(lintInput, pod))) return undefined
-  const declared = joinNames(unique(pods.flatMap(podPorts).map(({ containerPort }) => `${containerPort}`)))
+  const declared = joinNames(unique(pods.flatMap(declaredPorts).map(({ containerPort }) => `${containerPort}`)))
   const forwarded = joinNames(targets.map(String))
   return {
     message: `it forwards to port ${forwarded}, but the selected Pods declare only containerPort ${declared}`,
@@ -154,27 +153,15 @@ export function undeclaredTargetPorts(service: Service, { lintInput, manifest }:
   }
 }
 
-/** For each container: its image without the tag or digest, and its command line. */
-const programsOf = ({ spec }: Pod): readonly string[] =>
-  spec.containers.map(({ image, command, args }) => JSON.stringify([image?.replace(/[:@][^/]*$/, ''), command, args]))
-
-/**
- * Reports selected Pods that lack a numeric target port which other selected Pods declare. A Pod that declares no ports and runs the same
- * program as those, such as a canary, is exempt.
- */
 function podsWithoutPortNumber(service: Service, lintInput: IndexedLintInput): readonly LintProblem[] {
   const pods = service.spec.clusterIP === 'None' ? [] : podsBehind(service, lintInput)
   const targets = (service.spec.ports ?? []).map(targetPortOf).filter((target) => typeof target === 'number')
-  const problems = (pods.length > 1 ? targets : []).flatMap((port) => {
-    const serving = pods.filter((pod) => podPorts(pod).some(({ containerPort }) => containerPort === port))
-    const programs = new Set(serving.map((pod) => programsOf(pod).join()))
-    const lacksPort = (pod: Pod): boolean =>
-      !allContainers(pod).some((container) => mentionsPort(container, port)) &&
-      !(podPorts(pod).length === 0 && programs.has(programsOf(pod).join())) &&
-      controllerSpecOf(lintInput.ownerOf(pod).object).replicas !== 0 &&
-      !hasKnownListeningPorts(lintInput, pod)
-    return (serving.length > 0 ? pods.filter(lacksPort) : []).map((pod) => ({ pod, port }))
-  })
+  const problems = targets
+    .flatMap((port) => podsLackingPort(pods, port).map((pod) => ({ pod, port })))
+    .filter(
+      ({ pod }) =>
+        controllerSpecOf(lintInput.ownerOf(pod).object).replicas !== 0 && !hasKnownListeningPorts(lintInput, pod),
+    )
   const byOwner = groupBy(problems, ({ pod }) => kindAndName(lintInput.ownerOf(pod).object))
   return [...byOwner].map(([owner, ofOwner]) => {
     const ports = joinNames(unique(ofOwner.map(({ port }) => String(port))))
@@ -182,7 +169,7 @@ function podsWithoutPortNumber(service: Service, lintInput: IndexedLintInput): r
   })
 }
 
-const declaresPortName = (pod: Pod, name: string): boolean => podPorts(pod).some((port) => port.name === name)
+const declaresPortName = (pod: Pod, name: string): boolean => declaredPorts(pod).some((port) => port.name === name)
 
 /**
  * Reports selected Pods that serve no port of a Service whose target ports are names. A Pod that serves one of them was
@@ -217,7 +204,7 @@ function podsWithOtherPort(service: Service, lintInput: IndexedLintInput): reado
   if (pods.length < 2 || service.spec.clusterIP === 'None' || !isIngressBackend(lintInput.world, service)) return []
   const numbersIn = (pod: Pod): readonly (number | undefined)[] =>
     (service.spec.ports ?? []).map(
-      (port) => podPorts(pod).find(({ name }) => name === targetPortOf(port))?.containerPort,
+      (port) => declaredPorts(pod).find(({ name }) => name === targetPortOf(port))?.containerPort,
     )
   const meant = pods.find((pod) => ownerOf(pod).metadata.name === service.metadata.name) ?? pods[0]!
   const expected = numbersIn(meant)

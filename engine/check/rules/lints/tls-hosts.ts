@@ -7,6 +7,7 @@
 import type { Ingress, IngressTLS } from '../../../api/types.generated.ts'
 import { TLS_ACME_ANNOTATION } from '../../../api/well-known-names.ts'
 import { specFieldOf, stringAt, stringsAt } from '../../../links/fields.ts'
+import { coversHost, ruleHostsOf, tlsHostsOf, unmatchedTlsHosts } from '../../../links/ingress/hosts.ts'
 import { CERT_MANAGER } from '../../../links/rows/operators.ts'
 import { memoize } from '../../../std/cache.ts'
 import { wildcardOf } from '../../../std/host.ts'
@@ -27,13 +28,7 @@ import { isReplacedLater } from './references/missing-targets.ts'
 import { lookupsOf } from './references/view.ts'
 
 const covers = (name: string, host: string): boolean =>
-  [host, wildcardOf(host)].includes(name.toLowerCase()) || isReplacedLater(name) || isReplacedLater(host)
-
-const ruleHostsOf = ({ spec }: Ingress): readonly string[] =>
-  unique((spec?.rules ?? []).flatMap((rule) => rule?.host || []))
-
-const tlsHostsOf = ({ spec }: Ingress): readonly string[] =>
-  unique((spec?.tls ?? []).flatMap((tls) => tls?.hosts ?? []))
+  coversHost(name, host) || isReplacedLater(name) || isReplacedLater(host)
 
 const listOf = (hosts: readonly string[]): string => joinNames(hosts.map(quote))
 
@@ -67,15 +62,8 @@ function nearlyCovers(name: string, host: string): boolean {
 
 /** A host without TLS can be meant, so it counts only beside a TLS host that no rule has, or a wildcard that nearly covers it. */
 function mismatchedHosts(ingress: Ingress, { lintInput, manifest }: LintContext): LintResult {
-  const ruleHosts = ruleHostsOf(ingress)
-  const tlsHosts = tlsHostsOf(ingress)
-  // An entry without hosts applies to all.
-  if (tlsHosts.length === 0 || ingress.spec?.tls?.some(({ hosts }) => !hosts?.length)) return undefined
-  // Controllers merge the Ingresses of one host.
-  const secured = [...tlsHosts, ...securedHostsInCluster(lintInput)]
-  const uncovered = ruleHosts.filter((host) => !secured.some((name) => covers(name, host)))
+  const { uncovered, unused } = unmatchedTlsHosts(ingress, securedHostsInCluster(lintInput), covers)
   if (uncovered.length === 0 || hasMadeUpHosts(manifest, lintInput)) return undefined
-  const unused = tlsHosts.filter((name) => !ruleHosts.some((host) => covers(name, host)))
   if (unused.length > 0) {
     const message = `spec.tls lists ${listOf(unused)}, which no rule has, and not the host ${listOf(uncovered)}`
     // ingress-nginx and Traefik choose a certificate by its own names, which are those of spec.tls only if cert-manager issues it.
@@ -83,7 +71,7 @@ function mismatchedHosts(ingress: Ingress, { lintInput, manifest }: LintContext)
     const doubt = !hasTypo && !issuerAnnotationOf(ingress) && unseen('the certificate may cover the host all the same')
     return { message, value: unused[0], doubt }
   }
-  const wildcards = tlsHosts.filter((name) => name.startsWith('*.'))
+  const wildcards = tlsHostsOf(ingress).filter((name) => name.startsWith('*.'))
   return uncovered
     .filter((host) => wildcards.some((name) => nearlyCovers(name, host)))
     .map((host) => ({

@@ -3,6 +3,8 @@
  * differently from that point on.
  */
 
+import type { Bilingual } from '../../../std/bilingual.ts'
+
 export type ControllerRole =
   | 'provisioner'
   | 'volume-driver'
@@ -23,4 +25,5 @@ export type GapCause =
   /** `notice` is what a simulated program has said of its own limits. Without a container, it is about the link's object, or else the typed command. */
   | { readonly type: 'gap-reported'; readonly notice: string; readonly container?: string }
   | { readonly type: 'gap-in-controller'; readonly role: ControllerRole; readonly name: string }
+  | { readonly type: 'gap-in-setting'; readonly note: Bilingual }
   | { readonly type: 'gap-in-enforcement' }

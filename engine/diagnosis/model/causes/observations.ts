@@ -1,5 +1,7 @@
 /** What is valid or deliberate, and may still surprise. `diagnose` does not report these as problems. */
 
+import type { AnnotationMistake } from '../../../links/ingress/annotations.ts'
+import type { CommandMistake } from '../../../links/values/command-mistakes.ts'
 import type { NearObject } from '../near-object.ts'
 
 type Of<Type extends string, Values = unknown> = Readonly<{ type: Type } & Values>
@@ -29,7 +31,23 @@ interface BrokenLink {
   isOptional: boolean
 }
 
+/** What a lint of the checker finds too, with the same detector. */
+export type SettingMistake =
+  | AnnotationMistake['type']
+  | CommandMistake
+  | 'pattern-without-regex'
+  | 'rewrite-loses-path'
+  | 'duplicate-route'
+  | 'tls-host-mismatch'
+  | 'crlf-script'
+  | 'script-not-executable'
+  | 'undecoded-base64'
+
 export type ObservationCause =
+  /** `written` is the name, the path or the item at fault, and `other` what it is compared with. */
+  | Of<'observed-mistake', { mistake: SettingMistake; written: string; other?: string | undefined }>
+  | Of<'observed-pod-without-port', { workload: { kind: string; name: string }; port: number }>
+  | Of<'observed-host-path', { path: string }>
   | Of<'observed-claim-awaits-pod', { storageClass: string }>
   | Of<'observed-default-class-skips-volume', { storageClass: string; volume: string }>
   | Of<'observed-volume-released'>
@@ -57,7 +75,7 @@ export type ObservationCause =
   | Of<'observed-forward-reference', { container: string; variable: string; later: string }>
   | Of<
       'observed-undefined-reference',
-      { container: string; variable: string; missing: string; similar: string | undefined }
+      { container: string; variable?: string; missing: string; similar: string | undefined }
     >
   | Of<'observed-stray-characters', { container: string; variable: string; stray: 'quotes' | 'whitespace' }>
   | Of<'observed-broken-link', BrokenLink>

@@ -5,6 +5,7 @@
 
 import type { NetworkPolicy, Pod } from '../../../api/types.generated.ts'
 import { DNS_PORT } from '../../../cluster/traffic/routes/dns-answers.ts'
+import { declaredPorts } from '../../../links/pod-ports.ts'
 import { evaluatePolicies, selectsPod } from '../../../node/network/network-policy.ts'
 import type { Packet } from '../../../node/network/packet.ts'
 import { jsonEquals } from '../../../std/json-value.ts'
@@ -12,7 +13,6 @@ import { distinctBy } from '../../../std/lists.ts'
 import type { BlockedConnectionCause, PodPort, PolicyAddition } from '../../model/causes/requests.ts'
 import type { Chain } from '../../model/chain.ts'
 import type { ObjectReference } from '../../model/subject.ts'
-import { declaredPorts } from '../pods.ts'
 import { isClusterDns } from './addition.ts'
 import { ANY_POD_ADDRESS, type PolicyEnd } from './denials.ts'
 

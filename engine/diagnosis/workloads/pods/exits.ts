@@ -6,6 +6,8 @@ import { baseName } from '../../../images/file-tree.ts'
 import { installedCommands } from '../../../images/registry/image-files.ts'
 import { isInvalidReference, parseImage } from '../../../images/registry/image-reference.ts'
 import { uidOnMachine } from '../../../kinds/core/pod/pod-state.ts'
+import { COMMAND_MISTAKES } from '../../../links/values/command-mistakes.ts'
+import { writtenCommand } from '../../../links/values/shell.ts'
 import { holderOfNodePort } from '../../../node/kubelet/network/host-sockets.ts'
 import { imageOnDisk } from '../../../node/runtime/image-store.ts'
 import { similarName } from '../../../std/similar-name.ts'
@@ -70,25 +72,23 @@ export function startErrorLink(subject: PodContainer, field: FieldPath): Link {
   return containerLink(subject, cause, field, [podDescriptionShows(pod, shown)])
 }
 
-const SHELL = /(?:^|\/)(?:ba|a|da)?sh$/
-
 /** `sh -c sleep 3600` runs only `sleep`, and `sh "sleep 3600"` looks for a file of that name. */
 export function misquotedScriptLink(subject: PodContainer, field: FieldPath): Link | undefined {
   const { name: container } = subject.container
   const [shell = '', first = '', ...rest] = commandLineOf(subject.container)
-  if (!SHELL.test(shell)) return undefined
+  const command = writtenCommand(commandLineOf(subject.container))
   const evidence = [
     fieldShows(workloadReference(subject.pod), [...subject.path, ...field], shell),
     ...lastLogLine(subject).evidence,
   ]
-  if (first === '-c' && rest.length > 1 && /^[\w./-]+$/.test(rest[0]!))
+  if (first === '-c' && COMMAND_MISTAKES['words-after-script'](command) && /^[\w./-]+$/.test(rest[0]!))
     return containerLink(
       subject,
       { type: 'container-script-split', container, shell, script: rest.join(' ') },
       field,
       evidence,
     )
-  if (/^[^-].*\s\S/s.test(first))
+  if (!first.startsWith('-') && COMMAND_MISTAKES['script-without-option'](command))
     return containerLink(
       subject,
       { type: 'container-script-without-option', container, shell, script: first },

@@ -1,6 +1,7 @@
 /** The lint for a path in a command or a variable at which the container's mounts put no file. */
 
 import { wordsOfName } from '../../../../links/values/setting-names.ts'
+import { shellCallOf, simpleCommandsOf } from '../../../../links/values/shell.ts'
 import { absolutePath } from '../../../../shell/command.ts'
 import { closestName } from '../../../../std/did-you-mean.ts'
 import { isWithin } from '../../../../std/paths.ts'
@@ -22,7 +23,6 @@ import {
   variableSettingsOf,
   wordSettingsOf,
 } from './container-check.ts'
-import { shellCallOf, simpleCommandsOf } from './shell.ts'
 
 interface NamedPath extends Setting {
   readonly path: string

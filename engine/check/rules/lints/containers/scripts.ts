@@ -1,38 +1,22 @@
 /** Lints for a mounted script that a container runs, but that cannot run: it has Windows line endings, or lacks the execute permission. */
-import { absolutePath } from '../../../../shell/command.ts'
-import { crlfShebangFailure } from '../../../../shell/shebang.ts'
+import { failsOnLineEndings, filesRunBy, lacksExecutePermission } from '../../../../links/values/scripts.ts'
 import type { ReceivedCommand } from '../../../deploy/container/commands.ts'
 import { mountAt, type ProjectedFile, type ReceivedMount } from '../../../deploy/container/mounts.ts'
 import type { ReceivedContainer } from '../../../deploy/container/received-container.ts'
 import type { Lints } from '../input/lint.ts'
 import { checkContainers, commandText, type Detector, hasStartError } from './container-check.ts'
-import { SHELL, shellCallOf, simpleCommandsOf } from './shell.ts'
 
 interface ScriptRun {
   readonly command: ReceivedCommand
   readonly mount: ReceivedMount
   readonly file: ProjectedFile
-  /** The kernel executes the file. Otherwise a shell reads it, as in `sh FILE`. */
   readonly isExecuted: boolean
-}
-
-/** `args` without `command` go to the image's entrypoint, which need not execute them, so they count only if they begin with a shell. */
-function commandLinesOf(command: ReceivedCommand): readonly (readonly string[])[] {
-  const argv = command.words.map(({ text }) => text)
-  const shell = SHELL.test(argv[0] ?? '') ? shellCallOf(command) : undefined
-  if (shell?.hasScript) return simpleCommandsOf(shell.operand?.text ?? '')
-  return shell || !command.followsEntrypoint ? [argv] : []
 }
 
 function scriptRunsOf({ container, commands, mounts }: ReceivedContainer): readonly ScriptRun[] {
   if (mounts.every(({ files }) => files.length === 0)) return []
   return commands.flatMap((command) =>
-    commandLinesOf(command).flatMap(([program = '', ...args]) => {
-      const isExecuted = !SHELL.test(program)
-      const name = isExecuted ? program : (args.find((arg) => !arg.startsWith('-')) ?? '')
-      // A program without a directory is looked up in PATH.
-      if (isExecuted && !name.includes('/')) return []
-      const path = absolutePath(container.workingDir ?? '/', name)
+    filesRunBy(command, container.workingDir).flatMap(({ path, isExecuted }) => {
       const mount = mountAt(mounts, path)
       const file = mount?.files.findLast((one) => one.path === path)
       return mount && file ? { command, mount, file, isExecuted } : []
@@ -40,27 +24,17 @@ function scriptRunsOf({ container, commands, mounts }: ReceivedContainer): reado
   )
 }
 
-/** A shell tolerates a carriage return after `echo`, but not after a keyword or an option of `set`. */
-const BREAKS_SHELL = /^[ \t]*(?:fi|done|esac|set -[\w -]+)\r$/m
-
 const crlfScripts: Detector = (received) =>
   scriptRunsOf(received).flatMap(({ file: { path, content }, isExecuted }) => {
-    if (content?.source?.kind !== 'ConfigMap' || !content.text.includes('\r\n')) return []
-    const fails = isExecuted ? crlfShebangFailure(content.text) !== undefined : BREAKS_SHELL.test(content.text)
+    if (content?.source?.kind !== 'ConfigMap') return []
     const message = `container "${received.container.name}" runs ${path} from ConfigMap "${content.source.name}", which has Windows line endings (CRLF)`
-    return fails ? { at: content, message } : []
+    return failsOnLineEndings(content.text, isExecuted) ? { at: content, message } : []
   })
-
-const EXECUTE_BITS = 0o111
-
-/** A script is split without regard to quotes, so the path in `sed 's|/data/a.conf|x|'` looks like a command too. */
-const isProgram = ({ path, content }: ProjectedFile): boolean =>
-  /\.(?:sh|bash|py|rb|pl)$/.test(path) || content?.text.startsWith('#!') === true
 
 const scriptsWithoutPermission: Detector = (received, { pod }) =>
   scriptRunsOf(received).flatMap(({ command, mount, file, isExecuted }) => {
-    if (!isExecuted || (file.mode & EXECUTE_BITS) !== 0 || hasStartError(pod)) return []
-    if (shellCallOf(command)?.hasScript && !isProgram(file)) return []
+    if (!isExecuted || !lacksExecutePermission(command, file.path, file.mode, file.content?.text) || hasStartError(pod))
+      return []
     const { manifest, spec, specPath } = received.workload
     const volumeIndex = (spec.volumes ?? []).findIndex(({ name }) => name === mount.mount.name)
     const mode = file.mode.toString(8).padStart(4, '0')

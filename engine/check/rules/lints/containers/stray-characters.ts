@@ -1,11 +1,11 @@
 /** Lints for characters that were not meant to be part of a value: a line break or a blank at its end, and quotes around it. */
 
 import { exactSettingKind } from '../../../../links/values/setting-names.ts'
+import { mayBeInterpreted } from '../../../../links/values/shell.ts'
 import { QUOTED, strayWhitespaceOf } from '../../../../links/values/stray-characters.ts'
 import type { ReceivedText } from '../../../deploy/container/received-text.ts'
 import type { Lints } from '../input/lint.ts'
 import { checkContainers, type Detector, type Setting, variableSettingsOf, wordSettingsOf } from './container-check.ts'
-import { mayBeInterpreted } from './shell.ts'
 
 const isExact = ({ name, value }: Setting): boolean =>
   [name, value.source?.key ?? ''].some((one) => exactSettingKind(one) !== undefined)

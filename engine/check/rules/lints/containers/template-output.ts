@@ -1,4 +1,6 @@
 /** The lint for what a template prints in place of a value, such as `<nil>`, when it reaches a container. */
+
+import { mayBeInterpreted } from '../../../../links/values/shell.ts'
 import type { Lints } from '../input/lint.ts'
 import {
   checkContainers,
@@ -8,7 +10,6 @@ import {
   variableSettingsOf,
   wordSettingsOf,
 } from './container-check.ts'
-import { mayBeInterpreted } from './shell.ts'
 
 interface Artefact {
   readonly pattern: RegExp

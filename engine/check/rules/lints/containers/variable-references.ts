@@ -1,6 +1,7 @@
 /** Lints for a reference to a variable that nothing expands: `${NAME}` without a shell, and a `$(NAME)` that the kubelet leaves as it is. */
 
 import { wordsOfName } from '../../../../links/values/setting-names.ts'
+import { mayBeInterpreted } from '../../../../links/values/shell.ts'
 import {
   kubeletReferencesIn,
   looksLikeVariable,
@@ -25,7 +26,6 @@ import {
   variableSettingsOf,
   wordSettingsOf,
 } from './container-check.ts'
-import { mayBeInterpreted } from './shell.ts'
 
 /** The container runtime or the image sets these, so a process has them, but the kubelet does not. */
 const SET_BY_RUNTIME = /^(?:HOSTNAME|HOME|PATH|LD_LIBRARY_PATH|PYTHONPATH)$/

@@ -2,7 +2,7 @@
 import type { Ingress, IngressClass } from '../../../../api/types.generated.ts'
 import { classNameOf } from '../../../../controllers/ingress/ingress-class.ts'
 import { ANNOTATION_PREFIX } from '../../../../controllers/ingress/settings.ts'
-import { getOwn } from '../../../../std/own.ts'
+import { annotationKeysOf } from '../../../../links/ingress/annotations.ts'
 import { objectFromManifests } from '../input/cluster-index.ts'
 import type { LintInput } from '../input/lint-input.ts'
 
@@ -19,12 +19,6 @@ const NGINX_CONTROLLER = /ingress-nginx|^k8s\.io\/(?!ingress-gce)|^webapprouting
 
 /** F5's NGINX Ingress Controller also calls its class "nginx". */
 const F5_ANNOTATION = /^nginx\.(?:org|com)\//
-
-export const annotationKeysOf = ({ metadata }: Ingress): readonly string[] => Object.keys(metadata.annotations ?? {})
-
-/** @param name Without the prefix. */
-export const nginxAnnotation = ({ metadata }: Ingress, name: string): string | undefined =>
-  getOwn(metadata.annotations, ANNOTATION_PREFIX + name)
 
 /** Undefined if neither the class nor the annotations of another controller tell. */
 export function hasNginxClass(ingress: Ingress, lintInput: LintInput): boolean | undefined {

@@ -1,6 +1,5 @@
 /**
  * The annotations of ingress-nginx v1.15, without their prefix: the values that it can parse, and the annotations that work only together.
- * The lints about ingress-nginx report what it cannot use.
  */
 import {
   ANNOTATIONS,
@@ -11,9 +10,10 @@ import {
   RANGES,
   SIZE,
 } from '../../controllers/ingress/settings.ts'
-import type { KnowledgeRow } from './row.ts'
 
-export interface NginxAnnotations extends KnowledgeRow {
+export interface NginxAnnotations {
+  /** The code of ingress-nginx that states the fact. */
+  readonly source: `https://${string}`
   /** The format of each annotation. Some accept more than ingress-nginx does. */
   readonly formats: Readonly<Record<string, Format>>
   /** The annotation without which these have no effect. */

@@ -1,0 +1,91 @@
+/** The mistakes in the commands, the scripts and the values of a container that the checker's lints find too. No value leaves this file. */
+
+import type { FieldPath } from '../../api/pod-template.ts'
+import type { Container } from '../../api/types.generated.ts'
+import { isStillEncoded } from '../../links/values/base64.ts'
+import { COMMAND_MISTAKES, type CommandMistake } from '../../links/values/command-mistakes.ts'
+import { failsOnLineEndings, filesRunBy, lacksExecutePermission } from '../../links/values/scripts.ts'
+import { type Command, writtenCommand } from '../../links/values/shell.ts'
+import { jsonListAt } from '../../std/json-value.ts'
+import { missingFileCause, unknownSubPaths } from '../applications/files.ts'
+import { miswrittenValues } from '../applications/miswritten-values.ts'
+import { type Program, programOf } from '../applications/program.ts'
+import { fileSettings, mountedVolumes, variableSettings, volumeAt } from '../applications/settings.ts'
+import { finalNewlines } from '../applications/unexpected-values.ts'
+import type { SettingMistake } from '../model/causes/observations.ts'
+import type { Link } from '../model/chain.ts'
+import { fieldInWorkload } from '../model/pod-owner.ts'
+import { commandLineOf } from '../workloads/pods/exits.ts'
+import { type PodContainer, revealsSecret } from '../workloads/pods/pod-container.ts'
+
+/** Its own, and those of its probes and hooks, each with its field in the container. */
+function commandsOf(container: Container): readonly (readonly [FieldPath, Command])[] {
+  const handlers = [
+    ['startupProbe'],
+    ['readinessProbe'],
+    ['livenessProbe'],
+    ['lifecycle', 'postStart'],
+    ['lifecycle', 'preStop'],
+  ]
+  return [
+    [[container.command ? 'command' : 'args'], writtenCommand(commandLineOf(container), !container.command)],
+    ...handlers
+      .map((handler) => [...handler, 'exec', 'command'])
+      .map((field) => [field, writtenCommand(jsonListAt(container, ...field).map(String))] as const),
+  ]
+}
+
+const mistakeAt = (place: Pick<Link, 'object' | 'field'>, mistake: SettingMistake, written: string): Link => ({
+  cause: { type: 'observed-mistake', mistake, written },
+  ...place,
+  evidence: [],
+})
+
+function wordMistakes(subject: PodContainer, field: FieldPath, command: Command): readonly Link[] {
+  const { world, pod, path, container } = subject
+  for (const [mistake, find] of Object.entries(COMMAND_MISTAKES)) {
+    const word = find(command, container.image)?.text
+    if (word === undefined) continue
+    const place = fieldInWorkload(world, pod, [...path, ...field])
+    return [mistakeAt(place, mistake as CommandMistake, revealsSecret(subject, word) ? '…' : word)]
+  }
+  return []
+}
+
+const scriptMistakes = (program: Program, command: Command): readonly Link[] =>
+  filesRunBy(command, program.container.workingDir).flatMap(({ path, isExecuted }) => {
+    const mounted = volumeAt(mountedVolumes(program), path)
+    const file = fileSettings(program).find(({ name }) => name === path)
+    const volume = mounted?.volume?.configMap ?? mounted?.volume?.secret
+    if (!volume) return []
+    if (!file) return missingFileCause(program, path, mounted) ?? []
+    if (failsOnLineEndings(file.text, isExecuted)) return mistakeAt(file.place, 'crlf-script', path)
+    const mode = volume.items?.find(({ key }) => key === file.origin?.key)?.mode ?? volume.defaultMode!
+    if (!isExecuted || !lacksExecutePermission(command, path, mode, file.text)) return []
+    return mistakeAt(fieldInWorkload(program.world, program.pod, ['spec', 'volumes']), 'script-not-executable', path)
+  })
+
+function encodedValues(program: Program): readonly Link[] {
+  const settings = [...variableSettings(program), ...fileSettings(program)]
+  const otherTexts = [...commandLineOf(program.container), ...settings.map(({ text }) => text)]
+  return settings.flatMap(({ name, text, origin, place }) => {
+    const isEncoded =
+      origin && isStillEncoded(text, origin.key, () => [{ name, isFile: name.startsWith('/'), otherTexts }])
+    return isEncoded ? mistakeAt(place, 'undecoded-base64', origin.key) : []
+  })
+}
+
+export function containerMistakes(subject: PodContainer): readonly Link[] {
+  const commands = commandsOf(subject.container)
+  const inWords = commands.flatMap(([field, command]) => wordMistakes(subject, field, command))
+  const program = programOf(subject.world, subject.pod, subject.container.name)
+  if (!program) return inWords
+  return [
+    ...inWords,
+    ...commands.flatMap(([, command]) => scriptMistakes(program, command)),
+    ...encodedValues(program),
+    ...miswrittenValues(program),
+    ...finalNewlines(program),
+    ...unknownSubPaths(program),
+  ]
+}

@@ -1,0 +1,99 @@
+/** The mistakes in an Ingress or a Service that the checker's lints find too. They need not make a request fail. */
+
+import { keyOf } from '../../api/object.ts'
+import type { Ingress, IngressClass, Service } from '../../api/types.generated.ts'
+import { currentView } from '../../cluster/traffic/graph/entries.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
+import { CLASSES, INGRESSES, NGINX_CONTROLLER, servingClassOf } from '../../controllers/ingress/ingress-class.ts'
+import { listObjects } from '../../etcd/store.ts'
+import {
+  type AnnotationMistake,
+  misplacedAnnotationsOf,
+  nginxAnnotation,
+  pathOfMistake,
+  unparsableAnnotationsOf,
+  unreadAnnotationsOf,
+} from '../../links/ingress/annotations.ts'
+import { exclusiveRoutesOf, tlsHostsOf, unmatchedTlsHosts } from '../../links/ingress/hosts.ts'
+import { pathsLostInRewrite, patternsOf, REWRITE_TARGET, usesRegexFor } from '../../links/ingress/paths.ts'
+import { podsLackingPort } from '../../links/pod-ports.ts'
+import { closedPortGap } from '../gaps/programs.ts'
+import { selectedPods } from '../lookup/selected-pods.ts'
+import type { SettingMistake } from '../model/causes/observations.ts'
+import type { Link } from '../model/chain.ts'
+import { topWorkloadOf, workloadReference } from '../model/pod-owner.ts'
+import { selectorShown } from '../requests/endpoints.ts'
+import { ingressReference } from '../requests/ingresses.ts'
+import { labelsShown } from '../requests/pods.ts'
+
+const ingressesIn = (world: World, namespace?: string) =>
+  listObjects(storeOf(world), INGRESSES, namespace) as readonly Ingress[]
+
+function isServedByNginx(world: World, ingress: Ingress): boolean {
+  const view = currentView(world)
+  return view.get<IngressClass>(CLASSES, servingClassOf(view, ingress) ?? '')?.spec.controller === NGINX_CONTROLLER
+}
+
+const mistakeAt = (field: readonly string[], mistake: SettingMistake, written: string, other?: string): Link => ({
+  cause: { type: 'observed-mistake', mistake, written, other },
+  field,
+  evidence: [],
+})
+
+const ofAnnotation = (mistake: AnnotationMistake): Link =>
+  mistakeAt(pathOfMistake(mistake), mistake.type, mistake.key, mistake.meant)
+
+function nginxMistakes(ingress: Ingress, all: readonly Ingress[]): readonly Link[] {
+  const annotations = [...unreadAnnotationsOf(ingress, true), ...unparsableAnnotationsOf(ingress)]
+  const literal = patternsOf(ingress).filter(({ host }) => !all.some((other) => usesRegexFor(other, host)))
+  const lost = pathsLostInRewrite(ingress)?.paths ?? []
+  const target = nginxAnnotation(ingress, 'rewrite-target')
+  return [
+    ...annotations.filter(({ isHarmless, meant }) => !isHarmless || meant).map(ofAnnotation),
+    ...literal.map(({ path }) => mistakeAt(['spec', 'rules'], 'pattern-without-regex', path)),
+    ...lost.map(({ path }) =>
+      mistakeAt(['metadata', 'annotations', REWRITE_TARGET], 'rewrite-loses-path', path, target),
+    ),
+  ]
+}
+
+export function ingressMistakes(world: World, ingress: Ingress): readonly Link[] {
+  const all = ingressesIn(world)
+  const duplicates = exclusiveRoutesOf(ingress).flatMap(({ host, path, key }) => {
+    const rival = all.find((other) => other !== ingress && exclusiveRoutesOf(other).some((route) => route.key === key))
+    if (!rival) return []
+    // Both give the same link, so that an answer has it once.
+    const [first, second] = all.filter((one) => one === ingress || one === rival)
+    return {
+      ...mistakeAt(['spec', 'rules'], 'duplicate-route', host + path, keyOf(first!)),
+      object: ingressReference(second!),
+    }
+  })
+  const { uncovered, unused } = unmatchedTlsHosts(ingress, all.flatMap(tlsHostsOf))
+  return [
+    ...(isServedByNginx(world, ingress) ? nginxMistakes(ingress, all) : []),
+    ...duplicates,
+    ...(uncovered[0] && unused[0] ? [mistakeAt(['spec', 'tls'], 'tls-host-mismatch', unused[0], uncovered[0])] : []),
+  ]
+}
+
+/** A stand-in may answer on a port on which the real program does not listen. */
+function podsWithoutPort(world: World, service: Service): readonly Link[] {
+  const pods = service.spec.clusterIP === 'None' ? [] : selectedPods(world, service)
+  return (service.spec.ports ?? []).flatMap(({ targetPort: port }) => {
+    if (typeof port !== 'number') return []
+    return podsLackingPort(pods, port)
+      .filter((pod) => closedPortGap(world, pod, port))
+      .map((pod) => ({
+        cause: { type: 'observed-pod-without-port', workload: workloadReference(topWorkloadOf(world, pod)), port },
+        field: ['spec', 'selector'],
+        evidence: [selectorShown(service), labelsShown(pod)],
+      }))
+  })
+}
+
+export function serviceMistakes(world: World, service: Service): readonly Link[] {
+  const ingresses = () =>
+    ingressesIn(world, service.metadata.namespace).filter((ingress) => isServedByNginx(world, ingress))
+  return [...podsWithoutPort(world, service), ...misplacedAnnotationsOf(service, ingresses).map(ofAnnotation)]
+}

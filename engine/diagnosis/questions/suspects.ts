@@ -1,0 +1,58 @@
+/** Adds the mistakes that lie on the way of a failure whose root cause says only what fails, or on the way of a request that succeeds. */
+
+import { destinationOfUrl } from '../../cluster/traffic/graph/destination.ts'
+import type { World } from '../../cluster/world.ts'
+import { withoutPort } from '../../std/host.ts'
+import { followedSubjects, inquiryInto } from '../diagnose.ts'
+import { CONCLUDED_FROM_BEHAVIOUR } from '../gaps/programs.ts'
+import type { Cause } from '../model/cause.ts'
+import { rootOf } from '../model/chain.ts'
+import type { ObjectReference } from '../model/subject.ts'
+import { mistakesIn } from '../observations/observations.ts'
+import { serviceOfBackend } from '../requests/backends.ts'
+import { viaOf } from '../requests/connections.ts'
+import { serviceReference } from '../requests/endpoints.ts'
+import { ingressRouters, routersOfHost } from '../requests/routing.ts'
+import { distinctChains, type Findings, type Topic } from './findings.ts'
+
+const OPEN_CAUSES: readonly Cause['type'][] = [
+  ...CONCLUDED_FROM_BEHAVIOUR,
+  'app-config-invalid',
+  'container-command-not-found',
+  'gap-in-program',
+  'http-error-status',
+  'route-path-not-served',
+  'route-path-unknown',
+  'route-wrong-backend-protocol',
+]
+
+/** The Ingresses and the Services that the requests of a question address. */
+function objectsOnRoute(world: World, topic: Topic): readonly ObjectReference[] {
+  if (topic.type !== 'request' && topic.type !== 'command') return []
+  return followedSubjects(world, topic).flatMap((subject) => {
+    if (subject.type !== 'request') return []
+    const { host, port } = destinationOfUrl(subject.url.replace('tcp://', ''))
+    const service = viaOf(world, subject.from?.namespace ?? subject.namespace ?? 'default', host, port)?.service
+    const routers = routersOfHost(ingressRouters(inquiryInto(world, topic)), withoutPort(subject.hostHeader ?? host))
+    const backends = routers.flatMap((router) => router.backends).map((backend) => serviceOfBackend(world, backend))
+    return [
+      ...routers.map(({ object }) => object),
+      ...[service, ...backends].flatMap((one) => (one ? serviceReference(one) : [])),
+    ]
+  })
+}
+
+export function withSuspects<Found extends Findings>(world: World, findings: Found): Found {
+  const { topic, chains, observations = [] } = findings
+  const open = chains.filter((chain) => OPEN_CAUSES.includes(rootOf(chain).cause.type) || !rootOf(chain).object)
+  if (chains.length > 0 && open.length === 0) return findings
+  const objects = [
+    ...open.flat().flatMap(({ object }) => (object?.resource === 'pods' ? object : [])),
+    ...objectsOnRoute(world, topic),
+  ]
+  const suspects = objects.flatMap((object) => mistakesIn(world, object)).map((link) => [link])
+  if (suspects.length === 0) return findings
+  return chains.length > 0
+    ? { ...findings, chains: distinctChains([...chains, ...suspects]) }
+    : { ...findings, observations: distinctChains([...suspects, ...observations]) }
+}
