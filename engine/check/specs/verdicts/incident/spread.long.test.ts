@@ -56,7 +56,7 @@ webhooks:
 `
   const steps = '[{run: kubectl scale deploy/policy --replicas=0}, {after: 1m, run: kubectl delete pod -l app=web}]'
   expect(await pinnedReportOf('webhook', { steps }, WEB + serverYaml('policy', { port: 443 }) + webhook)).toMatch(
-    /because webhook "policy.example.com" was unreachable.*Keep webhook/s,
+    /because webhook "policy.example.com" was unreachable.*Exempt the webhook's own Pods/s,
   )
 })
 
@@ -81,7 +81,7 @@ test('a rollout, the loss of the only node and the evictions are separate stages
       }),
     ),
   ).toMatch(
-    /2 Pods .* in a rollout.*on node-1, which became NotReady. It had no Pod elsewhere.*2 Pods .* NoExecute taint.*the nodeSelector allows no other node/s,
+    /the `nodeSelector` allows no other node.*2 Pods .* in a rollout.*on node-1, which became NotReady. It had no Pod elsewhere.*2 Pods .* NoExecute taint/s,
   )
 })
 
@@ -96,7 +96,7 @@ test.each([
     'adds Pods that do not fit',
     { nodes: '[{count: 1, cpu: 2}]' },
     WEB + CPU_AUTOSCALER,
-    /not be scheduled: .*Insufficient cpu.*Make room for the Pending Pods/s,
+    /not be scheduled: .*Insufficient cpu.*lower the requests, add nodes/s,
   ],
   [
     'watches the wrong metric',
@@ -110,7 +110,7 @@ test.each([
       steps: `[{run: "kubectl patch hpa web --type=json -p '[{op: replace, path: /spec/metrics/0/resource/name, value: memory}]'"}, {traffic: shop, rate: 900/s}]`,
     },
     WEB + CPU_AUTOSCALER,
-    /could not scale .*FailedGetResourceMetric.*needs a resource request/s,
+    /could not scale .*FailedGetResourceMetric.*Set a `memory` request/s,
   ],
 ])('an autoscaler that %s', async (title, fields, manifests, expected) => {
   expect(
@@ -120,7 +120,8 @@ test.each([
 
 test('new Pods are still warming up', async () => {
   const images = webImage('request: {cpu: 5ms}, warmup: {duration: 4m, factor: 5}')
-  expect(await pinnedReportOf('warm-up', { images, steps: `[${ROLLOUT}]` })).toMatch(
+  const web = serverYaml('web', { container: `${HALF_A_CORE}, lifecycle: {preStop: {sleep: {seconds: 5}}}` })
+  expect(await pinnedReportOf('warm-up', { images, steps: `[${ROLLOUT}]` }, web)).toMatch(
     /had not finished warming up.*for its warm-up/s,
   )
 })
@@ -137,7 +138,7 @@ test('connection pools exceed the limit of a database', () => {
     "[{match: acme/web, paths: {/: {calls: [{url: 'db:80', keepAlive: {connections: 10}}]}}}, {match: acme/db, maxConnections: 20}]"
   const steps = '[{run: kubectl scale deploy/web --replicas=4}]'
   expect(reportOf({ images, steps }, WEB + serverYaml('db', { replicas: 1 }))).toContain(
-    'within the maxConnections of Deployment default/db',
+    'within the `maxConnections` of Deployment `db`',
   )
 })
 
@@ -277,7 +278,7 @@ test('a registry outage is named although no request fails, and a mirror helps',
     serverYaml('web', { image: `${registry}/web:latest`, container: PROBE }) +
     serverYaml('other', { image: 'old.example/web:1' })
   expect(await pinnedReportOf('registry-outage', fields, manifests('old.example'))).toMatch(
-    /registry old.example was down.*such as a mirror/s,
+    /registry old.example was down.*another registry/s,
   )
   expect(verdictsOf(fields, manifests('mirror.example'))).toEqual(['held'])
 })
