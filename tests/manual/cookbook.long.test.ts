@@ -14,7 +14,7 @@ const REASONS: Readonly<Record<string, RegExp>> = {
   admission: /initContainers:/,
   cronjobs: /status.succeeded is 0/,
   'failed-migration': /size\(\) is 1/,
-  isolation: /Pod blog-\S+ can connect to port 5432.*spec.ingress\[0\]/,
+  isolation: /The rule `ingress\[0\]`.*Pod blog-\S+ can connect to port 5432/s,
   'many-services': /cart.*search/s,
   migration: /Pod web-\S+ is Ready/,
   'one-writer': /size\(\) is 2/,

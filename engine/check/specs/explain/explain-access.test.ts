@@ -45,7 +45,7 @@ test.each([
 
 test.each([
   ['dev', 'Group `dev` is bound to Role `reader`, which has no rule'],
-  ['dve', 'No RoleBinding or ClusterRoleBinding gives Group `dve`'],
+  ['dve', 'no binding names the group "dve"'],
 ])('the group %s is denied access because %s', (group, reason) => {
   const toGroup = { ...binding(), subjects: [{ kind: 'Group', name: 'dev' }] }
   const objects = [toGroup, role({ resources: ['secrets'], verbs: ['list'] })]

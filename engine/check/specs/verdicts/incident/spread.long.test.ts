@@ -122,7 +122,7 @@ test('new Pods are still warming up', async () => {
   const images = webImage('request: {cpu: 5ms}, warmup: {duration: 4m, factor: 5}')
   const web = serverYaml('web', { container: `${HALF_A_CORE}, lifecycle: {preStop: {sleep: {seconds: 5}}}` })
   expect(await pinnedReportOf('warm-up', { images, steps: `[${ROLLOUT}]` }, web)).toMatch(
-    /had not finished warming up.*for its warm-up/s,
+    /still warming up.*had not finished warming up.*Fix: .*run 6 replicas/s,
   )
 })
 
