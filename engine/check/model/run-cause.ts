@@ -11,6 +11,7 @@ import type { MomentSubject, Sentence } from './recorded-run.ts'
 type OwnCauseType =
   // The violating state
   | 'wrong-field'
+  | 'missing-object'
   | 'missing-counterpart'
   | 'unevaluable-condition'
   | 'rbac-grants-access'

@@ -150,12 +150,44 @@ test.each([
       }),
     ],
   ],
+  [
+    'strict-budget PodDisruptionBudget all spec.minAvailable',
+    {
+      steps: [
+        fault('NodeDrain', 'node-1', '9m'),
+        { wait: "pods.all(p, p.spec.?nodeName.orValue('') != 'node-1')", within: '1m' },
+      ],
+    },
+    [
+      ...web({ replicas: 2 }),
+      object('policy/v1', 'PodDisruptionBudget', 'all', {
+        spec: { minAvailable: 2, selector: { matchLabels: { app: 'web' } } },
+      }),
+    ],
+  ],
 ])('%s has a tried cure', (cause, spec, objects) => {
   expect(causeOf(spec, objects)).toBe(cause)
   const { run, fixed } = playPlan(sourceOf(spec, objects), PLAN)
   expect(run.cure.isTried).toBe(true)
   const { source, plan } = fixed()
   expect(playPlan(source, plan).run.properties.map(({ verdict }) => verdict)).not.toContain('broken')
+})
+
+test.each([
+  [
+    'deployments.all(d, d.spec.replicas < 2 || has(d.spec.template.spec.affinity))',
+    'wrong-field Deployment web affinity',
+  ],
+  [
+    'deployments.all(d, poddisruptionbudgets.exists(b, b.spec.selector == d.spec.selector) || d.spec.replicas < 2)',
+    'missing-counterpart Deployment web',
+  ],
+  ["answers('web:81')", 'service-port-unknown Service web spec.ports'],
+  ['networkpolicies.size() > 0', 'missing-object'],
+  ["pods.all(p, p.spec.nodeName != 'node-1')", 'uneven-placement Deployment web topologySpreadConstraints'],
+  ["pods.all(p, p.status.phase == 'Running')", 'pod-starting'],
+])('%s is broken by %s', (condition, cause) => {
+  expect(causeOf(always(condition, RESTART), web({ replicas: 2 }))).toBe(cause)
 })
 
 const MIGRATED = "jobs.exists(j, j.metadata.name == 'migrate' && has(j.status.succeeded))"

@@ -45,7 +45,7 @@ function operatorBreach(part: DecidingPart, operator: string): Breach {
   const withErrors = (): readonly Breach[] => [...wrong, ...operands.filter(isUnevaluable).map(partBreach)]
   if (operator === (part.actual ? '_&&_' : '_||_')) return jointBreach(withErrors(), part.items.length > 0)
   // In `has(x) && x > 1`, the part that cannot be evaluated says what is wanted.
-  return worstBreach(wrong.every(({ isGuard }) => isGuard) ? withErrors() : wrong)
+  return worstBreach(wrong.every(({ isGuard, isOmission }) => isGuard || isOmission) ? withErrors() : wrong)
 }
 
 const partForItem = (
@@ -94,11 +94,15 @@ function missingItemBreach(part: DecidingPart, search: ItemSearch): Breach | und
   const list = fullCode(celSource(search.list))
   const test = fullCode(scope.mask(search.tests.map(celSource).join(' && ') || 'true'))
   const sentence = say(`No item of ${list} satisfies ${test}.`, `${list}中没有任何一项满足${test}。`)
-  if (!outer) return absenceBreach(scope.snapshot.world, sentence, objects, nearMiss)
+  if (!outer) return absenceBreach(scope.snapshot.world, sentence, objects, nearMiss, kind)
   // The cluster creates Pods and runs Jobs, so their lack is no gap in the manifests.
   if (kind === 'Pod' || kind === 'Job')
     return absenceBreach(scope.snapshot.world, forItem(outer, sentence), [...objects, outer], undefined)
-  return { ...breachAbout('state', [outer], forItem(outer, sentence)), cause: counterpartCause(outer, kind!) }
+  return {
+    ...breachAbout('state', [outer], forItem(outer, sentence)),
+    isOmission: true,
+    cause: counterpartCause(outer, kind!),
+  }
 }
 
 function listBreach(part: DecidingPart): Breach | undefined {

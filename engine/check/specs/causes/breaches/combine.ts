@@ -7,13 +7,25 @@ import { distinctEdits, likely } from '../words/causes.ts'
 import type { Breach } from '../words/model.ts'
 import { paragraph, say } from '../words/sentences.ts'
 
-const TOPICS = ['guard', 'setting', 'status', 'surplus', 'rule', 'shortage', 'requests', 'unrest', 'job'] as const
+const TOPICS = [
+  'guard',
+  'setting',
+  'omission',
+  'status',
+  'surplus',
+  'rule',
+  'shortage',
+  'requests',
+  'unrest',
+  'job',
+] as const
 
-/** A setting beside a status selects the objects whose status matters. A Job is what the other parts have to wait for. */
-function topicOf({ type, isGuard, cause, objects }: Breach): (typeof TOPICS)[number] {
+/** Beside an omission or a status, a setting only selects the objects that matter. A Job is what the other parts have to wait for. */
+function topicOf({ type, isGuard, isOmission, cause, objects }: Breach): (typeof TOPICS)[number] {
   if (isGuard) return 'guard'
   if (objects[0]?.kind === 'Job' && !cause && type !== 'surplus') return 'job'
   if (type !== 'state') return type
+  if (isOmission) return 'omission'
   return cause ? 'setting' : 'status'
 }
 
@@ -26,6 +38,7 @@ const mainOf = (breaches: readonly Breach[]): Breach =>
         TOPICS.indexOf(topicOf(one)) - TOPICS.indexOf(topicOf(other)) ||
         (one.needed ?? 0) - (other.needed ?? 0) ||
         depthOf(one) - depthOf(other) ||
+        (one.cause?.edits?.length ?? 0) - (other.cause?.edits?.length ?? 0) ||
         (one.sentence.en < other.sentence.en ? 1 : -1),
     )
     .at(-1)!
@@ -61,6 +74,10 @@ export function jointBreach(breaches: readonly Breach[], isOfOneItem: boolean): 
   )
   const joint = {
     ...main,
+    cause:
+      all.filter((one) => one.cause && !one.isGuard && topicOf(one) === topicOf(main)).length > 1
+        ? likely(main.cause)
+        : main.cause,
     objects,
     sentence: isOfOneItem
       ? main.sentence

@@ -11,7 +11,7 @@ import {
 import type { OpenPath } from '../../../../conditions/connections/open-paths.ts'
 import type { PossibleClient } from '../../../../conditions/connections/possible-clients.ts'
 import type { Selection } from '../../../../conditions/selection.ts'
-import type { Chain } from '../../../../diagnosis/model/chain.ts'
+import { type Chain, rootOf } from '../../../../diagnosis/model/chain.ts'
 import { referenceTo } from '../../../../diagnosis/model/subject.ts'
 import { labelsText } from '../../../../diagnosis/requests/pods.ts'
 import { connectionIn, endsIn, whyDenied } from '../../../../diagnosis/requests/policies/in-cluster.ts'
@@ -54,13 +54,19 @@ function takenPath(world: World, destination: string, { firstSuccess }: Connecti
 function requestChains(
   world: World,
   destination: string,
-  client: Pod | undefined,
+  { pod: client, client: node }: FailedConnection,
   service: Service | undefined,
 ): readonly Chain[] {
   const { host, port } = parseDestination(destination)
   const url = isUrl(destination) ? destination : `tcp://${host}:${port}`
-  // The diagnosis would blame the name of a Service, which only a Pod can look up.
-  if (service && !client) return []
+  if (service && !client) {
+    if (isUrl(destination)) return []
+    // Only a Pod can look up the name of a Service, so a node dials its address.
+    const from = { resource: 'nodes', kind: 'Node', name: node }
+    return lastingChains(world, { type: 'request', url: `tcp://${service.spec.clusterIP}:${port}`, from }).filter(
+      (chain) => rootOf(chain).object?.kind === 'Service',
+    )
+  }
   return lastingChains(world, { type: 'request', url, ...(client && { from: referenceTo('pods', client) }) })
 }
 
@@ -121,7 +127,7 @@ function failureBreach(world: World, destination: string, results: ConnectionRes
   const dialedPort = parseDestination(destination).port
   const chains = packet
     ? whyDenied(world, { packet, source, target: serverAt(world, packet.destination, service), dialedPort })
-    : requestChains(world, destination, source, service)
+    : requestChains(world, destination, failure, service)
   const denial = denialCause(world, chains)
   if (denial) return { ...about, type: 'rule', cause: denial }
   const cause = (service && diagnosedCause(world, [service])) ?? (chains[0] && causeOfChain(world, chains[0]))

@@ -28,11 +28,19 @@ export function absenceBreach(
   sentence: Sentence,
   candidates: readonly KubeObject[],
   nearMiss: Breach | undefined,
+  kind?: string,
 ): Breach {
   const isOfOneOwner = unique(candidates.map((one) => shortTitle(topWorkloadOf(world, one)))).length === 1
   // If only its status is wrong, any other Pod could have taken its place.
   if (nearMiss && isOfOneOwner && (nearMiss.cause || candidates[0]!.kind !== 'Pod')) return nearMiss
-  return { type: 'shortage', needed: 1, sentence, objects: candidates, subjects: [] }
+  return {
+    type: 'shortage',
+    needed: 1,
+    sentence,
+    objects: candidates,
+    subjects: [],
+    missingKind: candidates.length === 0 ? kind : undefined,
+  }
 }
 
 /** For a condition such as "every Deployment has a PodDisruptionBudget". */

@@ -1,15 +1,16 @@
 /** Tells of an object whose field has another value than a condition requires. */
 
-import type { KubeObject } from '../../../../api/object.ts'
+import { controllerOf, type KubeObject, keyFor } from '../../../../api/object.ts'
 import type { FieldPath } from '../../../../api/pod-template.ts'
 import type { Pod } from '../../../../api/types.generated.ts'
-import type { World } from '../../../../cluster/world.ts'
+import { storeOf, type World } from '../../../../cluster/world.ts'
 import { kubeObjectOf } from '../../../../conditions/functions/library.ts'
 import { reportsReady } from '../../../../conditions/functions/objects.ts'
-import { allNodes, COMPARISONS, celSource, isCallOf } from '../../../../conditions/functions/syntax.ts'
+import { allNodes, COMPARISONS, celSource, isCallOf, stringLiteral } from '../../../../conditions/functions/syntax.ts'
 import { isFuturePod } from '../../../../conditions/future-pods.ts'
 import { fieldInWorkload, topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { code, fullCode, named } from '../../../../diagnosis/text/cause-text.ts'
+import { getObject } from '../../../../etcd/store.ts'
 import { jsonOfValue, type Value } from '../../../../lang/cel/values.ts'
 import { jsonAtPath } from '../../../../std/json-value.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
@@ -68,6 +69,14 @@ function wrongFieldCause(world: World, { object, path, requirement, values }: Wr
   return addsReplicas ? { ...cause, edits: [], enoughReplicas: Number(values[0]) } : cause
 }
 
+/** No manifest is to blame for the value of such a field. */
+const isWrittenByCluster = ({ object: { kind }, path }: WrongField): boolean =>
+  kind === 'Event' ||
+  (kind === 'Node' && path[0] === 'spec') ||
+  path[0] === 'status' ||
+  path.includes('nodeName') ||
+  path.includes('deletionTimestamp')
+
 export function fieldBreach(world: World, wrong: WrongField): Breach {
   const {
     object,
@@ -91,10 +100,21 @@ export function fieldBreach(world: World, wrong: WrongField): Breach {
       : { ...breach, type: 'shortage', needed: Number(wanted ?? 0) }
   if (path[1] === 'conditions' && ['Pod', 'Deployment'].includes(object.kind) && !reportsReady(object))
     return { ...breach, type: 'shortage' }
-  // The cluster writes these, so no manifest is to blame for their values.
-  if (path.length === 0 || path[0] === 'status' || path.includes('nodeName') || path.includes('deletionTimestamp'))
-    return breach
-  return { ...breach, cause: wrongFieldCause(world, wrong) }
+  if (['EndpointSlice', 'Endpoints'].includes(object.kind)) {
+    const service = getObject(
+      storeOf(world),
+      'services',
+      keyFor(object.metadata.namespace, (controllerOf(object) ?? object.metadata).name),
+    )
+    return { ...breach, type: 'shortage', needed: 1, objects: [service ?? object] }
+  }
+  if (path.length === 0 || isWrittenByCluster(wrong)) return breach
+  // A missing label or annotation may be an exemption that the object rightly lacks.
+  return {
+    ...breach,
+    cause: wrongFieldCause(world, wrong),
+    isOmission: path[0] !== 'metadata' && jsonAtPath(object, ...path) === undefined,
+  }
 }
 
 export const requirementWords = (text: string, isForbidden: boolean): Sentence =>
@@ -118,6 +138,10 @@ export function wrongFieldIn(part: DecidingPart, item: Value): WrongField {
   const wrong = { object, path, requirement: requirementWords(scope.mask(celSource(node)), actual) }
   if (node.kind === 'has') return { ...wrong, values: removalOf(object, path) }
   if (node === reader) return { ...wrong, values: [!actual] }
+  const member = node.kind === 'call' && node.name === '@in' ? stringLiteral(node.args[0]) : undefined
+  const list = jsonAtPath(object, ...path)
+  if (member && Array.isArray(list))
+    return { ...wrong, values: [actual ? list.filter((one) => one !== member) : [...list, member]] }
   const rest = allNodes(node).filter((inner) => !allNodes(reader).includes(inner))
   if (!rest.every((inner) => ['literal', 'list'].includes(inner.kind) || isCallOf(inner, ...WHOLE_VALUE_CALLS)))
     return { ...wrong, values: [] }

@@ -71,5 +71,5 @@ export function partialObjectBreach(partial: PartialObject, text: string, snapsh
   }
   const candidates = selectedObjects(partial, snapshot)
   const sentence = say(`No object matches ${fullCode(text)}.`, `没有对象匹配${fullCode(text)}。`)
-  return absenceBreach(world, sentence, candidates, candidates[0] && nearMissOf(candidates[0]))
+  return absenceBreach(world, sentence, candidates, candidates[0] && nearMissOf(candidates[0]), partial.kind)
 }

@@ -127,6 +127,6 @@ export function testBreach(part: DecidingPart): Breach {
   const selects = selectsByIdentity(node, actual)
   if (node.kind === 'literal' || (selects && wrong.path[0] === 'metadata')) return presenceBreach(wrong.object)
   const breach = fieldBreach(scope.snapshot.world, wrong)
-  const isGuard = selects || (node.kind === 'has' && breach.cause !== undefined)
+  const isGuard = selects || (node.kind === 'has' && breach.cause !== undefined && !breach.isOmission)
   return isGuard ? { ...breach, isGuard } : breach
 }

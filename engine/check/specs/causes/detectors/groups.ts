@@ -10,10 +10,11 @@ import { podsOfWorkloads } from '../words/pods.ts'
 import { say } from '../words/sentences.ts'
 import { dependencyCause } from './dependencies.ts'
 import { blockedScheduleCause, exhaustedJobCause, replacedJobCause, startOrderCause } from './jobs.ts'
-import { deletedWorkloadCause, earlyReadinessCause, lossCause, preemptionCause } from './losses.ts'
+import { deletedWorkloadCause, earlyReadinessCause, lossCause, missingObjectCause, preemptionCause } from './losses.ts'
 import {
   blockedDrainCause,
   changedConfigCause,
+  newPodCause,
   overloadedNodeCause,
   registryCause,
   replicaCountCause,
@@ -130,7 +131,9 @@ const circumstances: Group = ({ past, breach, hasDeadline }) =>
     (breach.type === 'requests' ? untestedReleaseCause(past, breach.objects) : undefined) ??
       neededServerCause(past) ??
       failedCommandCause(past) ??
-      (hasDeadline ? slowStartCause(past) : undefined),
+      missingObjectCause(past, breach) ??
+      unevenPlacementCause(past, breach) ??
+      (hasDeadline ? slowStartCause(past) : newPodCause(breach)),
   )
 
 const UNKNOWN: RunCause = {

@@ -9,7 +9,6 @@ import { maxUnavailable } from '../../../../controllers/deployment/deployment.ts
 import { clusterNodes, zoneOf } from '../../../../diagnosis/lookup/cluster-state.ts'
 import { topWorkloadOf, workloadReference } from '../../../../diagnosis/model/pod-owner.ts'
 import { budgetsOf } from '../../../../diagnosis/outages/evictions.ts'
-import { titleOfReference } from '../../../../diagnosis/outages/titles.ts'
 import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { listObjects } from '../../../../etcd/store.ts'
@@ -23,7 +22,7 @@ import { diagnosedCause } from '../words/diagnosed.ts'
 import type { Breach, Past, PastWrite } from '../words/model.ts'
 import { isOnLostNode, podsHitBy, podsOfWorkloads, servingPods } from '../words/pods.ts'
 import { kindAndName, paragraph, say, settingText, timeSpan, zh } from '../words/sentences.ts'
-import { knownCause, symptomCause } from './outages.ts'
+import { knownCause, symptomCause, withSpreading } from './outages.ts'
 import { unmatchedBudgetCause } from './safeguards.ts'
 import { autoscalerRangeCause } from './unrest.ts'
 
@@ -159,14 +158,7 @@ function nodeLossCause({ past, workload, losses, replicas }: Outage): RunCause |
     `${kindAndName(workload)}的${replicas}个Pod中有${lost}个都在${code(domain.name)}，一次故障就会同时失去它们。`,
     '用`topologySpreadConstraints`均匀分散Pod，并运行足够多的副本。',
   ])
-  const cause = {
-    type: 'unspread-replicas',
-    replicas,
-    domain,
-    inferredNodes: undefined,
-    prefersSpreading: false,
-  } as const
-  return { ...shared, outage: { cause, subject: titleOfReference(blamed.object), ...blamed } }
+  return withSpreading(shared, blamed, replicas, domain)
 }
 
 function evictionCause({ last: { before, pod }, workload, replicas, needed, losses }: Outage): RunCause | undefined {
@@ -463,5 +455,19 @@ export function deletedWorkloadCause({ world, workloads, edits }: Past): RunCaus
     'Wait until a replacement is ready before that step.',
     `一个步骤删除了${title}，它的Pod也随之被删除。`,
     '在该步骤之前，先等待替代它的工作负载就绪。',
+  ])
+}
+
+/** Controllers create Pods and Jobs, so their absence has a deeper cause. */
+export function missingObjectCause({ edits }: Past, { missingKind: kind }: Breach): RunCause | undefined {
+  if (!kind || ['Pod', 'Job', 'ReplicaSet', 'Event', 'Node'].includes(kind)) return undefined
+  const deleted = edits.findLast(({ type, object }) => type === 'deleted' && object.kind === kind)?.object
+  return causeFrom('missing-object', deleted && fieldOf(deleted), [
+    deleted
+      ? `A step deletes ${kindAndName(deleted)}, and nothing has replaced it.`
+      : `Nothing has created such a ${kind}.`,
+    `Create the ${kind} that the condition asks for.`,
+    deleted ? `一个步骤删除了${kindAndName(deleted)}，之后没有对象替代它。` : `没有任何清单或步骤创建这样的${kind}。`,
+    `创建条件所要求的${kind}。`,
   ])
 }

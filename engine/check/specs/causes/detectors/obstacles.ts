@@ -6,7 +6,7 @@ import { matchesSelector } from '../../../../api/selector.ts'
 import type { ConfigMap, Deployment, Pod, Service } from '../../../../api/types.generated.ts'
 import { NAMESPACE_NAME_LABEL, POD_TEMPLATE_HASH_LABEL } from '../../../../api/well-known-names.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
-import { reportsReady } from '../../../../conditions/functions/objects.ts'
+import { reportsReady, statusCondition } from '../../../../conditions/functions/objects.ts'
 import { clusterNodes } from '../../../../diagnosis/lookup/cluster-state.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { budgetsOf } from '../../../../diagnosis/outages/evictions.ts'
@@ -27,7 +27,38 @@ import { diagnosedCause } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { podsHitBy, podsOfWorkloads } from '../words/pods.ts'
 import { kindAndName, paragraph, say } from '../words/sentences.ts'
-import { symptomCause } from './outages.ts'
+import { symptomCause, withSpreading } from './outages.ts'
+
+function refusedEvictionCause(past: Past, pod: Pod): RunCause | undefined {
+  const { world } = past
+  const budgets = budgetsOf(world, pod)
+  const domain = { type: 'node', name: pod.spec.nodeName!, nodes: [pod.spec.nodeName!] } as const
+  const refusal = () =>
+    symptomCause(past, world, pod, () => ({ type: 'eviction-refused', pod, domain, message: undefined }))
+  if (budgets.length > 1) return refusal()
+  const [budget] = budgets
+  if (!budget || budget.status?.disruptionsAllowed) return undefined
+  if (!reportsReady(pod) && budget.spec.unhealthyPodEvictionPolicy !== 'AlwaysAllow')
+    return causeFrom(
+      'budget-keeps-unhealthy-pod',
+      fieldOf(budget, 'spec', 'unhealthyPodEvictionPolicy'),
+      [
+        `Too few Pods are healthy for ${kindAndName(budget)}, so it refuses every eviction, even that of a Pod which is not ready.`,
+        'Set `unhealthyPodEvictionPolicy: AlwaysAllow` in the budget.',
+        `健康的Pod少于${kindAndName(budget)}的要求，因此它拒绝一切驱逐，连未就绪的Pod也不例外。`,
+        '在该预算中设置`unhealthyPodEvictionPolicy: AlwaysAllow`。',
+      ],
+      'AlwaysAllow',
+    )
+  const cause = diagnosedCause(world, [budget])
+  // The explainer of outages knows the remedies for that.
+  if (cause?.type === 'budget-allows-no-disruption') return refusal() ?? cause
+  const stuck = say(
+    `The drain cannot evict ${code(pod.metadata.name)}.`,
+    `腾空操作无法驱逐${code(pod.metadata.name)}。`,
+  )
+  return cause && { ...cause, sentence: paragraph(stuck, cause.sentence) }
+}
 
 export function blockedDrainCause(past: Past): RunCause | undefined {
   const { world, workloads, actions } = past
@@ -41,30 +72,8 @@ export function blockedDrainCause(past: Past): RunCause | undefined {
     .map(({ metadata }) => metadata.uid)
   for (const pod of podsOfWorkloads(world, workloads).filter(isPodActive)) {
     if (!cordoned.includes(pod.spec.nodeName ?? '') && !drained.includes(pod.metadata.uid)) continue
-    const budgets = budgetsOf(world, pod)
-    const domain = { type: 'node', name: pod.spec.nodeName!, nodes: [pod.spec.nodeName!] } as const
-    if (budgets.length > 1)
-      return symptomCause(past, world, pod, () => ({ type: 'eviction-refused', pod, domain, message: undefined }))
-    const [budget] = budgets
-    if (!budget || budget.status?.disruptionsAllowed) continue
-    if (!reportsReady(pod) && budget.spec.unhealthyPodEvictionPolicy !== 'AlwaysAllow')
-      return causeFrom(
-        'budget-keeps-unhealthy-pod',
-        fieldOf(budget, 'spec', 'unhealthyPodEvictionPolicy'),
-        [
-          `Too few Pods are healthy for ${kindAndName(budget)}, so it refuses every eviction, even that of a Pod which is not ready.`,
-          'Set `unhealthyPodEvictionPolicy: AlwaysAllow` in the budget.',
-          `健康的Pod少于${kindAndName(budget)}的要求，因此它拒绝一切驱逐，连未就绪的Pod也不例外。`,
-          '在该预算中设置`unhealthyPodEvictionPolicy: AlwaysAllow`。',
-        ],
-        'AlwaysAllow',
-      )
-    const cause = diagnosedCause(world, [budget])
-    const stuck = say(
-      `The drain cannot evict ${code(pod.metadata.name)}.`,
-      `腾空操作无法驱逐${code(pod.metadata.name)}。`,
-    )
-    if (cause) return { ...cause, sentence: paragraph(stuck, cause.sentence) }
+    const cause = refusedEvictionCause(past, pod)
+    if (cause) return cause
   }
   return undefined
 }
@@ -100,20 +109,16 @@ export function overloadedNodeCause({ actions, workloads }: Past): RunCause | un
   )
 }
 
-/** The condition counts the Pods of a node, and all Pods are ready. */
+/** The condition reads the node of a Pod, or counts the Pods of a node while all are ready. */
 export function unevenPlacementCause(
   { world, workloads, writes }: Past,
-  { objects, type }: Breach,
+  { objects, type, fields }: Breach,
 ): RunCause | undefined {
   const pods = podsOfWorkloads(world, workloads)
   const [pod] = pods
-  if (
-    type === 'state' ||
-    !pod ||
-    !pods.every(isReadyReplica) ||
-    !objects.some((one) => one.kind === 'Node' && reportsReady(one))
-  )
-    return undefined
+  const countsOnNode =
+    type !== 'state' && pods.every(isReadyReplica) && objects.some((one) => one.kind === 'Node' && reportsReady(one))
+  if (!pod || !(countsOnNode || fields?.some(({ field }) => field.at(-1) === 'nodeName'))) return undefined
   const title = kindAndName(topWorkloadOf(world, pod))
   const hadRollout = writes.some(({ detail }) => detail.type === 'pod-terminated' && detail.reason === 'Rollout')
   const constraint = (pod.spec.topologySpreadConstraints ?? []).findIndex(({ matchLabelKeys }) => !matchLabelKeys)
@@ -129,12 +134,14 @@ export function unevenPlacementCause(
       ],
       [POD_TEMPLATE_HASH_LABEL],
     )
-  return causeFrom('uneven-placement', podField(world, pod, 'topologySpreadConstraints'), [
+  const blamed = podField(world, pod, 'topologySpreadConstraints')
+  const cause = causeFrom('uneven-placement', blamed, [
     `The placement rules of ${title} allow this distribution over the nodes, and the scheduler never moves a running Pod.`,
     'State the placement in the manifest: with `topologySpreadConstraints`, an affinity, or a DaemonSet whose tolerations cover every node.',
     `${title}的调度规则允许这样的分布，而调度器从不移动正在运行的Pod。`,
     '在清单中写明分布要求：使用`topologySpreadConstraints`、亲和性，或能容忍所有节点污点的DaemonSet。',
   ])
+  return withSpreading(cause, blamed, pods.length, { type: 'node', name: pod.spec.nodeName ?? '' })
 }
 
 /** The manifest itself asks for another number of Pods than the condition allows. */
@@ -222,5 +229,16 @@ export function slowStartCause({ world, workloads }: Past): RunCause | undefined
     'Start more of them at once, shorten their start-up, or allow more time with `within`.',
     `${title}的新Pod就绪所需的时间超过了期限。`,
     '同时启动更多Pod，缩短启动时间，或用`within`放宽期限。',
+  ])
+}
+
+export function newPodCause({ objects: [pod], fields, type }: Breach): RunCause | undefined {
+  const isNew = pod?.kind === 'Pod' && (pod as Pod).status?.phase === 'Pending' && !statusCondition(pod, 'PodScheduled')
+  if (!isNew || (type !== 'shortage' && fields?.[0]?.field[0] !== 'status')) return undefined
+  return causeFrom('pod-starting', undefined, [
+    `${kindAndName(pod)} has only just been created, and every Pod begins in the phase \`Pending\`.`,
+    'Require only a minimum number of ready Pods, or allow time to start with `when`, `then` and `within`.',
+    `${kindAndName(pod)}刚刚创建，而每个Pod最初都处于\`Pending\`阶段。`,
+    '只要求最少的就绪Pod数，或用`when`、`then`和`within`留出启动时间。',
   ])
 }

@@ -5,6 +5,7 @@ import type { PodSpec } from '../../../../api/types.generated.ts'
 import { HOSTNAME_LABEL } from '../../../../api/well-known-names.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
 import type { Edit } from '../../../../diagnosis/model/edit.ts'
+import type { UnspreadReplicas } from '../../../../diagnosis/outages/causes.ts'
 import { outageWordingOf } from '../../../../diagnosis/outages/text/texts.ts'
 import { titleOfReference } from '../../../../diagnosis/outages/titles.ts'
 import { explainAt } from '../../../../diagnosis/outages/traffic/blame.ts'
@@ -70,3 +71,20 @@ export function symptomCause(
 /** For a cause that the run itself has shown. */
 export const knownCause = (world: World, cause: IncidentCause['cause'], blamed: ObjectField): RunCause | undefined =>
   outageCause(world, { cause, subject: titleOfReference(blamed.object), ...blamed })
+
+/** Gives a cause the remedies that spread Pods, although not all of them share the domain. */
+export function withSpreading(
+  cause: RunCause,
+  blamed: ObjectField,
+  replicas: number,
+  domain: UnspreadReplicas['domain'],
+): RunCause {
+  const unspread: UnspreadReplicas = {
+    type: 'unspread-replicas',
+    replicas,
+    domain,
+    inferredNodes: undefined,
+    prefersSpreading: false,
+  }
+  return { ...cause, outage: { cause: unspread, subject: titleOfReference(blamed.object), ...blamed } }
+}

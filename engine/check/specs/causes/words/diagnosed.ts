@@ -8,7 +8,7 @@ import type { ObjectReference, Subject } from '../../../../diagnosis/model/subje
 import { diagnosisPart } from '../../../../diagnosis/part.ts'
 import type { Proposal } from '../../../../diagnosis/remedies/proposal.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
-import { fieldOf } from './causes.ts'
+import { fieldOf, setTo } from './causes.ts'
 import { paragraph, say } from './sentences.ts'
 
 const isEdit = (step: Proposal[number]): step is Edit => ['set', 'add', 'delete'].includes(step.type)
@@ -65,11 +65,12 @@ export function diagnosedCause(world: World, objects: readonly KubeObject[]): Ru
   return undefined
 }
 
+/** Removing its field ends each of these. */
+const HOLDS: readonly RunCause['type'][] = ['observed-update-held', 'observed-paused', 'observed-suspended']
+
 /** They are no faults, but each keeps something from happening. */
-const BLOCKING_STATES: readonly Link['cause']['type'][] = [
-  'observed-update-held',
-  'observed-paused',
-  'observed-suspended',
+const BLOCKING_STATES: readonly RunCause['type'][] = [
+  ...HOLDS,
   'observed-node-skipped',
   'observed-autoscaler-limited',
   'observed-file-outdated',
@@ -82,5 +83,7 @@ export function observedCause(world: World, objects: readonly KubeObject[]): Run
   const chain = diagnosisPart()
     .observationsOf(world, referencesTo(objects))
     .find((one) => BLOCKING_STATES.includes(rootOf(one).cause.type))
-  return chain && causeOfChain(world, chain)
+  const cause = chain && causeOfChain(world, chain)
+  if (!cause?.object || !cause.field || !HOLDS.includes(cause.type)) return cause
+  return { ...cause, edits: [[setTo({ object: cause.object, field: cause.field }, undefined)]] }
 }

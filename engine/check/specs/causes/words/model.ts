@@ -37,6 +37,10 @@ export interface Breach extends Scene {
   readonly fields?: readonly ObjectField[]
   /** It usually only selects what the rest of a condition is about, as a name or `has(x)` does. */
   readonly isGuard?: boolean
+  /** A setting or a counterpart is missing, rather than wrong. */
+  readonly isOmission?: boolean
+  /** No object of this kind has the name or the labels that the condition asks for. */
+  readonly missingKind?: string | undefined
   readonly setup?: Sentence
   /** For a shortage, how many are required. */
   readonly needed?: number
