@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { slowLoadBalancers } from '../../engine/check/risks/operations/load-balancers.ts'
 import { registryOutages } from '../../engine/check/risks/operations/registry-outages.ts'
 import { rollouts } from '../../engine/check/risks/operations/rollouts.ts'
+import { hangs } from '../../engine/check/risks/operations/stalls.ts'
 import { expectSavedCheckToProve, fixedFiles, risksIn } from './fixtures.ts'
 import { budget, deployment, filesOf, fixesOfType, object, riskOfType, SERVER, service } from './operations-fixtures.ts'
 
@@ -96,4 +97,13 @@ test.each([
   const { model } = (await risksIn(files, { families: [] })).report
   expect(model.setup.traffic).toEqual([])
   expect(model.notes).toEqual([expect.stringMatching(note)])
+})
+
+test.each([
+  [{ ...SERVER.readinessProbe, periodSeconds: 60 }, 'Lower periodSeconds'],
+  [{ tcpSocket: { port: 8080 } }, 'needs a response'],
+])('only a probe that needs an answer is blamed for noticing a hang late: %j', async (readinessProbe, advice) => {
+  const files = filesOf(deployment('web', { container: { ...SERVER, readinessProbe } }), service('web'))
+  const found = await risksIn(files, { families: [hangs], showsAll: true })
+  expect(riskOfType(found, 'probe-misses-hang')?.suggestion).toContain(advice)
 })

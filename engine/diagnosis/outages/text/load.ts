@@ -1,3 +1,5 @@
+/** The texts of the causes that lie in the scale and the resources of a workload, and in how its requests arrive. */
+
 import { its, outageTexts } from './outage-text.ts'
 
 export const LOAD_TEXTS = outageTexts({

@@ -1,5 +1,6 @@
 /** The suspects of causes that are given as data. Nothing is simulated. */
 import { expect, test } from 'vitest'
+import { outageWordingOf } from '../../../../diagnosis/outages/text/texts.ts'
 import { RISK_GROUP } from '../../../findings/risks/risk-rules.ts'
 import { manifestsOf, objectOf, service, workload } from '../../../fixes/remedies/fixtures.ts'
 import { titleOf } from '../../../model/identity.ts'
@@ -65,6 +66,9 @@ test.each(CAUSE_TYPES.trim().split(/\s+/))('%s has a suspect with a rule, a clau
   expect(RISK_GROUP.rules.map(({ name }) => name)).toContain(riskRuleName(suspect.type))
   expect(suspect.cause).toContain('web')
   expect(`${suspect.cause} ${suspect.suggestion ?? suspect.fixes[0].summary}`).not.toContain('undefined')
+  const chinese = outageWordingOf({ cause: { ...DETAILS, type }, subject: 'Deployment default/web' }, 'zh-cn')
+  expect(chinese.statement).toMatch(/Deployment `web`.*。$/)
+  expect(chinese.statement + chinese.fix).not.toContain('undefined')
 })
 
 test.each(['unexplained-outage', 'replacements-not-ready'])('%s names no cause', (type) => {

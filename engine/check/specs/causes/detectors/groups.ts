@@ -36,7 +36,7 @@ import {
 import { autoscalersOf, brokenAutoscalerCause, foreignEndpointCause, unreadyEndpointCause } from './safeguards.ts'
 import { surplusCause } from './surplus.ts'
 import { slowProbeCause, trafficCause } from './traffic.ts'
-import { autoscaledCause, unrestCause } from './unrest.ts'
+import { autoscaledCause, overriddenAutoscalerCause, unrestCause } from './unrest.ts'
 import { waitCause } from './waits.ts'
 
 export interface BrokenRun {
@@ -101,6 +101,7 @@ const obstacles: Group = ({ past, breach, hasDeadline }) => {
   const stuck =
     blockedDrainCause(past) ??
     changedConfigCause(past) ??
+    overriddenAutoscalerCause(past, breach) ??
     (isInjected ? undefined : diagnosedCause(world, [...workloads, ...breach.objects]))
   if (stuck || !hasDeadline) return stuck
   const hadFault = actions.some(({ step }) => 'fault' in step)

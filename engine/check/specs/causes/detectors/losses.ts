@@ -165,7 +165,10 @@ function evictionCause({ last: { before, pod }, workload, replicas, needed, loss
   if (replicas <= Math.max(1, needed) || losses.length === 1) return undefined
   const [budget] = budgetsOf(before, pod)
   if (!budget)
-    return unmatchedBudgetCause(before, workload) ?? knownCause(before, { type: 'missing-budget' }, fieldOf(workload))
+    return (
+      unmatchedBudgetCause(before, workload) ??
+      knownCause(before, { type: 'missing-budget' }, fieldOf(workload, 'spec', 'replicas'))
+    )
   const limit = budget.spec.minAvailable === undefined ? 'maxUnavailable' : 'minAvailable'
   const setting = settingText(before, budget, ['spec', limit])
   if (!setting || (budget.status?.desiredHealthy ?? 0) >= needed) return undefined

@@ -11,6 +11,7 @@ import type { RunCause } from '../../../model/run-cause.ts'
 import { causeFrom, fieldOf, likely, podField } from '../words/causes.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { kindAndName, nameList, zh } from '../words/sentences.ts'
+import { knownCause } from './outages.ts'
 import { autoscalersOf } from './safeguards.ts'
 
 function evictionLoopCause({ writes }: Past): RunCause | undefined {
@@ -90,6 +91,19 @@ export function autoscaledCause(past: Past, { cause }: Breach): RunCause | undef
   return (
     likely(startUpLoadCause(past, write.object as Deployment)) ??
     autoscalerRangeCause(autoscaler, 'maxReplicas', edit?.type === 'set' && edit.value)
+  )
+}
+
+/** The condition is about the replicas, which a command has lowered although an autoscaler manages them. */
+export function overriddenAutoscalerCause(past: Past, { cause }: Breach): RunCause | undefined {
+  const write = past.writes.findLast(({ detail, object }) => detail.type === 'scaled' && !controllerOf(object))
+  if (write?.detail.type !== 'scaled' || write.actor !== 'kubectl' || autoscalersOf(past).length === 0) return undefined
+  const { from, to } = write.detail
+  if (to > from || cause?.field?.at(-1) !== 'replicas') return undefined
+  return knownCause(
+    past.world,
+    { type: 'scaled-down', from, to, isAutoscaled: true },
+    fieldOf(write.object, 'spec', 'replicas'),
   )
 }
 
