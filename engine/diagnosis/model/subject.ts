@@ -22,6 +22,8 @@ export const referenceTo = (resource: ResourceName, { kind = '', metadata }: Kub
 /** Everything that is wrong in the cluster, or in one namespace and in what it depends on. */
 export interface ClusterSubject {
   readonly type: 'cluster'
+  /** Does not trace the connections of Pods that are ready, whose cost grows with the square of the cluster's size. */
+  readonly skipsReadyPrograms?: boolean
   readonly namespace?: string
   /** What the user is watching. Its failures come first. */
   readonly watched?: readonly ClientsSubject[]

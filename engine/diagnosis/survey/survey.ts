@@ -41,7 +41,7 @@ const eachRootOnce = (findings: readonly Finding[]): readonly Chain[] =>
     same.map(({ chain }) => chain).reduce((longest, chain) => (chain.length > longest.length ? chain : longest)),
   )
 
-function surveyedChains(inquiry: Inquiry, namespace: string | undefined): readonly Chain[] {
+function surveyedChains(inquiry: Inquiry, { namespace, skipsReadyPrograms }: ClusterSubject): readonly Chain[] {
   const { world } = inquiry
   const infrastructure = clusterWide(infrastructureChains(inquiry), 'infrastructure')
   // The objects are then as they were when it stopped, and no command could show them.
@@ -51,7 +51,7 @@ function surveyedChains(inquiry: Inquiry, namespace: string | undefined): readon
     ...infrastructure,
     ...clusterWide(failClosedWebhookChains(inquiry), 'pod-creation'),
     ...objectFindings(inquiry, graph, namespace),
-    ...programFindings(inquiry, graph),
+    ...(skipsReadyPrograms ? [] : programFindings(inquiry, graph)),
     ...writeServiceFindings(world, graph, namespace),
   ])
   return chains.length > 0 ? chains : failingPodChains(inquiry, listObjects(world.server.store, 'pods', namespace))
@@ -61,8 +61,9 @@ function surveyedChains(inquiry: Inquiry, namespace: string | undefined): readon
 const isVague = (chain: Chain): boolean =>
   !isFault(chain) || ['unknown', 'http-error-status'].includes(rootOf(chain).cause.type)
 
-export function clusterChains(inquiry: Inquiry, { namespace, watched = [] }: ClusterSubject): readonly Chain[] {
-  const surveyed = surveyedChains(inquiry, namespace)
+export function clusterChains(inquiry: Inquiry, subject: ClusterSubject): readonly Chain[] {
+  const { namespace, watched = [] } = subject
+  const surveyed = surveyedChains(inquiry, subject)
   const seen = watched
     .flatMap(inquiry.follow)
     .filter((chain) => namespace === undefined || chain.some(({ object }) => object?.namespace === namespace))

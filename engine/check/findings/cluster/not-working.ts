@@ -4,6 +4,8 @@ import { mayExist, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { type DiagnosedCause, describeDiagnosed } from './diagnosed.ts'
 
+export const MAX_TRACED_WORKLOADS = 50
+
 export interface NotWorkingCause extends DiagnosedCause {
   /** Set if the fault is certain, provided that the cluster lacks the object with this title. */
   readonly absent?: { readonly title: string; readonly isAssumedToExist: boolean }
@@ -20,7 +22,7 @@ export const notWorkingRule: Rule<NotWorkingCause> = {
   name: 'not-working',
   severity: 'warning',
   description: 'An object is ready, but cannot do its work.',
-  why: "The deployment succeeds, and requests or Jobs fail afterwards. For example, a client's password may differ from that of its database. It is an error if requests go to a Service that is known to have no endpoints.",
+  why: `The deployment succeeds, and requests or Jobs fail afterwards. For example, a client's password may differ from that of its database. It is an error if requests go to a Service that is known to have no endpoints. In an application with more than ${MAX_TRACED_WORKLOADS} workloads, only the lints examine the connections of ready Pods.`,
   fix: 'Correct the root cause that the message names.',
   requires: ['simulation'],
   describe: describeNotWorking,

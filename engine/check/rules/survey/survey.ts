@@ -11,7 +11,7 @@ import { type InstalledManifests, manifestOfLink, placeOfChain } from '../../dep
 import { ownCreatorOf, peerCreatorOf } from '../../deploy/setup/absence.ts'
 import { failedCallOf } from '../../findings/calls/failed-call.ts'
 import { diagnosedBy, namedCauseOf, statementOf } from '../../findings/cluster/diagnosed.ts'
-import { type NotWorkingCause, notWorkingRule } from '../../findings/cluster/not-working.ts'
+import { MAX_TRACED_WORKLOADS, type NotWorkingCause, notWorkingRule } from '../../findings/cluster/not-working.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { isKnownToExist, isListedAsAbsent, pipelineCreatorOf } from '../../load/absence/presence.ts'
 import { judgeAbsence } from '../../load/absence/verdict.ts'
@@ -127,8 +127,9 @@ export function withSurvey(
 ): readonly Finding[] {
   const findings = [...reported]
   const named = new Set(reported.map(({ rootCause }) => JSON.stringify(rootCause)))
+  const skipsReadyPrograms = deployed.setup.input.workloads.length > MAX_TRACED_WORKLOADS
   const surveyed = deployed.observed.flatMap((observed) =>
-    diagnose(observed.world, { type: 'cluster' }).map((chain) => ({ chain, observed })),
+    diagnose(observed.world, { type: 'cluster', skipsReadyPrograms }).map((chain) => ({ chain, observed })),
   )
   for (const { chain, observed } of surveyed) {
     const reporting = reportingOf(rootOf(chain).cause)
