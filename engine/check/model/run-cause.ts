@@ -39,6 +39,7 @@ type OwnCauseType =
   | 'unready-addresses-published'
   | 'ready-without-serving'
   | 'grace-period-too-short'
+  | 'target-port-changed'
   | 'dns-outage'
   | 'slow-network'
   | 'slow-dependency'

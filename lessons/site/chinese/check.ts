@@ -11,7 +11,7 @@ const SENTENCES: Patterns = {
   'Cause at {}: {.}': '原因（{}）：{}',
   'Likely cause: {.}': '可能的原因：{}',
   'Likely cause at {}: {.}': '可能的原因（{}）：{}',
-  'No cause was found for this violation.': '没有找到这次违反的原因。',
+  'No cause was found for this violation.': '没有找到违反条件的原因。',
   'Because: {}': '理由：{}',
   'Note: {.}': '注意：{}',
   '{n} object(s) applied; {*}.': '已应用{}个对象，{}。',

@@ -183,6 +183,8 @@ export function advise(request: AdviceRequest): Advised {
   const leads = leadsOf(request, targets)
   const sets = candidateSetsOf(leads, targets).slice(0, MAX_SETS + leads.filter(({ edit }) => edit).length)
   // A condition may offer a cheaper alternative to the field that it reads first.
-  const suggested = cause.root.type === 'wrong-field' ? [] : (leads.find(({ remedies }) => remedies)?.remedies ?? [])
+  const suggested = ['wrong-field', 'replica-count'].includes(cause.root.type)
+    ? []
+    : (leads.find(({ remedies }) => remedies)?.remedies ?? [])
   return { ...adviceFrom(request, { targets, leads, sets, replays: replaysOf(request) }), suggested }
 }

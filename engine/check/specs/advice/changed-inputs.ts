@@ -42,12 +42,19 @@ function changedFile(path: string, text: string, changes: readonly ObjectChange[
   return isChanged ? objects.map((object) => formatYaml(object)).join('---\n') : text
 }
 
+/** The text is a script, or a Check's file with its scripts in indented blocks. */
+export const withChangedHereDocuments = (script: string, changes: readonly ObjectChange[]): string =>
+  script.replace(HERE_DOCUMENT, (whole, _delimiter, text: string) => {
+    const [indent] = /^ */.exec(text)!
+    const plain = text.replace(new RegExp(`^${indent}`, 'gm'), '')
+    const changed = changedFile('stdin', plain, changes)
+    return changed === plain ? whole : whole.replace(text, () => changed.trimEnd().replace(/^/gm, indent))
+  })
+
 /** Changes the here-documents of a step, which may be parsed or as it is written. */
 export function changedStep<One>(step: One, changes: readonly ObjectChange[]): One {
   const written = jsonTextAt(step, 'run')
-  const run = written.replace(HERE_DOCUMENT, (whole, _delimiter, text: string) =>
-    whole.replace(text, () => changedFile('stdin', text, changes).trimEnd()),
-  )
+  const run = withChangedHereDocuments(written, changes)
   return run === written ? step : { ...step, run }
 }
 

@@ -4,6 +4,7 @@ import { editedFilesOf } from '../../fixes/patch/edited-files.ts'
 import { memoryFiles } from '../../model/file-tree.ts'
 import type { ObjectChange } from '../../model/remedy.ts'
 import type { CheckSource } from '../../model/run-plan.ts'
+import { changedStep, withChangedHereDocuments } from '../advice/changed-inputs.ts'
 import { patchesOfCheck } from '../advice/check-patches.ts'
 import { manifestsInSteps } from '../inputs/inputs.ts'
 import type { DeployedSource } from './deployed-source.ts'
@@ -15,11 +16,16 @@ export function fixedSource(
   changes: readonly ObjectChange[],
 ): CheckSource | undefined {
   const tree = memoryFiles(source.files)
-  const patches = patchesOfCheck(tree, inputs, manifestsInSteps(check, inputs, source.path), changes)
+  const inFiles = manifestsInSteps(check, inputs, source.path).filter(({ place }) => place.file !== source.path)
+  const patches = patchesOfCheck(tree, inputs, inFiles, changes)
   const files = editedFilesOf(tree, patches)
   if (!files) return undefined
   const writtenPath = (path: string): string =>
     Object.keys(source.files).find((written) => tree.realPath(written) === tree.realPath(path)) ?? path
   const edited = files.map(({ path, after }) => [writtenPath(path), after])
-  return { ...source, files: { ...source.files, ...Object.fromEntries(edited) } }
+  const texts: CheckSource['files'] = { ...source.files, ...Object.fromEntries(edited) }
+  const own = withChangedHereDocuments(texts[source.path]!, changes)
+  // A here-document in a quoted string is not found in the text of the file.
+  if (own === texts[source.path] && check.steps.some((step) => changedStep(step, changes) !== step)) return undefined
+  return { ...source, files: { ...texts, [source.path]: own } }
 }

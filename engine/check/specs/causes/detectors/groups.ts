@@ -23,6 +23,7 @@ import {
   webhookDeadlockCause,
 } from './obstacles.ts'
 import { lateSchedulingCause, localTrafficCause, strandedPodCause } from './placement.ts'
+import { changedPortCause } from './ports.ts'
 import { dependentProbeCause, hastyRolloutCause, neededServerCause, untestedReleaseCause } from './probes.ts'
 import {
   failedCommandCause,
@@ -129,7 +130,9 @@ const circumstances: Group = ({ past, breach, hasDeadline }) =>
   heldBackCause(past) ??
   replicaCountCause(past, breach) ??
   likely(
-    (breach.type === 'requests' ? untestedReleaseCause(past, breach.objects) : undefined) ??
+    (breach.type === 'requests'
+      ? (changedPortCause(past, breach) ?? untestedReleaseCause(past, breach.objects))
+      : undefined) ??
       neededServerCause(past) ??
       failedCommandCause(past) ??
       missingObjectCause(past, breach) ??
