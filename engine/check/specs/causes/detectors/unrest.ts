@@ -83,13 +83,15 @@ export function autoscalerRangeCause(
 export function autoscaledCause(past: Past, { cause }: Breach): RunCause | undefined {
   const [autoscaler] = autoscalersOf(past)
   const write = past.writes.findLast(({ detail, object }) => detail.type === 'scaled' && !controllerOf(object))
-  if (!autoscaler || write?.detail.type !== 'scaled' || write.actor !== 'horizontal-pod-autoscaler') return undefined
-  if (cause?.field?.at(-1) !== 'replicas') return undefined
-  const { from, to } = write.detail
-  if (to < from) return autoscalerRangeCause(autoscaler, 'minReplicas', cause.enoughReplicas)
+  // Without a write, it has scaled the workload before the run began.
+  const isAutoscaled = write
+    ? write.actor === 'horizontal-pod-autoscaler'
+    : jsonAtPath(autoscaler, 'status', 'lastScaleTime')
+  if (!autoscaler || !isAutoscaled || cause?.field?.at(-1) !== 'replicas') return undefined
+  if (cause.enoughReplicas) return autoscalerRangeCause(autoscaler, 'minReplicas', cause.enoughReplicas)
   const edit = cause.edits?.[0]?.[0]
   return (
-    likely(startUpLoadCause(past, write.object as Deployment)) ??
+    likely(startUpLoadCause(past, past.workloads[0] as Deployment)) ??
     autoscalerRangeCause(autoscaler, 'maxReplicas', edit?.type === 'set' && edit.value)
   )
 }
