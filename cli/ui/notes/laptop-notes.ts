@@ -6,7 +6,7 @@ import { publishedPort, servicesOnLocalPort } from '../../../engine/cluster/publ
 import { forwardedPorts } from '../../../engine/cluster/terminal/port-forward.ts'
 import { storeOf, type World } from '../../../engine/cluster/world.ts'
 import { INGRESSES } from '../../../engine/controllers/ingress/ingress-class.ts'
-import { roamingHostPathOf } from '../../../engine/diagnosis/gaps/notes.ts'
+import { unpinnedHostPathOf } from '../../../engine/diagnosis/gaps/notes.ts'
 import { getObject, listObjects, type Store } from '../../../engine/etcd/store.ts'
 import { type Bilingual, bilingual, joinBilingual } from '../../../engine/std/bilingual.ts'
 import type { EnteredCommand } from './command-reader.ts'
@@ -196,7 +196,7 @@ function hostPathNotes(store: Store): readonly Bilingual[] {
     .filter(({ spec }) => !spec?.unschedulable)
     .map(({ metadata }) => metadata.name)
   const objects = [...listObjects(store, 'persistentvolumes'), ...listObjects(store, 'pods')]
-  if (others.length === 0 || !objects.some(roamingHostPathOf)) return []
+  if (others.length === 0 || !objects.some(unpinnedHostPathOf)) return []
   return [
     joinBilingual(
       bilingual(

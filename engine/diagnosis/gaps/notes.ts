@@ -50,14 +50,15 @@ export const notesAbout = (object: KubeObject): readonly Bilingual[] => [
   ...thirdPartyNotes(object),
 ]
 
-/** The hostPath of a Pod or a PersistentVolume that is tied to no node, and so is another directory on each. A DaemonSet means that. */
-export function roamingHostPathOf(object: KubeObject): string | undefined {
+/** The hostPath of a Pod or a PersistentVolume that is tied to no node, and so is another directory on each. A DaemonSet intends that. */
+export function unpinnedHostPathOf(object: KubeObject): string | undefined {
   if (object.kind === 'PersistentVolume') {
     const { hostPath, nodeAffinity } = (object as PersistentVolume).spec
     return nodeAffinity ? undefined : hostPath?.path
   }
   const { metadata, spec } = object as Pod
   const isMeant = /^(?:kube-|local-path-)/.test(metadata.namespace ?? '') || controllerOf(object)?.kind === 'DaemonSet'
-  if (object.kind !== 'Pod' || isMeant || spec.nodeSelector) return undefined
+  if (object.kind !== 'Pod' || isMeant) return undefined
+  if (spec.nodeSelector || spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution) return undefined
   return spec.volumes?.find(({ hostPath }) => hostPath)?.hostPath?.path
 }

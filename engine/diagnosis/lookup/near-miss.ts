@@ -52,5 +52,8 @@ export function nearMissOf(
   const ofStage = names.find((name) => differingStage(missing.name, name))
   if (ofStage) return { type: 'other-stage', name: ofStage, stage: differingStage(missing.name, ofStage)! }
   const releaseName = beside.find(({ release }) => release)?.release
-  return unusedCounterpart(missing, beside, (name) => isReferenced(store, { ...target, name }), releaseName)
+  // No manifest names the claims of a StatefulSet, which end with an ordinal.
+  const isUsed = (name: string): boolean =>
+    (target.kind === 'PersistentVolumeClaim' && /-\d+$/.test(name)) || isReferenced(store, { ...target, name })
+  return unusedCounterpart(missing, beside, isUsed, releaseName)
 }

@@ -6,7 +6,7 @@ import { isStillEncoded } from '../../links/values/base64.ts'
 import { COMMAND_MISTAKES, type CommandMistake } from '../../links/values/command-mistakes.ts'
 import { failsOnLineEndings, filesRunBy, lacksExecutePermission } from '../../links/values/scripts.ts'
 import { type Command, writtenCommand } from '../../links/values/shell.ts'
-import { jsonListAt } from '../../std/json-value.ts'
+import { jsonAtPath, jsonListAt } from '../../std/json-value.ts'
 import { missingFileCause, unknownSubPaths } from '../applications/files.ts'
 import { miswrittenValues } from '../applications/miswritten-values.ts'
 import { type Program, programOf } from '../applications/program.ts'
@@ -58,7 +58,10 @@ const scriptMistakes = (program: Program, command: Command): readonly Link[] =>
     const file = fileSettings(program).find(({ name }) => name === path)
     const volume = mounted?.volume?.configMap ?? mounted?.volume?.secret
     if (!volume) return []
-    if (!file) return missingFileCause(program, path, mounted) ?? []
+    // A command that names the file twice probably tests whether it exists.
+    const isOptional = command.words.some(({ text }) => text.split(path).length > 2)
+    const mayBeBinary = jsonAtPath(mounted?.source?.object, 'binaryData') !== undefined
+    if (!file) return isOptional || mayBeBinary ? [] : (missingFileCause(program, path, mounted) ?? [])
     if (failsOnLineEndings(file.text, isExecuted)) return mistakeAt(file.place, 'crlf-script', path)
     const mode = volume.items?.find(({ key }) => key === file.origin?.key)?.mode ?? volume.defaultMode!
     if (!isExecuted || !lacksExecutePermission(command, path, mode, file.text)) return []

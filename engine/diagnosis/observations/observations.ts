@@ -5,6 +5,7 @@ import type { Ingress, Pod, Service } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { INGRESSES } from '../../controllers/ingress/ingress-class.ts'
 import { listObjects } from '../../etcd/store.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
 import { distinctBy } from '../../std/lists.ts'
 import { runningPrograms } from '../applications/program.ts'
 import { configurationObservations } from '../applications/unexpected-values.ts'
@@ -14,11 +15,11 @@ import { unchangedWorkloadsIn } from '../commands/messages.ts'
 import { podOf } from '../commands/pods.ts'
 import { emptyVariableChain } from '../commands/typing.ts'
 import { inertObjectGap } from '../gaps/controllers.ts'
-import { notesAbout, roamingHostPathOf } from '../gaps/notes.ts'
+import { notesAbout, unpinnedHostPathOf } from '../gaps/notes.ts'
 import { ignoredSettingGap, standInGap } from '../gaps/programs.ts'
 import { clusterNodes, eventsAbout } from '../lookup/cluster-state.ts'
 import { type Chain, type Link, withDistinctRoots } from '../model/chain.ts'
-import { topWorkloadOf, WORKLOAD_RESOURCES, workloadReference } from '../model/pod-owner.ts'
+import { controllingWorkload, topWorkloadOf, WORKLOAD_RESOURCES, workloadReference } from '../model/pod-owner.ts'
 import { type CommandSubject, type ObjectReference, referenceTo } from '../model/subject.ts'
 import { referenceOfKind, servedKindNamed, storedObject } from '../refusals/sender.ts'
 import { podContainersOf } from '../workloads/pods/pod-container.ts'
@@ -61,17 +62,20 @@ export function mistakesIn(world: World, object: ObjectReference): readonly Link
     return ingressMistakes(world, stored as Ingress).map((link) => ({ object, ...link }))
   if (object.resource === 'services')
     return serviceMistakes(world, stored as Service).map((link) => ({ object, ...link }))
+  const isWorkload = WORKLOAD_RESOURCES.has(object.kind)
   return podsConcerning(world, stored, object)
     .filter((pod) => !isDeleting(pod))
     .flatMap((pod) => podContainersOf(world, pod))
     .flatMap(containerMistakes)
+    .filter(({ cause, object: at }) => isWorkload || cause.type !== 'observed-mistake' || at?.kind === object.kind)
 }
 
 /** What a terminal mentions once in a note, which may have scrolled away. */
 function notedCauses(world: World, stored: KubeObject): readonly Link['cause'][] {
   const { namespace = 'default', uid } = stored.metadata
   const hasSeveralNodes = clusterNodes(world).filter(({ spec }) => !spec?.unschedulable).length > 1
-  const path = hasSeveralNodes && roamingHostPathOf(stored)
+  const hasNodeName = jsonAtPath(controllingWorkload(world, stored), 'spec', 'template', 'spec', 'nodeName')
+  const path = hasSeveralNodes && !hasNodeName && unpinnedHostPathOf(stored)
   const events = eventsAbout(world, namespace, new Set([uid])).filter(({ reason }) => reason === 'NotModelled')
   return [
     ...notesAbout(stored).map((note) => ({ type: 'gap-in-setting', note }) as const),

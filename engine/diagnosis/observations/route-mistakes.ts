@@ -15,7 +15,7 @@ import {
   unreadAnnotationsOf,
 } from '../../links/ingress/annotations.ts'
 import { exclusiveRoutesOf, tlsHostsOf, unmatchedTlsHosts } from '../../links/ingress/hosts.ts'
-import { pathsLostInRewrite, patternsOf, REWRITE_TARGET, usesRegexFor } from '../../links/ingress/paths.ts'
+import { pathsLostInRewrite, pathsOf, patternsOf, REWRITE_TARGET, usesRegexFor } from '../../links/ingress/paths.ts'
 import { podsLackingPort } from '../../links/pod-ports.ts'
 import { closedPortGap } from '../gaps/programs.ts'
 import { selectedPods } from '../lookup/selected-pods.ts'
@@ -48,8 +48,11 @@ function nginxMistakes(ingress: Ingress, all: readonly Ingress[]): readonly Link
   const literal = patternsOf(ingress).filter(({ host }) => !all.some((other) => usesRegexFor(other, host)))
   const lost = pathsLostInRewrite(ingress)?.paths ?? []
   const target = nginxAnnotation(ingress, 'rewrite-target')
+  const hasSubpath = pathsOf(ingress).some(({ path }) => path !== '/')
   return [
-    ...annotations.filter(({ isHarmless, meant }) => !isHarmless || meant).map(ofAnnotation),
+    ...annotations
+      .filter(({ isHarmless, meant }) => !isHarmless || (meant === REWRITE_TARGET && !target && hasSubpath))
+      .map(ofAnnotation),
     ...literal.map(({ path }) => mistakeAt(['spec', 'rules'], 'pattern-without-regex', path)),
     ...lost.map(({ path }) =>
       mistakeAt(['metadata', 'annotations', REWRITE_TARGET], 'rewrite-loses-path', path, target),

@@ -25,8 +25,9 @@ export interface Layout {
 }
 
 const MAX_FURTHER = 8
+const SCREEN_ROWS = 24
 
-/** The last step is the cause, which has just been said. */
+/** The last step is the cause, which has its own paragraph. */
 function chainText({ steps }: Answer, { language, width }: Layout): string {
   if (steps.length < 2) return ''
   const rows = steps.slice(0, -1).map(({ statement }, index) => wrapText(statement, width, `  ${index + 1}. `))
@@ -97,21 +98,28 @@ function listText(heading: string, chains: readonly Chain[], layout: Layout, sta
 
 const joinSections = (sections: readonly string[]): string => sections.filter(Boolean).join('\n')
 
+/** The beginning of a long answer scrolls out of view, so there the cause follows the evidence. */
 function answerText([first, ...further]: readonly Chain[], layout: Layout, command = '', appendix = ''): string {
   if (!first) return ''
   const texts = REPORT_TEXTS[layout.language]
   const answer = answerOf(first, layout.language)
-  const opening = [
-    wrapText(answer.cause, layout.width) + command,
-    chainText(answer, layout),
-    evidenceText(answer, layout),
-  ]
+  const cause = wrapText(answer.cause, layout.width)
+  const symptoms = chainText(answer, layout)
+  const evidence = evidenceText(answer, layout)
   // Only a few remedies are tried, and that of the first cause matters most.
   layout.remedyOf?.(first)
   const withheld = further.length > 0 ? wrapText(texts.askAgain, layout.width) : ''
   const others = [layout.namesOneCause ? withheld : listText(texts.also, further, layout, first), appendix]
   const advice = adviceText(first, answer, layout, others.some(Boolean))
-  return joinSections([...opening, advice, ...others])
+  const causeFirst = joinSections([cause + command, symptoms, evidence, advice, ...others])
+  if (!symptoms || causeFirst.split('\n').length <= SCREEN_ROWS) return causeFirst
+  return joinSections([
+    command,
+    symptoms,
+    evidence,
+    wrapText(answer.cause, layout.width, texts.cause) + advice,
+    ...others,
+  ])
 }
 
 export function reportText(findings: Findings, layout: Layout): string {

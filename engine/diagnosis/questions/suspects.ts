@@ -15,7 +15,7 @@ import { serviceReference } from '../requests/endpoints.ts'
 import { ingressRouters, routersOfHost } from '../requests/routing.ts'
 import { distinctChains, type Findings, type Topic } from './findings.ts'
 
-const OPEN_CAUSES: readonly Cause['type'][] = [
+const INCONCLUSIVE_CAUSES: readonly Cause['type'][] = [
   ...CONCLUDED_FROM_BEHAVIOUR,
   'app-config-invalid',
   'container-command-not-found',
@@ -44,10 +44,12 @@ function objectsOnRoute(world: World, topic: Topic): readonly ObjectReference[] 
 
 export function withSuspects<Found extends Findings>(world: World, findings: Found): Found {
   const { topic, chains, observations = [] } = findings
-  const open = chains.filter((chain) => OPEN_CAUSES.includes(rootOf(chain).cause.type) || !rootOf(chain).object)
-  if (chains.length > 0 && open.length === 0) return findings
+  const inconclusive = chains.filter(
+    (chain) => INCONCLUSIVE_CAUSES.includes(rootOf(chain).cause.type) || !rootOf(chain).object,
+  )
+  if (chains.length > 0 && inconclusive.length === 0) return findings
   const objects = [
-    ...open.flat().flatMap(({ object }) => (object?.resource === 'pods' ? object : [])),
+    ...inconclusive.flat().flatMap(({ object }) => (object?.resource === 'pods' ? object : [])),
     ...objectsOnRoute(world, topic),
   ]
   const suspects = objects.flatMap((object) => mistakesIn(world, object)).map((link) => [link])

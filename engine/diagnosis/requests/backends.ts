@@ -125,7 +125,7 @@ export function missingCertificateLink(
   const exists = getObject(storeOf(world), 'secrets', keyFor(namespace, secret)) !== undefined
   const near = exists
     ? undefined
-    : nearMissOf(storeOf(world), { resource: 'secrets', kind: 'Secret', namespace, name: secret })
+    : nearMissOf(storeOf(world), { resource: 'secrets', kind: 'Secret', namespace, name: secret }, ['tls.crt'])
   return {
     cause: { type: 'route-certificate-missing', ...routerOf(object), secret, namespace, near },
     object,

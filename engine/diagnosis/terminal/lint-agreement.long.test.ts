@@ -50,6 +50,11 @@ test.each([
   expect(causes).toEqual(mistake ? expect.arrayContaining([mistake]) : [])
 })
 
+test('an ignored annotation whose correction would change nothing', () => {
+  const objects = [workload(), service(), ingress('/', { 'ingress.kubernetes.io/rewrite-target': '/' })]
+  expect(causesAfter(objects, 'true')).toEqual([])
+})
+
 const running = (...command) => [workload({ image: 'busybox', command, env: [{ name: 'TIME', value: '999' }] })]
 const probing = (...command) => [
   workload({ env: [{ name: 'FILE', value: '/etc/hosts' }], readinessProbe: { exec: { command } } }),

@@ -21,6 +21,15 @@ describe('why begins with what fails for the user', () => {
     ['a request whose cause is gone', undefined, [...WEB, get('web:81'), service({ port: 81, targetPort: 80 }), 5]],
   ])('%s: %s', (_, root, steps) => expect(rootsAfter(steps)[0]).toBe(root))
 
+  test('an answer that does not fit a screen states its cause once, near the end', () => {
+    const needing = workload({ envFrom: [{ configMapRef: { name: 'settings' } }] })
+    const others = ['a', 'b', 'c'].map((name) => `kubectl run ${name} --image=nginx:no-${name}`)
+    const { out } = clusterAfter([needing, service(), ...others, 'traffic http://web 5/s', 40]).run('why --fix')
+    const [before, after, repeated] = out.split('The Pod needs ConfigMap')
+    expect([before.endsWith('Cause: '), repeated]).toEqual([true, undefined])
+    expect(after.split('\n').length).toBeLessThan(24)
+  })
+
   test('a fix is tried against the traffic', () => {
     const it = clusterAfter([workload({}, {}, { replicas: 0 }), service(), 'traffic http://web 5/s', 9])
     expect(answerTo(it, 'why --fix')).toMatch(/100% of the requests to `http:\/\/web` fail.*solved the problem/)

@@ -9,14 +9,11 @@ import { unique } from '../../std/lists.ts'
 const sharesRoutes = ({ metadata }: Ingress): boolean =>
   Object.keys(metadata.annotations ?? {}).some((key) => /\/(?:canary$|conditions\.|router\.entrypoints$)/.test(key))
 
-const ingressPathsOf = ({ spec }: Ingress) =>
-  (spec?.rules ?? []).flatMap(({ host = '*', http }) => (http?.paths ?? []).map((path) => ({ host, ...path })))
-
 export function exclusiveRoutesOf(ingress: Ingress): readonly { host: string; path: string; key: string }[] {
   const controller = ingress.spec?.ingressClassName ?? ingress.metadata.annotations?.[INGRESS_CLASS_ANNOTATION]
   // Without a host, each Ingress may have a load balancer of its own.
-  return (sharesRoutes(ingress) ? [] : ingressPathsOf(ingress))
-    .filter(({ host }) => host !== '*')
+  return (sharesRoutes(ingress) ? [] : (ingress.spec?.rules ?? []))
+    .flatMap(({ host, http }) => (host ? (http?.paths ?? []).map((path) => ({ host, ...path })) : []))
     .map(({ host, path = '/', pathType }) => ({
       host,
       path,

@@ -19,7 +19,7 @@ export interface IngressPath {
 /** A variable that a script or Flux replaces. A plain `$` is an anchor here. */
 const VARIABLE = /\$\{|\$[A-Z]|\{\{/
 
-const pathsOf = ({ spec }: Ingress): readonly IngressPath[] =>
+export const pathsOf = ({ spec }: Ingress): readonly IngressPath[] =>
   (spec?.rules ?? [])
     .flatMap((rule, ruleIndex) =>
       (rule?.http?.paths ?? []).map((entry, index) => ({

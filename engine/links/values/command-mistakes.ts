@@ -38,8 +38,7 @@ const operatorWithoutShell: Detector = (command) => {
   const operator = command.words.find(
     ({ written }, index) => OPERATOR.test(written!) && !/delim|sep/i.test(command.words[index - 1]?.text ?? ''),
   )
-  if (!operator || isInterpreted) return undefined
-  return operator
+  return isInterpreted ? undefined : operator
 }
 
 /** `--port 8080`, or `--a=1 --b=2`. After a short flag, many programs accept the blank as part of the value. */
@@ -61,8 +60,7 @@ const flagWithValue: Detector = (command, image) => {
 /** `--flag=value` as a block scalar. */
 const flagWithLineBreak: Detector = (command) => {
   const word = command.words.find(({ written }) => /^--?[\w.-]+(?:=[^\s{["']+)?\n$/.test(written!))
-  if (!word || mayBeInterpreted(command)) return undefined
-  return word
+  return mayBeInterpreted(command) ? undefined : word
 }
 
 /** An earlier mistake often explains the later ones. */

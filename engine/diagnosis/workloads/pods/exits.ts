@@ -7,7 +7,7 @@ import { installedCommands } from '../../../images/registry/image-files.ts'
 import { isInvalidReference, parseImage } from '../../../images/registry/image-reference.ts'
 import { uidOnMachine } from '../../../kinds/core/pod/pod-state.ts'
 import { COMMAND_MISTAKES } from '../../../links/values/command-mistakes.ts'
-import { writtenCommand } from '../../../links/values/shell.ts'
+import { SHELL, writtenCommand } from '../../../links/values/shell.ts'
 import { holderOfNodePort } from '../../../node/kubelet/network/host-sockets.ts'
 import { imageOnDisk } from '../../../node/runtime/image-store.ts'
 import { similarName } from '../../../std/similar-name.ts'
@@ -76,6 +76,7 @@ export function startErrorLink(subject: PodContainer, field: FieldPath): Link {
 export function misquotedScriptLink(subject: PodContainer, field: FieldPath): Link | undefined {
   const { name: container } = subject.container
   const [shell = '', first = '', ...rest] = commandLineOf(subject.container)
+  if (!SHELL.test(shell)) return undefined
   const command = writtenCommand(commandLineOf(subject.container))
   const evidence = [
     fieldShows(workloadReference(subject.pod), [...subject.path, ...field], shell),
