@@ -79,7 +79,9 @@ const ofSymptom: Group = ({ past, breach, spread }) => {
   if (breach.type === 'unrest') return likely(unrestCause(past))
   const surplus = breach.type === 'surplus' ? surplusCause(past, breach) : undefined
   if (surplus || !breach.objects.some(({ kind }) => kind === 'Node')) return surplus
-  return likely(observedCause(past.world, past.workloads) ?? unevenPlacementCause(past, breach))
+  return (
+    blockedDrainCause(past) ?? likely(observedCause(past.world, past.workloads) ?? unevenPlacementCause(past, breach))
+  )
 }
 
 /** A probe misjudges a Pod, or the fault lies outside the Pods. More of them would fail in the same way. */
