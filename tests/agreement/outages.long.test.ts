@@ -17,7 +17,6 @@ interface Weakness {
   readonly cause: string
   readonly objects: readonly object[]
   readonly config?: object
-  readonly scenarioConfig?: object
   readonly scenario: string
   readonly family: ExperimentFamily
   /** What the Check names instead, and why. */
@@ -93,9 +92,7 @@ const WEAKNESSES: readonly Weakness[] = [
   {
     cause: `ready-too-early ${POD}.containers[0].readinessProbe`,
     objects: [web({ readinessProbe: undefined })],
-    // A scenario needs a stated start-up time, and `risks` assumes one. With a stated one, a Check begins before the first Pods
-    // listen, so `risks` reports the rollout as not tested.
-    scenarioConfig: startingIn('20s'),
+    config: startingIn('20s'),
     ...ROLLOUT,
   },
   {
@@ -182,15 +179,9 @@ const causeIn = (found: { readonly rootCause?: NamedCause } | undefined): string
 
 test.each(WEAKNESSES.map((one) => [one.cause, one]))(
   '%s',
-  async (_title, { cause, objects, config, scenarioConfig = config, scenario, family, difference }) => {
+  async (_title, { cause, objects, config, scenario, family, difference }) => {
     const files = filesWith(objects, config)
-    const ofScenario = await checkFiles(
-      filesWith(objects, scenarioConfig),
-      'app.yaml',
-      '--no-find-fixes',
-      '--scenarios',
-      scenario,
-    )
+    const ofScenario = await checkFiles(files, 'app.yaml', '--no-find-fixes', '--scenarios', scenario)
     const [risk] = (await risksIn(files, { families: [family], showsAll: true })).report.risks
     const [instance] = risk.instances
     const saved = { ...instance.check, spec: { ...instance.check.spec, manifests: ['app.yaml'] } }
@@ -202,3 +193,17 @@ test.each(WEAKNESSES.map((one) => [one.cause, one]))(
     }).toEqual({ scenario: cause, risks: cause, check: difference?.check ?? cause })
   },
 )
+
+test('with a stated start-up time and no probe, a Check begins once the first Pods listen', async () => {
+  const traffic = [{ name: 'shop', url: 'http://web/', rate: '10/s' }]
+  const spec = {
+    manifests: ['app.yaml'],
+    traffic,
+    duration: '30s',
+    expect: [{ always: "failedRequests('shop') == 0" }],
+  }
+  const check = JSON.stringify(object('kubefold/v1', 'Check', 'steady', { spec }))
+  const files = filesWith([web({ readinessProbe: undefined, livenessProbe: undefined })], startingIn('45s'))
+  const result = await checkFiles({ ...files, 'check.yaml': check }, 'check.yaml', '--runs', '1')
+  expect(allFindings(result).filter(({ severity }) => severity === 'error')).toEqual([])
+})

@@ -17,10 +17,11 @@ import { type AppliedManifest, storeAddressOf } from '../../model/applied-manife
 import type { ClusterSetup } from '../../model/cluster-setup.ts'
 import { titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import { workloadsAmong } from '../../model/workload.ts'
+import { type Workload, workloadsAmong } from '../../model/workload.ts'
 import { type Dependencies, dependentsOf, readinessDependencies } from '../readiness/dependencies.ts'
 import type { ReadinessFailure } from '../readiness/diagnosis.ts'
 import { mayFollowFromStop, type Pacer } from '../readiness/pacing.ts'
+import { longestUnprobedStartup } from '../readiness/unprobed-startup.ts'
 import { observeRestarts, type WaitResult, waitUntilReady } from '../readiness/wait.ts'
 import type { InstallResult } from './install.ts'
 
@@ -52,8 +53,8 @@ export interface SimulateOptions {
   readonly timeout: Millis
   /** Also find containers that fail some time after they became ready. */
   readonly watchesForLateFailures: boolean
-  /** Also wait until autoscalers have brought the replicas into their range. */
-  readonly awaitsAutoscalers: boolean
+  /** Also wait until autoscalers have brought the replicas into their range, and servers without probes have started. */
+  readonly awaitsSteadyState: boolean
   /** The one that has advanced the installation. */
   readonly pacer: Pacer
   readonly onProgress?: ((elapsed: Millis) => void) | undefined
@@ -132,7 +133,7 @@ function withDependents(manifests: Iterable<Manifest>, dependencies: Dependencie
   return new Set([...titles, ...dependentsOf(dependencies, titles)])
 }
 
-const knownWorkloadsOf = (applied: readonly AppliedManifest[]): readonly KnownWorkload[] =>
+const knownWorkloadsOf = (applied: readonly AppliedManifest[]): readonly (KnownWorkload & Workload)[] =>
   workloadsAmong(
     applied.map((entry) => {
       const { namespace = 'default', name } = entry.object.metadata
@@ -153,8 +154,17 @@ export function simulateUntilReady(
   const unknown = titleSetOf(setup.withUnknownReadiness)
   const awaited = applied.filter(({ manifest }) => !blocked.has(titleOf(manifest)) && !unknown.has(titleOf(manifest)))
   const { timeout, onProgress, pacer } = options
-  const scalable = options.awaitsAutoscalers ? knownWorkloadsOf(awaited) : []
-  const waited = waitUntilReady(history.world, awaited.map(storeAddressOf), timeout, onProgress, pacer, scalable)
+  const workloads = options.awaitsSteadyState ? knownWorkloadsOf(awaited) : []
+  const startup = longestUnprobedStartup(workloads, setup.input, options.images)
+  const waited = waitUntilReady(
+    history.world,
+    awaited.map(storeAddressOf),
+    timeout,
+    onProgress,
+    pacer,
+    workloads,
+    startup,
+  )
   const { world, readySince } = waited
   const released = pacer.release(world)
 

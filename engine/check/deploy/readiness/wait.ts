@@ -44,7 +44,10 @@ export function jobFailureDetailLevel(world: World, key: string): number {
     : JOB_DETAIL.unfinishedPods
 }
 
-/** @param scalable The workloads whose autoscalers get the time to bring the replicas into their range. */
+/**
+ * @param scalable The workloads whose autoscalers get the time to bring the replicas into their range.
+ * @param startup For how long programs may still be starting once their Pods are ready.
+ */
 export function waitUntilReady(
   start: World,
   objects: readonly StoreAddress[],
@@ -52,6 +55,7 @@ export function waitUntilReady(
   onProgress?: (elapsed: Millis) => void,
   pacer: Pacer = createPacer({ skipsLoops: false }),
   scalable: readonly KnownWorkload[] = [],
+  startup: Millis = 0,
 ): WaitResult {
   let world = start
   let readySince: Millis | undefined
@@ -69,8 +73,9 @@ export function waitUntilReady(
   const isUnready = ({ resource, key }: StoreAddress): boolean =>
     readinessIn(world, resource, key).status === 'not ready'
   const isSettledAfter = (readyFor: Millis): boolean =>
-    readyFor >= AUTOSCALER_DELAY ||
-    (readyFor >= STABLE_FOR && scalable.every((one) => isWithinAutoscalerRange(world, one)))
+    readyFor >= startup &&
+    (readyFor >= AUTOSCALER_DELAY ||
+      (readyFor >= STABLE_FOR && scalable.every((one) => isWithinAutoscalerRange(world, one))))
   while (world.now - start.now < timeout && (readySince === undefined || !isSettledAfter(world.now - readySince))) {
     world = pacer.run(world, world.now + READINESS_POLL_INTERVAL)
     onProgress?.(world.now - start.now)
