@@ -4,6 +4,7 @@ import { controllerOf, type KubeObject } from '../../api/object.ts'
 import type { PersistentVolume, Pod, Service } from '../../api/types.generated.ts'
 import { isPublicHost } from '../../cluster/internet.ts'
 import { normalizePath } from '../../images/file-tree.ts'
+import { hasOwnNodeName } from '../../kinds/core/pod/pod-state.ts'
 import { standardPathType } from '../../node/host/standard-paths.ts'
 import { type Bilingual, bilingual } from '../../std/bilingual.ts'
 
@@ -58,7 +59,7 @@ export function unpinnedHostPathOf(object: KubeObject): string | undefined {
   }
   const { metadata, spec } = object as Pod
   const isMeant = /^(?:kube-|local-path-)/.test(metadata.namespace ?? '') || controllerOf(object)?.kind === 'DaemonSet'
-  if (object.kind !== 'Pod' || isMeant) return undefined
+  if (object.kind !== 'Pod' || isMeant || hasOwnNodeName(object as Pod)) return undefined
   if (spec.nodeSelector || spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution) return undefined
   return spec.volumes?.find(({ hostPath }) => hostPath)?.hostPath?.path
 }

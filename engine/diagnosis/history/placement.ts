@@ -5,6 +5,7 @@ import type { Pod } from '../../api/types.generated.ts'
 import { MIRROR_POD_ANNOTATION } from '../../api/well-known-names.ts'
 import { explainPodScheduling } from '../../cluster/scheduling-explanation.ts'
 import type { World } from '../../cluster/world.ts'
+import { hasOwnNodeName } from '../../kinds/core/pod/pod-state.ts'
 import { podSpecField } from '../lookup/pod-origin.ts'
 import { eventShows, fieldShows, latestEventOf } from '../lookup/recorded-events.ts'
 import type { HistoryCause } from '../model/causes/history.ts'
@@ -27,10 +28,6 @@ function schedulerChoice(world: World, pod: Pod, node: string): HistoryCause {
   const leads = own.scores.map((score, index) => score - best.scores[index]!)
   return { type: 'highest-score', node, runnerUp: best.name, plugin: scorers[leads.indexOf(Math.max(...leads))]!.name }
 }
-
-/** A binding leaves no field manager for `spec.nodeName`; a client that writes the field does. */
-const hasOwnNodeName = ({ metadata }: Pod): boolean =>
-  metadata.managedFields?.some(({ fieldsV1 }) => fieldsV1?.['f:spec']?.['f:nodeName']) ?? false
 
 export function placementChain(world: World, pod: Pod, node: string): Chain {
   const object = referenceTo('pods', pod)

@@ -29,6 +29,14 @@ test.each([
   ],
 ])('%s', (_, objects) => expect(rootsAfter([...objects, 40])).toEqual([]))
 
+test.each([
+  ['node-1', []],
+  [undefined, ['observed-host-path']],
+])('the hostPath of a bare Pod with the nodeName %s', (nodeName, roots) => {
+  const spec = { ...HOST_PATH, nodeName, containers: [{ name: 'web', image: 'nginx:1.27', ...MOUNT }] }
+  expect(rootsAfter([manifest('v1', 'Pod', 'web', { spec }), 40])).toEqual(roots)
+})
+
 test("a StatefulSet's claim is not offered in place of a missing one", () => {
   const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
   const it = clusterAfter([

@@ -58,3 +58,7 @@ export function availableIn(pod: Pod, minReadySeconds: number, now: Millis): Mil
 
 /** The annotation that lists the defaults that a LimitRange gave the Pod. */
 export const LIMIT_RANGER = 'kubernetes.io/limit-ranger'
+
+/** A binding leaves no field manager for `spec.nodeName`; a client that writes the field does. */
+export const hasOwnNodeName = ({ metadata }: Pod): boolean =>
+  metadata.managedFields?.some(({ fieldsV1 }) => fieldsV1?.['f:spec']?.['f:nodeName']) ?? false
