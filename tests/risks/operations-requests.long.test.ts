@@ -62,6 +62,17 @@ test.each([[['sleep', '10']], [['sh', '-c', 'sleep 10']]])(
   },
 )
 
+test('a hook that does more than sleep is given no length, and no fix changes it', async () => {
+  const command = ['sh', '-c', 'sleep 2; /drain; sleep 3']
+  const files = filesOf(
+    deployment('web', { container: { ...SERVER, lifecycle: { preStop: { exec: { command } } } } }),
+    service('web', { type: 'LoadBalancer', externalTrafficPolicy: 'Local' }),
+  )
+  const found = await risksIn(files, { families: [slowLoadBalancers] })
+  expect(riskOfType(found, 'slow-load-balancer')!.cause).toContain('the preStop hook of web may end too soon')
+  expect(fixesOfType(found, 'slow-load-balancer')).toEqual({ web: 'set externalTrafficPolicy: Cluster' })
+})
+
 const guarded = (podSelector: object, container: object = SERVER) =>
   filesOf(
     deployment('web', { container }),

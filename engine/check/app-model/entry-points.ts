@@ -1,5 +1,7 @@
 /** Finds where requests enter the application, and chooses for each entry point a source of traffic that is served. */
+
 import type { KubeObject } from '../../api/object.ts'
+import { selectorOfLabels, selectorText } from '../../api/selector.ts'
 import type { Service, ValidatingWebhookConfiguration } from '../../api/types.generated.ts'
 import { hopsOf } from '../../cluster/traffic/graph/call-graph.ts'
 import { destinationOfUrl } from '../../cluster/traffic/graph/destination.ts'
@@ -17,7 +19,7 @@ import { ANY_HOST, hostOf, publishedAddressesOf, type ServedPort, schemeOf, serv
 import type { Member } from './members.ts'
 import { type Application, membersAt } from './named-calls.ts'
 import { requestPathOf } from './request-paths.ts'
-import { answersUsers, failureOf, selectorTextOf, serversOf, unmodelledSettingsOf, workloadAt } from './route-tests.ts'
+import { answersUsers, failureOf, serversOf, unmodelledSettingsOf, workloadAt } from './route-tests.ts'
 import { unservedNote } from './unserved.ts'
 
 /** Its `world` has the model's rules. */
@@ -160,7 +162,7 @@ function fromOwnPods(
   candidates: readonly Candidate[],
 ): Candidate | undefined {
   if (owner.replicas < 2) return undefined
-  const from = selectorTextOf(owner.labels)
+  const from = selectorText(selectorOfLabels(owner.labels))
   return candidates
     .filter(({ source }) => failureOf(world, source)?.reason === 'denied')
     .map(({ entry, source }) => ({ entry: { ...entry, isOwnClient: true }, source: { ...source, from } }))

@@ -1,4 +1,5 @@
 /** Sends single requests through a deployed cluster, to learn what answers and what a request passes. */
+import { selectorOfLabels, selectorText } from '../../api/selector.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { hopsOf } from '../../cluster/traffic/graph/call-graph.ts'
 import type { Listener } from '../../cluster/traffic/graph/listeners.ts'
@@ -25,17 +26,12 @@ export const failureOf = (world: World, source: TrafficSource): TrafficCause | u
 export const answersUsers = (world: World, source: TrafficSource): boolean =>
   (source.from !== undefined || !hostMistake(world, source.url, undefined)) && isServed(world, source)
 
-export const selectorTextOf = (labels: object = {}): string =>
-  Object.entries(labels)
-    .map((label) => label.join('='))
-    .join(',')
-
 /** Undefined if no Pod of the workload runs, as for a CronJob. */
 export function answersWorkload(world: World, workload: string, namespace: string, url: string): boolean | undefined {
   if (hostMistake(world, url, namespace)) return false
   const pods = listObjects(storeOf(world), 'pods', namespace) as readonly Pod[]
   const pod = pods.find((one) => workloadOf(one) === workload && one.status?.phase === 'Running')
-  const selector = selectorTextOf(pod?.metadata.labels)
+  const selector = selectorText(selectorOfLabels(pod?.metadata.labels ?? {}))
   return selector === '' ? undefined : isServed(world, testSourceOf(url, selector))
 }
 

@@ -24,7 +24,7 @@ function setSleep(
   return setField(
     manifest,
     [...hook, 'exec', 'command', last],
-    String(command[last]).replace(/[\d.]+[smh]?/, String(seconds)),
+    String(command[last]).replace(/[\d.]+[smh]?(?=\s*$)/, String(seconds)),
   )
 }
 

@@ -1,12 +1,13 @@
 /** A cloud load balancer that learns late that a Pod has stopped. The manifests do not say how late, so that is a condition. */
+
 import type { Ingress } from '../../../api/types.generated.ts'
+import { preStopDoesWork } from '../../../kinds/core/pod/lifecycle.ts'
 import { servicesOf } from '../../fixes/remedies/related-objects.ts'
 import { longestSleepOf } from '../../fixes/remedies/shutdown.ts'
 import type { EntryPoint } from '../../model/application-model.ts'
 import { type RunningWorkload, runningWorkloadsOf } from '../experiment/dependents.ts'
 import type { Experiment, ExperimentFamily, Subject, Suspect } from '../experiment/experiment.ts'
-import { remedyTargetOf } from '../experiment/suspects/fixes.ts'
-import { clusterPolicyFix } from '../experiment/suspects/routing.ts'
+import { policyFixes, remedyTargetOf } from '../experiment/suspects/fixes.ts'
 import { sleepFixes } from '../experiment/suspects/shutdown.ts'
 import { drainStep, restartStep } from './steps.ts'
 
@@ -18,6 +19,8 @@ const SLEEP_SECONDS = DELAY_SECONDS + 5
 const SUSPECT_TYPE = 'slow-load-balancer'
 
 function shutdownTimeText(workload: RunningWorkload): string {
+  if (workload.spec.containers.some(preStopDoesWork))
+    return `the preStop hook of ${workload.model.name} may end too soon`
   const seconds = longestSleepOf(workload)
   return `${workload.model.name} stops ${seconds > 0 ? `after ${seconds}s` : 'at once'}`
 }
@@ -36,7 +39,10 @@ function localPolicySuspects(subject: Subject, workload: RunningWorkload): reado
       manifest: service.manifest,
       field,
       cause: `${shutdownTimeText(workload)}, and with externalTrafficPolicy: Local its node then drops the requests`,
-      fixes: [...sleepFixes({ target }, SLEEP_SECONDS), clusterPolicyFix(service.manifest, 'externalTrafficPolicy')],
+      fixes: [
+        ...sleepFixes({ target }, SLEEP_SECONDS),
+        ...policyFixes('local-traffic-policy', service.manifest, field),
+      ],
     },
   ]
 }

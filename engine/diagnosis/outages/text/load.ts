@@ -80,7 +80,7 @@ export const LOAD_TEXTS = outageTexts({
     reason: `the \`${probe}Probe\`${of} waits in the same queue as the requests, so busy Pods are taken out of service`,
     fix: `Serve the \`${probe}Probe\`${of} separately from the requests (\`bypassesQueue\`), or add workers or replicas.`,
     chinese: [
-      `${workload}的\`${probe}Probe\`与请求在同一个队列中等待，繁忙的Pod因此被停止服务。`,
+      `${workload}的\`${probe}Probe\`与请求在同一个队列中等待，繁忙的Pod因此无法通过探测，不再提供服务。`,
       '单独处理探测请求（`bypassesQueue`），或增加工作线程或副本。',
     ],
   }),

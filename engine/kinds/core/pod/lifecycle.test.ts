@@ -12,6 +12,8 @@ test.each([
   [exec('sh', '-c', 'sleep 10; nginx -s quit'), 10, true],
   [exec('sh', '-c', 'sleep $DELAY'), 0, true],
   [exec('drain', '--max-sleep', '60'), 0, true],
+  [exec('sh', '-c', 'sleep "10" || sleep 20'), 10, true],
+  [exec('sleep', 'infinity'), 0, true],
   [{ httpGet: { port: 80 } }, 0, true],
 ])('the hook %j sleeps for %d seconds, and does other work: %s', (preStop, seconds, doesWork) => {
   expect(preStopSleepSeconds({ lifecycle: { preStop } })).toBe(seconds)

@@ -12,16 +12,25 @@ export const hasPreStop = ({ lifecycle }: Container): boolean => Boolean(lifecyc
 
 const preStopCommandOf = ({ lifecycle }: Container): string => lifecycle?.preStop?.exec?.command?.join(' ') ?? ''
 
-const SECONDS_OF_UNIT: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600 }
+const SECONDS_OF_UNIT: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600, d: 86_400 }
 
-/** Also reads a command such as `sh -c "sleep 30; nginx -s quit"`, whose other parts may take more time. It is 0 without a sleep. */
+const SLEEP = /(-?)\bsleep([\s=]+)["']?(?:(\d+(?:\.\d+)?)([smhd]?)|inf)/g
+
+/** The sleeps in a command line. It guesses that a setting such as `--sleep=5` is one, and that `sleep infinity` lasts a day. */
+export const sleepsIn = (commandLine: string): readonly { readonly seconds: number; readonly isGuess: boolean }[] =>
+  [...commandLine.matchAll(SLEEP)].map(([, dash, separator, amount, unit = 'd']) => ({
+    seconds: Number(amount ?? 1) * SECONDS_OF_UNIT[unit]!,
+    isGuess: dash === '-' || separator!.includes('=') || amount === undefined,
+  }))
+
+/** Of a command such as `sh -c "sleep 30; nginx -s quit"`, only the first sleep counts, because later ones may be in other branches. */
 export function preStopSleepSeconds(container: Container): number {
-  const [, amount = 0, unit = ''] = /(?<![\w-])sleep\s+(\d*\.?\d+)([smh]?)/.exec(preStopCommandOf(container)) ?? []
-  return Number(container.lifecycle?.preStop?.sleep?.seconds ?? Number(amount) * SECONDS_OF_UNIT[unit]!)
+  const first = sleepsIn(preStopCommandOf(container)).find(({ isGuess }) => !isGuess)
+  return Number(container.lifecycle?.preStop?.sleep?.seconds ?? first?.seconds ?? 0)
 }
 
 /** `sleep 10`, or `/bin/sh -c "/bin/sleep 10"`. */
-const SLEEP_COMMAND = /^(?:[\w/]*sh -c )?(?:[\w/]*\/)?sleep\s+[\d.]+[smh]?\s*$/
+const SLEEP_COMMAND = /^(?:[\w/]*sh -c )?(?:[\w/]*\/)?sleep\s+\d[\d.]*[smh]?\s*$/
 
 /** Whether the preStop hook does more than sleep, so that its length depends on the image. */
 export const preStopDoesWork = (container: Container): boolean =>

@@ -4,6 +4,8 @@
  */
 
 import { getEnv, type ProgramOutput } from '../../../images/program.ts'
+import { sleepsIn } from '../../../kinds/core/pod/lifecycle.ts'
+import { sum } from '../../../std/lists.ts'
 import type { Millis } from '../../../std/time.ts'
 import { listenerOn } from '../../kubelet/prober/local-request.ts'
 import { processById } from '../../runtime/cri.ts'
@@ -48,19 +50,13 @@ export const standInScriptProbe: typeof shell = {
   run: (state, input, host) => (state || isUp(host) ? shell.run(state, input, host) : [null, STARTING]),
 }
 
-const UNITS: Readonly<Record<string, Millis>> = { '': 1000, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }
-
 /** `$NAME`, `${NAME}`, `${NAME:-5}` and `$(NAME)`. */
 const VARIABLE = /\$[{(]?(\w+)(?::?-([\w.]*))?[})]?/g
-
-const SLEEP = /\bsleep[\s=]+["']?(?:(\d+(?:\.\d+)?)([smhd]?)|inf)/g
 
 /** The total of the `sleep` commands in a command line. Loops count once. */
 function sleepTimeOf(host: NodeHost): Millis {
   const line = host.argv.join(' ').replace(VARIABLE, (_all, name, fallback) => getEnv(host, name) ?? fallback ?? '')
-  let total = 0
-  for (const [, amount = '1', unit = 'd'] of line.matchAll(SLEEP)) total += Number(amount) * UNITS[unit]!
-  return Math.round(total)
+  return Math.round(sum(sleepsIn(line).map(({ seconds }) => seconds * 1000)))
 }
 
 /** A hook succeeds after the time that it sleeps. */

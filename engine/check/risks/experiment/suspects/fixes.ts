@@ -1,4 +1,5 @@
 /** Turns the remedies for a cause into the fixes of a suspect, and merges the remedies of several fixes. */
+
 import { groupBy } from '../../../../std/group-by.ts'
 import { distinctBy, isSameList, unique } from '../../../../std/lists.ts'
 import { joinWords } from '../../../../std/sentences.ts'
@@ -18,8 +19,10 @@ import {
   treatmentOf,
   type WantedRemedy,
 } from '../../../fixes/remedies/treatments.ts'
-import { titleOf } from '../../../model/identity.ts'
-import { changedManifestOf, type ObjectChange } from '../../../model/remedy.ts'
+import { type FieldPath, titleOf } from '../../../model/identity.ts'
+import type { Manifest } from '../../../model/manifest.ts'
+import { POLICY_CURES } from '../../../model/policy-cures.ts'
+import { changedManifestOf, type ObjectChange, setField } from '../../../model/remedy.ts'
 import type { Workload } from '../../../model/workload.ts'
 import type { CandidateFix, Subject } from '../experiment.ts'
 
@@ -132,4 +135,14 @@ export function fixesFor(target: Target, symptom: Symptom, demand?: Demand): rea
   const writable = companions.filter(({ needsDecision }) => !needsDecision)
   const growing = [first, withCompanions(first, writable), withCompanions(first, companions)]
   return [...distinctBy(growing, ({ length }) => String(length)), ...rest].map(fixOf)
+}
+
+export function policyFixes(
+  cause: keyof typeof POLICY_CURES,
+  manifest: Manifest,
+  ...fields: readonly FieldPath[]
+): readonly CandidateFix[] {
+  const { value, caveat } = POLICY_CURES[cause]
+  const changes = fields.map((field) => setField(manifest, field, value))
+  return fields[0] ? [{ summary: `set ${fields[0].at(-1)}: ${value}`, changes, caveat, needsDecision: true }] : []
 }

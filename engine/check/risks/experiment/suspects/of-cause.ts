@@ -1,13 +1,13 @@
 /** Gives the suspects for a cause that the diagnosis of outages has found. */
+
 import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
 import type { Subject, Suspect } from '../experiment.ts'
 import type { SubjectWorkload } from '../targets.ts'
 import { type Blame, guessOfNodes, type Refinement, wordedSuspect } from './blame.ts'
 import { refineStrictBudget } from './budgets.ts'
-import { fixesFor, remedyTargetOf } from './fixes.ts'
+import { fixesFor, policyFixes, remedyTargetOf } from './fixes.ts'
 import { refineConfinement, refineSingleReplica, refineSpreading, refineStrategy } from './redundancy.ts'
 import { refineExclusiveVolume, refinePullPolicy, refineWebhook } from './replacements.ts'
-import { clusterPolicyFix } from './routing.ts'
 import { refineEarlyShutdown } from './shutdown.ts'
 
 /** Blames the workload itself. */
@@ -46,7 +46,7 @@ function refinementOf(blame: Blame, cause: IncidentCause['cause']): Refinement {
     case 'restart-needs-registry':
       return refinePullPolicy(blame)
     case 'local-traffic-policy':
-      return { fixes: [clusterPolicyFix(blame.at.manifest, cause.policy)] }
+      return { fixes: policyFixes(cause.type, blame.at.manifest, ['spec', cause.policy]) }
     default:
       return {}
   }

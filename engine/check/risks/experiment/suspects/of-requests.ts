@@ -9,9 +9,10 @@ import { titleOf } from '../../../model/identity.ts'
 import type { Observation, Subject, Suspect } from '../experiment.ts'
 import { workloadsOf } from '../targets.ts'
 import { wordedSuspect } from './blame.ts'
+import { policyFixes } from './fixes.ts'
 import { blameOf, suspectsOfCause } from './of-cause.ts'
 import { lastingSuspects, outageOf } from './of-workloads.ts'
-import { clusterPolicyFix, staleAddressSuspects } from './routing.ts'
+import { staleAddressSuspects } from './routing.ts'
 import { sidecarSuspects } from './shutdown.ts'
 
 const CAUSES_AT_SERVICES = ['local-traffic-policy', 'optional-call-hangs', 'too-many-connections']
@@ -23,7 +24,7 @@ function suspectsOfIncident(subject: Subject, found: IncidentCause, spread: Spre
     return suspectsOfCause({ ...blameOf(subject, workload), demand: demandOf(found.subject, spread) }, found)
   const manifest = subject.index.find(object.kind, object.namespace ?? '', object.name)?.manifest
   if (!manifest || !CAUSES_AT_SERVICES.includes(cause.type)) return []
-  const fixes = cause.type === 'local-traffic-policy' ? [clusterPolicyFix(manifest, cause.policy)] : []
+  const fixes = cause.type === 'local-traffic-policy' ? policyFixes(cause.type, manifest, ['spec', cause.policy]) : []
   return [{ ...wordedSuspect(cause, { manifest, field: found.field }, `the ${object.kind} ${object.name}`), fixes }]
 }
 

@@ -15,6 +15,7 @@ import { isBatchWorkload } from '../../../model/workload.ts'
 import type { CandidateFix } from '../experiment.ts'
 import { type SubjectWorkload, workloadsOf } from '../targets.ts'
 import type { Blame, CauseOfType, Refinement } from './blame.ts'
+import { policyFixes } from './fixes.ts'
 
 /** @param webhook The path of the webhook in its configuration. */
 export function namespaceExemption(manifest: Manifest, webhook: FieldPath): CandidateFix {
@@ -54,15 +55,11 @@ export function refineWebhook(blame: Blame, { webhook }: CauseOfType<'webhook-un
 
 export function refinePullPolicy({ workload }: Blame): Refinement {
   const pulled = appContainersFirst(workload).filter(({ container }) => isAlwaysPulled(container))
-  const fix: CandidateFix = {
-    summary: 'set imagePullPolicy: IfNotPresent',
-    changes: pulled.map(({ path }) => setField(workload.manifest, [...path, 'imagePullPolicy'], 'IfNotPresent')),
-    caveat: 'A node then keeps the image that it has, so use a tag that never moves, or a digest.',
-    needsDecision: true,
-  }
+  const fields = pulled.map(({ path }) => [...path, 'imagePullPolicy'])
+  const fixes = policyFixes('restart-needs-registry', workload.manifest, ...fields)
   const [first] = pulled
   const isDueToTag = first && !first.container.imagePullPolicy
-  return { fixes: [fix], ...(isDueToTag && { field: [...first.path, 'image'] }) }
+  return { fixes, ...(isDueToTag && { field: [...first.path, 'image'] }) }
 }
 
 /** Two workloads with one ReadWriteOnce claim run only for as long as they happen to share a node. */

@@ -1,18 +1,9 @@
 /** The suspects for requests that do not reach the Pods which could serve them. */
 import type { StaleAddress } from '../../../../diagnosis/outages/stale-addresses.ts'
 import { jsonTextAt } from '../../../../std/json-value.ts'
-import type { TrafficPolicyField } from '../../../../traffic/graph.ts'
-import type { Manifest } from '../../../model/manifest.ts'
 import { setField } from '../../../model/remedy.ts'
-import type { CandidateFix, Subject, Suspect } from '../experiment.ts'
+import type { Subject, Suspect } from '../experiment.ts'
 import { workloadsOf } from '../targets.ts'
-
-export const clusterPolicyFix = (service: Manifest, policy: TrafficPolicyField): CandidateFix => ({
-  summary: `set ${policy}: Cluster`,
-  changes: [setField(service, ['spec', policy], 'Cluster')],
-  caveat: 'Connections then cross nodes, and the Pods may no longer see the addresses of their clients.',
-  needsDecision: true,
-})
 
 export function staleAddressSuspects(subject: Subject, { proxy, service }: StaleAddress): readonly Suspect[] {
   const { namespace = '', name } = service.metadata

@@ -12,6 +12,8 @@ import { explainAt } from '../../../../diagnosis/outages/traffic/blame.ts'
 import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
 import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
 import { jsonAtPath } from '../../../../std/json-value.ts'
+import { getOwn } from '../../../../std/own.ts'
+import { POLICY_CURES } from '../../../model/policy-cures.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { workloadOfObject } from '../../run/pod-workload.ts'
 import { causeFrom, type ObjectField, setTo } from '../words/causes.ts'
@@ -30,14 +32,8 @@ function unpinningEdits(world: World, { object, field }: ObjectField): readonly 
 
 /** The cures that the catalogue of remedies lacks. */
 function outageEdits(world: World, found: IncidentCause): readonly Edit[] {
-  switch (found.cause.type) {
-    case 'restart-needs-registry':
-      return [setTo(found, 'IfNotPresent')]
-    case 'local-traffic-policy':
-      return [setTo(found, 'Cluster')]
-    default:
-      return unpinningEdits(world, found)
-  }
+  const cure = getOwn(POLICY_CURES, found.cause.type)
+  return cure ? [setTo(found, cure.value)] : unpinningEdits(world, found)
 }
 
 /** The diagnosis of the workload may know more about these. */
