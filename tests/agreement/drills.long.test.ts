@@ -15,12 +15,15 @@ const DEFAULT_SEED = 1
 const SEED = Number(process.env.AGREEMENT_SEED ?? DEFAULT_SEED)
 const REQUIRED_SHARE = 0.85
 
-/** Why the commands differ with the default seed. Each counts as a miss. */
+/**
+ * Why the commands differ with the default seed. Each counts as a miss. With other seeds, `secret-trailing-newline` may change the user name.
+ * A new database is then created with that same name, so only the lint `stray-whitespace` reports it.
+ */
 const DIFFERENCES = {
   'configuration/shifted-cron-fields': 'The schedule is valid, so neither command finds a fault.',
   'storage/unknown-storage-class': 'Even a new cluster comes with StorageClasses, so the checker assumes this one.',
   'storage/wrong-data-directory': 'Only the data that is already on the volume shows that the directory is wrong.',
-  'network-policy/replication-blocked': "The replicas' connections do not fail in the checker's first installation.",
+  'network-policy/replication-blocked': 'Only the data on their volumes makes the replicas connect to the primary.',
 }
 
 const DRILLS = CAUSES.map((cause) =>

@@ -38,6 +38,8 @@ interface ClientsSubject {
 export interface ObjectSubject {
   readonly type: 'object'
   readonly object: ObjectReference
+  /** Its time to become ready has passed, so a probe is blamed even in a container that has only just started. */
+  readonly isOverdue?: boolean
 }
 
 /** Why a request or a connection fails. */

@@ -54,18 +54,60 @@ test('a crash for a missing verb is reported in the Role', async () => {
   ])
 })
 
-test('a client that waits for a broken server is not reported again', async () => {
+const ignoring = (entry) => ({
+  'kubefold.yaml': `apiVersion: kubefold/v1\nkind: Config\nignore: [{rule: not-ready, ${entry}, reason: Known.}]`,
+})
+
+test('a client that waits for a broken server is not reported again, and neither is an ignore for it', async () => {
   const server = deployment({ main: { ...NGINX, readinessProbe: CLOSED } })
   const client = job({ name: 'client', main: shell('wget -T 2 http://web') })
-  expect(await notReadyIn({ 'app.yaml': documentsOf(server, service(), client) })).toMatchObject([
-    { object: 'Deployment default/web' },
+  const files = { 'app.yaml': documentsOf(server, service(), client) }
+  expect(await notReadyIn(files)).toMatchObject([{ object: 'Deployment default/web' }])
+  const report = await checkFiles({ ...files, ...ignoring('object: Job default/client') }, '.', '--timeout', '90s')
+  expect(allFindings(report).map(({ rule }) => rule)).not.toContain('unused-ignore')
+})
+
+test.each([
+  ['path: app.yaml', []],
+  ['path: patch.yaml', []],
+  ['path: quota.yaml', []],
+  ['object: Deployment default/web', []],
+  ['path: other.yaml', [{ place: { file: 'quota.yaml' } }]],
+])('a root cause in another object, with an ignore for %s', async (entry, expected) => {
+  const files = {
+    'kustomization.yaml': 'resources: [quota.yaml, app.yaml]\npatches: [{path: patch.yaml}]',
+    'app.yaml': documentsOf(deployment()),
+    'patch.yaml': documentsOf({ ...object('apps/v1', 'Deployment', 'web'), spec: { replicas: 5 } }),
+    'quota.yaml': documentsOf({ ...object('v1', 'ResourceQuota', 'q'), spec: { hard: { pods: '0' } } }),
+  }
+  expect(await notReadyIn({ ...files, ...ignoring(entry) })).toMatchObject(expected)
+})
+
+test('a failing probe is named after a short timeout too', async () => {
+  const files = { 'app.yaml': documentsOf(pod({ ...shell('sleep 1d'), readinessProbe: CLOSED })) }
+  const findings = allFindings(await checkFiles(files, '.', '--timeout', '20s'))
+  expect(findings.find(({ rule }) => rule === 'not-ready')?.rootCause?.type).toBe('probe-finds-no-listener')
+})
+
+test('a Job that only seems endless is no error', async () => {
+  const main = shell('while true; do sleep 200; exec true; done')
+  expect(await notReadyIn({ 'app.yaml': documentsOf(job({ main })) }, '--self-contained')).toMatchObject([
+    { rootCause: { type: 'job-never-ends' }, isInconclusive: true },
   ])
 })
 
-test('a text that the diagnosis cuts shows no half of a secret', async () => {
-  const password = 'Sw0rd-f15h-0f-the-deep'
+test('a nodeSelector that no node matches is blamed', async () => {
+  const files = { 'app.yaml': documentsOf(deployment({ podSpec: { nodeSelector: { a: 'b' } } })) }
+  expect(await notReadyIn(files)).toMatchObject([{ rootCause: { field: expect.stringContaining('nodeSelector') } }])
+})
+
+test.each([
+  ['is cut', 180, 'Sw0rd-f15h-0f-the-deep'],
+  ['has backticks', 1, 'Sw0rd`f15h`0f`the-deep'],
+  ['has runs of spaces', 1, 'Sw0rd  f15h-0f-the-deep'],
+])('a quoted secret that %s is not shown', async (_name, padding, password) => {
   const secret = { ...object('v1', 'Secret', 'login'), stringData: { password } }
-  const split = pod({ image: 'busybox:1.36', command: ['sh', '-c', 'echo', 'x'.repeat(180), password] })
+  const split = pod({ image: 'busybox:1.36', command: ['sh', '-c', 'echo', 'x'.repeat(padding), password] })
   const findings = await notReadyIn({ 'app.yaml': documentsOf(secret, split) })
   expect(findings).toMatchObject([{ rootCause: { type: 'container-script-split' } }])
   expect(JSON.stringify(findings)).not.toContain('Sw0rd')

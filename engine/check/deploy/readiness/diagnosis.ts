@@ -119,14 +119,14 @@ const NO_EXPLANATION: readonly Cause['type'][] = ['unknown', 'autoscaler-lacks-m
 
 /** A workload looks healthy between two failures, so the Pod that failed and its history are asked too. */
 function chainOfFailure(
-  { manifest, explanation }: PodFailure,
+  { manifest, explanation, afterRepeat }: PodFailure,
   { world, applied }: InstalledManifests,
 ): Chain | undefined {
   const own = applied.findLast((one) => titleOf(one.manifest) === titleOf(manifest))
   const [pod] = explanation.pods
-  const subjects: Subject[] = []
-  if (own) subjects.push({ type: 'object', object: referenceTo(storeAddressOf(own).resource, own.object) })
-  if (pod) subjects.push({ type: 'object', object: workloadReference(pod) })
+  const objects = [own && referenceTo(storeAddressOf(own).resource, own.object), pod && workloadReference(pod)]
+  const isOverdue = !afterRepeat
+  const subjects = objects.flatMap((object): Subject[] => (object ? [{ type: 'object', object, isOverdue }] : []))
   if (pod && statusesOf(pod).some(({ restartCount }) => restartCount > 0))
     subjects.push({ type: 'history', pod: workloadReference(pod), question: 'restarted' })
   return subjects
@@ -134,8 +134,14 @@ function chainOfFailure(
     .find((chain) => isFault(chain) && !NO_EXPLANATION.includes(rootOf(chain).cause.type))
 }
 
-/** These say what a Pod waits for, and not that it waits in vain. */
-const WAITS: readonly Cause['type'][] = ['container-hook-running', 'init-container-keeps-running', 'probe-delayed']
+/** These say what a Pod or a Job waits for. That it waits in vain is at most a guess. */
+const WAITS: readonly Cause['type'][] = [
+  'container-hook-running',
+  'init-container-keeps-running',
+  'job-held-by-sidecar',
+  'job-never-ends',
+  'probe-delayed',
+]
 
 const PROGRAM_GAPS: readonly Cause['type'][] = ['gap-in-program', 'gap-reported']
 

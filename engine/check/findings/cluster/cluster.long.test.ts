@@ -290,7 +290,7 @@ testRule('not-ready', [
   ['a probe that starts in time', running(pod(probedAfter(1)))],
   [
     'a probe that starts after the timeout',
-    withFlags(simulating(manifests(pod(probedAfter(600)))), '--timeout', '2m'),
+    running(pod(probedAfter(60))),
     'inconclusive error probe-delayed at initialDelaySeconds',
   ],
   [

@@ -89,6 +89,8 @@ function encodingsOf(text: string): readonly string[] {
     jsonEscaped(json),
     goQuote(text).slice(1, -1),
     text.replaceAll("'", "''"),
+    // As the diagnosis quotes it.
+    ...(text.includes('`') ? [text, json].map((one) => one.replaceAll('`', "'")) : []),
     escapedForSetFlag(text),
     percentEncoded(text),
     queryEncoded(text),

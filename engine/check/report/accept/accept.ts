@@ -39,7 +39,7 @@ import {
   deployerFinder,
   entriesForAnyRisk,
   entryFinder,
-  includersOf,
+  placesOfObject,
   unknownRule,
   unusedAnnotation,
   unusedEntry,
@@ -141,9 +141,12 @@ function withIgnores(report: Report, input: AcceptInput, used: UsedIgnores): Rep
     const deployers = application ? deployersOf(application) : []
     const manifests = application?.manifests ?? everything()
     const annotationsFor = annotationFinder(manifests, deployers)
+    // The client of a broken workload has no finding of its own, but an entry for it is not outdated.
+    for (const { object, place } of result?.objects.filter(({ verdict }) => verdict === 'not ready') ?? [])
+      for (const entry of entriesFor({ rule: 'not-ready', object, place }, deployers)) used.add(entry)
     return (finding) => {
       const annotations = annotationsFor(finding)
-      const entries = entriesFor(finding, [...deployers, ...includersOf(finding, manifests)])
+      const entries = entriesFor(finding, deployers, () => placesOfObject(finding, manifests))
       for (const ignore of [...annotations.map(annotationKey), ...entries]) used.add(ignore)
       if (annotations[0]) return { ...finding, acceptedBy: 'annotation', reason: annotations[0].reason }
       if (entries[0]) return { ...finding, acceptedBy: 'ignore', reason: entries[0].reason }

@@ -11,6 +11,7 @@ import { unusedIgnoreRule } from '../../findings/config/unused-ignore.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { ignoreRulesOf, matches } from '../../load/files/exclusions.ts'
 import type { Application } from '../../model/application.ts'
+import { isDiagnosed } from '../../model/baseline-id.ts'
 import type { Config, IgnoreEntry } from '../../model/config.ts'
 import type { FileTree } from '../../model/file-tree.ts'
 import { type Finding, type Place, placeText } from '../../model/finding.ts'
@@ -51,24 +52,32 @@ export function deployerFinder(applications: readonly Application[]): (one: Appl
   }
 }
 
-function hasFieldAt(manifest: Manifest, place: Place, value: JsonValue | undefined, path: readonly string[]): boolean {
-  if (placeText(manifest.placeOf(path)) === placeText(place)) return true
-  if (typeof value !== 'object' || value === null) return false
-  return Object.entries(value).some(([key, inner]) => hasFieldAt(manifest, place, inner, [...path, key]))
+/** The places of all its fields, which may lie in patches, named templates and values files. */
+function placesIn(manifest: Manifest, value: JsonValue | undefined, path: readonly string[] = []): readonly Place[] {
+  const fields = typeof value === 'object' && value !== null ? Object.entries(value) : []
+  return [manifest.placeOf(path), ...fields.flatMap(([key, inner]) => placesIn(manifest, inner, [...path, key]))]
 }
 
 /** The manifest in whose text the place is. Of those that include a named template, only one with annotations is looked for. */
 function manifestAt(manifests: readonly Manifest[], at: Place): Manifest | undefined {
   if (isPartialFile(at.file))
-    return manifests.find((one) => annotationsOf(one).length > 0 && hasFieldAt(one, at, one.object, []))
+    return manifests.find(
+      (one) => annotationsOf(one).length > 0 && placesIn(one, one.object).map(placeText).includes(placeText(at)),
+    )
   return manifests
     .filter(({ place }) => place.file === at.file && place.line <= at.line)
     .sort((one, other) => other.place.line - one.place.line)[0]
 }
 
-/** For a finding in a named template, the manifests of its object, which are in the files that include it. */
-export const includersOf = ({ place, object }: Finding, manifests: readonly Manifest[]): readonly Manifest[] =>
-  isPartialFile(place.file) ? manifests.filter((manifest) => titleOf(manifest) === object) : []
+/** Where the object of a finding is written, if the finding points elsewhere: into a named template, or at a root cause in another object. */
+export function placesOfObject(finding: Finding, manifests: readonly Manifest[]): readonly Place[] {
+  const { place, object, rootCause } = finding
+  const isInOtherObject = isDiagnosed(finding) && rootCause?.object !== object
+  if (!isInOtherObject && !isPartialFile(place.file)) return []
+  return manifests
+    .filter((manifest) => titleOf(manifest) === object)
+    .flatMap((manifest) => (isInOtherObject ? placesIn(manifest, manifest.object) : manifest.place))
+}
 
 /**
  * Returns a function that finds the annotations which ignore a finding. If a lint warns of the same problem, an annotation for that lint
@@ -99,13 +108,14 @@ export const annotationPlace = ({ manifest, key }: Annotation): Place =>
 export const annotationKey = (annotation: Annotation): string =>
   `${placeText(annotationPlace(annotation))} ${annotation.rule}`
 
-/** `object` and `path` match the finding's own, or those of an owner: a deployer of its application, or one of `includersOf`. */
+/** `object` and `path` match the finding's own, or those of a deployer of its application. `path` also matches `otherPlaces`. */
 export function entryFinder(
   files: FileTree,
   { ignore = [], directory }: Config,
 ): (
   finding: Pick<Finding, 'rule' | 'predictedBy' | 'object' | 'place'>,
-  owners: readonly Manifest[],
+  deployers: readonly Manifest[],
+  otherPlaces?: () => readonly Place[],
 ) => readonly IgnoreEntry[] {
   const patterns = new Map(
     ignore.map((entry) => [
@@ -113,16 +123,17 @@ export function entryFinder(
       entry.path && ignoreRulesOf(files.realPath(directory), entry.path.replace(/^\.\//, '/')),
     ]),
   )
-  return (finding, owners) =>
+  return (finding, deployers, otherPlaces) =>
     ignore.filter((entry) => {
       const { rule, object } = entry
       const pattern = patterns.get(entry)
       const isFolder = false
-      const subjects = [finding, ...owners.map((one) => ({ object: titleOf(one), place: one.place }))]
+      const isInPath = ({ file }: Place): boolean => !pattern || matches([pattern], files.realPath(file), isFolder)
+      const subjects = [finding, ...deployers.map((one) => ({ object: titleOf(one), place: one.place }))]
       return (
         (!rule || rulesCovering(finding).some((name) => matchesWildcard(name, canonicalRule(rule)))) &&
         (!object || subjects.some((one) => one.object !== undefined && matchesWildcard(one.object, object))) &&
-        (!pattern || subjects.some(({ place }) => matches([pattern], files.realPath(place.file), isFolder)))
+        (subjects.some(({ place }) => isInPath(place)) || otherPlaces?.().some(isInPath))
       )
     })
 }

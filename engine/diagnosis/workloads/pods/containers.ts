@@ -274,7 +274,8 @@ function unreadyChain(inquiry: Inquiry, subject: PodContainer): Chain | undefine
   const { pod, container, status } = subject
   const isStartingUp = container.startupProbe !== undefined && !status.started
   const type = isStartingUp ? 'startup-probe' : 'readiness-probe'
-  const isYoung = secondsRunning(subject) < START_SECONDS
+  const isOverdue = inquiry.asked.type === 'object' && inquiry.asked.isOverdue
+  const isYoung = !isOverdue && secondsRunning(subject) < START_SECONDS
   if (probeWarnings(subject, type).length === 0) {
     const probe = PROBE_FIELDS[type]
     const seconds = container[probe]?.initialDelaySeconds ?? 0
