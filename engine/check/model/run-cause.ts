@@ -12,6 +12,8 @@ type OwnCauseType =
   // The violating state
   | 'wrong-field'
   | 'missing-object'
+  | 'object-deleted'
+  | 'claim-not-retained'
   | 'missing-counterpart'
   | 'unevaluable-condition'
   | 'rbac-grants-access'
@@ -46,6 +48,7 @@ type OwnCauseType =
   // Delays
   | 'slow-failover'
   | 'slow-start'
+  | 'no-time-to-start'
   | 'long-wait'
   | 'ordered-start'
   | 'control-plane-delay'
@@ -55,6 +58,7 @@ type OwnCauseType =
   // Jobs
   | 'job-not-awaited'
   | 'job-replaced'
+  | 'backoff-limit-too-low'
   | 'job-blocks-schedule'
   | 'overlapping-jobs'
   | 'finished-jobs-kept'

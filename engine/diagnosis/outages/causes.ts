@@ -54,6 +54,8 @@ export interface UndetectedHang {
   readonly receivesRequests: boolean
   /** The probe would fail in the end. */
   readonly isProbeSlow?: true
+  /** Set if only the probe at fault is known to have missed the hang: whether the container has that probe. */
+  readonly hasProbe?: boolean
 }
 
 /** A container cannot restart while its registry is down, although its node has the image. */
@@ -112,6 +114,8 @@ export interface UnspreadReplicas extends CoLocation {
   readonly type: 'unspread-replicas'
   /** The Pods ask to be spread over such domains, but do not require it. */
   readonly prefersSpreading: boolean
+  /** How many replicas share the domain, unless all do. */
+  readonly sharing?: number | undefined
 }
 
 /** Several PodDisruptionBudgets select one Pod. */

@@ -3,7 +3,7 @@ import '../../../parts/index.ts'
 import { deploySource } from '../playback/deployed-source.ts'
 import { playPlan } from '../playback/play.ts'
 import { recordPlan } from '../playback/record/record-plan.ts'
-import { fault, ONE_READY, PLAN, PROBED, sourceOf, web } from '../playback/story/fixtures.ts'
+import { fault, ONE_READY, PLAN, PROBED, SLOW, sourceOf, web } from '../playback/story/fixtures.ts'
 
 const recordingOf = (spec, objects) => recordPlan(deploySource(sourceOf(spec, objects), PLAN, {}), PLAN)
 
@@ -43,8 +43,74 @@ const RELEASE = { run: 'kubectl set image deploy/web web=registry.example/web:2'
 const runs = (version) => `p.spec.containers[0].image.endsWith(':${version}')`
 const LOSES_DATA = never("lostData('deployment/web', 'web', '/data')", fault('PodDeletion'))
 const PRIVILEGED = { container: { securityContext: { privileged: true } } }
+const underLoad = (run, from?) => ({
+  traffic: [{ name: 'users', url: 'http://web/', rate: '20/s', from }],
+  ...always("failedRequests('users') == 0", { run }),
+})
+const [PROBED_WEB, SERVICE] = web({ container: PROBED })
+const CLAIM = {
+  metadata: { name: 'data' },
+  spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+}
+const deletingClaims = (when) => [
+  {
+    ...web({ spec: { volumeClaimTemplates: [CLAIM], persistentVolumeClaimRetentionPolicy: { [when]: 'Delete' } } })[0],
+    kind: 'StatefulSet',
+  },
+]
+const SCALER = {
+  name: 'scale',
+  image: 'registry.k8s.io/kubectl:v1.36.0',
+  command: ['kubectl', 'scale', 'deploy/web', '--replicas=0'],
+}
 
 test.each([
+  [
+    'unready-addresses-published Service web spec.publishNotReadyAddresses',
+    { images: SLOW, ...underLoad('kubectl scale deploy/web --replicas=2') },
+    [PROBED_WEB, { ...SERVICE, spec: { ...SERVICE.spec, publishNotReadyAddresses: true } }],
+  ],
+  [
+    'policy-blocks-connection NetworkPolicy guard spec.ingress',
+    underLoad('kubectl get pods', 'app=api'),
+    [...THREE_APPS, policy({})],
+  ],
+  [
+    'claim-not-retained StatefulSet web spec.persistentVolumeClaimRetentionPolicy.whenScaled',
+    always(
+      { kind: 'PersistentVolumeClaim', metadata: { name: 'data-web-0' } },
+      { run: 'kubectl scale sts/web --replicas=0' },
+    ),
+    deletingClaims('whenScaled'),
+  ],
+  [
+    'claim-not-retained StatefulSet web spec.persistentVolumeClaimRetentionPolicy.whenDeleted',
+    always('persistentvolumeclaims.size() >= 1', { run: 'kubectl delete sts/web' }),
+    deletingClaims('whenDeleted'),
+  ],
+  [
+    'rbac-rule-lacks ClusterRole scaler rules.0.resources',
+    {
+      steps: [
+        { run: 'kubectl create job now --from=cronjob/night' },
+        { wait: "pods.labelled('app=web').size() == 0", within: '2m' },
+      ],
+    },
+    [
+      ...web(),
+      ACCOUNT,
+      role('scaler', { rules: [{ apiGroups: ['apps'], resources: ['deployments'], verbs: ['get', 'patch'] }] }),
+      binding('scaler'),
+      object('batch/v1', 'CronJob', 'night', {
+        spec: {
+          schedule: '0 22 * * *',
+          jobTemplate: {
+            spec: { template: { spec: { serviceAccountName: 'ci', restartPolicy: 'Never', containers: [SCALER] } } },
+          },
+        },
+      }),
+    ],
+  ],
   ['rbac-grants-access ClusterRole reader rules.0', NO_SECRETS, [ACCOUNT, role('reader', READS), binding('reader')]],
   [
     'rbac-grants-access ClusterRole extra rules.0',
@@ -185,9 +251,47 @@ test.each([
   ["answers('web:81')", 'service-port-unknown Service web spec.ports'],
   ['networkpolicies.size() > 0', 'missing-object'],
   ["pods.all(p, p.spec.nodeName != 'node-1')", 'uneven-placement Deployment web topologySpreadConstraints'],
-  ["pods.all(p, p.status.phase == 'Running')", 'pod-starting'],
+  ["pods.all(p, p.status.phase == 'Running')", 'no-time-to-start'],
+  [
+    'pods.all(p, pods.all(q, p == q || p.spec.nodeName == q.spec.nodeName))',
+    'uneven-placement Deployment web topologySpreadConstraints',
+  ],
 ])('%s is broken by %s', (condition, cause) => {
   expect(causeOf(always(condition, RESTART), web({ replicas: 2 }))).toBe(cause)
+})
+
+test.each([
+  'pods.all(p, p.spec.containers.all(c, c.env.all(e, !has(e.value))))',
+  "secrets.all(s, s.data.key == 'eA==')",
+  "pods.all(p, p.spec.containers[1].image == 'a')",
+  'deployments.all(d, d.metadata.generation == 5)',
+])('no edit overwrites a credential, or a field that is in no manifest: %s', (condition) => {
+  const objects = [
+    ...web({ container: { env: [{ name: 'PASSWORD', value: 'correct-horse' }] } }),
+    object('v1', 'Secret', 'login', { stringData: { key: 'correct-horse' } }),
+  ]
+  const { cause } = recordingOf(always(condition), objects)
+  expect(cause.edits ?? []).toEqual([])
+  expect(JSON.stringify(cause)).not.toContain('correct-horse')
+})
+
+test.each([
+  [{}, 'has no `readinessProbe`', 'Add a'],
+  [{ readinessProbe: { tcpSocket: { port: 80 } } }, 'needs no response', '`httpGet`'],
+  [PROBED, 'takes too long', 'Lower `periodSeconds`'],
+])('the cause of a hang says what is wrong with the probes %j', (container, statement, advice) => {
+  const spec = always("answers('http://web/')", fault('ContainerHang', 'app=web', '20s'))
+  const { sentence, cure } = recordingOf(spec, web({ replicas: 2, container })).cause
+  expect(sentence.en).toContain(statement)
+  expect(cure.en).toContain(advice)
+})
+
+test.each([
+  ['object-deleted Node node-2', always('nodes.size() == 2', { run: 'kubectl delete node node-2' })],
+  ['unknown', always('nodes.all(n, ready(n))', fault('NodeCrash', 'node-2', '2m'))],
+  ['service-selector-mismatch Service web spec.selector', underLoad('kubectl set selector service web app=wbe')],
+])('the replicas get no blame for %s', (cause, spec) => {
+  expect(causeOf(spec, web({ replicas: 2 }))).toBe(cause)
 })
 
 const MIGRATED = "jobs.exists(j, j.metadata.name == 'migrate' && has(j.status.succeeded))"

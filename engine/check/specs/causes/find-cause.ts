@@ -4,9 +4,12 @@
  */
 
 import { controllerOf, type KubeObject } from '../../../api/object.ts'
-import type { World } from '../../../cluster/world.ts'
+import type { Service } from '../../../api/types.generated.ts'
+import { storeOf, type World } from '../../../cluster/world.ts'
 import type { Snapshot } from '../../../conditions/functions/objects.ts'
+import { selectedPods } from '../../../diagnosis/lookup/selected-pods.ts'
 import type { RequestStage } from '../../../diagnosis/outages/traffic/stages.ts'
+import { listObjects } from '../../../etcd/store.ts'
 import type { Spread } from '../../findings/checks/failure-spread.ts'
 import type { Sentence } from '../../model/recorded-run.ts'
 import type { RunCause } from '../../model/run-cause.ts'
@@ -17,6 +20,7 @@ import { type BrokenRun, causeOfRun } from './detectors/groups.ts'
 import { worstStageOf } from './detectors/traffic.ts'
 import type { PastWatch } from './watch.ts'
 import type { Breach } from './words/model.ts'
+import { podsOfWorkloads } from './words/pods.ts'
 import { objectsTitled } from './words/requests.ts'
 
 export interface RunFailure {
@@ -57,6 +61,17 @@ function concernedObjects(
   return [...breach.objects, ...objectsTitled(world, titles)]
 }
 
+/** A measurement of traffic names no object, whereas a single request names its Service. A headless one is for the Pods' peers. */
+function withServices(breach: Breach, world: World, stage: RequestStage | undefined): Breach {
+  if (!stage || breach.objects.length > 0) return breach
+  const failing = objectsTitled(world, [stage.cause.subject])
+  const pods = podsOfWorkloads(world, failing)
+  const leadsThere = (service: Service): boolean =>
+    service.spec.clusterIP !== 'None' && selectedPods(world, service).some((pod) => pods.includes(pod))
+  const services = listObjects(storeOf(world), 'services') as readonly Service[]
+  return { ...breach, objects: services.filter((one) => failing.includes(one) || leadsThere(one)) }
+}
+
 function breachOfFailure({ world, sentence, objects, needed = 1 }: NonNullable<RunFailure['failure']>): Breach {
   const type = world.traffic || objects.some(({ kind }) => kind === 'Service') ? 'requests' : 'shortage'
   return { type, sentence, objects, needed, subjects: [] }
@@ -76,10 +91,16 @@ export function explainRun(watch: PastWatch, { violation, failure, spread }: Run
   const breach = violation ? breachOf(violation) : breachOfFailure(failure!)
   const stage = breach.type === 'requests' ? worstStageOf(spread, world.now - initial.world.now) : undefined
   const concerned = concernedObjects(breach, world, stage, spread)
-  const objects =
-    concerned.length > 0 || !expectation ? [...concerned, ...breach.objects] : involvedIn([expectation], initial, world)
+  const involved = involvedIn(expectation ? [expectation] : [], initial, world)
+  const objects = concerned.length > 0 || !expectation ? [...concerned, ...breach.objects] : involved
   const hasDeadline = expectation !== undefined && 'within' in expectation
-  const run = { past: watch.pastOf(objects, world), breach, hasDeadline, spread }
+  const run = {
+    past: watch.pastOf(objects, world),
+    breach: withServices(breach, world, stage),
+    involved,
+    hasDeadline,
+    spread,
+  }
   return { ...run, stage, cause: causeOfRun(run) }
 }
 

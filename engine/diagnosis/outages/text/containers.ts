@@ -86,16 +86,21 @@ export const CONTAINER_TEXTS = outageTexts({
       '如果程序只是较慢，请用`startupProbe`或更大的`failureThreshold`给容器更多时间。',
     ],
   }),
-  'undetected-hang'({ container, receivesRequests, isProbeSlow }, { workload, of, quote }) {
+  'undetected-hang'({ container, receivesRequests, isProbeSlow, hasProbe }, { workload, of, quote }) {
     const probe = receivesRequests ? '`readinessProbe`' : '`livenessProbe`'
+    const flaw = isProbeSlow ? 'takes too long to fail' : 'needs no response from the program, and passes'
+    const ofOneProbe = hasProbe
+      ? `the ${probe} of container ${quote(container)}${of} ${flaw}`
+      : `container ${quote(container)}${of} has no ${probe} that could fail`
+    const ofAllProbes = `no probe of container ${quote(container)}${of} reaches its \`failureThreshold\``
     return {
-      reason: `no probe of container ${quote(container)}${of} reaches its \`failureThreshold\` while it hangs`,
-      result: `, so ${receivesRequests ? 'its Pod stays Ready and keeps receiving requests' : 'the kubelet does not restart it'}`,
+      reason: hasProbe === undefined ? `${ofAllProbes} while it hangs` : `${ofOneProbe} during a hang`,
+      result: `, so ${receivesRequests ? 'its Pod stays Ready and keeps receiving requests' : `the kubelet does not restart ${hasProbe ? 'the container' : 'it'}`}`,
       fix: isProbeSlow
         ? `Lower \`periodSeconds\` or \`failureThreshold\` in the ${probe}.`
         : `Add a ${probe} that needs a response from the application, such as \`httpGet\`. A \`tcpSocket\` probe does not.`,
       chinese: [
-        `${workload}没有探针发现容器已失去响应，因此Pod保持就绪，也不会被重启。`,
+        `${workload}没有能及时发现容器失去响应的${probe}，因此${receivesRequests ? 'Pod保持就绪，继续接收请求' : 'kubelet不会重启它'}。`,
         isProbeSlow
           ? `调小${probe}的\`periodSeconds\`或\`failureThreshold\`。`
           : `添加需要应用程序应答的${probe}，例如\`httpGet\`。\`tcpSocket\`探针不需要应答。`,

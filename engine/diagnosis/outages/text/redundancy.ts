@@ -109,12 +109,12 @@ export const REDUNDANCY_TEXTS = outageTexts({
       ],
     }
   },
-  'unspread-replicas': ({ domain }, { workload, who, quote }) => ({
+  'unspread-replicas': ({ domain, sharing, replicas }, { workload, who, quote }) => ({
     reason: `${who} has no rule that keeps its replicas spread over ${domain.type}s`,
-    result: `, so losing the ${domain.type} ${quote(domain.name)} takes them all`,
+    result: `, so losing the ${domain.type} ${quote(domain.name)} takes ${sharing ? `${sharing} of the ${replicas}` : 'them all'}`,
     fix: `Add \`topologySpreadConstraints\` on \`${TOPOLOGY_KEY_OF_DOMAIN[domain.type]}\` with \`whenUnsatisfiable: DoNotSchedule\`.`,
     chinese: [
-      `没有规则强制${workload}的Pod分散到不同${domain.type === 'zone' ? '可用区' : '节点'}，因此失去${quote(domain.name)}就失去了全部副本。`,
+      `没有规则强制${workload}的Pod分散到不同${domain.type === 'zone' ? '可用区' : '节点'}，因此失去${quote(domain.name)}就失去了${sharing ? `${sharing}个` : '全部'}副本。`,
       `用\`topologySpreadConstraints\`按\`${TOPOLOGY_KEY_OF_DOMAIN[domain.type]}\`强制分散，并设置\`DoNotSchedule\`。`,
     ],
   }),

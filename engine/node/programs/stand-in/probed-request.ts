@@ -1,4 +1,5 @@
 /** Reads from the command of a stand-in's exec probe which request it sends to a server in its Pod. */
+import type { Probe } from '../../../api/types.generated.ts'
 import { HEALTH_CHECK } from '../../../images/grpc-health.ts'
 
 export interface ProbedRequest {
@@ -34,4 +35,10 @@ export function probedRequestOf(argv: readonly string[]): ProbedRequest | undefi
   if (!writtenPath && (urls.length === 0 || !HTTP_CLIENT.test(line))) return undefined
   const ignoresStatus = /\bcurl\b/.test(line) && !FAIL_FLAG.test(line) && !READS_OUTPUT.test(line)
   return { path: writtenPath ?? '/', port: portIn(writtenPort), ignoresStatus }
+}
+
+/** The path that a probe requests, whatever its handler. */
+export function pathProbedBy({ httpGet, grpc, exec }: Probe = {}): string | undefined {
+  if (httpGet) return httpGet.path ?? '/'
+  return grpc ? HEALTH_CHECK : probedRequestOf(exec?.command ?? [])?.path
 }

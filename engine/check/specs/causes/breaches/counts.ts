@@ -88,6 +88,7 @@ function describedCount({ list, allowed }: Count, kind: string, scope: Explanati
       type: 'shortage',
       sentence,
       needed: allowed,
+      lackingKind: kind,
       objects: kubeObjectsIn(candidatesOf(searchOf(list), scope)),
       subjects: [],
     }

@@ -39,7 +39,7 @@ export function absenceBreach(
     sentence,
     objects: candidates,
     subjects: [],
-    missingKind: candidates.length === 0 ? kind : undefined,
+    lackingKind: kind,
   }
 }
 

@@ -15,6 +15,7 @@ import { jsonOfValue, type Value } from '../../../../lang/cel/values.ts'
 import { jsonAtPath } from '../../../../std/json-value.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
+import { credentialMask } from '../../explain/mask-credentials.ts'
 import { fieldReadBy } from '../../explain/violators.ts'
 import { causeFrom, fieldOf } from '../words/causes.ts'
 import type { Breach } from '../words/model.ts'
@@ -54,6 +55,12 @@ function wrongFieldCause(world: World, { object, path, requirement, values }: Wr
   const title = named(blamed.object)
   const field = code(shortFieldText(path))
   const setting = settingText(world, object, path)
+  const present = jsonAtPath(object, ...path)
+  const isCredential =
+    (object.kind === 'Secret' && path[0] === 'data') ||
+    [present].flat().some((one) => typeof one === 'string' && credentialMask(storeOf(world))(one) !== one)
+  // The template lacks a container or a volume that admission has added.
+  const isInManifest = blamed.field.at(-1) === path.at(-1)
   const cause = causeFrom(
     'wrong-field',
     blamed,
@@ -63,9 +70,9 @@ function wrongFieldCause(world: World, { object, path, requirement, values }: Wr
       setting ? `${title}的配置是${code(setting)}。` : `${title}的清单没有设置${field}。`,
       `${setting ? '修改' : '设置'}${title}的${field}。条件${zh(requirement)}。`,
     ],
-    ...values,
+    ...(isInManifest && !isCredential ? values : []),
   )
-  const addsReplicas = path.join('.') === 'spec.replicas' && Number(values[0]) > Number(jsonAtPath(object, ...path))
+  const addsReplicas = path.join('.') === 'spec.replicas' && Number(values[0]) > Number(present)
   return addsReplicas ? { ...cause, edits: [], enoughReplicas: Number(values[0]) } : cause
 }
 
@@ -75,7 +82,7 @@ const isWrittenByCluster = ({ object: { kind }, path }: WrongField): boolean =>
   (kind === 'Node' && path[0] === 'spec') ||
   path[0] === 'status' ||
   path.includes('nodeName') ||
-  path.includes('deletionTimestamp')
+  (path[0] === 'metadata' && /Timestamp$|^(generation|resourceVersion|uid)$/.test(String(path[1])))
 
 export function fieldBreach(world: World, wrong: WrongField): Breach {
   const {

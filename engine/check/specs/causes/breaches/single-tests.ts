@@ -30,8 +30,10 @@ import { fieldBreach, requirementWords, wrongFieldIn } from './fields.ts'
 import { dataBreach } from './lost-data.ts'
 import { breachAbout, type DecidingPart, forItem, selectsByIdentity } from './parts.ts'
 
-const unreadyBreach = (object: KubeObject): Breach =>
-  breachAbout('shortage', [object], say(`${kindAndName(object)} is not ready.`, `${kindAndName(object)}未就绪。`))
+const unreadyBreach = (object: KubeObject): Breach => ({
+  ...breachAbout('shortage', [object], say(`${kindAndName(object)} is not ready.`, `${kindAndName(object)}未就绪。`)),
+  lackingKind: object.kind,
+})
 
 const readyBreach = (object: KubeObject): Breach => ({
   ...breachAbout('state', [object], say(`${kindAndName(object)} is ready.`, `${kindAndName(object)}已就绪。`)),

@@ -1,8 +1,10 @@
 /** Explains a violation by a fault that hits something on which the application depends, and none of its Pods. */
 
+import { withDistinctRoots } from '../../../../diagnosis/model/chain.ts'
 import type { FaultKind } from '../../../../search/faults/catalogue.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { causeFrom } from '../words/causes.ts'
+import { causeOfChain, lastingChains } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'
 
 const CONTROL_PLANE_DELAY: RunCause = causeFrom('control-plane-delay', undefined, [
@@ -45,4 +47,14 @@ export function dependencyCause(
       ({ step, world: { now } }) => ('fault' in step && now + step.duration >= world.now && causes[step.fault]) || [],
     )
     .at(-1)
+}
+
+/** What a condition waits for may be the work of an object that it does not name, such as a Job. Only a fault that arose in the run counts. */
+export function faultElsewhereCause(past: Past): RunCause | undefined {
+  // The diagnosis would blame the program for a fault that was injected.
+  if (past.actions.some(({ step }) => 'fault' in step)) return undefined
+  const chains = lastingChains(past.world, { type: 'cluster' })
+  const earlier = chains.length > 0 ? lastingChains(past.start, { type: 'cluster' }) : []
+  const arisen = withDistinctRoots([...earlier, ...chains]).find((chain) => !earlier.includes(chain))
+  return arisen && causeOfChain(past.world, arisen)
 }

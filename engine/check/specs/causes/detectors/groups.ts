@@ -1,5 +1,6 @@
 /** Several causes may fit one broken run. This file groups their detectors, and decides which group is asked first. */
 
+import type { KubeObject } from '../../../../api/object.ts'
 import { reportsReady } from '../../../../conditions/functions/objects.ts'
 import type { Spread } from '../../../findings/checks/failure-spread.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
@@ -8,9 +9,11 @@ import { diagnosedCause, observedCause } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { podsOfWorkloads } from '../words/pods.ts'
 import { say } from '../words/sentences.ts'
-import { dependencyCause } from './dependencies.ts'
+import { deletedObjectCause, deletedWorkloadCause, missingObjectCause } from './deletions.ts'
+import { dependencyCause, faultElsewhereCause } from './dependencies.ts'
+import { unrestartedHangCause } from './hangs.ts'
 import { blockedScheduleCause, exhaustedJobCause, replacedJobCause, startOrderCause } from './jobs.ts'
-import { deletedWorkloadCause, earlyReadinessCause, lossCause, missingObjectCause, preemptionCause } from './losses.ts'
+import { earlyReadinessCause, lossCause, preemptionCause } from './losses.ts'
 import {
   blockedDrainCause,
   changedConfigCause,
@@ -32,17 +35,18 @@ import {
   killedAtShutdownCause,
   leftoverCause,
   ownControllerCause,
-  unrestartedHangCause,
 } from './programs.ts'
 import { autoscalersOf, brokenAutoscalerCause, foreignEndpointCause, unreadyEndpointCause } from './safeguards.ts'
 import { surplusCause } from './surplus.ts'
-import { slowProbeCause, trafficCause } from './traffic.ts'
+import { diagnosedTrafficCause, slowProbeCause, trafficCause } from './traffic.ts'
 import { autoscaledCause, overriddenAutoscalerCause, unrestCause } from './unrest.ts'
 import { waitCause } from './waits.ts'
 
 export interface BrokenRun {
   readonly past: Past
   readonly breach: Breach
+  /** The objects that the condition was about, at the start or at the violation. */
+  readonly involved: readonly KubeObject[]
   readonly hasDeadline: boolean
   readonly spread: Spread | undefined
 }
@@ -118,12 +122,13 @@ const obstacles: Group = ({ past, breach, hasDeadline }) => {
 }
 
 /** What has taken Pods away, or sends requests past those that are left. If nothing has, the violating state explains itself. */
-const losses: Group = ({ past, breach, hasDeadline }) =>
+const losses: Group = ({ past, breach, involved, hasDeadline }) =>
   writtenCause(past, breach) ??
   (breach.type === 'requests'
     ? likely(unreadyEndpointCause(past, breach) ?? localTrafficCause(past, breach))
     : undefined) ??
   likely(ownControllerCause(past, breach)) ??
+  likely(deletedObjectCause(past, breach, involved)) ??
   (breach.type === 'surplus' ? undefined : (deletedWorkloadCause(past) ?? lossCause(past, breach, hasDeadline))) ??
   breach.cause
 
@@ -133,11 +138,12 @@ const circumstances: Group = ({ past, breach, hasDeadline }) =>
   replicaCountCause(past, breach) ??
   likely(
     (breach.type === 'requests'
-      ? (changedPortCause(past, breach) ?? untestedReleaseCause(past, breach.objects))
+      ? (changedPortCause(past, breach) ?? untestedReleaseCause(past, breach.objects) ?? diagnosedTrafficCause(past))
       : undefined) ??
       neededServerCause(past) ??
       failedCommandCause(past) ??
-      missingObjectCause(past, breach) ??
+      (hasDeadline || breach.type === 'requests' ? faultElsewhereCause(past) : undefined) ??
+      missingObjectCause(breach) ??
       unevenPlacementCause(past, breach) ??
       (hasDeadline ? slowStartCause(past) : newPodCause(breach)),
   )
@@ -149,8 +155,10 @@ const UNKNOWN: RunCause = {
 
 /** The more a group has to find in a run, the less it can be a coincidence, and the earlier it is asked. */
 export function causeOfRun(run: BrokenRun): RunCause {
-  const { breach, hasDeadline } = run
+  const { past, breach, involved, hasDeadline } = run
   if (breach.type === 'rule') return breach.cause ?? UNKNOWN
+  // No workload is to blame for a lack of nodes.
+  if (breach.lackingKind === 'Node') return deletedObjectCause(past, breach, involved) ?? UNKNOWN
   // What takes a Pod away breaks a condition at once. What keeps it away misses a deadline.
   const ofPods = hasDeadline || breach.type === 'state' ? [obstacles, losses] : [losses, obstacles]
   for (const group of [violatingState, chainReactions, ofSymptom, misjudgedHealth, ...ofPods, circumstances]) {

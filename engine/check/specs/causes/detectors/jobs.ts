@@ -28,7 +28,7 @@ export function exhaustedJobCause({ world, workloads, actions }: Past): RunCause
   if (!job) return undefined
   const setting = `backoffLimit: ${job.spec.backoffLimit}`
   return causeFrom(
-    'job-failed',
+    'backoff-limit-too-low',
     jobField(topWorkloadOf(world, job), 'backoffLimit'),
     [
       `A Pod that a fault ends counts as a failed attempt, and with ${code(setting)}, ${kindAndName(job)} has no attempt left.`,

@@ -8,8 +8,8 @@ import { reportsReady, shortTitle } from '../../../../conditions/functions/objec
 import { maxUnavailable } from '../../../../controllers/deployment/deployment.ts'
 import { clusterNodes, zoneOf } from '../../../../diagnosis/lookup/cluster-state.ts'
 import { topWorkloadOf, workloadReference } from '../../../../diagnosis/model/pod-owner.ts'
+import { TOPOLOGY_KEY_OF_DOMAIN } from '../../../../diagnosis/outages/causes.ts'
 import { budgetsOf } from '../../../../diagnosis/outages/evictions.ts'
-import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { listObjects } from '../../../../etcd/store.ts'
 import type { FaultKind } from '../../../../search/faults/catalogue.ts'
@@ -22,7 +22,8 @@ import { diagnosedCause } from '../words/diagnosed.ts'
 import type { Breach, Past, PastWrite } from '../words/model.ts'
 import { isOnLostNode, podsHitBy, podsOfWorkloads, servingPods } from '../words/pods.ts'
 import { kindAndName, paragraph, say, settingText, timeSpan, zh } from '../words/sentences.ts'
-import { knownCause, symptomCause, withSpreading } from './outages.ts'
+import { hangCause } from './hangs.ts'
+import { knownCause, symptomCause, unspreadCause } from './outages.ts'
 import { unmatchedBudgetCause } from './safeguards.ts'
 import { autoscalerRangeCause } from './unrest.ts'
 
@@ -138,7 +139,7 @@ function headroomCause({ workload, losses, replicas, needed, past }: Outage): Ru
 }
 
 function nodeLossCause({ past, workload, losses, replicas }: Outage): RunCause | undefined {
-  const { before } = losses[0]!
+  const { before, pod: first } = losses[0]!
   const nodes = unique(losses.map(({ pod }) => pod.spec.nodeName ?? ''))
   const zones = unique(
     clusterNodes(before)
@@ -150,15 +151,10 @@ function nodeLossCause({ past, workload, losses, replicas }: Outage): RunCause |
   const domain = { type: isZone ? 'zone' : 'node', name: isZone ? zones[0]! : nodes[0]!, nodes } as const
   const ofAll = symptomCause(past, before, workload, () => ({ type: 'down-with-domain', domain }))
   const lost = unique(losses.map(({ pod }) => keyOf(pod))).length
-  if (ofAll || lost < 2) return ofAll
-  const blamed = podField(before, losses[0]!.pod, 'topologySpreadConstraints')
-  const shared = causeFrom('unspread-replicas', blamed, [
-    `${lost} of the ${replicas} Pods of ${kindAndName(workload)} share the ${domain.type} ${code(domain.name)}, so one failure takes them together.`,
-    `Spread them evenly with \`topologySpreadConstraints\`, and run enough replicas to lose one ${domain.type}.`,
-    `${kindAndName(workload)}的${replicas}个Pod中有${lost}个都在${code(domain.name)}，一次故障就会同时失去它们。`,
-    '用`topologySpreadConstraints`均匀分散Pod，并运行足够多的副本。',
-  ])
-  return withSpreading(shared, blamed, replicas, domain)
+  const mustSpread = first.spec.topologySpreadConstraints?.some(
+    (one) => one.topologyKey === TOPOLOGY_KEY_OF_DOMAIN[domain.type] && one.whenUnsatisfiable === 'DoNotSchedule',
+  )
+  return ofAll || lost < 2 || mustSpread ? ofAll : unspreadCause(before, first, { replicas, domain, sharing: lost })
 }
 
 function evictionCause({ last: { before, pod }, workload, replicas, needed, losses }: Outage): RunCause | undefined {
@@ -287,12 +283,7 @@ function specificCause(outage: Outage): RunCause | undefined {
     case 'pressure':
       return diagnosedCause(world, [last.pod])
     case 'hang':
-      if (!servingPods(world, [workload]).some((pod) => keyOf(pod) === keyOf(last.pod))) return undefined
-      return knownCause(
-        world,
-        { type: 'undetected-hang', container, receivesRequests: true },
-        containerField(world, last.pod, stopped, 'readinessProbe'),
-      )
+      return hangCause(past, last.pod, false)
     default:
       if (!losses.some(({ type }) => type === 'rollout')) return undefined
       return (outage.replicas < outage.needed ? scaleDownCause(outage) : undefined) ?? rolloutCause(outage)
@@ -441,36 +432,4 @@ function withSlowFailover(outage: Outage, cause: RunCause | undefined): RunCause
         cure: paragraph(cause.cure, slow.cure),
         edits: [...(cause.edits ?? []), ...(slow.edits ?? [])],
       }
-}
-
-/** A step has deleted a workload that the condition is about, and nothing has created it again. */
-export function deletedWorkloadCause({ world, workloads, edits }: Past): RunCause | undefined {
-  const deleted = workloads.find(
-    (one) =>
-      one.kind !== 'Pod' &&
-      edits.some(({ object }) => shortTitle(object) === shortTitle(one)) &&
-      !storedObject(storeOf(world), fieldOf(one).object),
-  )
-  if (!deleted) return undefined
-  const title = kindAndName(deleted)
-  return causeFrom('workload-deleted', fieldOf(deleted), [
-    `A step deletes ${title}, and its Pods with it.`,
-    'Wait until a replacement is ready before that step.',
-    `一个步骤删除了${title}，它的Pod也随之被删除。`,
-    '在该步骤之前，先等待替代它的工作负载就绪。',
-  ])
-}
-
-/** Controllers create Pods and Jobs, so their absence has a deeper cause. */
-export function missingObjectCause({ edits }: Past, { missingKind: kind }: Breach): RunCause | undefined {
-  if (!kind || ['Pod', 'Job', 'ReplicaSet', 'Event', 'Node'].includes(kind)) return undefined
-  const deleted = edits.findLast(({ type, object }) => type === 'deleted' && object.kind === kind)?.object
-  return causeFrom('missing-object', deleted && fieldOf(deleted), [
-    deleted
-      ? `A step deletes ${kindAndName(deleted)}, and nothing has replaced it.`
-      : `Nothing has created such a ${kind}.`,
-    `Create the ${kind} that the condition asks for.`,
-    deleted ? `一个步骤删除了${kindAndName(deleted)}，之后没有对象替代它。` : `没有任何清单或步骤创建这样的${kind}。`,
-    `创建条件所要求的${kind}。`,
-  ])
 }

@@ -25,9 +25,9 @@ import type { RunCause } from '../../../model/run-cause.ts'
 import { appendTo, causeFrom, fieldOf, podField } from '../words/causes.ts'
 import { diagnosedCause } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'
-import { podsHitBy, podsOfWorkloads } from '../words/pods.ts'
+import { faultsOf, podsHitBy, podsOfWorkloads } from '../words/pods.ts'
 import { kindAndName, paragraph, say } from '../words/sentences.ts'
-import { symptomCause, withSpreading } from './outages.ts'
+import { symptomCause, unspreadCause } from './outages.ts'
 
 function refusedEvictionCause(past: Past, pod: Pod): RunCause | undefined {
   const { world } = past
@@ -61,13 +61,12 @@ function refusedEvictionCause(past: Past, pod: Pod): RunCause | undefined {
 }
 
 export function blockedDrainCause(past: Past): RunCause | undefined {
-  const { world, workloads, actions } = past
+  const { world, workloads } = past
   const cordoned = clusterNodes(world)
     .filter(({ spec }) => spec?.unschedulable)
     .map(keyOf)
   // A drain may have given up, and released its node.
-  const drained = actions
-    .filter(({ step }) => 'fault' in step && step.fault === 'NodeDrain')
+  const drained = faultsOf(past, 'NodeDrain')
     .flatMap((action) => podsHitBy(action, workloads))
     .map(({ metadata }) => metadata.uid)
   for (const pod of podsOfWorkloads(world, workloads).filter(isPodActive)) {
@@ -80,9 +79,10 @@ export function blockedDrainCause(past: Past): RunCause | undefined {
 
 /** The pull policy is to blame only if the node has the image. */
 export function registryCause(past: Past): RunCause | undefined {
-  const { writes, actions } = past
-  if (!actions.some(({ step }) => 'fault' in step && step.fault === 'RegistryOutage')) return undefined
-  const write = writes.findLast(({ detail }) => detail.type === 'container-waiting' && detail.reason === 'ErrImagePull')
+  if (faultsOf(past, 'RegistryOutage').length === 0) return undefined
+  const write = past.writes.findLast(
+    ({ detail }) => detail.type === 'container-waiting' && detail.reason === 'ErrImagePull',
+  )
   if (write?.detail.type !== 'container-waiting') return undefined
   const { world, detail } = write
   const pod = write.object as Pod
@@ -141,11 +141,18 @@ export function unevenPlacementCause(
     `${title}的调度规则允许这样的分布，而调度器从不移动正在运行的Pod。`,
     '在清单中写明分布要求：使用`topologySpreadConstraints`、亲和性，或能容忍所有节点污点的DaemonSet。',
   ])
-  return withSpreading(cause, blamed, pods.length, { type: 'node', name: pod.spec.nodeName ?? '' })
+  const domain = { type: 'node', name: pod.spec.nodeName ?? '' } as const
+  // The remedies are those that spread Pods.
+  return { ...unspreadCause(world, pod, { replicas: pods.length, domain }), ...cause }
 }
 
 /** The manifest itself asks for another number of Pods than the condition allows. */
-export function replicaCountCause({ world, workloads }: Past, { needed, type, objects }: Breach): RunCause | undefined {
+export function replicaCountCause(
+  { world, workloads }: Past,
+  { needed, type, objects, fields }: Breach,
+): RunCause | undefined {
+  // Pods whose fields conflict, such as two on one node, are not too many.
+  if (type === 'surplus' && fields?.length) return undefined
   const [pod] = podsOfWorkloads(world, workloads)
   const workload = (pod ? topWorkloadOf(world, pod) : workloads[0]) as Deployment | undefined
   const replicas = workload?.spec?.replicas
@@ -235,7 +242,7 @@ export function slowStartCause({ world, workloads }: Past): RunCause | undefined
 export function newPodCause({ objects: [pod], fields, type }: Breach): RunCause | undefined {
   const isNew = pod?.kind === 'Pod' && (pod as Pod).status?.phase === 'Pending' && !statusCondition(pod, 'PodScheduled')
   if (!isNew || (type !== 'shortage' && fields?.[0]?.field[0] !== 'status')) return undefined
-  return causeFrom('pod-starting', undefined, [
+  return causeFrom('no-time-to-start', undefined, [
     `${kindAndName(pod)} has only just been created, and every Pod begins in the phase \`Pending\`.`,
     'Require only a minimum number of ready Pods, or allow time to start with `when`, `then` and `within`.',
     `${kindAndName(pod)}刚刚创建，而每个Pod最初都处于\`Pending\`阶段。`,

@@ -1,7 +1,7 @@
 /** Asks the explainer of outages, and turns its answer into the cause of a broken run. */
 
 import type { KubeObject } from '../../../../api/object.ts'
-import type { PodSpec } from '../../../../api/types.generated.ts'
+import type { Pod, PodSpec } from '../../../../api/types.generated.ts'
 import { HOSTNAME_LABEL } from '../../../../api/well-known-names.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
 import type { Edit } from '../../../../diagnosis/model/edit.ts'
@@ -16,7 +16,7 @@ import { getOwn } from '../../../../std/own.ts'
 import { POLICY_CURES } from '../../../model/policy-cures.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { workloadOfObject } from '../../run/pod-workload.ts'
-import { causeFrom, type ObjectField, setTo } from '../words/causes.ts'
+import { causeFrom, type ObjectField, podField, setTo } from '../words/causes.ts'
 import { diagnosedCause } from '../words/diagnosed.ts'
 import type { Past } from '../words/model.ts'
 import { objectsTitled } from '../words/requests.ts'
@@ -68,19 +68,13 @@ export function symptomCause(
 export const knownCause = (world: World, cause: IncidentCause['cause'], blamed: ObjectField): RunCause | undefined =>
   outageCause(world, { cause, subject: titleOfReference(blamed.object), ...blamed })
 
-/** Gives a cause the remedies that spread Pods, although not all of them share the domain. */
-export function withSpreading(
-  cause: RunCause,
-  blamed: ObjectField,
-  replicas: number,
-  domain: UnspreadReplicas['domain'],
-): RunCause {
-  const unspread: UnspreadReplicas = {
-    type: 'unspread-replicas',
-    replicas,
-    domain,
-    inferredNodes: undefined,
-    prefersSpreading: false,
-  }
-  return { ...cause, outage: { cause: unspread, subject: titleOfReference(blamed.object), ...blamed } }
-}
+export const unspreadCause = (
+  world: World,
+  pod: Pod,
+  placement: Pick<UnspreadReplicas, 'replicas' | 'domain' | 'sharing'>,
+): RunCause =>
+  knownCause(
+    world,
+    { type: 'unspread-replicas', ...placement, inferredNodes: undefined, prefersSpreading: false },
+    podField(world, pod, 'topologySpreadConstraints'),
+  )!

@@ -1,12 +1,13 @@
 /** Finds probes that test too much, such as another server, and rollouts that nothing holds back because they test too little. */
 
 import { controllerOf, type KubeObject } from '../../../../api/object.ts'
-import type { Container, Pod } from '../../../../api/types.generated.ts'
+import type { Container, Pod, Probe } from '../../../../api/types.generated.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { ruleOfContainer } from '../../../../diagnosis/outages/containers.ts'
+import { pathProbedBy } from '../../../../node/programs/stand-in/probed-request.ts'
 import { pathKeyFor } from '../../../../traffic/paths.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
-import { causeFrom, containerField, fieldOf, podField, setTo } from '../words/causes.ts'
+import { causeFrom, containerField, fieldOf, type ObjectField, podField, setTo } from '../words/causes.ts'
 import { diagnosedCause } from '../words/diagnosed.ts'
 import type { Past, PastWrite } from '../words/model.ts'
 import { isOnLostNode, podsHitBy, servingPods } from '../words/pods.ts'
@@ -16,10 +17,10 @@ import { knownCause } from './outages.ts'
 type ProbeField = 'livenessProbe' | 'readinessProbe'
 
 function addressesProbedBy(past: Past, container: Container, probe: ProbeField): readonly string[] {
-  const request = container[probe]?.httpGet
-  if (!request) return []
+  const path = pathProbedBy(container[probe])
+  if (path === undefined) return []
   const paths = ruleOfContainer(past.images, container)?.paths ?? {}
-  const calls = paths[pathKeyFor(Object.keys(paths), request.path ?? '/')]?.calls ?? []
+  const calls = paths[pathKeyFor(Object.keys(paths), path)]?.calls ?? []
   return calls.filter(({ optional }) => !optional).map(({ url }) => url)
 }
 
@@ -36,6 +37,15 @@ function unprovokedFailures({ start, writes, actions, workloads }: Past): readon
     if (detail.type === 'not-ready' || detail.type === 'container-stopped') failures.push(write)
   }
   return failures
+}
+
+/** Points a probe at another path. A gRPC health check has none to choose. */
+function pathEdits(blamed: ObjectField, probe: Probe, path: string): RunCause['edits'] {
+  if (probe.httpGet) return [[setTo(blamed, path, 'httpGet', 'path')]]
+  const old = pathProbedBy(probe)!
+  return (probe.exec?.command ?? []).flatMap((word, index) =>
+    word.endsWith(old) ? [[setTo(blamed, word.slice(0, -old.length) + path, 'exec', 'command', index)]] : [],
+  )
 }
 
 export function dependentProbeCause(past: Past): RunCause | undefined {
@@ -65,7 +75,7 @@ export function dependentProbeCause(past: Past): RunCause | undefined {
     },
     blamed,
   )
-  return cause && { ...cause, edits: ownPath ? [[setTo(blamed, ownPath, 'httpGet', 'path')]] : [] }
+  return cause && { ...cause, edits: ownPath ? pathEdits(blamed, container[probe]!, ownPath) : [] }
 }
 
 export function neededServerCause(past: Past): RunCause | undefined {

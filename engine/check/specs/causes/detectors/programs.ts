@@ -6,101 +6,20 @@
 
 import { controllerOf, isDeleting, keyOf } from '../../../../api/object.ts'
 import type { Container, Pod } from '../../../../api/types.generated.ts'
-import { allPods, type World } from '../../../../cluster/world.ts'
+import { allPods, storeOf } from '../../../../cluster/world.ts'
 import { allContainerStatuses, reportsReady } from '../../../../conditions/functions/objects.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { code, fullCode } from '../../../../diagnosis/text/cause-text.ts'
 import { isPodActive } from '../../../../kinds/core/pod/pod-state.ts'
-import type { FaultKind } from '../../../../search/faults/catalogue.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
+import { credentialMask } from '../../explain/mask-credentials.ts'
 import { outputEnd, outputSince } from '../../run/commands.ts'
-import { causeFrom, containerField, fieldOf, podField, setTo } from '../words/causes.ts'
+import { causeFrom, fieldOf, podField } from '../words/causes.ts'
 import { diagnosedCause } from '../words/diagnosed.ts'
-import type { Breach, Past, PastAction } from '../words/model.ts'
-import { podsHitBy, podsOfWorkloads, servingPods } from '../words/pods.ts'
+import type { Breach, Past } from '../words/model.ts'
+import { faultsOf, podsHitBy, podsOfWorkloads } from '../words/pods.ts'
 import { kindAndName, objectList, paragraph, say, zh } from '../words/sentences.ts'
 import { symptomCause } from './outages.ts'
-
-const faultsOf = ({ actions }: Past, kind: FaultKind): readonly PastAction[] =>
-  actions.filter(({ step }) => 'fault' in step && step.fault === kind)
-
-const quickProbes = (probe: Container['livenessProbe']): readonly unknown[] =>
-  probe ? [{ ...probe, periodSeconds: 3, failureThreshold: 3 }] : []
-
-function tcpProbeCause(world: World, pod: Pod, isServing: boolean): RunCause {
-  const title = kindAndName(topWorkloadOf(world, pod))
-  const probes = pod.spec.containers.flatMap((container) =>
-    (['readinessProbe', 'livenessProbe'] as const).flatMap((probe) => {
-      const port = container[probe]?.tcpSocket?.port
-      return port === undefined ? [] : { port, blamed: containerField(world, pod, container, probe) }
-    }),
-  )
-  const cause = causeFrom('undetected-hang', probes[0]!.blamed, [
-    `${title} is probed with \`tcpSocket\`, which passes during a hang, because the port stays open. So the Pod ${isServing ? 'stays ready, keeps getting requests, and ' : ''}is not restarted.`,
-    'Use probes that need an answer from the program, such as `httpGet`, for both readiness and liveness.',
-    `${title}使用\`tcpSocket\`探针。程序失去响应时端口仍然打开，探针照样通过，因此Pod${isServing ? '保持就绪，继续接收请求，也' : ''}不会被重启。`,
-    '让就绪探针和存活探针都使用需要程序应答的方式，例如`httpGet`。',
-  ])
-  const edits = probes.flatMap(({ blamed, port }) => [
-    setTo(blamed, { path: '/', port }, 'httpGet'),
-    setTo(blamed, undefined, 'tcpSocket'),
-  ])
-  return { ...cause, edits: [edits] }
-}
-
-/** A hang that still lasts, in a container that has not been restarted since. */
-export function unrestartedHangCause(past: Past, hasDeadline: boolean): RunCause | undefined {
-  const hung = faultsOf(past, 'ContainerHang').flatMap((action) => podsHitBy(action, past.workloads))
-  const pod = hung.find(
-    ({ metadata }) =>
-      !past.writes.some(
-        ({ object, detail }) =>
-          object.metadata.uid === metadata.uid && ['container-stopped', 'pod-terminated'].includes(detail.type),
-      ),
-  )
-  if (!pod) return undefined
-  const workload = topWorkloadOf(past.world, pod)
-  const title = kindAndName(workload)
-  const probes = pod.spec.containers.flatMap(({ livenessProbe, readinessProbe }) =>
-    [livenessProbe ?? [], readinessProbe ?? []].flat(),
-  )
-  const isServing = servingPods(past.world, [workload]).some((one) => keyOf(one) === keyOf(pod))
-  const isShallow = isServing
-    ? probes.length > 0 && probes.every(({ tcpSocket }) => tcpSocket)
-    : hasDeadline && pod.spec.containers.some(({ livenessProbe }) => livenessProbe?.tcpSocket)
-  if (isShallow) return tcpProbeCause(past.world, pod, isServing)
-  if (!hasDeadline) return undefined
-  const probed = pod.spec.containers.find((one) => one.readinessProbe ?? one.livenessProbe) ?? pod.spec.containers[0]!
-  const timingOf = (field: 'livenessProbe' | 'readinessProbe'): string | undefined => {
-    const probe = probed[field]
-    return probe && code(`periodSeconds: ${probe.periodSeconds}, failureThreshold: ${probe.failureThreshold}`)
-  }
-  const timing = timingOf('livenessProbe')
-  const readiness = isServing && timingOf('readinessProbe')
-  if (readiness)
-    return causeFrom(
-      'undetected-hang',
-      containerField(past.world, pod, probed, 'readinessProbe'),
-      [
-        `The \`readinessProbe\` of ${title}, with ${readiness}, has not noticed the hang in time, so the Pod keeps getting requests. No \`livenessProbe\` has restarted it either.`,
-        'Let a `readinessProbe` and a `livenessProbe` send a real request to the program every few seconds.',
-        `${title}的\`readinessProbe\`（${readiness}）没有及时发现程序失去响应，Pod因此继续接收请求，也没有\`livenessProbe\`让它重启。`,
-        '让`readinessProbe`和`livenessProbe`每隔几秒就向程序发送一次真实请求。',
-      ],
-      ...quickProbes(probed.readinessProbe),
-    )
-  return causeFrom(
-    'undetected-hang',
-    containerField(past.world, pod, probed, 'livenessProbe'),
-    [
-      `A container that hangs has not exited, so only a \`livenessProbe\` can have it restarted. ${timing ? `That of ${title}, with ${timing}, has not noticed the hang in time.` : `${title} has none.`}`,
-      'Use a `livenessProbe` that sends a real request every few seconds. If the program starts slowly, add a `startupProbe` too.',
-      `失去响应的容器并没有退出，只有\`livenessProbe\`才能让它重启。${timing ? `${title}的这个探针（${timing}）没有及时发现问题。` : `${title}没有这个探针。`}`,
-      '配置每隔几秒发送一次真实请求的`livenessProbe`。如果程序启动较慢，再加上`startupProbe`。',
-    ],
-    ...quickProbes(probed.livenessProbe ?? probed.readinessProbe),
-  )
-}
 
 /** Whether every exit of a container was injected. The diagnosis would blame the program for those. */
 export const hasOnlyInjectedExits = (past: Past, pod: Pod): boolean => {
@@ -247,23 +166,17 @@ export function ownControllerCause(
 }
 
 export function failedCommandCause({ start, world, actions }: Past): RunCause | undefined {
-  const error = outputSince(world, outputEnd(start)).find((line) =>
-    /^(Error from server|error:|Unable to connect|The connection to)/.test(line),
+  const line = outputSince(world, outputEnd(start)).find((one) =>
+    /^(Error from server|error:|Unable to connect|The connection to)/.test(one),
   )
-  if (!error) return undefined
+  if (!line) return undefined
+  const error = credentialMask(storeOf(world))(line)
   const sentence = say(
     `A command fails with ${fullCode(error)}, and the steps go on without its result.`,
     `一条命令失败了（${fullCode(error)}），而后续步骤照常继续。`,
   )
-  if (!actions.some(({ step }) => 'fault' in step && step.fault !== 'NodeDrain'))
-    return {
-      type: 'step-command-failed',
-      sentence,
-      cure: say('Fix the cause of that error.', '修正该错误指出的问题。'),
-    }
-  return {
-    type: 'step-command-failed',
-    sentence,
-    cure: say('Repeat that command until it succeeds, and go on only then.', '重试该命令，成功之后再继续。'),
-  }
+  const cure = actions.some(({ step }) => 'fault' in step && step.fault !== 'NodeDrain')
+    ? say('Repeat that command until it succeeds, and go on only then.', '重试该命令，成功之后再继续。')
+    : say('Fix the cause of that error.', '修正该错误指出的问题。')
+  return { type: 'step-command-failed', sentence, cure }
 }

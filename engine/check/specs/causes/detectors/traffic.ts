@@ -3,13 +3,14 @@
 import { titleCode } from '../../../../diagnosis/outages/text/texts.ts'
 import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
 import type { RequestStage } from '../../../../diagnosis/outages/traffic/stages.ts'
-import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { counted } from '../../../../std/plural.ts'
 import type { Millis } from '../../../../std/time.ts'
 import type { Spread } from '../../../findings/checks/failure-spread.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { workloadOfObject } from '../../run/pod-workload.ts'
-import { causeFrom, containerField, fieldOf, likely } from '../words/causes.ts'
+import { denialCause } from '../breaches/connections.ts'
+import { causeFrom, containerField, fieldOf, likely, setTo } from '../words/causes.ts'
+import { causeOfChain, lastingChains } from '../words/diagnosed.ts'
 import type { Past } from '../words/model.ts'
 import { podsOfWorkloads, servingPods } from '../words/pods.ts'
 import { objectsTitled } from '../words/requests.ts'
@@ -17,7 +18,7 @@ import { paragraph } from '../words/sentences.ts'
 import { excessLossCause } from './losses.ts'
 import { outageCause } from './outages.ts'
 import { untestedReleaseCause } from './probes.ts'
-import { abortedRequestsCause, unrestartedHangCause } from './programs.ts'
+import { abortedRequestsCause } from './programs.ts'
 import { brokenAutoscalerCause, idleAutoscalerCause, unmatchedBudgetCause } from './safeguards.ts'
 
 export const worstStageOf = (spread: Spread | undefined, until: Millis): RequestStage | undefined =>
@@ -70,11 +71,18 @@ function incidentCause(past: Past, found: IncidentCause): RunCause | undefined {
   const [workload] = objectsTitled(world, [found.subject])
   return (
     (type === 'missing-budget' && workload && unmatchedBudgetCause(world, workload)) ||
-    (type === 'undetected-hang' && unrestartedHangCause(past, false)) ||
     (type === 'autoscaler-idle' && (brokenAutoscalerCause(past) ?? idleAutoscalerCause(world, found))) ||
     outageCause(world, found)
   )
 }
+
+export function diagnosedTrafficCause({ world }: Past): RunCause | undefined {
+  const chains = lastingChains(world, { type: 'traffic' })
+  return denialCause(world, chains) ?? (chains[0] && causeOfChain(world, chains[0]))
+}
+
+/** No lost Pod explains these. */
+const ROUTING_REASONS: readonly unknown[] = ['denied', 'no-route', 'unknown-host']
 
 export function trafficCause(past: Past, spread: Spread | undefined): RunCause | undefined {
   const stage = worstStageOf(spread, past.world.now - past.start.now)
@@ -87,6 +95,7 @@ export function trafficCause(past: Past, spread: Spread | undefined): RunCause |
     (reason === 'status'
       ? likely(untestedReleaseCause(past, servingPods(past.world, objectsTitled(past.world, [subject]))))
       : undefined) ??
+    (ROUTING_REASONS.includes(reason) ? diagnosedTrafficCause(past) : undefined) ??
     slowDependencyCause(past, stage) ??
     capacityCause(past, stage)
   )
@@ -103,16 +112,9 @@ export function slowProbeCause({ start, world, workloads }: Past, spread: Spread
   if (!pod || !container) return undefined
   const dependent = spread?.causes.find(({ cause }) => cause.type === 'probe-calls-dependency')
   if (dependent || stage.cause.via?.length || stage.cause.reason !== 'slow-server') return outageCause(world, dependent)
-  const probe = `${stage.probe}Probe`
-  return causeFrom(
-    'probe-times-out',
-    containerField(world, pod, container, probe, 'timeoutSeconds'),
-    [
-      `${titleCode(stage.workload)} has become slow to answer its ${code(probe)}, which then times out.`,
-      'Raise `timeoutSeconds`, or point the probe at a path that answers at once.',
-      `${titleCode(stage.workload)}对${code(probe)}的应答变慢，探针因此超时。`,
-      '调大`timeoutSeconds`，或让探针访问能立即应答的路径。',
-    ],
-    LONG_TIMEOUT_SECONDS,
-  )
+  const probe = `${stage.probe}Probe` as const
+  const blamed = containerField(world, pod, container, probe, 'timeoutSeconds')
+  const timeout = { container: container.name, probe, seconds: container[probe]?.timeoutSeconds ?? 1 }
+  const cause = causeOfChain(world, [{ cause: { type: 'probe-times-out', ...timeout }, ...blamed, evidence: [] }])
+  return { ...cause, edits: [...(cause.edits ?? []), [setTo(blamed, LONG_TIMEOUT_SECONDS)]] }
 }

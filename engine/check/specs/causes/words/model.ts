@@ -39,8 +39,8 @@ export interface Breach extends Scene {
   readonly isGuard?: boolean
   /** A setting or a counterpart is missing, rather than wrong. */
   readonly isOmission?: boolean
-  /** No object of this kind has the name or the labels that the condition asks for. */
-  readonly missingKind?: string | undefined
+  /** For a shortage, the kind of which there are too few. */
+  readonly lackingKind?: string | undefined
   readonly setup?: Sentence
   /** For a shortage, how many are required. */
   readonly needed?: number

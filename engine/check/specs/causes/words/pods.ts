@@ -9,6 +9,7 @@ import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { getObject } from '../../../../etcd/store.ts'
 import { isPodActive } from '../../../../kinds/core/pod/pod-state.ts'
+import type { FaultKind } from '../../../../search/faults/catalogue.ts'
 import { groupBy } from '../../../../std/group-by.ts'
 import { unique } from '../../../../std/lists.ts'
 import { hasSorted } from '../../../../std/sorted.ts'
@@ -101,6 +102,9 @@ export function placementSentence(world: World, workload: KubeObject): Sentence 
     )
   return say(`${title} has ${count} Pods, on ${nodes.en}.`, `${title}有${count}个Pod，分布在${zh(nodes)}上。`)
 }
+
+export const faultsOf = ({ actions }: Past, kind: FaultKind): readonly PastAction[] =>
+  actions.filter(({ step }) => 'fault' in step && step.fault === kind)
 
 /** The Pods that a fault hits, directly or through their node. */
 export const podsHitBy = ({ step, before }: PastAction, workloads: readonly KubeObject[]): readonly Pod[] =>

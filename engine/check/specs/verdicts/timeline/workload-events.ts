@@ -8,13 +8,13 @@ import { storeOf, type World } from '../../../../cluster/world.ts'
 import { allContainerStatuses, reportsReady, statusCondition } from '../../../../conditions/functions/objects.ts'
 import type { WorkloadChange, WorkloadEvent } from '../../../../diagnosis/outages/traffic/stages.ts'
 import { objectChangesSince } from '../../../../etcd/store.ts'
-import { HEALTH_CHECK } from '../../../../images/grpc-health.ts'
 import { isInvalidReference, parseImage } from '../../../../images/registry/image-reference.ts'
 import { registryOutageError } from '../../../../node/active-faults.ts'
 import { recordIn } from '../../../../node/kubelet/compact-pod.ts'
 import type { PodRecord } from '../../../../node/kubelet/pod-record.ts'
 import { timeoutOf } from '../../../../node/kubelet/prober/results.ts'
 import { probeKey, probeOf } from '../../../../node/kubelet/prober/worker.ts'
+import { pathProbedBy } from '../../../../node/programs/stand-in/probed-request.ts'
 import { statusContainerId } from '../../../../node/runtime/cri.ts'
 import { getSorted } from '../../../../std/sorted.ts'
 import type { Millis } from '../../../../std/time.ts'
@@ -27,11 +27,12 @@ import { nodeLossEvents, terminationChange, unschedulableChange } from './pod-lo
 
 /** The commonest reason why a request like the probe's fails or takes too long now. */
 function probeFailureCause({ traffic }: World, containerId: string, probe: Probe): TrafficCause | undefined {
-  if (!traffic || !(probe.httpGet || probe.grpc)) return undefined
+  const probed = pathProbedBy(probe)
+  if (!traffic || probed === undefined) return undefined
   const handlers = Object.entries(traffic.graph.handlers).filter(([, { server }]) => server === containerId)
   const key = pathKeyFor(
     handlers.flatMap(([, { path }]) => path ?? []),
-    probe.grpc ? HEALTH_CHECK : (probe.httpGet?.path ?? '/'),
+    probed,
   )
   const [id] = handlers.find(([, { path }]) => path === key) ?? []
   if (id === undefined) return undefined

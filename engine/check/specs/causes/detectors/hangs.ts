@@ -1,0 +1,67 @@
+/** Finds the probe that should have noticed a container which hangs. */
+
+import { keyOf } from '../../../../api/object.ts'
+import type { Pod, Probe } from '../../../../api/types.generated.ts'
+import type { Edit } from '../../../../diagnosis/model/edit.ts'
+import { noticesHang } from '../../../../diagnosis/outages/containers.ts'
+import { jsonAtPath } from '../../../../std/json-value.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
+import { containerField, type ObjectField, setTo } from '../words/causes.ts'
+import type { Past } from '../words/model.ts'
+import { faultsOf, firstWrite, podsHitBy, servingPods } from '../words/pods.ts'
+import { knownCause } from './outages.ts'
+
+const PROBES = ['readinessProbe', 'livenessProbe'] as const
+
+const withRequest = ({ tcpSocket, ...probe }: Probe): Probe =>
+  tcpSocket ? { ...probe, httpGet: { path: '/', port: tcpSocket.port } } : probe
+
+const QUICK_TIMING = { periodSeconds: 3, failureThreshold: 3 }
+
+/** A missing probe is made after `model`. */
+function quickProbeEdits(blamed: ObjectField, probe: Probe | undefined, model: Probe | undefined): readonly Edit[] {
+  if (!probe) return model ? [setTo(blamed, { ...withRequest(model), ...QUICK_TIMING })] : []
+  return Object.entries(QUICK_TIMING)
+    .filter(([key, value]) => Number(jsonAtPath(probe, key)) > value)
+    .map(([key, value]) => setTo(blamed, value, key))
+}
+
+/** Once the Pod is not ready, only a deadline is missed for want of a restart. */
+export function hangCause({ world, workloads }: Past, pod: Pod, hasDeadline: boolean): RunCause | undefined {
+  const isReady = servingPods(world, workloads).some((one) => keyOf(one) === keyOf(pod))
+  if (!isReady && !hasDeadline) return undefined
+  const container =
+    pod.spec.containers.find((one) => one.readinessProbe ?? one.livenessProbe) ?? pod.spec.containers[0]!
+  const receivesRequests = isReady && (!hasDeadline || container.readinessProbe !== undefined)
+  const name = receivesRequests ? 'readinessProbe' : 'livenessProbe'
+  const probe = container[name]
+  const blamed = containerField(world, pod, container, name)
+  const hang = {
+    type: 'undetected-hang',
+    container: container.name,
+    receivesRequests,
+    hasProbe: Boolean(probe),
+  } as const
+  const cause = knownCause(world, { ...hang, ...(noticesHang(probe) && { isProbeSlow: true }) }, blamed)
+  const requesting = PROBES.flatMap((one) => {
+    const field = containerField(world, pod, container, one)
+    const port = container[one]?.tcpSocket?.port
+    return port ? [setTo(field, { path: '/', port }, 'httpGet'), setTo(field, undefined, 'tcpSocket')] : []
+  })
+  const quicker = quickProbeEdits(blamed, probe, container.readinessProbe)
+  return (
+    cause && {
+      ...cause,
+      edits: [requesting, quicker.length > 0 ? [...requesting, ...quicker] : []].filter((edits) => edits.length > 0),
+    }
+  )
+}
+
+/** A hang in a container that has not been restarted since. Only a deadline can be missed because of one that is over. */
+export function unrestartedHangCause(past: Past, hasDeadline: boolean): RunCause | undefined {
+  const pod = faultsOf(past, 'ContainerHang')
+    .filter(({ step, world }) => hasDeadline || ('fault' in step && world.now + step.duration >= past.world.now))
+    .flatMap((action) => podsHitBy(action, past.workloads))
+    .find((one) => !firstWrite(past, one, 'container-stopped') && !firstWrite(past, one, 'pod-terminated'))
+  return pod && hangCause(past, pod, hasDeadline)
+}
