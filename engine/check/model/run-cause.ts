@@ -78,6 +78,7 @@ type OwnCauseType =
   | 'repeated-creation'
   | 'controller-loses-track'
   | 'step-command-failed'
+  | 'command-not-simulated'
 
 export interface RunCause {
   /** `unknown` if none was found. */

@@ -54,8 +54,8 @@ export interface UndetectedHang {
   readonly receivesRequests: boolean
   /** The probe would fail in the end. */
   readonly isProbeSlow?: true
-  /** Set if only the probe at fault is known to have missed the hang: whether the container has that probe. */
-  readonly hasProbe?: boolean
+  /** The handler of the probe at fault. It is set if another probe may have failed. */
+  readonly handler?: 'httpGet' | 'grpc' | 'exec' | 'tcpSocket' | 'none'
 }
 
 /** A container cannot restart while its registry is down, although its node has the image. */

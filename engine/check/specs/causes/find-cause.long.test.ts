@@ -60,7 +60,7 @@ const deletingClaims = (when) => [
 ]
 const SCALER = {
   name: 'scale',
-  image: 'registry.k8s.io/kubectl:v1.36.0',
+  image: 'bitnami/kubectl',
   command: ['kubectl', 'scale', 'deploy/web', '--replicas=0'],
 }
 
@@ -288,6 +288,17 @@ test.each([
 
 test.each([
   ['object-deleted Node node-2', always('nodes.size() == 2', { run: 'kubectl delete node node-2' })],
+  [
+    'command-not-simulated Job now containers.0.image',
+    {
+      steps: [
+        {
+          run: 'kubectl create job now --image=registry.k8s.io/kubectl:v1.36.0 -- kubectl scale deploy/web --replicas=0',
+        },
+        { wait: "pods.labelled('app=web').size() == 0", within: '2m' },
+      ],
+    },
+  ],
   ['unknown', always('nodes.all(n, ready(n))', fault('NodeCrash', 'node-2', '2m'))],
   ['service-selector-mismatch Service web spec.selector', underLoad('kubectl set selector service web app=wbe')],
 ])('the replicas get no blame for %s', (cause, spec) => {

@@ -86,16 +86,19 @@ export const CONTAINER_TEXTS = outageTexts({
       '如果程序只是较慢，请用`startupProbe`或更大的`failureThreshold`给容器更多时间。',
     ],
   }),
-  'undetected-hang'({ container, receivesRequests, isProbeSlow, hasProbe }, { workload, of, quote }) {
+  'undetected-hang'({ container, receivesRequests, isProbeSlow, handler }, { workload, of, quote }) {
     const probe = receivesRequests ? '`readinessProbe`' : '`livenessProbe`'
-    const flaw = isProbeSlow ? 'takes too long to fail' : 'needs no response from the program, and passes'
-    const ofOneProbe = hasProbe
-      ? `the ${probe} of container ${quote(container)}${of} ${flaw}`
-      : `container ${quote(container)}${of} has no ${probe} that could fail`
+    const flaw = isProbeSlow
+      ? 'takes too long to fail'
+      : `needs no response from the program (\`${handler}\`), and passes`
+    const ofOneProbe =
+      handler !== 'none'
+        ? `the ${probe} of container ${quote(container)}${of} ${flaw}`
+        : `container ${quote(container)}${of} has no ${probe} that could fail`
     const ofAllProbes = `no probe of container ${quote(container)}${of} reaches its \`failureThreshold\``
     return {
-      reason: hasProbe === undefined ? `${ofAllProbes} while it hangs` : `${ofOneProbe} during a hang`,
-      result: `, so ${receivesRequests ? 'its Pod stays Ready and keeps receiving requests' : `the kubelet does not restart ${hasProbe ? 'the container' : 'it'}`}`,
+      reason: handler === undefined ? `${ofAllProbes} while it hangs` : `${ofOneProbe} during a hang`,
+      result: `, so ${receivesRequests ? 'its Pod stays Ready and keeps receiving requests' : `the kubelet does not restart ${handler ? 'the container' : 'it'}`}`,
       fix: isProbeSlow
         ? `Lower \`periodSeconds\` or \`failureThreshold\` in the ${probe}.`
         : `Add a ${probe} that needs a response from the application, such as \`httpGet\`. A \`tcpSocket\` probe does not.`,

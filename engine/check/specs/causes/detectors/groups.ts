@@ -35,6 +35,7 @@ import {
   killedAtShutdownCause,
   leftoverCause,
   ownControllerCause,
+  skippedCommandCause,
 } from './programs.ts'
 import { autoscalersOf, brokenAutoscalerCause, foreignEndpointCause, unreadyEndpointCause } from './safeguards.ts'
 import { surplusCause } from './surplus.ts'
@@ -143,6 +144,7 @@ const circumstances: Group = ({ past, breach, hasDeadline }) =>
       neededServerCause(past) ??
       failedCommandCause(past) ??
       (hasDeadline || breach.type === 'requests' ? faultElsewhereCause(past) : undefined) ??
+      (hasDeadline ? skippedCommandCause(past) : undefined) ??
       missingObjectCause(breach) ??
       unevenPlacementCause(past, breach) ??
       (hasDeadline ? slowStartCause(past) : newPodCause(breach)),

@@ -11,6 +11,7 @@ import type { Past } from '../words/model.ts'
 import { faultsOf, firstWrite, podsHitBy, servingPods } from '../words/pods.ts'
 import { knownCause } from './outages.ts'
 
+const HANDLERS = ['httpGet', 'grpc', 'exec', 'tcpSocket'] as const
 const PROBES = ['readinessProbe', 'livenessProbe'] as const
 
 const withRequest = ({ tcpSocket, ...probe }: Probe): Probe =>
@@ -40,7 +41,7 @@ export function hangCause({ world, workloads }: Past, pod: Pod, hasDeadline: boo
     type: 'undetected-hang',
     container: container.name,
     receivesRequests,
-    hasProbe: Boolean(probe),
+    handler: HANDLERS.find((one) => probe?.[one]) ?? 'none',
   } as const
   const cause = knownCause(world, { ...hang, ...(noticesHang(probe) && { isProbeSlow: true }) }, blamed)
   const requesting = PROBES.flatMap((one) => {

@@ -10,11 +10,13 @@ import { allPods, storeOf } from '../../../../cluster/world.ts'
 import { allContainerStatuses, reportsReady } from '../../../../conditions/functions/objects.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { code, fullCode } from '../../../../diagnosis/text/cause-text.ts'
+import { isInvalidReference, parseImage } from '../../../../images/registry/image-reference.ts'
+import { resolveImage } from '../../../../images/registry/resolve-image.ts'
 import { isPodActive } from '../../../../kinds/core/pod/pod-state.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { credentialMask } from '../../explain/mask-credentials.ts'
 import { outputEnd, outputSince } from '../../run/commands.ts'
-import { causeFrom, fieldOf, podField } from '../words/causes.ts'
+import { causeFrom, containerField, fieldOf, podField } from '../words/causes.ts'
 import { diagnosedCause } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { faultsOf, podsHitBy, podsOfWorkloads } from '../words/pods.ts'
@@ -163,6 +165,27 @@ export function ownControllerCause(
     ),
     ...about,
   }
+}
+
+/** A Pod that was created in the run should have changed the cluster, but its image is a stand-in. */
+export function skippedCommandCause({ start, world, images }: Past): RunCause | undefined {
+  const isSkipped = (container: Container): boolean => {
+    const { image = '', command = [], args = [] } = container
+    const reference = parseImage(image)
+    if (isInvalidReference(reference) || !/\bkubectl\b/.test([image, ...command, ...args].join(' '))) return false
+    return resolveImage(reference, { ...images, unknownImages: 'stand-in' }, container).kind === 'stand-in'
+  }
+  const earlier = new Set(allPods(start).map(keyOf))
+  const pod = allPods(world).find((one) => !earlier.has(keyOf(one)) && one.spec.containers.some(isSkipped))
+  if (!pod) return undefined
+  const container = pod.spec.containers.find(isSkipped)!
+  const title = kindAndName(topWorkloadOf(world, pod))
+  return causeFrom('command-not-simulated', containerField(world, pod, container, 'image'), [
+    `The image ${code(container.image!)} of ${title} runs as a stand-in, so its kubectl command changes nothing. That is a limit of the simulation.`,
+    'To test that command and its permissions, give the container the image `bitnami/kubectl` in this Check, which kubefold simulates.',
+    `${title}的镜像${code(container.image!)}以替身运行，因此它的kubectl命令不会产生任何效果。这是模拟的限制。`,
+    '要测试该命令及其权限，请在这个Check中改用kubefold能模拟的镜像`bitnami/kubectl`。',
+  ])
 }
 
 export function failedCommandCause({ start, world, actions }: Past): RunCause | undefined {
