@@ -11,6 +11,7 @@ import type { DelayedHooks } from '../model/causes/commands.ts'
 import { type Chain, rootOf } from '../model/chain.ts'
 import { kubectlShows } from '../model/evidence.ts'
 import { referenceOfKind, servedKindNamed, storedObject } from '../refusals/sender.ts'
+import { withHookOrder } from '../workloads/hook-order.ts'
 import { type Attempt, chainOf, followObject, misuseChain } from './attempt.ts'
 import { isFailedPreHook, unreadyResourcesIn, wasRolledBack } from './messages.ts'
 
@@ -72,14 +73,6 @@ export function blockedReleaseChain(attempt: Attempt): Chain | undefined {
   return chainOf({ ...cause, ...(deployed !== undefined && { deployed }) }, evidence)
 }
 
-const MISSING_OBJECTS: readonly Cause['type'][] = [
-  'admission-reference-missing',
-  'referenced-object-missing',
-  'pod-claim-missing',
-  'name-of-no-service',
-  'app-unknown-host',
-]
-
 /** The hooks that Helm runs only when the objects of the release are ready. There are none if it waited for a hook. */
 function delayedHooksOf(attempt: Attempt): DelayedHooks | undefined {
   const last = historyOf(attempt).at(-1)
@@ -134,6 +127,5 @@ export function unreadyReleaseChain(attempt: Attempt): Chain | undefined {
   const chain = chains.find(({ length }) => length > 1) ?? chains[0]
   const delayed = delayedHooksOf(attempt)
   if (chain && delayed) return withDelayedHooks(chain, delayed)
-  const isTooEarly = chain && isFailedPreHook(subject.output) && MISSING_OBJECTS.includes(rootOf(chain).cause.type)
-  return isTooEarly ? [...chain, ...misuseChain(command, 'helm-hook-order')] : chain
+  return chain && isFailedPreHook(subject.output) ? withHookOrder(chain) : chain
 }

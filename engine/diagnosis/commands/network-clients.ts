@@ -4,7 +4,7 @@ import { getObject, listObjects } from '../../etcd/store.ts'
 import type { Chain } from '../model/chain.ts'
 import { type ObjectReference, referenceTo } from '../model/subject.ts'
 import { isAboutClosedPort } from '../requests/ports.ts'
-import { type Attempt, isExplained, misuseChain, targetOf } from './attempt.ts'
+import { type Attempt, flagText, isExplained, misuseChain, targetOf } from './attempt.ts'
 import { commandsOfLine, isLiteral } from './line.ts'
 import { hasDnsAnswer, hasLostAllPings, hasNoSuchDomain, hasUnknownHost, statusMessageIn } from './messages.ts'
 import { podOf } from './pods.ts'
@@ -48,6 +48,13 @@ function senderOf(attempt: Attempt): ObjectReference | undefined {
   const pod = podOf(attempt)
   // The Pod of `kubectl run --rm` is gone, but its namespace still decides what names mean.
   return pod ? referenceTo('pods', pod) : targetOf(attempt)
+}
+
+/** The labels that `kubectl run` gave its Pod. It has accepted them, or no request would have been sent. */
+function labelsOfRun(attempt: Attempt): Readonly<Record<string, string>> | undefined {
+  if (attempt.name !== 'kubectl run' || flagText(attempt, 'overrides')) return undefined
+  const labels = flagText(attempt, 'labels') || `run=${attempt.kubectl!.args[0]}`
+  return Object.fromEntries(labels.split(',').map((label) => label.split('=')))
 }
 
 /** A ping to anything else may be lost for other reasons than a connection would be. */
@@ -106,7 +113,14 @@ export function networkClientChains(attempt: Attempt): readonly Chain[] {
   const { inquiry, namespace } = attempt
   const follow = (url: string): readonly Chain[] =>
     inquiry
-      .follow({ type: 'request', url, namespace, ...(from && { from }), ...(hostHeader && { hostHeader }) })
+      .follow({
+        type: 'request',
+        url,
+        namespace,
+        senderLabels: labelsOfRun(attempt),
+        ...(from && { from }),
+        ...(hostHeader && { hostHeader }),
+      })
       .filter(isExplained)
   const followName = (anyPort = 80): readonly Chain[] =>
     follow(`tcp://${target}:${anyPort}`).filter((chain) => !isAboutClosedPort(chain))

@@ -53,6 +53,8 @@ export interface RequestSubject {
   readonly namespace?: string
   /** The Pod or the node that sends it. By default, the user's workstation. */
   readonly from?: ObjectReference
+  /** The labels of that Pod, in case it has been deleted since. */
+  readonly senderLabels?: Readonly<Record<string, string>> | undefined
 }
 
 /** Why the API server refused a request. */

@@ -58,6 +58,13 @@ export function whyFailsFromNode(
   return deliver(newWalk(inquiry), connections, message.request).chains
 }
 
+/** It has only what NetworkPolicies read. */
+function deletedSenderOf({ from, senderLabels: labels }: RequestSubject): Pod | undefined {
+  if (!from || !labels) return undefined
+  const metadata = { name: from.name, namespace: from.namespace, labels }
+  return { apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers: [] } } as unknown as Pod
+}
+
 export function requestChains(inquiry: Inquiry, subject: RequestSubject): readonly Chain[] {
   const { world } = inquiry
   const { url, from, namespace = 'default' } = subject
@@ -68,5 +75,5 @@ export function requestChains(inquiry: Inquiry, subject: RequestSubject): readon
   const pod = getObject(storeOf(world), 'pods', keyFor(from.namespace, from.name)) as Pod | undefined
   return pod && isInNetwork(world, pod)
     ? sendFromPod(newWalk(inquiry), pod, destination).chains
-    : whyFailsInNamespace(inquiry, from.namespace ?? namespace, destination, pod)
+    : whyFailsInNamespace(inquiry, from.namespace ?? namespace, destination, pod ?? deletedSenderOf(subject))
 }

@@ -54,6 +54,30 @@ describe('the live object and the file', () => {
   })
 })
 
+test.each([
+  ['--labels=role=client', 'policy-allows-other-port'],
+  ['', 'policy-blocks-connection'],
+])('a request from `kubectl run --rm %s` is followed to the policy: %s', (flag, root) => {
+  const ingress = [{ from: [{ podSelector: { matchLabels: { role: 'client' } } }], ports: [{ port: 8080 }] }]
+  const steps = [
+    'kubectl apply -f add-ons/kube-network-policies.yaml',
+    'kubectl create deployment web --image=nginx',
+    'kubectl expose deployment web --port=8080 --target-port=80',
+    file(manifest('networking.k8s.io/v1', 'NetworkPolicy', 'web', { spec: { podSelector: {}, ingress } })),
+    APPLY,
+    30,
+    `kubectl run client --rm -i --restart=Never --image=busybox ${flag} -- wget -qO- -T 2 web:8080`,
+  ]
+  expect(rootsAfter(steps)[0]).toBe(root)
+})
+
+test('an autoscaler that looks for its target in another API group gets the right one', () => {
+  const spec = { maxReplicas: 3, scaleTargetRef: { apiVersion: 'extensions/v1beta1', kind: 'Deployment', name: 'web' } }
+  const autoscaler = manifest('autoscaling/v2', 'HorizontalPodAutoscaler', 'web', { spec })
+  const it = clusterAfter([file(workload()), APPLY, file(autoscaler), APPLY, 40])
+  expect(answerTo(it, 'why --fix')).toContain('`apps/v1`')
+})
+
 describe('Helm', () => {
   const create = 'helm create app'
   const killed = (command) => [`helm ${command} app ./app --wait --set image.tag=nope &`, 'sleep 5', 'kill -9 %1']
@@ -94,6 +118,12 @@ describe('Helm', () => {
     ],
     ['a wait', 'image-tag-not-found', [create, 'helm install app ./app --wait --timeout 30s --set image.tag=nope']],
     ['a hook before the objects', 'helm-hook-order', installing(hook('pre-install'))],
+    [
+      'an early hook, asked about later',
+      'helm-hook-order',
+      [...installing(hook('pre-install')), 60, 'kubectl get jobs'],
+    ],
+    ['an early hook without Helm', 'admission-reference-missing', [file(hook('pre-install')), APPLY, 60]],
     ['a hook after them', 'admission-reference-missing', installing(hook('post-install'))],
     ['a number', 'unquoted-string', installing(manifest('v1', 'ConfigMap', 'c', { data: { port: 80 } }))],
     ['a field', 'undeclared-field', installing(manifest('v1', 'ConfigMap', 'c', { spec: { port: 80 } }))],

@@ -115,13 +115,19 @@ export function autoscalerChains(inquiry: Inquiry, autoscaler: HorizontalPodAuto
   const { store } = world.server
   const { namespace } = autoscaler.metadata
   const workload = referenceTo('horizontalpodautoscalers.autoscaling', autoscaler)
-  const { kind, name } = autoscaler.spec.scaleTargetRef
+  const { apiVersion, kind, name } = autoscaler.spec.scaleTargetRef
   const resource = WORKLOAD_RESOURCES.get(kind)
   const target = resource && getObject(store, resource, keyFor(namespace, name))
   if (resource && !target) {
     const near = nearMissOf(store, { ...workload, resource, kind, name })
     const link = workloadLink({ type: 'autoscaler-target-missing', workload, kind, name, near }, `${kind}/${name}`)
     return [[{ ...link, field: ['spec', 'scaleTargetRef', near?.type === 'other-kind' ? 'kind' : 'name'] }]]
+  }
+  const lacksScale = conditionOf(autoscaler, 'AbleToScale')?.reason === 'FailedGetScale'
+  if (target && lacksScale && apiVersion !== target.apiVersion) {
+    const cause = { type: 'autoscaler-wrong-api-version', workload, kind, served: target.apiVersion } as const
+    const evidence = [describeShows(workload, 'FailedGetScale')]
+    return [[{ cause, object: workload, field: ['spec', 'scaleTargetRef', 'apiVersion'], evidence }]]
   }
   const pods = target ? podsOf(world, target).filter(({ metadata }) => !metadata.deletionTimestamp) : []
   const ages = pods.map(({ metadata }) => secondsSince(world, metadata.creationTimestamp))

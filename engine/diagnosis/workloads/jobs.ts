@@ -16,6 +16,7 @@ import { describeShows } from '../model/evidence.ts'
 import { topWorkloadOf, workloadReference } from '../model/pod-owner.ts'
 import { podsOf } from '../readiness/readiness.ts'
 import { chainsOfPods, creationChains, workloadLink } from './controllers.ts'
+import { isAwaitedPreHook, withHookOrder } from './hook-order.ts'
 import { commandLineOf } from './pods/exits.ts'
 import { withOutdatedPod } from './pods/outdated-pod.ts'
 import {
@@ -112,7 +113,7 @@ function failedJobChains(inquiry: Inquiry, job: Job, reason: string, failedPods:
   return [...explainedBy(symptom, ofPods), [{ cause, object: owner, field, evidence }]]
 }
 
-export function jobChains(inquiry: Inquiry, job: Job): readonly Chain[] {
+function ownChainsOfJob(inquiry: Inquiry, job: Job): readonly Chain[] {
   const { world } = inquiry
   const isTrue = (type: string): boolean => conditionOf(job, type)?.status === 'True'
   if (isTrue('Complete') || isTrue('SuccessCriteriaMet')) return endlessSidecarChains(topWorkloadOf(world, job))
@@ -134,6 +135,11 @@ export function jobChains(inquiry: Inquiry, job: Job): readonly Chain[] {
     workloadLink({ type: 'job-incomplete', workload: workloadReference(job) }),
     faults.length > 0 ? faults : ofPods,
   )
+}
+
+export function jobChains(inquiry: Inquiry, job: Job): readonly Chain[] {
+  const chains = ownChainsOfJob(inquiry, job)
+  return isAwaitedPreHook(inquiry.world, job) ? chains.map(withHookOrder) : chains
 }
 
 /** The controller starts a run within this time. */

@@ -200,6 +200,7 @@ export type ControllerCause = OfWorkload &
       }
     | { readonly type: 'autoscaler-needs-requests'; readonly container: string; readonly resource: string }
     | { readonly type: 'autoscaler-lacks-metrics-api'; readonly api: string; readonly isInstalled: boolean }
+    | { readonly type: 'autoscaler-wrong-api-version'; readonly kind: string; readonly served: string }
     | { readonly type: 'autoscaler-inactive'; readonly message: string }
     | {
         readonly type: 'selector-matches-foreign-pod'

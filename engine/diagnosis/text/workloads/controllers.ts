@@ -215,6 +215,17 @@ export const CONTROLLER_TEXTS: CauseTexts<ControllerCause> = {
       fix: `请${isInstalled ? '修复' : '安装'}提供该 API 的${api === 'metrics.k8s.io' ? ' metrics-server' : '指标适配器'}。`,
     }),
   },
+  'autoscaler-wrong-api-version': {
+    lesson: 'scheduling/autoscaling',
+    en: ({ workload, kind, served }, link) => ({
+      statement: `${named(workload)} cannot find its target, because it looks for a ${kind} in the wrong API group.`,
+      fix: changeEn(`Write ${code(served)} as the ${code('apiVersion')} of the target.`, link),
+    }),
+    'zh-cn': ({ workload, kind, served }, link) => ({
+      statement: `${named(workload)} 找不到它的目标，因为它在错误的 API 组中查找 ${kind}。`,
+      fix: changeZh(`请把目标的 ${code('apiVersion')} 写成 ${code(served)}。`, link),
+    }),
+  },
   'autoscaler-inactive': {
     lesson: 'scheduling/autoscaling',
     en: ({ workload, message }) => ({

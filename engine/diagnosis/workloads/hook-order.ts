@@ -1,0 +1,29 @@
+/** Helm runs some hooks before it creates the other objects of a release, so such a hook cannot use them. */
+
+import type { KubeObject } from '../../api/object.ts'
+import { HELM_HOOK_ANNOTATION } from '../../api/well-known-names.ts'
+import type { World } from '../../cluster/world.ts'
+import { listObjects } from '../../etcd/store.ts'
+import type { Cause } from '../model/cause.ts'
+import { type Chain, rootOf } from '../model/chain.ts'
+
+const MISSING_OBJECTS: readonly Cause['type'][] = [
+  'admission-reference-missing',
+  'referenced-object-missing',
+  'pod-claim-missing',
+  'name-of-no-service',
+  'app-unknown-host',
+]
+
+/** `kubectl apply` ignores the annotation, so it matters only beside a release that Helm has not finished. */
+export const isAwaitedPreHook = (world: World, { metadata }: KubeObject): boolean =>
+  /pre-(install|upgrade)/.test(metadata.annotations?.[HELM_HOOK_ANNOTATION] ?? '') &&
+  listObjects(world.server.store, 'secrets', metadata.namespace).some(
+    ({ metadata: { labels } }) => labels?.owner === 'helm' && /^(failed|pending)/.test(labels.status ?? ''),
+  )
+
+/** Extends the chain of such a hook, if it ends at a missing object. */
+export function withHookOrder(chain: Chain): Chain {
+  const cause = { type: 'command-misuse', misuse: 'helm-hook-order', command: 'helm', value: '' } as const
+  return MISSING_OBJECTS.includes(rootOf(chain).cause.type) ? [...chain, { cause, evidence: [] }] : chain
+}
