@@ -33,7 +33,7 @@ function replayerFor(
 ): AdviceRequest['replay'] {
   const { environment = DEFAULT_ENVIRONMENT, manifest, skipsFixTrials } = options
   const original = lazy(() => repeatRun(run))
-  const effectsToKeep = effectsToKeepOf(run, original)
+  const effectsToKeep = effectsToKeepOf(run, inputs.manifests, original)
   const settingOf = (deployed: DeployedCluster, used: LoadedInputs, tried: CheckFile): ReplaySetting => ({
     seed,
     check: tried,

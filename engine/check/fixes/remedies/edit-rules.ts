@@ -1,4 +1,5 @@
 /** Holds the edits that a cause calls for to the caution of the catalogue, and says which of them `--fix` may write. */
+import { DEFAULT_GRACE_SECONDS } from '../../../kinds/core/pod/lifecycle.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
 import type { RemedyName } from '../../model/fix-result.ts'
@@ -24,9 +25,12 @@ export const remedyOfChange = (change: ObjectChange): RemedyName | undefined =>
   change.type === 'set' ? remedyOfField(kindOf(change.target), change.path) : remedyOfField(change.object.kind)
 
 /** With a higher value of these, more Pods run, or they get more time. */
-const SAFE_TO_RAISE = ['minReplicas', 'minAvailable', 'minReadySeconds', 'terminationGracePeriodSeconds', 'maxSurge']
+const SAFE_TO_RAISE = ['minReplicas', 'minAvailable', 'minReadySeconds', 'maxSurge']
 
-/** Whether the change is known to be harmless. Even narrower access is not, because it may lock out clients that the Check does not name. */
+/**
+ * Whether the change is known to be harmless. Even narrower access is not, because the real program, or a client that the Check does not
+ * name, may need it. Nor is a new liveness probe, which may kill a program that starts slowly.
+ */
 export function isSafeToWrite(change: ObjectChange): boolean {
   if (change.type === 'add') return change.object.kind === 'PodDisruptionBudget'
   const { target, path, value } = change
@@ -35,22 +39,24 @@ export function isSafeToWrite(change: ObjectChange): boolean {
   const old = jsonAtPath(target.object, ...path)
   if (SAFE_TO_RAISE.includes(key)) return Number(value) > Number(old ?? 0)
   switch (key) {
-    case 'maxUnavailable':
-      return value === 0 || Number(value) < Number(old)
+    case 'terminationGracePeriodSeconds':
+      return Number(value) > Number(old ?? DEFAULT_GRACE_SECONDS)
+    case 'maxUnavailable': {
+      // A budget of 0 blocks every drain, and its percentage is rounded up to at least one Pod.
+      const isBudget = kindOf(target) === 'PodDisruptionBudget'
+      if (value === 0) return !isBudget
+      return Number(value) < Number(old) || (isBudget && value === 1 && /^[1-9]\d*%$/.test(String(old)))
+    }
     case 'concurrencyPolicy':
       return value === 'Forbid'
     case 'publishNotReadyAddresses':
       // The members of a clustered program find one another through a headless Service before they are ready.
       return !value && jsonAtPath(target.object, 'spec', 'clusterIP') !== 'None'
-    case 'privileged':
-    case 'allowPrivilegeEscalation':
-      return value === false
     case 'targetPort':
       return true
     case 'whenUnsatisfiable':
       return value === 'DoNotSchedule'
     case 'startupProbe':
-    case 'livenessProbe':
     case 'readinessProbe':
     case 'preStop':
     case 'topologySpreadConstraints':

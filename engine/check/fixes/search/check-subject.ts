@@ -12,14 +12,14 @@ import { nameOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { ObjectChange, Patch } from '../../model/remedy.ts'
 import type { Advised } from '../../specs/advice/advise.ts'
-import { changedStep } from '../../specs/advice/changed-inputs.ts'
+import { changedStep, inputsWithChanges } from '../../specs/advice/changed-inputs.ts'
 import { patchesOfCheck } from '../../specs/advice/check-patches.ts'
 import type { CheckOptions } from '../../specs/check-options.ts'
 import type { CheckFile } from '../../specs/file/check-file.ts'
 import { readCheckFile } from '../../specs/file/read-check.ts'
 import { secretsOfCheck } from '../../specs/inputs/check-secrets.ts'
 import { inputsFor, type LoadedInputs, manifestsInSteps } from '../../specs/inputs/inputs.ts'
-import { runCheck } from '../../specs/run-check.ts'
+import { locatorFor, runCheck } from '../../specs/run-check.ts'
 import {
   type CheckFlags,
   checkOptionsOf,
@@ -30,7 +30,6 @@ import {
 import { withChangedFiles } from '../patch/draft.ts'
 import { editedFilesOf } from '../patch/edited-files.ts'
 import { withEdit } from '../patch/field-edits.ts'
-import { withChanges } from '../patch/with-changes.ts'
 import { targetsIn } from '../remedies/catalogue.ts'
 import { pathsInScope, type SubjectContext } from './application-subject.ts'
 import { type CheckSearch, searchCheckRemedies } from './check-search.ts'
@@ -136,7 +135,7 @@ export function checkSubjects(found: FoundCheck, flags: CheckFlags, context: Sub
     onTrial(`Check ${name}`)
     return runTrial(found, flags, trial)
   }
-  const inSteps = lazy(() => manifestsInSteps(check, inputs, found.path))
+  const inSteps = lazy(() => manifestsInSteps(check, inputs, found.path, locatorFor(found.manifest)))
   const patchesFor = (changes: readonly ObjectChange[], scope: PatchScope): readonly Patch[] =>
     patchesOfCheck(files, inputs, inSteps(), changes, (source) => ({
       ...source,
@@ -145,10 +144,9 @@ export function checkSubjects(found: FoundCheck, flags: CheckFlags, context: Sub
     }))
   const stepsReadFiles = Object.keys(inputs.files).length > 0
   const inputsWith = (changes: readonly ObjectChange[]): LoadedInputs | undefined => {
-    const inMemory = { ...inputs, manifests: withChanges(inputs.manifests, changes) }
     const edited = stepsReadFiles ? editedFilesOf(files, patchesFor(changes, 'shared')) : undefined
     if (edited) return inputsAfter(withChangedFiles(files, edited), found, check, flags)
-    return stepsReadFiles ? undefined : inMemory
+    return inputsWithChanges(check, inputs, found.path, changes)?.inputs
   }
   const simulate: CheckSearch['simulate'] = (changes, trialSeed, only, images) => {
     const changed = inputsWith(changes)

@@ -28,12 +28,14 @@ export function stepTestFor(written: CheckFile, given: CheckOptions, plan: RunPl
   const { seed } = plan ?? given
   const subjects = unique(written.steps.flatMap(({ forEach }) => forEach ?? []))
   const original = lazy(() => {
-    const deployed = cachedDeployBySeed(written, given.inputsOf(written), options)(seed)
+    const inputs = given.inputsOf(written)
+    const deployed = cachedDeployBySeed(written, inputs, options)(seed)
     const values = subjects.flatMap(
       (one) => stepValuesOf(one, written, deployed).find(({ title }) => plan?.values?.includes(title) ?? true) ?? [],
     )
     const check = checkWithValues(written, values)
-    return { check, effectsToKeep: effectsToKeepOf({ check, initial: initialStateOf(deployed), injected: [] }) }
+    const run = { check, initial: initialStateOf(deployed), injected: [] }
+    return { check, effectsToKeep: effectsToKeepOf(run, inputs.manifests) }
   })
   const hitsEveryNode = subjects.some((subject) => subject !== 'workload')
   return (changes, changed) => {

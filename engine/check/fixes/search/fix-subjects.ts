@@ -98,7 +98,7 @@ const NOT_DEPLOYED =
   'only what is deployed gets a fix, not the values in the ci folder of a chart or a source that nothing deploys'
 const NOT_REPRODUCED = 'the failure did not occur again when the search repeated the run'
 const NEEDS_DECISION =
-  'it may affect access, a safeguard or costs, which is your decision. Review the diff, and make the change yourself'
+  'it may have effects that the Check does not test, so it needs your decision. Review the diff, and make the change yourself'
 
 interface Step {
   readonly state: GateState

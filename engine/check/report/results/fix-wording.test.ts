@@ -202,7 +202,10 @@ describe('the last line for broken Checks', () => {
   const failedScenario = anApplication({ findings: [aFinding({ rule: 'scenario-drain' })] })
 
   test.each([
-    [{ checks: [broken(true)] }, /^Add --fix to write the fix, or --find-fixes to see it as a diff\.$/],
+    [
+      { checks: [broken(true)] },
+      /^Add --fix to write the fix \(unless it needs your decision\), or --find-fixes to see it as a diff\.$/,
+    ],
     [{ checks: [broken(true), broken(undefined, { isWaived: true })] }, /^Add --fix to write/],
     [{ checks: [broken(true, { outsideFiles: ['a.yaml'] })] }, /^Add --fix .* also name the folder of the manifests/],
     [{ checks: [broken(true)], base: { name: 'main' } }, /^Use --fix in place of --base to write/],

@@ -188,7 +188,7 @@ export function fixOfferLines(report: Report, conflict?: string): readonly strin
   }
   if (!hasOnlyTriedFixes(report))
     return [`${howToUse('--find-fixes')} to search for a verified fix, or --fix to write it too.`]
-  const offer = `${howToUse('--fix')} to write the fix, or --find-fixes to see it as a diff.`
+  const offer = `${howToUse('--fix')} to write the fix (unless it needs your decision), or --find-fixes to see it as a diff.`
   const readsOtherFiles = report.checks.some((check) => isBrokenCheck(check) && check.outsideFiles)
   return [readsOtherFiles ? `${offer} For --fix, also name the folder of the manifests on the command line.` : offer]
 }

@@ -4,9 +4,12 @@ import { code, fullCode, named } from '../../../diagnosis/text/cause-text.ts'
 import { flowYaml } from '../../../std/flow-yaml.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
+import { withEdit } from '../../fixes/patch/field-edits.ts'
 import { writtenMetadata } from '../../model/metadata.ts'
 import type { Sentence } from '../../model/recorded-run.ts'
 import type { FieldChange, ObjectAddition, ObjectChange } from '../../model/remedy.ts'
+import type { Secrets } from '../../model/secrets.ts'
+import { maskObject } from '../../report/mask/mask-object.ts'
 import { paragraph, say, shortFieldText, zh } from '../causes/words/sentences.ts'
 
 /** By the name of a field that is set, or the kind of an object that is added. Each completes "so that …". */
@@ -23,19 +26,22 @@ const PURPOSES: Readonly<Record<string, Sentence>> = {
 /** Only the diff shows a longer one. */
 const MAX_VALUE_LENGTH = 300
 
-function additionClause({ object: { kind, metadata, rules, subjects, spec } }: ObjectAddition): Sentence {
-  const title = named({ kind, name: metadata.name })
+function additionClause({ object }: ObjectAddition, secrets: Secrets): Sentence {
+  const title = named({ kind: object.kind, name: object.metadata.name })
+  const { rules, subjects, spec } = maskObject(object, secrets)
   const content = spec ?? (rules && { rules }) ?? (subjects && { subjects })
   const text = content ? flowYaml(content) : ''
   if (!text || text.length > MAX_VALUE_LENGTH) return say(`Add ${title}`, `添加${title}`)
   return say(`Add ${title} with ${fullCode(text)}`, `添加${title}，内容为${fullCode(text)}`)
 }
 
-function fieldClause({ target: { object }, path, value }: FieldChange): Sentence {
+function fieldClause({ target: { object }, path, value }: FieldChange, secrets: Secrets): Sentence {
   const title = named({ kind: String(object.kind), name: String(writtenMetadata(object).name) })
   const field = code(shortFieldText(path))
   const old = jsonAtPath(object, ...path)
-  const text = flowYaml(value ?? old ?? null)
+  // Once it is quoted, a secret may no longer be recognised.
+  const masked = maskObject(withEdit(object, { path, value: value ?? old }), secrets)
+  const text = flowYaml(jsonAtPath(masked, ...path) ?? null)
   const isShown = object.kind !== 'Secret' && text.length <= MAX_VALUE_LENGTH
   if (isShown && /^\d+$/.test(path.at(-1)!)) {
     const list = code(shortFieldText(path.slice(0, -1)))
@@ -48,8 +54,8 @@ function fieldClause({ target: { object }, path, value }: FieldChange): Sentence
   return say(`Set ${setting} in ${title}`, `在${title}中设置${setting}`)
 }
 
-function changeSentence(change: ObjectChange): Sentence {
-  const clause = change.type === 'add' ? additionClause(change) : fieldClause(change)
+function changeSentence(change: ObjectChange, secrets: Secrets): Sentence {
+  const clause = change.type === 'add' ? additionClause(change, secrets) : fieldClause(change, secrets)
   const keys = change.type === 'add' ? [String(change.object.kind)] : change.path
   const isRemoval = change.type === 'set' && change.value === undefined
   // The purpose of a setting does not explain a change of its details, nor a lower number.
@@ -61,4 +67,5 @@ function changeSentence(change: ObjectChange): Sentence {
     : say(`${clause.en}.`, `${zh(clause)}。`)
 }
 
-export const changesSentence = (changes: readonly ObjectChange[]): Sentence => paragraph(...changes.map(changeSentence))
+export const changesSentence = (changes: readonly ObjectChange[], secrets: Secrets): Sentence =>
+  paragraph(...changes.map((change) => changeSentence(change, secrets)))

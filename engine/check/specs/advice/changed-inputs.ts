@@ -20,18 +20,24 @@ export interface ChangedInputs {
   readonly stepFiles: readonly string[]
 }
 
-/**
- * The same changes for another version of their object. It does not need one whose container it lacks, and it keeps an item of a list
- * that is not the one to be replaced or removed.
- */
+/** A version may have its own probe, or already more replicas than the change asks for. */
+function keepsOwnValue({ object }: Manifest, path: readonly string[], change: FieldChange): boolean {
+  const own = valueAt(object, path)
+  const old = valueAt(change.target.object, change.path)
+  const { value } = change
+  if (jsonEquals(own, old)) return false
+  if (Array.isArray(valueAt(object, path.slice(0, -1)))) return true
+  if (own === undefined || value === undefined) return false
+  if (typeof value !== 'number') return true
+  return value > Number(old ?? 0) ? Number(own) >= value : Number(own) <= value
+}
+
+/** The same changes for another version of their object. It does not need one whose container it lacks. */
 export function changesOfVersion(version: Manifest, changes: readonly ObjectChange[]): readonly FieldChange[] {
   return changes.flatMap((change) => {
     if (change.type !== 'set' || !isVersionOf(version, change.target)) return []
     const path = pathIn(version.object, change.target.object, change.path)
-    if (!path) return []
-    const isItem = Array.isArray(valueAt(version.object, path.slice(0, -1)))
-    const isOther = isItem && !jsonEquals(valueAt(version.object, path), valueAt(change.target.object, change.path))
-    return isOther ? [] : { ...change, target: version, path }
+    return !path || keepsOwnValue(version, path, change) ? [] : { ...change, target: version, path }
   })
 }
 
@@ -69,8 +75,8 @@ export function inputsWithChanges(
 ): ChangedInputs | undefined {
   const fieldChanges = changes.filter((change) => change.type === 'set')
   const buildsSource = Object.keys(inputs.files).some((path) => BUILT_SOURCE.test(baseName(path)))
-  const versions = manifestsInSteps(check, inputs, checkPath).filter((version) =>
-    fieldChanges.some((change) => isVersionOf(version, change.target)),
+  const versions = manifestsInSteps(check, inputs, checkPath).filter(
+    (version) => changesOfVersion(version, changes).length > 0,
   )
   if (fieldChanges.length > 0 && buildsSource) return undefined
   const files = Object.entries(inputs.files).map(([path, text]) => [path, changedFile(path, text, fieldChanges)])

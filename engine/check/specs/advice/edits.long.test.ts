@@ -1,7 +1,7 @@
 /** The edits that a cause calls for are tried, and written where that is safe. */
 import { expect, test } from 'vitest'
 import { checkFiles, findingsText } from '../../../../tests/helpers/check-files.ts'
-import { search } from '../../../../tests/helpers/fix-search.ts'
+import { search, searchIn } from '../../../../tests/helpers/fix-search.ts'
 import { serverYaml } from '../traffic/fixtures.ts'
 
 const WEB = serverYaml('web', { container: 'readinessProbe: {tcpSocket: {port: 80}}' })
@@ -76,4 +76,43 @@ test('a wrong targetPort of a release is corrected', async () => {
   )
   const files = filesOf({ steps: [{ run: 'kubectl apply -f next/web.yaml' }] }, WEB, { 'next/web.yaml': next })
   expect(await textOf(files)).toMatch(/Fix: Set .*targetPort: 80`/)
+})
+
+test('a fix for files outside the checked paths is verified, and not written', async () => {
+  const next = UNREADY.replace('replicas: 2', 'replicas: 3')
+  const files = filesOf({ steps: [{ run: 'kubectl apply -f next/web.yaml' }] }, UNREADY, { 'next/web.yaml': next })
+  expect(await searchIn('check.yaml', files, 'web.yaml')).toMatchObject({ names: ['edit'], paths: [] })
+})
+
+test('a slow probe changes only in its timing', async () => {
+  const web = serverYaml('web', { replicas: 1, container: 'livenessProbe: {httpGet: {port: 80}, periodSeconds: 300}' })
+  const spec = {
+    images: [{ match: 'acme/web' }],
+    steps: [{ fault: 'ContainerHang', target: 'app=web', duration: '10m' }],
+    expect: [{ when: `!${ANSWERS.always}`, then: ANSWERS.always, within: '2m' }],
+  }
+  expect(await textOf(filesOf(spec, web))).toContain(
+    'Fix: Set `livenessProbe.periodSeconds: 3` in Deployment `web`. With',
+  )
+})
+
+test('an autoscaler gets a target that its Pods can reach', async () => {
+  const web = `${serverYaml('web', { container: 'resources: {limits: {cpu: 500m}}' })}---
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata: {name: web}
+spec:
+  scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}
+  minReplicas: 2
+  maxReplicas: 8
+  metrics: [{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 150}}}]
+`
+  const spec = {
+    images: [{ match: 'acme/web', request: { cpu: '10ms' } }],
+    duration: '6m',
+    traffic: [{ name: 'users', url: 'http://web/', rate: '30/s' }],
+    steps: [{ traffic: 'users', rate: '160/s', over: '5m' }],
+    expect: [{ always: "failedRequests('users') == 0" }],
+  }
+  expect(await textOf(filesOf(spec, web))).toMatch(/Fix: Set .*averageUtilization: 70`/)
 })

@@ -11,6 +11,7 @@ import { inputSource } from '../inputs/input-source.ts'
 import { inputsFor } from '../inputs/inputs.ts'
 import { checksIn } from '../run-checks.ts'
 import { serverYaml } from '../traffic/fixtures.ts'
+import { requiredEffects } from './fair-trial.ts'
 
 const GRACEFUL = 'readinessProbe: {tcpSocket: {port: 80}}, lifecycle: {preStop: {sleep: {seconds: 5}}}'
 const web = (replicas, container = GRACEFUL) => serverYaml('web', { replicas, container })
@@ -120,4 +121,15 @@ test.each([1, 2, 3, 4])('a drain of the only Pod needs a second replica wherever
     advice.push(findingsText(await checkFiles(files, 'check.yaml', `--seed=${seed}`), 'check-broken'))
   }
   expect(advice.join('')).toMatch(/Fix: (?=.*run 2 replicas)(?=.*preStop)/)
+})
+
+test.each([
+  ['rolls out', ['Service default/web'], false],
+  ['rolls out', [], true],
+  ['creates', ['Service default/web'], true],
+  ['changes', ['Service default/web'], true],
+])('a step that %s another object, with %j corrected, must still change its Service: %s', (type, corrected, isKept) => {
+  const change = { type: 'changes', object: 'Service default/web', step: 1 }
+  const effects = [change, { type, object: 'Deployment default/web', step: 1 }]
+  expect(requiredEffects(effects, [], [], corrected).includes(change)).toBe(isKept)
 })

@@ -20,6 +20,8 @@ const MAX_SEEDS = 12
 
 const isDisruption = ({ type }: StepEffect): boolean => type === 'disrupts'
 
+const startsPods = ({ type }: StepEffect): boolean => type === 'rolls out' || type === 'scales up'
+
 /** To leave `spec.replicas` to an autoscaler is meant to keep an apply from resetting it. */
 const isMeantToEnd = ({ type, object }: StepEffect, change: ObjectChange): boolean =>
   type === 'scales down' &&
@@ -31,11 +33,13 @@ const isMeantToEnd = ({ type, object }: StepEffect, change: ObjectChange): boole
 /**
  * The effects of the run without a fix that its trial must have too. A node also runs Pods that have no part in the failure, so only the
  * disruptions of the first list of `suspects` that has any are required. If none has, all are.
+ * @param corrected The titles of the objects that the fix changes only in the manifests of steps.
  */
 export function requiredEffects(
   before: readonly StepEffect[],
   changes: readonly ObjectChange[],
   suspects: readonly (readonly string[])[],
+  corrected: readonly string[] = [],
 ): readonly StepEffect[] {
   const disruptions = before.filter(isDisruption)
   const ofSuspects = suspects
@@ -43,10 +47,8 @@ export function requiredEffects(
     .find(({ length }) => length > 0)
   const writes = before.filter((one) => !isDisruption(one) && !changes.some((change) => isMeantToEnd(one, change)))
   // If a step brings the mistake along with a release, the corrected object may be as it was. The release must still happen.
-  const isCorrected = ({ type, object }: StepEffect): boolean =>
-    type === 'changes' && changes.some((change) => change.type === 'set' && titleOf(change.target) === object)
-  const isDispensable = (one: StepEffect): boolean =>
-    isCorrected(one) && writes.some((other) => other.step === one.step && !isCorrected(other))
+  const isDispensable = ({ type, object, step }: StepEffect): boolean =>
+    type === 'changes' && corrected.includes(object) && writes.some((other) => other.step === step && startsPods(other))
   return [...writes.filter((one) => !isDispensable(one)), ...(ofSuspects ?? disruptions)]
 }
 

@@ -1,7 +1,7 @@
 /** Turns the cause of a broken run into leads: its own edits, and then the remedies of the catalogue that treat it. */
 
 import type { Edit } from '../../../diagnosis/model/edit.ts'
-import { jsonAtPath, jsonMapAt } from '../../../std/json-value.ts'
+import { jsonAtPath, jsonEquals, jsonMapAt } from '../../../std/json-value.ts'
 import { type CheckBrokenCause, type LocatedCause, rootCauseOfRun } from '../../findings/checks/check-broken.ts'
 import { isSafeToWrite, remedyOfChange, remedyOfField } from '../../fixes/remedies/edit-rules.ts'
 import type { Lead } from '../../fixes/remedies/lead.ts'
@@ -9,9 +9,11 @@ import { autoscalerOf, budgetsOf, minReplicasOf } from '../../fixes/remedies/rel
 import { type RemedySettings, type Target, type TypedRemedy, titleOfTarget } from '../../fixes/remedies/remedy.ts'
 import { spreadLeads } from '../../fixes/remedies/spread-leads.ts'
 import { remedyNamesFor } from '../../fixes/remedies/treatments.ts'
+import { secretsOf } from '../../load/secrets/secrets.ts'
 import { titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { addObject, changedManifestOf, type ObjectChange, setField } from '../../model/remedy.ts'
+import type { Secrets } from '../../model/secrets.ts'
 import { versionsOf } from '../verdicts/located-violations.ts'
 import { changesSentence } from './change-text.ts'
 
@@ -23,7 +25,7 @@ export interface LeadRequest {
 
 const MAX_EDIT_SETS = 3
 
-/** Undefined if no manifest has the object. Of several versions, the one in the file of the cause is changed. */
+/** Undefined if no manifest has the object. Of the versions that need the edit, the one in the file of the cause is changed. */
 function changeOfEdit(edit: Edit, { cause, manifests, settings }: LeadRequest): ObjectChange | undefined {
   if (edit.type === 'delete') return undefined
   if (edit.type === 'add') {
@@ -31,7 +33,8 @@ function changeOfEdit(edit: Edit, { cause, manifests, settings }: LeadRequest): 
     return beside && addObject(jsonMapAt(edit.object), beside)
   }
   const versions = versionsOf([...manifests, ...(settings.appliedInSteps ?? [])], edit.target)
-  const target = versions.find(({ place }) => place.file === cause.root.place?.file) ?? versions[0]
+  const wrong = versions.filter(({ object }) => !jsonEquals(jsonAtPath(object, ...edit.path), edit.value))
+  const target = wrong.find(({ place }) => place.file === cause.root.place?.file) ?? wrong[0] ?? versions[0]
   return target && setField(target, edit.path, edit.value)
 }
 
@@ -42,8 +45,8 @@ function addsAddress(change: ObjectChange): boolean {
   return hasAddress(change.value) && !hasAddress(jsonAtPath(change.target.object, ...change.path))
 }
 
-function remedyOfEdits(changes: readonly ObjectChange[]): TypedRemedy {
-  const { en } = changesSentence(changes)
+function remedyOfEdits(changes: readonly ObjectChange[], secrets: Secrets): TypedRemedy {
+  const { en } = changesSentence(changes, secrets)
   return {
     remedy: 'edit',
     workload: titleOf(changedManifestOf(changes[0]!)),
@@ -70,14 +73,15 @@ function catalogueLeadFor(change: ObjectChange, targets: readonly Target[]): Lea
 }
 
 function editLeads(request: LeadRequest, targets: readonly Target[]): readonly Lead[] {
-  const { cause, settings } = request
+  const { cause, manifests, settings } = request
+  const secrets = secretsOf({ manifests: [...manifests, ...(settings.appliedInSteps ?? [])] })
   return (cause.root.edits ?? []).flatMap((edits) => {
     const changes = edits.flatMap((edit) => changeOfEdit(edit, request) ?? [])
     if (changes.length === 0 || changes.length < edits.length) return []
     if (changes.some(addsAddress)) return []
     const ofCatalogue = changes.map((change) => catalogueLeadFor(change, targets)).find(Boolean)
     const isSkipped = settings.skipped?.some((name) => changes.map(remedyOfChange).includes(name))
-    return ofCatalogue ?? (isSkipped ? [] : { edit: remedyOfEdits(changes) })
+    return ofCatalogue ?? (isSkipped ? [] : { edit: remedyOfEdits(changes, secrets) })
   })
 }
 

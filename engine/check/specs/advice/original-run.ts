@@ -2,6 +2,7 @@
 
 import { lazy } from '../../../std/cache.ts'
 import { titleOf } from '../../model/identity.ts'
+import type { Manifest } from '../../model/manifest.ts'
 import { changedManifestOf, type ObjectChange } from '../../model/remedy.ts'
 import { conditionsOf, type Expectation } from '../file/check-file.ts'
 import type { CheckRun } from '../run/check-run.ts'
@@ -52,7 +53,15 @@ export function repeatRun({ check, initial, injected }: RunInputs): OriginalRun 
 export type EffectsToKeep = (changes: readonly ObjectChange[]) => readonly StepEffect[]
 
 /** The run is repeated once, and only when the result is first called. */
-export function effectsToKeepOf(run: RunInputs, original = lazy(() => repeatRun(run))): EffectsToKeep {
-  return (changes) =>
-    requiredEffects(original().effects, changes, [original().involved, changes.map(changedManifestOf).map(titleOf)])
+export function effectsToKeepOf(
+  run: RunInputs,
+  deployed: readonly Manifest[],
+  original = lazy(() => repeatRun(run)),
+): EffectsToKeep {
+  return (changes) => {
+    const { effects, involved } = original()
+    const changed = changes.map(changedManifestOf)
+    const inSteps = changed.filter((manifest) => !deployed.includes(manifest))
+    return requiredEffects(effects, changes, [involved, changed.map(titleOf)], inSteps.map(titleOf))
+  }
 }

@@ -16,5 +16,5 @@ export function withTriedCure(
   const changes = advised.remedies.flatMap((remedy) => remedy.changes)
   const secrets = secretsOf({ manifests })
   const diff = renderedChanges(changes, secrets).flatMap((change) => diffOf(change, secrets).trimEnd().split('\n'))
-  return { ...run, cure: { sentence: changesSentence(changes), diff, isTried: true } }
+  return { ...run, cure: { sentence: changesSentence(changes, secrets), diff, isTried: true } }
 }

@@ -5,12 +5,14 @@ import { AUTOSCALERS } from '../../../../api/scale-target.ts'
 import type { Deployment, PodDisruptionBudget, Service } from '../../../../api/types.generated.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
 import { selectedPods } from '../../../../diagnosis/lookup/selected-pods.ts'
+import type { Edit } from '../../../../diagnosis/model/edit.ts'
 import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
 import { diagnosisPart } from '../../../../diagnosis/part.ts'
+import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
 import { labelsText } from '../../../../diagnosis/requests/pods.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { listObjects } from '../../../../etcd/store.ts'
-import { jsonAtPath } from '../../../../std/json-value.ts'
+import { jsonAtPath, jsonListAt } from '../../../../std/json-value.ts'
 import { isReadyReplica } from '../../../deploy/monitor/workload.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { causeFrom, fieldOf, setTo } from '../words/causes.ts'
@@ -53,6 +55,17 @@ export const autoscalersOf = ({ world, workloads }: Past): readonly KubeObject[]
 export const brokenAutoscalerCause = (past: Past): RunCause | undefined =>
   diagnosedCause(past.world, autoscalersOf(past))
 
+/** In percent. If the use stays below these during an overload, the metric is wrong, and not its target. */
+const USUAL_TARGETS = [70, 50]
+
+function lowerTargets(world: World, { object }: IncidentCause, resource: string, highest: number): readonly Edit[][] {
+  const metrics = jsonListAt(storedObject(storeOf(world), object), 'spec', 'metrics')
+  const index = metrics.findIndex((metric) => jsonAtPath(metric, 'resource', 'name') === resource)
+  if (index < 0) return []
+  const field = ['spec', 'metrics', index, 'resource', 'target', 'averageUtilization']
+  return USUAL_TARGETS.filter((target) => target < highest).map((target) => [setTo({ object, field }, target)])
+}
+
 /** Adds what the autoscaler measured, and the requests of which that is a share. */
 export function idleAutoscalerCause(world: World, found: IncidentCause): RunCause | undefined {
   const cause = outageCause(world, found)
@@ -75,7 +88,7 @@ export function idleAutoscalerCause(world: World, found: IncidentCause): RunCaus
         `所有容器的请求量都会计入，空闲的容器也不例外：${requests.join('、')}。`,
       ),
   )
-  return { ...cause, sentence }
+  return { ...cause, sentence, edits: lowerTargets(world, found, resource, highest) }
 }
 
 export function unreadyEndpointCause({ world, workloads }: Past, { objects }: Breach): RunCause | undefined {
