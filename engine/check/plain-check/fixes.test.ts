@@ -66,8 +66,8 @@ test('a value that no template reads is not the place of a field that contains i
 })
 
 test.each([
-  ['get', 'resources: ["secrets"], resourceNames: ["tls"], verbs'],
-  ['create', 'resources: ["secrets"], verbs'],
+  ['get', 'resources: [secrets], verbs: [get], resourceNames: [tls]}'],
+  ['create', 'resources: [secrets], verbs: [create]}'],
 ])('a denied %s of one Secret gets the narrowest rule that works, and is no outage', (verb, rule) => {
   const files = {
     'app.yaml': '{apiVersion: v1, kind: ServiceAccount, metadata: {name: a}}',

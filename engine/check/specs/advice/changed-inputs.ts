@@ -52,7 +52,7 @@ function changedFile(path: string, text: string, changes: readonly ObjectChange[
 export const withChangedHereDocuments = (script: string, changes: readonly ObjectChange[]): string =>
   script.replace(HERE_DOCUMENT, (whole, _delimiter, text: string) => {
     const [indent] = /^ */.exec(text)!
-    const plain = text.replace(new RegExp(`^${indent}`, 'gm'), '')
+    const plain = text.replace(/^ +/gm, (spaces) => spaces.slice(indent.length))
     const changed = changedFile('stdin', plain, changes)
     return changed === plain ? whole : whole.replace(text, () => changed.trimEnd().replace(/^/gm, indent))
   })

@@ -89,7 +89,7 @@ test('a slow probe changes only in its timing', async () => {
   const spec = {
     images: [{ match: 'acme/web' }],
     steps: [{ fault: 'ContainerHang', target: 'app=web', duration: '10m' }],
-    expect: [{ when: `!${ANSWERS.always}`, then: ANSWERS.always, within: '2m' }],
+    expect: [{ stable: "answers('http://web/')", after: 'deployed', within: '2m' }],
   }
   expect(await textOf(filesOf(spec, web))).toContain(
     'Fix: Set `livenessProbe.periodSeconds: 3` in Deployment `web`. With',
