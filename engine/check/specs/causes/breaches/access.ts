@@ -2,6 +2,7 @@
 
 import type { KubeObject } from '../../../../api/object.ts'
 import type { FieldPath } from '../../../../api/pod-template.ts'
+import { POD_SECURITY_ENFORCE_LABEL } from '../../../../api/well-known-names.ts'
 import { groupsOf, SERVICE_ACCOUNT } from '../../../../apiserver/implicit-groups.ts'
 import { policyOf } from '../../../../cluster/rbac-policy.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
@@ -78,13 +79,11 @@ interface Guard extends ObjectField {
   readonly edit?: Edit | undefined
 }
 
-const ENFORCE = 'pod-security.kubernetes.io/enforce'
-
 function podSecurityGuards(namespace: KubeObject | undefined): readonly Guard[] {
   const levels = Object.entries(namespace?.metadata.labels ?? {}).filter(([key]) => /^pod-security\..*\/\w+$/.test(key))
   if (!namespace || levels.length === 0) return []
-  const blamed = fieldOf(namespace, 'metadata', 'labels', ENFORCE)
-  const [, warned = 'restricted'] = levels.find(([key]) => key !== ENFORCE) ?? []
+  const blamed = fieldOf(namespace, 'metadata', 'labels', POD_SECURITY_ENFORCE_LABEL)
+  const [, warned = 'restricted'] = levels.find(([key]) => key !== POD_SECURITY_ENFORCE_LABEL) ?? []
   return [{ ...blamed, setting: levels.map((label) => label.join(': ')).join(', '), edit: setTo(blamed, warned) }]
 }
 
