@@ -23,6 +23,8 @@ test.each([
   ['net.acme.io/v1', 'TLSRoute', undefined],
   ['net.acme.io/v1', 'Backup', 'wrong-custom-group'],
   ['db.acne.io/v1', 'Backup', 'wrong-custom-group'],
+  ['ddb.acme.io/v1', 'Backup', 'wrong-custom-group'],
+  ['azdb.acme.io/v1', 'Backup', undefined],
   ['storage.acme.io/v1', 'Backup', undefined],
   ['net.acme.io/v1', 'Table', undefined],
   ['acme.io/v1', 'Queue', undefined],

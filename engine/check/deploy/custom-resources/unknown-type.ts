@@ -38,6 +38,10 @@ const servedBundledTypes = ({ bundled }: SchemaSources): readonly KnownType[] =>
 const isSiblingGroup = (group: string, candidate: string): boolean =>
   group.split('.').length > 2 && group.replace(/^[^.]+/, '') === candidate.replace(/^[^.]+/, '')
 
+/** A vendor may put a prefix before the group that it forks, as in Azure's `azmonitoring.coreos.com`. */
+const isMisspeltGroup = (group: string, candidate: string): boolean =>
+  isMisspelling(group, candidate) && !group.slice(2).endsWith(candidate)
+
 const initialsOf = (kind: string): string => /^[A-Z]+(?=[A-Z])/.exec(kind)?.[0] ?? ''
 
 /** `TCPRoute` and `TLSRoute` differ in an abbreviation, and both exist. */
@@ -82,7 +86,7 @@ export function unknownTypeFinding(manifest: Manifest, sources: SchemaSources): 
   if (similarKind) return findingOn('kind', { type: 'misspelt-custom-kind', kind, meant: typeIdentity(similarKind) })
 
   // A group that is known is not misspelt, but the kind may be in a related one.
-  const isSimilarGroup = inGroup.length > 0 ? isSiblingGroup : isMisspelling
+  const isSimilarGroup = inGroup.length > 0 ? isSiblingGroup : isMisspeltGroup
   const elsewhere = knownTypes(sources.crdsOfKind(kind)).find(
     (type) => type.kind === kind && isSimilarGroup(group, type.group),
   )
