@@ -58,8 +58,13 @@ const scriptMistakes = (program: Program, command: Command): readonly Link[] =>
     const file = fileSettings(program).find(({ name }) => name === path)
     const volume = mounted?.volume?.configMap ?? mounted?.volume?.secret
     if (!volume) return []
-    // A command that names the file twice probably tests whether it exists.
-    const isOptional = command.words.some(({ text }) => text.split(path).length > 2)
+    // As in `[ -f /scripts/init.sh ] && /scripts/init.sh`.
+    const isOptional = command.words.some(({ text }) =>
+      text
+        .split(path)
+        .slice(0, -1)
+        .some((before) => /-[efrsx] ["']?$/.test(before)),
+    )
     const mayBeBinary = jsonAtPath(mounted?.source?.object, 'binaryData') !== undefined
     if (!file) return isOptional || mayBeBinary ? [] : (missingFileCause(program, path, mounted) ?? [])
     if (failsOnLineEndings(file.text, isExecuted)) return mistakeAt(file.place, 'crlf-script', path)

@@ -124,6 +124,11 @@ describe('Helm', () => {
       [...installing(hook('pre-install')), 60, 'kubectl get jobs'],
     ],
     ['an early hook without Helm', 'admission-reference-missing', [file(hook('pre-install')), APPLY, 60]],
+    [
+      'an early hook with a typo',
+      'admission-reference-missing',
+      ['kubectl create serviceaccount others', ...installing(hook('pre-install'))],
+    ],
     ['a hook after them', 'admission-reference-missing', installing(hook('post-install'))],
     ['a number', 'unquoted-string', installing(manifest('v1', 'ConfigMap', 'c', { data: { port: 80 } }))],
     ['a field', 'undeclared-field', installing(manifest('v1', 'ConfigMap', 'c', { spec: { port: 80 } }))],

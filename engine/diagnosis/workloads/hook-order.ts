@@ -22,8 +22,10 @@ export const isAwaitedPreHook = (world: World, { metadata }: KubeObject): boolea
     ({ metadata: { labels } }) => labels?.owner === 'helm' && /^(failed|pending)/.test(labels.status ?? ''),
   )
 
-/** Extends the chain of such a hook, if it ends at a missing object. */
+/** Extends the chain of such a hook, if it ends at a missing object whose name is not misspelt. */
 export function withHookOrder(chain: Chain): Chain {
+  const root = rootOf(chain).cause
+  if ('near' in root && root.near?.type === 'similar-name') return chain
   const cause = { type: 'command-misuse', misuse: 'helm-hook-order', command: 'helm', value: '' } as const
-  return MISSING_OBJECTS.includes(rootOf(chain).cause.type) ? [...chain, { cause, evidence: [] }] : chain
+  return MISSING_OBJECTS.includes(root.type) ? [...chain, { cause, evidence: [] }] : chain
 }

@@ -283,7 +283,11 @@ function deployOn(emptyCluster: EmptyCluster, manifests: readonly Manifest[], op
       const pacer = createPacer({ skipsLoops, limit: isCheck ? RUN_WAKE_UPS : WAKE_UPS })
       const installed = install(configured, setup, environment.existing, { timeout, pacer })
       // A late failure is a crash or an eviction after a Pod became ready. It is not looked for in a Check.
-      const waitsFor = { watchesForLateFailures: !isCheck, awaitsSteadyState: isCheck }
+      const waitsFor = {
+        watchesForLateFailures: !isCheck,
+        awaitsAutoscalers: isCheck,
+        awaitsServers: options.hasTraffic === true,
+      }
       const waiting = { images, timeout, onProgress, pacer, ...waitsFor }
       return { pacer, installed, simulated: simulateUntilReady(installed, setup, waiting) }
     }

@@ -53,8 +53,10 @@ export interface SimulateOptions {
   readonly timeout: Millis
   /** Also find containers that fail some time after they became ready. */
   readonly watchesForLateFailures: boolean
-  /** Also wait until autoscalers have brought the replicas into their range, and servers without probes have started. */
-  readonly awaitsSteadyState: boolean
+  /** Also wait until autoscalers have brought the replicas into their range. */
+  readonly awaitsAutoscalers: boolean
+  /** Also wait until servers without probes have started, so that traffic does not fail from its first moment. */
+  readonly awaitsServers: boolean
   /** The one that has advanced the installation. */
   readonly pacer: Pacer
   readonly onProgress?: ((elapsed: Millis) => void) | undefined
@@ -154,8 +156,10 @@ export function simulateUntilReady(
   const unknown = titleSetOf(setup.withUnknownReadiness)
   const awaited = applied.filter(({ manifest }) => !blocked.has(titleOf(manifest)) && !unknown.has(titleOf(manifest)))
   const { timeout, onProgress, pacer } = options
-  const workloads = options.awaitsSteadyState ? knownWorkloadsOf(awaited) : []
-  const startup = longestUnprobedStartup(workloads, setup.input, options.images)
+  const workloads = options.awaitsAutoscalers ? knownWorkloadsOf(awaited) : []
+  const startup = options.awaitsServers
+    ? longestUnprobedStartup(knownWorkloadsOf(awaited), setup.input, options.images)
+    : 0
   const waited = waitUntilReady(
     history.world,
     awaited.map(storeAddressOf),

@@ -1,5 +1,6 @@
 /** Makes changes in the inputs of a Check. The files and here-documents of its steps get them too, because a step would otherwise undo them. */
 
+import { DEFAULT_GRACE_SECONDS } from '../../../kinds/core/pod/lifecycle.ts'
 import { jsonEquals, jsonTextAt } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
 import { formatYaml } from '../../../std/yaml.ts'
@@ -22,8 +23,9 @@ export interface ChangedInputs {
 
 /** A version may have its own probe, or already more replicas than the change asks for. */
 function keepsOwnValue({ object }: Manifest, path: readonly string[], change: FieldChange): boolean {
-  const own = valueAt(object, path)
-  const old = valueAt(change.target.object, change.path)
+  const fallback = path.at(-1) === 'terminationGracePeriodSeconds' ? DEFAULT_GRACE_SECONDS : undefined
+  const own = valueAt(object, path) ?? fallback
+  const old = valueAt(change.target.object, change.path) ?? fallback
   const { value } = change
   if (jsonEquals(own, old)) return false
   if (Array.isArray(valueAt(object, path.slice(0, -1)))) return true

@@ -160,7 +160,8 @@ export function causeOfRun(run: BrokenRun): RunCause {
   const { past, breach, involved, hasDeadline } = run
   if (breach.type === 'rule') return breach.cause ?? UNKNOWN
   // No workload is to blame for a lack of nodes.
-  if (breach.lackingKind === 'Node') return deletedObjectCause(past, breach, involved) ?? UNKNOWN
+  if (breach.lackingKind === 'Node' && !involved.some(({ kind }) => kind === 'Pod'))
+    return deletedObjectCause(past, breach, involved) ?? blockedDrainCause(past) ?? UNKNOWN
   // What takes a Pod away breaks a condition at once. What keeps it away misses a deadline.
   const ofPods = hasDeadline || breach.type === 'state' ? [obstacles, losses] : [losses, obstacles]
   for (const group of [violatingState, chainReactions, ofSymptom, misjudgedHealth, ...ofPods, circumstances]) {

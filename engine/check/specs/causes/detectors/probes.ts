@@ -43,9 +43,10 @@ function unprovokedFailures({ start, writes, actions, workloads }: Past): readon
 function pathEdits(blamed: ObjectField, probe: Probe, path: string): RunCause['edits'] {
   if (probe.httpGet) return [[setTo(blamed, path, 'httpGet', 'path')]]
   const old = pathProbedBy(probe)!
-  return (probe.exec?.command ?? []).flatMap((word, index) =>
-    word.endsWith(old) ? [[setTo(blamed, word.slice(0, -old.length) + path, 'exec', 'command', index)]] : [],
-  )
+  return (probe.exec?.command ?? []).flatMap((word, index) => {
+    const parts = word.split(' ').map((part) => (part.endsWith(old) ? part.slice(0, -old.length) + path : part))
+    return parts.join(' ') === word ? [] : [[setTo(blamed, parts.join(' '), 'exec', 'command', index)]]
+  })
 }
 
 export function dependentProbeCause(past: Past): RunCause | undefined {

@@ -88,10 +88,12 @@ export function autoscaledCause(past: Past, { cause }: Breach): RunCause | undef
     ? write.actor === 'horizontal-pod-autoscaler'
     : jsonAtPath(autoscaler, 'status', 'lastScaleTime')
   if (!autoscaler || !isAutoscaled || cause?.field?.at(-1) !== 'replicas') return undefined
-  if (cause.enoughReplicas) return autoscalerRangeCause(autoscaler, 'minReplicas', cause.enoughReplicas)
+  const hasScaledDown = write?.detail.type === 'scaled' && write.detail.to < write.detail.from
+  if (cause.enoughReplicas || hasScaledDown)
+    return autoscalerRangeCause(autoscaler, 'minReplicas', cause.enoughReplicas)
   const edit = cause.edits?.[0]?.[0]
   return (
-    likely(startUpLoadCause(past, past.workloads[0] as Deployment)) ??
+    likely(startUpLoadCause(past, (write?.object ?? past.workloads[0]) as Deployment)) ??
     autoscalerRangeCause(autoscaler, 'maxReplicas', edit?.type === 'set' && edit.value)
   )
 }
