@@ -57,12 +57,20 @@ const GUNICORN = { args: ['gunicorn', '-b', '127.0.0.1:80'] }
 
 test.each<[string, readonly Fields[], ...string[]]>([
   ['a loopback listener behind a Service', [app(REDIS), service()], 'loopback-listener at 127.0.0.1'],
-  ['a refused readiness probe', [app({ ...REDIS, readinessProbe: PROBE })], 'error loopback-listener at 127.0.0.1'],
-  ['a refused liveness probe', [app({ ...REDIS, livenessProbe: PROBE })], 'error loopback-listener at 127.0.0.1'],
+  [
+    'a refused readiness probe',
+    [app({ ...REDIS, readinessProbe: PROBE })],
+    'error probe-refused-by-bind-address at 127.0.0.1',
+  ],
+  [
+    'a refused liveness probe',
+    [app({ ...REDIS, livenessProbe: PROBE })],
+    'error probe-refused-by-bind-address at 127.0.0.1',
+  ],
   [
     'an address in a ConfigMap',
     nginx('listen localhost:80', { readinessProbe: PROBE }),
-    'error loopback-listener at readinessProbe:',
+    'error probe-refused-by-bind-address at readinessProbe:',
     'loopback-listener at a.conf: server  listen localhost:80; }',
   ],
   ['an option of an unknown image', [app(GUNICORN), service()], 'unconfirmed loopback-listener at 127.0.0.1:80'],
@@ -80,22 +88,25 @@ test.each<[string, readonly Fields[], ...string[]]>([
   [
     'the former directory in PostgreSQL 18',
     [withDisk('postgres:18', '/var/lib/postgresql/data')],
-    'error crash at image: postgres:18',
+    'error container-crashes at image: postgres:18',
     'data-not-on-volume at mountPath: /var/lib/postgresql/data',
   ],
-  ['millibytes', [app(limit('256m'))], 'error memory-limit-below-runtime at memory: 256m'],
+  ['millibytes', [app(limit('256m'))], 'error container-memory-limit-too-small at memory: 256m'],
   [
     'bytes in one of two containers',
     [app({}, { containers: [container(), container({ name: 'b', ...REDIS, ...limit('512') })] })],
-    'error memory-limit-below-runtime at memory: 512',
+    'error container-memory-limit-too-small at memory: 512',
   ],
-  ['too little for MySQL', [app({ image: 'mysql:8.4', ...limit('128Mi') })], 'error memory-limit at memory: 128Mi'],
+  [
+    'too little for MySQL',
+    [app({ image: 'mysql:8.4', ...limit('128Mi') })],
+    'error container-exceeds-memory-limit at memory: 128Mi',
+  ],
   ['too little for MongoDB', [app({ image: 'mongo:8', ...limit('16Mi') })], 'memory-limit-too-low at memory: 16Mi'],
   [
     'a CRLF script in a modelled image',
     withScript(['/s/a.sh'], 'true', { image: 'busybox:1.37' }),
-    'error crash at command:',
-    'crlf-script at a.sh:',
+    'error app-interpreter-missing at a.sh:',
   ],
   ['a CRLF script in a command line', withScript(['sh', '-c', 'migrate && exec /s/a.sh']), 'crlf-script at a.sh:'],
   ['a CRLF script that a shell rejects', withScript(['bash', '/s/a.sh'], 'set -e'), 'crlf-script at a.sh:'],

@@ -1,7 +1,7 @@
 /** The rule `missing-object`: a manifest refers to an object that does not exist. The fix names the object that was probably meant. */
 
-import type { NearMiss } from '../../../links/names/intended-object.ts'
 import type { Cause } from '../../../diagnosis/model/cause.ts'
+import type { NearMiss } from '../../../links/names/intended-object.ts'
 import type { Finding } from '../../model/finding.ts'
 import type { LinkChange } from '../../model/link-change.ts'
 import { ifCreatedElsewhere } from '../assume-fix.ts'

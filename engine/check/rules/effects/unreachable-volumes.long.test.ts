@@ -142,7 +142,7 @@ test('workloads in two zones cannot share a disk', async () => {
     'db.yaml': application(EBS, inZones('a')),
     'backup.yaml': workload(inZones('b')).replaceAll('db', 'backup'),
   }
-  expect(reported(await checkFiles(files, '.'))).toMatchObject([{ cause: { type: 'unreachable-volume' } }])
+  expect(reported(await checkFiles(files, '.'))).toMatchObject([{ cause: { type: 'volume-out-of-reach' } }])
 })
 
 test('a class that another Flux Kustomization defines ties the disk too', async () => {

@@ -28,11 +28,14 @@ const MAX_VALUE_LENGTH = 300
 
 function additionClause({ object }: ObjectAddition, secrets: Secrets): Sentence {
   const title = named({ kind: object.kind, name: object.metadata.name })
-  const { rules, subjects, spec } = maskObject(object, secrets)
+  const masked = maskObject(object, secrets)
+  const { rules, subjects, spec } = masked
   const content = spec ?? (rules && { rules }) ?? (subjects && { subjects })
   const text = content ? flowYaml(content) : ''
   if (!text || text.length > MAX_VALUE_LENGTH) return say(`Add ${title}`, `添加${title}`)
-  return say(`Add ${title} with ${fullCode(text)}`, `添加${title}，内容为${fullCode(text)}`)
+  // A policy may belong in the namespace of either end, so it is shown whole.
+  const shown = fullCode(object.kind === 'NetworkPolicy' ? flowYaml(masked) : text)
+  return say(`Add ${title} with ${shown}`, `添加${title}，内容为${shown}`)
 }
 
 function fieldClause({ target: { object }, path, value }: FieldChange, secrets: Secrets): Sentence {

@@ -19,7 +19,6 @@ export const WORKLOAD_PROPOSERS: Proposers = {
     const { near } = problem.cause
     return setToEach(problem, [near?.type === 'other-kind' ? near.kind : intendedNameOf(near)])
   },
-  'autoscaler-wrong-api-version': (problem) => setToEach(problem, [problem.cause.served]),
   'job-held-by-sidecar': (problem) => {
     const { world, object, field = [] } = problem
     if (!object || typeof field.at(-1) !== 'number') return []

@@ -159,9 +159,9 @@ const UNKNOWN: RunCause = {
 export function causeOfRun(run: BrokenRun): RunCause {
   const { past, breach, involved, hasDeadline } = run
   if (breach.type === 'rule') return breach.cause ?? UNKNOWN
-  // No workload is to blame for a lack of nodes.
+  // The causes of lost Pods do not explain a lack of nodes.
   if (breach.lackingKind === 'Node' && !involved.some(({ kind }) => kind === 'Pod'))
-    return deletedObjectCause(past, breach, involved) ?? blockedDrainCause(past) ?? UNKNOWN
+    return deletedObjectCause(past, breach, involved) ?? overloadedNodeCause(past) ?? blockedDrainCause(past) ?? UNKNOWN
   // What takes a Pod away breaks a condition at once. What keeps it away misses a deadline.
   const ofPods = hasDeadline || breach.type === 'state' ? [obstacles, losses] : [losses, obstacles]
   for (const group of [violatingState, chainReactions, ofSymptom, misjudgedHealth, ...ofPods, circumstances]) {
