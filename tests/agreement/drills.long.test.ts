@@ -90,7 +90,7 @@ test('the commands agree on most drills', () => {
 
 const TWINS = new Map(DRILLS.map(([, plan]) => [[plan.app.name, ...plan.app.features].join(' '), plan]))
 
-test.each([...TWINS])('nobody accuses the healthy application %s', async (_name, plan) => {
+test.each([...TWINS])('no command reports a fault in the healthy application %s', async (_name, plan) => {
   const { ofWhy, findings } = await answersFor({ ...plan, incidents: [] })
   expect([...ofWhy, ...accusationsIn(findings)]).toEqual([])
 })

@@ -1,5 +1,5 @@
 /**
- * Says how the checker reports each root cause of a survey. A cause that is not listed accuses nobody, because it may follow from what the
+ * Says how the checker reports each root cause of a survey. A cause that is not listed gives no finding, because it may follow from what the
  * simulation lacks, such as a controller, a load balancer or the data on a volume.
  */
 

@@ -96,7 +96,7 @@ function absentEndpointsCause(chain: Chain, { setup }: DeployedCluster, options:
     .map((resource) => ({ resource, namespace, names: [name] }))
     .some((sought) => ownCreatorOf(setup, sought) ?? peerCreatorOf(setup, sought, options))
   const mayBeCreated = hasCreator || options.isIncomplete === true
-  // A list of the cluster's objects seldom has Endpoints.
+  // A list of the cluster's objects usually omits Endpoints.
   const isKnownAbsent = setup.isSelfContained === true && isListedAsAbsent(setup, target)
   const verdict = judgeAbsence({ hasNearMiss: false, isKnownAbsent, isExpected: !mayBeCreated, mayBeCreated })
   if (verdict === 'assumption') return undefined

@@ -115,7 +115,7 @@ function bindingFault({ binding, role, subject }: Grant): Pick<RunCause, 'object
   const title = kindAndName(binding)
   const { kind, name } = binding.subjects![subject]!
   const isAggregated = role.metadata.name !== binding.roleRef.name && !isBootstrapped(role)
-  // Nobody chooses the members of a group such as `system:serviceaccounts`.
+  // Kubernetes assigns the members of a group such as `system:serviceaccounts`.
   if (kind === 'Group' && name.startsWith('system:') && !isAggregated)
     return {
       ...fieldOf(binding, 'subjects', subject),
