@@ -76,7 +76,7 @@ function hasLeftNode(start: World, world: World, workload: KubeObject, { spec }:
   return !nodes.includes(spec.nodeName) && nodes.some((node) => !formerNodes.includes(node))
 }
 
-const mountedPartOf = ({ subPath, subPathExpr }: VolumeMount): string => subPath || subPathExpr || ''
+export const mountedPartOf = ({ subPath, subPathExpr }: VolumeMount): string => subPath || subPathExpr || ''
 
 /** Whether the Pods that have replaced this one mount another claim, or another part of it. They may mount it at another path. */
 function hasLeftClaim(

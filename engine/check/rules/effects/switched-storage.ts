@@ -4,8 +4,10 @@
  * A new, empty claim is an error. Another `subPath` is a warning, because the old data is still on the volume. A new workload with the
  * image of a removed one counts as the same workload under a new name.
  */
+
 import { keyFor } from '../../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/types.generated.ts'
+import { mountedPartOf } from '../../../conditions/functions/lost-data.ts'
 import { specWithStorageClass } from '../../../kinds/core/persistentvolume/storage-class.ts'
 import { jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import { dataLossRule } from '../../findings/changes/data-loss.ts'
@@ -123,7 +125,7 @@ function switchFinding(change: ChangeContext, mountChange: MountChange, { fate, 
   })
 }
 
-const subPathOf = ({ mount }: WorkloadMount): string => mount.subPath || mount.subPathExpr || ''
+const subPathOf = ({ mount }: WorkloadMount): string => mountedPartOf(mount)
 
 /** `sameClaimMounts` are the mounts of the new workload that use the claim of `oldMount`. */
 function subPathFinding(

@@ -79,10 +79,13 @@ export function autoscalerRangeCause(
   )
 }
 
+const scalesWorkload = ({ detail, object }: Past['writes'][number]): boolean =>
+  detail.type === 'scaled' && !controllerOf(object)
+
 /** The manifest is not to blame for the `replicas` that an autoscaler has written. */
 export function autoscaledCause(past: Past, { cause }: Breach): RunCause | undefined {
   const [autoscaler] = autoscalersOf(past)
-  const write = past.writes.findLast(({ detail, object }) => detail.type === 'scaled' && !controllerOf(object))
+  const write = past.writes.findLast(scalesWorkload)
   // Without a write, it has scaled the workload before the run began.
   const isAutoscaled = write
     ? write.actor === 'horizontal-pod-autoscaler'
@@ -100,7 +103,7 @@ export function autoscaledCause(past: Past, { cause }: Breach): RunCause | undef
 
 /** The condition is about the replicas, which a command has lowered although an autoscaler manages them. */
 export function overriddenAutoscalerCause(past: Past, { cause }: Breach): RunCause | undefined {
-  const write = past.writes.findLast(({ detail, object }) => detail.type === 'scaled' && !controllerOf(object))
+  const write = past.writes.findLast(scalesWorkload)
   if (write?.detail.type !== 'scaled' || write.actor !== 'kubectl' || autoscalersOf(past).length === 0) return undefined
   const { from, to } = write.detail
   if (to > from || cause?.field?.at(-1) !== 'replicas') return undefined
@@ -115,7 +118,7 @@ export function overriddenAutoscalerCause(past: Past, { cause }: Breach): RunCau
 const STABILIZATION_WINDOWS = [300, 900]
 
 function flappingCause(past: Past): RunCause | undefined {
-  const scalings = past.writes.filter(({ detail, object }) => detail.type === 'scaled' && !controllerOf(object))
+  const scalings = past.writes.filter(scalesWorkload)
   const actors = unique(scalings.map(({ actor }) => actor))
   if (scalings.length < 2) return undefined
   const workload = scalings[0]!.object as Deployment
