@@ -23,7 +23,7 @@ const CAUSES: Readonly<Record<string, RegExp>> = {
   'descheduler-duplicates': /descheduler: .*scheduled to node-1.*descheduler: .*oscillates: 5, 4, 5, 4, 5, 4$/s,
   'descheduler-and-node-affinity': /descheduler: .*scheduled to node-1.*descheduler: .*oscillates: 6, 5, 6, 5, 6, 5$/s,
   'scale-down-evicts-singleton':
-    /cluster-autoscaler: removes node-\d.*Pod orders-\S+ .*can run elsewhere.*no other replica is ready/s,
+    /cluster-autoscaler: removes node-\d.*Pod orders-\S+ .*can run elsewhere.*orders has 0 ready endpoints/s,
   'node-name-and-taint':
     /(taint-eviction-controller: Pod \S+ is being evicted because of a NoExecute taint.*){3}oscillates/s,
   'statefulset-rollback': /ImagePullBackOff.*db=redis:7\n.*StatefulSet db is not ready: 2 of 3 replicas/s,
@@ -57,6 +57,11 @@ test('every folder is tested', () => {
 test('the descheduler and the scheduler agree without the node affinity', () => {
   const text = read('descheduler-and-node-affinity', 'check.yaml').replace(/ {6}affinity:\n( {8}.*\n)+/, '')
   expect(runGalleryCheck(text).expectations).toMatchObject([{ verdict: 'held' }])
+})
+
+test('a scale-down causes an outage because there is no other replica', () => {
+  const { findings } = runGalleryCheck(read('scale-down-evicts-singleton', 'check.yaml'))
+  expect(findings).toMatchObject([{ rootCause: { type: 'single-replica' } }])
 })
 
 test('the chart of a scale-down shows that the singleton comes back', () => {
