@@ -31,6 +31,10 @@ test.each([
   ['<button title="a b" data-code="&#x27;a&#x27;">', `<button title="a b" data-code="'a'">`],
   ['<button title="a b" data-code="&quot;it&#x27;s&quot;">', `<button title="a b" data-code='"it&#39;s"'>`],
   ['<button a data-code="<li>a</li><li>b">', '<button a data-code="<li>a</li><li>b">'],
+  ['<script>\n  // Why.\n  run("$&")\n</script>', '<script>run("$&");</script>'],
+  ['<pre><span class="indent">  </span>a', '<pre>  a'],
+  ['<pre><span class="indent"><span style="--0:#FFF">  </span></span>a', '<pre>  a'],
+  ['<pre class="wrap"><span class="indent">  </span>a', '<pre class=wrap><span class=indent>  </span>a'],
   ['<tr><td>a</td><td>b</td></tr><tr><td>c</td></tr>', '<tr><td>a<td>b<tr><td>c</tr>'],
 ])('%s is written as %s', (page, compact) => {
   expect(compactPage(page, '/').html).toBe(compact)

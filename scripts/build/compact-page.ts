@@ -1,9 +1,23 @@
 /** Removes from a built page what Astro and Starlight repeat in hundreds of pages, and have no option to leave out. */
 import { createHash } from 'node:crypto'
+import { transformSync } from 'esbuild'
+import { memoizeByString } from '../../engine/std/cache.ts'
 import { withSharedTokenColours } from './token-colours.ts'
 
 /** A token that has the default colour of code blocks in both themes. */
 const PLAIN_TOKEN = /<span style="--0:#D6DEEB;--1:#403F53">([^<]*)<\/span>/g
+
+/** The indentation of a line of code. Its element has a style only in a block that wraps its lines. */
+const INDENTATION = /<span class="indent">(?:(\s*)|<span style="[^"]*">(\s*)<\/span>)<\/span>/g
+const WRAPPING_BLOCK = /<pre [^<>]*class="[^"]*\bwrap\b/
+
+const withPlainIndentation = (page: string): string =>
+  WRAPPING_BLOCK.test(page) ? page : page.replace(INDENTATION, '$1$2')
+
+/** Astro leaves a script with `is:inline` as it was written, on several lines. */
+const minifiedScript = memoizeByString((code: string): string =>
+  code.includes('\n') ? transformSync(code, { minify: true, target: 'es2022' }).code.trim() : code,
+)
 
 const INLINE_SCRIPT = /<script(?: type="module")?>([\s\S]*?)<\/script>/g
 
@@ -68,12 +82,12 @@ export function compactPage(page: string, base: string): CompactPage {
   const hasSidebar = page.includes(`id="${SIDEBAR}"`)
   const compactScript = (element: string, code: string): string => {
     if (code.includes(SIDEBAR) && !hasSidebar) return ''
-    if (!code.includes(ISLAND_DEFINITION)) return element
+    if (!code.includes(ISLAND_DEFINITION)) return element.replace(code, () => minifiedScript(code))
     const path = `_astro/island.${createHash('sha256').update(code).digest('hex').slice(0, 8)}.js`
     scripts.set(path, code)
     return `<script defer src="${base}${path}"></script>`
   }
-  const html = withSharedTokenColours(page.replace(PLAIN_TOKEN, '$1'))
+  const html = withSharedTokenColours(withPlainIndentation(page.replace(PLAIN_TOKEN, '$1')))
     .replace(LATER_STYLE_SHEET, (link, name) => (name === 'pictures' && page.includes('live-picture') ? link : ''))
     .replace(INLINE_SCRIPT, compactScript)
     .replace(NO_TRANSLATION, '<g')
