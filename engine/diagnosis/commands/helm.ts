@@ -1,11 +1,10 @@
-/** Helm commands that fail because of the state of a release, which Helm keeps in a Secret for each revision. */
+/** Helm commands that fail because of the state of a release. */
 
 import type { KubeObject } from '../../api/object.ts'
-import { listObjects } from '../../etcd/store.ts'
 import { decodeRelease } from '../../helm/storage.ts'
-import { groupBy } from '../../std/group-by.ts'
 import { jsonAtPath, jsonListAt, jsonTextAt } from '../../std/json-value.ts'
 import { parseYaml, splitYaml } from '../../std/yaml.ts'
+import { hooksOf, type Revision, releaseHistories } from '../lookup/helm-releases.ts'
 import type { Cause } from '../model/cause.ts'
 import type { DelayedHooks } from '../model/causes/commands.ts'
 import { type Chain, rootOf } from '../model/chain.ts'
@@ -15,24 +14,9 @@ import { withHookOrder } from '../workloads/hook-order.ts'
 import { type Attempt, chainOf, followObject, misuseChain } from './attempt.ts'
 import { isFailedPreHook, unreadyResourcesIn, wasRolledBack } from './messages.ts'
 
-interface Revision {
-  readonly release: string
-  readonly revision: number
-  readonly status: string
-  /** The encoded release. */
-  readonly data: unknown
-}
-
 /** The revisions of the release that the command names, oldest first. */
 function historyOf({ store, namespace, words }: Attempt): readonly Revision[] {
-  const revisions = listObjects(store, 'secrets', namespace)
-    .filter(({ metadata }) => metadata.labels?.owner === 'helm')
-    .map((secret) => {
-      const { name = '', version, status = '' } = secret.metadata.labels!
-      return { release: name, revision: Number(version), status, data: jsonAtPath(secret, 'data', 'release') }
-    })
-    .toSorted((one, other) => one.revision - other.revision)
-  const byRelease = groupBy(revisions, ({ release }) => release)
+  const byRelease = releaseHistories(store, namespace)
   return words
     .slice(2)
     .flatMap((word) => byRelease.get(word) ?? [])
@@ -76,8 +60,7 @@ export function blockedReleaseChain(attempt: Attempt): Chain | undefined {
 /** The hooks that Helm runs only when the objects of the release are ready. There are none if it waited for a hook. */
 function delayedHooksOf(attempt: Attempt): DelayedHooks | undefined {
   const last = historyOf(attempt).at(-1)
-  const stored = decodeRelease(last?.data)?.hooks
-  const all = (Array.isArray(stored) ? stored : []).filter((hook) => typeof jsonAtPath(hook, 'name') === 'string')
+  const all = hooksOf(last)
   const unready = unreadyResourcesIn(attempt.subject.output)
   if (!last || all.some((hook) => unready.some(({ kind, name }) => hook.kind === kind && hook.name === name)))
     return undefined

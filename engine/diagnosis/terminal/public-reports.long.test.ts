@@ -123,6 +123,11 @@ describe('Helm', () => {
       'helm-hook-order',
       [...installing(hook('pre-install')), 60, 'kubectl get jobs'],
     ],
+    [
+      'an early hook of a revision that a good one has followed',
+      'admission-reference-missing',
+      [...installing(hook('pre-install')), 'helm upgrade app ./app --set image.tag=1.27', 60],
+    ],
     ['an early hook without Helm', 'admission-reference-missing', [file(hook('pre-install')), APPLY, 60]],
     [
       'an early hook with a typo',

@@ -3,7 +3,7 @@
 import type { KubeObject } from '../../api/object.ts'
 import { HELM_HOOK_ANNOTATION } from '../../api/well-known-names.ts'
 import type { World } from '../../cluster/world.ts'
-import { listObjects } from '../../etcd/store.ts'
+import { hooksOf, releaseHistories } from '../lookup/helm-releases.ts'
 import type { Cause } from '../model/cause.ts'
 import { type Chain, rootOf } from '../model/chain.ts'
 
@@ -15,12 +15,14 @@ const MISSING_OBJECTS: readonly Cause['type'][] = [
   'app-unknown-host',
 ]
 
-/** `kubectl apply` ignores the annotation, so it matters only beside a release that Helm has not finished. */
+/** `kubectl apply` ignores the annotation, so it matters only while Helm has not finished the latest revision of the hook's release. */
 export const isAwaitedPreHook = (world: World, { metadata }: KubeObject): boolean =>
   /pre-(install|upgrade)/.test(metadata.annotations?.[HELM_HOOK_ANNOTATION] ?? '') &&
-  listObjects(world.server.store, 'secrets', metadata.namespace).some(
-    ({ metadata: { labels } }) => labels?.owner === 'helm' && /^(failed|pending)/.test(labels.status ?? ''),
-  )
+  [...releaseHistories(world.server.store, metadata.namespace!).values()]
+    .map((history) => history.at(-1)!)
+    .filter(({ status }) => /^(failed|pending)/.test(status))
+    .flatMap(hooksOf)
+    .some(({ name }) => name === metadata.name)
 
 /** Extends the chain of such a hook, if it ends at a missing object whose name is not misspelt. */
 export function withHookOrder(chain: Chain): Chain {
