@@ -2,7 +2,7 @@
 
 import { INTERRUPTED } from '../../cluster/terminal/help-state.ts'
 import { isNodeProgram } from '../../cluster/terminal/workstation.ts'
-import { noticeSummary } from '../../std/notice.ts'
+import { noticeSummary, REFUSED_EXIT_CODE } from '../../std/notice.ts'
 import { type Chain, type Inquiry, rootOf } from '../model/chain.ts'
 import { type CommandSubject, referenceTo } from '../model/subject.ts'
 import { parseRefusal } from '../refusals/messages.ts'
@@ -247,7 +247,8 @@ function chainsOfAttempt(attempt: Attempt, failures: readonly Failure[]): readon
   if (typing) return [typing]
   const ofDocker = dockerChain(attempt)
   if (ofDocker) return [ofDocker]
-  if (name === 'kubectl auth can-i' && errors.length === 0) return deniedAccessChains(attempt)
+  if (name === 'kubectl auth can-i' && (errors.length === 0 || saysNo(subject.output)))
+    return deniedAccessChains(attempt)
   const misuse = callsApi(attempt) || name.startsWith('./') ? reportedMisuseChain(attempt) : undefined
   if (misuse) return [misuse]
   for (const failure of failures) {
@@ -330,10 +331,13 @@ export function commandChains(inquiry: Inquiry, given: CommandSubject): readonly
   if (isAnswer && failures.length === 0 && !attempts.some(hasQuietFailure)) return []
   const notice = exitCode === 0 ? undefined : notices.find(({ kind }) => kind !== 'ignored')
   const isMissingProgram = failures.some(({ type }) => type === 'not-modelled' || type === 'no-program')
-  if (notice && !isMissingProgram)
-    return [
-      missingRegistryChain(attempts[0]!, notice) ?? chainOf({ type: 'gap-reported', notice: noticeSummary(notice) }),
-    ]
+  const gap =
+    notice &&
+    !isMissingProgram &&
+    (missingRegistryChain(attempts[0]!, notice) ?? chainOf({ type: 'gap-reported', notice: noticeSummary(notice) }))
+  // A log repeats the notices of its container, which do not make a command fail.
+  const mayBeFromLog = exitCode !== REFUSED_EXIT_CODE && attempts.some(({ name }) => name === 'kubectl logs')
+  if (gap && !mayBeFromLog) return [gap]
   const emptyVariable = emptyVariableChain(subject)
   for (const attempt of suspects) {
     const chains = chainsOfAttempt(attempt, failures).filter(isExplained)
@@ -342,6 +346,7 @@ export function commandChains(inquiry: Inquiry, given: CommandSubject): readonly
     const isInObject = rootOf(chains[0]!).object !== undefined
     return emptyVariable ? chains.toSpliced(isInObject ? chains.length : 0, 0, emptyVariable) : chains
   }
+  if (gap) return [gap]
   if (emptyVariable && !isAnswer) return [emptyVariable]
   const ofTool = isAnswer ? undefined : toolChain(attempts[0]!)
   if (ofTool) return [ofTool]

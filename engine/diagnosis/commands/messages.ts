@@ -237,7 +237,7 @@ export const isFailureOfContainer = (output: string): boolean =>
   /^command terminated with exit code \d+|^pod \S+ terminated \(Error\)/m.test(output)
 
 /** The answer of `kubectl auth can-i`. */
-export const saysNo = (output: string): boolean => /^no\b/m.test(output)
+export const saysNo = (output: string): boolean => /^no(?: - |\s*$)/m.test(output)
 
 /** The message of a Status with which the API server refused an HTTP client. */
 export const statusMessageIn = (output: string): string | undefined =>

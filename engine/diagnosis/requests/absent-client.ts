@@ -17,7 +17,7 @@ import { oneOfEachWorkload } from './endpoints.ts'
 import { whyNoRecord } from './names.ts'
 import { listeningPorts, podWithAddress, recordOf } from './pods.ts'
 import { whyDenied } from './policies/in-cluster.ts'
-import { servicePortLink, targetPortOn, whyPodPortIsClosed } from './ports.ts'
+import { servicePortLink, targetPortOn, whyDialledPortIsClosed } from './ports.ts'
 import { deliver, newWalk } from './responses.ts'
 import { readyPodsOf, whyServicePortFails } from './services.ts'
 
@@ -81,7 +81,9 @@ export function whyFailsInNamespace(
     ...(via
       ? whyServicePortFails(inquiry, via.service, via.port)
       : sample.flatMap(({ pod }) =>
-          listeningPorts(world, pod).includes(port) ? [] : whyPodPortIsClosed(inquiry, pod, port),
+          listeningPorts(world, pod).includes(port)
+            ? []
+            : whyDialledPortIsClosed(inquiry, { namespace, host, port }, pod),
         )),
   ]
   return orElse(withDistinctRoots(failures), () => {

@@ -23,7 +23,7 @@ import { whyPacketsAreLost } from './lost-packets.ts'
 import { dnsPolicyLink, missingServiceLink, resolverOf, servicesIn, whyNameIsUnknown } from './names.ts'
 import { podReference, podWithAddress } from './pods.ts'
 import { whyDenied } from './policies/in-cluster.ts'
-import { broadSelectorLink, isTcp, servicePortLink, whyPodPortIsClosed, whyTargetPortIsClosed } from './ports.ts'
+import { broadSelectorLink, isTcp, servicePortLink, whyDialledPortIsClosed, whyTargetPortIsClosed } from './ports.ts'
 import { readyPodsOf, whyServicePortFails } from './services.ts'
 
 /** The port of a Service through which a connection goes. */
@@ -126,9 +126,11 @@ function staleEndpointLink(world: World, service: Service, address: string): Lin
   }
 }
 
-function whyRefused(inquiry: Inquiry, { via }: Attempt, packet: Packet, target: Pod | undefined): readonly Chain[] {
+function whyRefused(inquiry: Inquiry, attempt: Attempt, packet: Packet, target: Pod | undefined): readonly Chain[] {
+  const { via, pod, host } = attempt
+  const namespace = pod?.metadata.namespace ?? 'default'
   if (target && via) return whyTargetPortIsClosed(inquiry, via.service, via.port, target)
-  if (target) return whyPodPortIsClosed(inquiry, target, packet.destinationPort)
+  if (target) return whyDialledPortIsClosed(inquiry, { namespace, host, port: packet.destinationPort }, target)
   if (via) return whyServicePortFails(inquiry, via.service, via.port)
   const node = machinesOf(inquiry.world).nodeOf(packet.destination)
   return node ? only(closedNodePortLink(inquiry.world, node, packet.destinationPort)) : []

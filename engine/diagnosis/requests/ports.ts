@@ -1,6 +1,7 @@
 /** Why the port of a Service or of a Pod does not take a connection. */
 
 import type { Pod, Service, ServicePort } from '../../api/types.generated.ts'
+import { serviceNamed } from '../../cluster/traffic/routes/host-names.ts'
 import { workloadOf } from '../../cluster/traffic/workload.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
@@ -160,6 +161,19 @@ export function broadSelectorLink(
     workloadOf(other) !== workloadOf(pod) && declares(other) && !isPodReady(other)
   const intended = serving[0] ?? (isPodReady(pod) ? selected.find(isAwaited) : undefined)
   return intended && foreignPodLink(world, service, pod, intended)
+}
+
+/** The client has reached the Pod directly. If it has dialled a headless Service, then that Service's selector has chosen the Pod. */
+export function whyDialledPortIsClosed(
+  inquiry: Inquiry,
+  { namespace, host, port }: { readonly namespace: string; readonly host: string; readonly port: number },
+  pod: Pod,
+): readonly Chain[] {
+  const { world } = inquiry
+  const { service, hostname } = serviceNamed(world, namespace, host) ?? {}
+  const mayBeForeign = service && hostname === undefined && !loopbackLink(world, pod, port)
+  const broad = mayBeForeign && broadSelectorLink(world, service, { port, targetPort: port }, pod)
+  return broad ? only(broad) : whyPodPortIsClosed(inquiry, pod, port)
 }
 
 /** `pod` is selected by the Service, and does not serve this port of it. */

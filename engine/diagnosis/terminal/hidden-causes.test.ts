@@ -75,3 +75,26 @@ test.each([
   const it = clusterAfter([...services, workload({}, { initContainers }), 40])
   expect(answerTo(it, 'why deployment web').includes('every search domain')).toBe(isBlamed)
 })
+
+const EXPORTER = 'quay.io/prometheus/node-exporter:v1.8.0'
+
+test.each([
+  ['kubectl auth can-i list pods --as system:serviceaccount:default:default', 'No RoleBinding'],
+  ['kubectl auth can-i list pods', 'No problem was found'],
+  ['kubectl get pod bax', '`box`'],
+])('the log of a stand-in does not explain `%s` on the same line', (command, expected) => {
+  const it = clusterAfter([workload({ image: EXPORTER }), 30, `kubectl logs deploy/web; ${command}`])
+  const answer = answerTo(it, 'why')
+  expect(answer).toContain(expected)
+  expect(answer).not.toContain('limit of the simulation')
+})
+
+test.each([
+  ['web', 'http://web', 'also matches Pod `exporter`'],
+  ['web', 'http://web:81', 'A stand-in runs'],
+  ['other', 'http://web', 'Nothing was found that stops a request'],
+])('a headless Service beside a stand-in with app=%s, asked for %s', (app, url, expected) => {
+  const exporter = `kubectl run exporter --image=${EXPORTER} --port=9100 -l app=${app}`
+  const it = clusterAfter([workload(), service({}, { clusterIP: 'None' }), exporter, 40])
+  expect(answerTo(it, `why ${url} --from box`)).toContain(expected)
+})
