@@ -33,7 +33,7 @@ import { assumedTargets } from '../rules/lints/assumed-targets.ts'
 import { findLints } from '../rules/run-lints.ts'
 import { withoutConfirmed } from '../rules/scenarios/confirmed-lints.ts'
 import { runScenarios } from '../rules/scenarios/run.ts'
-import { withSurvey } from '../rules/survey/survey.ts'
+import { surveyAssumptions, withSurvey } from '../rules/survey/survey.ts'
 import { nextVersionFindings } from '../rules/upgrade/next-version.ts'
 
 export type InstallOutcome = Omit<ApplicationResult, 'name' | 'type' | 'path'> & {
@@ -148,7 +148,12 @@ function simulateInstall(manifests: readonly Manifest[], options: ApplicationOpt
     ...rejectedOf(deployed.rejected),
     unvalidated,
     findings: withSurvey(findings, deployed, options),
-    assumptions: [...deployed.assumptions, ...assumedTargets(lintInput, linted), ...(scenarios?.assumptions ?? [])],
+    assumptions: [
+      ...deployed.assumptions,
+      ...assumedTargets(lintInput, linted),
+      ...surveyAssumptions(deployed),
+      ...(scenarios?.assumptions ?? []),
+    ],
     scenarios: scenarios?.results ?? [],
   }
 }

@@ -43,6 +43,9 @@ const HOST_AND_PORT = new RegExp(`^((?=[a-z])${LABEL}(?:\\.${LABEL}){0,8}\\.?)(?
 /** Whether the host is an in-cluster DNS name with `.svc` or `.cluster.local`. */
 export const isClusterDomainName = (host: string): boolean => /\.(?:svc(?:\.|$)|cluster\.local\.?$)/.test(host)
 
+/** Whether the host begins like that of a StatefulSet's Pod: `db-0.db`. */
+export const startsWithOrdinalName = (host: string): boolean => /^[^.]*-\d+\./.test(host)
+
 /** The port is 0 if it is a variable. */
 function hostAndPort(text: string): NetworkAddress | undefined {
   const [, host, port] = HOST_AND_PORT.exec(text) ?? []
@@ -100,7 +103,8 @@ function addressesOfField({ key, value, isAssigned }: KeyValuePair): readonly Ne
       item.replace(/^\d+@|^[^:@]+:[^@]*@(?=[^:]+:\d)/, '').replace(/(:\d+)(?:\/.*|:\d+)$/, '$1'),
     )
     if (!address) return []
-    const isHost = HOST_KEY.test(key) || /\.[^.]+\.svc(?:\.|$)/.test(address.host)
+    const isPeerPod = /peers?$/i.test(key) && startsWithOrdinalName(address.host)
+    const isHost = HOST_KEY.test(key) || isPeerPod || /\.[^.]+\.svc(?:\.|$)/.test(address.host)
     // Under a key such as ENDPOINT or SERVER, a single word may also name a cloud resource or a product.
     const isGuess = !address.host.includes('.') && !/host|addr/i.test(key)
     if (address.port === undefined) return isAssigned && isHost ? [{ ...address, isGuess }] : []

@@ -5,7 +5,7 @@
 import type { Pod, Service } from '../../../api/types.generated.ts'
 import { ordinalIn } from '../../../diagnosis/requests/meant-service.ts'
 import { candidates, parseResolvConf } from '../../../images/dns/resolver.ts'
-import { isClusterDomainName } from '../../../links/addresses/addresses.ts'
+import { isClusterDomainName, startsWithOrdinalName } from '../../../links/addresses/addresses.ts'
 import { serviceNameIn } from '../../../links/addresses/hosts.ts'
 import { DEFAULT_DNS, resolvConfOn } from '../../../node/kubelet/network/pod-dns.ts'
 import { memoizeByString } from '../../../std/cache.ts'
@@ -96,7 +96,7 @@ function queryClusterDns(pod: Pod, host: string, inventories: Inventories): Reso
   if (config.nameservers[0] === NODE_RESOLVER.nameservers[0]) return undefined
   const answers = candidates(host, config).flatMap((name) => resolveName(name, inventories) ?? [])
   // `redis.cache` more likely means a namespace "cache" than a Pod of a Service "cache".
-  const namesPod = isClusterDomainName(host) || /^[^.]*-\d+\./.test(host)
+  const namesPod = isClusterDomainName(host) || startsWithOrdinalName(host)
   return answers.find(({ type }) => type !== 'unknown-pod') ?? (namesPod ? answers[0] : undefined)
 }
 

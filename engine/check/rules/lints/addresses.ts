@@ -3,7 +3,7 @@
  * such an address, with the workload that has it.
  */
 
-import type { Ingress, NetworkPolicy, Pod } from '../../../api/types.generated.ts'
+import type { Ingress, NetworkPolicy, Pod, Service } from '../../../api/types.generated.ts'
 import { hostOfService } from '../../../diagnosis/requests/meant-service.ts'
 import { isGuessWithoutPort } from '../../../links/addresses/addresses.ts'
 import type { ServiceName } from '../../../links/addresses/hosts.ts'
@@ -77,6 +77,14 @@ const callsIn = memoize((lintInput: IndexedLintInput) => {
     used,
   }
 })
+
+/** Whether an address names the Service itself, and not one of its Pods, with this port. */
+export const isCalledAt = (lintInput: IndexedLintInput, { metadata }: Service, port: number): boolean =>
+  callsIn(lintInput).all.some((attempt) => {
+    const called = calledService(attempt)
+    const isSame = called?.name === metadata.name && called.namespace === metadata.namespace
+    return isSame && attempt.call.port === port && attempt.call.host.split('.')[0] === metadata.name
+  })
 
 /** Whether the host resembles no Service of the input. */
 const lacksNearMiss = ({ failure }: CallProblem['failedCall']): boolean =>

@@ -16,6 +16,7 @@ import { refusedTargetPort, refusesConnections } from '../../deploy/calls/listen
 import { joinNames, kindAndName, quote } from '../../findings/wording.ts'
 import { controllerSpecOf } from '../../model/controller-spec.ts'
 import type { Manifest } from '../../model/manifest.ts'
+import { isCalledAt } from './addresses.ts'
 import { hasGuessedPorts } from './image-knowledge.ts'
 import { isIngressBackend } from './ingresses.ts'
 import { balancingServicesOf, type IndexedLintInput, selectorOfService } from './input/indexed-input.ts'
@@ -154,9 +155,11 @@ export function undeclaredTargetPorts(service: Service, { lintInput, manifest }:
 }
 
 function podsWithoutPortNumber(service: Service, lintInput: IndexedLintInput): readonly LintProblem[] {
-  const pods = service.spec.clusterIP === 'None' ? [] : podsBehind(service, lintInput)
+  const pods = podsBehind(service, lintInput)
   const targets = (service.spec.ports ?? []).map(targetPortOf).filter((target) => typeof target === 'number')
   const problems = targets
+    // A headless Service may exist only to give its Pods DNS names.
+    .filter((port) => service.spec.clusterIP !== 'None' || isCalledAt(lintInput, service, port))
     .flatMap((port) => podsLackingPort(pods, port).map((pod) => ({ pod, port })))
     .filter(
       ({ pod }) =>

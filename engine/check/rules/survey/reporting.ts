@@ -29,7 +29,7 @@ const REPORTINGS: readonly Reporting[] = [
     rules: ['unknown-service-address'],
   },
   {
-    causes: ['dns-search-domains-missing', 'service-wrong-protocol'],
+    causes: ['dns-search-domains-missing', 'name-under-other-service', 'service-wrong-protocol'],
     rules: ['unknown-service-address'],
     needs: 'manifests',
   },

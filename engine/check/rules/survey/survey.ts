@@ -17,6 +17,7 @@ import { isKnownToExist, isListedAsAbsent, pipelineCreatorOf } from '../../load/
 import { judgeAbsence } from '../../load/absence/verdict.ts'
 import { queriesOf } from '../../load/references/cluster-queries.ts'
 import { targetTitle } from '../../load/references/edge.ts'
+import type { Assumption } from '../../model/assumption.ts'
 import { type Finding, placeText } from '../../model/finding.ts'
 import { locationIn, namespaceOf, titleOf } from '../../model/identity.ts'
 import { referencesOf } from '../../model/references.ts'
@@ -120,6 +121,17 @@ function ownFinding(
   return cause && createFinding(notWorkingRule, locationIn(manifest, root.field), cause)
 }
 
+const isTooLargeToTrace = ({ setup }: DeployedCluster): boolean => setup.input.workloads.length > MAX_TRACED_WORKLOADS
+
+/** States what the survey leaves out. */
+export function surveyAssumptions(deployed: DeployedCluster): readonly Assumption[] {
+  if (!isTooLargeToTrace(deployed)) return []
+  const { workloads } = deployed.setup.input
+  const subject = `the connections of ${workloads.length} workloads`
+  const message = `were not traced from ready Pods, because the limit is ${MAX_TRACED_WORKLOADS} workloads: they were assumed to work unless a lint reports them`
+  return [{ topic: 'behavior', subject, message, place: workloads[0]!.manifest.place }]
+}
+
 export function withSurvey(
   reported: readonly Finding[],
   deployed: DeployedCluster,
@@ -127,7 +139,7 @@ export function withSurvey(
 ): readonly Finding[] {
   const findings = [...reported]
   const named = new Set(reported.map(({ rootCause }) => JSON.stringify(rootCause)))
-  const skipsReadyPrograms = deployed.setup.input.workloads.length > MAX_TRACED_WORKLOADS
+  const skipsReadyPrograms = isTooLargeToTrace(deployed)
   const surveyed = deployed.observed.flatMap((observed) =>
     diagnose(observed.world, { type: 'cluster', skipsReadyPrograms }).map((chain) => ({ chain, observed })),
   )
