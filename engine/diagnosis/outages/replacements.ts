@@ -170,7 +170,8 @@ export function stallCause(outage: WorkloadOutage, { isRollout = false }: Missin
   const unattached = events.find(({ message = '' }) => parseAttachFailure(message).isMultiAttach)
   if (unattached) {
     const event = { reason: unattached.reason, message: unattached.message }
-    return exclusiveVolumeCause(outage, waiting[0], { isMultiAttach: true, isRollout, event })
+    const pod = waiting.find(({ metadata }) => metadata.uid === unattached.involvedObject.uid)
+    return exclusiveVolumeCause(outage, pod, { isMultiAttach: true, isRollout, event })
   }
   const unscheduled = waiting.map((pod) => conditionOf(pod, 'PodScheduled')).find((one) => one?.status === 'False')
   if (unscheduled) return schedulingCause(outage, { message: unscheduled.message ?? 'unschedulable', isRollout })

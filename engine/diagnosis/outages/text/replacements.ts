@@ -66,8 +66,11 @@ export const REPLACEMENT_TEXTS = outageTexts({
       surge ? `${CHINESE_NO_SURGE_FIX}提高配额。` : '提高配额，或降低Pod的资源请求。',
     ],
   }),
-  'exclusive-volume'({ claim, accessMode, isMultiAttach, isRollout }, { workload, of, quote }) {
-    const volume = `PersistentVolumeClaim ${quote(String(claim))}`
+  'exclusive-volume'(
+    { claim, isMultiAttach, accessMode = isMultiAttach ? 'ReadWriteOnce' : 'ReadWriteOncePod', isRollout },
+    { workload, of, quote },
+  ) {
+    const volume = claim && `PersistentVolumeClaim ${quote(claim)}`
     const blocked = isMultiAttach
       ? `a new Pod${of} on another node cannot attach it (Multi-Attach error)`
       : `the new Pod${of} cannot be scheduled`
@@ -75,12 +78,12 @@ export const REPLACEMENT_TEXTS = outageTexts({
       ? 'the old Pod runs, and the old Pod runs until the new one is ready'
       : 'another Pod uses it'
     return {
-      reason: `${volume} is ${accessMode}, so ${blocked} while ${holder}`,
+      reason: `${volume ?? 'a volume'} is ${accessMode}, so ${blocked} while ${holder}`,
       fix: isRollout
         ? 'Set `strategy: {type: Recreate}` and accept a short downtime, or use a ReadWriteMany volume or a StatefulSet.'
         : 'Run several replicas with a claim each, or use a ReadWriteMany volume.',
       chinese: [
-        `${volume}的访问模式是${accessMode}，另一个Pod还在使用它，因此${workload}的新Pod无法启动。`,
+        `${volume ?? '一个卷'}的访问模式是${accessMode}，另一个Pod还在使用它，因此${workload}的新Pod无法启动。`,
         `${isRollout ? '改用`Recreate`策略并接受短暂停机' : '让每个副本使用自己的卷'}，或使用ReadWriteMany卷。`,
       ],
     }
