@@ -60,6 +60,10 @@ test('the verdict claims only what the expectations show', () => {
   expect(withAnother({ ...PROPERTY, verdict: 'not reached', changes: [] })).not.toContain('Held')
   expect(textOf({ run: HELD, isJudging: true })).not.toContain('Held')
   expect(textOf({ run: { ...BROKEN, cure: { ...BROKEN.cure, isTried: false } } })).toContain('may cure it not tried')
+  const { sentence } = BROKEN.cure
+  const afterFailure = textOf({ run: { ...BROKEN, cure: { sentence, isTried: false, failed: sentence } } })
+  expect(afterFailure).toContain('Tried, but the run still fails:')
+  expect(afterFailure).not.toContain('not tried')
 })
 
 test('a run of one frame without moments renders, at any frame', () => {

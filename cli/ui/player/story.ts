@@ -126,13 +126,14 @@ function diffLine(line: string, index: number, lines: readonly string[]): Compon
   return el(line.startsWith('-') ? 'del' : 'span', line)
 }
 
-function cureBlocks({ before, strings }: View, { sentence, diff = [], isTried }: Cure): ComponentChildren {
+function cureBlocks({ before, strings }: View, { sentence, diff = [], isTried, failed }: Cure): ComponentChildren {
   const [title, note] = isTried ? [strings.cure, strings.tried] : [strings.untriedCure, strings.untried]
   return [
     el(
       `div.player-cure.is-${isTried ? 'holds' : 'idle'}`,
-      el('p.player-caption', before ? el('b', strings.change) : [el('b', title), ' ', el('span', note)]),
+      el('p.player-caption', before ? el('b', strings.change) : [el('b', title), ' ', !failed && el('span', note)]),
       el('p', proseWithPods(sentence[strings.language])),
+      failed && el('p', el('b', strings.failedCure), ' ', proseWithPods(failed[strings.language])),
     ),
     diff.length > 0 &&
       h('div', { class: 'player-diff', role: 'group', tabIndex: 0, 'aria-label': strings.change }, diff.map(diffLine)),

@@ -75,6 +75,7 @@ const EN = {
   change: 'The change',
   tried: '✓ tried on this run',
   untried: 'not tried',
+  failedCure: 'Tried, but the run still fails:',
   reasons: {
     'unknown-host': 'name not found',
     'dns-unavailable': 'DNS does not answer',
@@ -171,6 +172,7 @@ const ZH: PlayerStrings = {
   change: '所做的修改',
   tried: '✓ 已在这次运行上验证',
   untried: '未经验证',
+  failedCure: '已尝试以下修改，但运行仍然失败：',
   reasons: {
     'unknown-host': '找不到该名称',
     'dns-unavailable': 'DNS 没有应答',

@@ -69,6 +69,8 @@ export interface Cure {
   readonly diff?: readonly string[]
   /** The same plan was run with the change, and the property held. */
   readonly isTried: boolean
+  /** The changes with which the same plan still failed. */
+  readonly failed?: Sentence
 }
 
 export interface RecordedRun {

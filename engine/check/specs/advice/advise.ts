@@ -44,6 +44,8 @@ export interface Advised {
   readonly advice: ViolationAdvice
   /** Those of `advice.passed`, or else of `advice.untried`. */
   readonly remedies: CandidateSet
+  /** Those of `advice.failed`. */
+  readonly failedRemedies?: CandidateSet
   /** The remedies of the catalogue to which the cause points. */
   readonly suggested: readonly RemedyName[]
 }
@@ -136,9 +138,9 @@ function adviceWithoutMorePods(request: AdviceRequest, search: Search, hidden: R
   const others = search.sets
     .map((set) => set.filter(({ changes }) => !changes.some(addsPods)))
     .filter((set) => isWorthReplay(set, search.targets))
-  const { advice, remedies } = adviceFrom(request, { ...search, sets: others })
+  const { advice, ...choice } = adviceFrom(request, { ...search, sets: others })
   const hiddenCause = hidden === request.cause.root ? '' : hidden.sentence.en
-  return { remedies, advice: { ...advice, hiddenCause, suggestion: hidden.cure?.en } }
+  return { ...choice, advice: { ...advice, hiddenCause, suggestion: hidden.cure?.en } }
 }
 
 function adviceFrom(request: AdviceRequest, search: Search): Choice {
@@ -162,16 +164,15 @@ function adviceFrom(request: AdviceRequest, search: Search): Choice {
   const isCovered = remedies.length + declined.length > 0 || failed.some(({ remedy }) => remedy === main.remedies?.[0])
   // Only the manifests of the steps show whether a scale-down was meant.
   const suggestion = (type === 'scaled-down' && main.suggestion) || cure?.en
+  // The strongest form of each remedy comes last.
+  const failedRemedies = distinctBy(failed.toReversed(), ({ slot }) => slot).toReversed()
   const advice = {
     untried: remedies.map(advisedChangeOf),
-    // The strongest form of each remedy comes last.
-    failed: distinctBy(failed.toReversed(), ({ slot }) => slot)
-      .toReversed()
-      .map(advisedChangeOf),
+    failed: failedRemedies.map(advisedChangeOf),
     declined,
     suggestion: isCovered && !main.suggestion ? undefined : suggestion,
   }
-  return { remedies, advice }
+  return { remedies, failedRemedies, advice }
 }
 
 export function advise(request: AdviceRequest): Advised {

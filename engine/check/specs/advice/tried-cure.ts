@@ -1,4 +1,4 @@
-/** Gives a recorded run the changes with which its plan has passed. */
+/** Gives a recorded run the changes with which its plan has passed, or else those with which it has still failed. */
 import { diffOf, renderedChanges } from '../../fixes/patch/diff.ts'
 import { secretsOf } from '../../load/secrets/secrets.ts'
 import type { Manifest } from '../../model/manifest.ts'
@@ -12,9 +12,12 @@ export function withTriedCure(
   advised: Advised | undefined,
   manifests: readonly Manifest[],
 ): RecordedRun {
-  if (!advised?.advice.passed) return run
-  const changes = advised.remedies.flatMap((remedy) => remedy.changes)
+  const tried = advised?.advice.passed ? advised.remedies : advised?.failedRemedies
+  if (!tried?.length) return run
+  const changes = tried.flatMap((remedy) => remedy.changes)
   const secrets = secretsOf({ manifests })
+  const sentence = changesSentence(changes, secrets)
+  if (!advised?.advice.passed) return run.cure ? { ...run, cure: { ...run.cure, failed: sentence } } : run
   const diff = renderedChanges(changes, secrets).flatMap((change) => diffOf(change, secrets).trimEnd().split('\n'))
-  return { ...run, cure: { sentence: changesSentence(changes, secrets), diff, isTried: true } }
+  return { ...run, cure: { sentence, diff, isTried: true } }
 }
