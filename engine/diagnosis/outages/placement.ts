@@ -14,7 +14,7 @@ import {
 } from '../lookup/cluster-state.ts'
 import { autoscalerOf, desiredReplicas, type KnownWorkload, storedWorkloadOf } from '../lookup/stored-workload.ts'
 import { referenceTo } from '../model/subject.ts'
-import { type Confinement, type SingleReplica, TOPOLOGY_KEY_OF_DOMAIN } from './causes.ts'
+import { type Confinement, type DomainType, type SingleReplica, TOPOLOGY_KEY_OF_DOMAIN } from './causes.ts'
 import { atPodSpec, atWorkload, type Domain, type Moment, type OutageCause, type WorkloadOutage } from './outage.ts'
 
 const nodeNameOf = ({ spec }: Pod): string => spec.nodeName ?? ''
@@ -151,19 +151,20 @@ export function confinementCause(outage: WorkloadOutage, lost: Domain): OutageCa
   }
 }
 
+/** Any mention of the topology key counts, whether in a spread constraint or in a term of an anti-affinity. */
+export const hasSpreadingRule = ({ topologySpreadConstraints, affinity }: PodSpec, domain: DomainType): boolean =>
+  JSON.stringify([topologySpreadConstraints, affinity?.podAntiAffinity]).includes(TOPOLOGY_KEY_OF_DOMAIN[domain])
+
 /** Nothing confines the replicas, but nothing keeps them apart either. Another scheduling order may give another result. */
 function unspreadCause({ workload, before, inferredNodes }: WorkloadOutage, lost: Domain): OutageCause {
   const { pods } = before
   const domain = narrowToNode(lost, pods)
-  const { topologySpreadConstraints = [], affinity } = workload.spec
-  // Any mention of the topology key counts, whether in a spread constraint or in a term of an anti-affinity.
-  const spreadingRules = JSON.stringify([topologySpreadConstraints, affinity?.podAntiAffinity])
   return {
     cause: {
       type: 'unspread-replicas',
       replicas: pods.length,
       domain,
-      prefersSpreading: spreadingRules.includes(TOPOLOGY_KEY_OF_DOMAIN[domain.type]),
+      prefersSpreading: hasSpreadingRule(workload.spec, domain.type),
       inferredNodes,
     },
     ...atPodSpec(workload, 'topologySpreadConstraints'),

@@ -327,3 +327,12 @@ test('a new budget has the labels of its workload, except those with a version',
   const [{ changes }] = proposed('budget', served({ metadata: { labels } }))
   expect(changes[0].object.metadata.labels).toEqual({ team: 'shop' })
 })
+
+test.each([
+  ['ScheduleAnyway', ['require different zones for its replicas']],
+  ['DoNotSchedule', []],
+])('a spread over zones with %s is not proposed again', (whenUnsatisfiable, expected) => {
+  const topologySpreadConstraints = [{ maxSkew: 1, topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable }]
+  const remedies = proposed('spreading', served({ spec: { replicas: 2 }, pod: { topologySpreadConstraints } }))
+  expect(remedies.map(({ summary }) => summary).filter((summary) => summary.includes('zones'))).toEqual(expected)
+})

@@ -57,7 +57,8 @@ export function spreading({ workload }: Target): readonly Proposal[] {
     })
     const isNew = ({ topologyKey }: JsonObject): boolean => existing.every((own) => own.topologyKey !== topologyKey)
     const constraints = [...tightened, ...[...requirements, ...preferences].filter(isNew)]
-    if (jsonEquals(constraints, existing)) return []
+    const isPromised = ({ topologyKey }: JsonObject): boolean => topologyKey === TOPOLOGY_KEY_OF_DOMAIN[against]
+    if (jsonEquals(constraints.filter(isPromised), existing.filter(isPromised))) return []
     return [
       {
         remedy: 'spreading',

@@ -64,7 +64,17 @@ const SCALER = {
   command: ['kubectl', 'scale', 'deploy/web', '--replicas=0'],
 }
 
+const VERSIONED = JSON.parse(JSON.stringify(web({ replicas: 3, container: PROBED })))
+VERSIONED[0].spec.template.metadata.labels.version = 'v1'
+VERSIONED[1].spec.selector.version = 'v1'
+const RELABEL = `kubectl patch deploy web -p '{"spec":{"template":{"metadata":{"labels":{"version":"v2"}}}}}'`
+const TOLERANT = web({ pod: { tolerations: [{ operator: 'Exists' }] } })
+const NODE_LOSS = fault('NodeCrash', 'app=web', '10m')
+const IS_UP = ONE_READY[0].always
+
 test.each([
+  ['early-shutdown Deployment web containers.0.lifecycle', always("answers('web:80')", RESTART), VERSIONED],
+  ['single-replica Deployment web spec.replicas', always(IS_UP, NODE_LOSS), TOLERANT],
   [
     'unready-addresses-published Service web spec.publishNotReadyAddresses',
     { images: SLOW, ...underLoad('kubectl scale deploy/web --replicas=2') },
@@ -231,6 +241,13 @@ test.each([
       }),
     ],
   ],
+  ['service-selector-mismatch Service web spec.selector', always("answers('web:80')", { run: RELABEL }), VERSIONED],
+  ['service-selector-mismatch Service web spec.selector', underLoad(RELABEL), VERSIONED],
+  [
+    'slow-failover Deployment web tolerations',
+    { steps: [NODE_LOSS, { wait: `!(${IS_UP})` }, { wait: IS_UP, within: '7m' }] },
+    TOLERANT,
+  ],
 ])('%s has a tried cure', (cause, spec, objects) => {
   expect(causeOf(spec, objects)).toBe(cause)
   const { run, fixed } = playPlan(sourceOf(spec, objects), PLAN)
@@ -351,4 +368,27 @@ test('without a known cause, the last edit gets no blame and there is no advice'
   const { cause, recorded } = recordingOf(spec, web())
   expect(cause.type).toBe('unknown')
   expect(recorded.cure).toBeUndefined()
+})
+
+test('replicas that are spread evenly over the zones are too few, and not badly placed', () => {
+  const constraint = {
+    maxSkew: 1,
+    topologyKey: 'topology.kubernetes.io/zone',
+    whenUnsatisfiable: 'ScheduleAnyway',
+    labelSelector: { matchLabels: { app: 'web' } },
+  }
+  const zones = [1, 2, 3].map((zone) => ({
+    run: `kubectl label --overwrite node node-${zone} node-${zone + 3} ${constraint.topologyKey}=z${zone}`,
+  }))
+  const steps = [...zones, ...['node-1', 'node-4'].map((node) => fault('NodeCrash', node, '2m'))]
+  const spec = { cluster: 'six-nodes', ...always("pods.labelled('app=web').ready().size() >= 5", ...steps) }
+  const onePerNode = { ...constraint, topologyKey: 'kubernetes.io/hostname', whenUnsatisfiable: 'DoNotSchedule' }
+  const objects = web({ replicas: 6, pod: { topologySpreadConstraints: [constraint, onePerNode] } })
+  expect(causeOf(spec, objects)).toBe('no-spare-replica Deployment web spec.replicas')
+})
+
+test('a cure says with which changes the run has still failed', () => {
+  const spec = always("answers('web:80')", RESTART, { after: '30s', run: 'kubectl delete service web' })
+  const { cure } = playPlan(sourceOf(spec, VERSIONED), PLAN).run
+  expect(cure).toMatchObject({ isTried: false, failed: { en: expect.stringContaining('preStop') } })
 })

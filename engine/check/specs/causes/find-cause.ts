@@ -17,6 +17,7 @@ import { conditionsOf, type Expectation } from '../file/check-file.ts'
 import type { Violation } from '../run/check-run.ts'
 import { breachOf } from './breaches/breach.ts'
 import { type BrokenRun, causeOfRun } from './detectors/groups.ts'
+import { withRolloutOutcome } from './detectors/rollout-outcome.ts'
 import { worstStageOf } from './detectors/traffic.ts'
 import type { PastWatch } from './watch.ts'
 import type { Breach } from './words/model.ts'
@@ -101,7 +102,7 @@ export function explainRun(watch: PastWatch, { violation, failure, spread }: Run
     hasDeadline,
     spread,
   }
-  return { ...run, stage, cause: causeOfRun(run) }
+  return { ...run, stage, cause: withRolloutOutcome(run.past, breach, causeOfRun(run)) }
 }
 
 export const findCause = (watch: PastWatch, failure: RunFailure): RunCause => explainRun(watch, failure).cause

@@ -109,13 +109,17 @@ export const REDUNDANCY_TEXTS = outageTexts({
       ],
     }
   },
-  'unspread-replicas': ({ domain, sharing, replicas }, { workload, who, quote }) => ({
+  'unspread-replicas': ({ domain, sharing, replicas, prefersSpreading }, { workload, who, quote }) => ({
     reason: `${who} has no rule that keeps its replicas spread over ${domain.type}s`,
     result: `, so losing the ${domain.type} ${quote(domain.name)} takes ${sharing ? `${sharing} of the ${replicas}` : 'them all'}`,
-    fix: `Add \`topologySpreadConstraints\` on \`${TOPOLOGY_KEY_OF_DOMAIN[domain.type]}\` with \`whenUnsatisfiable: DoNotSchedule\`.`,
+    fix: prefersSpreading
+      ? `Tighten its rule for \`${TOPOLOGY_KEY_OF_DOMAIN[domain.type]}\`: an even spread takes a constraint that selects its own Pods, with \`maxSkew: 1\` and \`whenUnsatisfiable: DoNotSchedule\`.`
+      : `Add \`topologySpreadConstraints\` on \`${TOPOLOGY_KEY_OF_DOMAIN[domain.type]}\` with \`whenUnsatisfiable: DoNotSchedule\`.`,
     chinese: [
       `没有规则强制${workload}的Pod分散到不同${domain.type === 'zone' ? '可用区' : '节点'}，因此失去${quote(domain.name)}就失去了${sharing ? `${sharing}个` : '全部'}副本。`,
-      `用\`topologySpreadConstraints\`按\`${TOPOLOGY_KEY_OF_DOMAIN[domain.type]}\`强制分散，并设置\`DoNotSchedule\`。`,
+      prefersSpreading
+        ? `收紧针对\`${TOPOLOGY_KEY_OF_DOMAIN[domain.type]}\`的现有规则：分布约束要选中它自己的Pod，并设置\`maxSkew: 1\`和\`DoNotSchedule\`。`
+        : `用\`topologySpreadConstraints\`按\`${TOPOLOGY_KEY_OF_DOMAIN[domain.type]}\`强制分散，并设置\`DoNotSchedule\`。`,
     ],
   }),
   'missing-budget': (_, { workload, who }) => ({

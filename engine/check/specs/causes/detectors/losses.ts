@@ -2,16 +2,17 @@
 
 import { controllerOf, isDeleting, type KubeObject, keyOf } from '../../../../api/object.ts'
 import { AUTOSCALERS, findAutoscaler } from '../../../../api/scale-target.ts'
-import type { Deployment, Pod } from '../../../../api/types.generated.ts'
+import type { Deployment, Pod, Toleration } from '../../../../api/types.generated.ts'
+import { UNREACHABLE_TAINT } from '../../../../api/well-known-names.ts'
 import { allPods, storeOf, type World } from '../../../../cluster/world.ts'
 import { reportsReady, shortTitle } from '../../../../conditions/functions/objects.ts'
 import { maxUnavailable } from '../../../../controllers/deployment/deployment.ts'
-import { clusterNodes, zoneOf } from '../../../../diagnosis/lookup/cluster-state.ts'
+import { clusterNodes, eligibleNodes, zoneOf } from '../../../../diagnosis/lookup/cluster-state.ts'
 import { topWorkloadOf, workloadReference } from '../../../../diagnosis/model/pod-owner.ts'
-import { TOPOLOGY_KEY_OF_DOMAIN } from '../../../../diagnosis/outages/causes.ts'
 import { budgetsOf } from '../../../../diagnosis/outages/evictions.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { listObjects } from '../../../../etcd/store.ts'
+import { tolerates } from '../../../../scheduler/tolerations.ts'
 import type { FaultKind } from '../../../../search/faults/catalogue.ts'
 import { unique } from '../../../../std/lists.ts'
 import { getOwn } from '../../../../std/own.ts'
@@ -151,10 +152,10 @@ function nodeLossCause({ past, workload, losses, replicas }: Outage): RunCause |
   const domain = { type: isZone ? 'zone' : 'node', name: isZone ? zones[0]! : nodes[0]!, nodes } as const
   const ofAll = symptomCause(past, before, workload, () => ({ type: 'down-with-domain', domain }))
   const lost = unique(losses.map(({ pod }) => keyOf(pod))).length
-  const mustSpread = first.spec.topologySpreadConstraints?.some(
-    (one) => one.topologyKey === TOPOLOGY_KEY_OF_DOMAIN[domain.type] && one.whenUnsatisfiable === 'DoNotSchedule',
-  )
-  return ofAll || lost < 2 || mustSpread ? ofAll : unspreadCause(before, first, { replicas, domain, sharing: lost })
+  const eligible = eligibleNodes(before, { spec: { ...first.spec, nodeName: '' } })
+  const domains = isZone ? unique(eligible.map(zoneOf)) : eligible
+  const isEven = lost <= Math.ceil(replicas / domains.length)
+  return ofAll || isEven ? ofAll : unspreadCause(before, first, { replicas, domain, sharing: lost })
 }
 
 function evictionCause({ last: { before, pod }, workload, replicas, needed, losses }: Outage): RunCause | undefined {
@@ -350,6 +351,36 @@ function unmanagedCause({ workload, last }: Outage): RunCause | undefined {
 
 const SHORT_TOLERATION_SECONDS = 30
 
+const UNREACHABLE = { key: UNREACHABLE_TAINT, effect: 'NoExecute' } as const
+
+const toleratesUnreachable = (toleration: Toleration): boolean => tolerates(toleration, UNREACHABLE)
+
+/** One without a key must go too, or the scheduler may put the replacement on the same node. */
+const tolerationsToLeave = (workload: KubeObject): readonly Toleration[] => [
+  ...((workload as Deployment).spec.template?.spec?.tolerations ?? []).filter((one) => !toleratesUnreachable(one)),
+  { key: UNREACHABLE_TAINT, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: SHORT_TOLERATION_SECONDS },
+]
+
+function endlessTolerationCause({ workload, last: { before, pod }, past }: Outage): RunCause | undefined {
+  // No toleration makes these replace a Pod on an unreachable node.
+  if (['Pod', 'DaemonSet', 'StatefulSet'].includes(workload.kind) || !isOnLostNode(past.world, pod)) return undefined
+  const toleration = pod.spec.tolerations?.find(toleratesUnreachable)
+  if (!toleration || toleration.tolerationSeconds !== undefined) return undefined
+  const title = kindAndName(workload)
+  const taint = code(UNREACHABLE_TAINT)
+  return causeFrom(
+    'slow-failover',
+    podField(before, pod, 'tolerations'),
+    [
+      `A toleration of ${title} matches the taint ${taint} and has no \`tolerationSeconds\`, so a Pod on a failed node is never evicted or replaced.`,
+      `Tolerate only the taints that the Pods need, each by its \`key\`, and ${taint} only with \`tolerationSeconds\`.`,
+      `${title}的一个容忍度匹配污点${taint}，且没有设置\`tolerationSeconds\`，因此故障节点上的Pod永远不会被驱逐或替换。`,
+      `用\`key\`逐个指定Pod需要容忍的污点；容忍${taint}时要设置\`tolerationSeconds\`。`,
+    ],
+    tolerationsToLeave(workload),
+  )
+}
+
 function slowFailoverCause({ workload, last, past }: Outage): RunCause | undefined {
   if (last.type !== 'node') return undefined
   // The node may have come back just before the deadline.
@@ -362,11 +393,9 @@ function slowFailoverCause({ workload, last, past }: Outage): RunCause | undefin
       'StatefulSet不会替换无响应节点上的Pod，因为它可能仍在运行。',
       '确认节点已关机后，删除对应的Node对象即可释放该Pod。',
     ])
-  const toleration = last.pod.spec.tolerations?.find(({ key }) => key?.endsWith('/unreachable'))
+  const toleration = last.pod.spec.tolerations?.find(toleratesUnreachable)
   if (!toleration?.tolerationSeconds) return undefined
   const time = timeSpan(seconds(toleration.tolerationSeconds))
-  const others =
-    (workload as Deployment).spec.template?.spec?.tolerations?.filter(({ key }) => key !== toleration.key) ?? []
   return causeFrom(
     'slow-failover',
     podField(last.before, last.pod, 'tolerations'),
@@ -376,7 +405,7 @@ function slowFailoverCause({ workload, last, past }: Outage): RunCause | undefin
       `节点不可达时，Kubernetes要等待${zh(time)}才会替换上面的Pod。`,
       '调小`node.kubernetes.io/unreachable`的`tolerationSeconds`可以缩短这段等待，`not-ready`的容忍度在此不起作用。',
     ],
-    [...others, { ...toleration, tolerationSeconds: SHORT_TOLERATION_SECONDS }],
+    tolerationsToLeave(workload),
   )
 }
 
@@ -422,6 +451,9 @@ export function lossCause(past: Past, breach: Breach, hasDeadline: boolean): Run
 }
 
 function withSlowFailover(outage: Outage, cause: RunCause | undefined): RunCause | undefined {
+  const endless = outage.last.type === 'node' && endlessTolerationCause(outage)
+  // The other remedies stay, because even a prompt replacement may miss the deadline.
+  if (endless) return { ...cause, ...endless }
   const slow = slowFailoverCause(outage)
   if (!cause || !slow) return cause
   return outage.needed === 0

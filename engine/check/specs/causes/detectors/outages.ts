@@ -6,6 +6,7 @@ import { HOSTNAME_LABEL } from '../../../../api/well-known-names.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
 import type { Edit } from '../../../../diagnosis/model/edit.ts'
 import type { UnspreadReplicas } from '../../../../diagnosis/outages/causes.ts'
+import { hasSpreadingRule } from '../../../../diagnosis/outages/placement.ts'
 import { outageWordingOf } from '../../../../diagnosis/outages/text/texts.ts'
 import { titleOfReference } from '../../../../diagnosis/outages/titles.ts'
 import { explainAt } from '../../../../diagnosis/outages/traffic/blame.ts'
@@ -75,6 +76,11 @@ export const unspreadCause = (
 ): RunCause =>
   knownCause(
     world,
-    { type: 'unspread-replicas', ...placement, inferredNodes: undefined, prefersSpreading: false },
+    {
+      type: 'unspread-replicas',
+      ...placement,
+      inferredNodes: undefined,
+      prefersSpreading: hasSpreadingRule(pod.spec, placement.domain.type),
+    },
     podField(world, pod, 'topologySpreadConstraints'),
   )!

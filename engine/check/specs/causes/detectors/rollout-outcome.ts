@@ -1,0 +1,45 @@
+/** The first request that a rollout loses may be the start of a lasting outage, whose cause shows only once the old Pods are gone. */
+
+import type { KubeObject } from '../../../../api/object.ts'
+import { replay } from '../../../../cluster/history.ts'
+import type { World } from '../../../../cluster/world.ts'
+import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
+import { type Millis, minutes, seconds } from '../../../../std/time.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
+import { diagnosedCause } from '../words/diagnosed.ts'
+import type { Breach, Past } from '../words/model.ts'
+import { servingPods } from '../words/pods.ts'
+import { paragraph, say } from '../words/sentences.ts'
+import { diagnosedTrafficCause } from './traffic.ts'
+
+const INTERVAL: Millis = seconds(10)
+const MAX_ROLLOUT_TIME: Millis = minutes(5)
+
+/** The end of the run would not do: each command stops at another time, and later steps may break something else. */
+function worldAfterRollout({ start, world }: Past, workload: KubeObject): World {
+  const servingIn = (state: World) => servingPods(state, [workload]).map(({ metadata }) => metadata.uid)
+  const oldPods = servingIn(start)
+  let later = world
+  do later = replay(later, [], later.now + INTERVAL)
+  while (later.now < world.now + MAX_ROLLOUT_TIME && servingIn(later).some((uid) => oldPods.includes(uid)))
+  return later
+}
+
+const LASTS = say('The failure will outlast the rollout.', '滚动更新结束后，故障仍会持续。')
+
+/** A Service that does not fit the new Pods outranks what has cost the first request. A fix may need the remedies of both. */
+export function withRolloutOutcome(past: Past, { type, objects }: Breach, first: RunCause): RunCause {
+  const services = objects.filter(({ kind }) => kind === 'Service')
+  const stop = past.writes.findLast(({ detail }) => detail.type === 'pod-terminated' && detail.reason === 'Rollout')
+  if (type !== 'requests' || !stop || first.object?.kind === 'Service') return first
+  // A measurement of traffic names no Service.
+  const causeIn = (world: World): RunCause | undefined =>
+    services.length > 0 ? diagnosedCause(world, services) : diagnosedTrafficCause({ ...past, world })
+  const lasting = causeIn(worldAfterRollout(past, topWorkloadOf(stop.before, stop.object)))
+  if (lasting?.object?.kind !== 'Service' || causeIn(past.start)?.type === lasting.type) return first
+  return {
+    ...lasting,
+    ...(first.outage && { outage: first.outage }),
+    sentence: paragraph(LASTS, lasting.sentence),
+  }
+}
