@@ -4,6 +4,7 @@ import { changeNotCheckedRule } from '../findings/changes/change-not-checked.ts'
 import { connectionClosedRule } from '../findings/changes/connection-closed.ts'
 import { dataLossRule } from '../findings/changes/data-loss.ts'
 import { leftBehindRule } from '../findings/changes/left-behind.ts'
+import { replicasRemovedRule } from '../findings/changes/replicas-removed.ts'
 import { rolloutStuckRule } from '../findings/changes/rollout-stuck.ts'
 import { secretRegeneratedRule } from '../findings/changes/secret-regenerated.ts'
 import { staleConfigRule } from '../findings/changes/stale-config.ts'
@@ -270,6 +271,7 @@ export const RULE_GROUPS: readonly RuleGroup[] = [
       secretRegeneratedRule,
       staleConfigRule,
       connectionClosedRule,
+      replicasRemovedRule,
       leftBehindRule,
       changeNotCheckedRule,
     ],

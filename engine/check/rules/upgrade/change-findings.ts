@@ -20,6 +20,7 @@ import { failingPathFindings, unwatchedCallAssumptions } from './failing-paths.t
 import { leftBehindFindings } from './left-behind.ts'
 import { type Outages, outagesOf } from './outages.ts'
 import { rejectionsOf } from './rejections.ts'
+import { removedReplicasFindings } from './removed-replicas.ts'
 import { stuckRolloutsOf } from './stuck-rollouts.ts'
 
 /** Whether `finding`, of a lint or a scenario, predicts the finding `shown` of the change. */
@@ -103,6 +104,7 @@ export function mergeUpgradeFindings(
     ...failures,
     ...outages.findings,
     ...failingPaths,
+    ...removedReplicasFindings(change),
     ...others.filter((one) => !unreachable.includes(one)),
     ...leftBehind,
   ]
