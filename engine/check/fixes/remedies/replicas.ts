@@ -54,7 +54,8 @@ export function isResetByStep({ workload: { manifest }, settings }: Target): boo
 
 export function autoscaledReplicas(target: Target): readonly Proposal[] {
   const { manifest } = target.workload
-  if (!autoscalerOf(target) || jsonAtPath(manifest.object, 'spec', 'replicas') === undefined) return []
+  const declared = jsonAtPath(manifest.object, 'spec', 'replicas')
+  if (!autoscalerOf(target) || declared === undefined) return []
   // Removing the field earlier would only move the same reset out of the Check's sight.
   if (isResetByStep(target)) return []
   return [
@@ -65,7 +66,8 @@ export function autoscaledReplicas(target: Target): readonly Proposal[] {
       parameters: {},
       rank: 0,
       caveat:
-        'The first apply without spec.replicas may scale a running workload to 1, until its autoscaler scales it up again.',
+        'The first apply without spec.replicas may scale a running workload to 1, so remove the field with `kubectl apply edit-last-applied` first.',
+      ...(declared !== 1 && { needsDecision: true }),
     },
   ]
 }

@@ -124,7 +124,12 @@ function tryPatches(
   if (edited.length === 0) return { state, fix: fixOf(subject, outcome, patches, seed) }
   const purpose = { type: subject.type, ids: [subject.id], remaining: outcome.remaining }
   const decision = judgeEdits({ files, load }, state, edited, purpose)
-  if ('objection' in decision) return decision.objection
+  if ('objection' in decision) {
+    const { objection, isOnlyToDeploy } = decision
+    return isOnlyToDeploy
+      ? { state, fix: { ...fixOf(subject, outcome, patches, seed), notWritable: objection } }
+      : objection
+  }
   const caveats = [...(outcome.caveats ?? []), ...reachCaveats(decision.otherWorkloads)]
   const fix = fixOf(subject, { ...outcome, caveats }, patches, seed)
   if (outcome.remedies.some(({ needsDecision }) => needsDecision))

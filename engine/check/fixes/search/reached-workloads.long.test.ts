@@ -81,7 +81,7 @@ test.each([
 
 test.each([
   ['without an autoscaler', 3, [], 'would go from 3 replicas to 1'],
-  ['with an autoscaler', 3, [autoscaler({ minReplicas: 2 })], 'none'],
+  ['with an autoscaler', 3, [autoscaler({ minReplicas: 2 })], 'would go from 3 replicas to 1'],
   ['with one replica', 1, [], 'none'],
   ['that is scaled to zero', 0, [], 'would go from 0 replicas to 1'],
 ])('the objection to removing spec.replicas from the base of an overlay %s', (_title, replicas, others, expected) => {

@@ -7,6 +7,7 @@ import type { RemedyName } from '../../model/fix-result.ts'
 import { declinedFor } from '../remedies/declined.ts'
 import { budgetsOf, minReplicasOf } from '../remedies/related-objects.ts'
 import { type Target, titleOfTarget } from '../remedies/remedy.ts'
+import { deploymentHarmOf } from './deployment-harm.ts'
 import type { Subject, WorkloadSource } from './subject.ts'
 
 export interface ReachedWorkload {
@@ -46,13 +47,6 @@ export function reachedWorkloads(
   })
 }
 
-/** Removing `spec.replicas` from a base suits an overlay with an autoscaler, and leaves any other with the default of one replica. */
-function lostReplicasOf({ before, after }: ReachedWorkload): string | undefined {
-  const from = minReplicasOf(before)
-  const to = minReplicasOf(after)
-  return to === 1 && from !== 1 ? `${titleOfTarget(before)} would go from ${from} replicas to 1` : undefined
-}
-
 /** What a Check requires is deliberate, even for a worker or in a stage before production. Skipped remedies are in no patch. */
 function judgedTarget(target: Target, fixed: Pick<Subject, 'type'>): Target {
   const { images = [] } = target.settings
@@ -70,7 +64,7 @@ export function objectionOf(reached: ReachedWorkload, fixed: Pick<Subject, 'type
     const aspectOf = remedy && GUARDED[remedy]
     return !remedy || (aspectOf !== undefined && !jsonEquals(aspectOf(before), aspectOf(after)))
   })
-  const reason = lostReplicasOf(reached) ?? declined?.message
+  const reason = deploymentHarmOf(reached) ?? declined?.message
   return reason && `the patch also changes ${source.name}, where ${reason}`
 }
 

@@ -151,6 +151,14 @@ describe('scenarios', () => {
     expect(text).not.toContain(' replicas:')
   })
 
+  test('the removal of several replicas is shown, but not written', async () => {
+    const app = documents(web({ container: `${GRACEFUL} resources: {requests: {cpu: 100m}}` }), autoscaler(2))
+    const { names, fix, paths } = await inScenarios('re-apply', app)
+    expect(names).toEqual(['autoscaled-replicas'])
+    expect(fix.notWritable).toContain('from 2 replicas to 1')
+    expect(paths).toEqual([])
+  })
+
   test('an autoscaler keeps room to scale', async () => {
     const app = web({ container: `${GRACEFUL} resources: {requests: {cpu: 100m}}` }).replace('  replicas: 2\n', '')
     const { text } = await inScenarios(

@@ -1,12 +1,13 @@
 /**
  * The safety gate, which every edit of `--fix` must pass. The patched files are loaded again. Nothing that they define may have a new
- * problem, and the catalogue must allow the change for every workload that it reaches.
+ * problem, the catalogue must allow the change for every workload that it reaches, and deploying it must take none of them down.
  */
 import { jsonEquals } from '../../../std/json-value.ts'
 import type { FileTree } from '../../model/file-tree.ts'
 import type { FileChange } from '../../model/remedy.ts'
 import { withChangedFiles } from '../patch/draft.ts'
 import { inSequence } from '../patch/edited-files.ts'
+import { deploymentHarmOf } from './deployment-harm.ts'
 import { newProblems, type Problem, problemOfFinding, problemText } from './problems.ts'
 import {
   getsSecondReplica,
@@ -44,7 +45,8 @@ export interface Purpose extends Pick<Subject, 'type'> {
 }
 
 type GateDecision =
-  | { readonly objection: string }
+  /** `isOnlyToDeploy`: the edited files are sound, so their owner may still choose a time to make the change. */
+  | { readonly objection: string; readonly isOnlyToDeploy?: true }
   | { readonly state: GateState; readonly otherWorkloads: readonly ReachedWorkload[] }
 
 export const uneditedState = ({ files, load }: GateInput): GateState => ({
@@ -98,6 +100,8 @@ export function judgeEdits(
     doubled.map((one) => whyNoSecondReplica(one, purpose)).find(Boolean) ??
     newProblemIn(patched, state, purpose)
   if (objection) return { objection }
+  const harm = reached.map(deploymentHarmOf).find(Boolean)
+  if (harm) return { objection: `when the edit is deployed, ${harm}`, isOnlyToDeploy: true }
   const secondReplicas = [...state.secondReplicas, ...doubled.map(reachedTitleOf)]
   return { state: { ...patched, edits, secondReplicas }, otherWorkloads }
 }

@@ -1,0 +1,37 @@
+/** A trial starts from a cluster that already has the edit. This judges the step that it skips: deploying the edit to a running workload. */
+import { type Deployment, minAvailable } from '../../../controllers/deployment/deployment.ts'
+import { jsonAtPath, jsonEquals, jsonMapAt } from '../../../std/json-value.ts'
+import { minReplicasOf } from '../remedies/related-objects.ts'
+import { type Target, titleOfTarget } from '../remedies/remedy.ts'
+import { isRecreated } from '../remedies/single-instance.ts'
+
+const DEFAULT_ROLLING_UPDATE = { maxSurge: '25%', maxUnavailable: '25%' }
+
+const specField = ({ workload }: Target, ...path: readonly string[]) =>
+  jsonAtPath(workload.manifest.object, 'spec', ...path)
+
+/** Whether a rollout stops the last old Pod before a new one is ready. */
+function stopsAllPods(target: Target): boolean {
+  const { kind, object } = target.workload
+  const replicas = minReplicasOf(target)
+  if (kind === 'StatefulSet') return replicas === 1 && specField(target, 'updateStrategy', 'type') !== 'OnDelete'
+  if (kind !== 'Deployment' || replicas === 0) return false
+  const rollingUpdate = { ...DEFAULT_ROLLING_UPDATE, ...jsonMapAt(object, 'spec', 'strategy', 'rollingUpdate') }
+  return isRecreated(target) || minAvailable({ spec: { replicas, strategy: { rollingUpdate } } } as Deployment) === 0
+}
+
+/** A clause, or undefined if the workload keeps serving. */
+export function deploymentHarmOf({
+  before,
+  after,
+}: {
+  readonly before: Target
+  readonly after: Target
+}): string | undefined {
+  const title = titleOfTarget(before)
+  // An apply resets a removed field to its default, even if an autoscaler has a higher minimum.
+  const from = specField(before, 'replicas') ?? 1
+  if (from !== 1 && (specField(after, 'replicas') ?? 1) === 1) return `${title} would go from ${from} replicas to 1`
+  const isRolledOut = !jsonEquals(specField(before, 'template'), specField(after, 'template'))
+  return isRolledOut && stopsAllPods(after) ? `${title} would be down until its Pods are replaced` : undefined
+}
