@@ -68,7 +68,9 @@ export const merge: Subcommand = {
       example: 'report.html,report.sarif',
       help: 'Also write the report to files, such as report.html. The formats are those of --report in the command that the shards ran. Separate the files with commas.',
     },
-    verbose: { help: 'Print everything in full. This applies only to the shards of `kubefold check`.' },
+    verbose: {
+      help: 'Print everything in full. This applies only to the shards of `kubefold check` and `kubefold risks`.',
+    },
   },
   maxPositionals: Number.POSITIVE_INFINITY,
   completion: 'file',

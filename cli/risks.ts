@@ -36,7 +36,7 @@ async function run(args: ParsedArgs): Promise<number> {
   const found = withPool(risksPoolOptions(args, options), (pool) =>
     searchAll({ ...options, executor: pool }, pool.poll),
   )
-  const exit = await printRisks(writeBaseline(found.run), args, args)
+  const exit = await printRisks({ ...found, run: writeBaseline(found.run) }, args, args)
   if (args.isSet('fix')) printParagraph(await fixEach(found.searches, options, args), args)
   if (folder !== undefined) printParagraph(saveEach(found.searches, options, folder), args)
   return exit

@@ -26,7 +26,8 @@ const OWN_FLAGS: Flags = {
     example: 'traces.json',
     help: 'Learn from recorded traces which workload calls which, how often and how fast. The file is OTLP JSON, or JSON from Jaeger or Tempo.',
   },
-  all: { help: 'Show every risk, instead of the worst seven.' },
+  all: { help: 'Show every risk, instead of the worst.' },
+  verbose: { help: 'Describe the worst seven risks in full, and print the patches and the result of each operation.' },
   fix: {
     help: 'Write the fixes that passed a trial to your files. It leaves out a fix that needs your decision, and the fix of a risk that depends on something kubefold does not know.',
   },

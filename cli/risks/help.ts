@@ -24,7 +24,7 @@ export const RISKS_HELP: CommandHelp = {
     'choose what is examined': ['application', 'traces', 'time', 'seed'],
     'act on the risks': ['fix', 'skip-remedy', 'allow-dirty', 'save'],
     'gate a change': ['fail-on', 'base', 'baseline', 'write-baseline'],
-    'choose the form of the report': ['all', 'json', 'report'],
+    'choose the form of the report': ['all', 'verbose', 'json', 'report'],
     ...INPUT_TASKS,
     ...SCALING_TASK,
   },

@@ -24,7 +24,7 @@ import { relativeSource } from '../init/check.ts'
 import type { Options } from './input.ts'
 
 /** A Check names files, and can give a chart only values files and `--set`. */
-const canBeNamed = ({ path, release }: Application): boolean =>
+export const canBeNamed = ({ path, release }: Application): boolean =>
   !isRemotePath(path) && diskFiles.stat(path) !== undefined && !release?.helmOptions.layers?.length
 
 function sourcesOfChecks({ examined, applications }: ExaminedRisks, options: Options): readonly SourceConfig[] {

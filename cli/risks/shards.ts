@@ -102,7 +102,7 @@ export async function mergeRisks(shards: readonly FoundShard[], output: ParsedAr
     }
   const base = baseVerifiedAgainstShard(options.base, first)
   return printRisks(
-    searchAll({ ...options, files, base, deadline: undefined, hasTimeBudget: false, ...recorded }).run,
+    searchAll({ ...options, files, base, deadline: undefined, hasTimeBudget: false, ...recorded }),
     args,
     output,
   )

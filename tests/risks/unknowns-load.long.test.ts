@@ -28,11 +28,22 @@ test('load is conditional until the cost and the rate of requests are given', as
   const stated = (rate: number) => ({
     'kubefold.yaml': `images: [{match: ghcr.io/acme/web, request: {cpu: 10ms}}]\ntraffic: [{name: users, url: 'http://web:8080/', rate: ${rate}/s}]`,
   })
-  expect(await resultsWith({})).toEqual([
-    ['harmed', { clause: 'web usually uses 80% of its CPU limit', untested: 'memory use' }],
-  ])
+  expect(await resultsWith({})).toEqual([['harmed', { clause: 'web usually uses 80% of its CPU limit' }]])
   expect(await resultsWith(stated(80))).toEqual([['harmed', undefined]])
   expect(await resultsWith(stated(30))).toEqual([['survived', undefined]])
+})
+
+test.each([
+  ['not-tested', '{}'],
+  [
+    'survived',
+    "{images: [{match: ghcr.io/acme/web, request: {cpu: 1ms}}], traffic: [{name: users, url: 'http://web:8080/', rate: 5/s}]}",
+  ],
+])('load that does no harm is %s with the Config %s, and holds up no gate', async (verdict, config) => {
+  const files = { ...filesOf(...web({ requests: { cpu: '10m' } })), 'kubefold.yaml': config }
+  const { report } = await risksIn(files, { families: [growingLoad] })
+  expect(report.table[0]!.cells.load.verdict).toBe(verdict)
+  expect(report.untested).toEqual([])
 })
 
 test('an autoscaler cannot act without a CPU request', async () => {

@@ -15,11 +15,10 @@ const PATCH: RiskPatch = {
 }
 const withPatches = (length: number) => ({ ...SHOP, patches: Array.from({ length }, () => PATCH) })
 
-test('the text shows three patches, and counts the others', () => {
-  expect(risksText(withPatches(3))).not.toContain('more workload')
-  const text = risksText(withPatches(4))
-  expect(text.match(/^Patch for web .*\n {2}spec\.replicas: 2$/gm)).toHaveLength(3)
-  expect(text).toContain('the patch for 1 more workload.')
+test('only the verbose text shows the patches', () => {
+  expect(risksText(withPatches(4))).not.toContain('Patch for')
+  const text = risksText(withPatches(4), { verbose: true })
+  expect(text.match(/^Patch for web .*\n {2}spec\.replicas: 2$/gm)).toHaveLength(4)
 })
 
 test('the other formats have the diff, as text', () => {

@@ -46,8 +46,6 @@ export interface RiskCondition {
   }
   /** What in the manifests makes it likely, as a clause: `both probes use this path`. */
   readonly evidence?: string
-  /** What the experiment says nothing about, even if the condition holds: `memory use`. */
-  readonly untested?: string
 }
 
 export interface RiskFix {
@@ -153,6 +151,8 @@ export interface TableCell {
   readonly reason: string
   /** What `survived` takes on trust, as a clause. `reason` has it too. */
   readonly assumption?: string
+  /** With `not-tested`: the operation was tried in full and did no harm, but could not have shown all of it. */
+  readonly wasUnharmed?: true
   /** The index of the experiment that shows it. */
   readonly experiment?: number
   readonly harm?: Harm
@@ -187,7 +187,7 @@ export interface RiskReport {
   /** The names that `--application` takes: of those that were deployed together, and of the others that have a workload. */
   readonly applications?: { readonly examined: readonly string[]; readonly others: readonly string[] }
   readonly model: ApplicationModel
-  /** Those that are shown, in the order of their entries, and then the others by weight. */
+  /** Those that are shown, in the order of their entries, and then the others by rank. */
   readonly risks: readonly Risk[]
   /** How many of the first `risks` are shown. Of the others, only those without a condition have their fixes tried. */
   readonly shownRisks: number

@@ -21,3 +21,10 @@ export interface RiskRun {
 export const changesNothing = ({ base, reports }: RiskRun): boolean =>
   base !== undefined &&
   reports.every(({ applications, findings }) => !applications?.examined.length && findings.length === 0)
+
+/** Whether the whole input is one application, on which experiments ran. */
+export const hasOneTestedApplication = ({ reports }: RiskRun): boolean =>
+  reports.every(
+    ({ applications, experiments }) =>
+      applications?.examined.length === 1 && applications.others.length === 0 && experiments.length > 0,
+  )

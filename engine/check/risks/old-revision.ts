@@ -7,7 +7,7 @@ import type { ExperimentResult, TableRow } from '../model/risk-report.ts'
 import { counterpartsOf } from './gate/counterparts.ts'
 import { dependsOnPlacement, isOldHarm, type SeenHarm } from './gate/old-harm.ts'
 import { haveSameLayout, modelOutline } from './gate/same-layout.ts'
-import type { VerdictInBase } from './gate/untested.ts'
+import { type VerdictInBase, verdictForGate } from './gate/untested.ts'
 import type { SuspectSummary, Symptom } from './run/outcome.ts'
 import { type Planned, performAll, planWithinLimits, type RiskSearch } from './search-risks.ts'
 import { tabulate } from './table.ts'
@@ -79,7 +79,8 @@ export function oldRevisionOf(before: RiskSearch, after: RiskSearch, newModel: A
       const isAbout = (one: { readonly workload: string }): boolean => newTitleOf(one.workload) === workload
       if (hasSameLayout && dependsOnPlacement(operation)) return undefined
       if (planned.plan.notApplicable.some((one) => isAbout(one) && one.operation === operation)) return undefined
-      return simulated().table.find(isAbout)?.cells[operation].verdict
+      const row = simulated().table.find(isAbout)
+      return row && verdictForGate(row.cells[operation])
     },
     isIncomplete: () => results?.isComplete === false,
   }

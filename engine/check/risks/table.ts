@@ -19,7 +19,7 @@ function candidatesOf({ targets, performed }: TableEntry): readonly Candidate[] 
 }
 
 /** One open question is enough to keep a workload from having survived. */
-const PRECEDENCE: readonly Candidate['verdict'][] = ['harmed', 'not-tested', 'survived', 'missed']
+const PRECEDENCE: readonly Candidate['verdict'][] = ['harmed', 'not-tested', 'survived', 'unharmed', 'missed']
 
 const byPrecedence = (one: Candidate, other: Candidate): number =>
   one.harm && other.harm
@@ -45,7 +45,9 @@ function tableOf(
     const { workload: _workload, operation: _operation, verdict, ...details } = first
     const untried = reasons.get(key)
     const { assumption: _assumption, ...measured } = details
-    if (verdict === 'survived' && untried) return { verdict: 'not-tested', ...measured, reason: untried }
+    if ((verdict === 'survived' || verdict === 'unharmed') && untried)
+      return { verdict: 'not-tested', ...measured, reason: untried }
+    if (verdict === 'unharmed') return { verdict: 'not-tested', ...measured, wasUnharmed: true }
     return { verdict: verdict === 'missed' ? 'not-tested' : verdict, ...details }
   }
   return workloads.map(({ workload, name }) => {

@@ -214,7 +214,8 @@ const INIT_FLAGS: Flags = {
 }
 
 const RISKS_FLAGS: Flags = {
-  all: { kind: 'bool', help: 'Show every risk, instead of the worst seven.' },
+  all: { kind: 'bool', help: 'Show every risk, instead of the worst.' },
+  verbose: { kind: 'bool', help: 'Also print the patches, and what was tested.' },
   application: { kind: 'string', help: 'The application to examine, if there are several.' },
   seed: FLAGS.seed!,
 }
@@ -222,7 +223,7 @@ const RISKS_FLAGS: Flags = {
 const USAGE = `usage: kubefold check FILE… [--each FILE-OR-FOLDER] [--find-fixes] [--runs N] [--seed N]
        kubefold check FILE… --mutate [--verbose] [--runs N] [--seed N]
        kubefold init --check --stdout [FILE-OR-FOLDER]
-       kubefold risks FILE-OR-FOLDER… [--all] [--application NAME] [--seed N]
+       kubefold risks FILE-OR-FOLDER… [--all] [--verbose] [--application NAME] [--seed N]
 `
 
 const USAGE_RESULT: CommandResult = { err: USAGE, code: EXIT.usage }
@@ -296,11 +297,12 @@ function runRisksVerb(files: FileTree, args: readonly string[]): CommandResult {
   const parsed = requireFlags(RISKS_FLAGS, args)
   if (parsed.args.length === 0) return USAGE_RESULT
   const { args: paths, values } = parsed
-  return printRisks(files, {
+  const options = {
     ...runOptionsOf({ paths, seed: values.number('seed') }),
     showsAll: values.on('all'),
     applicationName: values.text('application') || undefined,
-  })
+  }
+  return printRisks(files, options, values.on('verbose'))
 }
 
 export function runKubefold(host: Invocation, watcher?: CheckWatcher): CommandResult {

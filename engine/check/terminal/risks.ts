@@ -1,25 +1,24 @@
 /** Implements `kubefold risks` in the terminal of the course. It writes no file. */
 import type { CommandResult } from '../../shell/command.ts'
-import { pathArgument, shellWord } from '../../std/shell-word.ts'
+import { pathArgument } from '../../std/shell-word.ts'
 import type { FileTree } from '../model/file-tree.ts'
-import { runText } from '../report/risks/run-text.ts'
+import { hasOneTestedApplication } from '../model/risk-run.ts'
+import { firstCheckStep, runText } from '../report/risks/run-text.ts'
 import { runStatements } from '../report/risks/run-wording.ts'
 import { verdictOfRisks } from '../report/risks/verdict.ts'
 import { findAllRisks, type RiskOptions } from '../risks/find-risks.ts'
 
 const NO_CONFIG = 'Only the kubefold that you install on your computer reads the answers in kubefold.yaml.\n'
 
-export function printRisks(files: FileTree, options: RiskOptions): CommandResult {
-  const { paths, applicationName } = options
+export function printRisks(files: FileTree, options: RiskOptions, verbose: boolean): CommandResult {
+  const { paths, showsAll } = options
   const { run } = findAllRisks(files, options)
   const verdict = verdictOfRisks(run)
-  const choice = applicationName === undefined ? [] : ['--application', shellWord(applicationName)]
-  const command = ['kubefold risks', ...paths.map(pathArgument), ...choice].join(' ')
+  const nextStep =
+    paths.length === 1 && hasOneTestedApplication(run) ? firstCheckStep(pathArgument(paths[0]!)) : undefined
+  const text = runText(run, runStatements(run, verdict), { verbose, showsAll, nextStep })
   const asks = run.reports
-    .flatMap(({ risks, shownRisks }) => risks.slice(0, shownRisks))
-    .some(({ condition }) => condition?.question)
-  return {
-    out: runText(run, runStatements(run, verdict), { command, flags: ['--all'] }) + (asks ? NO_CONFIG : ''),
-    code: verdict.exit,
-  }
+    .flatMap(({ risks }) => risks)
+    .some(({ condition }) => condition?.question && text.includes(condition.question.text))
+  return { out: text + (asks ? NO_CONFIG : ''), code: verdict.exit }
 }

@@ -16,7 +16,13 @@ const SENTENCES: Patterns = {
   'Suggestion (not tried): {.}': '建议（未试验）：{}',
   'Patch for {} (tried as a whole):': '{}的补丁（已整体试验）：',
   '# A new object': '# 新的对象',
-  'Show {n} more risk(s):{}': '显示其余{}项风险：{}',
+  'Tried {n} operations and faults on {n} workload(s). Found {*}.': '对{2}个工作负载尝试了{1}种操作和故障，发现{3}。',
+  'There is no verdict on {,} or {*}.': '以下情况没有结论：{}、{}。',
+  'There is no verdict on {*}.': '以下情况没有结论：{}。',
+  'Add --all for every risk, or --verbose for the details and for what was tested.':
+    '加上 --all 可查看所有风险，加上 --verbose 可查看详情和测试范围。',
+  'Add --verbose for the details and for what was tested.': '加上 --verbose 可查看详情和测试范围。',
+  'Next, begin a Check of your own: {}': '下一步，开始编写自己的 Check：{}',
   Rollout: '滚动更新',
   'Bad release': '有问题的发布',
   Scaling: '扩缩容',
@@ -54,6 +60,10 @@ const PHRASES: Patterns = {
   'a release with a wrong image is rolled back after a minute': '发布一个镜像有误的版本，并在一分钟后回滚',
   'the Recreate strategy stops all Pods before it starts new ones': 'Recreate 策略会先终止所有旧 Pod，再启动新 Pod',
   'It cannot simply get a second replica: its {} is ReadWriteOnce.': '不能简单地增加副本：它的{}是 ReadWriteOnce。',
+  'the loss of a zone': '可用区故障',
+  'a stall': '卡死',
+  'growing load': '负载增长',
+  scaling: '扩缩容',
   'a moment': '片刻',
   'the Pod of {} is replaced': '{}的 Pod 被替换',
   'a release that never listens is rolled back after a minute': '发布一个始终不监听端口的版本，并在一分钟后回滚',
@@ -113,8 +123,8 @@ const PHRASES: Patterns = {
   '{*} (it has one replica, and may not be able to run two)': '{}（它只有一个副本，而且未必能运行两个）',
   '{*} (neither the manifests nor kubefold.yaml mention zones)': '{}（清单和 kubefold.yaml 都没有提到可用区）',
   '{*} (it is not known whether the program can deadlock)': '{}（不知道程序是否可能死锁）',
-  '{*} (assuming that {} usually uses {} of CPU; memory use was not tested)':
-    '{}（假定{}通常使用{}的 CPU，没有测试内存用量）',
+  '{*} (its real load is unknown; give traffic and request.cpu in kubefold.yaml)':
+    '{}（真实负载未知，请在 kubefold.yaml 中给出 traffic 和 request.cpu）',
   '{*} (requests cost nothing in the model of its program)': '{}（在它的程序模型中，请求没有开销）',
   '{*} (a Pod loses its data, and it is not known whether the program can get it back)':
     '{}（Pod 会丢失数据，不知道程序能否找回）',

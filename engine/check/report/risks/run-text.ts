@@ -1,21 +1,38 @@
 /** A whole run of `kubefold risks` for a terminal: the report of each application, and then what concerns all of them. */
 import { printable, withoutWorkflowCommand } from '../../../std/printable.ts'
-import { shellWord } from '../../../std/shell-word.ts'
 import { changesNothing, type RiskRun } from '../../model/risk-run.ts'
-import { nameOfReport, type Statement } from './run-wording.ts'
+import type { Statement } from './run-wording.ts'
 import { type RiskTextOptions, risksText } from './text.ts'
 
-export function runText(
-  run: RiskRun,
-  statements: readonly Statement[],
-  options: RiskTextOptions & { readonly command: string },
-): string {
-  const texts = (changesNothing(run) ? [] : run.reports).map((report) => {
-    const isOneOfSeveral = run.reports.length > 1 && report.applications?.examined.length === 1
-    const choice = isOneOfSeveral ? ` --application ${shellWord(nameOfReport(report))}` : ''
-    return risksText(report, { ...options, command: options.command + choice })
-  })
-  const lines = statements.flatMap(({ text, items = [] }) => [text, ...items.map((item) => `  ${item}`)])
-  const ending = lines.map((line) => `${withoutWorkflowCommand(printable(line))}\n`).join('')
+interface RunTextOptions extends Omit<RiskTextOptions, 'rows'> {
+  readonly showsAll?: boolean | undefined
+  /** A line that says how to get to a Check. */
+  readonly nextStep?: string | undefined
+}
+
+/** A screen has 30 rows. The others are for the ending, whose command may take two. */
+const REPORT_ROWS = 26
+
+export const firstCheckStep = (path: string): string =>
+  `Next, begin a Check of your own: kubefold init --check --stdout ${path}`
+
+function moreText({ reports }: RiskRun, { showsAll, verbose }: RunTextOptions): string {
+  if (verbose || reports.every(({ table }) => table.length === 0)) return ''
+  const all = !showsAll && reports.some(({ risks }) => risks.length > 0) ? '--all for every risk, or ' : ''
+  return `Add ${all}--verbose for the details and for what was tested.`
+}
+
+export function runText(run: RiskRun, statements: readonly Statement[], options: RunTextOptions): string {
+  const { showsAll, verbose, nextStep = '' } = options
+  const reports = changesNothing(run) ? [] : run.reports
+  const rows = showsAll ? Infinity : REPORT_ROWS / reports.length
+  const texts = reports.map((report) => risksText(report, { ...options, rows }))
+  const lines = statements
+    .filter(({ isDetail }) => verbose || !isDetail)
+    .flatMap(({ text, items = [] }) => [text, ...items.map((item) => `  ${item}`)])
+  const ending = [moreText(run, options), nextStep, ...lines]
+    .filter(Boolean)
+    .map((line) => `${withoutWorkflowCommand(printable(line))}\n`)
+    .join('')
   return [...texts, ending].filter(Boolean).join(texts.length > 1 ? `\n${'-'.repeat(40)}\n\n` : '\n')
 }

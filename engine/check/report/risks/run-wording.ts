@@ -11,6 +11,7 @@ import { changesNothing, type RiskRun } from '../../model/risk-run.ts'
 import { IGNORE_PREFIX } from '../../rules/ignore-annotations.ts'
 import { onOneLine, shortList } from '../results/phrases.ts'
 import { riskNumberOf } from './entries.ts'
+import { untestedRows } from './table-wording.ts'
 import { failingInstancesOf, parseThreshold, type RiskVerdict, type Threshold } from './verdict.ts'
 import { instanceSentence, lineText, ruleText } from './wording.ts'
 
@@ -18,6 +19,8 @@ import { instanceSentence, lineText, ruleText } from './wording.ts'
 export interface Statement {
   readonly text: string
   readonly items?: readonly string[]
+  /** A terminal shows it only with `--verbose`. */
+  readonly isDetail?: boolean
 }
 
 const LIST_WIDTH = 80
@@ -86,7 +89,7 @@ function acceptanceStatements(
       ? [{ text: `Not counted: the risks that the base has too (${shortList(old, 2 * LIST_WIDTH)}).` }]
       : []),
     ...listing('These exceptions accept nothing. Correct or remove them:', unusedExceptions.map(findingLine)),
-    ...(annotation ? [{ text: `To accept a risk, add an annotation such as ${annotation}.` }] : []),
+    ...(annotation ? [{ text: `To accept a risk, add an annotation such as ${annotation}.`, isDetail: !failing }] : []),
   ]
 }
 
@@ -134,11 +137,6 @@ function inconclusiveStatements({ reports, unreached }: RiskRun, flag: string): 
     : [{ text: `${because} nothing could be tried. Name the files that hold your workloads.` }]
 }
 
-const untestedWorkloadsOf = ({ table }: RiskReport): readonly string[] =>
-  table
-    .filter(({ cells }) => Object.values(cells).every(({ verdict }) => verdict === 'not-tested'))
-    .map(({ workload }) => workload)
-
 function verdictStatements(run: RiskRun, { exit, failingRisks }: RiskVerdict, failOn: string): readonly Statement[] {
   const flag = `--fail-on ${failOn}`
   if (exit === 4) return inconclusiveStatements(run, flag)
@@ -154,7 +152,7 @@ function verdictStatements(run: RiskRun, { exit, failingRisks }: RiskVerdict, fa
       ),
       ...listing(
         'The pass does not cover these workloads, which were not tested:',
-        unique(run.reports.flatMap(untestedWorkloadsOf)),
+        unique(run.reports.flatMap(({ table }) => untestedRows(table)).map(({ workload }) => workload)),
       ),
       { text: `Passed: no ${run.base ? 'new ' : other}risk without a condition reaches ${flag}.` },
     ]

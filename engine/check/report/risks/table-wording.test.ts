@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { OPERATION_NAMES } from '../../model/risk-operations.ts'
 import { rowOf } from './fixtures.ts'
-import { briefTableOf, cellText, measuredRows, tableNotes, tableSummary } from './table-wording.ts'
+import { briefTableOf, cellText, measuredRows, tableNotes, tableSummary, untestedText } from './table-wording.ts'
 
 const HARMED = { verdict: 'harmed', reason: 'it is down' }
 const SURVIVED = { verdict: 'survived', reason: 'it stayed up' }
@@ -57,11 +57,10 @@ test('a workload that survived only under an assumption is shown with it', () =>
   expect(table.map(({ cells }) => cellText(cells.rollout, tableNotes(table)))).toEqual(['survived (1)', 'survived'])
 })
 
-test('an assumption is followed by what its experiment did not test', () => {
-  const cells = Object.fromEntries(OPERATION_NAMES.map((name) => [name, { ...SURVIVED, experiment: 0 }]))
-  const table = briefTableOf({
-    table: [{ name: 'web', cells }],
-    experiments: [{ verdict: 'survived', condition: { clause: 'it is idle', untested: 'memory use' } }],
-  })
-  expect(tableNotes(table)).toEqual(['assuming that it is idle; memory use was not tested'])
+test('the operations and the workloads without any result are named', () => {
+  const cells = Object.fromEntries(OPERATION_NAMES.map((name) => [name, SURVIVED]))
+  expect(untestedText([rowOf('web', cells)])).toBe('')
+  expect(untestedText([rowOf('web', { ...cells, load: untested('x') }), rowOf('db', {})])).toBe(
+    'There is no verdict on growing load or anything that happens to db.',
+  )
 })

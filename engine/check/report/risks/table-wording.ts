@@ -2,8 +2,9 @@
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
 import { counted } from '../../../std/plural.ts'
+import { joinWords } from '../../../std/sentences.ts'
 import { OPERATION_NAMES, OPERATIONS, type OperationName } from '../../model/risk-operations.ts'
-import type { RiskCondition, RiskReport, TableCell, TableRow } from '../../model/risk-report.ts'
+import type { RiskReport, TableCell, TableRow } from '../../model/risk-report.ts'
 import { shortList } from '../results/phrases.ts'
 
 type Rows = readonly TableRow[]
@@ -15,15 +16,13 @@ export const TABLE_HEADINGS = ['Workload', ...OPERATION_NAMES.map((operation) =>
 export const SURVIVED_MEANING =
   '"Survived" allows for what a fault does by definition, such as failing the requests to a Pod that has just crashed.'
 
-const assumptionOf = ({ clause, untested }: RiskCondition): string =>
-  untested ? `${clause}; ${untested} was not tested` : clause
-
 /** A cell whose harm depends on a condition gives only that condition, which many cells have in common. Its risk describes the harm. */
 export function briefTableOf({ table, experiments }: Pick<RiskReport, 'table' | 'experiments'>): Rows {
   const brief = (cell: TableCell): TableCell => {
     const tried = cell.experiment === undefined ? undefined : experiments[cell.experiment]
-    if (cell.verdict === 'survived' && tried?.condition) return { ...cell, assumption: assumptionOf(tried.condition) }
-    if (cell.verdict !== 'not-tested' || tried?.verdict !== 'harmed' || !tried.condition) return cell
+    if (cell.verdict === 'survived' && tried?.condition) return { ...cell, assumption: tried.condition.clause }
+    if (cell.verdict !== 'not-tested' || cell.wasUnharmed || tried?.verdict !== 'harmed' || !tried.condition)
+      return cell
     return { ...cell, reason: `it is not known whether ${tried.condition.clause}` }
   }
   return table.map((row) => {
@@ -72,6 +71,20 @@ export const tableSummary = (table: Rows): readonly { readonly heading: string; 
   table.length === 0
     ? []
     : OPERATION_NAMES.map((name) => ({ heading: OPERATIONS[name].heading, text: columnSummary(table, name) }))
+
+export const untestedRows = (table: Rows): Rows =>
+  table.filter(({ cells }) => Object.values(cells).every(({ verdict }) => verdict === 'not-tested'))
+
+/** Names the operations and the workloads that have no result at all. Empty if there are none. */
+export function untestedText(table: Rows): string {
+  const names = untestedRows(table).map(({ name }) => name)
+  const operations = OPERATION_NAMES.filter((name) => table.every(({ cells }) => cells[name].verdict === 'not-tested'))
+  const subjects = [
+    ...(names.length < table.length ? operations.map((name) => OPERATIONS[name].phrase) : []),
+    ...(names.length > 0 ? [`anything that happens to ${shortList(names, NAMES_WIDTH)}`] : []),
+  ]
+  return subjects.length > 0 ? `There is no verdict on ${joinWords(subjects, 'or')}.` : ''
+}
 
 export const NOTES_LABEL = 'Why a cell was not tested, or what its result assumes:'
 

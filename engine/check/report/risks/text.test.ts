@@ -1,19 +1,28 @@
 import { expect, test } from 'vitest'
-import { modelOf, SHOP, withSuffix } from './fixtures.ts'
+import { modelOf, riskRunOf, SHOP, withSuffix } from './fixtures.ts'
 import { modelLines } from './model-wording.ts'
+import { runText } from './run-text.ts'
 import { risksText } from './text.ts'
 import { experimentTitle, headlineOf, riskSentence } from './wording.ts'
 
-test('the text has the model, the risks that are shown, the limits and the next commands', async () => {
-  await expect(risksText(SHOP)).toMatchFileSnapshot('testdata/shop.txt')
+test('the verbose text has the model, the risks that are shown, the table and the limits', async () => {
+  await expect(risksText(SHOP, { verbose: true })).toMatchFileSnapshot('testdata/shop.txt')
 })
 
-test('a command is suggested only where it applies', () => {
-  expect(risksText({ ...SHOP, risks: [], shownRisks: 0 })).not.toContain('kubefold risks')
-  // The first has no fix, and the fix of the second depends on an answer.
-  expect(risksText({ ...SHOP, risks: SHOP.risks.slice(0, 2), shownRisks: 2 })).not.toMatch(/--fix|--all/)
-  const text = risksText(SHOP, { flags: ['--fix'], command: 'kubefold risks . -f a.yaml' })
-  expect(text).toMatch(/\nNot shown: 1 more risk\.\nFix a part of 3: kubefold risks \. -f a\.yaml --fix\n$/)
+const MEASURED_FIRST = { ...SHOP, risks: [0, 2, 3, 1].map((index) => SHOP.risks[index]), shownRisks: 4 }
+
+test('a run fits a screen, and a condition gives way to measured harm', async () => {
+  const options = { width: 100, nextStep: 'Next, do this.' }
+  const text = runText(riskRunOf(MEASURED_FIRST), [], options)
+  expect(text.trimEnd().split('\n').length).toBeLessThanOrEqual(30)
+  await expect(text).toMatchFileSnapshot('testdata/shop-brief.txt')
+  for (const flag of ['showsAll', 'verbose'])
+    expect(runText(riskRunOf(MEASURED_FIRST), [], { ...options, [flag]: true })).toContain('3. If /healthz')
+})
+
+test('without room, each entry of measured harm keeps its sentence and its line', () => {
+  const text = risksText({ ...MEASURED_FIRST, shownRisks: 2 }, { rows: 1 })
+  expect(text).toMatch(/^2\. All requests .*\n {3}deploy\/cart\.yaml:7 .*\n\n/m)
 })
 
 test('without a result, the text does not say that there is no risk', () => {
@@ -50,13 +59,13 @@ test('the calls of a large application are cut short', () => {
   expect(modelLines(modelOf(...chain))[0]).toMatch(/^.{100,400}; …$/)
 })
 
-test('sentences wrap, but YAML and commands do not', () => {
+test('sentences wrap, but YAML does not', () => {
   const long = risksText(SHOP, { width: 50 }).match(/^.{51,}$/gm)!
-  expect(long.filter((line) => !/\{match|kubefold risks/.test(line))).toEqual([])
+  expect(long.filter((line) => !/\{match/.test(line))).toEqual([])
 })
 
 test.each([undefined, 30])('text from the input cannot act on a terminal or a CI runner (width %s)', (width) => {
-  const text = risksText(withSuffix(SHOP, '\x1b[2J\r\n::error::x ##[group]\u202e'), { width })
+  const text = risksText(withSuffix(SHOP, '\x1b[2J\r\n::error::x ##[group]\u202e'), { width, verbose: true })
   expect(text.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\u202e]|##\[/u)
   expect(text).not.toMatch(/^\s*::/m)
 })

@@ -1,23 +1,21 @@
 /** The report of risks for a terminal: that of the command, and that of the course. */
 
-import { counted } from '../../../std/plural.ts'
+import { unique } from '../../../std/lists.ts'
 import { printable, printableLines, withoutWorkflowCommand } from '../../../std/printable.ts'
-import { joinWords } from '../../../std/sentences.ts'
-import { pathArgument } from '../../../std/shell-word.ts'
 import { wrapText } from '../../../std/wrap-text.ts'
 import { MAX_QUESTIONS, type Risk, type RiskCondition, type RiskReport } from '../../model/risk-report.ts'
 import { applicationText } from './application-wording.ts'
 import { caveatLines, notReadyLines } from './caveats.ts'
 import { otherRisksText, sharedEntrySentence, shownEntriesOf } from './entries.ts'
 import { modelLines } from './model-wording.ts'
-import { morePatchesText, patchTitle } from './patch-wording.ts'
-import { briefTableOf, SURVIVED_MEANING, tableSummary } from './table-wording.ts'
+import { patchTitle } from './patch-wording.ts'
+import { briefTableOf, SURVIVED_MEANING, tableSummary, untestedText } from './table-wording.ts'
 import {
   adviceOf,
   answersOf,
+  briefAdviceOf,
   effortText,
   headlineOf,
-  isFixWritable,
   lineText,
   MODEL_ANSWER_LABEL,
   otherInstancesText,
@@ -28,15 +26,13 @@ import {
   worstText,
 } from './wording.ts'
 
-const NEXT_FLAGS = ['--fix', '--all', '--save', '--report'] as const
-
 type Style = 'bold' | 'dim' | 'warning'
 
 export interface RiskTextOptions {
-  /** What repeats the run. By default, it is `kubefold risks PATH`. */
-  readonly command?: string | undefined
-  /** The flags that the text may suggest. By default, all of them. */
-  readonly flags?: readonly (typeof NEXT_FLAGS)[number][] | undefined
+  /** Describes each risk that is shown in full, and adds the patches and the table. */
+  readonly verbose?: boolean | undefined
+  /** The rows of `SCREEN_COLUMNS` that it should fit. Each entry of measured harm appears even if it does not. */
+  readonly rows?: number | undefined
   /** The number of columns at which sentences wrap. By default, they do not. */
   readonly width?: number | undefined
   readonly paint?: ((style: Style, text: string) => string) | undefined
@@ -51,8 +47,8 @@ interface Line {
   readonly isCode?: true
 }
 
+const SCREEN_COLUMNS = 100
 const MAX_NOTES = 2
-const MAX_PATCHES = 3
 const OTHERS_WIDTH = 60
 
 const answerLines = (indent: string, text: string, yaml: string): readonly Line[] => [
@@ -67,28 +63,39 @@ const conditionLines = (condition: RiskCondition, indent: string): readonly Line
   ...answersOf(condition).flatMap(({ label, yaml }) => answerLines(indent, label, yaml)),
 ]
 
-function riskLines(risk: Risk, marker: string, style?: Style): readonly Line[] {
-  const { condition, instances } = risk
-  const label = ' '.repeat(marker.length)
-  const advice = adviceOf(risk)
-  const place = [lineText(instances[0]!.place), ruleText(risk), otherInstancesText(risk, OTHERS_WIDTH)]
-    .filter(Boolean)
-    .join('  ')
-  return [
-    { label: marker, text: riskSentence(risk), ...(style && { style }) },
-    { label, text: worstText(instances[0]!) },
-    { label, text: place, style: 'dim' },
-    { label, text: advice ? `${advice.label} ${advice.text}` : '' },
-    ...(condition ? conditionLines(condition, label) : []),
-  ]
+function placeLine(risk: Risk, label: string, namesOthers: boolean): Line {
+  const others = namesOthers && otherInstancesText(risk, OTHERS_WIDTH)
+  const text = [lineText(risk.instances[0]!.place), ruleText(risk), others].filter(Boolean).join('  ')
+  return { label, text, style: 'dim' }
 }
 
-function entryLines(entry: readonly Risk[], index: number): readonly Line[] {
+/** @param detailed The risks for which there is room. Another has only its sentence and its place, or is named by its shared entry. */
+function entryLines(
+  entry: readonly Risk[],
+  index: number,
+  detailed: readonly Risk[],
+  verbose: boolean,
+): readonly Line[] {
+  const isShared = entry.length > 1
   const number = `${index + 1}. `
-  if (entry.length === 1) return riskLines(entry[0]!, number, 'bold')
+  const marker = isShared ? `${' '.repeat(number.length)}- ` : number
+  const label = ' '.repeat(marker.length)
+  const riskLines = (risk: Risk): readonly Line[] => {
+    const sentence: Line = { label: marker, text: riskSentence(risk), ...(!isShared && { style: 'bold' }) }
+    const place = placeLine(risk, label, verbose || !isShared)
+    if (!detailed.includes(risk)) return isShared ? [] : [sentence, place]
+    const advice = verbose ? adviceOf(risk) : briefAdviceOf(risk)
+    return [
+      sentence,
+      { label, text: worstText(risk.instances[0]!) },
+      place,
+      { label, text: advice ? `${advice.label} ${advice.text}` : '' },
+      ...(risk.condition ? conditionLines(risk.condition, label) : []),
+    ]
+  }
   return [
-    { label: number, text: sharedEntrySentence(entry), style: 'bold' },
-    ...entry.flatMap((risk) => riskLines(risk, `${' '.repeat(number.length)}- `)),
+    { label: number, text: isShared ? sharedEntrySentence(entry) : '', style: 'bold' },
+    ...entry.flatMap(riskLines),
   ]
 }
 
@@ -102,15 +109,11 @@ function modelQuestionLines(report: RiskReport): readonly Line[] {
   )
 }
 
-const patchLines = ({ patches }: RiskReport): readonly Line[] => [
-  ...patches
-    .slice(0, MAX_PATCHES)
-    .flatMap((patch): readonly Line[] => [
-      { text: patchTitle(patch) },
-      ...patch.compact.map((text): Line => ({ label: '  ', text, style: 'dim', isCode: true })),
-    ]),
-  { text: morePatchesText(patches, MAX_PATCHES) },
-]
+const patchLines = ({ patches }: RiskReport): readonly Line[] =>
+  patches.flatMap((patch): readonly Line[] => [
+    { text: patchTitle(patch) },
+    ...patch.compact.map((text): Line => ({ label: '  ', text, style: 'dim', isCode: true })),
+  ])
 
 function tableLines(report: RiskReport): readonly Line[] {
   const summary = tableSummary(briefTableOf(report))
@@ -119,31 +122,6 @@ function tableLines(report: RiskReport): readonly Line[] {
   return [
     ...summary.map(({ heading, text }) => ({ label: heading.padEnd(width + 2), text })),
     { text: SURVIVED_MEANING, style: 'dim' },
-  ]
-}
-
-function nextLines(report: RiskReport, options: RiskTextOptions): readonly Line[] {
-  const { command = `kubefold risks ${pathArgument(report.path)}`, flags = NEXT_FLAGS } = options
-  const shown = shownRisksOf(report)
-  const fixable = shownEntriesOf(report).flatMap((entry, index) => {
-    const areWritten = entry.flatMap(({ condition, instances }) =>
-      instances.map((one) => !condition && isFixWritable(one)),
-    )
-    return areWritten.includes(true) ? `${areWritten.includes(false) ? 'a part of ' : ''}${index + 1}` : []
-  })
-  const hidden = report.risks.length - shown.length
-  const hasChecks = shown.some(({ instances }) => instances.some(({ check }) => check))
-  const steps = {
-    '--fix': fixable.length > 0 && [`Fix ${joinWords(fixable, 'and')}:`, '--fix'],
-    '--all': hidden > 0 && [`Show ${counted(hidden, 'more risk')}:`, '--all'],
-    '--save': hasChecks && ['Keep them as Checks:', '--save checks'],
-    '--report': shown.length > 0 && ['Watch them happen:', '--report risks.html'],
-  }
-  const offered = NEXT_FLAGS.map((flag) => flags.includes(flag) && steps[flag]).filter((step) => step !== false)
-  const width = Math.max(0, ...offered.map(([purpose]) => purpose!.length))
-  return [
-    { text: hidden > 0 && !flags.includes('--all') ? `Not shown: ${counted(hidden, 'more risk')}.` : '' },
-    ...offered.map(([purpose, flag]): Line => ({ text: `${purpose!.padEnd(width)} ${command} ${flag}`, isCode: true })),
   ]
 }
 
@@ -156,23 +134,39 @@ function printed({ text, label = '', style, isCode }: Line, { width, paint }: Ri
     .join('')
 }
 
-export function risksText(report: RiskReport, options: RiskTextOptions = {}): string {
+function textWith(whole: RiskReport, detailed: readonly Risk[], options: RiskTextOptions): string {
+  const { verbose = false } = options
+  const maxNotes = verbose ? Infinity : MAX_NOTES
+  const shownRisks = shownRisksOf(whole).findLastIndex((risk) => !risk.condition || detailed.includes(risk)) + 1
+  const report = { ...whole, shownRisks }
   const styled = (style: Style, texts: readonly string[]): readonly Line[] => texts.map((text) => ({ text, style }))
   const paragraphs: readonly (readonly Line[])[] = [
-    [applicationText(report), ...modelLines(report.model), `${effortText(report)} ${headlineOf(report)}`].map(
+    [applicationText(report), ...modelLines(report.model), `${effortText(report, verbose)} ${headlineOf(report)}`].map(
       (text) => ({ text }),
     ),
-    styled('warning', notReadyLines(report, MAX_NOTES)),
-    ...shownEntriesOf(report).map(entryLines),
-    styled('dim', [otherRisksText(report)]),
-    patchLines(report),
+    styled('warning', notReadyLines(report, maxNotes)),
+    ...shownEntriesOf(report).map((entry, index) => entryLines(entry, index, detailed, verbose)),
     modelQuestionLines(report),
-    tableLines(report),
-    styled('dim', caveatLines(report, MAX_NOTES)),
-    nextLines(report, options),
+    ...(verbose ? [styled('dim', [otherRisksText(report)]), patchLines(report), tableLines(report)] : []),
+    styled('dim', [verbose ? '' : untestedText(report.table), ...caveatLines(report, maxNotes)]),
   ]
   return paragraphs
     .map((lines) => lines.flatMap((line) => (line.text ? printed(line, options) : [])).join(''))
     .filter(Boolean)
     .join('\n')
+}
+
+/** The order in which risks get room: the first of each entry of measured harm, the others of those entries, and then what has a condition. */
+function byClaimToRoom(report: RiskReport): readonly Risk[] {
+  const leaders = shownEntriesOf(report).map(([first]) => first!)
+  return unique([...leaders.filter(({ condition }) => !condition), ...shownRisksOf(report)])
+}
+
+export function risksText(report: RiskReport, options: RiskTextOptions = {}): string {
+  const { verbose, rows = Infinity } = options
+  const detailed = [...byClaimToRoom(report)]
+  // The width of the real terminal must not decide what a report says.
+  const fits = (): boolean => textWith(report, detailed, { width: SCREEN_COLUMNS }).trimEnd().split('\n').length <= rows
+  while (!verbose && detailed.length > 1 && !fits()) detailed.pop()
+  return textWith(report, detailed, options)
 }

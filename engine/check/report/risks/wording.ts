@@ -86,6 +86,13 @@ export function adviceOf({ instances }: Risk, instance = instances[0]!): Advice 
   return suggestion ? { label: 'Suggestion (not tried):', text: suggestion, isTried: false } : undefined
 }
 
+/** Without the caveat of a fix that `--fix` writes, because that prints the caveat. */
+export function briefAdviceOf(risk: Risk): Advice | undefined {
+  const first = risk.instances[0]!
+  const isWritten = isFixWritable(first) && !risk.condition
+  return adviceOf(risk, isWritten ? { ...first, fix: { ...first.fix!, caveat: '' } } : first)
+}
+
 /** The question of a condition with its evidence, or only the evidence. Empty if it has neither. */
 export const questionText = ({ question, evidence }: RiskCondition): string =>
   [question?.text, evidence && `This is ${question ? 'asked' : 'shown'} because ${evidence}.`].filter(Boolean).join(' ')
@@ -147,7 +154,8 @@ export function headlineOf(report: RiskReport): string {
   return `${found}, ${subject} ${length === 1 ? 'depends' : 'depend'} on a condition.`
 }
 
-export function effortText({ experiments: { length }, runs, model }: RiskReport): string {
+export function effortText({ experiments: { length }, runs, model }: RiskReport, countsRuns = true): string {
+  const inRuns = countsRuns ? `, in ${counted(runs, 'simulated run')}` : ''
   const tried = length === 1 ? '1 operation or fault' : `${length} operations and faults`
-  return `Tried ${tried} on ${counted(model.workloads.length, 'workload')}, in ${counted(runs, 'simulated run')}.`
+  return `Tried ${tried} on ${counted(model.workloads.length, 'workload')}${inRuns}.`
 }

@@ -131,6 +131,8 @@ export interface Experiment {
   readonly interrupts?: true
   /** A target has been tested only if a new Pod of it has run. */
   readonly needsNewPod?: true
+  /** The user has given both the rate and the cost of its requests. */
+  readonly hasStatedLoad?: true
   /** `completeExperiment` adds the general ones. */
   readonly watches: readonly Watch[]
 }

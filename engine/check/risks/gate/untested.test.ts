@@ -22,12 +22,14 @@ test('a workload needs one tested operation', () => {
     'no experiment tested it: it did not start',
   ])
   expect(messages(tableWith({ rollout: { ...OPEN, verdict: 'harmed' } }))).toEqual([])
+  expect(messages(tableWith({ rollout: { ...OPEN, wasUnharmed: true } }))).toEqual([])
 })
 
 test.each([
   ['survived', OPEN, 1],
   ['survived', { ...OPEN, experiment: 0 }, 1],
   ['survived', { ...OPEN, verdict: 'harmed' }, 0],
+  ['survived', { ...OPEN, wasUnharmed: true }, 0],
   ['harmed', OPEN, 1],
   ['harmed', { ...OPEN, experiment: 0 }, 0],
   ['not-tested', OPEN, 0],

@@ -21,6 +21,10 @@ function commonestReason({ cells }: TableRow): string {
   return byReason.sort(([, one], [, other]) => other.length - one.length)[0]![0]
 }
 
+/** A gate asks whether an operation was tried. It does not demand a proof that no experiment can give for these manifests. */
+export const verdictForGate = ({ verdict, wasUnharmed }: TableCell): TableCell['verdict'] =>
+  wasUnharmed ? 'survived' : verdict
+
 /** Undefined if the base has nothing to compare with. */
 export type VerdictInBase = (workload: string, operation: OperationName) => TableCell['verdict'] | undefined
 
@@ -38,7 +42,7 @@ export function untestedFindings(
     const location = { object: titleOf(manifest), place: manifest.place }
     const row = rows.get(location.object)
     if (!row) return claimsToBeWorkload(manifest) ? notTestedFinding(location, 'it was not deployed') : []
-    const untested = OPERATION_NAMES.filter((operation) => row.cells[operation].verdict === 'not-tested')
+    const untested = OPERATION_NAMES.filter((operation) => verdictForGate(row.cells[operation]) === 'not-tested')
     if (untested.length === OPERATION_NAMES.length && !isIdleByDesign(manifest))
       return notTestedFinding(location, commonestReason(row))
     const lost = untested.find((operation) => isLost(row.cells[operation], verdictInBase?.(row.workload, operation)))

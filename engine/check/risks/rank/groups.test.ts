@@ -56,7 +56,12 @@ test('a condition is shown only with evidence, even beside one of its kind that 
 
 test('at most three different questions are asked', () => {
   const all = [...'aabcd'].map((text, index) => blamed(`x${index}`, 'a', 9 - index, asking(text, 'seen')))
-  expect(shown([...all, blamed('certain', 'a', 1)])).toEqual(['x0', 'x1', 'x2', 'x3', 'certain'])
+  expect(shown([...all, blamed('certain', 'a', 1)])).toEqual(['certain', 'x0', 'x1', 'x2', 'x3'])
+})
+
+test('a condition neither precedes nor outweighs measured harm', () => {
+  const all = [blamed('if', 'a', 1000, asking('?', 'seen')), blamed('measured', 'a', 1, { timesPerYear: 0.1 })]
+  expect(shown(all)).toEqual(['measured', 'if'])
 })
 
 test('seven entries are shown, and the missing safeguards are one of them', () => {

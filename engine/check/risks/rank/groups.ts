@@ -59,9 +59,13 @@ function heaviestOf(symptoms: readonly Blamed[]): Blamed {
   return worst === heaviest ? heaviest : { ...heaviest, worst }
 }
 
+/** Measured harm comes before harm that depends on a condition, however heavy that would be. */
+const byRank = (one: Blamed, other: Blamed): number =>
+  Number(!!one.condition) - Number(!!other.condition) || byWeight(one, other)
+
 export function groupsOf(blamed: readonly Blamed[]): readonly Group[] {
   const causes = groupBy(blamed, ({ suspect }) => `${suspect.type} ${suspect.object}`)
-  const ranked = [...causes.values()].map(heaviestOf).sort(byWeight)
+  const ranked = [...causes.values()].map(heaviestOf).sort(byRank)
   const groups = groupBy(ranked, (one) => `${one.suspect.type} ${certaintyOf(one)}`)
   return [...groups.values()].map((group) =>
     group.toSorted((one, other) => byWorstType(one, other) || doubtsAbout(one) - doubtsAbout(other)),
@@ -87,7 +91,7 @@ export function shownGroups(ranked: readonly Group[], showsAll = false): readonl
     first!.condition?.question ? [first!.condition.question.text] : []
   const asked = unique(supported.flatMap(questionsOf)).slice(0, MAX_QUESTIONS)
   const chosen = supported.filter((group) => questionsOf(group).every((text) => asked.includes(text)))
-  const [heaviest] = chosen.flat().sort(byWeight)
+  const [heaviest] = chosen.flat().sort(byRank)
   const isRelevant = (entry: readonly Group[]): boolean => entry.flat().some((one) => !isOutweighed(one, heaviest!))
   return entriesOfGroups(chosen).filter(isRelevant).slice(0, MAX_ENTRIES).flat()
 }

@@ -1,5 +1,7 @@
 /** Collects what one run shows about one workload: its harm, whether the fault hit it, and what was watched. */
 
+import { matchesSelector } from '../../../api/selector.ts'
+import type { NetworkPolicy } from '../../../api/types.generated.ts'
 import { findDataLoss } from '../../../conditions/functions/lost-data.ts'
 import { serviceRoutesOf, servicesOf, unmeasuredServicesOf } from '../../deploy/monitor/routes.ts'
 import { isDueToDependency } from '../../deploy/monitor/symptoms.ts'
@@ -8,6 +10,7 @@ import type { CompleteExperiment } from '../experiment/general/complete.ts'
 import type { WorkloadRecord } from './monitor.ts'
 import type { JudgedSighting } from './sightings.ts'
 import { spreadingAssumptionOf } from './spreading-assumption.ts'
+import { type Reach, whyHarmCouldNotShow } from './unreachable-harm.ts'
 import { harmfulSpansOf, type Measured } from './watched-harm.ts'
 import type { WorkloadEvidence } from './workload-result.ts'
 
@@ -88,6 +91,17 @@ function lostDataOf({ track: { workload } }: WorkloadRecord, { model, run }: Mea
   return isLost ? 'a Pod loses its data, and it is not known whether the program can get it back' : undefined
 }
 
+function reachOf({ track: { workload, routes } }: WorkloadRecord, { deployed, model }: Measured): Reach {
+  const entries = model.entryPoints.filter((entry) => entry.workload === workload.title)
+  const policies = deployed.setup.input.allInNamespace<NetworkPolicy>('NetworkPolicy', workload.namespace)
+  return {
+    services: servicesOf(deployed.world, workload),
+    isMonitored: routes.length > 0,
+    getsRequests: entries.some(({ source }) => source) || model.calls.some(({ to }) => to === workload.title),
+    hasNetworkPolicy: policies.some(({ object }) => matchesSelector(object.spec?.podSelector ?? {}, workload.labels)),
+  }
+}
+
 function heldText({ track, spans }: WorkloadRecord, { allowances }: Measured): string {
   const isInterrupted = allowances.some(({ interrupted }) => interrupted.includes(track.workload.title))
   if (isInterrupted || spans.some(({ aspect }) => aspect === 'down'))
@@ -121,6 +135,7 @@ export function workloadEvidenceOf(
       startedHealthy: true,
       wasHit,
       blindSpot: lostDataOf(record, measured) ?? blindSpotOf(record, experiment, measured),
+      unreachableHarm: whyHarmCouldNotShow(experiment, reachOf(record, measured)),
       held: heldText(record, measured),
       assumption: spreadingAssumptionOf(record.track.workload, operation),
     }

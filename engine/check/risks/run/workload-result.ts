@@ -11,6 +11,8 @@ export interface WorkloadEvidence {
   readonly wasHit: boolean
   /** Why its failure could have gone unseen, as a clause. */
   readonly blindSpot: string | undefined
+  /** See `whyHarmCouldNotShow`. */
+  readonly unreachableHarm?: string | undefined
   /** What was seen to hold, as a clause. */
   readonly held: string
   /** What its survival takes on trust, as a clause. */
@@ -19,8 +21,8 @@ export interface WorkloadEvidence {
 
 export interface WorkloadResult extends Pick<TableCell, 'reason' | 'harm' | 'assumption'> {
   readonly workload: string
-  /** `missed`: the experiment says nothing about it, so another one may. */
-  readonly verdict: TableCell['verdict'] | 'missed'
+  /** `missed`: the experiment says nothing about it, so another one may. `unharmed`: see `TableCell.wasUnharmed`. */
+  readonly verdict: TableCell['verdict'] | 'missed' | 'unharmed'
 }
 
 export interface RunEvidence {
@@ -36,7 +38,7 @@ export function workloadResultOf(
   evidence: WorkloadEvidence,
   { trigger, condition, doubt }: RunEvidence,
 ): WorkloadResult | undefined {
-  const { workload, isTarget, harms, startedHealthy, wasHit, blindSpot, held, assumption } = evidence
+  const { workload, isTarget, harms, startedHealthy, wasHit, blindSpot, unreachableHarm, held, assumption } = evidence
   const result = (verdict: WorkloadResult['verdict'], reason: string) => ({ workload, verdict, reason })
   const premise = condition === undefined ? '' : `if ${condition}, `
   const worstFirst = harms.toSorted((one, other) => byHarm(one.harm, other.harm))
@@ -51,6 +53,7 @@ export function workloadResultOf(
   if (!startedHealthy) return result('not-tested', UNHEALTHY_START)
   if (!wasHit) return result('missed', `none of its Pods is affected when ${trigger}`)
   if (blindSpot !== undefined) return result('not-tested', blindSpot)
+  if (unreachableHarm !== undefined) return result('unharmed', unreachableHarm)
   if (assumption === undefined) return result('survived', `${premise}${held}`)
   return { ...result('survived', `${premise}${held}, assuming that ${assumption}`), assumption }
 }

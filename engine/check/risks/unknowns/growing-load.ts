@@ -3,7 +3,7 @@
  * autoscaler, or at the CPU request. The result then depends on the manifests alone, and not on the rate.
  */
 import { milliOf } from '../../../api/quantity-units.ts'
-import { type JsonObject, jsonMapAt } from '../../../std/json-value.ts'
+import { type JsonObject, jsonAtPath, jsonMapAt } from '../../../std/json-value.ts'
 import { sum } from '../../../std/lists.ts'
 import { adjustedRemedies } from '../../fixes/remedies/adjustments.ts'
 import { autoscalerOf } from '../../fixes/remedies/related-objects.ts'
@@ -14,7 +14,6 @@ import { podSelectorOf } from '../experiment/targets.ts'
 import { canScaleUp, cpuRequestOf, cpuTargetOf, isScaledUp } from './autoscaling.ts'
 import { assumedUsageOf, type Capacity, hasRoomToDouble, SOME_CPU, shortageEvidenceOf } from './capacity.ts'
 import { imageStep, mainContainersOf, type SubjectContainer } from './containers.ts'
-import { statesCost, untestedUnderLoad } from './request-costs.ts'
 
 /** Requests a second today. At this rate, the default cost overloads none of the workload's dependencies. */
 const RATE = 40
@@ -160,7 +159,8 @@ const capacityOf = (container: SubjectContainer): Capacity => ({
 
 /** The user has given both the cost of its requests and their rate. */
 const hasStatedLoad = ({ config }: Subject, { rule }: SubjectContainer): boolean =>
-  config.traffic !== undefined && statesCost(rule, 'cpu')
+  config.traffic !== undefined &&
+  [rule.request, ...Object.values(jsonMapAt(rule, 'paths'))].some((one) => jsonAtPath(one, 'cpu') !== undefined)
 
 export function whyNoLoad(subject: Subject, { workload, isModelled, target }: SubjectContainer): string | undefined {
   const title = workload.model.workload
@@ -187,7 +187,6 @@ function ownGrowth(subject: Subject, container: SubjectContainer, source: JsonOb
     condition: {
       clause: `${container.name} usually uses ${level}`,
       ...(evidence && { evidence }),
-      ...untestedUnderLoad([container.rule]),
     },
     watches: [...ofQuota, { type: 'requests', suspects: (seen) => capacitySuspects(container, seen) }],
   }
@@ -225,8 +224,7 @@ function assumedGrowth(subject: Subject, containers: readonly SubjectContainer[]
   const growth = commonGrowth(subject, containers, factor)
   const costs = containers.map((one) => imageStep(one, { request: { cpu: costText(costOf(subject, one) / factor) } }))
   const clause = `each Pod usually uses the CPU that it requests, or ${SOME_CPU}m without a request`
-  const condition = { clause, ...untestedUnderLoad(containers.map(({ rule }) => rule)) }
-  return { ...growth, condition, steps: [...costs, ...growth.steps] }
+  return { ...growth, condition: { clause }, steps: [...costs, ...growth.steps] }
 }
 
 /** An overloaded server passes fewer requests on, and one cost applies to all containers of an image. */
@@ -242,7 +240,7 @@ export const growingLoad: ExperimentFamily = (subject) => {
   const assumed = loaded.filter((container) => !stated.includes(container))
   const apart = assumed.filter((container) => needsOwnRun(container, loaded) && sourceOf(subject, container))
   return [
-    commonGrowth(subject, stated, 1),
+    { ...commonGrowth(subject, stated, 1), hasStatedLoad: true },
     ...apart.map((container) => ownGrowth(subject, container, sourceOf(subject, container)!)),
     assumedGrowth(
       subject,
