@@ -53,7 +53,7 @@ describe('exit codes', () => {
     const { code, text } = await checkFolder({ 'web.yaml': deployment(), 'service.yaml': service() })
     expect(code).toBe(0)
     expect(text).toMatch(/Assumed[\s\S]*stand-in/)
-    expect(text).toContain('run `kubefold risks`')
+    expect(text).toContain('node: kubefold risks ')
   })
 
   test('1 for an invalid manifest, with its place', async () => {

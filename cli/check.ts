@@ -27,7 +27,7 @@ import { type FileSystem, filesAfterFetch, type Input, openInput, valuesOf } fro
 import { controllersOf, requireNoControllers } from './check/controllers.ts'
 import { manifestFiles } from './check/each-files.ts'
 import { diskFiles, readStandardInput } from './check/files.ts'
-import { fixConflictOf, requireFixable, searchesForFixes, skippedRemediesOf } from './check/fix-flags.ts'
+import { requireFixable, searchesForFixes, skippedRemediesOf } from './check/fix-flags.ts'
 import {
   apiVersionsOf,
   CHECK_FLAGS,
@@ -43,6 +43,7 @@ import {
 } from './check/flags.ts'
 import { CHECK_HELP } from './check/help.ts'
 import { lintChoiceOf, listOfLints } from './check/lints.ts'
+import { nextStepOf } from './check/next-step.ts'
 import {
   annotations,
   type ExitOptions,
@@ -353,7 +354,8 @@ function formatOf(report: Report, options: Options, args: ParsedArgs, verbose: b
     fullAdvice: failsOnAdvice(exitOptions) ? 'all' : exitOptions.requestedRules,
     readSource: sourceReader(options.stdin, options.files, options.base),
     page: options.page,
-    fixConflict: fixConflictOf(args),
+    showsLinks: args.isSet('link-secrets') || args.given.includes('page'),
+    nextStep: nextStepOf(report, args, readsPipe(args)),
   }
 }
 
@@ -365,9 +367,7 @@ async function outputOf(checked: Report, options: Options, args: ParsedArgs, out
   const format = formatOf(report, options, args, output.isSet('verbose'))
   const { exit } = format
   const isJson = output.isSet('json')
-  // Only `kubefold merge` has flags of its own for the output.
-  const fixConflict = output === args ? fixConflictOf(args) : 'shards'
-  const printed = [isJson ? reportJsonText(report, exit) : reportText(report, { ...format, fixConflict })]
+  const printed = [isJson ? reportJsonText(report, exit) : reportText(report, format)]
   if (process.env.GITHUB_ACTIONS === 'true' && !isJson) printed.push(annotations(report).join('\n'))
   return { exit, printed, reports: await formatReports(reportFilesOf(output), report, exit, format) }
 }

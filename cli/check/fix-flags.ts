@@ -60,15 +60,7 @@ export function requireFixable(args: ParsedArgs, readsPipe: () => boolean): void
     throw new UsageError('--fix cannot write to standard input or a pipe. Name the files, or use --find-fixes')
 }
 
-/**
- * Names the flags of this run that rule the search out, such as `--watch and --static`, for the report. Undefined if
- * there is none but `--base`, which the report already shows, or `--no-find-fixes`, which the user chose for that
- * purpose.
- */
-export function fixConflictOf(args: ParsedArgs): string | undefined {
-  const given = Object.keys(CONFLICTS).filter((flag) => args.given.includes(flag) && flag !== 'no-find-fixes')
-  return given.some((flag) => flag !== 'base') ? given.map((flag) => `--${flag}`).join(' and ') : undefined
-}
+export const FLAGS_AGAINST_FIXES: readonly string[] = Object.keys(CONFLICTS)
 
 /**
  * Without `--fix` or `--find-fixes`, the search runs only if it is cheap and no flag rules it out. `--json` rules it
@@ -76,5 +68,5 @@ export function fixConflictOf(args: ParsedArgs): string | undefined {
  */
 export function searchesForFixes(args: ParsedArgs, report: Report): boolean {
   if (args.isSet('fix') || args.isSet('find-fixes')) return true
-  return ![...Object.keys(CONFLICTS), 'json'].some((flag) => args.given.includes(flag)) && isCheapToFix(report)
+  return ![...FLAGS_AGAINST_FIXES, 'json'].some((flag) => args.given.includes(flag)) && isCheapToFix(report)
 }

@@ -32,15 +32,15 @@ test('a small input gets its fix unasked, and keeps its exit code and its files'
 })
 
 test('otherwise one line offers the search', async () => {
-  const offer = 'Add --find-fixes to search for a verified fix'
+  const offer = 'To search for a verified fix: kubefold check '
   expect((await run('--no-find-fixes')).text).toMatch(new RegExp(`Suggestion \\(not tried\\): .*${offer}`, 's'))
   expect(JSON.parse((await run('--json')).text)).not.toHaveProperty('fixSearch')
   writeFileSync(at('app.yaml'), APP.replace('replicas: 1', 'replicas: 8'))
   expect((await run()).text).toContain(offer)
 })
 
-test('the offer names a flag that rules the search out', async () => {
-  expect((await run('--time=1s')).text).toContain('with --find-fixes and without --time')
+test('the offer leaves out a flag that rules the search out', async () => {
+  expect((await run('--time=1s')).text).toMatch(/: kubefold check (?!.*--time).*--scenarios=rollout.* --find-fixes$/m)
 })
 
 test('a fix that leaves a workload failing is partial, and a volume keeps Recreate', async () => {

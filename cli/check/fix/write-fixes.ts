@@ -47,7 +47,7 @@ const isInChartTemplatesOrDependencies = (realPath: string): boolean =>
     isChart(diskFiles, toPlatformPath(realPath.slice(0, index) || '/')),
   )
 
-const isChecked = (path: string, checkedPaths: readonly string[]): boolean =>
+export const isChecked = (path: string, checkedPaths: readonly string[]): boolean =>
   checkedPaths.some((root) => root !== '-' && isWithin(diskFiles.realPath(path), diskFiles.realPath(root)))
 
 function uncheckedRefusal(

@@ -17,7 +17,7 @@ test('a rule of advice takes one line, after a warning that predicts a failure',
   const files = { 'a.yaml': pod('a'), 'b.yaml': pod('b', ', livenessProbe: {tcpSocket: {port: web}}') }
   const text = await textOf(files, '.')
   expect(text).toMatch(
-    /unknown-probe-port[\s\S]*\nAdvice.*\n.*: 2 findings, first at a\.yaml:5:\d+ \(kubefold explain latest-tag\)\n\n/,
+    /unknown-probe-port[\s\S]*\nAdvice: .*: 2 findings, first at a\.yaml:5:\d+ \(kubefold explain latest-tag\)\n/,
   )
   expect(text).toContain('Passed: 1 warning, 2 pieces of advice')
 })

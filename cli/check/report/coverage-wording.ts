@@ -77,13 +77,22 @@ function partlyDecidedText(checks: readonly CheckResult[], namesWidth: number): 
   return `Not decided: ${all.filter(isOpenExpectation).length} of ${all.length} expectations of ${shortList(names, namesWidth)}.`
 }
 
-/** One line for each reason. A Check with a decided expectation is not called left out. Unless `namesAll` is set, a long list of names is cut. */
-export function leftOutLines(report: Report, namesAll = false): readonly string[] {
-  const namesWidth = namesAll ? Number.POSITIVE_INFINITY : NAMES_WIDTH
+/** A Check with a decided expectation is not called left out. It gets a line of its own, and `rest` has the other gaps. */
+export function partlyDecidedApart(
+  report: Report,
+  namesWidth = NAMES_WIDTH,
+): { readonly rest: Report; readonly undecidedLines: readonly string[] } {
   const partlyDecided = report.checks.filter(isPartlyDecided)
   const checks = report.checks.map((check) => (isPartlyDecided(check) ? { ...check, expectations: [] } : check))
-  const lines = gapsToMention({ ...report, checks }).map((gap) => leftOutLine(report, gap, namesWidth))
-  return partlyDecided.length > 0 ? [...lines, partlyDecidedText(partlyDecided, namesWidth)] : lines
+  const undecidedLines = partlyDecided.length > 0 ? [partlyDecidedText(partlyDecided, namesWidth)] : []
+  return { rest: { ...report, checks }, undecidedLines }
+}
+
+/** One line for each reason. Unless `namesAll` is set, a long list of names is cut. */
+export function leftOutLines(report: Report, namesAll = false): readonly string[] {
+  const namesWidth = namesAll ? Number.POSITIVE_INFINITY : NAMES_WIDTH
+  const { rest, undecidedLines } = partlyDecidedApart(report, namesWidth)
+  return [...gapsToMention(rest).map((gap) => leftOutLine(report, gap, namesWidth)), ...undecidedLines]
 }
 
 export function problemText(report: Report): string {

@@ -100,7 +100,7 @@ test('a warning that no answer makes an error awaits none', () => {
   expect(text).toMatch(/^Question: How is web deployed\? Reason: .* confirm: \[web\]$/m)
 })
 
-test('every finding has a line in a long report, and the rare one comes first', () => {
+test('a long report has five questions with five findings each, and the rare one comes first', () => {
   const noise = many(150, (index) => finding(`noise-${index}.yaml`, [doubt(`app-${index % 10}`)]))
   const planted = finding('planted.yaml', [doubt('app-0')], { message: 'another mistake' })
   const errors = many(80, (index) =>
@@ -108,9 +108,10 @@ test('every finding has a line in a long report, and the rare one comes first', 
   )
   const text = textOf(reportOf(application('a', [...noise, planted]), application('b', errors)))
   const listed = text.match(/^\S+(?=:1:1: warning: (it is wrong|another mistake))/gm)
-  expect(listed).toHaveLength(151)
+  expect(listed).toHaveLength(25)
   expect(listed[0]).toBe('planted.yaml')
-  expect(text.match(/^Question: /gm)).toHaveLength(10)
+  expect(text.match(/^Question: /gm)).toHaveLength(5)
+  expect(text).toContain('5 more questions, about invalid-manifest (75)')
 })
 
 test('files that may not be in use come last, and only their frequent rules are folded', () => {
@@ -118,7 +119,8 @@ test('files that may not be in use come last, and only their frequent rules are 
   const rare = finding('rare.yaml', [doubt('rare', 'use')], { rule: 'missing-key' })
   const report = withFindings(...unused, rare, finding('used.yaml', [doubt('web')]))
   const listed = textOf(report).match(/^\S+(?=:1:1: warning)/gm)
-  expect(listed).toEqual(['used.yaml', ...[0, 1, 2, 3, 4].map((index) => `old-${index}.yaml`), 'rare.yaml'])
+  expect(listed).toEqual(['used.yaml', ...[0, 1, 2].map((index) => `old-${index}.yaml`)])
+  expect(textOf(report)).toContain('3 more questions, about invalid-manifest (2), missing-key (1)')
   expect(textOf(report)).toContain('55 more findings in files that may not be in use: invalid-manifest (55)')
   expect(textOf(report)).toContain('62 findings await an answer')
   expect(textOf(report, { verbose: true }).match(/: warning: /g)).toHaveLength(62)
@@ -281,23 +283,20 @@ test.each([
   [
     'an object',
     'envFrom: [{secretRef: {name: db}}]',
-    /^ {2}Objects: Does your cluster have Secret default\/db\? If so, in kubefold\.yaml: (.*)$/m,
+    /- Secret default\/db\n +If that is true, in kubefold\.yaml: (.*)$/m,
   ],
-  [
-    'the nodes',
-    'resources: {requests: {cpu: 40}}',
-    /^ {2}Nodes: Does your cluster have .*\? If not, in kubefold\.yaml: (.*)$/m,
-  ],
+  ['the nodes', 'resources: {requests: {cpu: 40}}', /If your nodes differ, in kubefold\.yaml: (.*)$/m],
 ])('an assumption about %s is asked, and its answer removes it', async (_name, field, asked) => {
   const files = {
     'web.yaml': `apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: web, image: "nginx:1.27", ${field}}]}`,
     'api.yaml': deployment({ name: 'api' }).replace('replicas: 2', 'replicas: -1'),
   }
-  const check = async (more = {}) => textOf(await checkFiles({ ...files, ...more }, 'web.yaml', 'api.yaml'))
+  const check = async (more = {}) =>
+    textOf(await checkFiles({ ...files, ...more }, 'web.yaml', 'api.yaml'), { verbose: true })
   const text = await check()
   expect(text).toMatch(asked)
   const line = asked.exec(text)![1]!.replace('COUNT', '3').replace('CPUS', '64').replace('SIZE', '64Gi')
   const answered = await check(configWith(line))
   expect(answered).toMatch(/^Failed: 1 error/m)
-  expect(answered).not.toMatch(/^ {2}(Objects|Nodes): /m)
+  expect(answered).not.toMatch(/^ {2}(Objects|Nodes)$/m)
 })

@@ -8,6 +8,9 @@ import type { Finding, Place } from '../../../engine/check/model/finding.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
 import { reportJson } from '../../../engine/check/report/results/json.ts'
 import { ruleNamed } from '../../../engine/check/rules/registry.ts'
+import { parseFlags } from '../../command.ts'
+import { CHECK_FLAGS } from '../flags.ts'
+import { nextStepOf } from '../next-step.ts'
 import {
   annotations,
   exitCodeOf,
@@ -171,13 +174,15 @@ describe('the exit code', () => {
 
 describe('the text', () => {
   test('a plain check of workloads ends by offering kubefold risks', () => {
-    expect(text(reportOf()).split('\n')).toEqual([
+    const args = parseFlags({ flags: CHECK_FLAGS, maxPositionals: 1 }, ['deploy'])
+    const offering = (result: Report) => text(result, { nextStep: nextStepOf(result, args, false) })
+    expect(offering(reportOf()).split('\n')).toEqual([
       'Checked 1 object from 1 file, and simulated 1 workload on 3 nodes: ready after 12s (seed 1).',
       'Passed.',
-      expect.stringContaining('kubefold risks'),
+      expect.stringContaining('kubefold risks deploy'),
     ])
-    expect(text({ ...reportOf(), isStatic: true })).not.toContain('kubefold risks')
-    expect(text(report({ applications: [application({ objects: [] })] }))).not.toContain('kubefold risks')
+    expect(offering({ ...reportOf(), isStatic: true })).not.toContain('kubefold risks')
+    expect(offering(report({ applications: [application({ objects: [] })] }))).not.toContain('kubefold risks')
   })
 
   test('verbose explains every warning', () => {
@@ -265,9 +270,9 @@ describe('the text', () => {
       { file: 'replicas.yaml', reason: 'a patch', remedy: 'list it' },
       { file: 'prod.yaml', reason: 'Helm values', remedy: 'pass it', isLeftOut: true as const },
     ]
-    expect(text({ ...reportOf(ERROR), skipped }).match(/^Skipped.*/gm)).toEqual([
-      'Skipped 1 file: not a Kubernetes manifest. Not checked: ci.yaml.',
-      'Skipped 1 file: a patch (list it). Not checked: replicas.yaml.',
+    expect(text({ ...reportOf(ERROR), skipped }).match(/^Left out.*/gm)).toEqual([
+      'Left out 1 file: not a Kubernetes manifest. Not checked: ci.yaml.',
+      'Left out 1 file: a patch (list it). Not checked: replicas.yaml.',
     ])
   })
 
@@ -308,22 +313,22 @@ describe('a whole repository', () => {
     { ...GAP, place: at(index) },
   ])
 
-  test('a report that passes with warnings has at most 60 lines, and counts the gaps', () => {
+  test('a report that passes with warnings has at most 30 lines, and counts the gaps', () => {
     const output = text(PASSING)
-    expect(output.split('\n').length).toBeLessThanOrEqual(60)
-    expect(output).toMatch(/^✓ production: 100 applications passed.*\n✓ staging: 100 applications passed/m)
+    expect(output.split('\n').length).toBeLessThanOrEqual(30)
+    expect(output).toMatch(/^200 applications passed in the environments production, staging/m)
     expect(output).toContain('deploys (a remote source has not been fetched). Next step: add --fetch')
     for (const short of [output, markdown(PASSING, 0), sarif(PASSING, 0), annotations(PASSING).join()])
       expect(short).not.toContain(GAP.message)
     expect(text(PASSING, { verbose: true }).match(/it needs a chart/g)).toHaveLength(100)
   })
 
-  test('a failing report fits on two screens, and shows a rare error among frequent ones', () => {
+  test('a failing report has every error, and explains a rare one among frequent ones', () => {
     const failing = repository((index) => [
       { ...ERROR, place: at(index), message: `field ${index}`, ...(index === 99 && { rule: 'missing-key' }) },
     ])
-    expect(text(failing).split('\n').length).toBeLessThanOrEqual(100)
-    expect(text(failing)).toContain('field 99 [missing-key]')
+    expect(text(failing).match(/: error: /g)).toHaveLength(100)
+    expect(text(failing)).toContain('field 99 [missing-key]\n    ')
   })
 
   test('one line that many releases reach is one finding', () => {
@@ -407,11 +412,11 @@ test.each([
   expect(texts.filter((text) => text.includes('least severe'))).toEqual(notifications)
 })
 
-test('a short report counts the Checks that held only as the API server saw it', () => {
+test('a short report counts the Checks that held, and shows one with a caveat', () => {
   const expectations = [{ says: 'always ready', verdict: 'held', reason: 'the nodes were down' }] as const
   const checks = [...Array(80).fill(check('held', [])), { ...check('held', []), expectations }]
   const output = reportText(report({ checks }), { readSource: () => undefined, page: '', color: false, verbose: false })
-  expect(output).toContain('81 Checks held, 1 only as the API server saw it')
+  expect(output).toMatch(/80 Checks held.*the nodes were down/s)
 })
 
 test('JUnit says what a held verdict does not mean', () => {

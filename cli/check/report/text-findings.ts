@@ -1,14 +1,13 @@
 /** Formats findings for the terminal. Each is explained once, and similar ones get one line each. */
 import { evidenceOf, type Finding, fixLabelOf, placeText, replayHelpOf } from '../../../engine/check/model/finding.ts'
 import { bySeverity, findingKey, levelOf } from '../../../engine/check/model/finding-level.ts'
-import { isGapNote } from '../../../engine/check/report/results/coverage.ts'
+import { unique } from '../../../engine/std/lists.ts'
 import { counted } from '../../../engine/std/plural.ts'
-import { groupedByCause } from './causes.ts'
 import { codeFrame, excerptOf } from './code-frame.ts'
 import { printable, printableLines } from './printable.ts'
 import type { SourceLines } from './source-lines.ts'
 import type { Colorize } from './style.ts'
-import { fixOrRemedyOf, foldKey } from './wording.ts'
+import { fixOrRemedyOf } from './wording.ts'
 
 /** Lines that are printed together. Blocks are separated by an empty line. */
 export type Paragraph = readonly string[]
@@ -16,6 +15,7 @@ export type Paragraph = readonly string[]
 export interface FindingStyle {
   readonly paint: Colorize
   readonly verbose: boolean
+  readonly showsLinks: boolean
   readonly sourceLines: SourceLines
 }
 
@@ -25,7 +25,7 @@ const INDENT = '    '
 
 export const indented = (lines: readonly string[]): Paragraph => lines.map((line) => INDENT + line)
 
-export function headlineLines(finding: Finding, paint: Colorize): Paragraph {
+function headlineLines(finding: Finding, paint: Colorize): Paragraph {
   const { place, object, message } = finding
   const [first = '', ...rest] = printableLines(message)
   const level = levelOf(finding)
@@ -34,54 +34,62 @@ export function headlineLines(finding: Finding, paint: Colorize): Paragraph {
   return [`${printable(placeText(place))}: ${paint(level, `${level}:`)} ${title}${tag}`, ...indented(rest)]
 }
 
-/** The full text of a finding: its headline, source lines, evidence and fix. */
-export function explained(finding: Finding, { paint, sourceLines }: FindingStyle): Paragraph {
-  const fix = fixOrRemedyOf(finding)
+function frameLines(finding: Finding, { paint, verbose, sourceLines }: FindingStyle): Paragraph {
   const excerpt = excerptOf(finding, sourceLines)
-  const frame = excerpt ? codeFrame(excerpt, levelOf(finding), paint) : []
+  if (!excerpt) return []
+  const lines = excerpt.lines.filter(({ number }) => verbose || number === excerpt.line)
+  return codeFrame({ ...excerpt, lines }, levelOf(finding), paint)
+}
+
+/** A finding with its source line, evidence and fix. `--verbose` adds the lines around it, and the whole of a failed run. */
+export function explained(finding: Finding, style: FindingStyle): Paragraph {
+  const { paint, verbose } = style
+  const fix = fixOrRemedyOf(finding)
+  const brief = verbose ? undefined : finding.brief
+  const frame = brief ? [] : frameLines(finding, style)
   const [first, ...rest] = fix ? printableLines(fix) : []
   const fixLines = first ? [`${paint('passed', fixLabelOf(finding))} ${first}`, ...rest] : []
-  const evidence = evidenceOf(finding).flatMap(printableLines)
-  const replayHelp = replayHelpOf(finding).flatMap(printableLines)
+  const evidence = (brief ?? evidenceOf(finding)).flatMap(printableLines)
+  const replayHelp = style.showsLinks ? replayHelpOf(finding).flatMap(printableLines) : []
   return [...headlineLines(finding, paint), ...indented([...frame, ...evidence, ...fixLines, ...replayHelp])]
 }
 
-/** The other findings of a group, one line each. If a lint fires often, the place and the object say enough. */
-export function repeats([first, ...others]: readonly Finding[], paint: Colorize, max = MAX_REPEATS): Paragraph {
-  const shown = others.length > max + 1 ? others.slice(0, max) : others
+/** The other findings of a group, one line each. If a lint fires often, the place and the object say enough. No error loses its place. */
+export function repeats([first, ...others]: readonly Finding[], paint: Colorize): Paragraph {
+  const shown = others.length > MAX_REPEATS + 1 ? others.slice(0, MAX_REPEATS) : others
   const lines = shown.map(({ place, object, message }) => {
     const isObvious = message === first!.message || (first!.isLint && others.length > MAX_DETAILED_REPEATS)
     const parts = [placeText(place), object, isObvious ? '' : message]
     return `${paint('dim', 'Also')} ${printable(parts.filter(Boolean).join(': '))}`
   })
-  const hidden = others.length - shown.length
-  return indented(hidden > 0 ? [...lines, paint('dim', `… and ${hidden} more (--verbose shows all)`)] : lines)
+  const rest = others.slice(shown.length)
+  if (rest.length === 0) return indented(lines)
+  const places = unique(rest.map(({ place }) => printable(placeText(place))))
+  const where = levelOf(first!) === 'error' ? `, at ${places.join(', ')}` : ' (--verbose shows all)'
+  return indented([...lines, paint('dim', `… and ${rest.length} more${where}`)])
 }
 
-function brief(group: readonly Finding[], paint: Colorize): Paragraph {
-  const [headline] = headlineLines(group[0]!, paint)
-  return [group.length > 1 ? `${headline}${paint('dim', ` (and ${group.length - 1} more)`)}` : headline!]
+const MAX_HEADLINE = 400
+
+/** The place, the level and the start of the message. */
+export function oneLine(finding: Finding, paint: Colorize): string {
+  const { message: whole, trigger } = finding
+  const message = whole.length > MAX_HEADLINE ? `${whole.slice(0, MAX_HEADLINE)}…` : whole
+  const title = headlineLines({ ...finding, message }, paint)[0]!
+  return trigger ? `${title} with ${printable(trigger.flags)}` : title
 }
 
 /** Returns a function that formats the findings of one section, and remembers what earlier sections showed. */
 export function findingFormatter(style: FindingStyle): (findings: readonly Finding[]) => readonly Paragraph[] {
-  const { paint, verbose } = style
-  const shownFindings = new Set<string>()
-  const shownGroups = new Set<string | undefined>()
+  const shown = new Set<string>()
   return (findings) => {
-    const visibleFindings = findings.filter((finding) => verbose || !isGapNote(finding))
-    const distinct = [...new Map(bySeverity(visibleFindings).map((finding) => [findingKey(finding), finding])).values()]
-    const fresh = distinct.filter((finding) => !shownFindings.has(findingKey(finding)))
-    const groups = verbose ? fresh.map((finding) => [finding]) : groupedByCause(fresh)
-    const alreadyShown = verbose ? [] : groups.filter(([first]) => shownGroups.has(foldKey(first!)))
-    const unknown = groups.filter((group) => !alreadyShown.includes(group))
-    for (const finding of fresh) shownFindings.add(findingKey(finding))
-    for (const key of fresh.map(foldKey)) if (key) shownGroups.add(key)
+    const distinct = [...new Map(bySeverity(findings).map((finding) => [findingKey(finding), finding])).values()]
+    const fresh = distinct.filter((finding) => !shown.has(findingKey(finding)))
+    for (const finding of fresh) shown.add(findingKey(finding))
     const repeated = distinct.length - fresh.length
     return [
-      ...unknown.map((group) => [...explained(group[0]!, style), ...repeats(group, paint)]),
-      alreadyShown.flatMap((group) => brief(group, paint)),
-      repeated > 0 ? [paint('dim', `… and ${counted(repeated, 'finding')} already shown above.`)] : [],
+      ...fresh.map((finding) => explained(finding, style)),
+      repeated > 0 ? [style.paint('dim', `… and ${counted(repeated, 'finding')} already shown above.`)] : [],
     ]
   }
 }

@@ -4,20 +4,20 @@ import { awaitsAnswer } from '../../../engine/check/model/grade.ts'
 import {
   answerLines,
   awaitingText,
+  isAwaited,
   questionLine,
   reasonText,
-  toFailLines,
 } from '../../../engine/check/report/results/question-wording.ts'
 import type { OpenQuestion } from '../../../engine/check/report/results/questions.ts'
+import { counted } from '../../../engine/std/plural.ts'
 import { isWorthALine, listingOf, minorQuestions } from './awaiting.ts'
+import { ruleCounts } from './causes.ts'
 import { printable } from './printable.ts'
-import { capped, oneLine } from './text-compact.ts'
-import { explained, type FindingStyle, indented, type Paragraph } from './text-findings.ts'
+import { explained, type FindingStyle, indented, oneLine, type Paragraph } from './text-findings.ts'
 import type { ReadableReport } from './wording.ts'
 
-/** Later questions take one line each. */
-const MAX_FULL_QUESTIONS = 5
-const MAX_MINOR_QUESTIONS = 2
+const MAX_QUESTIONS = 5
+const MAX_FINDINGS_OF_QUESTION = 5
 
 const fullQuestion = (question: OpenQuestion, { paint, verbose }: FindingStyle): Paragraph => [
   paint('bold', `Question: ${printable(question.text)}`),
@@ -32,39 +32,43 @@ function awaitingLine({ findings }: OpenQuestion, listed: readonly Finding[]): s
   return elsewhere > 0 ? `${sentence}. These are among them:` : `${sentence}:`
 }
 
-/** @param isComplete Every finding is explained, because it fails the run or `--verbose` was given. */
+/**
+ * The questions that decide the most, and a count of the others.
+ * @param failsRun The findings fail the run, as with `--fail-on warning`, so none is left out.
+ */
 export function awaitedQuestionBlocks(
   report: ReadableReport,
-  isComplete: boolean,
+  failsRun: boolean,
   style: FindingStyle,
 ): readonly Paragraph[] {
-  const { paint } = style
+  const { paint, verbose } = style
+  const isComplete = verbose || failsRun
   const listing = listingOf(report, isComplete)
-  const findingLines = (finding: Finding): Paragraph =>
-    listing.explained.has(finding) ? explained(finding, style) : [oneLine(finding, paint)]
-  const fullCount = isComplete ? listing.questions.length : MAX_FULL_QUESTIONS
-  return [
-    ...listing.questions
-      .slice(0, fullCount)
-      .map(({ question, listed }) => [
-        ...fullQuestion(question, style),
-        ...indented([awaitingLine(question, listed)]),
-        ...listed.flatMap(findingLines),
-      ]),
-    listing.questions
-      .slice(fullCount)
-      .flatMap(({ question, listed }) => [
-        paint('bold', printable(questionLine(question))),
-        ...indented(toFailLines(question).map(printable)),
-        ...listed.flatMap(findingLines),
-      ]),
-    listing.rest ? [paint('dim', printable(`Not shown (--verbose shows all): ${listing.rest}`))] : [],
-  ]
+  const asked = isComplete ? listing.questions : listing.questions.slice(0, MAX_QUESTIONS)
+  const blocks = asked.map(({ question, listed }) => {
+    const shown = isComplete ? listed : listed.slice(0, MAX_FINDINGS_OF_QUESTION)
+    const hidden = listed.slice(shown.length)
+    return [
+      ...fullQuestion(question, style),
+      ...indented([awaitingLine(question, listed)]),
+      ...shown.flatMap((finding) =>
+        listing.explained.has(finding) ? explained(finding, style) : oneLine(finding, paint),
+      ),
+      ...indented(hidden.length > 0 ? [paint('dim', `… and ${hidden.length} more: ${ruleCounts(hidden)}`)] : []),
+    ]
+  })
+  const others = listing.questions.slice(asked.length)
+  const rules = ruleCounts(others.flatMap(({ listed }) => listed))
+  const unasked = others.length > 0 ? `${counted(others.length, 'more question')}${rules && `, about ${rules}`}` : ''
+  const rest = [unasked, listing.rest].filter(Boolean)
+  return [...blocks, rest.map((text) => paint('dim', printable(`Not shown (--verbose shows all): ${text}`)))]
 }
 
-export function minorQuestionBlocks(report: ReadableReport, style: FindingStyle): readonly Paragraph[] {
-  const questions = minorQuestions(report)
-  if (style.verbose) return questions.map((question) => fullQuestion(question, style))
-  const lines = questions.filter(isWorthALine).map((question) => printable(questionLine(question)))
-  return [capped(lines, MAX_MINOR_QUESTIONS, style.paint)]
+export const minorQuestionBlocks = (report: ReadableReport, style: FindingStyle): readonly Paragraph[] =>
+  minorQuestions(report).map((question) => fullQuestion(question, style))
+
+/** The first question that can turn no finding into an error, if the others leave room for it. */
+export function minorQuestionLines(report: ReadableReport): Paragraph {
+  if ((report.questions ?? []).filter(isAwaited).length >= MAX_QUESTIONS) return []
+  return minorQuestions(report).filter(isWorthALine).slice(0, 1).map(questionLine)
 }

@@ -3,7 +3,7 @@
  * findings, scenarios, Checks (whose expectations are `held` or `broken`) and assumptions.
  */
 
-import { type Skipped, skipReasonText } from '../../../engine/check/model/application.ts'
+import type { Skipped } from '../../../engine/check/model/application.ts'
 import type { Assumption, AssumptionTopic } from '../../../engine/check/model/assumption.ts'
 import type { CheckResult, ExpectationResult } from '../../../engine/check/model/check-result.ts'
 import { type Finding, fixLabelOf } from '../../../engine/check/model/finding.ts'
@@ -350,14 +350,6 @@ export const relevantSkipped = ({ skipped }: Report): readonly Skipped[] =>
 /** The skipped files that do not count as left out. Those that do are in the lines about the coverage. */
 export const skippedWithoutGaps = (report: Report, listsAll = false): readonly Skipped[] =>
   (listsAll ? report.skipped : relevantSkipped(report)).filter(({ isLeftOut }) => !isLeftOut)
-
-/** For the files that may be deployed, one line for each reason, with the remedy for the first. */
-export function deployableSkippedLines(skipped: readonly Skipped[]): readonly string[] {
-  const deployable = skipped.filter(({ remedy }) => remedy)
-  return [...groupBy(deployable, ({ reason }) => reason).values()].map(
-    (same) => `${skippedText(same)}: ${skipReasonText(same[0]!)}. Not checked: ${skippedNames(same)}.`,
-  )
-}
 
 /**
  * The same for findings that share an explanation, and undefined for one whose whole text decides that: an error, or one with its own

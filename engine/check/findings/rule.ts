@@ -41,7 +41,9 @@ export interface FindingText
     Finding,
     | 'message'
     | 'because'
+    | 'brief'
     | 'fix'
+    | 'fixFiles'
     | 'isFixTried'
     | 'gap'
     | 'isInconclusive'

@@ -85,12 +85,16 @@ export interface Finding {
   readonly formerIdentity?: { readonly rule: string; readonly object: string; readonly baselineId: string }
   /** Details, one line each: Events, container states, a timeline. */
   readonly because?: readonly string[]
+  /** What the short text report shows in place of `because` and the source line. The JSON lacks it. */
+  readonly brief?: readonly string[]
   /** The lines of `because` that say how to replay a failed run. A link is long, so text has them after the fix. */
   readonly replayHelp?: readonly string[]
   /** What the user can do about it, as a sentence. */
   readonly fix?: string
   /** The failed run was simulated again with the change that `fix` describes, and passed. */
   readonly isFixTried?: true
+  /** The files of the objects that a tried fix changes. Absent if it needs the user's decision. The JSON lacks it. */
+  readonly fixFiles?: readonly string[]
   /** For a finding of `--search-values`, the values with which it occurs. */
   readonly trigger?: Trigger
 }

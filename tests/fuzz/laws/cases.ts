@@ -1,7 +1,7 @@
 /** Generates specs about one small application, and gives their verdicts and causes. */
 import fc from 'fast-check'
 import '../../../engine/parts/index.ts'
-import { findCause } from '../../../engine/check/specs/causes/find-cause.ts'
+import { explainRun } from '../../../engine/check/specs/causes/find-cause.ts'
 import { watchPast } from '../../../engine/check/specs/causes/watch.ts'
 import { deployedCheckOf, workload } from '../../../engine/check/specs/exhaustive-fixtures.ts'
 import { readCheckFile } from '../../../engine/check/specs/file/read-check.ts'
@@ -125,6 +125,6 @@ export function causeOf({ application, steps, start }, expectation) {
   const watch = watchPast(initial)
   const { violation } = runOnce(checkOf({ steps, expect: [{ ...expectation, ...start }] }), initial, [], watch)
   if (!violation) return 'held'
-  const { type, object, field = [] } = findCause(watch, { violation })
+  const { type, object, field = [] } = explainRun(watch, { violation }).cause
   return [type, object?.kind, object?.name, ...field].join(' ')
 }

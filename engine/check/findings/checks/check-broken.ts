@@ -12,12 +12,13 @@ import { type NamedCause, type Place, placeText } from '../../model/finding.ts'
 import { namedCause } from '../../model/named-cause.ts'
 import type { RunCause } from '../../model/run-cause.ts'
 import type { TrafficResult } from '../../model/run-metrics.ts'
+import { durationText } from '../../model/simulated-time.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { expectationTitle, type RunReproduction, reproductionLines } from './check-wording.ts'
 import { type Spread, spreadLines } from './failure-spread.ts'
 import { describeGeneratedObject, type GeneratedObjectCause } from './generated-objects.ts'
 import { describeStepCause, type StepCause } from './step-cause.ts'
-import { userImpactLines } from './traffic-results.ts'
+import { harmLines, userImpactLines } from './traffic-results.ts'
 import { adviceText, type ViolationAdvice, withoutFixLines } from './violation-advice.ts'
 
 /** How long the expectation stayed violated when the run was continued. */
@@ -53,6 +54,8 @@ export interface CheckBrokenCause {
   readonly ineffectiveStep: StepCause | undefined
   readonly violations?: readonly LocatedViolation[]
   readonly root: LocatedCause
+  /** The few moments that lead to the violation, which is the last of them. */
+  readonly moments: readonly { readonly at: Millis; readonly sentence: string }[]
   /** The lines of the timeline, and then the state of the objects at the violation. */
   readonly evidence: readonly string[]
   readonly length: ViolationLength | undefined
@@ -110,11 +113,35 @@ function causeLine({ type, isLikely, place, sentence }: LocatedCause): string {
 export const rootCauseOfRun = ({ type, object, field }: RunCause): NamedCause =>
   namedCause(type, object && `${object.kind} ${keyFor(object.namespace, object.name)}`, field)
 
+function remarkLines({ purpose, mismatch, ineffectiveStep }: CheckBrokenCause): readonly string[] {
+  const lines: string[] = []
+  if (purpose) lines.push(`Because: ${purpose}`)
+  if (mismatch) lines.push(`Note: ${describeMismatch(mismatch).message}.`)
+  if (ineffectiveStep) lines.push(`Note: ${describeStepCause(ineffectiveStep).message}.`)
+  return lines
+}
+
+/** Tells the run once: its moments, one measure of the harm, and the cause. */
+function briefLines(cause: CheckBrokenCause): readonly string[] {
+  const { moments, unavailability, length, violations = [], traffic = [] } = cause
+  // What is wrong from the start has no course of events to tell.
+  const hasEvents = moments.length > 1 || moments.some(({ at }) => at > 0)
+  const width = Math.max(...moments.map(({ at }) => durationText(at).length))
+  const lines = [...remarkLines(cause)]
+  if (cause.isInInstallation) lines.push('During the first installation:')
+  for (const { at, sentence } of moments)
+    lines.push(hasEvents ? `${durationText(at).padStart(width)}  ${sentence}` : sentence)
+  const harm = traffic.flatMap(harmLines)
+  if (harm.length > 0) lines.push(...harm)
+  else if (unavailability?.duration) lines.push(unavailabilityLine(unavailability))
+  else if (length && (hasEvents || length.hasEnded)) lines.push(violationLengthLine(length))
+  if (violations.length > 1 || !cause.root.place) lines.push(...violationLines(violations))
+  if (!mistakeInCheckFix(cause)) lines.push(causeLine(cause.root))
+  return [...lines, ...withoutFixLines(cause.advice ?? {})]
+}
+
 function describeBrokenCheck(cause: CheckBrokenCause): FindingText {
-  const details: string[] = []
-  if (cause.purpose) details.push(`Because: ${cause.purpose}`)
-  if (cause.mismatch) details.push(`Note: ${describeMismatch(cause.mismatch).message}.`)
-  if (cause.ineffectiveStep) details.push(`Note: ${describeStepCause(cause.ineffectiveStep).message}.`)
+  const details = [...remarkLines(cause)]
   const ofCheck = mistakeInCheckFix(cause)
   if (!ofCheck) details.push(causeLine(cause.root))
   details.push(...violationLines(cause.violations ?? []))
@@ -124,10 +151,13 @@ function describeBrokenCheck(cause: CheckBrokenCause): FindingText {
   if (cause.unavailability) details.push(unavailabilityLine(cause.unavailability))
   details.push(...withoutFixLines(cause.advice ?? {}), ...reproductionLines(cause.reproduction))
   const message = `${expectationTitle(cause.expectationName)} is broken: ${cause.expectationText}`
-  if (ofCheck) return checkProblemText(message, ofCheck, details)
+  const brief = briefLines(cause)
+  if (ofCheck) return { ...checkProblemText(message, ofCheck, details), brief }
   return {
     ...checkProblemText(message, cause.advice ? adviceText(cause.advice) : cause.root.cure?.en, details),
+    brief,
     rootCause: rootCauseOfRun(cause.root),
+    ...(cause.advice?.files && { fixFiles: cause.advice.files }),
     ...(cause.advice?.passed && { isFixTried: true }),
   }
 }

@@ -72,6 +72,13 @@ export const userImpactLines = (result: TrafficResult): readonly string[] =>
     ? [failureSentences(result), ...raceLines(result), latencySentence(result, result.latency)]
     : [`The traffic ${result.name} sent no request.`]
 
+/** Only the harm: the failed requests, or else a rise in latency. */
+export function harmLines(result: TrafficResult): readonly string[] {
+  const { latency, failures } = result
+  if (failures || hasFailedRequests(result)) return [failureSentences(result), ...raceLines(result)]
+  return latency && latencyText(latency.worst) !== latencyText(latency.first) ? [latencySentence(result, latency)] : []
+}
+
 function worstFailuresText(result: TrafficResult): string {
   const { failures, failed } = result
   if (failures) return `${percentText(failures.errorRate)} failed for ${failureLength(failures)}`

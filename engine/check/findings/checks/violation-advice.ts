@@ -15,6 +15,8 @@ export interface AdvisedChange {
 export interface ViolationAdvice {
   /** The replay of the counterexample with these changes violates no expectation. */
   readonly passed?: readonly AdvisedChange[]
+  /** The files of the objects that they change, unless one needs the user's decision. */
+  readonly files?: readonly string[] | undefined
   /** That replay left out other expectations, which are broken without the changes too. */
   readonly leavesOthers?: boolean | undefined
   /** The files that a step applies, and that got the same changes for that replay. */

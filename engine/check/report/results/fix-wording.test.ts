@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { aFinding, anApplication, aReport } from '../../model/fixtures.ts'
+import { anApplication, aReport } from '../../model/fixtures.ts'
 import {
   fixHeadline,
-  fixOfferLines,
   fixTitle,
   patchIntroduction,
   reasonLines,
@@ -173,17 +172,6 @@ describe('the summary of the search', () => {
 })
 
 test.each([
-  [{}, undefined, /^Add --find-fixes to/],
-  [{ base: { name: 'main' } }, undefined, /^Use --find-fixes in place of --base to/],
-  [{}, '--watch', /^Run kubefold check with --find-fixes and without --watch to/],
-  [{ fixSearch: { fixes: [] } }, undefined, /^$/],
-  [{ applications: [] }, undefined, /^$/],
-])('the search is offered for a failure that it has not taken up (case %#)', (fields, conflict, expected) => {
-  const applications = [anApplication({ findings: [aFinding({ rule: 'scenario-drain' })] })]
-  expect(fixOfferLines(aReport({ applications, ...fields }), conflict).join()).toMatch(expected)
-})
-
-test.each([
   [aReport(), undefined],
   [searched([aFix({ remedies: [] })]), undefined],
   [searched([aFix()]), 'Verified fix for shop'],
@@ -191,28 +179,4 @@ test.each([
   [searched([aFix(), aFix({ remedies: [], unfixed: [UNFIXED, UNFIXED] })]), 'Verified fix for shop. Still failing: db'],
 ])('the headline counts only the fixes that have a remedy (case %#)', (report, expected) => {
   expect(fixHeadline(report)).toBe(expected)
-})
-
-describe('the last line for broken Checks', () => {
-  const broken = (isFixTried?: true, more = {}) => ({
-    expectations: [{ verdict: 'broken' }],
-    findings: [aFinding({ rule: 'check-broken', isFixTried })],
-    ...more,
-  })
-  const failedScenario = anApplication({ findings: [aFinding({ rule: 'scenario-drain' })] })
-
-  test.each([
-    [
-      { checks: [broken(true)] },
-      /^Add --fix to write the fix \(unless it needs your decision\), or --find-fixes to see it as a diff\.$/,
-    ],
-    [{ checks: [broken(true), broken(undefined, { isWaived: true })] }, /^Add --fix to write/],
-    [{ checks: [broken(true, { outsideFiles: ['a.yaml'] })] }, /^Add --fix .* also name the folder of the manifests/],
-    [{ checks: [broken(true)], base: { name: 'main' } }, /^Use --fix in place of --base to write/],
-    [{ checks: [broken(true), broken()] }, /^Add --find-fixes to search/],
-    [{ checks: [broken(true, { findings: [] })] }, /^Add --find-fixes to search/],
-    [{ checks: [broken(true)], applications: [failedScenario] }, /^Add --find-fixes to search/],
-  ])('offers a search only if a failure has no tried fix (case %#)', (fields, expected) => {
-    expect(fixOfferLines(aReport({ applications: [], ...fields })).join()).toMatch(expected)
-  })
 })

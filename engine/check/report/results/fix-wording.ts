@@ -10,7 +10,6 @@ import { counted } from '../../../std/plural.ts'
 import type { Disruption, Fix, FixEffect, FixSearch, RemedyName, ShownPatch, Unfixed } from '../../model/fix-result.ts'
 import type { Report } from '../../model/report.ts'
 import { durationText } from '../../model/simulated-time.ts'
-import { hasFixableFailure, hasOnlyTriedFixes, isBrokenCheck } from './fixable.ts'
 import { onOneLine, restsOnLines, shortList } from './phrases.ts'
 import { subjectsByTopic } from './rests-on.ts'
 
@@ -174,23 +173,6 @@ export function searchSummaryLines(report: Report): readonly string[] {
     writingLine(search),
   ]
   return lines.filter((line) => typeof line === 'string')
-}
-
-/**
- * The line that offers the search, if it has not run. If the report has a tried fix for each failure, it offers to write them.
- * @param conflict What rules the search out in this run, such as `--watch`.
- */
-export function fixOfferLines(report: Report, conflict?: string): readonly string[] {
-  if (report.fixSearch || !hasFixableFailure(report)) return []
-  const howToUse = (flag: string): string => {
-    if (conflict) return `Run kubefold check with ${flag} and without ${conflict}`
-    return report.base && report.base.type !== 'cluster' ? `Use ${flag} in place of --base` : `Add ${flag}`
-  }
-  if (!hasOnlyTriedFixes(report))
-    return [`${howToUse('--find-fixes')} to search for a verified fix, or --fix to write it too.`]
-  const offer = `${howToUse('--fix')} to write the fix (unless it needs your decision), or --find-fixes to see it as a diff.`
-  const readsOtherFiles = report.checks.some((check) => isBrokenCheck(check) && check.outsideFiles)
-  return [readsOtherFiles ? `${offer} For --fix, also name the folder of the manifests on the command line.` : offer]
 }
 
 export const foundFixesOf = ({ fixSearch }: Report): readonly Fix[] =>

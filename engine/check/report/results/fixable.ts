@@ -23,14 +23,13 @@ export const isBrokenCheck = ({ isWaived, expectations, findings }: CheckResult)
 export const hasFixableFailure = ({ applications, checks }: Report): boolean =>
   applications.some(hasScenarioError) || checks.some(isBrokenCheck)
 
-function showsTriedFixes({ findings }: CheckResult): boolean {
+/** The files that the tried fixes change. Empty unless every failure has one that needs no decision, as only a Check can without the search. */
+export function filesOfTriedFixes({ applications, checks }: Report): readonly string[] {
+  const findings = checks.filter(isBrokenCheck).flatMap((check) => check.findings)
   const violations = findings.filter(({ rule }) => rule === 'check-broken')
-  return violations.length > 0 && violations.every(({ isFixTried }) => isFixTried)
+  if (applications.some(hasScenarioError) || violations.some(({ fixFiles }) => !fixFiles)) return []
+  return violations.flatMap(({ fixFiles = [] }) => fixFiles)
 }
-
-/** Whether each such failure already comes with a fix that was tried. Without the search, only a Check can have one. */
-export const hasOnlyTriedFixes = ({ applications, checks }: Report): boolean =>
-  !applications.some(hasScenarioError) && checks.filter(isBrokenCheck).every(showsTriedFixes)
 
 /**
  * Within these limits, a check with the search took 1.4 to 2.6 times the CPU time of one without. With two workloads and

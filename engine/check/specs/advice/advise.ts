@@ -24,7 +24,7 @@ import type { Lead } from '../../fixes/remedies/lead.ts'
 import type { Target, TypedRemedy } from '../../fixes/remedies/remedy.ts'
 import type { Counterexample } from '../../model/check-result.ts'
 import type { RemedyName } from '../../model/fix-result.ts'
-import type { ObjectChange } from '../../model/remedy.ts'
+import { changedManifestOf, type ObjectChange } from '../../model/remedy.ts'
 import type { RunCause } from '../../model/run-cause.ts'
 import { type LeadRequest, leadsOf } from './leads.ts'
 
@@ -106,6 +106,11 @@ function advisedChangeOf(remedy: TypedRemedy): AdvisedChange {
   return { ...advised, field: `${inContainer.join('.')}: ${first.value}` }
 }
 
+function filesToEdit(remedies: CandidateSet): readonly string[] | undefined {
+  if (remedies.some(({ needsDecision }) => needsDecision)) return undefined
+  return unique(remedies.flatMap(({ changes }) => changes).map((change) => changedManifestOf(change).place.file))
+}
+
 interface Search {
   readonly targets: readonly Target[]
   readonly leads: readonly Lead[]
@@ -151,7 +156,7 @@ function adviceFrom(request: AdviceRequest, search: Search): Choice {
     const hidden = causeHiddenBy(remedies, request, search)
     if (hidden) return adviceWithoutMorePods(request, search, hidden)
     const { type: _, ...trial } = replays.outcomeOf(remedies)
-    return { remedies, advice: { ...trial, passed: remedies.map(advisedChangeOf) } }
+    return { remedies, advice: { ...trial, passed: remedies.map(advisedChangeOf), files: filesToEdit(remedies) } }
   }
   const failed = sets.filter((set) => replays.outcomeOf(set).type === 'failed').flat()
   const isUntried = (set: CandidateSet): boolean =>
@@ -161,7 +166,8 @@ function adviceFrom(request: AdviceRequest, search: Search): Choice {
   const declined = unique(declinedOf(main, targets))
   const { type, cure } = request.cause.root
   // The cure would only repeat a remedy that is shown, has failed or is withheld.
-  const isCovered = remedies.length + declined.length > 0 || failed.some(({ remedy }) => remedy === main.remedies?.[0])
+  const mainRemedy = main.edit ? 'edit' : main.remedies?.[0]
+  const isCovered = remedies.length + declined.length > 0 || failed.some(({ remedy }) => remedy === mainRemedy)
   // Only the manifests of the steps show whether a scale-down was meant.
   const suggestion = (type === 'scaled-down' && main.suggestion) || cure?.en
   // The strongest form of each remedy comes last.

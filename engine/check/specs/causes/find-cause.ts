@@ -104,5 +104,3 @@ export function explainRun(watch: PastWatch, { violation, failure, spread }: Run
   }
   return { ...run, stage, cause: withRolloutOutcome(run.past, breach, causeOfRun(run)) }
 }
-
-export const findCause = (watch: PastWatch, failure: RunFailure): RunCause => explainRun(watch, failure).cause

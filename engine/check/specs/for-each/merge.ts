@@ -48,7 +48,11 @@ const RULES_ABOUT_RUNS: readonly string[] = [checkBrokenRule.name, checkStepFail
 
 const withValueTitle = (finding: Finding, title: string): Finding =>
   RULES_ABOUT_RUNS.includes(finding.rule)
-    ? { ...finding, because: [`For ${title}:`, ...(finding.because ?? [])] }
+    ? {
+        ...finding,
+        because: [`For ${title}:`, ...(finding.because ?? [])],
+        ...(finding.brief && { brief: [`For ${title}:`, ...finding.brief] }),
+      }
     : finding
 
 /** Each expectation gets the details of the first value that has its verdict. `values` is not empty. */

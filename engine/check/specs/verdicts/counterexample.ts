@@ -191,7 +191,7 @@ export interface Reproduced {
   readonly counterexample: Counterexample
   readonly violation: Violation
   readonly replayRecording: ReplayRecording
-  /** What `findCause` needs. Its latest world is the cluster after the time for a recovery. */
+  /** What `tellStory` needs. Its latest world is the cluster after the time for a recovery. */
   readonly past: PastWatch
   readonly series?: RunSeries | undefined
   readonly traffic?: readonly TrafficResult[] | undefined

@@ -25,9 +25,9 @@ import { createFinding } from '../../findings/rule.ts'
 import type { CheckResult, Counterexample, ExpectationResult, FaultBounds, Verdict } from '../../model/check-result.ts'
 import type { Finding } from '../../model/finding.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import { findCause } from '../causes/find-cause.ts'
 import type { Expectation } from '../file/check-file.ts'
 import type { LocateInCheck } from '../file/locate.ts'
+import { tellStory } from '../playback/story/story.ts'
 import type { CheckRun } from '../run/check-run.ts'
 import { conclusiveViolation, stepError } from '../run/failure.ts'
 import { replayRecordingOf } from '../run/run.ts'
@@ -126,6 +126,7 @@ function judgeViolation(context: VerdictContext, failure: FailedRun): Verdicts {
   const { expectation } = violation.monitor
   const { explanation } = violation
   const violations = locatedViolationsOf(violation, context.manifests)
+  const story = tellStory(past, { violation, spread })
   const cause: CheckBrokenCause = {
     type: 'expectation-violated',
     expectationName: expectation.name,
@@ -134,7 +135,10 @@ function judgeViolation(context: VerdictContext, failure: FailedRun): Verdicts {
     mismatch: unmatchedReferences(context, expectation)[0]?.mismatchIn(context.initial),
     ineffectiveStep: ineffective?.cause,
     violations,
-    root: locatedCause(findCause(past, { violation, spread }), violation.snapshot.world, context.manifests),
+    root: locatedCause(story.runCause!, violation.snapshot.world, context.manifests),
+    moments: story.moments
+      .filter(({ type }) => type !== 'start')
+      .map(({ world, sentence }) => ({ at: world.now - past.initial.world.now, sentence: sentence.en })),
     evidence: [...timelineLines([...timeline, ...laterTimeline]), ...(explanation.details ?? [])],
     length: violationLengthOf(reproduced),
     unavailability: counterexample.unavailability,

@@ -1,24 +1,22 @@
-/**
- * Builds the summary of a clean pass, which is a run that passes and has no finding to explain, apart from those below its questions. It has one line for each topic, and
- * `--verbose` shows the details. The lines that limit what the pass claims are always there; the others take the room that is left.
- */
+/** The end of the short text report: what was checked, assumed and left out, in a line or a few for each topic, and the verdict. */
+
 import { HIDDEN_BY_GITIGNORE } from '../../../engine/check/model/application.ts'
-import type { AssumptionTopic } from '../../../engine/check/model/assumption.ts'
+import type { Assumption, AssumptionTopic } from '../../../engine/check/model/assumption.ts'
 import type { Finding } from '../../../engine/check/model/finding.ts'
 import { levelOf } from '../../../engine/check/model/finding-level.ts'
 import type { Report } from '../../../engine/check/model/report.ts'
 import type { LeftOut } from '../../../engine/check/report/results/coverage.ts'
 import { outcomeAt } from '../../../engine/check/report/results/exit-code.ts'
 import { allAccepted, allAssumptions } from '../../../engine/check/report/results/findings.ts'
+import { unconfirmedReplicaLines } from '../../../engine/check/report/results/fix-wording.ts'
 import { byImportance } from '../../../engine/check/report/results/importance.ts'
-import { questionLine } from '../../../engine/check/report/results/question-wording.ts'
 import { gapsToMention } from '../../../engine/check/report/results/questions.ts'
 import { ASSUMPTION_LABELS, subjectsByTopic } from '../../../engine/check/report/results/rests-on.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { sum, unique } from '../../../engine/std/lists.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import { type AdviceLine, adviceLines, quotingLines, unconfirmedLines } from './advice.ts'
-import { isWorthALine, minorQuestions, withoutAwaiting } from './awaiting.ts'
+import { withoutAwaiting } from './awaiting.ts'
 import { rankedFindings, ruleCounts } from './causes.ts'
 import {
   acceptedText,
@@ -26,28 +24,31 @@ import {
   leftOutText,
   listedName,
   outcomeCounts,
+  partlyDecidedApart,
+  problemText,
   versionText,
   withOutcome,
 } from './coverage-wording.ts'
 import { deployedLines } from './deployed-wording.ts'
 import { baseText, withoutUnchanged } from './plan-wording.ts'
 import { printable } from './printable.ts'
+import { searchLines } from './search-wording.ts'
 import type { Colorize } from './style.ts'
 import { withoutSuggestions } from './suggestions.ts'
 import type { Paragraph } from './text-findings.ts'
+import { minorQuestionLines } from './text-questions.ts'
 import { type ReadableReport, scopeText, shortList, skippedWithoutGaps, verdictText } from './wording.ts'
 
-const MAX_LINES = 8
+const MAX_LINES_OF_TOPIC = 3
 /** A line gives up names and details until it is no longer than this. */
 const MAX_WIDTH = 160
 /** The message of a finding has no shorter form, so it gets more room. */
 const MAX_QUOTE = 220
 
-const shownFindingsOf = (report: Report): readonly Finding[] =>
-  withoutAwaiting(rankedFindings(withoutSuggestions(withoutUnchanged(report))))
-
-export const isCleanPass = (report: ReadableReport, exit: number): boolean =>
-  outcomeAt(report, exit) === 'passed' && shownFindingsOf(report).every((finding) => levelOf(finding) === 'note')
+const notesOf = (report: Report): readonly Finding[] =>
+  withoutAwaiting(rankedFindings(withoutSuggestions(withoutUnchanged(report)))).filter(
+    (finding) => levelOf(finding) === 'note',
+  )
 
 /** @param forms From the longest to the shortest. */
 const firstThatFits = (forms: readonly string[]): string =>
@@ -74,8 +75,8 @@ function settingsText(report: Report): string {
 const NAMED_FIRST: readonly AssumptionTopic[] = ['input', 'objects', 'behavior', 'images']
 
 /** `Assumed: stand-in images (acme/web:1), objects outside the input (Secret shop/db and 2 more), simulated add-ons (1).` */
-function assumptionsText(report: Report): string {
-  const topics = subjectsByTopic(allAssumptions(report))
+function assumptionsText(assumptions: readonly Assumption[]): string {
+  const topics = subjectsByTopic(assumptions)
   if (topics.length === 0) return ''
   /** @param widths The room for the names of each topic. The subjects of other topics are counted. */
   const textWith = (widths: ReadonlyMap<AssumptionTopic, number>): string => {
@@ -154,80 +155,61 @@ function ruleLines(title: string, rules: readonly AdviceLine[], room: number): P
   ]
 }
 
-/** Lines that the summary has only if there is room. The verdict counts the warnings that they are about. */
-interface OptionalTopic {
-  /** The most lines that it has a use for. */
-  readonly wanted: number
-  readonly lines: (room: number) => Paragraph
-}
+/** These decide how a run unfolds. */
+const TOPICS_OF_RUNS: readonly AssumptionTopic[] = ['images', 'nodes', 'traffic']
 
-const optionalLine = (text: string): OptionalTopic => ({ wanted: text ? 1 : 0, lines: () => [text] })
-
-const optionalRules = (title: string, rules: readonly AdviceLine[], maxLines = rules.length): OptionalTopic => ({
-  wanted: Math.min(rules.length, maxLines),
-  lines: (room) => ruleLines(title, rules, room),
-})
-
-/** Each topic gets a line before any gets a second one. The first topics come first. */
-function shareRoom(topics: readonly OptionalTopic[], room: number): ReadonlyMap<OptionalTopic, number> {
-  const shares = new Map<OptionalTopic, number>()
-  let left = room
-  for (let round = 1; round <= room; round++)
-    for (const topic of topics) {
-      if (topic.wanted < round || left === 0) continue
-      shares.set(topic, round)
-      left--
-    }
-  return shares
-}
-
-export interface CleanPassEnding {
-  /** Lines that precede the verdict in any case. */
-  readonly required: Paragraph
-  /** The last line, if there is room for it. */
-  readonly offer: string
-}
-
-export function cleanPassSummary(
-  report: ReadableReport,
-  exit: number,
-  ending: CleanPassEnding,
-  paint: Colorize,
-): Paragraph {
-  const plain = (texts: readonly string[]): Paragraph => texts.filter(Boolean).map(printable)
-  const scope = plain([baseText(report), scopeText(report), ...deployedLines(report)])
-  const assumptions = plain([assumptionsText(report), report.selfContainedOffer ?? ''])
-  const settings = plain([settingsText(report)])
-  const gaps = gapsOf(report)
-  // The verdict takes one more line.
-  const requiredLines =
-    [...scope, ...assumptions, ...gapLines(report, gaps, 1), ...settings, ...ending.required].length + 1
-
-  const unconfirmed = optionalRules('Possibly', unconfirmedLines(report))
-  const notes = optionalRules('Notes', quotingLines(shownFindingsOf(report)))
-  const advice = optionalRules('Advice', adviceLines(report), 1)
-  const moreGaps: OptionalTopic = { wanted: gaps.length - 1, lines: (room) => gapLines(report, gaps, room + 1) }
-  const question = optionalLine(minorQuestions(report).filter(isWorthALine).map(questionLine)[0] ?? '')
-  const applications = optionalLine(applicationsText(report))
-  const offer = optionalLine(ending.offer)
-  const shares = shareRoom(
-    [unconfirmed, question, advice, notes, moreGaps, offer, applications],
-    MAX_LINES - requiredLines,
+/** Any assumption may hide a failure from what passed. An error in the manifests rests on none, because a doubt would make it a warning. */
+function decisiveAssumptions(report: Report, hasFailed: boolean): readonly Assumption[] {
+  if (!hasFailed) return allAssumptions(report)
+  const ofScenarios = report.applications.flatMap(({ scenarios, assumptions }) =>
+    scenarios.length > 0 ? assumptions : [],
   )
-  const linesOf = (topic: OptionalTopic): Paragraph => (shares.has(topic) ? plain(topic.lines(shares.get(topic)!)) : [])
+  const ofChecks = report.checks.flatMap(({ expectations, counterexample, assumptions }) => {
+    if (expectations.some(({ verdict }) => verdict === 'held')) return assumptions
+    return counterexample?.at ? assumptions.filter(({ topic }) => TOPICS_OF_RUNS.includes(topic)) : []
+  })
+  return [...ofScenarios, ...ofChecks]
+}
 
-  const shortened = [unconfirmed, notes, advice].filter(({ wanted }) => wanted > 0)
-  const hasDetails = shortened.length + assumptions.length + gaps.length + allAccepted(report).length > 0
-  const hint = hasDetails ? paint('dim', ' Add --verbose for the details.') : ''
+/** The verdict, below what qualifies it. */
+export function verdictLines(report: ReadableReport, exit: number, paint: Colorize, hint = ''): Paragraph {
+  const outcome = outcomeAt(report, exit)
   return [
-    ...scope,
-    ...[applications, unconfirmed, notes, advice].flatMap(linesOf),
-    ...assumptions,
-    ...plain(moreGaps.lines(shares.get(moreGaps) ?? 0)),
-    ...linesOf(question),
-    ...settings,
-    ...ending.required,
-    paint('passed', `${verdictText(report, exit)}.`) + hint,
-    ...linesOf(offer).map((line) => paint('dim', line)),
+    ...(outcome === 'failed' ? [] : [problemText(report)].filter(Boolean)),
+    ...unconfirmedReplicaLines(report).map((line) => paint('warning', printable(line))),
+    paint(outcome === 'failed' ? 'error' : outcome, `${verdictText(report, exit)}.`) + hint,
   ]
+}
+
+function verboseHint(report: Report, isShortenedPass: boolean): string {
+  if (report.checks.some(({ counterexample, isWaived }) => counterexample && !isWaived))
+    return ' Add --verbose for the whole run, and how to replay it.'
+  return isShortenedPass ? ' Add --verbose for the details.' : ''
+}
+
+export function shortSummary(report: ReadableReport, exit: number, paint: Colorize): Paragraph {
+  const outcome = outcomeAt(report, exit)
+  const { rest, undecidedLines } = partlyDecidedApart(report)
+  const shortened = [
+    ...ruleLines('Possibly', unconfirmedLines(report), MAX_LINES_OF_TOPIC),
+    ...ruleLines('Notes', quotingLines(notesOf(report)), MAX_LINES_OF_TOPIC),
+    ...ruleLines('Advice', adviceLines(report), 1),
+    assumptionsText(decisiveAssumptions(report, outcome === 'failed')),
+    report.selfContainedOffer ?? '',
+    ...gapLines(report, gapsOf(rest), MAX_LINES_OF_TOPIC),
+    ...undecidedLines,
+  ]
+  const lines = [
+    ...searchLines(report),
+    baseText(report),
+    scopeText(report),
+    ...deployedLines(report),
+    outcome === 'passed' ? applicationsText(report) : '',
+    ...shortened,
+    ...minorQuestionLines(report),
+    settingsText(report),
+  ]
+  const hasDetails = shortened.some(Boolean) || allAccepted(report).length > 0
+  const hint = verboseHint(report, hasDetails && outcome === 'passed')
+  return [...lines.filter(Boolean).map(printable), ...verdictLines(report, exit, paint, hint && paint('dim', hint))]
 }

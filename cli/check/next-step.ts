@@ -1,0 +1,109 @@
+/** The one command that a text report suggests. It repeats the user's paths and flags, so that it works as printed. */
+import { dirname } from 'node:path'
+import { awaitsAnswer } from '../../engine/check/model/grade.ts'
+import { kindInTitle } from '../../engine/check/model/identity.ts'
+import type { Report } from '../../engine/check/model/report.ts'
+import { exitCodeOf } from '../../engine/check/report/results/exit-code.ts'
+import { allFindings } from '../../engine/check/report/results/findings.ts'
+import { filesOfTriedFixes, hasFixableFailure } from '../../engine/check/report/results/fixable.ts'
+import { unique } from '../../engine/std/lists.ts'
+import { pathArgument, shellWord } from '../../engine/std/shell-word.ts'
+import { EXIT, type ParsedArgs } from '../command.ts'
+import { flagWords } from '../parallel/flags.ts'
+import { RISKS_FLAGS } from '../risks/flags.ts'
+import { isChecked, refusalToWrite } from './fix/write-fixes.ts'
+import { FLAGS_AGAINST_FIXES } from './fix-flags.ts'
+import { CHECK_FLAGS } from './flags.ts'
+import { printable } from './report/printable.ts'
+
+interface NextStep {
+  readonly purpose: string
+  readonly command: 'check' | 'risks'
+  readonly addedPaths: readonly string[]
+  readonly addedFlags: readonly string[]
+  readonly omittedFlags: readonly string[]
+}
+
+const FIND_FIXES: NextStep = {
+  purpose: 'To search for a verified fix',
+  command: 'check',
+  addedPaths: [],
+  addedFlags: ['--find-fixes'],
+  omittedFlags: FLAGS_AGAINST_FIXES,
+}
+
+const FIND_RISKS: NextStep = {
+  purpose: 'To test rollouts, drains and the loss of a node',
+  command: 'risks',
+  addedPaths: [],
+  addedFlags: [],
+  // A flag that `risks` defines for itself, such as `--fail-on`, means something else there.
+  omittedFlags: [
+    ...Object.keys(CHECK_FLAGS).filter((name) => RISKS_FLAGS[name] !== CHECK_FLAGS[name]),
+    'write-baseline',
+    'allow-dirty',
+  ],
+}
+
+/** Offers `--fix` only for tried fixes in files that it may write, which those of a chart are not. */
+function fixStep(report: Report, args: ParsedArgs): NextStep {
+  const files = filesOfTriedFixes(report)
+  if (files.length === 0 || args.positionals.length === 0) return FIND_FIXES
+  const outside = files.filter((file) => !isChecked(file, args.positionals))
+  const addedPaths = unique(outside.map((file) => (dirname(file) === '.' ? file : dirname(file))))
+  const refusal = refusalToWrite(
+    files.map((path) => ({ path, before: '', after: '' })),
+    { checkedPaths: [...args.positionals, ...addedPaths], allowsDirty: false, cache: args.text('cache') },
+  )
+  if (refusal?.type !== 'refused')
+    return { ...FIND_FIXES, purpose: 'To write the fix', addedPaths, addedFlags: ['--fix'] }
+  if (refusal.cause !== 'uncommitted') return FIND_FIXES
+  return {
+    ...FIND_FIXES,
+    purpose: 'To write the fix, which git cannot undo',
+    addedPaths,
+    addedFlags: ['--fix', '--allow-dirty'],
+  }
+}
+
+const LONG_RUNNING_KINDS: readonly string[] = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet']
+
+/** Errors and questions come first, and scenarios have tested much the same. */
+const isReadyForRisks = (report: Report): boolean =>
+  !report.isStatic &&
+  exitCodeOf(report) === EXIT.ok &&
+  !allFindings(report).some(awaitsAnswer) &&
+  report.applications.every(({ scenarios }) => scenarios.length === 0) &&
+  report.applications.some(({ objects }) =>
+    objects.some(({ object }) => LONG_RUNNING_KINDS.includes(kindInTitle(object))),
+  )
+
+function commandLine({ command, addedPaths, addedFlags, omittedFlags }: NextStep, args: ParsedArgs): string {
+  const paths = [...args.positionals, ...addedPaths].map(pathArgument)
+  const flags = flagWords({ flags: CHECK_FLAGS }, args, omittedFlags).map((word) =>
+    word.replace(/(?<==).*/s, shellWord),
+  )
+  return ['kubefold', command, ...paths, ...flags, ...addedFlags].join(' ')
+}
+
+/** Describes a command that cannot be printed. */
+function instruction({ command, addedPaths, addedFlags, omittedFlags }: NextStep, args: ParsedArgs): string {
+  if (command === 'risks') return 'run `kubefold risks` on the same input'
+  const added = [...addedPaths.map(pathArgument), ...addedFlags].join(' ')
+  const omitted = omittedFlags.filter((name) => args.given.includes(name)).map((name) => `--${name}`)
+  return `add ${added} to this command${omitted.length > 0 ? `, without ${omitted.join(' and ')}` : ''}`
+}
+
+export function nextStepOf(report: Report, args: ParsedArgs, readsPipe: boolean): string | undefined {
+  const isPiped = readsPipe || args.positionals.includes('-')
+  let step: NextStep
+  if (!report.fixSearch && hasFixableFailure(report)) step = isPiped ? FIND_FIXES : fixStep(report, args)
+  else if (isReadyForRisks(report)) step = FIND_RISKS
+  else return undefined
+  const line = commandLine(step, args)
+  // Reports end up in public logs, and the value of a flag such as `--set`, or a URL, may hold a credential.
+  const mayHoldSecret = args.given.some((name) => name.startsWith('set')) || line.includes('://')
+  if (isPiped || mayHoldSecret || printable(line) !== line)
+    return `${step.purpose}, ${printable(instruction(step, args))}.`
+  return `${step.purpose}: ${line}`
+}

@@ -1,0 +1,213 @@
+/**
+ * The default text report of `kubefold check`, which aims to fit a screen. It explains the first causes (groups of findings with one
+ * explanation) and lists the others. It grows beyond the screen rather than leave an error out.
+ */
+import { stripVTControlCharacters } from 'node:util'
+import type { CheckResult } from '../../../engine/check/model/check-result.ts'
+import { levelOf } from '../../../engine/check/model/finding-level.ts'
+import type { Report } from '../../../engine/check/model/report.ts'
+import { countFindings } from '../../../engine/check/report/results/counts.ts'
+import type { EnvironmentResult } from '../../../engine/check/report/results/environments.ts'
+import { outcomeAt } from '../../../engine/check/report/results/exit-code.ts'
+import { environmentsByImportance } from '../../../engine/check/report/results/importance.ts'
+import { groupBy } from '../../../engine/std/group-by.ts'
+import { sum } from '../../../engine/std/lists.ts'
+import { counted } from '../../../engine/std/plural.ts'
+import { withAwaitingRemoved } from './awaiting.ts'
+import { type CauseGroup, causesOf, reachText, ruleCounts, sectionOf } from './causes.ts'
+import { listedName, outcomeCounts, withOutcome } from './coverage-wording.ts'
+import { withoutUnchanged } from './plan-wording.ts'
+import { printable } from './printable.ts'
+import type { Colorize } from './style.ts'
+import { withoutSuggestions } from './suggestions.ts'
+import { applicationHeading, sign } from './text-applications.ts'
+import { explained, type FindingStyle, indented, oneLine, type Paragraph, repeats } from './text-findings.ts'
+import { checkBlock, scenarioBlocks, suggestionBlock } from './text-runs.ts'
+import { failsOnWarnings, isDisrupted, type ReadableReport, shortList } from './wording.ts'
+
+const SCREEN = { rows: 30, columns: 100 }
+/** So many causes of a failure are explained even if they do not fit. */
+const MIN_EXPLAINED = 3
+const MAX_WARNINGS = 5
+const MAX_HEADINGS = 8
+/** With more applications or Checks than this, what passed is only counted. */
+const MAX_TABLES = 5
+
+/** The rows that the blocks take on the screen, with wrapped lines and the empty ones between blocks. */
+function rowCount(blocks: readonly Paragraph[]): number {
+  const lines = blocks.flatMap((block) => (block.length > 0 ? ['', ...block] : [])).slice(1)
+  return sum(lines.map((line) => Math.ceil(stripVTControlCharacters(line).length / SCREEN.columns) || 1))
+}
+
+/** Whether the cause keeps the run from passing: it is an error or an inconclusive result. */
+const isObjection = ({ findings }: CauseGroup): boolean => ['error', 'inconclusive'].includes(levelOf(findings[0]!))
+
+function explainedCause(cause: CauseGroup, style: FindingStyle, showsReach: boolean): Paragraph {
+  const reach = showsReach ? reachText(cause) : ''
+  return [
+    ...explained(cause.findings[0]!, style),
+    ...indented(reach ? [style.paint('dim', `${printable(reach)}.`)] : []),
+    ...repeats(cause.findings, style.paint),
+  ]
+}
+
+function listedCause(cause: CauseGroup, paint: Colorize): Paragraph {
+  const { findings } = cause
+  const headline = oneLine(findings[0]!, paint)
+  if (isObjection(cause) || findings.length === 1) return [headline, ...repeats(findings, paint)]
+  return [headline + paint('dim', ` (and ${findings.length - 1} more)`)]
+}
+
+/** Each rule gets its turn before any gets a second one, so that a frequent problem does not hide a rare one. */
+function inTurns(causes: readonly CauseGroup[]): readonly CauseGroup[] {
+  const byRule = groupBy(causes, ({ findings }) => findings[0]!.rule)
+  const rankInRule = new Map([...byRule.values()].flatMap((same) => same.map((cause, rank) => [cause, rank] as const)))
+  const rank = (cause: CauseGroup): number =>
+    (levelOf(cause.findings[0]!) === 'error' ? 0 : causes.length) + rankInRule.get(cause)!
+  return causes.toSorted((a, b) => rank(a) - rank(b))
+}
+
+/** Relates the number of errors in the verdict to the fewer blocks above it. */
+function errorCountLines(causes: readonly CauseGroup[], paint: Colorize): Paragraph {
+  const errors = causes.filter(({ findings }) => levelOf(findings[0]!) === 'error')
+  const count = countFindings(errors.flatMap(({ findings }) => findings)).errors
+  if (errors.length < 2 || count === errors.length) return []
+  return [
+    paint('dim', `The ${count} errors have ${errors.length} causes. Errors with the same cause are shown together.`),
+  ]
+}
+
+/** The causes under the heading of their environment. Those that fail come last, next to the verdict. */
+function causeBlocks(
+  report: Report,
+  causes: readonly CauseGroup[],
+  explainedCount: number,
+  style: FindingStyle,
+): readonly Paragraph[] {
+  const { paint } = style
+  const explain = new Set(causes.slice(0, explainedCount))
+  const hasEnvironments = report.applications.some(({ environment }) => environment !== undefined)
+  const sections = [...groupBy(causes, (cause) => (hasEnvironments ? sectionOf(cause) : ''))].sort(
+    ([, a], [, b]) => Number(a.some(isObjection)) - Number(b.some(isObjection)),
+  )
+  return sections.flatMap(([title, own]) => {
+    const [first = [], ...others] = [
+      ...own.filter((one) => explain.has(one)).map((one) => explainedCause(one, style, report.applications.length > 1)),
+      own.filter((one) => !explain.has(one)).flatMap((one) => listedCause(one, paint)),
+    ]
+    return [[...(title ? [paint('bold', printable(title))] : []), ...first], ...others]
+  })
+}
+
+function hiddenLines(causes: readonly CauseGroup[], paint: Colorize): Paragraph {
+  const hidden = causes.flatMap(({ findings }) => findings)
+  const text = `Not shown (--verbose shows all): ${counted(hidden.length, 'finding')} of ${ruleCounts(hidden)}`
+  return hidden.length > 0 ? [paint('dim', printable(text))] : []
+}
+
+/** An environment in which nothing could be checked is inconclusive. */
+function environmentTone(applications: EnvironmentResult['applications']): 'error' | 'inconclusive' | 'passed' {
+  if (withOutcome(applications, 'failed').length > 0) return 'error'
+  if (withOutcome(applications, 'inconclusive').length > 0) return 'inconclusive'
+  if (withOutcome(applications, 'awaiting an answer').length > 0) return 'inconclusive'
+  return withOutcome(applications, 'passed').length > 0 ? 'passed' : 'inconclusive'
+}
+
+function environmentLine({ name, applications }: EnvironmentResult, isOnly: boolean, paint: Colorize): string {
+  const tone = environmentTone(applications)
+  const haveAllPassed = withOutcome(applications, 'passed').length === applications.length
+  const title = isOnly && name === undefined ? '' : `${paint('bold', printable(name ?? 'No environment'))}: `
+  // The line names the applications if all passed, and else those that were not checked, whose count ends it.
+  const named = haveAllPassed ? applications : withOutcome(applications, 'not checked')
+  const list = shortList(
+    named.map((one) => listedName(one.name)),
+    80,
+  )
+  const names = list && `: ${list}`
+  return `${sign(tone, paint)} ${title}${outcomeCounts(applications)}${printable(names)}`
+}
+
+/** One line for each environment, and below it the applications that did not pass. */
+function overviewBlock(report: Report, paint: Colorize): Paragraph {
+  if (report.applications.length < 2 && report.applications[0]?.environment === undefined) return []
+  const notPassed = ({ applications }: EnvironmentResult) => [
+    ...withOutcome(applications, 'failed'),
+    ...withOutcome(applications, 'inconclusive'),
+    ...withOutcome(applications, 'awaiting an answer'),
+  ]
+  const all = environmentsByImportance(report).toSorted(
+    (a, b) => Number(notPassed(b).length > 0) - Number(notPassed(a).length > 0),
+  )
+  const environments = all.length > MAX_HEADINGS + 1 ? all.slice(0, MAX_HEADINGS) : all
+  const hasRoom = all.flatMap(notPassed).length <= MAX_HEADINGS
+  const others = all.slice(environments.length)
+  const rest = `… and ${others.length} more environments: ${outcomeCounts(others.flatMap((one) => one.applications))}`
+  return [
+    ...environments.flatMap((environment) => {
+      const own = notPassed(environment)
+      const names = printable(
+        shortList(
+          own.map(({ name }) => listedName(name)),
+          110,
+        ),
+      )
+      const details = hasRoom || own.length === 0 ? own.map((one) => applicationHeading(one, paint)) : [names]
+      return [environmentLine(environment, all.length === 1, paint), ...details.map((line) => `  ${line}`)]
+    }),
+    ...(others.length > 0 ? [rest] : []),
+  ]
+}
+
+/** `Scenarios: drain disrupted 3 of 40 workloads; …` in place of a table for each application. */
+function scenarioSummary({ applications }: Report, paint: Colorize): Paragraph {
+  const results = applications.flatMap(({ scenarios }) => scenarios)
+  const parts = [...groupBy(results, ({ scenario }) => scenario)].map(([scenario, same]) => {
+    if (same.every(({ skipped }) => skipped)) return `${scenario} did not run`
+    const tested = same
+      .flatMap(({ workloads }) => workloads)
+      .filter(({ staysAvailable, finishes }) => staysAvailable !== undefined || finishes !== undefined)
+    return `${scenario} disrupted ${tested.filter(isDisrupted).length} of ${counted(tested.length, 'workload')}`
+  })
+  return parts.length > 0 ? [`${paint('bold', 'Scenarios')}: ${parts.join('; ')}. --verbose shows the tables.`] : []
+}
+
+const holdsPlainly = ({ expectations, outsideFiles, limit }: CheckResult): boolean =>
+  !outsideFiles &&
+  !limit &&
+  expectations.length > 0 &&
+  expectations.every(({ verdict, reason }) => verdict === 'held' && !reason)
+
+function checkLines({ checks }: Report, style: FindingStyle): Paragraph {
+  const held = checks.length > MAX_TABLES ? checks.filter(holdsPlainly) : []
+  return [
+    ...(held.length > 0 ? [`${sign('passed', style.paint)} ${counted(held.length, 'Check')} held`] : []),
+    ...checks.filter((check) => !held.includes(check)).flatMap((check) => checkBlock(check, style)),
+  ]
+}
+
+/** @param ending The blocks that follow, and share the screen. */
+export function shortBlocks(
+  whole: ReadableReport,
+  exit: number,
+  ending: readonly Paragraph[],
+  style: FindingStyle,
+): readonly Paragraph[] {
+  const { paint } = style
+  const report = withoutSuggestions(withoutUnchanged(whole))
+  const causes = causesOf(withAwaitingRemoved(report))
+  const objections = inTurns(causes.filter(isObjection))
+  const warnings = inTurns(causes.filter(({ findings }) => levelOf(findings[0]!) === 'warning'))
+  const warningCount = failsOnWarnings(whole, exit) ? warnings.length : MAX_WARNINGS
+  const shown = [...objections, ...warnings.slice(0, warningCount)]
+  const results = [
+    [...errorCountLines(causes, paint), ...hiddenLines(warnings.slice(warningCount), paint)],
+    ...(report.applications.length > MAX_TABLES ? [scenarioSummary(report, paint)] : scenarioBlocks(report, style)),
+    checkLines(report, style),
+    suggestionBlock(whole, style),
+    outcomeAt(whole, exit) === 'passed' ? [] : overviewBlock(report, paint),
+  ]
+  const explaining = (count: number): readonly Paragraph[] => [...causeBlocks(report, shown, count, style), ...results]
+  let count = Math.min(objections.length, MIN_EXPLAINED) || 1
+  while (count < shown.length && rowCount([...explaining(count + 1), ...ending]) <= SCREEN.rows) count++
+  return explaining(count)
+}

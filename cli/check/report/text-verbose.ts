@@ -1,0 +1,128 @@
+/** The text report with `--verbose`, which leaves nothing out. */
+
+import { assumeLine, WHICH_NODES } from '../../../engine/check/findings/doubts.ts'
+import { skipReasonText } from '../../../engine/check/model/application.ts'
+import { placeText } from '../../../engine/check/model/finding.ts'
+import type { Report } from '../../../engine/check/model/report.ts'
+import { allAccepted } from '../../../engine/check/report/results/findings.ts'
+import { groupBy } from '../../../engine/std/group-by.ts'
+import { capitalize } from '../../../engine/std/sentences.ts'
+import { withoutAwaiting } from './awaiting.ts'
+import { acceptedText, leftOutLines, versionText, withOutcome } from './coverage-wording.ts'
+import { deployedLines } from './deployed-wording.ts'
+import { baseText, withoutUnchanged } from './plan-wording.ts'
+import { printable } from './printable.ts'
+import { searchLines, unreachedLines, unreachedTitle } from './search-wording.ts'
+import type { Colorize } from './style.ts'
+import { withoutSuggestions } from './suggestions.ts'
+import { applicationBlocks } from './text-applications.ts'
+import { type FindingStyle, findingFormatter, type Paragraph } from './text-findings.ts'
+import { minorQuestionBlocks } from './text-questions.ts'
+import { checkBlock, scenarioBlocks, suggestionBlock } from './text-runs.ts'
+import { verdictLines } from './text-summary.ts'
+import {
+  type AssumptionGroup,
+  assumptionGroups,
+  headline,
+  type ReadableReport,
+  scopeText,
+  skippedText,
+  skippedWithoutGaps,
+} from './wording.ts'
+
+const LIST_WIDTH = 110
+const MAX_SINGLE_LINES = 4
+
+/** A bulleted list. Short items share a line, unless commas in them would make that ambiguous. */
+function listLines(items: readonly string[]): readonly string[] {
+  const canShare = items.length > MAX_SINGLE_LINES && !items.some((item) => item.includes(','))
+  const lines: string[] = []
+  for (const item of items) {
+    const fits = canShare && lines.length > 0 && lines.at(-1)!.length + item.length + 2 <= LIST_WIDTH
+    lines.push(fits ? `${lines.pop()}, ${item}` : `- ${item}`)
+  }
+  return lines
+}
+
+/** The line of the Config that replaces an assumption with a fact, if one line can. */
+function configLines({ type, subjects }: AssumptionGroup): Paragraph {
+  if (type === 'inferred-nodes') return [`If your nodes differ, in kubefold.yaml: ${WHICH_NODES.config}`]
+  return type === 'assumed-to-exist' ? [`If that is true, in kubefold.yaml: ${assumeLine(subjects)}`] : []
+}
+
+function assumptionBlock(report: Report, style: FindingStyle): Paragraph {
+  const { paint } = style
+  const topics = [...groupBy(assumptionGroups(report), ({ topic }) => topic)].flatMap(([topic, groups]) => [
+    `  ${paint('bold', topic)}`,
+    ...groups.flatMap((group) => [
+      `    ${printable(capitalize(group.message))}`,
+      ...listLines(group.subjects.map(printable)).map((line) => `      ${line}`),
+      ...configLines(group).map((line) => `      ${printable(line)}`),
+    ]),
+  ])
+  const hint = paint('dim', ' (to replace them with facts, run `kubefold init` and edit kubefold.yaml)')
+  return topics.length > 0 ? [`${paint('bold', 'Assumptions')}${hint}`, ...topics] : []
+}
+
+/** In a long report, the errors have scrolled out of view. */
+function failedApplications({ applications }: Report, style: FindingStyle): Paragraph {
+  const failed = withOutcome(applications, 'failed').map(({ name }) => name)
+  if (applications.length < 2 || failed.length === 0) return []
+  const title = `${failed.length} of ${applications.length} applications failed`
+  return [style.paint('bold', title), ...listLines(failed.map(printable)).map((line) => `  ${line}`)]
+}
+
+function acceptedBlock(report: Report, { paint }: FindingStyle): Paragraph {
+  const lines = allAccepted(report).map(
+    (one) => `  ${printable(`${placeText(one.place)}: ${headline(one)}: ${one.reason ?? one.acceptedBy}`)}`,
+  )
+  return lines.length > 0 ? [paint('bold', 'Accepted findings'), ...lines] : []
+}
+
+const unreachedBlocks = ({ searches = [] }: Report, { paint }: FindingStyle): readonly Paragraph[] =>
+  searches
+    .filter(({ unreached }) => unreached.length > 0)
+    .map((one) => [
+      paint('bold', printable(unreachedTitle(one))),
+      ...unreachedLines(one).map((line) => `  ${printable(line)}`),
+    ])
+
+function skippedLines(report: Report): Paragraph {
+  const skipped = skippedWithoutGaps(report, true)
+  const lines = skipped.map((one) => `  ${one.file}: ${skipReasonText(one)}`)
+  return lines.length > 0 ? [`${skippedText(skipped)}:`, ...lines] : []
+}
+
+export function verboseSummary(report: ReadableReport, exit: number, paint: Colorize): Paragraph {
+  const lines = [
+    ...skippedLines(report),
+    report.configFile ? `Configured by ${report.configFile}.` : '',
+    baseText(report),
+    scopeText(report),
+    ...deployedLines(report, true),
+    versionText(report),
+    ...searchLines(report, true),
+    ...leftOutLines(report, true),
+    acceptedText(report),
+    report.selfContainedOffer ?? '',
+  ]
+  return [...lines.filter(Boolean).map(printable), ...verdictLines(report, exit, paint)]
+}
+
+export function verboseBlocks(whole: ReadableReport, style: FindingStyle): readonly Paragraph[] {
+  const report = withoutSuggestions(withoutUnchanged(whole))
+  const formatAll = findingFormatter(style)
+  const format: typeof formatAll = (findings) => formatAll(withoutAwaiting(findings))
+  return [
+    ...format(report.findings),
+    ...applicationBlocks(report, format, style.paint),
+    ...scenarioBlocks(report, style),
+    ...report.checks.flatMap((check) => [...format(check.findings), checkBlock(check, style)]),
+    suggestionBlock(whole, style),
+    ...unreachedBlocks(report, style),
+    assumptionBlock(report, style),
+    acceptedBlock(report, style),
+    ...minorQuestionBlocks(whole, style),
+    failedApplications(report, style),
+  ]
+}
