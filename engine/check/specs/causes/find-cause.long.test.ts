@@ -392,3 +392,28 @@ test('a cure says with which changes the run has still failed', () => {
   const { cure } = playPlan(sourceOf(spec, VERSIONED), PLAN).run
   expect(cure).toMatchObject({ isTried: false, failed: { en: expect.stringContaining('preStop') } })
 })
+
+test('an earlier rollout does not turn a deletion into a fault of the selector', () => {
+  const spec = always("answers('web:80')", RESTART, { after: '90s', run: 'kubectl delete deploy web' })
+  const container = { ...PROBED, lifecycle: { preStop: { sleep: { seconds: 10 } } } }
+  expect(causeOf(spec, web({ replicas: 2, container }))).toBe('workload-deleted Deployment web')
+})
+
+test.each([
+  ['pods.ready().size() >= 3', 'Raise', '调大'],
+  ['pods.size() <= 1', 'Lower', '调小'],
+])('the advice for two replicas under %s is: %s', (condition, english, chinese) => {
+  const { type, cure } = recordingOf(always(condition), web({ replicas: 2 })).cause
+  expect(type).toBe('replica-count')
+  expect(Object.values(cure)).toEqual([expect.stringContaining(english), expect.stringContaining(chinese)])
+})
+
+test('a liveness probe gets no blame for restarting a container that hangs', () => {
+  const spec = { images: SLOW, ...always('pods.ready().size() >= 2', fault('ContainerHang', 'app=web', '2m')) }
+  const probe = PROBED.readinessProbe
+  const container = {
+    livenessProbe: { ...probe, initialDelaySeconds: 30 },
+    readinessProbe: { ...probe, failureThreshold: 30 },
+  }
+  expect(causeOf(spec, web({ replicas: 2, container }))).toBe('no-spare-replica Deployment web spec.replicas')
+})

@@ -30,8 +30,9 @@ const LASTS = say('The failure will outlast the rollout.', '滚动更新结束�
 /** A Service that does not fit the new Pods outranks what has cost the first request. A fix may need the remedies of both. */
 export function withRolloutOutcome(past: Past, { type, objects }: Breach, first: RunCause): RunCause {
   const services = objects.filter(({ kind }) => kind === 'Service')
-  const stop = past.writes.findLast(({ detail }) => detail.type === 'pod-terminated' && detail.reason === 'Rollout')
-  if (type !== 'requests' || !stop || first.object?.kind === 'Service') return first
+  const stop = past.writes.findLast(({ detail }) => detail.type === 'pod-terminated')
+  const isStoppedByRollout = stop?.detail.type === 'pod-terminated' && stop.detail.reason === 'Rollout'
+  if (type !== 'requests' || !isStoppedByRollout || first.object?.kind === 'Service') return first
   // A measurement of traffic names no Service.
   const causeIn = (world: World): RunCause | undefined =>
     services.length > 0 ? diagnosedCause(world, services) : diagnosedTrafficCause({ ...past, world })
