@@ -52,19 +52,22 @@ function wordMistakes(subject: PodContainer, field: FieldPath, command: Command)
   return []
 }
 
+/** What precedes the path in `[ -f PATH ]` or `ls PATH`, but not in `sh -e PATH`. */
+const FILE_TEST = /(?:(?:[[!&|]|test|-[ao]) +-[efrsx]|\b(?:ls|stat|which|command -v)) +["']?$/
+
+const testsForFile = (script: string, path: string): boolean =>
+  script
+    .split(path)
+    .slice(0, -1)
+    .some((before) => FILE_TEST.test(before))
+
 const scriptMistakes = (program: Program, command: Command): readonly Link[] =>
   filesRunBy(command, program.container.workingDir).flatMap(({ path, isExecuted }) => {
     const mounted = volumeAt(mountedVolumes(program), path)
     const file = fileSettings(program).find(({ name }) => name === path)
     const volume = mounted?.volume?.configMap ?? mounted?.volume?.secret
     if (!volume) return []
-    // As in `[ -f /scripts/init.sh ] && /scripts/init.sh`.
-    const isOptional = command.words.some(({ text }) =>
-      text
-        .split(path)
-        .slice(0, -1)
-        .some((before) => /-[efrsx] ["']?$/.test(before)),
-    )
+    const isOptional = command.words.some(({ text }) => testsForFile(text, path))
     const mayBeBinary = jsonAtPath(mounted?.source?.object, 'binaryData') !== undefined
     if (!file) return isOptional || mayBeBinary ? [] : (missingFileCause(program, path, mounted) ?? [])
     if (failsOnLineEndings(file.text, isExecuted)) return mistakeAt(file.place, 'crlf-script', path)

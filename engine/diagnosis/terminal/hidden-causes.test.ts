@@ -1,5 +1,13 @@
 import { expect, test } from 'vitest'
-import { answerTo, clusterAfter, manifest, script, service, workload } from '../../../tests/diagnosis/reports.ts'
+import {
+  answerTo,
+  clusterAfter,
+  manifest,
+  rootsAfter,
+  script,
+  service,
+  workload,
+} from '../../../tests/diagnosis/reports.ts'
 
 test('a question about a workload reports what the survey finds in its Ready Pod', () => {
   const token = '$(cat /var/run/secrets/kubernetes.io/serviceaccount/token)'
@@ -97,4 +105,16 @@ test.each([
   const exporter = `kubectl run exporter --image=${EXPORTER} --port=9100 -l app=${app}`
   const it = clusterAfter([workload(), service({}, { clusterIP: 'None' }), exporter, 40])
   expect(answerTo(it, `why ${url} --from box`)).toContain(expected)
+})
+
+test.each([
+  ['sh -e /scripts/extra.sh', ['app-file-not-a-key']],
+  ['echo /scripts/extra.sh; /scripts/extra.sh', ['app-file-not-a-key']],
+  ['test -x  "/scripts/extra.sh" && /scripts/extra.sh', []],
+  ['ls /scripts/extra.sh 2>/dev/null && /scripts/extra.sh', []],
+])('only a test for a script makes it optional: %s', (line, expected) => {
+  const container = { ...script(`${line}; sleep 999`), volumeMounts: [{ name: 'scripts', mountPath: '/scripts' }] }
+  const scripts = manifest('v1', 'ConfigMap', 'scripts', { data: { 'start.sh': 'true' } })
+  const volumes = [{ name: 'scripts', configMap: { name: 'scripts' } }]
+  expect(rootsAfter([scripts, workload(container, { volumes }), 20])).toEqual(expected)
 })
