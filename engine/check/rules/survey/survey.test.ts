@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { manifest, script, service, workload } from '../../../../tests/diagnosis/reports.ts'
 import { checkDocuments } from '../../../../tests/helpers/check-fixtures.ts'
 
-const check = (objects) =>
+const check = (objects, options = {}) =>
   checkDocuments(
     objects.map((one) => JSON.stringify(one)),
-    { lints: [] },
+    { lints: [], ...options },
   )
 
 const HEADLESS = service({}, { clusterIP: 'None' })
@@ -48,4 +48,57 @@ test.each([
   const idle = workload({}, {}, { replicas: 0 })
   const { assumptions } = check(Array.from({ length }, (_, index) => ({ ...idle, metadata: { name: `web-${index}` } })))
   expect(assumptions.filter(({ topic }) => topic === 'behavior').map(({ subject }) => subject)).toEqual(expected)
+})
+
+const policy = (ingress) =>
+  manifest('networking.k8s.io/v1', 'NetworkPolicy', 'guard', {
+    spec: { podSelector: { matchLabels: { app: 'web' } }, ingress },
+  })
+const client = (name, container) =>
+  manifest('v1', 'Pod', name, {
+    metadata: { name, labels: { app: name } },
+    spec: { containers: [{ name, ...container }] },
+  })
+const polling = (url) => script(`while true; do wget -T 2 -qO- ${url}; sleep 5; done`)
+
+const SELF_CONTAINED = { config: { isSelfContained: true } }
+const REJECTED = manifest('v1', 'ConfigMap', 'Not_A_Name', {})
+const UNVALIDATED = manifest('example.com/v1', 'Grant', 'reader', {})
+
+test.each([
+  ['self-contained files', [], SELF_CONTAINED, ['rbac-no-binding']],
+  ['an unknown cluster', [], {}, []],
+  ['files with a document that has no kind', [{ apiVersion: 'v1', metadata: { name: 'a' } }], SELF_CONTAINED, []],
+  ['files with a rejected object', [REJECTED], SELF_CONTAINED, []],
+  ['files with an object of an unknown kind', [UNVALIDATED], SELF_CONTAINED, []],
+  ['files with a rejected and an unknown object', [REJECTED, UNVALIDATED], SELF_CONTAINED, []],
+])('a missing permission counts only if all objects are known: %s', (_, others, options, expected) => {
+  const reader = { ...script('while true; do kubectl get pods; sleep 5; done'), image: 'bitnami/kubectl' }
+  const account = manifest('v1', 'ServiceAccount', 'web', {})
+  const { findings } = check([account, workload(reader, { serviceAccountName: 'web' }), ...others], options)
+  expect(findings.filter(({ rule }) => rule === 'not-working').map(({ rootCause }) => rootCause.type)).toEqual(expected)
+})
+
+test('each failing call gets its own cause', () => {
+  const { findings } = check([
+    workload(),
+    service(),
+    client('first', polling('http://web:81')),
+    client('second', polling('http://wbe')),
+  ])
+  expect(findings.filter(({ rule }) => rule === 'unknown-service-address')).toMatchObject([
+    { object: 'Pod default/first', rootCause: { type: 'service-port-unknown' } },
+    { object: 'Pod default/second', rootCause: { type: 'app-unknown-host' } },
+  ])
+})
+
+test.each([
+  ['blocked-connection', { ports: [{ port: 8080 }] }, 'policy-allows-other-port'],
+  ['mistaken-peer', { from: [{ podSelector: { matchLabels: { app: 'clients' } } }] }, 'policy-peer-labels-differ'],
+])('%s says once what the policy allows', (name, ingressRule, type) => {
+  const caller = client('client', { ...polling('$WEB_URL'), env: [{ name: 'WEB_URL', value: 'http://web' }] })
+  const { findings } = check([workload(), service(), policy([ingressRule]), caller])
+  const { rootCause, because } = findings.find(({ rule }) => rule === name)
+  expect(rootCause.type).toBe(type)
+  expect(because.filter((line) => line.includes('allows only'))).toHaveLength(1)
 })

@@ -58,7 +58,8 @@ function findingsAbout(
 
 function withRoot(finding: Finding, chain: Chain, { addsDetail }: Reporting): Finding {
   const root = rootOf(chain)
-  const isShown = addsDetail && !failedCallOf(finding)?.address.isSecret
+  // The text of a failed call already has the sentence of the diagnosis.
+  const isShown = addsDetail && !failedCallOf(finding)
   return {
     ...finding,
     rootCause: namedCauseOf(root),
