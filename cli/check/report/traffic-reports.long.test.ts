@@ -96,7 +96,7 @@ describe('twice the capacity for 40 seconds', () => {
 
 test('an overload that stays is not reported as recovered, and its load includes retries', async () => {
   const { text, json } = await checked({ traffic: [{ ...SHOP, retries: 1 }], steps: [PEAK] })
-  expect(text).toMatch(/failed for at least 15m.*It had not recovered/)
+  expect(text).toMatch(/failed for at least 2m .*It had not recovered/)
   // The load L solves L = 200 + 200 (1 - 100 / L).
   expect(text).toMatch(/received 34\d requests a second, retries included, and could serve 100/)
   expect(json.series.traffic[0].rate.length).toBeLessThanOrEqual(240)

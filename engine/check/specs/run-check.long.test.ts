@@ -351,7 +351,7 @@ describe('conditions', () => {
 
   test('a node crashes only if its overload lasts, and boots again', () => {
     const cluster = 'nodes: [{cpu: 3}], images: [{match: "nginx:*", startup: 1m, cpu: {startup: 3, idle: 10m}}]'
-    const steps = 'steps: [{run: "kubectl scale deploy/web --replicas=2"}], duration: 3m'
+    const steps = 'steps: [{run: "kubectl scale deploy/web --replicas=2"}], duration: 5m'
     const surviving = (time: string) =>
       once(
         `${cluster}, ${steps}, overload: {cpuPercent: 90, for: ${time}}, expect: [{always: "runningPods().size() > 0"}]`,

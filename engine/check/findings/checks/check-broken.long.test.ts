@@ -18,7 +18,7 @@ test.each([
   [{ never: HAS_MAP }, [CREATE], 'forbidden-state', 'violation had not ended'],
   [{ always: `!${HAS_MAP}` }, [CREATE, DELETE], 'false-condition', 'was false for 2s, as the API server saw it'],
   [{ always: `!${HAS_MAP} && runningPods().size() == 0` }, [CREATE, DELETE], 'false-condition', 'was false for 2s.'],
-  [{ always: `!${HAS_MAP}` }, [CREATE], 'false-condition', 'was still false 15m0s later'],
+  [{ always: `!${HAS_MAP}` }, [CREATE], 'false-condition', 'was still false 2m0s later'],
   [{ eventually: HAS_MAP, after: 'deployed', within: '500ms' }, [CREATE], 'missed-deadline', 'became true 500ms later'],
   [{ eventually: HAS_MAP, within: '1s' }, [], 'missed-deadline', 'was still false 15m0s later'],
 ])('the violation of %j is followed to its end (case %#)', (expectation, steps, type, words) => {

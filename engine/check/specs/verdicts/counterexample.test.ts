@@ -43,3 +43,15 @@ test.each([
     'Secret a is created',
   ])
 })
+
+test.each([
+  ['always: "secrets.size() == 0"', '', 900],
+  ['always: "secrets.size() == 0"', 'duration: 5m,', 299],
+  ['always: "secrets.size() == 0"', 'duration: 5s,', 120],
+  ['eventually: "secrets.size() == 0", within: 1s', 'duration: 5m,', 900],
+])('a lasting violation of {%s} with {%s} is followed for %i seconds', (expectation, duration, seconds) => {
+  const steps = 'steps: [{after: 1s, run: kubectl create secret generic a}]'
+  const check = checkWith(`${duration} expect: [{${expectation}}], ${steps}`)
+  const run = runOnce(check, { ...snapshotWith(), replayRecording: { actions: [] } }, [])
+  expect(reproduce({ seed: 1, run }).counterexample.outage).toMatchObject({ duration: seconds * 1000, hasEnded: false })
+})

@@ -25,6 +25,7 @@ import { imageChangeText, rateChangeText } from '../file/step-text.ts'
 import { type AvailabilityWatch, watchAvailability } from '../run/availability.ts'
 import type { CheckRun, Violation } from '../run/check-run.ts'
 import { failureKey } from '../run/failure.ts'
+import { judgedUntil } from '../run/last-step.ts'
 import { combineListeners } from '../run/listeners.ts'
 import { continueRun, mergeSteps, plannedEndOf, replayRecordingOf, runOnce } from '../run/run.ts'
 import { requiredConditionOf, satisfiesExpectation } from '../run/satisfaction.ts'
@@ -86,6 +87,18 @@ export function stepsText(steps: readonly Step[]): readonly string[] {
 /** The steps in the Check's file, and the faults and start-up times that were generated for this run. */
 export const allStepsOf = ({ check, injected }: CheckRun): readonly Step[] => mergeSteps(check.steps, injected)
 
+/**
+ * The time of the world until which a broken run is followed. A Check with a `duration` ends then, or once its steps and faults have had
+ * their effect. That cannot limit a violation which only begins at the end, such as a missed deadline.
+ */
+export function endOfBrokenRun(run: CheckRun, violatedAt: Millis): Millis {
+  const latest = violatedAt + MAX_OUTAGE
+  if (run.check.duration === undefined || run.initial.installation) return latest
+  const withFaults = { ...run, check: { ...run.check, steps: allStepsOf(run) } }
+  const end = Math.max(plannedEndOf(run), judgedUntil(withFaults))
+  return end > violatedAt ? Math.min(end, latest) : latest
+}
+
 interface Replay {
   readonly run: CheckRun
   readonly entries: readonly RecordedEntry[]
@@ -113,7 +126,7 @@ function replay(check: CheckFile, { initial, violation }: CheckRun, recordsSerie
 }
 
 /** Continues the run, to see how long the expectation stays unsatisfied, and how long its workloads are unavailable. */
-function durationsOf({ run, availability }: Replay): Pick<Counterexample, 'outage' | 'unavailability'> {
+function durationsOf({ run, availability }: Replay, end: Millis): Pick<Counterexample, 'outage' | 'unavailability'> {
   const { monitor, snapshot } = run.violation!
   const { expectation } = monitor
   // These judge a step or a sequence of states, so no single state shows that the violation has ended.
@@ -121,7 +134,7 @@ function durationsOf({ run, availability }: Replay): Pick<Counterexample, 'outag
   // A measurement without a window keeps every failure of the run, so a recovery does not satisfy it again.
   const isCumulative = trafficQueriesOf(expectation).some(({ window }) => window === undefined)
   let satisfiedAt: Millis | undefined
-  continueRun(run, MAX_OUTAGE, (state) => {
+  continueRun(run, end - run.world.now, (state) => {
     if (satisfiedAt === undefined && satisfiesExpectation(expectation, state)) satisfiedAt = state.world.now
     const isOver = satisfiedAt !== undefined || (isCumulative && state.world.now >= plannedEndOf(run))
     return isOver && !availability?.hasOngoingOutage()
@@ -150,8 +163,8 @@ function violationTimeline({ run: { initial, violation }, entries }: Replay): Co
   return [...causes, { at, actor: 'violation', message: explanation.message, isViolation: true }]
 }
 
-/** Continues the run to its planned end, and then for as long as requests fail, up to `MAX_OUTAGE` after the violation. */
-function finishIncident(run: CheckRun): void {
+/** Continues the run to its planned end, and then for as long as requests fail, up to the time `limit`. */
+function finishIncident(run: CheckRun, limit: Millis): void {
   const continueUntil = (time: Millis): void => {
     if (time > run.world.now) continueRun(run, time - run.world.now, () => false)
   }
@@ -159,7 +172,6 @@ function finishIncident(run: CheckRun): void {
     const recently = run.world.now - run.initial.world.now - RECOVERY_TIME
     return (trafficResultsOf(run) ?? []).some(({ failures }) => failures && failures.until > recently)
   }
-  const limit = run.violation!.snapshot.world.now + MAX_OUTAGE
   // A chart that ended at the instant of the recovery would not show it.
   continueUntil(Math.min(limit, run.world.now + minutes(1)))
   continueUntil(plannedEndOf(run))
@@ -167,9 +179,9 @@ function finishIncident(run: CheckRun): void {
 }
 
 /** Adds what the whole run shows, also after its violation. */
-function withWholeRun(reproduced: Reproduced, { run, entries, watch, incident }: Replay): Reproduced {
+function withWholeRun(reproduced: Reproduced, { run, entries, watch, incident }: Replay, end: Millis): Reproduced {
   if (!watch) return reproduced
-  finishIncident(run)
+  finishIncident(run, end)
   const series = runSeriesOf(watch, run)
   if (!incident) return { ...reproduced, series }
   const spread = spreadOf(incident, watch, run)
@@ -215,8 +227,9 @@ export function reproduce({ seed, run: failedRun }: FailedRun, recordsSeries = f
   const violation = run.violation!
   const replayRecording = replayRecordingOf(run)
   const timeline = violationTimeline(replayed)
+  const end = endOfBrokenRun(run, violation.snapshot.world.now)
   // This continues the run, so it comes after the recording.
-  const durations = durationsOf(replayed)
+  const durations = durationsOf(replayed, end)
   const origin = run.initial.installation && { isInInstallation: true as const }
   const counterexample = { seed, at: timeline.at(-1)!.at, steps: stepsText(check.steps), timeline, ...origin }
   const reproduced = {
@@ -225,7 +238,7 @@ export function reproduce({ seed, run: failedRun }: FailedRun, recordsSeries = f
     past: replayed.past,
     counterexample: { ...counterexample, ...(!isReproduced && { duration }), ...durations, pods: podsAtViolation(run) },
   }
-  return withWholeRun(reproduced, replayed)
+  return withWholeRun(reproduced, replayed, end)
 }
 
 export function violationLengthOf({ counterexample: { outage }, violation }: Reproduced): ViolationLength | undefined {

@@ -5,7 +5,7 @@ import type { CheckRun, GeneratedStep, InitialState, RunListener, Violation } fr
 import { conclusiveViolation } from '../../run/failure.ts'
 import { combineListeners } from '../../run/listeners.ts'
 import { awaitEffectOfFaults, continueRun, runOnce } from '../../run/run.ts'
-import { MAX_OUTAGE } from '../../verdicts/counterexample.ts'
+import { endOfBrokenRun, MAX_OUTAGE } from '../../verdicts/counterexample.ts'
 import { type FrameWatch, watchFrames } from '../../verdicts/frames/frame-watch.ts'
 import { type PropertyWatch, propertyStateOf, updateProperty, watchProperty } from '../properties/property-watch.ts'
 
@@ -100,7 +100,8 @@ export function awaitRecovery(run: CheckRun, { property, monitor: { expectation 
   // A measurement without a window keeps every failure of the run.
   const isCumulative = trafficQueriesOf(expectation).some(({ window }) => window === undefined)
   const canRecover = 'condition' in expectation && expectation.is !== 'steady' && !isCumulative
-  const timeLeft = snapshot.world.now + (canRecover ? MAX_OUTAGE : AFTER_RECOVERY) - run.world.now
+  const end = canRecover ? endOfBrokenRun(run, snapshot.world.now) : snapshot.world.now + AFTER_RECOVERY
+  const timeLeft = end - run.world.now
   const hasRecovered = (): boolean => property.type !== 'broken'
   if (hasRecovered() || timeLeft <= 0) return
   if (continueRun(run, timeLeft, hasRecovered)) continueRun(run, AFTER_RECOVERY, () => false)
