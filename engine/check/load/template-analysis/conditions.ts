@@ -27,17 +27,26 @@ export function not(condition: ConditionOrConstant): ConditionOrConstant {
   return condition.type === 'not' ? condition.of : { type: 'not', of: condition }
 }
 
+function operandsOf(type: 'and' | 'or', condition: ConditionOrConstant): readonly Condition[] {
+  if (typeof condition === 'boolean') return []
+  return condition.type === type ? condition.of : [condition]
+}
+
 function combined(type: 'and' | 'or', conditions: readonly ConditionOrConstant[]): ConditionOrConstant {
   // One `true` decides an `or`, and one `false` decides an `and`.
   const decidingConstant = type === 'or'
   if (conditions.includes(decidingConstant)) return decidingConstant
-  const operands = conditions.flatMap((condition) => {
-    if (typeof condition === 'boolean') return []
-    return condition.type === type ? condition.of : [condition]
-  })
-  const of = [...new Set(operands)]
-  if (of.length <= 1) return of[0] ?? !decidingConstant
-  return of.length > MAX_SIZE || conditionSize({ type, of }) > MAX_SIZE ? UNKNOWN_CONDITION : { type, of }
+  const of: Condition[] = []
+  let size = 1
+  for (const condition of conditions) {
+    for (const operand of operandsOf(type, condition)) {
+      if (of.includes(operand)) continue
+      of.push(operand)
+      size += conditionSize(operand)
+      if (of.length > 1 && size > MAX_SIZE) return UNKNOWN_CONDITION
+    }
+  }
+  return of.length > 1 ? { type, of } : (of[0] ?? !decidingConstant)
 }
 
 export const and = (conditions: readonly ConditionOrConstant[]): ConditionOrConstant => combined('and', conditions)
@@ -63,7 +72,4 @@ export function mayEvaluateTo(condition: Condition, desired: boolean, holds: (te
 }
 
 /** Splits a condition into guards, which are conditions that must all hold. A constant needs none. */
-export function splitIntoGuards(condition: ConditionOrConstant): readonly Condition[] {
-  if (typeof condition === 'boolean') return []
-  return condition.type === 'and' ? condition.of : [condition]
-}
+export const splitIntoGuards = (condition: ConditionOrConstant): readonly Condition[] => operandsOf('and', condition)

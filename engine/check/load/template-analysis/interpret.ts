@@ -325,9 +325,6 @@ function runBlock(frame: Frame, condition: ConditionOrConstant, nodes: readonly 
   frame.variables.length = count
 }
 
-const valuePathsIn = (analysis: Analysis, symbolic: SymbolicValue): readonly string[] =>
-  valueReferencesIn(analysis, symbolic.alternatives).map(({ path }) => path.join('\n'))
-
 /**
  * Runs the body of a loop of unknown length twice. A value that first reaches a variable in the second run counts as
  * read in full.
@@ -342,7 +339,9 @@ function runLoopBody(analysis: Analysis, body: () => void): void {
   }
   const first = pass()
   if (first.length === 0) return
-  const known = new Set(first.flatMap(({ symbolic }) => valuePathsIn(analysis, symbolic)))
+  // One walk for all changes enters each map once, however many of them have stored it.
+  const stored = first.flatMap(({ symbolic }) => symbolic.alternatives)
+  const known = new Set(valueReferencesIn(analysis, stored).map(({ path }) => path.join('\n')))
   for (const { widen } of first) widen?.()
   for (const { symbolic } of pass())
     for (const reference of valueReferencesIn(analysis, symbolic.alternatives))

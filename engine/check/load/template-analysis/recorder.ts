@@ -6,6 +6,7 @@ import { memoize } from '../../../std/cache.ts'
 import { and, type ConditionOrConstant, not, or, UNKNOWN_CONDITION, unknownIfConstant } from './conditions.ts'
 import {
   type Alternative,
+  joinConditions,
   type Literal,
   type MissingField,
   type SymbolicMap,
@@ -14,7 +15,6 @@ import {
   UNKNOWN_VALUE,
   type UndefinedName,
   type ValueReference,
-  withConditions,
 } from './term.ts'
 import { ANY_KEY, type BranchEntry, type Condition, type ManifestField, type ValueUsage, type ValueUse } from './use.ts'
 
@@ -139,12 +139,14 @@ export function recordBranch({ branches, guards, renderedTemplate }: Analysis, n
 const MAX_FUNCTIONS = 12
 const MAX_KEYS = 32
 
+const joinFunctions = (earlier: readonly string[], later: readonly string[]): readonly string[] =>
+  later.length === 0 || earlier.length >= MAX_FUNCTIONS ? earlier : [...earlier, ...later].slice(0, MAX_FUNCTIONS)
+
 /** Appends to the names of the functions that a value has passed through. */
 export const withFunctions = <Piped extends { readonly functions: readonly string[] }>(
   piped: Piped,
   names: readonly string[],
-): Piped =>
-  names.length === 0 ? piped : { ...piped, functions: [...piped.functions, ...names].slice(0, MAX_FUNCTIONS) }
+): Piped => (names.length === 0 ? piped : { ...piped, functions: joinFunctions(piped.functions, names) })
 
 /** The field of a manifest that a part of a text fills, if it is at `inner` in the text and the text is written at `outer`. */
 export function nestedField(
@@ -152,24 +154,9 @@ export function nestedField(
   inner: ManifestField | undefined,
 ): ManifestField | undefined {
   if (!outer || !inner) return outer ?? inner
+  if (outer.keys.length === MAX_KEYS) return outer
   const kind = outer.keys.length === 0 ? (inner.kind ?? outer.kind) : outer.kind
   return { kind, keys: [...outer.keys, ...inner.keys].slice(0, MAX_KEYS) }
-}
-
-const alternativesUnderKey = (key: string, { alternatives }: SymbolicValue): readonly Alternative[] =>
-  alternatives.map((alternative) => ({ ...alternative, target: { kind: undefined, keys: [key] } }))
-
-function innerAlternatives(alternative: Alternative): readonly Alternative[] {
-  if (alternative.type === 'text') return alternative.pieces
-  if (alternative.type === 'serialized') return alternative.of.alternatives
-  if (alternative.type === 'list') return alternative.items.flatMap((item) => alternativesUnderKey(ANY_KEY, item))
-  if (alternative.type !== 'map') return []
-  const { fields, computedEntries, mergedMaps } = alternative.table
-  return [
-    ...[...fields].flatMap(([key, symbolic]) => alternativesUnderKey(key, symbolic)),
-    ...computedEntries.flatMap((symbolic) => alternativesUnderKey(ANY_KEY, symbolic)),
-    ...mergedMaps.flatMap(({ alternatives }) => alternatives),
-  ]
 }
 
 /** Marks a map as seen. A template can make a map contain itself. */
@@ -179,6 +166,28 @@ export function isFirstVisit(seen: Set<SymbolicMap>, table: SymbolicMap): boolea
   return true
 }
 
+/** What an alternative inherits from the maps, lists and texts around it. */
+interface Surroundings {
+  readonly when: readonly Condition[] | undefined
+  readonly target: ManifestField | undefined
+  readonly functions: readonly string[]
+}
+
+const NO_SURROUNDINGS: Surroundings = { when: undefined, target: undefined, functions: [] }
+
+/** `key` is the one under which a map or a list holds the alternative. */
+const surroundingsIn = (alternative: Alternative, around: Surroundings, key: string | undefined): Surroundings => ({
+  when: joinConditions(around.when, alternative.when),
+  target: nestedField(around.target, key === undefined ? alternative.target : { kind: undefined, keys: [key] }),
+  functions: 'functions' in alternative ? joinFunctions(alternative.functions, around.functions) : around.functions,
+})
+
+/** It names each field, because copies of one shape are faster to make and to read than those of a spread. */
+const referenceWith = (
+  { type, path, site, isConverted, isValuesRoot }: ValueReference,
+  { when, target, functions }: Surroundings,
+): ValueReference & Alternative => ({ type, path, site, isConverted, isValuesRoot, when, target, functions })
+
 /** All references inside some alternatives. `shouldEnter` decides whether to look into a map. */
 export function valueReferencesIn(
   analysis: Analysis,
@@ -187,25 +196,32 @@ export function valueReferencesIn(
 ): readonly (ValueReference & Alternative)[] {
   const found: (ValueReference & Alternative)[] = []
   const seen = new Set<SymbolicMap>()
-  const visitChildren = (parent: Alternative, functions: readonly string[]): void => {
-    for (const child of innerAlternatives(parent)) {
+  const entersMap = (table: SymbolicMap): boolean => isFirstVisit(seen, table) && shouldEnter(table)
+  const visitList = (items: readonly SymbolicValue[], around: Surroundings): void => {
+    for (const item of items) visitAll(item.alternatives, around, ANY_KEY)
+  }
+  const visitAll = (children: readonly Alternative[], around: Surroundings, key?: string): void => {
+    for (const child of children) {
       spend(analysis.steps)
-      if (child.type === 'literal' || child.type === 'opaque') continue
-      const target = nestedField(parent.target, child.target)
-      withDepthLimit(analysis, () =>
-        visit({ ...withConditions(child, parent.when), ...(target && { target }) }, functions),
-      )
+      if (child.type !== 'literal' && child.type !== 'opaque') withDepthLimit(analysis, () => visit(child, around, key))
     }
   }
-  const visit = (alternative: Alternative, functions: readonly string[]): void => {
-    if (alternative.type === 'reference') found.push(withFunctions(alternative, functions))
-    else if (alternative.type === 'serialized') visitChildren(alternative, [...alternative.functions, ...functions])
-    else if (alternative.type !== 'map') visitChildren(alternative, functions)
-    else if (isFirstVisit(seen, alternative.table) && shouldEnter(alternative.table))
-      visitChildren(alternative, functions)
+  const visitMap = (table: SymbolicMap, around: Surroundings): void => {
+    for (const [name, field] of table.fields) visitAll(field.alternatives, around, name)
+    visitList(table.computedEntries, around)
+    for (const merged of table.mergedMaps) visitAll(merged.alternatives, around)
+  }
+  const visit = (alternative: Alternative, around: Surroundings, key?: string): void => {
+    if (alternative.type === 'map' && !entersMap(alternative.table)) return
+    const inner = surroundingsIn(alternative, around, key)
+    if (alternative.type === 'reference') found.push(referenceWith(alternative, inner))
+    else if (alternative.type === 'text') visitAll(alternative.pieces, inner)
+    else if (alternative.type === 'serialized') visitAll(alternative.of.alternatives, inner)
+    else if (alternative.type === 'map') visitMap(alternative.table, inner)
+    else if (alternative.type === 'list') visitList(alternative.items, inner)
   }
   spend(analysis.steps, alternatives.length)
-  for (const alternative of alternatives) visit(alternative, [])
+  for (const alternative of alternatives) visit(alternative, NO_SURROUNDINGS)
   return found
 }
 
@@ -221,8 +237,8 @@ export function recordOutput(analysis: Analysis, alternatives: readonly Alternat
 
 /** Records that the alternatives decide something that the analysis does not follow. */
 export function recordIndirectUse(analysis: Analysis, alternatives: readonly Alternative[]): SymbolicValue {
-  for (const { target: _, ...reference } of valueReferencesIn(analysis, alternatives))
-    recordUse(analysis, reference, usageOf(reference))
+  for (const reference of valueReferencesIn(analysis, alternatives))
+    recordUse(analysis, { ...reference, target: undefined }, usageOf(reference))
   return UNKNOWN_VALUE
 }
 
@@ -242,8 +258,8 @@ export function recordEscape(
       table.computedEntries = [...table.computedEntries, UNKNOWN_VALUE]
     return true
   }
-  for (const { target: _, ...reference } of valueReferencesIn(analysis, alternatives, shouldEnter))
-    recordUse(analysis, reference, { type: 'whole' })
+  for (const reference of valueReferencesIn(analysis, alternatives, shouldEnter))
+    recordUse(analysis, { ...reference, target: undefined }, { type: 'whole' })
   return UNKNOWN_VALUE
 }
 

@@ -1,6 +1,7 @@
 /** Defines symbolic values. A `SymbolicValue` is the list of alternatives that a template expression may evaluate to. */
 import type { Files } from '../../../helm/chart/chart.ts'
 import type { Source } from '../../../lang/go-template/lexer.ts'
+import { memoize } from '../../../std/cache.ts'
 import type { ValuePath } from '../../model/values-candidate.ts'
 import { type ConditionOrConstant, splitIntoGuards } from './conditions.ts'
 import type { Condition, ManifestField } from './use.ts'
@@ -39,9 +40,9 @@ export interface ValueReference {
   readonly site: TemplateOffset
   readonly functions: readonly string[]
   /** Whether it has become a string or a number, whose parts are no longer keys of the values. */
-  readonly isConverted?: boolean
+  readonly isConverted?: boolean | undefined
   /** Whether it is the `.Values` of a chart, whose `global` is that of the root chart. */
-  readonly isValuesRoot?: boolean
+  readonly isValuesRoot?: boolean | undefined
 }
 
 type AlternativeKind =
@@ -60,9 +61,9 @@ type AlternativeKind =
 
 export type Alternative = AlternativeKind & {
   /** The conditions under which the symbolic value evaluates to this alternative. */
-  readonly when?: readonly Condition[]
+  readonly when?: readonly Condition[] | undefined
   /** The YAML field that it fills in the text of which it is a piece. */
-  readonly target?: ManifestField
+  readonly target?: ManifestField | undefined
 }
 
 export interface SymbolicValue {
@@ -127,10 +128,25 @@ export function literalOf(symbolic: SymbolicValue): Literal | undefined {
 /** An alternative keeps at most this many conditions in `when`. */
 const MAX_CONDITIONS = 24
 
+/** Returns one of its arguments where it can, so that the thousands of alternatives in a large map share one list. */
+export function joinConditions(outer: Alternative['when'], inner: Alternative['when']): Alternative['when'] {
+  if (!outer?.length) return inner
+  if (!inner) return outer.length > MAX_CONDITIONS ? outer.slice(0, MAX_CONDITIONS) : outer
+  const joined = distinctConditions(outer)
+  if (joined.length === MAX_CONDITIONS) return joined
+  const all = [...joined]
+  for (const condition of inner) if (all.length < MAX_CONDITIONS && !all.includes(condition)) all.push(condition)
+  return all.length === joined.length ? joined : all
+}
+
+const distinctConditions = memoize((conditions: readonly Condition[]): readonly Condition[] => {
+  const distinct = [...new Set(conditions)].slice(0, MAX_CONDITIONS)
+  return distinct.length === conditions.length ? conditions : distinct
+})
+
 export function withConditions(alternative: Alternative, conditions: readonly Condition[] | undefined): Alternative {
   if (!conditions?.length) return alternative
-  const when = alternative.when ? [...new Set([...conditions, ...alternative.when])] : conditions
-  return { ...alternative, when: when.slice(0, MAX_CONDITIONS) }
+  return { ...alternative, when: joinConditions(conditions, alternative.when) }
 }
 
 /** Restricts the alternatives of a symbolic value to the case in which a condition holds. */

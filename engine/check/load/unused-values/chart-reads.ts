@@ -64,7 +64,8 @@ function computeChartReads({ chart, unfetched }: ParsedChart, userTemplates: rea
   const texts = [
     ...new Set([...embeddedTemplatesOf(chart, hasOtherTplScope), ...templatesInStringLiterals, ...userTemplates]),
   ]
-  const tplUses = usesInTexts(texts)
+  // After an incomplete analysis, every value counts as read anyway.
+  const tplUses = isComplete ? usesInTexts(texts) : undefined
   // A bare `.` would count as a read of all values, but it often belongs to the template of another program, such as
   // Alertmanager. So a read of all values counts only if some text names `.Values` as a whole.
   const usesWholeValues = texts.some((text) => /\.Values(?![.\w])/.test(text))
@@ -72,7 +73,7 @@ function computeChartReads({ chart, unfetched }: ParsedChart, userTemplates: rea
   const unfetchedSubcharts = scopes
     .filter((scope) => unfetched.has(scope.chart.raw))
     .map(({ valuesPrefix }) => valuesPrefix)
-  const isAnalysisComplete = isComplete && tplUses && !templatesInStringLiterals.some((text) => COMPUTED_KEY.test(text))
+  const isAnalysisComplete = tplUses && !templatesInStringLiterals.some((text) => COMPUTED_KEY.test(text))
   // Any key below these paths may be read. The empty path stands for all values.
   const unanalysedPaths = isAnalysisComplete ? unfetchedSubcharts : [[]]
   const root = readTreeOf([...uses, ...relevantTplUses], unanalysedPaths, topLevelKeys)
