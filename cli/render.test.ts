@@ -140,3 +140,14 @@ test('a base that has not been fetched gives exit code 4', async () => {
   expect(code).toBe(4)
   expect(errors).toContain('--fetch')
 })
+
+test('a value that a chart writes to a Secret is masked, also if that Secret is switched off', async () => {
+  const chart = {
+    'Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0\n',
+    'templates/a.yaml': '{{ if .Values.on }}\nkind: Secret\nstringData:\n  key: {{ .Values.word }}\n{{ end }}\n',
+    'templates/b.yaml': configMap('{copy: "{{ .Values.word }}"}'),
+  }
+  const printed = JSON.stringify(await renderIn(chart, '--set=word=correct-horse'))
+  expect(printed).toContain('***')
+  expect(printed).not.toContain('correct-horse')
+})

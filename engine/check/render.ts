@@ -62,7 +62,10 @@ export function renderSources(
   requested: RunOptions,
   { applicationName, showsSecrets }: RenderChoices,
 ): Rendering {
-  const revision = loadRevision(files, revisionOptionsOf(withTargetCluster(files, requested)))
+  const revision = loadRevision(
+    { ...files, skipsValueChecks: true },
+    revisionOptionsOf(withTargetCluster(files, requested)),
+  )
   requireInput(files, revision.sources, requested.paths)
 
   let selected = revision.applications

@@ -134,7 +134,9 @@ export function loadRevision(given: FileTree, options: RevisionOptions): Revisio
     ...environment,
     remoteReferences: sources.remoteReferences ?? [],
   })
-  const unused = unusedFilesOf(tree, sources, config, isUsed)
+  // Without an object, the skipped files explain why there is none.
+  const skipsUnused = tree.skipsValueChecks && applications.some(({ manifests }) => manifests.length > 0)
+  const unused = skipsUnused ? { skipped: [], findings: [] } : unusedFilesOf(tree, sources, config, isUsed)
   return {
     files: tree,
     environment,

@@ -46,6 +46,8 @@ export interface FileTree {
    * objects.
    */
   readonly deferred?: DeferredSource[]
+  /** Set if only the objects are wanted, so that nothing looks for Helm values or values files that have no effect. */
+  readonly skipsValueChecks?: boolean
   /** Converts a path as the user typed it to forward slashes. */
   readonly normalize: (path: string) => string
   /** Throws the caller's usage error, for a path that the user named and that cannot be used. */

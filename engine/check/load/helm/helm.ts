@@ -238,6 +238,7 @@ function readAndRender(files: FileTree, path: string, chartFilePath: string, rel
     }
     input = { chart, values }
     const rendered = renderFirst(files, source, read.parsed(), values, release)
+    if (files.skipsValueChecks) return rendered
     const flags: UserValuesLayer = {
       values: mergedValues(files, [], release.set),
       placeOf: (keys) => placeOfSetFlag(files, release, keys) ?? startOf(chartFilePath),

@@ -20,6 +20,7 @@ import {
   defaultsInSecrets,
   destinationsOf,
   userValuesInSecrets,
+  userValuesOf,
   type ValueDestinations,
 } from './chart-values.ts'
 import { copiesOf, isConstant, isDistinctive } from './copies.ts'
@@ -63,10 +64,12 @@ function partTest(entries: readonly SecretEntry[]): (text: string) => boolean {
 
 function secretValuesOf(release: ReleaseOrigin): readonly SecretEntry[] {
   const data = dataOfSecrets(release.manifests ?? [])
-  if (data.length === 0) return userValuesInSecrets(release)
+  // Only a distinctive value is masked, so no other is worth an analysis of the chart.
+  const traced = userValuesOf(release).map(entryOfScalar).some(isDistinctive) ? userValuesInSecrets(release) : []
+  if (data.length === 0) return traced
   const isInData = partTest(data)
   const found = allValuesOf(release).filter(({ text }) => isInData(text))
-  return [...found.map(entryOfScalar), ...userValuesInSecrets(release), ...defaultsInSecrets(release.chart)]
+  return [...found.map(entryOfScalar), ...traced, ...defaultsInSecrets(release.chart)]
 }
 
 /** The values of charts and the variables that end up in the data of Secrets. */
