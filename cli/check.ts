@@ -238,9 +238,9 @@ const LOG_SILENCE_MS = 30_000
 
 function checkWithProgress(files: FileTree, options: RunOptions, poll?: () => void): Report {
   const progress = startProgress(LOG_SILENCE_MS)
-  const onProgress = (text: string): void => {
+  const onProgress = (text: string, { isUrgent = false } = {}): void => {
     poll?.()
-    progress.update(() => text)
+    progress.update(() => text, isUrgent)
   }
   const onNotice = (text: string): void => {
     progress.end()

@@ -31,3 +31,11 @@ test('a log gets no line before its own delay', () => {
   progress.update(() => 'late')
   expect(write.mock.calls).toEqual([['late\n']])
 })
+
+test.each([true, false])('an urgent text is shown at once only in a terminal: %s', (isTTY) => {
+  const write = vi.fn()
+  const stderr = vi.spyOn(process, 'stderr', 'get').mockReturnValue({ isTTY, write })
+  onTestFinished(() => stderr.mockRestore())
+  startProgress(30_000).update(() => 'broken', true)
+  expect(write).toHaveBeenCalledTimes(isTTY ? 1 : 0)
+})

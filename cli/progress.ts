@@ -8,8 +8,8 @@ const LOG_INTERVAL_MS = 5000
 const CLEAR_LINE = '\r\u001b[K'
 
 export interface Progress {
-  /** This is cheap to call often, because `text` is evaluated only when an update is due. */
-  readonly update: (text: () => string) => void
+  /** This is cheap to call often, because `text` is evaluated only when an update is due. A terminal shows an urgent text at once. */
+  readonly update: (text: () => string, isUrgent?: boolean) => void
   /** Clears the progress line from the terminal. */
   readonly end: () => void
 }
@@ -21,9 +21,9 @@ export function startProgress(logDelay = INITIAL_DELAY_MS): Progress {
   let lastUpdate = performance.now() + (stderr.isTTY ? INITIAL_DELAY_MS : logDelay) - interval
   let isShown = false
   return {
-    update: (text) => {
+    update: (text, isUrgent) => {
       const now = performance.now()
-      if (now - lastUpdate < interval) return
+      if (now - lastUpdate < interval && !(isUrgent && stderr.isTTY)) return
       lastUpdate = now
       isShown = stderr.isTTY
       stderr.write(stderr.isTTY ? `${CLEAR_LINE}${text()}` : `${text()}\n`)

@@ -92,7 +92,7 @@ export interface RunOptions
   readonly page: string
   /** `--link-secrets`: that link is printed even if it contains a Secret. */
   readonly linksSecrets?: boolean
-  readonly onProgress?: (text: string) => void
+  readonly onProgress?: NonNullable<CheckFlags['onProgress']>
   /** Gets the best result so far of a search for fixes, whenever that improves. */
   readonly onBestFix?: (text: string) => void
   /** Gets what the user should know before a long search begins. */

@@ -60,7 +60,7 @@ function placeOf(
 
 export function useCursor({ run, before, frame: given, onFrame }: CursorProps): Cursor {
   const [stored, store] = useState<{ run: RecordedRun; frame: number; moment: number; isPlaying: boolean }>()
-  const own = stored?.run === run ? stored : undefined
+  const own = stored?.run.frames === run.frames ? stored : undefined
   const last = lastFrameOf(run)
   const clamped = (wanted: number): number => Math.max(0, Math.min(last, wanted))
   const frame = clamped(given ?? own?.frame ?? openingFrame(run, before))

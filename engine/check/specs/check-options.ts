@@ -40,6 +40,8 @@ export interface CheckOptions {
   readonly isVerdictsOnly?: boolean
   /** A violation leaves the other expectations undecided. The default is `isVerdictsOnly`. */
   readonly stopsAtFirstViolation?: boolean
+  /** Gets the verdicts with the first counterexample, before any fix is tried. Their secrets are not masked. */
+  readonly beforeFixTrials?: ((outcome: CheckOutcome) => void) | undefined
   /** Gets the result with the first counterexample, before the other expectations are judged. Its secrets are not masked. */
   readonly onFirstViolation?: (outcome: CheckOutcome) => void
   /** A violation gets its advice without the replays that try it, for callers that do not show it as a fix. */

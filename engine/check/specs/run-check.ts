@@ -18,6 +18,7 @@ import type { Environment } from '../model/environment.ts'
 import type { Finding } from '../model/finding.ts'
 import type { Manifest } from '../model/manifest.ts'
 import { writtenMetadata } from '../model/metadata.ts'
+import type { RecordedRun } from '../model/recorded-run.ts'
 import type { LintInput } from '../rules/lints/input/lint-input.ts'
 import { findLints } from '../rules/run-lints.ts'
 import { inOrderOfLines } from '../schema/problems.ts'
@@ -138,19 +139,28 @@ function judgeAndRecord(
 ): Verdicts {
   const { check, locate, manifests, result } = context
   let advised: Advised | undefined
+  let recorded: RecordedRun | undefined
+  const withPlayback = (verdicts: Verdicts, shown: (run: RecordedRun) => RecordedRun): Verdicts => {
+    const plan = verdicts.counterexample?.plan
+    if (!plan || !options.recordsPlaybacks) return verdicts
+    const setting: RunSetting = { check, locate, manifests, initial: initialState(plan.seed)!, titles: options.titles }
+    recorded ??= recordPlan(setting, plan).recorded
+    return { ...verdicts, playbacks: [{ plan, origin: result.failure!.origin!, run: shown(recorded) }] }
+  }
   const verdicts = judgeSearch({
     ...context,
+    beforeAdvice(early) {
+      if (check.alreadyBroken?.length || options.skipsFixTrials) return
+      const withoutCure = withPlayback(early, ({ cure: _, ...run }) => run)
+      options.beforeFixTrials?.({ ...withoutCure, runs: result.runs, assumptions: [], linted: [] })
+    },
     advise(cause, failure, counterexample, finalWorld) {
       advised = adviseOnRun(check, inputs, options, { cause, failure, counterexample, finalWorld })
       options.onAdvice?.(advised)
       return advised.advice
     },
   })
-  const plan = verdicts.counterexample?.plan
-  if (!plan || !options.recordsPlaybacks) return verdicts
-  const setting: RunSetting = { check, locate, manifests, initial: initialState(plan.seed)!, titles: options.titles }
-  const run = withTriedCure(recordPlan(setting, plan).recorded, advised, manifests)
-  return { ...verdicts, playbacks: [{ plan, origin: result.failure!.origin!, run }] }
+  return withPlayback(verdicts, (run) => withTriedCure(run, advised, manifests))
 }
 
 function searchAndJudge(

@@ -69,7 +69,7 @@ export interface CheckFlags
   readonly environment?: Environment
   /** How long the manifests may take to become ready. */
   readonly timeout: Millis
-  readonly onProgress?: (text: string) => void
+  readonly onProgress?: (text: string, options?: { readonly isUrgent: boolean }) => void
   /** Gets what the user should know before a long search begins. */
   readonly onNotice?: ((text: string) => void) | undefined
 }
@@ -236,6 +236,9 @@ function runFoundCheck(
       return loaded
     },
     scheduling,
+    beforeFixTrials({ findings: [broken] }) {
+      onProgress?.(`${placeText(broken!.place)} is broken. Trying fixes…`, { isUrgent: true })
+    },
     onFirstViolation({ findings }) {
       const { place } = findings.find(isOfFailedRun) ?? found.manifest
       subject = `${placeText(place)} is broken. Judging the other expectations`

@@ -84,14 +84,18 @@ function tryCombinations(
       options.scheduling?.endsAtFirstFailure === true &&
       check.expect.some((one, index) => verdicts[index] === 'broken' && !check.alreadyBroken?.includes(one)),
   }
-  // The first pass has reported the same runs.
-  const unwatched = { ...options, onSearchEvent: undefined }
+  // The first pass has reported the same runs, and the counterexample of the first value.
+  const unwatched = (index: number): CheckOptions => ({
+    ...options,
+    onSearchEvent: undefined,
+    beforeFixTrials: index === 0 ? undefined : options.beforeFixTrials,
+  })
   return Array.from(executor.results(batch), ([index, summary]) => ({
     ...summary,
     title: combinationTitle(combinations[index]!),
     // A verdict must come out the same again, even if the time is up by now.
     outcome: () =>
-      outcomeAt(index, summary.verdicts.every((one) => one === 'undecided') ? inTime : IN_ORDER, unwatched),
+      outcomeAt(index, summary.verdicts.every((one) => one === 'undecided') ? inTime : IN_ORDER, unwatched(index)),
   }))
 }
 

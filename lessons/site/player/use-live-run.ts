@@ -64,7 +64,7 @@ export function useFrame(
   { run, before }: Shown,
   linked: number | undefined,
 ): readonly [number, (frame: number) => void] {
-  const opening = useMemo(() => ({ frame: openingFrame(run, before) }), [run])
+  const opening = useMemo(() => ({ frame: openingFrame(run, before) }), [run.frames])
   const [chosen, choose] = useState({ opening, frame: Math.min(linked ?? opening.frame, lastFrameOf(run)) })
   return [chosen.opening === opening ? chosen.frame : opening.frame, (frame) => choose({ opening, frame })]
 }
@@ -75,7 +75,7 @@ export function useLiveRun(connection: Connection, props: LivePlayerProps): Live
   const key = useMemo(() => JSON.stringify([source, plan]), [source, plan])
   const original = useMemo(
     () => run && { run, plan, ask: connection.about({ source, plan }) },
-    [key, run === undefined],
+    [key, run === undefined, run?.cure === undefined],
   )
   const epoch = useMemo(() => ({}), [key])
   const [state, setState] = useState({ epoch, view: props.view ?? UNCHANGED })

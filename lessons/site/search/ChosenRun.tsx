@@ -1,6 +1,6 @@
 /** The player for the chosen run of a Check, and the buttons that lead to its counterexamples. */
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useMemo, useState } from 'preact/hooks'
 import type { CheckSource } from '../../../engine/check/model/run-plan.ts'
 import type { Language } from '../page/strings.ts'
 import { useLazyModule } from '../page/use-lazy-module.ts'
@@ -31,8 +31,10 @@ function LazyPlayer({
 }: ChosenRunProps & { readonly playback: ShownPlayback }) {
   const strings = SEARCH_STRINGS[language]
   const module = useLazyModule(loadPlayer)
-  // The final result repeats the first counterexample, which must not restart the player.
-  const [{ plan, origin, run }] = useState(playback)
+  // Later results repeat the first counterexample and add its cure, which must not restart the player.
+  const [{ plan, origin, run: first }] = useState(playback)
+  const cure = playback.run?.cure
+  const run = useMemo(() => (first && cure ? { ...first, cure } : first), [cure === undefined])
   if (typeof module !== 'object') return <p class="search-note">{module ? strings.noPlayer : strings.loadingPlayer}</p>
   const optional = {
     ...(origin && { origin }),

@@ -71,6 +71,7 @@ function CheckView({ state, onStop, ...chosen }: CheckProps) {
   // A further round ignores the broken expectation, so a green cell would play a run that fails.
   const drawn = rounds.filter(({ isFurther }) => !isFurther)
   const shrunk = drawn.find(({ runs }) => runs.at(-1)?.result === 'failed')
+  const remainingWork = rounds.at(-1)?.isFurther ? strings.judgingOthers : strings.tryingFixes
   const stop = (): void => {
     headline.current?.focus()
     onStop()
@@ -83,7 +84,7 @@ function CheckView({ state, onStop, ...chosen }: CheckProps) {
             {headlineOf(check, state, strings)}
           </p>
           {(state.checks.length > 1 || state.argv) && source.name && <code>{source.name}</code>}
-          {result && isLive && <span class="search-note">{isDone ? strings.working : strings.judgingOthers}</span>}
+          {result && isLive && <span class="search-note">{isDone ? strings.working : remainingWork}</span>}
           <span class="search-count">{countText(check, isLive && state.status === 'running', strings)}</span>
           {isLive && (
             <button type="button" class="search-button search-stop" onClick={stop}>

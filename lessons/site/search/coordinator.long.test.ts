@@ -64,7 +64,10 @@ test.each([
 
 test('the first counterexample comes early, and is the last plan that the shrinker kept', async () => {
   const { updates, rounds, result } = await search(jobWith(`${RANDOM}, expect: [${NO_CORDON}, {always: "true"}]`))
-  expect(updates.flatMap((update) => (update.type === 'result' ? update.isDone : []))).toEqual([false, true])
+  expect(updates.flatMap((update) => (update.type === 'result' ? update.isDone : []))).toEqual([false, false, true])
+  const early = updates.find((update) => update.type === 'result')!.result
+  expect(early.outcome).toBe('broken')
+  expect(early.playbacks[0]!.run).toEqual({ ...result.playbacks[0]!.run, cure: undefined })
   expect(rounds.map(({ isFurther }) => isFurther)).toEqual([false, true])
   const { count, attempts } = rounds[0]!
   const { plan } = attempts.findLast(({ isKept }) => isKept)!.run

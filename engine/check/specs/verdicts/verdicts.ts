@@ -51,6 +51,8 @@ export interface VerdictContext extends FinishedSearch {
   readonly manifests: readonly Manifest[]
   /** A counterexample is followed to the end of its run, and gets time series. */
   readonly recordsSeries?: boolean
+  /** Gets the verdicts of a violation before `advise` is called. */
+  readonly beforeAdvice?: (verdicts: Verdicts) => void
   /** Tries the remedies that the cause of a violation points to. */
   readonly advise?: (
     cause: CheckBrokenCause,
@@ -148,20 +150,23 @@ function judgeViolation(context: VerdictContext, failure: FailedRun): Verdicts {
     reproduction: { seed, steps, duration },
   }
   const plan = { ...runPlanOf(seed, failure.run), expectation: context.check.expect.indexOf(expectation) }
-  const advice = mistakeInCheckFix(cause) ? undefined : context.advise?.(cause, failure, counterexample, past.latest())
-  const finding = createFinding(checkBrokenRule, context.locate(expectation.path), { ...cause, advice })
-  return {
+  const location = context.locate(expectation.path)
+  const verdicts: Verdicts = {
     expectations: expectations.map((one, index) =>
       context.check.expect[index] === expectation && violations.length > 0
         ? { ...one, violations: violations.map(violatingObjectOf) }
         : one,
     ),
-    findings: [finding],
+    findings: [createFinding(checkBrokenRule, location, cause)],
     counterexample: { ...counterexample, plan, origin: failure.origin },
     shared: replayRecording,
     ...(traffic && { traffic }),
     ...(series && { series }),
   }
+  if (mistakeInCheckFix(cause)) return verdicts
+  context.beforeAdvice?.(verdicts)
+  const advice = context.advise?.(cause, failure, counterexample, past.latest())
+  return { ...verdicts, findings: [createFinding(checkBrokenRule, location, { ...cause, advice })] }
 }
 
 /** The faults that the Check asks for and that no run injected. */

@@ -34,6 +34,7 @@ const watchingOptions = ({ executor, report }: JobContext, secrets: Secrets): Pa
   recordsPlaybacks: true,
   scheduling: { executor },
   onSearchEvent: (event) => report(shownEventOf(event, secrets)),
+  beforeFixTrials: (outcome) => report({ type: 'result', result: shownResultOf(outcome, secrets), isDone: false }),
   onFirstViolation(outcome: CheckOutcome) {
     if (outcome.counterexample) report({ type: 'result', result: shownResultOf(outcome, secrets), isDone: false })
   },
