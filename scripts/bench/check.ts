@@ -1,7 +1,7 @@
 /** The benchmark goals of `kubefold check`. Each figure is the CPU time of a whole command, including its start-up. */
 import { spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { shops } from '../../tests/bench/shop.ts'
 import type { Goal, Measured, OnProgress } from './goal.ts'
@@ -14,9 +14,8 @@ const COPIES = 57
 const FEW_COPIES = 14
 
 export function inputFile(name: string, text: string): string {
-  const folder = join(ROOT, 'dist/bench')
-  const file = join(folder, name)
-  mkdirSync(folder, { recursive: true })
+  const file = join(ROOT, 'dist/bench', name)
+  mkdirSync(dirname(file), { recursive: true })
   writeFileSync(file, text)
   return file
 }

@@ -23,6 +23,9 @@ function startUpGoal(name: string, must: number, flags: readonly string[]): Goal
   }
 }
 
+const onOneThread = (args: readonly string[]): readonly string[] =>
+  args[0] === 'render' ? args : [...args, '--jobs=1']
+
 /** Measures a command against `--before`: as a speed-up if higher is better, and otherwise as a cost. */
 export function goalAgainstBefore(
   goal: Omit<Goal, 'unit' | 'measure'>,
@@ -31,7 +34,7 @@ export function goalAgainstBefore(
 ): Goal {
   const command = (name: string, clone?: string): Command => ({
     name,
-    argv: [process.execPath, installedCommand(clone), ...argumentsOf(), '--jobs=1'],
+    argv: [process.execPath, installedCommand(clone), ...onOneThread(argumentsOf())],
     ...options,
   })
   return {

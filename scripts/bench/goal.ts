@@ -50,6 +50,7 @@ export function selectGoals(goals: readonly Goal[], only: string | undefined): r
   const groups = new Map([
     ['grade', ['grade', 'grade-jobs']],
     ['repo', withPrefix('repo-')],
+    ['cliff', withPrefix('cliff-')],
     ['traffic', withPrefix('traffic-')],
     ['exhaustive', withPrefix('exhaustive-')],
     ['lesson', withPrefix('lesson-')],

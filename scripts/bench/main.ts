@@ -10,6 +10,7 @@ import { startProgress } from '../../cli/progress.ts'
 import { FULL_SIZE } from '../../tests/bench/gitops-repository.ts'
 import { BUG_GOALS } from './bugs.ts'
 import { CHECK_GOALS } from './check.ts'
+import { CLIFF_GOALS } from './cliffs.ts'
 import { COMMAND_GOALS } from './command.ts'
 import { COUNTEREXAMPLE_GOAL } from './counterexample.ts'
 import { COURSE_GOALS } from './course.ts'
@@ -48,6 +49,7 @@ const GOALS: readonly Goal[] = [
   ...EXHAUSTIVE_GOALS,
   ...RISK_GOALS,
   ...RELEASE_GOALS,
+  ...CLIFF_GOALS,
   ...REPOSITORY_GOALS,
   ...WATCH_GOALS,
   ...IMAGE_GOALS,
@@ -71,12 +73,12 @@ const HELP = `usage: npm run bench -- [--only GOAL,...] [--json] [--rounds N] [O
 Measures kubefold against baselines in the same run, and compares the results with these goals:
 ${GOALS.map(({ name, title }) => `  ${name.padEnd(23)}${title}`).join('\n')}
 
-  --only LIST   only these, separated by commas; grade includes grade-jobs, and repo, traffic, exhaustive, lesson, figure and page are the goals with that prefix
+  --only LIST   only these, separated by commas; grade includes grade-jobs, and repo, cliff, traffic, exhaustive, lesson, figure and page are the goals with that prefix
   --json        one JSON object on standard output: {"GOAL": ratio, ...}
   --rounds N    rounds per measurement; the best counts (default 3). A round on the large cluster takes minutes
   --nodes N     nodes of the large cluster; default 5000
   --pods N      Pods of the large cluster; default 150000
-  --chart DIR   a chart for candidate and search; of several, the worst counts; by default, a generated one
+  --chart DIR   a chart for candidate, search and helm; of several, the worst counts; by default, a generated one
   --before DIR  a built clone at an earlier commit, for the goals that compare with it
   --node PATH   the Node.js for small-static and small-check; by default, this one
   --pages LIST  for the lesson-, figure- and page- goals: only the pages whose path contains one of these words
