@@ -6,6 +6,7 @@ import {
   EDITED_MAPS_CHART,
   LASTING_OVERLOAD_CHECK,
   PIPED_TEXT_CHART,
+  UNUSED_FILES_CHART,
 } from '../../tests/bench/cliffs.ts'
 import { compare, inputFile, installedCommand } from './check.ts'
 import { goalAgainstBefore } from './command.ts'
@@ -50,6 +51,7 @@ export const CLIFF_GOALS: readonly Goal[] = [
   chartGoal('edited-maps', EDITED_MAPS_CHART, 'check', 0.2),
   chartGoal('piped-text', PIPED_TEXT_CHART, 'render', 0.45),
   chartGoal('piped-text', PIPED_TEXT_CHART, 'check', 0.7),
+  chartGoal('unused-files', UNUSED_FILES_CHART, 'render', 0.7),
   goalAgainstBefore(
     {
       name: 'cliff-overload',

@@ -71,7 +71,7 @@ const WHITESPACE = /[ \t\r\n]*/y
 
 const matchAt = (pattern: RegExp, text: string, at: number): string | undefined => {
   pattern.lastIndex = at
-  return pattern.exec(text)?.[0]
+  return pattern.test(text) ? text.slice(at, pattern.lastIndex) : undefined
 }
 
 /** `U+0025 '%'` */
@@ -100,10 +100,11 @@ const TERMINATOR = /[\s,|:=()]|$/y
 function readToken(source: Source, from: number, at: number, followsSpace: boolean): Token {
   TOKEN.lastIndex = at
   const match = TOKEN.exec(source.text)
-  const char = String.fromCodePoint(source.text.codePointAt(at)!)
-  if (!match || /^["'`:]$/.test(match[0]))
+  if (!match || (match[0].length === 1 && match[0] in UNCLOSED)) {
+    const char = String.fromCodePoint(source.text.codePointAt(at)!)
     return errorToken(source, from, at, UNCLOSED[char] ?? `unrecognized character in action: ${unicodeOf(char)}`)
-  const kind = KINDS[match.findIndex((group, index) => index > 0 && group !== undefined)] as Token['kind']
+  }
+  const kind = KINDS[match.indexOf(match[0], 1)] as Token['kind']
   const rest = source.text.slice(at + match[0].length, at + match[0].length + 2)
   const next = rest.charAt(0)
   const needsNoTerminator =

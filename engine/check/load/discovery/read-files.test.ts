@@ -42,6 +42,8 @@ test.each([
   ['web/notes.yaml', ['not a Kubernetes manifest'], 'a: b'],
   ['web/patch.yaml', [], CHECK + yaml('Ingress')],
   ['chart/docs/a.yaml', ['in the folder of a chart, but not one of its templates'], SECRET],
+  ['chart/docs/large.yaml', ['in the folder of a chart, but not one of its templates'], '#\n'.repeat(60_000) + SECRET],
+  ['chart/docs/check.yaml', [], '#\n'.repeat(60_000) + CHECK],
   ['testdata/a.yaml', ['test data'], `# kubefold/\n${SECRET}`],
 ])('near a kustomization and a chart, the reasons to skip %s are %j', (path, reasons, text) => {
   const { skipped } = load({

@@ -10,7 +10,14 @@ import { load, loadQuery } from '../files/load-query.ts'
 import { startOf } from '../files/positions.ts'
 import { refusedPath } from '../files/refused-paths.ts'
 import { decodeText, fileText } from '../files/text.ts'
-import { classifyFile, classifyTemplate, type SourceFile, skippedFile, withoutChecks } from './classify.ts'
+import {
+  classifyFile,
+  classifyTemplate,
+  resemblesManifest,
+  type SourceFile,
+  skippedFile,
+  withoutChecks,
+} from './classify.ts'
 import type { FoundSources } from './find.ts'
 import { withoutForeignFiles } from './foreign-files.ts'
 import { patchDetector } from './patches.ts'
@@ -20,6 +27,7 @@ import { MANIFEST_NAME, TEMPLATE_NAME } from './walk.ts'
 const MEBIBYTE = 1024 * 1024
 
 const NAME_IT = 'name the file to check it'
+const IN_CHART = 'in the folder of a chart, but not one of its templates'
 const PATCH_REMEDY = 'nothing applies it; list it under "patches" in a kustomization'
 
 /** Reports a symbolic link that may not be followed. The result is inconclusive only if the link is named like a manifest. */
@@ -68,6 +76,21 @@ function readFixture(context: DiscoveryContext, path: string): SourceFile {
   return file?.hasCheck ? file : skippedFile(path, 'test data', 'name its folder to check it')
 }
 
+const hasOnlyManifests = ({ hasCheck, manifests, findings }: SourceFile): boolean =>
+  !hasCheck && manifests.length + findings.length > 0
+
+const LARGE_FILE = 100_000
+
+/** Only a Check runs from the folder of a chart. Megabytes of CRDs may lie there, which are not parsed just to say why they are skipped. */
+function readInChart(context: DiscoveryContext, path: string): SourceFile {
+  const size = context.files.stat(path)?.size ?? 0
+  const text = size > LARGE_FILE && size <= YAML_LIMIT ? fileText(context.files, path, 'scan') : ''
+  const skipped = skippedFile(path, IN_CHART, NAME_IT)
+  if (resemblesManifest(text) && !text.includes('kubefold')) return skipped
+  const file = readFile(context, path, { isNamed: false })
+  return hasOnlyManifests(file) ? skipped : file
+}
+
 /** @param isStandalone The file is beside neither a chart nor a kustomization, of which its output may be a part. */
 function readTemplate(context: DiscoveryContext, path: string, isStandalone: boolean): SourceFile {
   const { files } = context
@@ -102,10 +125,9 @@ export function readLooseFiles(
       if (isFixture) return readFixture(context, path)
       if (TEMPLATE_NAME.test(path) && isFile(files, path))
         return readTemplate(context, path, chart === undefined && !isBesideKustomization(parentOf(path)))
+      if (chart !== undefined) return readInChart(context, path)
       const file = readFile(context, path, { isNamed: false })
-      if (file.hasCheck || file.manifests.length + file.findings.length === 0) return file
-      if (chart !== undefined)
-        return skippedFile(path, 'in the folder of a chart, but not one of its templates', NAME_IT)
+      if (!hasOnlyManifests(file)) return file
       if (!isBesideKustomization(parentOf(path))) return file
       return {
         ...skippedFile(path, 'not listed in any kustomization', `list it in one, or ${NAME_IT}`),

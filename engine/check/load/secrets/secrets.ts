@@ -62,10 +62,12 @@ function partTest(entries: readonly SecretEntry[]): (text: string) => boolean {
   return (text) => offsetOf(text) >= 0
 }
 
+const isMaskable = (entry: SecretEntry): boolean => isDistinctive(entry) && copiesOf(entry).length > 0
+
 function secretValuesOf(release: ReleaseOrigin): readonly SecretEntry[] {
   const data = dataOfSecrets(release.manifests ?? [])
-  // Only a distinctive value is masked, so no other is worth an analysis of the chart.
-  const traced = userValuesOf(release).map(entryOfScalar).some(isDistinctive) ? userValuesInSecrets(release) : []
+  // The analysis of the chart is needless if no value could be masked, as with `2`, `true` or `ClusterIP`.
+  const traced = userValuesOf(release).map(entryOfScalar).some(isMaskable) ? userValuesInSecrets(release) : []
   if (data.length === 0) return traced
   const isInData = partTest(data)
   const found = allValuesOf(release).filter(({ text }) => isInData(text))

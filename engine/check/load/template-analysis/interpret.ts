@@ -34,6 +34,7 @@ import {
   type Analysis,
   type Mutation,
   nestedField,
+  pathKey,
   recordBranch,
   recordEscape,
   recordIndirectUse,
@@ -341,11 +342,11 @@ function runLoopBody(analysis: Analysis, body: () => void): void {
   if (first.length === 0) return
   // One walk for all changes enters each map once, however many of them have stored it.
   const stored = first.flatMap(({ symbolic }) => symbolic.alternatives)
-  const known = new Set(valueReferencesIn(analysis, stored).map(({ path }) => path.join('\n')))
+  const known = new Set(valueReferencesIn(analysis, stored).map(({ path }) => pathKey(path)))
   for (const { widen } of first) widen?.()
   for (const { symbolic } of pass())
     for (const reference of valueReferencesIn(analysis, symbolic.alternatives))
-      if (!known.has(reference.path.join('\n'))) recordEscape(analysis, symbolicValueOf(reference))
+      if (!known.has(pathKey(reference.path))) recordEscape(analysis, symbolicValueOf(reference))
 }
 
 /** A loop over a list that the template spells out is unrolled, for at most this many alternatives of the list. */

@@ -3,6 +3,7 @@ import type { Source } from '../../../lang/go-template/lexer.ts'
 import type { Definition, Operand } from '../../../lang/go-template/parser.ts'
 import { type Budget, enforce, type Limit, spend } from '../../../std/budget.ts'
 import { memoize } from '../../../std/cache.ts'
+import type { ValuePath } from '../../model/values-candidate.ts'
 import { and, type ConditionOrConstant, not, or, UNKNOWN_CONDITION, unknownIfConstant } from './conditions.ts'
 import {
   type Alternative,
@@ -104,11 +105,14 @@ const MAX_SIMILAR_USES = 4
 /** The steps that recording a use costs. */
 const RECORD_STEPS = 4
 
+/** The copies of a reference share its path. */
+export const pathKey: (path: ValuePath) => string = memoize((path: ValuePath) => path.join('\n'))
+
 export function recordUse(analysis: Analysis, reference: ValueReference & Alternative, usage: ValueUsage): void {
   const { path, site, functions, when = [], target } = reference
   spend(analysis.steps, RECORD_STEPS + path.length)
   const how = usage.type === 'compared' ? usage.literals.join() : usage.type
-  const key = `${path.join('\n')} ${site.source.name} ${site.at} ${how} ${target?.kind} ${target?.keys.at(-1)}`
+  const key = `${pathKey(path)} ${site.source.name} ${site.at} ${how} ${target?.kind} ${target?.keys.at(-1)}`
   const similar = analysis.uses.get(key) ?? []
   const count = analysis.guards.length + when.length
   // Once the list is full, the new use only replaces one that has more guards.
