@@ -56,7 +56,7 @@ test('a fix that leaves a workload failing is partial, and a volume keeps Recrea
     at('app.yaml'),
     [APP, claim, store.replace('\nspec:\n', '\nspec:\n  strategy: {type: Recreate}\n')].join('---\n'),
   )
-  const { text } = await run('--find-fixes')
+  const { text } = await run('--find-fixes', '--verbose')
   expect(text).toContain('Partial fix for')
   expect(text).toContain('Suggestion (not tried): Keep Recreate')
 })

@@ -95,7 +95,7 @@ test('a Check that is broken at the written value fails, and shows its counterex
   const text = reportText(report, { color: false, readSource: () => undefined })
   expect(exitCodeOf(report)).toBe(1)
   expect(text).toContain('the Check holds from 4 replicas on. The files have 3.')
-  expect(text.match(/Timeline/g)).toHaveLength(1)
+  expect(text.match(/ause at |Timeline/g)).toHaveLength(1)
 })
 
 test.each([

@@ -43,7 +43,7 @@ async function checked(changes) {
   const [markdown, sarif, junit, html] = await Promise.all(
     reportFiles('a.md,a.sarif,a.xml,a.html').map(({ format }) => format(report, 1, context)),
   )
-  const text = reportText(report, { color: false })
+  const text = reportText(report, { color: false, verbose: true })
   const github = decodeURIComponent(annotations(report).join('\n'))
   const json = reportJson(report, 1).checks[0]
   return { text, html, json, all, formats: [text, markdown, sarif, junit, html, github] }
