@@ -22,8 +22,12 @@ export function manifestOfLink({ world, applied }: InstalledManifests, { object 
   return owner && applied.findLast((one) => one.object.metadata.uid === owner.metadata.uid)?.manifest
 }
 
+/** The root, unless that is an object that the cluster creates, such as the ServiceAccount "default". */
+export const lastLinkInManifests = (installed: InstalledManifests, chain: Chain): Link | undefined =>
+  chain.findLast((link) => manifestOfLink(installed, link))
+
 /** The place of the root, or else of the last link that lies in the manifests. */
 export function placeOfChain(installed: InstalledManifests, chain: Chain): Place | undefined {
-  const link = chain.findLast((one) => manifestOfLink(installed, one))
+  const link = lastLinkInManifests(installed, chain)
   return link && locationIn(manifestOfLink(installed, link)!, link.field).place
 }

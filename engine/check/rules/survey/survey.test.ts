@@ -79,6 +79,15 @@ test.each([
   expect(findings.filter(({ rule }) => rule === 'not-working').map(({ rootCause }) => rootCause.type)).toEqual(expected)
 })
 
+test.each([
+  ['kubectl get pods', ['Deployment default/web']],
+  ['kubectl version', []],
+])('a permission that the default ServiceAccount lacks is reported at its user: %s', (command, expected) => {
+  const reader = { ...script(`while true; do ${command}; sleep 5; done`), image: 'bitnami/kubectl' }
+  const { findings } = check([workload(reader)], SELF_CONTAINED)
+  expect(findings.filter(({ rule }) => rule === 'not-working').map(({ object }) => object)).toEqual(expected)
+})
+
 test('each failing call gets its own cause', () => {
   const { findings } = check([
     workload(),

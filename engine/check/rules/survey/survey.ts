@@ -7,7 +7,12 @@ import { diagnose } from '../../../diagnosis/diagnose.ts'
 import { type Chain, rootOf } from '../../../diagnosis/model/chain.ts'
 import type { DeployedCluster } from '../../deploy/cluster/deploy.ts'
 import type { Installation } from '../../deploy/cluster/installation.ts'
-import { type InstalledManifests, manifestOfLink, placeOfChain } from '../../deploy/readiness/chain-place.ts'
+import {
+  type InstalledManifests,
+  lastLinkInManifests,
+  manifestOfLink,
+  placeOfChain,
+} from '../../deploy/readiness/chain-place.ts'
 import { ownCreatorOf, peerCreatorOf } from '../../deploy/setup/absence.ts'
 import { failedCallOf } from '../../findings/calls/failed-call.ts'
 import { diagnosedBy, namedCauseOf, statementOf } from '../../findings/cluster/diagnosed.ts'
@@ -113,13 +118,14 @@ function ownFinding(
   options: Options,
 ): Finding | undefined {
   const root = rootOf(chain)
-  const manifest = manifestOfLink(observed, root)
+  const nearest = lastLinkInManifests(observed, chain) ?? root
+  const manifest = manifestOfLink(observed, nearest)
   const lints = rules.flatMap((name) => lintNamed(name) ?? [])
   const isTurnedOff = lints.some((lint) => !isEnabled(lint, options.lints ?? []))
   if (!manifest || isTurnedOff || !isKnown(needs, namespaceOf(manifest), deployed, options)) return undefined
   const lacksEndpoints = root.cause.type === 'service-without-selector'
   const cause = lacksEndpoints ? absentEndpointsCause(chain, deployed, options) : diagnosedBy(chain)
-  return cause && createFinding(notWorkingRule, locationIn(manifest, root.field), cause)
+  return cause && createFinding(notWorkingRule, locationIn(manifest, nearest.field), cause)
 }
 
 const isTooLargeToTrace = ({ setup }: DeployedCluster): boolean => setup.input.workloads.length > MAX_TRACED_WORKLOADS
