@@ -71,7 +71,10 @@ export function standInGap(subject: PodContainer, port?: number): Link | undefin
 export function ignoredSettingGap(subject: PodContainer, about = /port\b/i): Link | undefined {
   const name = imageContentOf(subject)?.repository.split('/').at(-1) ?? ''
   const silent = ignoredSetting(name, subject.container)?.en
-  const logged = noticesOf(subject).map(noticeSummary)
+  // A stand-in announces its ports even if an image rule has stated them.
+  const logged = noticesOf(subject)
+    .filter(({ kind }) => kind !== 'stand-in' || runsStandIn(subject))
+    .map(noticeSummary)
   const notice = silent ? `kubefold does not model ${silent}` : logged.find((one) => about.test(one))
   if (!notice || revealsSecret(subject, notice)) return undefined
   return {
