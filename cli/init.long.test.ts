@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { readConfig } from '../engine/check/config/read.ts'
-import { DEFAULT_CONFIG } from '../engine/check/model/config.ts'
 import { check } from './check.ts'
 import { parseFlags, type Subcommand } from './command.ts'
 import { init } from './init.ts'
@@ -48,36 +47,91 @@ async function outputOf(command: Subcommand, ...argv: readonly string[]): Promis
   }
 }
 
-const withEntriesEnabled = (text: string): string => text.replace(/^( *)# (?!yaml-language-server)/gm, '$1')
+const SHOP = `apiVersion: v1
+kind: Pod
+metadata: {name: web, labels: {app: web}}
+spec:
+  imagePullSecrets: [{name: registry}]
+  containers:
+  - name: web
+    image: acme/web:1
+    ports: [{containerPort: 8080}]
+    readinessProbe: {httpGet: {port: 8080}}
+    env: [{name: ASSISTANT_URL, value: 'http://assistant'}]
+    envFrom: [{secretRef: {name: db-login}}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web}
+spec: {selector: {app: web}, ports: [{port: 80, targetPort: 8080}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: legacy}
+spec: {selector: {system: mainframe}, ports: [{port: 23}]}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {storageClassName: fast, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+`
 
-test('the written file does not change the result of a check', async () => {
-  const folder = repository()
-  const result = async () => {
-    const { exit, objects, findings, assumptions } = JSON.parse(await outputOf(check, folder, '--json'))
-    return { exit, objects, findings, assumptions }
-  }
-  const before = await result()
-  expect(await outputOf(init, folder)).toContain('2 applications, 1 stand-in image, 1 inferred node pool')
-  expect(await result()).toEqual({ ...before, exit: 0 })
-  expect(await outputOf(check, folder, '--static')).toMatch(/Configured by .*kubefold\.yaml/)
+test.each([
+  ['acme/web:1', 'acme/web:2', 0],
+  ['port: 80,', 'port: 81,', 0],
+  ['db-login', 'queue', 1],
+  ['name: registry', 'name: mirror', 1],
+  ['//assistant', '//search', 1],
+  ['targetPort: 8080', 'targetPort: 8081', 1],
+  ['{port: 8080}', '{port: 8081}', 1],
+  ['fast', 'slow', 1],
+])('after init, a change from %j to %j exits with %i', async (old, changed, exit) => {
+  const folder = repository({ 'shop.yaml': SHOP })
+  expect(await outputOf(init, folder)).toContain('5 objects from your cluster.\nWith it, the check passes.')
+  writeFileSync(join(folder, 'shop.yaml'), SHOP.replace(old, changed))
+  const report = JSON.parse(await outputOf(check, folder, '--json'))
+  expect(report.exit).toBe(exit)
+  expect(JSON.stringify(report.assumptions)).toContain('runs as a stand-in')
 })
 
-test('the entries describe the repository, and are valid once enabled', () => {
+test('a mistyped name does not become an expectation', async () => {
+  const folder = repository({ 'shop.yaml': `${SHOP}---\napiVersion: v1\nkind: Secret\nmetadata: {name: db-logni}` })
+  expect(await outputOf(init, folder)).toContain('the check fails with 1 error')
+  expect(readFileSync(join(folder, 'kubefold.yaml'), 'utf8')).not.toContain('db-login')
+})
+
+test('a Secret in the wrong namespace does not become an expectation', async () => {
+  const secret = 'apiVersion: v1\nkind: Secret\nmetadata: {name: db-login, namespace: other}'
+  const shop = SHOP.replaceAll('metadata: {', 'metadata: {namespace: shop, ')
+  expect(await outputOf(init, repository({ 'a.yaml': shop, 'b.yaml': secret }), '--stdout')).not.toContain('db-login')
+})
+
+test('ports on which a Service and its Pod disagree are not stated', async () => {
+  const folder = repository({ 'shop.yaml': SHOP.replace('targetPort: 8080', 'targetPort: 8081') })
+  expect(await outputOf(init, folder, '--stdout')).not.toContain('listens')
+})
+
+test('containers of one image keep their own ports, and an image with a model gets no rule', async () => {
+  const others = `
+  - {name: admin, image: 'acme/web:1', ports: [{containerPort: 9000}]}
+  - {name: cache, image: 'redis:7', ports: [{containerPort: 6379}]}
+---`
+  const text = await outputOf(init, repository({ 'shop.yaml': SHOP.replace('\n---', others) }), '--stdout')
+  const images = [
+    { container: 'web', listens: [8080] },
+    { container: 'admin', listens: [9000] },
+  ]
+  expect(readConfig(text)).toMatchObject({ config: { images } })
+})
+
+test('--stdout prints the Config, and writes nothing', () => {
   const folder = repository()
   // In a process of its own, the command must load the parts of the engine itself.
   const argv = [join(import.meta.dirname, 'main.ts'), 'init', '--stdout']
   const text = execFileSync(process.execPath, argv, { cwd: folder, encoding: 'utf8' })
   expect(existsSync(join(folder, 'kubefold.yaml'))).toBe(false)
-  expect(text).toContain('# - "Secret default/db"')
-  expect(readConfig(text)).toEqual({ config: DEFAULT_CONFIG })
-  expect(readConfig(withEntriesEnabled(text))).toMatchObject({
-    config: {
-      sources: [{ chart: 'chart' }, { path: 'web app' }],
-      variables: { TEAM: '' },
-      assumed: [{ kind: 'Secret', namespace: 'default', name: 'db' }],
-      images: [{ match: 'registry.example.com:5000/acme/web:*' }],
-      nodes: [{ milliCpu: 8000, labels: { spot: 'true' } }],
-    },
+  expect(readConfig(text)).toMatchObject({
+    config: { isSelfContained: true, assumed: [{ kind: 'Secret', namespace: 'default', name: 'db' }] },
   })
 })
 
@@ -89,7 +143,7 @@ test.each([
   ],
 ])('%s gives a valid file', async (_name, files) => {
   const text = await outputOf(init, repository(files), '--stdout')
-  expect(readConfig(withEntriesEnabled(text))).toHaveProperty('config')
+  expect(readConfig(text)).toHaveProperty('config')
 })
 
 test('an existing Config is neither overwritten nor hidden without --force', async () => {
@@ -220,7 +274,7 @@ test('--check opens no folder that holds others, unless the user has named it', 
 
 test("the entries follow the repository's commands, and do not replace them", async () => {
   const folder = repository({ ...FILES, '.git/HEAD': '', 'deploy.sh': 'kubectl apply -n shop -f "web app"' })
-  const read = readConfig(withEntriesEnabled(await outputOf(init, folder, '--stdout')))
+  const read = readConfig(await outputOf(init, folder, '--stdout'))
   const assumed = [
     { kind: 'Namespace', name: 'shop' },
     { kind: 'Secret', namespace: 'shop', name: 'db' },

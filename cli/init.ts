@@ -1,24 +1,32 @@
 /** `kubefold init`: writes a `kubefold.yaml` from what it finds in a repository. `init/check.ts` has `--check`. */
 import '../engine/parts/index.ts'
-import { dirname, join, relative, resolve, sep } from 'node:path'
-import { type Survey, surveyApplications } from '../engine/check/config/survey.ts'
-import { configTemplate } from '../engine/check/config/template.ts'
-import { loadDeployedSources } from '../engine/check/load/deployed/deployed-sources.ts'
-import { restrictedFiles } from '../engine/check/load/files/read-gate.ts'
+import { dirname, join, resolve } from 'node:path'
+import { initialConfig, type TriedConfig } from '../engine/check/init.ts'
+import { outcomeOf } from '../engine/check/report/results/exit-code.ts'
 import { counted } from '../engine/std/plural.ts'
+import { shellWord } from '../engine/std/shell-word.ts'
 import { diskFiles } from './check/files.ts'
 import { CONFIG_FILES, findConfig } from './check/find-config.ts'
 import { writeOutput } from './check/write-output.ts'
-import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
-import { cacheFolder } from './fetch/cache.ts'
+import { check, optionsOf } from './check.ts'
+import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from './command.ts'
 import { CACHE_FLAG } from './fetch/flags.ts'
-import { withCache } from './fetch/mount.ts'
 
-function surveyFolder(folder: string, args: ParsedArgs): Survey {
-  const files = withCache(restrictedFiles(diskFiles, { paths: [folder] }), cacheFolder(args.text('cache')))
-  const survey = surveyApplications(loadDeployedSources(files, { paths: [folder] }).applications)
-  const fromFolder = (path: string): string => relative(folder, path).split(sep).join('/') || '.'
-  return { ...survey, applications: survey.applications.map((one) => ({ ...one, path: fromFolder(one.path) })) }
+async function configFor(folder: string, args: ParsedArgs): Promise<TriedConfig> {
+  const cache = args.text('cache')
+  const flags = parseFlags(check, [...(cache === undefined ? [] : ['--cache', cache]), '--', folder])
+  const options = await optionsOf(flags, { files: diskFiles, findConfig: () => undefined })
+  const path = options.files.normalize(join(folder, CONFIG_FILES[0]))
+  return initialConfig(options.files, { ...options, allowsEmpty: true }, path)
+}
+
+function resultText({ report, errors }: TriedConfig, folder: string): string {
+  const command = `kubefold check ${shellWord(folder)}`
+  if (errors.length > 0)
+    return `With it, the check fails with ${counted(errors.length, 'error')}. To see why: ${command}`
+  if (report.applications.length === 0) return 'The folder has no manifests yet.'
+  if (outcomeOf(report) !== 'passed') return `With it, the check is inconclusive. To see why: ${command}`
+  return `With it, the check passes. Review and commit the file, and run in CI: ${command}`
 }
 
 /** Returns the path of the file to write. A `kubefold.yaml` in a parent folder also needs `--force`, because the new file would hide it. */
@@ -32,27 +40,20 @@ function targetIn(folder: string, isForced: boolean): string {
   throw new UsageError(`${existing} ${cause}, or --stdout to print the new one.`)
 }
 
-function run(args: ParsedArgs): number | Promise<number> {
+async function run(args: ParsedArgs): Promise<number> {
   if (args.isSet('check')) return import('./init/check.ts').then(({ initCheck }) => initCheck(args))
   const [folder = '.'] = args.positionals
   if (!diskFiles.stat(folder)?.isFolder) throw new UsageError(`"${folder}" is not a folder`)
   if (args.isSet('stdout')) {
-    console.log(configTemplate(surveyFolder(folder, args)).trimEnd())
+    console.log((await configFor(folder, args)).text.trimEnd())
     return EXIT.ok
   }
   const file = targetIn(folder, args.isSet('force'))
-  const survey = surveyFolder(folder, args)
-  writeOutput(file, configTemplate(survey))
-  const found = [
-    counted(survey.applications.length, 'application'),
-    counted(survey.images.length, 'stand-in image'),
-    counted(survey.nodes.length, 'inferred node pool'),
-    counted(survey.missing.length, 'assumed object'),
-  ]
-  console.log(`Wrote ${file}: ${found.join(', ')}.`)
-  console.log(
-    `Its entries are commented out. Correct and enable those that you know, then run: kubefold check ${folder}`,
-  )
+  const tried = await configFor(folder, args)
+  writeOutput(file, tried.text)
+  const { expected } = tried.draft
+  console.log(`Wrote ${file}. It expects ${counted(expected.length, 'object')} from your cluster.`)
+  console.log(resultText(tried, folder))
   return EXIT.ok
 }
 
@@ -61,7 +62,7 @@ export const init: Subcommand = {
   usage: '[DIR] [flags]',
   summary: 'Writes a kubefold.yaml, or a first Check, for the manifests in DIR. The default is the current folder.',
   details: [
-    'Manifests do not say everything, so `kubefold check` has to assume some things, such as the nodes of your cluster. kubefold.yaml is the file in which you state the facts instead. The file that this command writes lists your applications, the images that kubefold has no model of, the nodes that it chose, and the objects that it assumed to exist. The entries are commented out, so the result stays the same until you enable some.',
+    'Without a kubefold.yaml, `kubefold check` assumes that your cluster has most objects that the manifests lack. This command lists those objects and the ports of your images, and tries a check with that file. From then on, any other missing object fails the check. A reference that looks like a mistake is not listed.',
     'With --check, the command writes `checks/NAME.yaml` instead. That is a Check, a test which sends traffic to the largest application in DIR during a rollout and faults. DIR can then also be a file.',
   ],
   examples: [

@@ -1,7 +1,9 @@
 /** Checks applications and a sample of their mutants in this process, as `kubefold check` would. */
+
 import { withAdviceApart } from '../../cli/check/report/advice.ts'
 import { check, optionsOf } from '../../cli/check.ts'
 import { EXIT, parseFlags } from '../../cli/command.ts'
+import { initialConfig } from '../../engine/check/init.ts'
 import { memoryFiles } from '../../engine/check/model/file-tree.ts'
 import { findingText, headline } from '../../engine/check/model/finding.ts'
 import type { Report } from '../../engine/check/model/report.ts'
@@ -15,7 +17,14 @@ import type { JsonObject } from '../../engine/std/json-value.ts'
 import { formatYaml } from '../../engine/std/yaml.ts'
 import '../../engine/parts/index.ts'
 
-const MODE_FLAGS = { default: [], base: ['--base', 'old'], 'self-contained': ['--self-contained'] } as const
+const CONFIG_FILE = 'init.yaml'
+
+const MODE_FLAGS = {
+  default: [],
+  base: ['--base', 'old'],
+  'self-contained': ['--self-contained'],
+  init: ['--config', CONFIG_FILE],
+} as const
 
 export type Mode = keyof typeof MODE_FLAGS
 
@@ -78,13 +87,21 @@ function statementsOf(report: Report, exit: number): readonly string[] {
   ]
 }
 
+const optionsIn = (files: Files, flags: readonly string[]): ReturnType<typeof optionsOf> =>
+  optionsOf(parseFlags(check, ['new', ...flags]), { files: memoryFiles(files, '/mutant'), findConfig: () => undefined })
+
+/** The Config that `kubefold init` writes for an original. */
+async function configFileOf(original: Files): Promise<Files> {
+  const options = await optionsIn(original, [])
+  return { [CONFIG_FILE]: initialConfig(options.files, options, CONFIG_FILE).text }
+}
+
 async function checkInModes(files: Files, modes: readonly Mode[], { isStatic }: TrialOptions): Promise<Checked> {
   const exits: Partial<Record<Mode, number>> = {}
   let firstError: string | undefined
   let statements: readonly string[] = []
   for (const mode of modes) {
-    const flags = parseFlags(check, ['new', ...MODE_FLAGS[mode], ...(isStatic ? ['--static'] : [])])
-    const options = await optionsOf(flags, { files: memoryFiles(files, '/mutant'), findConfig: () => undefined })
+    const options = await optionsIn(files, [...MODE_FLAGS[mode], ...(isStatic ? ['--static'] : [])])
     const report = checkSources(options.files, options)
     const exit = exitCodeOf(report)
     const error = allFindings(report).find(({ severity, isInconclusive }) => severity === 'error' || isInconclusive)
@@ -121,14 +138,18 @@ const hasWholeName = (text: string, name: string): boolean => spacedWords(text).
 
 export async function runTrial(applications: Applications, options: TrialOptions): Promise<Trial> {
   const originals = new Map<string, Checked>()
-  for (const [name, objects] of applications)
-    originals.set(name, await checkInModes(revisionFiles(objects, objects), options.modes, options))
+  const configs = new Map<string, Files>()
+  for (const [name, objects] of applications) {
+    const files = revisionFiles(objects, objects)
+    if (options.modes.includes('init')) configs.set(name, await configFileOf(files))
+    originals.set(name, await checkInModes({ ...files, ...configs.get(name) }, options.modes, options))
+  }
 
   const mutants: CheckedMutant[] = []
   for (const { application, mutation } of sampleOf(applications, options)) {
     const objects = applications.get(application)!
     const original = originals.get(application)!
-    const files = revisionFiles(objects, applyMutation(objects, mutation))
+    const files = { ...revisionFiles(objects, applyMutation(objects, mutation)), ...configs.get(application) }
     // Where the original does not pass, the failure of a mutant proves nothing.
     const modes = options.modes.filter((mode) => original.exits[mode] === EXIT.ok)
     const checked = await checkInModes(files, modes, options)

@@ -62,6 +62,7 @@ const CHECKER_LAYERS = [
   'risks',
   'fixes/search',
   'run.ts',
+  'init.ts',
   'mutate.ts',
   'render.ts',
   'terminal',

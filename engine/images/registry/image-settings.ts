@@ -115,3 +115,8 @@ export interface StandIn {
   /** The image is built for another platform, so the container fails to execute this file. */
   readonly foreignExecutable?: string
 }
+
+/** Such a rule, as `kubefold init` writes it, leaves it a guess that the program starts and succeeds. */
+export function statesOnlyPorts({ match: _match, container: _container, listens, ...behavior }: ImageRule): boolean {
+  return listens !== undefined && Object.values(behavior).every((value) => value === undefined)
+}

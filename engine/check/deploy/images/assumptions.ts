@@ -3,7 +3,7 @@
 import { CONTAINER_LISTS, podTemplatePathOf } from '../../../api/pod-template.ts'
 import type { Container, Pod } from '../../../api/types.generated.ts'
 import { type ImageReference, parseImage } from '../../../images/registry/image-reference.ts'
-import type { ImageSettings } from '../../../images/registry/image-settings.ts'
+import { type ImageSettings, statesOnlyPorts } from '../../../images/registry/image-settings.ts'
 import { resolveImage } from '../../../images/registry/resolve-image.ts'
 import { modelLimitOf } from '../../../images/stand-in/model-limits.ts'
 import { isList, isMap, jsonAtPath } from '../../../std/json-value.ts'
@@ -62,8 +62,8 @@ const keepsRunning = (use: ContainerInManifest): boolean =>
 function imageAssumptionTexts(use: ContainerInManifest, settings: ImageSettings): readonly string[] {
   const { container } = use
   const image = classifyImage(container.image!, settings, container)
-  const { type } = image
-  if (type === 'described' && image.rule.exitCode !== undefined && keepsRunning(use)) return [IGNORED_EXIT_CODE]
+  const type = image.type === 'described' && statesOnlyPorts(image.rule) ? 'stand-in' : image.type
+  if (image.type === 'described' && image.rule.exitCode !== undefined && keepsRunning(use)) return [IGNORED_EXIT_CODE]
   // A `described` image has a rule in the Config, and an `unavailable` one cannot be pulled.
   if (settings.unknownImages === 'fail' || type === 'described' || type === 'unavailable') return []
   const limit = type === 'modelled' && modelLimitFor(container, settings)

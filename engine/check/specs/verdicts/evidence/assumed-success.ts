@@ -3,6 +3,7 @@
 import type { Pod } from '../../../../api/types.generated.ts'
 import { imageSettingsOf } from '../../../../cluster/configure-images.ts'
 import { nextPodOf } from '../../../../diagnosis/requests/policies/in-cluster.ts'
+import { statesOnlyPorts } from '../../../../images/registry/image-settings.ts'
 import { standInOf } from '../../../../node/programs/program-registry.ts'
 import { conditionsOf, type Expectation } from '../../file/check-file.ts'
 import type { CheckRun } from '../../run/check-run.ts'
@@ -19,7 +20,7 @@ export function assumedSuccessOf(run: CheckRun, expectation: Expectation): strin
   const undescribedImagesOf = (pod: Pod): readonly string[] =>
     pod.spec.containers.flatMap((container) => {
       const standIn = standInOf(imageSettingsOf(run.world), pod, container)
-      return standIn && !standIn.rule ? (container.image ?? []) : []
+      return standIn && (!standIn.rule || statesOnlyPorts(standIn.rule)) ? (container.image ?? []) : []
     })
   return [...jobsSeenBy(expectation, state), ...cronJobsSeenBy(expectation, state)]
     .map(nextPodOf)

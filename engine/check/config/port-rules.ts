@@ -1,0 +1,61 @@
+/** Derives image rules that fix the ports of stand-ins. Without one, a stand-in follows a Service or a probe to any wrong port. */
+
+import { containersOf } from '../../api/pod-template.ts'
+import type { Service } from '../../api/types.generated.ts'
+import { withoutTagAndDigest } from '../../images/registry/image-reference.ts'
+import { portsNamedBy } from '../../node/programs/stand-in/ports.ts'
+import { groupBy } from '../../std/group-by.ts'
+import { isSameList, unique } from '../../std/lists.ts'
+import { serviceBackends } from '../deploy/calls/resolve.ts'
+import { classifyImage } from '../load/prepare/image-class.ts'
+import type { ManifestIndex } from '../model/inventory.ts'
+import type { Workload } from '../model/workload.ts'
+
+export interface PortRule {
+  readonly match: string
+  readonly container?: string
+  readonly listens: readonly number[]
+}
+
+/** One container. `listens` is empty if its ports are not known. */
+type ImageUse = Required<PortRule>
+
+const ascending = (ports: readonly number[]): readonly number[] => unique(ports).toSorted((a, b) => a - b)
+
+const targetPortsOf = (workload: Workload, index: ManifestIndex): readonly number[] =>
+  index
+    .allInNamespace<Service>('Service', workload.namespace)
+    .filter((service) => serviceBackends(service, [index]).includes(workload))
+    .flatMap(({ object }) => object.spec?.ports ?? [])
+    .flatMap(({ port, targetPort = port }) => (typeof targetPort === 'number' ? targetPort : []))
+
+function imageUsesIn(workload: Workload, index: ManifestIndex): readonly ImageUse[] {
+  const containers = containersOf(workload).map(({ container }) => container)
+  const named = containers.flatMap(portsNamedBy)
+  const unnamed = targetPortsOf(workload, index).filter((port) => !named.includes(port))
+  // If a Service and its Pods name different ports, either may be the mistake.
+  const isAmbiguous = unnamed.length > 0 && (named.length > 0 || workload.spec.containers.length > 1)
+  return containers.map((container) => {
+    const { image = '', name } = container
+    // A rule would replace the model of an image, or hide that the image cannot be pulled.
+    const isStandIn = classifyImage(image, { unknownImages: 'stand-in', rules: [] }, container).type === 'stand-in'
+    const ports = [...portsNamedBy(container), ...(container === workload.spec.containers[0] ? unnamed : [])]
+    const listens = isStandIn && !isAmbiguous ? ascending(ports) : []
+    return { match: withoutTagAndDigest(image), container: name, listens }
+  })
+}
+
+/** One rule for the image, or one for each name of a container if their ports differ. */
+function rulesOfImage(uses: readonly ImageUse[]): readonly PortRule[] {
+  const { match, listens } = uses[0]!
+  if (uses.every((use) => isSameList(use.listens, listens))) return listens.length > 0 ? [{ match, listens }] : []
+  return [...groupBy(uses, ({ container }) => container)]
+    .filter(([, alike]) => alike.every((use) => use.listens.length > 0))
+    .map(([container, alike]) => ({ match, container, listens: ascending(alike.flatMap((use) => use.listens)) }))
+}
+
+/** @param applications The valid manifests of each application. */
+export function portRulesOf(applications: readonly ManifestIndex[]): readonly PortRule[] {
+  const uses = applications.flatMap((index) => index.workloads.flatMap((workload) => imageUsesIn(workload, index)))
+  return [...groupBy(uses, ({ match }) => match).values()].flatMap(rulesOfImage)
+}
