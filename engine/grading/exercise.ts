@@ -12,6 +12,7 @@ import type { Connections, PodSet } from '../conditions/allowed/peers.ts'
 import { FAULT_KINDS, type FaultKind, hasDuration, isFaultKind } from '../search/faults/catalogue.ts'
 import { isRecord } from '../std/json-value.ts'
 import { getOwn, hasOwn } from '../std/own.ts'
+import { yamlErrorText } from '../std/yaml/explain.ts'
 import { parseYaml } from '../std/yaml.ts'
 import type { CheckFailure } from './grade.ts'
 
@@ -514,7 +515,7 @@ export const readScene = (text: string): Exercise | string => read(text, false)
 
 function read(text: string, needsTasks: boolean): Exercise | string {
   const parsed = parseYaml(text)
-  if (!parsed.ok) return `line ${parsed.problem.line}: ${parsed.problem.message}`
+  if (!parsed.ok) return yamlErrorText(text, parsed.problem)
   try {
     return parseExercise(parsed.value, needsTasks)
   } catch (thrown) {

@@ -2,6 +2,7 @@
  * Reads the text of a course exercise: the title, tasks and hints in the front matter of `en.mdx` or `zh-cn.mdx`, and
  * the commands of the solution script. The folder `scene/` holds the files that set up the exercise's cluster.
  */
+import { yamlErrorText } from '../std/yaml/explain.ts'
 import { parseYaml } from '../std/yaml.ts'
 import type { Exercise } from './exercise.ts'
 
@@ -32,7 +33,7 @@ export function frontMatterOf(text: string): ProseFields | string {
   const matter = /^---(\n[\s\S]*?\n)---/.exec(text)?.[1]
   if (matter === undefined) return 'missing the front matter. Put title and tasks between two lines of "---"'
   const parsed = parseYaml(matter)
-  return parsed.ok ? ((parsed.value ?? {}) as ProseFields) : `line ${parsed.problem.line}: ${parsed.problem.message}`
+  return parsed.ok ? ((parsed.value ?? {}) as ProseFields) : yamlErrorText(matter, parsed.problem)
 }
 
 export const introductionOf = (text: string): string => text.replace(/^---\n[\s\S]*?\n---/, '').trim()

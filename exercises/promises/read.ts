@@ -1,4 +1,5 @@
 /** Reads and validates the files of a promise's folder. docs/teaching.md describes the format. */
+
 import { z } from 'zod'
 import { readManifests } from '../../engine/check/load/files/read-manifests.ts'
 import { isCheck } from '../../engine/check/model/kinds.ts'
@@ -7,6 +8,7 @@ import { type CheckFile, durationOf } from '../../engine/check/specs/file/check-
 import { readCheckFile } from '../../engine/check/specs/file/read-check.ts'
 import { FAULT_DEFINITIONS } from '../../engine/search/faults/definitions.ts'
 import { seconds } from '../../engine/std/time.ts'
+import { yamlErrorText } from '../../engine/std/yaml/explain.ts'
 import { parseYaml } from '../../engine/std/yaml.ts'
 import {
   type AttackBudget,
@@ -49,7 +51,7 @@ const problemText = (place: string, { message, fix = '' }: Omit<FieldProblem, 'p
 
 function readSettings(text: string): Read<z.output<typeof promiseFile>> {
   const parsed = parseYaml(text)
-  if (!parsed.ok) return { problems: [`${PROMISE_FILE}:${parsed.problem.line}: ${parsed.problem.message}`] }
+  if (!parsed.ok) return { problems: [`${PROMISE_FILE}: ${yamlErrorText(text, parsed.problem)}`] }
   const read = validate(promiseFile, parsed.value)
   return 'value' in read ? read.value : { problems: read.problems.map((one) => problemText(PROMISE_FILE, one)) }
 }

@@ -1,12 +1,9 @@
 /** Reads a Config from the text of `kubefold.yaml` or from a plain object. */
 
 import type { z } from 'zod'
-import { duplicateKeyErrors, parseYaml, splitYaml } from '../../std/yaml.ts'
-import {
-  type ConfigSyntaxMistake,
-  type InvalidConfigCause,
-  invalidConfigRule,
-} from '../findings/config/invalid-config.ts'
+import { explainYaml } from '../../std/yaml/explain.ts'
+import { parseYaml, splitYaml } from '../../std/yaml.ts'
+import { type InvalidConfigCause, invalidConfigRule } from '../findings/config/invalid-config.ts'
 import { createFinding } from '../findings/rule.ts'
 import { isCatalog, isUrl } from '../load/files/crds-location.ts'
 import { readManifests } from '../load/files/read-manifests.ts'
@@ -190,14 +187,6 @@ function readConfigValue(
   return findings.length === 0 ? { config } : { findings: inOrderOfLines(findings) }
 }
 
-/** The YAML parser does not name these mistakes, which are common in text that was copied from a web page or a chat. */
-function likelySyntaxMistake(text: string): ConfigSyntaxMistake {
-  if (/^ *\t/m.test(text)) return 'tabs'
-  if (/^```/m.test(text)) return 'code-fence'
-  if (/^[^#\n]*\u00a0/m.test(text)) return 'no-break-spaces'
-  return duplicateKeyErrors(text).length > 0 ? 'repeated-key' : 'unknown'
-}
-
 function readConfigText(text: string, file: string, options: ReadConfigOptions): ReadConfig {
   const at = (line: number): Place => ({ file, line, column: 1 })
   const refuse = (line: number, cause: InvalidConfigCause): ReadConfig => ({
@@ -205,17 +194,13 @@ function readConfigText(text: string, file: string, options: ReadConfigOptions):
   })
   // `y` and `no` stay strings: they are likely names of zones and values of labels.
   const [first, second] = splitYaml(text)
-    .map(({ text, firstLine }) => ({ firstLine, parsed: parseYaml(text, { keepsWords: true }) }))
+    .map(({ text, firstLine }) => ({ text, firstLine, parsed: parseYaml(text, { keepsWords: true }) }))
     .filter(({ parsed }) => !parsed.ok || parsed.value !== null)
   if (!first) return readConfigValue({}, file, () => at(1), options)
   const { firstLine, parsed } = first
   if (!parsed.ok) {
-    const line = firstLine + Math.max(parsed.problem.line, 1) - 1
-    return refuse(line, {
-      type: 'invalid-yaml',
-      parserError: parsed.problem.message,
-      mistake: likelySyntaxMistake(text),
-    })
+    const { line, mistake } = explainYaml(first.text, parsed.problem)
+    return refuse(firstLine + line - 1, { type: 'invalid-yaml', parserError: parsed.problem.message, mistake })
   }
   if (second) return refuse(second.firstLine, { type: 'several-documents' })
   const placeOf = readManifests(text, file).manifests[0]?.placeOf ?? (() => at(firstLine))

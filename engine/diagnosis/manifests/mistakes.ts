@@ -2,11 +2,12 @@
 
 import type { ServedKind } from '../../api/schema.ts'
 import { isMap } from '../../std/json-value.ts'
+import { explainYaml } from '../../std/yaml/explain.ts'
 import { splitYaml } from '../../std/yaml.ts'
 import type { Mistake, MistakeAt } from '../model/causes/manifests.ts'
 import { bestRepair, type Draft, type Search } from './best-repair.ts'
 import { fieldMistake } from './field-mistakes.ts'
-import { type Lines, lineAfter } from './lines.ts'
+import type { Lines } from './lines.ts'
 import { type Flaw, isError, type Reading, readDocument } from './reading.ts'
 
 export interface FoundMistake extends MistakeAt {
@@ -22,12 +23,8 @@ const MAX_SEARCHED_CHARACTERS = 500_000
 /** No repair is needed to be sure of these. */
 function evidentMistake(lines: Lines, flaw: Flaw): MistakeAt | undefined {
   if (flaw.type !== 'syntax') return undefined
-  const fence = lines.findIndex((line) => line.startsWith('```'))
-  if (fence >= 0) return { line: fence + 1, mistake: { type: 'code-fence' } }
-  const near = [flaw.line - 1, ...lineAfter(lines, flaw.line - 1)]
-  const tabbed = near.find((index) => /^ *(?:- *)?\t/.test(lines[index]!))
-  if (tabbed !== undefined) return { line: tabbed + 1, mistake: { type: 'tab' } }
-  return /^[^"']*\{\{/.test(lines[flaw.line - 1]!) ? { line: flaw.line, mistake: { type: 'template' } } : undefined
+  const { line, mistake: type } = explainYaml(lines.join('\n'), flaw)
+  return type === 'code-fence' || type === 'tab' || type === 'template' ? { line, mistake: { type } } : undefined
 }
 
 /** The key with which a second object starts in the same document. */

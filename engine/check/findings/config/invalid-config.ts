@@ -1,22 +1,13 @@
 /** The rule `invalid-config`: kubefold.yaml cannot be parsed, has a wrong field, or names a path that cannot be read. */
 
+import { YAML_FIXES, type YamlMistake } from '../../../std/yaml/explain.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { describeInvalidField, dottedFieldPath, type InvalidField } from './invalid-field.ts'
 import { describeTrafficMistake, type MisusedTrafficField } from './invalid-traffic.ts'
 
-const CONFIG_SYNTAX_FIXES = {
-  tabs: 'Indent with spaces, not tabs.',
-  'code-fence': 'Remove the Markdown code fence (```).',
-  'no-break-spaces': 'Replace the no-break spaces (U+00A0) with ordinary spaces.',
-  'repeated-key': 'Write each key once, and join what it holds, as in "confirm: [web, db]".',
-  unknown: 'Correct the syntax at or before this line.',
-}
-
-export type ConfigSyntaxMistake = keyof typeof CONFIG_SYNTAX_FIXES
-
 export type InvalidConfigCause =
   | InvalidField
-  | { readonly type: 'invalid-yaml'; readonly parserError: string; readonly mistake: ConfigSyntaxMistake }
+  | { readonly type: 'invalid-yaml'; readonly parserError: string; readonly mistake: YamlMistake }
   | { readonly type: 'several-documents' }
   | ({ readonly type: 'misused-traffic-field' } & MisusedTrafficField)
   /** `refusal` is the reason why the path may not be read. It is undefined if the path does not exist. */
@@ -32,7 +23,7 @@ function describeInvalidConfig(cause: InvalidConfigCause): FindingText {
     case 'invalid-field':
       return describeInvalidField(cause)
     case 'invalid-yaml':
-      return { message: `invalid YAML: ${cause.parserError}`, fix: CONFIG_SYNTAX_FIXES[cause.mistake] }
+      return { message: `invalid YAML: ${cause.parserError}`, fix: YAML_FIXES[cause.mistake] }
     case 'several-documents':
       return { message: 'a Config is a single YAML document', fix: 'Merge or remove this document.' }
     case 'misused-traffic-field':

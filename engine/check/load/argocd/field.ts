@@ -5,6 +5,7 @@
 
 import { lazy, memoizeByText } from '../../../std/cache.ts'
 import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
+import { explainYaml } from '../../../std/yaml/explain.ts'
 import { locate } from '../../../std/yaml/locate.ts'
 import { parseYaml } from '../../../std/yaml.ts'
 import { invalidYamlRule } from '../../findings/manifests/invalid-yaml.ts'
@@ -77,12 +78,15 @@ export const parseSharedYaml = memoizeByText((text) => parseYaml(text, { allowsR
 export function locatedFile(files: FileTree, file: string): LocatedField | Finding {
   const text = fileText(files, file)
   const parsed = parseSharedYaml(text)
-  if (!parsed.ok)
+  if (!parsed.ok) {
+    const { line, mistake } = explainYaml(text, parsed.problem)
+    const parserError = parsed.problem.message
     return createFinding(
       invalidYamlRule,
-      { place: startOf(file, parsed.problem.line) },
-      { type: 'syntax-error', parserError: parsed.problem.message },
+      { place: startOf(file, line) },
+      { type: 'syntax-error', parserError, mistake },
     )
+  }
   const placeOf = (path: readonly string[]): Place => {
     const root = syntaxTreesOf(text)[0]?.root
     const { line, column } = root ? locate(root, path) : startOf(file)
@@ -116,11 +120,12 @@ export function locatedYamlString(
   if (!parsed.ok) {
     const start = fieldPlace(field)
     const isLiteral = blockAt(files, start).length >= text.trimEnd().split('\n').length
-    const place = isLiteral ? startOf(start.file, start.line + parsed.problem.line) : start
+    const { line, mistake } = explainYaml(text, parsed.problem)
+    const place = isLiteral ? startOf(start.file, start.line + line) : start
     return createFinding(
       invalidYamlRule,
       { place },
-      { type: 'syntax-error-in-string', parserError: parsed.problem.message },
+      { type: 'syntax-error-in-string', parserError: parsed.problem.message, mistake },
     )
   }
   const ownPlace = lazy(() => fieldPlace(field))

@@ -6,6 +6,7 @@
 import { optimizationsEnabled } from '../../../std/cache.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../../../std/json-value.ts'
 import { type AliasUse, type DuplicateKey, decodeDocument, newAliasUse } from '../../../std/yaml/decode.ts'
+import { explainYaml } from '../../../std/yaml/explain.ts'
 import { locate } from '../../../std/yaml/locate.ts'
 import type { YamlNode } from '../../../std/yaml/node.ts'
 import { catchProblem, type Position } from '../../../std/yaml/problem.ts'
@@ -20,7 +21,6 @@ import type { Finding, Place } from '../../model/finding.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { syntaxTreesOf } from './syntax-trees.ts'
 import { taggedCondition } from './tagged-condition.ts'
-import { yamlMistakeOf } from './yaml-mistake.ts'
 
 export interface ParsedManifests {
   readonly manifests: readonly Manifest[]
@@ -114,10 +114,10 @@ const duplicateKey = ({ name, key, earlierKey, losesNothing }: DuplicateKey, { p
 const ignoredContent = (place: Place): Finding =>
   createFinding(ignoredContentRule, { place }, { type: 'after-end-of-document' })
 
-function invalidYaml({ line, column = 1, message: parserError }: YamlProblem, part: YamlPart, file: string): Finding {
-  const mistake = yamlMistakeOf(parserError, part.text.split('\n')[line - 1] ?? '')
-  const place = placeInPart(part, file, { line, column })
-  return createFinding(invalidYamlRule, { place }, { type: 'syntax-error', parserError, mistake })
+function invalidYaml(problem: YamlProblem, part: YamlPart, file: string): Finding {
+  const { mistake, ...position } = explainYaml(part.text, problem)
+  const place = placeInPart(part, file, position)
+  return createFinding(invalidYamlRule, { place }, { type: 'syntax-error', parserError: problem.message, mistake })
 }
 
 const unquotedNegation = (place: Place): Finding =>

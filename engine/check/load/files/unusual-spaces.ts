@@ -1,14 +1,12 @@
 /** Finds no-break and other Unicode spaces where YAML needs an ordinary one. Text that is copied from a web page often has them. */
 
 import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
+import { BEFORE_UNUSUAL_SPACE } from '../../../std/yaml/explain.ts'
 import { invalidYamlRule } from '../../findings/manifests/invalid-yaml.ts'
 import { createFinding } from '../../findings/rule.ts'
 import type { ParsedManifests } from './read-manifests.ts'
 
 const SPACE = /[\u00a0\u2000-\u200a\u202f\u3000]/g
-
-/** The start of a line up to such a space in its indentation, after a dash, or after a key. */
-const MISPLACED = /^[ -]*(?:[\w./-]+:)?(?=[\u00a0\u2000-\u200a\u202f\u3000])/
 
 /** Each try parses the whole file again. */
 const MAX_SUSPECTS_TRIED = 10
@@ -32,10 +30,12 @@ export function readWithOrdinarySpaces(
   const original = read(text)
   if (text.search(SPACE) < 0) return original
   const lines = text.split('\n')
-  const suspects = lines.flatMap((line, index) => (MISPLACED.test(line) ? index : []))
+  const suspects = lines.flatMap((line, index) => (BEFORE_UNUSUAL_SPACE.test(line) ? index : []))
   const repair = (from: number): ParsedManifests =>
     read(
-      lines.map((line, index) => (index >= from && MISPLACED.test(line) ? line.replace(SPACE, ' ') : line)).join('\n'),
+      lines
+        .map((line, index) => (index >= from && BEFORE_UNUSUAL_SPACE.test(line) ? line.replace(SPACE, ' ') : line))
+        .join('\n'),
     )
   if (suspects.length === 0) return original
   const repaired = repair(0)
@@ -44,7 +44,7 @@ export function readWithOrdinarySpaces(
   const index =
     suspects.slice(0, MAX_SUSPECTS_TRIED).find((suspect) => outlineOf(repair(suspect + 1)) !== outlineOf(repaired)) ??
     suspects[0]!
-  const column = MISPLACED.exec(lines[index]!)![0].length
+  const column = BEFORE_UNUSUAL_SPACE.exec(lines[index]!)![0].length
   const place = { file, line: index + 1, column: column + 1 }
   const finding = createFinding(
     invalidYamlRule,

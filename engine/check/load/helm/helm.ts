@@ -32,6 +32,7 @@ import { locateValues } from '../charts/value-positions.ts'
 import { startOf } from '../files/positions.ts'
 import { unlessRefused } from '../files/refused-paths.ts'
 import { withLocalPlaces } from '../files/remote-parts.ts'
+import { withYamlFix } from '../files/yaml-fix.ts'
 import { deferredChart } from '../outline/deferrable.ts'
 import { maskHelmError, maskTemplate } from '../secrets/tool-errors.ts'
 import { chartReads } from '../unused-values/chart-reads.ts'
@@ -251,9 +252,13 @@ function readAndRender(files: FileTree, path: string, chartFilePath: string, rel
   const fileCount = [...source.files].filter(
     ([name, file]) => file.source && /(^|\/)(templates|crds)\/|^(Chart|values)\.yaml$/.test(name),
   ).length
-  const result = isTemplateError(loaded)
-    ? failedLoad([helmErrorFinding(source, chart, hasValuesIn(release), parseHelmError(loaded.message))])
-    : loaded
+  const failureOf = (message: string): SourceLoadResult => {
+    const error = parseHelmError(message)
+    const finding = helmErrorFinding(source, chart, hasValuesIn(release), error)
+    // An error with a position is in a template, whose source is not YAML.
+    return failedLoad([error.isYamlError && !error.position ? withYamlFix(files, finding) : finding])
+  }
+  const result = isTemplateError(loaded) ? failureOf(loaded.message) : loaded
   const findings = result.findings.map((finding) => (input ? maskHelmError(finding, input) : finding))
   return { ...result, findings, fileCount }
 }

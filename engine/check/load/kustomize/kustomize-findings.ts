@@ -18,6 +18,7 @@ import { downloadOf } from '../files/remote-parts.ts'
 import { kustomizationFile } from '../files/source-folders.ts'
 import { uninitializedSubmoduleFinding } from '../files/submodules.ts'
 import { fileText } from '../files/text.ts'
+import { withYamlFix } from '../files/yaml-fix.ts'
 import { looksLikePath } from '../secrets/secret-data.ts'
 import { maskKustomizeError } from '../secrets/tool-errors.ts'
 import { withHelmCause } from './kustomize-charts.ts'
@@ -112,7 +113,7 @@ export function failedBuildFindings(
     { place },
     { type: 'kustomize-error', root, errorLines: error.lines, hasInvalidLiteral: error.invalidLiteral !== undefined },
   )
-  if (!lastRender?.error) return [finding]
+  if (!lastRender?.error) return [withYamlFix(files, finding)]
   return [withHelmCause(files, finding, { ...lastRender, error: withShownPaths(lastRender.error) })]
 }
 

@@ -16,6 +16,9 @@ const continuesBelow = (value: string): boolean => /^[|>]/.test(value) || /^(?:"
 
 const SEPARATOR_OR_BLOCK_HEADER = /^(?:---|[|>][-+\d]*)\s*$/
 
+/** Any other word after the backticks could be a value. */
+const CODE_FENCE = /^`{3,}(?:ya?ml|json)?\s*$/i
+
 /** What is shown of the text that follows the key of a line. */
 function shownValue(key: string, value: string, isTemplate: boolean): string {
   if (value === '' || value.startsWith('#')) return ''
@@ -29,7 +32,7 @@ export function keysOnly(text: string, isTemplate: boolean): string {
   let valueIndent = Number.POSITIVE_INFINITY
   const maskLine = (line: string): string => {
     const depth = line.search(/\S/)
-    if (depth < 0) return line
+    if (depth < 0 || CODE_FENCE.test(line)) return line
     if (depth > valueIndent) return line.slice(0, depth) + MASK
     const { indent = '', key = '', rest = '' } = LINE.exec(line)?.groups ?? { rest: MASK }
     // The value of a list item without a key continues in the column in which it starts.

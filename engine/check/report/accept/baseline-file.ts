@@ -2,8 +2,11 @@
  * Reads and writes the baseline (`--baseline`, `--write-baseline`): a file of known findings that do not fail the check. It is JSON with
  * one sorted line for each finding, and no line numbers.
  */
+
 import { groupBy } from '../../../std/group-by.ts'
 import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
+import { explainYaml } from '../../../std/yaml/explain.ts'
+import { parseYaml } from '../../../std/yaml.ts'
 import { baselineIdOf, isAboutSecret, isDiagnosed } from '../../model/baseline-id.ts'
 import type { Finding } from '../../model/finding.ts'
 import { stableMessage, stableTitle, withoutValues } from '../../model/stable-text.ts'
@@ -103,7 +106,7 @@ function parsed(text: string): JsonValue | undefined {
 /** The baseline, or why the text is not one. */
 export function readBaseline(text: string): Baseline | string {
   const value = parsed(text)
-  if (value === undefined) return /^<{7} /m.test(text) ? 'it has an unresolved merge conflict' : 'it is not valid JSON'
+  if (value === undefined) return whyNotJson(text)
   if (!isMap(value) || typeof value.kubefoldBaseline !== 'number') return 'it has no field "kubefoldBaseline"'
   const { kubefoldBaseline: format, paths, findings } = value
   const reading = READINGS.get(format)
@@ -113,4 +116,12 @@ export function readBaseline(text: string): Baseline | string {
   const wrong = findings.findIndex((entry) => !isEntry(entry))
   if (wrong < 0) return { paths, findings, ...reading } as unknown as Baseline
   return `findings[${wrong}] needs the strings "file", "rule" and "id", and its "count" must be a positive integer`
+}
+
+/** The other mistakes of YAML, such as a tab, need not be mistakes in JSON. */
+function whyNotJson(text: string): string {
+  if (/^<{7} /m.test(text)) return 'it has an unresolved merge conflict'
+  const read = parseYaml(text)
+  const isFenced = !read.ok && explainYaml(text, read.problem).mistake === 'code-fence'
+  return isFenced ? 'it has a Markdown code fence (```)' : 'it is not valid JSON'
 }
