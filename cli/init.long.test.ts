@@ -106,6 +106,12 @@ test('a Secret in the wrong namespace does not become an expectation', async () 
   expect(await outputOf(init, repository({ 'a.yaml': shop, 'b.yaml': secret }), '--stdout')).not.toContain('db-login')
 })
 
+test('only an address that the application can do without is expected in any namespace', async () => {
+  const configFor = (shop: string) => outputOf(init, repository({ 'shop.yaml': shop }), '--stdout')
+  expect(await configFor(SHOP)).toContain('Service */assistant')
+  expect(await configFor(SHOP.replace('http://assistant', 'postgres://db:5432'))).toContain('Service default/db')
+})
+
 test('ports on which a Service and its Pod disagree are not stated', async () => {
   const folder = repository({ 'shop.yaml': SHOP.replace('targetPort: 8080', 'targetPort: 8081') })
   expect(await outputOf(init, folder, '--stdout')).not.toContain('listens')

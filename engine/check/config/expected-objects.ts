@@ -4,6 +4,7 @@ import { uniqueSorted } from '../../std/lists.ts'
 import { missingObjectRule } from '../findings/cluster/missing-object.ts'
 import { noEndpointsRule } from '../findings/cluster/no-endpoints.ts'
 import { causeUnder } from '../findings/rule.ts'
+import type { Assumption } from '../model/assumption.ts'
 import { type Finding, type Place, placeText } from '../model/finding.ts'
 import type { ApplicationResult } from '../model/report.ts'
 import { assumedEntry } from './assume-schema.ts'
@@ -20,6 +21,8 @@ function missingTargetOf(finding: Finding): { readonly title: string; readonly i
 
 /** A name with an asterisk would match other objects too. */
 const isExactName = (title: string): boolean => !title.includes('*') && assumedEntry.safeParse(title).success
+
+const inAnyNamespace = (title: string): string => title.replace(/ [^/]+\//, ' */')
 
 /**
  * Leaves out the target of a reference that is an error in any cluster, or that the files show to be a likely mistake.
@@ -38,13 +41,26 @@ export function expectedObjectsIn(
       .map(({ place }) => placeText(place)),
   )
   const isSound = ({ place }: { readonly place: Place }): boolean => !mistakes.has(placeText(place))
+  const spareAddresses = new Set(
+    selfContained
+      .flatMap(({ findings }) => findings)
+      .filter(({ rule, severity }) => rule === 'unknown-service-address' && severity !== 'error')
+      .map(({ place }) => placeText(place)),
+  )
+  const definedAnywhere = new Set([...defined].map(inAnyNamespace))
+  // The address of a feature that is off stays harmless when the application moves to another namespace.
+  const entryOf = ({ subject, place }: Assumption): string =>
+    spareAddresses.has(placeText(place)) && !definedAnywhere.has(inAnyNamespace(subject))
+      ? inAnyNamespace(subject)
+      : subject
   const assumed = assuming
     .flatMap(({ assumptions }) => assumptions)
     .filter((one) => one.type === 'assumed-to-exist' && isSound(one) && !defined.has(one.subject))
-    .map(({ subject }) => subject)
+    .filter(({ subject }) => isExactName(subject))
+    .map(entryOf)
   const reported = selfContained
     .flatMap(({ findings }) => findings)
     .filter(isSound)
     .flatMap((finding) => missingTargetOf(finding)?.title ?? [])
-  return uniqueSorted([...assumed, ...reported].filter(isExactName))
+  return uniqueSorted([...assumed, ...reported.filter(isExactName)])
 }
