@@ -23,8 +23,8 @@ test('the checker keeps its rates on mutants of the Tea Shop and of the applicat
     Original queue: passes
     Original database: passes
     Original jobs: passes
-                                     default            base  self-contained     unmentioned
-    Breaking mutants fail          14/24 58%       19/24 79%      24/24 100%         0/24 0%
-    Harmless mutants pass           4/4 100%         3/4 75%        4/4 100%               -"
+                                     default            base  self-contained            init     unmentioned
+    Breaking mutants fail          14/24 58%       19/24 79%      24/24 100%      24/24 100%         0/24 0%
+    Harmless mutants pass           4/4 100%         3/4 75%        4/4 100%        4/4 100%               -"
   `)
 }, 180_000)
