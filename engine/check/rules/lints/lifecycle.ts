@@ -9,7 +9,8 @@ import type { Manifest } from '../../model/manifest.ts'
 import { cronJobFailure } from './cronjobs.ts'
 import { balancingServicesOf } from './input/indexed-input.ts'
 import type { LintContext, LintResult, Lints } from './input/lint.ts'
-import { PROBES, unservedProbePorts } from './probe-ports.ts'
+import { PROBES } from './moved-ports.ts'
+import { unservedProbePorts } from './probe-ports.ts'
 
 /** The simulation removes this field from the stored Job, so only the manifest has it. */
 export const hasTimeToLive = ({ object }: Manifest): boolean =>

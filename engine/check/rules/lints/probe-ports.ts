@@ -1,7 +1,7 @@
 /** Compares the numeric ports of probes with the ports that a container is known to serve. */
 
 import { allContainers } from '../../../api/pod-template.ts'
-import type { ConfigMap, Container, Pod, Probe } from '../../../api/types.generated.ts'
+import type { ConfigMap, Container, Pod } from '../../../api/types.generated.ts'
 import { readNameEdges } from '../../../links/row.ts'
 import { ENV, ENV_FROM, VOLUME_DATA } from '../../../links/rows/dependencies.ts'
 import { unique } from '../../../std/lists.ts'
@@ -11,18 +11,13 @@ import { objectFromManifests } from './input/cluster-index.ts'
 import type { IndexedLintInput } from './input/indexed-input.ts'
 import type { LintContext, LintResult } from './input/lint.ts'
 import type { LintInput } from './input/lint-input.ts'
+import { movedProbePort, PROBES, probedPort } from './moved-ports.ts'
 import { hasKnownListeningPorts } from './service-ports.ts'
-
-export const PROBES = ['startupProbe', 'readinessProbe', 'livenessProbe'] as const
 
 const isHealthPort = (port: number): boolean => HEALTH_PORTS.some(({ ports }) => ports.includes(port))
 
 /** Paths that are often served on a port of their own. */
 const HEALTH_PATH = /^\/(?:healthz|livez|readyz|actuator|q\/health)/
-
-function probedPort({ httpGet, tcpSocket, grpc }: Probe = {}): number | string | undefined {
-  return httpGet?.host || tcpSocket?.host ? undefined : (httpGet ?? tcpSocket ?? grpc)?.port
-}
 
 /** The numbers in the ports, arguments and variables of the Pod, and in the ConfigMaps that it reads. */
 function mentionedNumbers(lintInput: LintInput, pod: Pod): readonly string[] {
@@ -61,7 +56,13 @@ function containerPortsOf(container: Container, pod: Pod, lintInput: IndexedLint
 }
 
 /** Reports probes on a port number that neither the container, its Services nor its configuration mention. */
-export function unservedProbePorts(container: Container, { lintInput, pod }: LintContext): LintResult {
+export function unservedProbePorts(container: Container, context: LintContext): LintResult {
+  const { lintInput, pod } = context
+  const moved = PROBES.flatMap((field) => {
+    const problem = movedProbePort(container, field, context)
+    return problem ? { ...problem, path: [field], value: `${probedPort(container[field])}` } : []
+  })
+  if (pod && moved.length > 0 && !hasKnownListeningPorts(lintInput, pod)) return moved
   const probes = PROBES.map((field) => ({ field, port: probedPort(container[field]) }))
   if (!pod || !probes.some(({ port }) => typeof port === 'number')) return undefined
   const { served, targets, hasOnlyMainPort } = containerPortsOf(container, pod, lintInput)
@@ -69,9 +70,9 @@ export function unservedProbePorts(container: Container, { lintInput, pod }: Lin
   // If another probe uses a served port, the application has no separate port for its health checks.
   const hasProbeOnServedPort = probes.some(({ port }) => typeof port === 'string' || (port && served.includes(port)))
   return probes.flatMap(({ field, port }) => {
-    if (typeof port !== 'number' || [...served, ...targets].includes(port) || isHealthPort(port)) return []
+    if (typeof port !== 'number' || [...served, ...targets].includes(port)) return []
     const hasHealthPath = HEALTH_PATH.test(container[field]?.httpGet?.path ?? '')
-    const mayHaveHealthPort = !hasProbeOnServedPort && (!hasOnlyMainPort || hasHealthPath)
+    const mayHaveHealthPort = !hasProbeOnServedPort && (!hasOnlyMainPort || hasHealthPath || isHealthPort(port))
     if (mayHaveHealthPort) return []
     // Listening ports are known only for a Pod that became ready without guessed ports, so the simulation has tested its probes.
     if (mentionedNumbers(lintInput, pod).includes(`${port}`) || hasKnownListeningPorts(lintInput, pod)) return []

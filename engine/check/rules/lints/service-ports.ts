@@ -22,12 +22,11 @@ import { isIngressBackend } from './ingresses.ts'
 import { balancingServicesOf, type IndexedLintInput, selectorOfService } from './input/indexed-input.ts'
 import type { LintContext, LintProblem, LintResult } from './input/lint.ts'
 import { storedObjects } from './input/lint-input.ts'
+import { movedTargetPort, targetPortOf } from './moved-ports.ts'
 import { isInjectedByWebhook } from './references/ports.ts'
 
 const podsBehind = (service: Service, lintInput: IndexedLintInput): readonly Pod[] =>
   lintInput.selectPods(service.metadata.namespace, selectorOfService(service))
-
-const targetPortOf = ({ port, targetPort }: ServicePort): number | string => targetPort ?? port
 
 /** The field that makes the Service forward to `target`. */
 function pathOfTarget(
@@ -93,7 +92,8 @@ function impactOfClosedPort(
   return refusedTargetPort(lintInput.world, { namespace, object: service }, only?.port) === port ? 'error' : 'warning'
 }
 
-export function closedTargetPorts(service: Service, { lintInput, manifest }: LintContext): LintResult {
+export function closedTargetPorts(service: Service, context: LintContext): LintResult {
+  const { lintInput, manifest } = context
   const pods = podsBehind(service, lintInput).filter((pod) => hasKnownListeningPorts(lintInput, pod))
   return (service.spec.ports ?? []).flatMap((servicePort) => {
     if ((servicePort.protocol ?? 'TCP') !== 'TCP') return []
@@ -113,7 +113,7 @@ export function closedTargetPorts(service: Service, { lintInput, manifest }: Lin
       return [
         {
           message: `it forwards to port ${port}, but no container of ${owner} listens on it`,
-          impact: impactOfClosedPort(lintInput, service, pod, port),
+          impact: movedTargetPort(servicePort, context)?.impact ?? impactOfClosedPort(lintInput, service, pod, port),
           path: pathOfTarget(service, manifest, target),
           value: `${target}`,
         },
@@ -126,10 +126,17 @@ export function closedTargetPorts(service: Service, { lintInput, manifest }: Lin
  * Declaring ports is optional, so this only reports Pods that declare some, none of which the Service uses, or that declare a port with
  * the name or the number of the Service's port, to which it does not forward.
  */
-export function undeclaredTargetPorts(service: Service, { lintInput, manifest }: LintContext): LintResult {
+export function undeclaredTargetPorts(service: Service, context: LintContext): LintResult {
+  const { lintInput, manifest } = context
   const { ports = [], clusterIP } = service.spec
   const pods = podsBehind(service, lintInput)
   if (pods.length === 0 || clusterIP === 'None') return undefined
+  const moved = ports.flatMap((port) => {
+    const target = targetPortOf(port)
+    const problem = isInjectedByWebhook(target) ? undefined : movedTargetPort(port, context)
+    return problem ? { ...problem, path: pathOfTarget(service, manifest, target), value: `${target}` } : []
+  })
+  if (moved.length > 0 && !pods.some((pod) => hasKnownListeningPorts(lintInput, pod))) return moved
   const unknown = ports.filter((port) => {
     const target = targetPortOf(port)
     return (
