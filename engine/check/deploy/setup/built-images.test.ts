@@ -48,6 +48,10 @@ test.each([
   ['up.sh', 'docker build -t shop:1 .\ndocker tag shop:1 example.com/shop:1', 'shop:1', undefined, 0],
   ['up.sh', 'docker build -t shop:latest -t shop:1 .', 'shop:1', undefined, 1],
   ['up.sh', 'docker build -t $IMAGE .', 'notes-api:1', undefined, 0],
+  ['Dockerfile', 'FROM scratch', 'repo:latest', 'IfNotPresent', 1],
+  ['shop/Dockerfile', 'FROM scratch', 'shop:1', undefined, 1],
+  ['shop/Dockerfile', 'FROM scratch', 'shop:latest', undefined, 0],
+  ['shop/Dockerfile', 'FROM scratch', 'shpo:1', undefined, 0],
 ])('%s with %j: %s with the pull policy %s adds %i stand-ins', (file, text, image, imagePullPolicy, count) => {
   const builtImages = builtImageFinder(memoryFiles({ [file]: text, 'k8s/web.yaml': '' }, '/repo'))('k8s')
   const inventory = inventoryOf(deployment('web', { container: { image, imagePullPolicy } }))

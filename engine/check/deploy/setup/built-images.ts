@@ -35,7 +35,7 @@ function evidenceOfLoading(
   // A variable is no evidence for a name such as `ngnix`.
   const isLoaded = ({ name }: BuiltImage): boolean =>
     matchesLocalImage(image, name) && !(similarImage && name.startsWith('*'))
-  return builtImages.some(isLoaded) ? 'by a command of the repository' : undefined
+  return builtImages.some(isLoaded) ? 'after a build from the repository' : undefined
 }
 
 type BuiltImageOptions = Pick<PlanOptions, 'builtImages' | 'environment'>

@@ -4,8 +4,8 @@
  */
 import { unique } from '../../../std/lists.ts'
 import { matchesWildcard } from '../../../std/wildcard.ts'
-import { type FileTree, isFolder, sortedNames } from '../../model/file-tree.ts'
-import { join } from '../../model/paths.ts'
+import { type FileTree, isFile, isFolder, sortedNames } from '../../model/file-tree.ts'
+import { baseName, join } from '../../model/paths.ts'
 import { fileText } from './text.ts'
 
 const COMMAND_FOLDERS = ['.', 'scripts', 'script', 'hack', '.github/workflows']
@@ -55,13 +55,25 @@ function patternsIn(text: string): readonly string[] {
   return [...loaded, ...onNode].filter((name) => /^[a-z\d*][\w.:*-]*$/.test(name))
 }
 
-/** The images without a registry that the commands in and beside a folder name. A `*` stands for a variable. */
+/** An image is usually named after the folder of its Dockerfile, which is this one or one of those in it. */
+function imagesOfDockerfiles(files: FileTree, folder: string): readonly string[] {
+  return [folder, ...sortedNames(files, folder).map((name) => join(folder, name))]
+    .filter((path) =>
+      ['Dockerfile', 'Containerfile'].some((name) => isFolder(files, path) && isFile(files, join(path, name))),
+    )
+    .map((path) => `${baseName(files.realPath(path)).toLowerCase()}:*`)
+}
+
+/** The images without a registry that the commands and Dockerfiles in and beside a folder build. A `*` stands for a variable. */
 export function localImagesIn(files: FileTree, folder: string): readonly string[] {
   const paths = COMMAND_FOLDERS.map((name) => join(folder, name))
     .filter((path) => isFolder(files, path))
     .flatMap((path) => sortedNames(files, path).map((name) => join(path, name)))
     .filter((path) => COMMAND_FILE.test(`/${path}`) && (files.stat(path)?.size ?? 0) <= MAX_FILE_BYTES)
-  return unique(paths.flatMap((path) => patternsIn(fileText(files, path, 'scan'))))
+  return unique([
+    ...paths.flatMap((path) => patternsIn(fileText(files, path, 'scan'))),
+    ...imagesOfDockerfiles(files, folder),
+  ])
 }
 
 const withTag = (name: string): string => (/:|\*$/.test(name) ? name : `${name}:latest`)
