@@ -164,7 +164,12 @@ function nodePoolCluster(inventory: ManifestIndex, options: DeployOptions): Empt
   const dependsOnNodes = hasSpareCapacity || preset !== undefined
   const described = describedPools(environment)
   const pools =
-    described ?? inferNodePools(inventory, { hasSpareCapacity: dependsOnNodes, peers: options.peers?.inventory })
+    described ??
+    inferNodePools(inventory, {
+      hasSpareCapacity: dependsOnNodes,
+      isSelfContained: environment.config.isSelfContained,
+      peers: options.peers?.inventory,
+    })
   const addOns = [...(options.addOns ?? []), ...(needsMetrics(inventory, options) ? ['metrics-server'] : [])]
   const empty = environment.liveCluster?.nodes.length
     ? startOnLiveNodes(seed, machinesOf(pools), environment.liveCluster.nodes)

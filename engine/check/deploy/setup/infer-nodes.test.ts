@@ -137,3 +137,13 @@ test('the node of several local volumes has the labels that their Pod selects', 
 test('after 26 letters, zones are numbered', () => {
   expect(poolsFor(deployment('web', spreadOver(ZONE, 27)))[0].zones.slice(-2)).toEqual(['zone-z', 'zone-26'])
 })
+
+test.each([
+  [{ cpu: '100' }, false, 128],
+  [{ cpu: '100' }, true, 16],
+  [{ cpu: '16' }, true, 32],
+  [{ cpu: '100', 'nvidia.com/gpu': '1' }, true, 128],
+])('a Pod that requests %j, with isSelfContained %s, gets nodes with %i CPUs', (requests, isSelfContained, cpus) => {
+  const inventory = inventoryOf(deployment('web', { container: { resources: { requests } } }))
+  expect(inferNodePools(inventory, { isSelfContained })[0].milliCpu).toBe(cpus * 1000)
+})

@@ -43,6 +43,8 @@ export interface InferredPool extends NodePool {
 export interface InferOptions {
   /** Room for a rollout of everything and for every autoscaler's maximum, after the loss of a zone. */
   readonly hasSpareCapacity?: boolean | undefined
+  /** The cluster is an ordinary one, so its nodes do not grow for a Pod that exceeds `ORDINARY_NODE`. */
+  readonly isSelfContained?: boolean | undefined
   /** The objects of the whole environment, which may have the StorageClasses. */
   readonly peers?: ObjectQueries | undefined
 }
@@ -144,7 +146,12 @@ const BUILT_IN_RESOURCES = ['cpu', 'memory', 'ephemeral-storage']
 type NodeSize = Pick<NodePool, 'milliCpu' | 'memoryBytes' | 'ephemeralBytes' | 'resources'>
 
 function nodeSizeFor(placements: readonly Placement[], sizing: Sizing): NodeSize {
-  const need = (resource: string): number => capacityPerNode(resource, placements, sizing)
+  const fits = (placement: Placement): boolean => !sizing.isSelfContained || fitsOrdinaryNode(placement)
+  const daemons = sizing.daemons.filter(fits)
+  // A Pod that is too large is refused by the largest ordinary node, so that its error names that size.
+  const least: Readonly<Record<string, number>> = placements.every(fits) ? {} : ORDINARY_NODE
+  const need = (resource: string): number =>
+    Math.max(capacityPerNode(resource, placements.filter(fits), { ...sizing, daemons }), getOwn(least, resource) ?? 0)
   const names = new Set([...placements, ...sizing.daemons].flatMap(({ requests }) => Object.keys(requests)))
   const extended = [...names].filter((name) => !BUILT_IN_RESOURCES.includes(name) && need(name) > 0)
   // The kubelet evicts Pods when less than a tenth of the disk is free.
@@ -224,6 +231,17 @@ const volumeLocations = (inventory: ManifestIndex): readonly PoolMembers['requir
 /** With one node in each zone, a zonal disk would behave like a local one. */
 const withTwoNodesPerZone = (pool: InferredPool): InferredPool =>
   pool.names ? pool : { ...pool, count: Math.max(pool.count, 2 * pool.zones.length) }
+
+/** The most that one Pod can request in an ordinary cluster, in millicores and bytes. */
+const ORDINARY_NODE = { cpu: 16_000, memory: 64 * GIB }
+
+/** Nodes with devices such as GPUs are this many times larger. */
+const DEVICE_NODE_FACTOR = 16
+
+function fitsOrdinaryNode({ requests }: Placement): boolean {
+  const factor = Object.keys(requests).some((name) => name.includes('/')) ? DEVICE_NODE_FACTOR : 1
+  return Object.entries(ORDINARY_NODE).every(([name, most]) => (getOwn(requests, name) ?? 0) <= most * factor)
+}
 
 export function inferNodePools(inventory: ManifestIndex, options: InferOptions = {}): readonly InferredPool[] {
   const placements = inventory.workloads.map((workload) => placementOf(inventory, workload))

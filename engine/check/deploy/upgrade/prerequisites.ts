@@ -50,7 +50,11 @@ function requiredMachines(from: Installation, to: Installation): readonly Machin
   )
   const described = describedPools(to.options.environment)
   return machinesOf(
-    described ?? inferNodePools(indexManifests([...changed, ...old.values()]), { peers: to.options.peers?.inventory }),
+    described ??
+      inferNodePools(indexManifests([...changed, ...old.values()]), {
+        isSelfContained: to.options.environment.config.isSelfContained,
+        peers: to.options.peers?.inventory,
+      }),
   )
 }
 
