@@ -32,6 +32,8 @@ export interface Reach {
   readonly addsFields?: boolean
   /** With `fields`: these values of a chart are unknown, so a block that depends on one may not be rendered. */
   readonly chartValues?: readonly string[]
+  /** With `fields`: the unknown is the name of a Helm release. */
+  readonly isReleaseName?: boolean
   /**
    * - `namespace`: the objects are as written, but may go to another namespace.
    * - `exit-status`: the objects are as written, but the command may be meant to fail.

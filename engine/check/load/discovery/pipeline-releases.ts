@@ -23,6 +23,7 @@ import { type LoadedChart, loadChart } from '../helm/helm.ts'
 import { isReleaseName } from '../helm/release-name.ts'
 import { isCredentialKey } from '../secrets/credentials.ts'
 import { asInstalled, releaseOf, type UnpreparedApplication, unpreparedApplicationOf } from './drafts.ts'
+import { failsWithOtherValues, type Unknowns } from './other-values.ts'
 import { namespaceOf } from './pipeline-settings.ts'
 
 /** A loop over tenants can install one chart any number of times. */
@@ -129,6 +130,27 @@ function releaseDoubts(
   ]
 }
 
+const unknownFieldOf = ({ reach }: Doubt): Unknowns['fields'] => {
+  if (reach?.only === 'namespace') return ['namespace']
+  return reach?.isReleaseName ? ['name'] : []
+}
+
+/** The doubts of a release, without those about an unknown whose value makes no difference to the chart's failure. */
+function testedDoubts(
+  files: FileTree,
+  chart: string,
+  installation: Installation,
+  loaded: ReturnType<typeof render>,
+  release: Release,
+): readonly Doubt[] {
+  const doubts = releaseDoubts(files, chart, installation, loaded.lacksKeys)
+  const untestable = doubts.filter((doubt) => !doubt.reach?.chartValues && unknownFieldOf(doubt).length === 0)
+  if (loaded.lacksKeys || loaded.manifests.length > 0 || untestable.length === doubts.length) return doubts
+  const unknowns = { keys: installation.command.unknownKeys, fields: doubts.flatMap(unknownFieldOf) }
+  const filled = { ...release, set: [...release.set, ...placeholderFlags(files, chart, installation)] }
+  return failsWithOtherValues(files, chart, filled, unknowns, loaded) ? untestable : doubts
+}
+
 const missingValuesFindings = ({ name, place, missingValues = [] }: SourceCommand): readonly Finding[] =>
   missingValues.map((path) =>
     createFinding(pathNotFoundRule, { place }, { type: 'no-values-file', command: name, path }),
@@ -174,7 +196,7 @@ export function releaseDraftsOf(
     const loaded = render(context.files, chart, { ...installation, release })
     const name = installations.length > 1 ? `${chart} (${labelOf(installation)})` : chart
     const draft = unpreparedApplicationOf(context, 'helm', chart, loaded, name)
-    const doubts = releaseDoubts(context.files, chart, installation, loaded.lacksKeys)
+    const doubts = testedDoubts(context.files, chart, installation, loaded, release)
     return {
       ...draft,
       ...(doubts.length > 0 && { doubts }),

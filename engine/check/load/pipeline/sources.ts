@@ -191,7 +191,9 @@ function doubtsOf(
     ...call.doubtReasons.map((reason) => doubt(reason, reachOf(reason, source))),
     ...(isGuess ? [doubt('the command may name other files than these')] : []),
     ...(isUnknownName(namespace) ? [doubt('the namespace is not known', ONLY_NAMESPACE)] : []),
-    ...(isUnknownName(release) ? [doubt('the name of the release is not known', ONLY_VALUES)] : []),
+    ...(isUnknownName(release)
+      ? [doubt('the name of the release is not known', { ...ONLY_VALUES, isReleaseName: true })]
+      : []),
     ...(hasUnknownValues ? [doubt('some values of the release are not known')] : []),
     ...earlierChanges(call, type, paths),
   ]

@@ -2,6 +2,7 @@
 
 import { helmFailureOf } from '../../findings/helm/helm-render.ts'
 import { invalidYamlRule } from '../../findings/manifests/invalid-yaml.ts'
+import { readManifests } from '../../load/files/read-manifests.ts'
 import { fileText } from '../../load/files/text.ts'
 import type { Application } from '../../model/application.ts'
 import type { FileTree } from '../../model/file-tree.ts'
@@ -15,9 +16,37 @@ const MAY_BE_SUBSTITUTED = /\{[{%]|<%|\$[{(\w]|%[({]|@\w+@|#@|__[A-Z]\w*__/
 const isBrokenTemplate = (error: HelmError | undefined): boolean =>
   error?.kind === 'template-syntax' || error?.hasLostRootContext === true
 
+/** The template with `value` as the output of each action. Its blocks, which some values may leave out, become empty lines. */
+function renderedWith(template: string, value: string): string {
+  let depth = 0
+  const outputs = template.split(/(\{\{[^{}]*\}\})/).map((part) => {
+    const lineBreaks = part.replace(/[^\n]/g, '')
+    if (/^\{\{-?\s*(?:if|with|range|define|block)\b/.test(part)) depth++
+    if (depth === 0) return part.startsWith('{{') ? value + lineBreaks : part
+    if (/^\{\{-?\s*end\b/.test(part)) depth--
+    return lineBreaks
+  })
+  return outputs.join('')
+}
+
+/** Whether the template's own text is invalid YAML at the failing line, whatever its actions print. */
+function hasBrokenText(files: FileTree, finding: Finding): boolean {
+  const { isYamlError, position } = helmFailureOf(finding)?.error ?? {}
+  // A value may switch a subchart off.
+  if (!isYamlError || !position || position.helmPath.includes('/charts/')) return false
+  const { file, line } = finding.place
+  const template = fileText(files, file, 'scan')
+  const isInvalid = (text: string): boolean =>
+    !text.includes('{{') && readManifests(text, file).findings.some(({ rule }) => rule === invalidYamlRule.name)
+  // The line alone may be part of a longer value, and the whole may fail only for lack of its blocks, so both must be invalid.
+  return ['', 'other']
+    .map((value) => renderedWith(template, value))
+    .every((text) => isInvalid(text) && isInvalid(text.split('\n')[line - 1] ?? ''))
+}
+
 /** The API server never sees such a file, because Helm or the YAML parser fails first. */
 function hasBrokenSyntax(files: FileTree, { type, doubts = [] }: Application, finding: Finding): boolean {
-  if (type === 'helm') return isBrokenTemplate(helmFailureOf(finding)?.error)
+  if (type === 'helm') return isBrokenTemplate(helmFailureOf(finding)?.error) || hasBrokenText(files, finding)
   const isEdited = doubts.some(({ about }) => about === 'content')
   if (finding.rule !== invalidYamlRule.name || isEdited) return false
   return !MAY_BE_SUBSTITUTED.test(fileText(files, finding.place.file, 'scan'))

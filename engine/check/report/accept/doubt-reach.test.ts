@@ -166,3 +166,25 @@ test('an error that only the parameters of an unseen Application cause does not 
   const exitOf = (text) => run({ ...chart('web', text), ...others }, ['web']).exit
   expect([template, template.replace('replicas:', 'replicaz:')].map(exitOf)).toEqual([0, 1])
 })
+
+const SPLIT_BRACES = 'b: { { .Values.mode } }'
+
+test.each([
+  ['web ./web --set mode=$A', SPLIT_BRACES, true],
+  ['$NAME ./web -n $NS', SPLIT_BRACES, true],
+  ['web ./web -f $FILE', SPLIT_BRACES, true],
+  ['web ./web -f $FILE', 'b: c: {{ .Values.mode }}', true],
+  ['web ./web --set mode=$A', 'b: {{ include "absent" . }}', true],
+  ['web ./web --set mode=$A', 'b: {{ .Values.imgae.tag }}', true],
+  ['web ./web -f $FILE', `{{ if .Values.mode }}\n  ${SPLIT_BRACES}\n  {{ end }}`, false],
+  ['web ./web --set mode=$A', `{{ if ne (toString .Values.mode) "prod" }}${SPLIT_BRACES}{{ end }}`, false],
+  ['web ./web -n $NS', `{{ if ne .Release.Namespace "prod" }}${SPLIT_BRACES}{{ end }}`, false],
+  ['web ./web --set mode=$A', 'b: {{ required "no host" (index .Values.hosts .Values.mode) }}', false],
+])('helm install %s with %j fails whatever the unknown is: %s', (command, line, fails) => {
+  const files = {
+    ...chart('web', configMap('settings', `\n  a: {{ .Values.mode }}\n  ${line}`)),
+    'web/values.yaml': 'mode: old\nhosts: {prod: a}',
+    'a.sh': `helm install ${command}`,
+  }
+  expect(run(files).exit === 1).toBe(fails)
+})

@@ -5,7 +5,6 @@ import { jsonMapAt, withoutKey } from '../../../std/json-value.ts'
 import { isAboutLack } from '../../findings/cluster/lack.ts'
 import { noEndpointsRule } from '../../findings/cluster/no-endpoints.ts'
 import { notReadyRule } from '../../findings/cluster/not-ready.ts'
-import { helmFailureOf } from '../../findings/helm/helm-render.ts'
 import { invalidManifestRule } from '../../findings/manifests/invalid-manifest.ts'
 import { invalidYamlRule } from '../../findings/manifests/invalid-yaml.ts'
 import { fileText } from '../../load/files/text.ts'
@@ -15,7 +14,6 @@ import type { Application } from '../../model/application.ts'
 import type { Doubt, Reach } from '../../model/doubt.ts'
 import type { FileTree } from '../../model/file-tree.ts'
 import type { Finding, Place } from '../../model/finding.ts'
-import { placeText } from '../../model/finding.ts'
 import { builtInKindOf, kindOf, nameOf, titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { writtenMetadata } from '../../model/metadata.ts'
@@ -122,16 +120,9 @@ function fieldsIn(subject: ApplicationText, reach: Reach): readonly Field[] {
 }
 
 function dependsOnNamespace(subject: ApplicationText, finding: Finding, knowsOtherObjects: boolean): boolean {
-  const { application, allFields, linesOf } = subject
+  const { application, allFields } = subject
   const { place } = finding
   if (isRejection(finding)) return !finding.isWrongKey && /namespace/i.test(lineAt(subject, place))
-  // A line that only prints the namespace selects no value. A masked finding has lost its cause, unlike the loader's.
-  if (
-    application.findings.some(
-      (one) => placeText(one.place) === placeText(place) && helmFailureOf(one)?.error.isNilPointer,
-    )
-  )
-    return linesOf(place.file).some((line) => /namespace/i.test(line) && !/^\s*namespace:/.test(line))
   // The address `db.shop` names a namespace too, unlike the key `db.host`.
   const hasAddress =
     finding.rule !== 'missing-key' && /[a-z\d]\.[a-z]/.test(writtenAt(subject, place).replace(/^[^:]*: |\{\{.*/g, ''))

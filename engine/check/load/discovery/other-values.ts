@@ -1,0 +1,98 @@
+/** Tests whether a chart's failure depends on what only the pipeline knows, by rendering the chart with other values in its place. */
+
+import { unique } from '../../../std/lists.ts'
+import { helmFailureOf } from '../../findings/helm/helm-render.ts'
+import type { FileTree } from '../../model/file-tree.ts'
+import { type Finding, placeText } from '../../model/finding.ts'
+import { rejectsValues } from '../../model/helm-error.ts'
+import type { Release } from '../../model/helm-release.ts'
+import type { SetFlag } from '../../model/set-flags.ts'
+import { cachedChart } from '../charts/chart-cache.ts'
+import { type LoadedChart, loadChart } from '../helm/helm.ts'
+import { isReleaseName } from '../helm/release-name.ts'
+
+export interface Unknowns {
+  /** The keys of `--set`. */
+  readonly keys: readonly string[]
+  readonly fields: readonly ('name' | 'namespace')[]
+}
+
+/** A value of each type that `--set` can give. */
+const TYPICAL_VALUES = ['other', '99.0.0', 'true', 'false', '0', '1000', '{other}']
+
+/** A test that would need more renders is not made, and the doubt remains. */
+const MAX_RENDERS = 100
+
+/** These look a value up or take it apart, so the one that works cannot be found by trying. */
+const NEEDS_EXACT_VALUE = /\b(?:index|get|dig|pluck|has|hasKey|Files|regex\w+|split\w*|from[A-Z]\w+|b64dec|len)\b/
+
+/** The template actions that read a field with one of these names, directly or through a variable. */
+function actionsReading(text: string, names: readonly string[]): readonly string[] {
+  const words = new Set(names)
+  return (text.match(/\{\{[^{}]*\}\}/g) ?? []).filter((action) => {
+    const isReading = action.split(/[^\w$]+/).some((word) => words.has(word))
+    const variable = /(\$\w+) *:?=/.exec(action)?.[1]
+    if (isReading && variable) words.add(variable)
+    return isReading
+  })
+}
+
+/** Each unknown with each of the values, and then all unknowns with it together. */
+function variantsOf(release: Release, { keys, fields }: Unknowns, values: readonly string[]): readonly Release[] {
+  const groups: readonly Unknowns[] = [
+    ...keys.map((key) => ({ keys: [key], fields: [] })),
+    ...fields.map((field) => ({ keys: [], fields: [field] })),
+    ...(keys.length + fields.length > 1 ? [{ keys, fields }] : []),
+  ]
+  return values.flatMap((value) =>
+    groups.map((group) => ({
+      ...release,
+      ...(isReleaseName(value) && Object.fromEntries(group.fields.map((field) => [field, value]))),
+      set: [...release.set, ...group.keys.map((key): SetFlag => ({ name: 'set', argument: `${key}=${value}` }))],
+    })),
+  )
+}
+
+function failureIdentity(finding: Finding): string {
+  const { summaryWithoutLine, violations } = helmFailureOf(finding)!.error
+  return JSON.stringify([placeText(finding.place), summaryWithoutLine, violations])
+}
+
+/** Whether the chart fails as in `loaded` with every value of the unknowns that it accepts. */
+export function failsWithOtherValues(
+  files: FileTree,
+  chart: string,
+  release: Release,
+  unknowns: Unknowns,
+  loaded: Pick<LoadedChart, 'findings'>,
+): boolean {
+  const failure = loaded.findings.find((finding) => helmFailureOf(finding)?.type === 'helm-error')
+  if (!failure || unknowns.keys.length + unknowns.fields.length === 0) return false
+  const { violations, renderedTemplate, position } = helmFailureOf(failure)!.error
+  if (violations?.paths.some((path) => unknowns.keys.includes(path.join('.')))) return false
+  // Without a template or a schema to blame, Helm could not even read the chart or its values.
+  if (!violations && !renderedTemplate && !position) return true
+  const names = [
+    ...unknowns.keys.map((key) => key.split('.').at(-1)!),
+    ...unknowns.fields.map((field) => (field === 'name' ? 'Name' : 'Namespace')),
+  ]
+  const actions = [...cachedChart(files, chart).files.values()].flatMap(({ text }) => actionsReading(text, names))
+  if (actions.some((action) => NEEDS_EXACT_VALUE.test(action))) return false
+  const literals = actions.flatMap((action) => action.match(/(?<=")[\w.-]+(?=")|(?<= )\d+\b/g) ?? [])
+  const variants = variantsOf(release, unknowns, unique([...TYPICAL_VALUES, ...literals]))
+  return variants.length <= MAX_RENDERS && isRepeatedBy(files, chart, variants, failure)
+}
+
+/** A variant whose value the chart refuses says nothing about the failure. */
+function isRepeatedBy(files: FileTree, chart: string, variants: readonly Release[], failure: Finding): boolean {
+  let isRepeated = false
+  for (const variant of variants) {
+    const other = loadChart(files, chart, variant).findings.find(helmFailureOf)
+    if (!other) return false
+    const { error } = helmFailureOf(other)!
+    const isValueRefused = rejectsValues(error) || (error.isTypeError && !error.isNilPointer)
+    if (failureIdentity(other) === failureIdentity(failure)) isRepeated = true
+    else if (!isValueRefused) return false
+  }
+  return isRepeated
+}
