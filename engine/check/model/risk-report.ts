@@ -83,6 +83,8 @@ export interface RiskInstance extends Occurrence {
   readonly worst?: Occurrence
   /** See `Risk`. */
   readonly suggestion?: string
+  /** Fixes were tried in vain, and `suggestion` may describe one of them. */
+  readonly hasFailedTrial?: true
   /** Absent unless a trial has passed. */
   readonly fix?: RiskFix
   /** A Check without `spec.manifests`. It is broken now, and holds with the fix. Absent for a risk with a condition that is not shown. */
@@ -99,7 +101,7 @@ export interface Risk {
   readonly trigger: string
   readonly cause: string
   readonly condition?: RiskCondition
-  /** A sentence about what to do, if no fix has passed its trial. It has not been tried. */
+  /** A sentence about what to do, if no fix has passed its trial. */
   readonly suggestion?: string
   /** The objects with this kind of cause, ordered by the type of their harm, and then by weight. */
   readonly instances: readonly RiskInstance[]

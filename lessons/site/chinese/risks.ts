@@ -14,6 +14,7 @@ const SENTENCES: Patterns = {
   'The same kind of cause: {,}.': '{}也有同类问题。',
   'Fix (tried): {.}': '修复（已试验）：{}',
   'Suggestion (not tried): {.}': '建议（未试验）：{}',
+  'Suggestion (no fix passed its trial): {.}': '建议（没有修复通过试验）：{}',
   'Patch for {} (tried as a whole):': '{}的补丁（已整体试验）：',
   '# A new object': '# 新的对象',
   'Tried {n} operations and faults on {n} workload(s). Found {*}.': '对{2}个工作负载尝试了{1}种操作和故障，发现{3}。',

@@ -101,3 +101,8 @@ test.each([
 ])('without an entry, the headline of %j is: %s', (more, headline) => {
   expect(headlineOf({ ...SHOP, shownRisks: 0, ...more })).toBe(headline)
 })
+
+test('a suggestion is not called untried after a trial that failed', () => {
+  const instances = [{ ...SHOP.risks[0].instances[0], hasFailedTrial: true }]
+  expect(risksText({ ...SHOP, risks: [{ ...SHOP.risks[0], instances }] })).toContain('(no fix passed its trial): Mount')
+})

@@ -82,8 +82,9 @@ interface Advice {
 /** What to do about the first instance, or about another one. */
 export function adviceOf({ instances }: Risk, instance = instances[0]!): Advice | undefined {
   if (instance.fix) return { label: 'Fix (tried):', text: fixText(instance.fix), isTried: true }
-  const { suggestion } = instance
-  return suggestion ? { label: 'Suggestion (not tried):', text: suggestion, isTried: false } : undefined
+  const { suggestion, hasFailedTrial } = instance
+  const label = hasFailedTrial ? 'Suggestion (no fix passed its trial):' : 'Suggestion (not tried):'
+  return suggestion ? { label, text: suggestion, isTried: false } : undefined
 }
 
 /** Without the caveat of a fix that `--fix` writes, because that prints the caveat. */

@@ -77,7 +77,7 @@ function instanceOf(blamed: Blamed, outcomes: ReadonlyMap<number, Outcome>, tria
   }
   if (!trial) return instance
   const check = checkDocument(checkNameOf(blamed), trial.spec)
-  if (!trial.passed) return { ...instance, check }
+  if (!trial.passed) return { ...instance, check, ...(trial.hasFailed && { hasFailedTrial: true }) }
   const { remainingHarm } = trial.passed
   const { changes: _changes, remedies: _remedies, ...fix } = trial.passed.fix
   return { ...instance, fix: { ...fix, ...(remainingHarm && { remainingHarm }) }, check }

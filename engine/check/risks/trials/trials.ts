@@ -25,6 +25,8 @@ import { type Attempt, type Laboratory, tryTogether } from './rounds.ts'
 export interface Trial {
   /** The `spec` of a Check that is broken now, and that holds with the fix. */
   readonly spec: JsonObject
+  /** Fixes were run, the likeliest suspect has some, and none has passed. */
+  readonly hasFailed?: boolean
   readonly passed?: Candidate & { readonly remainingHarm: Harm | undefined }
 }
 
@@ -184,9 +186,10 @@ function savedSpec({ planned, symptom: { watch }, before }: TrialSubject, after?
 }
 
 function trialOf(subject: TrialSubject, passed: Attempts): Trial {
-  const { after, symptom } = subject
+  const { after, symptom, writable, others } = subject
   const fix = passed.find((one) => one.subject === subject)?.fixes[0]
-  if (!fix) return { spec: savedSpec(subject) }
+  const wasTried = after !== undefined && [...writable, ...others].some(({ suspect }) => suspect === 0)
+  if (!fix) return { spec: savedSpec(subject), hasFailed: wasTried }
   return { spec: savedSpec(subject, after), passed: { ...fix, remainingHarm: after?.harms[symptom.watch]?.harm } }
 }
 
