@@ -228,7 +228,7 @@ test('a Check reports the files that it read outside the paths given, and its li
     'other/web.yaml':
       'apiVersion: v1\nkind: Pod\nmetadata: { name: web }\nspec: { containers: [{ name: web, image: nginx }] }\n',
   }
-  const whole = await checkFolder(files)
+  const whole = await checkFolder(files, '--verbose')
   expect(whole.text).toContain('The link contains the objects and files from checks/web.yaml, other/web.yaml')
   expect(whole.text).not.toContain('The Check also read')
   const checkPart = () => check.run(parseFlags(check, [join(folder, 'checks')]))
