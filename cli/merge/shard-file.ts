@@ -17,7 +17,7 @@ import { withScenarioGaps } from './format-3.ts'
 import { withRulesAndCauses } from './format-5.ts'
 import { withDoubtsForFlags } from './format-13.ts'
 
-export const SHARD_FORMAT = 20
+export const SHARD_FORMAT = 21
 
 /** Format 2 only adds optional fields, so format 1 is migrated in the same way. */
 function toFormat3(file: Partial<ShardFile>): Partial<ShardFile> {
@@ -96,23 +96,25 @@ const toFormat16 = (file: Partial<ShardFile>): Partial<ShardFile> =>
 const toFormat17 = (file: Partial<ShardFile>): Partial<ShardFile> =>
   file.kubefoldShard === 16 ? { ...file, kubefoldShard: 17 } : file
 
+/** The migration to a format that cannot use the earlier results of `kubefold risks`, so that a merge runs its experiments again. */
+const withOtherExperiments =
+  (format: number) =>
+  (file: Partial<ShardFile>): Partial<ShardFile> =>
+    file.kubefoldShard === format - 1
+      ? { ...file, kubefoldShard: format, ...(file.command === 'risks' && { hasOutdatedExperiments: true }) }
+      : file
+
 /** Format 18 has other experiments of `kubefold risks`, and a batch of them for each application and its base. */
-const toFormat18 = (file: Partial<ShardFile>): Partial<ShardFile> =>
-  file.kubefoldShard === 17
-    ? { ...file, kubefoldShard: 18, ...(file.command === 'risks' && { hasOutdatedExperiments: true }) }
-    : file
+const toFormat18 = withOtherExperiments(18)
 
 /** Format 19 adds what the steps of an experiment did, which the trial of a fix needs, and why an invariant of `explore` cannot fail. */
-const toFormat19 = (file: Partial<ShardFile>): Partial<ShardFile> =>
-  file.kubefoldShard === 18
-    ? { ...file, kubefoldShard: 19, ...(file.command === 'risks' && { hasOutdatedExperiments: true }) }
-    : file
+const toFormat19 = withOtherExperiments(19)
 
 /** Format 20 adds the root cause of a finding, and has other causes in the experiments of `kubefold risks`. */
-const toFormat20 = (file: Partial<ShardFile>): Partial<ShardFile> =>
-  file.kubefoldShard === 19
-    ? { ...file, kubefoldShard: 20, ...(file.command === 'risks' && { hasOutdatedExperiments: true }) }
-    : file
+const toFormat20 = withOtherExperiments(20)
+
+/** Format 21 tells a workload that survived an experiment from one that it could not have harmed. */
+const toFormat21 = withOtherExperiments(21)
 
 const MIGRATIONS = [
   toFormat3,
@@ -133,6 +135,7 @@ const MIGRATIONS = [
   toFormat18,
   toFormat19,
   toFormat20,
+  toFormat21,
 ]
 
 export const SHARD_START = '{"kubefoldShard":'

@@ -218,7 +218,7 @@ test.each(['shards-16-risks.jsonl', 'shards-17.jsonl'])(
   },
 )
 
-test.each([18, 19])('shards of format %i keep the risks and the results of each workload', async (format) => {
+test.each([18, 19, 21])('shards of format %i keep the risks and the results of each workload', async (format) => {
   const { code, risks, table } = await mergeFixture(`shards-${format}.jsonl`, {
     'app.yaml': fixture('shards-18-app.yaml'),
   })
