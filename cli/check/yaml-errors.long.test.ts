@@ -4,7 +4,10 @@ import { keysOnly } from '../../engine/check/load/secrets/keys-only.ts'
 import { memoryFiles } from '../../engine/check/model/file-tree.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
 import { checkSources } from '../../engine/check/run.ts'
+import { diagnose } from '../../engine/diagnosis/diagnose.ts'
+import { answerOf } from '../../engine/diagnosis/text/answer.ts'
 import { readExercise } from '../../engine/grading/exercise.ts'
+import { cluster } from '../../engine/index.ts'
 import { YAML_FIXES } from '../../engine/std/yaml/explain.ts'
 import '../../engine/parts/index.ts'
 import { check, optionsOf } from '../check.ts'
@@ -23,7 +26,9 @@ async function findingsIn(files: Record<string, string>, ...argv: string[]) {
 test.each([
   ['code-fence', '# Copied\n```yaml\na: b\n```\n'],
   ['tab', 'a:\n\tb: c\n'],
-  ['unclosed-string', 'a: b\nc: "d\n'],
+  ['unclosed-quote', 'a: b\nc: "d\n'],
+  ['no-space-after-colon', 'a:\n  b:c\n  d: e\n'],
+  ['invalid-escape', 'a: b\nc: "\\d"\n'],
 ] as const)('every kind of file explains the mistake %s alike', async (mistake, text) => {
   const findings = [{ place: { line: 2 }, fix: YAML_FIXES[mistake] }]
   expect(await findingsIn({ 'a.yaml': text }, 'a.yaml')).toMatchObject(findings)
@@ -31,6 +36,8 @@ test.each([
   expect(await findingsIn({ ...CHART, 'app/values.yaml': text }, 'app')).toMatchObject(findings)
   expect(await findingsIn({ ...CHART, 'v.yaml': text }, 'app', '--values', 'v.yaml')).toMatchObject(findings)
   expect(readConfig(text)).toMatchObject({ findings })
+  const [chain] = diagnose(cluster().world(), { type: 'manifest', text })
+  expect(answerOf(chain!, 'en').fix).toBe(YAML_FIXES[mistake])
   expect(readExercise(text)).toContain(YAML_FIXES[mistake])
 })
 

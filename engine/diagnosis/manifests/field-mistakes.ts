@@ -4,6 +4,7 @@ import type { FieldType, Scalar } from '../../api/schema.ts'
 import { typeOf } from '../../api/schema-table.ts'
 import { isJsonString } from '../../std/int64.ts'
 import { isList, isMap, type JsonValue } from '../../std/json-value.ts'
+import { mistakeOfMessage } from '../../std/yaml/explain.ts'
 import type { Mistake, ValueForm } from '../model/causes/manifests.ts'
 import { suggestField } from './field-suggestion.ts'
 import { type Lines, mayHoldSecret } from './lines.ts'
@@ -91,6 +92,7 @@ export function fieldMistake(flaw: Flaw, reading: Reading, lines: Lines, firstLi
     case 'syntax':
       return {
         type: 'unreadable',
+        likely: mistakeOfMessage(flaw.message),
         message: mayHoldSecret(lines.join('\n')) ? withoutQuotations(flaw.message) : flaw.message,
       }
     case 'not-an-object':

@@ -1,6 +1,6 @@
 /** Proposes small repairs of the lines near a flaw. Each undoes one common mistake, and none adds or removes a line. */
 
-import type { Punctuation } from '../model/causes/manifests.ts'
+import { PUNCTUATION, type Punctuation, repairPunctuation, UNCLOSED } from '../../std/yaml/punctuation.ts'
 import {
   ancestorsOf,
   endOfBlock,
@@ -28,52 +28,13 @@ export interface Repair {
   readonly rank: number
 }
 
-/** Longer lines hold data, and are not typed by hand. */
-const MAX_LINE_LENGTH = 500
-
-/** The indentation, dash and key of a line, and then its value. */
-const VALUE = /^( *(?:- +)?(?:[\w./-]+: +)?)(.*)$/
-
-function withValue(line: string, change: (value: string) => string | undefined): string {
-  const [, start = '', value = ''] = VALUE.exec(line) ?? []
-  const changed = change(value.replace(/ #.*/, '').trimEnd())
-  return changed === undefined ? line : start + changed
-}
-
-const EMPTY_VALUES: Readonly<Record<string, string>> = { '[': '[]', '{': '{}', '"': '""', "'": "''" }
-
-function hasOpenQuote(value: string): boolean {
-  const unquoted = value.replace(/"(?:[^"\\]|\\.)*"|'[^']*'/g, '')
-  return /^["'[{]/.test(value) && /["']/.test(unquoted)
-}
-
-/** What the value was meant to be does not matter, so the repairs of a value leave an empty one. */
-const PUNCTUATION_REPAIRS: Readonly<Record<Exclude<Punctuation, 'tab'>, (line: string) => string>> = {
-  'unusual-space': (line) => line.replace(/[\u00a0\u2002-\u200a\u3000]/g, (space) => (space === '\u3000' ? '  ' : ' ')),
-  'full-width-colon': (line) => line.replace(/^( *(?:- +)?[\w./-]+)：/, '$1: '),
-  'no-space-after-colon': (line) => line.replace(/^( *(?:- +)?[a-zA-Z][\w./-]*):(?=\S)/, '$1: '),
-  'no-space-after-dash': (line) => line.replace(/^( *)-(?=[\w"'])/, '$1- '),
-  'missing-colon': (line) => line.replace(/^( *(?:- +)?[a-zA-Z][\w./-]*)(?: *[=;] *| +|$)(?=[[{]|(?!.*: ))/, '$1: '),
-  'unclosed-quote': (line) => withValue(line, (value) => (hasOpenQuote(value) ? EMPTY_VALUES[value[0]!] : undefined)),
-  'unclosed-bracket': (line) =>
-    withValue(line, (value) => (/^(?:\[[^\]]*|\{[^}]*)$/.test(value) ? EMPTY_VALUES[value[0]!] : undefined)),
-  'colon-in-value': (line) =>
-    withValue(line, (value) =>
-      /^[^"'[{|>].*:(?: |$)/.test(value) && /^ *(?:- +)?[\w./-]+: /.test(line) ? '""' : undefined,
-    ),
-  'special-first-character': (line) => withValue(line, (value) => (/^[*@`%]/.test(value) ? '""' : undefined)),
-}
-
-const PUNCTUATION = Object.keys(PUNCTUATION_REPAIRS) as readonly (keyof typeof PUNCTUATION_REPAIRS)[]
-
 /** Such a mistake is often repeated on the next lines, so each is also tried on all the siblings. */
 function punctuationRepairs(lines: Lines, start: number, types = PUNCTUATION): readonly Repair[] {
   const line = lines[start]!
-  if (line.length > MAX_LINE_LENGTH) return []
   return types
-    .filter((type) => PUNCTUATION_REPAIRS[type](line) !== line)
+    .filter((type) => repairPunctuation(line, type) !== line)
     .flatMap((type) => {
-      const change = (text: string): string => (text.length > MAX_LINE_LENGTH ? text : PUNCTUATION_REPAIRS[type](text))
+      const change = (text: string): string => repairPunctuation(text, type)
       const wideEnd = type === 'unusual-space' ? lines.length : endOfSiblings(lines, start)
       return [...new Set([start + 1, wideEnd])].map((end, rank) => ({ type, start, end, change, rank: rank / 10 }))
     })
@@ -175,9 +136,8 @@ export function repairsFor(lines: Lines, flaw: Flaw): readonly Repair[] {
       (repair) => ({ ...repair, rank: repair.rank + distance / 2 }),
     ),
   )
-  // An open quote or bracket is noticed only at the next one, or at the end.
   const earlier = flaw.type === 'syntax' ? linesBefore(lines, flaw.line - 1, 200) : []
-  const far = earlier.flatMap((start) => punctuationRepairs(lines, start, ['unclosed-quote', 'unclosed-bracket']))
+  const far = earlier.flatMap((start) => punctuationRepairs(lines, start, UNCLOSED))
   // Without its dash, the first item of a list is read as a mapping until the dash of the second.
   const listKeys = isItem(lines[flaw.line - 1]!)
     ? earlier.filter((start) => opensBlock(lines[start]!)).slice(0, 10)

@@ -1,5 +1,6 @@
 /** Mistakes in a manifest, in English. */
 
+import { YAML_FIXES, type YamlMistake } from '../../std/yaml/explain.ts'
 import type { Mistake, ValueForm } from '../model/causes/manifests.ts'
 import { code, type Wording } from './cause-text.ts'
 
@@ -80,47 +81,27 @@ function wrongValue(mistake: MistakeOf<'wrong-value'>): Required<Wording> {
   return { statement: `${code(field)} must be ${FORMS[expected]}, but ${problem}.`, fix: valueFix(mistake) }
 }
 
+const syntaxMistake =
+  (statement: string) =>
+  ({ type }: { readonly type: YamlMistake }): Required<Wording> => ({ statement, fix: YAML_FIXES[type] })
+
 export const MISTAKES_EN: MistakeTexts = {
-  tab: () => ({
-    statement: 'This line is indented with a tab, and YAML allows only spaces there.',
-    fix: 'Replace the tabs at the start of each line with spaces, two for each level.',
-  }),
-  'unusual-space': () => ({
-    statement: 'This line has a no-break or full-width space, which YAML reads as part of a word.',
-    fix: 'Type the spaces again as ordinary ones. Such spaces often come with text copied from a web page.',
-  }),
-  'full-width-colon': () => ({
-    statement: 'The key is followed by a full-width colon (`：`), which YAML does not read as a colon.',
-    fix: 'Write `:` and a space.',
-  }),
-  'no-space-after-colon': () => ({
-    statement: 'There is no space after the colon, so YAML reads the key and its value as one word.',
-    fix: 'Add a space after the colon: `key: value`.',
-  }),
-  'no-space-after-dash': () => ({
-    statement: 'There is no space after the dash, so the line does not start a list item.',
-    fix: 'Add a space after the dash.',
-  }),
-  'missing-colon': () => ({
-    statement: 'The key on this line has no colon after it.',
-    fix: 'Write a colon directly after the key: `key: value`.',
-  }),
-  'unclosed-quote': () => ({
-    statement: 'A quote on this line is not closed.',
-    fix: 'End the string with the same kind of quote that starts it.',
-  }),
-  'unclosed-bracket': () => ({
-    statement: 'A bracket on this line is not closed.',
-    fix: 'Add the closing `]` or `}`.',
-  }),
-  'colon-in-value': () => ({
-    statement: 'The value contains a colon, which YAML reads as the end of a second key on the same line.',
-    fix: 'Put the whole value in quotes. If it is a second field, move it to a line of its own.',
-  }),
-  'special-first-character': () => ({
-    statement: 'The value starts with a character that has a special meaning in YAML.',
-    fix: 'Put the whole value in quotes.',
-  }),
+  tab: syntaxMistake('This line is indented with a tab, and YAML allows only spaces there.'),
+  'unusual-space': syntaxMistake('This line has a no-break or full-width space, which YAML reads as part of a word.'),
+  'full-width-colon': syntaxMistake(
+    'The key is followed by a full-width colon (`：`), which YAML does not read as a colon.',
+  ),
+  'no-space-after-colon': syntaxMistake(
+    'There is no space after the colon, so YAML reads the key and its value as one word.',
+  ),
+  'no-space-after-dash': syntaxMistake('There is no space after the dash, so the line does not start a list item.'),
+  'missing-colon': syntaxMistake('The key on this line has no colon after it.'),
+  'unclosed-quote': syntaxMistake('A quote on this line is not closed.'),
+  'unclosed-bracket': syntaxMistake('A bracket on this line is not closed.'),
+  'colon-in-value': syntaxMistake(
+    'The value contains a colon, which YAML reads as the end of a second key on the same line.',
+  ),
+  'special-first-character': syntaxMistake('The value starts with a character that has a special meaning in YAML.'),
   indentation,
   'missing-dash': ({ key, list }) => ({
     statement: `${keyOrLine(key)} starts an item of the list ${code(list)}, but has no dash before it.`,
@@ -134,17 +115,11 @@ export const MISTAKES_EN: MistakeTexts = {
     statement: `${code(key)} starts a second object, but no \`---\` separates it from the first.`,
     fix: `Add a line with only \`---\` before line ${line}.`,
   }),
-  'code-fence': () => ({
-    statement: 'This line of three backticks marks a code block in Markdown, and is not YAML.',
-    fix: 'Remove the lines of backticks before and after the manifest.',
-  }),
-  template: () => ({
-    statement: 'This line has a template placeholder (`{{ … }}`), and kubectl does not fill in templates.',
-    fix: 'Replace the placeholder with its value. If the file is part of a Helm chart, install the chart with `helm`.',
-  }),
-  unreadable: ({ message }) => ({
+  'code-fence': syntaxMistake('This line of three backticks marks a code block in Markdown, and is not YAML.'),
+  template: syntaxMistake('This line has a template placeholder (`{{ … }}`), and kubectl does not fill in templates.'),
+  unreadable: ({ message, likely }) => ({
     statement: `The text is not valid YAML here, and kubefold does not know what was meant. The parser reports ${code(message)}.`,
-    fix: 'Check the indentation, colons and quotes of this line and of the lines above it.',
+    fix: YAML_FIXES[likely],
   }),
   'not-an-object': () => ({
     statement: 'This document is not a Kubernetes object, because it does not consist of `key: value` lines.',

@@ -1,5 +1,6 @@
 /** Mistakes in a manifest, in Chinese. */
 
+import type { YamlMistake } from '../../std/yaml/explain.ts'
 import type { ValueForm } from '../model/causes/manifests.ts'
 import { code, type Wording } from './cause-text.ts'
 import {
@@ -65,35 +66,49 @@ function wrongValue(mistake: MistakeOf<'wrong-value'>): Required<Wording> {
   return { statement: `${code(field)} 必须是${FORMS[expected]}，但${problem}。`, fix: valueFix(mistake) }
 }
 
+const YAML_FIXES_ZH_CN: Readonly<Record<YamlMistake, string>> = {
+  tab: '把各行开头的制表符换成空格，每一级两个。',
+  'unusual-space': '重新输入普通的半角空格。这类空格常来自中文输入法或从网页复制的文本。',
+  'full-width-colon': '改用半角的 `:`，并在后面加一个空格。',
+  'no-space-after-colon': '在冒号后面加一个空格：`key: value`。',
+  'no-space-after-dash': '在短横线后面加一个空格。',
+  'missing-colon': '紧接着键写上冒号：`key: value`。',
+  'unclosed-quote': '用与开头相同的引号结束字符串。',
+  'unclosed-bracket': '补上 `]` 或 `}`。',
+  'colon-in-value': '给整个值加上引号。如果那是另一个字段，请把它单独写一行。',
+  'special-first-character': '给整个值加上引号。',
+  'code-fence': '删除清单前后的反引号行。',
+  template: '把占位符换成实际的值。如果这个文件属于 Helm Chart，请用 `helm` 安装该 Chart。',
+  'template-in-crds': 'Helm 不会渲染 `crds/` 中的文件。请删除模板动作，或把文件移到 `templates/`。',
+  'misplaced-colon': '检查这一行和上一行的缩进。如果值中含有 `: `，请给它加上引号。',
+  'misplaced-list': '另起一行开始列表，或给值加上引号。',
+  misaligned: '让这一行与同级的其他键或列表项对齐，并检查它的引号。',
+  'invalid-escape': '改用单引号，或把每个反斜杠写两次。',
+  'unknown-anchor': '在同一文档中先定义这个锚点。如果 `*` 是值的一部分，请给值加上引号。',
+  'invalid-anchor': '给以 `*` 或 `&` 开头的值加上引号。',
+  'control-character': '删除这个字符，或在双引号中把它写成转义序列。',
+  'unsupported-scalar': '给它加上引号。',
+  'text-after-separator': '让 `---` 单独占一行。',
+  'nested-aliases': '直接写出这些值，不要嵌套别名。',
+  'repeated-key': '每个键只写一次，并合并它的内容。',
+  unknown: '检查这一行及上面几行的缩进、冒号和引号。',
+}
+
+const syntaxMistake =
+  (statement: string) =>
+  ({ type }: { readonly type: YamlMistake }): Required<Wording> => ({ statement, fix: YAML_FIXES_ZH_CN[type] })
+
 export const MISTAKES_ZH_CN: MistakeTexts = {
-  tab: () => ({
-    statement: '这一行用制表符（Tab）缩进，而 YAML 只允许用空格缩进。',
-    fix: '把各行开头的制表符换成空格，每一级两个。',
-  }),
-  'unusual-space': () => ({
-    statement: '这一行含有全角空格或不换行空格，YAML 会把它当作单词的一部分。',
-    fix: '重新输入普通的半角空格。这类空格常来自中文输入法或从网页复制的文本。',
-  }),
-  'full-width-colon': () => ({
-    statement: '键后面是全角冒号（`：`），YAML 不把它当作冒号。',
-    fix: '改用半角的 `:`，并在后面加一个空格。',
-  }),
-  'no-space-after-colon': () => ({
-    statement: '冒号后面没有空格，所以 YAML 把键和值读成了一个单词。',
-    fix: '在冒号后面加一个空格：`key: value`。',
-  }),
-  'no-space-after-dash': () => ({
-    statement: '短横线后面没有空格，所以这一行不是列表项的开头。',
-    fix: '在短横线后面加一个空格。',
-  }),
-  'missing-colon': () => ({ statement: '这一行的键后面缺少冒号。', fix: '紧接着键写上冒号：`key: value`。' }),
-  'unclosed-quote': () => ({ statement: '这一行的引号没有闭合。', fix: '用与开头相同的引号结束字符串。' }),
-  'unclosed-bracket': () => ({ statement: '这一行的括号没有闭合。', fix: '补上 `]` 或 `}`。' }),
-  'colon-in-value': () => ({
-    statement: '值中含有冒号，YAML 会认为同一行里还有第二个键。',
-    fix: '给整个值加上引号。如果那是另一个字段，请把它单独写一行。',
-  }),
-  'special-first-character': () => ({ statement: '值的第一个字符在 YAML 中有特殊含义。', fix: '给整个值加上引号。' }),
+  tab: syntaxMistake('这一行用制表符（Tab）缩进，而 YAML 只允许用空格缩进。'),
+  'unusual-space': syntaxMistake('这一行含有全角空格或不换行空格，YAML 会把它当作单词的一部分。'),
+  'full-width-colon': syntaxMistake('键后面是全角冒号（`：`），YAML 不把它当作冒号。'),
+  'no-space-after-colon': syntaxMistake('冒号后面没有空格，所以 YAML 把键和值读成了一个单词。'),
+  'no-space-after-dash': syntaxMistake('短横线后面没有空格，所以这一行不是列表项的开头。'),
+  'missing-colon': syntaxMistake('这一行的键后面缺少冒号。'),
+  'unclosed-quote': syntaxMistake('这一行的引号没有闭合。'),
+  'unclosed-bracket': syntaxMistake('这一行的括号没有闭合。'),
+  'colon-in-value': syntaxMistake('值中含有冒号，YAML 会认为同一行里还有第二个键。'),
+  'special-first-character': syntaxMistake('值的第一个字符在 YAML 中有特殊含义。'),
   indentation,
   'missing-dash': ({ key, list }) => ({
     statement: `${keyOrLine(key)}是列表 ${code(list)} 中一项的开头，但前面缺少短横线。`,
@@ -107,17 +122,11 @@ export const MISTAKES_ZH_CN: MistakeTexts = {
     statement: `${code(key)} 是第二个对象的开头，但它与第一个对象之间没有 \`---\`。`,
     fix: `在第 ${line} 行之前加一行，只写 \`---\`。`,
   }),
-  'code-fence': () => ({
-    statement: '这一行的三个反引号是 Markdown 代码块的标记，不属于 YAML。',
-    fix: '删除清单前后的反引号行。',
-  }),
-  template: () => ({
-    statement: '这一行含有模板占位符（`{{ … }}`），而 kubectl 不会填充模板。',
-    fix: '把占位符换成实际的值。如果这个文件属于 Helm Chart，请用 `helm` 安装该 Chart。',
-  }),
-  unreadable: ({ message }) => ({
+  'code-fence': syntaxMistake('这一行的三个反引号是 Markdown 代码块的标记，不属于 YAML。'),
+  template: syntaxMistake('这一行含有模板占位符（`{{ … }}`），而 kubectl 不会填充模板。'),
+  unreadable: ({ message, likely }) => ({
     statement: `这里不是合法的 YAML，kubefold 无法判断原意。解析器报告 ${code(message)}。`,
-    fix: '检查这一行及上面几行的缩进、冒号和引号。',
+    fix: YAML_FIXES_ZH_CN[likely],
   }),
   'not-an-object': () => ({
     statement: '这个文档不是 Kubernetes 对象，因为它不是由 `key: value` 形式的行组成的。',

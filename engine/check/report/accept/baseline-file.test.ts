@@ -8,6 +8,8 @@ const baseline = (fields) => JSON.stringify({ kubefoldBaseline: 1, paths: ['.'],
 test.each([
   ['{', 'it is not valid JSON'],
   ['<<<<<<< HEAD', 'it has an unresolved merge conflict'],
+  ['```json\n{}\n```', 'it has a Markdown code fence (```)'],
+  ['{\n\t"a": [', 'it is not valid JSON'],
   ['null', 'it has no field "kubefoldBaseline"'],
   ['{}', 'it has no field "kubefoldBaseline"'],
   [baseline({ kubefoldBaseline: 5 }), 'it has format 5, and this version of kubefold reads formats 1 to 4'],

@@ -1,5 +1,8 @@
 /** Mistakes in the text of a manifest. Lines count from one, in the whole file. */
 
+import type { YamlMistake } from '../../../std/yaml/explain.ts'
+import type { Punctuation } from '../../../std/yaml/punctuation.ts'
+
 /** A field as `kubectl explain` and the API server's errors write it: `spec.containers[0]`. It is empty for the top level. */
 type FieldName = string
 
@@ -15,22 +18,9 @@ export type ValueForm =
   | 'base64'
   | 'time'
 
-/** Mistakes in the punctuation of one line. */
-export type Punctuation =
-  | 'tab'
-  | 'unusual-space'
-  | 'full-width-colon'
-  | 'no-space-after-colon'
-  | 'no-space-after-dash'
-  | 'missing-colon'
-  | 'unclosed-quote'
-  | 'unclosed-bracket'
-  | 'colon-in-value'
-  | 'special-first-character'
-
 /** Mistakes that a change of white space or punctuation repairs. `key` is the field that the line sets, if it sets one. */
 export type LayoutMistake =
-  | { readonly type: Punctuation }
+  | { readonly type: Punctuation | 'tab' }
   | {
       readonly type: 'indentation'
       readonly key: string | undefined
@@ -81,7 +71,7 @@ export type Mistake =
   | { readonly type: 'template' }
   | { readonly type: 'code-fence' }
   /** No small repair was found. `message` is the parser's. */
-  | { readonly type: 'unreadable'; readonly message: string }
+  | { readonly type: 'unreadable'; readonly message: string; readonly likely: YamlMistake }
 
 export interface MistakeAt {
   readonly line: number
