@@ -33,6 +33,12 @@ test.each([
   ['a probe with an argument', {}, { probe: 8081, args: ['--health'] }, []],
   ['a probe with a ConfigMap', {}, { probe: 8081, data: { HEALTH: 'on' } }, []],
   ['a probe to a declared port', {}, { probe: 8081, ports: [{ containerPort: 8000 }, { containerPort: 8081 }] }, []],
+  [
+    'a probe to a new named port',
+    {},
+    { probe: 'health', ports: [{ containerPort: 8000 }, { name: 'health', containerPort: 8081 }] },
+    [],
+  ],
   ['a wrong targetPort to the right one', { target: 80 }, {}, []],
   ['a containerPort that nothing uses', {}, serving(9000), []],
 ])('a change that moves %s', async (_title, before, after, rules) => {

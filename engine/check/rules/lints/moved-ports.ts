@@ -119,7 +119,8 @@ function oneSidedMove(
       fix: `Use port ${moved} here too, or set the program's port back to ${from}.`,
     }
   }
-  const isDeclared = typeof current === 'number' && declaredNumber(after, current) !== undefined
+  // A name that stays while its number changes is no new declaration.
+  const isDeclared = current !== former && declaredNumber(after, current) !== undefined
   // A change that leaves no trace of the old port, or that moves to a port which the base knows, may repair the base.
   const mayBeRepair = !isMentioned(after, from) || isMentioned(before, to)
   if (before.settings !== after.settings || isDeclared || mayBeRepair) return undefined
