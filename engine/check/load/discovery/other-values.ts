@@ -26,6 +26,9 @@ const MAX_RENDERS = 100
 /** These look a value up or take it apart, so the one that works cannot be found by trying. */
 const NEEDS_EXACT_VALUE = /\b(?:index|get|dig|pluck|has|hasKey|Files|regex\w+|split\w*|from[A-Z]\w+|b64dec|len)\b/
 
+/** These test the form of a value, or pass it on under another name. A chart that does so may refuse every value that is tried. */
+const MAY_VALIDATE = /\b(?:contains|hasPrefix|hasSuffix|urlParse|semver\w*|must\w+|with|range|include|template)\b/
+
 /** The template actions that read a field with one of these names, directly or through a variable. */
 function actionsReading(text: string, names: readonly string[]): readonly string[] {
   const words = new Set(names)
@@ -68,7 +71,8 @@ export function failsWithOtherValues(
 ): boolean {
   const failure = loaded.findings.find((finding) => helmFailureOf(finding)?.type === 'helm-error')
   if (!failure || unknowns.keys.length + unknowns.fields.length === 0) return false
-  const { violations, renderedTemplate, position } = helmFailureOf(failure)!.error
+  const { error } = helmFailureOf(failure)!
+  const { violations, renderedTemplate, position } = error
   if (violations?.paths.some((path) => unknowns.keys.includes(path.join('.')))) return false
   // Without a template or a schema to blame, Helm could not even read the chart or its values.
   if (!violations && !renderedTemplate && !position) return true
@@ -78,6 +82,7 @@ export function failsWithOtherValues(
   ]
   const actions = [...cachedChart(files, chart).files.values()].flatMap(({ text }) => actionsReading(text, names))
   if (actions.some((action) => NEEDS_EXACT_VALUE.test(action))) return false
+  if (error.kind === 'required-or-fail' && actions.some((action) => MAY_VALIDATE.test(action))) return false
   const literals = actions.flatMap((action) => action.match(/(?<=")[\w.-]+(?=")|(?<= )\d+\b/g) ?? [])
   const variants = variantsOf(release, unknowns, unique([...TYPICAL_VALUES, ...literals]))
   return variants.length <= MAX_RENDERS && isRepeatedBy(files, chart, variants, failure)

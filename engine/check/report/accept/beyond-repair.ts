@@ -16,12 +16,14 @@ const MAY_BE_SUBSTITUTED = /\{[{%]|<%|\$[{(\w]|%[({]|@\w+@|#@|__[A-Z]\w*__/
 const isBrokenTemplate = (error: HelmError | undefined): boolean =>
   error?.kind === 'template-syntax' || error?.hasLostRootContext === true
 
+const BLOCK_START = /\{\{-?\s*(?:if|with|range|define|block)\b/
+
 /** The template with `value` as the output of each action. Its blocks, which some values may leave out, become empty lines. */
 function renderedWith(template: string, value: string): string {
   let depth = 0
   const outputs = template.split(/(\{\{[^{}]*\}\})/).map((part) => {
     const lineBreaks = part.replace(/[^\n]/g, '')
-    if (/^\{\{-?\s*(?:if|with|range|define|block)\b/.test(part)) depth++
+    if (BLOCK_START.test(part)) depth++
     if (depth === 0) return part.startsWith('{{') ? value + lineBreaks : part
     if (/^\{\{-?\s*end\b/.test(part)) depth--
     return lineBreaks
@@ -36,6 +38,8 @@ function hasBrokenText(files: FileTree, finding: Finding): boolean {
   if (!isYamlError || !position || position.helmPath.includes('/charts/')) return false
   const { file, line } = finding.place
   const template = fileText(files, file, 'scan')
+  // The output of a block may complete its line.
+  if (BLOCK_START.test(template.split('\n')[line - 1] ?? '')) return false
   const isInvalid = (text: string): boolean =>
     !text.includes('{{') && readManifests(text, file).findings.some(({ rule }) => rule === invalidYamlRule.name)
   // The line alone may be part of a longer value, and the whole may fail only for lack of its blocks, so both must be invalid.

@@ -180,6 +180,18 @@ test.each([
   ['web ./web --set mode=$A', `{{ if ne (toString .Values.mode) "prod" }}${SPLIT_BRACES}{{ end }}`, false],
   ['web ./web -n $NS', `{{ if ne .Release.Namespace "prod" }}${SPLIT_BRACES}{{ end }}`, false],
   ['web ./web --set mode=$A', 'b: {{ required "no host" (index .Values.hosts .Values.mode) }}', false],
+  ['web ./web -f $FILE', 'b: web:{{ with .Values.tag }}{{ . }}{{ end }}', false],
+  [
+    'web ./web --set a=b --set mode=$A',
+    '{{ if not (hasPrefix "https://" (toString .Values.mode)) }}{{ fail "no URL" }}{{ end }}',
+    false,
+  ],
+  [
+    'web ./web --set a=b --set mode=$A',
+    '{{ range list .Values.mode }}{{ if ne (toString .) "prod" }}{{ fail "no" }}{{ end }}{{ end }}',
+    false,
+  ],
+  ['web ./web --set a=b --set mode=$A', 'b: {{ required "no tag" .Values.tag }}', true],
 ])('helm install %s with %j fails whatever the unknown is: %s', (command, line, fails) => {
   const files = {
     ...chart('web', configMap('settings', `\n  a: {{ .Values.mode }}\n  ${line}`)),
