@@ -117,6 +117,21 @@ test('ports on which a Service and its Pod disagree are not stated', async () =>
   expect(await outputOf(init, folder, '--stdout')).not.toContain('listens')
 })
 
+test('a probe on a stray port is still reported after init', async () => {
+  const folder = repository({
+    'shop.yaml': SHOP.replace('    env:', '    livenessProbe: {httpGet: {port: 8099}}\n    env:'),
+  })
+  await outputOf(init, folder)
+  expect(await outputOf(check, folder, '--json')).toContain('uses port 8099')
+})
+
+test('after init, a release with new ports is told to update its image rule', async () => {
+  const folder = repository({ 'shop.yaml': SHOP })
+  await outputOf(init, folder)
+  writeFileSync(join(folder, 'shop.yaml'), SHOP.replaceAll('8080', '9000').replace('web:1', 'web:2'))
+  expect(await outputOf(check, folder)).toMatch(/update\s+"listens"/)
+})
+
 test('containers of one image keep their own ports, and an image with a model gets no rule', async () => {
   const others = `
   - {name: admin, image: 'acme/web:1', ports: [{containerPort: 9000}]}

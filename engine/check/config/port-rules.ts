@@ -32,15 +32,22 @@ const targetPortsOf = (workload: Workload, index: ManifestIndex): readonly numbe
 function imageUsesIn(workload: Workload, index: ManifestIndex): readonly ImageUse[] {
   const containers = containersOf(workload).map(({ container }) => container)
   const named = containers.flatMap(portsNamedBy)
-  const unnamed = targetPortsOf(workload, index).filter((port) => !named.includes(port))
+  const targets = targetPortsOf(workload, index)
+  const unnamed = targets.filter((port) => !named.includes(port))
   // If a Service and its Pods name different ports, either may be the mistake.
   const isAmbiguous = unnamed.length > 0 && (named.length > 0 || workload.spec.containers.length > 1)
+  const served = [
+    ...targets,
+    ...containers.flatMap(({ ports }) => ports ?? []).map(({ containerPort }) => containerPort),
+  ]
   return containers.map((container) => {
     const { image = '', name } = container
     // A rule would replace the model of an image, or hide that the image cannot be pulled.
     const isStandIn = classifyImage(image, { unknownImages: 'stand-in', rules: [] }, container).type === 'stand-in'
     const ports = [...portsNamedBy(container), ...(container === workload.spec.containers[0] ? unnamed : [])]
-    const listens = isStandIn && !isAmbiguous ? ascending(ports) : []
+    // A rule with such a port would silence `unserved-probe-port`.
+    const hasStrayProbe = served.length > 0 && ports.some((port) => !served.includes(port))
+    const listens = isStandIn && !isAmbiguous && !hasStrayProbe ? ascending(ports) : []
     return { match: withoutTagAndDigest(image), container: name, listens }
   })
 }

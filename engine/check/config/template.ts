@@ -35,7 +35,11 @@ export const configTemplate = ({ expected, portRules, strictRules }: ConfigDraft
       strictRules.map((rule) => `  ${rule}: error`),
     ),
     ...section(
-      ['# The ports come from the manifests. Change them when a program changes its ports.', 'images:'],
+      [
+        '# The ports come from the manifests. Change them when a program changes its ports.',
+        '# Only the first rule that matches an image applies, so add other settings to these rules.',
+        'images:',
+      ],
       portRules.map(portRuleLine),
     ),
     '',

@@ -156,6 +156,13 @@ const SOLVED_BY_OTHER_NODES: readonly Symptom[] = [
   'host-port',
 ]
 
+function probesUnstatedPort(cause: Cause, workload: Workload, images: ImageSettings): boolean {
+  if (cause.type !== 'probe-wrong-port') return false
+  const container = containersOf(workload).find((one) => one.container.name === cause.container)?.container
+  const image = container && classifyImage(container.image ?? '', images, container)
+  return image?.type === 'described' && image.rule.listens !== undefined
+}
+
 export interface LocatedRootCause {
   readonly location: FindingLocation
   readonly cause: RootCauseWithEvidence
@@ -189,7 +196,12 @@ export function findRootCause(
   const dependsOnNodes =
     chain.some(({ cause }) => cause.type === 'pod-has-no-node') &&
     SOLVED_BY_OTHER_NODES.some((one) => symptoms.has(one))
-  return located({ ...diagnosed, evidence, isUndecided, dependsOnNodes }, placeOfChain({ ...context, world }, chain))
+  const dependsOnStatedPorts =
+    workload !== undefined && probesUnstatedPort(rootOf(chain).cause, workload, context.images)
+  return located(
+    { ...diagnosed, evidence, isUndecided, dependsOnNodes, dependsOnStatedPorts },
+    placeOfChain({ ...context, world }, chain),
+  )
 }
 
 /** Undefined if nothing suggests that the Pods wait. An init container that does not end does, even if its command shows no host. */

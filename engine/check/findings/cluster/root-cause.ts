@@ -32,6 +32,8 @@ export type RootCauseWithEvidence = RootCause & {
   readonly isUndecided?: boolean
   /** More nodes, or other ones, would let the Pods be scheduled. */
   readonly dependsOnNodes?: boolean
+  /** The probed port is closed because an image rule does not list it. */
+  readonly dependsOnStatedPorts?: boolean
 }
 
 export function describeImageCause(cause: UnpullableImage | UnusableImage): FindingText {
@@ -42,6 +44,8 @@ export function describeImageCause(cause: UnpullableImage | UnusableImage): Find
 }
 
 const NODES_FIX = 'If your nodes differ, describe them under cluster.nodes in kubefold.yaml.'
+
+const PORTS_FIX = 'If the program has changed its ports, update "listens" in the rule for its image.'
 
 /** @param outcome What the cause leads to: `0 of 3 replicas became available`. */
 export function describeRootCause(cause: RootCauseWithEvidence, outcome: string): FindingText {
@@ -57,7 +61,9 @@ export function describeRootCause(cause: RootCauseWithEvidence, outcome: string)
     }
     default: {
       const text = 'chain' in cause ? describeDiagnosed(cause) : describeImageCause(cause)
-      const fix = [text.fix, cause.dependsOnNodes && NODES_FIX].filter(Boolean).join(' ')
+      const fix = [text.fix, cause.dependsOnNodes && NODES_FIX, cause.dependsOnStatedPorts && PORTS_FIX]
+        .filter(Boolean)
+        .join(' ')
       return { ...text, message: `${text.message}; ${outcome}`, because, ...(fix && { fix }) }
     }
   }
