@@ -125,8 +125,8 @@ function tryPatches(
   const purpose = { type: subject.type, ids: [subject.id], remaining: outcome.remaining }
   const decision = judgeEdits({ files, load }, state, edited, purpose)
   if ('objection' in decision) {
-    const { objection, isOnlyToDeploy } = decision
-    return isOnlyToDeploy
+    const { objection, isAboutDeployment } = decision
+    return isAboutDeployment
       ? { state, fix: { ...fixOf(subject, outcome, patches, seed), notWritable: objection } }
       : objection
   }

@@ -5,9 +5,9 @@
 import { type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import type { RemedyName } from '../../model/fix-result.ts'
 import { declinedFor } from '../remedies/declined.ts'
+import { deploymentHarmOf } from '../remedies/deployment-harm.ts'
 import { budgetsOf, minReplicasOf } from '../remedies/related-objects.ts'
 import { type Target, titleOfTarget } from '../remedies/remedy.ts'
-import { deploymentHarmOf } from './deployment-harm.ts'
 import type { Subject, WorkloadSource } from './subject.ts'
 
 export interface ReachedWorkload {
@@ -57,14 +57,22 @@ function judgedTarget(target: Target, fixed: Pick<Subject, 'type'>): Target {
 export const whyNoSecondReplica = ({ before }: ReachedWorkload, fixed: Pick<Subject, 'type'>): string | undefined =>
   declinedFor(judgedTarget(before, fixed)).find(({ remedy }) => !remedy || remedy === 'replicas')?.message
 
-/** Why the catalogue would not have made this change to the workload. */
-export function objectionOf(reached: ReachedWorkload, fixed: Pick<Subject, 'type'>): string | undefined {
+/**
+ * Why the catalogue would not have made this change to the workload.
+ * @param intended Those that the patch was made for. A Check and an application may both define one, and no other patch would spare it.
+ */
+export function objectionOf(
+  reached: ReachedWorkload,
+  fixed: Pick<Subject, 'type'>,
+  intended: readonly ReachedWorkload[] = [],
+): string | undefined {
   const { source, before, after } = reached
   const declined = declinedFor(judgedTarget(before, fixed)).find(({ remedy }) => {
     const aspectOf = remedy && GUARDED[remedy]
     return !remedy || (aspectOf !== undefined && !jsonEquals(aspectOf(before), aspectOf(after)))
   })
-  const reason = deploymentHarmOf(reached) ?? declined?.message
+  const isIntended = intended.some((one) => jsonEquals(stateOf(one.after), stateOf(after)))
+  const reason = (isIntended ? undefined : deploymentHarmOf(reached)) ?? declined?.message
   return reason && `the patch also changes ${source.name}, where ${reason}`
 }
 

@@ -7,7 +7,7 @@ import type { FileTree } from '../../model/file-tree.ts'
 import type { FileChange } from '../../model/remedy.ts'
 import { withChangedFiles } from '../patch/draft.ts'
 import { inSequence } from '../patch/edited-files.ts'
-import { deploymentHarmOf } from './deployment-harm.ts'
+import { deploymentHarmOf } from '../remedies/deployment-harm.ts'
 import { newProblems, type Problem, problemOfFinding, problemText } from './problems.ts'
 import {
   getsSecondReplica,
@@ -45,8 +45,8 @@ export interface Purpose extends Pick<Subject, 'type'> {
 }
 
 type GateDecision =
-  /** `isOnlyToDeploy`: the edited files are sound, so their owner may still choose a time to make the change. */
-  | { readonly objection: string; readonly isOnlyToDeploy?: true }
+  /** `isAboutDeployment`: the edited files are sound, so their owner may still choose a time to make the change. */
+  | { readonly objection: string; readonly isAboutDeployment?: true }
   | { readonly state: GateState; readonly otherWorkloads: readonly ReachedWorkload[] }
 
 export const uneditedState = ({ files, load }: GateInput): GateState => ({
@@ -94,14 +94,15 @@ export function judgeEdits(
   const sourcesIn = ({ subjects, otherSources }: Subjects) => [...subjects, ...otherSources(paths)]
   const reached = reachedWorkloads(sourcesIn(state), sourcesIn(patched))
   const otherWorkloads = reached.filter(({ source }) => !purpose.ids.includes(source.id))
+  const intended = reached.filter((one) => !otherWorkloads.includes(one))
   const doubled = reached.filter(getsSecondReplica)
   const objection =
-    otherWorkloads.map((one) => objectionOf(one, purpose)).find(Boolean) ??
+    otherWorkloads.map((one) => objectionOf(one, purpose, intended)).find(Boolean) ??
     doubled.map((one) => whyNoSecondReplica(one, purpose)).find(Boolean) ??
     newProblemIn(patched, state, purpose)
   if (objection) return { objection }
   const harm = reached.map(deploymentHarmOf).find(Boolean)
-  if (harm) return { objection: `when the edit is deployed, ${harm}`, isOnlyToDeploy: true }
+  if (harm) return { objection: `when the edit is deployed, ${harm}`, isAboutDeployment: true }
   const secondReplicas = [...state.secondReplicas, ...doubled.map(reachedTitleOf)]
   return { state: { ...patched, edits, secondReplicas }, otherWorkloads }
 }

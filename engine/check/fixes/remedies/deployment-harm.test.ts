@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { autoscaler, targetOf, workload } from '../remedies/fixtures.ts'
 import { deploymentHarmOf } from './deployment-harm.ts'
+import { autoscaler, targetOf, workload } from './fixtures.ts'
 
 const harmOf = (before, after, ...others) =>
   deploymentHarmOf({

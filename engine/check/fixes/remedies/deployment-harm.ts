@@ -1,9 +1,9 @@
 /** A trial starts from a cluster that already has the edit. This judges the step that it skips: deploying the edit to a running workload. */
 import { type Deployment, minAvailable } from '../../../controllers/deployment/deployment.ts'
 import { jsonAtPath, jsonEquals, jsonMapAt } from '../../../std/json-value.ts'
-import { minReplicasOf } from '../remedies/related-objects.ts'
-import { type Target, titleOfTarget } from '../remedies/remedy.ts'
-import { isRecreated } from '../remedies/single-instance.ts'
+import { minReplicasOf } from './related-objects.ts'
+import { type Target, titleOfTarget } from './remedy.ts'
+import { isRecreated } from './single-instance.ts'
 
 const DEFAULT_ROLLING_UPDATE = { maxSurge: '25%', maxUnavailable: '25%' }
 
