@@ -13,7 +13,7 @@ import type { FileTree } from '../engine/check/model/file-tree.ts'
 import type { QueryStore } from '../engine/check/model/query-store.ts'
 import type { Report } from '../engine/check/model/report.ts'
 import { setFlagsOf } from '../engine/check/model/set-flags.ts'
-import type { RunOptions } from '../engine/check/options.ts'
+import { editablePathsOf, type RunOptions } from '../engine/check/options.ts'
 import { startRecording } from '../engine/check/queries/recording.ts'
 import { beginRun, newQueryStore } from '../engine/check/queries/store.ts'
 import { checkSources, touchesNoInput } from '../engine/check/run.ts'
@@ -240,7 +240,7 @@ function checkWithProgress(files: FileTree, options: RunOptions, poll?: () => vo
   const progress = startProgress(LOG_SILENCE_MS)
   const onProgress = (text: string, { isUrgent = false } = {}): void => {
     poll?.()
-    progress.update(() => text, isUrgent)
+    progress.update(() => printable(text), isUrgent)
   }
   const onNotice = (text: string): void => {
     progress.end()
@@ -355,7 +355,11 @@ function formatOf(report: Report, options: Options, args: ParsedArgs, verbose: b
     readSource: sourceReader(options.stdin, options.files, options.base),
     page: options.page,
     showsLinks: args.isSet('link-secrets') || args.given.includes('page'),
-    nextStep: nextStepOf(report, args, readsPipe(args)),
+    nextStep: nextStepOf(report, args, {
+      editablePaths: editablePathsOf(options.files, options),
+      hasSources: options.config.sources !== undefined,
+      readsPipe: readsPipe(args),
+    }),
   }
 }
 

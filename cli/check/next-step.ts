@@ -7,9 +7,9 @@ import { exitCodeOf } from '../../engine/check/report/results/exit-code.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
 import { filesOfTriedFixes, hasFixableFailure } from '../../engine/check/report/results/fixable.ts'
 import { unique } from '../../engine/std/lists.ts'
-import { pathArgument, shellWord } from '../../engine/std/shell-word.ts'
+import { pathArgument } from '../../engine/std/shell-word.ts'
 import { EXIT, type ParsedArgs } from '../command.ts'
-import { flagWords } from '../parallel/flags.ts'
+import { flagWords, quotedFlag } from '../parallel/flags.ts'
 import { RISKS_FLAGS } from '../risks/flags.ts'
 import { isChecked, refusalToWrite } from './fix/write-fixes.ts'
 import { FLAGS_AGAINST_FIXES } from './fix-flags.ts'
@@ -22,6 +22,14 @@ interface NextStep {
   readonly addedPaths: readonly string[]
   readonly addedFlags: readonly string[]
   readonly omittedFlags: readonly string[]
+}
+
+interface CheckedInput {
+  /** The paths of the command line, or else the folder of the Config. */
+  readonly editablePaths: readonly string[]
+  /** The Config lists `sources`. */
+  readonly hasSources: boolean
+  readonly readsPipe: boolean
 }
 
 const FIND_FIXES: NextStep = {
@@ -46,14 +54,15 @@ const FIND_RISKS: NextStep = {
 }
 
 /** Offers `--fix` only for tried fixes in files that it may write, which those of a chart are not. */
-function fixStep(report: Report, args: ParsedArgs): NextStep {
+function fixStep(report: Report, args: ParsedArgs, { editablePaths }: CheckedInput): NextStep {
   const files = filesOfTriedFixes(report)
-  if (files.length === 0 || args.positionals.length === 0) return FIND_FIXES
-  const outside = files.filter((file) => !isChecked(file, args.positionals))
+  const outside = files.filter((file) => !isChecked(file, editablePaths))
+  // A first path would replace the input that the Config names.
+  if (files.length === 0 || (outside.length > 0 && args.positionals.length === 0)) return FIND_FIXES
   const addedPaths = unique(outside.map((file) => (dirname(file) === '.' ? file : dirname(file))))
   const refusal = refusalToWrite(
     files.map((path) => ({ path, before: '', after: '' })),
-    { checkedPaths: [...args.positionals, ...addedPaths], allowsDirty: false, cache: args.text('cache') },
+    { checkedPaths: [...editablePaths, ...addedPaths], allowsDirty: false, cache: args.text('cache') },
   )
   if (refusal?.type !== 'refused')
     return { ...FIND_FIXES, purpose: 'To write the fix', addedPaths, addedFlags: ['--fix'] }
@@ -64,6 +73,12 @@ function fixStep(report: Report, args: ParsedArgs): NextStep {
     addedPaths,
     addedFlags: ['--fix', '--allow-dirty'],
   }
+}
+
+/** `risks` needs a path. Without one, `check` has read the sources of the Config, or else the working directory. */
+function risksStep(args: ParsedArgs, { editablePaths, hasSources }: CheckedInput): NextStep {
+  if (args.positionals.length > 0) return FIND_RISKS
+  return { ...FIND_RISKS, addedPaths: hasSources ? editablePaths : ['.'] }
 }
 
 const LONG_RUNNING_KINDS: readonly string[] = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet']
@@ -80,9 +95,7 @@ const isReadyForRisks = (report: Report): boolean =>
 
 function commandLine({ command, addedPaths, addedFlags, omittedFlags }: NextStep, args: ParsedArgs): string {
   const paths = [...args.positionals, ...addedPaths].map(pathArgument)
-  const flags = flagWords({ flags: CHECK_FLAGS }, args, omittedFlags).map((word) =>
-    word.replace(/(?<==).*/s, shellWord),
-  )
+  const flags = flagWords({ flags: CHECK_FLAGS }, args, omittedFlags).map(quotedFlag)
   return ['kubefold', command, ...paths, ...flags, ...addedFlags].join(' ')
 }
 
@@ -94,11 +107,11 @@ function instruction({ command, addedPaths, addedFlags, omittedFlags }: NextStep
   return `add ${added} to this command${omitted.length > 0 ? `, without ${omitted.join(' and ')}` : ''}`
 }
 
-export function nextStepOf(report: Report, args: ParsedArgs, readsPipe: boolean): string | undefined {
-  const isPiped = readsPipe || args.positionals.includes('-')
+export function nextStepOf(report: Report, args: ParsedArgs, input: CheckedInput): string | undefined {
+  const isPiped = input.readsPipe || args.positionals.includes('-')
   let step: NextStep
-  if (!report.fixSearch && hasFixableFailure(report)) step = isPiped ? FIND_FIXES : fixStep(report, args)
-  else if (isReadyForRisks(report)) step = FIND_RISKS
+  if (!report.fixSearch && hasFixableFailure(report)) step = isPiped ? FIND_FIXES : fixStep(report, args, input)
+  else if (isReadyForRisks(report)) step = risksStep(args, input)
   else return undefined
   const line = commandLine(step, args)
   // Reports end up in public logs, and the value of a flag such as `--set`, or a URL, may hold a credential.

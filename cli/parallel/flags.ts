@@ -1,6 +1,7 @@
 /** The flags that spread a search over threads, time and machines. */
 import { availableParallelism } from 'node:os'
 import { parseDuration } from '../../engine/std/duration.ts'
+import { shellWord } from '../../engine/std/shell-word.ts'
 import type { Millis } from '../../engine/std/time.ts'
 import { type Flag, type ParsedArgs, type Syntax, UsageError } from '../command.ts'
 
@@ -98,3 +99,6 @@ export function flagWords({ flags }: Syntax, args: ParsedArgs, omitted: readonly
     return values.filter((value) => value !== undefined && value !== flag.default).map((value) => `--${name}=${value}`)
   })
 }
+
+/** One of `flagWords`, with its value quoted for a shell. */
+export const quotedFlag = (word: string): string => word.replace(/(?<==).*/s, shellWord)

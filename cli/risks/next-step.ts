@@ -4,10 +4,10 @@ import { hasOneTestedApplication } from '../../engine/check/model/risk-run.ts'
 import { firstCheckStep } from '../../engine/check/report/risks/run-text.ts'
 import { shownRisksOf } from '../../engine/check/report/risks/wording.ts'
 import type { AllRisks } from '../../engine/check/risks/find-risks.ts'
-import { pathArgument, shellWord } from '../../engine/std/shell-word.ts'
+import { pathArgument } from '../../engine/std/shell-word.ts'
 import type { ParsedArgs } from '../command.ts'
 import { NETWORK_FLAGS } from '../fetch/flags.ts'
-import { flagWords } from '../parallel/flags.ts'
+import { flagWords, quotedFlag } from '../parallel/flags.ts'
 import { RISKS_FLAGS } from './flags.ts'
 import { readsAnyPipe } from './input.ts'
 import { canBeNamed } from './save.ts'
@@ -35,6 +35,6 @@ export function nextStepOf({ run, searches }: AllRisks, args: ParsedArgs): strin
     return `${SAVE} write the ${isPiped ? 'input' : 'output of `kubefold render`'} to a file, and examine that with --save checks`
   // The values of these flags may be secret.
   if (flags.some((word) => word.startsWith('--set'))) return `${SAVE} repeat this command with --save checks`
-  const words = [...paths, ...flags.map((word) => word.replace(/(?<==).*/s, shellWord))]
+  const words = [...paths, ...flags.map(quotedFlag)]
   return `${SAVE} kubefold risks ${words.join(' ')} --save checks`
 }

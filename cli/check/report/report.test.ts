@@ -175,7 +175,10 @@ describe('the exit code', () => {
 describe('the text', () => {
   test('a plain check of workloads ends by offering kubefold risks', () => {
     const args = parseFlags({ flags: CHECK_FLAGS, maxPositionals: 1 }, ['deploy'])
-    const offering = (result: Report) => text(result, { nextStep: nextStepOf(result, args, false) })
+    const offering = (result: Report) =>
+      text(result, {
+        nextStep: nextStepOf(result, args, { editablePaths: args.positionals, hasSources: false, readsPipe: false }),
+      })
     expect(offering(reportOf()).split('\n')).toEqual([
       'Checked 1 object from 1 file, and simulated 1 workload on 3 nodes: ready after 12s (seed 1).',
       'Passed.',

@@ -2,8 +2,8 @@
 import { execFileSync } from 'node:child_process'
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { join, resolve } from 'node:path'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { checkFiles } from '../../../tests/helpers/check-files.ts'
 import { deployment } from '../../../tests/helpers/check-fixtures.ts'
 import { runCommand } from '../../../tests/helpers/run-command.ts'
@@ -11,6 +11,8 @@ import { check } from '../../check.ts'
 import { reportText } from './text.ts'
 
 const RELEASE = /title="release.yaml"\n(.*?)```/s.exec(readFileSync('README.md', 'utf8'))[1]
+
+const CONFIG = 'apiVersion: kubefold/v1\nkind: Config\nsources: [{path: .}]\n'
 
 let folder: string
 const at = (path: string) => join(folder, path)
@@ -66,9 +68,44 @@ test('--fix is not offered for a chart', async () => {
   expect(lastLine(text)).toMatch(/ --find-fixes$/)
 })
 
+test('a fix whose rollout stops all Pods is shown, and --fix is not offered', async () => {
+  const web = readFileSync(at('deploy/web.yaml'), 'utf8')
+  writeFileSync(at('deploy/web.yaml'), web.replace('replicas: 2', '$&\n  strategy: {type: Recreate}'))
+  writeFileSync(at('release.yaml'), RELEASE.replace('rollout restart', 'scale --replicas=1'))
+  const args = suggestedArguments(await run(folder))
+  expect(args.at(-1)).toBe('--find-fixes')
+  expect((await runCommand(check, ...args)).text).toMatch(/\+ +preStop.*when the edit is deployed, .* would be down/s)
+})
+
+test('--fix is offered if only the Config names the input, and if a path equals a secret', async () => {
+  const secret = 'apiVersion: v1\nkind: Secret\nmetadata: {name: login}\nstringData: {password: web.yaml}\n'
+  writeFileSync(at('deploy/login.yaml'), secret)
+  writeFileSync(at('kubefold.yaml'), CONFIG)
+  rmSync(at('chart'), { recursive: true })
+  const args = suggestedArguments(await run(`--config=${at('kubefold.yaml')}`))
+  expect(args.slice(-2)).toEqual(['--fix', '--allow-dirty'])
+})
+
 test('risks gets only the flags that mean the same there', async () => {
   const text = await run(at('deploy'), '--namespace=shop', '--fail-on=error')
   expect(suggestedArguments(text)).toEqual([at('deploy'), '--namespace=shop'])
+})
+
+test('risks gets a path, although check needs none beside a Config', async () => {
+  writeFileSync(at('deploy/kubefold.yaml'), CONFIG)
+  const [path] = suggestedArguments(await run(`--config=${at('deploy/kubefold.yaml')}`))
+  expect(resolve(path)).toBe(at('deploy'))
+})
+
+test('a terminal gets the verdict early, and no control character from the name of a file', async () => {
+  const write = vi.fn()
+  const stderr = vi.spyOn(process, 'stderr', 'get').mockReturnValue({ isTTY: true, write })
+  onTestFinished(() => stderr.mockRestore())
+  writeFileSync(at('\u001b[2J.yaml'), RELEASE)
+  await run(at('\u001b[2J.yaml'), at('deploy'))
+  const shown = write.mock.calls.join('')
+  expect(shown).toContain('is broken. Trying fixes')
+  expect(shown).not.toContain('\u001b[2J')
 })
 
 test('the value of --set is not repeated', async () => {

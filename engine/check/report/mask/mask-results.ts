@@ -20,7 +20,7 @@ import type { Secrets } from '../../model/secrets.ts'
  */
 const VERBATIM: ReadonlySet<string> = new Set(
   `place file path config configFile linted outsideFiles base name environment deployedBy object workload rule predictedBy severity verdict
-  impact about type topic status tool action acceptedBy scenario shared baselineId`.split(/\s+/),
+  impact about type topic status tool action acceptedBy scenario shared baselineId fixFiles`.split(/\s+/),
 )
 
 /** A lone, short word is a constant of kubefold, such as `changed`, or a value that the plan has masked already. */

@@ -8,6 +8,7 @@
 
 import { distinctBy, unique } from '../../../std/lists.ts'
 import type { AdvisedChange, ViolationAdvice } from '../../findings/checks/violation-advice.ts'
+import { withChanges } from '../../fixes/patch/with-changes.ts'
 import {
   type CandidateSet,
   candidateSetsOf,
@@ -18,10 +19,11 @@ import {
 } from '../../fixes/remedies/candidates.ts'
 import { targetsIn } from '../../fixes/remedies/catalogue.ts'
 import { declinedFor } from '../../fixes/remedies/declined.ts'
+import { deploymentHarmOf } from '../../fixes/remedies/deployment-harm.ts'
 import { wasDownAtViolation } from '../../fixes/remedies/down-at-violation.ts'
 import { addsPods, hidesCause } from '../../fixes/remedies/hidden-cause.ts'
 import type { Lead } from '../../fixes/remedies/lead.ts'
-import type { Target, TypedRemedy } from '../../fixes/remedies/remedy.ts'
+import { type Target, type TypedRemedy, titleOfTarget } from '../../fixes/remedies/remedy.ts'
 import type { Counterexample } from '../../model/check-result.ts'
 import type { RemedyName } from '../../model/fix-result.ts'
 import { changedManifestOf, type ObjectChange } from '../../model/remedy.ts'
@@ -54,6 +56,8 @@ export interface Advised {
 const MAX_SETS = 4
 const MAX_REPLAYS = 8
 
+const changesOf = (set: CandidateSet): readonly ObjectChange[] => set.flatMap(({ changes }) => changes)
+
 interface Replays {
   readonly outcomeOf: (set: CandidateSet) => ReplayOutcome
   readonly isExhausted: () => boolean
@@ -63,7 +67,7 @@ function replaysOf({ replay }: AdviceRequest): Replays {
   const outcomes = new Map<string, ReplayOutcome>()
   return {
     outcomeOf(set) {
-      const outcome = outcomes.get(keyOfSet(set)) ?? replay(set.flatMap(({ changes }) => changes))
+      const outcome = outcomes.get(keyOfSet(set)) ?? replay(changesOf(set))
       outcomes.set(keyOfSet(set), outcome)
       return outcome
     },
@@ -106,9 +110,19 @@ function advisedChangeOf(remedy: TypedRemedy): AdvisedChange {
   return { ...advised, field: `${inContainer.join('.')}: ${first.value}` }
 }
 
-function filesToEdit(remedies: CandidateSet): readonly string[] | undefined {
+/** Undefined if `--fix` would leave the edit to the user. */
+function filesToEdit(
+  remedies: CandidateSet,
+  targets: readonly Target[],
+  { manifests, settings }: AdviceRequest,
+): readonly string[] | undefined {
   if (remedies.some(({ needsDecision }) => needsDecision)) return undefined
-  return unique(remedies.flatMap(({ changes }) => changes).map((change) => changedManifestOf(change).place.file))
+  const changes = changesOf(remedies)
+  const isHarmful = targetsIn(withChanges(manifests, changes), settings).some((after) => {
+    const before = targets.find((one) => titleOfTarget(one) === titleOfTarget(after))
+    return before && deploymentHarmOf({ before, after })
+  })
+  return isHarmful ? undefined : unique(changes.map((change) => changedManifestOf(change).place.file))
 }
 
 interface Search {
@@ -129,7 +143,6 @@ function causeHiddenBy(
   const { root, spread } = request.cause
   const scaling = passed.filter(({ remedy, changes }) => remedy !== 'edit' && changes.some(addsPods))
   if (scaling.length === 0 || (spread && lacksCapacity(leads))) return undefined
-  const changesOf = (set: CandidateSet): readonly ObjectChange[] => set.flatMap(({ changes }) => changes)
   // If the run fails even with the blamed field corrected, it does lack Pods.
   const hasOwnCureFailed = !changesOf(sets[0]!).some(addsPods) && replays.outcomeOf(sets[0]!).type === 'failed'
   if (!lacksCapacity(leads) && !hasOwnCureFailed && hidesCause(changesOf(passed), root)) return root
@@ -156,7 +169,8 @@ function adviceFrom(request: AdviceRequest, search: Search): Choice {
     const hidden = causeHiddenBy(remedies, request, search)
     if (hidden) return adviceWithoutMorePods(request, search, hidden)
     const { type: _, ...trial } = replays.outcomeOf(remedies)
-    return { remedies, advice: { ...trial, passed: remedies.map(advisedChangeOf), files: filesToEdit(remedies) } }
+    const files = filesToEdit(remedies, targets, request)
+    return { remedies, advice: { ...trial, passed: remedies.map(advisedChangeOf), files } }
   }
   const failed = sets.filter((set) => replays.outcomeOf(set).type === 'failed').flat()
   const isUntried = (set: CandidateSet): boolean =>
