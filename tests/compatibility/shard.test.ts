@@ -229,3 +229,8 @@ test('shards of format 20 keep the root cause of a finding', async () => {
   const { findings } = await mergeFixture('shards-20.jsonl', { 'app.yaml': fixture('baseline-4-input.yaml') })
   expect(findings).toMatchObject([{ rootCause: { type: 'probe-wrong-port', object: 'Pod default/web' } }])
 })
+
+test('shards of format 20 no longer claim that an assumed load was survived', async () => {
+  const { table } = await mergeFixture('shards-20-risks.jsonl', { 'app.yaml': fixture('shards-20-app.yaml') })
+  expect(table[0].cells.load).toMatchObject({ verdict: 'not-tested', reason: expect.stringContaining('real load') })
+})
