@@ -126,9 +126,9 @@ function tryPatches(
   const decision = judgeEdits({ files, load }, state, edited, purpose)
   if ('objection' in decision) {
     const { objection, isAboutDeployment } = decision
-    return isAboutDeployment
-      ? { state, fix: { ...fixOf(subject, outcome, patches, seed), notWritable: objection } }
-      : objection
+    if (!isAboutDeployment) return objection
+    const caveats = [...(outcome.caveats ?? []), `Choose a time for this change: ${objection}.`]
+    return { state, fix: { ...fixOf(subject, { ...outcome, caveats }, patches, seed), notWritable: objection } }
   }
   const caveats = [...(outcome.caveats ?? []), ...reachCaveats(decision.otherWorkloads)]
   const fix = fixOf(subject, { ...outcome, caveats }, patches, seed)
