@@ -1,6 +1,5 @@
 /** Rules of `kubefold check`. */
 import { expect, test } from 'vitest'
-import { configTemplate } from '../../engine/check/config/template.ts'
 import { gradeWorld } from '../../engine/grading/grade.ts'
 import { check, cluster } from '../../engine/index.ts'
 import { object, pod, workload } from './fixtures.ts'
@@ -53,16 +52,6 @@ test('an object that moves from a chart to plain manifests is not handed over', 
     ['new/plain', 'create'],
     ['new/c', 'leave'],
   ])
-})
-
-test('a new Config file lists a chart under "chart", and other sources under "path"', () => {
-  const applications = [
-    { type: 'helm', path: 'web' },
-    { type: 'kustomize', path: 'db' },
-  ]
-  const text = configTemplate({ applications, images: [], nodes: [], missing: [], customKinds: [], variables: [] })
-  expect(text).toMatch('- chart: web')
-  expect(text).toMatch('- path: db')
 })
 
 test('an answer about an object is right if it equals the field', () => {

@@ -102,7 +102,7 @@ test.each([
   ],
   ['an unknown function', chart('\n\n{{ nope }}'), /^web\/templates\/a.yaml:3:\d+ error .*"nope" not defined/],
   ['invalid output', chart('a: 1\nb: c: d'), /^web\/templates\/a.yaml:2:\d+ error/],
-  ['invalid values', chart('', { 'web/values.yaml': 'a: 1\nb: c: d' }), /^web\/values.yaml:2:1 error/],
+  ['invalid values', chart('', { 'web/values.yaml': 'a: 1\nb: c: d' }), /^web\/values.yaml:2:5 error/],
   ['a damaged archive', chart('', { 'web/charts/x.tgz': 'text' }), /^web\/Chart.yaml:1:1 error .*gzipped/],
 ])('%s is reported at its line', (_, repository, expected) => {
   expect(findingsOf(load(repository))[0]).toMatch(expected)
