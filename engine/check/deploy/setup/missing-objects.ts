@@ -12,7 +12,7 @@ import { type IntendedObject, missingObjectRule } from '../../findings/cluster/m
 import { createFinding } from '../../findings/rule.ts'
 import { PLATFORM_CONFIG_MAPS } from '../../knowledge/platform-config-maps.ts'
 import { changeOfLink, unlessTakenOver } from '../../load/absence/link-change.ts'
-import { isListedAsAbsent, proofOfAbsence } from '../../load/absence/presence.ts'
+import { isListedAsAbsent, proofOfAbsence, statesClasses } from '../../load/absence/presence.ts'
 import { type AbsenceEvidence, judgeAbsence } from '../../load/absence/verdict.ts'
 import { referencesWithCustomWorkloads } from '../../load/references/custom-workloads.ts'
 import { targetTitle } from '../../load/references/edge.ts'
@@ -162,6 +162,7 @@ function evidenceAbout(
       belongsInInput ||
       mayBeNeedless ||
       isForgotten ||
+      (statesClasses(setup, reference) && !explainedExistence(setup, reference, options)) ||
       isExpectedClaim(setup, reference, options) ||
       isArgoDestination(setup, reference),
     mayBeCreated: !belongsInInput || byPeer !== undefined,

@@ -79,14 +79,14 @@ export const isOwnSystemObject = ({ installNamespaces }: KnownPresence, { namesp
   name !== '' &&
   !SYSTEM_NAME.test(name)
 
-/** Once the Config of self-contained files names a class, it names all classes of that kind that they may use. */
-const statesClasses = ({ isSelfContained, stated = [] }: KnownPresence, { kind }: ObjectName): boolean =>
+/** Once the Config of self-contained files names a class, any other class of that kind is suspect. */
+export const statesClasses = ({ isSelfContained, stated = [] }: KnownPresence, { kind }: ObjectName): boolean =>
   isSelfContained === true && mayComeWithCluster({ kind }) && stated.some((one) => one.kind === kind)
 
 /** For an object that is not known to exist: whether a complete list lacks it, or a live cluster was asked for it in vain. */
 export function isListedAsAbsent(presence: KnownPresence, object: ObjectName): boolean {
   if (object.kind === 'Namespace' && presence.installNamespaces?.includes(object.name)) return false
-  if (isOwnSystemObject(presence, object) || statesClasses(presence, object)) return true
+  if (isOwnSystemObject(presence, object)) return true
   const absent = presence.listing?.absent
   const isInAbsentNamespace = isAmong(absent, { kind: 'Namespace', name: object.namespace ?? '' })
   return hasCompleteList(presence, object) || isAmong(absent, object) || isInAbsentNamespace
