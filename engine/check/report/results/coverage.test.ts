@@ -97,7 +97,7 @@ test.each([
   ],
   [
     { accepted: [aFinding({ gap }), aFinding({ object: 'Pod a', gap: { ...gap, remedy: 'log in' } })] },
-    ['2 source (app.yaml,Pod a): it is remote; for example: fetch it (accepted)'],
+    ['2 source (app.yaml,Pod a): it is remote; for example, fetch it (accepted)'],
   ],
 ])('coverage lists what was left out, with a remedy (case %#)', (fields, expected) => {
   expect(leftOut(fields)).toEqual(expected)

@@ -217,7 +217,7 @@ function leftOutOf(items: readonly GapItem[]): LeftOut {
   const isShared = items.every(({ remedy }) => remedy === first.remedy)
   return {
     ...first,
-    remedy: isShared ? first.remedy : `for example: ${first.remedy}`,
+    remedy: isShared ? first.remedy : `for example, ${first.remedy}`,
     count: items.length,
     names: [...new Set(items.map(({ name }) => name))],
   }
