@@ -13,6 +13,7 @@ import type { Finding, Place } from '../model/finding.ts'
 import { lintNamed } from '../rules/lints/lints.ts'
 import { inOrderOfLines, validate } from '../schema/problems.ts'
 import { configSchema } from './schema.ts'
+import { matchesThatShadow } from './shadowed-rules.ts'
 
 /** A Config as users write it. */
 export type ConfigInput = z.input<typeof configSchema>
@@ -79,6 +80,15 @@ function callPlacesOf({ images }: Fields, placeOf: PlaceOf): Pick<Config, 'callP
     : {}
 }
 
+function shadowedRulesOf({ images }: Fields, placeOf: PlaceOf): Pick<Config, 'shadowedRules'> {
+  const shadowedRules = (images ?? []).flatMap((_rule, index, rules) => {
+    const earlierMatches = matchesThatShadow(rules, index)
+    if (earlierMatches.length === 0) return []
+    return { field: `images[${index}]`, earlierMatches, place: placeOf(['images', String(index)]) }
+  })
+  return shadowedRules.length > 0 ? { shadowedRules } : {}
+}
+
 function assumedOf({ cluster }: Fields, directory: string): Pick<Config, 'assumed' | 'assumedPaths'> {
   const entries = cluster?.assume ?? []
   const assumed = entries.filter((entry) => 'kind' in entry)
@@ -122,6 +132,7 @@ function toConfig(fields: Fields, directory: string, placeOf: PlaceOf): Config {
     images: images ?? [],
     ...(fields.traffic && { traffic: fields.traffic }),
     ...callPlacesOf(fields, placeOf),
+    ...shadowedRulesOf(fields, placeOf),
     ...(fields.unbuiltImages && { unbuiltImages: fields.unbuiltImages }),
     ...acceptanceOf(fields, placeOf),
     scenarios: scenarios ?? [],

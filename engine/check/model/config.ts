@@ -111,6 +111,12 @@ export interface Config {
   readonly traffic?: readonly TrafficSource[]
   /** Where the calls of `images` are written, by the keys of their field, joined with spaces. */
   readonly callPlaces?: Readonly<Record<string, Place>>
+  /** The entries of `images` that earlier ones keep from applying. */
+  readonly shadowedRules?: readonly {
+    readonly field: string
+    readonly earlierMatches: readonly string[]
+    readonly place: Place
+  }[]
   /** Patterns of the images that the same pipeline has yet to build. */
   readonly unbuiltImages?: readonly string[]
   readonly lints: LintSelection

@@ -1,4 +1,5 @@
 /** The rule `unused-ignore`. */
+import { unique } from '../../../std/lists.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 export type UnusedIgnoreCause =
@@ -11,6 +12,7 @@ export type UnusedIgnoreCause =
     }
   | { readonly type: 'unused-entry'; readonly field: string }
   | { readonly type: 'unused-annotation'; readonly key: string }
+  | { readonly type: 'shadowed-image-rule'; readonly field: string; readonly earlierMatches: readonly string[] }
 
 function describeUnusedIgnore(cause: UnusedIgnoreCause): FindingText {
   switch (cause.type) {
@@ -24,6 +26,11 @@ function describeUnusedIgnore(cause: UnusedIgnoreCause): FindingText {
         message: `${cause.field} matches no finding`,
         fix: 'Remove it, or correct it. An object is written as in the report, such as "Deployment shop/web".',
       }
+    case 'shadowed-image-rule':
+      return {
+        message: `${cause.field} has no effect on ${unique(cause.earlierMatches).join(', ')}, because only the first rule that matches an image applies`,
+        fix: 'Add its settings to the earlier rule for each of these images.',
+      }
     case 'unused-annotation':
       return { severity: 'note', message: `annotation "${cause.key}" matches no finding`, fix: 'Remove it.' }
   }
@@ -33,7 +40,7 @@ export const unusedIgnoreRule: Rule<UnusedIgnoreCause> = {
   name: 'unused-ignore',
   severity: 'warning',
   description:
-    'An entry under "ignore" or "severity" in kubefold.yaml, or an ignore.kubefold annotation, matches no finding.',
+    'An entry under "ignore" or "severity" in kubefold.yaml, or an ignore.kubefold annotation, matches no finding, or an earlier image rule hides a later one.',
   why: 'The entry or annotation is misspelt or no longer needed, and it could hide a real problem later. An unused annotation is reported only as a note.',
   fix: 'Remove it, or correct its rule, object or path.',
   describe: describeUnusedIgnore,

@@ -5,6 +5,8 @@
  */
 
 import { groupBy } from '../../../std/group-by.ts'
+import { unusedIgnoreRule } from '../../findings/config/unused-ignore.ts'
+import { createFinding } from '../../findings/rule.ts'
 import type { DeployedSources } from '../../load/deployed/deployed-sources.ts'
 import type { Sources } from '../../load/discovery/discover.ts'
 import { readManifests } from '../../load/files/read-manifests.ts'
@@ -162,7 +164,7 @@ function withIgnores(report: Report, input: AcceptInput, used: UsedIgnores): Rep
 
 function unusedIgnores(report: Report, input: AcceptInput, runScope: RunScope, used: UsedIgnores): readonly Finding[] {
   const { applications, options } = input
-  const { ignore = [], severity = [], directory } = options.config
+  const { ignore = [], severity = [], shadowedRules = [], directory } = options.config
   const checksWholeRepository =
     runScope.covers(['.']) || (options.config.file !== undefined && runScope.covers([runScope.pathOf(directory)]))
   const deployers = new Set(applications.flatMap(({ deployedBy }) => (deployedBy ? titleOf(deployedBy) : [])))
@@ -178,6 +180,9 @@ function unusedIgnores(report: Report, input: AcceptInput, runScope: RunScope, u
     ...severity
       .filter(({ rule }) => !isKnownRule(rule) && !found.has(canonicalRule(rule)))
       .map(({ rule, place }) => unknownRule(`severity.${rule}`, rule, place)),
+    ...shadowedRules.map(({ place, ...rule }) =>
+      createFinding(unusedIgnoreRule, { place }, { type: 'shadowed-image-rule', ...rule }),
+    ),
     // An annotation in a fetched (`<remote>`) file is not reported, because the user cannot remove it.
     ...annotations
       .filter(
