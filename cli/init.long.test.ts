@@ -85,6 +85,8 @@ test.each([
   ['targetPort: 8080', 'targetPort: 8081', 1],
   ['{port: 8080}', '{port: 8081}', 1],
   ['fast', 'slow', 1],
+  ['port: 80,', 'port: 80, protocol: UDP,', 1],
+  ['{port: 80,', '{name: quic, port: 80, protocol: UDP, targetPort: 8080}, {name: http, port: 80,', 0],
 ])('after init, a change from %j to %j exits with %i', async (old, changed, exit) => {
   const folder = repository({ 'shop.yaml': SHOP })
   expect(await outputOf(init, folder)).toContain('5 objects from your cluster.\nWith it, the check passes.')
@@ -92,6 +94,93 @@ test.each([
   const report = JSON.parse(await outputOf(check, folder, '--json'))
   expect(report.exit).toBe(exit)
   expect(JSON.stringify(report.assumptions)).toContain('runs as a stand-in')
+})
+
+const OVERLAYS = {
+  '.git/HEAD': '',
+  'other/kustomization.yaml': 'configMapGenerator: [{name: other}]',
+  'shop/kustomization.yaml': 'resources: [parts/shop.yaml, parts/rbac.yaml]',
+  'shop/parts/shop.yaml': SHOP.replace('port: 80, targetPort: 8080', 'name: http, port: 8080'),
+  'shop/parts/rbac.yaml': `apiVersion: v1
+kind: ServiceAccount
+metadata: {name: reader}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: reader}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
+subjects: [{kind: ServiceAccount, name: reader, namespace: default}]`,
+}
+
+test.each([
+  ['shop/parts/shop.yaml', 'http, port: 8080', 'http, port: 8081', 'closed-target-port'],
+  ['shop/parts/shop.yaml', '{port: 8080}', '{port: 8081}', 'not-ready'],
+  ['shop/parts/rbac.yaml', 'default', 'kube-system', 'missing-subject'],
+  ['shop/kustomization.yaml', ', parts/rbac.yaml', '', 'unlisted-file'],
+] as const)(
+  'after init on several applications, a change of %s from %j to %j fails with %s',
+  async (file, old, changed, rule) => {
+    const folder = repository(OVERLAYS)
+    expect(await outputOf(init, folder)).toContain('the check passes')
+    writeFileSync(join(folder, file), OVERLAYS[file].replace(old, changed))
+    expect(await outputOf(check, folder)).toMatch(new RegExp(`: error: .*\\[${rule}]`))
+  },
+)
+
+test('init does not confirm an application that would fail', async () => {
+  const folder = repository({ ...OVERLAYS, 'shop/parts/shop.yaml': SHOP.replace('port: 23', 'port: 99999') })
+  expect(await outputOf(init, folder, '--stdout')).toContain('confirm: [other]')
+})
+
+function editConfig(folder: string, edit: (text: string) => string): void {
+  const file = join(folder, 'kubefold.yaml')
+  writeFileSync(file, edit(readFileSync(file, 'utf8')))
+}
+
+test('without the severities of init, a class that is not listed only gets a warning', async () => {
+  const folder = repository({
+    'claim.yaml': SHOP.split('---').at(-1)!,
+    'kubefold.yaml': 'cluster: {selfContained: true, assume: [StorageClass slow]}',
+  })
+  const output = await outputOf(check, folder, '--json')
+  expect(output).toContain('StorageClass fast is not in the input')
+  expect(JSON.parse(output).exit).toBe(0)
+})
+
+test('an image rule below that of init gets a warning', async () => {
+  const folder = repository({ 'shop.yaml': SHOP })
+  await outputOf(init, folder)
+  editConfig(folder, (text) => `${text}  - {match: acme/web, startup: 20s}\n`)
+  expect(await outputOf(check, folder)).toContain('warning: images[1] has no effect on acme/web')
+})
+
+test('the nodes that init proposes for a large Pod make the check pass', async () => {
+  const folder = repository({ 'pod.yaml': WEB.replace('cpu: 6', 'cpu: 24, memory: 100Gi') })
+  const [result, lines] = (await outputOf(init, folder)).split('add this under "cluster":')
+  expect(result).toContain('the check fails with 1 error')
+  editConfig(folder, (text) => text.replace('cluster:', `cluster:${lines}`))
+  expect(JSON.parse(await outputOf(check, folder, '--json')).exit).toBe(0)
+})
+
+test.each([
+  ['{name: db}', 'the check passes', true],
+  ['{name: db, namespace: default}', 'the check fails', false],
+])('init on a chart with a Pod in a fixed namespace and the ConfigMap %s: %s', async (metadata, result, isMoved) => {
+  const folder = repository({
+    'chart/Chart.yaml': FILES['chart/Chart.yaml'],
+    'chart/values.yaml': 'debug: false',
+    'chart/templates/pod.yaml': WEB.replace(/labels: .*/, 'namespace: shop}').replace('secretRef', 'configMapRef'),
+    'chart/templates/db.yaml': `apiVersion: v1\nkind: ConfigMap\nmetadata: ${metadata}`,
+  })
+  expect(await outputOf(init, folder)).toContain(result)
+  expect(readFileSync(join(folder, 'kubefold.yaml'), 'utf8').includes('{chart: chart, namespace: shop}')).toBe(isMoved)
+})
+
+test('init does not expect a Service that the files have in another namespace', async () => {
+  const assistant =
+    'apiVersion: v1\nkind: Service\nmetadata: {name: assistant, namespace: other}\nspec: {ports: [{port: 80}]}'
+  const folder = repository({ 'shop.yaml': `${SHOP}---\n${assistant}` })
+  expect(await outputOf(init, folder, '--stdout')).not.toMatch(/Service \S+assistant/)
 })
 
 test('a mistyped name does not become an expectation', async () => {

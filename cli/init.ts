@@ -1,7 +1,8 @@
 /** `kubefold init`: writes a `kubefold.yaml` from what it finds in a repository. `init/check.ts` has `--check`. */
 import '../engine/parts/index.ts'
 import { dirname, join, resolve } from 'node:path'
-import { initialConfig, type TriedConfig } from '../engine/check/init.ts'
+import { nodeLines } from '../engine/check/config/template.ts'
+import { type InitialConfig, initialConfig } from '../engine/check/init.ts'
 import { outcomeOf } from '../engine/check/report/results/exit-code.ts'
 import { counted } from '../engine/std/plural.ts'
 import { shellWord } from '../engine/std/shell-word.ts'
@@ -12,7 +13,7 @@ import { check, optionsOf } from './check.ts'
 import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from './command.ts'
 import { CACHE_FLAG } from './fetch/flags.ts'
 
-async function configFor(folder: string, args: ParsedArgs): Promise<TriedConfig> {
+async function configFor(folder: string, args: ParsedArgs): Promise<InitialConfig> {
   const cache = args.text('cache')
   const flags = parseFlags(check, [...(cache === undefined ? [] : ['--cache', cache]), '--', folder])
   const options = await optionsOf(flags, { files: diskFiles, findConfig: () => undefined })
@@ -20,7 +21,7 @@ async function configFor(folder: string, args: ParsedArgs): Promise<TriedConfig>
   return initialConfig(options.files, { ...options, allowsEmpty: true }, path)
 }
 
-function resultText({ report, errors }: TriedConfig, folder: string): string {
+function resultText({ report, errors }: InitialConfig, folder: string): string {
   const command = `kubefold check ${shellWord(folder)}`
   if (errors.length > 0)
     return `With it, the check fails with ${counted(errors.length, 'error')}. To see why: ${command}`
@@ -54,6 +55,10 @@ async function run(args: ParsedArgs): Promise<number> {
   const { expected } = tried.draft
   console.log(`Wrote ${file}. It expects ${counted(expected.length, 'object')} from your cluster.`)
   console.log(resultText(tried, folder))
+  if (tried.neededNodes.length > 0) {
+    console.log('A Pod requests more than an ordinary node has. If that is intended, add this under "cluster":')
+    console.log(nodeLines(tried.neededNodes).join('\n'))
+  }
   return EXIT.ok
 }
 

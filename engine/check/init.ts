@@ -1,6 +1,9 @@
 /** `kubefold init`: drafts a self-contained Config from what a check assumes, and tries it. */
 
+import { dnsLabel } from '../api/validate/formats.ts'
+import { unique } from '../std/lists.ts'
 import { expectedObjectsIn } from './config/expected-objects.ts'
+import { largerNodesFor } from './config/larger-nodes.ts'
 import { portRulesOf } from './config/port-rules.ts'
 import { readConfig } from './config/read.ts'
 import { type ConfigDraft, configTemplate } from './config/template.ts'
@@ -9,15 +12,17 @@ import { NO_SECRETS } from './load/secrets/secrets.ts'
 import type { Application } from './model/application.ts'
 import type { FileTree } from './model/file-tree.ts'
 import { type Finding, findingText } from './model/finding.ts'
-import { titleOf } from './model/identity.ts'
+import { impactOf } from './model/grade.ts'
+import { namespaceInTitle, titleOf } from './model/identity.ts'
 import { indexManifests, type ManifestIndex } from './model/inventory.ts'
+import { parentOf, relative } from './model/paths.ts'
 import type { ApplicationResult, Report } from './model/report.ts'
 import { applicationOptionsOf, type RunOptions, revisionOptionsOf } from './options.ts'
 import { checkApplications } from './plain-check/applications.ts'
 import { allFindings } from './report/results/findings.ts'
 import { checkSources } from './run.ts'
 
-export interface TriedConfig {
+interface TriedConfig {
   readonly draft: ConfigDraft
   readonly text: string
   /** The result of `kubefold check` with this Config. */
@@ -25,8 +30,21 @@ export interface TriedConfig {
   readonly errors: readonly Finding[]
 }
 
+export interface InitialConfig extends TriedConfig {
+  /** The entries of `cluster.nodes` that remove errors. They are not in the text, because a huge request may be a mistake. */
+  readonly neededNodes: readonly string[]
+}
+
+interface FirstDraft {
+  readonly draft: ConfigDraft
+  readonly applications: readonly Application[]
+  readonly indexes: readonly ManifestIndex[]
+}
+
+type ChartSource = NonNullable<ConfigDraft['source']>
+
 /** Even for self-contained files, these rules only warn about a target that a working application may do without. */
-const RULES_OF_MISSING_TARGETS = ['missing-object', 'unknown-service-address', 'closed-target-port']
+const RULES_OF_MISSING_TARGETS = ['missing-object', 'unknown-service-address', 'closed-target-port', 'missing-subject']
 
 /** An index reads manifests as typed objects, so it gets only those that passed validation. */
 function validManifests({ manifests }: Application, { objects }: ApplicationResult): ManifestIndex {
@@ -35,7 +53,7 @@ function validManifests({ manifests }: Application, { objects }: ApplicationResu
 }
 
 /** Reads the results of the applications, because the findings of a report have lost their causes to masking. */
-function firstDraft(files: FileTree, options: RunOptions): ConfigDraft {
+function firstDraft(files: FileTree, options: RunOptions): FirstDraft {
   const revision = loadRevision(files, revisionOptionsOf(options))
   const { applications, environment } = revision
   const resultsIf = (isSelfContained: boolean): readonly ApplicationResult[] =>
@@ -44,11 +62,16 @@ function firstDraft(files: FileTree, options: RunOptions): ConfigDraft {
       environment: { ...environment, config: { ...environment.config, isSelfContained } },
     })
   const assuming = resultsIf(false)
-  return {
+  const indexes = applications.map((application, index) => validManifests(application, assuming[index]!))
+  const draft = {
     expected: expectedObjectsIn(assuming, resultsIf(true)),
-    portRules: portRulesOf(applications.map((application, index) => validManifests(application, assuming[index]!))),
-    strictRules: RULES_OF_MISSING_TARGETS,
+    portRules: portRulesOf(indexes),
+    strictRules: [
+      ...RULES_OF_MISSING_TARGETS,
+      ...(applications.some(({ type }) => type === 'kustomize') ? ['unlisted-file'] : []),
+    ],
   }
+  return { draft, applications, indexes }
 }
 
 function tryDraft(files: FileTree, options: RunOptions, path: string, draft: ConfigDraft): TriedConfig {
@@ -59,12 +82,7 @@ function tryDraft(files: FileTree, options: RunOptions, path: string, draft: Con
   return { draft, text, report, errors: allFindings(report).filter(({ severity }) => severity === 'error') }
 }
 
-/**
- * @param options Those of a check without a Config.
- * @param path Where the Config will be saved.
- */
-export function initialConfig(files: FileTree, options: RunOptions, path: string): TriedConfig {
-  const draft = firstDraft(files, options)
+function bestVariantOf(files: FileTree, options: RunOptions, path: string, draft: ConfigDraft): TriedConfig {
   let best = tryDraft(files, options, path, draft)
   // The ports and the severities are kubefold's own choices, so they must not be why the first check fails.
   const strictRules = draft.strictRules.filter((rule) => !best.errors.some((error) => error.rule === rule))
@@ -75,4 +93,55 @@ export function initialConfig(files: FileTree, options: RunOptions, path: string
     if (tried.errors.length < best.errors.length) best = tried
   }
   return best
+}
+
+const asInConfig = (configPath: string, path: string): string => relative(parentOf(configPath), path) || '.'
+
+/** Confirms the whole folder, or else the applications that have no error then. Otherwise a later mistake might only raise a question. */
+function withConfirmation(files: FileTree, options: RunOptions, path: string, tried: TriedConfig): TriedConfig {
+  const confirming = (confirmed: readonly string[]): TriedConfig =>
+    tryDraft(files, options, path, { ...tried.draft, confirmed })
+  const isNoWorse = ({ errors }: TriedConfig): boolean => errors.length <= tried.errors.length
+  const whole = confirming(['.'])
+  if (isNoWorse(whole)) return whole
+  const sound = whole.report.applications
+    .filter((one) => files.stat(one.path) && one.findings.every((finding) => impactOf(finding) !== 'error'))
+    .map((one) => asInConfig(path, one.path))
+  const partial = sound.length > 0 ? confirming(unique(sound)) : tried
+  return isNoWorse(partial) ? partial : tried
+}
+
+/** The only application, if it is a chart that nothing in the repository installs, with the namespace that its own objects name. */
+function chartInOwnNamespace([application, ...others]: readonly Application[]): ChartSource | undefined {
+  if (application?.type !== 'helm' || others.length > 0) return undefined
+  const { path, manifests, installNamespace, deployedBy, evidence } = application
+  if (installNamespace || deployedBy || evidence?.type === 'command') return undefined
+  const named = unique(manifests.flatMap((manifest) => namespaceInTitle(titleOf(manifest)) ?? []))
+  const [namespace, another] = named.filter((name) => name !== 'default' && name !== 'kube-system')
+  return namespace && !another && dnsLabel(namespace).length === 0 ? { chart: path, namespace } : undefined
+}
+
+/**
+ * @param options Those of a check without a Config.
+ * @param path Where the Config will be saved.
+ */
+export function initialConfig(files: FileTree, options: RunOptions, path: string): InitialConfig {
+  const { draft, applications, indexes } = firstDraft(files, options)
+  let best = bestVariantOf(files, options, path, draft)
+  const source = best.errors.length > 0 && chartInOwnNamespace(applications)
+  if (source) {
+    const config = { ...options.config, sources: [{ ...source, values: [], set: [] }] }
+    const moved = bestVariantOf(files, options, path, {
+      ...firstDraft(files, { ...options, config }).draft,
+      source: { ...source, chart: asInConfig(path, source.chart) },
+    })
+    if (moved.errors.length < best.errors.length) best = moved
+  }
+  best = withConfirmation(files, options, path, best)
+  const nodes = best.errors.length > 0 ? largerNodesFor(indexes) : []
+  const enlarged = { ...best.draft, nodes }
+  // The inferred pools may exceed the limits of a Config.
+  const isValid = nodes.length > 0 && 'config' in readConfig(configTemplate(enlarged))
+  const helps = isValid && tryDraft(files, options, path, enlarged).errors.length < best.errors.length
+  return { ...best, neededNodes: helps ? nodes : [] }
 }

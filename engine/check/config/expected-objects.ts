@@ -24,6 +24,15 @@ const isExactName = (title: string): boolean => !title.includes('*') && assumedE
 
 const inAnyNamespace = (title: string): string => title.replace(/ [^/]+\//, ' */')
 
+/** The places of the addresses that are reported, but not as errors. */
+const addressWarningsIn = (results: readonly ApplicationResult[]): ReadonlySet<string> =>
+  new Set(
+    results
+      .flatMap(({ findings }) => findings)
+      .filter(({ rule, severity }) => rule === 'unknown-service-address' && severity !== 'error')
+      .map(({ place }) => placeText(place)),
+  )
+
 /**
  * Leaves out the target of a reference that is an error in any cluster, or that the files show to be a likely mistake.
  * @param assuming The results without a Config.
@@ -41,13 +50,11 @@ export function expectedObjectsIn(
       .map(({ place }) => placeText(place)),
   )
   const isSound = ({ place }: { readonly place: Place }): boolean => !mistakes.has(placeText(place))
-  const spareAddresses = new Set(
-    selfContained
-      .flatMap(({ findings }) => findings)
-      .filter(({ rule, severity }) => rule === 'unknown-service-address' && severity !== 'error')
-      .map(({ place }) => placeText(place)),
-  )
+  const spareAddresses = addressWarningsIn(selfContained)
   const definedAnywhere = new Set([...defined].map(inAnyNamespace))
+  const suspectAddresses = addressWarningsIn(assuming)
+  const isInWrongNamespace = ({ subject, place }: Assumption): boolean =>
+    suspectAddresses.has(placeText(place)) && definedAnywhere.has(inAnyNamespace(subject))
   // The address of a feature that is off stays harmless when the application moves to another namespace.
   const entryOf = ({ subject, place }: Assumption): string =>
     spareAddresses.has(placeText(place)) && !definedAnywhere.has(inAnyNamespace(subject))
@@ -56,7 +63,7 @@ export function expectedObjectsIn(
   const assumed = assuming
     .flatMap(({ assumptions }) => assumptions)
     .filter((one) => one.type === 'assumed-to-exist' && isSound(one) && !defined.has(one.subject))
-    .filter(({ subject }) => isExactName(subject))
+    .filter((one) => isExactName(one.subject) && !isInWrongNamespace(one))
     .map(entryOf)
   const reported = selfContained
     .flatMap(({ findings }) => findings)

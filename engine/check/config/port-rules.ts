@@ -27,7 +27,7 @@ const targetPortsOf = (workload: Workload, index: ManifestIndex): readonly numbe
     .allInNamespace<Service>('Service', workload.namespace)
     .filter((service) => serviceBackends(service, [index]).includes(workload))
     .flatMap(({ object }) => object.spec?.ports ?? [])
-    .flatMap(({ port, targetPort = port }) => (typeof targetPort === 'number' ? targetPort : []))
+    .flatMap(({ port, targetPort }) => (typeof targetPort === 'string' ? [] : targetPort || port))
 
 function imageUsesIn(workload: Workload, index: ManifestIndex): readonly ImageUse[] {
   const containers = containersOf(workload).map(({ container }) => container)

@@ -1,8 +1,14 @@
 /** Writes the text of the `kubefold.yaml` that `kubefold init` generates. */
-import { doubleQuotedYaml, yamlScalar } from '../../std/flow-yaml.ts'
+import { doubleQuotedYaml, flowYaml, yamlScalar } from '../../std/flow-yaml.ts'
 import type { PortRule } from './port-rules.ts'
 
 export interface ConfigDraft {
+  /** The only chart, if it works in only one namespace. Its path is relative to the Config. */
+  readonly source?: { readonly chart: string; readonly namespace: string }
+  /** The entries of `confirm`. */
+  readonly confirmed?: readonly string[]
+  /** The entries of `cluster.nodes`, as YAML. */
+  readonly nodes?: readonly string[]
   /** The entries of `cluster.assume`. */
   readonly expected: readonly string[]
   readonly portRules: readonly PortRule[]
@@ -19,13 +25,38 @@ function portRuleLine({ match, container, listens }: PortRule): string {
   return `  - {match: ${doubleQuotedYaml(match)}${restriction}, listens: [${listens.join(', ')}]}`
 }
 
-export const configTemplate = ({ expected, portRules, strictRules }: ConfigDraft): string =>
+export const nodeLines = (pools: readonly string[]): Lines =>
+  section(
+    ['  nodes:'],
+    pools.map((pool) => `    - ${pool}`),
+  )
+
+export const configTemplate = ({
+  source,
+  confirmed = [],
+  nodes = [],
+  expected,
+  portRules,
+  strictRules,
+}: ConfigDraft): string =>
   [
     'apiVersion: kubefold/v1',
     'kind: Config',
+    ...section(
+      [
+        '# Parts of the chart name this namespace, so install it there. Only what is listed here is checked.',
+        'sources:',
+      ],
+      source ? [`  - ${flowYaml(source)}`] : [],
+    ),
+    ...section(
+      ['# These paths are deployed as kubefold reads them, so a mistake in them is an error and not a question.'],
+      confirmed.length > 0 ? [`confirm: ${flowYaml(confirmed)}`] : [],
+    ),
     'cluster:',
     '  # What the manifests need must be in them, or listed here under "assume".',
     '  selfContained: true',
+    ...nodeLines(nodes),
     ...section(
       ['  assume:'],
       expected.map((title) => `    - ${doubleQuotedYaml(title)}`),

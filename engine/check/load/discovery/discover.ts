@@ -48,7 +48,7 @@ import { templateGuesses } from './plain-templates.ts'
 import { readFile } from './read-files.ts'
 import { isWorthOutlining, type Scan, scanOf } from './scan.ts'
 import { withSharedConfigMaps } from './shared-config-maps.ts'
-import { missingObjectFinder, unlistedFiles } from './unlisted-files.ts'
+import { missingObjectFinder, strictKustomizationFinder, unlistedFiles } from './unlisted-files.ts'
 import { type FoundFile, MANIFEST_NAME } from './walk.ts'
 
 export interface Sources {
@@ -241,7 +241,13 @@ function discover(outer: DiscoveryContext, paths: readonly string[], reading: Re
     checkFiles: checkFiles.map(({ path, text }) => ({ path, text })),
     findings: [
       ...checkFiles.flatMap(({ findings }) => findings),
-      ...unlistedFiles(files, looseFiles, deployments.filesRead, missingObjectFinder(files, applications, commands)),
+      ...unlistedFiles(
+        files,
+        looseFiles,
+        deployments.filesRead,
+        missingObjectFinder(files, applications, commands),
+        strictKustomizationFinder(context, found.kustomizations),
+      ),
       ...toolGaps(found.toolInputs.filter(({ path }) => isNotDeployedByGitOps(path))),
     ],
     skipped: [skippedInFiles, skippedSources, hidden, ignored, finished.skipped, deployments.skipped].flat(),

@@ -12,8 +12,9 @@ import type { FileTree } from '../../model/file-tree.ts'
 import type { Finding } from '../../model/finding.ts'
 import { kindOf, nameOf, titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import { baseName, join, parentOf } from '../../model/paths.ts'
+import { baseName, join, parentOf, relative } from '../../model/paths.ts'
 import type { SourceCommand } from '../../model/pipeline.ts'
+import type { DiscoveryContext } from '../files/discovery-context.ts'
 import { readKustomization } from '../files/kustomize-references.ts'
 import { writtenNamespace } from '../files/links.ts'
 import { commandFinder } from '../files/pipeline-commands.ts'
@@ -82,35 +83,56 @@ export function missingObjectFinder(
   }
 }
 
+/** If the Config makes this rule an error, returns a function that finds the kustomization beside a file, or one that lists its siblings. */
+export function strictKustomizationFinder(
+  { files, config, referencesOf }: DiscoveryContext,
+  kustomizations: readonly string[],
+): ((file: string) => string | undefined) | undefined {
+  if (!config.severity?.some(({ rule, severity }) => rule === unlistedFileRule.name && severity === 'error'))
+    return undefined
+  const references = kustomizations.flatMap(referencesOf)
+  return (file) =>
+    EXAMPLE_NAME.test(baseName(file))
+      ? undefined
+      : (kustomizationFile(files, parentOf(file)) ??
+        references.find(
+          ({ path, folder }) =>
+            parentOf(path) === parentOf(file) && isWithin(files.realPath(file), files.realPath(folder)),
+        )?.file)
+}
+
 /**
  * Beside a kustomization that Flux or Argo CD does not deploy, only a file that defines a missing object is reported.
  *
  * @param deployed The real paths of the files that Flux or Argo CD reads.
+ * @param strictKustomizationOf If the Config asks for every unlisted file, finds the kustomization that should list one.
  */
 export const unlistedFiles = (
   files: FileTree,
   sourceFiles: readonly SourceFile[],
   deployed: ReadonlySet<string>,
   missingObjectIn: MissingObjectFinder = () => undefined,
+  strictKustomizationOf?: (file: string) => string | undefined,
 ): readonly Finding[] =>
   sourceFiles.flatMap((sourceFile): readonly Finding[] => {
     const { path: file, isUnlisted } = sourceFile
-    const kustomization = isUnlisted && !deployed.has(files.realPath(file)) && kustomizationFile(files, parentOf(file))
+    if (!isUnlisted || deployed.has(files.realPath(file))) return []
+    const strict = strictKustomizationOf?.(file)
+    const kustomization = strict ?? kustomizationFile(files, parentOf(file))
     if (!kustomization) return []
     // A kustomization that is empty or cannot be parsed has an error of its own, and its list is unknown.
-    if (Object.keys(readKustomization(files, parentOf(file))).length === 0) return []
+    if (Object.keys(readKustomization(files, parentOf(kustomization))).length === 0) return []
     const text = fileText(files, kustomization)
     // An entry that is commented out was left out on purpose.
-    if (text.includes(baseName(file))) return []
-    if (generatorTexts(files, kustomization, text).some((generator) => generator.includes(baseName(file)))) return []
+    if ([text, ...generatorTexts(files, kustomization, text)].some((one) => one.includes(baseName(file)))) return []
     const missing = missingObjectIn(sourceFile)
-    if (!missing && !deployed.has(files.realPath(kustomization))) return []
+    if (!missing && !strict && !deployed.has(files.realPath(kustomization))) return []
     const place = placeOfTexts(kustomization, text, ['resources:'])
     return [
       createFinding(
         unlistedFileRule,
         { place },
-        { type: 'not-in-resources', fileName: baseName(file), ...(missing && { missing }) },
+        { type: 'not-in-resources', fileName: relative(parentOf(kustomization), file), ...(missing && { missing }) },
       ),
     ]
   })

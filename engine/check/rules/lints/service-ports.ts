@@ -1,9 +1,10 @@
 /** Compares the target ports of a Service with the ports of the Pods that it selects. */
 
 import { allContainers } from '../../../api/pod-template.ts'
-import type { ConfigMap, Pod, Service, ServicePort } from '../../../api/types.generated.ts'
+import type { ConfigMap, ContainerPort, Pod, Service, ServicePort } from '../../../api/types.generated.ts'
 import type { World } from '../../../cluster/world.ts'
 import { loopbackListenersOf } from '../../../diagnosis/readiness/loopback-listeners.ts'
+import { isTcp } from '../../../diagnosis/requests/ports.ts'
 import { conditionOf } from '../../../kinds/core/pod/pod-state.ts'
 import { declaredPorts, mentionsPort, podsLackingPort, programsOf } from '../../../links/pod-ports.ts'
 import { missingPartsOf } from '../../../links/resolve.ts'
@@ -92,11 +93,32 @@ function impactOfClosedPort(
   return refusedTargetPort(lintInput.world, { namespace, object: service }, only?.port) === port ? 'error' : 'warning'
 }
 
+/** The Pods declare the target only for TCP, and the Service forwards no TCP to it. A declaration opens no port, so this is a warning. */
+function wrongProtocol(
+  { spec: { ports = [] } }: Service,
+  port: ServicePort,
+  pods: readonly Pod[],
+): readonly LintProblem[] {
+  const isTargetOf = (one: ServicePort, { name, containerPort }: ContainerPort): boolean =>
+    [name, containerPort].includes(targetPortOf(one))
+  const declared = pods.flatMap(declaredPorts).filter((one) => isTargetOf(port, one))
+  const [first] = declared
+  if (!first || !declared.every(isTcp) || ports.some((one) => isTcp(one) && isTargetOf(one, first))) return []
+  return [
+    {
+      message: `it forwards only ${port.protocol} to port ${first.containerPort}, which the selected Pods declare for TCP`,
+      path: ['spec', 'ports', String(ports.indexOf(port)), 'protocol'],
+      why: 'TCP connections to this port of the Service do not reach the Pods.',
+      fix: `Set protocol to TCP, or declare the port with protocol ${port.protocol} in the container.`,
+    },
+  ]
+}
+
 export function closedTargetPorts(service: Service, context: LintContext): LintResult {
   const { lintInput, manifest } = context
   const pods = podsBehind(service, lintInput).filter((pod) => hasKnownListeningPorts(lintInput, pod))
-  return (service.spec.ports ?? []).flatMap((servicePort) => {
-    if ((servicePort.protocol ?? 'TCP') !== 'TCP') return []
+  return (service.spec.ports ?? []).flatMap((servicePort): readonly LintProblem[] => {
+    if (!isTcp(servicePort)) return wrongProtocol(service, servicePort, pods)
     const target = targetPortOf(servicePort)
     return pods.flatMap((pod) => {
       const port =

@@ -127,6 +127,15 @@ function sameRelease(lintInput: LintInput, { from, target }: ReferenceByName): M
     : undefined
 }
 
+/** Self-contained files that define a ServiceAccount hardly mean a namesake that comes with the cluster. */
+function ownSubject(lintInput: LintInput, { target, purpose }: ReferenceByName): MistakeEvidence | undefined {
+  if (!lintInput.isSelfContained || purpose !== 'subject') return undefined
+  const namesakes = lookupsOf(lintInput).inApplication.withName(target.name)
+  return namesakes.some((one) => isOfKind(one, target) && !hasKnownNamespace(lintInput, one))
+    ? { reason: `The input has one of that name, which is bound only if it is installed into "${target.namespace}".` }
+    : undefined
+}
+
 /** Evidence that the input describes this part of the cluster completely. An empty object means: report it, without details. */
 function clusterIsFullyKnown(
   lintInput: IndexedLintInput,
@@ -179,5 +188,5 @@ function evidenceBesidesSpelling(lintInput: IndexedLintInput, edge: ReferenceByN
     )
   const nearMiss = sameNameElsewhere(lintInput, edge) ?? prefixedOrSuffixedName(lintInput, edge)
   if (nearMiss || mayBeCreatedByWorkload(lintInput, target)) return nearMiss
-  return clusterIsFullyKnown(lintInput, edge) ?? sameRelease(lintInput, edge)
+  return clusterIsFullyKnown(lintInput, edge) ?? sameRelease(lintInput, edge) ?? ownSubject(lintInput, edge)
 }

@@ -1,0 +1,27 @@
+/** Proposes `cluster.nodes` for applications with a Pod that is too large for an ordinary cluster. */
+
+import { byteQuantity } from '../../api/quantity-units.ts'
+import { flowYaml } from '../../std/flow-yaml.ts'
+import { isSameList, unique } from '../../std/lists.ts'
+import { inferNodePools } from '../deploy/setup/infer-nodes.ts'
+import type { NodePool } from '../model/config.ts'
+import type { ManifestIndex } from '../model/inventory.ts'
+
+const poolYaml = ({ count, milliCpu, memoryBytes, ephemeralBytes, zones, labels, resources }: NodePool): string =>
+  flowYaml({
+    count,
+    cpu: milliCpu / 1000,
+    memory: byteQuantity(memoryBytes),
+    ...(ephemeralBytes && { ephemeralStorage: byteQuantity(ephemeralBytes) }),
+    zones,
+    ...(Object.keys(labels).length > 0 && { labels }),
+    ...(Object.keys(resources).length > 0 && { resources }),
+  })
+
+/** Each pool as one line of YAML. There are none if ordinary nodes are enough. */
+export function largerNodesFor(applications: readonly ManifestIndex[]): readonly string[] {
+  const poolsIf = (isSelfContained: boolean): readonly string[] =>
+    unique(applications.flatMap((index) => inferNodePools(index, { isSelfContained })).map(poolYaml))
+  const unlimited = poolsIf(false)
+  return isSameList(unlimited, poolsIf(true)) ? [] : unlimited
+}
