@@ -13,7 +13,7 @@ const WRITE = edited('promise.yaml', 'mode: read', 'mode: write')
 
 test.each([
   [{ 'check.yaml': undefined }, /^check.yaml: the file does not exist/],
-  [{ 'promise.yaml': 'title: [' }, /^promise.yaml: line 2: .* Correct the syntax/],
+  [{ 'promise.yaml': 'title: [' }, /^promise.yaml: line 1: .* closing bracket/],
   [edited('promise.yaml', 'hints', 'hinst'), /^promise.yaml: unknown field "hinst".*"hints"/],
   [edited('promise.yaml', 'mode: read', 'fixed: [db.yaml]'), /"db.yaml" is not in the folder/],
   [edited('check.yaml', 'exhaustive', 'random'), /^check.yaml: spec.faults: /],
