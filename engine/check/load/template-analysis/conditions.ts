@@ -32,13 +32,19 @@ function operandsOf(type: 'and' | 'or', condition: ConditionOrConstant): readonl
   return condition.type === type ? condition.of : [condition]
 }
 
-function combined(type: 'and' | 'or', conditions: readonly ConditionOrConstant[]): ConditionOrConstant {
+/** Asks for no further condition once the result is decided or too large. */
+function combined<Item>(
+  type: 'and' | 'or',
+  items: readonly Item[],
+  conditionOf: (item: Item) => ConditionOrConstant,
+): ConditionOrConstant {
   // One `true` decides an `or`, and one `false` decides an `and`.
   const decidingConstant = type === 'or'
-  if (conditions.includes(decidingConstant)) return decidingConstant
   const of: Condition[] = []
   let size = 1
-  for (const condition of conditions) {
+  for (const item of items) {
+    const condition = conditionOf(item)
+    if (condition === decidingConstant) return decidingConstant
     for (const operand of operandsOf(type, condition)) {
       if (of.includes(operand)) continue
       of.push(operand)
@@ -49,8 +55,10 @@ function combined(type: 'and' | 'or', conditions: readonly ConditionOrConstant[]
   return of.length > 1 ? { type, of } : (of[0] ?? !decidingConstant)
 }
 
-export const and = (conditions: readonly ConditionOrConstant[]): ConditionOrConstant => combined('and', conditions)
-export const or = (conditions: readonly ConditionOrConstant[]): ConditionOrConstant => combined('or', conditions)
+export const and = (conditions: readonly ConditionOrConstant[]): ConditionOrConstant =>
+  !conditions.includes(false) && combined('and', conditions, (condition) => condition)
+export const or = (conditions: readonly ConditionOrConstant[]): ConditionOrConstant =>
+  conditions.includes(true) || combined('or', conditions, (condition) => condition)
 
 /**
  * Replaces a constant by `UNKNOWN_CONDITION`. Callers use it when their result is only approximate, because a constant would make
@@ -58,6 +66,12 @@ export const or = (conditions: readonly ConditionOrConstant[]): ConditionOrConst
  */
 export const unknownIfConstant = (condition: ConditionOrConstant): Condition =>
   typeof condition === 'boolean' ? UNKNOWN_CONDITION : condition
+
+/** An `or` that is never a constant. Of a long list, it needs only the first few items. */
+export const approximateOr = <Item>(
+  items: readonly Item[],
+  conditionOf: (item: Item) => ConditionOrConstant,
+): Condition => unknownIfConstant(combined('or', items, conditionOf))
 
 /** A condition on one value. */
 export type ValueTest = Extract<Condition, { readonly type: 'truthy' | 'equal' }>

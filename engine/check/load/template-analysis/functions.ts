@@ -10,13 +10,14 @@ import { and, type ConditionOrConstant, not, or, UNKNOWN_CONDITION, unknownIfCon
 import { type FunctionModel, MAP_FUNCTIONS } from './map-functions.ts'
 import {
   type Analysis,
+  convertedReferenceAt,
   equalsLiteral,
+  occurrencesIn,
   recordIndirectUse,
   recordShallowUse,
   recordTest,
   SERIALIZER,
   truthinessOf,
-  valueReferencesIn,
   withFunctions,
 } from './recorder.ts'
 import { itemOf, literalEntries, rangeOver } from './select.ts'
@@ -41,13 +42,12 @@ import {
 
 /** The model of every function that has no model of its own: the result is a text that depends on all arguments. */
 const defaultModel: FunctionModel = (analysis, args, name) => {
-  const references = args.flatMap(({ alternatives }) => valueReferencesIn(analysis, alternatives))
-  const pieces = references.map(
-    (reference): Alternative => ({ ...withFunctions(reference, [name]), isConverted: true }),
-  )
+  const pieces: Alternative[] = []
+  for (const { alternatives } of args)
+    for (const found of occurrencesIn(analysis, alternatives)) pieces.push(convertedReferenceAt(found, name))
   return pieces.length === 0
     ? UNKNOWN_VALUE
-    : symbolicValueOf({ type: 'text', pieces: [...pieces, { type: 'opaque' }] })
+    : symbolicValueOf({ type: 'text', pieces: pieces.concat({ type: 'opaque' }) })
 }
 
 /** Notes that the symbolic value has passed through the function `name`. */

@@ -34,19 +34,21 @@ import {
   type Analysis,
   type Mutation,
   nestedField,
+  occurrencesIn,
   pathKey,
   recordBranch,
   recordEscape,
   recordIndirectUse,
   recordTest,
+  referenceAt,
   truthinessOf,
-  valueReferencesIn,
   withDepthLimit,
 } from './recorder.ts'
 import { itemOf, literalEntries, rangeOver, select } from './select.ts'
 import {
   type Alternative,
   booleanOf,
+  joinConditions,
   literal,
   literalOf,
   NIL,
@@ -298,7 +300,9 @@ function writeOutput(frame: Frame, { alternatives }: SymbolicValue, field?: Mani
   const writePiece = (piece: Alternative, conditions: readonly Condition[]): void => {
     spend(frame.analysis.steps)
     const target = piece.type === 'literal' || piece.type === 'opaque' ? undefined : nestedField(field, piece.target)
-    frame.output.push(withConditions(target ? { ...piece, target } : piece, conditions))
+    frame.output.push(
+      target ? { ...piece, when: joinConditions(conditions, piece.when), target } : withConditions(piece, conditions),
+    )
   }
   for (const alternative of alternatives) {
     if (alternative.type !== 'text') {
@@ -342,11 +346,11 @@ function runLoopBody(analysis: Analysis, body: () => void): void {
   if (first.length === 0) return
   // One walk for all changes enters each map once, however many of them have stored it.
   const stored = first.flatMap(({ symbolic }) => symbolic.alternatives)
-  const known = new Set(valueReferencesIn(analysis, stored).map(({ path }) => pathKey(path)))
+  const known = new Set(occurrencesIn(analysis, stored).map(({ alternative }) => pathKey(alternative.path)))
   for (const { widen } of first) widen?.()
   for (const { symbolic } of pass())
-    for (const reference of valueReferencesIn(analysis, symbolic.alternatives))
-      if (!known.has(pathKey(reference.path))) recordEscape(analysis, symbolicValueOf(reference))
+    for (const found of occurrencesIn(analysis, symbolic.alternatives))
+      if (!known.has(pathKey(found.alternative.path))) recordEscape(analysis, symbolicValueOf(referenceAt(found)))
 }
 
 /** A loop over a list that the template spells out is unrolled, for at most this many alternatives of the list. */

@@ -4,7 +4,15 @@ import type { Definition, Operand } from '../../../lang/go-template/parser.ts'
 import { type Budget, enforce, type Limit, spend } from '../../../std/budget.ts'
 import { memoize } from '../../../std/cache.ts'
 import type { ValuePath } from '../../model/values-candidate.ts'
-import { and, type ConditionOrConstant, not, or, UNKNOWN_CONDITION, unknownIfConstant } from './conditions.ts'
+import {
+  and,
+  approximateOr,
+  type ConditionOrConstant,
+  not,
+  or,
+  UNKNOWN_CONDITION,
+  unknownIfConstant,
+} from './conditions.ts'
 import {
   type Alternative,
   joinConditions,
@@ -72,10 +80,14 @@ export interface Analysis {
   depth: number
 }
 
-/** Runs `body` one level deeper. */
-export function withDepthLimit<Result>(analysis: Analysis, body: () => Result): Result {
+function descend(analysis: Analysis): void {
   spend(analysis.steps)
   enforce(ANALYSIS_DEPTH, ++analysis.depth)
+}
+
+/** Runs `body` one level deeper. */
+export function withDepthLimit<Result>(analysis: Analysis, body: () => Result): Result {
+  descend(analysis)
   const result = body()
   analysis.depth--
   return result
@@ -143,8 +155,13 @@ export function recordBranch({ branches, guards, renderedTemplate }: Analysis, n
 const MAX_FUNCTIONS = 12
 const MAX_KEYS = 32
 
+function joinUpTo(max: number, earlier: readonly string[], later: readonly string[]): readonly string[] {
+  const all = earlier.length === 0 ? later : earlier.concat(later)
+  return all.length > max ? all.slice(0, max) : all
+}
+
 const joinFunctions = (earlier: readonly string[], later: readonly string[]): readonly string[] =>
-  later.length === 0 || earlier.length >= MAX_FUNCTIONS ? earlier : [...earlier, ...later].slice(0, MAX_FUNCTIONS)
+  later.length === 0 || earlier.length >= MAX_FUNCTIONS ? earlier : joinUpTo(MAX_FUNCTIONS, earlier, later)
 
 /** Appends to the names of the functions that a value has passed through. */
 export const withFunctions = <Piped extends { readonly functions: readonly string[] }>(
@@ -160,7 +177,7 @@ export function nestedField(
   if (!outer || !inner) return outer ?? inner
   if (outer.keys.length === MAX_KEYS) return outer
   const kind = outer.keys.length === 0 ? (inner.kind ?? outer.kind) : outer.kind
-  return { kind, keys: [...outer.keys, ...inner.keys].slice(0, MAX_KEYS) }
+  return { kind, keys: joinUpTo(MAX_KEYS, outer.keys, inner.keys) }
 }
 
 /** Marks a map as seen. A template can make a map contain itself. */
@@ -173,60 +190,97 @@ export function isFirstVisit(seen: Set<SymbolicMap>, table: SymbolicMap): boolea
 /** What an alternative inherits from the maps, lists and texts around it. */
 interface Surroundings {
   readonly when: readonly Condition[] | undefined
-  readonly target: ManifestField | undefined
   readonly functions: readonly string[]
 }
 
-const NO_SURROUNDINGS: Surroundings = { when: undefined, target: undefined, functions: [] }
+const NO_SURROUNDINGS: Surroundings = { when: undefined, functions: [] }
 
-/** `key` is the one under which a map or a list holds the alternative. */
-const surroundingsIn = (alternative: Alternative, around: Surroundings, key: string | undefined): Surroundings => ({
-  when: joinConditions(around.when, alternative.when),
-  target: nestedField(around.target, key === undefined ? alternative.target : { kind: undefined, keys: [key] }),
-  functions: 'functions' in alternative ? joinFunctions(alternative.functions, around.functions) : around.functions,
-})
+/** A place at which a walk has met an alternative. Most places lead to no use, so the last two fields are computed on demand. */
+interface Occurrence<Kind = Alternative> {
+  readonly alternative: Kind & Alternative
+  readonly parent: Occurrence | undefined
+  /** The key under which a map or a list holds the alternative. */
+  readonly key: string | undefined
+  surroundings: Surroundings | undefined
+  target: ManifestField | undefined
+}
+
+function surroundingsOf(occurrence: Occurrence): Surroundings {
+  if (occurrence.surroundings) return occurrence.surroundings
+  const { alternative, parent } = occurrence
+  const around = parent ? surroundingsOf(parent) : NO_SURROUNDINGS
+  occurrence.surroundings = {
+    when: joinConditions(around.when, alternative.when),
+    functions: 'functions' in alternative ? joinFunctions(alternative.functions, around.functions) : around.functions,
+  }
+  return occurrence.surroundings
+}
+
+function targetOf(occurrence: Occurrence): ManifestField | undefined {
+  const { alternative, parent, key } = occurrence
+  occurrence.target ??= nestedField(
+    parent && targetOf(parent),
+    key === undefined ? alternative.target : { kind: undefined, keys: [key] },
+  )
+  return occurrence.target
+}
 
 /** It names each field, because copies of one shape are faster to make and to read than those of a spread. */
-const referenceWith = (
-  { type, path, site, isConverted, isValuesRoot }: ValueReference,
-  { when, target, functions }: Surroundings,
-): ValueReference & Alternative => ({ type, path, site, isConverted, isValuesRoot, when, target, functions })
+export function referenceAt(
+  occurrence: Occurrence<ValueReference>,
+  target?: ManifestField,
+): ValueReference & Alternative {
+  const { type, path, site, isConverted, isValuesRoot } = occurrence.alternative
+  const { when, functions } = surroundingsOf(occurrence)
+  return { type, path, site, isConverted, isValuesRoot, when, target, functions }
+}
 
-/** All references inside some alternatives. `shouldEnter` decides whether to look into a map. */
-export function valueReferencesIn(
+/** Where the references inside some alternatives are. `shouldEnter` decides whether to look into a map. */
+export function occurrencesIn(
   analysis: Analysis,
   alternatives: readonly Alternative[],
   shouldEnter: (table: SymbolicMap) => boolean = () => true,
-): readonly (ValueReference & Alternative)[] {
-  const found: (ValueReference & Alternative)[] = []
+): readonly Occurrence<ValueReference>[] {
+  const found: Occurrence<ValueReference>[] = []
   const seen = new Set<SymbolicMap>()
   const entersMap = (table: SymbolicMap): boolean => isFirstVisit(seen, table) && shouldEnter(table)
-  const visitList = (items: readonly SymbolicValue[], around: Surroundings): void => {
-    for (const item of items) visitAll(item.alternatives, around, ANY_KEY)
+  const visitList = (items: readonly SymbolicValue[], parent: Occurrence): void => {
+    for (const item of items) visitAll(item.alternatives, parent, ANY_KEY)
   }
-  const visitAll = (children: readonly Alternative[], around: Surroundings, key?: string): void => {
+  const visitAll = (children: readonly Alternative[], parent: Occurrence, key?: string): void => {
+    spend(analysis.steps, children.length)
     for (const child of children) {
-      spend(analysis.steps)
-      if (child.type !== 'literal' && child.type !== 'opaque') withDepthLimit(analysis, () => visit(child, around, key))
+      if (child.type === 'literal' || child.type === 'opaque') continue
+      descend(analysis)
+      visit(child, parent, key)
+      analysis.depth--
     }
   }
-  const visitMap = (table: SymbolicMap, around: Surroundings): void => {
-    for (const [name, field] of table.fields) visitAll(field.alternatives, around, name)
-    visitList(table.computedEntries, around)
-    for (const merged of table.mergedMaps) visitAll(merged.alternatives, around)
+  const visitMap = (table: SymbolicMap, parent: Occurrence): void => {
+    for (const [name, field] of table.fields) visitAll(field.alternatives, parent, name)
+    visitList(table.computedEntries, parent)
+    for (const merged of table.mergedMaps) visitAll(merged.alternatives, parent)
   }
-  const visit = (alternative: Alternative, around: Surroundings, key?: string): void => {
+  const visit = (alternative: Alternative, parent?: Occurrence, key?: string): void => {
     if (alternative.type === 'map' && !entersMap(alternative.table)) return
-    const inner = surroundingsIn(alternative, around, key)
-    if (alternative.type === 'reference') found.push(referenceWith(alternative, inner))
-    else if (alternative.type === 'text') visitAll(alternative.pieces, inner)
-    else if (alternative.type === 'serialized') visitAll(alternative.of.alternatives, inner)
-    else if (alternative.type === 'map') visitMap(alternative.table, inner)
-    else if (alternative.type === 'list') visitList(alternative.items, inner)
+    const here: Occurrence = { alternative, parent, key, surroundings: undefined, target: undefined }
+    if (alternative.type === 'reference') found.push(here as Occurrence<ValueReference>)
+    else if (alternative.type === 'text') visitAll(alternative.pieces, here)
+    else if (alternative.type === 'serialized') visitAll(alternative.of.alternatives, here)
+    else if (alternative.type === 'map') visitMap(alternative.table, here)
+    else if (alternative.type === 'list') visitList(alternative.items, here)
   }
   spend(analysis.steps, alternatives.length)
-  for (const alternative of alternatives) visit(alternative, NO_SURROUNDINGS)
+  for (const alternative of alternatives) visit(alternative)
   return found
+}
+
+/** The reference once the function `name` has turned it into a part of a text. */
+export function convertedReferenceAt(occurrence: Occurrence<ValueReference>, name: string): Alternative {
+  const { type, path, site, isValuesRoot } = occurrence.alternative
+  const { when, functions: earlier } = surroundingsOf(occurrence)
+  const functions = joinFunctions(earlier, [name])
+  return { type, path, site, isConverted: true, isValuesRoot, when, target: targetOf(occurrence), functions }
 }
 
 export const SERIALIZER = /^(to|mustTo)(Yaml|YamlPretty|Json|PrettyJson|RawJson|Toml)$/
@@ -236,13 +290,18 @@ const usageOf = ({ functions }: ValueReference): ValueUsage =>
 
 /** Records that the alternatives are written to a manifest. */
 export function recordOutput(analysis: Analysis, alternatives: readonly Alternative[]): void {
-  for (const reference of valueReferencesIn(analysis, alternatives)) recordUse(analysis, reference, usageOf(reference))
+  for (const occurrence of occurrencesIn(analysis, alternatives)) {
+    const reference = referenceAt(occurrence, targetOf(occurrence))
+    recordUse(analysis, reference, usageOf(reference))
+  }
 }
 
 /** Records that the alternatives decide something that the analysis does not follow. */
 export function recordIndirectUse(analysis: Analysis, alternatives: readonly Alternative[]): SymbolicValue {
-  for (const reference of valueReferencesIn(analysis, alternatives))
-    recordUse(analysis, { ...reference, target: undefined }, usageOf(reference))
+  for (const occurrence of occurrencesIn(analysis, alternatives)) {
+    const reference = referenceAt(occurrence)
+    recordUse(analysis, reference, usageOf(reference))
+  }
   return UNKNOWN_VALUE
 }
 
@@ -262,8 +321,8 @@ export function recordEscape(
       table.computedEntries = [...table.computedEntries, UNKNOWN_VALUE]
     return true
   }
-  for (const reference of valueReferencesIn(analysis, alternatives, shouldEnter))
-    recordUse(analysis, { ...reference, target: undefined }, { type: 'whole' })
+  for (const occurrence of occurrencesIn(analysis, alternatives, shouldEnter))
+    recordUse(analysis, referenceAt(occurrence), { type: 'whole' })
   return UNKNOWN_VALUE
 }
 
@@ -316,7 +375,7 @@ function truthinessOfAlternative(analysis: Analysis, alternative: Alternative, d
   if (depth >= MAX_TRUTH_DEPTH) return UNKNOWN_CONDITION
   const inner = (piece: Alternative): ConditionOrConstant =>
     and([...(piece.when ?? []), truthinessOfAlternative(analysis, piece, depth + 1)])
-  if (alternative.type === 'text') return unknownIfConstant(or(alternative.pieces.map(inner)))
+  if (alternative.type === 'text') return approximateOr(alternative.pieces, inner)
   if (alternative.type !== 'map' || alternative.table.fields.size + alternative.table.computedEntries.length > 0)
     return UNKNOWN_CONDITION
   return unknownIfConstant(or(alternative.table.mergedMaps.flatMap(({ alternatives }) => alternatives.map(inner))))

@@ -29,7 +29,7 @@ function selectInMap(analysis: Analysis, table: SymbolicMap, key: string, seen: 
   const inherited = table.mergedMaps.map((merged) =>
     withDepthLimit(analysis, () => select(analysis, merged, key, seen)),
   )
-  const found = [direct, table.computedEntries, inherited].flat()
+  const found = ([] as SymbolicValue[]).concat(direct, table.computedEntries, inherited)
   return found.length === 0 ? NIL : union(key === ANY_KEY ? [...found, NIL] : found)
 }
 

@@ -176,14 +176,12 @@ const MAX_DISTINCT_ALTERNATIVES = 12
 /** A symbolic value that may be any of these. Without any alternative, it is unknown. */
 export function union(symbolicValues: readonly SymbolicValue[]): SymbolicValue {
   if (symbolicValues.length === 1 && symbolicValues[0]!.alternatives.length > 0) return symbolicValues[0]!
-  const alternatives = symbolicValues.flatMap((symbolic) => symbolic.alternatives)
+  const alternatives: Alternative[] = []
+  // `flatMap` takes several times as long.
+  for (const symbolic of symbolicValues) for (const alternative of symbolic.alternatives) alternatives.push(alternative)
   if (alternatives.length === 0) return UNKNOWN_VALUE
   if (alternatives.length <= MAX_DISTINCT_ALTERNATIVES) return { alternatives }
-  return {
-    alternatives: [
-      ...new Map(
-        alternatives.toReversed().map((alternative) => [alternativeIdentity(alternative), alternative]),
-      ).values(),
-    ],
-  }
+  const distinct = new Map<unknown, Alternative>()
+  for (const alternative of alternatives.reverse()) distinct.set(alternativeIdentity(alternative), alternative)
+  return { alternatives: [...distinct.values()] }
 }
