@@ -4,6 +4,7 @@ import { dirname } from 'node:path'
 import {
   type ChartFiles,
   EDITED_MAPS_CHART,
+  LARGE_LIBRARY_CHART,
   LASTING_OVERLOAD_CHECK,
   PIPED_TEXT_CHART,
   UNUSED_FILES_CHART,
@@ -17,12 +18,18 @@ function chartFolder(name: string, files: ChartFiles): string {
   return dirname(paths.find((path) => path.endsWith('Chart.yaml'))!)
 }
 
-function chartGoal(name: string, files: ChartFiles, command: 'render' | 'check', must: number): Goal {
+function chartGoal(
+  name: string,
+  files: ChartFiles,
+  command: 'render' | 'check',
+  must: number,
+  setting = 'option1.enabled=true',
+): Goal {
   const title = `${command} of a chart with ${name.replace('-', ' ')} against --before`
   const flags = command === 'check' ? ['--no-cache'] : []
   return goalAgainstBefore(
     { name: `cliff-${name}-${command}`, title, better: 'lower', must, stretch: must / 2 },
-    () => [command, chartFolder(name, files), '--set=option1.enabled=true', ...flags],
+    () => [command, chartFolder(name, files), `--set=${setting}`, ...flags],
     { mustPass: true },
   )
 }
@@ -52,6 +59,9 @@ export const CLIFF_GOALS: readonly Goal[] = [
   chartGoal('piped-text', PIPED_TEXT_CHART, 'render', 0.45),
   chartGoal('piped-text', PIPED_TEXT_CHART, 'check', 0.7),
   chartGoal('unused-files', UNUSED_FILES_CHART, 'render', 0.7),
+  // The value is as long as a secret, but too common to be masked, so `render` need not follow it through the templates.
+  chartGoal('commonplace-values', PIPED_TEXT_CHART, 'render', 0.45, 'option1.size=ClusterIP'),
+  chartGoal('many-templates', LARGE_LIBRARY_CHART, 'render', 0.9),
   goalAgainstBefore(
     {
       name: 'cliff-overload',
