@@ -85,6 +85,8 @@ test.each([
   ['targetPort: 8080', 'targetPort: 8081', 1],
   ['{port: 8080}', '{port: 8081}', 1],
   ['fast', 'slow', 1],
+  ['  containers:', '  nodeSelector: {kubernetes.io/os: Linux}\n  containers:', 1],
+  ['  containers:', '  nodeSelector: {kubernetes.io/arch: s390x}\n  containers:', 0],
   ['port: 80,', 'port: 80, protocol: UDP,', 1],
   ['{port: 80,', '{name: quic, port: 80, protocol: UDP, targetPort: 8080}, {name: http, port: 80,', 0],
 ])('after init, a change from %j to %j exits with %i', async (old, changed, exit) => {
@@ -106,9 +108,14 @@ kind: ServiceAccount
 metadata: {name: reader}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: reader}
+rules: [{apiGroups: [''], resources: [nodes], verbs: [list]}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata: {name: reader}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: reader}
 subjects: [{kind: ServiceAccount, name: reader, namespace: default}]`,
 }
 
@@ -116,6 +123,7 @@ test.each([
   ['shop/parts/shop.yaml', 'http, port: 8080', 'http, port: 8081', 'closed-target-port'],
   ['shop/parts/shop.yaml', '{port: 8080}', '{port: 8081}', 'not-ready'],
   ['shop/parts/rbac.yaml', 'default', 'kube-system', 'missing-subject'],
+  ['shop/parts/rbac.yaml', 'nodes', 'node', 'unknown-resource'],
   ['shop/kustomization.yaml', ', parts/rbac.yaml', '', 'unlisted-file'],
 ] as const)(
   'after init on several applications, a change of %s from %j to %j fails with %s',

@@ -13,7 +13,7 @@ import type { Application } from './model/application.ts'
 import type { FileTree } from './model/file-tree.ts'
 import { type Finding, findingText } from './model/finding.ts'
 import { impactOf } from './model/grade.ts'
-import { namespaceInTitle, titleOf } from './model/identity.ts'
+import { kindOf, namespaceInTitle, titleOf } from './model/identity.ts'
 import { indexManifests, type ManifestIndex } from './model/inventory.ts'
 import { parentOf, relative } from './model/paths.ts'
 import type { ApplicationResult, Report } from './model/report.ts'
@@ -44,7 +44,22 @@ interface FirstDraft {
 type ChartSource = NonNullable<ConfigDraft['source']>
 
 /** Even for self-contained files, these rules only warn about a target that a working application may do without. */
-const RULES_OF_MISSING_TARGETS = ['missing-object', 'unknown-service-address', 'closed-target-port', 'missing-subject']
+const RULES_OF_MISSING_TARGETS = ['missing-object', 'no-endpoints', 'unknown-service-address', 'closed-target-port']
+
+/** More such rules, which the Config names only if the files have an object of the kind, so that it stays short. */
+const RULES_BY_KIND: readonly (readonly [kind: RegExp, rule: string])[] = [
+  [/^(?:Cluster)?RoleBinding$/, 'missing-subject'],
+  [/^(?:Cluster)?Role$/, 'unknown-resource'],
+]
+
+function strictRulesFor(applications: readonly Application[]): readonly string[] {
+  const kinds = unique(applications.flatMap(({ manifests }) => manifests.map(kindOf)))
+  return [
+    ...RULES_OF_MISSING_TARGETS,
+    ...RULES_BY_KIND.flatMap(([pattern, rule]) => (kinds.some((kind) => pattern.test(kind)) ? rule : [])),
+    ...(applications.some(({ type }) => type === 'kustomize') ? ['unlisted-file'] : []),
+  ]
+}
 
 /** An index reads manifests as typed objects, so it gets only those that passed validation. */
 function validManifests({ manifests }: Application, { objects }: ApplicationResult): ManifestIndex {
@@ -66,10 +81,7 @@ function firstDraft(files: FileTree, options: RunOptions): FirstDraft {
   const draft = {
     expected: expectedObjectsIn(assuming, resultsIf(true)),
     portRules: portRulesOf(indexes),
-    strictRules: [
-      ...RULES_OF_MISSING_TARGETS,
-      ...(applications.some(({ type }) => type === 'kustomize') ? ['unlisted-file'] : []),
-    ],
+    strictRules: strictRulesFor(applications),
   }
   return { draft, applications, indexes }
 }

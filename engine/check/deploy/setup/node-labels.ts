@@ -25,8 +25,12 @@ function satisfyingValues({ operator, values = [] }: NodeSelectorRequirement): r
   return operator === 'In' ? values : []
 }
 
+/** The kubelet writes the operating system and the architecture in lower case, so no node has `Linux`. */
+const isMiscapitalised = (key: string, value: string): boolean =>
+  LABELS_OF_EVERY_NODE.get(key)?.some((known) => known !== value && known === value.toLowerCase()) === true
+
 function choicesFor(key: string, requirements: readonly NodeSelectorRequirement[]): readonly (string | undefined)[] {
-  const named = requirements.flatMap(satisfyingValues)
+  const named = requirements.flatMap(satisfyingValues).filter((value) => !isMiscapitalised(key, value))
   const candidates = [...(LABELS_OF_EVERY_NODE.get(key) ?? [undefined]), ...(named.length > 0 ? named : [ANY_VALUE])]
   return [...new Set(candidates)].filter((value) => requirements.every((one) => matchesRequirement(value, one)))
 }
