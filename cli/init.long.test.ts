@@ -85,6 +85,7 @@ test.each([
   ['targetPort: 8080', 'targetPort: 8081', 1],
   ['{port: 8080}', '{port: 8081}', 1],
   ['fast', 'slow', 1],
+  ['{name: web}', '{name: web, namespace: kube-system}', 1],
   ['  containers:', '  nodeSelector: {kubernetes.io/os: Linux}\n  containers:', 1],
   ['  containers:', '  nodeSelector: {kubernetes.io/arch: s390x}\n  containers:', 0],
   ['port: 80,', 'port: 80, protocol: UDP,', 1],
@@ -96,6 +97,20 @@ test.each([
   const report = JSON.parse(await outputOf(check, folder, '--json'))
   expect(report.exit).toBe(exit)
   expect(JSON.stringify(report.assumptions)).toContain('runs as a stand-in')
+})
+
+test.each([
+  ['8080', '9000', 0],
+  ['containerPort: 8080', 'containerPort: 9000', 0],
+  ["'8080'", "'9000'", 1],
+  ['targetPort: 8080', 'targetPort: 9000', 1],
+  ['{port: 8080}', '{port: 9000}', 1],
+])('if a variable sets the port, a change from %j to %j after init exits with %i', async (old, changed, exit) => {
+  const shop = SHOP.replace('env: [', "env: [{name: PORT, value: '8080'}, ")
+  const folder = repository({ 'shop.yaml': shop })
+  await outputOf(init, folder)
+  writeFileSync(join(folder, 'shop.yaml'), shop.replaceAll(old, changed))
+  expect(JSON.parse(await outputOf(check, folder, '--json')).exit).toBe(exit)
 })
 
 const OVERLAYS = {

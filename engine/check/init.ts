@@ -4,7 +4,7 @@ import { dnsLabel } from '../api/validate/formats.ts'
 import { unique } from '../std/lists.ts'
 import { expectedObjectsIn } from './config/expected-objects.ts'
 import { largerNodesFor } from './config/larger-nodes.ts'
-import { portRulesOf } from './config/port-rules.ts'
+import { hasConfiguredPorts, portRulesOf } from './config/port-rules.ts'
 import { readConfig } from './config/read.ts'
 import { type ConfigDraft, configTemplate } from './config/template.ts'
 import { loadRevision } from './load/revision.ts'
@@ -52,6 +52,9 @@ const RULES_BY_KIND: readonly (readonly [kind: RegExp, rule: string])[] = [
   [/^(?:Cluster)?Role$/, 'unknown-resource'],
 ]
 
+/** These compare the ports within the manifests, for containers that have no image rule. */
+const RULES_OF_UNSTATED_PORTS = ['configured-port-mismatch', 'undeclared-target-port', 'unserved-probe-port']
+
 function strictRulesFor(applications: readonly Application[]): readonly string[] {
   const kinds = unique(applications.flatMap(({ manifests }) => manifests.map(kindOf)))
   return [
@@ -81,7 +84,7 @@ function firstDraft(files: FileTree, options: RunOptions): FirstDraft {
   const draft = {
     expected: expectedObjectsIn(assuming, resultsIf(true)),
     portRules: portRulesOf(indexes),
-    strictRules: strictRulesFor(applications),
+    strictRules: [...strictRulesFor(applications), ...(hasConfiguredPorts(indexes) ? RULES_OF_UNSTATED_PORTS : [])],
   }
   return { draft, applications, indexes }
 }

@@ -6,6 +6,7 @@ import { withoutTagAndDigest } from '../../images/registry/image-reference.ts'
 import { portsNamedBy } from '../../node/programs/stand-in/ports.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { isSameList, unique } from '../../std/lists.ts'
+import { containerConfigOf } from '../deploy/calls/container-config.ts'
 import { serviceBackends } from '../deploy/calls/resolve.ts'
 import { classifyImage } from '../load/prepare/image-class.ts'
 import type { ManifestIndex } from '../model/inventory.ts'
@@ -18,7 +19,7 @@ export interface PortRule {
 }
 
 /** One container. `listens` is empty if its ports are not known. */
-type ImageUse = Required<PortRule>
+type ImageUse = Required<PortRule> & { readonly isConfigured: boolean }
 
 const ascending = (ports: readonly number[]): readonly number[] => unique(ports).toSorted((a, b) => a - b)
 
@@ -28,6 +29,9 @@ const targetPortsOf = (workload: Workload, index: ManifestIndex): readonly numbe
     .filter((service) => serviceBackends(service, [index]).includes(workload))
     .flatMap(({ object }) => object.spec?.ports ?? [])
     .flatMap(({ port, targetPort }) => (typeof targetPort === 'string' ? [] : targetPort || port))
+
+/** `8080`, `--port=8080`, `:8080`, `0.0.0.0:8080` or `http://+:8080`. */
+const OWN_PORT = /^(?:--?[\w.-]+=)?(?:(?:https?:\/\/)?(?:0\.0\.0\.0|\[::]|[+*])?:)?(\d+)$/
 
 function imageUsesIn(workload: Workload, index: ManifestIndex): readonly ImageUse[] {
   const containers = containersOf(workload).map(({ container }) => container)
@@ -40,15 +44,20 @@ function imageUsesIn(workload: Workload, index: ManifestIndex): readonly ImageUs
     ...targets,
     ...containers.flatMap(({ ports }) => ports ?? []).map(({ containerPort }) => containerPort),
   ]
-  return containers.map((container) => {
+  return containersOf(workload).map((placed) => {
+    const { container } = placed
     const { image = '', name } = container
     // A rule would replace the model of an image, or hide that the image cannot be pulled.
     const isStandIn = classifyImage(image, { unknownImages: 'stand-in', rules: [] }, container).type === 'stand-in'
     const ports = [...portsNamedBy(container), ...(container === workload.spec.containers[0] ? unnamed : [])]
     // A rule with such a port would silence `unserved-probe-port`.
     const hasStrayProbe = served.length > 0 && ports.some((port) => !served.includes(port))
-    const listens = isStandIn && !isAmbiguous && !hasStrayProbe ? ascending(ports) : []
-    return { match: withoutTagAndDigest(image), container: name, listens }
+    const { variables, commandLine } = containerConfigOf(workload, placed, [index])
+    // A port that a setting chooses is no fact about the image.
+    const isConfigured =
+      isStandIn && [...variables, ...commandLine].some(({ text }) => ports.includes(Number(OWN_PORT.exec(text)?.[1])))
+    const listens = isStandIn && !isConfigured && !isAmbiguous && !hasStrayProbe ? ascending(ports) : []
+    return { match: withoutTagAndDigest(image), container: name, listens, isConfigured }
   })
 }
 
@@ -61,8 +70,14 @@ function rulesOfImage(uses: readonly ImageUse[]): readonly PortRule[] {
     .map(([container, alike]) => ({ match, container, listens: ascending(alike.flatMap((use) => use.listens)) }))
 }
 
+const imageUsesOf = (applications: readonly ManifestIndex[]): readonly ImageUse[] =>
+  applications.flatMap((index) => index.workloads.flatMap((workload) => imageUsesIn(workload, index)))
+
+/** Whether a container gets no rule because a variable or a flag chooses its port. */
+export const hasConfiguredPorts = (applications: readonly ManifestIndex[]): boolean =>
+  imageUsesOf(applications).some(({ isConfigured }) => isConfigured)
+
 /** @param applications The valid manifests of each application. */
 export function portRulesOf(applications: readonly ManifestIndex[]): readonly PortRule[] {
-  const uses = applications.flatMap((index) => index.workloads.flatMap((workload) => imageUsesIn(workload, index)))
-  return [...groupBy(uses, ({ match }) => match).values()].flatMap(rulesOfImage)
+  return [...groupBy(imageUsesOf(applications), ({ match }) => match).values()].flatMap(rulesOfImage)
 }
