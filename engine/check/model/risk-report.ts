@@ -199,7 +199,7 @@ export interface RiskReport {
   readonly untriedExperiments: number
   /** One row for each workload of the model. */
   readonly table: readonly TableRow[]
-  /** The categories of the experiments whose targets all have `survived` in the table. */
+  /** The categories of the experiments whose targets all have `survived` in the table, and in which nothing was down. */
   readonly survives: readonly string[]
   readonly runs: number
   /** What keeps the manifests from loading, or from becoming ready. */

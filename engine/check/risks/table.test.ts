@@ -10,11 +10,17 @@ const result = (verdict: WorkloadResult['verdict'], duration?: number): Workload
 })
 
 /** One drain for each result. Undefined stands for a drain that was not performed. */
-function afterDrains(results: readonly (WorkloadResult | undefined)[], more: object = {}) {
+function afterDrains(
+  results: readonly (WorkloadResult | undefined)[],
+  more: object = {},
+  { tracks = [], findings = [] } = {},
+) {
   const experiment = { operation: 'drain', category: 'a drain', targets: ['web'], ...more } as const
   const notApplicable = [{ workload: 'web', operation: 'zone-loss', reason: 'there are no zones' }] as const
-  const outcomes = new Map(results.flatMap((one, index) => (one ? [[index, { workloads: [one] }] as const] : [])))
-  const plan = { experiments: results.map(() => ({ experiment })), notApplicable }
+  const outcomes = new Map(
+    results.flatMap((one, index) => (one ? [[index, { workloads: [one], result: { tracks } }] as const] : [])),
+  )
+  const plan = { experiments: results.map(() => ({ experiment })), notApplicable, findings }
   const { table, survives } = tabulate({ workloads: [{ workload: 'web', name: 'web' }] }, plan, outcomes)
   return { cells: table[0]!.cells, survives }
 }
@@ -46,4 +52,21 @@ test('an untried part of an operation keeps it from being survived, and hides no
   const cellAfter = (one: WorkloadResult) => afterDrains([one], { operation: 'zone-loss' }).cells['zone-loss']
   expect(cellAfter(result('survived'))).toEqual({ verdict: 'not-tested', reason: 'there are no zones', experiment: 0 })
   expect(cellAfter(result('harmed', 1)).verdict).toBe('harmed')
+})
+
+test.each([
+  ['web', 'not-tested', []],
+  ['db', 'survived', ['a drain']],
+])('if %s cannot start, web is %s', (object, verdict, listed) => {
+  const { cells, survives } = afterDrains([result('survived')], {}, { findings: [{ severity: 'error', object }] })
+  expect([cells.drain.verdict, survives]).toEqual([verdict, listed])
+})
+
+test.each([
+  ['source', 'down', []],
+  ['workload', 'down', []],
+  ['workload', 'degraded', ['a drain']],
+])('if a %s was %s, the application survives %j', (type, health, listed) => {
+  const tracks = [{ type, changes: [{ health }, { health: 'up' }] }]
+  expect(afterDrains([result('survived')], {}, { tracks }).survives).toEqual(listed)
 })

@@ -1,14 +1,20 @@
 /** Sums up the experiments in a table of workloads by operations. */
 import { groupBy } from '../../std/group-by.ts'
 import type { ModelWorkload } from '../model/application-model.ts'
+import type { Finding } from '../model/finding.ts'
 import { type NotApplicable, OPERATION_NAMES, type OperationName } from '../model/risk-operations.ts'
 import type { ExperimentResult, RiskReport, TableCell, TableRow } from '../model/risk-report.ts'
 import { byHarm } from './run/harm.ts'
 import type { WorkloadResult } from './run/workload-result.ts'
 
+interface TableOutcome {
+  readonly workloads: readonly WorkloadResult[]
+  readonly result: Pick<ExperimentResult, 'tracks'>
+}
+
 interface TableEntry extends Pick<ExperimentResult, 'operation' | 'category' | 'targets' | 'condition'> {
   /** Absent if the time was too short for the experiment. `index` is its position in the report. */
-  readonly performed?: { readonly index: number; readonly workloads: readonly WorkloadResult[] } | undefined
+  readonly performed?: (TableOutcome & { readonly index: number }) | undefined
 }
 
 type Candidate = WorkloadResult & Pick<TableCell, 'experiment'>
@@ -30,6 +36,7 @@ function tableOf(
   workloads: readonly Pick<ModelWorkload, 'workload' | 'name'>[],
   entries: readonly TableEntry[],
   notApplicable: readonly NotApplicable[],
+  findings: readonly Finding[],
 ): readonly TableRow[] {
   const keyOfCell = ({ workload, operation }: Omit<NotApplicable, 'reason'>): string => `${operation} ${workload}`
   const certainFirst = entries.toSorted((one, other) => Number(!!one.condition) - Number(!!other.condition))
@@ -38,6 +45,8 @@ function tableOf(
     keyOfCell,
   )
   const reasons = new Map(notApplicable.map((one) => [keyOfCell(one), one.reason]))
+  // Such a workload may still run in the simulation, with a stand-in for the object that it lacks.
+  const broken = new Set(findings.filter(({ severity }) => severity === 'error').map(({ object }) => object))
   const cellOf = (workload: string, operation: OperationName): TableCell => {
     const key = keyOfCell({ workload, operation })
     const first = candidates.get(key)?.toSorted(byPrecedence)[0]
@@ -47,6 +56,8 @@ function tableOf(
     const { assumption: _assumption, ...measured } = details
     if ((verdict === 'survived' || verdict === 'unharmed') && untried)
       return { verdict: 'not-tested', ...measured, reason: untried }
+    if (verdict === 'survived' && broken.has(workload))
+      return { verdict: 'not-tested', ...measured, reason: 'it cannot start as it is written', wasUnharmed: true }
     if (verdict === 'unharmed') return { verdict: 'not-tested', ...measured, wasUnharmed: true }
     return { verdict: verdict === 'missed' ? 'not-tested' : verdict, ...details }
   }
@@ -56,10 +67,15 @@ function tableOf(
   })
 }
 
+/** A cell gives the reason for an outage that belongs to the fault, but a bare list of categories cannot. */
+const hadOutage = ({ result }: TableOutcome): boolean =>
+  result.tracks.some(({ changes }) => changes.some(({ health }) => health === 'down'))
+
 /** The categories of the experiments without a condition, if each workload that they concern has survived their operation. */
 function survivedCategories(table: readonly TableRow[], entries: readonly TableEntry[]): readonly string[] {
   const rows = new Map(table.map(({ workload, cells }) => [workload, cells]))
   const isSurvived = (entry: TableEntry): boolean => {
+    if (entry.performed && hadOutage(entry.performed)) return false
     const verdicts = candidatesOf(entry).map(({ workload }) => rows.get(workload)?.[entry.operation].verdict)
     return verdicts.length > 0 && verdicts.every((verdict) => verdict === 'survived')
   }
@@ -75,14 +91,15 @@ export function tabulate(
   plan: {
     readonly experiments: readonly { readonly experiment: TableEntry }[]
     readonly notApplicable: readonly NotApplicable[]
+    readonly findings: readonly Finding[]
   },
-  outcomes: ReadonlyMap<number, { readonly workloads: readonly WorkloadResult[] }>,
+  outcomes: ReadonlyMap<number, TableOutcome>,
 ): Pick<RiskReport, 'table' | 'survives'> {
   const performed = new Map([...outcomes].map(([planned, outcome], index) => [planned, { ...outcome, index }]))
   const entries = plan.experiments.map(({ experiment }, planned) => ({
     ...experiment,
     performed: performed.get(planned),
   }))
-  const table = tableOf(workloads, entries, plan.notApplicable)
+  const table = tableOf(workloads, entries, plan.notApplicable, plan.findings)
   return { table, survives: survivedCategories(table, entries) }
 }
