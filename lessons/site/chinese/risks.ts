@@ -18,6 +18,8 @@ const SENTENCES: Patterns = {
   'Patch for {} (tried as a whole):': '{}的补丁（已整体试验）：',
   '# A new object': '# 新的对象',
   'Tried {n} operations and faults on {n} workload(s). Found {*}.': '对{2}个工作负载尝试了{1}种操作和故障，发现{3}。',
+  'Not shown: {n} main risk(s) with a condition that only you can confirm.':
+    '另有{}项主要风险未显示，它们的条件只有你能确认。',
   'There is no verdict on {,} or {*}.': '以下情况没有结论：{}、{}。',
   'There is no verdict on {*}.': '以下情况没有结论：{}。',
   'Add --all for every risk, or --verbose for the details and for what was tested.':

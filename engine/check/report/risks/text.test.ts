@@ -20,9 +20,26 @@ test('a run fits a screen, and a condition gives way to measured harm', async ()
     expect(runText(riskRunOf(MEASURED_FIRST), [], { ...options, [flag]: true })).toContain('3. If /healthz')
 })
 
-test('without room, each entry of measured harm keeps its sentence and its line', () => {
+test('without room, each entry of measured harm keeps its sentence, its line and its fix', () => {
   const text = risksText({ ...MEASURED_FIRST, shownRisks: 2 }, { rows: 1 })
-  expect(text).toMatch(/^2\. All requests .*\n {3}deploy\/cart\.yaml:7 .*\n\n/m)
+  expect(text).toMatch(/^2\. All requests .*\n {3}deploy\/cart\.yaml:7 .*\n {3}Fix .*\n\n/m)
+  expect(risksText(MEASURED_FIRST, { rows: 1 })).toMatch(/^2\. Common .*\n.*\n +deploy\/cart\.yaml:7 .*\n +Fix .*\n\n/m)
+})
+
+test('the room does not change the number of main risks', () => {
+  const text = risksText(MEASURED_FIRST, { rows: 1 })
+  expect(text).toContain(headlineOf(MEASURED_FIRST))
+  expect(text).toContain('Not shown: 1 main risk with a condition')
+})
+
+test('a possible loss of data gets room before a momentary outage', () => {
+  const [loss, { condition }, ...safeguards] = SHOP.risks
+  const text = risksText(
+    { ...MEASURED_FIRST, risks: [...safeguards, { ...loss, condition }], shownRisks: 3 },
+    { rows: 20 },
+  )
+  expect(text).toMatch(/^2\. If .* the data of db is lost/m)
+  expect(text).not.toContain('for a moment')
 })
 
 test('without a result, the text does not say that there is no risk', () => {

@@ -1,6 +1,7 @@
 /** The report of risks for a terminal: that of the command, and that of the course. */
 
 import { unique } from '../../../std/lists.ts'
+import { counted } from '../../../std/plural.ts'
 import { printable, printableLines, withoutWorkflowCommand } from '../../../std/printable.ts'
 import { wrapText } from '../../../std/wrap-text.ts'
 import { MAX_QUESTIONS, type Risk, type RiskCondition, type RiskReport } from '../../model/risk-report.ts'
@@ -31,7 +32,7 @@ type Style = 'bold' | 'dim' | 'warning'
 export interface RiskTextOptions {
   /** Describes each risk that is shown in full, and adds the patches and the table. */
   readonly verbose?: boolean | undefined
-  /** The rows of `SCREEN_COLUMNS` that it should fit. Each entry of measured harm appears even if it does not. */
+  /** The rows of `SCREEN_COLUMNS` that it should fit. Each entry of measured harm or lost data appears even if it does not. */
   readonly rows?: number | undefined
   /** The number of columns at which sentences wrap. By default, they do not. */
   readonly width?: number | undefined
@@ -69,7 +70,7 @@ function placeLine(risk: Risk, label: string, namesOthers: boolean): Line {
   return { label, text, style: 'dim' }
 }
 
-/** @param detailed The risks for which there is room. Another has only its sentence and its place, or is named by its shared entry. */
+/** @param detailed The risks for which there is room. Without it, the first of an entry keeps its sentence, place and fix, and the others are only named. */
 function entryLines(
   entry: readonly Risk[],
   index: number,
@@ -83,13 +84,14 @@ function entryLines(
   const riskLines = (risk: Risk): readonly Line[] => {
     const sentence: Line = { label: marker, text: riskSentence(risk), ...(!isShared && { style: 'bold' }) }
     const place = placeLine(risk, label, verbose || !isShared)
-    if (!detailed.includes(risk)) return isShared ? [] : [sentence, place]
     const advice = verbose ? adviceOf(risk) : briefAdviceOf(risk)
+    const fix: Line = { label, text: advice ? `${advice.label} ${advice.text}` : '' }
+    if (!detailed.includes(risk)) return risk === entry[0] ? [sentence, place, fix] : []
     return [
       sentence,
       { label, text: worstText(risk.instances[0]!) },
       place,
-      { label, text: advice ? `${advice.label} ${advice.text}` : '' },
+      fix,
       ...(risk.condition ? conditionLines(risk.condition, label) : []),
     ]
   }
@@ -134,21 +136,33 @@ function printed({ text, label = '', style, isCode }: Line, { width, paint }: Ri
     .join('')
 }
 
+/** Lost data cannot be brought back, so even its possibility appears on a full screen. */
+const isEssential = ({ condition, instances }: Risk): boolean => !condition || instances[0]!.harm.type === 'data-loss'
+
+function omittedText(whole: RiskReport, listed: RiskReport): string {
+  const omitted = shownEntriesOf(whole).length - shownEntriesOf(listed).length
+  return omitted > 0 ? `Not shown: ${counted(omitted, 'main risk')} with a condition that only you can confirm.` : ''
+}
+
 function textWith(whole: RiskReport, detailed: readonly Risk[], options: RiskTextOptions): string {
   const { verbose = false } = options
   const maxNotes = verbose ? Infinity : MAX_NOTES
-  const shownRisks = shownRisksOf(whole).findLastIndex((risk) => !risk.condition || detailed.includes(risk)) + 1
+  const shownRisks = shownRisksOf(whole).findLastIndex((risk) => isEssential(risk) || detailed.includes(risk)) + 1
   const report = { ...whole, shownRisks }
   const styled = (style: Style, texts: readonly string[]): readonly Line[] => texts.map((text) => ({ text, style }))
   const paragraphs: readonly (readonly Line[])[] = [
-    [applicationText(report), ...modelLines(report.model), `${effortText(report, verbose)} ${headlineOf(report)}`].map(
+    [applicationText(report), ...modelLines(report.model), `${effortText(report, verbose)} ${headlineOf(whole)}`].map(
       (text) => ({ text }),
     ),
     styled('warning', notReadyLines(report, maxNotes)),
     ...shownEntriesOf(report).map((entry, index) => entryLines(entry, index, detailed, verbose)),
     modelQuestionLines(report),
     ...(verbose ? [styled('dim', [otherRisksText(report)]), patchLines(report), tableLines(report)] : []),
-    styled('dim', [verbose ? '' : untestedText(report.table), ...caveatLines(report, maxNotes)]),
+    styled('dim', [
+      omittedText(whole, report),
+      verbose ? '' : untestedText(report.table),
+      ...caveatLines(report, maxNotes),
+    ]),
   ]
   return paragraphs
     .map((lines) => lines.flatMap((line) => (line.text ? printed(line, options) : [])).join(''))
@@ -156,10 +170,10 @@ function textWith(whole: RiskReport, detailed: readonly Risk[], options: RiskTex
     .join('\n')
 }
 
-/** The order in which risks get room: the first of each entry of measured harm, the others of those entries, and then what has a condition. */
+/** The order in which risks get room: the first of each essential entry, and then the others by rank. */
 function byClaimToRoom(report: RiskReport): readonly Risk[] {
   const leaders = shownEntriesOf(report).map(([first]) => first!)
-  return unique([...leaders.filter(({ condition }) => !condition), ...shownRisksOf(report)])
+  return unique([...leaders.filter(isEssential), ...shownRisksOf(report)])
 }
 
 export function risksText(report: RiskReport, options: RiskTextOptions = {}): string {
