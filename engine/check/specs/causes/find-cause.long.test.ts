@@ -417,3 +417,8 @@ test('a liveness probe gets no blame for restarting a container that hangs', () 
   }
   expect(causeOf(spec, web({ replicas: 2, container }))).toBe('no-spare-replica Deployment web spec.replicas')
 })
+
+test.each(['>= 2', '> 0', '== 2', '!= 0'])('a step that scales to 0 is the cause of breaking replicas %s', (bound) => {
+  const spec = always(`deployments.all(d, d.spec.replicas ${bound})`, { run: 'kubectl scale deploy/web --replicas=0' })
+  expect(recordingOf(spec, web({ replicas: 2 })).cause.sentence.en).toMatch(/command lowers .* from 2 to 0/)
+})

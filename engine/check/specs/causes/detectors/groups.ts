@@ -40,7 +40,7 @@ import {
 import { autoscalersOf, brokenAutoscalerCause, foreignEndpointCause, unreadyEndpointCause } from './safeguards.ts'
 import { surplusCause } from './surplus.ts'
 import { diagnosedTrafficCause, slowProbeCause, trafficCause } from './traffic.ts'
-import { autoscaledCause, overriddenAutoscalerCause, unrestCause } from './unrest.ts'
+import { autoscaledCause, loweredReplicasCause, unrestCause } from './unrest.ts'
 import { waitCause } from './waits.ts'
 
 export interface BrokenRun {
@@ -56,7 +56,10 @@ type Group = (run: BrokenRun) => RunCause | undefined
 
 const writtenCause = (past: Past, breach: Breach): RunCause | undefined =>
   breach.type === 'state'
-    ? (autoscaledCause(past, breach) ?? breach.cause ?? killedAtShutdownCause(past, breach))
+    ? (autoscaledCause(past, breach) ??
+      loweredReplicasCause(past, breach) ??
+      breach.cause ??
+      killedAtShutdownCause(past, breach))
     : undefined
 
 /** A field that is wrong from one instant to the next was written that way. One that stays wrong may be waiting for a rollout. */
@@ -109,7 +112,7 @@ const obstacles: Group = ({ past, breach, hasDeadline }) => {
   const stuck =
     blockedDrainCause(past) ??
     changedConfigCause(past) ??
-    overriddenAutoscalerCause(past, breach) ??
+    loweredReplicasCause(past, breach) ??
     (isInjected ? undefined : diagnosedCause(world, [...workloads, ...breach.objects]))
   if (stuck || !hasDeadline) return stuck
   const hadFault = actions.some(({ step }) => 'fault' in step)

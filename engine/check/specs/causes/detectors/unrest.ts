@@ -101,15 +101,18 @@ export function autoscaledCause(past: Past, { cause }: Breach): RunCause | undef
   )
 }
 
-/** The condition is about the replicas, which a command has lowered although an autoscaler manages them. */
-export function overriddenAutoscalerCause(past: Past, { cause }: Breach): RunCause | undefined {
+/** The condition is about the replicas, which a command has lowered from enough, or although an autoscaler manages them. */
+export function loweredReplicasCause(past: Past, { cause }: Breach): RunCause | undefined {
   const write = past.writes.findLast(scalesWorkload)
-  if (write?.detail.type !== 'scaled' || write.actor !== 'kubectl' || autoscalersOf(past).length === 0) return undefined
+  if (write?.detail.type !== 'scaled' || write.actor !== 'kubectl') return undefined
   const { from, to } = write.detail
   if (to > from || cause?.field?.at(-1) !== 'replicas') return undefined
+  const isAutoscaled = autoscalersOf(past).length > 0
+  const hadEnough = cause.object?.name === write.object.metadata.name && from >= (cause.enoughReplicas ?? Infinity)
+  if (!isAutoscaled && !hadEnough) return undefined
   return knownCause(
     past.world,
-    { type: 'scaled-down', from, to, isAutoscaled: true },
+    { type: 'scaled-down', from, to, isAutoscaled },
     fieldOf(write.object, 'spec', 'replicas'),
   )
 }
