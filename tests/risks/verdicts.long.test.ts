@@ -73,6 +73,30 @@ test('harm that nothing explains is a risk, and one replica does not explain a l
   expect(report.risks).toMatchObject([{ type: 'unknown-cause', instances: [{ name: 'web', harm: { type: 'stuck' } }] }])
 })
 
+test.each([
+  [undefined, ['no-readiness-probe']],
+  [{ tcpSocket: { port: 8080 } }, []],
+])('behind a headless Service, replacements with the probe %j have the risks %j', async (readinessProbe, types) => {
+  const container = { ports: [{ containerPort: 8080 }], readinessProbe }
+  const headless = service('web', { clusterIP: 'None', ports: [{ port: 8080 }] })
+  const { report } = await measure(filesOf(deployment('web', { container, replicas: 5 }), headless), nodeLosses)
+  expect(report.risks.map(({ type }) => type)).toEqual(types)
+})
+
+test('a workload whose ConfigMap is in another namespace survives nothing', async () => {
+  const settings = object('v1', 'ConfigMap', 'settings', {}, 'kube-public')
+  const found = await measure(
+    filesOf(...web({ envFrom: [{ configMapRef: { name: 'settings' } }] }), settings),
+    rollouts,
+  )
+  expect(cellOf(found, 'rollout')).toMatchObject({ verdict: 'not-tested', reason: 'it cannot start as it is written' })
+})
+
+test('the note on a source that overloads its server says so', async () => {
+  const { report } = await measure(filesOf(...web({ resources: { limits: { cpu: '2m' } } }, { replicas: 1 })))
+  expect(report.model.notes).toEqual([expect.stringMatching(/even without a fault\. .*CPU.*kubefold\.yaml/)])
+})
+
 const claim = object('v1', 'PersistentVolumeClaim', 'data', {
   spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
 })

@@ -26,7 +26,7 @@ import { statedRequestPaths } from './request-paths.ts'
 import { type ModelRules, rulesOf } from './rules.ts'
 import { quorumOf, storeOf } from './state.ts'
 import { withTraces } from './traces/with-traces.ts'
-import { unservedNote } from './unserved.ts'
+import { overloadNote } from './unserved.ts'
 import { type WorkingCall, workingCallsOf } from './working-calls.ts'
 import { writtenSource } from './written-settings.ts'
 
@@ -127,7 +127,9 @@ function withoutFailingSources(prepare: PrepareCheck, images: readonly JsonObjec
     sources: all.sources.filter(({ name }) => !failing.has(name)),
     notes: [
       ...all.notes,
-      ...all.sources.filter(({ name }) => failing.has(name)).map((one) => unservedNote(run.world, one)),
+      ...all.sources
+        .filter(({ name }) => failing.has(name))
+        .map((one) => overloadNote(run.world, one, run.initial.world.now)),
     ],
   }
 }

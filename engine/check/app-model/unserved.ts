@@ -8,7 +8,9 @@ import { isFault } from '../../diagnosis/model/chain.ts'
 import { referenceTo } from '../../diagnosis/model/subject.ts'
 import { diagnosisPart } from '../../diagnosis/part.ts'
 import { capitalize } from '../../std/sentences.ts'
+import type { Millis } from '../../std/time.ts'
 import type { TrafficSource } from '../../traffic/settings.ts'
+import { summarize } from '../../traffic/statistics.ts'
 import { causeClause } from '../findings/checks/failure-spread.ts'
 import { failureOf } from './route-tests.ts'
 
@@ -26,8 +28,19 @@ function diagnosedCause(world: World, { url, from }: TrafficSource): string | un
   return undefined
 }
 
-export function unservedNote(world: World, source: TrafficSource, name = source.url): string {
-  const cause = failureOf(world, source)
+/** Why a source has failed since `start`, although a single request is served. The server may have recovered by now. */
+export function overloadNote(world: World, source: TrafficSource, start: Millis): string {
+  const [commonest] = summarize(world.traffic!, source.name, start, world.now).causes
+  const note = unservedNote(world, source, source.url, commonest?.cause)
+  return `${note} Check its resources, or correct traffic and request.cpu in kubefold.yaml.`
+}
+
+export function unservedNote(
+  world: World,
+  source: TrafficSource,
+  name = source.url,
+  cause = failureOf(world, source),
+): string {
   const reason =
     cause?.reason === 'denied' ? 'no simulated client may reach it' : 'its requests fail even without a fault'
   const explanation = cause && (diagnosedCause(world, source) ?? `${capitalize(causeClause(cause))}.`)

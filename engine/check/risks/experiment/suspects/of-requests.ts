@@ -1,8 +1,10 @@
 /** The general suspects for failed requests, from the way in which the failure spread. */
 
+import { earlyReadinessCause } from '../../../../diagnosis/outages/containers.ts'
 import { staleAddressesIn } from '../../../../diagnosis/outages/stale-addresses.ts'
 import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
 import { distinctBy } from '../../../../std/lists.ts'
+import { type Millis, seconds } from '../../../../std/time.ts'
 import type { Spread } from '../../../findings/checks/failure-spread.ts'
 import { demandOf } from '../../../fixes/remedies/demand.ts'
 import { titleOf } from '../../../model/identity.ts'
@@ -14,6 +16,9 @@ import { blameOf, suspectsOfCause } from './of-cause.ts'
 import { lastingSuspects, outageOf } from './of-workloads.ts'
 import { staleAddressSuspects } from './routing.ts'
 import { sidecarSuspects } from './shutdown.ts'
+
+/** A container has run for up to this long when its Pod gets the first request. */
+const READY_DELAY: Millis = seconds(2)
 
 const CAUSES_AT_SERVICES = ['local-traffic-policy', 'optional-call-hangs', 'too-many-connections']
 
@@ -52,6 +57,21 @@ function remainingSuspects(subject: Subject, observation: Observation, { stages 
   ]
 }
 
+/**
+ * Pods without a probe that refused connections throughout their start. The diagnosis explains only the largest
+ * failure, which may be the fault itself, and the monitor does not see behind a headless Service.
+ */
+function startingSuspects(subject: Subject, observation: Observation, { stages }: Spread): readonly Suspect[] {
+  const refusals = stages.filter((stage) => stage.type === 'requests').filter(({ cause }) => cause.reason === 'refused')
+  return refusals.flatMap(({ cause, at, until }) => {
+    const workload = workloadsOf(subject).find(({ model }) => model.workload === cause.subject)
+    if (!workload || workload.spec.containers.some((one) => one.readinessProbe ?? one.startupProbe)) return []
+    const found = earlyReadinessCause(outageOf(workload, observation), undefined)
+    const startup = found.cause.type === 'ready-too-early' && found.cause.startup
+    return startup && until - at >= startup - READY_DELAY ? suspectsOfCause(blameOf(subject, workload), found) : []
+  })
+}
+
 export function requestSuspects(subject: Subject, observation: Observation): readonly Suspect[] {
   const spread = observation.spread()
   if (!spread) return []
@@ -68,5 +88,6 @@ export function requestSuspects(subject: Subject, observation: Observation): rea
     ...ofSidecars,
     ...diagnosed.filter(isAboutShutdown),
   ]
+  if (all.length === 0 && observation.harm?.type === 'outage') return startingSuspects(subject, observation, spread)
   return distinctBy(all, ({ type, manifest }) => `${type} ${titleOf(manifest)}`)
 }
