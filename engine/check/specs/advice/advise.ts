@@ -180,7 +180,7 @@ function adviceFrom(request: AdviceRequest, search: Search): Choice {
   const declined = unique(declinedOf(main, targets))
   const { type, cure } = request.cause.root
   // The cure would only repeat a remedy that is shown, has failed or is withheld.
-  const mainRemedy = main.edit ? 'edit' : main.remedies?.[0]
+  const mainRemedy = search.leads.every(({ edit }) => edit) ? 'edit' : main.remedies?.[0]
   const isCovered = remedies.length + declined.length > 0 || failed.some(({ remedy }) => remedy === mainRemedy)
   // Only the manifests of the steps show whether a scale-down was meant.
   const suggestion = (type === 'scaled-down' && main.suggestion) || cure?.en
