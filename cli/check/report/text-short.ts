@@ -3,12 +3,14 @@
  * explanation) and lists the others. It grows beyond the screen rather than leave an error out.
  */
 import { stripVTControlCharacters } from 'node:util'
+import { checkTimeBudgetRule } from '../../../engine/check/findings/checks/check-time-budget.ts'
 import type { CheckResult } from '../../../engine/check/model/check-result.ts'
 import { levelOf } from '../../../engine/check/model/finding-level.ts'
 import type { Report } from '../../../engine/check/model/report.ts'
 import { countFindings } from '../../../engine/check/report/results/counts.ts'
 import type { EnvironmentResult } from '../../../engine/check/report/results/environments.ts'
 import { outcomeAt } from '../../../engine/check/report/results/exit-code.ts'
+import { allFindings } from '../../../engine/check/report/results/findings.ts'
 import { environmentsByImportance } from '../../../engine/check/report/results/importance.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { sum } from '../../../engine/std/lists.ts'
@@ -185,6 +187,10 @@ function checkLines({ checks }: Report, style: FindingStyle): Paragraph {
   ]
 }
 
+/** Other notes wait for `--verbose`, but a second search with a time budget would make other runs. */
+const timeBudgetLines = (report: Report, style: FindingStyle): Paragraph =>
+  allFindings(report).flatMap((finding) => (finding.rule === checkTimeBudgetRule.name ? explained(finding, style) : []))
+
 /** @param ending The blocks that follow, and share the screen. */
 export function shortBlocks(
   whole: ReadableReport,
@@ -202,6 +208,7 @@ export function shortBlocks(
   const results = [
     [...errorCountLines(causes, paint), ...hiddenLines(warnings.slice(warningCount), paint)],
     ...(report.applications.length > MAX_TABLES ? [scenarioSummary(report, paint)] : scenarioBlocks(report, style)),
+    timeBudgetLines(report, style),
     checkLines(report, style),
     suggestionBlock(whole, style),
     outcomeAt(whole, exit) === 'passed' ? [] : overviewBlock(report, paint),
