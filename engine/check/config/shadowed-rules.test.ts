@@ -19,3 +19,13 @@ test.each([
 ])('%j shadows %j: %s', (earlier, later, isShadowed) => {
   expect(matchesThatShadow([earlier, later], 1)).toEqual(isShadowed ? ['acme/web'] : [])
 })
+
+test.each([
+  ['acme/web:latest', 'acme/web', false],
+  ['docker.io/*', '*', false],
+  ['acme/web', 'acme/web:latest', true],
+  ['*', 'docker.io/*', true],
+])('the pattern %j shadows %j: %s', (earlier, later, isShadowed) => {
+  const rules = [earlier, later].map((match) => ({ ...PORTS, match }))
+  expect(matchesThatShadow(rules, 1)).toEqual(isShadowed ? [earlier] : [])
+})

@@ -1,13 +1,20 @@
 /** Finds the image rules of a Config whose settings an earlier rule keeps from applying. */
 
-import { isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
+import { type ImageReference, isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { ruleFor } from '../../images/registry/image-rules.ts'
 import type { ImageRule } from '../../images/registry/image-settings.ts'
 
-/** Whether `rule` applies to a made-up container that stands for all those of `other`. */
+/** Made-up images that stand for all those of a pattern. They differ in the registry and the tag, if the pattern leaves those open. */
+const examplesOf = (pattern: string): readonly ImageReference[] =>
+  ['other', 'other.example/other']
+    .map((text) => pattern.replaceAll('*', text))
+    .flatMap((name) => [parseImage(name), parseImage(`${name}:other`)])
+    .flatMap((reference) => (isInvalidReference(reference) ? [] : [reference]))
+
+/** Whether `rule` applies to all the containers of `other`. */
 function covers(rule: ImageRule, other: ImageRule, container = other.container): boolean {
-  const reference = parseImage(other.match.replaceAll('*', 'other'))
-  return !isInvalidReference(reference) && ruleFor({ rules: [rule] }, reference, container) !== undefined
+  const examples = examplesOf(other.match)
+  return examples.length > 0 && examples.every((one) => ruleFor({ rules: [rule] }, one, container) !== undefined)
 }
 
 /** A rule that only states traits applies beside the others. */
