@@ -237,6 +237,12 @@ test('a probe on a stray port is still reported after init', async () => {
   expect(await outputOf(check, folder, '--json')).toContain('uses port 8099')
 })
 
+test('a variable that sets a stray port is still reported after init', async () => {
+  const folder = repository({ 'shop.yaml': SHOP.replace('env: [', "env: [{name: PORT, value: '9000'}, ") })
+  await outputOf(init, folder)
+  expect(await outputOf(check, folder, '--json')).toContain('sets the port 9000')
+})
+
 test('after init, a release with new ports is told to update its image rule', async () => {
   const folder = repository({ 'shop.yaml': SHOP })
   await outputOf(init, folder)

@@ -11,6 +11,7 @@ import { serviceBackends } from '../deploy/calls/resolve.ts'
 import { classifyImage } from '../load/prepare/image-class.ts'
 import type { ManifestIndex } from '../model/inventory.ts'
 import type { Workload } from '../model/workload.ts'
+import { ownPortSetting } from '../rules/lints/configured-ports.ts'
 
 export interface PortRule {
   readonly match: string
@@ -53,9 +54,13 @@ function imageUsesIn(workload: Workload, index: ManifestIndex): readonly ImageUs
     // A rule with such a port would silence `unserved-probe-port`.
     const hasStrayProbe = served.length > 0 && ports.some((port) => !served.includes(port))
     const { variables, commandLine } = containerConfigOf(workload, placed, [index])
+    const isInSettings = [...variables, ...commandLine].some(({ text }) =>
+      ports.includes(Number(OWN_PORT.exec(text)?.[1])),
+    )
+    // The setting may name another port, and a rule would then silence `configured-port-mismatch`.
+    const hasPortSetting = ports.length > 0 && ownPortSetting(commandLine, variables, index) !== undefined
     // A port that a setting chooses is no fact about the image.
-    const isConfigured =
-      isStandIn && [...variables, ...commandLine].some(({ text }) => ports.includes(Number(OWN_PORT.exec(text)?.[1])))
+    const isConfigured = isStandIn && (isInSettings || hasPortSetting)
     const listens = isStandIn && !isConfigured && !isAmbiguous && !hasStrayProbe ? ascending(ports) : []
     return { match: withoutTagAndDigest(image), container: name, listens, isConfigured }
   })

@@ -32,6 +32,19 @@ const isShared = ({ isLoadedInBulk, manifest }: ContainerConfigValue, inventory:
 const namesOtherHost = ({ key, text }: ContainerConfigValue): boolean =>
   /^(?:server_)?host(?:name)?$/i.test(key) && !/0\.0\.0\.0|::|localhost|127\.0\.0\.1|^(?:--?\w+=)?\*?$/.test(text)
 
+/** The flag or variable whose name says that it chooses the port on which the container listens. */
+export function ownPortSetting(
+  commandLine: readonly ContainerConfigValue[],
+  variables: readonly ContainerConfigValue[],
+  inventory: ManifestIndex,
+): ContainerConfigValue | undefined {
+  const setting = [...commandLine, ...variables].find(
+    (value) => PORT_SETTING.test(value.key) && portIn(value) && !isShared(value, inventory),
+  )
+  if (!setting || (commandLine.includes(setting) ? commandLine : variables).some(namesOtherHost)) return undefined
+  return setting
+}
+
 function unusedConfiguredPort(pod: Pod, { lintInput, manifest }: LintContext): LintResult {
   const [container, ...sidecars] = pod.spec.containers
   const services = lintInput.servicesOf(pod)
@@ -42,10 +55,8 @@ function unusedConfiguredPort(pod: Pod, { lintInput, manifest }: LintContext): L
   const placed = workload && containersOf(workload).find((one) => one.container.name === container.name)
   if (!placed || hasKnownListeningPorts(lintInput, pod)) return undefined
   const { variables, commandLine, files } = containerConfigOf(workload, placed, [inventory])
-  const setting = [...commandLine, ...variables].find(
-    (value) => PORT_SETTING.test(value.key) && portIn(value) && !isShared(value, inventory),
-  )
-  if (!setting || (commandLine.includes(setting) ? commandLine : variables).some(namesOtherHost)) return undefined
+  const setting = ownPortSetting(commandLine, variables, inventory)
+  if (!setting) return undefined
   const numberOf = (target: number | string): number | undefined =>
     typeof target === 'number' ? target : container.ports?.find(({ name }) => name === target)?.containerPort
   const targets = unique(
