@@ -180,8 +180,7 @@ function adviceFrom(request: AdviceRequest, search: Search): Choice {
   const declined = unique(declinedOf(main, targets))
   const { type, cure } = request.cause.root
   // The cure would only repeat a remedy that is shown, has failed or is withheld.
-  const mainRemedy = search.leads.every(({ edit }) => edit) ? 'edit' : main.remedies?.[0]
-  const isCovered = remedies.length + declined.length > 0 || failed.some(({ remedy }) => remedy === mainRemedy)
+  const isCovered = remedies.length + declined.length > 0 || failed.some(({ remedy }) => remedy === main.remedies?.[0])
   // Only the manifests of the steps show whether a scale-down was meant.
   const suggestion = (type === 'scaled-down' && main.suggestion) || cure?.en
   // The strongest form of each remedy comes last.
