@@ -29,7 +29,7 @@ test('every defective example has a fixed twin', () => {
 
 test.each(names)('%s', async (name) => {
   const log = vi.spyOn(console, 'log').mockImplementation(() => {})
-  const code = await check.run(parseFlags(check, [join(FOLDER, `${name}.yaml`)]))
+  const code = await check.run(parseFlags(check, [join(FOLDER, `${name}.yaml`), '--verbose']))
   const text = log.mock.calls.map(([line]) => String(line)).join('\n')
   log.mockRestore()
   const expected = BROKEN[name]

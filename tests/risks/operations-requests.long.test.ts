@@ -17,7 +17,8 @@ test('a slow load balancer loses requests under externalTrafficPolicy: Local, an
   expect(Object.keys(fixesOfType(found, 'probe-misses-hang'))).toEqual(['edge'])
   const drains = found.report.experiments.filter(({ operation, condition }) => operation === 'drain' && !condition)
   expect(new Set(drains.map(({ verdict }) => verdict))).toEqual(new Set(['survived']))
-  expect(found.report.survives).toContain('a rollout')
+  // A ready Pod on one node does not show that the clients of the others were served.
+  expect(found.report.survives).toEqual([])
   await expectSavedCheckToProve(files, found, riskOfType(found, 'slow-load-balancer')!)
 })
 

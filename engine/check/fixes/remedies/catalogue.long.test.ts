@@ -1,3 +1,7 @@
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { fixesSection } from '../../../../cli/check/report/html/fixes.ts'
@@ -32,6 +36,30 @@ test('a rollout that is stuck on a ReadWriteOnce claim says why Recreate is not 
   expect(fixesSection({ fixSearch: found })).toMatchObject({ count: 0, isShownWithoutCount: true })
 })
 
+/** Applies the diff of a fix that `--fix` leaves to the user. */
+function patchedByHand(text, { patches }) {
+  const cwd = mkdtempSync(join(tmpdir(), 'kubefold-patch-'))
+  try {
+    writeFileSync(join(cwd, 'app.yaml'), text)
+    execFileSync('git', ['apply'], { cwd, input: `${patches.flatMap(({ lines }) => lines).join('\n')}\n` })
+    return readFileSync(join(cwd, 'app.yaml'), 'utf8')
+  } finally {
+    rmSync(cwd, { recursive: true })
+  }
+}
+
+/** Its fix is not written, because the rollout would stop the only Pod at the autoscaler's minimum. */
+const STOPS_WHEN_DEPLOYED = {
+  kind: 'Deployment',
+  replicas: 2,
+  mode: 'ReadWriteMany',
+  strategy: '{rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}',
+  budget: '',
+  container: [],
+  others: [autoscaler()],
+  scenario: 'node-loss',
+}
+
 test('the search never throws, and the workloads that it calls fixed pass', { timeout: 120_000 }, async () => {
   const shapes = fc.record({
     kind: fc.constantFrom('Deployment', 'Deployment', 'StatefulSet', 'DaemonSet'),
@@ -57,13 +85,17 @@ test('the search never throws, and the workloads that it calls fixed pass', { ti
       const limit =
         budget &&
         `apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: web}\nspec: {${budget}, selector: {matchLabels: {app: web}}}\n`
-      const { fix, after } = await inScenarios(scenario, documents(workload, mode && claim(mode), limit, ...others))
+      const text = documents(workload, mode && claim(mode), limit, ...others)
+      const searched = await inScenarios(scenario, text)
+      const { fix } = searched
       if (!fix || fix.unfixed.length > 0) return
+      const { after, paths } = fix.notWritable ? await inScenarios(scenario, patchedByHand(text, fix)) : searched
+      if (fix.notWritable) expect([...searched.paths, ...paths]).toEqual([])
       const findings = after().applications.flatMap((one) => one.findings)
       expect(findings.filter(({ rule }) => rule.startsWith('scenario-'))).toEqual([])
     },
   )
-  await fc.assert(property, { numRuns: 30 })
+  await fc.assert(property, { numRuns: 31, examples: [[STOPS_WHEN_DEPLOYED]] })
 })
 
 describe('a second replica', () => {
