@@ -106,6 +106,21 @@ function withPlaceholdersReplaced(
 const asOneGroup = (path: string, files: readonly SourceFile[]): readonly ApplicationFiles[] =>
   files.length > 0 ? [{ name: path, path, files, assumptions: [] }] : []
 
+/** Groups the files of each environment apart from the others. `environments` has the environment of each path that has one. */
+function groupByEnvironment(
+  { found, named, looseFiles }: Scan,
+  environments: ReadonlyMap<string, string>,
+  isIncluded: (file: SourceFile) => boolean,
+): readonly ApplicationFiles[] {
+  return [undefined, ...new Set(environments.values())].flatMap((environment) => {
+    const isIn = (file: SourceFile): boolean => isIncluded(file) && environments.get(file.path) === environment
+    return groupFiles(looseFiles.filter(isIn), named.filter(isIn), found.roots)
+  })
+}
+
+const inEnvironment = (draft: UnpreparedApplication, environment: string | undefined): UnpreparedApplication =>
+  environment === undefined ? draft : { ...draft, environment }
+
 const plainDraftOf = (
   context: DiscoveryContext,
   path: string,
@@ -199,25 +214,18 @@ function discover(outer: DiscoveryContext, paths: readonly string[], reading: Re
   const isNotDeployedByGitOps = (file: string): boolean => !deployments.filesRead.has(files.realPath(file))
   const isStandaloneManifestFile = (file: SourceFile): boolean =>
     isPlainManifestFile(file) && isNotDeployedByGitOps(file.path)
-  const groupsIn = (environment: string | undefined): readonly ApplicationFiles[] => {
-    const isIn = (file: SourceFile): boolean =>
-      isStandaloneManifestFile(file) && environments.get(file.path) === environment
-    return groupFiles(looseFiles.filter(isIn), named.filter(isIn), found.roots)
-  }
   const groups = isOneSet
     ? asOneGroup(paths[0]!, read.filter(isStandaloneManifestFile))
-    : [undefined, ...new Set(environments.values())].flatMap(groupsIn)
-  const inEnvironment = (draft: UnpreparedApplication, file = ''): UnpreparedApplication =>
-    environments.has(file) ? { ...draft, environment: environments.get(file) } : draft
+    : groupByEnvironment(scan, environments, isStandaloneManifestFile)
   const plain = groups.map((group) => {
     const unplaced = plainDraftOf(context, group.path, [...group.files, group], group.name)
-    const draft = inEnvironment(unplaced, group.files[0]?.path)
+    const draft = inEnvironment(unplaced, environments.get(group.files[0]?.path ?? ''))
     // The folders of a Flux cluster go to that cluster in any case.
     return draft.environment ? draft : withGuesses(draft, guessesOf(context, scan, group, isOneSet))
   })
   const standalone = built
     .filter((draft) => isNotDeployedByGitOps(mainFileOf(files, draft)))
-    .map((draft) => inEnvironment(draft, mainFileOf(files, draft)))
+    .map((draft) => inEnvironment(draft, environments.get(mainFileOf(files, draft))))
   const deployed = asDeployedByPipeline(context, [...plain, ...standalone], commands)
   const drafts = [...deployed, ...standalone.flatMap((draft) => ciDraftsOf(context, draft))].sort(byName)
   const finished = prepareDrafts(context, found, drafts)
