@@ -17,14 +17,14 @@ test('a rule of advice takes one line, after a warning that predicts a failure',
   const files = { 'a.yaml': pod('a'), 'b.yaml': pod('b', ', livenessProbe: {tcpSocket: {port: web}}') }
   const text = await textOf(files, '.')
   expect(text).toMatch(
-    /unknown-probe-port[\s\S]*\nAdvice: .*: 2 findings, first at a\.yaml:5:\d+ \(kubefold explain latest-tag\)\n/,
+    /unknown-probe-port[\s\S]*\nAdvice: a\.yaml:5:\d+ and 1 more: .* Pin a version or a digest\. \[latest-tag\]\n/,
   )
   expect(text).toContain('Passed: 1 warning, 2 pieces of advice')
 })
 
 test('with a base, only the advice that the change adds is shown', async () => {
   const files = { 'old/a.yaml': pod('a'), 'new/a.yaml': `# moved\n${pod('a')}`, 'new/b.yaml': pod('b') }
-  expect(await textOf(files, 'new', '--base', 'old')).toContain(': 1 finding, at new/b.yaml:5:')
+  expect(await textOf(files, 'new', '--base', 'old')).toContain('Advice: new/b.yaml:5:36: Pod default/b')
 })
 
 test('a missing object takes one line, unless it is a near miss or a change adds it', async () => {

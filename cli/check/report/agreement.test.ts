@@ -66,8 +66,8 @@ const reportOf = (...applications): Report => ({
   skipped: [],
 })
 
-const readable = (report: Report): readonly string[] => [
-  reportText(report, { color: false, readSource: () => undefined }),
+const readable = (report: Report, verbose = false): readonly string[] => [
+  reportText(report, { color: false, verbose, readSource: () => undefined }),
   markdown(report, 1),
   html(report, 1, { readSource: () => undefined, page: '' }),
 ]
@@ -92,9 +92,9 @@ test('shared findings, several errors of one object and unchanged applications c
   expect(junit(report, 1)).toMatch(/<testsuites [^>]* failures="3"/)
   for (const text of readable(report)) {
     expect(text).toContain('Failed: 3 errors, 1 warning')
-    expect(text).toContain('Checked 2 objects from 2 files in 2 applications')
     expect(text).toContain('fourth')
   }
+  for (const text of readable(report, true)) expect(text).toContain('Checked 2 objects from 2 files in 2 applications')
 })
 
 test('production comes first, and keeps its details among many overlays that no tool deploys', () => {

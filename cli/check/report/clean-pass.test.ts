@@ -41,9 +41,9 @@ describe('a clean pass', () => {
     )
     expect(textOf(report)).toMatchInlineSnapshot(`
       "Checked 2 objects (1 not validated) from 2 files, and simulated 1 workload on 3 nodes: ready after 2s (seed 1).
-      Advice: A container image has the tag "latest" or no tag: 1 finding, at k8s/web.yaml:9:40 (kubefold explain latest-tag)
-      Assumed: stand-in images (registry.example.com/web), objects outside the input (Secret default/db), operators that did not run (Widget (example.com/v1)).
-      If these files are everything, add --self-contained to fail on missing objects that they need.
+      Advice: k8s/web.yaml:9:40: Deployment default/web: container "main" uses the mutable tag "latest", because image "registry.example.com/web" has no tag. Pin a version or a digest. [latest-tag]
+      Assumed: your images work like their stand-ins (registry.example.com/web); the cluster has what the files lack (Secret default/db); your operators work (Widget (example.com/v1)).
+      Missing objects pass until you list what the cluster has (\`kubefold init\`), or add --self-contained.
       Not checked: whether Widget a works (there is no schema for the kind). Next step: add its CRD to cluster.crds in kubefold.yaml
       Passed: 1 piece of advice. Add --verbose for the details."
     `)
@@ -64,7 +64,7 @@ describe('a clean pass', () => {
     const files = { ...Object.fromEntries(applications.flat()), ...OTHER_FILES, 'kubefold.yaml': config }
     const lines = textOf(await checkFiles(files, '.', '--kubernetes-version', '1.34')).split('\n')
     expect(lines.length).toBe(9)
-    expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(160)
+    expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(200)
     for (const limit of [
       /^Assumed: .*stand-in/m,
       /^Not checked: whether Widget0 a.* and \d+ more work \(/m,

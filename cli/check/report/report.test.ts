@@ -205,9 +205,9 @@ describe('the text', () => {
   })
 
   test('no time to readiness is claimed if an object was rejected', () => {
-    expect(text(reportOf(ERROR))).not.toContain('ready after')
-    expect(text(reportOf({ ...ERROR, rule: 'scenario-drain' }))).toContain('ready after 12s')
-    expect(text(report({ findings: [ERROR] }))).toContain('Checked 1 file.')
+    expect(text(reportOf(ERROR), { verbose: true })).not.toContain('ready after')
+    expect(text(reportOf({ ...ERROR, rule: 'scenario-drain' }), { verbose: true })).toContain('ready after 12s')
+    expect(text(report({ findings: [ERROR] }), { verbose: true })).toContain('Checked 1 file.')
   })
 
   test('different errors and different API warnings are not folded', () => {

@@ -91,7 +91,7 @@ export function checkBlock(check: CheckResult, { paint, verbose }: FindingStyle)
   const isAllTold = check.expectations.length > 0 && check.expectations.every(isTold)
   const outside = check.outsideFiles ? [printable(outsideFilesText(check.outsideFiles))] : []
   const title = paint('bold', `${printable(summarizeCheck(check))}${check.isWaived ? ' (accepted)' : ''}.`)
-  if (isAllTold && !check.limit) return [[title, ...outside].join(' ')]
+  if (isAllTold && !check.limit) return outside.length > 0 ? [[title, ...outside].join(' ')] : []
   return [
     title,
     ...check.expectations.filter((one) => !isTold(one)).map((expectation) => expectationLine(expectation, paint)),

@@ -25,6 +25,7 @@ import { withoutSuggestions } from './suggestions.ts'
 import { applicationHeading, sign } from './text-applications.ts'
 import { explained, type FindingStyle, indented, oneLine, type Paragraph, repeats } from './text-findings.ts'
 import { checkBlock, scenarioBlocks, suggestionBlock } from './text-runs.ts'
+import { withRunsToldOnce } from './told-once.ts'
 import { failsOnWarnings, isDisrupted, type ReadableReport, shortList } from './wording.ts'
 
 const SCREEN = { rows: 30, columns: 100 }
@@ -201,7 +202,7 @@ export function shortBlocks(
   const { paint } = style
   const report = withoutSuggestions(withoutUnchanged(whole))
   const causes = causesOf(withAwaitingRemoved(report))
-  const objections = inTurns(causes.filter(isObjection))
+  const objections = withRunsToldOnce(inTurns(causes.filter(isObjection)))
   const warnings = inTurns(causes.filter(({ findings }) => levelOf(findings[0]!) === 'warning'))
   const warningCount = failsOnWarnings(whole, exit) ? warnings.length : MAX_WARNINGS
   const shown = [...objections, ...warnings.slice(0, warningCount)]

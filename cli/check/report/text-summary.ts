@@ -2,7 +2,7 @@
 
 import { HIDDEN_BY_GITIGNORE } from '../../../engine/check/model/application.ts'
 import type { Assumption, AssumptionTopic } from '../../../engine/check/model/assumption.ts'
-import type { Finding } from '../../../engine/check/model/finding.ts'
+import { type Finding, placeText } from '../../../engine/check/model/finding.ts'
 import { levelOf } from '../../../engine/check/model/finding-level.ts'
 import type { Report } from '../../../engine/check/model/report.ts'
 import type { LeftOut } from '../../../engine/check/report/results/coverage.ts'
@@ -11,7 +11,7 @@ import { allAccepted, allAssumptions } from '../../../engine/check/report/result
 import { unconfirmedReplicaLines } from '../../../engine/check/report/results/fix-wording.ts'
 import { byImportance } from '../../../engine/check/report/results/importance.ts'
 import { gapsToMention } from '../../../engine/check/report/results/questions.ts'
-import { ASSUMPTION_LABELS, subjectsByTopic } from '../../../engine/check/report/results/rests-on.ts'
+import { ASSUMPTION_CLAUSES, subjectsByTopic } from '../../../engine/check/report/results/rests-on.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { sum, unique } from '../../../engine/std/lists.ts'
 import { counted } from '../../../engine/std/plural.ts'
@@ -42,6 +42,8 @@ import { type ReadableReport, scopeText, shortList, skippedWithoutGaps, verdictT
 const MAX_LINES_OF_TOPIC = 3
 /** A line gives up names and details until it is no longer than this. */
 const MAX_WIDTH = 160
+/** Two rows of the screen, for the lines with several clauses. */
+const TWO_ROWS = 200
 /** The message of a finding has no shorter form, so it gets more room. */
 const MAX_QUOTE = 220
 
@@ -66,15 +68,16 @@ function applicationsText({ applications, base }: Report): string {
   return `${outcomeCounts(passed)}${where}: ${shortList(names, 70, (shown) => passed.length - shown)}.`
 }
 
-function settingsText(report: Report): string {
+/** A pass covers only what was checked, while an error stands however much else was. */
+function checkedText(report: Report, hasFailed: boolean): string {
   const config = report.configFile ? `Configured by ${report.configFile}.` : ''
-  return [config, versionText(report), acceptedText(report)].filter(Boolean).join(' ')
+  return hasFailed ? '' : [scopeText(report), config].filter(Boolean).join(' ')
 }
 
 /** The user can best judge these assumptions, so they are the first to get names. */
 const NAMED_FIRST: readonly AssumptionTopic[] = ['input', 'objects', 'behavior', 'images']
 
-/** `Assumed: stand-in images (acme/web:1), objects outside the input (Secret shop/db and 2 more), simulated add-ons (1).` */
+/** `Assumed: your images work like their stand-ins (acme/web:1); the cluster has what the files lack (Secret shop/db and 2 more); your add-ons work (1).` */
 function assumptionsText(assumptions: readonly Assumption[]): string {
   const topics = subjectsByTopic(assumptions)
   if (topics.length === 0) return ''
@@ -82,18 +85,17 @@ function assumptionsText(assumptions: readonly Assumption[]): string {
   const textWith = (widths: ReadonlyMap<AssumptionTopic, number>): string => {
     const parts = topics.map(({ topic, subjects }) => {
       const width = widths.get(topic)
-      return `${ASSUMPTION_LABELS[topic]} (${width === undefined ? subjects.length : shortList(subjects, width)})`
+      return `${ASSUMPTION_CLAUSES[topic]} (${width === undefined ? subjects.length : shortList(subjects, width)})`
     })
-    return `Assumed: ${parts.join(', ')}.`
+    return `Assumed: ${parts.join('; ')}.`
   }
   let widths: ReadonlyMap<AssumptionTopic, number> = new Map()
   for (const width of [0, 40, 80])
     for (const topic of unique([...NAMED_FIRST, ...topics.map((one) => one.topic)])) {
       const wider = new Map([...widths, [topic, width]])
-      if (textWith(wider).length <= MAX_WIDTH) widths = wider
+      if (textWith(wider).length <= TWO_ROWS) widths = wider
     }
-  const counts = topics.map(({ topic, subjects }) => `${topic} (${subjects.length})`)
-  return firstThatFits([textWith(widths), `Assumed: ${counts.join(', ')}.`])
+  return textWith(widths)
 }
 
 /** A skipped file is left out too, although the coverage does not count it, and it raises no question. */
@@ -133,11 +135,12 @@ function gapLines(report: Report, gaps: readonly Omission[], room: number): Para
 }
 
 /** A message may be longer than the line, and is then cut, because its start names the place and the object. */
+const cutToQuote = (text: string): string => (text.length > MAX_QUOTE ? `${text.slice(0, MAX_QUOTE)}…` : text)
+
 function ruleLine(title: string, { text, command, findings }: AdviceLine): string {
   const tag = ` [${findings[0]!.rule}]`
   const statement = `${title}: ${text.replace(tag, '')}`
-  const cut = `${statement.slice(0, MAX_QUOTE)}${statement.length > MAX_QUOTE ? '…' : ''}`
-  return firstThatFits([`${statement} (${command})`, cut + tag])
+  return firstThatFits([`${statement} (${command})`, cutToQuote(statement) + tag])
 }
 
 /** One line for each rule if there is `room`. Otherwise the last line counts the findings of the remaining rules. */
@@ -153,6 +156,15 @@ function ruleLines(title: string, rules: readonly AdviceLine[], room: number): P
     ...quoted.map((rule) => ruleLine(title, rule)),
     ...(others.length > 0 ? [`${title}: ${counts(others)}.`] : []),
   ]
+}
+
+/** The first finding of a rule of advice, with its fix if there is room. The verdict counts the advice that is not shown. */
+function adviceText({ findings }: AdviceLine): string {
+  const { place, object, message, fix, rule } = findings[0]!
+  const others = findings.length > 1 ? ` and ${findings.length - 1} more` : ''
+  const statement = `Advice: ${[placeText(place) + others, object, message.split('\n')[0]].filter(Boolean).join(': ')}`
+  const withFix = `${statement}. ${fix} [${rule}]`
+  return fix && withFix.length <= TWO_ROWS ? withFix : `${cutToQuote(statement)} [${rule}]`
 }
 
 /** These decide how a run unfolds. */
@@ -181,20 +193,21 @@ export function verdictLines(report: ReadableReport, exit: number, paint: Colori
   ]
 }
 
-function verboseHint(report: Report, isShortenedPass: boolean): string {
+function verboseHint(report: Report, hasLeftOutDetails: boolean): string {
   if (report.checks.some(({ counterexample, isWaived }) => counterexample && !isWaived))
     return ' Add --verbose for the whole run, and how to replay it.'
-  return isShortenedPass ? ' Add --verbose for the details.' : ''
+  return hasLeftOutDetails ? ' Add --verbose for the details.' : ''
 }
 
 export function shortSummary(report: ReadableReport, exit: number, paint: Colorize): Paragraph {
   const outcome = outcomeAt(report, exit)
+  const hasFailed = outcome === 'failed'
   const { rest, undecidedLines } = partlyDecidedApart(report)
   const shortened = [
     ...ruleLines('Possibly', unconfirmedLines(report), MAX_LINES_OF_TOPIC),
     ...ruleLines('Notes', quotingLines(notesOf(report)), MAX_LINES_OF_TOPIC),
-    ...ruleLines('Advice', adviceLines(report), 1),
-    assumptionsText(decisiveAssumptions(report, outcome === 'failed')),
+    ...(hasFailed ? [] : adviceLines(report).slice(0, MAX_LINES_OF_TOPIC).map(adviceText)),
+    assumptionsText(decisiveAssumptions(report, hasFailed)),
     report.selfContainedOffer ?? '',
     ...gapLines(report, gapsOf(rest), MAX_LINES_OF_TOPIC),
     ...undecidedLines,
@@ -202,14 +215,14 @@ export function shortSummary(report: ReadableReport, exit: number, paint: Colori
   const lines = [
     ...searchLines(report),
     baseText(report),
-    scopeText(report),
+    checkedText(report, hasFailed),
     ...deployedLines(report),
     outcome === 'passed' ? applicationsText(report) : '',
     ...shortened,
     ...minorQuestionLines(report),
-    settingsText(report),
+    [versionText(report), acceptedText(report)].filter(Boolean).join(' '),
   ]
   const hasDetails = shortened.some(Boolean) || allAccepted(report).length > 0
-  const hint = verboseHint(report, hasDetails && outcome === 'passed')
+  const hint = verboseHint(report, hasFailed ? Boolean(report.advice?.length) : hasDetails && outcome === 'passed')
   return [...lines.filter(Boolean).map(printable), ...verdictLines(report, exit, paint, hint && paint('dim', hint))]
 }

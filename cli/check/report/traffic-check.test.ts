@@ -52,5 +52,5 @@ test('the player and the chart stay with the Check if its finding is not shown',
 
 test('declared nodes with an autoscaler are not called inferred', () => {
   const held = runTrafficCheck({ nodes: '[{count: 1, autoscale: {min: 1, max: 2}}]', expect: alwaysYaml('true') })
-  expect(restsOnLines(checkRestsOn(held))[0]).toContain('simulated nodes (pool-1, Cluster Autoscaler')
+  expect(restsOnLines(checkRestsOn(held))[0]).toContain('the simulated ones (pool-1, Cluster Autoscaler')
 })

@@ -79,7 +79,7 @@ test('a held verdict names its assumptions, and a broken one does not', async ()
       { topic: 'behavior', subjects: ['Job default/once'] },
     ]),
   )
-  expect(restsOnLines(restsOn)[0]).toContain('stand-in images (ghcr.io/acme/web:1)')
+  expect(restsOnLines(restsOn)[0]).toContain('your images work like their stand-ins (ghcr.io/acme/web:1)')
   expect(reportJson(held, 0).checks[0]!.expectations[0]).toMatchObject({ verdict: 'held', restsOn })
   const broken = await checkOf('jobs.size() == 0')
   expect(reportJson(broken, 1).checks[0]!.expectations[0]).not.toHaveProperty('restsOn')

@@ -112,7 +112,7 @@ test.each([
 
 describe('the verification', () => {
   const VERIFIED = 'Simulated with seeds 1 and 2, without a new finding. No remedy can be dropped (3 trials).'
-  const RESTS_ON = 'What passed rests on: stand-in images (web:1).'
+  const RESTS_ON = 'What passed rests on this: your images work like their stand-ins (web:1).'
   const assumptions = [{ topic: 'images', subject: 'web:1' }]
 
   test.each([

@@ -1,6 +1,6 @@
 /** Short phrases that the reports of the command and the terminal of the course share. */
 import type { Assumption } from '../../model/assumption.ts'
-import { ASSUMPTION_LABELS, type AssumedSubjects } from './rests-on.ts'
+import { ASSUMPTION_CLAUSES, type AssumedSubjects } from './rests-on.ts'
 
 /**
  * As many items as fit in about `width` characters, and at least one: `web, db and 12 more`. If an item may stand for several things,
@@ -21,8 +21,8 @@ export const onOneLine = (text: string): string => text.replace(/\s*\n\s*/g, ' '
 
 export const assumptionText = ({ subject, message }: Assumption): string => `Assumed: ${subject}: ${message}`
 
-/** One line, or none: `What passed rests on: stand-in images (acme/web:1), simulated nodes (3 nodes).` */
+/** One line, or none: `What passed rests on this: your images work like their stand-ins (acme/web:1); your nodes are like the simulated ones (3 nodes).` */
 export function restsOnLines(assumed: readonly AssumedSubjects[]): readonly string[] {
-  const parts = assumed.map(({ topic, subjects }) => `${ASSUMPTION_LABELS[topic]} (${shortList(subjects, 40)})`)
-  return parts.length > 0 ? [`What passed rests on: ${parts.join(', ')}.`] : []
+  const parts = assumed.map(({ topic, subjects }) => `${ASSUMPTION_CLAUSES[topic]} (${shortList(subjects, 40)})`)
+  return parts.length > 0 ? [`What passed rests on this: ${parts.join('; ')}.`] : []
 }

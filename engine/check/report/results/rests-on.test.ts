@@ -7,7 +7,8 @@ const assumptions = [
   { topic: 'images', subject: 'web:1' },
   { topic: 'images', subject: 'web:1' },
 ]
-const LINE = 'What passed rests on: stand-in images (web:1), simulated nodes (3 nodes).'
+const LINE =
+  'What passed rests on this: your images work like their stand-ins (web:1); your nodes are like the simulated ones (3 nodes).'
 
 test.each([
   [['broken', 'held'], [LINE]],

@@ -5,24 +5,24 @@ import type { Assumption, AssumptionTopic } from '../../model/assumption.ts'
 import type { CheckResult } from '../../model/check-result.ts'
 import type { ScenarioResult } from '../../model/scenario-result.ts'
 
-/** What a report calls the assumptions of each topic beside a result. The comments say how they can hide a failure. */
-export const ASSUMPTION_LABELS: Readonly<Record<AssumptionTopic, string>> = {
+/** The assumptions of each topic as a clause, for the line beside a result. The comments say how they can hide a failure. */
+export const ASSUMPTION_CLAUSES: Readonly<Record<AssumptionTopic, string>> = {
   // The real program may start slowly, fail its probes, crash, or drop requests when it stops.
-  images: 'stand-in images',
+  images: 'your images work like their stand-ins',
   // The real cluster may have fewer nodes, zones or resources, or add and replace nodes differently.
-  nodes: 'simulated nodes',
+  nodes: 'your nodes are like the simulated ones',
   // The real object may be missing, or have other content.
-  objects: 'objects outside the input',
+  objects: 'the cluster has what the files lack',
   // An operator may create, change or delete objects.
-  'custom-resources': 'operators that did not run',
+  'custom-resources': 'your operators work',
   // A webhook may deny or change an object, a volume may not be provisioned, and an autoscaler may scale.
-  'add-ons': 'simulated add-ons',
+  'add-ons': 'your add-ons work',
   // What is deployed may differ from what was checked.
-  input: 'one reading of the input',
+  input: 'the files are deployed as they were read',
   // The setting takes effect in a real cluster.
-  behavior: 'unmodelled behavior',
+  behavior: 'unmodelled behavior does no harm',
   // A real server may need more CPU, have fewer workers, or wait longer for its calls.
-  traffic: 'defaults of the traffic model',
+  traffic: 'the defaults of the traffic model fit',
 }
 
 export interface AssumedSubjects {
@@ -32,7 +32,7 @@ export interface AssumedSubjects {
 
 export function subjectsByTopic(assumptions: readonly Assumption[]): readonly AssumedSubjects[] {
   const byTopic = groupBy(assumptions, ({ topic }) => topic)
-  return (Object.keys(ASSUMPTION_LABELS) as readonly AssumptionTopic[]).flatMap((topic) => {
+  return (Object.keys(ASSUMPTION_CLAUSES) as readonly AssumptionTopic[]).flatMap((topic) => {
     const subjects = unique((byTopic.get(topic) ?? []).map(({ subject }) => subject))
     return subjects.length > 0 ? { topic, subjects } : []
   })

@@ -12,6 +12,9 @@ import { outcomeAt } from './exit-code.ts'
 import { allFindings } from './findings.ts'
 
 const OFFER = 'If these files are everything, add --self-contained to fail on missing objects that they need.'
+/** `init` lists what the cluster has, so the check still passes. It does not replace a Config. */
+const INIT_OFFER =
+  'Missing objects pass until you list what the cluster has (`kubefold init`), or add --self-contained.'
 
 const objectNamed = (title: string): ObjectName => ({
   kind: kindInTitle(title),
@@ -52,5 +55,6 @@ const asksAboutObject = ({ rule, object = '', doubts = [] }: Finding): boolean =
 /** Empty if the run did not pass, or if the flag would change nothing. */
 export function selfContainedOffer(report: Report, exit: number): string {
   if (!report.isClusterUnknown || outcomeAt(report, exit) !== 'passed') return ''
-  return assumesObject(report) || allFindings(report).some(asksAboutObject) ? OFFER : ''
+  if (!assumesObject(report) && !allFindings(report).some(asksAboutObject)) return ''
+  return report.configFile ? OFFER : INIT_OFFER
 }
