@@ -256,7 +256,7 @@ describe('advice', () => {
     const reports = [join(folder, 'out.md'), join(folder, 'out.html')]
     const files = { ...LATEST, 'kubefold.yaml': config(settings) }
     const { text } = await checkFolder(files, '--static', '--report', reports.join(), ...flags)
-    expect(/: warning: .*\[latest-tag\]/.test(text)).toBe(isFull)
+    expect(/: (warning|error): .*\[latest-tag\]/.test(text)).toBe(isFull)
     for (const output of [text, ...reports.map((file) => readFileSync(file, 'utf8'))]) {
       expect(/kubefold explain latest-tag|^Advice: .*\[latest-tag\]/m.test(output)).toBe(!isFull)
       expect(output.includes('1 piece of advice')).toBe(!isFull || flags.includes('--verbose'))
