@@ -25,7 +25,14 @@ function candidatesOf({ targets, performed }: TableEntry): readonly Candidate[] 
 }
 
 /** One open question is enough to keep a workload from having survived. */
-const PRECEDENCE: readonly Candidate['verdict'][] = ['harmed', 'not-tested', 'survived', 'unharmed', 'missed']
+const PRECEDENCE: readonly Candidate['verdict'][] = [
+  'harmed',
+  'not-tested',
+  'excused',
+  'survived',
+  'unharmed',
+  'missed',
+]
 
 const byPrecedence = (one: Candidate, other: Candidate): number =>
   one.harm && other.harm
@@ -54,11 +61,12 @@ function tableOf(
     const { workload: _workload, operation: _operation, verdict, ...details } = first
     const untried = reasons.get(key)
     const { assumption: _assumption, ...measured } = details
-    if ((verdict === 'survived' || verdict === 'unharmed') && untried)
+    const provesNothing = verdict === 'unharmed' || verdict === 'excused'
+    if ((verdict === 'survived' || provesNothing) && untried)
       return { verdict: 'not-tested', ...measured, reason: untried }
     if (verdict === 'survived' && broken.has(workload))
-      return { verdict: 'not-tested', ...measured, reason: 'it cannot start as it is written', wasUnharmed: true }
-    if (verdict === 'unharmed') return { verdict: 'not-tested', ...measured, wasUnharmed: true }
+      return { verdict: 'not-tested', ...measured, reason: 'it has an error even without a fault', wasUnharmed: true }
+    if (provesNothing) return { verdict: 'not-tested', ...measured, wasUnharmed: true }
     return { verdict: verdict === 'missed' ? 'not-tested' : verdict, ...details }
   }
   return workloads.map(({ workload, name }) => {

@@ -6,13 +6,23 @@ import { findDataLoss } from '../../../conditions/functions/lost-data.ts'
 import { serviceRoutesOf, servicesOf, unmeasuredServicesOf } from '../../deploy/monitor/routes.ts'
 import { isDueToDependency } from '../../deploy/monitor/symptoms.ts'
 import type { ModelWorkload } from '../../model/application-model.ts'
+import { trafficResultsOf } from '../../specs/verdicts/metrics/traffic-measurements.ts'
 import type { CompleteExperiment } from '../experiment/general/complete.ts'
 import type { WorkloadRecord } from './monitor.ts'
 import type { JudgedSighting } from './sightings.ts'
 import { spreadingAssumptionOf } from './spreading-assumption.ts'
+import { allowancesOf } from './unavoidable.ts'
 import { type Reach, whyHarmCouldNotShow } from './unreachable-harm.ts'
 import { harmfulSpansOf, type Measured } from './watched-harm.ts'
 import type { WorkloadEvidence } from './workload-result.ts'
+
+/** The workload itself, and all that its calls lead to. */
+function neededBy(workload: string, { calls }: Measured['model']): ReadonlySet<string> {
+  const needed = new Set([workload])
+  // The loop also visits the entries that it adds.
+  for (const caller of needed) for (const { from, to } of calls) if (from === caller && to) needed.add(to)
+  return needed
+}
 
 /** Requests that fail at a dependency have the length and the certainty of the dependency's own harm. */
 function harmsOf(
@@ -36,10 +46,7 @@ function harmsOf(
     failedCalls.length > 0 ||
     sightings.some(({ role, sufferers }) => role === 'consequence' && sufferers.includes(workload))
   if (!isAffected) return own
-  const needed = new Set([workload])
-  // The loop also visits the entries that it adds.
-  for (const caller of needed)
-    for (const { from, to } of measured.model.calls) if (from === caller && to) needed.add(to)
+  const needed = neededBy(workload, measured.model)
   const upstream = reported.filter((one) => needed.has(one.workload))
   if (upstream.length > 0) return upstream
   const dependency = failedCalls.map(({ symptom }) => symptom).find(isDueToDependency)?.dependency
@@ -102,6 +109,19 @@ function reachOf({ track: { workload, routes } }: WorkloadRecord, { deployed, mo
   }
 }
 
+/** These faults touch no Pod, so its ready Pods do not show that a workload has survived them. */
+function excusedFailureOf(workload: string, { monitor, model, run }: Measured): string | undefined {
+  const [excuse] = monitor.faults
+    .filter(({ kind }) => kind === 'DnsOutage' || kind === 'NetworkDelay')
+    .flatMap(allowancesOf)
+  if (!excuse) return undefined
+  const failing = (trafficResultsOf(run) ?? []).filter(({ failed }) => failed > 0)
+  const hasFailed = model.entryPoints.some(
+    (entry) => failing.some(({ name }) => name === entry.source) && neededBy(entry.workload, model).has(workload),
+  )
+  return hasFailed ? `requests fail by definition: ${excuse.clause}` : undefined
+}
+
 function heldText({ track, spans }: WorkloadRecord, { allowances }: Measured): string {
   const isInterrupted = allowances.some(({ interrupted }) => interrupted.includes(track.workload.title))
   if (isInterrupted || spans.some(({ aspect }) => aspect === 'down'))
@@ -136,6 +156,7 @@ export function workloadEvidenceOf(
       wasHit,
       blindSpot: lostDataOf(record, measured) ?? blindSpotOf(record, experiment, measured),
       unreachableHarm: whyHarmCouldNotShow(experiment, reachOf(record, measured)),
+      excusedFailure: excusedFailureOf(workload, measured),
       held: heldText(record, measured),
       assumption: spreadingAssumptionOf(record.track.workload, operation),
     }

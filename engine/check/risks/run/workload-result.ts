@@ -13,6 +13,8 @@ export interface WorkloadEvidence {
   readonly blindSpot: string | undefined
   /** See `whyHarmCouldNotShow`. */
   readonly unreachableHarm?: string | undefined
+  /** Why its requests failed without that being a risk, as a clause. */
+  readonly excusedFailure?: string | undefined
   /** What was seen to hold, as a clause. */
   readonly held: string
   /** What its survival takes on trust, as a clause. */
@@ -21,8 +23,8 @@ export interface WorkloadEvidence {
 
 export interface WorkloadResult extends Pick<TableCell, 'reason' | 'harm' | 'assumption'> {
   readonly workload: string
-  /** `missed`: the experiment says nothing about it, so another one may. `unharmed`: see `TableCell.wasUnharmed`. */
-  readonly verdict: TableCell['verdict'] | 'missed' | 'unharmed'
+  /** `missed`: the experiment says nothing about it, so another one may. `unharmed` and `excused`: see `TableCell.wasUnharmed`. */
+  readonly verdict: TableCell['verdict'] | 'missed' | 'unharmed' | 'excused'
 }
 
 export interface RunEvidence {
@@ -53,6 +55,7 @@ export function workloadResultOf(
   if (!startedHealthy) return result('not-tested', UNHEALTHY_START)
   if (!wasHit) return result('missed', `none of its Pods is affected when ${trigger}`)
   if (blindSpot !== undefined) return result('not-tested', blindSpot)
+  if (evidence.excusedFailure !== undefined) return result('excused', premise + evidence.excusedFailure)
   if (unreachableHarm !== undefined) return result('unharmed', unreachableHarm)
   if (assumption === undefined) return result('survived', `${premise}${held}`)
   return { ...result('survived', `${premise}${held}, assuming that ${assumption}`), assumption }
