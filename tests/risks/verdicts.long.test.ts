@@ -1,10 +1,12 @@
 /** The verdict follows what was measured: with or without traffic, and whether or not a cause is known. */
 import { expect, test } from 'vitest'
 import type { OperationName } from '../../engine/check/model/risk-operations.ts'
+import { risksText } from '../../engine/check/report/risks/text.ts'
 import type { Experiment, ExperimentFamily } from '../../engine/check/risks/experiment/experiment.ts'
 import { drains, nodeUpgrades } from '../../engine/check/risks/operations/drains.ts'
 import { nodeLosses } from '../../engine/check/risks/operations/node-faults.ts'
-import { podDeletions } from '../../engine/check/risks/operations/pod-faults.ts'
+import { dnsOutages, podDeletions } from '../../engine/check/risks/operations/pod-faults.ts'
+import { registryOutages } from '../../engine/check/risks/operations/registry-outages.ts'
 import { rollouts } from '../../engine/check/risks/operations/rollouts.ts'
 import type { FoundRisks } from '../../engine/check/risks/search-risks.ts'
 import { expectSavedCheckToProve, risksIn } from './fixtures.ts'
@@ -89,7 +91,28 @@ test('a workload whose ConfigMap is in another namespace survives nothing', asyn
     filesOf(...web({ envFrom: [{ configMapRef: { name: 'settings' } }] }), settings),
     rollouts,
   )
-  expect(cellOf(found, 'rollout')).toMatchObject({ verdict: 'not-tested', reason: 'it cannot start as it is written' })
+  expect(cellOf(found, 'rollout')).toMatchObject({
+    verdict: 'not-tested',
+    reason: 'it has an error even without a fault',
+  })
+})
+
+test('a caller whose requests fail without DNS has not survived, whatever else it survives', async () => {
+  const caller = web({ env: [{ name: 'API_URL', value: 'http://api' }] })
+  const found = await measure(filesOf(...caller, deployment('api'), service('api')), dnsOutages, registryOutages)
+  const reason = expect.stringContaining('while the DNS is down')
+  expect(cellOf(found, 'cluster-outage')).toMatchObject({ verdict: 'not-tested', reason, wasUnharmed: true })
+})
+
+test.each([
+  ['Recreate', true],
+  ['RollingUpdate', false],
+])('with the strategy %s, a fix of the Pod template warns of its own outage: %s', async (type, warns) => {
+  const always = deployment('web', { container: { ...SERVER, imagePullPolicy: 'Always' } })
+  const files = filesOf({ ...always, spec: { ...always.spec, strategy: { type } } }, service('web'))
+  const text = risksText((await risksIn(files, { families: [registryOutages] })).report, { rows: 30 })
+  expect(text).toContain('Fix (tried): Set imagePullPolicy')
+  expect(text.includes('When the edit is deployed, Deployment default/web would be down')).toBe(warns)
 })
 
 test('the note on a source that overloads its server says so', async () => {

@@ -52,6 +52,8 @@ export interface RiskFix {
   /** An imperative clause without a full stop: `give web a second replica`. */
   readonly summary: string
   readonly caveat?: string
+  /** A sentence, if deploying the edit to a running workload causes an outage. */
+  readonly deploymentWarning?: string
   /** `--fix` does not write it, because the owner has to choose a value or to move data. */
   readonly needsDecision?: true
   /** The harm that remained in the trial. */
@@ -153,7 +155,7 @@ export interface TableCell {
   readonly reason: string
   /** What `survived` takes on trust, as a clause. `reason` has it too. */
   readonly assumption?: string
-  /** With `not-tested`: the operation was tried in full and did no harm, but could not have shown all of it. */
+  /** With `not-tested`: the operation was tried in full and showed no risk, but it could not have shown all harm, or it failed requests by definition. */
   readonly wasUnharmed?: true
   /** The index of the experiment that shows it. */
   readonly experiment?: number

@@ -6,6 +6,7 @@ const SENTENCES: Patterns = {
   'Keeps data: {,}.': '保存数据的工作负载：{}。',
   'Tried {n} operations and faults on {n} workload(s), in {n} simulated run(s). Found {*}.':
     '对{2}个工作负载尝试了{1}种操作和故障，共模拟运行{3}次，发现{4}。',
+  '{n}. ({}) {*} when {*}: {*}.': '{1}. ({2}) {4}时，{3}：{5}。',
   '{n}. {*} when {*}: {*}.': '{1}. {3}时，{2}：{4}。',
   '{n}. If the program can deadlock, {*} when {*}: {*}.': '{1}. 如果程序可能死锁，那么{3}时，{2}：{4}。',
   '{n}. Common safeguards are missing: {*}.': '{}. 缺少常见的保护措施：{}。',
@@ -17,14 +18,13 @@ const SENTENCES: Patterns = {
   'Suggestion (no fix passed its trial): {.}': '建议（没有修复通过试验）：{}',
   'Patch for {} (tried as a whole):': '{}的补丁（已整体试验）：',
   '# A new object': '# 新的对象',
-  'Tried {n} operations and faults on {n} workload(s). Found {*}.': '对{2}个工作负载尝试了{1}种操作和故障，发现{3}。',
-  'Not shown: {n} main risk(s) with a condition that only you can confirm.':
-    '另有{}项主要风险未显示，它们的条件只有你能确认。',
+  'Tried {n} operations and faults on a model. Add --all for {n} more risk(s), or --verbose for details.':
+    '在模型上尝试了{}种操作和故障。加上 --all 可查看另外{}项风险，加上 --verbose 可查看详情。',
+  'Tried {n} operations and faults on a model. Add --verbose for details.':
+    '在模型上尝试了{}种操作和故障。加上 --verbose 可查看详情。',
+  'Among the other risks: {}.': '其他风险包括：{}。',
   'There is no verdict on {,} or {*}.': '以下情况没有结论：{}、{}。',
   'There is no verdict on {*}.': '以下情况没有结论：{}。',
-  'Add --all for every risk, or --verbose for the details and for what was tested.':
-    '加上 --all 可查看所有风险，加上 --verbose 可查看详情和测试范围。',
-  'Add --verbose for the details and for what was tested.': '加上 --verbose 可查看详情和测试范围。',
   'Next, begin a Check of your own: {}': '下一步，开始编写自己的 Check：{}',
   Rollout: '滚动更新',
   'Bad release': '有问题的发布',
@@ -103,8 +103,10 @@ const PHRASES: Patterns = {
     '这项改动会让 Pod 以空目录重启，因此请先备份数据。',
   'It needs your decision, so --fix does not write it.': '这需要由你决定，因此 --fix 不会写入。',
   'Give container {} a readinessProbe on port {n}.': '给容器{}添加检查端口{}的 readinessProbe。',
-  'A probe that only connects does not notice a program that hangs, so give it an HTTP path of the program if there is one.':
-    '只建立连接的探针发现不了程序卡死，因此如果程序有 HTTP 路径，请让探针请求它。',
+  'Give it an HTTP path if there is one, or it will not notice a hang.':
+    '如果程序有 HTTP 路径，请让探针请求它，否则发现不了程序卡死。',
+  'When the edit is deployed, {} would be down until its Pods are replaced.':
+    '部署这项改动时，{}会中断，直到它的 Pod 替换完毕。',
   'Give {} a standby that can take over, or let its clients work without it.':
     '给{}配备能够接管的备用实例，或者让客户端在没有它时也能工作。',
   'It cannot simply get a second replica: container {} keeps data in {}, which replicas would not share.':
@@ -128,6 +130,8 @@ const PHRASES: Patterns = {
   '{*} (it is not known whether the program can deadlock)': '{}（不知道程序是否可能死锁）',
   '{*} (its real load is unknown; give traffic and request.cpu in kubefold.yaml)':
     '{}（真实负载未知，请在 kubefold.yaml 中给出 traffic 和 request.cpu）',
+  '{*} (requests fail by definition: lookups fail while the DNS is down)':
+    '{}（请求必然失败：DNS 中断期间无法解析域名）',
   '{*} (requests cost nothing in the model of its program)': '{}（在它的程序模型中，请求没有开销）',
   '{*} (a Pod loses its data, and it is not known whether the program can get it back)':
     '{}（Pod 会丢失数据，不知道程序能否找回）',

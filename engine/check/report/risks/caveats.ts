@@ -21,12 +21,16 @@ export function notReadyLines({ findings }: RiskReport, limit = Infinity): reado
   return firstLines(lines, limit, 'such finding')
 }
 
-/** `limit` applies to the notes of the model. */
-export function caveatLines(report: RiskReport, limit = Infinity): readonly string[] {
+/** What this search has left out. `limit` applies to the notes of the model. */
+export function gapLines(report: RiskReport, limit: number): readonly string[] {
   const { untriedExperiments: untried, model } = report
   return [
     untried > 0 ? `Not tried: ${counted(untried, 'experiment')}, because the time ran out.` : '',
     ...firstLines(model.notes.map(sentence), limit, 'note'),
-    model.workloads.length > 0 ? STAND_INS : '',
   ].filter(Boolean)
 }
+
+export const caveatLines = (report: RiskReport, limit = Infinity): readonly string[] => [
+  ...gapLines(report, limit),
+  ...(report.model.workloads.length > 0 ? [STAND_INS] : []),
+]

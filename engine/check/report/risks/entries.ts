@@ -36,9 +36,9 @@ export function sharedEntrySentence(entry: readonly Risk[]): string {
 const OTHER_NAMES_WIDTH = 30
 const OTHER_WIDTH = 200
 
-/** Names the risks that are not shown, although they depend on no condition and can fail a gate. Empty if there are none. */
-export function otherRisksText({ risks, shownRisks }: Ranked): string {
-  const certain = risks.slice(shownRisks).filter(({ condition }) => !condition)
+/** Names the risks that are not listed, although they depend on no condition and can fail a gate. Empty if there are none. */
+export function otherRisksText({ risks }: Ranked, listed: readonly Risk[]): string {
+  const certain = risks.filter((risk) => !risk.condition && !listed.includes(risk))
   const items = certain.map(({ type, instances }) => {
     const names = instances.map(({ name }) => name)
     return `${riskRuleName(type)} (${shortList(names, OTHER_NAMES_WIDTH)})`

@@ -60,7 +60,7 @@ const instanceJson = ({
   fix: fix
     ? {
         summary: fix.summary,
-        caveat: fix.caveat ?? null,
+        caveat: [fix.caveat, fix.deploymentWarning].filter(Boolean).join(' ') || null,
         needsDecision: fix.needsDecision === true,
         remainingHarm: fix.remainingHarm ? harmJson(fix.remainingHarm) : null,
       }

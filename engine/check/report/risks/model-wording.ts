@@ -57,6 +57,10 @@ function callsLine(model: ApplicationModel): string {
   return `Requests: ${[...shown, ...(shown.length < chains.length ? ['…'] : [])].join('; ')}`
 }
 
+/** That clients call the workloads goes without saying, but the calls between them, or the lack of any request, decide results. */
+export const briefModelLines = (model: ApplicationModel): readonly string[] =>
+  model.workloads.length > 0 && (model.calls.length > 0 || model.entryPoints.length === 0) ? [callsLine(model)] : []
+
 export function modelLines(model: ApplicationModel): readonly string[] {
   if (model.workloads.length === 0) return []
   const stores = unique(model.stores.map(({ workload }) => workloadName(model, workload)))

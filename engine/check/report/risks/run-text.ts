@@ -11,16 +11,10 @@ interface RunTextOptions extends Omit<RiskTextOptions, 'rows'> {
 }
 
 /** A screen has 30 rows. The others are for the ending, whose command may take two. */
-const REPORT_ROWS = 26
+const REPORT_ROWS = 27
 
 export const firstCheckStep = (path: string): string =>
   `Next, begin a Check of your own: kubefold init --check --stdout ${path}`
-
-function moreText({ reports }: RiskRun, { showsAll, verbose }: RunTextOptions): string {
-  if (verbose || reports.every(({ table }) => table.length === 0)) return ''
-  const all = !showsAll && reports.some(({ risks }) => risks.length > 0) ? '--all for every risk, or ' : ''
-  return `Add ${all}--verbose for the details and for what was tested.`
-}
 
 export function runText(run: RiskRun, statements: readonly Statement[], options: RunTextOptions): string {
   const { showsAll, verbose, nextStep = '' } = options
@@ -30,7 +24,7 @@ export function runText(run: RiskRun, statements: readonly Statement[], options:
   const lines = statements
     .filter(({ isDetail }) => verbose || !isDetail)
     .flatMap(({ text, items = [] }) => [text, ...items.map((item) => `  ${item}`)])
-  const ending = [moreText(run, options), nextStep, ...lines]
+  const ending = [nextStep, ...lines]
     .filter(Boolean)
     .map((line) => `${withoutWorkflowCommand(printable(line))}\n`)
     .join('')

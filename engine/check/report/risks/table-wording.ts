@@ -76,9 +76,9 @@ export const untestedRows = (table: Rows): Rows =>
   table.filter(({ cells }) => Object.values(cells).every(({ verdict }) => verdict === 'not-tested'))
 
 /** Names the operations and the workloads that have no result at all. Empty if there are none. */
-export function untestedText(table: Rows): string {
+export function untestedText(table: Rows, among: readonly OperationName[] = OPERATION_NAMES): string {
   const names = untestedRows(table).map(({ name }) => name)
-  const operations = OPERATION_NAMES.filter((name) => table.every(({ cells }) => cells[name].verdict === 'not-tested'))
+  const operations = among.filter((name) => table.every(({ cells }) => cells[name].verdict === 'not-tested'))
   const subjects = [
     ...(names.length < table.length ? operations.map((name) => OPERATIONS[name].phrase) : []),
     ...(names.length > 0 ? [`anything that happens to ${shortList(names, NAMES_WIDTH)}`] : []),

@@ -11,32 +11,68 @@ test('the verbose text has the model, the risks that are shown, the table and th
 
 const MEASURED_FIRST = { ...SHOP, risks: [0, 2, 3, 1].map((index) => SHOP.risks[index]), shownRisks: 4 }
 
-test('a run fits a screen, and a condition gives way to measured harm', async () => {
+test('a run fits a screen, and a question gives way to measured harm', async () => {
   const options = { width: 100, nextStep: 'Next, do this.' }
   const text = runText(riskRunOf(MEASURED_FIRST), [], options)
   expect(text.trimEnd().split('\n').length).toBeLessThanOrEqual(30)
   await expect(text).toMatchFileSnapshot('testdata/shop-brief.txt')
   for (const flag of ['showsAll', 'verbose'])
-    expect(runText(riskRunOf(MEASURED_FIRST), [], { ...options, [flag]: true })).toContain('3. If /healthz')
+    expect(runText(riskRunOf(MEASURED_FIRST), [], { ...options, [flag]: true })).toMatch(
+      /^3\. If \/healthz.*If so, merge/ms,
+    )
 })
 
 test('without room, each entry of measured harm keeps its sentence, its line and its fix', () => {
   const text = risksText({ ...MEASURED_FIRST, shownRisks: 2 }, { rows: 1 })
   expect(text).toMatch(/^2\. All requests .*\n {3}deploy\/cart\.yaml:7 .*\n {3}Fix .*\n\n/m)
-  expect(risksText(MEASURED_FIRST, { rows: 1 })).toMatch(/^2\. Common .*\n.*\n +deploy\/cart\.yaml:7 .*\n +Fix .*\n\n/m)
+  expect(risksText(MEASURED_FIRST, { rows: 1 })).toMatch(/^2\. All .*\n +deploy\/cart\.yaml:7 .*\n +Fix .*\n\n/m)
 })
 
-test('the room does not change the number of main risks', () => {
+test('what has no room is counted, and named if it was measured', () => {
   const text = risksText(MEASURED_FIRST, { rows: 1 })
-  expect(text).toContain(headlineOf(MEASURED_FIRST))
-  expect(text).toContain('Not shown: 1 main risk with a condition')
+  expect(text).toContain('Add --all for 2 more risks')
+  expect(text).toContain('Among the other risks: risk-no-pre-stop (web).')
+})
+
+test('only a report without measured harm asks its questions, and states the limits of every search', () => {
+  const asking = risksText({ ...SHOP, risks: [SHOP.risks[1]], shownRisks: 1 }, { rows: 99 })
+  for (const part of ['If so, merge', 'Your programs did not run', 'growing load']) {
+    expect(asking).toContain(part)
+    expect(risksText(MEASURED_FIRST, { rows: 99 })).not.toContain(part)
+  }
+})
+
+test.each([
+  [{ type: 'outage', duration: 70_000 }, false],
+  [{ type: 'outage', duration: 360_000 }, true],
+  [{ type: 'stuck' }, true],
+])('the worst harm %j gets a sentence: %s', (harm, isTold) => {
+  const risks = [{ ...SHOP.risks[2], instances: [{ ...SHOP.risks[2].instances[0], harm }] }]
+  expect(risksText({ ...SHOP, risks }, { rows: 99 }).includes('At worst')).toBe(isTold)
+})
+
+test('a condition gets no room while measured harm is only named', () => {
+  const risks = [0, 1, 3].map((index) => SHOP.risks[index])
+  expect(risksText({ ...SHOP, risks, shownRisks: 2 }, { rows: 99 })).not.toContain('If /healthz')
+})
+
+test('a fix that is part of an earlier one is told once', () => {
+  const [, , single, hook] = SHOP.risks
+  const risks = [single, { ...hook, instances: [single.instances[0]] }]
+  expect(risksText({ ...SHOP, risks }, { rows: 99 }).match(/Fix \(tried\)/g)).toHaveLength(1)
+})
+
+test('a possible loss of data does not bring in the conditions that rank above it', () => {
+  const [loss, probe, single] = SHOP.risks
+  const text = risksText({ ...SHOP, risks: [single, probe, { ...loss, condition: probe.condition }] }, { rows: 1 })
+  expect(text.match(/^\d\./gm)).toEqual(['1.', '3.'])
 })
 
 test('a possible loss of data gets room before a momentary outage', () => {
   const [loss, { condition }, ...safeguards] = SHOP.risks
   const text = risksText(
     { ...MEASURED_FIRST, risks: [...safeguards, { ...loss, condition }], shownRisks: 3 },
-    { rows: 20 },
+    { rows: 16 },
   )
   expect(text).toMatch(/^2\. If .* the data of db is lost/m)
   expect(text).not.toContain('for a moment')
@@ -96,7 +132,7 @@ test('a question of the model is asked if the risks leave room for it', () => {
 })
 
 test('missing safeguards share an entry, which keeps what was measured of each', () => {
-  const text = risksText({ ...SHOP, shownRisks: 4 })
+  const text = risksText({ ...SHOP, shownRisks: 4 }, { verbose: true })
   expect(text).toContain('Found 3 risks, 1 of which depends on a condition.')
   expect(text).toContain('3. Common safeguards are missing: cart and redis have a single replica; web has no')
   expect(text.match(/^ {3}- .* fail for /gm)).toHaveLength(2)

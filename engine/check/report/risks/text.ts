@@ -1,20 +1,21 @@
 /** The report of risks for a terminal: that of the command, and that of the course. */
 
-import { unique } from '../../../std/lists.ts'
 import { counted } from '../../../std/plural.ts'
 import { printable, printableLines, withoutWorkflowCommand } from '../../../std/printable.ts'
 import { wrapText } from '../../../std/wrap-text.ts'
 import { MAX_QUESTIONS, type Risk, type RiskCondition, type RiskReport } from '../../model/risk-report.ts'
 import { applicationText } from './application-wording.ts'
-import { caveatLines, notReadyLines } from './caveats.ts'
+import { isCuredWith, isMeasured, isSevere, risksThatFit } from './brief.ts'
+import { caveatLines, gapLines, notReadyLines } from './caveats.ts'
 import { otherRisksText, sharedEntrySentence, shownEntriesOf } from './entries.ts'
-import { modelLines } from './model-wording.ts'
+import { briefModelLines, modelLines } from './model-wording.ts'
 import { patchTitle } from './patch-wording.ts'
 import { briefTableOf, SURVIVED_MEANING, tableSummary, untestedText } from './table-wording.ts'
 import {
   adviceOf,
   answersOf,
   briefAdviceOf,
+  briefEffortText,
   effortText,
   headlineOf,
   lineText,
@@ -51,6 +52,7 @@ interface Line {
 const SCREEN_COLUMNS = 100
 const MAX_NOTES = 2
 const OTHERS_WIDTH = 60
+const ROUTINE_OPERATIONS = ['rollout', 'drain', 'node-loss'] as const
 
 const answerLines = (indent: string, text: string, yaml: string): readonly Line[] => [
   { label: indent, text },
@@ -64,51 +66,58 @@ const conditionLines = (condition: RiskCondition, indent: string): readonly Line
   ...answersOf(condition).flatMap(({ label, yaml }) => answerLines(indent, label, yaml)),
 ]
 
-function placeLine(risk: Risk, label: string, namesOthers: boolean): Line {
-  const others = namesOthers && otherInstancesText(risk, OTHERS_WIDTH)
-  const text = [lineText(risk.instances[0]!.place), ruleText(risk), others].filter(Boolean).join('  ')
-  return { label, text, style: 'dim' }
+interface Content {
+  readonly verbose: boolean
+  readonly listed: readonly Risk[]
+  /** Measured harm has the screen, so questions and lesser harms are left out. */
+  readonly isFocused: boolean
 }
 
-/** @param detailed The risks for which there is room. Without it, the first of an entry keeps its sentence, place and fix, and the others are only named. */
-function entryLines(
-  entry: readonly Risk[],
-  index: number,
-  detailed: readonly Risk[],
-  verbose: boolean,
-): readonly Line[] {
-  const isShared = entry.length > 1
-  const number = `${index + 1}. `
-  const marker = isShared ? `${' '.repeat(number.length)}- ` : number
-  const label = ' '.repeat(marker.length)
-  const riskLines = (risk: Risk): readonly Line[] => {
-    const sentence: Line = { label: marker, text: riskSentence(risk), ...(!isShared && { style: 'bold' }) }
-    const place = placeLine(risk, label, verbose || !isShared)
-    const advice = verbose ? adviceOf(risk) : briefAdviceOf(risk)
-    const fix: Line = { label, text: advice ? `${advice.label} ${advice.text}` : '' }
-    if (!detailed.includes(risk)) return risk === entry[0] ? [sentence, place, fix] : []
-    return [
-      sentence,
-      { label, text: worstText(risk.instances[0]!) },
-      place,
-      fix,
-      ...(risk.condition ? conditionLines(risk.condition, label) : []),
-    ]
-  }
+function detailLines(risk: Risk, label: string, { verbose, isFocused }: Content): readonly Line[] {
+  const first = risk.instances[0]!
+  const place = [lineText(first.place), ruleText(risk), otherInstancesText(risk, OTHERS_WIDTH)]
+  const advice = verbose ? adviceOf(risk) : briefAdviceOf(risk)
   return [
-    { label: number, text: isShared ? sharedEntrySentence(entry) : '', style: 'bold' },
-    ...entry.flatMap(riskLines),
+    { label, text: !isFocused || isSevere(first.harm) ? worstText(first) : '' },
+    { label, text: place.filter(Boolean).join('  '), style: 'dim' },
+    { label, text: advice ? `${advice.label} ${advice.text}` : '' },
+    ...(risk.condition && !isFocused ? conditionLines(risk.condition, label) : []),
   ]
 }
 
-/** The questions of the risks come first. A question of the model that has no room is only stated. */
-function modelQuestionLines(report: RiskReport): readonly Line[] {
-  const room = MAX_QUESTIONS - shownRisksOf(report).filter(({ condition }) => condition?.question).length
-  return (report.model.questions ?? []).flatMap(({ text, answer }, index): readonly Line[] =>
-    index < room
-      ? [{ text }, ...answerLines('', MODEL_ANSWER_LABEL, answer)]
-      : [{ text: 'The HTML and JSON reports have a question about the model.' }],
-  )
+/** Only `--verbose` gives a shared entry its heading, which repeats the causes. Its risks keep the number that other formats give them. */
+function entryLines(entry: readonly Risk[], index: number, content: Content): readonly Line[] {
+  const number = `${index + 1}. `
+  const indent = ' '.repeat(number.length)
+  if (content.verbose && entry.length > 1)
+    return [
+      { label: number, text: sharedEntrySentence(entry), style: 'bold' },
+      ...entry.flatMap((risk) => [
+        { label: `${indent}- `, text: riskSentence(risk) },
+        ...detailLines(risk, `${indent}  `, content),
+      ]),
+    ]
+  const listed = entry.filter((risk) => content.listed.includes(risk))
+  const letterAt = (position: number): string => (listed.length > 1 ? `(${String.fromCharCode(97 + position)}) ` : '')
+  return listed.flatMap((risk, position): readonly Line[] => [
+    { label: number, text: letterAt(position) + riskSentence(risk), style: 'bold' },
+    ...detailLines(risk, indent, content),
+  ])
+}
+
+/** The questions of the risks come first. Those of the model that have no room are only mentioned. */
+function modelQuestionLines(
+  { model: { questions = [] } }: RiskReport,
+  { listed, isFocused }: Content,
+): readonly Line[] {
+  const asked = isFocused ? [] : listed.filter(({ condition }) => condition?.question)
+  const room = Math.max(0, MAX_QUESTIONS - asked.length)
+  return [
+    ...questions
+      .slice(0, room)
+      .flatMap(({ text, answer }) => [{ text }, ...answerLines('', MODEL_ANSWER_LABEL, answer)]),
+    { text: questions.length > room ? 'The HTML and JSON reports have a question about the model.' : '' },
+  ]
 }
 
 const patchLines = ({ patches }: RiskReport): readonly Line[] =>
@@ -136,33 +145,36 @@ function printed({ text, label = '', style, isCode }: Line, { width, paint }: Ri
     .join('')
 }
 
-/** Lost data cannot be brought back, so even its possibility appears on a full screen. */
-const isEssential = ({ condition, instances }: Risk): boolean => !condition || instances[0]!.harm.type === 'data-loss'
-
-function omittedText(whole: RiskReport, listed: RiskReport): string {
-  const omitted = shownEntriesOf(whole).length - shownEntriesOf(listed).length
-  return omitted > 0 ? `Not shown: ${counted(omitted, 'main risk')} with a condition that only you can confirm.` : ''
+function openingOf(report: RiskReport, { verbose, listed }: Content): readonly string[] {
+  if (verbose) return [...modelLines(report.model), `${effortText(report)} ${headlineOf(report)}`]
+  const omitted = report.risks.length - listed.length
+  const all = omitted > 0 ? `--all for ${counted(omitted, listed.length > 0 ? 'more risk' : 'risk')}, or ` : ''
+  const sentences = [
+    briefEffortText(report),
+    listed.length === 0 && headlineOf(report),
+    report.table.length > 0 && `Add ${all}--verbose for details.`,
+  ]
+  return [...briefModelLines(report.model), sentences.filter(Boolean).join(' ')]
 }
 
-function textWith(whole: RiskReport, detailed: readonly Risk[], options: RiskTextOptions): string {
-  const { verbose = false } = options
-  const maxNotes = verbose ? Infinity : MAX_NOTES
-  const shownRisks = shownRisksOf(whole).findLastIndex((risk) => isEssential(risk) || detailed.includes(risk)) + 1
-  const report = { ...whole, shownRisks }
+/** The limits that every search has matter only if the report could be read as an all-clear. */
+function limitsOf(report: RiskReport, { verbose, listed }: Content): readonly string[] {
+  if (verbose) return caveatLines(report)
+  if (!listed.some(isMeasured)) return [untestedText(report.table), ...caveatLines(report, MAX_NOTES)]
+  const told = report.risks.filter((risk) => listed.includes(risk) || isCuredWith(risk, listed))
+  return [otherRisksText(report, told), untestedText(report.table, ROUTINE_OPERATIONS), ...gapLines(report, MAX_NOTES)]
+}
+
+function textWith(report: RiskReport, content: Content, options: RiskTextOptions): string {
+  const { verbose, listed } = content
   const styled = (style: Style, texts: readonly string[]): readonly Line[] => texts.map((text) => ({ text, style }))
   const paragraphs: readonly (readonly Line[])[] = [
-    [applicationText(report), ...modelLines(report.model), `${effortText(report, verbose)} ${headlineOf(whole)}`].map(
-      (text) => ({ text }),
-    ),
-    styled('warning', notReadyLines(report, maxNotes)),
-    ...shownEntriesOf(report).map((entry, index) => entryLines(entry, index, detailed, verbose)),
-    modelQuestionLines(report),
-    ...(verbose ? [styled('dim', [otherRisksText(report)]), patchLines(report), tableLines(report)] : []),
-    styled('dim', [
-      omittedText(whole, report),
-      verbose ? '' : untestedText(report.table),
-      ...caveatLines(report, maxNotes),
-    ]),
+    [applicationText(report), ...openingOf(report, content)].map((text) => ({ text })),
+    styled('warning', notReadyLines(report, verbose ? Infinity : MAX_NOTES)),
+    ...shownEntriesOf(report).map((entry, index) => entryLines(entry, index, content)),
+    modelQuestionLines(report, content),
+    ...(verbose ? [styled('dim', [otherRisksText(report, listed)]), patchLines(report), tableLines(report)] : []),
+    styled('dim', limitsOf(report, content)),
   ]
   return paragraphs
     .map((lines) => lines.flatMap((line) => (line.text ? printed(line, options) : [])).join(''))
@@ -170,17 +182,13 @@ function textWith(whole: RiskReport, detailed: readonly Risk[], options: RiskTex
     .join('\n')
 }
 
-/** The order in which risks get room: the first of each essential entry, and then the others by rank. */
-function byClaimToRoom(report: RiskReport): readonly Risk[] {
-  const leaders = shownEntriesOf(report).map(([first]) => first!)
-  return unique([...leaders.filter(isEssential), ...shownRisksOf(report)])
-}
-
 export function risksText(report: RiskReport, options: RiskTextOptions = {}): string {
-  const { verbose, rows = Infinity } = options
-  const detailed = [...byClaimToRoom(report)]
+  const { verbose = false, rows = Infinity } = options
+  const shown = shownRisksOf(report)
+  if (verbose || rows === Infinity) return textWith(report, { verbose, listed: shown, isFocused: false }, options)
+  const brief = (listed: readonly Risk[]): Content => ({ verbose, listed, isFocused: shown.some(isMeasured) })
   // The width of the real terminal must not decide what a report says.
-  const fits = (): boolean => textWith(report, detailed, { width: SCREEN_COLUMNS }).trimEnd().split('\n').length <= rows
-  while (!verbose && detailed.length > 1 && !fits()) detailed.pop()
-  return textWith(report, detailed, options)
+  const fits = (listed: readonly Risk[]): boolean =>
+    textWith(report, brief(listed), { width: SCREEN_COLUMNS }).trimEnd().split('\n').length <= rows
+  return textWith(report, brief(risksThatFit(report, fits)), options)
 }

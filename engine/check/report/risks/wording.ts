@@ -63,11 +63,12 @@ function remainingText({ type, share = 1, duration = 0 }: Harm): string {
   return `With it, ${Math.max(1, Math.round(100 * share))}% of the requests still fail for ${wholeSeconds(duration)}.`
 }
 
-const fixText = ({ summary, caveat, needsDecision, remainingHarm }: RiskFix): string =>
+const fixText = ({ summary, caveat, deploymentWarning, needsDecision, remainingHarm }: RiskFix): string =>
   [
     `${capitalize(summary)}.`,
     remainingHarm && remainingText(remainingHarm),
     caveat && sentenceStart(caveat).replace(/[^.]$/, '$&.'),
+    deploymentWarning,
     needsDecision && 'It needs your decision, so --fix does not write it.',
   ]
     .filter(Boolean)
@@ -87,11 +88,13 @@ export function adviceOf({ instances }: Risk, instance = instances[0]!): Advice 
   return suggestion ? { label, text: suggestion, isTried: false } : undefined
 }
 
-/** Without the caveat of a fix that `--fix` writes, because that prints the caveat. */
+/** It does not mention `--fix`, and leaves to it the caveat of a fix that it writes. */
 export function briefAdviceOf(risk: Risk): Advice | undefined {
   const first = risk.instances[0]!
-  const isWritten = isFixWritable(first) && !risk.condition
-  return adviceOf(risk, isWritten ? { ...first, fix: { ...first.fix!, caveat: '' } } : first)
+  if (!first.fix) return adviceOf(risk)
+  const { needsDecision, ...fix } = first.fix
+  const isWritten = !needsDecision && !fix.deploymentWarning && !risk.condition
+  return adviceOf(risk, { ...first, fix: isWritten ? { ...fix, caveat: '' } : fix })
 }
 
 /** The question of a condition with its evidence, or only the evidence. Empty if it has neither. */
@@ -155,8 +158,10 @@ export function headlineOf(report: RiskReport): string {
   return `${found}, ${subject} ${length === 1 ? 'depends' : 'depend'} on a condition.`
 }
 
-export function effortText({ experiments: { length }, runs, model }: RiskReport, countsRuns = true): string {
-  const inRuns = countsRuns ? `, in ${counted(runs, 'simulated run')}` : ''
-  const tried = length === 1 ? '1 operation or fault' : `${length} operations and faults`
-  return `Tried ${tried} on ${counted(model.workloads.length, 'workload')}${inRuns}.`
-}
+const triedText = ({ experiments: { length } }: RiskReport): string =>
+  length === 1 ? 'Tried 1 operation or fault' : `Tried ${length} operations and faults`
+
+export const effortText = (report: RiskReport): string =>
+  `${triedText(report)} on ${counted(report.model.workloads.length, 'workload')}, in ${counted(report.runs, 'simulated run')}.`
+
+export const briefEffortText = (report: RiskReport): string => `${triedText(report)} on a model.`

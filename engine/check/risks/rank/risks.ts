@@ -78,9 +78,13 @@ function instanceOf(blamed: Blamed, outcomes: ReadonlyMap<number, Outcome>, tria
   if (!trial) return instance
   const check = checkDocument(checkNameOf(blamed), trial.spec)
   if (!trial.passed) return { ...instance, check, ...(trial.hasFailed && { hasFailedTrial: true }) }
-  const { remainingHarm } = trial.passed
+  const { remainingHarm, deploymentWarning } = trial.passed
   const { changes: _changes, remedies: _remedies, ...fix } = trial.passed.fix
-  return { ...instance, fix: { ...fix, ...(remainingHarm && { remainingHarm }) }, check }
+  return {
+    ...instance,
+    fix: { ...fix, ...(remainingHarm && { remainingHarm }), ...(deploymentWarning && { deploymentWarning }) },
+    check,
+  }
 }
 
 export function riskOf(

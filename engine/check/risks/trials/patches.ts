@@ -3,7 +3,12 @@ import { groupBy } from '../../../std/group-by.ts'
 import { distinctBy } from '../../../std/lists.ts'
 import { diffOf, renderedChanges } from '../../fixes/patch/diff.ts'
 import { mergePatchLines } from '../../fixes/patch/merge-patch.ts'
+import { withChanges } from '../../fixes/patch/with-changes.ts'
+import { targetsIn } from '../../fixes/remedies/catalogue.ts'
+import { deploymentHarmOf } from '../../fixes/remedies/deployment-harm.ts'
+import { titleOfTarget } from '../../fixes/remedies/remedy.ts'
 import { titleOf } from '../../model/identity.ts'
+import type { Manifest } from '../../model/manifest.ts'
 import type { ObjectChange } from '../../model/remedy.ts'
 import type { RiskPatch } from '../../model/risk-report.ts'
 import type { Secrets } from '../../model/secrets.ts'
@@ -41,6 +46,18 @@ export const patchKey = ({ object }: WorkloadFix, all: readonly WorkloadFix[]): 
     .map((change) => placeOfChange(change) + JSON.stringify(change.type === 'add' ? change.object : change.value))
     .sort()
     .join()
+
+/** Undefined if every workload keeps serving while the changes are deployed. */
+export function deploymentWarningOf(
+  manifests: readonly Manifest[],
+  changes: readonly ObjectChange[],
+): string | undefined {
+  const patched = new Map(targetsIn(withChanges(manifests, changes), {}).map((one) => [titleOfTarget(one), one]))
+  const harm = targetsIn(manifests, {})
+    .map((before) => deploymentHarmOf({ before, after: patched.get(titleOfTarget(before)) ?? before }))
+    .find(Boolean)
+  return harm && `When the edit is deployed, ${harm}.`
+}
 
 export function shownPatchOf({ object, name, fix: { summary, changes } }: WorkloadFix, secrets: Secrets): RiskPatch {
   const lines = renderedChanges(changes, secrets).flatMap((change) => diffOf(change, secrets).trimEnd().split('\n'))

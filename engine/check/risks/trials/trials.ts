@@ -19,7 +19,7 @@ import { observePlanned, type PlannedExperiment, type Symptom } from '../run/out
 import { savedWatchOf } from '../run/saved-watch.ts'
 import { type Candidate, candidatesIn, measuredIn, type OutcomeWithEvidence, performWithEvidence } from './evidence.ts'
 import { failedIn, judgeTrial, type Measured, type TrialVerdict } from './judge.ts'
-import { changesOfPatches, patchesOf, patchKey, type WorkloadFix } from './patches.ts'
+import { changesOfPatches, deploymentWarningOf, patchesOf, patchKey, type WorkloadFix } from './patches.ts'
 import { type Attempt, type Laboratory, tryTogether } from './rounds.ts'
 
 export interface Trial {
@@ -27,7 +27,10 @@ export interface Trial {
   readonly spec: JsonObject
   /** Fixes were run, the likeliest suspect has some, and none has passed. */
   readonly hasFailed?: boolean
-  readonly passed?: Candidate & { readonly remainingHarm: Harm | undefined }
+  readonly passed?: Candidate & {
+    readonly remainingHarm: Harm | undefined
+    readonly deploymentWarning: string | undefined
+  }
 }
 
 interface Trials {
@@ -190,7 +193,11 @@ function trialOf(subject: TrialSubject, passed: Attempts): Trial {
   const fix = passed.find((one) => one.subject === subject)?.fixes[0]
   const wasTried = after !== undefined && [...writable, ...others].some(({ suspect }) => suspect === 0)
   if (!fix) return { spec: savedSpec(subject), hasFailed: wasTried }
-  return { spec: savedSpec(subject, after), passed: { ...fix, remainingHarm: after?.harms[symptom.watch]?.harm } }
+  const remainingHarm = after?.harms[symptom.watch]?.harm
+  // The caveat of a fix that moves data already warns of the restart.
+  const deploymentWarning =
+    symptom.harm.type === 'data-loss' ? undefined : deploymentWarningOf(subject.planned.manifests, fix.fix.changes)
+  return { spec: savedSpec(subject, after), passed: { ...fix, remainingHarm, deploymentWarning } }
 }
 
 /** A patch has to be complete, so it covers the risks without a condition that are not shown too. */

@@ -68,8 +68,7 @@ export function fixOf(all: Remedies): CandidateFix {
   }
 }
 
-const TCP_PROBE_CAVEAT =
-  'A probe that only connects does not notice a program that hangs, so give it an HTTP path of the program if there is one.'
+const TCP_PROBE_CAVEAT = 'Give it an HTTP path if there is one, or it will not notice a hang.'
 
 /** A remedy that trades one risk for another is left to the owner. */
 function withDrawback(target: Target, remedy: TypedRemedy): TypedRemedy {
