@@ -184,3 +184,8 @@ test('the name of a dependency is shown although a password is the same word', (
   const secrets = { ...SECRETS, mask: (text) => text.replace('postgres', '***') }
   expect(notUnderstood('Chart.yaml', 'dependencies:\n- name: postgres', secrets)).toContain('name: postgres')
 })
+
+test('a Config shows its image rules, but not its variables', () => {
+  const config = 'kind: Config\nimages: [{match: acme/web, listens: [8080]}]\nvariables: {A: abc}'
+  expect(shown('kubefold.yaml', config)).toBe(config.replace('abc', '***'))
+})

@@ -106,6 +106,10 @@ const hasKnownType = (root: unknown): boolean =>
   root.get('kind') !== 'Config' &&
   (root.has('apiVersion') || root.has('kubefoldBaseline') || (root.has('kind') && root.has('metadata')))
 
+/** The fields of a Config that describe images, rules and the cluster. No tool copies them into an object. */
+const DESCRIPTIVE_CONFIG_PATH =
+  /^(?:images\.\d+\.(?:match|container|listens\.\d+|startup|memory|cpu)|severity\.[\w-]+|ignore\.\d+\.(?:rule|object|path)|(?:confirm|cluster\.(?:assume|nodeLabels))\.\d+)$/
+
 /**
  * The scalars of a document, in the order of the text.
  *
@@ -115,7 +119,11 @@ export function scalarsWithRoles(root: unknown, isConfiguration: boolean, secret
   const walk: Walk = { secrets, scalars: [], credentialAnchors: new Set() }
   const isInValues = !isConfiguration && !hasKnownType(root)
   visit(walk, root, { path: [], role: isInValues ? 'value' : 'field', isInValues })
-  return walk.scalars.map((scalar) =>
-    walk.credentialAnchors.has(scalar.node.anchor ?? '') ? { ...scalar, role: 'credential' } : scalar,
-  )
+  const isConfig = isMap(root) && root.get('kind') === 'Config'
+  return walk.scalars.map((scalar) => {
+    const { node, role, path } = scalar
+    if (walk.credentialAnchors.has(node.anchor ?? '')) return { ...scalar, role: 'credential' }
+    const isDescriptive = isConfig && role === 'value' && DESCRIPTIVE_CONFIG_PATH.test(path.join('.'))
+    return isDescriptive ? { ...scalar, role: 'field' } : scalar
+  })
 }
