@@ -8,6 +8,7 @@ const files = tree({ [KUSTOMIZATION]: 'namespace: shop\nresources:\n# - off.yaml
 
 test.each([
   ['is reported beside a deployed kustomization', 'a.yaml', true, [KUSTOMIZATION], ['kustomization.yaml:2:1']],
+  ['is not named by a longer name', 'ff.yaml', true, [KUSTOMIZATION], ['kustomization.yaml:2:1']],
   ['may be commented out', 'off.yaml', true, [KUSTOMIZATION], []],
   ['may be deployed by something else', 'a.yaml', true, [KUSTOMIZATION, '/repo/a.yaml'], []],
   ['may be beside a kustomization that nothing deploys', 'a.yaml', true, [], []],

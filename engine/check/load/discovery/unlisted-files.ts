@@ -35,6 +35,12 @@ function generatorTexts(files: FileTree, kustomization: string, text: string): r
     .map((path) => fileText(files.unrecorded ?? files, join(parentOf(kustomization), path)))
 }
 
+/** `db-service.yaml` does not name `service.yaml`, but `#-service.yaml` does. */
+const namesFile = (text: string, name: string): boolean =>
+  text
+    .split(name)
+    .some((after, index, parts) => index > 0 && !/\w[.-]?$/.test(parts[index - 1]!) && !/^[.-]?\w/.test(after))
+
 /** A person fills in such a file, and applies the copy. */
 const EXAMPLE_NAME = /example|sample|template|tmpl|dist\b/i
 
@@ -124,7 +130,7 @@ export const unlistedFiles = (
     if (Object.keys(readKustomization(files, parentOf(kustomization))).length === 0) return []
     const text = fileText(files, kustomization)
     // An entry that is commented out was left out on purpose.
-    if ([text, ...generatorTexts(files, kustomization, text)].some((one) => one.includes(baseName(file)))) return []
+    if ([text, ...generatorTexts(files, kustomization, text)].some((one) => namesFile(one, baseName(file)))) return []
     const missing = missingObjectIn(sourceFile)
     if (!missing && !strict && !deployed.has(files.realPath(kustomization))) return []
     const place = placeOfTexts(kustomization, text, ['resources:'])
