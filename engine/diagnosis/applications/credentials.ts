@@ -90,6 +90,13 @@ function refusedPassword(client: Program, host: Setting, server: Program): Setti
   return another ? undefined : only
 }
 
+/** Whether the URL has a user of the server, and a password that is no placeholder for the program to fill in. */
+function logsInByUrl({ text }: Setting, server: Program): boolean {
+  const user = /^[\w+]+:\/\/(\w*):[\w.~!-]+@[^@]+$/.exec(text)?.[1]
+  const trustsAll = variableSettings(server).some((one) => one.name.endsWith('AUTH_METHOD') && one.text === 'trust')
+  return user !== undefined && !trustsAll && accountsOf(server).some((account) => account.user === (user || 'default'))
+}
+
 function wrongValueCause(client: Program, server: Program, wrong: Setting, accepted: readonly string[]): Link {
   const { name: variable, origin, place } = wrong
   const text = credentialIn(wrong)
@@ -138,7 +145,7 @@ export function credentialCause(
   const user = variableBeside(client, host, ['USER', 'USERNAME'])
   const password =
     variableBeside(client, host, ['PASSWORD', 'PASS', 'PWD']) ??
-    (wasRefused ? refusedPassword(client, host, server) : undefined)
+    (wasRefused || logsInByUrl(host, server) ? refusedPassword(client, host, server) : undefined)
   const accounts = accountsOf(server)
   if (accounts.length === 0) return undefined
   const own = accounts.filter((account) => !user || account.user === user.text)
