@@ -1,8 +1,11 @@
 /** Derives image rules that fix the ports of stand-ins. Without one, a stand-in follows a Service or a probe to any wrong port. */
 
 import { containersOf } from '../../api/pod-template.ts'
-import type { Service } from '../../api/types.generated.ts'
+import type { Container, Service, ServicePort } from '../../api/types.generated.ts'
+import { portsProbedAtPodIp } from '../../diagnosis/readiness/loopback-listeners.ts'
+import { isTcp } from '../../diagnosis/requests/ports.ts'
 import { withoutTagAndDigest } from '../../images/registry/image-reference.ts'
+import { portNumber } from '../../node/kubelet/kuberuntime/container-ports.ts'
 import { portsNamedBy } from '../../node/programs/stand-in/ports.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { isSameList, unique } from '../../std/lists.ts'
@@ -24,12 +27,23 @@ type ImageUse = Required<PortRule> & { readonly isConfigured: boolean }
 
 const ascending = (ports: readonly number[]): readonly number[] => unique(ports).toSorted((a, b) => a - b)
 
-const targetPortsOf = (workload: Workload, index: ManifestIndex): readonly number[] =>
+const servicePortsOf = (workload: Workload, index: ManifestIndex): readonly ServicePort[] =>
   index
     .allInNamespace<Service>('Service', workload.namespace)
     .filter((service) => serviceBackends(service, [index]).includes(workload))
     .flatMap(({ object }) => object.spec?.ports ?? [])
-    .flatMap(({ port, targetPort }) => (typeof targetPort === 'string' ? [] : targetPort || port))
+
+const targetsOf = (ports: readonly ServicePort[]): readonly number[] =>
+  ports.flatMap(({ port, targetPort }) => (typeof targetPort === 'string' ? [] : targetPort || port))
+
+/** The ports that only UDP or SCTP is sent to. A container often declares them without their protocol. */
+function datagramPortsOf(servicePorts: readonly ServicePort[], containers: readonly Container[]): readonly number[] {
+  const overTcp = containers.flatMap((container) => [
+    ...portsProbedAtPodIp(container),
+    ...servicePorts.filter(isTcp).map(({ port, targetPort }) => portNumber(container, targetPort || port)),
+  ])
+  return targetsOf(servicePorts).filter((port) => !overTcp.includes(port))
+}
 
 /** `8080`, `--port=8080`, `:8080`, `0.0.0.0:8080` or `http://+:8080`. */
 const OWN_PORT = /^(?:--?[\w.-]+=)?(?:(?:https?:\/\/)?(?:0\.0\.0\.0|\[::]|[+*])?:)?(\d+)$/
@@ -37,7 +51,9 @@ const OWN_PORT = /^(?:--?[\w.-]+=)?(?:(?:https?:\/\/)?(?:0\.0\.0\.0|\[::]|[+*])?
 function imageUsesIn(workload: Workload, index: ManifestIndex): readonly ImageUse[] {
   const containers = containersOf(workload).map(({ container }) => container)
   const named = containers.flatMap(portsNamedBy)
-  const targets = targetPortsOf(workload, index)
+  const servicePorts = servicePortsOf(workload, index)
+  const targets = targetsOf(servicePorts.filter(isTcp))
+  const datagramPorts = datagramPortsOf(servicePorts, containers)
   const unnamed = targets.filter((port) => !named.includes(port))
   // If a Service and its Pods name different ports, either may be the mistake.
   const isAmbiguous = unnamed.length > 0 && (named.length > 0 || workload.spec.containers.length > 1)
@@ -50,7 +66,10 @@ function imageUsesIn(workload: Workload, index: ManifestIndex): readonly ImageUs
     const { image = '', name } = container
     // A rule would replace the model of an image, or hide that the image cannot be pulled.
     const isStandIn = classifyImage(image, { unknownImages: 'stand-in', rules: [] }, container).type === 'stand-in'
-    const ports = [...portsNamedBy(container), ...(container === workload.spec.containers[0] ? unnamed : [])]
+    const ports = [
+      ...portsNamedBy(container).filter((port) => !datagramPorts.includes(port)),
+      ...(container === workload.spec.containers[0] ? unnamed : []),
+    ]
     // A rule with such a port would silence `unserved-probe-port`.
     const hasStrayProbe = served.length > 0 && ports.some((port) => !served.includes(port))
     const { variables, commandLine } = containerConfigOf(workload, placed, [index])

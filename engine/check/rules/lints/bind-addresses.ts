@@ -17,6 +17,7 @@ import {
 import { portNumber } from '../../../node/kubelet/kuberuntime/container-ports.ts'
 import { describeLoopbackListener, LOOPBACK_FIX } from '../../findings/cluster/loopback-listener.ts'
 import { unseen } from '../../findings/doubts.ts'
+import { hasUnmodelledImage } from './image-knowledge.ts'
 import type { LintContext, LintProblem, LintResult, Lints } from './input/lint.ts'
 import { type MountedFile, mountedFilesOf } from './input/received.ts'
 import { hasKnownListeningPorts } from './service-ports.ts'
@@ -127,8 +128,9 @@ function loopbackListeners(container: Container, context: LintContext): LintResu
   if (observed.length > 0) return observed.flatMap((listener) => observedListenerProblem(connected, listener) ?? [])
   const isMainContainer = pod.spec.containers[0]?.name === container.name
   if (connected.settings.length === 0 || !isMainContainer) return undefined
-  // If the simulation shows the ports, it has found no such socket, whatever the settings say.
-  if (mayHaveProxy(pod) || hasKnownListeningPorts(lintInput, pod)) return undefined
+  // A model has opened no such socket, whatever the settings say. An image rule states only the ports, and not their address.
+  const isSimulated = hasKnownListeningPorts(lintInput, pod) && !hasUnmodelledImage(lintInput, pod, container)
+  if (mayHaveProxy(pod) || isSimulated) return undefined
   return configuredListenerProblems(connected)
 }
 

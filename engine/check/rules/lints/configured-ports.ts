@@ -1,12 +1,14 @@
 /** A lint that compares the port which a variable or a flag gives to a server with the ports to which its Services forward. */
 import { containersOf } from '../../../api/pod-template.ts'
-import type { Pod } from '../../../api/types.generated.ts'
+import type { Container, Pod } from '../../../api/types.generated.ts'
 import { unique } from '../../../std/lists.ts'
 import { type ContainerConfigValue, containerConfigOf } from '../../deploy/calls/container-config.ts'
+import { unseen } from '../../findings/doubts.ts'
 import { joinNames } from '../../findings/wording.ts'
 import { referencesByNameOf } from '../../load/references/edges.ts'
 import { isPortStandIn } from '../../model/assumption.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
+import { hasUnmodelledImage } from './image-knowledge.ts'
 import type { LintContext, LintResult, Lints } from './input/lint.ts'
 import { lookupsOf } from './references/view.ts'
 import { hasKnownListeningPorts } from './service-ports.ts'
@@ -45,6 +47,12 @@ export function ownPortSetting(
   return setting
 }
 
+/** The targets that the setting should have named. That of a further port, such as `--grpc-port`, does not open the first declared one. */
+function mainTargets(targets: readonly number[], { ports }: Container, configured: number): readonly number[] {
+  const first = ports?.[0]?.containerPort
+  return first && targets.includes(first) && !targets.includes(configured) ? [first] : targets
+}
+
 function unusedConfiguredPort(pod: Pod, { lintInput, manifest }: LintContext): LintResult {
   const [container, ...sidecars] = pod.spec.containers
   const services = lintInput.servicesOf(pod)
@@ -53,7 +61,8 @@ function unusedConfiguredPort(pod: Pod, { lintInput, manifest }: LintContext): L
   const { inventory, inApplication } = lookupsOf(lintInput)
   const workload = inApplication.workloadOf(manifest)
   const placed = workload && containersOf(workload).find((one) => one.container.name === container.name)
-  if (!placed || hasKnownListeningPorts(lintInput, pod)) return undefined
+  const hasKnownPorts = hasKnownListeningPorts(lintInput, pod)
+  if (!placed || (hasKnownPorts && !hasUnmodelledImage(lintInput, pod, container))) return undefined
   const { variables, commandLine, files } = containerConfigOf(workload, placed, [inventory])
   const setting = ownPortSetting(commandLine, variables, inventory)
   if (!setting) return undefined
@@ -69,11 +78,13 @@ function unusedConfiguredPort(pod: Pod, { lintInput, manifest }: LintContext): L
   if (declared.includes(portIn(setting)!) && targets.some((port) => declared.includes(port))) return undefined
   // Any other setting that has the target port may open it, as for a proxy in the same container.
   const mentioned = [...variables, ...commandLine, ...files].flatMap(({ text }) => text.split(/\D+/))
-  if (targets.length === 0 || targets.some((port) => mentioned.includes(`${port}`))) return undefined
+  const explaining = mainTargets(targets, container, portIn(setting)!)
+  if (targets.length === 0 || explaining.some((port) => mentioned.includes(`${port}`))) return undefined
   const names = joinNames(services.map(({ metadata }) => `Service "${metadata.name}"`))
   return {
     message: `${setting.subject} sets the port ${portIn(setting)}, but ${names} forwards to port ${joinNames(targets.map(String))}`,
     place: setting.manifest.placeOf(setting.path.map(String)),
+    doubt: hasKnownPorts && unseen('an image rule states the ports, so the program may ignore this setting'),
   }
 }
 

@@ -118,8 +118,14 @@ export function closedTargetPorts(service: Service, context: LintContext): LintR
   const { lintInput, manifest } = context
   const pods = podsBehind(service, lintInput).filter((pod) => hasKnownListeningPorts(lintInput, pod))
   return (service.spec.ports ?? []).flatMap((servicePort): readonly LintProblem[] => {
-    if (!isTcp(servicePort)) return wrongProtocol(service, servicePort, pods)
     const target = targetPortOf(servicePort)
+    if (!isTcp(servicePort)) {
+      // A number reaches a UDP server whatever the container declares, whereas a name needs the same protocol.
+      const suspects = pods.filter(
+        (pod) => typeof target === 'string' || !refusesConnections(lintInput.world, pod, target),
+      )
+      return wrongProtocol(service, servicePort, suspects)
+    }
     return pods.flatMap((pod) => {
       const port =
         typeof target === 'number' ? target : declaredPorts(pod).find(({ name }) => name === target)?.containerPort
