@@ -88,6 +88,8 @@ test.each([
   ['{name: web}', '{name: web, namespace: kube-system}', 1],
   ['  containers:', '  nodeSelector: {kubernetes.io/os: Linux}\n  containers:', 1],
   ['  containers:', '  nodeSelector: {kubernetes.io/arch: s390x}\n  containers:', 0],
+  ['  containers:', '  nodeSelector: {kubernetes.io/os: linux}\n  containers:', 0],
+  ['  containers:', '  nodeSelector: {disk: ssd}\n  containers:', 1],
   ['port: 80,', 'port: 80, protocol: UDP,', 1],
   ['{port: 80,', '{name: quic, port: 80, protocol: UDP, targetPort: 8080}, {name: http, port: 80,', 0],
 ])('after init, a change from %j to %j exits with %i', async (old, changed, exit) => {
@@ -111,6 +113,78 @@ test.each([
   await outputOf(init, folder)
   writeFileSync(join(folder, 'shop.yaml'), shop.replaceAll(old, changed))
   expect(JSON.parse(await outputOf(check, folder, '--json')).exit).toBe(exit)
+})
+
+async function reportAfterInit(before: string, after = before): Promise<string> {
+  const folder = repository({ 'shop.yaml': before })
+  expect(await outputOf(init, folder)).toContain('the check passes')
+  writeFileSync(join(folder, 'shop.yaml'), after)
+  return outputOf(check, folder, '--json')
+}
+
+const withField = (field: string): string => SHOP.replace('    env:', `    ${field}\n    env:`)
+
+const WITH_DATABASE = `${SHOP.replace('http://assistant', 'postgres://postgres:first-word@db:5432/postgres')}---
+apiVersion: v1
+kind: Pod
+metadata: {name: db, labels: {app: db}}
+spec:
+  nodeSelector: {pool: data}
+  containers: [{name: db, image: 'postgres:16', env: [{name: POSTGRES_PASSWORD, value: first-word}]}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: db}
+spec: {selector: {app: db}, ports: [{port: 5432}]}
+`.replace(/ {4}envFrom.*\n|storageClassName: fast, /g, '')
+
+test.each([
+  ['first-word', 'other-word', 0],
+  ['value: first-word', 'value: other-word', 1],
+  [':first-word@', ':{password}@', 0],
+  ['@db:', '@localhost:', 1],
+  ['pool: data', 'pool: date', 1],
+  ['accessModes', 'storageClassName: fast, accessModes', 1],
+  ['accessModes', 'storageClassName: standard, accessModes', 1],
+])('with a database, a change from %j to %j after init exits with %i', async (old, changed, exit) => {
+  expect(JSON.parse(await reportAfterInit(WITH_DATABASE, WITH_DATABASE.replaceAll(old, changed))).exit).toBe(exit)
+})
+
+test.each([
+  ['args: [--host=127.0.0.1]', 'loopback-listener'],
+  ['args: [--port=9000]', 'configured-port-mismatch'],
+])('%s stays a warning, whether it is written before or after init', async (field, rule) => {
+  for (const before of [SHOP, withField(field)]) {
+    const report = await reportAfterInit(before, withField(field))
+    expect(report).toContain(rule)
+    expect(JSON.parse(report).exit).toBe(0)
+  }
+})
+
+test('init exempts only the rule of a malfunction that the files already have', async () => {
+  const shop = WITH_DATABASE.replace('@db:', '@localhost:')
+  const text = await outputOf(init, repository({ 'shop.yaml': shop }), '--stdout')
+  expect(text.match(/\S+: default|malfunctions.*/g)).toEqual(['malfunctions: error', 'unserved-loopback-port: default'])
+  expect(await reportAfterInit(shop)).toContain('unserved-loopback-port')
+})
+
+test('a Pod that requires a new node label is told where to list it', async () => {
+  const changed = SHOP.replace('  containers:', '  nodeSelector: {disk: ssd}\n  containers:')
+  expect(await reportAfterInit(SHOP, changed)).toContain('add it to cluster.nodeLabels')
+})
+
+const withSecondPort = (shop: string, protocol: string): string =>
+  shop
+    .replace('containerPort: 8080}', 'containerPort: 8080}, {containerPort: 8125}')
+    .replace('{port: 80,', `{name: other, port: 8125, protocol: ${protocol}}, {name: http, port: 80,`)
+
+test('a UDP port that is declared without its protocol gets no warning', async () => {
+  expect(await reportAfterInit(withSecondPort(SHOP, 'UDP'))).not.toContain('forwards only UDP')
+})
+
+test('the flag for a second port does not excuse a wrong main port', async () => {
+  const shop = withSecondPort(withField('args: [--port=8080, --grpc-port=8125]'), 'TCP')
+  expect(JSON.parse(await reportAfterInit(shop, shop.replace('=8080', '=8081'))).exit).toBe(1)
 })
 
 const OVERLAYS = {
@@ -174,7 +248,7 @@ test('an image rule below that of init gets a warning', async () => {
   const folder = repository({ 'shop.yaml': SHOP })
   await outputOf(init, folder)
   editConfig(folder, (text) => `${text}  - {match: acme/web, startup: 20s}\n`)
-  expect(await outputOf(check, folder)).toContain('warning: images[1] has no effect on acme/web')
+  expect(await outputOf(check, folder)).toContain('warning: the image rule for "acme/web" has no effect')
 })
 
 test('the nodes that init proposes for a large Pod make the check pass', async () => {

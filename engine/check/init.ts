@@ -1,12 +1,15 @@
 /** `kubefold init`: drafts a self-contained Config from what a check assumes, and tries it. */
 
 import { dnsLabel } from '../api/validate/formats.ts'
-import { unique } from '../std/lists.ts'
+import { unique, uniqueSorted } from '../std/lists.ts'
 import { expectedObjectsIn } from './config/expected-objects.ts'
 import { largerNodesFor } from './config/larger-nodes.ts'
+import { MALFUNCTION_RULES, MALFUNCTIONS } from './config/malfunctions.ts'
 import { hasConfiguredPorts, portRulesOf } from './config/port-rules.ts'
 import { readConfig } from './config/read.ts'
 import { type ConfigDraft, configTemplate } from './config/template.ts'
+import { requiredLabels } from './deploy/setup/node-labels.ts'
+import { placementOf } from './deploy/setup/placement.ts'
 import { loadRevision } from './load/revision.ts'
 import { NO_SECRETS } from './load/secrets/secrets.ts'
 import type { Application } from './model/application.ts'
@@ -46,20 +49,15 @@ type ChartSource = NonNullable<ConfigDraft['source']>
 /** Even for self-contained files, these rules only warn about a target that a working application may do without. */
 const RULES_OF_MISSING_TARGETS = ['missing-object', 'no-endpoints', 'unknown-service-address', 'closed-target-port']
 
-/** More such rules, which the Config names only if the files have an object of the kind, so that it stays short. */
-const RULES_BY_KIND: readonly (readonly [kind: RegExp, rule: string])[] = [
-  [/^(?:Cluster)?RoleBinding$/, 'missing-subject'],
-  [/^(?:Cluster)?Role$/, 'unknown-resource'],
-]
-
 /** These compare the ports within the manifests, for containers that have no image rule. */
 const RULES_OF_UNSTATED_PORTS = ['configured-port-mismatch', 'undeclared-target-port', 'unserved-probe-port']
 
 function strictRulesFor(applications: readonly Application[]): readonly string[] {
   const kinds = unique(applications.flatMap(({ manifests }) => manifests.map(kindOf)))
   return [
+    MALFUNCTIONS,
     ...RULES_OF_MISSING_TARGETS,
-    ...RULES_BY_KIND.flatMap(([pattern, rule]) => (kinds.some((kind) => pattern.test(kind)) ? rule : [])),
+    ...(kinds.some((kind) => /^(?:Cluster)?RoleBinding$/.test(kind)) ? ['missing-subject'] : []),
     ...(applications.some(({ type }) => type === 'kustomize') ? ['unlisted-file'] : []),
   ]
 }
@@ -69,6 +67,9 @@ function validManifests({ manifests }: Application, { objects }: ApplicationResu
   const valid = new Set(objects.map(({ object }) => object))
   return indexManifests(manifests.filter((manifest) => valid.has(titleOf(manifest))))
 }
+
+const nodeLabelsOf = (index: ManifestIndex): readonly string[] =>
+  index.workloads.flatMap((workload) => requiredLabels(placementOf(index, workload).requirements))
 
 /** Reads the results of the applications, because the findings of a report have lost their causes to masking. */
 function firstDraft(files: FileTree, options: RunOptions): FirstDraft {
@@ -83,6 +84,7 @@ function firstDraft(files: FileTree, options: RunOptions): FirstDraft {
   const indexes = applications.map((application, index) => validManifests(application, assuming[index]!))
   const draft = {
     expected: expectedObjectsIn(assuming, resultsIf(true)),
+    nodeLabels: uniqueSorted(indexes.flatMap(nodeLabelsOf)),
     portRules: portRulesOf(indexes),
     strictRules: [...strictRulesFor(applications), ...(hasConfiguredPorts(indexes) ? RULES_OF_UNSTATED_PORTS : [])],
   }
@@ -97,15 +99,22 @@ function tryDraft(files: FileTree, options: RunOptions, path: string, draft: Con
   return { draft, text, report, errors: allFindings(report).filter(({ severity }) => severity === 'error') }
 }
 
+const possibleErrorsOf = ({ report }: TriedConfig): readonly Finding[] =>
+  allFindings(report).filter((finding) => impactOf(finding) === 'error')
+
 function bestVariantOf(files: FileTree, options: RunOptions, path: string, draft: ConfigDraft): TriedConfig {
   let best = tryDraft(files, options, path, draft)
-  // The ports and the severities are kubefold's own choices, so they must not be why the first check fails.
+  // The ports, the labels and the severities are kubefold's own choices, so they must not be why the first check fails.
   const strictRules = draft.strictRules.filter((rule) => !best.errors.some((error) => error.rule === rule))
-  for (const relaxation of [{ strictRules }, { portRules: [] }]) {
+  // An error that awaits an answer counts too, because `confirm` will give that answer.
+  const exemptRules = MALFUNCTION_RULES.filter((rule) => possibleErrorsOf(best).some((error) => error.rule === rule))
+  for (const relaxation of [{ strictRules }, { exemptRules }, { portRules: [] }, { nodeLabels: undefined }]) {
+    const count = (one: TriedConfig): number =>
+      ('exemptRules' in relaxation ? possibleErrorsOf(one) : one.errors).length
     const relaxed = { ...best.draft, ...relaxation }
-    if (best.errors.length === 0 || configTemplate(relaxed) === best.text) continue
+    if (count(best) === 0 || configTemplate(relaxed) === best.text) continue
     const tried = tryDraft(files, options, path, relaxed)
-    if (tried.errors.length < best.errors.length) best = tried
+    if (count(tried) < count(best)) best = tried
   }
   return best
 }

@@ -32,4 +32,4 @@ export const ignoreEntry = z
     if (reason.trim() === '') reject(context, 'is empty', 'Say why the findings are accepted.', ['reason'])
   })
 
-export const severities = z.record(z.string().min(1), z.enum(['error', 'warning', 'note', 'off']))
+export const severities = z.record(z.string().min(1), z.enum(['error', 'warning', 'note', 'off', 'default']))

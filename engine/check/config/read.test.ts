@@ -128,7 +128,7 @@ describe('an invalid Config', () => {
     ['nodes: []', 'unknown field "nodes". Move it under "cluster".'],
     [
       'cluster: {size: 3}',
-      'cluster: unknown field "size". Remove it. The fields here are version, nodes, selfContained, assume, existing, snapshot, crds.',
+      'cluster: unknown field "size". Remove it. The fields here are version, nodes, nodeLabels, selfContained, assume, existing, snapshot, crds.',
     ],
     ['kind: Check', 'kind: must be Config, but is "Check"'],
     ['- a', 'must be a mapping, but is a list'],

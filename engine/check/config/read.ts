@@ -12,6 +12,7 @@ import type { Config, SourceConfig } from '../model/config.ts'
 import type { Finding, Place } from '../model/finding.ts'
 import { lintNamed } from '../rules/lints/lints.ts'
 import { inOrderOfLines, validate } from '../schema/problems.ts'
+import { MALFUNCTION_RULES, MALFUNCTIONS } from './malfunctions.ts'
 import { configSchema } from './schema.ts'
 import { matchesThatShadow } from './shadowed-rules.ts'
 
@@ -53,14 +54,21 @@ type PlaceOf = (path: readonly string[]) => Place
 function acceptanceOf(
   { ignore, severity, lints }: Fields,
   placeOf: PlaceOf,
-): Pick<Config, 'ignore' | 'severity' | 'lints'> {
-  const settings = Object.entries(severity ?? {})
-  const enabled = settings.filter(([rule, level]) => level !== 'off' && lintNamed(rule)).map(([rule]) => [rule, true])
+): Pick<Config, 'ignore' | 'severity' | 'groupSeverity' | 'lints'> {
+  const all = Object.entries(severity ?? {}).flatMap(([rule, level]) =>
+    level === 'default' ? [] : { rule, severity: level, place: placeOf(['severity', rule]) },
+  )
+  const group = all.find(({ rule }) => rule === MALFUNCTIONS)
+  const settings = all.filter((one) => one !== group)
+  const enabled = settings
+    .filter((one) => one.severity !== 'off' && lintNamed(one.rule))
+    .map(({ rule }) => [rule, true])
   return {
     lints: { ...Object.fromEntries(enabled), ...lints },
     ...(ignore && { ignore: ignore.map((entry, index) => ({ ...entry, place: placeOf(['ignore', String(index)]) })) }),
-    ...(severity && {
-      severity: settings.map(([rule, level]) => ({ rule, severity: level, place: placeOf(['severity', rule]) })),
+    ...(severity && { severity: settings }),
+    ...(group && {
+      groupSeverity: MALFUNCTION_RULES.filter((rule) => !severity?.[rule]).map((rule) => ({ ...group, rule })),
     }),
   }
 }
@@ -81,10 +89,10 @@ function callPlacesOf({ images }: Fields, placeOf: PlaceOf): Pick<Config, 'callP
 }
 
 function shadowedRulesOf({ images }: Fields, placeOf: PlaceOf): Pick<Config, 'shadowedRules'> {
-  const shadowedRules = (images ?? []).flatMap((_rule, index, rules) => {
+  const shadowedRules = (images ?? []).flatMap(({ match }, index, rules) => {
     const earlierMatches = matchesThatShadow(rules, index)
     if (earlierMatches.length === 0) return []
-    return { field: `images[${index}]`, earlierMatches, place: placeOf(['images', String(index)]) }
+    return { field: `the image rule for "${match}"`, earlierMatches, place: placeOf(['images', String(index)]) }
   })
   return shadowedRules.length > 0 ? { shadowedRules } : {}
 }
@@ -99,10 +107,11 @@ function assumedOf({ cluster }: Fields, directory: string): Pick<Config, 'assume
 }
 
 function clusterOf(fields: Fields, directory: string): Partial<Config> {
-  const { version, nodes, existing, selfContained, snapshot, crds } = fields.cluster ?? {}
+  const { version, nodes, nodeLabels, existing, selfContained, snapshot, crds } = fields.cluster ?? {}
   return {
     ...(version && { version }),
     ...(nodes && { nodes }),
+    ...(nodeLabels && { nodeLabels }),
     ...(existing && { existing: existing.map((path) => resolvePath(directory, path)) }),
     ...(selfContained && { isSelfContained: true }),
     ...assumedOf(fields, directory),

@@ -45,6 +45,10 @@ const kubernetesVersion = z
     return 'problem' in parsed ? reject(context, parsed.problem, parsed.fix) : parsed
   })
 
+const nodeLabel = z.string().check((context) => {
+  if (!context.value.includes('=')) reject(context, 'has no value', 'Write KEY=VALUE, such as "pool=batch".')
+})
+
 const cluster = z.strictObject({
   version: kubernetesVersion.nullish().meta({
     description: `The Kubernetes version of your cluster, from ${VERSION_RANGE}. kubefold validates manifests against the API of this version, and renders charts for it. The simulated cluster always behaves like v${KUBERNETES_SERIES}.`,
@@ -55,6 +59,14 @@ const cluster = z.strictObject({
       'The nodes of your cluster, as a list of pools of identical nodes. Without this field, kubefold makes up nodes on which your Pods fit, so it cannot tell you that your cluster is too small.',
     examples: [[{ count: 3, cpu: 8, memory: '32Gi' }]],
   }),
+  nodeLabels: z
+    .array(nodeLabel)
+    .nullish()
+    .meta({
+      description:
+        'The labels, as `KEY=VALUE`, that Pods may require of the nodes which kubefold makes up. A Pod that requires another one stays Pending. Linux and the CPU architecture need no entry. Without this field, the nodes get any label. It has no effect if you describe your nodes.',
+      examples: [['pool=batch']],
+    }),
   selfContained: z
     .boolean()
     .nullish()
@@ -188,7 +200,7 @@ export const configSchema = z
       }),
     severity: severities.nullish().meta({
       description:
-        'Changes the severity of a rule or a lint everywhere. Giving a lint a severity other than `off` also turns it on.',
+        'Changes the severity of a rule or a lint everywhere. Giving a lint a severity other than `off` also turns it on. The key `malfunctions` stands for the warnings which say, without a guess, that part of the application will not work. `default` exempts a rule from that group.',
       examples: [{ 'latest-tag': 'error' }],
     }),
     scenarios: scenarios.nullish().meta({

@@ -9,11 +9,14 @@ export interface ConfigDraft {
   readonly confirmed?: readonly string[]
   /** The entries of `cluster.nodes`, as YAML. */
   readonly nodes?: readonly string[]
+  readonly nodeLabels: readonly string[] | undefined
   /** The entries of `cluster.assume`. */
   readonly expected: readonly string[]
   readonly portRules: readonly PortRule[]
   /** The rules whose warnings become errors. */
   readonly strictRules: readonly string[]
+  /** The rules of the group `malfunctions` that already warn. */
+  readonly exemptRules?: readonly string[]
 }
 
 type Lines = readonly string[]
@@ -38,6 +41,8 @@ export const configTemplate = ({
   expected,
   portRules,
   strictRules,
+  exemptRules = [],
+  nodeLabels,
 }: ConfigDraft): string =>
   [
     'apiVersion: kubefold/v1',
@@ -56,6 +61,10 @@ export const configTemplate = ({
     'cluster:',
     '  # What the manifests need must be in them, or listed here under "assume".',
     '  selfContained: true',
+    ...section(
+      ['  # The node labels that Pods may require, as KEY=VALUE.'],
+      nodeLabels ? [`  nodeLabels: ${flowYaml(nodeLabels)}`] : [],
+    ),
     ...nodeLines(nodes),
     ...section(
       ['  assume:'],
@@ -64,6 +73,10 @@ export const configTemplate = ({
     ...section(
       ['# These findings would otherwise be warnings in some cases.', 'severity:'],
       strictRules.map((rule) => `  ${rule}: error`),
+    ),
+    ...section(
+      ['  # These rules warn today. Correct what they report, and remove their lines.'],
+      exemptRules.map((rule) => `  ${rule}: default`),
     ),
     ...section(
       [

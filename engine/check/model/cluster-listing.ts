@@ -34,6 +34,8 @@ export interface KnownPresence {
   readonly isSelfContained?: boolean | undefined
   /** `cluster.existing` lists what the cluster has, including what it came with. */
   readonly isDescribed?: boolean | undefined
+  /** The Config makes every missing object an error, so it lists its StorageClasses even if there are none. */
+  readonly listsStorageClasses?: boolean | undefined
   /** On a new cluster, these are created when the application is installed. They are not `stated`, so a misspelt one is still reported. */
   readonly installNamespaces?: readonly string[] | undefined
   /** The patterns of `cluster.assume`, and the Namespaces of the objects that are known to exist. */

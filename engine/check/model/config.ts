@@ -98,6 +98,10 @@ export interface Config {
   readonly existing?: readonly string[]
   /** `cluster.selfContained` or `--self-contained`: the files are everything that is deployed to an ordinary new cluster. */
   readonly isSelfContained?: boolean
+  /** `cluster.nodeLabels`: the only labels, as `KEY=VALUE`, that inferred nodes get to suit a Pod. */
+  readonly nodeLabels?: readonly string[]
+  /** What a group under `severity` sets for each of its rules. It applies only to warnings that have no doubts. */
+  readonly groupSeverity?: readonly SeveritySetting[]
   /** The names in `cluster.assume`, in which `*` stands for any text. */
   readonly assumed?: readonly ObjectName[]
   /** The files and folders in `cluster.assume`, by the index of their entry. */

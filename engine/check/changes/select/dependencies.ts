@@ -141,13 +141,23 @@ const existingIn = memoize(({ existing }: Environment) => indexManifests(existin
 
 /** The settings that apply to every application. Variables have already gone into its objects. */
 export function settingsOf(environment: Environment): readonly unknown[] {
-  const { nodes, images, unbuiltImages, lints, scenarios, version, severity = [] } = environment.config
-  const severities = severity.map(({ place: _, ...setting }) => setting)
+  const {
+    nodes,
+    images,
+    unbuiltImages,
+    lints,
+    scenarios,
+    version,
+    severity = [],
+    groupSeverity = [],
+  } = environment.config
+  const severities = [...severity, ...groupSeverity].map(({ place: _, ...setting }) => setting)
   const presence = [
     describesCluster(environment),
     environment.config.isSelfContained === true,
     environment.config.assumed,
     environment.listing,
+    environment.config.nodeLabels,
   ]
   return [nodes, images, unbuiltImages, lints, scenarios, version, severities, presence]
 }

@@ -168,6 +168,7 @@ function nodePoolCluster(inventory: ManifestIndex, options: DeployOptions): Empt
     inferNodePools(inventory, {
       hasSpareCapacity: dependsOnNodes,
       isSelfContained: environment.config.isSelfContained,
+      nodeLabels: environment.config.nodeLabels,
       peers: options.peers?.inventory,
     })
   const addOns = [...(options.addOns ?? []), ...(needsMetrics(inventory, options) ? ['metrics-server'] : [])]
@@ -264,6 +265,7 @@ function failureFindings(
     applied: installed.applied,
     images,
     isClosed: setup.isClosed && !options.isIncomplete,
+    hasListedLabels: options.environment.config.nodeLabels !== undefined && !describedPools(options.environment),
     blockedCallOf: blockedCallsIn(setup, options, world),
     unreadHostsOf: unreadHostsIn(setup, options),
   })

@@ -105,6 +105,8 @@ export interface FailureContext extends InstalledManifests {
   readonly images: ImageSettings
   /** Everything in the cluster is known, so nothing else can end a wait. */
   readonly isClosed?: boolean | undefined
+  /** `cluster.nodeLabels` has decided the labels of the nodes. */
+  readonly hasListedLabels?: boolean
   readonly blockedCallOf?: BlockedCallOf
   readonly unreadHostsOf?: UnreadHostsOf | undefined
 }
@@ -163,6 +165,9 @@ function probesUnstatedPort(cause: Cause, workload: Workload, images: ImageSetti
   return image?.type === 'described' && image.rule.listens !== undefined
 }
 
+const requiresUnlistedLabel = (chain: Chain, { hasListedLabels = false }: FailureContext): boolean =>
+  hasListedLabels && rootOf(chain).cause.type === 'no-node-with-label'
+
 export interface LocatedRootCause {
   readonly location: FindingLocation
   readonly cause: RootCauseWithEvidence
@@ -198,8 +203,9 @@ export function findRootCause(
     SOLVED_BY_OTHER_NODES.some((one) => symptoms.has(one))
   const dependsOnStatedPorts =
     workload !== undefined && probesUnstatedPort(rootOf(chain).cause, workload, context.images)
+  const needsUnlistedLabel = requiresUnlistedLabel(chain, context)
   return located(
-    { ...diagnosed, evidence, isUndecided, dependsOnNodes, dependsOnStatedPorts },
+    { ...diagnosed, evidence, isUndecided, dependsOnNodes, dependsOnStatedPorts, needsUnlistedLabel },
     placeOfChain({ ...context, world }, chain),
   )
 }

@@ -15,7 +15,7 @@ import { getOwn } from '../../../std/own.ts'
 import type { NodePool } from '../../model/config.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
 import type { ObjectQueries } from '../../model/object-queries.ts'
-import { ANY_VALUE, isDefaultLabel, type LabelChoices, labelChoices } from './node-labels.ts'
+import { ANY_VALUE, isDefaultLabel, isSatisfiedBy, type LabelChoices, labelChoices } from './node-labels.ts'
 import { NODE_NAME, type Placement, placementOf } from './placement.ts'
 import { claimsUsedBy, findStorageClass, volumeScopeOf } from './storage-classes.ts'
 
@@ -45,6 +45,8 @@ export interface InferOptions {
   readonly hasSpareCapacity?: boolean | undefined
   /** The cluster is an ordinary one, so its nodes do not grow for a Pod that exceeds `ORDINARY_NODE`. */
   readonly isSelfContained?: boolean | undefined
+  /** If defined, the nodes get no other label to suit a Pod. */
+  readonly nodeLabels?: readonly string[] | undefined
   /** The objects of the whole environment, which may have the StorageClasses. */
   readonly peers?: ObjectQueries | undefined
 }
@@ -246,7 +248,11 @@ function fitsOrdinaryNode({ requests }: Placement): boolean {
 export function inferNodePools(inventory: ManifestIndex, options: InferOptions = {}): readonly InferredPool[] {
   const placements = inventory.workloads.map((workload) => placementOf(inventory, workload))
   const daemons = placements.filter(({ isDaemon }) => isDaemon)
-  const groups = groupByPool(placements, volumeLocations(inventory))
+  const { nodeLabels } = options
+  const provided = placements.map((one) =>
+    nodeLabels ? { ...one, requirements: one.requirements.filter((wanted) => isSatisfiedBy(nodeLabels, wanted)) } : one,
+  )
+  const groups = groupByPool(provided, volumeLocations(inventory))
   // Which volume a claim binds is not known yet, so any Pod with a claim may follow a local volume to its pool.
   const withClaims = placements.filter(({ workload }) => /volumeClaim/i.test(JSON.stringify(workload.object)))
   const volumeScopesOf = ({ workload }: Placement) =>

@@ -40,3 +40,18 @@ export function labelChoices(requirements: readonly NodeSelectorRequirement[]): 
   const choices = [...groupBy(requirements, ({ key }) => key)].map(([key, all]) => [key, choicesFor(key, all)] as const)
   return choices.every(([, values]) => values.length > 0) ? new Map(choices) : undefined
 }
+
+/** The labels, as `KEY=VALUE`, that satisfy the requirements and that an ordinary node lacks. Any architecture is ordinary. */
+export const requiredLabels = (requirements: readonly NodeSelectorRequirement[]): readonly string[] =>
+  [...(labelChoices(requirements) ?? [])]
+    .filter(
+      ([key, [first]]) => first !== undefined && !isDefaultLabel(key, first) && !key.endsWith('kubernetes.io/arch'),
+    )
+    .flatMap(([key, values]) => values.map((value) => `${key}=${value}`))
+
+/** Whether the listed labels, or those of an ordinary node, satisfy the requirement. */
+export const isSatisfiedBy = (listed: readonly string[], requirement: NodeSelectorRequirement): boolean =>
+  requiredLabels([requirement]).length === 0 ||
+  listed
+    .map((label) => label.split('='))
+    .some(([key, value]) => key === requirement.key && matchesRequirement(value, requirement))

@@ -53,6 +53,7 @@ function requiredMachines(from: Installation, to: Installation): readonly Machin
     described ??
       inferNodePools(indexManifests([...changed, ...old.values()]), {
         isSelfContained: to.options.environment.config.isSelfContained,
+        nodeLabels: to.options.environment.config.nodeLabels,
         peers: to.options.peers?.inventory,
       }),
   )

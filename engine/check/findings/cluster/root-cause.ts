@@ -32,6 +32,8 @@ export type RootCauseWithEvidence = RootCause & {
   readonly isUndecided?: boolean
   /** More nodes, or other ones, would let the Pods be scheduled. */
   readonly dependsOnNodes?: boolean
+  /** The Pod requires a label that `cluster.nodeLabels` lacks. */
+  readonly needsUnlistedLabel?: boolean
   /** The probed port is closed because an image rule does not list it. */
   readonly dependsOnStatedPorts?: boolean
 }
@@ -44,6 +46,8 @@ export function describeImageCause(cause: UnpullableImage | UnusableImage): Find
 }
 
 const NODES_FIX = 'If your nodes differ, describe them under cluster.nodes in kubefold.yaml.'
+
+const LABELS_FIX = 'If your nodes have the label, add it to cluster.nodeLabels in kubefold.yaml.'
 
 const PORTS_FIX = 'If the program has changed its ports, update "listens" in the rule for its image.'
 
@@ -61,9 +65,8 @@ export function describeRootCause(cause: RootCauseWithEvidence, outcome: string)
     }
     default: {
       const text = 'chain' in cause ? describeDiagnosed(cause) : describeImageCause(cause)
-      const fix = [text.fix, cause.dependsOnNodes && NODES_FIX, cause.dependsOnStatedPorts && PORTS_FIX]
-        .filter(Boolean)
-        .join(' ')
+      const nodesFix = cause.needsUnlistedLabel ? LABELS_FIX : cause.dependsOnNodes && NODES_FIX
+      const fix = [text.fix, nodesFix, cause.dependsOnStatedPorts && PORTS_FIX].filter(Boolean).join(' ')
       return { ...text, message: `${text.message}; ${outcome}`, because, ...(fix && { fix }) }
     }
   }

@@ -35,6 +35,9 @@ export function knownPresenceIn(environment: Environment, isDescribed = describe
     isClosed: isDescribed || isSelfContained,
     isSelfContained,
     isDescribed,
+    ...(config.severity?.some(({ rule, severity }) => rule === 'missing-object' && severity === 'error') && {
+      listsStorageClasses: true,
+    }),
     listing,
     stated: [...assumed, ...namespaces.map((name) => ({ kind: 'Namespace', name }))],
   }
@@ -80,8 +83,13 @@ export const isOwnSystemObject = ({ installNamespaces }: KnownPresence, { namesp
   !SYSTEM_NAME.test(name)
 
 /** Once the Config of self-contained files names a class, any other class of that kind is suspect. */
-export const statesClasses = ({ isSelfContained, stated = [] }: KnownPresence, { kind }: ObjectName): boolean =>
-  isSelfContained === true && mayComeWithCluster({ kind }) && stated.some((one) => one.kind === kind)
+export const statesClasses = (
+  { isSelfContained, listsStorageClasses, stated = [] }: KnownPresence,
+  { kind }: ObjectName,
+): boolean =>
+  isSelfContained === true &&
+  mayComeWithCluster({ kind }) &&
+  ((kind === 'StorageClass' && listsStorageClasses) || stated.some((one) => one.kind === kind))
 
 /** For an object that is not known to exist: whether a complete list lacks it, or a live cluster was asked for it in vain. */
 export function isListedAsAbsent(presence: KnownPresence, object: ObjectName): boolean {

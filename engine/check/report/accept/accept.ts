@@ -90,9 +90,14 @@ function applyDecisionToReport(report: Report, decideIn: (application?: Applicat
 const severitySettingOf = (finding: Finding, { severity = [] }: Config): SeveritySetting | undefined =>
   rulesCovering(finding).flatMap((name) => severity.filter(({ rule }) => canonicalRule(rule) === name))[0]
 
+const groupSettingOf = (finding: Finding, { groupSeverity }: Config): SeveritySetting | undefined =>
+  levelOf(finding) === 'warning' && !finding.doubts?.length && !finding.isAdvice
+    ? groupSeverity?.find(({ rule }) => rule === finding.rule)
+    : undefined
+
 /** Applies the Config's `severity`. An inconclusive finding or a failed build then takes that severity, but still counts as a gap in the coverage. */
 function withSeverity(finding: Finding, config: Config): Finding | AcceptedFinding {
-  const setting = severitySettingOf(finding, config)
+  const setting = severitySettingOf(finding, config) ?? groupSettingOf(finding, config)
   if (!setting) return finding
   if (setting.severity === 'off') return { ...finding, acceptedBy: 'severity' }
   const { isInconclusive: _, ...rest } = finding
