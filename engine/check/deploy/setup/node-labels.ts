@@ -1,5 +1,6 @@
 /** Finds node labels that satisfy a set of node selector requirements. */
 import type { NodeSelectorRequirement } from '../../../api/types.generated.ts'
+import { ARCH_LABEL } from '../../../api/well-known-names.ts'
 import { matchesRequirement } from '../../../node/kubelet/lifecycle/admission-predicates.ts'
 import { groupBy } from '../../../std/group-by.ts'
 
@@ -44,9 +45,7 @@ export function labelChoices(requirements: readonly NodeSelectorRequirement[]): 
 /** The labels, as `KEY=VALUE`, that satisfy the requirements and that an ordinary node lacks. Any architecture is ordinary. */
 export const requiredLabels = (requirements: readonly NodeSelectorRequirement[]): readonly string[] =>
   [...(labelChoices(requirements) ?? [])]
-    .filter(
-      ([key, [first]]) => first !== undefined && !isDefaultLabel(key, first) && !key.endsWith('kubernetes.io/arch'),
-    )
+    .filter(([key, [first]]) => first !== undefined && !isDefaultLabel(key, first) && !key.endsWith(ARCH_LABEL))
     .flatMap(([key, values]) => values.map((value) => `${key}=${value}`))
 
 /** Whether the listed labels, or those of an ordinary node, satisfy the requirement. */
