@@ -108,7 +108,7 @@ const hasKnownType = (root: unknown): boolean =>
 
 /** The fields of a Config that describe images, rules and the cluster. No tool copies them into an object. */
 const DESCRIPTIVE_CONFIG_PATH =
-  /^(?:images\.\d+\.(?:match|container|listens\.\d+|startup|memory|cpu)|severity\.[\w-]+|ignore\.\d+\.(?:rule|object|path)|(?:confirm|cluster\.(?:assume|nodeLabels))\.\d+)$/
+  /^(?:apiVersion|kind|images\.\d+\.(?:match|container|listens\.\d+|startup|memory|cpu)|severity\.[\w-]+|ignore\.\d+\.(?:rule|object|path)|(?:confirm|cluster\.(?:assume|nodeLabels))\.\d+)$/
 
 /**
  * The scalars of a document, in the order of the text.
