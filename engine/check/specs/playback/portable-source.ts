@@ -150,12 +150,15 @@ function reproduces(source: CheckSource, { plan, at }: Counterexample, { control
   return time < 0 || Math.abs(time - at) <= TOLERANCE
 }
 
-/** Whether the Check and its manifests are all that a run depends on. */
-const isPlain = ({ releases = [], files }: LoadedInputs, environment: Environment): boolean =>
+/** Whether the Check and its manifests are all that a run depends on. Without a `version`, the `target` only adds hints to findings. */
+const isPlain = (
+  { releases = [], files }: LoadedInputs,
+  { config: { target: _, ...config }, ...environment }: Environment,
+): boolean =>
   releases.length + Object.keys(files).length + environment.existing.length === 0 &&
   !environment.imageFacts &&
   !environment.listing &&
-  isSameData(environment.config, DEFAULT_ENVIRONMENT.config)
+  isSameData(config, DEFAULT_ENVIRONMENT.config)
 
 /** Undefined if no such source shows the same violation, as when the run depends on what a registry has said about an image. */
 function portableSource(
