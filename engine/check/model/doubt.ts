@@ -3,6 +3,7 @@
  * `grade.ts` decides what follows from them, and reports show each as a question.
  */
 import type { Place } from './finding.ts'
+import type { ValuePath } from './values-candidate.ts'
 
 /** What the user can tell the checker, to remove a doubt. */
 export interface Question {
@@ -30,8 +31,8 @@ export interface Reach {
   readonly replacesLine?: boolean
   /** With `fields`: such a field is added where it is missing. */
   readonly addsFields?: boolean
-  /** With `fields`: these values of a chart are unknown, so a block that depends on one may not be rendered. */
-  readonly chartValues?: readonly string[]
+  /** Only what differs when the chart is rendered with other values at these paths. */
+  readonly chartValues?: readonly ValuePath[]
   /** With `fields`: the unknown is the name of a Helm release. */
   readonly isReleaseName?: boolean
   /**

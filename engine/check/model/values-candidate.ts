@@ -8,6 +8,9 @@ import type { JsonValue } from '../../std/json-value.ts'
 /** The keys from the top of a chart's values down to one value. */
 export type ValuePath = readonly string[]
 
+/** The path of a key of `--set`, such as `hosts[0].name`. */
+export const pathOfSetKey = (key: string): ValuePath => key.split(/[.[\]]/).filter(Boolean)
+
 /**
  * The source of a value. `switch` is a boolean that was flipped. `chart`
  * is a value that the chart names in a comparison, its schema or a commented example. `generated` is a value that

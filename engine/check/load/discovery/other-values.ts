@@ -5,7 +5,7 @@ import { helmFailureOf } from '../../findings/helm/helm-render.ts'
 import type { FileTree } from '../../model/file-tree.ts'
 import { type Finding, placeText } from '../../model/finding.ts'
 import { rejectsValues } from '../../model/helm-error.ts'
-import type { Release } from '../../model/helm-release.ts'
+import type { ChartFile, Release } from '../../model/helm-release.ts'
 import type { SetFlag } from '../../model/set-flags.ts'
 import { cachedChart } from '../charts/chart-cache.ts'
 import { type LoadedChart, loadChart } from '../helm/helm.ts'
@@ -39,6 +39,16 @@ function actionsReading(text: string, names: readonly string[]): readonly string
     return isReading
   })
 }
+
+/** The helper `fullname` of `helm create` has this condition, and prints the name of the release either way. */
+const FULLNAME_CONDITION = /\bif contains \$\w+ \S*(?:Release\.|release)Name\b/
+
+/** Whether a template may do more with the name of the release than print it. */
+export const mayDecideByName = (files: ReadonlyMap<string, ChartFile>): boolean =>
+  [...files.values()]
+    .flatMap(({ text }) => actionsReading(text, ['Release']))
+    .filter((action) => !FULLNAME_CONDITION.test(action))
+    .some((action) => NEEDS_EXACT_VALUE.test(action) || /\b(?:if|with|eq|ne|ternary)\b/.test(action))
 
 /** Each unknown with each of the values, and then all unknowns with it together. */
 function variantsOf(release: Release, { keys, fields }: Unknowns, values: readonly string[]): readonly Release[] {

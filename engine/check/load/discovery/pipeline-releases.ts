@@ -16,6 +16,7 @@ import type { Release } from '../../model/helm-release.ts'
 import { baseName, join } from '../../model/paths.ts'
 import type { SourceCommand } from '../../model/pipeline.ts'
 import { applySetFlag, type SetFlag } from '../../model/set-flags.ts'
+import { pathOfSetKey } from '../../model/values-candidate.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 import { evidenceOfCommand } from '../files/pipeline-commands.ts'
 import { valuesIn, withDefaultsOnly } from '../helm/chart-defaults.ts'
@@ -123,7 +124,7 @@ function releaseDoubts(
       ? [
           {
             ...doubt('a value that only the pipeline knows replaces one of the files'),
-            reach: { ...ONLY_VALUES, chartValues: unknownKeys },
+            reach: { ...ONLY_VALUES, chartValues: unknownKeys.map(pathOfSetKey) },
           },
         ]
       : []),

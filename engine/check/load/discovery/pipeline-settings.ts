@@ -3,6 +3,7 @@
 import { kindOfObject } from '../../../api/schema-table.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
 import { groupBy } from '../../../std/group-by.ts'
+import { jsonMapAt } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
 import { isWithin } from '../../../std/paths.ts'
 import { invalidManifestRule } from '../../findings/manifests/invalid-manifest.ts'
@@ -84,7 +85,9 @@ function doubtsOfParts(
   parts: readonly AppliedPart[],
   isCheckedAs: (command: SourceCommand) => boolean,
 ): readonly Doubt[] {
-  const all = parts.flatMap((part) => doubtsOfPart(part, isCheckedAs).map((doubt) => ({ doubt, file: part.file })))
+  const all = parts.flatMap((part) =>
+    [...doubtsOfPart(part, isCheckedAs), ...variableKeyDoubts(part)].map((doubt) => ({ doubt, file: part.file })),
+  )
   return [...groupBy(all, ({ doubt }) => JSON.stringify(doubt)).values()].map((same) => {
     const { doubt } = same[0]!
     const files = same.flatMap(({ file }) => file ?? [])
@@ -92,6 +95,17 @@ function doubtsOfParts(
     const paths = files.filter((file) => changed?.some((path) => isWithin(file, path)) ?? true)
     return { ...doubt, reach: files.length > 0 ? { ...reach, paths } : reach }
   })
+}
+
+/** Only values get stand-ins, so a key of a ConfigMap or Secret keeps the variable that `envsubst` replaces. */
+function variableKeyDoubts({ manifests, commands }: AppliedPart): readonly Doubt[] {
+  if (!commands.every(({ isEdited }) => isEdited)) return []
+  const fields = manifests
+    .flatMap(({ object }) => ['data', 'stringData'].flatMap((field) => Object.keys(jsonMapAt(object, field))))
+    .filter((key) => key.includes('$'))
+    .map((key) => [key])
+  const reason = 'the command may replace a variable in a key'
+  return fields.length > 0 ? [{ about: 'content', reason, place: commands[0]!.place, reach: { fields } }] : []
 }
 
 /** Upstream: `RequireNamespace` in cli-runtime's resource builder. */

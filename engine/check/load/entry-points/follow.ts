@@ -2,8 +2,9 @@
  * Renders what each Flux or Argo CD object of an entry point deploys, then does the same for the Flux and Argo CD objects among the
  * results, until none is left.
  */
+
 import { isLimitError, type Limit } from '../../../std/budget.ts'
-import { distinctBy } from '../../../std/lists.ts'
+import { groupBy } from '../../../std/group-by.ts'
 import { tooLargeRule } from '../../findings/cluster/too-large.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { failedLoad, type SourceLoadResult } from '../../model/application.ts'
@@ -15,7 +16,7 @@ import { writtenMetadata } from '../../model/metadata.ts'
 import { isApplicationOrSet } from '../argocd/repositories.ts'
 import { catchInternalErrors } from '../files/internal-errors.ts'
 import { withLocalPlaces } from '../files/remote-parts.ts'
-import { variableDoubts } from '../flux/variable-doubts.ts'
+import { deployerVariableDoubts } from '../flux/variable-doubts.ts'
 import { apiVersionsOf } from '../gitops/api-versions.ts'
 import {
   type GitOpsObject,
@@ -98,13 +99,29 @@ function renderedApplicationsOf(
     ...located(target),
     release: target.release && withPostProcessing(target.release, located),
   })
-  const doubtsAboutObject = [...inherited, ...variableDoubts([gitOpsObject]), ...fieldDoubts(gitOpsObject)]
+  // The reach of a parent's doubt is about the parent's own chart.
+  const doubtsAboutObject = [
+    ...inherited.map(withoutChartValues),
+    ...deployerVariableDoubts(gitOpsObject),
+    ...fieldDoubts(gitOpsObject),
+  ]
   const doubted = (target: RenderedApplication): RenderedApplication => {
-    const doubts = distinctBy([...doubtsAboutObject, ...(target.doubts ?? [])], ({ reason }) => reason)
+    const doubts = mergedByReason([...doubtsAboutObject, ...(target.doubts ?? [])])
     return { ...target, doubts: doubts.length > 0 ? doubts : undefined }
   }
   return targets?.map(inRepository).map(doubted) ?? [uncheckedApplication(gitOpsObject, crash)]
 }
+
+const withoutChartValues = (doubt: Doubt): Doubt =>
+  doubt.reach?.chartValues || doubt.reach?.isReleaseName ? { ...doubt, reach: undefined } : doubt
+
+/** One Secret may hold several values of a chart. */
+const mergedByReason = (doubts: readonly Doubt[]): readonly Doubt[] =>
+  [...groupBy(doubts, ({ reason }) => reason).values()].map((same) =>
+    same.every(({ reach }) => reach?.chartValues)
+      ? { ...same[0]!, reach: { chartValues: same.flatMap(({ reach }) => reach!.chartValues!) } }
+      : withoutChartValues(same[0]!),
+  )
 
 function tooManyObjectsResult(gitOpsObject: GitOpsObject): RenderedApplication {
   const cause = { type: 'too-many-deployers', deployer: titleOf(gitOpsObject), limit: GITOPS_OBJECTS } as const

@@ -36,6 +36,8 @@ export interface FluxAppliedManifest extends Manifest {
   readonly hasMadeUpValues?: boolean
   /** The variables on which it depends, and whose values are encrypted or come from an object that is not in the input. */
   readonly unknownVariables?: readonly string[]
+  /** The paths of the fields that use those variables. */
+  readonly unknownFields?: readonly (readonly string[])[]
 }
 
 /**

@@ -39,6 +39,7 @@ interface Substitution {
   /** A field of the manifest has a variable of unknown value. */
   hasMadeUpValues: boolean
   readonly unknownVariables: Set<string>
+  readonly unknownFields: Set<readonly string[]>
 }
 
 /** Marks the name of a variable of unknown value in the substituted text, between two Unicode characters for private use. */
@@ -70,7 +71,10 @@ function lookUpVariable(
   const value = variables.values.get(name)
   // Flux's own CRDs mention variables in their descriptions.
   if (manifest.object.kind === 'CustomResourceDefinition' && path.at(-1) === 'description') return value ?? ''
-  for (const unknown of variables.unknownsBehind(name)) state.unknownVariables.add(unknown)
+  for (const unknown of variables.unknownsBehind(name)) {
+    state.unknownVariables.add(unknown)
+    state.unknownFields.add(path)
+  }
   if (value !== undefined || hasDefault) return value ?? ''
   const isUnknown = variables.mayHaveUnknownVariables || variables.values.has(name)
   const isFirst = !reported.has(name)
@@ -157,7 +161,7 @@ function substituteIn(state: Substitution, value: JsonValue, path: readonly stri
   )
 }
 
-export interface SubstitutedManifest extends Pick<FluxAppliedManifest, 'unknownVariables'> {
+export interface SubstitutedManifest extends Pick<FluxAppliedManifest, 'unknownVariables' | 'unknownFields'> {
   readonly manifest: Manifest
   readonly hasMadeUpValues: boolean
 }
@@ -185,10 +189,16 @@ export function substituted(
       manifest,
       hasMadeUpValues: false,
       unknownVariables: new Set(),
+      unknownFields: new Set(),
     }
     const result = substituteIn(state, object, []) as JsonObject
-    const { hasMadeUpValues, unknownVariables } = state
-    return { manifest: withObject(manifest, result), hasMadeUpValues, unknownVariables: [...unknownVariables] }
+    const { hasMadeUpValues, unknownVariables, unknownFields } = state
+    return {
+      manifest: withObject(manifest, result),
+      hasMadeUpValues,
+      unknownVariables: [...unknownVariables],
+      unknownFields: [...unknownFields],
+    }
   })
   diagnostics.assumptions.push(...standIns.values())
   return results

@@ -21,6 +21,7 @@ import type { Finding, Place } from '../../model/finding.ts'
 import { locationIn, pathText } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { parentOf } from '../../model/paths.ts'
+import { pathOfSetKey } from '../../model/values-candidate.ts'
 import { startOf } from '../files/positions.ts'
 import { readManifests } from '../files/read-manifests.ts'
 import { isEncrypted, withoutEncryption } from '../files/sops.ts'
@@ -56,7 +57,13 @@ interface ValuesFromEntry {
   readonly text?: string | undefined
 }
 
+function reachOfEntry({ from, path }: FluxReference): Pick<Doubt, 'reach'> {
+  const target = optionalTextAt(from, ...path, 'targetPath')
+  return target ? { reach: { chartValues: [pathOfSetKey(target)] } } : {}
+}
+
 const hiddenValuesDoubt = (reference: FluxReference): Doubt => ({
+  ...reachOfEntry(reference),
   about: 'content',
   reason: `the values in ${referencedTitle(reference)} are encrypted or not in the input`,
   place: reference.from.placeOf(reference.path.map(String)),

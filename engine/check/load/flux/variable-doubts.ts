@@ -18,6 +18,19 @@ export function variableDoubts(manifests: readonly FluxAppliedManifest[]): reado
   return [{ about: 'content', reason, place: first.place, question }]
 }
 
+/** The doubt about what a Flux object deploys. Variables in the `values` of a HelmRelease change only those values. */
+export function deployerVariableDoubts(deployer: FluxAppliedManifest): readonly Doubt[] {
+  const { unknownFields = [] } = deployer
+  const areValues =
+    unknownFields.length > 0 && unknownFields.every((path) => path[0] === 'spec' && path[1] === 'values')
+  const reach = { chartValues: unknownFields.map((path) => path.slice(2)) }
+  return variableDoubts([deployer]).map((doubt) => (areValues ? { ...doubt, reach } : doubt))
+}
+
+/** Such a key has no line once it is substituted, and any container may refer to it. */
+const hasUnknownKey = ({ unknownFields = [] }: FluxAppliedManifest): boolean =>
+  unknownFields.some(([field, key]) => /^(?:data|stringData)$/.test(field!) && key?.includes('${'))
+
 /** A substitution changes only the fields that use the variable, so the rest of the Kustomization stays known. */
 export function variableDoubtsByFile(manifests: readonly FluxAppliedManifest[]): ReadonlyMap<string, Doubt> {
   const affected = manifests.filter(({ unknownVariables = [] }) => unknownVariables.length > 0)
@@ -25,7 +38,10 @@ export function variableDoubtsByFile(manifests: readonly FluxAppliedManifest[]):
   return new Map(
     [...byFile].map(([file, inFile]) => [
       file,
-      { ...variableDoubts(inFile)[0]!, reach: { paths: [file], fields: [['${']] } },
+      {
+        ...variableDoubts(inFile)[0]!,
+        reach: { paths: [file], ...(!inFile.some(hasUnknownKey) && { fields: [['${']] }) },
+      },
     ]),
   )
 }

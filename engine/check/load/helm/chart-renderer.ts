@@ -50,6 +50,8 @@ export const helmValueOf = (value: JsonValue): Value =>
 
 function withValueAt(table: Value, [key, ...rest]: ValuePath, value: Value): Value {
   if (key === undefined) return value
+  if (Array.isArray(table) && /^\d+$/.test(key))
+    return table.map((item, index) => (index === Number(key) ? withValueAt(item, rest, value) : item))
   return { ...(isTable(table) ? table : {}), [key]: withValueAt(valueOfKey(table, key), rest, value) }
 }
 

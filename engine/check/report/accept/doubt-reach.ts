@@ -9,7 +9,7 @@ import { invalidManifestRule } from '../../findings/manifests/invalid-manifest.t
 import { invalidYamlRule } from '../../findings/manifests/invalid-yaml.ts'
 import { fileText } from '../../load/files/text.ts'
 import { classifyImage } from '../../load/prepare/image-class.ts'
-import { type ScalarField, scalarFieldsIn } from '../../load/prepare/stand-in-guesses.ts'
+import { scalarFieldsIn } from '../../load/prepare/stand-in-guesses.ts'
 import type { Application } from '../../model/application.ts'
 import type { Doubt, Reach } from '../../model/doubt.ts'
 import type { FileTree } from '../../model/file-tree.ts'
@@ -18,11 +18,7 @@ import { builtInKindOf, kindOf, nameOf, titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { writtenMetadata } from '../../model/metadata.ts'
 import { hasWords, mayBeLeftOut, mayChangeKey, mayRepairSyntax, reachesText } from './text-reach.ts'
-
-interface Field extends ScalarField {
-  readonly manifest: Manifest
-  readonly place: Place
-}
+import { type Changes, changesByUnknowns, type Field } from './unknown-values.ts'
 
 export const isDanglingReference = (finding: Finding): boolean =>
   isAboutLack(finding) || finding.rule === noEndpointsRule.name || finding.rule.startsWith('missing-')
@@ -40,6 +36,13 @@ const mayPreventRejection = ({ only, paths }: Reach, { place }: Finding): boolea
 const STANDS_ALONE =
   /(?:^|\/)(?:image|imagePullPolicy|replicas|host|env\/\d+\/value|(?:args|command|hosts)\/\d+|annotations\/.*)$|^(?:data|stringData)\//
 
+/** These fields neither name a ConfigMap or Secret, nor give it a key. */
+const NAMES_NO_KEY = /(?:^|\/)(?:labels|selector|ports|resources)\//
+
+/** One stand-in behaves like another. */
+const isStandInImage = ({ path, text }: Field): boolean =>
+  path.at(-1) === 'image' && classifyImage(text, { unknownImages: 'stand-in', rules: [] }).type === 'stand-in'
+
 /** A block of text has several lines, and an error of a mapping is reported at the key above. */
 function isAtField({ place }: Finding, field: Field): boolean {
   const lastLine = field.place.line + field.text.split('\n').length - 1
@@ -49,18 +52,25 @@ function isAtField({ place }: Finding, field: Field): boolean {
 }
 
 function mayDependOn(finding: Finding, field: Field): boolean {
-  const { path, text, manifest } = field
+  const { path, manifest } = field
   if (isAtField(finding, field)) return true
   const standsAlone = STANDS_ALONE.test(path.join('/'))
   if (isRejection(finding)) {
     const isAboutOneValue = finding.cause.type === 'undecodable' || finding.cause.type === 'wrong-type'
     return !standsAlone && !isAboutOneValue && path[0] !== 'metadata' && titleOf(manifest) === finding.object
   }
-  if (!standsAlone) return true
-  // One stand-in behaves like another.
-  const isStandIn =
-    path.at(-1) === 'image' && classifyImage(text, { unknownImages: 'stand-in', rules: [] }).type === 'stand-in'
-  return !isAboutLink(finding) && !isStandIn
+  if (finding.rule === 'missing-key' && NAMES_NO_KEY.test(path.join('/'))) return false
+  return !standsAlone || (!isAboutLink(finding) && !isStandInImage(field))
+}
+
+function dependsOnChanges(finding: Finding, changes: Changes | undefined): boolean {
+  if (!changes) return true
+  const { fields, reshaped } = changes
+  if (isRejection(finding) ? reshaped.includes(finding.object!) : reshaped.length > 0) return true
+  if (finding.isWrongKey) return false
+  // A lint may compare any two fields, such as `replicas` and a disruption budget.
+  const mayReadAnyField = !isRejection(finding) && !isDanglingReference(finding)
+  return fields.some((field) => mayDependOn(finding, field) || (mayReadAnyField && !isStandInImage(field)))
 }
 
 /** If the objects name only one namespace, they find each other in any other too. */
@@ -194,5 +204,12 @@ export function reachTest(
       (field) => mayDependOn(finding, field) || (isAboutLink(finding) && isRenamed(field)),
     )
   }
-  return ({ reach }, finding) => !reach || mayMatter(reach, finding)
+  const tested = lazy(() => ({ changes: changesByUnknowns(application) }))
+  return ({ reach }, finding) => {
+    if (!reach) return true
+    const isTestable =
+      (reach.chartValues || reach.isReleaseName) &&
+      application.manifests.some((manifest) => titleOf(manifest) === finding.object)
+    return mayMatter(reach, finding) && (!isTestable || dependsOnChanges(finding, tested().changes))
+  }
 }

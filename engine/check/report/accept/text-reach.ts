@@ -21,7 +21,7 @@ export function mayBeLeftOut({ chartValues = [] }: Reach, lines: readonly string
     else open.push(keyword === 'else' ? `${open.pop()} ${action}` : action)
   }
   const conditions = open.join(' ')
-  return chartValues.some((key) => conditions.includes(key.split('.').at(-1)!) || /\$\w|\binclude\b/.test(conditions))
+  return chartValues.some((path) => conditions.includes(path.at(-1)!) || /\$\w|\binclude\b/.test(conditions))
 }
 
 /** The parser may report an error far from its cause, so the file is also read without the text that the edit reaches. */

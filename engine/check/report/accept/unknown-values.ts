@@ -1,0 +1,134 @@
+/** Finds what the unknown values of a chart can change, by rendering it with other values and comparing the objects. */
+
+import { groupBy } from '../../../std/group-by.ts'
+import type { JsonValue } from '../../../std/json-value.ts'
+import { unique } from '../../../std/lists.ts'
+import { mayDecideByName } from '../../load/discovery/other-values.ts'
+import { type ScalarField, scalarFieldsIn } from '../../load/prepare/stand-in-guesses.ts'
+import { ANY_KEY, type ValueUse } from '../../load/template-analysis/use.ts'
+import { analyzeChart } from '../../load/template-analysis/uses.ts'
+import type { Application } from '../../model/application.ts'
+import type { Place } from '../../model/finding.ts'
+import { kindOf, titleOf } from '../../model/identity.ts'
+import type { Manifest } from '../../model/manifest.ts'
+import { NO_OVERRIDES, type ValueOverride, type ValuePath } from '../../model/values-candidate.ts'
+import type { ChartRenderer } from '../../model/values-renderer.ts'
+
+export interface Field extends ScalarField {
+  readonly manifest: Manifest
+  readonly place: Place
+}
+
+export interface Changes {
+  /** The fields that get another value. */
+  readonly fields: readonly Field[]
+  /** The titles of the objects that gain or lose a field, or that are not always rendered. */
+  readonly reshaped: readonly string[]
+}
+
+/** A test that would need more renders is not made, and the doubt remains. */
+const MAX_RENDERS = 32
+
+/** The functions after which another value still prints or compares differently. */
+const TRANSPARENT =
+  /^(?:s?quote|to(?:String|Yaml|Json)|default|coalesce|printf?|n?indent|trim\w*|trunc|replace|lower|b64enc|sha256sum|tpl|include|int(?:64)?|[lg][te])$/
+
+/** Whether a few values show all that the use can do. A printed value without a target decides something, as in `if hasPrefix`. */
+function canBeTried({ usage, functions, target }: ValueUse): boolean {
+  if (!functions.every((name) => TRANSPARENT.test(name))) return false
+  if (usage.type === 'compared') return usage.literals.length > 0
+  return target !== undefined || (usage.type !== 'printed' && usage.type !== 'whole')
+}
+
+/** A test of the map around a value, or a loop over it, does not read the value. */
+const readsValueAt = (unknown: ValuePath, { path, usage }: ValueUse): boolean =>
+  unknown.every((key, at) => [key, ANY_KEY, undefined].includes(path[at])) &&
+  (path.length >= unknown.length || !['tested', 'ranged', 'required'].includes(usage.type))
+
+/** A new value, and one for each outcome of the conditions on it. There are none if trying could miss an outcome. */
+function valuesToTry(current: unknown, uses: readonly ValueUse[]): readonly JsonValue[] {
+  if (current === undefined || typeof current === 'object' || !uses.every(canBeTried)) return []
+  const isNumber =
+    typeof current !== 'string' || uses.some(({ functions }) => functions.some((name) => /^int/.test(name)))
+  const other = isNumber ? (Number(current) || 0) + 1000 : `x${current}`
+  const deciding = uses.flatMap(({ usage }): readonly JsonValue[] => {
+    if (usage.type === 'tested') return [isNumber ? 0 : '']
+    if (usage.type !== 'compared') return []
+    return usage.literals.flatMap<JsonValue>((value) =>
+      typeof value === 'number' ? [value - 1, value, value + 1] : [value],
+    )
+  })
+  return unique(typeof current === 'boolean' ? [true, false, ...deciding.filter(Boolean)] : [other, ...deciding])
+}
+
+/** Every combination of the values to try, or none. */
+function combinationsOf(
+  { chart, values }: ChartRenderer,
+  paths: readonly ValuePath[],
+): readonly (readonly ValueOverride[])[] {
+  if (paths.length === 0) return [[]]
+  const { uses, usesInTexts, isComplete, lacksTemplates } = analyzeChart(chart)
+  const inValues = usesInTexts(
+    scalarFieldsIn(values as JsonValue).flatMap(({ text }) => (text.includes('{{') ? text : [])),
+  )
+  if (!isComplete || lacksTemplates || !inValues) return []
+  let combinations: readonly (readonly ValueOverride[])[] = [[]]
+  for (const path of paths) {
+    const current = path.reduce<unknown>((value, key) => Object(value)[key], values)
+    const tried = valuesToTry(
+      current,
+      [...uses, ...inValues].filter((use) => readsValueAt(path, use)),
+    )
+    combinations = combinations.flatMap((others) =>
+      tried.map((value) => [...others, { path, value, origin: 'generated' as const }]),
+    )
+    if (combinations.length > MAX_RENDERS) return []
+  }
+  return combinations
+}
+
+/** The version and the keys of the objects, without their values. */
+const shapeOf = (manifests: readonly Manifest[]): string =>
+  JSON.stringify(
+    manifests.map(({ object }) => object),
+    (key, value) => (key === 'apiVersion' || (value && typeof value === 'object') ? value : 0),
+  )
+
+function changedFields(manifest: Manifest, other: Manifest): readonly Field[] {
+  const others = scalarFieldsIn(other.object)
+  return scalarFieldsIn(manifest.object)
+    .filter(({ text }, at) => text !== others[at]!.text)
+    .map((field) => ({ ...field, manifest, place: manifest.placeOf(field.path) }))
+}
+
+/** Names may change, so the objects of a kind are paired by their order. */
+function changesBetween(manifests: readonly Manifest[], others: readonly Manifest[]): readonly Changes[] {
+  const before = groupBy(manifests, kindOf)
+  const after = groupBy(others, kindOf)
+  return unique([...before.keys(), ...after.keys()]).map((kind) => {
+    const old = before.get(kind) ?? []
+    const next = after.get(kind) ?? []
+    if (shapeOf(old) !== shapeOf(next)) return { fields: [], reshaped: [...old, ...next].map(titleOf) }
+    return { fields: old.flatMap((manifest, at) => changedFields(manifest, next[at]!)), reshaped: [] }
+  })
+}
+
+/** Varies the unknowns of all doubts together, because one condition may read several. Returns undefined if they cannot be tested. */
+export function changesByUnknowns({ release, doubts = [] }: Application): Changes | undefined {
+  const isNameUnknown = doubts.some(({ reach }) => reach?.isReleaseName)
+  if (!release || (isNameUnknown && mayDecideByName(release.files))) return undefined
+  const renderer = release.renderer()
+  const { manifests } = renderer.render(NO_OVERRIDES)
+  const changes: Changes[] = []
+  for (const overrides of combinationsOf(
+    renderer,
+    doubts.flatMap(({ reach }) => reach?.chartValues ?? []),
+  )) {
+    const others = renderer.render({ overrides, ...(isNameUnknown && { releaseName: 'other-name' }) }).manifests
+    if (others.length > 0) changes.push(...changesBetween(manifests, others))
+    // A chart may refuse an empty value. If it refuses another, what it does with a valid one stays unknown.
+    else if (!overrides.some(({ value }) => value === '')) return undefined
+  }
+  if (changes.length === 0) return undefined
+  return { fields: changes.flatMap(({ fields }) => fields), reshaped: changes.flatMap(({ reshaped }) => reshaped) }
+}
