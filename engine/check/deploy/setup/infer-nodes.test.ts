@@ -147,3 +147,13 @@ test.each([
   const inventory = inventoryOf(deployment('web', { container: { resources: { requests } } }))
   expect(inferNodePools(inventory, { isSelfContained })[0].milliCpu).toBe(cpus * 1000)
 })
+
+test.each([
+  [undefined, { disk: 'true' }],
+  [['gpu=a'], { gpu: 'true' }],
+  [[], {}],
+])('with the listed labels %j, alternative terms give the nodes %j', (nodeLabels, labels) => {
+  const nodeSelectorTerms = ['disk', 'gpu'].map((key) => ({ matchExpressions: [{ key, operator: 'Exists' }] }))
+  const web = deployment('web', { pod: { affinity: { nodeAffinity: required({ nodeSelectorTerms }) } } })
+  expect(inferNodePools(inventoryOf(web), { nodeLabels })).toEqual(pools({ labels }))
+})

@@ -246,9 +246,9 @@ function fitsOrdinaryNode({ requests }: Placement): boolean {
 }
 
 export function inferNodePools(inventory: ManifestIndex, options: InferOptions = {}): readonly InferredPool[] {
-  const placements = inventory.workloads.map((workload) => placementOf(inventory, workload))
-  const daemons = placements.filter(({ isDaemon }) => isDaemon)
   const { nodeLabels } = options
+  const placements = inventory.workloads.map((workload) => placementOf(inventory, workload, nodeLabels))
+  const daemons = placements.filter(({ isDaemon }) => isDaemon)
   const provided = placements.map((one) =>
     nodeLabels ? { ...one, requirements: one.requirements.filter((wanted) => isSatisfiedBy(nodeLabels, wanted)) } : one,
   )

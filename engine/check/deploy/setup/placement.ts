@@ -14,7 +14,7 @@ import { allowedTopologyTerms } from '../../../controllers/csi/topology.ts'
 import { milliValueOfQuantity, parseQuantity, valueOfQuantity } from '../../../std/quantity.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
 import type { Workload } from '../../model/workload.ts'
-import { labelChoices } from './node-labels.ts'
+import { isSatisfiedBy, labelChoices } from './node-labels.ts'
 import { claimsUsedBy, findStorageClass } from './storage-classes.ts'
 
 /** Not a label: the name of the node. */
@@ -57,18 +57,24 @@ function volumeRequirements(
   })
 }
 
-function nodeRequirementsOf(inventory: ManifestIndex, workload: Workload): readonly NodeSelectorRequirement[] {
+function nodeRequirementsOf(
+  inventory: ManifestIndex,
+  workload: Workload,
+  nodeLabels: readonly string[] | undefined,
+): readonly NodeSelectorRequirement[] {
   const { nodeSelector, nodeName, os, affinity, runtimeClassName = '' } = workload.spec
-  // The terms are alternatives, so it is enough to satisfy the first.
-  const [term] = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? []
+  const terms = (affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? []).map(
+    (term) => [...(term?.matchExpressions ?? []), ...(term?.matchFields ?? [])],
+  )
+  // The terms are alternatives, so it is enough to satisfy one.
+  const possible = nodeLabels && terms.find((term) => term.every((wanted) => isSatisfiedBy(nodeLabels, wanted)))
   const runtimeClass = inventory.find<RuntimeClass>('RuntimeClass', '', runtimeClassName)?.object
   const ofPod = [
     ...labelRequirements(nodeSelector),
     ...labelRequirements(runtimeClass?.scheduling?.nodeSelector),
     ...(os?.name ? [labelRequirement(OS_LABEL, os.name)] : []),
     ...(nodeName ? [labelRequirement(NODE_NAME, nodeName)] : []),
-    ...(term?.matchExpressions ?? []),
-    ...(term?.matchFields ?? []),
+    ...(possible ?? terms[0] ?? []),
   ]
   return [...ofPod, ...volumeRequirements(inventory, workload, ofPod)]
 }
@@ -142,10 +148,15 @@ function neededDomains(inventory: ManifestIndex, workload: Workload): ReadonlyMa
   return new Map([...needs].sort(([, first], [, second]) => first - second))
 }
 
-export const placementOf = (inventory: ManifestIndex, workload: Workload): Placement => ({
+/** @param nodeLabels The only labels that nodes can have, if the Config lists them. */
+export const placementOf = (
+  inventory: ManifestIndex,
+  workload: Workload,
+  nodeLabels?: readonly string[],
+): Placement => ({
   workload,
   isDaemon: isDaemon(workload),
-  requirements: nodeRequirementsOf(inventory, workload),
+  requirements: nodeRequirementsOf(inventory, workload, nodeLabels),
   requests: totalPodRequests(inventory, workload),
   domains: neededDomains(inventory, workload),
 })
