@@ -1,6 +1,6 @@
 /** The steps of the build that keep the package small. */
 import { expect, test } from 'vitest'
-import { compactPage } from './compact-page.ts'
+import { compactPage, withoutCopiedStyles } from './compact-page.ts'
 import { withSharedParagraphs } from './licenses.ts'
 import { minifyChunk } from './minify.js'
 
@@ -38,6 +38,15 @@ test.each([
   ['<tr><td>a</td><td>b</td></tr><tr><td>c</td></tr>', '<tr><td>a<td>b<tr><td>c</tr>'],
 ])('%s is written as %s', (page, compact) => {
   expect(compactPage(page, '/').html).toBe(compact)
+})
+
+test('a page loses its copy of a style sheet only if it also links that sheet', () => {
+  const readFile = (path) => ({ '_astro/chart.css': '.chart{color:red}\n' })[path]
+  const link = '<link rel="stylesheet" href="/course/_astro/chart.css">'
+  const copy = '<style>.chart{color:red}\n/*$vite$:1*/</style>'
+  const own = '<style>.card{color:red}</style>'
+  expect(withoutCopiedStyles(link + copy + own, readFile)).toBe(link + own)
+  expect(withoutCopiedStyles(copy + own, readFile)).toBe(copy + own)
 })
 
 const READABLE = { hasReadableErrors: true }

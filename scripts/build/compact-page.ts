@@ -70,6 +70,18 @@ const withoutEndTags = (markup: string): string => markup.replace(SHAPE, compact
 /** These may hold an example of HTML, which must stay as it is. */
 const CODE_IN_ATTRIBUTE = /( (?:data-code|props)="[^"]*")/
 
+const INLINE_STYLE = /<style>([^<]*)<\/style>/g
+const STYLE_SHEET_LINK = /<link rel="stylesheet" href="[^"]*\/(_astro\/[\w.-]+\.css)">/g
+
+/** For a `client:only` component, Astro may both link a style sheet and copy it into the page, with a comment of Vite's. */
+export function withoutCopiedStyles(page: string, readFile: (path: string) => string): string {
+  return page.replace(INLINE_STYLE, (element, text: string) => {
+    const rules = text.replace('/*$vite$:1*/', '').trim()
+    const isLinked = [...page.matchAll(STYLE_SHEET_LINK)].some(([, path = '']) => readFile(path).trim() === rules)
+    return isLinked ? '' : element
+  })
+}
+
 export interface CompactPage {
   readonly html: string
   /** The scripts that the page now loads as files, by their path in the site. */

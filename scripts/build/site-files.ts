@@ -7,7 +7,7 @@ import { gzipSync } from 'node:zlib'
 import type { AstroIntegration } from 'astro'
 import { buildSync } from 'esbuild'
 import { PREVIEW_FOLDER } from '../../lessons/site/previews/tags.ts'
-import { compactPage } from './compact-page.ts'
+import { compactPage, withoutCopiedStyles } from './compact-page.ts'
 import { withContentSecurityPolicy } from './content-security-policy.ts'
 
 /** Astro runs in the project's root. */
@@ -26,9 +26,10 @@ const filesIn = (site: string, pattern: string): readonly string[] =>
 
 function removeUnusedBytes(site: string): void {
   for (const path of filesIn(site, UNUSED)) rmSync(join(site, path))
+  const readFile = (path: string): string => readFileSync(join(site, path), 'utf8')
   for (const path of filesIn(site, '**/*.html')) {
-    const { html, scripts } = compactPage(readFileSync(join(site, path), 'utf8'), BASE)
-    writeFileSync(join(site, path), html)
+    const { html, scripts } = compactPage(readFile(path), BASE)
+    writeFileSync(join(site, path), withoutCopiedStyles(html, readFile))
     for (const [file, code] of scripts) writeFileSync(join(site, file), code)
   }
 }
