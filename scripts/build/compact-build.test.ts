@@ -41,9 +41,9 @@ test.each([
 })
 
 test('a page loses its copy of a style sheet only if it also links that sheet', () => {
-  const readFile = (path) => ({ '_astro/chart.css': '.chart{color:red}\n' })[path]
+  const readFile = (path) => ({ '_astro/chart.css': '@media (width<9em){a{top:0}}\n' })[path]
   const link = '<link rel="stylesheet" href="/course/_astro/chart.css">'
-  const copy = '<style>.chart{color:red}\n/*$vite$:1*/</style>'
+  const copy = '<style>@media (width<9em){a{top:0}}\n/*$vite$:1*/</style>'
   const own = '<style>.card{color:red}</style>'
   expect(withoutCopiedStyles(link + copy + own, readFile)).toBe(link + own)
   expect(withoutCopiedStyles(copy + own, readFile)).toBe(copy + own)

@@ -70,7 +70,7 @@ const withoutEndTags = (markup: string): string => markup.replace(SHAPE, compact
 /** These may hold an example of HTML, which must stay as it is. */
 const CODE_IN_ATTRIBUTE = /( (?:data-code|props)="[^"]*")/
 
-const INLINE_STYLE = /<style>([^<]*)<\/style>/g
+const INLINE_STYLE = /<style>([\s\S]*?)<\/style>/g
 const STYLE_SHEET_LINK = /<link rel="stylesheet" href="[^"]*\/(_astro\/[\w.-]+\.css)">/g
 
 /** For a `client:only` component, Astro may both link a style sheet and copy it into the page, with a comment of Vite's. */
