@@ -157,3 +157,8 @@ test.each([
   const web = deployment('web', { pod: { affinity: { nodeAffinity: required({ nodeSelectorTerms }) } } })
   expect(inferNodePools(inventoryOf(web), { nodeLabels })).toEqual(pools({ labels }))
 })
+
+test('of the values that a Pod allows, the nodes get a listed one', () => {
+  const inventory = inventoryOf(deployment('web', onNodes('pool', 'In', 'old', 'new')))
+  expect(inferNodePools(inventory, { nodeLabels: ['pool=new'] })).toEqual(pools({ labels: { pool: 'new' } }))
+})

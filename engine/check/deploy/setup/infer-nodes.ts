@@ -15,7 +15,7 @@ import { getOwn } from '../../../std/own.ts'
 import type { NodePool } from '../../model/config.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
 import type { ObjectQueries } from '../../model/object-queries.ts'
-import { ANY_VALUE, isDefaultLabel, isSatisfiedBy, type LabelChoices, labelChoices } from './node-labels.ts'
+import { ANY_VALUE, isDefaultLabel, type LabelChoices, labelChoices, limitedToLabels } from './node-labels.ts'
 import { NODE_NAME, type Placement, placementOf } from './placement.ts'
 import { claimsUsedBy, findStorageClass, volumeScopeOf } from './storage-classes.ts'
 
@@ -250,7 +250,9 @@ export function inferNodePools(inventory: ManifestIndex, options: InferOptions =
   const placements = inventory.workloads.map((workload) => placementOf(inventory, workload, nodeLabels))
   const daemons = placements.filter(({ isDaemon }) => isDaemon)
   const provided = placements.map((one) =>
-    nodeLabels ? { ...one, requirements: one.requirements.filter((wanted) => isSatisfiedBy(nodeLabels, wanted)) } : one,
+    nodeLabels
+      ? { ...one, requirements: one.requirements.flatMap((wanted) => limitedToLabels(nodeLabels, wanted)) }
+      : one,
   )
   const groups = groupByPool(provided, volumeLocations(inventory))
   // Which volume a claim binds is not known yet, so any Pod with a claim may follow a local volume to its pool.

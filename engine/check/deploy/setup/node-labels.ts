@@ -54,3 +54,14 @@ export const isSatisfiedBy = (listed: readonly string[], requirement: NodeSelect
   listed
     .map((label) => label.split('='))
     .some(([key, value]) => key === requirement.key && matchesRequirement(value, requirement))
+
+/** What nodes with only the listed labels can offer of the requirement. It is empty if they cannot satisfy it. */
+export function limitedToLabels(
+  listed: readonly string[],
+  requirement: NodeSelectorRequirement,
+): readonly NodeSelectorRequirement[] {
+  if (!isSatisfiedBy(listed, requirement)) return []
+  if (requirement.operator !== 'In') return [requirement]
+  const values = requirement.values?.filter((value) => isSatisfiedBy(listed, { ...requirement, values: [value] }))
+  return [{ ...requirement, ...(values && { values }) }]
+}
