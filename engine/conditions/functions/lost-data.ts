@@ -10,6 +10,8 @@ import { knownImageOf } from '../../images/products/recognize.ts'
 import { volumesBelowMounts } from '../../images/registry/image-volumes.ts'
 import { serverImageOf } from '../../images/registry/server-image.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
+import { type FieldContext, fieldValue } from '../../node/kubelet/envvars/downward-api.ts'
+import { expandReferences } from '../../node/kubelet/envvars/expansion.ts'
 import { memoize } from '../../std/cache.ts'
 import type { UntriedWay } from '../problems/untried-way.ts'
 import { allContainerStatuses, type Snapshot, shortTitle, workloadsNamed } from './objects.ts'
@@ -78,6 +80,16 @@ function hasLeftNode(start: World, world: World, workload: KubeObject, { spec }:
 
 export const mountedPartOf = ({ subPath, subPathExpr }: VolumeMount): string => subPath || subPathExpr || ''
 
+/** A `subPathExpr` such as `$(POD_NAME)` names another part in each Pod. Variables from other objects stay unexpanded. */
+function expandedPartOf(pod: Pod, { env = [] }: Container, mount: VolumeMount): string {
+  const context = { pod, podIp: pod.status?.podIP, hostIp: pod.status?.hostIP } as FieldContext
+  if (!mount.subPathExpr) return mountedPartOf(mount)
+  return expandReferences(mount.subPathExpr, (name) => {
+    const { value, valueFrom } = env.findLast((variable) => variable.name === name) ?? {}
+    return valueFrom?.fieldRef ? fieldValue(valueFrom.fieldRef.fieldPath, context) : value
+  })
+}
+
 /** Whether the Pods that have replaced this one mount another claim, or another part of it. They may mount it at another path. */
 function hasLeftClaim(
   world: World,
@@ -87,18 +99,20 @@ function hasLeftClaim(
 ): boolean {
   if (storage.medium !== 'claim' || currentVersionOf(world, 'pods', pod)) return false
   const { claim, mount } = storage
-  const pathInVolume = (holder: VolumeMount): string =>
-    normalizePath(mountedPartOf(holder) + normalizePath(directory).slice(normalizePath(holder.mountPath).length))
-  const keepsDirectory = ({ metadata, spec }: Pod): boolean => {
+  const pathInVolume = (part: string, { mountPath }: VolumeMount): string =>
+    normalizePath(part + normalizePath(directory).slice(normalizePath(mountPath).length))
+  const original = pod.spec.containers.find(({ name }) => name === container)!
+  const dataPath = pathInVolume(expandedPartOf(pod, original, mount), mount)
+  const keepsDirectory = (replacement: Pod): boolean => {
+    const { metadata, spec } = replacement
     const volumes = (spec.volumes ?? []).filter((volume) => claimNameOf(metadata.name, volume) === claim.metadata.name)
     const sameContainer = spec.containers.find(({ name }) => name === container)
     const isOfClaim = ({ name }: VolumeMount): boolean => volumes.some((volume) => volume.name === name)
     return (sameContainer ? [sameContainer] : spec.containers).some((successor) => {
       const holder = mountHolding(successor, directory)
-      if (holder) return isOfClaim(holder) && pathInVolume(holder) === pathInVolume(mount)
-      return successor.volumeMounts?.some(
-        (other) => isOfClaim(other) && isWithinNormalized(pathInVolume(mount), mountedPartOf(other)),
-      )
+      const partOf = (other: VolumeMount): string => expandedPartOf(replacement, successor, other)
+      if (holder) return isOfClaim(holder) && pathInVolume(partOf(holder), holder) === dataPath
+      return successor.volumeMounts?.some((other) => isOfClaim(other) && isWithinNormalized(dataPath, partOf(other)))
     })
   }
   const successors = podsOf(world, workload).filter(
