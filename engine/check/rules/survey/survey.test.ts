@@ -111,3 +111,13 @@ test.each([
   expect(rootCause.type).toBe(type)
   expect(because.filter((line) => line.includes('allows only'))).toHaveLength(1)
 })
+
+test('the endpoints of a Service that the cluster already has are not questioned', () => {
+  const backend = { service: { name: 'web', port: { number: 80 } } }
+  const rules = [{ host: 'shop.example', http: { paths: [{ path: '/', pathType: 'Prefix', backend }] } }]
+  const ingress = manifest('networking.k8s.io/v1', 'Ingress', 'shop', { spec: { rules } })
+  const bare = service({}, { selector: undefined })
+  const objectsIn = ({ findings }) => findings.filter(({ rule }) => rule === 'not-working').map(({ object }) => object)
+  expect(objectsIn(check([ingress, bare]))).toEqual(['Service default/web'])
+  expect(objectsIn(check([ingress], { existing: [JSON.stringify(bare)] }))).toEqual([])
+})

@@ -124,6 +124,8 @@ function ownFinding(
   const isTurnedOff = lints.some((lint) => !isEnabled(lint, options.lints ?? []))
   if (!manifest || isTurnedOff || !isKnown(needs, namespaceOf(manifest), deployed, options)) return undefined
   const lacksEndpoints = root.cause.type === 'service-without-selector'
+  // Whoever has created such a Service outside the manifests also provides its endpoints.
+  if (lacksEndpoints && nearest !== root) return undefined
   const cause = lacksEndpoints ? absentEndpointsCause(chain, deployed, options) : diagnosedBy(chain)
   return cause && createFinding(notWorkingRule, locationIn(manifest, nearest.field), cause)
 }
