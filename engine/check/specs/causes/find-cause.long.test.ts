@@ -422,3 +422,65 @@ test.each(['>= 2', '> 0', '== 2', '!= 0'])('a step that scales to 0 is the cause
   const spec = always(`deployments.all(d, d.spec.replicas ${bound})`, { run: 'kubectl scale deploy/web --replicas=0' })
   expect(recordingOf(spec, web({ replicas: 2 })).cause.sentence.en).toMatch(/command lowers .* from 2 to 0/)
 })
+
+test.each([
+  ['web', true],
+  ['api', false],
+])('a step that scales web overrides an autoscaler of %s: %s', (name, isOverridden) => {
+  const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name }
+  const autoscaler = object('autoscaling/v2', 'HorizontalPodAutoscaler', 'web', {
+    spec: { scaleTargetRef, minReplicas: 2, maxReplicas: 4 },
+  })
+  const options = { replicas: 2, container: { resources: { requests: { cpu: '10m' } } } }
+  const spec = always('deployments.all(d, d.spec.replicas >= 2)', { run: 'kubectl scale deploy/web --replicas=1' })
+  const { cause } = recordingOf(spec, [...web(options), ...app('api', options), autoscaler])
+  expect(cause.type).toBe('scaled-down')
+  expect(cause.sentence.en.includes('autoscaler')).toBe(isOverridden)
+})
+
+test.each([
+  ['Ingress', 'NetworkPolicy guard spec.podSelector'],
+  ['Egress', 'pod-not-isolated Deployment web'],
+])('for an open server, an %s policy that selects nothing leads to %s', (type, cause) => {
+  const idle = policy({ podSelector: { matchLabels: { app: 'batch' } }, policyTypes: [type] })
+  expect(causeOf(never("reaches('app=api', 'web:80')"), [...THREE_APPS, idle])).toContain(cause)
+})
+
+test.each([
+  ['PodDeletion', 'Never', 0, 0, 'backoff-limit-too-low'],
+  ['ContainerCrash', 'OnFailure', 1, 0, 'backoff-limit-too-low'],
+  ['PodDeletion', 'Never', 2, 3, 'container-crashes'],
+])(
+  'a %s in a Job with restartPolicy %s, backoffLimit %i and exit code %i: %s',
+  (kind, restartPolicy, backoffLimit, code, type) => {
+    const containers = [{ name: 'job', image: 'busybox:1.37', command: ['sh', '-c', `sleep 20; exit ${code}`] }]
+    const template = { metadata: { labels: { app: 'job' } }, spec: { restartPolicy, containers } }
+    const cronJob = object('batch/v1', 'CronJob', 'report', {
+      spec: { schedule: '0 0 1 1 *', jobTemplate: { spec: { backoffLimit, template } } },
+    })
+    const steps = [{ run: 'kubectl create job a --from=cronjob/report' }, { after: '8s', ...fault(kind, 'app=job') }]
+    const spec = { steps, expect: [{ eventually: { kind: 'Job', status: { succeeded: 1 } } }] }
+    expect(recordingOf(spec, [cronJob]).cause.type).toBe(type)
+  },
+)
+
+test.each([
+  ['deployments.all(d, d.spec.replicas <= 5)', 'kubectl scale deploy/web --replicas=6', true],
+  ["services.all(s, s.spec.type == 'ClusterIP')", 'kubectl patch svc web -p "spec: {type: NodePort}"', true],
+  ['deployments.all(d, d.spec.replicas > 1 || !has(d.metadata.labels))', 'kubectl label deploy web a=b', false],
+])('the cause of breaking %s with %j says whether the step wrote the field', (condition, run, isWritten) => {
+  const { cause } = recordingOf(always(condition, { run }), web())
+  expect(cause.type).toBe('wrong-field')
+  expect(cause.sentence.en.includes('A step has changed')).toBe(isWritten)
+})
+
+test('replicas that an autoscaler has written are blamed on its range', () => {
+  const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' }
+  const autoscaler = object('autoscaling/v2', 'HorizontalPodAutoscaler', 'scaler', {
+    spec: { scaleTargetRef, minReplicas: 3, maxReplicas: 4 },
+  })
+  const objects = [...web({ container: { resources: { requests: { cpu: '100m' } } } }), autoscaler]
+  expect(causeOf(always('deployments.all(d, d.spec.replicas <= 2)'), objects)).toMatch(
+    /^autoscaler-range HorizontalPodAutoscaler scaler/,
+  )
+})

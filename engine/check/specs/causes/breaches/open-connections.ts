@@ -66,9 +66,10 @@ export function unselectedCause(world: World, pod: Pod, isServer: boolean, inten
   ])
   const podSelector = jsonAtPath(workload, 'spec', 'selector') ?? { matchLabels: pod.metadata.labels }
   const policies = listObjects(storeOf(world), POLICIES, namespace) as readonly NetworkPolicy[]
+  const policyType = isServer ? 'Ingress' : 'Egress'
   const idle = diagnosedCause(
     world,
-    policies.filter((policy) => !selectsPod(policy, pod)),
+    policies.filter((policy) => policy.spec.policyTypes?.includes(policyType) && !selectsPod(policy, pod)),
   )
   if (idle?.object && idle.field?.at(-1) === 'podSelector')
     return {

@@ -1,14 +1,17 @@
 /** Several causes may fit one broken run. This file groups their detectors, and decides which group is asked first. */
 
 import type { KubeObject } from '../../../../api/object.ts'
+import { storeOf, type World } from '../../../../cluster/world.ts'
 import { reportsReady } from '../../../../conditions/functions/objects.ts'
+import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
+import { jsonAtPath, jsonEquals } from '../../../../std/json-value.ts'
 import type { Spread } from '../../../findings/checks/failure-spread.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { likely } from '../words/causes.ts'
 import { diagnosedCause, observedCause } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { podsOfWorkloads } from '../words/pods.ts'
-import { say } from '../words/sentences.ts'
+import { paragraph, say } from '../words/sentences.ts'
 import { deletedObjectCause, deletedWorkloadCause, missingObjectCause } from './deletions.ts'
 import { dependencyCause, faultElsewhereCause } from './dependencies.ts'
 import { unrestartedHangCause } from './hangs.ts'
@@ -54,11 +57,24 @@ export interface BrokenRun {
 
 type Group = (run: BrokenRun) => RunCause | undefined
 
+const CHANGED_BY_STEP = say('A step has changed that field.', '该字段是被一个步骤修改的。')
+
+/** The report points at the line in the manifest, which may still have the right value. */
+function withStepChange({ start, world, edits }: Past, cause: RunCause | undefined): RunCause | undefined {
+  if (cause?.type !== 'wrong-field' || !cause.object) return cause
+  const { object, field = [] } = cause
+  const objectIn = (state: World) => storedObject(storeOf(state), object)
+  const original = objectIn(start)
+  const isEdited = edits.some((edit) => edit.object.metadata.uid === original?.metadata.uid)
+  if (!isEdited || jsonEquals(jsonAtPath(original, ...field), jsonAtPath(objectIn(world), ...field))) return cause
+  return { ...cause, sentence: paragraph(cause.sentence, CHANGED_BY_STEP) }
+}
+
 const writtenCause = (past: Past, breach: Breach): RunCause | undefined =>
   breach.type === 'state'
     ? (autoscaledCause(past, breach) ??
       loweredReplicasCause(past, breach) ??
-      breach.cause ??
+      withStepChange(past, breach.cause) ??
       killedAtShutdownCause(past, breach))
     : undefined
 

@@ -18,13 +18,16 @@ import { kindAndName, subjectFor, timeSpan, zh } from '../words/sentences.ts'
 
 const FURTHER_ATTEMPTS = 3
 
-/** A Job has given up after a fault hit one of its Pods. */
+/** A Job has given up, and faults have ended all of its attempts. Otherwise its program fails too. */
 export function exhaustedJobCause({ world, workloads, actions }: Past): RunCause | undefined {
   const owners = actions.flatMap((action) => podsHitBy(action, workloads)).map((pod) => controllerOf(pod)?.uid)
-  const job = (listObjects(storeOf(world), 'jobs.batch') as readonly Job[]).find(
-    ({ metadata, status }) =>
-      owners.includes(metadata.uid) && status?.conditions?.some(({ reason }) => reason === 'BackoffLimitExceeded'),
-  )
+  const job = (listObjects(storeOf(world), 'jobs.batch') as readonly Job[]).find(({ metadata, spec, status }) => {
+    const { backoffLimit = 0, template } = spec
+    // With OnFailure, the Job gives up as soon as the restarts reach the limit.
+    const attempts = template?.spec?.restartPolicy === 'OnFailure' ? Math.max(1, backoffLimit) : backoffLimit + 1
+    const hasGivenUp = status?.conditions?.some(({ reason }) => reason === 'BackoffLimitExceeded')
+    return hasGivenUp && owners.filter((uid) => uid === metadata.uid).length >= attempts
+  })
   if (!job) return undefined
   const setting = `backoffLimit: ${job.spec.backoffLimit}`
   return causeFrom(

@@ -1,10 +1,14 @@
 /** Finds why the cluster keeps changing, and why an autoscaler chooses a number of replicas that a condition forbids. */
 
 import { controllerOf, type KubeObject } from '../../../../api/object.ts'
+import { AUTOSCALERS, findAutoscaler } from '../../../../api/scale-target.ts'
 import type { Deployment, Pod } from '../../../../api/types.generated.ts'
-import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
+import { storeOf } from '../../../../cluster/world.ts'
+import { topWorkloadOf, workloadReference } from '../../../../diagnosis/model/pod-owner.ts'
+import type { ObjectReference } from '../../../../diagnosis/model/subject.ts'
 import { ruleOfContainer } from '../../../../diagnosis/outages/containers.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
+import { listObjects } from '../../../../etcd/store.ts'
 import { jsonAtPath } from '../../../../std/json-value.ts'
 import { unique } from '../../../../std/lists.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
@@ -12,7 +16,6 @@ import { causeFrom, fieldOf, likely, podField } from '../words/causes.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { kindAndName, nameList, zh } from '../words/sentences.ts'
 import { knownCause } from './outages.ts'
-import { autoscalersOf } from './safeguards.ts'
 
 function evictionLoopCause({ writes }: Past): RunCause | undefined {
   const [earlier, last] = writes.filter(({ detail }) => detail.type === 'pod-terminated').slice(-2)
@@ -82,9 +85,12 @@ export function autoscalerRangeCause(
 const scalesWorkload = ({ detail, object }: Past['writes'][number]): boolean =>
   detail.type === 'scaled' && !controllerOf(object)
 
+const autoscalerScaling = ({ world }: Past, workload: ObjectReference): KubeObject | undefined =>
+  findAutoscaler(listObjects(storeOf(world), AUTOSCALERS), workload)
+
 /** The manifest is not to blame for the `replicas` that an autoscaler has written. */
 export function autoscaledCause(past: Past, { cause }: Breach): RunCause | undefined {
-  const [autoscaler] = autoscalersOf(past)
+  const autoscaler = cause?.object && autoscalerScaling(past, cause.object)
   const write = past.writes.findLast(scalesWorkload)
   // Without a write, it has scaled the workload before the run began.
   const isAutoscaled = write
@@ -107,7 +113,7 @@ export function loweredReplicasCause(past: Past, { cause }: Breach): RunCause | 
   if (write?.detail.type !== 'scaled' || write.actor !== 'kubectl') return undefined
   const { from, to } = write.detail
   if (to > from || cause?.field?.at(-1) !== 'replicas') return undefined
-  const isAutoscaled = autoscalersOf(past).length > 0
+  const isAutoscaled = autoscalerScaling(past, workloadReference(write.object)) !== undefined
   const hadEnough = cause.object?.name === write.object.metadata.name && from >= (cause.enoughReplicas ?? Infinity)
   if (!isAutoscaled && !hadEnough) return undefined
   return knownCause(
@@ -134,7 +140,7 @@ function flappingCause(past: Past): RunCause | undefined {
       '只让其中一方设置`replicas`。',
     ])
   if (actors[0] !== 'horizontal-pod-autoscaler') return undefined
-  const [autoscaler] = autoscalersOf(past)
+  const autoscaler = autoscalerScaling(past, workloadReference(workload))
   return (
     startUpLoadCause(past, workload) ??
     causeFrom(
