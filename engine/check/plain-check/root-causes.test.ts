@@ -90,3 +90,21 @@ test('the image "auto" of an Istio gateway is no error', () => {
   expect(errorsOf([gateway], { isStatic: true })).toEqual([])
   expect(errorsOf([deployment({ image: 'auto' })], { isStatic: true })).toHaveLength(1)
 })
+
+test.each([
+  ['0644', '{}', ['container-command-not-executable']],
+  ['0744', '{runAsUser: 1000}', ['container-command-not-executable']],
+  ['0750', '{runAsUser: 1000, runAsGroup: 1000}', ['container-command-not-executable']],
+  ['0744', '{}', []],
+  ['0750', '{runAsUser: 1000}', []],
+  ['0750', '{runAsUser: 1000, runAsGroup: 1000, fsGroup: 2000}', []],
+  ['0755', '{runAsUser: 1000}', []],
+])('a stand-in does not hide the mode %s of a mounted command, with %s', (mode, securityContext, expected) => {
+  const scripts = '{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {run: "#!/bin/sh\\nsleep 36000\\n"}}'
+  const workload = deployment({
+    image: 'debian:12',
+    container: 'command: [/scripts/run], volumeMounts: [{name: a, mountPath: /scripts}]',
+    pod: `securityContext: ${securityContext}, volumes: [{name: a, configMap: {name: a, defaultMode: ${Number.parseInt(mode, 8)}}}]`,
+  })
+  expect(errorsOf([scripts, workload]).map(({ rootCause }) => rootCause?.type)).toEqual(expected)
+})

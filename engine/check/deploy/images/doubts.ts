@@ -11,16 +11,22 @@ import { SERVICE_NAME_LABEL } from '../../../api/well-known-names.ts'
 import { machineOf } from '../../../cluster/world.ts'
 import { loopbackListenersOf, probedListener } from '../../../diagnosis/readiness/loopback-listeners.ts'
 import { diagnoseMount } from '../../../diagnosis/readiness/mount-diagnosis.ts'
-import { parseDataVersionError, parsePortsInUse } from '../../../diagnosis/reports/container-failures.ts'
+import {
+  parseDataVersionError,
+  parseExecFailure,
+  parsePortsInUse,
+} from '../../../diagnosis/reports/container-failures.ts'
 import { getObject, listObjects } from '../../../etcd/store.ts'
 import { isLoopbackAddress } from '../../../images/bind-address.ts'
 import { PROFILES } from '../../../images/products/profiles.ts'
 import { knownImageOf } from '../../../images/products/recognize.ts'
+import { sourcesOfVolume } from '../../../links/config-sources.ts'
 import { readNameEdges } from '../../../links/row.ts'
 import { ENV_FROM } from '../../../links/rows/dependencies.ts'
 import { INIT_OOM_KILLED } from '../../../node/kubelet/cm/runtime-memory.ts'
 import { holderOfNodePort } from '../../../node/kubelet/network/host-sockets.ts'
 import { noticeSummary } from '../../../std/notice.ts'
+import { isWithin } from '../../../std/paths.ts'
 import { hasUnknownData } from '../../model/unknown-data.ts'
 import type { FailingContainer } from './failure-evidence.ts'
 
@@ -51,6 +57,17 @@ const unknownCommand: Doubt = ({ output, script, repository, container }) => {
   const hasKnownPrograms = /\/library\/(?:busybox|alpine)$/.test(repository) && !/\bapk\b/.test(script) && !isMounted
   const isAbsentFromRealImage = NOT_IN_BUSYBOX.test(name.replace(/^.*bin\//, '')) || OWN_PROGRAM.test(name)
   return hasKnownPrograms && isAbsentFromRealImage ? undefined : `the command "${name}" is not modelled`
+}
+
+/** The manifests give the mode of a file from a ConfigMap or a Secret, so the real runtime refuses to execute it too. */
+function isDeniedByVolumeMode({ output, pod, container }: FailingContainer): boolean {
+  const failure = parseExecFailure(output)
+  if (failure?.type !== 'not-executable') return false
+  const mount = container.volumeMounts
+    ?.filter(({ mountPath }) => isWithin(failure.executable, mountPath))
+    .toSorted((one, other) => other.mountPath.length - one.mountPath.length)[0]
+  const volume = pod.spec.volumes?.find(({ name }) => name === mount?.name)
+  return volume !== undefined && sourcesOfVolume(volume).length > 0
 }
 
 /** A model knows only the common options and syntax of a program: `find: unknown predicate -newer`. */
@@ -274,9 +291,9 @@ const DOUBTS = [
 export function doubtAbout(failure: FailingContainer): string | undefined {
   // kubefold's own images exist only as models.
   if (failure.repository.startsWith('docker.io/kubefold/')) return undefined
-  // The runtime refuses a mount or a memory limit before the program starts.
+  // The runtime refuses a mount, a memory limit or a command before the program starts.
   if (diagnoseMount(failure.container, failure.output)) return undefined
-  if (failure.output.includes(INIT_OOM_KILLED)) return undefined
+  if (failure.output.includes(INIT_OOM_KILLED) || isDeniedByVolumeMode(failure)) return undefined
   const listener = probedListener(failure.container, loopbackListenersOf(failure.world, failure.pod))
   if (listener) return bindAddressDoubt(failure, listener.addresses)
   if (failure.output.includes('(unused mount/volume)')) return unknownRelease(failure)
