@@ -48,6 +48,8 @@ const CONNECTION_FAILURES: readonly RegExp[] = [
   /ConnectionPool\(host='(?<host>[\w.-]+)', port=(?<port>\d+)\)/,
   /can't connect to remote host|download timed out|while connecting to upstream|no servers could be reached/,
   /Connection (?:refused|timed out)|Name or service not known|Temporary failure in name resolution/,
+  // The words of a script's own message.
+  /(?:could not|couldn't|cannot|unable to|failed to) (?:resolve|connect)\b/i,
 ]
 
 const FILE_PROBLEMS: readonly (readonly [RegExp, FileProblem])[] = [
@@ -77,6 +79,9 @@ const NOT_EMPTY = /(?<=^initdb: .*)exists but is not empty|the data directory ha
 const MISSING_DATABASE = /database "(?<name>[^"]+)" does not exist|Unknown database '(?<other>[^']+)'/
 const LOGIN_REFUSED = /password authentication failed|Access denied for user|WRONGPASS|NOAUTH/
 const READ_ONLY_REPLICA = /--(?:super-)?read-only option|READONLY You can't write|in a read-only transaction/
+
+/** The models of the SQL servers lack the accounts that scripts create, so only a refusal by Redis is certain. */
+export const isCertainlyRefusedLogin = (line: string): boolean => /\b(?:NOAUTH|WRONGPASS)\b/.test(line)
 
 const firstMatch = (patterns: readonly RegExp[], line: string): RegExpExecArray | undefined =>
   patterns.map((pattern) => pattern.exec(line)).find((match) => match !== null)

@@ -138,6 +138,9 @@ export const CONCLUDED_FROM_BEHAVIOUR: readonly Cause['type'][] = [
   'unknown',
 ]
 
+/** The settings of Redis that may define further accounts or passwords. */
+const ACCOUNT_SETTINGS = /\b(?:user|aclfile|include)\b/
+
 /** Replaces a root cause that rests on the behaviour of a program which kubefold does not model. */
 export function withProgramGap(subject: PodContainer, chain: Chain): Chain {
   const { cause } = rootOf(chain)
@@ -145,7 +148,10 @@ export function withProgramGap(subject: PodContainer, chain: Chain): Chain {
   if (ofUser) return [...chain.slice(0, -1), ofUser]
   if (!CONCLUDED_FROM_BEHAVIOUR.includes(cause.type)) return chain
   const port = 'port' in cause && 'probe' in cause ? Number(cause.port) : undefined
+  const about = 'isLoginRefused' in cause ? ACCOUNT_SETTINGS : undefined
   const gap =
-    standInGap(subject, port) ?? reportedGap(subject) ?? ('probe' in cause ? ignoredSettingGap(subject) : undefined)
+    standInGap(subject, port) ??
+    reportedGap(subject) ??
+    ('probe' in cause ? ignoredSettingGap(subject, about) : undefined)
   return gap ? [...chain.slice(0, -1), gap] : chain
 }

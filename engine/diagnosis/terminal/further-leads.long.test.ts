@@ -162,3 +162,19 @@ test.each([
   })
   expect(meant !== undefined).toBe(isMeant)
 })
+
+test("a script's own words for a failed lookup lead to the policy that blocks DNS", () => {
+  const policy = manifest('networking.k8s.io/v1', 'NetworkPolicy', 'closed', {
+    spec: { podSelector: { matchLabels: { app: 'web' } }, policyTypes: ['Egress'] },
+  })
+  const lookup = { name: 'wait', ...script('nslookup web > /dev/null || { echo Unable to resolve the peer; exit 1; }') }
+  const steps = [
+    'kubectl apply -f add-ons/kube-network-policies.yaml',
+    30,
+    policy,
+    service({}, { publishNotReadyAddresses: true }),
+    workload({}, { initContainers: [lookup] }),
+    120,
+  ]
+  expect(rootsAfter(steps)).toContain('policy-blocks-connection')
+})

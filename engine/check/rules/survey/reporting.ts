@@ -7,10 +7,14 @@ import type { Cause } from '../../../diagnosis/model/cause.ts'
 
 export interface Reporting {
   readonly causes: readonly Cause['type'][]
+  /** Whether an instance of those causes is meant. By default, each is. */
+  readonly appliesTo?: (cause: Cause) => boolean
   /** The rules and lints that find the same fault in the manifests. */
   readonly rules: readonly string[]
   /** The diagnosis says more than those do, so its sentence is added to their finding. */
   readonly addsDetail?: true
+  /** Those of `rules` that see only a symptom, and would advise changing a field that is right. */
+  readonly replacesFixOf?: readonly string[]
   /** What must be known for it to become a finding of `not-working`, if none of those reports it. Without this, it never does. */
   readonly needs?: 'manifests' | 'values' | 'nodes' | 'all-objects'
 }
@@ -22,7 +26,12 @@ const PORT_LINTS = ['closed-target-port', 'undeclared-target-port', 'unknown-por
 const REPORTINGS: readonly Reporting[] = [
   { causes: ['service-selector-mismatch', 'service-selects-nothing'], rules: ['no-endpoints'] },
   { causes: ['service-target-port-closed', 'service-target-port-undeclared'], rules: PORT_LINTS },
-  { causes: ['service-selects-foreign-pod'], rules: ['service-selects-other-pods', ...PORT_LINTS], addsDetail: true },
+  {
+    causes: ['service-selects-foreign-pod'],
+    rules: ['service-selects-other-pods', ...PORT_LINTS],
+    addsDetail: true,
+    replacesFixOf: PORT_LINTS,
+  },
   { causes: ['pod-port-on-loopback'], rules: ['loopback-listener'] },
   {
     causes: ['app-unknown-host', 'service-port-unknown', 'service-headless-port', 'dns-policy-skips-cluster-dns'],
@@ -39,6 +48,13 @@ const REPORTINGS: readonly Reporting[] = [
   },
   { causes: ['webhook-service-missing', 'webhook-port-missing'], rules: ['missing-webhook-service'] },
   { causes: ['probe-wrong-port', 'probe-port-name-unknown'], rules: ['unserved-probe-port', 'unknown-probe-port'] },
+  // A stand-in replaces a model whose exec probe fails, but it would hide the server's own answer.
+  {
+    causes: ['probe-command-fails'],
+    appliesTo: (cause) => 'isLoginRefused' in cause,
+    rules: ['not-ready'],
+    needs: 'values',
+  },
   { causes: ['budget-allows-no-disruption'], rules: ['blocked-drain'] },
   { causes: ['budget-selects-no-pod'], rules: ['budget-selects-no-pods'] },
   { causes: ['policy-selector-mismatch', 'policy-selects-nothing'], rules: ['policy-selects-no-pods'] },
@@ -84,5 +100,5 @@ const REPORTINGS: readonly Reporting[] = [
   { causes: ['service-local-traffic-policy'], rules: [], needs: 'nodes' },
 ]
 
-export const reportingOf = ({ type }: Cause): Reporting | undefined =>
-  REPORTINGS.find(({ causes }) => causes.includes(type))
+export const reportingOf = (cause: Cause): Reporting | undefined =>
+  REPORTINGS.find(({ causes, appliesTo }) => causes.includes(cause.type) && (appliesTo?.(cause) ?? true))

@@ -121,3 +121,32 @@ test('the endpoints of a Service that the cluster already has are not questioned
   expect(objectsIn(check([ingress, bare]))).toEqual(['Service default/web'])
   expect(objectsIn(check([ingress], { existing: [JSON.stringify(bare)] }))).toEqual([])
 })
+
+test('a selector that is too broad is not cured by another targetPort', () => {
+  const helper = { ...workload(script('sleep 3600')), metadata: { name: 'helper' } }
+  const { findings } = check([workload(), helper, service()])
+  const { fix } = findings.find(({ rule }) => rule === 'closed-target-port')
+  expect(fix).toContain('selector')
+  expect(fix).not.toContain('targetPort')
+})
+
+test.each([
+  ['readinessProbe', '', ['probe-command-fails']],
+  ['startupProbe', '-a wrong', ['probe-command-fails']],
+  ['readinessProbe', '-a right', []],
+  ['readinessProbe', '-a right -p 1', []],
+])('a stand-in does not hide a refused login: %s with redis-cli %s', (probe, options, expected) => {
+  const command = ['sh', '-c', `answer=$(redis-cli ${options} ping); echo $answer; [ "$answer" = PONG ]`]
+  const redis = { image: 'redis:7.2', args: ['--requirepass', 'right'], [probe]: { exec: { command } } }
+  const { findings } = check([workload(redis)])
+  expect(findings.map(({ rule, rootCause }) => [rule, rootCause?.type])).toEqual(
+    expected.map((type) => ['not-working', type]),
+  )
+})
+
+test('a login is not called refused if the server has accounts that its model lacks', () => {
+  const command = ['sh', '-c', 'answer=$(redis-cli -a other ping); echo $answer; [ "$answer" = PONG ]']
+  const args = ['--requirepass', 'right', '--user', 'default', 'on', '>other', '+@all']
+  const redis = { image: 'redis:7.2', args, readinessProbe: { exec: { command } } }
+  expect(check([workload(redis)]).findings).toEqual([])
+})

@@ -15,7 +15,7 @@ import {
 } from '../../deploy/readiness/chain-place.ts'
 import { ownCreatorOf, peerCreatorOf } from '../../deploy/setup/absence.ts'
 import { failedCallOf } from '../../findings/calls/failed-call.ts'
-import { diagnosedBy, namedCauseOf, statementOf } from '../../findings/cluster/diagnosed.ts'
+import { describeDiagnosed, diagnosedBy, namedCauseOf, statementOf } from '../../findings/cluster/diagnosed.ts'
 import { MAX_TRACED_WORKLOADS, type NotWorkingCause, notWorkingRule } from '../../findings/cluster/not-working.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { isKnownToExist, isListedAsAbsent, pipelineCreatorOf } from '../../load/absence/presence.ts'
@@ -61,12 +61,14 @@ function findingsAbout(
   return [...ofObjects, atField].findLast((found) => found.length > 0) ?? []
 }
 
-function withRoot(finding: Finding, chain: Chain, { addsDetail }: Reporting): Finding {
+function withRoot(finding: Finding, chain: Chain, { addsDetail, replacesFixOf }: Reporting): Finding {
   const root = rootOf(chain)
   // The text of a failed call already has the sentence of the diagnosis.
   const isShown = addsDetail && !failedCallOf(finding)
+  const fix = replacesFixOf?.includes(finding.rule) && describeDiagnosed(diagnosedBy(chain)).fix
   return {
     ...finding,
+    ...(fix && { fix }),
     rootCause: namedCauseOf(root),
     ...(isShown && { because: [statementOf(root), ...(finding.because ?? [])] }),
   }

@@ -133,7 +133,13 @@ export type ProbeCause = OfContainer & { readonly probe: ProbeField } & (
     | { readonly type: 'probe-gets-error-status'; readonly path: string; readonly status: number }
     | { readonly type: 'probe-times-out'; readonly seconds: number }
     | { readonly type: 'probe-command-not-found'; readonly executable: string }
-    | { readonly type: 'probe-command-fails'; readonly command: string; readonly output: string | undefined }
+    | {
+        readonly type: 'probe-command-fails'
+        readonly command: string
+        readonly output: string | undefined
+        /** A server has rejected the command's password, or the lack of one. */
+        readonly isLoginRefused?: true
+      }
     | { readonly type: 'probe-delayed'; readonly seconds: number }
   )
 

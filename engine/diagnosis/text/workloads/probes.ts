@@ -165,17 +165,17 @@ export const PROBE_TEXTS: CauseTexts<ProbeCause> = {
   },
   'probe-command-fails': {
     lesson: 'pods/probes',
-    en: ({ container, command, output, probe }, link) => ({
+    en: ({ container, command, output, probe, isLoginRefused }, link) => ({
       statement: `The ${PROBES[probe].en} of container ${code(container)} runs ${code(command)}, which fails${output ? ` with ${code(output)}` : ''}.`,
       fix: changeEn(
-        `Provide what the command checks for, or correct the command.${lacksShell(command) ? ' No shell runs it, so variables and pipes need `["sh", "-c", "…"]`.' : ''}`,
+        `${isLoginRefused ? 'Give the command exactly the password that the server requires.' : 'Provide what the command checks for, or correct the command.'}${lacksShell(command) ? ' No shell runs it, so variables and pipes need `["sh", "-c", "…"]`.' : ''}`,
         link,
       ),
     }),
-    'zh-cn': ({ container, command, output, probe }, link) => ({
+    'zh-cn': ({ container, command, output, probe, isLoginRefused }, link) => ({
       statement: `容器 ${code(container)} 的${PROBES[probe].zh}运行 ${code(command)}，该命令失败${output ? `，输出为 ${code(output)}` : ''}。`,
       fix: changeZh(
-        `请满足该命令检查的条件，或更正命令。${lacksShell(command) ? '它不是由 shell 运行的，要使用变量和管道，需要写成 `["sh", "-c", "…"]`。' : ''}`,
+        `${isLoginRefused ? '请为该命令提供与服务器的要求完全一致的密码。' : '请满足该命令检查的条件，或更正命令。'}${lacksShell(command) ? '它不是由 shell 运行的，要使用变量和管道，需要写成 `["sh", "-c", "…"]`。' : ''}`,
         link,
       ),
     }),

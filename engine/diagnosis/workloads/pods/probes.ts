@@ -4,6 +4,7 @@ import type { FieldPath } from '../../../api/pod-template.ts'
 import type { Event } from '../../../api/types.generated.ts'
 import { secondsAllowedBy } from '../../../kinds/core/pod/lifecycle.ts'
 import { portNumber } from '../../../node/kubelet/kuberuntime/container-ports.ts'
+import { isCertainlyRefusedLogin } from '../../applications/complaints.ts'
 import { killsOf } from '../../lookup/container-kills.ts'
 import type { ProbeCause, ProbeField } from '../../model/causes/workloads.ts'
 import type { Link } from '../../model/chain.ts'
@@ -64,7 +65,8 @@ function commandFinding(
   const printed = parseProbeFailure(message).text.trim().split('\n').at(-1)
   const output = printed && !revealsSecret(subject, printed) ? printed : undefined
   const cause = { type: 'probe-command-fails', container, probe, command: command.join(' '), output } as const
-  return { cause, field, shows: output ?? 'Unhealthy' }
+  const isLoginRefused = isCertainlyRefusedLogin(printed ?? '')
+  return { cause: { ...cause, ...(isLoginRefused && { isLoginRefused }) }, field, shows: output ?? 'Unhealthy' }
 }
 
 function probeFinding(subject: PodContainer, probe: ProbeField, message: string): ProbeFinding | undefined {
