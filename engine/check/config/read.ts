@@ -55,20 +55,22 @@ function acceptanceOf(
   { ignore, severity, lints }: Fields,
   placeOf: PlaceOf,
 ): Pick<Config, 'ignore' | 'severity' | 'groupSeverity' | 'lints'> {
-  const all = Object.entries(severity ?? {}).flatMap(([rule, level]) =>
-    level === 'default' ? [] : { rule, severity: level, place: placeOf(['severity', rule]) },
-  )
+  const all = Object.entries(severity ?? {}).map(([rule, level]) => ({
+    rule,
+    severity: level,
+    place: placeOf(['severity', rule]),
+  }))
   const group = all.find(({ rule }) => rule === MALFUNCTIONS)
   const settings = all.filter((one) => one !== group)
   const enabled = settings
-    .filter((one) => one.severity !== 'off' && lintNamed(one.rule))
+    .filter((one) => one.severity !== 'off' && one.severity !== 'default' && lintNamed(one.rule))
     .map(({ rule }) => [rule, true])
   return {
     lints: { ...Object.fromEntries(enabled), ...lints },
     ...(ignore && { ignore: ignore.map((entry, index) => ({ ...entry, place: placeOf(['ignore', String(index)]) })) }),
     ...(severity && { severity: settings }),
     ...(group && {
-      groupSeverity: MALFUNCTION_RULES.filter((rule) => !severity?.[rule]).map((rule) => ({ ...group, rule })),
+      groupSeverity: MALFUNCTION_RULES.map((rule) => ({ ...group, rule })),
     }),
   }
 }

@@ -57,7 +57,8 @@ export interface IgnoreEntry {
 
 export interface SeveritySetting {
   readonly rule: string
-  readonly severity: Severity | 'off'
+  /** `default` changes nothing, and so exempts the rule from its group. */
+  readonly severity: Severity | 'off' | 'default'
   readonly place: Place
 }
 

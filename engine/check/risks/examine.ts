@@ -56,7 +56,7 @@ function triage(blamed: readonly Blamed[], accept: Accept, isOld: (one: Blamed) 
 function withSeverity(risk: Risk, { environment }: RiskSearch): Risk {
   const { severity } =
     environment.config.severity?.find(({ rule }) => canonicalRule(rule) === riskRuleName(risk.type)) ?? {}
-  return severity && severity !== 'off' ? { ...risk, severity } : risk
+  return severity && severity !== 'off' && severity !== 'default' ? { ...risk, severity } : risk
 }
 
 function announcerOf({ onRisk }: RiskSearch, accept: Accept): RiskSearch['onRisk'] {

@@ -75,6 +75,8 @@ test.each([
   ['latest-tag: off', 0, []],
   ['latest-tag: off, no-digest: error', 1, ['error']],
   ['latest-tags: off', 0, ['warning', 'warning']],
+  ['latest-tag: default, no-digest: default', 0, ['warning']],
+  ['latest-tags: default', 0, ['warning', 'warning']],
 ])('severity: {%s}', (setting, exit, severities) => {
   const report = run({ 'kubefold.yaml': `severity: {${setting}}`, 'a.yaml': web() })
   expect([report.exit, report.findings.map(({ severity }) => severity)]).toEqual([exit, severities])

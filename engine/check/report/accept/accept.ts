@@ -98,7 +98,7 @@ const groupSettingOf = (finding: Finding, { groupSeverity }: Config): SeveritySe
 /** Applies the Config's `severity`. An inconclusive finding or a failed build then takes that severity, but still counts as a gap in the coverage. */
 function withSeverity(finding: Finding, config: Config): Finding | AcceptedFinding {
   const setting = severitySettingOf(finding, config) ?? groupSettingOf(finding, config)
-  if (!setting) return finding
+  if (!setting || setting.severity === 'default') return finding
   if (setting.severity === 'off') return { ...finding, acceptedBy: 'severity' }
   const { isInconclusive: _, ...rest } = finding
   const gap = coverageGapOf(finding)
