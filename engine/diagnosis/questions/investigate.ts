@@ -13,6 +13,7 @@ import { WORKLOAD_RESOURCES, workloadReference } from '../model/pod-owner.ts'
 import { type HistorySubject, type ObjectReference, referenceTo, type Subject } from '../model/subject.ts'
 import { observationsOf } from '../observations/observations.ts'
 import { storedObject } from '../refusals/sender.ts'
+import { POLICIES } from '../requests/policies/denials.ts'
 import { allPodsOf } from '../workloads/failing-pods.ts'
 import { podsOfWorkloads, withFailedPods } from './all-clear.ts'
 import { findKind, findObjects, isVisibleIn, objectsOf } from './find-objects.ts'
@@ -156,8 +157,6 @@ function senderOf(world: World, word: string, namespace: string): ObjectReferenc
   const sender = found[0]!
   return sender.kind === 'Pod' || sender.kind === 'Node' ? sender : podOfWorkload(world, sender)
 }
-
-const POLICIES = 'networkpolicies.networking.k8s.io'
 
 function isOverloadOf(url: string, chain: Chain): boolean {
   const { cause } = chain[0]!

@@ -2,7 +2,7 @@
 
 import type { Cause } from '../../../diagnosis/model/cause.ts'
 import { type Chain, type Link, rootOf } from '../../../diagnosis/model/chain.ts'
-import type { ObjectReference } from '../../../diagnosis/model/subject.ts'
+import { titleOfReference } from '../../../diagnosis/outages/titles.ts'
 import { diagnosisPart } from '../../../diagnosis/part.ts'
 import { changeEn, recreateEn } from '../../../diagnosis/text/places.ts'
 import type { NamedCause } from '../../model/finding.ts'
@@ -18,11 +18,8 @@ export interface DiagnosedCause {
 
 export const diagnosedBy = (chain: Chain): DiagnosedCause => ({ type: rootOf(chain).cause.type, chain })
 
-const referenceTitle = ({ kind, namespace, name }: ObjectReference): string =>
-  namespace ? `${kind} ${namespace}/${name}` : `${kind} ${name}`
-
 export const namedCauseOf = ({ cause, object, field }: Link): NamedCause =>
-  namedCause(cause.type, object && referenceTitle(object), field)
+  namedCause(cause.type, object && titleOfReference(object), field)
 
 /** A name stands in quotes. A text that was cut is left out, because masking would not recognise the first half of a secret. */
 function reportedCode(span: string, code: string): string {

@@ -22,7 +22,7 @@ export function notReadyLines({ findings }: RiskReport, limit = Infinity): reado
 }
 
 /** What this search has left out. `limit` applies to the notes of the model. */
-export function gapLines(report: RiskReport, limit: number): readonly string[] {
+export function coverageGapLines(report: RiskReport, limit: number): readonly string[] {
   const { untriedExperiments: untried, model } = report
   return [
     untried > 0 ? `Not tried: ${counted(untried, 'experiment')}, because the time ran out.` : '',
@@ -31,6 +31,6 @@ export function gapLines(report: RiskReport, limit: number): readonly string[] {
 }
 
 export const caveatLines = (report: RiskReport, limit = Infinity): readonly string[] => [
-  ...gapLines(report, limit),
+  ...coverageGapLines(report, limit),
   ...(report.model.workloads.length > 0 ? [STAND_INS] : []),
 ]

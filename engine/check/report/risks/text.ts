@@ -6,7 +6,7 @@ import { wrapText } from '../../../std/wrap-text.ts'
 import { MAX_QUESTIONS, type Risk, type RiskCondition, type RiskReport } from '../../model/risk-report.ts'
 import { applicationText } from './application-wording.ts'
 import { isCuredWith, isMeasured, isSevere, risksThatFit } from './brief.ts'
-import { caveatLines, gapLines, notReadyLines } from './caveats.ts'
+import { caveatLines, coverageGapLines, notReadyLines } from './caveats.ts'
 import { otherRisksText, sharedEntrySentence, shownEntriesOf } from './entries.ts'
 import { briefModelLines, modelLines } from './model-wording.ts'
 import { patchTitle } from './patch-wording.ts'
@@ -162,7 +162,11 @@ function limitsOf(report: RiskReport, { verbose, listed }: Content): readonly st
   if (verbose) return caveatLines(report)
   if (!listed.some(isMeasured)) return [untestedText(report.table), ...caveatLines(report, MAX_NOTES)]
   const told = report.risks.filter((risk) => listed.includes(risk) || isCuredWith(risk, listed))
-  return [otherRisksText(report, told), untestedText(report.table, ROUTINE_OPERATIONS), ...gapLines(report, MAX_NOTES)]
+  return [
+    otherRisksText(report, told),
+    untestedText(report.table, ROUTINE_OPERATIONS),
+    ...coverageGapLines(report, MAX_NOTES),
+  ]
 }
 
 function textWith(report: RiskReport, content: Content, options: RiskTextOptions): string {
