@@ -44,6 +44,7 @@ test('two workloads with one ReadWriteOnce claim end up on different nodes', asy
 test.each([
   ['shop', 'Set spec.replicas to at least 2'],
   ['staging', 'not in production'],
+  ['dev', 'If one replica is enough here, accept this risk'],
 ])('a single replica in the namespace %s', async (namespace, advice) => {
   const web = deployment('web', { replicas: 1, namespace, container: SERVER })
   const files = filesOf(object('v1', 'Namespace', namespace, {}), web, service('web', {}, namespace))

@@ -83,7 +83,8 @@ const RECREATED =
 const NO_REQUESTS =
   'no Service sends it requests other than for metrics, and two replicas of a worker, bot or exporter might do the same work twice'
 
-function deliberateSingleReplica(target: Target): string | undefined {
+/** Why one replica is taken as the user's choice, although more could run. */
+export function deliberateSingleReplica(target: Target): string | undefined {
   const reason = minReplicasOf(target) === 1 ? target.settings.whyNotProduction?.(target.workload) : undefined
   const field = autoscalerOf(target) ? 'minReplicas' : 'replicas'
   return reason && `${reason}, so one replica is taken as deliberate. If it is not, set ${field}: 2 and search again`

@@ -1,7 +1,7 @@
 /** The suspects for a workload that has lost all of its replicas at once. */
 
 import type { TypedRemedy } from '../../../fixes/remedies/remedy.ts'
-import { whyNoMoreReplicas } from '../../../fixes/remedies/single-instance.ts'
+import { deliberateSingleReplica, whyNoMoreReplicas } from '../../../fixes/remedies/single-instance.ts'
 import { isNeeded } from '../dependents.ts'
 import type { Suspect } from '../experiment.ts'
 import { hasLostSpreading } from '../lost-safeguards.ts'
@@ -16,6 +16,8 @@ export function refineSingleReplica({ subject, workload, target, who }: Blame): 
   }
   const obstacle = whyNoMoreReplicas(target)
   if (!obstacle) return {}
+  if (obstacle === deliberateSingleReplica(target))
+    return { suggestion: `If one replica is enough here, accept this risk: ${obstacle}.` }
   const advice = isNeeded(subject, workload)
     ? `Give ${name} a standby that can take over, or let its clients work without it.`
     : `If the work of ${name} can wait that long, accept this risk.`
