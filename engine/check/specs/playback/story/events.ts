@@ -30,17 +30,26 @@ import {
 } from '../../causes/words/sentences.ts'
 import { stepSentence } from './labels.ts'
 
-function terminationClause({ reason, actor, preemptorPod }: PodTermination, pods: Sentence): Sentence | undefined {
+/** Each Pod of a burst may have had to make room for a different one. */
+function preemptionClause(burst: readonly PastWrite[], pods: Sentence): Sentence {
+  const names = unique(burst.flatMap(({ detail }) => (detail.type === 'pod-terminated' && detail.preemptorPod) || []))
+  const others = names.length > 0 ? nameList(names) : say('another Pod', 'Pod')
+  return say(
+    `The scheduler removes ${pods.en} to make room for ${others.en}, which ${names.length > 1 ? 'have' : 'has'} a higher priority`,
+    `调度器抢占了${zh(pods)}，为优先级更高的${zh(others)}腾出位置`,
+  )
+}
+
+function terminationClause(
+  { reason, actor }: PodTermination,
+  burst: readonly PastWrite[],
+  pods: Sentence,
+): Sentence | undefined {
   switch (reason) {
     case 'Rollout':
       return say(`The rollout stops ${pods.en}, of the old version`, `更新过程终止了旧版本的${zh(pods)}`)
-    case 'PreemptionByScheduler': {
-      const other = preemptorPod ? say(code(preemptorPod), code(preemptorPod)) : say('another Pod', 'Pod')
-      return say(
-        `The scheduler removes ${pods.en} to make room for ${other.en}, which has a higher priority`,
-        `调度器抢占了${zh(pods)}，为优先级更高的${zh(other)}腾出位置`,
-      )
-    }
+    case 'PreemptionByScheduler':
+      return preemptionClause(burst, pods)
     case 'DeletionByTaintManager':
       return say(
         `Kubernetes evicts ${pods.en}, because the node has a \`NoExecute\` taint`,
@@ -76,13 +85,14 @@ function creationClause({ object, world, actor }: PastWrite, all: readonly KubeO
   return [object.kind === 'Pod' && owner !== object ? 2 : 4, clause]
 }
 
-function podClause(write: PastWrite, all: readonly KubeObject[]): Weighted | undefined {
+function podClause(burst: readonly PastWrite[], all: readonly KubeObject[]): Weighted | undefined {
+  const write = burst.at(-1)!
   const { detail, object, world } = write
   const pods = objectList(all)
   const pod = code(object.metadata.name)
   switch (detail.type) {
     case 'pod-terminated':
-      return [4, terminationClause(detail, pods)]
+      return [4, terminationClause(detail, burst, pods)]
     case 'created':
       return creationClause(write, all)
     case 'ready':
@@ -136,9 +146,10 @@ function podClause(write: PastWrite, all: readonly KubeObject[]): Weighted | und
 /** Their writes only repeat those of workloads and Pods. */
 const DERIVED_KINDS = ['ReplicaSet', 'EndpointSlice']
 
-function writeClause(write: PastWrite, all: readonly KubeObject[]): Weighted | undefined {
+function writeClause(burst: readonly PastWrite[], all: readonly KubeObject[]): Weighted | undefined {
+  const write = burst.at(-1)!
   const { detail, object, actor, world } = write
-  if (object.kind === 'Pod') return podClause(write, all)
+  if (object.kind === 'Pod') return podClause(burst, all)
   const title = kindAndName(object)
   const owner = kindAndName(topWorkloadOf(world, object))
   if (detail.type === 'pods-refused')
@@ -271,7 +282,7 @@ function effectMoments(past: Past): readonly WeightedMoment[] {
         burst.map(({ object }) => object),
         keyOf,
       )
-      const [weight = 0, clause] = writeClause(burst.at(-1)!, objects) ?? []
+      const [weight = 0, clause] = writeClause(burst, objects) ?? []
       if (!clause) return []
       const sentence = paragraph(
         say(`${clause.en}.`, `${zh(clause)}。`),

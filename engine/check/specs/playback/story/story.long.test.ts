@@ -125,3 +125,18 @@ test('a story quotes no part of a credential, from a field or from a long comman
   expect(run.cause.en).toContain('env')
   expect(JSON.stringify(run)).not.toContain('hunter2')
 })
+
+test('Pods that are preempted together may make room for different Pods', () => {
+  const requesting = (cpu) => ({ resources: { requests: { cpu } } })
+  const urgent = { apiVersion: 'scheduling.k8s.io/v1', kind: 'PriorityClass', metadata: { name: 'urgent' }, value: 9 }
+  const [other] = web({ replicas: 0, pod: { priorityClassName: 'urgent' }, container: requesting('3') })
+  const spec = {
+    cluster: undefined,
+    nodes: [{ count: 2, cpu: 4 }],
+    steps: [{ run: 'kubectl scale deploy/batch --replicas=2' }],
+    expect: [{ always: "pods.labelled('app=web').ready().size() >= 2" }],
+  }
+  const batch = JSON.parse(JSON.stringify(other).replaceAll('web', 'batch'))
+  const run = recordedRun(spec, [urgent, batch, ...web({ replicas: 2, container: requesting('1500m') })])
+  expect(textOf(run)).toMatch(/removes `web\S+ and `web\S+ to make room for `batch\S+ and `batch\S+, which have/)
+})
