@@ -11,7 +11,7 @@ import type { Sentence } from '../../../model/recorded-run.ts'
 import type { ExplanationScope } from '../../explain/explain.ts'
 import type { Breach } from '../words/model.ts'
 import { NO_WORDS, objectList, say, subjectFor, zh } from '../words/sentences.ts'
-import { candidatesOf, type DecidingPart, satisfyingValue, searchOf } from './parts.ts'
+import { callOf, candidatesOf, type DecidingPart, satisfyingValue, searchOf } from './parts.ts'
 
 const isSizeCall = (node: Node): node is Call => node.kind === 'call' && node.name === 'size'
 
@@ -41,17 +41,32 @@ export interface Count {
   readonly allowed: number
 }
 
+/** The plainest list of the same size. `map` and `sortBy` keep the number of items, and so does a filter that is always true. */
+function countedList(node: Node): Node {
+  if (node.kind !== 'walk' || !['filter', 'map', 'sortBy'].includes(node.name)) return node
+  const test = node.name === 'filter' || node.steps.length > 1 ? node.steps[0] : undefined
+  const keepsAll = !test || (test.kind === 'literal' && test.value === true)
+  return keepsAll ? countedList(node.range) : { ...node, name: 'filter', steps: [test] }
+}
+
+/** `list.exists_one(x, test)` means `size(list.filter(x, test)) == 1`. */
+const asComparison = (node: Node): Node =>
+  node.kind === 'walk' && node.name === 'exists_one' && node.names.length === 1
+    ? callOf('_==_', callOf('size', { ...node, name: 'filter' }), { kind: 'literal', value: 1n, at: 0 })
+    : node
+
 export function countIn(part: DecidingPart): Count | undefined {
-  const { node, scope } = part
+  const { scope } = part
+  const node = asComparison(part.node)
   const sides = node.kind === 'call' && COMPARISONS.includes(node.name) ? node.args : []
   // If two lists are compared, the filtered one is what varies.
   const [size] = sides.filter(isSizeCall).sort((one, other) => allNodes(other).length - allNodes(one).length)
   if (!size) return undefined
   const list = size.target ?? size.args[0]!
   const items = evaluate(list, scope)
-  const allowed = satisfyingValue(part, size, [evaluate(sides.find((side) => side !== size)!, scope)])
+  const allowed = satisfyingValue({ ...part, node }, size, [evaluate(sides.find((side) => side !== size)!, scope)])
   return isList(items) && typeof allowed === 'bigint'
-    ? { list, found: items.length, allowed: Number(allowed) }
+    ? { list: countedList(list), found: items.length, allowed: Number(allowed) }
     : undefined
 }
 

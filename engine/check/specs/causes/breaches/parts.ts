@@ -19,7 +19,7 @@ export interface DecidingPart {
   readonly items: readonly Value[]
 }
 
-const callOf = (name: string, ...args: readonly Node[]): Node => ({
+export const callOf = (name: string, ...args: readonly Node[]): Node => ({
   kind: 'call',
   name,
   args,
