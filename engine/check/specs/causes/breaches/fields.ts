@@ -1,7 +1,7 @@
 /** Tells of an object whose field has another value than a condition requires. */
 
 import { controllerOf, type KubeObject, keyFor } from '../../../../api/object.ts'
-import type { FieldPath } from '../../../../api/pod-template.ts'
+import { type FieldPath, podTemplatePathOf } from '../../../../api/pod-template.ts'
 import type { Pod } from '../../../../api/types.generated.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
 import { kubeObjectOf } from '../../../../conditions/functions/library.ts'
@@ -12,7 +12,7 @@ import { fieldInWorkload, topWorkloadOf } from '../../../../diagnosis/model/pod-
 import { code, fullCode, named } from '../../../../diagnosis/text/cause-text.ts'
 import { getObject } from '../../../../etcd/store.ts'
 import { jsonOfValue, type Value } from '../../../../lang/cel/values.ts'
-import { jsonAtPath } from '../../../../std/json-value.ts'
+import { isMap, jsonAtPath, jsonMapAt } from '../../../../std/json-value.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { credentialMask } from '../../explain/mask-credentials.ts'
@@ -50,11 +50,29 @@ interface WrongField {
   readonly values: readonly unknown[]
 }
 
+/** The API server adds these to the Pod template of a Job. */
+const GENERATED_JOB_LABEL = /(?:^|\/)(?:controller-uid|job-name)$/
+
+/** A Pod with only the labels and annotations of its template. Its controller adds others, such as `pod-template-hash`. */
+function asConfigured(world: World, object: KubeObject): KubeObject {
+  const workload = object.kind === 'Pod' ? topWorkloadOf(world, object) : object
+  if (workload === object) return object
+  const template = jsonMapAt(workload, ...(podTemplatePathOf(workload.kind) ?? []), 'metadata')
+  const configured = (map: 'labels' | 'annotations'): Record<string, string> | undefined => {
+    const entries = Object.entries(object.metadata[map] ?? {}).filter(
+      ([key]) => jsonAtPath(template, map, key) !== undefined && !GENERATED_JOB_LABEL.test(key),
+    )
+    return entries.length > 0 ? Object.fromEntries(entries) : undefined
+  }
+  const metadata = { ...object.metadata, labels: configured('labels'), annotations: configured('annotations') }
+  return { ...object, metadata } as KubeObject
+}
+
 function wrongFieldCause(world: World, { object, path, requirement, values }: WrongField): RunCause {
   const blamed = object.kind === 'Pod' ? fieldInWorkload(world, object as Pod, path) : fieldOf(object, ...path)
   const title = named(blamed.object)
   const field = code(shortFieldText(path))
-  const setting = settingText(world, object, path)
+  const setting = settingText(world, asConfigured(world, object), path)
   const present = jsonAtPath(object, ...path)
   const isCredential =
     (object.kind === 'Secret' && path[0] === 'data') ||
@@ -77,9 +95,10 @@ function wrongFieldCause(world: World, { object, path, requirement, values }: Wr
 }
 
 /** No manifest is to blame for the value of such a field. */
-const isWrittenByCluster = ({ object: { kind }, path }: WrongField): boolean =>
-  kind === 'Event' ||
-  (kind === 'Node' && path[0] === 'spec') ||
+const isWrittenByCluster = (world: World, { object, path }: WrongField): boolean =>
+  object.kind === 'Event' ||
+  (object.kind === 'Node' && path[0] === 'spec') ||
+  (path.length === 3 && jsonAtPath(object, ...path) !== jsonAtPath(asConfigured(world, object), ...path)) ||
   path[0] === 'status' ||
   path.includes('nodeName') ||
   (path[0] === 'metadata' && /Timestamp$|^(generation|resourceVersion|uid)$/.test(String(path[1])))
@@ -115,7 +134,7 @@ export function fieldBreach(world: World, wrong: WrongField): Breach {
     )
     return { ...breach, type: 'shortage', needed: 1, objects: [service ?? object] }
   }
-  if (path.length === 0 || isWrittenByCluster(wrong)) return breach
+  if (path.length === 0 || isWrittenByCluster(world, wrong)) return breach
   // A missing label or annotation may be an exemption that the object rightly lacks.
   return {
     ...breach,
@@ -149,6 +168,9 @@ export function wrongFieldIn(part: DecidingPart, item: Value): WrongField {
   const list = jsonAtPath(object, ...path)
   if (member && Array.isArray(list))
     return { ...wrong, values: [actual ? list.filter((one) => one !== member) : [...list, member]] }
+  // `'key' in map` means `has(map.key)`.
+  if (member && actual && isMap(list))
+    return { ...wrong, path: [...path, member], values: removalOf(object, [...path, member]) }
   const rest = allNodes(node).filter((inner) => !allNodes(reader).includes(inner))
   if (!rest.every((inner) => ['literal', 'list'].includes(inner.kind) || isCallOf(inner, ...WHOLE_VALUE_CALLS)))
     return { ...wrong, values: [] }
