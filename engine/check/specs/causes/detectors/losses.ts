@@ -1,6 +1,7 @@
 /** Finds why a workload had too few Pods, or why its requests failed, from the last thing that took one of its Pods. */
 
 import { controllerOf, isDeleting, type KubeObject, keyOf } from '../../../../api/object.ts'
+import { podTemplatePathOf } from '../../../../api/pod-template.ts'
 import { AUTOSCALERS, findAutoscaler } from '../../../../api/scale-target.ts'
 import type { Deployment, Pod, Toleration } from '../../../../api/types.generated.ts'
 import { UNREACHABLE_TAINT } from '../../../../api/well-known-names.ts'
@@ -14,6 +15,7 @@ import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { listObjects } from '../../../../etcd/store.ts'
 import { tolerates } from '../../../../scheduler/tolerations.ts'
 import type { FaultKind } from '../../../../search/faults/catalogue.ts'
+import { jsonListAt } from '../../../../std/json-value.ts'
 import { unique } from '../../../../std/lists.ts'
 import { getOwn } from '../../../../std/own.ts'
 import { instantOf, type Millis, seconds } from '../../../../std/time.ts'
@@ -231,16 +233,23 @@ export function preemptionCause(past: Past): RunCause | undefined {
   return cause && { ...cause, edits: name && !name.startsWith('system-') ? [[setTo(blamed, name)]] : [] }
 }
 
+/** Those of the Pod template. A Pod also has the ones that admission adds. */
+const tolerationsIn = (workload: KubeObject): readonly Toleration[] =>
+  jsonListAt(
+    workload,
+    ...(podTemplatePathOf(workload.kind) ?? []),
+    'spec',
+    'tolerations',
+  ) as unknown as readonly Toleration[]
+
 /** The tolerations of the workload with those for the taints that evicted its Pod. */
 function tolerationsToStay({ workload, last: { before, pod } }: Outage): readonly unknown[] {
   const taints = clusterNodes(before).find((node) => keyOf(node) === pod.spec.nodeName)?.spec?.taints ?? []
   const added = taints
     .filter(({ effect }) => effect === 'NoExecute')
     .map(({ key, effect }) => ({ key, operator: 'Exists', effect }))
-  const kept = (workload as Deployment).spec.template?.spec?.tolerations?.filter(
-    ({ key }) => !added.some((one) => one.key === key),
-  )
-  return [...(kept ?? []), ...added]
+  const kept = tolerationsIn(workload).filter(({ key }) => !added.some((one) => one.key === key))
+  return [...kept, ...added]
 }
 
 /** What the kind of the loss points to, beyond the number of replicas. */
@@ -357,7 +366,7 @@ const toleratesUnreachable = (toleration: Toleration): boolean => tolerates(tole
 
 /** One without a key must go too, or the scheduler may put the replacement on the same node. */
 const tolerationsToLeave = (workload: KubeObject): readonly Toleration[] => [
-  ...((workload as Deployment).spec.template?.spec?.tolerations ?? []).filter((one) => !toleratesUnreachable(one)),
+  ...tolerationsIn(workload).filter((one) => !toleratesUnreachable(one)),
   { key: UNREACHABLE_TAINT, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: SHORT_TOLERATION_SECONDS },
 ]
 
