@@ -450,6 +450,7 @@ test.each([
   ['PodDeletion', 'Never', 0, 0, 'backoff-limit-too-low'],
   ['ContainerCrash', 'OnFailure', 1, 0, 'backoff-limit-too-low'],
   ['PodDeletion', 'Never', 2, 3, 'container-crashes'],
+  ['ContainerCrash', 'Never', 2, 3, 'container-crashes'],
 ])(
   'a %s in a Job with restartPolicy %s, backoffLimit %i and exit code %i: %s',
   (kind, restartPolicy, backoffLimit, code, type) => {

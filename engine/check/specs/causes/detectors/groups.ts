@@ -1,6 +1,6 @@
 /** Several causes may fit one broken run. This file groups their detectors, and decides which group is asked first. */
 
-import type { KubeObject } from '../../../../api/object.ts'
+import { isDeleting, type KubeObject } from '../../../../api/object.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
 import { reportsReady } from '../../../../conditions/functions/objects.ts'
 import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
@@ -119,19 +119,24 @@ const misjudgedHealth: Group = ({ past, breach, hasDeadline, spread }) =>
 const heldBackCause = (past: Past): RunCause | undefined =>
   likely(brokenAutoscalerCause(past) ?? observedCause(past.world, [...past.workloads, ...autoscalersOf(past)]))
 
-/** What keeps Pods away. The diagnosis would blame the program for a crash that was injected. */
+/** The diagnosis would blame the program for a crash that was injected. The other Pods show whether it also fails by itself. */
+function uninjectedCause(past: Past, breach: Breach): RunCause | undefined {
+  const { world, workloads } = past
+  const unready = podsOfWorkloads(world, workloads).filter((pod) => !reportsReady(pod))
+  const injected = unready.filter((pod) => hasOnlyInjectedExits(past, pod))
+  const others = injected.length > 0 ? unready.filter((pod) => !injected.includes(pod) && !isDeleting(pod)) : []
+  return diagnosedCause(world, others) ?? diagnosedCause(world, [...workloads, ...breach.objects], injected)
+}
+
+/** What keeps Pods away. */
 const obstacles: Group = ({ past, breach, hasDeadline }) => {
-  const { world, workloads, actions } = past
-  const isInjected = podsOfWorkloads(world, workloads).some(
-    (pod) => !reportsReady(pod) && hasOnlyInjectedExits(past, pod),
-  )
   const stuck =
     blockedDrainCause(past) ??
     changedConfigCause(past) ??
     loweredReplicasCause(past, breach) ??
-    (isInjected ? undefined : diagnosedCause(world, [...workloads, ...breach.objects]))
+    uninjectedCause(past, breach)
   if (stuck || !hasDeadline) return stuck
-  const hadFault = actions.some(({ step }) => 'fault' in step)
+  const hadFault = past.actions.some(({ step }) => 'fault' in step)
   return (
     strandedPodCause(past) ??
     lateSchedulingCause(past) ??

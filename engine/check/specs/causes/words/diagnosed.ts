@@ -7,6 +7,7 @@ import type { Edit } from '../../../../diagnosis/model/edit.ts'
 import type { ObjectReference, Subject } from '../../../../diagnosis/model/subject.ts'
 import { diagnosisPart } from '../../../../diagnosis/part.ts'
 import type { Proposal } from '../../../../diagnosis/remedies/proposal.ts'
+import { jsonEquals } from '../../../../std/json-value.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { fieldOf, setTo } from './causes.ts'
 import { paragraph, say } from './sentences.ts'
@@ -20,6 +21,14 @@ const editsFor = (world: World, chain: Chain): readonly (readonly Edit[])[] =>
     .map((steps) => steps.filter(isEdit))
     .filter((edits) => edits.length > 0)
 
+const DEADLINE_FACTORS = [2, 4, 10]
+
+/** The diagnosis proposes no deadline, because a Job that was stopped does not show how long it needs. A replay can try some. */
+const longerDeadlines = ({ cause, object, field }: Link): readonly (readonly Edit[])[] =>
+  cause.type === 'job-deadline-exceeded' && object && field
+    ? DEADLINE_FACTORS.map((factor) => [setTo({ object, field }, cause.seconds * factor)])
+    : []
+
 export function causeOfChain(world: World, chain: Chain): RunCause {
   const english = diagnosisPart().answerOf(chain, 'en')
   const chinese = diagnosisPart().answerOf(chain, 'zh-cn')
@@ -30,7 +39,7 @@ export function causeOfChain(world: World, chain: Chain): RunCause {
     field,
     sentence: say(english.cause, chinese.cause),
     cure: english.fix && chinese.fix ? say(english.fix, chinese.fix) : undefined,
-    edits: editsFor(world, chain),
+    edits: [...editsFor(world, chain), ...longerDeadlines(rootOf(chain))],
   }
 }
 
@@ -51,9 +60,18 @@ const referencesTo = (objects: readonly KubeObject[]): readonly ObjectReference[
     .map((one) => fieldOf(one).object)
     .filter(({ resource }) => resource)
 
-export function diagnosedCause(world: World, objects: readonly KubeObject[]): RunCause | undefined {
+/** @param excused The causes that the diagnosis finds in these objects do not count, however it comes to them. */
+export function diagnosedCause(
+  world: World,
+  objects: readonly KubeObject[],
+  excused: readonly KubeObject[] = [],
+): RunCause | undefined {
+  const chainsOf = (object: ObjectReference): readonly Chain[] => lastingChains(world, { type: 'object', object })
+  const excusedRoots = referencesTo(excused).flatMap(chainsOf).map(rootOf)
+  const isExcused = ({ cause, object }: Link): boolean =>
+    excusedRoots.some((root) => root.cause.type === cause.type && jsonEquals(root.object, object))
   for (const object of referencesTo(objects)) {
-    const [chain, ...others] = lastingChains(world, { type: 'object', object })
+    const [chain, ...others] = chainsOf(object).filter((one) => !isExcused(rootOf(one)))
     if (!chain) continue
     const cause = causeOfChain(world, chain)
     // A lack of room stops a rollout only if no old Pod may make way, so either can be changed.
