@@ -103,7 +103,7 @@ function advisedChangeOf(remedy: TypedRemedy): AdvisedChange {
     changes: [first],
   } = remedy
   // The summary of an edit names its objects and fields.
-  if (remedy.remedy === 'edit') return { summary }
+  if (remedy.remedy === 'edit') return { summary, caveat: remedy.caveat }
   const advised = { workload, summary, caveat: caveatOf(remedy) }
   if (first?.type !== 'set' || typeof first.value !== 'number' || summary.includes(first.path.at(-1)!)) return advised
   const inContainer = first.path.slice(first.path.findLastIndex((key) => /^\d+$/.test(key)) + 1)
@@ -172,7 +172,13 @@ function adviceFrom(request: AdviceRequest, search: Search): Choice {
     const files = filesToEdit(remedies, targets, request)
     return { remedies, advice: { ...trial, passed: remedies.map(advisedChangeOf), files } }
   }
-  const failed = sets.filter((set) => replays.outcomeOf(set).type === 'failed').flat()
+  // If the replay of an edit by itself violates nothing, a larger set has failed because of its other changes.
+  const isUnrefuted = (one: TypedRemedy): boolean =>
+    one.remedy === 'edit' && replays.outcomeOf([one]).type === 'unknown'
+  const failed = sets
+    .filter((set) => replays.outcomeOf(set).type === 'failed')
+    .flat()
+    .filter((one) => !isUnrefuted(one))
   const isUntried = (set: CandidateSet): boolean =>
     replays.outcomeOf(set).type === 'unknown' && failed.every(({ slot }) => slot !== set[0]!.slot)
   const remedies = sets.find(isUntried) ?? []

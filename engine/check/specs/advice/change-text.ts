@@ -5,6 +5,8 @@ import { flowYaml } from '../../../std/flow-yaml.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
 import { withEdit } from '../../fixes/patch/field-edits.ts'
+import { refusedUpdates } from '../../fixes/remedies/refused-updates.ts'
+import type { Manifest } from '../../model/manifest.ts'
 import { writtenMetadata } from '../../model/metadata.ts'
 import type { Sentence } from '../../model/recorded-run.ts'
 import type { FieldChange, ObjectAddition, ObjectChange } from '../../model/remedy.ts'
@@ -38,8 +40,12 @@ function additionClause({ object }: ObjectAddition, secrets: Secrets): Sentence 
   return say(`Add ${title} with ${shown}`, `添加${title}，内容为${shown}`)
 }
 
-function fieldClause({ target: { object }, path, value }: FieldChange, secrets: Secrets): Sentence {
-  const title = named({ kind: String(object.kind), name: String(writtenMetadata(object).name) })
+const namedManifest = ({ object }: Manifest): string =>
+  named({ kind: String(object.kind), name: String(writtenMetadata(object).name) })
+
+function fieldClause({ target, path, value }: FieldChange, secrets: Secrets): Sentence {
+  const { object } = target
+  const title = namedManifest(target)
   const field = code(shortFieldText(path))
   const old = jsonAtPath(object, ...path)
   // Once it is quoted, a secret may no longer be recognised.
@@ -57,14 +63,23 @@ function fieldClause({ target: { object }, path, value }: FieldChange, secrets: 
   return say(`Set ${setting} in ${title}`, `在${title}中设置${setting}`)
 }
 
+/** The purpose of a setting explains that it is added, or that its number is raised. It does not explain a change of its details. */
+function purposeOf(change: ObjectChange): Sentence | undefined {
+  if (change.type === 'add') return getOwn(PURPOSES, String(change.object.kind))
+  const { target, path, value } = change
+  const index = path.findIndex((key) => getOwn(PURPOSES, key))
+  if (index < 0 || value === undefined) return undefined
+  // Each item of a list is a setting of its own.
+  const setting = path.slice(0, index + (/^\d+$/.test(path[index + 1] ?? '') ? 2 : 1))
+  const isAdded = jsonAtPath(target.object, ...setting) === undefined
+  const isAmount = setting.length === path.length || path.at(-2) === 'sleep'
+  const isRaised = isAmount && Number(value) > Number(jsonAtPath(target.object, ...path))
+  return isAdded || isRaised ? getOwn(PURPOSES, path[index]!) : undefined
+}
+
 function changeSentence(change: ObjectChange, secrets: Secrets): Sentence {
   const clause = change.type === 'add' ? additionClause(change, secrets) : fieldClause(change, secrets)
-  const keys = change.type === 'add' ? [String(change.object.kind)] : change.path
-  const isRemoval = change.type === 'set' && change.value === undefined
-  // The purpose of a setting does not explain a change of its details, nor a lower number.
-  const old = change.type === 'set' ? jsonAtPath(change.target.object, ...change.path) : undefined
-  const isMore = change.type === 'add' || old === undefined || Number(change.value) > Number(old)
-  const purpose = !isRemoval && isMore && keys.map((key) => getOwn(PURPOSES, key)).find(Boolean)
+  const purpose = purposeOf(change)
   return purpose
     ? say(`${clause.en}, so that ${purpose.en}.`, `${zh(clause)}，${zh(purpose)}。`)
     : say(`${clause.en}.`, `${zh(clause)}。`)
@@ -72,3 +87,30 @@ function changeSentence(change: ObjectChange, secrets: Secrets): Sentence {
 
 export const changesSentence = (changes: readonly ObjectChange[], secrets: Secrets): Sentence =>
   paragraph(...changes.map((change) => changeSentence(change, secrets)))
+
+/** The real program may need the former value of these fields, which a replay cannot show. */
+function fieldCaveat({ target, path, value }: FieldChange): Sentence | undefined {
+  if (value === undefined && path.includes('nodeSelector'))
+    return say('Confirm that the Pods work on the other nodes too.', '请确认这些Pod在其他节点上也能正常工作。')
+  const old = jsonAtPath(target.object, ...path)
+  if (path.at(-1) !== 'mountPath' || typeof old !== 'string') return undefined
+  return say(
+    `The volume then no longer keeps ${code(old)}. If the program needs that directory too, add a second claim instead.`,
+    `此后该卷不再保存${code(old)}。如果程序也需要该目录，请改为再添加一个申领。`,
+  )
+}
+
+function recreationCaveat(manifest: Manifest): Sentence {
+  const title = namedManifest(manifest)
+  return say(
+    `The change touches an immutable field, so if ${title} already exists, you have to delete it and create it again.`,
+    `该修改涉及不可变字段，因此如果${title}已经存在，必须先删除再重新创建。`,
+  )
+}
+
+/** What to know before making the changes. It is empty if there is nothing. */
+export const changesCaveat = (changes: readonly ObjectChange[]): Sentence =>
+  paragraph(
+    ...changes.map((change) => change.type === 'set' && fieldCaveat(change)),
+    ...refusedUpdates(changes).map(recreationCaveat),
+  )

@@ -116,3 +116,47 @@ spec:
   }
   expect(await textOf(filesOf(spec, web))).toMatch(/Fix: Set .*averageUtilization: 70`/)
 })
+
+const STORE = `apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: web}
+spec:
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec: {containers: [{name: web, image: 'acme/web:1', volumeMounts: [{name: files, mountPath: /srv}]}]}
+  volumeClaimTemplates:
+  - {metadata: {name: files}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+`
+const keeping = (...directories) => ({
+  steps: [{ fault: 'PodDeletion', target: 'app=web' }],
+  expect: directories.map((directory) => ({ never: `lostData('statefulset/web', 'web', '${directory}')` })),
+})
+
+test('a claim at the wrong path is moved', async () => {
+  const text = await textOf(filesOf(keeping('/data'), STORE))
+  expect(text).toMatch(/Fix: Set .*mountPath: "\/data"`.* no longer keeps `\/srv`/)
+  expect(text).not.toContain('immutable')
+})
+
+test('if both paths are needed, the fix adds a claim, and says that an update cannot do that', async () => {
+  const text = await textOf(filesOf(keeping('/data', '/srv'), STORE))
+  expect(text).toMatch(/Fix: Add .*`volumeClaimTemplates`.* immutable field, so if StatefulSet `web` already exists/)
+})
+
+test('an edit with which `when` is never true is suggested, and not said to fail', async () => {
+  const web = serverYaml('web', {
+    pod: 'nodeSelector: {disk: ssd}',
+    container: 'readinessProbe: {tcpSocket: {port: 80}}, lifecycle: {preStop: {sleep: {seconds: 5}}}',
+  })
+  const spec = {
+    images: [{ match: 'acme/web' }],
+    nodes: [{ count: 1, labels: { disk: 'ssd' } }, { count: 2 }],
+    steps: [{ fault: 'NodeDrain', target: 'disk=ssd', duration: '10m' }],
+    // biome-ignore lint/suspicious/noThenProperty: It is a field of a Check.
+    expect: [{ when: "!answers('web:80')", then: "answers('web:80')", within: '2m' }],
+  }
+  const text = await textOf(filesOf(spec, web))
+  expect(text).toContain('Suggestion (not tried): Remove `nodeSelector`')
+  expect(text).not.toMatch(/still fails.*nodeSelector/)
+})

@@ -15,7 +15,7 @@ import type { Manifest } from '../../model/manifest.ts'
 import { addObject, changedManifestOf, type ObjectChange, setField } from '../../model/remedy.ts'
 import type { Secrets } from '../../model/secrets.ts'
 import { versionsOf } from '../verdicts/located-violations.ts'
-import { changesSentence } from './change-text.ts'
+import { changesCaveat, changesSentence } from './change-text.ts'
 
 export interface LeadRequest {
   readonly cause: Pick<CheckBrokenCause, 'root' | 'spread'>
@@ -47,6 +47,7 @@ function addsAddress(change: ObjectChange): boolean {
 
 function remedyOfEdits(changes: readonly ObjectChange[], secrets: Secrets): TypedRemedy {
   const { en } = changesSentence(changes, secrets)
+  const caveat = changesCaveat(changes).en
   return {
     remedy: 'edit',
     workload: titleOf(changedManifestOf(changes[0]!)),
@@ -55,6 +56,7 @@ function remedyOfEdits(changes: readonly ObjectChange[], secrets: Secrets): Type
     strength: 0,
     summary: en[0]!.toLowerCase() + en.slice(1, -1),
     changes,
+    ...(caveat !== '' && { caveat }),
     ...(!changes.every(isSafeToWrite) && { needsDecision: true }),
   }
 }

@@ -3,8 +3,9 @@ import { diffOf, renderedChanges } from '../../fixes/patch/diff.ts'
 import { secretsOf } from '../../load/secrets/secrets.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { RecordedRun } from '../../model/recorded-run.ts'
+import { paragraph } from '../causes/words/sentences.ts'
 import type { Advised } from './advise.ts'
-import { changesSentence } from './change-text.ts'
+import { changesCaveat, changesSentence } from './change-text.ts'
 
 /** The diff is of the objects, so it is the same for a file, a kustomization and a chart. */
 export function withTriedCure(
@@ -19,5 +20,5 @@ export function withTriedCure(
   const sentence = changesSentence(changes, secrets)
   if (!advised?.advice.passed) return run.cure ? { ...run, cure: { ...run.cure, failed: sentence } } : run
   const diff = renderedChanges(changes, secrets).flatMap((change) => diffOf(change, secrets).trimEnd().split('\n'))
-  return { ...run, cure: { sentence, diff, isTried: true } }
+  return { ...run, cure: { sentence: paragraph(sentence, changesCaveat(changes)), diff, isTried: true } }
 }

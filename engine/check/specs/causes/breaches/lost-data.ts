@@ -10,7 +10,7 @@ import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { jsonAtPath } from '../../../../std/json-value.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
-import { appendTo, fieldOf, podField, setTo } from '../words/causes.ts'
+import { appendTo, containerField, fieldOf, type ObjectField, podField, setTo } from '../words/causes.ts'
 import type { Breach } from '../words/model.ts'
 import { kindAndName, paragraph, say, subjectFor, zh } from '../words/sentences.ts'
 
@@ -47,23 +47,27 @@ function storageWords({ storage, pod }: DataLoss): readonly [place: Sentence, li
 
 /** The container has a claim, but at another path. */
 function misplacedClaimCause(
-  { pod: { spec }, storage }: DataLoss,
+  world: World,
+  { pod, storage }: DataLoss,
   container: string,
   directory: string,
-): Pick<RunCause, 'sentence' | 'cure'> | undefined {
-  const mounts = spec.containers.find(({ name }) => name === container)?.volumeMounts ?? []
-  const mount = mounts.find(({ name }) =>
-    spec.volumes?.some((volume) => volume.name === name && volume.persistentVolumeClaim),
+): (Pick<RunCause, 'sentence' | 'cure'> & { readonly mountPath: ObjectField }) | undefined {
+  const { containers, volumes } = pod.spec
+  const owner = containers.find(({ name }) => name === container)
+  const mounts = owner?.volumeMounts ?? []
+  const mount = mounts.find(
+    ({ name, readOnly }) =>
+      !readOnly && volumes?.some((volume) => volume.name === name && volume.persistentVolumeClaim),
   )
-  if (!mount || storage.medium !== 'container') return undefined
+  if (!owner || !mount || storage.medium !== 'container') return undefined
   const volume = code(mount.name)
   const path = code(directory)
   return {
+    mountPath: containerField(world, pod, owner, 'volumeMounts', mounts.indexOf(mount), 'mountPath'),
     sentence: say(
       `The persistent volume ${volume} is mounted at ${code(mount.mountPath)}, which does not cover ${path}.`,
       `持久卷${volume}挂载在${code(mount.mountPath)}，并不包含${path}。`,
     ),
-    // Moving the mount would pass this Check, and lose what the program keeps at its present path.
     cure: say(
       `If nothing needs ${volume} at its present path, mount it at ${path}. Otherwise add a second claim.`,
       `如果原路径不再需要${volume}，就把它挂载到${path}；否则再添加一个申领。`,
@@ -158,7 +162,14 @@ export function dataBreach(snapshot: Snapshot, reference: string, container: str
     `${kindAndName(workload)} keeps ${path} in ${place.en}.`,
     `${kindAndName(workload)}把${path}保存在${zh(place)}中。`,
   )
-  const misplaced = misplacedClaimCause(loss, container, directory)
+  const world = snapshot.start ?? snapshot.world
+  const misplaced = misplacedClaimCause(world, loss, container, directory)
+  const change = storageChange(world, loss, container, directory)
+  // A second claim is tried only if the Check does not pass with the first one moved.
+  const move = misplaced && {
+    ...misplaced.mountPath,
+    edits: [[setTo(misplaced.mountPath, directory)], ...(change.edits ?? [])],
+  }
   const cure =
     storage.medium === 'claim'
       ? say(
@@ -180,7 +191,7 @@ export function dataBreach(snapshot: Snapshot, reference: string, container: str
     subjects: [subjectFor(pod)],
     cause: {
       type: 'data-not-persistent',
-      ...storageChange(snapshot.start ?? snapshot.world, loss, container, directory),
+      ...(move ?? change),
       sentence: paragraph(misplaced?.sentence, setup, loss.isLeftBehind ? LEFT_BEHIND.sentence : lifetime),
       cure: loss.isLeftBehind ? LEFT_BEHIND.cure : (misplaced?.cure ?? cure),
       subjects: [subjectFor(workload, `${directory}: ${storage.medium}`)],

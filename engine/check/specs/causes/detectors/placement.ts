@@ -1,20 +1,31 @@
 /** Finds why a Pod cannot move to another node, or why requests cannot follow it there. */
 
 import { isDeleting } from '../../../../api/object.ts'
-import type { Service } from '../../../../api/types.generated.ts'
-import { mountedClaimsOf } from '../../../../diagnosis/lookup/cluster-state.ts'
+import type { Pod, Service } from '../../../../api/types.generated.ts'
+import type { World } from '../../../../cluster/world.ts'
+import { clusterNodes, mountedClaimsOf } from '../../../../diagnosis/lookup/cluster-state.ts'
+import type { Edit } from '../../../../diagnosis/model/edit.ts'
 import { code, fullCode } from '../../../../diagnosis/text/cause-text.ts'
 import { conditionOf } from '../../../../kinds/core/pod/pod-state.ts'
 import { jsonAtPath } from '../../../../std/json-value.ts'
 import { instantOf, type Millis, seconds } from '../../../../std/time.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
-import { fieldOf, podField } from '../words/causes.ts'
+import { fieldOf, podField, setTo } from '../words/causes.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { firstWrite, isOnDownNode, podsOfWorkloads, servingPods } from '../words/pods.ts'
 import { paragraph, say, settingText } from '../words/sentences.ts'
 import { knownCause, symptomCause } from './outages.ts'
 
 const PLACEMENT_FIELDS = [['nodeSelector'], ['affinity', 'nodeAffinity'], ['affinity', 'podAffinity']]
+
+/** Each drops one label of the `nodeSelector` that rules out a node. A Pod with a hostPath volume may need the node that it selects. */
+function wideningEdits(world: World, pod: Pod): readonly (readonly Edit[])[] {
+  if (pod.spec.volumes?.some(({ hostPath }) => hostPath)) return []
+  const selector = Object.entries(pod.spec.nodeSelector ?? {})
+  return selector
+    .filter(([key, value]) => clusterNodes(world).some(({ metadata }) => metadata.labels?.[key] !== value))
+    .map(([key]) => [setTo(podField(world, pod, 'nodeSelector'), undefined, ...(selector.length > 1 ? [key] : []))])
+}
 
 /** The diagnosis blames the node that is away. The manifest decides why no other one will do. */
 export function strandedPodCause(past: Past): RunCause | undefined {
@@ -39,7 +50,8 @@ export function strandedPodCause(past: Past): RunCause | undefined {
       ? say(`It has ${rule}.`, `它设置了${rule}。`)
       : say(`The scheduler reports ${report}.`, `调度器报告：${report}。`),
   )
-  return { ...cause, ...podField(world, pod, ...(field ?? [])), sentence }
+  const edits = cause.edits?.length ? cause.edits : wideningEdits(world, pod)
+  return { ...cause, ...podField(world, pod, ...(field ?? [])), sentence, edits }
 }
 
 const LONG_WAIT: Millis = seconds(10)

@@ -1,0 +1,24 @@
+/** A trial creates its objects anew. This asks the API server's validation whether an object that already exists can be changed in the same way. */
+import type { Draft, KubeObject } from '../../../api/object.ts'
+import { resourceNameOf } from '../../../api/schema-table.ts'
+import { strategyFor } from '../../../kinds/index.ts'
+import { unique } from '../../../std/lists.ts'
+import { storedFormOf } from '../../deploy/calls/defaulted.ts'
+import { builtInKindOf } from '../../model/identity.ts'
+import type { Manifest } from '../../model/manifest.ts'
+import { changedManifestOf, type ObjectChange } from '../../model/remedy.ts'
+import { withChanges } from '../patch/with-changes.ts'
+
+function isUpdateRefused(before: Manifest, after: Manifest): boolean {
+  const served = builtInKindOf(before)
+  const validateUpdate = served && strategyFor(resourceNameOf(served))?.validateUpdate
+  if (!validateUpdate) return false
+  const stored = (manifest: Manifest): KubeObject & Draft => storedFormOf(manifest) as KubeObject & Draft
+  // A manifest lacks what the server fills in, such as the selector of a Job. The errors about that come without any change too.
+  const unrelated = validateUpdate(stored(after), stored(after), '')
+  return validateUpdate(stored(after), stored(before), '').length > unrelated.length
+}
+
+/** The manifests in which the changes touch an immutable field. */
+export const refusedUpdates = (changes: readonly ObjectChange[]): readonly Manifest[] =>
+  unique(changes.map(changedManifestOf)).filter((before) => isUpdateRefused(before, withChanges([before], changes)[0]!))
