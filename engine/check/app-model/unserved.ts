@@ -15,7 +15,7 @@ import { causeClause } from '../findings/checks/failure-spread.ts'
 import { failureOf } from './route-tests.ts'
 
 /** Like the source, it sends from each node. A node does not ask the cluster DNS, so it gets the cluster IP. */
-function diagnosedCause(world: World, { url, from }: TrafficSource): string | undefined {
+function requestFailureText(world: World, { url, from }: TrafficSource): string | undefined {
   const { host } = destinationOfUrl(url)
   const address = serviceNamed(world, 'default', host)?.service?.spec.clusterIP
   if (from !== undefined || !address || address === 'None') return undefined
@@ -43,6 +43,6 @@ export function unservedNote(
 ): string {
   const reason =
     cause?.reason === 'denied' ? 'no simulated client may reach it' : 'its requests fail even without a fault'
-  const explanation = cause && (diagnosedCause(world, source) ?? `${capitalize(causeClause(cause))}.`)
+  const explanation = cause && (requestFailureText(world, source) ?? `${capitalize(causeClause(cause))}.`)
   return [`No traffic is sent to ${name}, because ${reason}.`, explanation].filter(Boolean).join(' ')
 }

@@ -40,7 +40,12 @@ import {
   ownControllerCause,
   skippedCommandCause,
 } from './programs.ts'
-import { autoscalersOf, brokenAutoscalerCause, foreignEndpointCause, unreadyEndpointCause } from './safeguards.ts'
+import {
+  brokenAutoscalerCause,
+  foreignEndpointCause,
+  intendedAutoscalersOf,
+  unreadyEndpointCause,
+} from './safeguards.ts'
 import { surplusCause } from './surplus.ts'
 import { diagnosedTrafficCause, slowProbeCause, trafficCause } from './traffic.ts'
 import { autoscaledCause, loweredReplicasCause, unrestCause } from './unrest.ts'
@@ -117,7 +122,7 @@ const misjudgedHealth: Group = ({ past, breach, hasDeadline, spread }) =>
   likely(dependencyCause(past, breach, hasDeadline))
 
 const heldBackCause = (past: Past): RunCause | undefined =>
-  likely(brokenAutoscalerCause(past) ?? observedCause(past.world, [...past.workloads, ...autoscalersOf(past)]))
+  likely(brokenAutoscalerCause(past) ?? observedCause(past.world, [...past.workloads, ...intendedAutoscalersOf(past)]))
 
 /** The diagnosis would blame the program for a crash that was injected. The other Pods show whether it also fails by itself. */
 function uninjectedCause(past: Past, breach: Breach): RunCause | undefined {

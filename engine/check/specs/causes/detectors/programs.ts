@@ -12,6 +12,7 @@ import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { code, fullCode } from '../../../../diagnosis/text/cause-text.ts'
 import { isInvalidReference, parseImage } from '../../../../images/registry/image-reference.ts'
 import { resolveImage } from '../../../../images/registry/resolve-image.ts'
+import { gracePeriodOf } from '../../../../kinds/core/pod/lifecycle.ts'
 import { isPodActive } from '../../../../kinds/core/pod/pod-state.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { credentialMask } from '../../explain/mask-credentials.ts'
@@ -80,7 +81,7 @@ export function abortedRequestsCause(past: Past): RunCause | undefined {
     mayNeedSidecar: true,
   }))
   if (shutdown?.type === 'sidecar-exits-first') return shutdown
-  const grace = (last.object as Pod).spec.terminationGracePeriodSeconds ?? 0
+  const grace = gracePeriodOf(last.object as Pod)
   const setting = `terminationGracePeriodSeconds: ${grace}`
   return causeFrom(
     'grace-period-too-short',

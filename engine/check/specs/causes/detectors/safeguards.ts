@@ -45,7 +45,8 @@ export function unmatchedBudgetCause(world: World, workload: KubeObject): RunCau
   return { ...cause, sentence: paragraph(cause.sentence, consequence), edits: [[edit]] }
 }
 
-export const autoscalersOf = ({ world, workloads }: Past): readonly KubeObject[] =>
+/** Those that target a workload, or have its name and may be meant to. */
+export const intendedAutoscalersOf = ({ world, workloads }: Past): readonly KubeObject[] =>
   workloads.flatMap(({ metadata: { name, namespace } }) =>
     listObjects(storeOf(world), AUTOSCALERS, namespace).filter(
       (one) => one.metadata.name === name || jsonAtPath(one, 'spec', 'scaleTargetRef', 'name') === name,
@@ -53,7 +54,7 @@ export const autoscalersOf = ({ world, workloads }: Past): readonly KubeObject[]
   )
 
 export const brokenAutoscalerCause = (past: Past): RunCause | undefined =>
-  diagnosedCause(past.world, autoscalersOf(past))
+  diagnosedCause(past.world, intendedAutoscalersOf(past))
 
 /** In percent. If the use stays below these during an overload, the metric is wrong, and not its target. */
 const USUAL_TARGETS = [70, 50]

@@ -303,7 +303,7 @@ function effectMoments(past: Past): readonly WeightedMoment[] {
 }
 
 /** What a fault means for the workload that it hits. */
-function stakeOf(group: readonly PastAction[], hit: readonly Pod[]): Sentence | undefined {
+function faultImpactSentence(group: readonly PastAction[], hit: readonly Pod[]): Sentence | undefined {
   const { before, step } = group[0]!
   const [first] = hit
   if (!first || !('fault' in step) || step.fault === 'NetworkPartition' || step.fault === 'NodeDrain') return undefined
@@ -372,7 +372,7 @@ function actionMoments(past: Past): readonly WeightedMoment[] {
         actionSentence(group[0]!),
         editSentence(past, group[0]!),
         others && say(`The same happens to ${others.en}.`, `${zh(others)}也是如此。`),
-        stakeOf(group, hit),
+        faultImpactSentence(group, hit),
       ),
       subjects: [...objects, ...hit].map((object) => subjectFor(object)),
       weight: 'image' in step && !step.path ? 1 : 6 + Number('fault' in step) + Number(hit.length > 0),
