@@ -495,3 +495,31 @@ test("the entries follow the repository's commands, and do not replace them", as
   expect(read).toMatchObject({ config: { assumed } })
   expect(read).not.toHaveProperty('config.sources.0')
 })
+
+const withImage = (image: string, policy = 'IfNotPresent'): string =>
+  SHOP.replace('image: acme/web:1', `image: ${image}\n    imagePullPolicy: ${policy}`)
+
+test.each([
+  ['storefront:v1', 'storefront:v2', 0],
+  ['storefront:v1', 'storefrnot:v1', 1],
+  ['targetPort: 8080', 'targetPort: 8081', 1],
+])('init lists an image that is loaded by hand, and a change from %j to %j exits with %i', async (old, next, exit) => {
+  const manifests = withImage('storefront:v1')
+  const folder = repository({ 'shop.yaml': manifests })
+  expect(await outputOf(init, folder)).toContain('With it, the check passes.')
+  writeFileSync(join(folder, 'shop.yaml'), manifests.replace(old, next))
+  expect(JSON.parse(await outputOf(check, folder, '--json')).exit).toBe(exit)
+})
+
+test.each([
+  ['storefront:v1', 'IfNotPresent', true],
+  ['ngnix:1.27', 'IfNotPresent', false],
+  ['redis:nope', 'IfNotPresent', false],
+  ['storefront:v1', 'Always', false],
+  ['storefront:v1', 'Never', false],
+  ['storefront:dev', 'IfNotPresent', false],
+  ['controller:latest', 'IfNotPresent', false],
+])('whether init lists %s with the pull policy %s as loaded by hand: %s', async (image, policy, isListed) => {
+  const text = await outputOf(init, repository({ 'shop.yaml': withImage(image, policy) }), '--stdout')
+  expect(text.includes('No registry has these images')).toBe(isListed)
+})

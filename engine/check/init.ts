@@ -4,6 +4,7 @@ import { dnsLabel } from '../api/validate/formats.ts'
 import { unique, uniqueSorted } from '../std/lists.ts'
 import { expectedObjectsIn } from './config/expected-objects.ts'
 import { largerNodesFor } from './config/larger-nodes.ts'
+import { loadedImagesOf } from './config/loaded-images.ts'
 import { MALFUNCTION_RULES, MALFUNCTIONS } from './config/malfunctions.ts'
 import { hasConfiguredPorts, portRulesOf } from './config/port-rules.ts'
 import { readConfig } from './config/read.ts'
@@ -82,11 +83,16 @@ function firstDraft(files: FileTree, options: RunOptions): FirstDraft {
     })
   const assuming = resultsIf(false)
   const indexes = applications.map((application, index) => validManifests(application, assuming[index]!))
+  const loadedImages = loadedImagesOf(applications, indexes, environment)
   const draft = {
     expected: expectedObjectsIn(assuming, resultsIf(true)),
     nodeLabels: uniqueSorted(indexes.flatMap(nodeLabelsOf)),
-    portRules: portRulesOf(indexes),
-    strictRules: [...strictRulesFor(applications), ...(hasConfiguredPorts(indexes) ? RULES_OF_UNSTATED_PORTS : [])],
+    loadedImages,
+    portRules: portRulesOf(indexes, loadedImages),
+    strictRules: [
+      ...strictRulesFor(applications),
+      ...(hasConfiguredPorts(indexes, loadedImages) ? RULES_OF_UNSTATED_PORTS : []),
+    ],
   }
   return { draft, applications, indexes }
 }

@@ -48,7 +48,7 @@ function datagramPortsOf(servicePorts: readonly ServicePort[], containers: reado
 /** `8080`, `--port=8080`, `:8080`, `0.0.0.0:8080` or `http://+:8080`. */
 const OWN_PORT = /^(?:--?[\w.-]+=)?(?:(?:https?:\/\/)?(?:0\.0\.0\.0|\[::]|[+*])?:)?(\d+)$/
 
-function imageUsesIn(workload: Workload, index: ManifestIndex): readonly ImageUse[] {
+function imageUsesIn(workload: Workload, index: ManifestIndex, loadedImages: readonly string[]): readonly ImageUse[] {
   const containers = containersOf(workload).map(({ container }) => container)
   const named = containers.flatMap(portsNamedBy)
   const servicePorts = servicePortsOf(workload, index)
@@ -64,8 +64,11 @@ function imageUsesIn(workload: Workload, index: ManifestIndex): readonly ImageUs
   return containersOf(workload).map((placed) => {
     const { container } = placed
     const { image = '', name } = container
+    const match = withoutTagAndDigest(image)
     // A rule would replace the model of an image, or hide that the image cannot be pulled.
-    const isStandIn = classifyImage(image, { unknownImages: 'stand-in', rules: [] }, container).type === 'stand-in'
+    const isStandIn =
+      loadedImages.includes(match) ||
+      classifyImage(image, { unknownImages: 'stand-in', rules: [] }, container).type === 'stand-in'
     const ports = [
       ...portsNamedBy(container).filter((port) => !datagramPorts.includes(port)),
       ...(container === workload.spec.containers[0] ? unnamed : []),
@@ -81,7 +84,7 @@ function imageUsesIn(workload: Workload, index: ManifestIndex): readonly ImageUs
     // A port that a setting chooses is no fact about the image.
     const isConfigured = isStandIn && (isInSettings || hasPortSetting)
     const listens = isStandIn && !isConfigured && !isAmbiguous && !hasStrayProbe ? ascending(ports) : []
-    return { match: withoutTagAndDigest(image), container: name, listens, isConfigured }
+    return { match, container: name, listens, isConfigured }
   })
 }
 
@@ -94,14 +97,17 @@ function rulesOfImage(uses: readonly ImageUse[]): readonly PortRule[] {
     .map(([container, alike]) => ({ match, container, listens: ascending(alike.flatMap((use) => use.listens)) }))
 }
 
-const imageUsesOf = (applications: readonly ManifestIndex[]): readonly ImageUse[] =>
-  applications.flatMap((index) => index.workloads.flatMap((workload) => imageUsesIn(workload, index)))
+const imageUsesOf = (applications: readonly ManifestIndex[], loadedImages: readonly string[]): readonly ImageUse[] =>
+  applications.flatMap((index) => index.workloads.flatMap((workload) => imageUsesIn(workload, index, loadedImages)))
 
 /** Whether a container gets no rule because a variable or a flag chooses its port. */
-export const hasConfiguredPorts = (applications: readonly ManifestIndex[]): boolean =>
-  imageUsesOf(applications).some(({ isConfigured }) => isConfigured)
+export const hasConfiguredPorts = (applications: readonly ManifestIndex[], loadedImages: readonly string[]): boolean =>
+  imageUsesOf(applications, loadedImages).some(({ isConfigured }) => isConfigured)
 
 /** @param applications The valid manifests of each application. */
-export function portRulesOf(applications: readonly ManifestIndex[]): readonly PortRule[] {
-  return [...groupBy(imageUsesOf(applications), ({ match }) => match).values()].flatMap(rulesOfImage)
+export function portRulesOf(
+  applications: readonly ManifestIndex[],
+  loadedImages: readonly string[],
+): readonly PortRule[] {
+  return [...groupBy(imageUsesOf(applications, loadedImages), ({ match }) => match).values()].flatMap(rulesOfImage)
 }

@@ -13,6 +13,8 @@ export interface ConfigDraft {
   /** The entries of `cluster.assume`. */
   readonly expected: readonly string[]
   readonly portRules: readonly PortRule[]
+  /** The names of images that are on the nodes, and in no registry. */
+  readonly loadedImages?: readonly string[]
   /** The rules whose warnings become errors. */
   readonly strictRules: readonly string[]
   /** The rules of the group `malfunctions` that already warn. */
@@ -28,6 +30,18 @@ function portRuleLine({ match, container, listens }: PortRule): string {
   return `  - {match: ${doubleQuotedYaml(match)}${restriction}, listens: [${listens.join(', ')}]}`
 }
 
+function imageLines(portRules: readonly PortRule[], loadedImages: Lines): Lines {
+  // One rule has to cover all the containers of such an image.
+  const loaded = loadedImages.map((name) => {
+    const rule = portRules.find(({ match, container }) => match === name && container === undefined)
+    return rule ? portRuleLine(rule) : `  - {match: ${doubleQuotedYaml(name)}}`
+  })
+  return [
+    ...portRules.filter(({ match }) => !loadedImages.includes(match)).map(portRuleLine),
+    ...section(['  # No registry has these images. Remove any that you do not load into the nodes yourself.'], loaded),
+  ]
+}
+
 export const nodeLines = (pools: readonly string[]): Lines =>
   section(
     ['  nodes:'],
@@ -40,6 +54,7 @@ export const configTemplate = ({
   nodes = [],
   expected,
   portRules,
+  loadedImages = [],
   strictRules,
   exemptRules = [],
   nodeLabels,
@@ -84,7 +99,7 @@ export const configTemplate = ({
         '# Only the first rule that matches an image applies, so add other settings to these rules.',
         'images:',
       ],
-      portRules.map(portRuleLine),
+      imageLines(portRules, loadedImages),
     ),
     '',
   ].join('\n')
