@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
 import { unreadyStateText } from '../../../diagnosis/readiness/unready-state.ts'
+import { notReadyRule } from '../../findings/cluster/not-ready.ts'
+import { createFinding } from '../../findings/rule.ts'
+import type { Finding } from '../../model/finding.ts'
 import { aFinding } from '../../model/fixtures.ts'
 import { findingsAlsoInBase } from './known-findings.ts'
 
@@ -34,4 +37,24 @@ test.each([
 ])('the singular and the plural of one problem match: %s', (_title, singular, plural, matches) => {
   expect(findingsAlsoInBase([plural], [singular])).toHaveLength(matches)
   expect(findingsAlsoInBase([singular], [plural])).toHaveLength(matches)
+})
+
+const unpullable = (image: string, type: 'unknown-name' | 'unknown-tag'): Finding => {
+  const [name = '', tag] = image.split(':')
+  const unavailability = type === 'unknown-tag' ? { type, name, tag } : { type, name, similarImage: undefined }
+  const finding = createFinding(notReadyRule, aFinding({}), {
+    type: 'unpullable-image',
+    container: 'web',
+    image,
+    unavailability,
+  })
+  return { ...finding, cause: { type: finding.cause.type, isMasked: true } }
+}
+
+test.each([
+  ['shop:v1', 'shop:v2', 'unknown-name', 1],
+  ['shop:v1', 'shpo:v1', 'unknown-name', 0],
+  ['redis:nope', 'redis:other', 'unknown-tag', 0],
+] as const)('the failed pulls of %s and %s with the cause %s match %i times', (old, next, type, matches) => {
+  expect(findingsAlsoInBase([unpullable(next, type)], [unpullable(old, type)])).toHaveLength(matches)
 })

@@ -44,10 +44,20 @@ function messageForAnyCount(finding: Finding): string {
   return stableMessage({ ...finding, message }).replace(COUNTED_NOUN, 'N $1')
 }
 
+/** The tag of a quoted image that has no digest. */
+const IMAGE_TAG = /(?<="[^\s"@]+):[\w.-]+(?=")/
+
+/**
+ * An image that cannot be pulled is the same problem under another tag. If the tag itself is wrong, the reason names it again, and so still
+ * differs. Only the type of the cause is left after masking.
+ */
+const withoutImageTag = (finding: Finding): Finding =>
+  finding.cause?.type === 'unpullable-image' ? { ...finding, message: finding.message.replace(IMAGE_TAG, '') } : finding
+
 /** The same for one problem in two revisions, although its file, its line, its index in a list or its chart's version differs. */
 function problemKey(finding: Finding, { ignoresFileName }: Matching): string {
   const { object, place } = finding
-  const message = messageForAnyCount(finding)
+  const message = messageForAnyCount(withoutImageTag(finding))
     .replace(VERSION, 'N')
     .replace(/\[\d+\]/g, '[N]')
   const fileName = ignoresFileName ? '' : baseName(place.pathInChange ?? place.file)
