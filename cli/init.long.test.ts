@@ -523,3 +523,30 @@ test.each([
   const text = await outputOf(init, repository({ 'shop.yaml': withImage(image, policy) }), '--stdout')
   expect(text.includes('No registry has these images')).toBe(isListed)
 })
+
+test.each([
+  ['acme/db:1', '3307', 1],
+  ['acme/db:1', '3306', 0],
+  ['redis:7', '6380', 1],
+])('after init, a call to a headless Service of %s on port %s exits with %i', async (image, called, exit) => {
+  const port = image === 'redis:7' ? '6379' : '3306'
+  const manifests = (value: string): string => `apiVersion: v1
+kind: Pod
+metadata: {name: web}
+spec: {containers: [{name: web, image: 'acme/web:1', env: [{name: DB_HOST, value: db}, {name: DB_PORT, value: '${value}'}]}]}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: db, labels: {app: db}}
+spec: {containers: [{name: db, image: '${image}', ports: [{containerPort: ${port}}]}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: db}
+spec: {clusterIP: None, selector: {app: db}, ports: [{port: ${port}}]}
+`
+  const folder = repository({ 'shop.yaml': manifests(port) })
+  expect(await outputOf(init, folder)).toContain('With it, the check passes.')
+  writeFileSync(join(folder, 'shop.yaml'), manifests(called))
+  expect(JSON.parse(await outputOf(check, folder, '--json')).exit).toBe(exit)
+})

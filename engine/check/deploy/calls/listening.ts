@@ -35,6 +35,12 @@ export function refusesConnections(world: World, pod: Pod, port: number): boolea
   return connect(machinesOf(world), from, pod.status?.podIP ?? '', port).verdict.outcome === 'closed'
 }
 
+/** Whether the Pod is ready and refuses connections to a port that nothing in it mentions. */
+export const lacksPort = (world: World, pod: Pod, port: number): boolean =>
+  conditionOf(pod, 'Ready')?.status === 'True' &&
+  !pod.spec.containers.some((container) => mentionsPort(container, port)) &&
+  refusesConnections(world, pod, port)
+
 /** The target port on which all Pods of a Service refuse connections, although they are ready and nothing in them mentions it. */
 export function refusedTargetPort(
   world: World,
@@ -48,9 +54,5 @@ export function refusedTargetPort(
   const pods = (listObjects(world.server.store, 'pods', namespace) as readonly Pod[]).filter(({ metadata }) =>
     matchesSelector({ matchLabels: selector }, metadata.labels ?? {}),
   )
-  const refuses = (pod: Pod): boolean =>
-    conditionOf(pod, 'Ready')?.status === 'True' &&
-    !pod.spec.containers.some((container) => mentionsPort(container, target)) &&
-    refusesConnections(world, pod, target)
-  return pods.length > 0 && pods.every(refuses) ? target : undefined
+  return pods.length > 0 && pods.every((pod) => lacksPort(world, pod, target)) ? target : undefined
 }

@@ -10,6 +10,7 @@ import type { ServiceName } from '../../../links/addresses/hosts.ts'
 import { memoize } from '../../../std/cache.ts'
 import {
   calledService,
+  isOwnService,
   isUsedByOtherWorkload,
   type PredictedConnection,
   predictConnections,
@@ -21,6 +22,7 @@ import {
   unknownHostProblem,
 } from '../../deploy/calls/call-problems.ts'
 import { findIn } from '../../deploy/calls/inventories.ts'
+import { lacksPort } from '../../deploy/calls/listening.ts'
 import { predictOutcome } from '../../deploy/calls/outcome.ts'
 import { dnsDenialOf } from '../../deploy/calls/policies.ts'
 import { connectsInSimulation } from '../../deploy/calls/trace.ts'
@@ -33,6 +35,7 @@ import { referencesByNameOf } from '../../load/references/edges.ts'
 import { possibleCreator } from '../../load/references/operators.ts'
 import type { Assumption } from '../../model/assumption.ts'
 import { indexManifests, type ManifestIndex } from '../../model/inventory.ts'
+import { hasGuessedPorts } from './image-knowledge.ts'
 import { isServiceCertainlyMissing, mayServiceExistElsewhere } from './input/cluster-index.ts'
 import type { IndexedLintInput } from './input/indexed-input.ts'
 import type { LintContext, LintProblem, LintResult, Lints } from './input/lint.ts'
@@ -200,12 +203,31 @@ function succeedsAnyway({ lintInput, object, pod }: LintContext, { call, outcome
   return port !== undefined && connectsInSimulation(lintInput.world, clients, { host: call.host, port }, policies)
 }
 
+/**
+ * A headless Service need not list a port, because its name resolves to the Pods. So an unlisted port is wrong only if those are known not
+ * to listen on it. Peers are left out, because they often use ports that nothing declares.
+ */
+function closedHeadlessPort(lintInput: IndexedLintInput, attempt: PredictedConnection): readonly LintProblem[] {
+  const { call } = attempt
+  const { port, protocol = 'TCP' } = call
+  const service = calledService(attempt)
+  const { clusterIP, selector, ports = [] } = service?.object.spec ?? {}
+  if (!service || clusterIP !== 'None' || !selector || port === undefined || protocol !== 'TCP') return []
+  const isListed = ports.some((one) => one?.port === port || one?.targetPort === port)
+  if (lintInput.isStatic || ports.length === 0 || isListed || !isDefinite(call) || isOwnService(attempt)) return []
+  const pods = lintInput.selectPods(service.namespace, { matchLabels: selector })
+  const isClosed = (pod: Pod): boolean => !hasGuessedPorts(lintInput, pod) && lacksPort(lintInput.world, pod, port)
+  if (pods.length === 0 || !pods.every(isClosed)) return []
+  return [asLintProblem(failedConnectionProblem(call, { type: 'unknown-port', service }, callsIn(lintInput).certain))]
+}
+
 function wrongAddresses(pod: Pod, context: LintContext): LintResult {
   const { lintInput } = context
   const { byPod, certain } = callsIn(lintInput)
   return (byPod.get(pod) ?? []).flatMap((attempt) => {
     const { call, outcome } = attempt
-    if (outcome.type === 'open' || outcome.type === 'outside' || outcome.type === 'blocked') return []
+    if (outcome.type === 'open') return closedHeadlessPort(lintInput, attempt)
+    if (outcome.type === 'outside' || outcome.type === 'blocked') return []
     if (outcome.type === 'unknown')
       return unknownHostProblems(lintInput, attempt).filter(() => !succeedsAnyway(context, attempt))
     if (succeedsAnyway(context, attempt)) return []
