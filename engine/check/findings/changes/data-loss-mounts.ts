@@ -22,6 +22,7 @@ export interface StorageSwitched {
   readonly replaces: string | undefined
   /** Set if the workload moves to another namespace. */
   readonly oldNamespace: string | undefined
+  readonly namespace: string
   /** Set if the old claims came from a claim template. */
   readonly oldTemplate: { readonly statefulSet: string; readonly name: string } | undefined
   readonly timeline: readonly string[]
@@ -66,13 +67,17 @@ function switchFix({ tool, oldClaims, fate, newStorage, oldNamespace, oldTemplat
 }
 
 export function describeStorageSwitched(cause: StorageSwitched): FindingText {
-  const { oldClaims, fate, newStorage, replaces, timeline } = cause
+  const { oldClaims, fate, newStorage, replaces, oldNamespace, namespace, timeline } = cause
+  const namesIn = (own: string | undefined, claims: readonly string[]): readonly string[] =>
+    oldNamespace === undefined ? claims : claims.map((claim) => `${own}/${claim}`)
+  const mounted: NewStorage =
+    'claims' in newStorage ? { ...newStorage, claims: namesIn(namespace, newStorage.claims) } : newStorage
   const mounts = replaces ? `it replaces ${replaces} and mounts` : 'it now mounts'
   const whichIsDeleted = oldClaims.length > 1 ? ', which are deleted' : ', which is deleted'
-  const oldStorage = claimsText(oldClaims) + (fate.isClaimDeleted ? whichIsDeleted : '')
+  const oldStorage = claimsText(namesIn(oldNamespace, oldClaims)) + (fate.isClaimDeleted ? whichIsDeleted : '')
   return {
     severity: switchSeverity(cause),
-    message: `${mounts} ${newStorageText(newStorage)} in place of ${oldStorage}. ${dataFateText(fate)}`,
+    message: `${mounts} ${newStorageText(mounted)} in place of ${oldStorage}. ${dataFateText(fate)}`,
     because: timeline,
     fix: switchFix(cause),
   }

@@ -11,9 +11,15 @@ import { mountedPartOf } from '../../../conditions/functions/lost-data.ts'
 import { specWithStorageClass } from '../../../kinds/core/persistentvolume/storage-class.ts'
 import { jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import { dataLossRule } from '../../findings/changes/data-loss.ts'
-import { type NewStorage, newStorageText, subPathText } from '../../findings/changes/data-loss-mounts.ts'
+import {
+  type NewStorage,
+  newStorageText,
+  type StorageSwitched,
+  subPathText,
+} from '../../findings/changes/data-loss-mounts.ts'
 import { isDataLost } from '../../findings/changes/data-loss-wording.ts'
 import { createFinding } from '../../findings/rule.ts'
+import { baselineIdOf } from '../../model/baseline-id.ts'
 import type { Finding } from '../../model/finding.ts'
 import { kindOf, locationIn, objectIdOf, titleOf } from '../../model/identity.ts'
 import type { DecodedManifest, Workload } from '../../model/workload.ts'
@@ -112,7 +118,7 @@ function switchFinding(change: ChangeContext, mountChange: MountChange, { fate, 
   const outcome = `${newMount.mount.mountPath} in the new Pods ${STATE_OF_MOUNT_PATH[newStorage.contents]}`
   // The claims of a template are named after their StatefulSet.
   const field = isRenamed && !newMount.volume ? ['metadata', 'name'] : newMount.field
-  return createFinding(dataLossRule, locationIn(to.manifest, field), {
+  const cause: StorageSwitched = {
     type: 'storage-switched',
     tool: change.toolForFixes,
     oldClaims: oldMount.claims,
@@ -120,9 +126,16 @@ function switchFinding(change: ChangeContext, mountChange: MountChange, { fate, 
     newStorage,
     replaces: isRenamed ? titleOf(from.manifest) : undefined,
     oldNamespace: from.namespace === to.namespace ? undefined : from.namespace,
+    namespace: to.namespace,
     oldTemplate: oldMount.volume ? undefined : { statefulSet: from.name, name: oldMount.mount.name },
     timeline: effectTimeline(change, deletion ? [written, deletion] : [written], outcome),
-  })
+  }
+  const location = locationIn(to.manifest, field)
+  const finding = createFinding(dataLossRule, location, cause)
+  if (cause.oldNamespace === undefined) return finding
+  // Released baselines know the message without the namespaces of the claims.
+  const baselineId = baselineIdOf(createFinding(dataLossRule, location, { ...cause, oldNamespace: undefined }))
+  return { ...finding, formerIdentity: { rule: finding.rule, object: titleOf(to.manifest), baselineId } }
 }
 
 const subPathOf = ({ mount }: WorkloadMount): string => mountedPartOf(mount)
