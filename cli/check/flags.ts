@@ -262,10 +262,20 @@ const SOURCE_FLAG_NAMES = [
   'kubernetes-version',
 ]
 
+const flagsNamed = (...names: readonly string[]): typeof CHECK_FLAGS =>
+  Object.fromEntries(names.map((name) => [name, CHECK_FLAGS[name]!]))
+
 /** The flags that decide what is loaded, which `fetch` and `render` have too. */
-export const SOURCE_FLAGS: typeof CHECK_FLAGS = Object.fromEntries(
-  SOURCE_FLAG_NAMES.map((name) => [name, CHECK_FLAGS[name]!]),
-)
+export const SOURCE_FLAGS: typeof CHECK_FLAGS = flagsNamed(...SOURCE_FLAG_NAMES)
+
+/** The flags that mean the same in `kubefold risks`, in the order of its help. */
+export const FLAGS_SHARED_WITH_RISKS: typeof CHECK_FLAGS = {
+  ...flagsNamed('baseline', 'write-baseline', 'json', 'allow-dirty', 'skip-remedy'),
+  ...SOURCE_FLAGS,
+  ...flagsNamed('fetch', 'cache'),
+  ...NETWORK_FLAGS,
+  ...flagsNamed('seed', 'jobs', 'shard'),
+}
 
 /** Besides those for values, these flags decide whether a finding occurs. The commands that `--search-values` prints repeat them. */
 const REPEATED = [

@@ -10,10 +10,9 @@ import { unique } from '../../engine/std/lists.ts'
 import { pathArgument } from '../../engine/std/shell-word.ts'
 import { EXIT, type ParsedArgs } from '../command.ts'
 import { flagWords, quotedFlag } from '../parallel/flags.ts'
-import { RISKS_FLAGS } from '../risks/flags.ts'
 import { isChecked, refusalToWrite } from './fix/write-fixes.ts'
 import { FLAGS_AGAINST_FIXES } from './fix-flags.ts'
-import { CHECK_FLAGS } from './flags.ts'
+import { CHECK_FLAGS, FLAGS_SHARED_WITH_RISKS } from './flags.ts'
 import { printable } from './report/printable.ts'
 
 interface NextStep {
@@ -47,7 +46,7 @@ const FIND_RISKS: NextStep = {
   addedFlags: [],
   // A flag that `risks` defines for itself, such as `--fail-on`, means something else there.
   omittedFlags: [
-    ...Object.keys(CHECK_FLAGS).filter((name) => RISKS_FLAGS[name] !== CHECK_FLAGS[name]),
+    ...Object.keys(CHECK_FLAGS).filter((name) => !Object.hasOwn(FLAGS_SHARED_WITH_RISKS, name)),
     'write-baseline',
     'allow-dirty',
   ],

@@ -3,15 +3,11 @@
 import { HARM_TYPES } from '../../engine/check/model/risk-report.ts'
 import { parseThreshold, THRESHOLD_SYNTAX, type Threshold } from '../../engine/check/report/risks/verdict.ts'
 import { diskFiles } from '../check/files.ts'
-import { CHECK_FLAGS, SOURCE_FLAGS } from '../check/flags.ts'
+import { CHECK_FLAGS, FLAGS_SHARED_WITH_RISKS } from '../check/flags.ts'
 import { type Flag, type ParsedArgs, parseFlags, UsageError } from '../command.ts'
-import { NETWORK_FLAGS } from '../fetch/flags.ts'
 import { flagWords } from '../parallel/flags.ts'
 
 type Flags = Readonly<Record<string, Flag>>
-
-const ofCheck = (...names: readonly string[]): Flags =>
-  Object.fromEntries(names.map((name) => [name, CHECK_FLAGS[name]!]))
 
 const OWN_FLAGS: Flags = {
   application: {
@@ -59,14 +55,7 @@ const OWN_FLAGS: Flags = {
   },
 }
 
-export const RISKS_FLAGS: Flags = {
-  ...OWN_FLAGS,
-  ...ofCheck('baseline', 'write-baseline', 'json', 'allow-dirty', 'skip-remedy'),
-  ...SOURCE_FLAGS,
-  ...ofCheck('fetch', 'cache'),
-  ...NETWORK_FLAGS,
-  ...ofCheck('seed', 'jobs', 'shard'),
-}
+export const RISKS_FLAGS: Flags = { ...OWN_FLAGS, ...FLAGS_SHARED_WITH_RISKS }
 
 /** The command line after `kubefold risks`, without the flags in `omitted`. */
 export const argvOf = (args: ParsedArgs, omitted?: readonly string[]): readonly string[] => [
