@@ -26,7 +26,6 @@ import { type CheckOutput, type FreshOutput, reusedOrChecked } from './cache/who
 import { type FileSystem, filesAfterFetch, type Input, openInput, valuesOf } from './check/access.ts'
 import { controllersOf, requireNoControllers } from './check/controllers.ts'
 import { manifestFiles } from './check/each-files.ts'
-import { diskFiles, readStandardInput } from './check/files.ts'
 import { requireFixable, searchesForFixes, skippedRemediesOf } from './check/fix-flags.ts'
 import {
   apiVersionsOf,
@@ -61,7 +60,6 @@ import {
   withVerdict,
   writeReports,
 } from './check/report/index.ts'
-import { printable, withoutWorkflowCommand } from './check/report/printable.ts'
 import { imageFactsForMerge, imageFactsForShard } from './check/shard-images.ts'
 import {
   baseVerifiedAgainstShard,
@@ -78,12 +76,14 @@ import type { CheckedRun, WatchedCommand } from './check/watch/session.ts'
 import { baselineWriter } from './check/write-baseline.ts'
 import { requireOneCluster } from './cluster/flags.ts'
 import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from './command.ts'
+import { diskFiles, readStandardInput } from './disk/files.ts'
 import { NETWORK_FLAGS } from './fetch/flags.ts'
 import { type FoundShard, shardLine } from './merge/shard-file.ts'
 import { flagWords, JOB_FLAGS, jobsOf, ONE_JOB, type Shard, shardOf, timeOf } from './parallel/flags.ts'
 import { type PoolOptions, withPool } from './parallel/pool.ts'
 import { type RecordedBatches, shardExecutor } from './parallel/shard-executor.ts'
 import { runWorkerThread, type WorkerThreadData, workerThreadData } from './parallel/worker-thread.ts'
+import { printable, withoutWorkflowCommand } from './printable.ts'
 import { startProgress } from './progress.ts'
 import { seedOf } from './world-flags.ts'
 

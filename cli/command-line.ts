@@ -1,5 +1,5 @@
 /** The `kubefold` command: selects a subcommand and turns its errors into exit codes. */
-import { errorText } from './check/report/printable.ts'
+
 import { EXIT, InconclusiveError, UsageError } from './command.ts'
 import {
   type CommandGroups,
@@ -11,6 +11,7 @@ import {
   printOverview,
   tableOf,
 } from './help.ts'
+import { errorText } from './printable.ts'
 
 /** Exported for the test that generates docs/commands.md. */
 export const GROUPS: CommandGroups = {

@@ -3,7 +3,6 @@ import { existsSync, writeFileSync } from 'node:fs'
 import { matchesPattern } from '../engine/shell/pattern.ts'
 import { limitMessage } from '../engine/std/budget.ts'
 import { seconds } from '../engine/std/time.ts'
-import { jsonText } from './check/report/printable.ts'
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
 import { SITE } from './course.ts'
 import { type Catalog, courseFile, openCatalog } from './grade/catalog.ts'
@@ -16,6 +15,7 @@ import { type FoundFile, findFiles, readSubmission, realPathOf } from './grade/s
 import { JOBS_FLAG, jobsOf } from './parallel/flags.ts'
 import { type IsolatedWorker, isIsolated, isolatedWorker, serveIsolated } from './parallel/isolated.ts'
 import { ENTRY } from './parallel/workers.ts'
+import { jsonText } from './printable.ts'
 import { startProgress } from './progress.ts'
 
 /** The replays of one file may take this many times `--timeout`. */

@@ -6,11 +6,11 @@ import { type InitialConfig, initialConfig } from '../engine/check/init.ts'
 import { outcomeOf } from '../engine/check/report/results/exit-code.ts'
 import { counted } from '../engine/std/plural.ts'
 import { shellWord } from '../engine/std/shell-word.ts'
-import { diskFiles } from './check/files.ts'
 import { CONFIG_FILES, findConfig } from './check/find-config.ts'
-import { writeOutput } from './check/write-output.ts'
 import { check, optionsOf } from './check.ts'
 import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from './command.ts'
+import { diskFiles } from './disk/files.ts'
+import { writeOutput } from './disk/write-output.ts'
 import { CACHE_FLAG } from './fetch/flags.ts'
 
 async function configFor(folder: string, args: ParsedArgs): Promise<InitialConfig> {

@@ -4,8 +4,8 @@
  */
 import { compareVersions, parseSemver } from '../engine/helm/chart/semver.ts'
 import manifest from '../package.json' with { type: 'json' }
-import { readStandardInput } from './check/files.ts'
 import { type ParsedArgs, type Subcommand, UsageError } from './command.ts'
+import { readStandardInput } from './disk/files.ts'
 import { completeSet, type ShardLog, shardsIn } from './merge/shard-file.ts'
 import { decodeInput, readTextFile } from './text-file.ts'
 

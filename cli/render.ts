@@ -4,12 +4,12 @@ import { findingText, placeText } from '../engine/check/model/finding.ts'
 import { type Rendering, renderSources } from '../engine/check/render.ts'
 import { unique } from '../engine/std/lists.ts'
 import { CHECK_FLAGS, SOURCE_FLAGS } from './check/flags.ts'
-import { errorText } from './check/report/printable.ts'
 import { check, optionsOf, withFetched } from './check.ts'
 import { EXIT, type ParsedArgs, parseFlags, type Subcommand } from './command.ts'
 import { CACHE_FLAG, NETWORK_FLAGS } from './fetch/flags.ts'
 import { BUG, INPUT_TASKS } from './help/shared.ts'
 import { flagWords } from './parallel/flags.ts'
+import { errorText } from './printable.ts'
 import { requireEmptyFolder, writeFolder, yamlStream } from './render/output.ts'
 
 /** The flags that `check` does not have. */

@@ -1,12 +1,12 @@
 /** The command `kubefold risks`. It finds the outages of an application that no Check describes, and prints the worst. */
 
-import { printable, withoutWorkflowCommand } from './check/report/printable.ts'
 import { baselineWriter } from './check/write-baseline.ts'
-import { requireWritable } from './check/write-output.ts'
 import type { ParsedArgs, Subcommand } from './command.ts'
+import { requireWritable } from './disk/write-output.ts'
 import { shardOf } from './parallel/flags.ts'
 import { withPool } from './parallel/pool.ts'
 import { workerThreadData } from './parallel/worker-thread.ts'
+import { printable, withoutWorkflowCommand } from './printable.ts'
 import { fixEach, saveEach } from './risks/each-application.ts'
 import { RISKS_FLAGS, requireCompatible, thresholdOf } from './risks/flags.ts'
 import { RISKS_HELP } from './risks/help.ts'

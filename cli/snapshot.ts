@@ -3,14 +3,14 @@
 import { snapshotText } from '../engine/check/load/snapshot/file.ts'
 import { subjectOf } from '../engine/check/load/snapshot/gaps.ts'
 import { CHECK_FLAGS, SOURCE_FLAGS } from './check/flags.ts'
-import { printable } from './check/report/printable.ts'
-import { writeOutput } from './check/write-output.ts'
 import { check, optionsOf, withFetched } from './check.ts'
 import { readContext, snapshotSummary } from './cluster/read-context.ts'
 import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from './command.ts'
+import { writeOutput } from './disk/write-output.ts'
 import { CACHE_FLAG, NETWORK_FLAGS } from './fetch/flags.ts'
 import { BUG, INPUT_TASKS } from './help/shared.ts'
 import { flagWords } from './parallel/flags.ts'
+import { printable } from './printable.ts'
 
 async function run(args: ParsedArgs): Promise<number> {
   const context = args.text('context')

@@ -10,9 +10,9 @@ import { fileText } from '../../engine/check/load/files/text.ts'
 import { packChart } from '../../engine/helm/archive.ts'
 import { runCommand } from '../../tests/helpers/run-command.ts'
 import { openInput } from '../check/access.ts'
-import { diskFiles, withLeadingSlash } from '../check/files.ts'
 import { check } from '../check.ts'
 import { parseFlags } from '../command.ts'
+import { diskFiles, withLeadingSlash } from '../disk/files.ts'
 import { merge } from '../merge.ts'
 
 const start = process.cwd()

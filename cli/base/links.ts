@@ -11,7 +11,7 @@ import type { FileTree } from '../../engine/check/model/file-tree.ts'
 import { join, parentOf, relative } from '../../engine/check/model/paths.ts'
 import { isWithin } from '../../engine/std/paths.ts'
 import { unlessFailing } from '../../engine/std/unless-failing.ts'
-import { MAX_LINKS } from '../check/files.ts'
+import { MAX_LINKS } from '../disk/files.ts'
 import { gitAnswer, recordsOf, runGit, splitAtTab } from './git.ts'
 
 /**

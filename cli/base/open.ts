@@ -8,8 +8,8 @@ import type { Base } from '../../engine/check/model/base.ts'
 import type { Config } from '../../engine/check/model/config.ts'
 import { type FileTree, isFile } from '../../engine/check/model/file-tree.ts'
 import { configLoader } from '../check/config.ts'
-import { printable } from '../check/report/printable.ts'
 import { UsageError } from '../command.ts'
+import { printable } from '../printable.ts'
 import { repositoryOf } from './repository.ts'
 
 export const findBase = (request: BaseRequest): LocatedBase =>

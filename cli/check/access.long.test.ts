@@ -6,9 +6,9 @@ import '../../engine/parts/index.ts'
 import { configMap } from '../../engine/check/load/discovery/fixtures.ts'
 import { restrictedFiles } from '../../engine/check/load/files/read-gate.ts'
 import { checkOn } from '../../engine/library/check.ts'
-import { diskFiles } from './files.ts'
+import { diskFiles } from '../disk/files.ts'
+import { writeOutput } from '../disk/write-output.ts'
 import { findConfig } from './find-config.ts'
-import { writeOutput } from './write-output.ts'
 
 const MARKER = 'Private_Marker'
 

@@ -9,8 +9,8 @@ import { configSchema } from '../../engine/check/config/schema.ts'
 import { DEFAULT_CONFIG } from '../../engine/check/model/config.ts'
 import { jsonSchemaOf, jsonSchemaText } from '../../engine/check/schema/json-schema.ts'
 import { UsageError } from '../command.ts'
+import { errorText } from '../printable.ts'
 import { loadConfig } from './config.ts'
-import { errorText } from './report/printable.ts'
 
 function folderWith(files: Readonly<Record<string, string>>): string {
   const folder = mkdtempSync(join(tmpdir(), 'kubefold-config-'))

@@ -2,7 +2,7 @@
 import type { CheckControllers } from '../../engine/check/model/environment.ts'
 import { checkControllers } from '../../engine/library/check-controllers.ts'
 import { type ParsedArgs, UsageError } from '../command.ts'
-import { loadOptions } from '../explore/module-loader.ts'
+import { loadOptions } from '../module-loader.ts'
 
 export async function controllersOf(args: ParsedArgs): Promise<CheckControllers> {
   const file = args.text('controllers')

@@ -10,10 +10,10 @@ import { unique } from '../../engine/std/lists.ts'
 import { pathArgument } from '../../engine/std/shell-word.ts'
 import { EXIT, type ParsedArgs } from '../command.ts'
 import { flagWords, quotedFlag } from '../parallel/flags.ts'
+import { printable } from '../printable.ts'
 import { isChecked, refusalToWrite } from './fix/write-fixes.ts'
 import { FLAGS_AGAINST_FIXES } from './fix-flags.ts'
 import { CHECK_FLAGS, FLAGS_SHARED_WITH_RISKS } from './flags.ts'
-import { printable } from './report/printable.ts'
 
 interface NextStep {
   readonly purpose: string

@@ -5,7 +5,7 @@ import { restrictedFiles } from '../../engine/check/load/files/read-gate.ts'
 import type { FileTree } from '../../engine/check/model/file-tree.ts'
 import { unlessFailing } from '../../engine/std/unless-failing.ts'
 import { folderWith } from '../../tests/ci/runner.ts'
-import { diskFiles } from './files.ts'
+import { diskFiles } from '../disk/files.ts'
 import { rememberingDisk } from './remembering-disk.ts'
 
 const answersOf = (files: FileTree, path: string) => ({

@@ -10,7 +10,7 @@ import { baseName, join, parentOf } from '../../engine/check/model/paths.ts'
 import { isPlainPath } from '../../engine/kubectl/paths.ts'
 import { optimizationsEnabled, sizedCache } from '../../engine/std/cache.ts'
 import { unlessFailing } from '../../engine/std/unless-failing.ts'
-import { diskFiles } from './files.ts'
+import { diskFiles } from '../disk/files.ts'
 
 /** In characters. The system may be unable to resolve a longer path. */
 const MAX_DERIVED_LENGTH = 250

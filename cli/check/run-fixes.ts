@@ -8,9 +8,9 @@ import type { Report } from '../../engine/check/model/report.ts'
 import type { RunOptions } from '../../engine/check/options.ts'
 import { resolvedOptions } from '../../engine/check/run.ts'
 import type { ParsedArgs } from '../command.ts'
+import { printable, withoutWorkflowCommand } from '../printable.ts'
 import { startProgress } from '../progress.ts'
 import { applyEdits } from './fix/apply-edits.ts'
-import { printable, withoutWorkflowCommand } from './report/printable.ts'
 
 export interface CheckedFiles {
   readonly report: Report

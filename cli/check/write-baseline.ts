@@ -3,8 +3,8 @@
 import { fileText } from '../../engine/check/load/files/text.ts'
 import { type BaselineOwner, partToKeep, withKeptPart } from '../../engine/check/report/accept/shared-baseline.ts'
 import { UsageError } from '../command.ts'
-import { diskFiles } from './files.ts'
-import { requireWritable, writeOutput } from './write-output.ts'
+import { diskFiles } from '../disk/files.ts'
+import { requireWritable, writeOutput } from '../disk/write-output.ts'
 
 type BaselineWriter = <Result extends { readonly baseline?: string }>(result: Result) => Omit<Result, 'baseline'>
 

@@ -9,8 +9,8 @@ import { withoutUrlCredentials } from '../../engine/check/load/secrets/credentia
 import type { ReadFailure } from '../../engine/check/model/cluster-snapshot.ts'
 import { isMap, type JsonObject } from '../../engine/std/json-value.ts'
 import { unique } from '../../engine/std/lists.ts'
-import { printable } from '../check/report/printable.ts'
 import { UsageError } from '../command.ts'
+import { printable } from '../printable.ts'
 import type { KubectlProgram } from './find-kubectl.ts'
 
 export type Answer = JsonObject | ReadFailure | 'not-found'

@@ -10,13 +10,13 @@ import { shellWord } from '../../engine/std/shell-word.ts'
 import { EXIT, type ParsedArgs, UsageError } from '../command.ts'
 import { fileDigest } from '../merge/inputs.ts'
 import { damaged, type FoundShard, shardLine } from '../merge/shard-file.ts'
+import { loadOptions } from '../module-loader.ts'
 import { jobsOf, type Shard, shardOf, timeOf } from '../parallel/flags.ts'
 import { withPool } from '../parallel/pool.ts'
 import { shardExecutor } from '../parallel/shard-executor.ts'
 import { runWorkerThread, workerThreadData } from '../parallel/worker-thread.ts'
 import { replayText, requireSupportedFlags, searchArguments } from './flags.ts'
 import { jobManifest } from './job.ts'
-import { loadOptions } from './module-loader.ts'
 
 const MAX_RUNS = 10_000_000
 

@@ -5,10 +5,10 @@ import { isFolder } from '../../engine/check/model/file-tree.ts'
 import type { ApplicationObjects, RenderChoices } from '../../engine/check/render.ts'
 import { counted } from '../../engine/std/plural.ts'
 import { formatYaml } from '../../engine/std/yaml.ts'
-import { diskFiles } from '../check/files.ts'
-import { printable } from '../check/report/printable.ts'
-import { writeOutput } from '../check/write-output.ts'
 import { UsageError } from '../command.ts'
+import { diskFiles } from '../disk/files.ts'
+import { writeOutput } from '../disk/write-output.ts'
+import { printable } from '../printable.ts'
 
 const MAX_FILE_NAME_BYTES = 200
 

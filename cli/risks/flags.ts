@@ -2,9 +2,9 @@
 
 import { HARM_TYPES } from '../../engine/check/model/risk-report.ts'
 import { parseThreshold, THRESHOLD_SYNTAX, type Threshold } from '../../engine/check/report/risks/verdict.ts'
-import { diskFiles } from '../check/files.ts'
 import { CHECK_FLAGS, FLAGS_SHARED_WITH_RISKS } from '../check/flags.ts'
 import { type Flag, type ParsedArgs, parseFlags, UsageError } from '../command.ts'
+import { diskFiles } from '../disk/files.ts'
 import { flagWords } from '../parallel/flags.ts'
 
 type Flags = Readonly<Record<string, Flag>>

@@ -16,9 +16,9 @@ import type { World } from '../../engine/cluster/world.ts'
 import type { ImageRule } from '../../engine/images/registry/image-settings.ts'
 import type { MachineSpecification } from '../../engine/node/machine-state.ts'
 import { loadConfig } from '../check/config.ts'
-import { diskFiles } from '../check/files.ts'
 import { findingsText } from '../check/report/text.ts'
 import { UsageError } from '../command.ts'
+import { diskFiles } from '../disk/files.ts'
 
 export interface Described {
   /** Undefined if the Config describes no nodes. */

@@ -1,6 +1,7 @@
 /** Becomes dist/cli/library.js, together with the imports and exports that the build adds. It uses no module of Node by import. */
+
+import { importFile } from '../import-file.ts'
 import { type ChunkFile, chunkIn, evaluateEntryPoint, type Host, LIBRARY } from './chunks.ts'
-import { importFile } from './import-file.ts'
 
 /** In a browser, the modules of Node are empty. */
 const HOST: Host = { require: (name) => globalThis.process?.getBuiltinModule?.(name) ?? {}, importFile }

@@ -162,7 +162,7 @@ const embedFirstWorld = {
 const importThroughHost = {
   name: 'import-through-host',
   setup(build) {
-    build.onLoad({ filter: /cli[\\/]start[\\/]import-file\.ts$/ }, () => ({
+    build.onLoad({ filter: /cli[\\/]import-file\.ts$/ }, () => ({
       contents: 'export const importFile = $host.importFile',
     }))
   },

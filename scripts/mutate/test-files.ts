@@ -6,7 +6,7 @@ import { ISOLATED, OWN_ENGINE, TRANSFORMED } from '../../tests/helpers/suites.ts
 const CHECKER_TESTS = [
   'engine/check/**/*.test.ts',
   'engine/library/cluster{,.long}.test.ts',
-  'cli/check/**/*.test.ts',
+  'cli/{check,disk}/**/*.test.ts',
   'cli/*.test.ts',
   'tests/faults/{checks,webhook-failures}{,.long}.test.ts',
   'tests/shortcuts/{queries,unrendered-units}{,.long}.test.ts',

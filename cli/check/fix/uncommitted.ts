@@ -3,7 +3,7 @@ import { toPlatformPath, workTreeOf } from '../../../engine/check/load/files/rea
 import { relative } from '../../../engine/check/model/paths.ts'
 import { gitWithoutDrivers, recordsOf } from '../../base/git.ts'
 import { UsageError } from '../../command.ts'
-import { diskFiles } from '../files.ts'
+import { diskFiles } from '../../disk/files.ts'
 
 const UNKNOWN = 'may have uncommitted changes, which git could not rule out'
 

@@ -9,10 +9,10 @@ import { EXIT, type ParsedArgs, UsageError } from '../../command.ts'
 import { NETWORK_FLAGS } from '../../fetch/flags.ts'
 import { type PoolOptions, withPool } from '../../parallel/pool.ts'
 import { runWorkerThread, workerThreadData } from '../../parallel/worker-thread.ts'
+import { jsonText } from '../../printable.ts'
 import { startProgress } from '../../progress.ts'
 import type { Input } from '../access.ts'
 import { SOURCE_FLAGS } from '../flags.ts'
-import { jsonText } from '../report/printable.ts'
 
 const SUPPORTED_FLAGS = [
   ...Object.keys({ ...SOURCE_FLAGS, ...NETWORK_FLAGS }),

@@ -4,7 +4,7 @@ import { isAboutSecret } from '../../../engine/check/model/baseline-id.ts'
 import type { Finding } from '../../../engine/check/model/finding.ts'
 import { MASK } from '../../../engine/check/model/secrets.ts'
 import { isSeparator } from '../../../engine/check/report/mask/mask-source.ts'
-import { printable } from './printable.ts'
+import { printable } from '../../printable.ts'
 import type { SourceLines } from './source-lines.ts'
 import type { Colorize, TextStyle } from './style.ts'
 

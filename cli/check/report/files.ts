@@ -2,11 +2,11 @@
 import type { Report } from '../../../engine/check/model/report.ts'
 import { reportJson } from '../../../engine/check/report/results/json.ts'
 import { UsageError } from '../../command.ts'
-import { writeOutput } from '../write-output.ts'
+import { writeOutput } from '../../disk/write-output.ts'
+import { jsonText } from '../../printable.ts'
 import type { AdviceOptions } from './advice.ts'
 import { junit } from './junit.ts'
 import { markdown } from './markdown.ts'
-import { jsonText } from './printable.ts'
 import { sarif } from './sarif.ts'
 import type { ReadSource } from './source-lines.ts'
 

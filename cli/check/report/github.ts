@@ -9,10 +9,10 @@ import { outcomeOf } from '../../../engine/check/report/results/exit-code.ts'
 import type { ReportedFinding } from '../../../engine/check/report/results/findings.ts'
 import { ruleIdOf } from '../../../engine/check/rules/output-names.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
+import { printable, withoutWorkflowCommand } from '../../printable.ts'
 import { lineKey, rankedFindings } from './causes.ts'
 import { leftOutLines, problemText, versionText } from './coverage-wording.ts'
 import { hosted, hostedPlace, portablePath } from './paths.ts'
-import { printable, withoutWorkflowCommand } from './printable.ts'
 import { assumptionText, messageOf, shortList } from './wording.ts'
 
 const COMMANDS = { error: 'error', inconclusive: 'warning', warning: 'warning', note: 'notice' } as const

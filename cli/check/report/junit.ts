@@ -18,9 +18,9 @@ import { uniqueNames } from '../../../engine/check/report/results/findings.ts'
 import { environmentsByImportance } from '../../../engine/check/report/results/importance.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { distinctBy } from '../../../engine/std/lists.ts'
+import { printable, printableLines } from '../../printable.ts'
 import { acceptedText, leftOutLines, versionText } from './coverage-wording.ts'
 import { checkScopeText, withoutUnchanged } from './plan-wording.ts'
-import { printable, printableLines } from './printable.ts'
 import { searchText, searchTitle } from './search-wording.ts'
 import {
   assumptionText,

@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto'
 import { isAbsolute } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Place } from '../../../engine/check/model/finding.ts'
+import { jsonText } from '../../printable.ts'
 import { portablePath } from './paths.ts'
-import { jsonText } from './printable.ts'
 
 /** Braces would be placeholders (section 3.11.5), and `[text](target)` an embedded link (3.11.6). */
 export function message(text: string): { readonly text: string } {

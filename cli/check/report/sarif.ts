@@ -11,9 +11,9 @@ import { environmentsOf } from '../../../engine/check/report/results/environment
 import { allAssumptions, allFindings, type ReportedFinding } from '../../../engine/check/report/results/findings.ts'
 import { ruleIdOf } from '../../../engine/check/rules/output-names.ts'
 import { ruleNamed } from '../../../engine/check/rules/registry.ts'
+import { printable } from '../../printable.ts'
 import { leftOutLines, problemText, versionText } from './coverage-wording.ts'
 import { hosted, hostedPlace, portablePath } from './paths.ts'
-import { printable } from './printable.ts'
 import { fingerprintsOf, location, message, sarifLog } from './sarif-syntax.ts'
 import { assumptionText, messageOf } from './wording.ts'
 

@@ -16,7 +16,7 @@ import { presumesUnderstanding } from '../../../engine/check/report/mask/underst
 import { allAccepted, allFindings } from '../../../engine/check/report/results/findings.ts'
 import { lazy, lazyTable } from '../../../engine/std/cache.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
-import { diskFiles } from '../files.ts'
+import { diskFiles } from '../../disk/files.ts'
 
 /** The text as it is. A report quotes it only through `lineReader`. */
 export type ReadSource = (file: string) => string | undefined

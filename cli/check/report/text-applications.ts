@@ -5,9 +5,9 @@
 
 import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
 import { environmentsByImportance } from '../../../engine/check/report/results/importance.ts'
+import { printable } from '../../printable.ts'
 import { applicationLabel } from './application-label.ts'
 import { outcomeCounts, shownOutcome } from './coverage-wording.ts'
-import { printable } from './printable.ts'
 import type { Colorize, TextStyle } from './style.ts'
 import type { findingFormatter, Paragraph } from './text-findings.ts'
 import { applicationText } from './wording.ts'

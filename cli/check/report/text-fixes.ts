@@ -11,7 +11,7 @@ import {
   unfixedItem,
   verificationLines,
 } from '../../../engine/check/report/results/fix-wording.ts'
-import { printable } from './printable.ts'
+import { printable } from '../../printable.ts'
 import type { Colorize, TextStyle } from './style.ts'
 
 type Lines = readonly string[]

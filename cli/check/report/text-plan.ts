@@ -4,9 +4,9 @@
  */
 import type { Report } from '../../../engine/check/model/report.ts'
 import { counted } from '../../../engine/std/plural.ts'
+import { printable } from '../../printable.ts'
 import { limitsAt, PLAN_LIMITS, type PlanLimits, type PlanLine, planLines, WHOLE_PLAN } from './plan-lines.ts'
 import { planCounts, plannedApplications, planTitle } from './plan-wording.ts'
-import { printable } from './printable.ts'
 import type { Colorize, TextStyle } from './style.ts'
 import type { FindingStyle, Paragraph } from './text-findings.ts'
 

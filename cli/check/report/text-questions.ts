@@ -10,9 +10,9 @@ import {
 } from '../../../engine/check/report/results/question-wording.ts'
 import type { OpenQuestion } from '../../../engine/check/report/results/questions.ts'
 import { counted } from '../../../engine/std/plural.ts'
+import { printable } from '../../printable.ts'
 import { isWorthALine, listingOf, minorQuestions } from './awaiting.ts'
 import { ruleCounts } from './causes.ts'
-import { printable } from './printable.ts'
 import { explained, type FindingStyle, indented, oneLine, type Paragraph } from './text-findings.ts'
 import type { ReadableReport } from './wording.ts'
 

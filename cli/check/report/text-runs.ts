@@ -17,7 +17,7 @@ import {
 import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
 import type { WorkloadOutcome } from '../../../engine/check/model/scenario-result.ts'
 import { type AssumedSubjects, checkRestsOn, scenariosRestOn } from '../../../engine/check/report/results/rests-on.ts'
-import { printable, printableLines } from './printable.ts'
+import { printable, printableLines } from '../../printable.ts'
 import type { Colorize, TextStyle } from './style.ts'
 import { SUGGESTIONS_LEGEND, suggestionLines } from './suggestions.ts'
 import { sign } from './text-applications.ts'

@@ -30,7 +30,7 @@ import { formatDuration } from '../../../engine/std/duration.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import type { Millis } from '../../../engine/std/time.ts'
-import { printableLines } from './printable.ts'
+import { printableLines } from '../../printable.ts'
 
 export { assumptionText, onOneLine, restsOnLines, shortList }
 

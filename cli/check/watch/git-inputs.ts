@@ -3,7 +3,7 @@ import { dirname, resolve } from 'node:path'
 import { toPlatformPath, workTreeOf } from '../../../engine/check/load/files/read-gate.ts'
 import { gitAnswer } from '../../base/git.ts'
 import type { ParsedArgs } from '../../command.ts'
-import { diskFiles } from '../files.ts'
+import { diskFiles } from '../../disk/files.ts'
 import type { Inputs } from './inputs.ts'
 
 /** Where git looks for a short name. See gitrevisions(7). */

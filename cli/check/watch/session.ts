@@ -1,9 +1,9 @@
 /** `kubefold check --watch`: checks, waits until something that the run read has changed, and checks again. */
 import type { Report } from '../../../engine/check/model/report.ts'
 import { type ParsedArgs, UsageError } from '../../command.ts'
+import { errorText } from '../../printable.ts'
 import type { FileSystem } from '../access.ts'
 import { formatReports, type ReportContext, type ReportFile, writeReports } from '../report/files.ts'
-import { errorText } from '../report/printable.ts'
 import { reportText } from '../report/text.ts'
 import { differenceFrom, type Known, knownAfter } from './difference.ts'
 import { observeGit } from './git-inputs.ts'

@@ -11,8 +11,8 @@ import type { RiskVerdict } from '../../../engine/check/report/risks/verdict.ts'
 import { adviceOf, instanceSentence, questionText, worstText } from '../../../engine/check/report/risks/wording.ts'
 import { unique } from '../../../engine/std/lists.ts'
 import { portablePath } from '../../check/report/paths.ts'
-import { printable } from '../../check/report/printable.ts'
 import { fingerprintsOf, location, message, sarifLog } from '../../check/report/sarif-syntax.ts'
+import { printable } from '../../printable.ts'
 
 const ruleIdOf = (type: string): string => `risk/${type}`
 

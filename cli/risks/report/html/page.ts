@@ -24,7 +24,7 @@ import { folded, list, panel, placeOf, table } from '../../../check/report/html/
 import { patchElement } from '../../../check/report/html/fixes.ts'
 import { arrowDefinition } from '../../../check/report/html/graph.ts'
 import { island } from '../../../check/report/html/island.ts'
-import { printable } from '../../../check/report/printable.ts'
+import { printable } from '../../../printable.ts'
 import { el, prose } from '../../../ui/markup.ts'
 import type { Tone } from '../../../ui/object-card.ts'
 import { Experiments, playButton, VERDICTS } from './experiments.ts'

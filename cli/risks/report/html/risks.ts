@@ -20,7 +20,7 @@ import {
 } from '../../../../engine/check/report/risks/wording.ts'
 import { counted } from '../../../../engine/std/plural.ts'
 import { badge, folded, list, placeOf } from '../../../check/report/html/elements.ts'
-import { printableLines } from '../../../check/report/printable.ts'
+import { printableLines } from '../../../printable.ts'
 import { el, prose } from '../../../ui/markup.ts'
 import type { Tone } from '../../../ui/object-card.ts'
 import { timeText } from '../../../ui/player/parts.ts'

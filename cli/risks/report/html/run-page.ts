@@ -11,7 +11,7 @@ import { reportScript } from '../../../../scripts/build/report-script.js'
 import { reportStyles, risksStyles } from '../../../../scripts/build/report-styles.js'
 import { htmlDocument } from '../../../check/report/html/document.ts'
 import { list, panel } from '../../../check/report/html/elements.ts'
-import { printable } from '../../../check/report/printable.ts'
+import { printable } from '../../../printable.ts'
 import { el } from '../../../ui/markup.ts'
 import { risksHtml, toneOf } from './page.ts'
 

@@ -1,7 +1,7 @@
 /** Makes the errors and the JSON of the command safe to print. */
-import { printableLines, withoutWorkflowCommand } from '../../../engine/std/printable.ts'
+import { printableLines, withoutWorkflowCommand } from '../engine/std/printable.ts'
 
-export { printable, printableLines, withoutWorkflowCommand } from '../../../engine/std/printable.ts'
+export { printable, printableLines, withoutWorkflowCommand } from '../engine/std/printable.ts'
 
 /** An error may quote an untrusted file. Colours cannot be told from the file's own escape sequences, so an error has none. */
 export const errorText = (message: string): string => printableLines(message).map(withoutWorkflowCommand).join('\n')

@@ -4,11 +4,11 @@
  */
 import { extname, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import type { ExploreOptions } from '../../engine/index.ts'
-import { isRecord } from '../../engine/std/json-value.ts'
-import { UsageError } from '../command.ts'
-import { importFile } from '../start/import-file.ts'
-import { readTextFile } from '../text-file.ts'
+import type { ExploreOptions } from '../engine/index.ts'
+import { isRecord } from '../engine/std/json-value.ts'
+import { UsageError } from './command.ts'
+import { importFile } from './import-file.ts'
+import { readTextFile } from './text-file.ts'
 
 const EXTENSIONS: readonly string[] = ['.js', '.mjs', '.ts', '.mts']
 
