@@ -201,7 +201,7 @@ async function optionsToCheck(args: ParsedArgs, fileSystem?: FileSystem): Promis
 /** With `--fetch`, downloads the remote charts and repositories, and returns options whose files include them. */
 export async function withFetched(args: ParsedArgs, options: Options): Promise<Options> {
   if (!args.isSet('fetch')) return options
-  const { fetchSources, summaryOf } = await import('./fetch/run.ts')
+  const { fetchSources, summaryOf } = await import('./check/fetch-input.ts')
   const { outcomes, failures } = await fetchSources(args, options)
   if (outcomes.length > 0) console.error(summaryOf(outcomes))
   return { ...options, files: filesAfterFetch(options, args, failures) }
@@ -220,7 +220,7 @@ async function withContext(args: ParsedArgs, options: Options): Promise<Options>
 /** With `--fetch-images`, asks the registries, and returns options that hold their answers. */
 async function withImageFacts(args: ParsedArgs, options: Options): Promise<Options> {
   if (!args.isSet('fetch-images')) return options
-  const { fetchImages, imageSummaryOf } = await import('./fetch/run.ts')
+  const { fetchImages, imageSummaryOf } = await import('./check/fetch-input.ts')
   const imageFacts = await fetchImages(args, options)
   console.error(imageSummaryOf(imageFacts))
   return { ...options, imageFacts }

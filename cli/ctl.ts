@@ -8,9 +8,9 @@ import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts
 import { ControlError, type ControlRequest, callServer } from './ctl/client.ts'
 import { faultTable, rejectSelectorFlags, SELECTOR_FLAGS, selectorOf, USER_PREFIX } from './ctl/client-faults.ts'
 import { findConnection } from './ctl/connection.ts'
-import type { ClusterStatus } from './ctl/protocol.ts'
 import { rejectWhyFlags, WHY_FLAGS, whyOutput, whyRequest } from './ctl/why-action.ts'
 import { replaceFile } from './replace-file.ts'
+import type { ClusterStatus } from './serve/control/protocol.ts'
 import { unknownName } from './suggest.ts'
 import { readTextFile } from './text-file.ts'
 

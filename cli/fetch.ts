@@ -9,7 +9,7 @@ import { BUG, INPUT_TASKS } from './help/shared.ts'
 import { flagWords } from './parallel/flags.ts'
 
 async function run(args: ParsedArgs): Promise<number> {
-  const { fetchImages, fetchSources, imageSummaryOf, outcomeLine, summaryOf } = await import('./fetch/run.ts')
+  const { fetchImages, fetchSources, imageSummaryOf, outcomeLine, summaryOf } = await import('./check/fetch-input.ts')
   const checkArgs = parseFlags(check, ['--fetch', ...flagWords(fetchCommand, args), '--', ...args.positionals])
   const options = await optionsOf(checkArgs)
   const { outcomes, failures } = await fetchSources(checkArgs, options)

@@ -10,12 +10,12 @@ import type { Base } from '../../engine/check/model/base.ts'
 import type { Config } from '../../engine/check/model/config.ts'
 import type { FileTree } from '../../engine/check/model/file-tree.ts'
 import { withQueryStore } from '../../engine/check/queries/store.ts'
-import { findBase, loadBase } from '../base/open.ts'
 import { type ParsedArgs, UsageError } from '../command.ts'
 import { cacheFolder } from '../fetch/cache.ts'
 import { type Failures, withCache } from '../fetch/mount.ts'
 import { configLoader } from './config.ts'
 import { findConfig } from './find-config.ts'
+import { findBase, loadBase } from './open-base.ts'
 import { rememberingDisk } from './remembering-disk.ts'
 
 export interface Input {

@@ -6,8 +6,8 @@ import type { IncomingMessage } from 'node:http'
 import { request } from 'node:https'
 import { text } from 'node:stream/consumers'
 import type { Status } from '../../engine/api/status.ts'
+import { CONTROL_HEADER, CONTROL_PATH } from '../serve/control/protocol.ts'
 import { type Connection, notKubefold } from './connection.ts'
-import { CONTROL_HEADER, CONTROL_PATH } from './protocol.ts'
 
 /** The server could not be reached, or refused the request. */
 export class ControlError extends Error {}

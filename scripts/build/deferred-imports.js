@@ -17,7 +17,7 @@ const PACKAGES = ['node:child_process', 'node:crypto', 'node:dns/promises', 'nod
  * `check/run.ts` and `stored-world.ts` also tell the code cache that a run went further than an earlier one that ended with an error.
  */
 export const DEFERRED_FILES = [
-  'cli/base/open.ts',
+  'cli/check/open-base.ts',
   'engine/api/expressions/cel-environment.ts',
   'engine/check/deploy/apply/stored-world.ts',
   'engine/check/risks/find-risks.ts',

@@ -4,12 +4,12 @@
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { text } from 'node:stream/consumers'
-import { failure, type Status } from '../../engine/api/status.ts'
-import { answerHttp } from '../../engine/cluster/api-endpoint.ts'
-import { timestamp } from '../../engine/std/time.ts'
-import type { LiveWorld } from '../live-world.ts'
-import { authenticate, internalError, reportBug, type ServerContext } from '../serve/handler.ts'
-import { httpRequestFrom } from '../serve/node-http.ts'
+import { failure, type Status } from '../../../engine/api/status.ts'
+import { answerHttp } from '../../../engine/cluster/api-endpoint.ts'
+import { timestamp } from '../../../engine/std/time.ts'
+import type { LiveWorld } from '../../live-world.ts'
+import { authenticate, internalError, reportBug, type ServerContext } from '../handler.ts'
+import { httpRequestFrom } from '../node-http.ts'
 import { type Controlled, OPERATIONS, type Outcome } from './operations.ts'
 import { type ClusterStatus, CONTROL_HEADER, CONTROL_PATH } from './protocol.ts'
 

@@ -7,10 +7,10 @@ import { baseConfigFile, type Current, sourceBase } from '../../engine/check/loa
 import type { Base } from '../../engine/check/model/base.ts'
 import type { Config } from '../../engine/check/model/config.ts'
 import { type FileTree, isFile } from '../../engine/check/model/file-tree.ts'
-import { configLoader } from '../check/config.ts'
+import { repositoryOf } from '../base/repository.ts'
 import { UsageError } from '../command.ts'
 import { printable } from '../printable.ts'
-import { repositoryOf } from './repository.ts'
+import { configLoader } from './config.ts'
 
 export const findBase = (request: BaseRequest): LocatedBase =>
   locateBase({ ...request, repository: repositoryOf(request.disk, request.access.paths) })

@@ -2,10 +2,10 @@
  * Replaces a served world with a snapshot, as `etcdutl snapshot restore --bump-revision --mark-compacted` does for
  * etcd.
  */
-import { withHostKeys } from '../../engine/cluster/host-keys.ts'
-import { storeOf, type World } from '../../engine/cluster/world.ts'
-import { withoutChangeLog } from '../../engine/etcd/store.ts'
-import { firstSorted } from '../../engine/std/sorted.ts'
+import { withHostKeys } from '../../../engine/cluster/host-keys.ts'
+import { storeOf, type World } from '../../../engine/cluster/world.ts'
+import { withoutChangeLog } from '../../../engine/etcd/store.ts'
+import { firstSorted } from '../../../engine/std/sorted.ts'
 
 /** The controllers and images that a user of the library has defined. A snapshot has their names, but not their code. */
 function userCodeOf({ userControllers, machines }: World): readonly string[] {

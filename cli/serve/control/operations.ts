@@ -1,10 +1,10 @@
 /** Implements the server side of `kubefold ctl`: the clock, fault injection, snapshots and restores. */
 import { setImmediate } from 'node:timers/promises'
-import type { Status } from '../../engine/api/status.ts'
-import { badRequest } from '../../engine/apiserver/status-errors.ts'
-import { loadWorld, saveWorld } from '../../engine/cluster/save.ts'
-import type { World } from '../../engine/cluster/world.ts'
-import type { ClientFaults } from '../../engine/library/client-fault-types.ts'
+import type { Status } from '../../../engine/api/status.ts'
+import { badRequest } from '../../../engine/apiserver/status-errors.ts'
+import { loadWorld, saveWorld } from '../../../engine/cluster/save.ts'
+import type { World } from '../../../engine/cluster/world.ts'
+import type { ClientFaults } from '../../../engine/library/client-fault-types.ts'
 import {
   FAULT_KINDS,
   type Fault,
@@ -16,13 +16,13 @@ import {
   scheduleRecovery,
   targetsOf,
   targetTypeOf,
-} from '../../engine/search/faults/catalogue.ts'
-import { isClientFaultKind } from '../../engine/search/faults/client-faults.ts'
-import { faultsOnTargets } from '../../engine/search/faults/find-target.ts'
-import { parseDuration } from '../../engine/std/duration.ts'
-import { END_OF_TIME, type Millis } from '../../engine/std/time.ts'
-import type { LiveWorld } from '../live-world.ts'
-import { unknownName } from '../suggest.ts'
+} from '../../../engine/search/faults/catalogue.ts'
+import { isClientFaultKind } from '../../../engine/search/faults/client-faults.ts'
+import { faultsOnTargets } from '../../../engine/search/faults/find-target.ts'
+import { parseDuration } from '../../../engine/std/duration.ts'
+import { END_OF_TIME, type Millis } from '../../../engine/std/time.ts'
+import type { LiveWorld } from '../../live-world.ts'
+import { unknownName } from '../../suggest.ts'
 import { restoreConflict, restored } from './restore.ts'
 import { answerWhy } from './why.ts'
 

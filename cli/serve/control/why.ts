@@ -1,14 +1,14 @@
 /** The server side of `kubefold ctl why`. */
 
-import type { Status } from '../../engine/api/status.ts'
-import { badRequest } from '../../engine/apiserver/status-errors.ts'
-import { helpWidthOf } from '../../engine/cluster/terminal/help-state.ts'
-import type { World } from '../../engine/cluster/world.ts'
-import { questionErrorText } from '../../engine/diagnosis/questions/error-texts.ts'
-import { investigate } from '../../engine/diagnosis/questions/investigate.ts'
-import { isQuestionError, parseQuestion } from '../../engine/diagnosis/questions/question.ts'
-import { reportText } from '../../engine/diagnosis/questions/report.ts'
-import { remedyFinder } from '../../engine/diagnosis/remedies/remedy.ts'
+import type { Status } from '../../../engine/api/status.ts'
+import { badRequest } from '../../../engine/apiserver/status-errors.ts'
+import { helpWidthOf } from '../../../engine/cluster/terminal/help-state.ts'
+import type { World } from '../../../engine/cluster/world.ts'
+import { questionErrorText } from '../../../engine/diagnosis/questions/error-texts.ts'
+import { investigate } from '../../../engine/diagnosis/questions/investigate.ts'
+import { isQuestionError, parseQuestion } from '../../../engine/diagnosis/questions/question.ts'
+import { reportText } from '../../../engine/diagnosis/questions/report.ts'
+import { remedyFinder } from '../../../engine/diagnosis/remedies/remedy.ts'
 
 /**
  * For the question, the namespace and `from`. It leaves room for a kind and a name, which has at most 253 characters.
