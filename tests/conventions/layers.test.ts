@@ -1,4 +1,4 @@
-/** The import graph of the engine: a strict order of folders, and no cycle between files. */
+/** The import graph of the engine and the command: a strict order of folders, and no cycle between files. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, posix, sep } from 'node:path'
 import { parseSync } from 'vite'
@@ -191,6 +191,46 @@ test('no folder of the checker imports from a folder that depends on it', () => 
   const targetsOf = (folder: string) => new Set(importsByFolder.get(folder)?.map(({ target }) => posix.dirname(target)))
   expect(importsByFolder.size).toBeGreaterThan(40)
   expect(cyclesOf([...importsByFolder.keys()], targetsOf)).toEqual([])
+})
+
+/** The same order for the folders of `cli`. The files beside them are the subcommands' entry points, and small shared helpers. */
+const COMMAND_LAYERS = [
+  'ui',
+  'help',
+  'disk',
+  'parallel',
+  'merge',
+  'base',
+  'fetch',
+  'cluster',
+  'check',
+  'init',
+  'render',
+  'risks',
+  'serve',
+  'ctl',
+  'envtest',
+  'explore',
+  'shell',
+  'drill',
+  'exercise',
+  'grade',
+  'course',
+  'explain',
+  'completion',
+  'start',
+  'cache',
+]
+
+const commandLayerOf = (path: string) => /^cli\/([^/]+)\//.exec(path)?.[1]
+
+test('a folder of the command imports only from the folders before it', () => {
+  const files = sourcesIn('cli').filter(commandLayerOf)
+  expect(new Set(files.map(commandLayerOf))).toEqual(new Set(COMMAND_LAYERS))
+  const rankOf = (path: string) => COMMAND_LAYERS.indexOf(commandLayerOf(path))
+  const imports = files.flatMap((path) => importsOf(path).all.map((target) => ({ path, target })))
+  expect(imports.length).toBeGreaterThan(500)
+  expect(imports.filter(({ path, target }) => rankOf(target) > rankOf(path))).toEqual([])
 })
 
 test('the command imports nothing from the course', () => {
