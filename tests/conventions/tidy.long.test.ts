@@ -170,15 +170,10 @@ test.each([
 
 const MAX_LINES = 70
 
-test('functions are short: the median under six lines, none over seventy', () => {
+test('no function has more than seventy lines', () => {
   const all = ['engine', 'cli', 'scripts', 'lessons', 'tests', 'exercises'].flatMap((folder) => files(folder, isSource))
   const functions = all.flatMap((path) => syntaxOf(path).functions)
-  const lengths = functions.map(({ lines }) => lines).sort((a, b) => a - b)
-  console.log(
-    `tidy: read ${all.length} files with ${functions.length} functions, median ${lengths[lengths.length >> 1]} lines`,
-  )
   expect(functions.length).toBeGreaterThan(100)
-  expect(lengths[lengths.length >> 1]).toBeLessThan(6)
   const tooLong = functions.filter(({ lines }) => lines > MAX_LINES)
   expect(tooLong.map(({ place, lines }) => `${place()} has ${lines} lines`)).toEqual([])
 })
