@@ -1,7 +1,8 @@
 /** Loads the code of the Browser tab when the tab is first shown. */
 import type { JSX } from 'preact'
-import { type Language, STRINGS } from '../page/strings.ts'
+import { STRINGS } from '../page/strings.ts'
 import { useLazyModule } from '../page/use-lazy-module.ts'
+import type { Language } from '../platform/language.ts'
 
 export function LazyBrowserPane({ language }: { readonly language: Language }): JSX.Element | null {
   const module = useLazyModule(() => import('./BrowserPane.tsx'))

@@ -1,5 +1,5 @@
 /** The texts of the Browser tab. Text between backticks is shown as code. */
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 const EN = {
   address: 'Address',

@@ -1,6 +1,6 @@
 /** The explanation of a solution. Its labels are here, so that lesson pages do not load them. */
 import type { Explanation as Texts } from '../../../engine/grading/prose.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import type { ExerciseProse } from './exercise-prose.ts'
 import { InlineCode } from './InlineCode.tsx'
 import '../styles/explanation.css'

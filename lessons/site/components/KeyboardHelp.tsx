@@ -1,6 +1,7 @@
 /** The dialog with keyboard shortcuts and the map legend, opened with `?` or its button. */
 import { useEffect, useRef } from 'preact/hooks'
-import type { Language, Strings } from '../page/strings.ts'
+import type { Strings } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { ICONS } from './icons.tsx'
 import { POD_STATE_LABELS, StatusIcon } from './StatusIcon.tsx'
 

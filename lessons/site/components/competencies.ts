@@ -1,7 +1,7 @@
 /** The competencies of the certification exams, read from `lessons/competencies.yaml` at build time. */
 import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 type Titled = Readonly<Record<Language, string>>
 

@@ -1,5 +1,5 @@
 /** The text of the dialog that asks before the progress is erased. It is loaded with the progress menu. */
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 interface EraseStrings {
   readonly question: string

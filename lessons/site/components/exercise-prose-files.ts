@@ -3,7 +3,7 @@ import type { Exercise } from '../../../engine/grading/exercise.ts'
 import { proseFieldsOf } from '../../../engine/grading/prose.ts'
 import { type Files, yamlIn } from '../../../exercises/versions/sources.ts'
 import type { FormerIds } from '../page/progress.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { type ExerciseProse, exerciseProse } from './exercise-prose.ts'
 
 export function proseFromFiles(exercise: Exercise, files: Files, language: Language): ExerciseProse {

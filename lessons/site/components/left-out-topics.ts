@@ -1,5 +1,5 @@
 /** The topics of the page on differences from a real cluster: a summary for learners, and the engine paths of each. */
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 export interface Topic {
   /** Matches paths below `engine/`. The first topic that matches applies. */

@@ -1,5 +1,5 @@
 /** The entries of the site header that follow the lesson menu. */
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 type Labels = Readonly<Record<Language, string>>
 

@@ -1,5 +1,5 @@
 /** Builds site URLs for a language, under the configured base path. */
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 const BASE = import.meta.env.BASE_URL.replace(/\/$/, '')
 

@@ -11,7 +11,7 @@ import {
 import { history, historyKeymap, standardKeymap } from '@codemirror/commands'
 import { Compartment, EditorState, type Extension } from '@codemirror/state'
 import { Decoration, EditorView, keymap, placeholder } from '@codemirror/view'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { type ConditionNames, type Suggestion, suggestionsAfter } from './completion.ts'
 import type { ConditionError } from './errors.ts'
 import type { Term } from './terms.ts'

@@ -4,7 +4,7 @@ import {
   describeConditionMistake,
 } from '../../../engine/conditions/problems/invalid-condition.ts'
 import type { NameMismatch } from '../../../engine/conditions/problems/name-mismatch.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 export interface ConditionError {
   /** Backticks mark code. */

@@ -1,6 +1,6 @@
 /** The briefing of a drill. A click on one of its test commands puts it at the prompt. */
 import { InlineCode } from '../components/InlineCode.tsx'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { Command } from './PostMortem.tsx'
 
 /** A command becomes a block, so the punctuation after it is dropped. */

@@ -1,7 +1,7 @@
 /** The drills page: the choice of a drill with the learner's progress, or the drill that is open. */
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { MAX_ATTEMPTS } from './attempts.ts'
 import { DrillPicker } from './DrillPicker.tsx'
 import { DrillRoom } from './DrillRoom.tsx'

@@ -2,7 +2,8 @@
 import { useEffect, useState } from 'preact/hooks'
 import { TOPIC_NAMES } from '../../../exercises/drills/topics.ts'
 import { ProgressMenu } from '../components/ProgressMenu.tsx'
-import { type Language, STRINGS } from '../page/strings.ts'
+import { STRINGS } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { type DrillResult, loadDrillProgress, progressByTopic } from './progress.ts'
 import { DRILL_STRINGS } from './strings.ts'
 

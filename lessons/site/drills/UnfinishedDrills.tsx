@@ -1,7 +1,7 @@
 /** The drills that the learner has begun, each of which can be continued or discarded. */
 import { useEffect, useState } from 'preact/hooks'
 import { TOPIC_NAMES } from '../../../exercises/drills/topics.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { type Attempt, discardAttempt, unfinishedAttempts } from './attempts.ts'
 import { ConfirmButton } from './ConfirmButton.tsx'
 import { DRILL_STRINGS } from './strings.ts'

@@ -1,6 +1,6 @@
 /** The UI strings of the drills page, by language. They are separate so that lesson pages do not load them. */
 import { DRILL_WORDS } from '../../../cli/ui/drill-hints.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 const EN = {
   ...DRILL_WORDS.en,

@@ -3,11 +3,11 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { hintTexts, type NoHint, nextHintCause } from '../../../cli/ui/drill-hints.ts'
 import { getState, queryWorker } from '../page/connection.ts'
 import { watchOtherTabs } from '../page/storage.ts'
-import type { Language } from '../page/strings.ts'
 import { useTerminalHelp } from '../page/terminal-help.ts'
 import { useGrade } from '../page/use-grade.ts'
 import { useUiState } from '../page/use-ui-state.ts'
 import type { WhyCost } from '../page/why.ts'
+import type { Language } from '../platform/language.ts'
 import type { Graded } from '../worker/exercise.ts'
 import {
   type Attempt,

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { LiveFigure, type StillFigure } from '../figures/view/LiveFigure.tsx'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { answerExportRequests, applyTheme, emit, reportHeight, requestFile, requestSettings } from './host.ts'
 import { loadEmbeddedFigure } from './load-figure.ts'
 import { EMBED_STRINGS } from './strings.ts'

@@ -6,7 +6,7 @@ import { type EmbeddedExercise, sceneDigest, shortHash } from '../../../cli/ui/s
 import { type Exercise, readExercise } from '../../../engine/grading/exercise.ts'
 import { listedFilesOf, type ProseFields, proseFieldsOf } from '../../../engine/grading/prose.ts'
 import { type ExerciseProse, exerciseProse } from '../components/exercise-prose.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import type { StageOrigin } from '../worker/messages.ts'
 import type { EmbedSettings, FileResult, ManifestSource } from './protocol.ts'
 

@@ -1,5 +1,5 @@
 /** The text of an embedded cluster. */
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 interface EmbedStrings {
   readonly loading: string

@@ -1,7 +1,8 @@
 /** A button that opens the panel of a run, and loads its code on demand. */
 import type { ComponentType, JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { type Language, STRINGS } from '../page/strings.ts'
+import { STRINGS } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 interface RunButtonProps<Props> {
   readonly load: () => Promise<ComponentType<Props & { readonly onClose: () => void }>>

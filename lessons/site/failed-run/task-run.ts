@@ -18,7 +18,7 @@ import { formatCheckMessage } from '../../../engine/grading/messages.ts'
 import { failingPaths, objectsOf, subjectName } from '../../../engine/grading/selection.ts'
 import { singleChecks } from '../../../engine/grading/task-cause.ts'
 import { learnerSnapshot, learnerView } from '../invariants/worker/snapshot.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { framesOfSamples } from './samples.ts'
 import { type ReplayedState, recoveryIn, replayOutage, replayWhatIf } from './task-replay.ts'
 

@@ -1,7 +1,7 @@
 /** Reads the files that the user has dropped or chosen. It runs in a worker. */
 import { type FileImport, importFiles, type Refusal, type SourceFile } from '../../../cli/ui/files/rules.ts'
 import { isZipName, unzip } from '../../../cli/ui/files/zip.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 export interface ChosenFile {
   readonly path: string

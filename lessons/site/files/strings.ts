@@ -1,6 +1,6 @@
 /** The texts of the Files tab and of an import, which are loaded with them. */
 import { IMPORT_LIMITS } from '../../../cli/ui/files/limits.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 const COUNT = IMPORT_LIMITS.count.toLocaleString('en')
 const TOTAL = IMPORT_LIMITS.totalBytes / 1e6

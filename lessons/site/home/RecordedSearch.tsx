@@ -2,7 +2,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { RunPlan } from '../../../engine/check/model/run-plan.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { ChosenRun, type RunChoice } from '../search/ChosenRun.tsx'
 import { RunCells } from '../search/RunCells.tsx'
 import { Shrinking } from '../search/Shrinking.tsx'

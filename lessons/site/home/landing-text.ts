@@ -1,5 +1,5 @@
 /** The prose of the home page, in English and Chinese. */
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 /** Counted when the site is built. */
 export interface Counts {

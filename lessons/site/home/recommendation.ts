@@ -1,6 +1,6 @@
 /** Points the home page's primary action at the recommended next step. Only a returning learner loads this. */
 import { pathTo } from '../components/paths.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { fetchLearner } from '../practice/download.ts'
 import { nextStepFor } from '../practice/next-step.ts'
 import { PRACTICE_STRINGS, reasonFor } from '../practice/strings.ts'

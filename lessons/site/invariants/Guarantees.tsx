@@ -1,7 +1,7 @@
 /** The guarantees of Kubernetes itself, with the objects that violate them. They are evaluated only while they are unfolded. */
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { ask, useLiveAnswer } from './ask.ts'
 import { GUARANTEE_NOTES } from './guarantee-notes.ts'
 import { StatusSign } from './InvariantRow.tsx'

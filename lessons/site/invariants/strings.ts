@@ -1,5 +1,5 @@
 /** The texts of the Invariants tab, by language. Backticks mark code. */
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 const EN = {
   question: 'What must always be true?',

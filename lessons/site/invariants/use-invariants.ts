@@ -1,7 +1,7 @@
 /** The learner's invariants of one cluster, which are stored, and their live statuses. */
 import { useEffect, useState } from 'preact/hooks'
 import { watchOtherTabs } from '../page/storage.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { ask, useLiveAnswer } from './ask.ts'
 import type { InvariantSet, InvariantStatus } from './model.ts'
 import { loadSet, saveSet } from './stored-set.ts'

@@ -1,7 +1,8 @@
 /** The place of the map in the workspace. Its code is loaded once that place is visible. */
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { type Language, STRINGS } from '../page/strings.ts'
+import { STRINGS } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import type { Topic } from './topics.ts'
 
 export type MapView = 'applications' | 'nodes'

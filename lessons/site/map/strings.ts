@@ -1,6 +1,7 @@
 /** The texts that only the map shows. `{name}` stands for a value. */
 import type { TrafficReason } from '../../../engine/traffic/graph.ts'
-import { type Language, STRINGS, type Strings } from '../page/strings.ts'
+import { STRINGS, type Strings } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import type { ConnectionFailure, Symptom, SymptomType, Workload } from './model.ts'
 
 const EN = {

@@ -7,6 +7,7 @@ import type { ReplayRecording } from '../../../engine/cluster/history.ts'
 import { isScene } from '../../../exercises/scene-names.ts'
 import type { PictureName } from '../pictures/names.ts'
 import type { PictureOptions } from '../pictures/picture.ts'
+import type { Language } from '../platform/language.ts'
 import type { CatchUpRequest } from '../steps/model.ts'
 import { createWorker } from '../worker/create-worker.ts'
 import type { FetchAnswer } from '../worker/internet.ts'
@@ -27,7 +28,7 @@ import type { Scene } from '../worker/scene.ts'
 import type { LessonFile } from './lesson-files.ts'
 import { openSlot, type SessionSlot, sessionName } from './saved-session.ts'
 import { storedNames, watchOtherTabs } from './storage.ts'
-import { type Language, STRINGS } from './strings.ts'
+import { STRINGS } from './strings.ts'
 
 export interface Selection {
   readonly resource: string

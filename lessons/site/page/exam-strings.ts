@@ -1,6 +1,6 @@
 /** The UI strings of the exam pages, by language. They are separate so that lesson pages do not load them. */
 import { formatCheckMessage } from '../../../engine/grading/messages.ts'
-import type { Language } from './strings.ts'
+import type { Language } from '../platform/language.ts'
 
 const EN = {
   overview: '{questions} questions, {minutes} minutes. The pass mark is {pass} out of 100.',

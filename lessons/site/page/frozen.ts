@@ -6,9 +6,9 @@
 import { sitePathOf } from '../../../exercises/scene-names.ts'
 import type { ExerciseProse } from '../components/exercise-prose.ts'
 import type { FrozenTexts } from '../components/exercise-texts.ts'
+import type { Language } from '../platform/language.ts'
 import { readJson } from '../worker/read-json.ts'
 import { sceneUrl } from '../worker/scene-url.ts'
-import type { Language } from './strings.ts'
 
 export async function download<Content>(path: string | undefined): Promise<Content> {
   const response = path === undefined ? undefined : await fetch(sceneUrl(path))

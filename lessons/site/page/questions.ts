@@ -4,8 +4,8 @@ import { resolvePreset, type SceneFile } from '../../../engine/grading/resolve-p
 import { sitePathOf } from '../../../exercises/scene-names.ts'
 import { proseFromFiles } from '../components/exercise-prose-files.ts'
 import type { FrozenTexts, Question } from '../components/exercise-texts.ts'
+import type { Language } from '../platform/language.ts'
 import { download } from './frozen.ts'
-import type { Language } from './strings.ts'
 
 /** Rejects if the site lacks that version or variant, or cannot be reached. */
 export async function loadQuestion(preset: string, language: Language): Promise<Question> {

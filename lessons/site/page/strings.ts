@@ -1,6 +1,6 @@
 /** The site's UI strings, by language. Output from kubectl and the cluster is not translated. */
 
-export type Language = 'en' | 'zh-cn'
+import type { Language } from '../platform/language.ts'
 
 const EN = {
   terminal: 'Terminal',

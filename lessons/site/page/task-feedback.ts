@@ -1,7 +1,8 @@
 /** Words what each unmet task lacks, and decides which of those texts should catch the learner's eye. */
 import type { TaskResult } from '../../../engine/grading/grade.ts'
 import { formatCheckMessage } from '../../../engine/grading/messages.ts'
-import { type Language, STRINGS } from './strings.ts'
+import type { Language } from '../platform/language.ts'
+import { STRINGS } from './strings.ts'
 
 /** The task is not graded until another one is met. */
 export const isWaiting = ({ unmet }: TaskResult): boolean => unmet?.says === 'first'

@@ -1,8 +1,8 @@
 /** Asks the worker for the root cause behind an unmet task, each time the exercise is graded. */
 import { useEffect, useState } from 'preact/hooks'
+import type { Language } from '../platform/language.ts'
 import type { Graded } from '../worker/exercise.ts'
 import { queryWorker } from './connection.ts'
-import type { Language } from './strings.ts'
 
 type TaskResult = Graded['tasks'][number]
 

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact'
 import { InlineCode } from '../components/InlineCode.tsx'
 import { type Text, textIn } from '../figures/file/figure.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 export const DiagramText = ({ text, language }: { readonly text: Text; readonly language: Language }): JSX.Element => (
   <InlineCode text={textIn(text, language)} />

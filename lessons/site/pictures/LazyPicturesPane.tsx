@@ -1,8 +1,8 @@
 /** Loads the code of the Pictures tab when the tab is first shown. */
 
-import type { Language } from '../page/strings.ts'
 import { useLazyModule } from '../page/use-lazy-module.ts'
 import { whenWorkspaceStarted } from '../page/workspace.ts'
+import type { Language } from '../platform/language.ts'
 import { PICTURE_STRINGS } from './strings.ts'
 
 /** A lesson's workspace may begin with this tab, but it is not visible on standby. */

@@ -4,7 +4,7 @@
  */
 import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import './pictures.css'
 
 const STRINGS = {

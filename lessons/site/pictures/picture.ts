@@ -7,7 +7,7 @@
 import type { ComponentType } from 'preact'
 import type { History } from '../../../engine/cluster/history.ts'
 import type { World } from '../../../engine/cluster/world.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import type { PictureOptionName } from './names.ts'
 
 /** The attributes of `<Picture>`, as changed by the picture's controls. */

@@ -5,7 +5,7 @@
 import { type ComponentChildren, type JSX, render } from 'preact'
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks'
 import { ICONS } from '../components/icons.tsx'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import styles from './player-panel.css?inline'
 
 interface PlayerPanelProps {

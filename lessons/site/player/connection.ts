@@ -1,6 +1,6 @@
 /** A player's client for its worker, which starts with the first question. */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { createWorker } from '../worker/create-worker.ts'
 import type { Answers, Subject } from './answers.ts'
 import type { PlayerRequest, PlayerResponse } from './serve.ts'

@@ -1,6 +1,6 @@
 /** What the panes of the live player share. */
 import type { ComponentChildren, JSX } from 'preact'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import type { Answered, Ask } from './connection.ts'
 import { LIVE_STRINGS } from './strings.ts'
 

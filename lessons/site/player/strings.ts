@@ -1,5 +1,5 @@
 /** The texts of the live player and of its page. */
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 const EN = {
   loading: 'Playing the run in the simulator…',

@@ -7,7 +7,7 @@ import { isIdle } from '../../../engine/shell/state.ts'
 import { lastKey, sortedValues } from '../../../engine/std/sorted.ts'
 import { type Millis, minutes } from '../../../engine/std/time.ts'
 import { chineseChunks } from '../chinese/terminal.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 export interface CommandResult {
   readonly line: string

@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'preact/hooks'
 import type { TaskSummary } from '../../../exercises/review/task.ts'
 import { pathTo } from '../components/paths.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { titleOfPage } from './catalogue.ts'
 import type { Learner } from './learner.ts'
 import { isSolved, type Outcome } from './record.ts'

@@ -1,5 +1,5 @@
 /** What a page shows while a file is being fetched, or after that has failed. */
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { PRACTICE_STRINGS } from './strings.ts'
 
 interface LoadingProps {

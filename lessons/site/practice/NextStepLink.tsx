@@ -1,6 +1,6 @@
 /** The recommended next step, with its reason. */
 import { pathTo } from '../components/paths.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { pagesOf } from './catalogue.ts'
 import { type NextStep, reviewStep, stepAfter } from './next-step.ts'
 import { PRACTICE_STRINGS, reasonFor } from './strings.ts'

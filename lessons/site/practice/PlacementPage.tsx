@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import type { TaskSummary } from '../../../exercises/review/task.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import type { Catalogue } from './catalogue.ts'
 import { Loading } from './Loading.tsx'
 import { PlacementResult } from './PlacementResult.tsx'

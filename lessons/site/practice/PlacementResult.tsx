@@ -1,7 +1,7 @@
 /** The result of the latest finished placement test: the next step, and what the test has and has not shown. */
 import { useEffect, useRef } from 'preact/hooks'
 import { pathTo } from '../components/paths.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { type CoursePage, lessonsOf } from './catalogue.ts'
 import type { Learner } from './learner.ts'
 import { NextStepLink } from './NextStepLink.tsx'

@@ -4,7 +4,7 @@ import type { ReviewTask } from '../../../exercises/review/task.ts'
 import { DOMAINS } from '../components/competencies.ts'
 import { modulesIn } from '../components/curriculum.ts'
 import { EXERCISES, proseOf } from '../components/exercise-texts.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import type { Catalogue, Chapter, Domain, ExamTask } from './catalogue.ts'
 
 export const REVIEW_TASKS: readonly ReviewTask[] = reviewFilesOf()

@@ -1,6 +1,6 @@
 /** Fetches the published catalogue and review tasks. */
 import { pathTo } from '../components/paths.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { readJson } from '../worker/read-json.ts'
 import { type Learner, loadLearner } from './learner.ts'
 

@@ -1,5 +1,5 @@
 /** Shows the header's link to the review on a day when one is due. Only a learner with stored answers loads this. */
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { fetchLearner } from './download.ts'
 import { reviewStep } from './next-step.ts'
 

@@ -1,6 +1,6 @@
 /** Hooks that download the catalogue and the review tasks, and follow the learner's stored progress. */
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import type { Catalogue } from './catalogue.ts'
 import { catalogueUrl, fetchJson } from './download.ts'
 import { type Learner, loadLearner } from './learner.ts'

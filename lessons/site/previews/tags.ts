@@ -1,5 +1,5 @@
 /** The address of a page's preview image, and the tags that name it. */
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 export const PREVIEW_SIZE = { width: 1200, height: 630 } as const
 

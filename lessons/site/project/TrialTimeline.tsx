@@ -3,7 +3,7 @@ import type { JSX } from 'preact'
 import { fillMessage, HARMFUL_STEPS, STEPS } from '../../../exercises/project/messages.ts'
 import type { TrialFailure } from '../../../exercises/project/result.ts'
 import { InlineCode } from '../components/InlineCode.tsx'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { PROJECT_STRINGS } from './strings.ts'
 
 interface TrialTimelineProps {

@@ -1,5 +1,5 @@
 /** The texts of the project's panels. Text between backticks is shown as code. */
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 const EN = {
   stage: (number: number) => `Project, stage ${number}`,

@@ -2,8 +2,8 @@
 import { useRef, useState } from 'preact/hooks'
 import type { TrialId } from '../../../exercises/project/stages.ts'
 import { TRIAL_TEXTS } from '../../../exercises/project/trial-texts.ts'
-import type { Language } from '../page/strings.ts'
 import { useTerminalHelp } from '../page/terminal-help.ts'
+import type { Language } from '../platform/language.ts'
 import { PROJECT_STRINGS } from './strings.ts'
 
 type HintCounts = Readonly<Partial<Record<TrialId, number>>>

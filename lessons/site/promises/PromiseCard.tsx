@@ -5,7 +5,7 @@ import { type PromiseTask, promiseIdOf } from '../../../exercises/promises/task.
 import { InlineCode } from '../components/InlineCode.tsx'
 import { progressIn } from '../page/progress.ts'
 import { loadText } from '../page/storage.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { readJson } from '../worker/read-json.ts'
 import { sceneUrl } from '../worker/scene-url.ts'
 import type { PromiseRoom } from './PromiseRoom.tsx'

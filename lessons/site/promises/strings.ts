@@ -2,7 +2,7 @@
 import { timeText } from '../../../cli/ui/player/parts.ts'
 import type { Millis } from '../../../engine/std/time.ts'
 import type { AttackBudget } from '../../../exercises/promises/task.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 function englishBound({ max, period, minInterval }: AttackBudget): string {
   const gap = max > 1 && minInterval > 0 ? `, at least ${timeText(minInterval)} apart` : ''

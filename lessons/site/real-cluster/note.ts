@@ -1,6 +1,6 @@
 /** Words where a lesson runs. What it needs is read from its scene and commands, and what was tested from the results of the replay. */
 import { commandOf } from '../../transcript.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { type Need, needsOfCommand, needsOfScene, setupCommands } from './needs.ts'
 import { NOTE_STRINGS } from './note-strings.ts'
 import { allFilesOf, type Procedure } from './procedures.ts'

@@ -2,8 +2,8 @@
 import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import type { CheckSource } from '../../../engine/check/model/run-plan.ts'
-import type { Language } from '../page/strings.ts'
 import { useLazyModule } from '../page/use-lazy-module.ts'
+import type { Language } from '../platform/language.ts'
 import type { CheckProgress, ShownPlayback } from './state.ts'
 import { SEARCH_STRINGS } from './strings.ts'
 

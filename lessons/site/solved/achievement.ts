@@ -1,6 +1,6 @@
 /** What a solved exercise means for its chapter. */
 import type { MenuModule } from '../page/lesson-menu.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { SOLVED_STRINGS } from './strings.ts'
 
 export interface Achievement {

@@ -1,5 +1,5 @@
 /** The texts of a solved exercise and a finished chapter. */
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 const EN = {
   solved: 'Exercise solved',

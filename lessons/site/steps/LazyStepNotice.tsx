@@ -2,9 +2,9 @@
 import type { JSX } from 'preact'
 import { commandKey } from '../page/command-runs.ts'
 import { commandHistory, type UiState } from '../page/connection.ts'
-import type { Language } from '../page/strings.ts'
 import { useLazyModule } from '../page/use-lazy-module.ts'
 import { useUiState } from '../page/use-ui-state.ts'
+import type { Language } from '../platform/language.ts'
 import { PAGE_STEPS } from './page-steps.ts'
 
 interface Props {

@@ -1,6 +1,6 @@
 /** The first line of the "Why?" panel if the reader has left the essay's path, which the diagnosis of the cluster cannot know. */
 import type { JSX } from 'preact'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import type { WhyQuestion } from '../worker/messages.ts'
 import { AdviceView } from './AdviceView.tsx'
 import { causeOf } from './advice.ts'

@@ -1,5 +1,5 @@
 /** What the page says about the steps of an essay. Text between backticks is shown as code. */
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 const ENGLISH = {
   states: { open: '', done: 'Done', skipped: 'Skipped' },

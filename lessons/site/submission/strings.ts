@@ -1,5 +1,5 @@
 /** The text of the form in which a learner exports their solutions. */
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 interface SubmissionStrings {
   readonly title: string

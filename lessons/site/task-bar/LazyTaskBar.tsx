@@ -1,9 +1,9 @@
 /** Loads the task bar once a narrow screen shows the stage in place of the tasks. */
 import { useListedTasks } from '../page/listed-tasks.ts'
-import type { Language } from '../page/strings.ts'
 import { useLazyModule } from '../page/use-lazy-module.ts'
 import { useMediaQuery } from '../page/use-media-query.ts'
 import { useUiState } from '../page/use-ui-state.ts'
+import type { Language } from '../platform/language.ts'
 import type { TaskBarProps } from './TaskBar.tsx'
 
 /** If the code cannot be loaded, the tasks are still in the page's text. */

@@ -1,6 +1,6 @@
 /** Words how far the learner has come in a list of tasks. */
 import type { TaskResult } from '../../../engine/grading/grade.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 const EN = {
   allMet: 'All tasks are met.',

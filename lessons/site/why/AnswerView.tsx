@@ -2,7 +2,8 @@
 import type { AnswerStep } from '../../../engine/diagnosis/text/answer.ts'
 import { InlineCode } from '../components/InlineCode.tsx'
 import { pathTo } from '../components/paths.ts'
-import { type Language, STRINGS } from '../page/strings.ts'
+import { STRINGS } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import type { PageAnswer } from './answers.ts'
 import { WHY_STRINGS } from './strings.ts'
 

@@ -14,7 +14,7 @@ import { diagnoseTerminal, findingsSince } from '../../../engine/diagnosis/termi
 import { type Answer, answerOf } from '../../../engine/diagnosis/text/answer.ts'
 import { getOwn } from '../../../engine/std/own.ts'
 import { requestSubjectOf } from '../browser/access.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import type { WhyQuestion } from '../worker/messages.ts'
 import { objectAt } from '../worker/scene.ts'
 import { terminalIn } from '../worker/session.ts'

@@ -1,5 +1,5 @@
 /** The UI strings of the "Why?" panel, by language. They are separate so that lesson pages do not load them. */
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 const EN = {
   looking: 'Looking for the cause…',

@@ -1,9 +1,9 @@
 /** Asks the worker a "Why?" question, and asks again whenever the viewed cluster changes. */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { askWhy, getState, queryWorker } from '../page/connection.ts'
-import type { Language } from '../page/strings.ts'
 import { useUiState } from '../page/use-ui-state.ts'
 import type { WhyCost } from '../page/why.ts'
+import type { Language } from '../platform/language.ts'
 import type { WhyQuestion } from '../worker/messages.ts'
 import type { WhyResult } from './answers.ts'
 

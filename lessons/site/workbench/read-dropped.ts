@@ -1,7 +1,7 @@
 /** Reads dropped files in a worker, which has the synchronous file reader that the rules of an import need. */
 import { listFiles } from '../files/list-files.ts'
 import type { ChosenFiles } from '../files/serve.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { createWorker } from '../worker/create-worker.ts'
 
 export async function readDropped(

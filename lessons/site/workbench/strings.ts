@@ -1,5 +1,5 @@
 /** The texts of the workbench. */
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 
 const EN = {
   choose: 'Choose another question',

@@ -11,7 +11,7 @@ import { type Bilingual, bilingual, joinBilingual } from '../../../engine/std/bi
 import { memoize } from '../../../engine/std/cache.ts'
 import { getOwn } from '../../../engine/std/own.ts'
 import { instantOf } from '../../../engine/std/time.ts'
-import type { Language } from '../page/strings.ts'
+import type { Language } from '../platform/language.ts'
 import { type ActivityEntry, podView } from './scene.ts'
 
 /** Resources whose writes would drown out the others. */

@@ -1,6 +1,6 @@
 /** Reads the example Checks of the gallery pages at build time. */
 import { getCollection } from 'astro:content'
-import type { Language } from '../../page/strings.ts'
+import type { Language } from '../../platform/language.ts'
 
 const FILES = import.meta.glob<string>('../../../gallery/*/*.yaml', { query: '?raw', import: 'default', eager: true })
 

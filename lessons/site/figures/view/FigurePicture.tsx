@@ -1,8 +1,8 @@
 /** Shows the picture of a figure's cluster, as a graphic or as text. */
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import type { Language } from '../../page/strings.ts'
 import type { PictureView } from '../../pictures/picture.ts'
+import type { Language } from '../../platform/language.ts'
 import type { Frame } from '../protocol.ts'
 
 export interface FigurePictureProps {

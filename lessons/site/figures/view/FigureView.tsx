@@ -1,8 +1,8 @@
 /** Lays out one frame of a figure. It has no connection to the worker. */
 import type { JSX, Ref } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Language } from '../../page/strings.ts'
 import type { PictureView } from '../../pictures/picture.ts'
+import type { Language } from '../../platform/language.ts'
 import { type Figure, showsBoard, textIn } from '../file/figure.ts'
 import { Board } from './Board.tsx'
 import { Controls } from './Controls.tsx'

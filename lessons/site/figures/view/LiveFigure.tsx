@@ -1,7 +1,7 @@
 /** An explorable figure. Its first frame is given, so it is a picture even without JavaScript. */
 import type { JSX } from 'preact'
 import { useRef } from 'preact/hooks'
-import type { Language } from '../../page/strings.ts'
+import type { Language } from '../../platform/language.ts'
 import type { Figure } from '../file/figure.ts'
 import type { Frame } from '../protocol.ts'
 import { FigureView } from './FigureView.tsx'

@@ -1,5 +1,5 @@
 /** The texts that all figures share, in English and Chinese. */
-import type { Language } from '../../page/strings.ts'
+import type { Language } from '../../platform/language.ts'
 import type { MemberRole } from '../../worker/etcd-members.ts'
 import type { ComponentState, FrameContainer, PodState } from '../protocol.ts'
 

@@ -8,7 +8,7 @@ import { stepsNamedIn } from '../../../../engine/conditions/functions/at-step.ts
 import type { Snapshot } from '../../../../engine/conditions/functions/objects.ts'
 import type { Millis } from '../../../../engine/std/time.ts'
 import { conditionErrorOf, mismatchText } from '../../conditions/errors.ts'
-import type { Language } from '../../page/strings.ts'
+import type { Language } from '../../platform/language.ts'
 import type { Breach, InvariantStatus } from '../model.ts'
 
 const MAX_BREACHES = 30

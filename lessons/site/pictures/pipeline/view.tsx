@@ -4,7 +4,7 @@
  */
 import { Table } from '../../../../cli/ui/table.ts'
 import { textIn } from '../../figures/file/figure.ts'
-import type { Language } from '../../page/strings.ts'
+import type { Language } from '../../platform/language.ts'
 import { Caption, DiagramText, joinedTexts } from '../DiagramText.tsx'
 import type { Tone } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'

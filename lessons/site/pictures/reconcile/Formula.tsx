@@ -1,5 +1,5 @@
 /** The formula of the HorizontalPodAutoscaler, with the numbers of one decision. */
-import type { Language } from '../../page/strings.ts'
+import type { Language } from '../../platform/language.ts'
 import { Sentence } from '../Stepper.tsx'
 import type { Decision } from './autoscaler.ts'
 import { RECONCILE_STRINGS } from './strings.ts'

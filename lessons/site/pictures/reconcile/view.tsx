@@ -6,7 +6,7 @@
 import { CountAxis, Legend, type Span, stepArea, stepLine } from '../../../../cli/ui/chart.ts'
 import { clockTime, shortDuration, timeTicks } from '../../../../cli/ui/format.ts'
 import { Table } from '../../../../cli/ui/table.ts'
-import type { Language } from '../../page/strings.ts'
+import type { Language } from '../../platform/language.ts'
 import { Cursor, pointerHandlers } from '../chart.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
 import { Stepper, useLatestStep } from '../Stepper.tsx'

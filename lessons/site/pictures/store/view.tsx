@@ -1,6 +1,6 @@
 /** Draws a store as a cylinder with a row for each key and a column for each revision, and its readers below it. */
 import { Table } from '../../../../cli/ui/table.ts'
-import type { Language } from '../../page/strings.ts'
+import type { Language } from '../../platform/language.ts'
 import { Caption, DiagramText, joinedTexts } from '../DiagramText.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
 import type { Revision, StoreData, StoredValue, StoreReader } from './data.ts'

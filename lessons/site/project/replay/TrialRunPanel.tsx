@@ -3,7 +3,7 @@
 import type { JSX } from 'preact'
 import styles from '../../../../cli/ui/player/player.css?inline'
 import { Player } from '../../../../cli/ui/player/player.ts'
-import type { Language } from '../../page/strings.ts'
+import type { Language } from '../../platform/language.ts'
 import { PlayerPanel } from '../../player/PlayerPanel.tsx'
 import { ShopPage } from '../storefront/ShopPage.tsx'
 import { PROJECT_STRINGS } from '../strings.ts'

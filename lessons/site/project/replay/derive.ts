@@ -10,7 +10,7 @@ import type { TrialFailure, TrialResult } from '../../../../exercises/project/re
 import type { TrialId } from '../../../../exercises/project/stages.ts'
 import { TRIAL_TEXTS } from '../../../../exercises/project/trial-texts.ts'
 import { framesOfSamples } from '../../failed-run/samples.ts'
-import type { Language } from '../../page/strings.ts'
+import type { Language } from '../../platform/language.ts'
 import { customersIn, hasTraffic, podCounts } from './customers.ts'
 import { withNotes } from './notes.ts'
 import type { Replay, ReplayedResult } from './replay.ts'

@@ -5,7 +5,7 @@ import { groupBy } from '../../../../engine/std/group-by.ts'
 import { distinctBy } from '../../../../engine/std/lists.ts'
 import { fillMessage, HARMFUL_STEPS, REASONS, STEPS, type StepKey } from '../../../../exercises/project/messages.ts'
 import { causeText, type TrialFailure, type TrialStep } from '../../../../exercises/project/result.ts'
-import type { Language } from '../../page/strings.ts'
+import type { Language } from '../../platform/language.ts'
 
 const POD_CHANGES: readonly StepKey[] = ['created', 'scheduled', 'ready', 'unready', 'terminating', 'deleted']
 const FAULTS: readonly StepKey[] = [

@@ -2,8 +2,9 @@
 import type { JSX } from 'preact'
 import type { MapView } from '../../map/LazyMap.tsx'
 import type { Topic } from '../../map/topics.ts'
-import { type Language, STRINGS } from '../../page/strings.ts'
+import { STRINGS } from '../../page/strings.ts'
 import { useLazyModule } from '../../page/use-lazy-module.ts'
+import type { Language } from '../../platform/language.ts'
 
 /** The shop needs room beside the terminal. live-shop.css repeats this percentage. */
 export const PROSE_SIZE_WITH_SHOP = 39

@@ -1,7 +1,7 @@
 /** A browser window with what one customer got from the shop: its page, a server's error, or the browser's own. */
 import type { ComponentChildren, JSX } from 'preact'
 import type { ShopVisit, VisitOutcome } from '../../../../exercises/project/visit.ts'
-import type { Language } from '../../page/strings.ts'
+import type { Language } from '../../platform/language.ts'
 import { BrokenPage, PRODUCT_DRAWINGS } from './drawings.tsx'
 import { STOREFRONT_STRINGS, type StorefrontStrings } from './strings.ts'
 import { gradeOf, loadTimeText } from './visit-grade.ts'

@@ -13,7 +13,7 @@ import type { HttpResponse } from '../../../../engine/std/http.ts'
 import { countOrders, settingOf } from '../../../../exercises/project/trials/orders.ts'
 import { podsBehind, SHOP_PORTS, shopPods } from '../../../../exercises/project/trials/shop.ts'
 import { type ShopVisit, visitOf, visitShop } from '../../../../exercises/project/visit.ts'
-import type { Language } from '../../page/strings.ts'
+import type { Language } from '../../platform/language.ts'
 import type { TimedVisit } from './recent-visits.ts'
 import { STOREFRONT_STRINGS } from './strings.ts'
 

@@ -1,8 +1,8 @@
 /** Visits the shop in the learner's cluster about once a second, and keeps the recent visits. */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { getState, queryWorker } from '../../page/connection.ts'
-import type { Language } from '../../page/strings.ts'
 import { useUiState } from '../../page/use-ui-state.ts'
+import type { Language } from '../../platform/language.ts'
 import type { LiveVisit } from './live-visit.ts'
 import { isOutdated, type TimedVisit, withRecentVisit } from './recent-visits.ts'
 import { SLOW_MILLIS } from './visit-grade.ts'
