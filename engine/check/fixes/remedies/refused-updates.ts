@@ -1,4 +1,4 @@
-/** A trial creates its objects anew. This asks the API server's validation whether an object that already exists can be changed in the same way. */
+/** A trial only creates objects. This runs the update validation of the API server, to find the changes that it would reject for an existing object. */
 import type { Draft, KubeObject } from '../../../api/object.ts'
 import { resourceNameOf } from '../../../api/schema-table.ts'
 import { strategyFor } from '../../../kinds/index.ts'

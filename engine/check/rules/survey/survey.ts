@@ -126,7 +126,7 @@ function ownFinding(
   const isTurnedOff = lints.some((lint) => !isEnabled(lint, options.lints ?? []))
   if (!manifest || isTurnedOff || !isKnown(needs, namespaceOf(manifest), deployed, options)) return undefined
   const lacksEndpoints = root.cause.type === 'service-without-selector'
-  // Whoever has created such a Service outside the manifests also provides its endpoints.
+  // A Service outside the manifests is assumed to have EndpointSlices that are managed there too.
   if (lacksEndpoints && nearest !== root) return undefined
   const cause = lacksEndpoints ? absentEndpointsCause(chain, deployed, options) : diagnosedBy(chain)
   return cause && createFinding(notWorkingRule, locationIn(manifest, nearest.field), cause)
