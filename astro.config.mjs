@@ -5,11 +5,11 @@ import mdx from '@astrojs/mdx'
 import preact from '@astrojs/preact'
 import starlight from '@astrojs/starlight'
 import { defineConfig } from 'astro/config'
-import { kindIcons } from './lessons/site/markdown/kinds.ts'
-import { linkPlugin } from './lessons/site/markdown/links.ts'
-import { ownCommandMentions } from './lessons/site/markdown/own-commands.ts'
-import { responsiveTables } from './lessons/site/markdown/tables.ts'
-import { siteOrigin } from './lessons/site/previews/tags.ts'
+import { kindIcons } from './lessons/site/build/markdown/kinds.ts'
+import { linkPlugin } from './lessons/site/build/markdown/links.ts'
+import { ownCommandMentions } from './lessons/site/build/markdown/own-commands.ts'
+import { responsiveTables } from './lessons/site/build/markdown/tables.ts'
+import { siteOrigin } from './lessons/site/build/previews/tags.ts'
 import { withCachedMdx } from './scripts/build/cached-mdx.ts'
 import { cachedWorker } from './scripts/build/cached-worker.ts'
 import { externalEngine } from './scripts/build/external-engine.ts'
@@ -31,7 +31,7 @@ const STYLES = [
   'diagram',
   'quiz',
   'picture',
-  '../../../cli/ui/shapes',
+  '../../../shared/shapes',
   'exercise',
   'stage',
   'workspace',
@@ -69,10 +69,10 @@ export default defineConfig({
         root: { label: 'English', lang: 'en' },
         'zh-cn': { label: '简体中文', lang: 'zh-CN' },
       },
-      routeMiddleware: './lessons/site/previews/middleware.ts',
+      routeMiddleware: './lessons/site/build/previews/middleware.ts',
       favicon: '/favicon.svg',
-      customCss: STYLES.map((name) => `./lessons/site/styles/${name}.css`),
-      components: Object.fromEntries(COMPONENTS.map((name) => [name, `./lessons/site/components/${name}.astro`])),
+      customCss: STYLES.map((name) => `./lessons/site/ui/styles/${name}.css`),
+      components: Object.fromEntries(COMPONENTS.map((name) => [name, `./lessons/site/screens/layout/${name}.astro`])),
       expressiveCode: { styleOverrides: { borderRadius: '0.5rem' } },
       pagination: false,
       credits: false,
@@ -88,7 +88,7 @@ export default defineConfig({
     plugins: [externalEngine()],
     resolve: {
       alias: [
-        { find: /^@pagefind\/default-ui$/, replacement: resolve('lessons/site/page/lazy-search.ts') },
+        { find: /^@pagefind\/default-ui$/, replacement: resolve('lessons/site/screens/layout/lazy-search.ts') },
         { find: /^pagefind-ui$/, replacement: resolve('node_modules/@pagefind/default-ui/npm_dist/mjs/ui-core.mjs') },
       ],
     },

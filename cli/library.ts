@@ -13,6 +13,8 @@ import { clusterFactory, continueCluster, type ReadFolder } from '../engine/libr
 import type { ExploreProcess } from '../engine/library/process-types.ts'
 import { findRisksOn } from '../engine/library/risks.ts'
 import type { Listen } from '../engine/library/state.ts'
+import { remarkTexts } from '../lessons/shared/files/report.ts'
+import type { Remark } from '../lessons/shared/files/rules.ts'
 import { repositoryOf } from './base/repository.ts'
 import { findConfig } from './check/find-config.ts'
 import { loadInstalledDescriptions } from './descriptions.ts'
@@ -22,8 +24,6 @@ import { withCache } from './fetch/mount.ts'
 import { importFile } from './import-file.ts'
 import { throwFromLibrary, withLibraryErrors } from './library-errors.ts'
 import { readFolder } from './read-folder.ts'
-import { remarkTexts } from './ui/files/report.ts'
-import type { Remark } from './ui/files/rules.ts'
 
 /** The default cluster, saved by the build. Starting it would cost every test file a tenth of a second. */
 declare const USUAL_WORLD: string

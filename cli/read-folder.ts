@@ -2,11 +2,11 @@
 import { lstatSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, join, relative, sep } from 'node:path'
 import { unlessFailing } from '../engine/std/unless-failing.ts'
+import { isIgnored } from '../lessons/shared/files/limits.ts'
+import { refusalText } from '../lessons/shared/files/report.ts'
+import { type FileImport, importFiles, type Refusal, type SourceFile } from '../lessons/shared/files/rules.ts'
+import { isZipName, unzip } from '../lessons/shared/files/zip.ts'
 import { causeOfReadError } from './text-file.ts'
-import { isIgnored } from './ui/files/limits.ts'
-import { refusalText } from './ui/files/report.ts'
-import { type FileImport, importFiles, type Refusal, type SourceFile } from './ui/files/rules.ts'
-import { isZipName, unzip } from './ui/files/zip.ts'
 
 function unreadable(): never {
   throw new Error('not a regular file')

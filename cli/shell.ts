@@ -11,6 +11,8 @@ import { terminalOf, type World, withTerminal } from '../engine/cluster/world.ts
 import { utf8Bytes } from '../engine/std/base64.ts'
 import { counted } from '../engine/std/plural.ts'
 import { deleteSorted } from '../engine/std/sorted.ts'
+import { remarkTexts } from '../lessons/shared/files/report.ts'
+import { type NoteReader, noteReader } from '../lessons/shared/notes/notes.ts'
 import type { Flag, ParsedArgs, Subcommand } from './command.ts'
 import { EXIT, UsageError } from './command.ts'
 import { loadInstalledDescriptions } from './descriptions.ts'
@@ -25,8 +27,6 @@ import { TERMINAL } from './shell/printed.ts'
 import { readScript } from './shell/script.ts'
 import { unknownName } from './suggest.ts'
 import { decodeInput, readTextFile } from './text-file.ts'
-import { remarkTexts } from './ui/files/report.ts'
-import { type NoteReader, noteReader } from './ui/notes/notes.ts'
 import { createWorld, presetOf, WORLD_FLAGS } from './world-flags.ts'
 
 /** Text can hold bytes that are not UTF-8. */

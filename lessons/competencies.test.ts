@@ -5,7 +5,7 @@ import { dirname } from 'node:path'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { globWithSlashes } from '../tests/helpers/glob.ts'
-import { DOMAINS } from './site/components/competencies.ts'
+import { DOMAINS } from './site/build/competencies.ts'
 
 const read = (path: string) => readFileSync(path, 'utf8')
 

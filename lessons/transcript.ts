@@ -10,8 +10,8 @@ import { exitCodeProblems, logFailures, type TypedCommand } from '../engine/grad
 import { exitCodesIn } from '../engine/grading/exit-comment.ts'
 import { parseDuration } from '../engine/std/duration.ts'
 import { lastKey, sortedValues } from '../engine/std/sorted.ts'
-import type { LessonStep } from './site/steps/model.ts'
-import { playStep } from './site/steps/worker/play.ts'
+import type { LessonStep } from './site/features/steps/model.ts'
+import { playStep } from './site/features/steps/worker/play.ts'
 
 const TERMINAL = 'main'
 const BLOCK = /^```console\n([\s\S]*?)^```$/gm

@@ -1,6 +1,6 @@
 /** The messages of `kubefold drill`, by language. */
 import type { Locale } from '../../engine/grading/messages.ts'
-import { DRILL_WORDS } from '../ui/drill-hints.ts'
+import { DRILL_WORDS } from '../../lessons/shared/drill-hints.ts'
 
 const EN = {
   ...DRILL_WORDS.en,

@@ -11,9 +11,9 @@ import { resolvePreset, type SceneFile } from '../../engine/grading/resolve-pres
 import { getOwn } from '../../engine/std/own.ts'
 import { isPromiseFolder, readPromiseFolder } from '../../exercises/promises/disk.ts'
 import { type PromiseTask, promiseIdOf } from '../../exercises/promises/task.ts'
+import { type CourseIndex, exerciseOfPreset, folderOfPreset, sceneDigest } from '../../lessons/shared/submission.ts'
 import { UsageError } from '../command.ts'
 import { readExerciseFolder } from '../exercise/folder.ts'
-import { type CourseIndex, exerciseOfPreset, folderOfPreset, sceneDigest } from '../ui/submission.ts'
 import type { DrillScene, Scene } from './replay.ts'
 import { type Entry, realPathOf } from './submissions.ts'
 

@@ -2,7 +2,7 @@
  * One customer's visit to the shop: a request for `/` that enters the cluster at a node, and goes through Service `web`
  * to WordPress, which connects to its database. It is sent in a copy of the cluster, so it changes nothing.
  * NetworkPolicies see it as the trials' customer, which is a Pod: a node would match other rules, and reach its own Pods.
- * `lessons/site/project/storefront/` draws the shop's page from the response, in the project and in lessons.
+ * `lessons/site/features/storefront/` draws the shop's page from the response, in the project and in lessons.
  */
 
 import { failureOf, machinesOf, reachedServer } from '../../engine/cluster/network.ts'

@@ -1,7 +1,7 @@
 /** The exhaustive search breaks each broken Check of the gallery, and decides every case of each fixed twin. */
 import { describe, expect, test } from 'vitest'
 import { exhaustiveGalleryCheck, galleryCases } from '../../tests/exhaustive/gallery-checks.ts'
-import { runGalleryCheck } from '../site/components/gallery/counterexample.ts'
+import { runGalleryCheck } from '../site/build/simulations/counterexample.ts'
 
 function search(name, file) {
   const { text, hasFaults } = exhaustiveGalleryCheck(name, file)

@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { openShared } from '../../engine/cluster/history.ts'
 import { isValidFact } from '../../engine/library/facts.ts'
-import { runGalleryCheck } from '../site/components/gallery/counterexample.ts'
-import { initialWorldFor } from '../site/worker/initial-world.ts'
-import '../site/worker/lazy/controllers.ts'
+import { runGalleryCheck } from '../site/build/simulations/counterexample.ts'
+import { initialWorldFor } from '../site/session/worker/initial-world.ts'
+import '../site/session/worker/lazy/controllers.ts'
 
 /** What the timeline of each counterexample contains. */
 const CAUSES: Readonly<Record<string, RegExp>> = {

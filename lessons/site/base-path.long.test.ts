@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { markdownToHtml } from 'satteri'
 import { expect, test, vi } from 'vitest'
-import { linkPlugin } from './markdown/links.ts'
+import { linkPlugin } from './build/markdown/links.ts'
 
 const LESSONS = join(import.meta.dirname, '..')
 
@@ -27,7 +27,7 @@ test('links in Markdown get the base path', async () => {
 
 test('links in components get the base path', async () => {
   vi.stubEnv('BASE_URL', '/k8s/')
-  const { pathTo } = await import('./components/paths.ts')
+  const { pathTo } = await import('./platform/paths.ts')
   expect([pathTo('en', ''), pathTo('zh-cn', 'playground')]).toEqual(['/k8s/', '/k8s/zh-cn/playground/'])
   vi.unstubAllEnvs()
 })

@@ -4,8 +4,8 @@ import { defineCollection } from 'astro:content'
 import { docsSchema } from '@astrojs/starlight/schema'
 import { glob } from 'astro/loaders'
 import { z } from 'astro/zod'
-import { TOPICS } from './map/topics.ts'
-import { PICTURE_NAMES } from './pictures/names.ts'
+import { TOPICS } from './features/map/topics.ts'
+import { PICTURE_NAMES } from './features/pictures/names.ts'
 
 /**
  * `01-pods/01-your-first-pod/zh-cn.mdx` → `zh-cn/pods/your-first-pod`. English pages are at the root, and a locale's

@@ -1,6 +1,6 @@
 /** Caches the compiled text of each page. Most of the time of compiling it goes into highlighting its code blocks. */
 import type { satteri } from '@astrojs/markdown-satteri'
-import { siteCache } from '../../lessons/site/cache/store.ts'
+import { siteCache } from '../../lessons/site/build/cache/store.ts'
 
 type Processor = ReturnType<typeof satteri>
 

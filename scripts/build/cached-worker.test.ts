@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { build, type Rolldown } from 'vite'
 import { expect, test } from 'vitest'
-import { type Project, temporaryProject } from '../../lessons/site/cache/fixtures.ts'
+import { type Project, temporaryProject } from '../../lessons/site/build/cache/fixtures.ts'
 import { cachedWorker } from './cached-worker.ts'
 
 function projectWithWorker(): Project {

@@ -3,8 +3,8 @@
  * bundles an empty script, and the plugin puts them in its place.
  */
 import type { Plugin } from 'vite'
-import { assertVersioned } from '../../lessons/site/cache/code-version.ts'
-import { type Cache, openCache } from '../../lessons/site/cache/store.ts'
+import { assertVersioned } from '../../lessons/site/build/cache/code-version.ts'
+import { type Cache, openCache } from '../../lessons/site/build/cache/store.ts'
 
 interface WorkerFile {
   readonly fileName: string

@@ -1,7 +1,7 @@
 /** The build target of the course, which Astro writes to dist/site. */
 
-import { PAGES_IN_ROOT } from '../../lessons/site/manual/files.ts'
-import { PREVIEW_FOLDER, previewName } from '../../lessons/site/previews/tags.ts'
+import { PAGES_IN_ROOT } from '../../lessons/site/build/manual/files.ts'
+import { PREVIEW_FOLDER, previewName } from '../../lessons/site/build/previews/tags.ts'
 import { installTools } from '../tools/install.ts'
 import { descriptions } from './bundle.js'
 import { runNode } from './run-node.ts'
@@ -14,7 +14,6 @@ const SOURCES = [
   'engine',
   'exercises',
   'lessons',
-  'cli/ui',
   'docs',
   'tests/checks',
   'README.md',

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { fromRoot } from './targets.js'
 
 /** What the report shares with the pictures of the course. */
-export const SHARED_PICTURES = 'cli/ui'
+export const SHARED_PICTURES = 'lessons/shared'
 
 const FILES = [
   ...['palette', 'object-card', 'chart', 'table', 'shapes'].map((name) => `${SHARED_PICTURES}/${name}.css`),

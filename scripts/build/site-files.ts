@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
 import type { AstroIntegration } from 'astro'
 import { buildSync } from 'esbuild'
-import { PREVIEW_FOLDER } from '../../lessons/site/previews/tags.ts'
+import { PREVIEW_FOLDER } from '../../lessons/site/build/previews/tags.ts'
 import { compactPage, withoutCopiedStyles } from './compact-page.ts'
 import { withContentSecurityPolicy } from './content-security-policy.ts'
 
@@ -48,7 +48,7 @@ export function writeServiceWorker(site: string): void {
     (sum, path) => sum.update(path).update(readFileSync(join(site, path))),
     createHash('sha256'),
   )
-  bundleScript('lessons/site/offline/service-worker.ts', join(site, 'service-worker.js'), {
+  bundleScript('lessons/site/screens/offline/service-worker.ts', join(site, 'service-worker.js'), {
     VERSION: JSON.stringify(hash.digest('hex').slice(0, 16)),
     PATHS: JSON.stringify(files.map((path) => path.replace(/index\.html$/, ''))),
   })
@@ -59,7 +59,10 @@ export const siteFiles = (): AstroIntegration => ({
   name: 'kubefold-site-files',
   hooks: {
     'astro:config:setup': ({ injectScript }) =>
-      injectScript('page', `import { enableOfflineUse } from '/lessons/site/offline/register.ts'; enableOfflineUse()`),
+      injectScript(
+        'page',
+        `import { enableOfflineUse } from '/lessons/site/screens/offline/register.ts'; enableOfflineUse()`,
+      ),
     'astro:build:done': ({ dir }) => {
       const site = fileURLToPath(dir)
       removeUnusedBytes(site)
@@ -67,7 +70,7 @@ export const siteFiles = (): AstroIntegration => ({
         writeFileSync(page, withContentSecurityPolicy(readFileSync(page, 'utf8')))
       if (existsSync(DESCRIPTIONS))
         writeFileSync(join(site, 'descriptions.json.gz'), gzipSync(readFileSync(DESCRIPTIONS), { level: 9 }))
-      bundleScript('lessons/site/embed/element.ts', join(site, 'embed.js'))
+      bundleScript('lessons/site/screens/embed/element.ts', join(site, 'embed.js'))
       writeServiceWorker(site)
     },
   },

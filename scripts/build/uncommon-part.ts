@@ -9,7 +9,7 @@ import type { Plugin } from 'vite'
 
 const idOf = (path: string): string => resolve(path).split(sep).join('/')
 
-const LIST = idOf('lessons/site/worker/lazy/uncommon.ts')
+const LIST = idOf('lessons/site/session/worker/lazy/uncommon.ts')
 const PARTS = JSON.stringify(idOf('engine/std/part.ts'))
 const STAND_IN = '\0stand-in:'
 

@@ -1,6 +1,6 @@
 /** Compares what the simulator and a real cluster printed, apart from what also differs between two real runs. */
 import type { Pod } from '../../engine/api/types.generated.ts'
-import type { Outcome } from '../../lessons/site/real-cluster/results.ts'
+import type { Outcome } from '../../lessons/site/build/real-cluster/results.ts'
 
 export interface Printed {
   /** Both streams, in the order in which they were written. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { lessonWith } from '../../lessons/site/real-cluster/fixtures.ts'
+import { lessonWith } from '../../lessons/site/build/real-cluster/fixtures.ts'
 import { compare } from './compare.ts'
 import { planOf } from './plan.ts'
 import { resultOf } from './recordings.ts'

@@ -18,9 +18,9 @@ import {
   needsOfCommand,
   needsOfScene,
   setupCommands,
-} from '../../lessons/site/real-cluster/needs.ts'
-import { allFilesOf, isLesson, type Procedure } from '../../lessons/site/real-cluster/procedures.ts'
-import { exerciseWorld } from '../../lessons/site/worker/exercise.ts'
+} from '../../lessons/site/build/real-cluster/needs.ts'
+import { allFilesOf, isLesson, type Procedure } from '../../lessons/site/build/real-cluster/procedures.ts'
+import { exerciseWorld } from '../../lessons/site/session/worker/exercise.ts'
 import { commandOf, outputBetween, runStep, type Step } from '../../lessons/transcript.ts'
 import { compare, type Printed } from './compare.ts'
 

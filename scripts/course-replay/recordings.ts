@@ -1,8 +1,8 @@
 /** Keeps the full outputs of each procedure in a file of its own, and condenses them into the results that are committed. */
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { commandKeys, digestOf, type Procedure, startOf } from '../../lessons/site/real-cluster/procedures.ts'
-import type { Outcome, Result } from '../../lessons/site/real-cluster/results.ts'
+import { commandKeys, digestOf, type Procedure, startOf } from '../../lessons/site/build/real-cluster/procedures.ts'
+import type { Outcome, Result } from '../../lessons/site/build/real-cluster/results.ts'
 import { compare } from './compare.ts'
 import { equalNodesOf } from './plan.ts'
 import type { RecordedCommand, Recording } from './replay.ts'

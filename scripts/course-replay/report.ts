@@ -1,7 +1,8 @@
 /** Words the results: what differed, what was not run and why, and the totals for docs/accuracy.md. */
-import { isObserver, programsIn } from '../../lessons/site/real-cluster/own-commands.ts'
-import { isLesson, type Procedure } from '../../lessons/site/real-cluster/procedures.ts'
-import { hasRun, outcomesOf, type Results } from '../../lessons/site/real-cluster/results.ts'
+
+import { isLesson, type Procedure } from '../../lessons/site/build/real-cluster/procedures.ts'
+import { hasRun, outcomesOf, type Results } from '../../lessons/site/build/real-cluster/results.ts'
+import { isObserver, programsIn } from '../../lessons/site/session/chinese/own-commands.ts'
 import { commandOf } from '../../lessons/transcript.ts'
 import type { Recording } from './replay.ts'
 

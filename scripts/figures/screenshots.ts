@@ -1,7 +1,7 @@
 /** Draws frames of figures in Chromium without building the site. */
 import { buildSync } from 'esbuild'
-import type { PlayedClaim } from '../../lessons/site/figures/claims.ts'
-import type { Figure } from '../../lessons/site/figures/file/figure.ts'
+import type { PlayedClaim } from '../../lessons/site/features/figures/claims.ts'
+import type { Figure } from '../../lessons/site/features/figures/file/figure.ts'
 import { launchChromium } from '../../tests/browser/site.ts'
 import type { Shot } from './sheet.tsx'
 

@@ -1,15 +1,15 @@
 /** Runs in the browser, and shows frames of a figure side by side for a screenshot. */
 import { type JSX, render } from 'preact'
-import type { Figure } from '../../lessons/site/figures/file/figure.ts'
-import type { Frame } from '../../lessons/site/figures/protocol.ts'
-import { FigureView } from '../../lessons/site/figures/view/FigureView.tsx'
-import type { Player } from '../../lessons/site/figures/view/use-player.ts'
-import type { PictureView } from '../../lessons/site/pictures/picture.ts'
+import type { Figure } from '../../lessons/site/features/figures/file/figure.ts'
+import type { Frame } from '../../lessons/site/features/figures/protocol.ts'
+import { FigureView } from '../../lessons/site/features/figures/view/FigureView.tsx'
+import type { Player } from '../../lessons/site/features/figures/view/use-player.ts'
+import type { PictureView } from '../../lessons/site/features/pictures/picture.ts'
 import type { Language } from '../../lessons/site/platform/language.ts'
-import '../../lessons/site/styles/kubefold.css'
-import '../../lessons/site/styles/picture.css'
-import '../../cli/ui/shapes.css'
-import '../../lessons/site/figures/view/figure.css'
+import '../../lessons/site/ui/styles/kubefold.css'
+import '../../lessons/site/ui/styles/picture.css'
+import '../../lessons/shared/shapes.css'
+import '../../lessons/site/features/figures/view/figure.css'
 
 export interface Shot {
   readonly figure: Figure

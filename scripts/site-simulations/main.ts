@@ -3,18 +3,18 @@ import { globSync, readFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
 import { lazy } from '../../engine/std/cache.ts'
-import { assertVersioned } from '../../lessons/site/cache/code-version.ts'
-import { siteCache } from '../../lessons/site/cache/store.ts'
-import { figureFileNamed, figureFiles } from '../../lessons/site/figures/catalogue.ts'
-import { namesWithOpening } from '../../lessons/site/figures/opening/names.ts'
-import type { Simulations } from '../../lessons/site/simulations/engine.ts'
+import { assertVersioned } from '../../lessons/site/build/cache/code-version.ts'
+import { siteCache } from '../../lessons/site/build/cache/store.ts'
+import type { Simulations } from '../../lessons/site/build/simulations/engine.ts'
+import { figureFileNamed, figureFiles } from '../../lessons/site/features/figures/catalogue.ts'
+import { namesWithOpening } from '../../lessons/site/features/figures/opening/names.ts'
 
 const BUNDLE = 'dist/tools/site-simulations.js'
 
 /** Bundling the engine and loading the bundle is several times as fast as loading its sources. */
 const loadSimulations = lazy(async (): Promise<Simulations> => {
   const { metafile } = await build({
-    entryPoints: ['lessons/site/simulations/engine.ts'],
+    entryPoints: ['lessons/site/build/simulations/engine.ts'],
     outfile: BUNDLE,
     bundle: true,
     format: 'esm',
@@ -39,5 +39,5 @@ async function simulate(kind: keyof Simulations, files: readonly string[]): Prom
 await simulate('still', figureFiles())
 await simulate('opening', namesWithOpening().map(figureFileNamed))
 await simulate('check', globSync('lessons/gallery/*/check.yaml'))
-await simulate('search', ['lessons/site/home/promise.yaml'])
-await simulate('showcase', ['lessons/site/home/shop.yaml'])
+await simulate('search', ['lessons/site/build/simulations/promise.yaml'])
+await simulate('showcase', ['lessons/site/build/simulations/shop.yaml'])

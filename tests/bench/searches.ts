@@ -7,7 +7,7 @@ import type { Page } from 'playwright-core'
 import type { CheckSource } from '../../engine/check/model/run-plan.ts'
 import { readPromiseFolder } from '../../exercises/promises/disk.ts'
 import { repairedSource } from '../../exercises/promises/task.ts'
-import { sourceWith, webCheckYaml, webYaml } from '../../lessons/site/search/fixtures.ts'
+import { sourceWith, webCheckYaml, webYaml } from '../../lessons/site/features/search/fixtures.ts'
 import { startSite } from '../browser/site.ts'
 import { openInWorkbench, SEARCH_BUTTON } from '../browser/workbench-search.ts'
 

@@ -10,7 +10,7 @@ import { hasLastLineFailed } from '../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import { readSources } from '../../exercises/versions/disk.ts'
 import { loadScene, pageIdOf } from '../../exercises/versions/sources.ts'
-import { exerciseWorld } from '../../lessons/site/worker/exercise.ts'
+import { exerciseWorld } from '../../lessons/site/session/worker/exercise.ts'
 import { parseSteps, runStep } from '../../lessons/transcript.ts'
 
 export interface AnswerTime {

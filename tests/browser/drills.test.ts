@@ -1,7 +1,7 @@
 /** Tests a drill from its link to its post-mortem. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { buildDrill } from '../../exercises/drills/index.ts'
-import { DRILL_STRINGS } from '../../lessons/site/drills/strings.ts'
+import { DRILL_STRINGS } from '../../lessons/site/features/drills/strings.ts'
 import { runCommand, type Site, seriousViolations, startSite, waitForOutput, waitForPrompt } from './site.ts'
 
 let site: Site

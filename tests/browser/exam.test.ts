@@ -7,7 +7,7 @@ import { commandsOf } from '../../engine/grading/prose.ts'
 import { withVariant } from '../../exercises/scene-names.ts'
 import frozen from '../../exercises/versions/frozen.json' with { type: 'json' }
 import { currentPreset } from '../../exercises/versions/versions.ts'
-import { newRun, resume, shuffleQuestions } from '../../lessons/site/page/exam.ts'
+import { newRun, resume, shuffleQuestions } from '../../lessons/site/features/exam/exam.ts'
 import {
   HYDRATED,
   runCommand,

@@ -1,6 +1,6 @@
 /** Finds the figures on the built site, and moves their controls. */
 import type { Locator, Page } from 'playwright-core'
-import { figureFiles } from '../../lessons/site/figures/catalogue.ts'
+import { figureFiles } from '../../lessons/site/features/figures/catalogue.ts'
 import { HYDRATED } from './site.ts'
 
 /** `lessons/01-pods/06-probes/figures/a.yaml` → `pods/probes/` */

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { linkFor } from '../../cli/ui/share-link.ts'
-import { STRINGS } from '../../lessons/site/page/strings.ts'
+import { linkFor } from '../../lessons/shared/share-link.ts'
+import { STRINGS } from '../../lessons/site/ui/strings.ts'
 import { LESSON_PAGES } from './lesson-pages.ts'
 import {
   openWorkspace,

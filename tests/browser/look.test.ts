@@ -1,7 +1,7 @@
 /** Browser tests for the course's look: its typeface and icons, the home page's pictures, and the marks of progress. */
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { STRINGS } from '../../lessons/site/page/strings.ts'
+import { STRINGS } from '../../lessons/site/ui/strings.ts'
 import { runCommand, type Site, seriousViolations, startSite, waitForPrompt } from './site.ts'
 
 let site: Site

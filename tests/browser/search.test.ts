@@ -1,7 +1,7 @@
 /** A search in real workers: it can be watched, stopped and reloaded. */
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { sourceWith, webCheckYaml, webYaml } from '../../lessons/site/search/fixtures.ts'
+import { sourceWith, webCheckYaml, webYaml } from '../../lessons/site/features/search/fixtures.ts'
 import { type OpenedPage, type Site, seriousViolations, startSite, typeInto } from './site.ts'
 import { openInWorkbench, SEARCH_BUTTON } from './workbench-search.ts'
 

@@ -1,7 +1,7 @@
 /** The stored choice of the English course, in each version of its format. */
 import { readFileSync } from 'node:fs'
 import { afterEach, expect, test, vi } from 'vitest'
-import { keepEnglish, keepsEnglish } from '../../lessons/site/page/keeps-english.ts'
+import { keepEnglish, keepsEnglish } from '../../lessons/site/screens/layout/keeps-english.ts'
 import { memoryStorage } from '../helpers/memory-storage.ts'
 
 const KEY = 'kubefold.keeps-english'

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { replayLink } from '../../engine/check/specs/link.ts'
 import { playPlan } from '../../engine/check/specs/playback/play.ts'
-import { runInUrl } from '../../lessons/site/player/link.ts'
+import { runInUrl } from '../../lessons/site/features/player/link.ts'
 import links from './testdata/run-links-1.json' with { type: 'json' }
 import '../../engine/parts/index.ts'
 

@@ -7,8 +7,8 @@ import { terminalOf } from '../../engine/cluster/world.ts'
 import { isValidFact } from '../../engine/library/facts.ts'
 import { sortedValues } from '../../engine/std/sorted.ts'
 import { sitePathOf } from '../../exercises/scene-names.ts'
-import { sceneFiles } from '../../lessons/site/components/exercise-texts.ts'
-import { exerciseWorld } from '../../lessons/site/worker/exercise.ts'
+import { sceneFiles } from '../../lessons/site/build/exercise-texts.ts'
+import { exerciseWorld } from '../../lessons/site/session/worker/exercise.ts'
 import '../../engine/parts/index.ts'
 
 const SITE = new Map(JSON.parse(JSON.stringify(sceneFiles())))

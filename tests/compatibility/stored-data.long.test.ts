@@ -3,7 +3,6 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { sessionInUrl } from '../../cli/ui/share-link.ts'
 import type { Deployment, Pod } from '../../engine/api/types.generated.ts'
 import { isReplayingWith } from '../../engine/cluster/earlier-session.ts'
 import { type History, openShared, type ReplayRecording, readShared, sharedFrom } from '../../engine/cluster/history.ts'
@@ -12,6 +11,7 @@ import { terminalOf } from '../../engine/cluster/world.ts'
 import { clusterFrom, loadWorld, minutes, type World } from '../../engine/index.ts'
 import { isValidFact } from '../../engine/library/facts.ts'
 import { sortedValues } from '../../engine/std/sorted.ts'
+import { sessionInUrl } from '../../lessons/shared/share-link.ts'
 
 const fixture = (name: string) => readFileSync(new URL(`./testdata/${name}`, import.meta.url))
 

@@ -1,8 +1,8 @@
 /** The result of a search in the browser's storage. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { MAX_SHOWN_RUNS, stateAfter } from '../../lessons/site/search/state.ts'
-import { readStoredSearch, storedSearchText } from '../../lessons/site/search/stored-search.ts'
+import { MAX_SHOWN_RUNS, stateAfter } from '../../lessons/site/features/search/state.ts'
+import { readStoredSearch, storedSearchText } from '../../lessons/site/features/search/stored-search.ts'
 
 const TEXT = readFileSync(new URL('testdata/search-1.json', import.meta.url), 'utf8')
 const STATE = readStoredSearch(TEXT, 'build')!

@@ -9,7 +9,7 @@ import { gradeAll } from '../../cli/grade/gradebook.ts'
 import { gradeSession } from '../../cli/grade/replay.ts'
 import { readSubmission } from '../../cli/grade/submissions.ts'
 import { sceneFileOf } from '../../exercises/versions/sources.ts'
-import { sceneFiles } from '../../lessons/site/components/exercise-texts.ts'
+import { sceneFiles } from '../../lessons/site/build/exercise-texts.ts'
 
 const FIXTURE = join(import.meta.dirname, 'testdata', 'submission-1.json')
 

@@ -1,10 +1,10 @@
-/** Finds the English texts of the engine and of the lessons' transcripts that lessons/site/chinese/ does not translate. */
+/** Finds the English texts of the engine and of the lessons' transcripts that lessons/site/session/chinese/ does not translate. */
 import { globSync, readFileSync } from 'node:fs'
 import { parseAst } from 'vite'
 import { expect, test } from 'vitest'
-import { translateNotice } from '../../lessons/site/chinese/notices.ts'
-import { inChinese } from '../../lessons/site/chinese/output.ts'
-import { isOwnProgram, programsIn } from '../../lessons/site/real-cluster/own-commands.ts'
+import { translateNotice } from '../../lessons/site/session/chinese/notices.ts'
+import { inChinese } from '../../lessons/site/session/chinese/output.ts'
+import { isOwnProgram, programsIn } from '../../lessons/site/session/chinese/own-commands.ts'
 
 const read = (path: string): string => readFileSync(path, 'utf8')
 

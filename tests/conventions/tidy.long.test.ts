@@ -103,7 +103,7 @@ function buildsRegExp(path: string): boolean {
 }
 
 test('user input never becomes a JavaScript regular expression, which can take exponential time', () => {
-  const found = [...engine, ...files('cli', isSource)].filter(buildsRegExp)
+  const found = [...engine, ...files('cli', isSource), ...files('lessons/shared', isSource)].filter(buildsRegExp)
   const unlisted = found.filter((path) => !Object.hasOwn(DYNAMIC_REGEXPS, path))
   expect(found.length).toBeGreaterThan(0)
   expect(unlisted, 'use engine/lang/regexp, or a glob of engine/shell/pattern.ts').toEqual([])

@@ -1,7 +1,7 @@
 /** The compiler demands both languages of a `Bilingual` text. These tests catch English that was pasted in the place of the Chinese. */
 import { globSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { STRINGS } from '../../lessons/site/page/strings.ts'
+import { STRINGS } from '../../lessons/site/ui/strings.ts'
 
 const isChinese = (text: string): boolean => /\p{sc=Han}/u.test(text)
 
@@ -9,7 +9,7 @@ const isChinese = (text: string): boolean => /\p{sc=Han}/u.test(text)
 const CALL = /\bbilingual\((?:\n.*\n.*|['"`].*)/g
 
 test('every note, piece of advice and entry of the activity log has a Chinese text', () => {
-  const calls = globSync('{engine,cli,lessons/site}/**/*.{ts,tsx}').flatMap(
+  const calls = globSync('{engine,cli,lessons/shared,lessons/site}/**/*.{ts,tsx}').flatMap(
     (path) => readFileSync(path, 'utf8').match(CALL) ?? [],
   )
   expect(calls.length).toBeGreaterThan(100)

@@ -1,10 +1,10 @@
 /** Moves the controls of every figure, and checks what its lesson claims. */
 import { expect, test } from 'vitest'
 import '../../engine/parts/index.ts'
-import { figureFiles, figureNameOf, lessonOf } from '../../lessons/site/figures/catalogue.ts'
-import { loadFigure } from '../../lessons/site/figures/load.ts'
-import { proveFigure } from '../../lessons/site/figures/proof.ts'
-import { loadPictureData } from '../../lessons/site/worker/picture.ts'
+import { figureFiles, figureNameOf, lessonOf } from '../../lessons/site/features/figures/catalogue.ts'
+import { loadFigure } from '../../lessons/site/features/figures/load.ts'
+import { proveFigure } from '../../lessons/site/features/figures/proof.ts'
+import { loadPictureData } from '../../lessons/site/features/pictures/data-parts.ts'
 
 const files = figureFiles()
 

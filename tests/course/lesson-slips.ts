@@ -8,11 +8,11 @@ import { isAtPrompt, lastExitCode } from '../../engine/cluster/terminal/terminal
 import { terminalOf } from '../../engine/cluster/world.ts'
 import { EXIT_COMMENT } from '../../engine/grading/exit-comment.ts'
 import { seconds } from '../../engine/std/time.ts'
-import { actionKey, type LessonStep, type Progress } from '../../lessons/site/steps/model.ts'
-import { inputsOf } from '../../lessons/site/steps/worker/inputs.ts'
-import { continueStep, startStep } from '../../lessons/site/steps/worker/play.ts'
-import { progressOf } from '../../lessons/site/steps/worker/progress.ts'
-import { beginWalk, type KnownCommand } from '../../lessons/site/steps/worker/walk.ts'
+import { actionKey, type LessonStep, type Progress } from '../../lessons/site/features/steps/model.ts'
+import { inputsOf } from '../../lessons/site/features/steps/worker/inputs.ts'
+import { continueStep, startStep } from '../../lessons/site/features/steps/worker/play.ts'
+import { progressOf } from '../../lessons/site/features/steps/worker/progress.ts'
+import { beginWalk, type KnownCommand } from '../../lessons/site/features/steps/worker/walk.ts'
 import { lessonStepOf, outputBetween, type Step } from '../../lessons/transcript.ts'
 
 /** How many steps of each lesson get each slip. `SLIPS=100` tries them all. */

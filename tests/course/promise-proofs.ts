@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { readPromiseFolder } from '../../exercises/promises/disk.ts'
 import { promiseProofsOf } from '../../exercises/promises/prove.ts'
 import { promiseIdOf } from '../../exercises/promises/task.ts'
-import { promiseFoldersOf } from '../../lessons/site/promises/catalogue.ts'
+import { promiseFoldersOf } from '../../lessons/site/features/promises/catalogue.ts'
 
 export function provePromises(chapter: string): void {
   for (const path of promiseFoldersOf(chapter)) {

@@ -6,7 +6,7 @@ import { globWithSlashes } from '../helpers/glob.ts'
 
 const DECLARATION = /: Limit = \{\s*what: (['"`])(.*?)\1,\s*max: ([\d_ *e+-]+?),?\s*\}/gs
 
-const sources = globWithSlashes(['engine/**/*.ts', 'cli/**/*.ts'])
+const sources = globWithSlashes(['engine/**/*.ts', 'cli/**/*.ts', 'lessons/shared/**/*.ts'])
   .filter((path) => !path.endsWith('.test.ts'))
   .sort()
   .map((path) => ({ path, text: readFileSync(path, 'utf8') }))

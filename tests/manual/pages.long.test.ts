@@ -1,7 +1,7 @@
 /** Follows each page of the manual that has commands, as its reader would. `steps.ts` says how a page is read. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { PAGES, README } from '../../lessons/site/manual/files.ts'
+import { PAGES, README } from '../../lessons/site/build/manual/files.ts'
 import { follow } from './follow.ts'
 import { stepsOf } from './steps.ts'
 

@@ -22,7 +22,7 @@ import { CLIENT_EXPLORE_POINTS, CLIENT_FAULTS } from '../../engine/search/faults
 import { FAULT_DEFINITIONS, type FaultDefinition } from '../../engine/search/faults/definitions.ts'
 import { SPOT_LABELS } from '../../engine/search/faults/targets.ts'
 import { wrapText } from '../../engine/std/wrap-text.ts'
-import { PICTURE_NAMES } from '../../lessons/site/pictures/names.ts'
+import { PICTURE_NAMES } from '../../lessons/site/features/pictures/names.ts'
 
 const pathOf = (page: string): string => join(import.meta.dirname, '../../docs', page)
 const read = (page: string): string => readFileSync(pathOf(page), 'utf8')

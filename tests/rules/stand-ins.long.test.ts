@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { noteReader } from '../../cli/ui/notes/notes.ts'
 import { presetWorld } from '../../engine/cluster/presets/presets.ts'
 import { type Cluster, cluster, clusterFrom } from '../../engine/index.ts'
+import { noteReader } from '../../lessons/shared/notes/notes.ts'
 
 const LAPTOP = presetWorld('laptop', 1)!
 

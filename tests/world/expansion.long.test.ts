@@ -1,10 +1,10 @@
 /** Small inputs that expand to far more data or work end at a limit, and the cluster goes on. */
 import { deflateRawSync, gzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
-import { sessionInUrl } from '../../cli/ui/share-link.ts'
 import { readManifests } from '../../engine/check/load/files/read-manifests.ts'
 import { cluster } from '../../engine/index.ts'
 import { expandVariables } from '../../engine/node/podman/dockerfile.ts'
+import { sessionInUrl } from '../../lessons/shared/share-link.ts'
 
 const times = (count, item) => Array.from({ length: count }, (_, index) => item(index))
 const script = (text) => ({ command: ['sh', '-c', text] })

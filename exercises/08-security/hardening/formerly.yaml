@@ -1,7 +1,7 @@
 tasks:
   fresh: encrypt-new
   old: encrypt-existing
-  # These are in other exercises now: see lessons/site/page/moved-tasks.ts.
+  # These are in other exercises now: see lessons/site/features/progress/moved-tasks.ts.
   who: null
   who-deleted: null
   discreet: null

@@ -1,7 +1,7 @@
 tasks:
   guide: sbom
   sealed: require-digests
-  # These are in other exercises now: see lessons/site/page/moved-tasks.ts.
+  # These are in other exercises now: see lessons/site/features/progress/moved-tasks.ts.
   intruder: null
   quarantine: null
   workshop: null

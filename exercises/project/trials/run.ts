@@ -2,7 +2,7 @@
  * Runs trials on the learner's files. Each starts from the same freshly deployed shop.
  *
  * A trial applies the files to a new cluster, disturbs it, and watches it. The last stage has a cluster of its own, in which the image
- * rules of `../sale-settings.ts` give requests a cost. `lessons/site/project/` shows the results.
+ * rules of `../sale-settings.ts` give requests a cost. `lessons/site/screens/project/` shows the results.
  */
 import type { World } from '../../../engine/cluster/world.ts'
 import { withCauses } from '../diagnosis/diagnose.ts'

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact'
 import type { RecordedCounterexample } from '../../../../engine/check/model/check-result.ts'
 import type { RunSeries } from '../../../../engine/check/model/run-metrics.ts'
-import { Player, type PlayerProps } from '../../../ui/player/player.ts'
+import { Player, type PlayerProps } from '../../../../lessons/shared/player/player.ts'
 import { folded } from './elements.ts'
 import { island } from './island.ts'
 import { runChart } from './run-chart.ts'

@@ -2,9 +2,9 @@
 import { type ComponentChildren, h, type VNode } from 'preact'
 import { type Place, placeText } from '../../../../engine/check/model/finding.ts'
 import type { Level } from '../../../../engine/check/model/finding-level.ts'
-import { el } from '../../../ui/markup.ts'
-import type { Tone } from '../../../ui/object-card.ts'
-import { Table } from '../../../ui/table.ts'
+import { el } from '../../../../lessons/shared/markup.ts'
+import type { Tone } from '../../../../lessons/shared/object-card.ts'
+import { Table } from '../../../../lessons/shared/table.ts'
 
 export const LEVEL_TONES: Readonly<Record<Level, Tone>> = {
   error: 'bad',

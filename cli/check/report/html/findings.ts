@@ -14,7 +14,7 @@ import { questionsAwaitedBy } from '../../../../engine/check/report/results/ques
 import { EXPLORER_HINT } from '../../../../engine/check/specs/link.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'
 import { counted } from '../../../../engine/std/plural.ts'
-import { el, prose } from '../../../ui/markup.ts'
+import { el, prose } from '../../../../lessons/shared/markup.ts'
 import type { AdviceLine } from '../advice.ts'
 import { type CauseGroup, reachText } from '../causes.ts'
 import { type Excerpt, excerptOf } from '../code-frame.ts'

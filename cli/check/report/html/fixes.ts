@@ -13,7 +13,7 @@ import {
   unfixedItem,
   verificationLines,
 } from '../../../../engine/check/report/results/fix-wording.ts'
-import { el } from '../../../ui/markup.ts'
+import { el } from '../../../../lessons/shared/markup.ts'
 import { badge, list, panel, type Section } from './elements.ts'
 
 const DIFF_ELEMENTS: Readonly<Record<string, 'ins' | 'del'>> = { '+': 'ins', '-': 'del' }

@@ -3,8 +3,8 @@ import type { ComponentChildren } from 'preact'
 import type { ChangePlan, FieldChange, ObjectChange } from '../../../../engine/check/model/change-result.ts'
 import type { Report } from '../../../../engine/check/model/report.ts'
 import { counted } from '../../../../engine/std/plural.ts'
-import { el } from '../../../ui/markup.ts'
-import type { Tone } from '../../../ui/object-card.ts'
+import { el } from '../../../../lessons/shared/markup.ts'
+import type { Tone } from '../../../../lessons/shared/object-card.ts'
 import { byUrgency, changesOnlyVersionLabels } from '../plan-lines.ts'
 import {
   type ChangedApplication,

@@ -4,9 +4,9 @@ import type { ReplicaSeries } from '../../../../engine/check/model/scenario-resu
 import { durationText } from '../../../../engine/check/model/simulated-time.ts'
 import { counted } from '../../../../engine/std/plural.ts'
 import type { Millis } from '../../../../engine/std/time.ts'
-import { CountAxis, Legend, stepArea, stepLine } from '../../../ui/chart.ts'
-import { timeTicks } from '../../../ui/format.ts'
-import { el } from '../../../ui/markup.ts'
+import { CountAxis, Legend, stepArea, stepLine } from '../../../../lessons/shared/chart.ts'
+import { timeTicks } from '../../../../lessons/shared/format.ts'
+import { el } from '../../../../lessons/shared/markup.ts'
 import { shortList } from '../wording.ts'
 import { folded, table } from './elements.ts'
 

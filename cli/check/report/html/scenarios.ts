@@ -6,8 +6,8 @@ import type { ApplicationResult, Report } from '../../../../engine/check/model/r
 import type { WorkloadOutcome } from '../../../../engine/check/model/scenario-result.ts'
 import { scenariosRestOn } from '../../../../engine/check/report/results/rests-on.ts'
 import { counted } from '../../../../engine/std/plural.ts'
-import { el } from '../../../ui/markup.ts'
-import type { Tone } from '../../../ui/object-card.ts'
+import { el } from '../../../../lessons/shared/markup.ts'
+import type { Tone } from '../../../../lessons/shared/object-card.ts'
 import {
   isDisrupted,
   nameInEnvironment,

@@ -3,7 +3,7 @@
  * chart with many generated sets of values (candidates) to find those that fail.
  */
 import type { Report } from '../../../../engine/check/model/report.ts'
-import { el } from '../../../ui/markup.ts'
+import { el } from '../../../../lessons/shared/markup.ts'
 import { searchText, unreachedLines, unreachedTitle } from '../search-wording.ts'
 import { SUGGESTIONS_LEGEND, suggestionLines } from '../suggestions.ts'
 import { list, panel, type Section } from './elements.ts'

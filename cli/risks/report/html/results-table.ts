@@ -13,9 +13,9 @@ import {
   TABLE_HEADINGS,
   tableNotes,
 } from '../../../../engine/check/report/risks/table-wording.ts'
+import { el, prose } from '../../../../lessons/shared/markup.ts'
+import { Scroll } from '../../../../lessons/shared/table.ts'
 import { folded, table } from '../../../check/report/html/elements.ts'
-import { el, prose } from '../../../ui/markup.ts'
-import { Scroll } from '../../../ui/table.ts'
 import { playButton } from './experiments.ts'
 
 const TONES = { harmed: 'bad', survived: 'good', 'not-tested': 'neutral' } as const

@@ -19,11 +19,11 @@ import {
   worstText,
 } from '../../../../engine/check/report/risks/wording.ts'
 import { counted } from '../../../../engine/std/plural.ts'
+import { el, prose } from '../../../../lessons/shared/markup.ts'
+import type { Tone } from '../../../../lessons/shared/object-card.ts'
+import { timeText } from '../../../../lessons/shared/player/parts.ts'
 import { badge, folded, list, placeOf } from '../../../check/report/html/elements.ts'
 import { printableLines } from '../../../printable.ts'
-import { el, prose } from '../../../ui/markup.ts'
-import type { Tone } from '../../../ui/object-card.ts'
-import { timeText } from '../../../ui/player/parts.ts'
 import { playButton, type RecordedExperiment } from './experiments.ts'
 
 const HARMS: Readonly<Record<HarmType, readonly [Tone, string]>> = {

@@ -7,12 +7,12 @@ import { nameOfReport, type Statement } from '../../../../engine/check/report/ri
 import type { RiskVerdict } from '../../../../engine/check/report/risks/verdict.ts'
 import { headlineOf } from '../../../../engine/check/report/risks/wording.ts'
 import { counted } from '../../../../engine/std/plural.ts'
+import { el } from '../../../../lessons/shared/markup.ts'
 import { reportScript } from '../../../../scripts/build/report-script.js'
 import { reportStyles, risksStyles } from '../../../../scripts/build/report-styles.js'
 import { htmlDocument } from '../../../check/report/html/document.ts'
 import { list, panel } from '../../../check/report/html/elements.ts'
 import { printable } from '../../../printable.ts'
-import { el } from '../../../ui/markup.ts'
 import { risksHtml, toneOf } from './page.ts'
 
 function applicationPanel(report: RiskReport): ComponentChildren {

@@ -1,8 +1,8 @@
 /** The lessons of the header's menu, in one language. */
 import type { APIRoute, GetStaticPaths } from 'astro'
-import { modulesIn } from '../../components/curriculum.ts'
-import { languageOf, pathTo } from '../../components/paths.ts'
-import type { MenuModule } from '../../page/lesson-menu.ts'
+import { modulesIn } from '../../build/curriculum.ts'
+import type { MenuModule } from '../../features/progress/lesson-menu.ts'
+import { languageOf, pathTo } from '../../platform/paths.ts'
 
 export const getStaticPaths: GetStaticPaths = () => [undefined, 'zh-cn'].map((locale) => ({ params: { locale } }))
 

@@ -1,7 +1,7 @@
 /** The catalogue of the review, the map of skills and the placement test, in one language. */
 import type { APIRoute, GetStaticPaths } from 'astro'
-import { languageOf } from '../../components/paths.ts'
-import { catalogueIn } from '../../practice/build-catalogue.ts'
+import { languageOf } from '../../platform/paths.ts'
+import { catalogueIn } from '../../screens/practice/build-catalogue.ts'
 
 export const getStaticPaths: GetStaticPaths = () => [undefined, 'zh-cn'].map((locale) => ({ params: { locale } }))
 

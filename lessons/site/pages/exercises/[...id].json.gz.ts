@@ -3,7 +3,7 @@
  * The files are compressed, which keeps the package small.
  */
 import { gzipSync } from 'node:zlib'
-import { sceneFiles } from '../../components/exercise-texts.ts'
+import { sceneFiles } from '../../build/exercise-texts.ts'
 
 export const getStaticPaths = (): readonly object[] =>
   sceneFiles().map(([id, content]) => ({ params: { id }, props: { content } }))

@@ -1,8 +1,8 @@
 /** Publishes the recorded opening of each lesson's first figure. */
 
 import { gzipSync } from 'node:zlib'
-import { namesWithOpening } from '../../figures/opening/names.ts'
-import { type PublishedOpening, publishedOpening } from '../../figures/opening/publish.ts'
+import { type PublishedOpening, publishedOpening } from '../../build/simulations/published-opening.ts'
+import { namesWithOpening } from '../../features/figures/opening/names.ts'
 
 export const getStaticPaths = (): readonly object[] =>
   namesWithOpening()

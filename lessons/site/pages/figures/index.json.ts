@@ -1,6 +1,7 @@
 /** Lists the course's figures: the title of each, by name. */
-import { figureFiles, figureNameOf } from '../../figures/catalogue.ts'
-import { stillFigure } from '../../simulations/results.ts'
+
+import { stillFigure } from '../../build/simulations/results.ts'
+import { figureFiles, figureNameOf } from '../../features/figures/catalogue.ts'
 
 export const GET = (): Response =>
   Response.json(

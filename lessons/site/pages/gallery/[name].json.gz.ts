@@ -3,9 +3,9 @@ import { getEntry } from 'astro:content'
 import { globSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { galleryFile } from '../../components/gallery/files.ts'
-import type { GalleryRun } from '../../components/gallery/GalleryPlayer.tsx'
-import { galleryResult } from '../../simulations/results.ts'
+import { galleryResult } from '../../build/simulations/results.ts'
+import { galleryFile } from '../../screens/gallery/files.ts'
+import type { GalleryRun } from '../../screens/gallery/GalleryPlayer.tsx'
 
 export const getStaticPaths = (): readonly object[] =>
   globSync('lessons/gallery/*/check.yaml').map((file) => ({ params: { name: basename(dirname(file)) } }))

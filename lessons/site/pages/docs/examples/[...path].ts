@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import type { APIRoute, GetStaticPaths } from 'astro'
-import { EXAMPLES } from '../../../manual/files.ts'
+import { EXAMPLES } from '../../../build/manual/files.ts'
 
 export const getStaticPaths: GetStaticPaths = () =>
   EXAMPLES.map((file) => ({ params: { path: posix.relative('docs/examples', file) }, props: { file } }))

@@ -1,0 +1,92 @@
+/** Derives what the page draws from a running figure. */
+
+import { keyOf } from '../../../../../engine/api/object.ts'
+import type { Pod } from '../../../../../engine/api/types.generated.ts'
+import type { World } from '../../../../../engine/cluster/world.ts'
+import { podView } from '../../../ui/cluster/scene.ts'
+import { shortNameOf } from '../../pictures/pod-choice.ts'
+import type { Figure } from '../file/figure.ts'
+import type { Frame, FrameNode, FramePod } from '../protocol.ts'
+import { frameComponents } from './components.ts'
+import { frameContainers } from './containers.ts'
+import { namedTones, nodeDetail, podDetail, toneOf } from './details.ts'
+import { measuresOf, narrationIndex, shownCommand, speedOf } from './measures.ts'
+import { frameMembers } from './members.ts'
+import {
+  faultOf,
+  jobNameOf,
+  podStateOf,
+  podsMatching,
+  readyEndpoints,
+  selectorText,
+  shownNodes,
+  shownPods,
+} from './objects.ts'
+import { framePicture } from './picture.ts'
+import { frameObjects, frameVolume } from './related-objects.ts'
+import { type FigureRun, isFinished } from './state.ts'
+
+/** The part of a Pod's card that depends only on the cluster. */
+function podCardOf(world: World, pod: Pod): Pick<FramePod, 'name' | 'shortName' | 'node' | 'state' | 'status'> {
+  const { name, node, status } = podView(pod)
+  return { name, shortName: shortNameOf(pod), node, state: podStateOf(world, pod), status }
+}
+
+function framePods(run: FigureRun, output: string): readonly FramePod[] {
+  const { figure } = run
+  const { world } = run.history
+  const endpoints = readyEndpoints(figure, world)
+  const printedWords = output.split(/[\s/]+/)
+  return shownPods(figure, world).map((pod) => ({
+    ...podCardOf(world, pod),
+    isOfJob: jobNameOf(pod) !== undefined,
+    ...(figure.show.groups.length > 0 && {
+      group: figure.show.groups.findIndex(({ pods }) => podsMatching([pod], pods).length > 0),
+    }),
+    tone: toneOf(run, pod),
+    details: figure.show.pods.map((detail) => podDetail(run, pod, detail)),
+    containers: figure.show.containers > 0 ? frameContainers(world, pod) : [],
+    volume: figure.show.volume === undefined ? undefined : frameVolume(world, pod, figure.show.volume),
+    isEndpoint: endpoints.includes(keyOf(pod)),
+    ...(run.totals.lastFailed.get(pod.metadata.name) && { isFailing: true }),
+    isDimmed: figure.show.highlightOutput && !printedWords.includes(pod.metadata.name),
+  }))
+}
+
+const frameNodes = (figure: Figure, world: World): readonly FrameNode[] =>
+  shownNodes(figure, world).map(({ name, ready, cordoned, node }) => ({
+    name,
+    isReady: ready,
+    isCordoned: cordoned,
+    fault: faultOf(world, name),
+    details: figure.show.nodes.map((detail) => nodeDetail(world, node, detail)),
+  }))
+
+export function frameOf(run: FigureRun): Frame {
+  const { figure, history, clients, requests, timeline, results, choices, pressed, manifest } = run
+  const { command, output } = shownCommand(run)
+  return {
+    picture: framePicture(run),
+    nodes: frameNodes(figure, history.world),
+    pods: figure.show.members ? [] : framePods(run, output),
+    objects: frameObjects(figure, history.world),
+    selector: figure.show.selector ? selectorText(figure, history.world) : undefined,
+    members: figure.show.members ? frameMembers(history.world) : [],
+    components: frameComponents(figure, history.world),
+    clients,
+    requests,
+    measures: measuresOf(run),
+    timeline,
+    results,
+    choices,
+    pressed,
+    narration: narrationIndex(run),
+    speed: speedOf(run),
+    isFinished: isFinished(run),
+    replays: run.replays,
+    tones: namedTones(run.tones),
+    command,
+    output,
+    manifest,
+  }
+}

@@ -1,0 +1,79 @@
+/** The data, disks and other objects that the course's figures draw. */
+import { expect, test } from 'vitest'
+import '../../../../../engine/parts/index.ts'
+import { loadPictureData } from '../../pictures/data-parts.ts'
+import { DIAGRAM_NAMES } from '../../pictures/names.ts'
+import { figureFileNamed } from '../catalogue.ts'
+import { loadFigure } from '../load.ts'
+import type { Command } from '../protocol.ts'
+import { applyCommand, startFigure } from './commands.ts'
+import { frameOf } from './frame.ts'
+
+await Promise.all(DIAGRAM_NAMES.map(loadPictureData))
+
+function framesOf(name: string, inputs: readonly Command[], ticks: number, show: object = {}) {
+  const { figure } = loadFigure(figureFileNamed(name))
+  let run = inputs.reduce(applyCommand, startFigure({ ...figure, show: { ...figure.show, ...show } }))
+  return Array.from({ length: ticks }, () => {
+    run = applyCommand(run, { type: 'tick' })
+    return frameOf(run)
+  })
+}
+
+test('only the Pod that wrote a file shows its content, and the wires to the others fail', () => {
+  const { pods } = framesOf('split-data', [{ type: 'choose', control: 'replicas', option: 1 }], 48).at(-1)!
+  expect(pods.map(({ details }) => details)).toEqual([[{ content: 'order 42' }], [{ content: '' }], [{ content: '' }]])
+  expect(pods.map(({ isFailing = false }) => isFailing)).toEqual([false, true, true])
+})
+
+test('the content of a file can decide the colour', () => {
+  const colorBy = loadFigure(figureFileNamed('split-data')).figure.show.pods[0]
+  const { pods } = framesOf('split-data', [{ type: 'choose', control: 'replicas', option: 1 }], 24, { colorBy }).at(-1)!
+  expect(pods[0]!.tone).not.toBe(pods[1]!.tone)
+})
+
+test('a group has at most eight objects, and shows a map as JSON', () => {
+  const events = { resource: 'events', namespace: 'default', label: 'Event', labels: {}, path: 'involvedObject' }
+  const frames = framesOf('split-data', [{ type: 'choose', control: 'replicas', option: 1 }], 24, { objects: [events] })
+  const texts = frames.at(-1)!.objects![0]!.map(({ text }) => text)
+  expect(texts).toEqual(Array(8).fill(expect.stringContaining('"kind":')))
+})
+
+test('a claim keeps its place and its data while its Pod is replaced', () => {
+  const inputs = [{ type: 'choose', control: 'storage', option: 1 }] as const
+  const frames = framesOf('stable-identity', inputs, 48)
+  expect(frames.map(({ pods }) => pods[1]?.state)).toEqual(expect.arrayContaining(['leaving', 'starting', 'ready']))
+  for (const { objects } of frames)
+    expect(objects).toMatchObject([
+      [
+        { name: 'data-db-0', content: '', usedBy: ['db-0'] },
+        { name: 'data-db-1', content: 'order 42' },
+      ],
+    ])
+})
+
+test.each([
+  [0, ['web']],
+  [1, ['web', 'shipper']],
+])('a volume is wired to the containers that mount it (option %i)', (option, mountedBy) => {
+  const inputs = [{ type: 'choose', control: 'mount', option }] as const
+  expect(framesOf('shared-volume', inputs, 8).at(-1)!.pods[0]!.volume).toEqual({
+    name: 'logs',
+    content: 'order 1',
+    mountedBy,
+  })
+})
+
+test('a Lease names the host of its holder, without the UUID', () => {
+  expect(framesOf('scheduler-lease', [], 1, { picture: undefined })[0]!.objects![0]).toMatchObject([
+    { text: 'control-plane-1_…' },
+  ])
+})
+
+test('a Pod is in the group whose selector matches it', () => {
+  const { pods } = framesOf('blue-green', [], 1)[0]!
+  expect(pods.map(({ name, group }) => `${name.split('-')[0]} ${group}`).toSorted()).toEqual([
+    ...Array(3).fill('blue 0'),
+    ...Array(3).fill('green 1'),
+  ])
+})

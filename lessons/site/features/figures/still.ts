@@ -1,0 +1,12 @@
+/** Computes the first frame of a figure when the site is built. */
+import '../../../../engine/parts/index.ts'
+import { loadPictureData } from '../pictures/data-parts.ts'
+import { FIGURE_PICTURE_NAMES } from '../pictures/names.ts'
+import type { Figure } from './file/figure.ts'
+import type { Frame } from './protocol.ts'
+import { startFigure } from './run/commands.ts'
+import { frameOf } from './run/frame.ts'
+
+await Promise.all(FIGURE_PICTURE_NAMES.map(loadPictureData))
+
+export const firstFrame = (figure: Figure): Frame => frameOf(startFigure(figure))

@@ -1,0 +1,142 @@
+/** Lays out one frame of a figure. It has no connection to the worker. */
+import type { JSX, Ref } from 'preact'
+import { useState } from 'preact/hooks'
+import type { Language } from '../../../platform/language.ts'
+import type { PictureView } from '../../pictures/picture.ts'
+import { type Figure, showsBoard, textIn } from '../file/figure.ts'
+import { Board } from './Board.tsx'
+import { Controls } from './Controls.tsx'
+import { Counters, Results } from './Counters.tsx'
+import { Code, Narration } from './Explanation.tsx'
+import { FigurePicture } from './FigurePicture.tsx'
+import { IconButton } from './IconButton.tsx'
+import { MemberLogs } from './MemberLogs.tsx'
+import { Steps } from './Steps.tsx'
+import { FIGURE_STRINGS } from './strings.ts'
+import { TextTwin } from './TextTwin.tsx'
+import { TimelineChart } from './TimelineChart.tsx'
+import type { Player } from './use-player.ts'
+import type { ViewProps } from './wording.ts'
+
+interface PartProps extends ViewProps {
+  readonly player: Player
+  readonly language: Language
+  readonly pictureView: PictureView<unknown> | undefined
+}
+
+function StatusBar({ figure, frame, strings, translate, perform, player }: PartProps): JSX.Element {
+  const { state, togglePause } = player
+  return (
+    <div class="live-bar">
+      <b>{translate(figure.title)}</b>
+      <small class="live-state">
+        {state === 'live' && frame.speed !== 1 ? strings.speed(frame.speed) : strings.states[state]}
+      </small>
+      <IconButton
+        name={state === 'live' || state === 'loading' ? 'pause' : 'play'}
+        strings={strings}
+        onClick={togglePause}
+      />
+      <IconButton name="reset" strings={strings} onClick={() => perform({ type: 'reset' })} />
+    </div>
+  )
+}
+
+type Panel = 'asText' | 'manifest'
+
+function Footer(props: PartProps): JSX.Element {
+  const { figure, frame, strings, player, language, pictureView } = props
+  const [open, setOpen] = useState<Panel>()
+  const toggle = (panel: Panel): JSX.Element => (
+    <button type="button" aria-expanded={open === panel} onClick={() => setOpen(open === panel ? undefined : panel)}>
+      {strings[panel]}
+    </button>
+  )
+  return (
+    <>
+      <div class="live-footer">
+        {toggle('asText')}
+        {frame.manifest !== '' && toggle('manifest')}
+        <button type="button" onClick={player.openInTerminal}>
+          {strings.openInTerminal}
+          <span class="visually-hidden"> {strings.newTab}</span>
+        </button>
+      </div>
+      {open === 'asText' && showsBoard(figure) && <TextTwin {...props} />}
+      {open === 'asText' && frame.picture && (
+        <FigurePicture frame={frame} language={language} view={pictureView} asText />
+      )}
+      {open === 'manifest' && <pre class="live-code live-manifest">{frame.manifest}</pre>}
+    </>
+  )
+}
+
+export interface FigureViewProps {
+  readonly figure: Figure
+  readonly language: Language
+  readonly player: Player
+  /** The components of `show.picture`, once they have loaded. */
+  readonly pictureView?: PictureView<unknown> | undefined
+  readonly element?: Ref<HTMLFieldSetElement>
+}
+
+export function FigureView({ figure, language, player, pictureView, element = null }: FigureViewProps): JSX.Element {
+  const { frame, state, error, perform } = player
+  const strings = FIGURE_STRINGS[language]
+  const props: PartProps = {
+    figure,
+    frame,
+    strings,
+    perform,
+    player,
+    language,
+    pictureView,
+    translate: (text) => textIn(text, language),
+  }
+  return (
+    <fieldset
+      class="live not-content"
+      ref={element}
+      aria-label={props.translate(figure.title)}
+      data-state={state}
+      data-recorded={player.isRecorded || undefined}
+      data-outdated={player.isOutdated || undefined}
+      disabled={state === 'broken'}
+    >
+      <StatusBar {...props} />
+      <div class="live-body">
+        <div class="live-scene">
+          {figure.show.steps.length > 0 && <Steps {...props} />}
+          {showsBoard(figure) && <Board {...props} />}
+          {frame.picture && (
+            <FigurePicture
+              frame={frame}
+              language={language}
+              view={pictureView}
+              minHeight={figure.show.picture?.height}
+            />
+          )}
+          {figure.show.members === 'logs' && <MemberLogs {...props} />}
+          <TimelineChart {...props} />
+          {frame.replays > 0 && (
+            <div key={frame.replays} class="live-replay" aria-hidden="true">
+              {strings.replayed}
+            </div>
+          )}
+        </div>
+        <div class="live-panel">
+          <Counters {...props} />
+          {error === undefined ? (
+            <Narration {...props} />
+          ) : (
+            <p class="is-bad" role="alert">{`${strings.broken} (${error})`}</p>
+          )}
+          <Controls {...props} />
+          <Code {...props} />
+          <Results {...props} />
+        </div>
+      </div>
+      <Footer {...props} />
+    </fieldset>
+  )
+}

@@ -1,0 +1,38 @@
+/** The text of a figure names what only its drawing would otherwise show. */
+import { h } from 'preact'
+import { render } from 'preact-render-to-string'
+import { expect, test } from 'vitest'
+import '../../../../../engine/parts/index.ts'
+import { loadPictureData } from '../../pictures/data-parts.ts'
+import { DIAGRAM_NAMES } from '../../pictures/names.ts'
+import { figureFileNamed } from '../catalogue.ts'
+import { textIn } from '../file/figure.ts'
+import { loadFigure } from '../load.ts'
+import { applyCommand, startFigure } from '../run/commands.ts'
+import { frameOf } from '../run/frame.ts'
+import { FIGURE_STRINGS } from './strings.ts'
+import { TextTwin } from './TextTwin.tsx'
+
+await Promise.all(DIAGRAM_NAMES.map(loadPictureData))
+
+function twinOf(name: string, ticks = 0): string {
+  const { figure } = loadFigure(figureFileNamed(name))
+  let run = startFigure(figure)
+  for (let tick = 0; tick < ticks; tick++) run = applyCommand(run, { type: 'tick' })
+  const translate = (text) => textIn(text, 'en')
+  return render(h(TextTwin, { figure, frame: frameOf(run), strings: FIGURE_STRINGS.en, translate, perform: () => {} }))
+}
+
+test('it lists the steps of the chosen design, and names the current one', () => {
+  expect(twinOf('idempotent-write')).toContain(
+    '<li>Steps: Read the request (current step) → Create a Job → Gap → Mark it as done</li>',
+  )
+})
+
+test('it lists the Pods of each group', () => {
+  expect(twinOf('canary-share')).toMatch(/<li>v1 \(works\): (v1-\w+(, )?){4}<\/li><li>v2 \(has a bug\): no Pods<\/li>/)
+})
+
+test('it gives the outcome and the times of each run', () => {
+  expect(twinOf('job-backoff', 16)).toMatch(/<li>Attempt 1: Failed \(0 s → \d+ s\)<\/li><li>Attempt 2: /)
+})

@@ -1,0 +1,25 @@
+/** Downloads the files of the Files tab. The code for the archive is loaded when the button is pressed. */
+import { PLACEHOLDER } from '../../../../engine/cluster/terminal/imported-file-type.ts'
+import { notify, queryWorker } from '../../session/connection.ts'
+import { saveOpenFile } from '../../session/open-file.ts'
+import { isAddOn } from './file-choice.ts'
+import { fileStrings } from './strings.ts'
+
+/** The add-ons are left out, because they work only in the simulator. So are placeholders, which could replace the real files. */
+async function downloadFiles(): Promise<void> {
+  const unsaved = saveOpenFile()
+  if (unsaved !== undefined) return notify(fileStrings().unsaved(unsaved))
+  const [{ downloadFolder }, paths] = await Promise.all([import('./download.ts'), queryWorker({ type: 'files' })])
+  const read = async (path: string) => [path, (await queryWorker({ type: 'file', path })) ?? ''] as const
+  const entries = await Promise.all(paths.filter((path) => !isAddOn(path)).map(read))
+  downloadFolder('kubefold', Object.fromEntries(entries.filter(([, text]) => text !== PLACEHOLDER)))
+}
+
+export function DownloadButton() {
+  const { download, downloadFailed } = fileStrings()
+  return (
+    <button type="button" onClick={() => downloadFiles().catch(() => notify(downloadFailed))}>
+      {download}
+    </button>
+  )
+}

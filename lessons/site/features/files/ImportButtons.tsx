@@ -1,0 +1,42 @@
+/** Opens the browser's dialogs for files and for a folder, for those who do not drag, and offers the download. */
+import { useRef } from 'preact/hooks'
+import { setDroppedFiles } from '../../session/connection.ts'
+import { DownloadButton } from './DownloadButton.tsx'
+import { fileStrings } from './strings.ts'
+
+function ImportButton({ label, isFolder }: { readonly label: string; readonly isFolder: boolean }) {
+  const input = useRef<HTMLInputElement>(null)
+  const open = () => {
+    input.current!.webkitdirectory = isFolder
+    input.current!.click()
+  }
+  const add = () => {
+    const files = [...input.current!.files!]
+    if (files.length > 0) setDroppedFiles(files)
+    // The same file can then be chosen again.
+    input.current!.value = ''
+  }
+  return (
+    <>
+      <button type="button" aria-describedby="import-limit" onClick={open}>
+        {label}
+      </button>
+      <input ref={input} type="file" multiple hidden onChange={add} />
+    </>
+  )
+}
+
+export function ImportButtons() {
+  const { addFiles, addFolder, dropAnywhere, limit } = fileStrings()
+  return (
+    <div class="import-buttons">
+      <ImportButton label={addFiles} isFolder={false} />
+      <ImportButton label={addFolder} isFolder />
+      <p id="import-limit">
+        <span class="with-mouse">{dropAnywhere} </span>
+        {limit}
+      </p>
+      <DownloadButton />
+    </div>
+  )
+}

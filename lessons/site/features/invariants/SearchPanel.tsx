@@ -1,0 +1,75 @@
+/** Shows the search against the learner's invariants, applies its fix to the cluster, and searches again. */
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { CheckSource } from '../../../../engine/check/model/run-plan.ts'
+import type { Language } from '../../platform/language.ts'
+import { getState, sendCommand } from '../../session/connection.ts'
+import { InlineCode } from '../../ui/InlineCode.tsx'
+import { PlayerPanel } from '../player/PlayerPanel.tsx'
+import type { Search } from '../search/create-search.ts'
+import { SearchView } from '../search/SearchView.tsx'
+import { isSearching } from '../search/state.ts'
+import { ask, useLiveAnswer } from './ask.ts'
+import { stageTime } from './InvariantRow.tsx'
+import { APPLY_FIX, type InvariantSet } from './model.ts'
+import { runAndSettle } from './run-command.ts'
+import { INVARIANT_STRINGS } from './strings.ts'
+
+interface SearchPanelProps {
+  readonly search: Search
+  readonly set: InvariantSet
+  readonly language: Language
+  readonly onSearch: () => Promise<void>
+  readonly onClose: () => void
+}
+
+const STALENESS_MILLIS = 500
+
+export function SearchPanel({ search, set, language, onSearch, onClose }: SearchPanelProps): JSX.Element {
+  const strings = INVARIANT_STRINGS[language]
+  const { source } = search.state
+  const [note, setNote] = useState('')
+  const [isApplying, setApplying] = useState(false)
+  const outdated = useLiveAnswer(
+    async () =>
+      JSON.stringify((await ask('source', set)).files) === JSON.stringify(source?.files) ? undefined : source,
+    [set, source],
+    { interval: STALENESS_MILLIS },
+  )
+  const isStale = outdated !== undefined && outdated === source
+  const apply = async (fixed: CheckSource): Promise<string> => {
+    if (getState().frame?.busy) return strings.busy
+    const file = await ask('fixFile', source!, fixed)
+    sendCommand({ type: 'save', ...file })
+    if ((await runAndSettle(`${APPLY_FIX} ~/${file.path}`)) !== 'done') return strings.notApplied
+    await onSearch()
+    return strings.applied(file.path)
+  }
+  const onApplyFix = async (fixed: CheckSource) => {
+    setApplying(true)
+    setNote(await apply(fixed).catch(() => strings.failed))
+    setApplying(false)
+  }
+  const searchAgain = () => {
+    setNote('')
+    void onSearch()
+  }
+  return (
+    <PlayerPanel title={strings.attackFrom(stageTime(source?.start?.until ?? 0))} language={language} onClose={onClose}>
+      <div class="invariant-actions">
+        {(isStale || search.state.status === 'stopped') && !isApplying && !isSearching(search.state) && (
+          <button type="button" class="main" onClick={searchAgain}>
+            {strings.again}
+          </button>
+        )}
+        <p role="status">
+          <InlineCode text={isApplying ? strings.applying : isStale ? '' : note} />
+        </p>
+      </div>
+      {/* The fix of an outdated search would undo what the learner has changed since. */}
+      {!isApplying && (
+        <SearchView search={search} language={language} isStale={isStale} {...(!isStale && { onApplyFix })} />
+      )}
+    </PlayerPanel>
+  )
+}

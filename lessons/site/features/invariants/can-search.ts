@@ -1,0 +1,21 @@
+/** Decides whether the Invariants tab of a stage offers "Try to break it". */
+import { isScene, sitePathOf } from '../../../../exercises/scene-names.ts'
+import type { StageOrigin } from '../../session/messages.ts'
+import type { WhyCost } from '../../session/why.ts'
+
+interface SearchedStage {
+  readonly origin: StageOrigin
+  readonly withholdsHelp?: boolean
+  readonly whyCost?: WhyCost | undefined
+}
+
+/**
+ * A search replays the session from the name of its preset, and fetches a scene from this site. It cannot get the manifests or the
+ * exercise of an embedding page.
+ */
+const isReplayable = ({ preset, manifests }: StageOrigin): boolean =>
+  !manifests?.length && (!isScene(preset) || sitePathOf(preset) !== undefined)
+
+/** In an exam or a drill, the cause that a search names would be a free hint. */
+export const canSearchOn = ({ origin, withholdsHelp, whyCost }: SearchedStage): boolean =>
+  isReplayable(origin) && !withholdsHelp && !whyCost

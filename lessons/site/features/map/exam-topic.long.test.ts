@@ -1,0 +1,23 @@
+import { h } from 'preact'
+import { render } from 'preact-render-to-string'
+import { expect, test, vi } from 'vitest'
+import { OffersWhy } from '../../session/why.ts'
+import { ClusterMap } from './ClusterMap.tsx'
+import { useMapObjects } from './use-map-data.ts'
+
+vi.mock('./use-map-data.ts')
+
+test.each([
+  [true, 'components'],
+  [false, undefined],
+])('the map asks for a topic only if help is offered (%s)', (value, topic) => {
+  const map = h(ClusterMap, {
+    language: 'en',
+    view: 'nodes',
+    topic: 'components',
+    controlPlane: false,
+    pane: { current: null },
+  })
+  render(h(OffersWhy.Provider, { value }, map))
+  expect(useMapObjects).toHaveBeenLastCalledWith(false, topic)
+})

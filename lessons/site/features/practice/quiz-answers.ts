@@ -1,0 +1,14 @@
+/** Connects a lesson's questions to the stored answers. That code is loaded only if there is one to store or to restore. */
+import { loadText } from '../../platform/storage.ts'
+
+export function keepQuizAnswers(): void {
+  const lesson = document.querySelector<HTMLElement>('.lesson-links')?.dataset.lesson
+  if (lesson === undefined) return
+  const quizzes = () => import('./quizzes.ts')
+  if (loadText('localStorage', 'practice')?.includes(`"${lesson}"`))
+    quizzes().then(({ restoreChoices }) => restoreChoices(lesson), reportError)
+  document.addEventListener('change', ({ target }) => {
+    if (target instanceof HTMLInputElement && target.closest('.quiz'))
+      quizzes().then(({ storeChoice }) => storeChoice(lesson, target), reportError)
+  })
+}

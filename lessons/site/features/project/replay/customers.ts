@@ -1,0 +1,71 @@
+/** What the shop's customers get at one moment of a trial, and how many Pods serve them. */
+import { isReadyReplica } from '../../../../../engine/check/deploy/monitor/workload.ts'
+import type { PropertyState } from '../../../../../engine/check/model/recorded-run.ts'
+import { serviceStates } from '../../../../../engine/check/specs/verdicts/frames/cluster-states.ts'
+import type { World } from '../../../../../engine/cluster/world.ts'
+import { type Millis, seconds } from '../../../../../engine/std/time.ts'
+import { webAutoscaler } from '../../../../../exercises/project/diagnosis/autoscaler.ts'
+import type { TrialStep } from '../../../../../exercises/project/result.ts'
+import { SALE, SLOW_DATABASE } from '../../../../../exercises/project/sale-settings.ts'
+import { windowFigures } from '../../../../../exercises/project/trials/sale-traffic.ts'
+import { podsBehind, SHOP_PORTS } from '../../../../../exercises/project/trials/shop.ts'
+import { type ShopVisit, visitShop } from '../../../../../exercises/project/visit.ts'
+
+/** Enough to meet a failing Pod among a few. */
+const SAMPLED_VISITS = 12
+
+export const hasTraffic = ({ traffic }: World): boolean => (traffic?.sources.length ?? 0) > 0
+
+export const isDatabaseSlow = (past: readonly TrialStep[]): boolean =>
+  past.findLast(({ says }) => says === 'database-slows' || says === 'database-recovers')?.says === 'database-slows'
+
+const measured = (en: string, chinese: string, number: number, unit = ''): PropertyState['values'][number] => ({
+  label: { en, 'zh-cn': chinese },
+  number,
+  text: `${number}${unit}`,
+})
+
+function sampleVisit(world: World, mayFail: boolean): ShopVisit {
+  const first = visitShop(world)
+  for (let attempt = 1; attempt < (mayFail ? SAMPLED_VISITS : 2) && first.outcome === 'shop'; attempt++) {
+    const visit = visitShop(world, attempt)
+    if (visit.outcome !== 'shop') return visit
+  }
+  return first
+}
+
+export function podCounts(world: World): PropertyState['values'] {
+  const ready = measured('ready `web` Pods', '就绪的 `web` Pod', podsBehind(world, 'web').filter(isReadyReplica).length)
+  const autoscaler = hasTraffic(world) ? webAutoscaler(world) : undefined
+  if (!autoscaler?.status) return [ready]
+  const { maxReplicas } = autoscaler.spec
+  return [
+    ready,
+    measured(`HPA wants, of ${maxReplicas}`, `HPA 期望（上限 ${maxReplicas}）`, autoscaler.status.desiredReplicas),
+  ]
+}
+
+/** `past` has the steps until `at`. */
+export function customersIn(
+  world: World,
+  past: readonly TrialStep[],
+  at: Millis,
+): { readonly visit: ShopVisit; readonly state: PropertyState } {
+  if (!hasTraffic(world)) {
+    const someFail = serviceStates({ world }).get(`web:${SHOP_PORTS.web}`)?.type === 'some'
+    const visit = sampleVisit(world, someFail)
+    return { visit, state: { type: someFail || visit.outcome !== 'shop' ? 'broken' : 'holds', values: [] } }
+  }
+  const { rate, p99, errors } = windowFigures(world)
+  // The window that ends as the database recovers is still judged by the longer bound.
+  const isSlow = isDatabaseSlow(past.filter((step) => step.says !== 'database-recovers' || step.at + SALE.window <= at))
+  const maxP99 = (isSlow ? SLOW_DATABASE.maxLatency : SALE.maxLatency) / seconds(1)
+  const values = [
+    measured('p99 latency', 'p99 延迟', p99, ' s'),
+    measured('its bound', '延迟上限', maxP99, ' s'),
+    measured('pages a second', '每秒页面数', rate),
+    measured('errors', '错误率', errors, '%'),
+  ]
+  const isBroken = errors > 100 * SALE.maxErrorRate || p99 > maxP99
+  return { visit: sampleVisit(world, errors > 0), state: { type: isBroken ? 'broken' : 'holds', values } }
+}

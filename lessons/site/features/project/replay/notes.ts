@@ -1,0 +1,92 @@
+/** Adds to the frames of a trial what only the trial knows: the zone of a node, and the load, the fault or the order of a Pod. */
+import { milliOf } from '../../../../../engine/api/quantity-units.ts'
+import type { Pod } from '../../../../../engine/api/types.generated.ts'
+import { ZONE_LABEL } from '../../../../../engine/api/well-known-names.ts'
+import type { Sentence } from '../../../../../engine/check/model/recorded-run.ts'
+import { type RunFrames, stateAt, type Track } from '../../../../../engine/check/model/run-frames.ts'
+import { trackOf } from '../../../../../engine/check/specs/verdicts/frames/run-frames.ts'
+import { storeOf, type World } from '../../../../../engine/cluster/world.ts'
+import { getObject } from '../../../../../engine/etcd/store.ts'
+import { seconds } from '../../../../../engine/std/time.ts'
+import { serverLoads } from '../../../../../engine/traffic/statistics.ts'
+import { OTHER_NAMESPACE } from '../../../../../exercises/project/cluster.ts'
+import type { TrialStep } from '../../../../../exercises/project/result.ts'
+import { SLOW_DATABASE } from '../../../../../exercises/project/sale-settings.ts'
+import { requestedCpu } from '../../../../../exercises/project/trials/sale-usage.ts'
+import { podsBehind, webContainer } from '../../../../../exercises/project/trials/shop.ts'
+import { hasTraffic, isDatabaseSlow } from './customers.ts'
+
+/** The cluster at a frame, and the trial's steps until then. */
+interface Scene {
+  readonly world: World
+  readonly past: readonly TrialStep[]
+}
+
+/** In millicores. */
+const CPU_STEP = 10
+
+const note = (en: string, chinese = en): Sentence => ({ en, 'zh-cn': chinese })
+
+const NOTES_OF_STEPS: Readonly<Partial<Record<TrialStep['says'], Sentence>>> = {
+  'order-stored': note('has the order', '有订单'),
+  'order-missing': note('no order', '无订单'),
+  'pod-hangs': note('hangs', '卡死'),
+}
+
+/** The present load. Metrics Server would report it up to half a minute later. */
+function cpuNote({ traffic }: World, pod: Pod): Sentence | undefined {
+  const limit = milliOf(webContainer(pod).resources?.limits?.cpu)
+  const load = serverLoads(traffic!).find(({ server }) => traffic!.graph.servers[server]!.pod === pod.metadata.uid)
+  if (!load || !limit) return undefined
+  const share = load.backlog >= 1 ? 1 : Math.min(1, load.rate / load.capacity)
+  return note(`CPU ${Math.min(limit, CPU_STEP * Math.round((share * limit) / CPU_STEP))}/${limit}m`)
+}
+
+function podNote(label: string, { world, past }: Scene, hasRestarted: boolean): Sentence | undefined {
+  const told = past.findLast(({ says, values }) => values?.pod === label && NOTES_OF_STEPS[says])?.says
+  if (told && !(told === 'pod-hangs' && hasRestarted)) return NOTES_OF_STEPS[told]
+  const pod = getObject(storeOf(world), 'pods', label.includes('/') ? label : `default/${label}`) as Pod | undefined
+  if (!pod || !hasTraffic(world)) return undefined
+  if (pod.metadata.namespace === OTHER_NAMESPACE || !pod.spec.nodeName)
+    return note(`requests ${requestedCpu(pod)}m`, `请求 ${requestedCpu(pod)}m`)
+  const queryTime = SLOW_DATABASE.queryTime / seconds(1)
+  if (isDatabaseSlow(past) && podsBehind(world, 'db').includes(pod))
+    return note(`${queryTime} s a query`, `查询 ${queryTime} 秒`)
+  return cpuNote(world, pod)
+}
+
+function nodeNote(name: string, { world }: Scene): Sentence | undefined {
+  const zone = getObject(storeOf(world), 'nodes', name)?.metadata.labels?.[ZONE_LABEL]
+  return zone ? note(`zone ${zone}`, `可用区 ${zone}`) : undefined
+}
+
+/** There is one scene for each frame. */
+export function withNotes(frames: RunFrames, scenes: readonly Scene[]): RunFrames {
+  const noted = <State>(
+    track: Track<State>,
+    noteOf: (scene: Scene, state: State) => Sentence | undefined,
+  ): Track<State> => {
+    const states = scenes.map((scene, frame) => {
+      const state = stateAt(track, frame)
+      const found = state && noteOf(scene, state)
+      return found ? { ...state, note: found } : state
+    })
+    return trackOf<State>(track.label, states)
+  }
+  // The other team's Pods matter only when the shop competes with them for room.
+  const isBystander = (track: Track<unknown>): boolean =>
+    track.label.startsWith(`${OTHER_NAMESPACE}/`) &&
+    stateAt(track, 0) !== undefined &&
+    !hasTraffic(scenes.at(-1)!.world)
+  return {
+    ...frames,
+    nodes: frames.nodes.map((track) => noted(track, (scene) => nodeNote(track.label, scene))),
+    pods: frames.pods
+      .filter((track) => !isBystander(track))
+      .map((track) =>
+        noted(track, (scene, { restarts }) =>
+          podNote(track.label, scene, restarts > (stateAt(track, 0)?.restarts ?? 0)),
+        ),
+      ),
+  }
+}

@@ -1,0 +1,78 @@
+/** The player for the chosen run of a Check, and the buttons that lead to its counterexamples. */
+import type { JSX } from 'preact'
+import { useMemo, useState } from 'preact/hooks'
+import type { CheckSource } from '../../../../engine/check/model/run-plan.ts'
+import type { Language } from '../../platform/language.ts'
+import { useLazyModule } from '../../platform/use-lazy-module.ts'
+import type { CheckProgress, ShownPlayback } from './state.ts'
+import { SEARCH_STRINGS } from './strings.ts'
+
+/** The index of a counterexample, or any other run. */
+export type RunChoice = number | (ShownPlayback & { readonly title: string })
+
+export interface ChosenRunProps {
+  readonly check: CheckProgress
+  readonly choice: RunChoice | undefined
+  readonly onChoose: (choice: RunChoice | undefined) => void
+  readonly language: Language
+  /** The reader is to find the fix. */
+  readonly hidesCure?: boolean | undefined
+  readonly onApplyFix?: ((source: CheckSource) => void) | undefined
+}
+
+export const loadPlayer = (): Promise<typeof import('../player/LivePlayer.tsx')> => import('../player/LivePlayer.tsx')
+
+function LazyPlayer({
+  check,
+  playback,
+  language,
+  onApplyFix,
+  hidesCure,
+}: ChosenRunProps & { readonly playback: ShownPlayback }) {
+  const strings = SEARCH_STRINGS[language]
+  const module = useLazyModule(loadPlayer)
+  // Later results repeat the first counterexample and add its cure, which must not restart the player.
+  const [{ plan, origin, run: first }] = useState(playback)
+  const cure = playback.run?.cure
+  const run = useMemo(() => (first && cure ? { ...first, cure } : first), [cure === undefined])
+  if (typeof module !== 'object') return <p class="search-note">{module ? strings.noPlayer : strings.loadingPlayer}</p>
+  const optional = {
+    ...(origin && { origin }),
+    ...(hidesCure && { hidesCure }),
+    ...(run && { run }),
+    ...(onApplyFix && { onApplyFix }),
+  }
+  return <module.LivePlayer source={check.source} plan={plan} language={language} {...optional} />
+}
+
+export function ChosenRun(props: ChosenRunProps): JSX.Element {
+  const { check, choice, onChoose, language } = props
+  const strings = SEARCH_STRINGS[language]
+  const playbacks = check.result?.playbacks ?? []
+  const playback = typeof choice === 'number' ? playbacks[choice] : choice
+  const offered = playbacks.length === 1 && choice === 0 ? [] : playbacks
+  return (
+    <>
+      <div class="search-choices">
+        {typeof choice === 'object' && <strong role="status">{strings.playing(choice.title)}</strong>}
+        {offered.map((_playback, index) => (
+          <button
+            key={index}
+            type="button"
+            class="search-button"
+            aria-pressed={choice === index}
+            onClick={() => onChoose(index)}
+          >
+            {strings.counterexample(playbacks.length > 1 ? index + 1 : undefined)}
+          </button>
+        ))}
+        {playback && playbacks.length === 0 && (
+          <button type="button" class="search-button" onClick={() => onChoose(undefined)}>
+            {strings.close}
+          </button>
+        )}
+      </div>
+      {playback && <LazyPlayer key={JSON.stringify([playback.plan, playback.origin])} {...props} playback={playback} />}
+    </>
+  )
+}

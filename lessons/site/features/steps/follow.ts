@@ -1,0 +1,158 @@
+/** Keeps the marks of the essay's steps up to date, and holds what the notice and the "Why?" panel say about them. */
+import { useLayoutEffect, useState } from 'preact/hooks'
+import { commandKey } from '../../session/command-runs.ts'
+import {
+  beforeLinesEntered,
+  commandHistory,
+  getState,
+  lastSession,
+  queryWorker,
+  sendCommand,
+  subscribe,
+} from '../../session/connection.ts'
+import { type Attention, actionKey, type Progress, type StepState } from './model.ts'
+import { catchUp, PAGE_STEPS, STEP_ELEMENTS, takeClickedStep } from './page-steps.ts'
+import type { StepStrings } from './strings.ts'
+import { changeRecord, loadRecord } from './tab-record.ts'
+
+export interface Guide {
+  readonly progress?: Progress | undefined
+  /** The `slipAction` whose notice the reader has closed. */
+  readonly dismissed?: number | undefined
+  /** The page has taken a repeat back before the last command. */
+  readonly hasUndoneRepeat?: boolean
+}
+
+let guide: Guide = {}
+/** The lines that have gone to the worker, and are not yet among the session's actions after `from`. */
+let entered: readonly { readonly line: string; readonly from: number; readonly attention: Attention }[] = []
+const listeners = new Set<(guide: Guide) => void>()
+
+export const currentGuide = (): Guide => guide
+
+export function changeGuide(change: Guide): void {
+  guide = { ...guide, ...change }
+  for (const listener of listeners) listener(guide)
+}
+
+export function useGuide(): Guide {
+  const [value, setValue] = useState(guide)
+  useLayoutEffect(() => {
+    listeners.add(setValue)
+    return () => void listeners.delete(setValue)
+  }, [])
+  return value
+}
+
+function markSteps(states: readonly StepState[], strings: StepStrings): void {
+  for (const [index, element] of STEP_ELEMENTS.entries()) {
+    const state = states[index] ?? 'open'
+    if (element.dataset.step === state) continue
+    element.dataset.step = state
+    element.querySelector('button')?.setAttribute('aria-description', strings.states[state])
+  }
+}
+
+function beginsStep(line: string, index: number): boolean {
+  const step = PAGE_STEPS[index]
+  return (
+    step?.type === 'command' && [step.command, step.command.split('\n')[0]!].map(commandKey).includes(commandKey(line))
+  )
+}
+
+function noteAttention(line: string, from: number): void {
+  const inView = STEP_ELEMENTS.flatMap((element, index) => {
+    const { top, bottom } = element.getBoundingClientRect()
+    return bottom > 0 && top < innerHeight && !element.closest('details:not([open])') ? index : []
+  })
+  entered = [...entered, { line, from, attention: { clicked: takeClickedStep(), inView } }]
+}
+
+/** Stores the attention of the lines that have become actions. */
+function keepAttention(preset: string): void {
+  const actions = lastSession()?.actions ?? []
+  entered = entered.filter(({ line, from, attention }) => {
+    const position = actions.findIndex(
+      ({ fact }, at) => at >= from && fact.type === 'line/entered' && fact.line === line,
+    )
+    if (position < 0) return true
+    const key = actionKey(position, actions[position]!.at)
+    changeRecord(preset, { attention: { ...loadRecord(preset).attention, [key]: attention } })
+    return false
+  })
+}
+
+const keepPreviousSession = (preset: string): Promise<void> =>
+  queryWorker({ type: 'previousSession' }).then(
+    (previous) => previous && changeRecord(preset, { previous }),
+    reportError,
+  )
+
+/** A repeat really runs, and is taken back when the reader goes on with the essay. */
+function beforeLines([line = '']: readonly string[]): void {
+  if (/^\s*(why\b|$)/.test(line)) return
+  noteAttention(line, getState().actionCount)
+  const { progress, dismissed } = guide
+  const slip = progress?.slipAction === dismissed ? undefined : progress?.slip
+  // Catching up would discard the unsaved text of an editor.
+  const canTakeBack = slip?.type === 'repeated' && getState().frame?.editing === undefined
+  const next = canTakeBack ? slip.undoneBefore.find((index) => beginsStep(line, index)) : undefined
+  if (next !== undefined) catchUp(next)
+  // Until the worker has answered, the slip is out of date.
+  changeGuide({ hasUndoneRepeat: next !== undefined, progress: progress && { ...progress, slip: undefined } })
+}
+
+/** Returns the function that stops following. */
+export function followSteps(strings: StepStrings): () => void {
+  const { preset = '', restored, isFromLink, actionCount } = getState()
+  let wasCatchingUp = true
+  let asked = ''
+  let isAsking = false
+  let isStopped = false
+  let outputs = 0
+  const show = (progress: Progress): void => {
+    if (isStopped) return
+    markSteps(progress.states, strings)
+    changeGuide({ progress, ...(progress.slipAction !== guide.dismissed && { dismissed: undefined }) })
+    isAsking = false
+    refresh()
+  }
+  const refresh = (): void => {
+    const { frame, sessionChanges } = getState()
+    if (!frame || isAsking) return
+    const key = [sessionChanges, outputs, frame.catchUp, frame.busy, frame.second.busy].join()
+    if (key === asked && frame.end < (guide.progress?.changesAt ?? 0)) return
+    asked = key
+    isAsking = true
+    keepAttention(preset)
+    queryWorker({ type: 'stepProgress', steps: PAGE_STEPS, attention: loadRecord(preset).attention }).then(
+      show,
+      reportError,
+    )
+  }
+  const onChange = (): void => {
+    const { frame } = getState()
+    if (wasCatchingUp && frame?.catchUp !== 'running') void keepPreviousSession(preset)
+    wasCatchingUp = frame?.catchUp === 'running'
+    if (wasCatchingUp) entered = []
+    // In an ssh session, the terminal stays busy, and only the prompt tells that a command has ended.
+    if (
+      [frame, frame?.second].some((terminal) => /[#$] $/.test(terminal?.printed?.pieces.at(-1)?.text.slice(-2) ?? ''))
+    )
+      outputs++
+    refresh()
+  }
+  const { previous } = loadRecord(preset)
+  if (previous && !isFromLink) sendCommand({ type: 'setPreviousSession', previous })
+  entered = []
+  // This code has loaded after the first command.
+  if (!restored && !isFromLink) noteAttention(commandHistory().at(-1) ?? '', actionCount - 1)
+  const subscriptions = [subscribe(onChange), beforeLinesEntered(beforeLines)]
+  onChange()
+  return () => {
+    isStopped = true
+    for (const stop of subscriptions) stop()
+    markSteps([], strings)
+    changeGuide({ progress: undefined, dismissed: undefined, hasUndoneRepeat: false })
+  }
+}

@@ -1,0 +1,33 @@
+/** A submission as a file. This module is also part of embed.js, so it has no other dependency. */
+import type { Submission } from '../../../shared/submission.ts'
+
+export interface SubmissionFile extends Pick<Submission, 'name' | 'exercises' | 'withoutSession'> {
+  readonly fileName: string
+  readonly text: string
+}
+
+export function fileOf(submission: Submission): SubmissionFile {
+  const { sessions, ...head } = submission
+  const { name, exercises, withoutSession } = head
+  const lines = sessions.map((session) => `\n    ${JSON.stringify(session)}`)
+  const stem = [...name.replace(/[^\p{L}\p{M}\p{N}]+/gu, '-')].slice(0, 50).join('')
+  return {
+    name,
+    exercises,
+    withoutSession,
+    fileName: `kubefold-${stem.replace(/^-|-$/g, '') || 'solutions'}.json`,
+    text: `${JSON.stringify(head, null, 2).slice(0, -2)},\n  "sessions": [${lines.join(',')}\n  ]\n}\n`,
+  }
+}
+
+export const downloadFile = ({ fileName, text }: Pick<SubmissionFile, 'fileName' | 'text'>): void =>
+  downloadBlob(fileName, new Blob([text], { type: 'application/json' }))
+
+export function downloadBlob(fileName: string, content: Blob): void {
+  const link = document.createElement('a')
+  link.href = URL.createObjectURL(content)
+  link.download = fileName
+  link.click()
+  // The browser may first ask where to save the file.
+  setTimeout(() => URL.revokeObjectURL(link.href), 60_000)
+}

@@ -1,0 +1,38 @@
+/** The tasks that the page's text shows. A narrow screen hides that text behind the stage, which therefore repeats them. */
+import type { ComponentChildren } from 'preact'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import type { TaskProps } from './Task.tsx'
+
+export interface ListedTask extends TaskProps {
+  /** Set if the task stands for a panel with a list of its own, such as the project's trials. */
+  readonly panel?: { readonly label: string; readonly content: ComponentChildren }
+}
+
+const listed = new Map<object, ListedTask>()
+const listeners = new Set<() => void>()
+
+function setListed(owner: object, task: ListedTask | undefined): void {
+  if (task) listed.set(owner, task)
+  else listed.delete(owner)
+  for (const listener of listeners) listener()
+}
+
+/** Lists a task for as long as the calling component is mounted. */
+export function useTaskListing(task: ListedTask): void {
+  const owner = useRef(undefined)
+  useEffect(() => setListed(owner, task))
+  useEffect(() => () => setListed(owner, undefined), [])
+}
+
+export const listedTasks = (): readonly ListedTask[] => [...listed.values()]
+
+export function useListedTasks(): readonly ListedTask[] {
+  const [tasks, setTasks] = useState<readonly ListedTask[]>([])
+  useEffect(() => {
+    const refresh = () => setTasks(listedTasks())
+    refresh()
+    listeners.add(refresh)
+    return () => void listeners.delete(refresh)
+  }, [])
+  return tasks
+}

@@ -1,0 +1,104 @@
+/** Runs the terminal's `kubefold` commands in workers of their own, and shows the search and its counterexample beside the terminal. */
+import type { JSX } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import type { SearchCommandOutput } from '../../../../engine/check/terminal/search-command.ts'
+import { INTERRUPTED } from '../../../../engine/cluster/terminal/help-state.ts'
+import type { Language } from '../../platform/language.ts'
+import { getState, queryWorker } from '../../session/connection.ts'
+import { useUiState } from '../../session/use-ui-state.ts'
+import { PlayerPanel } from '../player/PlayerPanel.tsx'
+import type { Search } from '../search/create-search.ts'
+import { SearchView } from '../search/SearchView.tsx'
+import { isSearching, type SearchState } from '../search/state.ts'
+import { useSearch } from '../search/use-search.ts'
+import { endSearch, failureOutput, pendingSearchId } from './pending.ts'
+
+export interface TerminalSearchProps {
+  readonly language: Language
+  /** The name of the page's stage. */
+  readonly name: string
+}
+
+const TEXTS = {
+  en: { running: 'Running:', last: 'Last search:', stop: 'Stop', show: 'Show the runs', dismiss: 'Dismiss' },
+  'zh-cn': { running: '正在运行：', last: '上次搜索：', stop: '停止', show: '查看各次运行', dismiss: '关闭' },
+} as const
+
+function outputOf({ output, crash }: SearchState): SearchCommandOutput {
+  if (output) return output
+  if (crash === undefined) return { out: '', err: 'kubefold: the search was stopped\n', code: INTERRUPTED }
+  return failureOutput(`the search failed: ${crash || 'its code could not be loaded'}`)
+}
+
+/** Returns the function that abandons the command. */
+function runPending(search: Search, id: string, onStart: () => void): () => void {
+  let isAbandoned = false
+  let unsubscribe: (() => void) | undefined
+  void queryWorker({ type: 'fileSystem' }).then((files) => {
+    const pending = getState().frame?.search
+    if (isAbandoned || !pending) return
+    search.startCommand({ argv: pending.argv, directory: pending.directory, files })
+    onStart()
+    unsubscribe = search.subscribe((state) => {
+      if (isSearching(state)) return
+      unsubscribe?.()
+      endSearch(id, outputOf(state))
+    })
+  })
+  return () => {
+    isAbandoned = true
+    unsubscribe?.()
+    search.stop()
+  }
+}
+
+/** Whether a file or a folder that the search has read is different now. */
+function useStaleness({ inputs }: SearchState, isShown: boolean): boolean {
+  // A command may write files long after it was entered.
+  const activity = useUiState(({ sessionChanges, frame }) => [sessionChanges, frame?.busy, frame?.second.busy].join())
+  const [changed, setChanged] = useState<SearchState['inputs']>()
+  useEffect(() => {
+    if (!isShown || !inputs) return
+    void queryWorker({ type: 'inputsChanged', inputs }).then((isChanged) => setChanged(isChanged ? inputs : undefined))
+  }, [activity, isShown, inputs])
+  return inputs !== undefined && changed === inputs
+}
+
+export function TerminalSearch({ language, name }: TerminalSearchProps): JSX.Element | null {
+  const texts = TEXTS[language]
+  const pending = useUiState(pendingSearchId)
+  const preset = useUiState((state) => state.preset)
+  const search = useSearch({ storageKey: `terminal.${name}.${preset}` })
+  const [view, setView] = useState<'panel' | 'notice' | 'none'>('notice')
+  useEffect(
+    () => (pending === undefined ? undefined : runPending(search, pending, () => setView('panel'))),
+    [pending, search],
+  )
+  const { state } = search
+  const hasRuns = state.checks.length > 0
+  const isStale = useStaleness(state, view === 'panel')
+  const isRunning = isSearching(state)
+  const command = state.argv?.join(' ') ?? ''
+  if (view === 'panel' && hasRuns)
+    return (
+      <PlayerPanel title={command} language={language} onClose={() => setView('notice')}>
+        <SearchView search={search} language={language} isStale={isStale} />
+      </PlayerPanel>
+    )
+  if (view === 'none' || !(isRunning || hasRuns)) return null
+  return (
+    <div class="notice terminal-search" role="status">
+      <p>
+        {isRunning ? texts.running : texts.last} <code>{command}</code>
+      </p>
+      {hasRuns && (
+        <button type="button" onClick={() => setView('panel')}>
+          {texts.show}
+        </button>
+      )}
+      <button type="button" onClick={isRunning ? search.stop : () => setView('none')}>
+        {isRunning ? texts.stop : texts.dismiss}
+      </button>
+    </div>
+  )
+}

@@ -1,5 +1,0 @@
-/** Connects the server of searches to its web worker. */
-import { hostFor } from '../../worker/check-host.ts'
-import { searchServer } from './serve.ts'
-
-export const handleSearchRequest = searchServer((response) => self.postMessage(response), hostFor)

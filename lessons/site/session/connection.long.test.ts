@@ -1,0 +1,72 @@
+import { afterEach, expect, test, vi } from 'vitest'
+import { load, store } from '../platform/storage.ts'
+import { closeStage, openStage } from './connection.ts'
+import { sessionName } from './saved-session.ts'
+
+function memoryStorage() {
+  const items = new Map<string, string>()
+  return {
+    get length() {
+      return items.size
+    },
+    key: (at: number) => [...items.keys()][at] ?? null,
+    getItem: (name: string) => items.get(name) ?? null,
+    setItem: (name: string, text: string) => items.set(name, text),
+    removeItem: (name: string) => items.delete(name),
+  }
+}
+
+afterEach(() => {
+  closeStage()
+  vi.unstubAllGlobals()
+})
+
+const sessionOf = (preset: string, ...lines: string[]) => {
+  const actions = lines.map((line) => ({
+    at: 1,
+    factCount: 1,
+    fact: { type: 'line/entered', terminal: 'main', line },
+  }))
+  return { version: 18, preset, seed: 1, until: 1, actions }
+}
+
+function stubBrowser() {
+  const worker = Object.assign(new EventTarget(), { postMessage: vi.fn(), terminate: vi.fn() })
+  const globals = {
+    Worker: new Proxy(EventTarget, { construct: () => worker }),
+    localStorage: memoryStorage(),
+    sessionStorage: memoryStorage(),
+    addEventListener: vi.fn(),
+    removeEventListener: vi.fn(),
+  }
+  for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value)
+  const receive = (shared: object) =>
+    worker.dispatchEvent(new MessageEvent('message', { data: { type: 'frame', frame: { shared, second: {} } } }))
+  return { worker, receive }
+}
+
+test('a session that cannot be opened is kept until the user acts in the fresh cluster', () => {
+  const { receive } = stubBrowser()
+  const saved = sessionOf('lesson:a/b@9', 'ls')
+  store('localStorage', sessionName('page'), saved)
+  openStage({ name: 'page', origin: { preset: 'lesson:a/b@2', seed: 1 } }, undefined)
+  receive(sessionOf('lesson:a/b@2'))
+  expect(load('localStorage', sessionName('page'))).toEqual(saved)
+  receive(sessionOf('lesson:a/b@2', 'pwd'))
+  expect(load('localStorage', sessionName('page'))).toEqual(sessionOf('lesson:a/b@2', 'pwd'))
+})
+
+test.each([
+  ['a stored session is kept at once', false, 1],
+  ['a link is kept only after an action', true, 0],
+])('the last state of %s', (_, isLink, keptAtOnce) => {
+  const { worker, receive } = stubBrowser()
+  const kept = () => worker.postMessage.mock.calls.filter(([{ type }]) => type === 'keepState').length
+  const saved = sessionOf('one-node', 'ls')
+  store('localStorage', sessionName('page'), saved)
+  openStage({ name: 'page', origin: { preset: 'one-node', seed: 1 } }, isLink ? JSON.stringify(saved) : undefined)
+  receive(saved)
+  expect(kept()).toBe(keptAtOnce)
+  receive(sessionOf('one-node', 'ls', 'pwd'))
+  expect(kept()).toBe(keptAtOnce + 1)
+})

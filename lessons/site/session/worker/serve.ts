@@ -1,0 +1,354 @@
+/**
+ * Runs the stage's cluster in the worker. It advances the simulation in slices of a few milliseconds, so that commands
+ * from the page are handled promptly, and sends frames to the page.
+ */
+import { DESCRIPTIONS } from '../../../../engine/api/descriptions.ts'
+import { hashWorld } from '../../../../engine/cluster/hash.ts'
+import {
+  beginHistory,
+  type History,
+  hasWholePast,
+  openShared,
+  readShared,
+  sharedFrom,
+} from '../../../../engine/cluster/history.ts'
+import { urlToFetch, withInternet, withoutInternet } from '../../../../engine/cluster/internet.ts'
+import type { HelpSettings } from '../../../../engine/cluster/terminal/help-state.ts'
+import type { World } from '../../../../engine/cluster/world.ts'
+import { isValidFact } from '../../../../engine/library/facts.ts'
+import { lazyPart, registerPart } from '../../../../engine/std/part.ts'
+import { isDrill, isProject, isScene } from '../../../../exercises/scene-names.ts'
+import { isPicturePart, loadPicturePart, pictureDataOf } from '../../features/pictures/data-parts.ts'
+import { fetchDescriptions } from '../../platform/late-texts.ts'
+import { loadPart, withParts } from '../../platform/parts.ts'
+import type { Query, QueryResults, StageOrigin, WorkerCommand, WorkerMessage } from '../messages.ts'
+import { drills, fetchExercise, registerExercise } from './exercise-store.ts'
+import { chineseOutput, frameOf, initialSentState, progressOf, type SentState } from './frames.ts'
+import { defaultFilesIn, fileIn, filesIn, pathOf, terminalOfFile } from './home.ts'
+import { initialWorldFor, initialWorldOf, project, queries } from './initial-world.ts'
+import { answerFetchRequest, fetchIfAllowed, forgetDenials } from './internet.ts'
+import type { NoteAdder } from './playground-notes.ts'
+import {
+  advance,
+  advanceUntilIdle,
+  applyAction,
+  beginSession,
+  branch,
+  clockTarget,
+  enter,
+  fastForward,
+  finishInput,
+  historyToKeep,
+  newSession,
+  press,
+  redo,
+  runUntilIdle,
+  type Session,
+  seek,
+  setSpeed,
+  stepOnce,
+  TERMINAL,
+  terminalIn,
+  undo,
+} from './session.ts'
+import type { SessionOpener } from './stored-states.ts'
+import { saveTyped } from './typed-save.ts'
+
+const SLICE_MILLIS = 8
+const FRAME_MILLIS = 40
+/** The minimum interval between scene updates while time is running, which limits the rendering cost. */
+const SCENE_MILLIS = 120
+/** The maximum real time to catch up on, after a suspended tab or a slow simulation. */
+const MAX_CATCH_UP_MILLIS = 250
+const KEEP_STATE_MILLIS = 1000
+/** With the name of a session, it names the part that opens the session with its last state. */
+const STORED_STATE = 'state '
+
+const browser = lazyPart<typeof import('../../features/browser/queries.ts')>('browser')
+const steps = lazyPart<typeof import('../../features/steps/worker/requests.ts')>('steps')
+
+let session: Session | undefined
+/** The stage's initial world. */
+let initialWorld: World | undefined
+let sent: SentState = initialSentState(0)
+let isSuspended = false
+/** The real times of the last catch-up, the last frame and the last scene update. */
+let lastCatchUp = 0
+let lastFrame = 0
+let lastScene = 0
+let shownProgress = ''
+let addNotes: NoteAdder | undefined
+let helpSettings: HelpSettings = {}
+let keepStateTimer: ReturnType<typeof setTimeout> | undefined
+
+const post = (message: WorkerMessage): void => postMessage(message)
+
+function sendFrame(includeScene = true): void {
+  if (!session) return
+  const [frame, after] = frameOf(session, sent, includeScene)
+  const shown = addNotes?.(frame, session) ?? frame
+  sent = after
+  lastFrame = performance.now()
+  shownProgress = progressOf(session)
+  if (frame.scene) lastScene = lastFrame
+  session = { ...session, stepped: undefined }
+  post({ type: 'frame', frame: shown })
+}
+
+function startSession(next: Session, beginning: World): void {
+  session = { ...next, helpSettings }
+  initialWorld = beginning
+  sent = initialSentState(beginning.server.store.revision)
+  lastCatchUp = performance.now()
+  sendFrame()
+}
+
+/** Lets commands fetch URLs from now on, also after a rewind to a state that was replayed offline. */
+function online(now: Session): Session {
+  const { history } = now
+  return history.world.isOnline ? now : { ...now, history: { ...history, world: withInternet(history.world) } }
+}
+
+function begin({ preset, seed, manifests }: StageOrigin): void {
+  const world = initialWorldOf(preset, seed, manifests)
+  if (world) startSession(beginSession(preset, seed, withInternet(world)), world)
+  else post({ type: 'refused', reason: 'no-such-cluster' })
+}
+
+/** Opens a shared or saved session. If that fails, starts from the fallback and reports why. */
+function open(text: string, fallback: StageOrigin, storedAs: string | undefined): void {
+  const stored =
+    storedAs === undefined ? undefined : lazyPart<{ readonly open?: SessionOpener }>(STORED_STATE + storedAs)()
+  const shared = readShared(text)
+  const world = typeof shared === 'string' ? undefined : initialWorldFor(shared, fallback.manifests)
+  // The replay is offline: it gets only the responses that the record contains.
+  const history =
+    typeof shared === 'string'
+      ? shared
+      : world && (stored?.open?.(shared, world) ?? openShared(shared, world, isValidFact))
+  if (typeof history === 'object' && world) {
+    startSession(online(newSession(history)), world)
+    if (!hasWholePast(history)) post({ type: 'resumed' })
+    return
+  }
+  begin(fallback)
+  post({ type: 'refused', reason: typeof history === 'string' ? history : 'no-such-cluster' })
+}
+
+type Transition = {
+  [K in WorkerCommand['type']]?: (session: Session, command: Extract<WorkerCommand, { type: K }>) => Session
+}
+
+const TRANSITIONS: Transition = {
+  enter: (now, { lines, terminal }) => enter(now, lines, terminal),
+  press: (now, command) => press(now, command.press, command.terminal),
+  save: (now, { path, text, isTyped }) =>
+    (isTyped ? saveTyped : applyAction)(now, {
+      type: 'file/saved',
+      terminal: terminalOfFile(now.history.world, path),
+      path: pathOf(path),
+      text,
+    }),
+  inject: (now, { fact }) => applyAction(now, fact),
+  setSpeed: (now, { speed }) => setSpeed(now, speed),
+  step: stepOnce,
+  finishInput,
+  settle: runUntilIdle,
+  wait: (now, { millis }) => fastForward(now, millis),
+  catchUp: (now, { preset, seed, ...request }) =>
+    steps().beginCatchUp(now, beginHistory(preset, seed, initialWorldOf(preset, seed)!), request),
+  setPreviousSession: (now, { previous }) => steps().withPreviousSession(now, previous, initialWorldFor),
+  seek: (now, { at }) => seek(now, at),
+  branch,
+  undo,
+  redo,
+}
+
+function grade(history: History, exercise: string, settled: boolean): QueryResults['grade'] {
+  const graded = queries().gradeExercise(
+    history.preset,
+    exercise,
+    initialWorld!,
+    withoutInternet(history.world),
+    settled,
+  )
+  const { got, of } = graded.score
+  if (got > 0) post({ type: 'scored', score: got / of, settled, session: sharedFrom(history) })
+  return graded
+}
+
+function timedGrade(history: History, exercise: string): QueryResults['grade'] {
+  const startedAt = performance.now()
+  const graded = grade(history, exercise, false)
+  return { ...graded, millis: performance.now() - startedAt }
+}
+
+const map = lazyPart<typeof import('../../features/map/worker/objects.ts')>('map')
+const mapConnections = lazyPart<typeof import('../../features/map/worker/connections.ts')>('map-connections')
+
+const QUERY_HANDLERS: { [K in Query['type']]: (now: Session, query: Extract<Query, { type: K }>) => QueryResults[K] } =
+  {
+    completion: (now, { line, terminal }) => queries().complete(now.history.world, line, terminal),
+    inspection: ({ viewedWorld: seen }, query) => queries().inspect(withoutInternet(seen), query),
+    stepProgress: ({ history }, query) => steps().progressOf(steps().inputsOf(history), history.world.now, query),
+    previousSession: (now) => steps().previousSessionOf(now),
+    link: ({ history }) => sharedFrom(history),
+    hash: ({ history }) => hashWorld(withoutInternet(history.world)),
+    files: ({ viewedWorld: seen }) => filesIn(seen),
+    defaultFiles: ({ viewedWorld: seen }) => defaultFilesIn(seen),
+    fileSystem: ({ history }) => terminalIn(history.world, TERMINAL).files,
+    inputsChanged: ({ history }, { inputs }) =>
+      queries().haveInputsChanged(terminalIn(history.world, TERMINAL).files, inputs),
+    file: ({ viewedWorld: seen }, { path }) => fileIn(seen, path),
+    readFiles: ({ history }, choice) => queries().readFiles(history.world, choice),
+    problems: ({ viewedWorld }, { file, language }) => queries().problemsOf(viewedWorld, file, language),
+    invariants: (now, request) => queries().answerInvariants(now, request),
+    taskRun: ({ history }, query) => queries().taskRun(initialWorld!, history, query),
+    mapObjects: ({ viewedWorld: seen }, { topic }) => map().mapObjectsOf(seen, topic),
+    mapConnections: ({ viewedWorld: seen }, { topic }) =>
+      mapConnections().mapConnectionsOf(withoutInternet(seen), topic),
+    why: ({ viewedWorld: seen }, { question, language }) => queries().answerWhy(seen, question, language),
+    picture: ({ viewedWorld, history }, { name, options }) => pictureDataOf(name)(viewedWorld, history, options),
+    grade: ({ history }, { exercise, settled = false }) => grade(history, exercise, settled),
+    liveGrade: ({ history }, { exercise, finished }) =>
+      queries().deferringChecks(() => timedGrade(history, exercise), finished),
+    taskCause: ({ history }, query) =>
+      queries().taskCause(history.preset, initialWorld!, withoutInternet(history.world), query),
+    shopFiles: ({ history }) => project().shopFilesIn(history.world),
+    shopVisit: ({ viewedWorld: seen }, { attempt, language }) =>
+      queries().shopVisit(withoutInternet(seen), attempt, language),
+    visit: ({ viewedWorld: seen }, { url, attempt }) => browser().visit(withoutInternet(seen), url, attempt),
+    sites: ({ viewedWorld: seen }) => browser().sitesOf(seen),
+    alertDetail: ({ history }) => drills().alertDetailOf(history.preset, initialWorld!),
+    fixedCauses: ({ history }) => drills().fixedCausesOf(history.preset, initialWorld!, withoutInternet(history.world)),
+  }
+
+function handleQuery(now: Session, id: number, query: Query): void {
+  const handler = QUERY_HANDLERS[query.type] as (now: Session, query: Query) => QueryResults[keyof QueryResults]
+  post({ type: 'answer', id, result: handler(now, query) })
+}
+
+function setSuspended(pausing: boolean): void {
+  isSuspended = pausing
+  lastCatchUp = performance.now()
+}
+
+function setHelp(settings: HelpSettings): void {
+  helpSettings = settings
+  if (session) session = { ...session, helpSettings }
+}
+
+function applyTransition(command: WorkerCommand): void {
+  const transition = TRANSITIONS[command.type] as ((now: Session, command: WorkerCommand) => Session) | undefined
+  if (!session || !transition) return
+  session = online(transition(session, command))
+  // Guarded separately, so that the action is not repeated if rendering needs a module that is not loaded.
+  guarded(sendFrame)
+}
+
+/** No command waits for the notes, and the cluster works without them. A link to an exercise or a drill gets none. */
+function loadNotes({ preset, world }: History): void {
+  if (isScene(preset) || isDrill(preset) || isProject(preset)) return
+  import('./playground-notes.ts').then(({ noteAdder }) => {
+    addNotes = noteAdder(world)
+  }, console.warn)
+}
+
+/** Saving a world takes a while, so it waits for a pause between the user's actions. If it fails, the session goes on. */
+function keepStateSoon(storedAs: string, all: readonly string[]): void {
+  clearTimeout(keepStateTimer)
+  const keep = ({ keepLastState }: typeof import('./stored-states.ts')): void =>
+    withParts(
+      () => void (session && keepLastState(storedAs, historyToKeep(session), all).catch(console.warn)),
+      load,
+      console.warn,
+    )
+  keepStateTimer = setTimeout(() => import('./stored-states.ts').then(keep, console.warn), KEEP_STATE_MILLIS)
+}
+
+/** Without its last state, as when the browser blocks storage, a session is replayed. */
+async function loadStoredState(part: string): Promise<void> {
+  const opener = await import('./stored-states.ts')
+    .then(({ openerFor }) => openerFor(part.slice(STORED_STATE.length)))
+    .catch(console.warn)
+  registerPart(part, { open: opener })
+}
+
+function handleCommand(command: WorkerCommand): void {
+  // Loaded first, because a replay would otherwise run twice, and a catch-up could lose its last frame.
+  if (helpSettings.language && (command.type === 'open' || command.type === 'catchUp')) chineseOutput()
+  if ('origin' in command && command.origin.exercise) registerExercise(command.origin.preset, command.origin.exercise)
+  if (command.type === 'start') begin(command.origin)
+  else if (command.type === 'open') open(command.text, command.origin, command.storedAs)
+  else if (command.type === 'keepState') keepStateSoon(command.storedAs, command.all)
+  else if (command.type === 'suspend') setSuspended(command.isSuspended)
+  else if (command.type === 'setHelp') setHelp(command.settings)
+  else if (command.type !== 'query') applyTransition(command)
+  else if (session) handleQuery(session, command.id, command.query)
+  if ('origin' in command && command.origin.hasNotes && session) loadNotes(session.history)
+}
+
+/** The response is recorded in the history, so that a share link replays without network access. */
+async function recordFetchedPage(url: string): Promise<void> {
+  const page = await fetchIfAllowed(url, (address) => post({ type: 'fetch-request', url: address }))
+  if (session) session = applyAction(session, { type: 'url/fetched', url, response: page })
+}
+
+/** A failure to fetch descriptions is tolerated. A failure to load code is not. */
+async function load(part: string): Promise<void> {
+  const url = urlToFetch(part)
+  if (url !== undefined) await recordFetchedPage(url)
+  else if (part.startsWith(STORED_STATE)) await loadStoredState(part)
+  else if (isPicturePart(part)) await loadPicturePart(part)
+  else if (isScene(part)) await fetchExercise(part)
+  else if (part !== DESCRIPTIONS) await loadPart(part)
+  else if (!(await fetchDescriptions())) post({ type: 'refused', reason: 'no-texts' })
+}
+
+/** Reports errors to the page, which keeps the user's actions and offers recovery. */
+function guarded(work: () => void, id?: number): void {
+  withParts(work, load, (error) => {
+    post({
+      type: 'crashed',
+      message: error instanceof Error ? error.message : String(error),
+      ...(id !== undefined && { id }),
+    })
+    if (id === undefined) session = undefined
+  })
+}
+
+/** Advances the world to match real time, for at most one slice. */
+function followClock(now: Session, realNow: number): Session {
+  const end = performance.now() + SLICE_MILLIS
+  const shouldYield = () => performance.now() >= end
+  if (now.catchUp) return steps().continueCatchUp(now, shouldYield)
+  if (now.settling) return advanceUntilIdle(now, shouldYield)
+  if (now.speed === 0 || now.viewedTime !== undefined) return now
+  const lag = Math.min(realNow - lastCatchUp, MAX_CATCH_UP_MILLIS)
+  return advance(now, clockTarget(now, lag), shouldYield)
+}
+
+function runSlice(): void {
+  const realNow = performance.now()
+  if (session && !isSuspended) {
+    const before = session
+    session = followClock(session, realNow)
+    const passed = session.history.world.now - before.history.world.now
+    const waits = passed === 0 && session.speed > 0 && !session.settling
+    if (!waits || realNow - lastCatchUp > MAX_CATCH_UP_MILLIS) lastCatchUp = realNow
+    // A paused cluster sends no further frames, so the end of a fast run must not be skipped.
+    if ((before.settling && !session.settling) || (before.catchUp && !session.catchUp)) sendFrame()
+    else if (session !== before && realNow - lastFrame >= FRAME_MILLIS && progressOf(session) !== shownProgress)
+      sendFrame(realNow - lastScene >= SCENE_MILLIS)
+  }
+  setTimeout(() => guarded(runSlice), session?.settling || session?.catchUp ? 0 : 16)
+}
+
+export function handleStageCommand(command: WorkerCommand): void {
+  if (command.type === 'enter') forgetDenials()
+  // Other commands wait while the user is being asked, so the answer must not queue behind them.
+  if (command.type === 'fetch-answer') answerFetchRequest(command.answer)
+  else guarded(() => handleCommand(command), command.type === 'query' ? command.id : undefined)
+}
+
+export const startClock = (): void => guarded(runSlice)

@@ -1,5 +1,0 @@
-/** Importing this file registers the generator of drills as a part (a lazily loaded module). */
-import { registerPart } from '../../../../engine/std/part.ts'
-import * as drills from '../../drills/cluster.ts'
-
-registerPart('drills', drills)
