@@ -1,5 +1,7 @@
 /** The entry point of the built library. It adds a prebuilt default cluster, the disk, sockets, and the texts of `kubectl explain`. */
 
+import { remarkTexts } from '#shared/files/report.ts'
+import type { Remark } from '#shared/files/rules.ts'
 import {
   type check as checkInMemory,
   type clusterFrom as clusterFromWorld,
@@ -13,8 +15,6 @@ import { clusterFactory, continueCluster, type ReadFolder } from '../engine/libr
 import type { ExploreProcess } from '../engine/library/process-types.ts'
 import { findRisksOn } from '../engine/library/risks.ts'
 import type { Listen } from '../engine/library/state.ts'
-import { remarkTexts } from '../lessons/shared/files/report.ts'
-import type { Remark } from '../lessons/shared/files/rules.ts'
 import { repositoryOf } from './base/repository.ts'
 import { findConfig } from './check/find-config.ts'
 import { loadInstalledDescriptions } from './descriptions.ts'

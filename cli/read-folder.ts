@@ -1,11 +1,11 @@
 /** Reads a folder or a zip archive for `kubefold shell --files` and the library. It never writes, and follows no link inside. */
 import { lstatSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, join, relative, sep } from 'node:path'
+import { isIgnored } from '#shared/files/limits.ts'
+import { refusalText } from '#shared/files/report.ts'
+import { type FileImport, importFiles, type Refusal, type SourceFile } from '#shared/files/rules.ts'
+import { isZipName, unzip } from '#shared/files/zip.ts'
 import { unlessFailing } from '../engine/std/unless-failing.ts'
-import { isIgnored } from '../lessons/shared/files/limits.ts'
-import { refusalText } from '../lessons/shared/files/report.ts'
-import { type FileImport, importFiles, type Refusal, type SourceFile } from '../lessons/shared/files/rules.ts'
-import { isZipName, unzip } from '../lessons/shared/files/zip.ts'
 import { causeOfReadError } from './text-file.ts'
 
 function unreadable(): never {

@@ -3,6 +3,8 @@
  * as possible, and its transcript is printed.
  */
 
+import { remarkTexts } from '#shared/files/report.ts'
+import { type NoteReader, noteReader } from '#shared/notes/notes.ts'
 import { withInternet } from '../engine/cluster/internet.ts'
 import { HOME_FILES } from '../engine/cluster/presets/presets.ts'
 import { previewImport, withImportedFiles } from '../engine/cluster/terminal/imported-files.ts'
@@ -11,8 +13,6 @@ import { terminalOf, type World, withTerminal } from '../engine/cluster/world.ts
 import { utf8Bytes } from '../engine/std/base64.ts'
 import { counted } from '../engine/std/plural.ts'
 import { deleteSorted } from '../engine/std/sorted.ts'
-import { remarkTexts } from '../lessons/shared/files/report.ts'
-import { type NoteReader, noteReader } from '../lessons/shared/notes/notes.ts'
 import type { Flag, ParsedArgs, Subcommand } from './command.ts'
 import { EXIT, UsageError } from './command.ts'
 import { loadInstalledDescriptions } from './descriptions.ts'

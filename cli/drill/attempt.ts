@@ -1,5 +1,6 @@
 /** One attempt at a drill in the terminal: it answers the `drill` commands and knows the outcome. */
 
+import { hintTexts, nextHintCause } from '#shared/drill-hints.ts'
 import { withoutInternet } from '../../engine/cluster/internet.ts'
 import type { HelpCounts } from '../../engine/cluster/terminal/help-state.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
@@ -8,7 +9,6 @@ import type { Locale } from '../../engine/grading/messages.ts'
 import { settleAndGrade } from '../../engine/grading/settle.ts'
 import { getOwn } from '../../engine/std/own.ts'
 import { type Drill, fixedCauses } from '../../exercises/drills/index.ts'
-import { hintTexts, nextHintCause } from '../../lessons/shared/drill-hints.ts'
 import type { HostCommands } from '../shell/host-commands.ts'
 import { TERMINAL } from '../shell/printed.ts'
 import { briefingText, commandList, postMortemText, rulesText, statusText } from './report.ts'

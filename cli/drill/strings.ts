@@ -1,6 +1,7 @@
 /** The messages of `kubefold drill`, by language. */
+
+import { DRILL_WORDS } from '#shared/drill-hints.ts'
 import type { Locale } from '../../engine/grading/messages.ts'
-import { DRILL_WORDS } from '../../lessons/shared/drill-hints.ts'
 
 const EN = {
   ...DRILL_WORDS.en,

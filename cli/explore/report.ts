@@ -2,10 +2,11 @@
  * Prints the result of a search as text or JSON, and returns the exit code. `kubefold explore` runs random simulations to find violations
  * of properties (invariants).
  */
+
+import { linkFor } from '#shared/share-link.ts'
 import { coverageGaps } from '../../engine/properties/coverage.ts'
 import { type Counterexample, formatCounterexample } from '../../engine/properties/search.ts'
 import { shellWord } from '../../engine/std/shell-word.ts'
-import { linkFor } from '../../lessons/shared/share-link.ts'
 import { EXIT, type ParsedArgs } from '../command.ts'
 import { presetOf, seedOf } from '../world-flags.ts'
 import { counterexampleJson, sharedJson } from './counterexample-json.ts'

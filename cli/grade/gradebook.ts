@@ -1,9 +1,10 @@
 /** Grades submissions, the files in which learners hand in their sessions, and gathers the best score of each learner in each exercise. */
+
+import { SESSIONS_PER_EXERCISE } from '#shared/submission.ts'
 import { matchesPattern } from '../../engine/shell/pattern.ts'
 import { limitMessage } from '../../engine/std/budget.ts'
 import type { Millis } from '../../engine/std/time.ts'
 import { repairedSource } from '../../exercises/promises/task.ts'
-import { SESSIONS_PER_EXERCISE } from '../../lessons/shared/submission.ts'
 import type { Catalog } from './catalog.ts'
 import { type Duplicate, findDuplicates } from './duplicates.ts'
 import type { Score } from './replay.ts'

@@ -5,12 +5,12 @@
  */
 
 import { createInterface, type Interface } from 'node:readline'
+import type { NoteReader } from '#shared/notes/notes.ts'
 import { complete } from '../../engine/cluster/terminal/completion.ts'
 import { type PrintedText, promptOf } from '../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import { NO_EDITOR_LINE } from '../../engine/shell/commands/editors.ts'
 import { type Millis, seconds } from '../../engine/std/time.ts'
-import type { NoteReader } from '../../lessons/shared/notes/notes.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { type HostCommands, hostAnswer, lineFact } from './host-commands.ts'
 import { isQuiet, lastCode, pendingPromptOf, printedReader, type Reader, TERMINAL, waitsForEditor } from './printed.ts'

@@ -1,6 +1,6 @@
 /** The hints of a troubleshooting drill and the words of its post-mortem, which the course and `kubefold drill` share. */
-import type { Locale } from '../../engine/grading/messages.ts'
-import type { CauseText } from '../../exercises/drills/drill.ts'
+import type { Locale } from '#engine/grading/messages.ts'
+import type { CauseText } from '#exercises/drills/drill.ts'
 
 export type NoHint = 'noCauseLeft' | 'noHintLeft'
 

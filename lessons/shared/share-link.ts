@@ -1,8 +1,8 @@
 /** Share links: the user's actions or a run of a Check, compressed into the URL fragment, which is never sent to a server. */
 
-import type { RunLink } from '../../engine/check/model/run-link.ts'
-import type { ReplayRecording } from '../../engine/cluster/history.ts'
-import { newBudget, spend, TEXT_LENGTH } from '../../engine/std/budget.ts'
+import type { RunLink } from '#engine/check/model/run-link.ts'
+import type { ReplayRecording } from '#engine/cluster/history.ts'
+import { newBudget, spend, TEXT_LENGTH } from '#engine/std/budget.ts'
 
 const FRAGMENT_PREFIX = '#s='
 

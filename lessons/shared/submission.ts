@@ -5,8 +5,8 @@
  * A preset is the name of the cluster that a session starts from, such as `exercise:CHAPTER/NAME`, `exercise:URL` or
  * `drill:CODE`.
  */
-import type { Exercise } from '../../engine/grading/exercise.ts'
-import { listedFilesOf } from '../../engine/grading/prose.ts'
+import type { Exercise } from '#engine/grading/exercise.ts'
+import { listedFilesOf } from '#engine/grading/prose.ts'
 
 /** Format 1 has no `promises`. */
 export const SUBMISSION_FORMAT = 2

@@ -5,6 +5,7 @@
 import { readdirSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import { basename, relative, resolve } from 'node:path'
+import { importedPath } from './imported-path.js'
 import { fromRoot } from './targets.js'
 
 /** @import { Plugin } from 'esbuild' */
@@ -113,7 +114,11 @@ export const deferredImports = {
     // The filter only saves calls: nearly all imports are of other files.
     build.onResolve({ filter: new RegExp(`(^|[/:])(${names.join('|')})$`) }, ({ path, importer, resolveDir, kind }) => {
       if (kind !== 'import-statement' || relative(fromRoot(), importer).includes('node_modules')) return undefined
-      const module = path.startsWith('.') ? resolve(resolveDir, path) : path
+      const module = path.startsWith('#')
+        ? importedPath(path, importer)
+        : path.startsWith('.')
+          ? resolve(resolveDir, path)
+          : path
       const isDeferred = parts.includes(module) ? importer === PARTS_INDEX : deferred.includes(module)
       if (!isDeferred) return undefined
       // The path ends up in the bundle, so it is not absolute.

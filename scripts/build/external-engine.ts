@@ -1,7 +1,8 @@
 /** A Vite plugin that keeps the engine out of Astro's server bundle. Node loads the few modules that the pages import from their sources. */
-import { dirname, resolve, sep } from 'node:path'
+import { resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Plugin } from 'vite'
+import { importedPath } from './imported-path.js'
 
 /** Astro runs in the project's root. */
 const ENGINE = resolve('engine') + sep
@@ -12,9 +13,9 @@ export const externalEngine = (): Plugin => ({
   enforce: 'pre',
   applyToEnvironment: ({ config }) => config.consumer === 'server',
   resolveId: {
-    filter: { id: /^\.\.\/.*engine\/.*\.ts$/ },
+    filter: { id: /^(#|\.\.\/.*)engine\/.*\.ts$/ },
     handler(source, importer = '') {
-      const file = resolve(dirname(importer), source)
+      const file = importedPath(source, importer)
       return file.startsWith(ENGINE) ? { id: pathToFileURL(file).href, external: true } : null
     },
   },

@@ -6,6 +6,7 @@
 import { readFileSync } from 'node:fs'
 import { posix, resolve, sep } from 'node:path'
 import type { Plugin } from 'vite'
+import { importedPath } from './imported-path.js'
 
 const idOf = (path: string): string => resolve(path).split(sep).join('/')
 
@@ -30,7 +31,7 @@ const matchesIn = (file: string, pattern: RegExp): readonly RegExpExecArray[] =>
   ...readFileSync(file, 'utf8').matchAll(pattern),
 ]
 
-const fileOf = (specifier: string, importer: string): string => posix.join(importer, '..', specifier)
+const fileOf = (specifier: string, importer: string): string => idOf(importedPath(specifier, importer))
 
 const functionsOf = (file: string): readonly string[] => matchesIn(file, EXPORTED_FUNCTION).map(([, name]) => name!)
 
@@ -69,7 +70,7 @@ export function uncommonPart(): Plugin {
     enforce: 'pre',
     resolveId: {
       // The filter only saves calls: nearly all imports are of other files.
-      filter: { id: new RegExp(`^\\..*/(${names.join('|')})$`) },
+      filter: { id: new RegExp(`^[.#].*/(${names.join('|')})$`) },
       handler(specifier, importer = '') {
         const file = fileOf(specifier, importer)
         if (!files.includes(file) || files.includes(importer)) return undefined

@@ -1,5 +1,5 @@
 /** Says in either language what an import of files has left out, changed or refused. */
-import type { ImportPreview } from '../../../engine/cluster/terminal/imported-files.ts'
+import type { ImportPreview } from '#engine/cluster/terminal/imported-files.ts'
 import { IMPORT_LIMITS } from './limits.ts'
 import type { FileImport, Refusal, Remark } from './rules.ts'
 

@@ -3,9 +3,9 @@
  * share. docs/course.md describes them.
  * An import is one fact, `files/imported`.
  */
-import { decodeText } from '../../../engine/check/load/files/text.ts'
-import { type ImportedFile, MAX_PATH_LENGTH } from '../../../engine/cluster/terminal/imported-file-type.ts'
-import { textOfUtf8 } from '../../../engine/std/base64.ts'
+import { decodeText } from '#engine/check/load/files/text.ts'
+import { type ImportedFile, MAX_PATH_LENGTH } from '#engine/cluster/terminal/imported-file-type.ts'
+import { textOfUtf8 } from '#engine/std/base64.ts'
 import { IMPORT_LIMITS, ignoredPartOf } from './limits.ts'
 
 /** A file on a disk, in a zip archive or in a drop. */

@@ -6,7 +6,7 @@
  */
 
 import { Inflate } from 'fflate'
-import { unlessFailing } from '../../../engine/std/unless-failing.ts'
+import { unlessFailing } from '#engine/std/unless-failing.ts'
 import { IMPORT_LIMITS, isIgnored } from './limits.ts'
 import { commonFolder, type Refusal, type SourceFile } from './rules.ts'
 

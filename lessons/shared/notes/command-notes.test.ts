@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { cluster } from '../../../engine/index.ts'
-import { ROOT_HOME } from '../../../engine/node/host/files.ts'
+import { cluster } from '#engine/index.ts'
+import { ROOT_HOME } from '#engine/node/host/files.ts'
 import { commandNotes } from './command-notes.ts'
 
 const plain = cluster({ nodes: 1 }).world()

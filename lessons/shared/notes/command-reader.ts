@@ -1,12 +1,7 @@
 /** Divides what a simulated terminal has printed into commands and their output. */
-import {
-  foregroundPrompt,
-  isAtPrompt,
-  type PrintedText,
-  type Terminal,
-} from '../../../engine/cluster/terminal/terminal.ts'
-import { lastKey, sortedEntries } from '../../../engine/std/sorted.ts'
-import type { Millis } from '../../../engine/std/time.ts'
+import { foregroundPrompt, isAtPrompt, type PrintedText, type Terminal } from '#engine/cluster/terminal/terminal.ts'
+import { lastKey, sortedEntries } from '#engine/std/sorted.ts'
+import type { Millis } from '#engine/std/time.ts'
 
 export interface EnteredCommand {
   readonly line: string

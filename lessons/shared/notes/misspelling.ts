@@ -1,5 +1,5 @@
 /** Recognizes typing errors, which fail on a real cluster too and so get no note. */
-import { editDistance } from '../../../engine/std/edit-distance.ts'
+import { editDistance } from '#engine/std/edit-distance.ts'
 
 const sortedLetters = (word: string): string => [...word].sort().join('')
 

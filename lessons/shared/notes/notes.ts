@@ -3,11 +3,11 @@
  * Kubernetes. They only read the world, so they never reach a pipe, a file, an exit code or a stored session. The course
  * and drills have none, because there a missing add-on can be the cause that the learner has to find.
  */
-import { storeOf, type World } from '../../../engine/cluster/world.ts'
-import { type Bilingual, bilingual } from '../../../engine/std/bilingual.ts'
-import { distinctBy } from '../../../engine/std/lists.ts'
-import { getSorted } from '../../../engine/std/sorted.ts'
-import { type Millis, seconds } from '../../../engine/std/time.ts'
+import { storeOf, type World } from '#engine/cluster/world.ts'
+import { type Bilingual, bilingual } from '#engine/std/bilingual.ts'
+import { distinctBy } from '#engine/std/lists.ts'
+import { getSorted } from '#engine/std/sorted.ts'
+import { type Millis, seconds } from '#engine/std/time.ts'
 import { commandNotes } from './command-notes.ts'
 import { type CommandReader, commandReader } from './command-reader.ts'
 import { condenseStandInNotes, imageNotes, isStandInNote } from './image-notes.ts'

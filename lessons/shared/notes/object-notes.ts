@@ -1,25 +1,20 @@
 /** Notes about objects that nothing in this cluster acts on, although the cluster of a tutorial usually has such a controller. */
 
-import type { Ingress, IngressClass, StorageClass } from '../../../engine/api/types.generated.ts'
-import { HOSTNAME_LABEL, INGRESS_CLASS_ANNOTATION, NO_PROVISIONER } from '../../../engine/api/well-known-names.ts'
-import { hasUnenforcedPolicies } from '../../../engine/cluster/policy-agents.ts'
-import { addOnLocation, PATCH_METRICS_SERVER } from '../../../engine/cluster/presets/add-ons.ts'
-import { START_LAPTOP } from '../../../engine/cluster/presets/how-to-start.ts'
-import { storeOf, type World } from '../../../engine/cluster/world.ts'
-import { CONTROLLER as GATEWAY_CONTROLLER } from '../../../engine/controllers/gateway/objects.ts'
-import {
-  CLASSES,
-  INGRESSES,
-  NGINX_CONTROLLER,
-  OWN_CONTROLLER,
-} from '../../../engine/controllers/ingress/ingress-class.ts'
-import { notesAbout } from '../../../engine/diagnosis/gaps/notes.ts'
-import { getObject, listObjects, type Store } from '../../../engine/etcd/store.ts'
-import { storageClassNameOf } from '../../../engine/kinds/core/persistentvolume/storage-class.ts'
-import { type Bilingual, bilingual, joinBilingual } from '../../../engine/std/bilingual.ts'
-import { type JsonValue, jsonAtPath } from '../../../engine/std/json-value.ts'
-import { noticeQuotedIn, noticeSummary } from '../../../engine/std/notice.ts'
-import { getSorted, hasSorted } from '../../../engine/std/sorted.ts'
+import type { Ingress, IngressClass, StorageClass } from '#engine/api/types.generated.ts'
+import { HOSTNAME_LABEL, INGRESS_CLASS_ANNOTATION, NO_PROVISIONER } from '#engine/api/well-known-names.ts'
+import { hasUnenforcedPolicies } from '#engine/cluster/policy-agents.ts'
+import { addOnLocation, PATCH_METRICS_SERVER } from '#engine/cluster/presets/add-ons.ts'
+import { START_LAPTOP } from '#engine/cluster/presets/how-to-start.ts'
+import { storeOf, type World } from '#engine/cluster/world.ts'
+import { CONTROLLER as GATEWAY_CONTROLLER } from '#engine/controllers/gateway/objects.ts'
+import { CLASSES, INGRESSES, NGINX_CONTROLLER, OWN_CONTROLLER } from '#engine/controllers/ingress/ingress-class.ts'
+import { notesAbout } from '#engine/diagnosis/gaps/notes.ts'
+import { getObject, listObjects, type Store } from '#engine/etcd/store.ts'
+import { storageClassNameOf } from '#engine/kinds/core/persistentvolume/storage-class.ts'
+import { type Bilingual, bilingual, joinBilingual } from '#engine/std/bilingual.ts'
+import { type JsonValue, jsonAtPath } from '#engine/std/json-value.ts'
+import { noticeQuotedIn, noticeSummary } from '#engine/std/notice.ts'
+import { getSorted, hasSorted } from '#engine/std/sorted.ts'
 import { laptopObjectNotes } from './laptop-notes.ts'
 import { isMisspelling } from './misspelling.ts'
 

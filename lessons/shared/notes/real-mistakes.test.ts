@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { cluster } from '../../../engine/index.ts'
+import { cluster } from '#engine/index.ts'
 import { imageNotes } from './image-notes.ts'
 
 test.each([

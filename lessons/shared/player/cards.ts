@@ -1,7 +1,7 @@
 /** The objects of one frame, in the shapes of the course's Map. */
 import { type ComponentChildren, h } from 'preact'
-import { amountText, latencyText, percentText } from '../../../engine/check/findings/checks/traffic-results.ts'
-import type { MomentSubject } from '../../../engine/check/model/recorded-run.ts'
+import { amountText, latencyText, percentText } from '#engine/check/findings/checks/traffic-results.ts'
+import type { MomentSubject } from '#engine/check/model/recorded-run.ts'
 import {
   type NodeState,
   type PodState,
@@ -10,8 +10,8 @@ import {
   type SourceState,
   stateAt,
   type Track,
-} from '../../../engine/check/model/run-frames.ts'
-import { getOwn } from '../../../engine/std/own.ts'
+} from '#engine/check/model/run-frames.ts'
+import { getOwn } from '#engine/std/own.ts'
 import { el, prose } from '../markup.ts'
 import { classes, kindIcon, sign } from './parts.ts'
 import { shortName } from './pod-names.ts'

@@ -1,8 +1,8 @@
 /** Every recorded change of a run, as a list that the reader can filter. A row moves the cursor. */
 import { type ComponentChildren, h } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
-import type { RecordedRun } from '../../../engine/check/model/recorded-run.ts'
-import type { Track } from '../../../engine/check/model/run-frames.ts'
+import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
+import type { Track } from '#engine/check/model/run-frames.ts'
 import { el } from '../markup.ts'
 import { nodeStatusText, podStatusText } from './cards.ts'
 import type { View } from './lane.ts'

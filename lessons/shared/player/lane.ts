@@ -1,6 +1,6 @@
 /** A row of the timeline: a label, and a lane on the time axis. Pressing or dragging in any lane moves the cursor. */
 import { type ComponentChildren, h } from 'preact'
-import type { MomentSubject, RecordedRun } from '../../../engine/check/model/recorded-run.ts'
+import type { MomentSubject, RecordedRun } from '#engine/check/model/recorded-run.ts'
 import { el } from '../markup.ts'
 import { type Axis, instantOf, nearestFrame } from './axis.ts'
 import { percent } from './parts.ts'

@@ -1,8 +1,8 @@
 /** The steps and faults on the time axis. The reader can switch a planned fault off, and move it with the pointer or the keyboard. */
 import { type ComponentChildren, h } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { Marker } from '../../../engine/check/model/recorded-run.ts'
-import type { Millis } from '../../../engine/std/time.ts'
+import type { Marker } from '#engine/check/model/recorded-run.ts'
+import type { Millis } from '#engine/std/time.ts'
 import { el } from '../markup.ts'
 import { instantOfMarker, roundTimeAt } from './axis.ts'
 import { capture, isCaptured, placed, pointerPosition, row, sliderSteps, type View } from './lane.ts'

@@ -3,7 +3,7 @@
  * policy of the reports forbids it. Positions are therefore percentages in SVG attributes.
  */
 import { type ComponentChildren, h } from 'preact'
-import type { Millis } from '../../../engine/std/time.ts'
+import type { Millis } from '#engine/std/time.ts'
 import { iconOf } from '../kind-shapes.ts'
 
 export const classes = (...names: readonly (string | false | undefined)[]): string => names.filter(Boolean).join(' ')

@@ -4,8 +4,8 @@
  */
 import { type ComponentChildren, h, type VNode } from 'preact'
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
-import type { RunOrigin } from '../../../engine/check/model/recorded-run.ts'
-import type { Language } from '../../../engine/diagnosis/text/cause-text.ts'
+import type { RunOrigin } from '#engine/check/model/recorded-run.ts'
+import type { Language } from '#engine/diagnosis/text/cause-text.ts'
 import { el } from '../markup.ts'
 import { axisOf } from './axis.ts'
 import { ChangeList } from './change-list.ts'

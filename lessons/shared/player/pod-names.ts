@@ -1,6 +1,6 @@
 /** Makes the generated names of Pods easier to read. The hash of a Pod's template is left out, and the Pod's colour stands for it. */
 import { type ComponentChildren, h } from 'preact'
-import type { RunFrames } from '../../../engine/check/model/run-frames.ts'
+import type { RunFrames } from '#engine/check/model/run-frames.ts'
 
 /** Kubernetes generates both parts from these characters. */
 const TEMPLATE_HASH = /-[4-9bcdf]{8,10}-(?=[2-9b-z]{5}$)/

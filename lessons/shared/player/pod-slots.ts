@@ -1,5 +1,5 @@
 /** Gives each Pod a slot on its node for as long as it is there, so that nothing moves when the reader goes to another frame. */
-import type { PodState, RunFrames, Track } from '../../../engine/check/model/run-frames.ts'
+import type { PodState, RunFrames, Track } from '#engine/check/model/run-frames.ts'
 
 /** The frames in which a Pod is on one node, from `from` to just before `until`. */
 interface Stay {

@@ -1,6 +1,6 @@
 /** The track of each property: when it held, a plot of what it measured, and its values at the cursor. */
 import { type ComponentChildren, h } from 'preact'
-import type { PropertyTrack, RecordedRun } from '../../../engine/check/model/recorded-run.ts'
+import type { PropertyTrack, RecordedRun } from '#engine/check/model/recorded-run.ts'
 import { el, prose } from '../markup.ts'
 import { framePosition } from './axis.ts'
 import { row, sourceButton, type View } from './lane.ts'

@@ -1,7 +1,7 @@
 /** The words of the player: what broke, what happened, why, and what cures it. */
 import { type ComponentChildren, h } from 'preact'
-import type { Cure, PropertyTrack, RunOrigin } from '../../../engine/check/model/recorded-run.ts'
-import type { Millis } from '../../../engine/std/time.ts'
+import type { Cure, PropertyTrack, RunOrigin } from '#engine/check/model/recorded-run.ts'
+import type { Millis } from '#engine/std/time.ts'
 import { el } from '../markup.ts'
 import type { View } from './lane.ts'
 import { SIGNS, timeText, withoutBackticks } from './parts.ts'

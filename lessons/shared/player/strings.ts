@@ -1,7 +1,7 @@
 /** The player's own words. The sentences about a run are part of its recording. */
-import type { Language } from '../../../engine/diagnosis/text/cause-text.ts'
-import { counted } from '../../../engine/std/plural.ts'
-import type { TrafficReason } from '../../../engine/traffic/graph.ts'
+import type { Language } from '#engine/diagnosis/text/cause-text.ts'
+import { counted } from '#engine/std/plural.ts'
+import type { TrafficReason } from '#engine/traffic/graph.ts'
 
 const EN = {
   language: 'en' as Language,

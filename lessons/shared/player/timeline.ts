@@ -1,6 +1,6 @@
 /** The timeline: the buttons and the numbered moments, the properties, the steps and faults, and the axis. */
 import { type ComponentChildren, h } from 'preact'
-import { groupBy } from '../../../engine/std/group-by.ts'
+import { groupBy } from '#engine/std/group-by.ts'
 import { el } from '../markup.ts'
 import { framePosition, ticksOf } from './axis.ts'
 import { placed, row, sliderSteps, type View } from './lane.ts'

@@ -1,7 +1,7 @@
 /** Where the reader is in a run, and the ways to move: to a frame, from moment to moment, or by playing. */
 import { useEffect, useState } from 'preact/hooks'
-import type { RecordedRun } from '../../../engine/check/model/recorded-run.ts'
-import type { Millis } from '../../../engine/std/time.ts'
+import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
+import type { Millis } from '#engine/std/time.ts'
 import { instantOf } from './axis.ts'
 import { frameAtTime, lastFrameOf, openingFrame, violationFrameOf } from './run.ts'
 

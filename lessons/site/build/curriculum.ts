@@ -1,6 +1,6 @@
 /** The course modules and their lessons, for the menus and the home page, read from the lessons' front matter. */
 import { getCollection } from 'astro:content'
-import { PROJECT_STAGES, stageNumber, stagePageId } from '../../../exercises/project/stages.ts'
+import { PROJECT_STAGES, stageNumber, stagePageId } from '#exercises/project/stages.ts'
 import type { Language } from '../platform/language.ts'
 import { languageOf, plainId } from '../platform/paths.ts'
 

@@ -1,8 +1,8 @@
 /** Finds the pool of an exam at build time. */
-import type { Exercise } from '../../../engine/grading/exercise.ts'
-import { variantCount } from '../../../engine/grading/variants.ts'
-import frozen from '../../../exercises/versions/frozen.json' with { type: 'json' }
-import { currentPreset } from '../../../exercises/versions/versions.ts'
+import type { Exercise } from '#engine/grading/exercise.ts'
+import { variantCount } from '#engine/grading/variants.ts'
+import frozen from '#exercises/versions/frozen.json' with { type: 'json' }
+import { currentPreset } from '#exercises/versions/versions.ts'
 import type { PoolQuestion } from '../features/exam/sitting.ts'
 
 /** For `cka`, the exam questions whose id starts with `cka/`. */

@@ -1,14 +1,14 @@
 /** Loads the exercises and the lessons' scenes at build time, with their text in each language. */
 
-import type { ExamQuestion, Exercise } from '../../../engine/grading/exercise.ts'
-import { shopPathsIn } from '../../../engine/grading/prose.ts'
-import { promiseIdOf } from '../../../exercises/promises/task.ts'
-import { exerciseIdOf, sitePathOf, versionOf } from '../../../exercises/scene-names.ts'
-import { readSources } from '../../../exercises/versions/disk.ts'
-import frozen from '../../../exercises/versions/frozen.json' with { type: 'json' }
-import { sceneFileOf, yamlIn } from '../../../exercises/versions/sources.ts'
-import { currentPreset, unpack } from '../../../exercises/versions/versions.ts'
-import type { CourseIndex } from '../../shared/submission.ts'
+import type { ExamQuestion, Exercise } from '#engine/grading/exercise.ts'
+import { shopPathsIn } from '#engine/grading/prose.ts'
+import { promiseIdOf } from '#exercises/promises/task.ts'
+import { exerciseIdOf, sitePathOf, versionOf } from '#exercises/scene-names.ts'
+import { readSources } from '#exercises/versions/disk.ts'
+import frozen from '#exercises/versions/frozen.json' with { type: 'json' }
+import { sceneFileOf, yamlIn } from '#exercises/versions/sources.ts'
+import { currentPreset, unpack } from '#exercises/versions/versions.ts'
+import type { CourseIndex } from '#shared/submission.ts'
 import type { FormerIds } from '../features/progress/progress.ts'
 import { coursePromises } from '../features/promises/catalogue.ts'
 import type { ExerciseProse } from '../features/tasks/exercise-prose.ts'

@@ -2,7 +2,7 @@
  * Predicts the parts of the engine that a scene needs while it is built, so that the worker can download them together.
  * A part that is not predicted is loaded when it is needed.
  */
-import type { Exercise } from '../../../engine/grading/exercise.ts'
+import type { Exercise } from '#engine/grading/exercise.ts'
 
 export function partsOfScene({ addOns, bare, command, controlPlanes, onNodes, scene }: Exercise): readonly string[] {
   const runsCommands = command !== '' || Object.keys(onNodes).length > 0

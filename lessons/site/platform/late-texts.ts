@@ -1,5 +1,5 @@
 /** The field descriptions for `kubectl explain`, fetched on first use. */
-import { type Descriptions, loadDescriptions } from '../../../engine/api/descriptions.ts'
+import { type Descriptions, loadDescriptions } from '#engine/api/descriptions.ts'
 import { readJson } from './read-json.ts'
 
 /** Returns whether the fetch succeeded. On failure, fields have no descriptions. */

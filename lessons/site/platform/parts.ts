@@ -2,7 +2,7 @@
  * Loads parts, which are the lazily loaded modules of the simulator's web worker. Work that needs a missing part throws
  * before it has any effect, and is retried after the part has loaded. Other work is queued meanwhile.
  */
-import { isMissingPart } from '../../../engine/std/part.ts'
+import { isMissingPart } from '#engine/std/part.ts'
 
 const ENGINE_MODULES = import.meta.glob(['../../../engine/parts/*.ts', '!**/index.ts'])
 const WORKER_MODULES = import.meta.glob('./lazy/*.ts')

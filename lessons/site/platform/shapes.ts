@@ -1,5 +1,5 @@
 /** Tests the shape of JSON from a link or from storage. A schema library would be too large for the page. */
-import { isRecord } from '../../../engine/std/json-value.ts'
+import { isRecord } from '#engine/std/json-value.ts'
 
 export type Shape = (value: unknown) => boolean
 

@@ -2,7 +2,7 @@
  * Keeps the session with the best score of each exercise, so that a solution survives starting over, a later mistake
  * and a new attempt at an exam.
  */
-import type { ReplayRecording } from '../../../engine/cluster/history.ts'
+import type { ReplayRecording } from '#engine/cluster/history.ts'
 import { load, store, storedNames } from '../platform/storage.ts'
 import type { ScoredSession } from './messages.ts'
 

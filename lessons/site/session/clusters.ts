@@ -3,7 +3,7 @@
  * session. The stage (the panel with the cluster and its terminal) runs one at a time.
  */
 
-import { versionOf } from '../../../exercises/scene-names.ts'
+import { versionOf } from '#exercises/scene-names.ts'
 import { load, loadText, store } from '../platform/storage.ts'
 import {
   closeStage,

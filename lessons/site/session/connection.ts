@@ -3,8 +3,8 @@
  * state and saves the user's actions.
  */
 
-import type { ReplayRecording } from '../../../engine/cluster/history.ts'
-import { isScene } from '../../../exercises/scene-names.ts'
+import type { ReplayRecording } from '#engine/cluster/history.ts'
+import { isScene } from '#exercises/scene-names.ts'
 import type { PictureName } from '../features/pictures/names.ts'
 import type { PictureOptions } from '../features/pictures/picture.ts'
 import type { CatchUpRequest } from '../features/steps/model.ts'

@@ -1,6 +1,6 @@
 /** Saved terminal sessions with several tabs, share links, and full or blocked storage. */
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
-import type { ReplayRecording } from '../../../engine/cluster/history.ts'
+import type { ReplayRecording } from '#engine/cluster/history.ts'
 import { memoryStorage } from '../../../tests/helpers/memory-storage.ts'
 import { type StorageProblem, watchStorageProblem } from '../platform/storage.ts'
 import { deleteOtherSessions, openSlot } from './saved-session.ts'

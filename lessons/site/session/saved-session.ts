@@ -3,8 +3,8 @@
  * in localStorage, and a tab replaces that copy only if it has seen its latest actions. Otherwise the tab is in
  * conflict, and saves to its own sessionStorage until the user chooses a version.
  */
-import type { ReplayRecording } from '../../../engine/cluster/history.ts'
-import { migrateSession } from '../../../engine/cluster/migrations/session-5.ts'
+import type { ReplayRecording } from '#engine/cluster/history.ts'
+import { migrateSession } from '#engine/cluster/migrations/session-5.ts'
 import { loadText, migrateTabStorage, namesIn, readArea, retryUnsaved, store } from '../platform/storage.ts'
 
 export const sessionName = (name: string): string => `session.${name}`

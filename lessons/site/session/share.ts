@@ -1,7 +1,7 @@
 /** Copies the link that replays a session, and tells the user which files it contains. */
 
-import type { ReplayRecording } from '../../../engine/cluster/history.ts'
-import { linkFor } from '../../shared/share-link.ts'
+import type { ReplayRecording } from '#engine/cluster/history.ts'
+import { linkFor } from '#shared/share-link.ts'
 import type { Strings } from '../ui/strings.ts'
 
 const embeddedFiles = ({ actions }: ReplayRecording): readonly string[] => [

@@ -3,8 +3,8 @@
  * of them show one simulated cluster, which runs in a web worker. A frame is a state update from the worker.
  */
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
-import { isProject } from '../../../exercises/scene-names.ts'
-import { isRunLinkText, sessionInUrl } from '../../shared/share-link.ts'
+import { isProject } from '#exercises/scene-names.ts'
+import { isRunLinkText, sessionInUrl } from '#shared/share-link.ts'
 import { LazyBrowserPane } from '../features/browser/LazyBrowserPane.tsx'
 import { offerBrowser } from '../features/browser/open.ts'
 import { FileDrop } from '../features/files/FileDrop.tsx'

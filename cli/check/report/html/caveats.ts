@@ -2,13 +2,14 @@
  * Renders three collapsed sections of the HTML report: assumptions, accepted findings (problems that the user
  * suppressed) and skipped files.
  */
+
+import { el } from '#shared/markup.ts'
 import { type Skipped, skipReasonText } from '../../../../engine/check/model/application.ts'
 import type { Report } from '../../../../engine/check/model/report.ts'
 import { countsOf } from '../../../../engine/check/report/results/counts.ts'
 import { allAccepted } from '../../../../engine/check/report/results/findings.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'
 import { capitalize } from '../../../../engine/std/sentences.ts'
-import { el } from '../../../../lessons/shared/markup.ts'
 import { acceptedText } from '../coverage-wording.ts'
 import { assumptionGroups, skippedText, skippedWithoutGaps } from '../wording.ts'
 import { list, panel, placeOf, type Section, table } from './elements.ts'

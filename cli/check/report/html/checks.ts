@@ -4,6 +4,8 @@
  */
 
 import type { ComponentChildren } from 'preact'
+import { el } from '#shared/markup.ts'
+import type { Tone } from '#shared/object-card.ts'
 import {
   faultCoverageLines,
   KIND_COLUMNS,
@@ -19,8 +21,6 @@ import {
 } from '../../../../engine/check/model/check-result.ts'
 import type { Report } from '../../../../engine/check/model/report.ts'
 import { checkRestsOn } from '../../../../engine/check/report/results/rests-on.ts'
-import { el } from '../../../../lessons/shared/markup.ts'
-import type { Tone } from '../../../../lessons/shared/object-card.ts'
 import { expectationLevel, expectationTitle, onOneLine, outsideFilesText, restsOnLines, stepLines } from '../wording.ts'
 import { counterexamplePlayer, foldedCharts } from './counterexample.ts'
 import { badge, LEVEL_TONES, list, panel, placeOf, type Section, table } from './elements.ts'

@@ -1,7 +1,7 @@
 /** The frame of an HTML report. Its content security policy allows only its own style sheet and script, so it can load nothing. */
 import { createHash } from 'node:crypto'
 import { renderToString } from 'preact-render-to-string'
-import { el } from '../../../../lessons/shared/markup.ts'
+import { el } from '#shared/markup.ts'
 
 const hashSource = (text: string): string => `'sha256-${createHash('sha256').update(text).digest('base64')}'`
 

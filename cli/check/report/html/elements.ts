@@ -1,10 +1,10 @@
 /** The small elements that all sections of the page use. Preact escapes every string, and none of them sets raw HTML. */
 import { type ComponentChildren, h, type VNode } from 'preact'
+import { el } from '#shared/markup.ts'
+import type { Tone } from '#shared/object-card.ts'
+import { Table } from '#shared/table.ts'
 import { type Place, placeText } from '../../../../engine/check/model/finding.ts'
 import type { Level } from '../../../../engine/check/model/finding-level.ts'
-import { el } from '../../../../lessons/shared/markup.ts'
-import type { Tone } from '../../../../lessons/shared/object-card.ts'
-import { Table } from '../../../../lessons/shared/table.ts'
 
 export const LEVEL_TONES: Readonly<Record<Level, Tone>> = {
   error: 'bad',

@@ -4,6 +4,7 @@
  */
 
 import type { ComponentChildren } from 'preact'
+import { el, prose } from '#shared/markup.ts'
 import { checkBrokenRule } from '../../../../engine/check/findings/checks/check-broken.ts'
 import { userImpactLines } from '../../../../engine/check/findings/checks/traffic-results.ts'
 import type { CheckResult, RecordedCounterexample } from '../../../../engine/check/model/check-result.ts'
@@ -14,7 +15,6 @@ import { questionsAwaitedBy } from '../../../../engine/check/report/results/ques
 import { EXPLORER_HINT } from '../../../../engine/check/specs/link.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'
 import { counted } from '../../../../engine/std/plural.ts'
-import { el, prose } from '../../../../lessons/shared/markup.ts'
 import type { AdviceLine } from '../advice.ts'
 import { type CauseGroup, reachText } from '../causes.ts'
 import { type Excerpt, excerptOf } from '../code-frame.ts'

@@ -1,5 +1,6 @@
 /** Renders the Fixes section of the HTML report. */
 import type { ComponentChildren } from 'preact'
+import { el } from '#shared/markup.ts'
 import type { Fix, ShownPatch } from '../../../../engine/check/model/fix-result.ts'
 import type { Report } from '../../../../engine/check/model/report.ts'
 import {
@@ -13,7 +14,6 @@ import {
   unfixedItem,
   verificationLines,
 } from '../../../../engine/check/report/results/fix-wording.ts'
-import { el } from '../../../../lessons/shared/markup.ts'
 import { badge, list, panel, type Section } from './elements.ts'
 
 const DIFF_ELEMENTS: Readonly<Record<string, 'ins' | 'del'>> = { '+': 'ins', '-': 'del' }

@@ -5,11 +5,11 @@
  * A Check can vary one value of the manifests. Its limit is the value at which it stops holding.
  */
 import type { ComponentChildren } from 'preact'
+import { el } from '#shared/markup.ts'
+import type { Tone } from '#shared/object-card.ts'
 import { limitFailureLines, limitLines, variedValueText } from '../../../../engine/check/findings/checks/limit-text.ts'
 import type { CheckResult } from '../../../../engine/check/model/check-result.ts'
 import { failsToHold, type LimitTrial } from '../../../../engine/check/model/limit.ts'
-import { el } from '../../../../lessons/shared/markup.ts'
-import type { Tone } from '../../../../lessons/shared/object-card.ts'
 import { onOneLine } from '../wording.ts'
 import { counterexamplePlayer } from './counterexample.ts'
 import { badge, folded, table } from './elements.ts'

@@ -2,12 +2,12 @@
 
 import { type ComponentChildren, Fragment, h } from 'preact'
 import { renderToString } from 'preact-render-to-string'
+import { el } from '#shared/markup.ts'
 import type { Report } from '../../../../engine/check/model/report.ts'
 import { countsOf } from '../../../../engine/check/report/results/counts.ts'
 import { outcomeAt } from '../../../../engine/check/report/results/exit-code.ts'
 import { fixHeadline } from '../../../../engine/check/report/results/fix-wording.ts'
 import { replayLink } from '../../../../engine/check/specs/link.ts'
-import { el } from '../../../../lessons/shared/markup.ts'
 import manifest from '../../../../package.json' with { type: 'json' }
 import { reportScript } from '../../../../scripts/build/report-script.js'
 import { reportStyles } from '../../../../scripts/build/report-styles.js'

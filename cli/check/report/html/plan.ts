@@ -1,10 +1,10 @@
 /** Renders the Plan section of the HTML report of `kubefold check`. */
 import type { ComponentChildren } from 'preact'
+import { el } from '#shared/markup.ts'
+import type { Tone } from '#shared/object-card.ts'
 import type { ChangePlan, FieldChange, ObjectChange } from '../../../../engine/check/model/change-result.ts'
 import type { Report } from '../../../../engine/check/model/report.ts'
 import { counted } from '../../../../engine/std/plural.ts'
-import { el } from '../../../../lessons/shared/markup.ts'
-import type { Tone } from '../../../../lessons/shared/object-card.ts'
 import { byUrgency, changesOnlyVersionLabels } from '../plan-lines.ts'
 import {
   type ChangedApplication,

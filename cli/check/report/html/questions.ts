@@ -1,9 +1,9 @@
 /** Renders the Questions section of the HTML report. The findings that await an answer have their panels among the others. */
 import type { ComponentChildren } from 'preact'
+import { el } from '#shared/markup.ts'
 import { awaitsAnswer } from '../../../../engine/check/model/grade.ts'
 import { answerLines, awaitingText, reasonText } from '../../../../engine/check/report/results/question-wording.ts'
 import type { OpenQuestion } from '../../../../engine/check/report/results/questions.ts'
-import { el } from '../../../../lessons/shared/markup.ts'
 import type { ReadableReport } from '../wording.ts'
 import { list, panel, placeOf, type Section } from './elements.ts'
 import { findingTitle } from './findings.ts'

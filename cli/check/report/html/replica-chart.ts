@@ -1,12 +1,12 @@
 /** Draws SVG charts of the available and desired replicas of workloads over simulated time, with outages shaded, for the HTML report. */
 import { type ComponentChildren, h } from 'preact'
+import { CountAxis, Legend, stepArea, stepLine } from '#shared/chart.ts'
+import { timeTicks } from '#shared/format.ts'
+import { el } from '#shared/markup.ts'
 import type { ReplicaSeries } from '../../../../engine/check/model/scenario-result.ts'
 import { durationText } from '../../../../engine/check/model/simulated-time.ts'
 import { counted } from '../../../../engine/std/plural.ts'
 import type { Millis } from '../../../../engine/std/time.ts'
-import { CountAxis, Legend, stepArea, stepLine } from '../../../../lessons/shared/chart.ts'
-import { timeTicks } from '../../../../lessons/shared/format.ts'
-import { el } from '../../../../lessons/shared/markup.ts'
 import { shortList } from '../wording.ts'
 import { folded, table } from './elements.ts'
 

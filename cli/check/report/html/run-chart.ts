@@ -3,14 +3,14 @@
  * percentages, so the plots fill any width while their text keeps its size.
  */
 import { type ComponentChildren, h } from 'preact'
+import { Legend, stepArea, stepLine } from '#shared/chart.ts'
+import { timeTicks } from '#shared/format.ts'
+import { el } from '#shared/markup.ts'
 import type { RunMarker, RunSeries } from '../../../../engine/check/model/run-metrics.ts'
 import { durationText } from '../../../../engine/check/model/simulated-time.ts'
 import { counted } from '../../../../engine/std/plural.ts'
 import { joinWords } from '../../../../engine/std/sentences.ts'
 import type { Millis } from '../../../../engine/std/time.ts'
-import { Legend, stepArea, stepLine } from '../../../../lessons/shared/chart.ts'
-import { timeTicks } from '../../../../lessons/shared/format.ts'
-import { el } from '../../../../lessons/shared/markup.ts'
 import { folded, table } from './elements.ts'
 import { type Plot, type PlotLine, plotsOf } from './run-plots.ts'
 

@@ -1,13 +1,13 @@
 /** Renders the Scenarios section of the HTML report: the outcome for each workload, and its replicas over time. */
 
 import type { ComponentChildren } from 'preact'
+import { el } from '#shared/markup.ts'
+import type { Tone } from '#shared/object-card.ts'
 import { scenarioCoverageLines } from '../../../../engine/check/findings/scenarios/coverage-text.ts'
 import type { ApplicationResult, Report } from '../../../../engine/check/model/report.ts'
 import type { WorkloadOutcome } from '../../../../engine/check/model/scenario-result.ts'
 import { scenariosRestOn } from '../../../../engine/check/report/results/rests-on.ts'
 import { counted } from '../../../../engine/std/plural.ts'
-import { el } from '../../../../lessons/shared/markup.ts'
-import type { Tone } from '../../../../lessons/shared/object-card.ts'
 import {
   isDisrupted,
   nameInEnvironment,

@@ -2,8 +2,9 @@
  * Renders the Suggestions and Values sections of the HTML report, with the template branches that no candidate reached. `--search-values` renders a Helm
  * chart with many generated sets of values (candidates) to find those that fail.
  */
+
+import { el } from '#shared/markup.ts'
 import type { Report } from '../../../../engine/check/model/report.ts'
-import { el } from '../../../../lessons/shared/markup.ts'
 import { searchText, unreachedLines, unreachedTitle } from '../search-wording.ts'
 import { SUGGESTIONS_LEGEND, suggestionLines } from '../suggestions.ts'
 import { list, panel, type Section } from './elements.ts'

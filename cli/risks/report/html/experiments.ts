@@ -1,12 +1,12 @@
 /** Lets the reader choose an experiment, and shows it in the player with the graph of the application. It runs in the command and in the page. */
 import { type ComponentChildren, h } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { el } from '#shared/markup.ts'
+import { Player } from '#shared/player/player.ts'
+import { propertyStateAt } from '#shared/player/run.ts'
+import type { Headline } from '#shared/player/story.ts'
 import type { RecordedRun } from '../../../../engine/check/model/recorded-run.ts'
 import type { ExperimentResult, Health } from '../../../../engine/check/model/risk-report.ts'
-import { el } from '../../../../lessons/shared/markup.ts'
-import { Player } from '../../../../lessons/shared/player/player.ts'
-import { propertyStateAt } from '../../../../lessons/shared/player/run.ts'
-import type { Headline } from '../../../../lessons/shared/player/story.ts'
 import { type GraphDrawing, graphView } from './graph-view.ts'
 
 export interface RecordedExperiment {

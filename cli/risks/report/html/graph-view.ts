@@ -1,9 +1,9 @@
 /** Draws the graph of an application with the health of its parts in one frame. It runs in the command and in the page. */
 import { type ComponentChildren, h } from 'preact'
+import { el } from '#shared/markup.ts'
+import { type CardProps, ObjectCard, type Tone } from '#shared/object-card.ts'
+import { Scroll } from '#shared/table.ts'
 import type { Health } from '../../../../engine/check/model/risk-report.ts'
-import { el } from '../../../../lessons/shared/markup.ts'
-import { type CardProps, ObjectCard, type Tone } from '../../../../lessons/shared/object-card.ts'
-import { Scroll } from '../../../../lessons/shared/table.ts'
 
 interface GraphCard {
   readonly id: string

@@ -2,6 +2,8 @@
 
 import { type ComponentChildren, Fragment, h } from 'preact'
 import { renderToString } from 'preact-render-to-string'
+import { el, prose } from '#shared/markup.ts'
+import type { Tone } from '#shared/object-card.ts'
 import type { RiskReport } from '../../../../engine/check/model/risk-report.ts'
 import { applicationText } from '../../../../engine/check/report/risks/application-wording.ts'
 import { type CallGraph, callGraphOf } from '../../../../engine/check/report/risks/call-graph.ts'
@@ -16,8 +18,6 @@ import {
 } from '../../../../engine/check/report/risks/wording.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'
 import { counted } from '../../../../engine/std/plural.ts'
-import { el, prose } from '../../../../lessons/shared/markup.ts'
-import type { Tone } from '../../../../lessons/shared/object-card.ts'
 import manifest from '../../../../package.json' with { type: 'json' }
 import { reportScript } from '../../../../scripts/build/report-script.js'
 import { reportStyles, risksStyles } from '../../../../scripts/build/report-styles.js'

@@ -1,6 +1,8 @@
 /** Renders the table of workloads by operations. A cell that has an experiment opens the player on it. */
 
 import { type ComponentChildren, h } from 'preact'
+import { el, prose } from '#shared/markup.ts'
+import { Scroll } from '#shared/table.ts'
 import { OPERATION_NAMES, OPERATIONS, type OperationName } from '../../../../engine/check/model/risk-operations.ts'
 import type { RiskReport, TableRow } from '../../../../engine/check/model/risk-report.ts'
 import {
@@ -13,8 +15,6 @@ import {
   TABLE_HEADINGS,
   tableNotes,
 } from '../../../../engine/check/report/risks/table-wording.ts'
-import { el, prose } from '../../../../lessons/shared/markup.ts'
-import { Scroll } from '../../../../lessons/shared/table.ts'
 import { folded, table } from '../../../check/report/html/elements.ts'
 import { playButton } from './experiments.ts'
 

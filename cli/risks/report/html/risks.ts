@@ -1,6 +1,9 @@
 /** Renders the list of risks. Each has the course of its experiment, so that the page needs no script to tell it. */
 
 import type { ComponentChildren } from 'preact'
+import { el, prose } from '#shared/markup.ts'
+import type { Tone } from '#shared/object-card.ts'
+import { timeText } from '#shared/player/parts.ts'
 import {
   HARM_TYPES,
   type HarmType,
@@ -19,9 +22,6 @@ import {
   worstText,
 } from '../../../../engine/check/report/risks/wording.ts'
 import { counted } from '../../../../engine/std/plural.ts'
-import { el, prose } from '../../../../lessons/shared/markup.ts'
-import type { Tone } from '../../../../lessons/shared/object-card.ts'
-import { timeText } from '../../../../lessons/shared/player/parts.ts'
 import { badge, folded, list, placeOf } from '../../../check/report/html/elements.ts'
 import { printableLines } from '../../../printable.ts'
 import { playButton, type RecordedExperiment } from './experiments.ts'

@@ -1,16 +1,15 @@
 import { globSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { join, relative } from 'node:path'
 import { expect, test } from 'vitest'
+import { importedPath } from '../../../../scripts/build/imported-path.js'
 
 test('the course does not import the table', () => {
-  const seen = new Set(
-    globSync(['engine/parts/*.ts', 'lessons/site/worker/*.ts']).filter((one) => !one.includes('.test.')),
-  )
+  const seen = new Set(globSync(['engine/parts/*.ts', 'lessons/site/**/*.ts']).filter((one) => !one.includes('.test.')))
   for (const file of seen)
     for (const [, path] of readFileSync(file, 'utf8').matchAll(
-      /^(?:import|export) (?!type )[^'=]*'(\.[^']*\.(?:ts|json))'/gm,
+      /^(?:import|export) (?!type )[^'=]*'([.#][^']*\.(?:ts|json))'/gm,
     ))
-      seen.add(join(dirname(file), path))
+      seen.add(relative('.', importedPath(path, file)))
   expect(seen).toContain(join('engine/check/load/charts/helm-environment.ts'))
   expect(seen).not.toContain(join('engine/check/knowledge/kubernetes-versions.generated.json'))
 })

@@ -8,7 +8,7 @@ import { createHash, randomUUID } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { deserialize, serialize } from 'node:v8'
-import { lazy } from '../../../../engine/std/cache.ts'
+import { lazy } from '#engine/std/cache.ts'
 import { codeVersion } from './code-version.ts'
 
 /** JSON data with everything that a result depends on, except code. */

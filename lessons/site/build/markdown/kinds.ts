@@ -3,7 +3,7 @@
  * first mentions it. The reader then recognizes it in the figures and on the map.
  */
 import type { HastPluginDefinition } from 'satteri'
-import { iconOf, KINDS_WITH_ICONS, kindNamed } from '../../../shared/kind-shapes.ts'
+import { iconOf, KINDS_WITH_ICONS, kindNamed } from '#shared/kind-shapes.ts'
 import { findTerm } from './glossary.ts'
 import { type Element, element, type Text, text } from './nodes.ts'
 

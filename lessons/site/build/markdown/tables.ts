@@ -3,7 +3,7 @@
  * that a phone shows each row as a list of labelled cells. All are focusable, so that the keyboard can scroll them.
  */
 import type { HastNode, HastPluginDefinition } from 'satteri'
-import { widthOf } from '../../../../engine/std/cell-width.ts'
+import { widthOf } from '#engine/std/cell-width.ts'
 
 /** About as many characters as fit one line of a phone. */
 const PHONE_COLUMNS = 40

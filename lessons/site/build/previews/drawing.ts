@@ -1,5 +1,5 @@
 /** Draws a figure's frame for a preview image: its nodes, with their Pods or etcd members, below its Service. */
-import { iconOf, outlineOf } from '../../../shared/kind-shapes.ts'
+import { iconOf, outlineOf } from '#shared/kind-shapes.ts'
 import { type Figure, serviceNameOf } from '../../features/figures/file/figure.ts'
 import type { Frame, FramePod, PodState } from '../../features/figures/protocol.ts'
 

@@ -7,7 +7,7 @@ import { createRequire } from 'node:module'
 import { resolve } from 'node:path'
 import { h, type VNode } from 'preact'
 import sharp from 'sharp'
-import { lazy } from '../../../../engine/std/cache.ts'
+import { lazy } from '#engine/std/cache.ts'
 import { COLOURS, type Drawing, type Label } from './drawing.ts'
 import { PREVIEW_SIZE } from './tags.ts'
 

@@ -1,4 +1,4 @@
-import { loadScene } from '../../../../exercises/versions/sources.ts'
+import { loadScene } from '#exercises/versions/sources.ts'
 import type { Procedure } from './procedures.ts'
 
 export const lessonWith = (commands: readonly string[], world: object = {}): Procedure => ({

@@ -1,7 +1,7 @@
 /** What a scene or a command needs besides kubectl, a shell and an ordinary cluster. */
-import { ADD_ONS, addOnLocation } from '../../../../engine/cluster/presets/add-ons.ts'
-import type { Exercise } from '../../../../engine/grading/exercise.ts'
-import type { Files } from '../../../../exercises/versions/sources.ts'
+import { ADD_ONS, addOnLocation } from '#engine/cluster/presets/add-ons.ts'
+import type { Exercise } from '#engine/grading/exercise.ts'
+import type { Files } from '#exercises/versions/sources.ts'
 import { isObserver, isOwnProgram, programsIn } from '../../session/chinese/own-commands.ts'
 
 export interface Need {

@@ -1,9 +1,9 @@
 /** Reads the procedures of the course. A procedure is the steps of a lesson or of an exercise's solution, with the scene that they start from. */
 import { createHash } from 'node:crypto'
-import type { Exercise } from '../../../../engine/grading/exercise.ts'
-import { commandsOf } from '../../../../engine/grading/prose.ts'
-import { parseScript } from '../../../../engine/shell/parse.ts'
-import { type Files, foldersIn, loadScene, pageIdOf, sourcesFrom } from '../../../../exercises/versions/sources.ts'
+import type { Exercise } from '#engine/grading/exercise.ts'
+import { commandsOf } from '#engine/grading/prose.ts'
+import { parseScript } from '#engine/shell/parse.ts'
+import { type Files, foldersIn, loadScene, pageIdOf, sourcesFrom } from '#exercises/versions/sources.ts'
 import { commandOf, parseSteps, type Step } from '../../../transcript.ts'
 
 export interface Procedure {

@@ -3,7 +3,7 @@
  * has a hash of both: an offline copy or a cache can then never answer with the recording of another version.
  */
 import { createHash } from 'node:crypto'
-import { lazyTable } from '../../../../engine/std/cache.ts'
+import { lazyTable } from '#engine/std/cache.ts'
 import { recordedOpening, stillFigure } from './results.ts'
 
 export interface PublishedOpening {

@@ -1,5 +1,5 @@
 /** Searches the home page's Check while the site is built, so that the page can show the search without loading the engine. */
-import { IN_ORDER } from '../../../../engine/check/model/executor.ts'
+import { IN_ORDER } from '#engine/check/model/executor.ts'
 import { type CheckProgress, IDLE, stateAfter } from '../../features/search/state.ts'
 import { runJob } from '../../features/search/worker/run-job.ts'
 

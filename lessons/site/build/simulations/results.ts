@@ -1,7 +1,7 @@
 /** The results of simulations, which the pages read from the cache. `scripts/site-simulations/` stores them first. */
 import { readFileSync } from 'node:fs'
-import type { CheckResult } from '../../../../engine/check/model/check-result.ts'
-import { lazyTable } from '../../../../engine/std/cache.ts'
+import type { CheckResult } from '#engine/check/model/check-result.ts'
+import { lazyTable } from '#engine/std/cache.ts'
 import { figureFileNamed } from '../../features/figures/catalogue.ts'
 import type { StillFigure } from '../../features/figures/view/LiveFigure.tsx'
 import type { CheckProgress } from '../../features/search/state.ts'

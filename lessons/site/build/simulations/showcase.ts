@@ -1,11 +1,11 @@
 /** Runs the commands that the home page shows, and visits the shop after them. It runs when the site is built. */
-import '../../../../engine/parts/index.ts'
-import { run } from '../../../../engine/cluster/run.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
-import { seconds } from '../../../../engine/std/time.ts'
-import { projectWorld, withShopFiles } from '../../../../exercises/project/cluster.ts'
-import { kubectl, waitForShop } from '../../../../exercises/project/trials/shop.ts'
-import { type ShopVisit, visitShop } from '../../../../exercises/project/visit.ts'
+import '#engine/parts/index.ts'
+import { run } from '#engine/cluster/run.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { seconds } from '#engine/std/time.ts'
+import { projectWorld, withShopFiles } from '#exercises/project/cluster.ts'
+import { kubectl, waitForShop } from '#exercises/project/trials/shop.ts'
+import { type ShopVisit, visitShop } from '#exercises/project/visit.ts'
 
 export interface ShowcaseScene {
   readonly transcript: readonly { readonly command: string; readonly output: string }[]

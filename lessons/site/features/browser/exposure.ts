@@ -1,9 +1,9 @@
 /** Where a Service, an Ingress controller or a Gateway can be reached. */
-import { matchesLabels, selectorOfLabels } from '../../../../engine/api/selector.ts'
-import type { Pod, Service, ServicePort } from '../../../../engine/api/types.generated.ts'
-import { currentView, type ProxyWorkload } from '../../../../engine/cluster/traffic/graph/entries.ts'
-import { entryLocation } from '../../../../engine/cluster/traffic/observer/entry.ts'
-import { machineOf, type World } from '../../../../engine/cluster/world.ts'
+import { matchesLabels, selectorOfLabels } from '#engine/api/selector.ts'
+import type { Pod, Service, ServicePort } from '#engine/api/types.generated.ts'
+import { currentView, type ProxyWorkload } from '#engine/cluster/traffic/graph/entries.ts'
+import { entryLocation } from '#engine/cluster/traffic/observer/entry.ts'
+import { machineOf, type World } from '#engine/cluster/world.ts'
 
 export interface Socket {
   readonly address: string

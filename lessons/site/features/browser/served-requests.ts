@@ -2,11 +2,11 @@
  * Finds out which Pods serve a request.
  * It learns that from the copy of the world in which the request was sent.
  */
-import type { World } from '../../../../engine/cluster/world.ts'
-import type { FetchFailure } from '../../../../engine/images/program.ts'
-import type { PodRecord } from '../../../../engine/node/kubelet/pod-record.ts'
-import type { ServingObserver } from '../../../../engine/node/node-context.ts'
-import type { HttpResponse } from '../../../../engine/std/http.ts'
+import type { World } from '#engine/cluster/world.ts'
+import type { FetchFailure } from '#engine/images/program.ts'
+import type { PodRecord } from '#engine/node/kubelet/pod-record.ts'
+import type { ServingObserver } from '#engine/node/node-context.ts'
+import type { HttpResponse } from '#engine/std/http.ts'
 
 /** A request that reached a Pod, with those that its program sent to other Pods before it answered. */
 export interface ServedRequest {

@@ -1,17 +1,17 @@
 /** The links of the Browser tab's start page: every Ingress, HTTPRoute and Service. It runs in the worker. */
-import { type KubeObject, keyOf } from '../../../../engine/api/object.ts'
-import type { Ingress, Service, ServicePort } from '../../../../engine/api/types.generated.ts'
-import { forwardedPorts } from '../../../../engine/cluster/terminal/port-forward.ts'
+import { type KubeObject, keyOf } from '#engine/api/object.ts'
+import type { Ingress, Service, ServicePort } from '#engine/api/types.generated.ts'
+import { forwardedPorts } from '#engine/cluster/terminal/port-forward.ts'
 import {
   currentView,
   dataPlaneOf,
   gatewaysOf,
   ingressControllerOf,
   type ProxyWorkload,
-} from '../../../../engine/cluster/traffic/graph/entries.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
-import { type HttpRoute, ROUTES } from '../../../../engine/controllers/gateway/objects.ts'
-import { INGRESSES } from '../../../../engine/controllers/ingress/ingress-class.ts'
+} from '#engine/cluster/traffic/graph/entries.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { type HttpRoute, ROUTES } from '#engine/controllers/gateway/objects.ts'
+import { INGRESSES } from '#engine/controllers/ingress/ingress-class.ts'
 import { urlText, webUrlOf } from './address.ts'
 import { outsideSocketOf, proxySocketOf, tcpPortsOf } from './exposure.ts'
 

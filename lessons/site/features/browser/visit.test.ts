@@ -1,8 +1,8 @@
 /** What the Browser tab gets from a cluster, and how it gets there. */
 import { describe, expect, test } from 'vitest'
-import { hashWorld } from '../../../../engine/cluster/hash.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
-import { cluster } from '../../../../engine/index.ts'
+import { hashWorld } from '#engine/cluster/hash.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { cluster } from '#engine/index.ts'
 import { answerWhy } from '../why/answers.ts'
 import '../../session/worker/lazy/storefront.ts'
 import { typedUrlOf } from './address.ts'

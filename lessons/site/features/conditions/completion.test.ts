@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { compileCondition } from '../../../../engine/conditions/expression.ts'
+import { compileCondition } from '#engine/conditions/expression.ts'
 import { suggestionsAfter } from './completion.ts'
 import { conditionErrorOf } from './errors.ts'
 import { termsIn } from './terms.ts'

@@ -1,6 +1,6 @@
 /** Finds what may follow at the cursor in a condition. The text is unfinished, so it is scanned and not parsed. */
-import { unique } from '../../../../engine/std/lists.ts'
-import { getOwn } from '../../../../engine/std/own.ts'
+import { unique } from '#engine/std/lists.ts'
+import { getOwn } from '#engine/std/own.ts'
 import type { Language } from '../../platform/language.ts'
 import { type Term, termsIn } from './terms.ts'
 

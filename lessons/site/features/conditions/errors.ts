@@ -1,9 +1,6 @@
 /** Words the mistakes of a condition for the field in which it was typed. The CEL compiler's own words stay in English. */
-import {
-  type ConditionMistake,
-  describeConditionMistake,
-} from '../../../../engine/conditions/problems/invalid-condition.ts'
-import type { NameMismatch } from '../../../../engine/conditions/problems/name-mismatch.ts'
+import { type ConditionMistake, describeConditionMistake } from '#engine/conditions/problems/invalid-condition.ts'
+import type { NameMismatch } from '#engine/conditions/problems/name-mismatch.ts'
 import type { Language } from '../../platform/language.ts'
 
 export interface ConditionError {

@@ -1,11 +1,11 @@
 /** Collects the names and fields of a cluster that the editor of a condition completes. It runs in a worker. */
-import type { KubeObject } from '../../../../engine/api/object.ts'
-import { allServed, resourceNameOf } from '../../../../engine/api/schema-table.ts'
-import type { Service } from '../../../../engine/api/types.generated.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
-import { kindNamed } from '../../../../engine/conditions/functions/library.ts'
-import { allWorkloads, visibleObjects } from '../../../../engine/conditions/functions/objects.ts'
-import { unique } from '../../../../engine/std/lists.ts'
+import type { KubeObject } from '#engine/api/object.ts'
+import { allServed, resourceNameOf } from '#engine/api/schema-table.ts'
+import type { Service } from '#engine/api/types.generated.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { kindNamed } from '#engine/conditions/functions/library.ts'
+import { allWorkloads, visibleObjects } from '#engine/conditions/functions/objects.ts'
+import { unique } from '#engine/std/lists.ts'
 import type { ConditionNames } from './completion.ts'
 
 const MAX_NAMES = 100

@@ -1,5 +1,5 @@
 /** The functions that the editor of a condition offers, with their descriptions in each language. */
-import { CONDITION_TERMS } from '../../../../engine/conditions/functions/reference.ts'
+import { CONDITION_TERMS } from '#engine/conditions/functions/reference.ts'
 import type { Language } from '../../platform/language.ts'
 
 export interface Term {

@@ -2,7 +2,7 @@
  * The drills that the learner has opened. Each attempt is stored under its own key, next to its terminal session. Only a
  * few are kept, and one with unfinished work is removed only at the learner's request.
  */
-import { isTopic, LEVELS, type Level, type Topic } from '../../../../exercises/drills/topics.ts'
+import { isTopic, LEVELS, type Level, type Topic } from '#exercises/drills/topics.ts'
 import { load, loadText, namesIn, store } from '../../platform/storage.ts'
 import type { BestSession } from '../../session/best-session.ts'
 import { sessionName } from '../../session/saved-session.ts'

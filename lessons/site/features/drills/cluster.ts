@@ -1,7 +1,7 @@
 /** Builds and inspects the cluster of a `drill:CODE` preset, in the web worker of the stage. */
-import type { World } from '../../../../engine/cluster/world.ts'
-import type { Localized } from '../../../../exercises/drills/cause.ts'
-import { alertDetail, buildDrill, type Drill, drillWorld, fixedCauses } from '../../../../exercises/drills/index.ts'
+import type { World } from '#engine/cluster/world.ts'
+import type { Localized } from '#exercises/drills/cause.ts'
+import { alertDetail, buildDrill, type Drill, drillWorld, fixedCauses } from '#exercises/drills/index.ts'
 
 /** The tasks of a drill cache their results, so every grading needs the same object. */
 let last: Drill | undefined

@@ -1,6 +1,6 @@
 /** The results of finished drills, stored in localStorage, and what they say about each topic. */
-import { sum } from '../../../../engine/std/lists.ts'
-import { isTopic, TOPICS, type Topic } from '../../../../exercises/drills/topics.ts'
+import { sum } from '#engine/std/lists.ts'
+import { isTopic, TOPICS, type Topic } from '#exercises/drills/topics.ts'
 import { load, store } from '../../platform/storage.ts'
 
 export interface CauseResult {

@@ -1,8 +1,8 @@
 /** Chooses and describes drills in a web worker, so that the page itself never loads the generator. */
-import type { Locale } from '../../../../engine/grading/messages.ts'
-import type { DrillCause, DrillRequest, DrillText } from '../../../../exercises/drills/drill.ts'
-import { buildDrill, chooseDrill } from '../../../../exercises/drills/index.ts'
-import type { Level } from '../../../../exercises/drills/topics.ts'
+import type { Locale } from '#engine/grading/messages.ts'
+import type { DrillCause, DrillRequest, DrillText } from '#exercises/drills/drill.ts'
+import { buildDrill, chooseDrill } from '#exercises/drills/index.ts'
+import type { Level } from '#exercises/drills/topics.ts'
 
 /** What the page shows of a drill, in one language. */
 export interface DrillView {

@@ -1,5 +1,5 @@
 /** The UI strings of the drills page, by language. They are separate so that lesson pages do not load them. */
-import { DRILL_WORDS } from '../../../shared/drill-hints.ts'
+import { DRILL_WORDS } from '#shared/drill-hints.ts'
 import type { Language } from '../../platform/language.ts'
 
 const EN = {

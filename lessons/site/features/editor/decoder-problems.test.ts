@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { cluster } from '../../../../engine/index.ts'
+import { cluster } from '#engine/index.ts'
 import { problemsOf } from './problems.ts'
 
 const world = cluster().world()

@@ -1,9 +1,9 @@
 /** The messages of the YAML parser and of the API server's decoder, without an explanation. An exam shows only these. */
-import { decode } from '../../../../engine/api/decode.ts'
-import { kindOfObject } from '../../../../engine/api/schema-table.ts'
-import { jsonTextAt } from '../../../../engine/std/json-value.ts'
-import { locate } from '../../../../engine/std/yaml/locate.ts'
-import { parseSyntax, parseYaml, type YamlPart } from '../../../../engine/std/yaml.ts'
+import { decode } from '#engine/api/decode.ts'
+import { kindOfObject } from '#engine/api/schema-table.ts'
+import { jsonTextAt } from '#engine/std/json-value.ts'
+import { locate } from '#engine/std/yaml/locate.ts'
+import { parseSyntax, parseYaml, type YamlPart } from '#engine/std/yaml.ts'
 import type { FileProblem } from './problems.ts'
 
 /** The path of the field that a message of the decoder names. */

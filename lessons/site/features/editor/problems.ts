@@ -3,19 +3,19 @@
  * describe a simulated test.
  */
 
-import { kindsIn } from '../../../../engine/apiserver/resources.ts'
-import { storeOf, type World } from '../../../../engine/cluster/world.ts'
-import { manifestMistakes } from '../../../../engine/diagnosis/manifests/mistakes.ts'
-import type { Mistake, MistakeAt } from '../../../../engine/diagnosis/model/causes/manifests.ts'
-import type { Language } from '../../../../engine/diagnosis/text/cause-text.ts'
-import { mistakeWording } from '../../../../engine/diagnosis/text/manifests.ts'
-import { isMap } from '../../../../engine/std/json-value.ts'
-import { lazyPart } from '../../../../engine/std/part.ts'
-import { locate } from '../../../../engine/std/yaml/locate.ts'
-import { parseSyntax, parseYaml, splitYaml, type YamlPart } from '../../../../engine/std/yaml.ts'
+import { kindsIn } from '#engine/apiserver/resources.ts'
+import { storeOf, type World } from '#engine/cluster/world.ts'
+import { manifestMistakes } from '#engine/diagnosis/manifests/mistakes.ts'
+import type { Mistake, MistakeAt } from '#engine/diagnosis/model/causes/manifests.ts'
+import type { Language } from '#engine/diagnosis/text/cause-text.ts'
+import { mistakeWording } from '#engine/diagnosis/text/manifests.ts'
+import { isMap } from '#engine/std/json-value.ts'
+import { lazyPart } from '#engine/std/part.ts'
+import { locate } from '#engine/std/yaml/locate.ts'
+import { parseSyntax, parseYaml, splitYaml, type YamlPart } from '#engine/std/yaml.ts'
 import { decoderProblems } from './decoder-problems.ts'
 
-const checks = lazyPart<typeof import('../../../../engine/check/terminal/command.ts')>('checks')
+const checks = lazyPart<typeof import('#engine/check/terminal/command.ts')>('checks')
 
 export interface FileProblem {
   /** 1-based. */

@@ -1,5 +1,5 @@
 /** The UI strings of the exam pages, by language. They are separate so that lesson pages do not load them. */
-import { formatCheckMessage } from '../../../../engine/grading/messages.ts'
+import { formatCheckMessage } from '#engine/grading/messages.ts'
 import type { Language } from '../../platform/language.ts'
 
 const EN = {

@@ -2,8 +2,8 @@
  * The state of an exam attempt: visited and flagged questions, remaining time, and grades. It is saved in
  * localStorage with the questions' clusters, so it survives a closed tab.
  */
-import { draw } from '../../../../engine/std/draw.ts'
-import { exerciseIdOf } from '../../../../exercises/scene-names.ts'
+import { draw } from '#engine/std/draw.ts'
+import { exerciseIdOf } from '#exercises/scene-names.ts'
 import { load, loadText, migrateTabStorage, store } from '../../platform/storage.ts'
 import { sessionName } from '../../session/saved-session.ts'
 import type { Graded } from '../../session/worker/exercise.ts'

@@ -1,7 +1,7 @@
 /** Fetches the questions of an exam attempt, each with the texts of its version and variant. */
 
-import { resolvePreset, type SceneFile } from '../../../../engine/grading/resolve-preset.ts'
-import { sitePathOf } from '../../../../exercises/scene-names.ts'
+import { resolvePreset, type SceneFile } from '#engine/grading/resolve-preset.ts'
+import { sitePathOf } from '#exercises/scene-names.ts'
 import type { FrozenTexts, Question } from '../../build/exercise-texts.ts'
 import type { Language } from '../../platform/language.ts'
 import { proseFromFiles } from '../tasks/exercise-prose-files.ts'

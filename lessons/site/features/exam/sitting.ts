@@ -3,9 +3,9 @@
  * earlier sittings.
  * The page fetches only the drawn questions. Each has a preset that names its scene, its version and its variant.
  */
-import { draw, pick } from '../../../../engine/std/draw.ts'
-import { sum } from '../../../../engine/std/lists.ts'
-import { exerciseIdOf, variantOf, withVariant } from '../../../../exercises/scene-names.ts'
+import { draw, pick } from '#engine/std/draw.ts'
+import { sum } from '#engine/std/lists.ts'
+import { exerciseIdOf, variantOf, withVariant } from '#exercises/scene-names.ts'
 
 /** A question of the pool, without its texts. */
 export interface PoolQuestion {

@@ -1,6 +1,6 @@
 /** Shows the exercise of a page: until the exercise's cluster runs, only the tasks and a button that starts it. */
 import { useEffect, useState } from 'preact/hooks'
-import { nameOf } from '../../../../exercises/scene-names.ts'
+import { nameOf } from '#exercises/scene-names.ts'
 import type { Language } from '../../platform/language.ts'
 import { hasExerciseSession, showCluster, useCluster } from '../../session/clusters.ts'
 import { useUiState } from '../../session/use-ui-state.ts'

@@ -1,9 +1,9 @@
 /** Shows the run in which a task of an exercise fails. After the learner's next action, it offers to repeat it. */
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import type { RecordedRun } from '../../../../engine/check/model/recorded-run.ts'
-import styles from '../../../shared/player/player.css?inline'
-import { Player } from '../../../shared/player/player.ts'
+import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
+import styles from '#shared/player/player.css?inline'
+import { Player } from '#shared/player/player.ts'
 import { getState, queryWorker } from '../../session/connection.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'

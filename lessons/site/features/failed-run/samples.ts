@@ -1,14 +1,9 @@
 /** Makes the frames and the tracks of a run that has no Check, from states of its cluster that are already judged. */
-import type {
-  PropertyState,
-  PropertyTrack,
-  RecordedRun,
-  Sentence,
-} from '../../../../engine/check/model/recorded-run.ts'
-import { watchFrames } from '../../../../engine/check/specs/verdicts/frames/frame-watch.ts'
-import { framesToKeep, runFramesAt, trackAt } from '../../../../engine/check/specs/verdicts/frames/run-frames.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
-import type { Millis } from '../../../../engine/std/time.ts'
+import type { PropertyState, PropertyTrack, RecordedRun, Sentence } from '#engine/check/model/recorded-run.ts'
+import { watchFrames } from '#engine/check/specs/verdicts/frames/frame-watch.ts'
+import { framesToKeep, runFramesAt, trackAt } from '#engine/check/specs/verdicts/frames/run-frames.ts'
+import type { World } from '#engine/cluster/world.ts'
+import type { Millis } from '#engine/std/time.ts'
 import { learnerSnapshot } from '../../session/worker/snapshot.ts'
 
 export interface Sample {

@@ -1,9 +1,9 @@
 /** A task that fails under its command or under traffic has a run that shows the failure. */
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import '../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
+import { advanceHistory, beginHistory } from '#engine/cluster/history.ts'
 import { readExerciseFolder } from '../../../../cli/exercise/folder.ts'
-import { advanceHistory, beginHistory } from '../../../../engine/cluster/history.ts'
 import { exerciseWorld } from '../../session/worker/exercise.ts'
 import { grade } from '../tasks/grade.ts'
 import { taskRunOf } from './task-run.ts'

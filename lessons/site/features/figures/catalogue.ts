@@ -1,7 +1,7 @@
 /** Finds the figures of the course, for the site's build, the tests and scripts. They run in the project's root. */
 import { globSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { lazy } from '../../../../engine/std/cache.ts'
+import { lazy } from '#engine/std/cache.ts'
 import type { Language } from '../../platform/language.ts'
 
 export const HOME_FIGURE = 'self-healing'

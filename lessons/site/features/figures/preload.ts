@@ -2,7 +2,7 @@
  * Tries each control of a figure on a copy. That loads and compiles the code that it needs, so the reader's first
  * touch is answered as quickly as later ones. The figure keeps running meanwhile.
  */
-import { isMissingPart } from '../../../../engine/std/part.ts'
+import { isMissingPart } from '#engine/std/part.ts'
 import type { Setting } from './file/figure.ts'
 import type { Input } from './protocol.ts'
 import { applyCommand } from './run/commands.ts'

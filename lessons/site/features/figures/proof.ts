@@ -1,8 +1,8 @@
 /** Checks a figure of the course: its claims hold, and they cover its controls and its narration. */
 
-import { hashWorld } from '../../../../engine/cluster/hash.ts'
-import { openShared, sharedFrom } from '../../../../engine/cluster/history.ts'
-import { isValidFact } from '../../../../engine/library/facts.ts'
+import { hashWorld } from '#engine/cluster/hash.ts'
+import { openShared, sharedFrom } from '#engine/cluster/history.ts'
+import { isValidFact } from '#engine/library/facts.ts'
 import { type PlayedClaim, playClaim } from './claims.ts'
 import { type Figure, optionName, textIn } from './file/figure.ts'
 import type { FigureWithClaims } from './file/read.ts'

@@ -2,9 +2,9 @@
  * The messages between the figures of a page and their worker. Each command gets exactly one reply. A frame has no
  * translated text, so both languages share it.
  */
-import type { Component } from '../../../../engine/cluster/control-plane/state.ts'
-import type { ReplayRecording } from '../../../../engine/cluster/history.ts'
-import type { Millis } from '../../../../engine/std/time.ts'
+import type { Component } from '#engine/cluster/control-plane/state.ts'
+import type { ReplayRecording } from '#engine/cluster/history.ts'
+import type { Millis } from '#engine/std/time.ts'
 import type { MemberView } from '../../ui/cluster/etcd-members.ts'
 import type { PodDisplayState } from '../../ui/cluster/scene.ts'
 import type { PictureOptions } from '../pictures/picture.ts'

@@ -5,8 +5,8 @@
  * draws its frames. The figures of a page share one worker, which is not that of the workspace, and each sends ticks only while it is
  * visible.
  */
-import { loadEmptyDescriptionsIfMissing } from '../../../../engine/api/descriptions.ts'
-import { sharedFrom } from '../../../../engine/cluster/history.ts'
+import { loadEmptyDescriptionsIfMissing } from '#engine/api/descriptions.ts'
+import { sharedFrom } from '#engine/cluster/history.ts'
 import { loadPart, withParts } from '../../platform/parts.ts'
 import { isPicturePart, loadPicturePart } from '../pictures/data-parts.ts'
 import type { CatchUp } from './opening/protocol.ts'

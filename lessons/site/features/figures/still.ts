@@ -1,5 +1,5 @@
 /** Computes the first frame of a figure when the site is built. */
-import '../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 import { loadPictureData } from '../pictures/data-parts.ts'
 import { FIGURE_PICTURE_NAMES } from '../pictures/names.ts'
 import type { Figure } from './file/figure.ts'

@@ -1,5 +1,5 @@
 /** Downloads the files of the Files tab. The code for the archive is loaded when the button is pressed. */
-import { PLACEHOLDER } from '../../../../engine/cluster/terminal/imported-file-type.ts'
+import { PLACEHOLDER } from '#engine/cluster/terminal/imported-file-type.ts'
 import { notify, queryWorker } from '../../session/connection.ts'
 import { saveOpenFile } from '../../session/open-file.ts'
 import { isAddOn } from './file-choice.ts'

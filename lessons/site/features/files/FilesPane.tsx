@@ -4,7 +4,7 @@
  */
 
 import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { shellWord } from '../../../../engine/std/shell-word.ts'
+import { shellWord } from '#engine/std/shell-word.ts'
 import { load, store } from '../../platform/storage.ts'
 import {
   getState,

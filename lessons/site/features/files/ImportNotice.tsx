@@ -1,6 +1,6 @@
 /** Adds the dropped or chosen files to the session as one action, and says what has arrived. */
 import { useEffect, useState } from 'preact/hooks'
-import { shellWord } from '../../../../engine/std/shell-word.ts'
+import { shellWord } from '#engine/std/shell-word.ts'
 import {
   getState,
   lastSession,

@@ -1,6 +1,6 @@
 /** Decides which file the Files tab opens with, and which files it folds away. */
-import { cleanPath } from '../../../../engine/kubectl/paths.ts'
-import { isProject } from '../../../../exercises/scene-names.ts'
+import { cleanPath } from '#engine/kubectl/paths.ts'
+import { isProject } from '#exercises/scene-names.ts'
 
 export const ADD_ONS = 'add-ons/'
 

@@ -1,5 +1,5 @@
 /** Lists the files of a drop or of a file dialog, without reading them. */
-import { IMPORT_LIMITS, isIgnored } from '../../../shared/files/limits.ts'
+import { IMPORT_LIMITS, isIgnored } from '#shared/files/limits.ts'
 import type { ChosenFile } from './read-chosen.ts'
 
 /** A browser returns the entries of a large folder in several batches. */

@@ -1,6 +1,6 @@
 /** Reads the files that the user has dropped or chosen. It runs in a worker. */
-import { type FileImport, importFiles, type Refusal, type SourceFile } from '../../../shared/files/rules.ts'
-import { isZipName, unzip } from '../../../shared/files/zip.ts'
+import { type FileImport, importFiles, type Refusal, type SourceFile } from '#shared/files/rules.ts'
+import { isZipName, unzip } from '#shared/files/zip.ts'
 import type { Language } from '../../platform/language.ts'
 
 export interface ChosenFile {

@@ -1,6 +1,6 @@
 /** The worker that reads dropped files for a page without a cluster. */
-import { refusalText, remarkTexts } from '../../../shared/files/report.ts'
-import type { FileImport } from '../../../shared/files/rules.ts'
+import { refusalText, remarkTexts } from '#shared/files/report.ts'
+import type { FileImport } from '#shared/files/rules.ts'
 import { type FileChoice, importChosen } from './read-chosen.ts'
 
 export interface ChosenFiles extends Pick<FileImport, 'files'> {

@@ -1,5 +1,5 @@
 /** The texts of the Files tab and of an import, which are loaded with them. */
-import { IMPORT_LIMITS } from '../../../shared/files/limits.ts'
+import { IMPORT_LIMITS } from '#shared/files/limits.ts'
 import type { Language } from '../../platform/language.ts'
 
 const COUNT = IMPORT_LIMITS.count.toLocaleString('en')

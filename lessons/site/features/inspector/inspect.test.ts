@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { act } from '../../../../engine/cluster/run.ts'
-import { cluster } from '../../../../engine/index.ts'
+import { act } from '#engine/cluster/run.ts'
+import { cluster } from '#engine/index.ts'
 import { inspect } from './inspect.ts'
 import { tableRows } from './table-rows.ts'
 

@@ -1,14 +1,14 @@
 /** What the inspector shows of one object. It is the output of a kubectl command, which runs in a copy of the World. */
 
-import { controllerOf, type KubeObject } from '../../../../engine/api/object.ts'
-import type { Pod } from '../../../../engine/api/types.generated.ts'
-import { act } from '../../../../engine/cluster/run.ts'
-import { newTerminal } from '../../../../engine/cluster/terminal/terminal.ts'
-import { terminalOf, type World, withTerminal } from '../../../../engine/cluster/world.ts'
-import { objectsBetween } from '../../../../engine/etcd/store.ts'
-import type { JsonValue } from '../../../../engine/std/json-value.ts'
-import { sortedValues } from '../../../../engine/std/sorted.ts'
-import { formatYaml } from '../../../../engine/std/yaml.ts'
+import { controllerOf, type KubeObject } from '#engine/api/object.ts'
+import type { Pod } from '#engine/api/types.generated.ts'
+import { act } from '#engine/cluster/run.ts'
+import { newTerminal } from '#engine/cluster/terminal/terminal.ts'
+import { terminalOf, type World, withTerminal } from '#engine/cluster/world.ts'
+import { objectsBetween } from '#engine/etcd/store.ts'
+import type { JsonValue } from '#engine/std/json-value.ts'
+import { sortedValues } from '#engine/std/sorted.ts'
+import { formatYaml } from '#engine/std/yaml.ts'
 import { objectAt } from '../../ui/cluster/scene.ts'
 
 export type InspectionFormat = 'get' | 'describe' | 'yaml' | 'events' | 'logs'

@@ -1,7 +1,7 @@
 /** Shows the search against the learner's invariants, applies its fix to the cluster, and searches again. */
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { CheckSource } from '../../../../engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/run-plan.ts'
 import type { Language } from '../../platform/language.ts'
 import { getState, sendCommand } from '../../session/connection.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'

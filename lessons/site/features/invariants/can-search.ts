@@ -1,5 +1,5 @@
 /** Decides whether the Invariants tab of a stage offers "Try to break it". */
-import { isScene, sitePathOf } from '../../../../exercises/scene-names.ts'
+import { isScene, sitePathOf } from '#exercises/scene-names.ts'
 import type { StageOrigin } from '../../session/messages.ts'
 import type { WhyCost } from '../../session/why.ts'
 

@@ -1,7 +1,7 @@
 /** The cards of the view by application: routes, Services, and workloads with their Pods. */
 import type { JSX } from 'preact'
 import { useContext } from 'preact/hooks'
-import { sum } from '../../../../engine/std/lists.ts'
+import { sum } from '#engine/std/lists.ts'
 import { OffersWhy } from '../../session/why.ts'
 import { backendsText } from '../../ui/cluster/backend-text.ts'
 import { KindIcon } from '../../ui/cluster/KindIcon.tsx'

@@ -1,7 +1,7 @@
 /** The view by node: each node with its Pods in the colours of their applications, and the Pods that have no node yet. */
 import type { JSX } from 'preact'
 import { useContext, useRef } from 'preact/hooks'
-import { distinctBy, sum } from '../../../../engine/std/lists.ts'
+import { distinctBy, sum } from '#engine/std/lists.ts'
 import { OffersWhy } from '../../session/why.ts'
 import { KindIcon } from '../../ui/cluster/KindIcon.tsx'
 import type { NodeView } from '../../ui/cluster/scene.ts'

@@ -1,5 +1,5 @@
 /** The number of each card's colour. */
-import { unique } from '../../../../engine/std/lists.ts'
+import { unique } from '#engine/std/lists.ts'
 import { tonesOf } from '../../ui/cluster/workload-tones.ts'
 import type { Graph } from './graph.ts'
 

@@ -5,7 +5,7 @@
  * from the wires alone, so a Pod never reorders them. The map shows symptoms, and leaves every cause to the diagnosis, which the panel
  * in `../why/` loads on demand.
  */
-import { distinctBy } from '../../../../engine/std/lists.ts'
+import { distinctBy } from '#engine/std/lists.ts'
 import { nameIn } from '../../ui/cluster/object-names.ts'
 import type { RouteView } from '../../ui/cluster/route-views.ts'
 import type { ServiceView } from '../../ui/cluster/scene.ts'

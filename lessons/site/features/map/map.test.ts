@@ -1,7 +1,7 @@
 import { h } from 'preact'
 import { render } from 'preact-render-to-string'
 import { expect, test } from 'vitest'
-import { cluster } from '../../../../engine/index.ts'
+import { cluster } from '#engine/index.ts'
 import { OffersWhy } from '../../session/why.ts'
 import { backendsText } from '../../ui/cluster/backend-text.ts'
 import { CardBox } from './Cards.tsx'

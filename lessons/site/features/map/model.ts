@@ -1,5 +1,5 @@
 /** What the worker tells the map, beyond the `Scene`: workloads with their symptoms, and how their connections fare. */
-import type { TrafficReason } from '../../../../engine/traffic/graph.ts'
+import type { TrafficReason } from '#engine/traffic/graph.ts'
 import type { PodView, Scene } from '../../ui/cluster/scene.ts'
 import type { TagsById, Topic } from './topics.ts'
 

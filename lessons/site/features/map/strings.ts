@@ -1,5 +1,5 @@
 /** The texts that only the map shows. `{name}` stands for a value. */
-import type { TrafficReason } from '../../../../engine/traffic/graph.ts'
+import type { TrafficReason } from '#engine/traffic/graph.ts'
 import type { Language } from '../../platform/language.ts'
 import { STRINGS, type Strings } from '../../ui/strings.ts'
 import type { ConnectionFailure, Symptom, SymptomType, Workload } from './model.ts'

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { runCommand } from '../../../../engine/check/deploy/apply/start.ts'
-import { beginHistory } from '../../../../engine/cluster/history.ts'
-import { presetWorld } from '../../../../engine/cluster/presets/presets.ts'
+import { runCommand } from '#engine/check/deploy/apply/start.ts'
+import { beginHistory } from '#engine/cluster/history.ts'
+import { presetWorld } from '#engine/cluster/presets/presets.ts'
 import { membersOf } from '../../ui/cluster/etcd-members.ts'
 import { voteCountsOf } from './election.ts'
-import '../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 
 test('after the leader fails, the others elect one of them in the next term, and its own vote stays in the old term', () => {
   const start = beginHistory('three-control-planes', 1, presetWorld('three-control-planes', 1)!)

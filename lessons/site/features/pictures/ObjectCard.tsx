@@ -3,8 +3,8 @@
  * the result.
  */
 import type { ComponentChildren, JSX } from 'preact'
-import { kindNamed, shapeOf } from '../../../shared/kind-shapes.ts'
-import { ObjectCard as Card, type CardProps, type Tone } from '../../../shared/object-card.ts'
+import { kindNamed, shapeOf } from '#shared/kind-shapes.ts'
+import { ObjectCard as Card, type CardProps, type Tone } from '#shared/object-card.ts'
 import { KindIcon } from '../../ui/cluster/KindIcon.tsx'
 import { InlineStatusIcon } from '../../ui/cluster/StatusIcon.tsx'
 import type { PodDisplayState } from '../../ui/cluster/scene.ts'

@@ -1,7 +1,7 @@
 /** Finds the user's latest command and the World before it, so that a picture can show what the command did. */
-import type { Fact } from '../../../../engine/cluster/fact.ts'
-import type { History, UserAction } from '../../../../engine/cluster/history.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
+import type { Fact } from '#engine/cluster/fact.ts'
+import type { History, UserAction } from '#engine/cluster/history.ts'
+import type { World } from '#engine/cluster/world.ts'
 import { worldBefore } from './replay.ts'
 
 export type EnteredLine = Extract<Fact, { type: 'line/entered' }>

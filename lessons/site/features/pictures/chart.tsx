@@ -1,5 +1,5 @@
 /** The parts of a chart that select a step. */
-import type { Span } from '../../../shared/chart.ts'
+import type { Span } from '#shared/chart.ts'
 
 /** Selects the span under the pointer. */
 export function pointerHandlers(spans: readonly Span[], select: (index: number) => void) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { presetWorld } from '../../../../engine/cluster/presets/presets.ts'
+import { presetWorld } from '#engine/cluster/presets/presets.ts'
 import { advance, applyAction, beginSession, enter, type Session, seek, undo } from '../../session/worker/session.ts'
 import type { PictureData, PictureOptions } from './picture.ts'
 import { pictureData as reconcile } from './reconcile/data.ts'
@@ -7,7 +7,7 @@ import { pictureData as rollout } from './rollout/data.ts'
 import { pictureData as timeline } from './timeline/data.ts'
 import { chainOf, lanesOf } from './timeline/layout.ts'
 import { sentenceOf, TIMELINE_STRINGS } from './timeline/strings.ts'
-import '../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 
 /** A number waits for that many seconds. */
 const play = (session: Session, ...script: readonly (string | number)[]): Session =>

@@ -1,9 +1,9 @@
 /** The data of the pictures that show the cluster at one instant. */
 import { describe, expect, test } from 'vitest'
-import { runCommand } from '../../../../engine/check/deploy/apply/start.ts'
-import { beginHistory } from '../../../../engine/cluster/history.ts'
-import { HOME_FILES, presetWorld } from '../../../../engine/cluster/presets/presets.ts'
-import { cluster } from '../../../../engine/index.ts'
+import { runCommand } from '#engine/check/deploy/apply/start.ts'
+import { beginHistory } from '#engine/cluster/history.ts'
+import { HOME_FILES, presetWorld } from '#engine/cluster/presets/presets.ts'
+import { cluster } from '#engine/index.ts'
 import { pictureData as networkPolicy } from './network-policy/data.ts'
 import { pictureData as nodeResources } from './node-resources/data.ts'
 import { pictureData as packetPath } from './packet-path/data.ts'

@@ -1,5 +1,5 @@
 /** Loads the function that computes the data of a picture when it is first needed. */
-import { lazyPart, registerPart } from '../../../../engine/std/part.ts'
+import { lazyPart, registerPart } from '#engine/std/part.ts'
 import type { FigureRun } from '../figures/run/state.ts'
 import type { FigurePictureName, PictureName } from './names.ts'
 import type { PictureData, PictureInFigure } from './picture.ts'

@@ -1,7 +1,7 @@
 /** Reads the files in the user's home directory, for pictures that compare a file with the cluster. */
-import { HOME } from '../../../../engine/cluster/terminal/terminal.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
-import { getSorted, sortedEntries } from '../../../../engine/std/sorted.ts'
+import { HOME } from '#engine/cluster/terminal/terminal.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { getSorted, sortedEntries } from '#engine/std/sorted.ts'
 
 /** The text of each file by its path relative to the home directory, the most recently changed first. */
 export function homeFiles(world: World): ReadonlyMap<string, string> {

@@ -1,7 +1,7 @@
 /** The data of the pictures of a DNS lookup and of HTTP routing, in the cases that no figure of the course covers. */
 import { describe, expect, test } from 'vitest'
-import { beginHistory } from '../../../../engine/cluster/history.ts'
-import { cluster } from '../../../../engine/index.ts'
+import { beginHistory } from '#engine/cluster/history.ts'
+import { cluster } from '#engine/index.ts'
 import { pictureData as dnsLookup } from './dns-lookup/data.ts'
 import { pictureData as httpRoute } from './http-route/data.ts'
 import type { PictureData, PictureOptions } from './picture.ts'

@@ -1,15 +1,15 @@
 /** The pictures of owners, configuration values and applied fields, in cases that no figure of the course shows. */
 import { expect, test } from 'vitest'
-import { runCommand } from '../../../../engine/check/deploy/apply/start.ts'
-import { beginHistory } from '../../../../engine/cluster/history.ts'
-import { presetWorld } from '../../../../engine/cluster/presets/presets.ts'
+import { runCommand } from '#engine/check/deploy/apply/start.ts'
+import { beginHistory } from '#engine/cluster/history.ts'
+import { presetWorld } from '#engine/cluster/presets/presets.ts'
 import { pictureData as appliedFields } from './applied-fields/data.ts'
 import { writeRulesOf } from './applied-fields/rules.ts'
 import { pictureData as configValues } from './config-values/data.ts'
 import { pictureData as owners } from './owners/data.ts'
 import type { PictureData, PictureOptions } from './picture.ts'
 import { pictureData as watch } from './watch/data.ts'
-import '../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 
 function drawAfter<T>(picture: PictureData<T>, commands: readonly string[], options: PictureOptions = {}): T {
   const history = commands.reduce(runCommand, beginHistory('two-nodes', 1, presetWorld('two-nodes', 1)!))

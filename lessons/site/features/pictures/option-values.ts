@@ -1,5 +1,5 @@
 /** How pictures read the values of their options, and which values they accept. */
-import { unique } from '../../../../engine/std/lists.ts'
+import { unique } from '#engine/std/lists.ts'
 import type { FigurePictureName, PictureOptionName } from './names.ts'
 import { FOCUSES as PACKET_FOCUSES } from './packet-path/journey.ts'
 import type { PictureOptions } from './picture.ts'

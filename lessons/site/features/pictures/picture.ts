@@ -5,8 +5,8 @@
  * The data is a pure function of the viewed world and its history. Each view has a twin in text.
  */
 import type { ComponentType } from 'preact'
-import type { History } from '../../../../engine/cluster/history.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
+import type { History } from '#engine/cluster/history.ts'
+import type { World } from '#engine/cluster/world.ts'
 import type { Language } from '../../platform/language.ts'
 import type { PictureOptionName } from './names.ts'
 

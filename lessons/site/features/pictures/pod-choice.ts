@@ -1,9 +1,9 @@
 /** Lists and finds the Pods that a lesson's diagrams can show. */
 
-import type { Pod } from '../../../../engine/api/types.generated.ts'
-import { POD_TEMPLATE_HASH_LABEL } from '../../../../engine/api/well-known-names.ts'
-import { storeOf, type World } from '../../../../engine/cluster/world.ts'
-import { listObjects } from '../../../../engine/etcd/store.ts'
+import type { Pod } from '#engine/api/types.generated.ts'
+import { POD_TEMPLATE_HASH_LABEL } from '#engine/api/well-known-names.ts'
+import { storeOf, type World } from '#engine/cluster/world.ts'
+import { listObjects } from '#engine/etcd/store.ts'
 import { isSystemNamespace } from '../../ui/cluster/system-namespaces.ts'
 
 interface Named {

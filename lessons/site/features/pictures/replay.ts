@@ -2,12 +2,12 @@
  * Folds (reduces) over the simulation's past by replaying it from checkpoints, which are saved Worlds. A checkpoint
  * determines its whole past, so the result at each one is cached, and remains valid after an undo or a branch.
  */
-import type { Fact } from '../../../../engine/cluster/fact.ts'
-import type { History, UserAction } from '../../../../engine/cluster/history.ts'
-import { act, stepWithFact } from '../../../../engine/cluster/run.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
-import { sortedEntries } from '../../../../engine/std/sorted.ts'
-import { type Millis, minutes } from '../../../../engine/std/time.ts'
+import type { Fact } from '#engine/cluster/fact.ts'
+import type { History, UserAction } from '#engine/cluster/history.ts'
+import { act, stepWithFact } from '#engine/cluster/run.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { sortedEntries } from '#engine/std/sorted.ts'
+import { type Millis, minutes } from '#engine/std/time.ts'
 
 /** A fact with the Worlds before and after it. */
 export interface Transition {

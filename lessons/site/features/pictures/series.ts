@@ -1,9 +1,9 @@
 /** Builds a time series for a chart, by replaying the simulation and measuring a value after each event. */
-import type { ResourceName } from '../../../../engine/api/object.ts'
-import type { History } from '../../../../engine/cluster/history.ts'
-import { storeOf, type World } from '../../../../engine/cluster/world.ts'
-import { collectionOf } from '../../../../engine/etcd/store.ts'
-import type { Millis } from '../../../../engine/std/time.ts'
+import type { ResourceName } from '#engine/api/object.ts'
+import type { History } from '#engine/cluster/history.ts'
+import { storeOf, type World } from '#engine/cluster/world.ts'
+import { collectionOf } from '#engine/etcd/store.ts'
+import type { Millis } from '#engine/std/time.ts'
 import { foldHistory, type Transition } from './replay.ts'
 
 export interface Sample<Value> {

@@ -1,9 +1,9 @@
 /** Finds the workloads that a chart can show, and their Pods. `options.subject` names the selected workload. */
 
-import { type KubeObject, keyOf, type ResourceName } from '../../../../engine/api/object.ts'
-import type { Pod } from '../../../../engine/api/types.generated.ts'
-import { listObjects, objectsByIndex, type Store } from '../../../../engine/etcd/store.ts'
-import { shortKey } from '../../../shared/format.ts'
+import { type KubeObject, keyOf, type ResourceName } from '#engine/api/object.ts'
+import type { Pod } from '#engine/api/types.generated.ts'
+import { listObjects, objectsByIndex, type Store } from '#engine/etcd/store.ts'
+import { shortKey } from '#shared/format.ts'
 import { isSystemNamespace } from '../../ui/cluster/system-namespaces.ts'
 import type { PictureOptions, Subject } from './picture.ts'
 

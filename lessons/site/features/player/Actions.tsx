@@ -1,8 +1,8 @@
 /** The buttons of a live player, and what they have to tell. */
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import type { RecordedRun } from '../../../../engine/check/model/recorded-run.ts'
-import { RUN_LINK_VERSION, type RunLink } from '../../../../engine/check/model/run-link.ts'
+import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
+import { RUN_LINK_VERSION, type RunLink } from '#engine/check/model/run-link.ts'
 import type { LivePlayerProps, ShownProps } from './LivePlayer.tsx'
 import { ShareNotice } from './ShareNotice.tsx'
 import { LIVE_STRINGS } from './strings.ts'

@@ -1,7 +1,7 @@
 /** The files of the run, with their secrets masked. */
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import type { SourceTarget } from '../../../shared/player/lane.ts'
+import type { SourceTarget } from '#shared/player/lane.ts'
 import { useAnswer } from './connection.ts'
 import { Listing, type PaneProps, Waiting } from './parts.tsx'
 import { LIVE_STRINGS } from './strings.ts'

@@ -1,8 +1,8 @@
 /** Copies the link to a run, and says what it contains. A link with a secret is made only if the reader asks again. */
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { RunLink } from '../../../../engine/check/model/run-link.ts'
-import { linkFor } from '../../../shared/share-link.ts'
+import type { RunLink } from '#engine/check/model/run-link.ts'
+import { linkFor } from '#shared/share-link.ts'
 import type { Language } from '../../platform/language.ts'
 import { pathTo } from '../../platform/paths.ts'
 import { fileList, LONG_LINK_LENGTH, MAX_LINK_LENGTH } from '../../session/share.ts'

@@ -1,7 +1,7 @@
 /** A terminal on a copy of the cluster at the current frame. At another frame, the same lines run again on a new copy. */
 import { Fragment, type JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { formatDuration } from '../../../../engine/std/duration.ts'
+import { formatDuration } from '#engine/std/duration.ts'
 import { commonPrefix } from '../../ui/keyboard/line-editor.ts'
 import { useAnswer } from './connection.ts'
 import { Listing, type PaneProps, Waiting } from './parts.tsx'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { lazy } from '../../../../engine/std/cache.ts'
+import { lazy } from '#engine/std/cache.ts'
 import { ANSWERS, openRun } from './answers.ts'
-import '../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 
 const PASSWORD = 'Zq7madeupX9wk'
 const CHECK = `apiVersion: kubefold/v1

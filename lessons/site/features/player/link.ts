@@ -1,9 +1,9 @@
 /** Reads a link to the player. This checks what the page itself reads, and the worker validates the source and the plan in full. */
 
-import { RUN_LINK_VERSION, type RunLink } from '../../../../engine/check/model/run-link.ts'
-import type { Unreadable } from '../../../../engine/cluster/history.ts'
-import { isRecord } from '../../../../engine/std/json-value.ts'
-import { sessionInUrl } from '../../../shared/share-link.ts'
+import { RUN_LINK_VERSION, type RunLink } from '#engine/check/model/run-link.ts'
+import type { Unreadable } from '#engine/cluster/history.ts'
+import { isRecord } from '#engine/std/json-value.ts'
+import { sessionInUrl } from '#shared/share-link.ts'
 import { isCount, isFlag, isText, isTime, listOf, optional, shape, sourceShape } from '../../platform/shapes.ts'
 
 export const MAX_CONDITIONS = 8

@@ -1,10 +1,10 @@
 /** The YAML of an object at one moment, compared with an earlier one. */
-import type { Secrets } from '../../../../engine/check/model/secrets.ts'
-import { maskObject } from '../../../../engine/check/report/mask/mask-object.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
-import type { JsonObject } from '../../../../engine/std/json-value.ts'
-import { fileDiff } from '../../../../engine/std/unified-diff.ts'
-import { formatYaml } from '../../../../engine/std/yaml.ts'
+import type { Secrets } from '#engine/check/model/secrets.ts'
+import { maskObject } from '#engine/check/report/mask/mask-object.ts'
+import type { World } from '#engine/cluster/world.ts'
+import type { JsonObject } from '#engine/std/json-value.ts'
+import { fileDiff } from '#engine/std/unified-diff.ts'
+import { formatYaml } from '#engine/std/yaml.ts'
 import type { Selection } from '../../session/connection.ts'
 import { objectAt } from '../../ui/cluster/scene.ts'
 

@@ -1,9 +1,9 @@
 /** The worker of a player. Each request names its run, and the last few runs are kept. */
-import { isMissingPart } from '../../../../engine/std/part.ts'
+import { isMissingPart } from '#engine/std/part.ts'
 import { fetchDescriptions } from '../../platform/late-texts.ts'
 import { hostFor } from '../../session/worker/check-host.ts'
 import { ANSWERS, type Answers, openRun, type Played, type Subject, validSubject } from './answers.ts'
-import '../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 
 export interface PlayerRequest {
   readonly id: number

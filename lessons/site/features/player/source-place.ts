@@ -1,12 +1,12 @@
 /** Finds the line of an expectation or of an object in the files of a run. */
 
-import { readManifests } from '../../../../engine/check/load/files/read-manifests.ts'
-import type { Place } from '../../../../engine/check/model/finding.ts'
-import { fieldPath, type Manifest } from '../../../../engine/check/model/manifest.ts'
-import { writtenMetadata } from '../../../../engine/check/model/metadata.ts'
-import type { CheckSource } from '../../../../engine/check/model/run-plan.ts'
-import { readCheckFile } from '../../../../engine/check/specs/file/read-check.ts'
-import type { SourceTarget } from '../../../shared/player/lane.ts'
+import { readManifests } from '#engine/check/load/files/read-manifests.ts'
+import type { Place } from '#engine/check/model/finding.ts'
+import { fieldPath, type Manifest } from '#engine/check/model/manifest.ts'
+import { writtenMetadata } from '#engine/check/model/metadata.ts'
+import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import { readCheckFile } from '#engine/check/specs/file/read-check.ts'
+import type { SourceTarget } from '#shared/player/lane.ts'
 
 type Path = readonly string[]
 

@@ -1,11 +1,11 @@
 /** Runs lines in a copy of a recorded moment. Its clock moves only while a command runs. */
-import { act, runUntil } from '../../../../engine/cluster/run.ts'
-import { SECOND_TERMINAL, secondTerminalOf } from '../../../../engine/cluster/terminal/second-terminal.ts'
-import { foregroundPrompt, newTerminal, promptOf } from '../../../../engine/cluster/terminal/terminal.ts'
-import { type World, withTerminal } from '../../../../engine/cluster/world.ts'
-import { isIdle } from '../../../../engine/shell/state.ts'
-import { lastKey, sortedValues } from '../../../../engine/std/sorted.ts'
-import { type Millis, minutes } from '../../../../engine/std/time.ts'
+import { act, runUntil } from '#engine/cluster/run.ts'
+import { SECOND_TERMINAL, secondTerminalOf } from '#engine/cluster/terminal/second-terminal.ts'
+import { foregroundPrompt, newTerminal, promptOf } from '#engine/cluster/terminal/terminal.ts'
+import { type World, withTerminal } from '#engine/cluster/world.ts'
+import { isIdle } from '#engine/shell/state.ts'
+import { lastKey, sortedValues } from '#engine/std/sorted.ts'
+import { type Millis, minutes } from '#engine/std/time.ts'
 import type { Language } from '../../platform/language.ts'
 import { chineseChunks } from '../../session/chinese/terminal.ts'
 

@@ -1,9 +1,9 @@
 /** The panes of a live player, and the tracks of the reader's conditions. The map and the editor are loaded when they are opened. */
 import type { ComponentType, JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
-import type { PropertyTrack } from '../../../../engine/check/model/recorded-run.ts'
-import type { SourceTarget } from '../../../shared/player/lane.ts'
-import type { PlayerProps } from '../../../shared/player/player.ts'
+import type { PropertyTrack } from '#engine/check/model/recorded-run.ts'
+import type { SourceTarget } from '#shared/player/lane.ts'
+import type { PlayerProps } from '#shared/player/player.ts'
 import type { Language } from '../../platform/language.ts'
 import { useLazyModule } from '../../platform/use-lazy-module.ts'
 import type { ConditionError } from '../conditions/errors.ts'

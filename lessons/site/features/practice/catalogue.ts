@@ -1,5 +1,5 @@
 /** What the review, the map of skills and the placement test know of the course. The site publishes it as `practice.json`. */
-import type { TaskSummary } from '../../../../exercises/review/task.ts'
+import type { TaskSummary } from '#exercises/review/task.ts'
 import type { FormerIds } from '../progress/progress.ts'
 
 export interface CoursePage {

@@ -1,7 +1,7 @@
 /** Simulated learners, whose knowledge is patchy, take the placement test with the course's real tasks. */
 import { expect, test } from 'vitest'
-import { draw } from '../../../../engine/std/draw.ts'
-import { readReviewFile, reviewFilesOf } from '../../../../exercises/review/read.ts'
+import { draw } from '#engine/std/draw.ts'
+import { readReviewFile, reviewFilesOf } from '#exercises/review/read.ts'
 import { CORE_LESSONS, findingFor, nextPlacementTask, secondsOf, startingPage } from './placement.ts'
 
 const tasks = reviewFilesOf().flatMap(readReviewFile)

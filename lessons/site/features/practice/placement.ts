@@ -2,9 +2,9 @@
  * The placement test. It asks one task from each core lesson, because people know Kubernetes in patches. It then checks
  * a miss with a second task of the same lesson. It concludes nothing about a lesson that it has not asked about.
  */
-import { draw } from '../../../../engine/std/draw.ts'
-import { sum } from '../../../../engine/std/lists.ts'
-import type { TaskSummary } from '../../../../exercises/review/task.ts'
+import { draw } from '#engine/std/draw.ts'
+import { sum } from '#engine/std/lists.ts'
+import type { TaskSummary } from '#exercises/review/task.ts'
 import { type Catalogue, lessonsOf, pagesOf, secondsFor } from './catalogue.ts'
 import { isSolved, type Outcome, type PracticeRecord } from './record.ts'
 

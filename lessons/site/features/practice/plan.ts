@@ -2,8 +2,8 @@
  * Divides the day's due tasks into reviews of about five minutes. Nothing is stored: the plan follows from what was due
  * before the day's first review, so it is the same after a reload.
  */
-import { sum } from '../../../../engine/std/lists.ts'
-import type { TaskSummary } from '../../../../exercises/review/task.ts'
+import { sum } from '#engine/std/lists.ts'
+import type { TaskSummary } from '#exercises/review/task.ts'
 import { secondsFor } from './catalogue.ts'
 import type { Learner } from './learner.ts'
 import { isSolved } from './record.ts'

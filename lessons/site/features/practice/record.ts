@@ -2,7 +2,7 @@
  * The learner's answers to review tasks and quizzes, and the latest placement test, stored in localStorage. Only answers
  * are stored: the schedule is computed from them, so the records of two browsers merge without loss.
  */
-import { groupBy } from '../../../../engine/std/group-by.ts'
+import { groupBy } from '#engine/std/group-by.ts'
 import { load, store } from '../../platform/storage.ts'
 
 const OUTCOMES = ['solved', 'helped', 'repaired', 'failed', 'skipped'] as const

@@ -1,6 +1,6 @@
 /** Chooses what a repetition of a task shows, so that it tests understanding rather than the memory of an answer. */
-import { draw } from '../../../../engine/std/draw.ts'
-import type { Card, Option, TaskSummary } from '../../../../exercises/review/task.ts'
+import { draw } from '#engine/std/draw.ts'
+import type { Card, Option, TaskSummary } from '#exercises/review/task.ts'
 import { isSolved, type TaskAnswer } from './record.ts'
 
 /** One of the numbers from 0 to `count` - 1. */

@@ -1,6 +1,6 @@
 /** Decides which review tasks are due, with the FSRS algorithm. */
 import { type Card, createEmptyCard, fsrs, type Grade, Rating } from 'ts-fsrs'
-import type { TaskSummary } from '../../../../exercises/review/task.ts'
+import type { TaskSummary } from '#exercises/review/task.ts'
 import { lessonsOf } from './catalogue.ts'
 import { type Learner, studiedLessons } from './learner.ts'
 import type { Outcome, TaskAnswer } from './record.ts'

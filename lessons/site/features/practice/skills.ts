@@ -2,7 +2,7 @@
  * Rates each lesson and each exam competency. Only the latest result of each exercise, question and task counts, and the
  * level follows from exactly the results that the map counts beside it.
  */
-import type { Topic } from '../../../../exercises/drills/topics.ts'
+import type { Topic } from '#exercises/drills/topics.ts'
 import { type Competency, lessonsOf } from './catalogue.ts'
 import type { Learner } from './learner.ts'
 import type { Outcome } from './record.ts'

@@ -1,5 +1,5 @@
 /** The texts of the review, the map of skills and the placement test. */
-import { counted } from '../../../../engine/std/plural.ts'
+import { counted } from '#engine/std/plural.ts'
 import type { Language } from '../../platform/language.ts'
 import type { NextStep } from './next-step.ts'
 

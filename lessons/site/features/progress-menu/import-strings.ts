@@ -1,5 +1,5 @@
 /** The messages after an import. They are loaded with the progress menu. */
-import { counted } from '../../../../engine/std/plural.ts'
+import { counted } from '#engine/std/plural.ts'
 import type { Language } from '../../platform/language.ts'
 
 export type ImportCounts = Readonly<Record<'exercises' | 'solutions' | 'answers' | 'drills', number>>

@@ -1,6 +1,6 @@
 /** Runs the project's trials in a web worker of their own, so that the learner's cluster keeps running. */
-import { type ShopFiles, type StageId, trialsUpTo } from '../../../../exercises/project/stages.ts'
-import { runTrials } from '../../../../exercises/project/trials/run.ts'
+import { type ShopFiles, type StageId, trialsUpTo } from '#exercises/project/stages.ts'
+import { runTrials } from '#exercises/project/trials/run.ts'
 import { withReplay } from './replay/derive.ts'
 import type { ReplayedResult } from './replay/replay.ts'
 

@@ -1,5 +1,5 @@
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
-import { PROJECT_PRESET } from '../../../../exercises/scene-names.ts'
+import { PROJECT_PRESET } from '#exercises/scene-names.ts'
 import { memoryStorage } from '../../../../tests/helpers/memory-storage.ts'
 import { closeStage, openStage, startOver } from '../../session/connection.ts'
 import { folderKeeper } from './shop-folder.ts'

@@ -3,8 +3,8 @@
  * replays anywhere, and every later change is stored.
  */
 import { useEffect, useState } from 'preact/hooks'
-import type { ShopFiles, StageId } from '../../../../exercises/project/stages.ts'
-import { isProject } from '../../../../exercises/scene-names.ts'
+import type { ShopFiles, StageId } from '#exercises/project/stages.ts'
+import { isProject } from '#exercises/scene-names.ts'
 import { getState, queryWorker, sendCommand, startOver } from '../../session/connection.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { areSameFiles, backUpFiles, saveStageFiles, startingFiles, staysInFolder } from './stored-files.ts'

@@ -2,7 +2,7 @@
  * Keeps the learner's `~/shop` in localStorage, with one copy for each stage. Only the learner's own edits overwrite a
  * copy. Whatever else would lose a file, such as an import, another tab or `rm`, first leaves a backup.
  */
-import { PROJECT_STAGES, type ShopFiles, type StageId, stageBefore } from '../../../../exercises/project/stages.ts'
+import { PROJECT_STAGES, type ShopFiles, type StageId, stageBefore } from '#exercises/project/stages.ts'
 import { load, store } from '../../platform/storage.ts'
 
 const KEY = 'project'

@@ -1,6 +1,6 @@
 /** Which trials a stage shows, and which it folds. An earlier trial that fails comes first, next to the verdict. */
-import type { TrialResult } from '../../../../exercises/project/result.ts'
-import { type StageId, stageBefore, type TrialId, trialsUpTo } from '../../../../exercises/project/stages.ts'
+import type { TrialResult } from '#exercises/project/result.ts'
+import { type StageId, stageBefore, type TrialId, trialsUpTo } from '#exercises/project/stages.ts'
 
 interface TrialLists {
   readonly shown: readonly TrialId[]

@@ -1,6 +1,6 @@
 /** Gets `~/shop` with the editor's latest edits, and tells the learner about work that it does not include. */
 import { useState } from 'preact/hooks'
-import type { ShopFiles } from '../../../../exercises/project/stages.ts'
+import type { ShopFiles } from '#exercises/project/stages.ts'
 import { queryWorker } from '../../session/connection.ts'
 import { saveOpenFile } from '../../session/open-file.ts'
 import { readShopFolder } from './shop-folder.ts'

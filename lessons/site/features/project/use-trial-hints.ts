@@ -1,7 +1,7 @@
 /** The hints of the trials that the learner has opened, with a button or with `hint` in the terminal. */
 import { useRef, useState } from 'preact/hooks'
-import type { TrialId } from '../../../../exercises/project/stages.ts'
-import { TRIAL_TEXTS } from '../../../../exercises/project/trial-texts.ts'
+import type { TrialId } from '#exercises/project/stages.ts'
+import { TRIAL_TEXTS } from '#exercises/project/trial-texts.ts'
 import type { Language } from '../../platform/language.ts'
 import { useTerminalHelp } from '../../session/terminal-help.ts'
 import { PROJECT_STRINGS } from './strings.ts'

@@ -1,7 +1,7 @@
 /** Starts and stops a run of the trials, collects its results, and records a passed stage. */
 
 import { useRef, useState } from 'preact/hooks'
-import { type ShopFiles, type StageId, stagePageId } from '../../../../exercises/project/stages.ts'
+import { type ShopFiles, type StageId, stagePageId } from '#exercises/project/stages.ts'
 import { createWorker } from '../../platform/create-worker.ts'
 import { saveProgress } from '../progress/progress.ts'
 import type { ReplayedResult } from './replay/replay.ts'

@@ -1,8 +1,8 @@
 /** The learner chooses faults, and watches their run. */
 import type { JSX } from 'preact'
 import { useMemo, useRef, useState } from 'preact/hooks'
-import type { RecordedRun } from '../../../../engine/check/model/recorded-run.ts'
-import type { RunPlan } from '../../../../engine/check/model/run-plan.ts'
+import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
+import type { RunPlan } from '#engine/check/model/run-plan.ts'
 import { LivePlayer } from '../player/LivePlayer.tsx'
 import { isWithinBudget } from './budget.ts'
 import { FaultForm, targetText } from './FaultForm.tsx'

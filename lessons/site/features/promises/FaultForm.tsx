@@ -1,8 +1,8 @@
 /** The choice of the next fault of an attack: its kind, its target, its start and its duration. */
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Millis } from '../../../../engine/std/time.ts'
-import { timeText } from '../../../shared/player/parts.ts'
+import type { Millis } from '#engine/std/time.ts'
+import { timeText } from '#shared/player/parts.ts'
 import { useAnswer } from '../player/connection.ts'
 import { roomForNext } from './budget.ts'
 import { SEED, type StageProps } from './parts.tsx'

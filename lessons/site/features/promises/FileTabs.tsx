@@ -1,7 +1,7 @@
 /** The manifests of a promise, one at a time. Those that a repair may change come first. */
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { CHECK_FILE, type PromiseTask } from '../../../../exercises/promises/task.ts'
+import { CHECK_FILE, type PromiseTask } from '#exercises/promises/task.ts'
 
 interface FileTabsProps {
   readonly task: PromiseTask

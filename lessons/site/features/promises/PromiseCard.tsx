@@ -1,7 +1,7 @@
 /** The card of a promise in a lesson. Its code and its files are loaded when the reader opens it, or returns to earlier work. */
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { type PromiseTask, promiseIdOf } from '../../../../exercises/promises/task.ts'
+import { type PromiseTask, promiseIdOf } from '#exercises/promises/task.ts'
 import type { Language } from '../../platform/language.ts'
 import { readJson } from '../../platform/read-json.ts'
 import { sceneUrl } from '../../platform/scene-url.ts'

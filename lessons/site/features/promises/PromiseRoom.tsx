@@ -1,7 +1,7 @@
 /** An open promise: its stages, and the learner's work in them. */
 import type { JSX } from 'preact'
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { CHECK_FILE, type PromiseTask, repairedSource } from '../../../../exercises/promises/task.ts'
+import { CHECK_FILE, type PromiseTask, repairedSource } from '#exercises/promises/task.ts'
 import type { Language } from '../../platform/language.ts'
 import { watchOtherTabs } from '../../platform/storage.ts'
 import { useConnection } from '../player/connection.ts'

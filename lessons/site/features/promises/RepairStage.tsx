@@ -1,7 +1,7 @@
 /** The learner edits the manifests, until the author's Check holds in every case. */
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
-import { type Files, isRepair, repairedSource } from '../../../../exercises/promises/task.ts'
+import { type Files, isRepair, repairedSource } from '#exercises/promises/task.ts'
 import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 import { FileEditor } from '../search/FileEditor.tsx'

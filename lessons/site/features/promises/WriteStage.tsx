@@ -1,7 +1,7 @@
 /** The learner writes the promise as a condition, which must fail on the broken manifests and hold on the solution. */
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { repairedSource, withCondition } from '../../../../exercises/promises/task.ts'
+import { repairedSource, withCondition } from '#exercises/promises/task.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 import { ConditionInput } from '../conditions/ConditionInput.tsx'
 import type { ConditionError } from '../conditions/errors.ts'

@@ -1,7 +1,7 @@
 /** Keeps an attack by hand within the bound of the search. */
-import type { PlannedFault } from '../../../../engine/check/model/run-plan.ts'
-import type { Millis } from '../../../../engine/std/time.ts'
-import type { AttackBudget } from '../../../../exercises/promises/task.ts'
+import type { PlannedFault } from '#engine/check/model/run-plan.ts'
+import type { Millis } from '#engine/std/time.ts'
+import type { AttackBudget } from '#exercises/promises/task.ts'
 
 const activeInOrder = (faults: readonly PlannedFault[]): readonly PlannedFault[] =>
   faults.filter(({ isOff }) => !isOff).sort((one, other) => one.at - other.at)

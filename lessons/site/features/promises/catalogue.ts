@@ -1,10 +1,10 @@
 /** Finds the promises of the course, for the site's build and the tests. They run in the project's root. */
 import { globSync } from 'node:fs'
 import { basename, dirname, sep } from 'node:path'
-import { lazy } from '../../../../engine/std/cache.ts'
-import { readPromiseFolder } from '../../../../exercises/promises/disk.ts'
-import { type PromiseTask, promiseIdOf } from '../../../../exercises/promises/task.ts'
-import { pageIdOf } from '../../../../exercises/versions/sources.ts'
+import { lazy } from '#engine/std/cache.ts'
+import { readPromiseFolder } from '#exercises/promises/disk.ts'
+import { type PromiseTask, promiseIdOf } from '#exercises/promises/task.ts'
+import { pageIdOf } from '#exercises/versions/sources.ts'
 
 export const promiseFoldersOf = (chapter: string): readonly string[] =>
   globSync(`lessons/${chapter}/*/promises/*/promise.yaml`).map(dirname).sort()

@@ -1,8 +1,8 @@
 /** What the stages of a promise share. */
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
-import type { CheckSource } from '../../../../engine/check/model/run-plan.ts'
-import type { PromiseTask, PromiseVerdict } from '../../../../exercises/promises/task.ts'
+import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { PromiseTask, PromiseVerdict } from '#exercises/promises/task.ts'
 import type { Language } from '../../platform/language.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 import type { Connection } from '../player/connection.ts'

@@ -1,8 +1,8 @@
 /** The texts of an open promise. */
 
-import type { Millis } from '../../../../engine/std/time.ts'
-import type { AttackBudget } from '../../../../exercises/promises/task.ts'
-import { timeText } from '../../../shared/player/parts.ts'
+import type { Millis } from '#engine/std/time.ts'
+import type { AttackBudget } from '#exercises/promises/task.ts'
+import { timeText } from '#shared/player/parts.ts'
 import type { Language } from '../../platform/language.ts'
 
 function englishBound({ max, period, minInterval }: AttackBudget): string {

@@ -1,6 +1,6 @@
 /** The learner's work on promises, in localStorage. It is exported, imported and erased with the progress. */
-import type { PlannedFault } from '../../../../engine/check/model/run-plan.ts'
-import { type Files, isRepair, promiseIdOf } from '../../../../exercises/promises/task.ts'
+import type { PlannedFault } from '#engine/check/model/run-plan.ts'
+import { type Files, isRepair, promiseIdOf } from '#exercises/promises/task.ts'
 import { load, store, storedNames } from '../../platform/storage.ts'
 import { saveProgress } from '../progress/progress.ts'
 import { WORK_PREFIX } from './storage-key.ts'

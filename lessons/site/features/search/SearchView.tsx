@@ -1,8 +1,8 @@
 /** Shows a search as it goes: its runs, the shrinking of a failing plan, the verdict, and the player. */
 import { Fragment, type JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { CheckSource, RunPlan } from '../../../../engine/check/model/run-plan.ts'
-import { sum } from '../../../../engine/std/lists.ts'
+import type { CheckSource, RunPlan } from '#engine/check/model/run-plan.ts'
+import { sum } from '#engine/std/lists.ts'
 import { ChosenRun, type ChosenRunProps, loadPlayer, type RunChoice } from './ChosenRun.tsx'
 import type { Search } from './create-search.ts'
 import { FoldedDetails, Reasons } from './ResultDetails.tsx'

@@ -1,7 +1,7 @@
 /** The failing plan and its smaller versions, one below the other on a common time axis. */
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Millis } from '../../../../engine/std/time.ts'
+import type { Millis } from '#engine/std/time.ts'
 import type { RoundProps } from './RunCells.tsx'
 import { mainStepsOf, shrinkStepsOf } from './shrink-steps.ts'
 import type { ShownRun } from './state.ts'

@@ -1,6 +1,6 @@
 /** Works out what each attempt of the shrinker changed, by comparing its plan with the smallest one so far. */
-import type { RunPlan } from '../../../../engine/check/model/run-plan.ts'
-import type { Millis } from '../../../../engine/std/time.ts'
+import type { RunPlan } from '#engine/check/model/run-plan.ts'
+import type { Millis } from '#engine/std/time.ts'
 import type { Round, ShownRun } from './state.ts'
 
 export interface PlanChange {

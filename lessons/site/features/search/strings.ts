@@ -1,6 +1,6 @@
 /** The texts of a search. */
-import { formatDuration } from '../../../../engine/std/duration.ts'
-import type { Millis } from '../../../../engine/std/time.ts'
+import { formatDuration } from '#engine/std/duration.ts'
+import type { Millis } from '#engine/std/time.ts'
 import type { Language } from '../../platform/language.ts'
 import type { PlanChange } from './shrink-steps.ts'
 import type { Bound, ShownRun } from './state.ts'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { hashWorld } from '../../../../engine/cluster/hash.ts'
-import { beginHistory, openShared, sharedFrom } from '../../../../engine/cluster/history.ts'
-import { presetWorld } from '../../../../engine/cluster/presets/presets.ts'
-import { isValidFact } from '../../../../engine/library/facts.ts'
+import { hashWorld } from '#engine/cluster/hash.ts'
+import { beginHistory, openShared, sharedFrom } from '#engine/cluster/history.ts'
+import { presetWorld } from '#engine/cluster/presets/presets.ts'
+import { isValidFact } from '#engine/library/facts.ts'
 import { frameOf, initialSentState } from '../../session/worker/frames.ts'
 import { fileIn, pathOf } from '../../session/worker/home.ts'
 import {
@@ -32,7 +32,7 @@ import {
   progressOf,
   withPreviousSession,
 } from './worker/requests.ts'
-import '../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 
 const RUN = 'kubectl run web --image=nginx'
 const PHASE = 'kubectl get pod web -o jsonpath={.status.phase}'

@@ -4,8 +4,8 @@
  * its steps, and each block also gets "Catch up to here".
  */
 
-import { EXIT_COMMENT, exitCodesIn } from '../../../../engine/grading/exit-comment.ts'
-import { parseDuration } from '../../../../engine/std/duration.ts'
+import { EXIT_COMMENT, exitCodesIn } from '#engine/grading/exit-comment.ts'
+import { parseDuration } from '#engine/std/duration.ts'
 import { currentCluster, showCluster } from '../../session/clusters.ts'
 import { getState, notify, savedVersions, sendCommand, subscribe, suggestCommand } from '../../session/connection.ts'
 import { registerLessonCommand } from '../../session/file-offer.ts'

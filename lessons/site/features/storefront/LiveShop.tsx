@@ -1,7 +1,7 @@
 /** The shop's page as the learner's cluster serves it now, with the recent visits and the cause of a failure. */
 import type { JSX } from 'preact'
 import { useRef } from 'preact/hooks'
-import type { ShopVisit } from '../../../../exercises/project/visit.ts'
+import type { ShopVisit } from '#exercises/project/visit.ts'
 import type { Language } from '../../platform/language.ts'
 import { useCluster } from '../../session/clusters.ts'
 import { useUiState } from '../../session/use-ui-state.ts'

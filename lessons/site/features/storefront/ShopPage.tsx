@@ -1,6 +1,6 @@
 /** A browser window with what one customer got from the shop: its page, a server's error, or the browser's own. */
 import type { ComponentChildren, JSX } from 'preact'
-import type { ShopVisit, VisitOutcome } from '../../../../exercises/project/visit.ts'
+import type { ShopVisit, VisitOutcome } from '#exercises/project/visit.ts'
 import type { Language } from '../../platform/language.ts'
 import { BrokenPage, PRODUCT_DRAWINGS } from './drawings.tsx'
 import { STOREFRONT_STRINGS, type StorefrontStrings } from './strings.ts'

@@ -1,6 +1,6 @@
 /** The visits that the strip under the shop's page counts. */
-import { type Millis, seconds } from '../../../../engine/std/time.ts'
-import type { ShopVisit } from '../../../../exercises/project/visit.ts'
+import { type Millis, seconds } from '#engine/std/time.ts'
+import type { ShopVisit } from '#exercises/project/visit.ts'
 
 export const RECENT_VISITS = 30
 

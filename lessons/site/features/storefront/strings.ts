@@ -1,5 +1,5 @@
 /** The texts of the shop's page and of the browser window around it. Text between backticks is shown as code. */
-import type { VisitOutcome } from '../../../../exercises/project/visit.ts'
+import type { VisitOutcome } from '#exercises/project/visit.ts'
 import type { Language } from '../../platform/language.ts'
 import { RECENT_SECONDS } from './recent-visits.ts'
 

@@ -1,5 +1,5 @@
 /** How a visit to the shop went for the customer. */
-import type { ShopVisit } from '../../../../exercises/project/visit.ts'
+import type { ShopVisit } from '#exercises/project/visit.ts'
 
 export const SLOW_MILLIS = 1000
 

@@ -1,6 +1,6 @@
 /** The form in which a learner exports their solutions as one file. It then says what the file contains. */
 import { useState } from 'preact/hooks'
-import { NAME_LENGTH, type Submission } from '../../../shared/submission.ts'
+import { NAME_LENGTH, type Submission } from '#shared/submission.ts'
 import type { Language } from '../../platform/language.ts'
 import { courseSubmission } from './collect.ts'
 import { downloadFile, fileOf, type SubmissionFile } from './file.ts'

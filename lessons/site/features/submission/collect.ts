@@ -3,7 +3,7 @@
  * only their own sessions, also where the browser does not partition the storage of iframes.
  */
 
-import { promiseIdOf } from '../../../../exercises/promises/task.ts'
+import { promiseIdOf } from '#exercises/promises/task.ts'
 import {
   type EmbeddedExercise,
   exerciseOfPreset,
@@ -13,7 +13,7 @@ import {
   type Submission,
   type SubmittedPromise,
   type SubmittedSession,
-} from '../../../shared/submission.ts'
+} from '#shared/submission.ts'
 import { load, storedNames } from '../../platform/storage.ts'
 import { loadProgress } from '../progress/progress.ts'
 import { loadAllWork } from '../promises/work.ts'

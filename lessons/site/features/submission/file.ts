@@ -1,5 +1,5 @@
 /** A submission as a file. This module is also part of embed.js, so it has no other dependency. */
-import type { Submission } from '../../../shared/submission.ts'
+import type { Submission } from '#shared/submission.ts'
 
 export interface SubmissionFile extends Pick<Submission, 'name' | 'exercises' | 'withoutSession'> {
   readonly fileName: string

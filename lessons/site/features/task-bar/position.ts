@@ -1,5 +1,5 @@
 /** Words how far the learner has come in a list of tasks. */
-import type { TaskResult } from '../../../../engine/grading/grade.ts'
+import type { TaskResult } from '#engine/grading/grade.ts'
 import type { Language } from '../../platform/language.ts'
 
 const EN = {

@@ -3,7 +3,7 @@
  * it and every grader finds it, whatever the terminal is doing.
  */
 import { useEffect, useState } from 'preact/hooks'
-import { answerFile } from '../../../../engine/cluster/terminal/answer-file.ts'
+import { answerFile } from '#engine/cluster/terminal/answer-file.ts'
 import type { ExerciseProse } from '../../build/exercise-texts.ts'
 import { getState, notify, queryWorker, sendCommand } from '../../session/connection.ts'
 import { useUiState } from '../../session/use-ui-state.ts'

@@ -1,5 +1,5 @@
 /** The explanation of a solution. Its labels are here, so that lesson pages do not load them. */
-import type { Explanation as Texts } from '../../../../engine/grading/prose.ts'
+import type { Explanation as Texts } from '#engine/grading/prose.ts'
 import type { Language } from '../../platform/language.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 import type { ExerciseProse } from './exercise-prose.ts'

@@ -1,5 +1,5 @@
 /** Runs the Checks that a grading waits for, in a worker of their own. */
-import type { CheckJob } from '../../../../engine/grading/check-exercises.ts'
+import type { CheckJob } from '#engine/grading/check-exercises.ts'
 import { createWorker } from '../../platform/create-worker.ts'
 import type { FinishedJob } from './deferred-checks.ts'
 

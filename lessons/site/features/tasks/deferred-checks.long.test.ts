@@ -1,9 +1,9 @@
 /** A grading whose Checks run elsewhere has the same result. */
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { act } from '#engine/cluster/run.ts'
+import { gradeWorld } from '#engine/grading/grade.ts'
 import { readExerciseFolder } from '../../../../cli/exercise/folder.ts'
-import { act } from '../../../../engine/cluster/run.ts'
-import { gradeWorld } from '../../../../engine/grading/grade.ts'
 import { exerciseWorld } from '../../session/worker/exercise.ts'
 import { pathOf } from '../../session/worker/home.ts'
 import { deferringChecks } from './deferred-checks.ts'

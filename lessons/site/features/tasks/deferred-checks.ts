@@ -2,12 +2,12 @@
  * Keeps the Checks of an exercise out of the stage's worker, where they would block the terminal for seconds. A grading stops at the first
  * Check whose results are unknown. The page has another worker run it, and asks again with the results.
  */
-import type { FileCheckResult } from '../../../../engine/check/specs/each.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
-import type { CheckJob } from '../../../../engine/grading/check-exercises.ts'
-import type { Check, Exercise } from '../../../../engine/grading/exercise.ts'
-import { boundedCache } from '../../../../engine/std/cache.ts'
-import { lazyPart } from '../../../../engine/std/part.ts'
+import type { FileCheckResult } from '#engine/check/specs/each.ts'
+import type { World } from '#engine/cluster/world.ts'
+import type { CheckJob } from '#engine/grading/check-exercises.ts'
+import type { Check, Exercise } from '#engine/grading/exercise.ts'
+import { boundedCache } from '#engine/std/cache.ts'
+import { lazyPart } from '#engine/std/part.ts'
 
 export interface FinishedJob {
   readonly job: CheckJob
@@ -18,7 +18,7 @@ export interface Deferred {
   readonly awaits: CheckJob
 }
 
-const checks = lazyPart<typeof import('../../../../engine/grading/check-exercises.ts')>('checks')
+const checks = lazyPart<typeof import('#engine/grading/check-exercises.ts')>('checks')
 
 const known = boundedCache<string, FinishedJob['results']>()
 

@@ -1,7 +1,7 @@
 /** Reads the text of an exercise from its files: at build time for lessons, and in the page for the questions of an exam. */
-import type { Exercise } from '../../../../engine/grading/exercise.ts'
-import { proseFieldsOf } from '../../../../engine/grading/prose.ts'
-import { type Files, yamlIn } from '../../../../exercises/versions/sources.ts'
+import type { Exercise } from '#engine/grading/exercise.ts'
+import { proseFieldsOf } from '#engine/grading/prose.ts'
+import { type Files, yamlIn } from '#exercises/versions/sources.ts'
 import type { Language } from '../../platform/language.ts'
 import type { FormerIds } from '../progress/progress.ts'
 import { type ExerciseProse, exerciseProse } from './exercise-prose.ts'

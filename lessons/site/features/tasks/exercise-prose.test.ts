@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { proseFieldsOf } from '../../../../engine/grading/prose.ts'
+import { proseFieldsOf } from '#engine/grading/prose.ts'
 import { exerciseProse } from './exercise-prose.ts'
 
 const introductionOf = (text) => exerciseProse({ id: 'web', tasks: [] }, proseFieldsOf(text), '').introduction

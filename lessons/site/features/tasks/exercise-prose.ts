@@ -1,6 +1,6 @@
 /** The text of an exercise, as the exercise panel shows it. */
-import type { Exercise } from '../../../../engine/grading/exercise.ts'
-import { commandsOf, type Explanation, type ProseFields } from '../../../../engine/grading/prose.ts'
+import type { Exercise } from '#engine/grading/exercise.ts'
+import { commandsOf, type Explanation, type ProseFields } from '#engine/grading/prose.ts'
 import type { FormerIds } from '../progress/progress.ts'
 
 /** An exercise's text in one language. `messages` maps message keys to check messages. */

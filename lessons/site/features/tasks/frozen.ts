@@ -3,7 +3,7 @@
  * them. A preset is the name of one version of an exercise, such as `exercise:pods/probes@2`.
  */
 
-import { sitePathOf } from '../../../../exercises/scene-names.ts'
+import { sitePathOf } from '#exercises/scene-names.ts'
 import type { FrozenTexts } from '../../build/exercise-texts.ts'
 import type { Language } from '../../platform/language.ts'
 import { readJson } from '../../platform/read-json.ts'

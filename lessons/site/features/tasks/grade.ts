@@ -3,13 +3,13 @@
  * cluster first gets time to converge, as at the end of an exam.
  */
 
-import type { World } from '../../../../engine/cluster/world.ts'
-import { type CheckFailure, gradeWorld } from '../../../../engine/grading/grade.ts'
-import type { Locale } from '../../../../engine/grading/messages.ts'
-import { openAnswers } from '../../../../engine/grading/open-answers.ts'
-import { settleAndGrade } from '../../../../engine/grading/settle.ts'
-import { gradingOf } from '../../../../engine/grading/setup.ts'
-import { causeOfUnmetTask } from '../../../../engine/grading/task-cause.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { type CheckFailure, gradeWorld } from '#engine/grading/grade.ts'
+import type { Locale } from '#engine/grading/messages.ts'
+import { openAnswers } from '#engine/grading/open-answers.ts'
+import { settleAndGrade } from '#engine/grading/settle.ts'
+import { gradingOf } from '#engine/grading/setup.ts'
+import { causeOfUnmetTask } from '#engine/grading/task-cause.ts'
 import type { Graded, LoadedExercise } from '../../session/worker/exercise.ts'
 import { tasksWithFailedRun } from '../failed-run/failed-tasks.ts'
 import { withKnownResults } from './deferred-checks.ts'

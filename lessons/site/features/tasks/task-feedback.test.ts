@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { TaskResult } from '../../../../engine/grading/grade.ts'
+import type { TaskResult } from '#engine/grading/grade.ts'
 import { feedbackFor, isFolded, needsAttention, withoutAnswers } from './task-feedback.ts'
 
 const TASKS: readonly TaskResult[] = [

@@ -1,6 +1,6 @@
 /** Words what each unmet task lacks, and decides which of those texts should catch the learner's eye. */
-import type { TaskResult } from '../../../../engine/grading/grade.ts'
-import { formatCheckMessage } from '../../../../engine/grading/messages.ts'
+import type { TaskResult } from '#engine/grading/grade.ts'
+import { formatCheckMessage } from '#engine/grading/messages.ts'
 import type { Language } from '../../platform/language.ts'
 import { STRINGS } from '../../ui/strings.ts'
 

@@ -1,8 +1,8 @@
 /** Runs the terminal's `kubefold` commands in workers of their own, and shows the search and its counterexample beside the terminal. */
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import type { SearchCommandOutput } from '../../../../engine/check/terminal/search-command.ts'
-import { INTERRUPTED } from '../../../../engine/cluster/terminal/help-state.ts'
+import type { SearchCommandOutput } from '#engine/check/terminal/search-command.ts'
+import { INTERRUPTED } from '#engine/cluster/terminal/help-state.ts'
 import type { Language } from '../../platform/language.ts'
 import { getState, queryWorker } from '../../session/connection.ts'
 import { useUiState } from '../../session/use-ui-state.ts'

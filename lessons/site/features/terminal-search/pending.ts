@@ -1,5 +1,5 @@
 /** The `kubefold` command for which a terminal waits. */
-import type { SearchCommandOutput } from '../../../../engine/check/terminal/search-command.ts'
+import type { SearchCommandOutput } from '#engine/check/terminal/search-command.ts'
 import { getState, sendCommand, type UiState } from '../../session/connection.ts'
 
 /** Each frame has a new copy of the command, so its text identifies it. */

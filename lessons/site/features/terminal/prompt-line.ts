@@ -3,8 +3,8 @@
  * engine.
  */
 import type { Terminal } from '@xterm/xterm'
-import type { Completions } from '../../../../engine/cluster/terminal/completion.ts'
-import { cursorAfter } from '../../../../engine/std/cell-width.ts'
+import type { Completions } from '#engine/cluster/terminal/completion.ts'
+import { cursorAfter } from '#engine/std/cell-width.ts'
 import type { OutputChunk } from '../../session/messages.ts'
 import { parseInput } from '../../ui/keyboard/keys.ts'
 import {

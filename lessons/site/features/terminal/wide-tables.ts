@@ -2,7 +2,7 @@
  * Layout for a terminal that is wider than its screen, so that tables scroll sideways. All other text is wrapped here at
  * the width of the screen.
  */
-import { widthOf } from '../../../../engine/std/cell-width.ts'
+import { widthOf } from '#engine/std/cell-width.ts'
 import { isTableRow } from '../../session/table-row.ts'
 
 /** A longer row wraps, because every line of the scrollback takes the memory of the widest. */

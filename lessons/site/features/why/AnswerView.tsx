@@ -1,5 +1,5 @@
 /** The body of one answer: the chain with its evidence, the fix on request, and the lesson. */
-import type { AnswerStep } from '../../../../engine/diagnosis/text/answer.ts'
+import type { AnswerStep } from '#engine/diagnosis/text/answer.ts'
 import type { Language } from '../../platform/language.ts'
 import { pathTo } from '../../platform/paths.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'

@@ -1,6 +1,6 @@
 /** Publishes the image that a link to each page shows in a chat or a feed. */
 import type { APIRoute, GetStaticPaths } from 'astro'
-import { lazy } from '../../../../engine/std/cache.ts'
+import { lazy } from '#engine/std/cache.ts'
 import { siteCache } from '../../build/cache/store.ts'
 import type { Preview } from '../../build/previews/image.ts'
 import { allPreviews } from '../../build/previews/pages.ts'

@@ -1,6 +1,6 @@
 /** The form in which the learner picks the topic and the level of a new drill. */
 import { useEffect, useState } from 'preact/hooks'
-import { LEVELS, TOPIC_NAMES, TOPICS } from '../../../../exercises/drills/topics.ts'
+import { LEVELS, TOPIC_NAMES, TOPICS } from '#exercises/drills/topics.ts'
 import { DRILL_STRINGS } from '../../features/drills/strings.ts'
 import type { Language } from '../../platform/language.ts'
 import type { Choice } from './use-open-drill.ts'

@@ -1,6 +1,6 @@
 /** An open drill: the alert, the briefing, the criteria and the hints, or its post-mortem, next to its cluster. */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { hintTexts } from '../../../shared/drill-hints.ts'
+import { hintTexts } from '#shared/drill-hints.ts'
 import { type Attempt, stageName } from '../../features/drills/attempts.ts'
 import type { DrillView } from '../../features/drills/serve.ts'
 import { DRILL_STRINGS, type DrillStrings } from '../../features/drills/strings.ts'

@@ -1,6 +1,6 @@
 /** The post-mortem of a drill: each cause, how to find and fix it, and what only looked suspicious. */
 import { useEffect, useRef } from 'preact/hooks'
-import { TOPIC_NAMES } from '../../../../exercises/drills/topics.ts'
+import { TOPIC_NAMES } from '#exercises/drills/topics.ts'
 import type { Outcome } from '../../features/drills/attempts.ts'
 import type { DrillView } from '../../features/drills/serve.ts'
 import { DRILL_STRINGS } from '../../features/drills/strings.ts'

@@ -1,6 +1,6 @@
 /** The learner's results by topic. */
 import { useEffect, useState } from 'preact/hooks'
-import { TOPIC_NAMES } from '../../../../exercises/drills/topics.ts'
+import { TOPIC_NAMES } from '#exercises/drills/topics.ts'
 import { type DrillResult, loadDrillProgress, progressByTopic } from '../../features/drills/progress.ts'
 import { DRILL_STRINGS } from '../../features/drills/strings.ts'
 import { ProgressMenu } from '../../features/progress-menu/ProgressMenu.tsx'

@@ -1,6 +1,6 @@
 /** The drills that the learner has begun, each of which can be continued or discarded. */
 import { useEffect, useState } from 'preact/hooks'
-import { TOPIC_NAMES } from '../../../../exercises/drills/topics.ts'
+import { TOPIC_NAMES } from '#exercises/drills/topics.ts'
 import { type Attempt, discardAttempt, unfinishedAttempts } from '../../features/drills/attempts.ts'
 import { DRILL_STRINGS } from '../../features/drills/strings.ts'
 import type { Language } from '../../platform/language.ts'

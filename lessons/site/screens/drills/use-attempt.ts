@@ -1,6 +1,6 @@
 /** Follows an open drill: grades its cluster, hands out hints, and records how it ends. */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { hintTexts, type NoHint, nextHintCause } from '../../../shared/drill-hints.ts'
+import { hintTexts, type NoHint, nextHintCause } from '#shared/drill-hints.ts'
 import {
   type Attempt,
   attemptName,

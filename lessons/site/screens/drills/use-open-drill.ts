@@ -1,7 +1,7 @@
 /** Which drill the page shows. Its code is in the URL, so that a reload, a link and the browser's Back button work. */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { DrillRequest } from '../../../../exercises/drills/drill.ts'
-import type { Level, Topic } from '../../../../exercises/drills/topics.ts'
+import type { DrillRequest } from '#exercises/drills/drill.ts'
+import type { Level, Topic } from '#exercises/drills/topics.ts'
 import { type Attempt, beginAttempt, loadAttempt, pastDrills } from '../../features/drills/attempts.ts'
 import { requestDrill } from '../../features/drills/generator.ts'
 import { loadDrillProgress, topicWeights } from '../../features/drills/progress.ts'

@@ -2,7 +2,7 @@
  * Sends messages from the iframe of a `<kube-fold>` element to the page that embeds it. Any page may embed the site, so
  * no message contains more than that page supplied, or than the learner did on pages of its origin.
  */
-import { NAME_LENGTH } from '../../../shared/submission.ts'
+import { NAME_LENGTH } from '#shared/submission.ts'
 import { embedSubmission } from '../../features/submission/collect.ts'
 import { fileOf } from '../../features/submission/file.ts'
 import type { EmbedEvent, EmbedSettings, ExportRequest, FileResult, FrameMessage } from './protocol.ts'

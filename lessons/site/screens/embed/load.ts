@@ -3,9 +3,9 @@
  * and its terminal). Throws an error that names the file or attribute.
  */
 
-import { type Exercise, readExercise } from '../../../../engine/grading/exercise.ts'
-import { listedFilesOf, type ProseFields, proseFieldsOf } from '../../../../engine/grading/prose.ts'
-import { type EmbeddedExercise, sceneDigest, shortHash } from '../../../shared/submission.ts'
+import { type Exercise, readExercise } from '#engine/grading/exercise.ts'
+import { listedFilesOf, type ProseFields, proseFieldsOf } from '#engine/grading/prose.ts'
+import { type EmbeddedExercise, sceneDigest, shortHash } from '#shared/submission.ts'
 import { type ExerciseProse, exerciseProse } from '../../features/tasks/exercise-prose.ts'
 import type { Language } from '../../platform/language.ts'
 import type { StageOrigin } from '../../session/messages.ts'

@@ -4,7 +4,7 @@
  */
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { exerciseIdOf } from '../../../../exercises/scene-names.ts'
+import { exerciseIdOf } from '#exercises/scene-names.ts'
 import type { Question } from '../../build/exercise-texts.ts'
 import {
   discardSessions,

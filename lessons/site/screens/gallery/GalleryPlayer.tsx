@@ -1,6 +1,6 @@
 /** Loads the recorded counterexample of a case study, and plays it. */
 import type { JSX } from 'preact'
-import { linkFor } from '../../../shared/share-link.ts'
+import { linkFor } from '#shared/share-link.ts'
 import { useAnswer } from '../../features/player/connection.ts'
 import { LivePlayer, type LivePlayerProps } from '../../features/player/LivePlayer.tsx'
 import { Waiting } from '../../features/player/parts.tsx'

@@ -1,7 +1,7 @@
 /** Replays a recorded search once it comes into view: the runs appear, one fails, and its plan shrinks. Each of them opens in the player. */
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { RunPlan } from '../../../../engine/check/model/run-plan.ts'
+import type { RunPlan } from '#engine/check/model/run-plan.ts'
 import { ChosenRun, type RunChoice } from '../../features/search/ChosenRun.tsx'
 import { RunCells } from '../../features/search/RunCells.tsx'
 import { Shrinking } from '../../features/search/Shrinking.tsx'

@@ -1,6 +1,6 @@
 /** The result of a review: each task with its lesson. */
 import { useEffect, useRef } from 'preact/hooks'
-import type { TaskSummary } from '../../../../exercises/review/task.ts'
+import type { TaskSummary } from '#exercises/review/task.ts'
 import { titleOfPage } from '../../features/practice/catalogue.ts'
 import type { Learner } from '../../features/practice/learner.ts'
 import { isSolved, type Outcome } from '../../features/practice/record.ts'

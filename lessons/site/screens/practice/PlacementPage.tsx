@@ -1,7 +1,7 @@
 /** The placement test: its start, its tasks and its result. Each answer is stored at once, so the test survives a reload. */
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
-import type { TaskSummary } from '../../../../exercises/review/task.ts'
+import type { TaskSummary } from '#exercises/review/task.ts'
 import type { Catalogue } from '../../features/practice/catalogue.ts'
 import {
   askedIn,

@@ -1,7 +1,7 @@
 /** The review page: what is due, then five minutes of tasks, then their results. */
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
-import type { TaskSummary } from '../../../../exercises/review/task.ts'
+import type { TaskSummary } from '#exercises/review/task.ts'
 import { type Learner, loadLearner } from '../../features/practice/learner.ts'
 import { NextStepLink } from '../../features/practice/NextStepLink.tsx'
 import { nextStepFor } from '../../features/practice/next-step.ts'

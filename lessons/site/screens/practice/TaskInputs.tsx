@@ -1,7 +1,7 @@
 /** How a review task is answered: by work in the terminal, or by choosing a prediction. */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { formatCheckMessage } from '../../../../engine/grading/messages.ts'
-import { type Card, commandNamesOf, type Option, type ReviewTask } from '../../../../exercises/review/task.ts'
+import { formatCheckMessage } from '#engine/grading/messages.ts'
+import { type Card, commandNamesOf, type Option, type ReviewTask } from '#exercises/review/task.ts'
 import type { Outcome } from '../../features/practice/record.ts'
 import { PRACTICE_STRINGS } from '../../features/practice/strings.ts'
 import { useGrade } from '../../features/tasks/use-grade.ts'

@@ -1,8 +1,8 @@
 /** One task of a review or of the placement test, next to a cluster of its own. Give each task its own `key`. */
 import type { RefObject } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { EXIT_COMMENT } from '../../../../engine/grading/exit-comment.ts'
-import { commandsOf } from '../../../../engine/grading/prose.ts'
+import { EXIT_COMMENT } from '#engine/grading/exit-comment.ts'
+import { commandsOf } from '#engine/grading/prose.ts'
 import {
   type Card,
   cardOf,
@@ -10,8 +10,8 @@ import {
   type ReviewTask,
   seedOfVariant,
   type TaskSummary,
-} from '../../../../exercises/review/task.ts'
-import { withVariant } from '../../../../exercises/scene-names.ts'
+} from '#exercises/review/task.ts'
+import { withVariant } from '#exercises/scene-names.ts'
 import { titleOfPage } from '../../features/practice/catalogue.ts'
 import type { Learner } from '../../features/practice/learner.ts'
 import { addPractice, type Outcome, placementTime, type TaskAnswer } from '../../features/practice/record.ts'

@@ -1,6 +1,6 @@
 /** Collects the catalogue and the review tasks at build time. */
-import { readReviewFile, reviewFilesOf } from '../../../../exercises/review/read.ts'
-import type { ReviewTask } from '../../../../exercises/review/task.ts'
+import { readReviewFile, reviewFilesOf } from '#exercises/review/read.ts'
+import type { ReviewTask } from '#exercises/review/task.ts'
 import { DOMAINS } from '../../build/competencies.ts'
 import { modulesIn } from '../../build/curriculum.ts'
 import { EXERCISES, proseOf } from '../../build/exercise-texts.ts'

@@ -1,7 +1,7 @@
 /** Says whose files are in `~/shop`, and offers the other versions of the folder. */
 
 import { useEffect } from 'preact/hooks'
-import { PROJECT_STAGES, type ShopFiles, type StageId, stageNumber } from '../../../../exercises/project/stages.ts'
+import { PROJECT_STAGES, type ShopFiles, type StageId, stageNumber } from '#exercises/project/stages.ts'
 import { isForeignSession, replaceShopFolder, useStoredFolder } from '../../features/project/shop-folder.ts'
 import { areSameFiles, startingFiles, storedStage } from '../../features/project/stored-files.ts'
 import { PROJECT_STRINGS, type ProjectStrings } from '../../features/project/strings.ts'

@@ -1,9 +1,9 @@
 /** One trial in the list: what it does, why it failed, its replay and its hints. */
 
-import { fillMessage, REASONS } from '../../../../exercises/project/messages.ts'
-import { causeText, outcomeOf, type TrialFailure } from '../../../../exercises/project/result.ts'
-import type { TrialId } from '../../../../exercises/project/stages.ts'
-import { TRIAL_TEXTS } from '../../../../exercises/project/trial-texts.ts'
+import { fillMessage, REASONS } from '#exercises/project/messages.ts'
+import { causeText, outcomeOf, type TrialFailure } from '#exercises/project/result.ts'
+import type { TrialId } from '#exercises/project/stages.ts'
+import { TRIAL_TEXTS } from '#exercises/project/trial-texts.ts'
 import { RunButton } from '../../features/failed-run/RunButton.tsx'
 import type { ReplayedResult } from '../../features/project/replay/replay.ts'
 import { PROJECT_STRINGS } from '../../features/project/strings.ts'

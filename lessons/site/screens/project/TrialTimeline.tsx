@@ -1,7 +1,7 @@
 /** The steps that led to a trial's failure, as a list. */
 import type { JSX } from 'preact'
-import { fillMessage, HARMFUL_STEPS, STEPS } from '../../../../exercises/project/messages.ts'
-import type { TrialFailure } from '../../../../exercises/project/result.ts'
+import { fillMessage, HARMFUL_STEPS, STEPS } from '#exercises/project/messages.ts'
+import type { TrialFailure } from '#exercises/project/result.ts'
 import { PROJECT_STRINGS } from '../../features/project/strings.ts'
 import type { Language } from '../../platform/language.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'

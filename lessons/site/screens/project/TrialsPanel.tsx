@@ -1,7 +1,7 @@
 /** The trials of a stage, with their results, the solution and the download. */
 import type { JSX } from 'preact'
-import { fillMessage, REASONS } from '../../../../exercises/project/messages.ts'
-import { outcomeOf, type TrialFailure } from '../../../../exercises/project/result.ts'
+import { fillMessage, REASONS } from '#exercises/project/messages.ts'
+import { outcomeOf, type TrialFailure } from '#exercises/project/result.ts'
 import {
   PROJECT_STAGES,
   type ShopFiles,
@@ -10,8 +10,8 @@ import {
   stagePageId,
   type TrialId,
   trialsUpTo,
-} from '../../../../exercises/project/stages.ts'
-import { TRIAL_TEXTS } from '../../../../exercises/project/trial-texts.ts'
+} from '#exercises/project/stages.ts'
+import { TRIAL_TEXTS } from '#exercises/project/trial-texts.ts'
 import { downloadFolder } from '../../features/files/download.ts'
 import { progressIn } from '../../features/progress/progress.ts'
 import { ProgressMenu } from '../../features/progress-menu/ProgressMenu.tsx'

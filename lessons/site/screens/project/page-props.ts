@@ -1,5 +1,5 @@
 /** What the panels of a stage's page get at build time. */
-import { referenceFiles, stageBefore, stageOfPage } from '../../../../exercises/project/stages.ts'
+import { referenceFiles, stageBefore, stageOfPage } from '#exercises/project/stages.ts'
 import { languageOf, plainId } from '../../platform/paths.ts'
 
 const FILES = import.meta.glob<string>('../../../../exercises/project/reference/*/*.yaml', {

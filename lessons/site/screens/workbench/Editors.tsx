@@ -1,7 +1,7 @@
 /** The Check, and one of its other files beside it. */
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { getOwn } from '../../../../engine/std/own.ts'
+import { getOwn } from '#engine/std/own.ts'
 import { FileEditor } from '../../features/search/FileEditor.tsx'
 import { looksLikeCheck } from './add-files.ts'
 import type { WorkbenchStrings } from './strings.ts'

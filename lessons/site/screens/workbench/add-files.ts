@@ -1,8 +1,8 @@
 /** Adds dropped or chosen files to the user's own work. */
 
-import type { CheckSource } from '../../../../engine/check/model/run-plan.ts'
-import type { ImportedFile } from '../../../../engine/cluster/terminal/imported-file-type.ts'
-import { getOwn } from '../../../../engine/std/own.ts'
+import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { ImportedFile } from '#engine/cluster/terminal/imported-file-type.ts'
+import { getOwn } from '#engine/std/own.ts'
 import { OWN_SOURCE } from './examples.ts'
 
 /** It only chooses the editor that shows a file, so it need not parse the file. */

@@ -1,5 +1,5 @@
 /** Stores the edited files of each example, link and of the user's own work apart, so that opening one never loses another. */
-import type { CheckSource } from '../../../../engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/run-plan.ts'
 import { sourceShape } from '../../platform/shapes.ts'
 import { load, store, storedNames, watchOtherTabs } from '../../platform/storage.ts'
 

@@ -1,5 +1,5 @@
 /** The questions that the workbench's examples answer. Each names two files of docs/examples/cookbook or tests/checks. */
-import type { Sentence } from '../../../../engine/check/model/recorded-run.ts'
+import type { Sentence } from '#engine/check/model/recorded-run.ts'
 
 type Question = readonly [wrong: string, right: string, en: string, chinese: string]
 

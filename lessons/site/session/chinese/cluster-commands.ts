@@ -1,6 +1,6 @@
 /** The output of `traffic`, `explain-scheduling`, `cloud`, `answer` and the commands for faults, in Chinese. */
 
-import type { TrafficReason } from '../../../../engine/traffic/graph.ts'
+import type { TrafficReason } from '#engine/traffic/graph.ts'
 import { type Patterns, phrasebook, type Translate } from './phrasebook.ts'
 
 const TRAFFIC_REASONS: Readonly<Record<TrafficReason, string>> = {

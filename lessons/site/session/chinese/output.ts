@@ -2,8 +2,8 @@
  * How the Chinese site shows the output of a command, in a terminal and in an essay. What kubefold says to the reader is replaced by its
  * translation. Text that came through a pipe, or from a log or an object, is data: it stays, and its translation follows as a note.
  */
-import { type Notice, quotesNotice } from '../../../../engine/std/notice.ts'
-import { textWidth } from '../../../../engine/std/wrap-text.ts'
+import { type Notice, quotesNotice } from '#engine/std/notice.ts'
+import { textWidth } from '#engine/std/wrap-text.ts'
 import { translateCheck } from './check.ts'
 import { translateClusterCommand } from './cluster-commands.ts'
 import { translateHelp } from './help.ts'

@@ -1,7 +1,7 @@
 /** Prepares a terminal's output for the Chinese page. The terminal itself keeps the English text. */
-import type { PrintedText, Terminal } from '../../../../engine/cluster/terminal/terminal.ts'
-import { echoBefore, type Transcript, transcriptOf } from '../../../../engine/cluster/terminal/typed-lines.ts'
-import { sortedEntries } from '../../../../engine/std/sorted.ts'
+import type { PrintedText, Terminal } from '#engine/cluster/terminal/terminal.ts'
+import { echoBefore, type Transcript, transcriptOf } from '#engine/cluster/terminal/typed-lines.ts'
+import { sortedEntries } from '#engine/std/sorted.ts'
 import type { OutputChunk } from '../messages.ts'
 import { inChinese } from './output.ts'
 

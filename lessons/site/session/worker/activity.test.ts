@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { cluster } from '../../../../engine/index.ts'
+import { cluster } from '#engine/index.ts'
 import { activityOf } from './activity.ts'
 
 test("every entry is in the reader's language, and an Event keeps its message", () => {

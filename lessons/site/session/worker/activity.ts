@@ -3,14 +3,14 @@
  * routine writes.
  */
 
-import type { KubeObject, ManagedFieldsEntry } from '../../../../engine/api/object.ts'
-import type { Deployment, Event, Node, Pod, ReplicaSet } from '../../../../engine/api/types.generated.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
-import { changesSince, compactedTo, type LoggedChange } from '../../../../engine/etcd/store.ts'
-import { type Bilingual, bilingual, joinBilingual } from '../../../../engine/std/bilingual.ts'
-import { memoize } from '../../../../engine/std/cache.ts'
-import { getOwn } from '../../../../engine/std/own.ts'
-import { instantOf } from '../../../../engine/std/time.ts'
+import type { KubeObject, ManagedFieldsEntry } from '#engine/api/object.ts'
+import type { Deployment, Event, Node, Pod, ReplicaSet } from '#engine/api/types.generated.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { changesSince, compactedTo, type LoggedChange } from '#engine/etcd/store.ts'
+import { type Bilingual, bilingual, joinBilingual } from '#engine/std/bilingual.ts'
+import { memoize } from '#engine/std/cache.ts'
+import { getOwn } from '#engine/std/own.ts'
+import { instantOf } from '#engine/std/time.ts'
 import type { Language } from '../../platform/language.ts'
 import { type ActivityEntry, podView } from '../../ui/cluster/scene.ts'
 

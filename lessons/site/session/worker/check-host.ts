@@ -1,18 +1,18 @@
 /** Gives the checker what a Check of the page can only name: the bundled controllers, and the scene from which it starts. */
-import { DESCRIPTIONS } from '../../../../engine/api/descriptions.ts'
-import type { CheckSource } from '../../../../engine/check/model/run-plan.ts'
-import type { SourceHost } from '../../../../engine/check/specs/playback/source.ts'
-import { type History, openShared, type ReplayRecording } from '../../../../engine/cluster/history.ts'
-import { bundledEnvironment } from '../../../../engine/library/check-controllers.ts'
-import { isValidFact } from '../../../../engine/library/facts.ts'
-import { isMissingPart } from '../../../../engine/std/part.ts'
-import { isScene } from '../../../../exercises/scene-names.ts'
+import { DESCRIPTIONS } from '#engine/api/descriptions.ts'
+import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { SourceHost } from '#engine/check/specs/playback/source.ts'
+import { type History, openShared, type ReplayRecording } from '#engine/cluster/history.ts'
+import { bundledEnvironment } from '#engine/library/check-controllers.ts'
+import { isValidFact } from '#engine/library/facts.ts'
+import { isMissingPart } from '#engine/std/part.ts'
+import { isScene } from '#exercises/scene-names.ts'
 import { fetchDescriptions } from '../../platform/late-texts.ts'
 import { loadPart } from '../../platform/parts.ts'
 import { fetchExercise } from './exercise-store.ts'
 import { initialWorldFor } from './initial-world.ts'
 
-import '../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 
 /** The replay is offline: it gets only the responses that the recording contains. */
 async function replayStart(start: ReplayRecording): Promise<History | undefined> {

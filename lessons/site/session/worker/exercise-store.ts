@@ -2,8 +2,8 @@
  * Fetches and caches scenes in the web worker. Each scene is registered as a part, which is a lazily loaded module
  * whose getter throws until it is loaded.
  */
-import { lazyPart, registerPart } from '../../../../engine/std/part.ts'
-import { isScene, sitePathOf, variantOf } from '../../../../exercises/scene-names.ts'
+import { lazyPart, registerPart } from '#engine/std/part.ts'
+import { isScene, sitePathOf, variantOf } from '#exercises/scene-names.ts'
 import { readJson } from '../../platform/read-json.ts'
 import { sceneUrl } from '../../platform/scene-url.ts'
 import type { LoadedExercise } from './exercise.ts'
@@ -26,7 +26,7 @@ async function download(preset: string): Promise<LoadedExercise | undefined> {
   // Only exams have variants, so a lesson does not load the code for them.
   return variantOf(preset) === 0
     ? file
-    : (await import('../../../../engine/grading/resolve-preset.ts')).resolvePreset(preset, () => file)
+    : (await import('#engine/grading/resolve-preset.ts')).resolvePreset(preset, () => file)
 }
 
 export const fetchExercise = async (preset: string): Promise<void> => registerExercise(preset, await download(preset))

@@ -3,12 +3,12 @@
  * files, so this runs both in the web worker and in tests.
  */
 
-import { HOME_FILES } from '../../../../engine/cluster/presets/presets.ts'
-import { act } from '../../../../engine/cluster/run.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
-import type { GradeResult as GradedWorld } from '../../../../engine/grading/grade.ts'
-import type { SceneFile } from '../../../../engine/grading/resolve-preset.ts'
-import { applyManifest, beginExercise, hideSetup } from '../../../../engine/grading/setup.ts'
+import { HOME_FILES } from '#engine/cluster/presets/presets.ts'
+import { act } from '#engine/cluster/run.ts'
+import type { World } from '#engine/cluster/world.ts'
+import type { GradeResult as GradedWorld } from '#engine/grading/grade.ts'
+import type { SceneFile } from '#engine/grading/resolve-preset.ts'
+import { applyManifest, beginExercise, hideSetup } from '#engine/grading/setup.ts'
 import { pathOf } from './home.ts'
 import { TERMINAL } from './session.ts'
 

@@ -1,5 +1,5 @@
 /** Formats a Fact as a readable line, which the page shows when the user single-steps. */
-import type { Fact } from '../../../../engine/cluster/fact.ts'
+import type { Fact } from '#engine/cluster/fact.ts'
 
 /** The fields that identify a fact, in display order. */
 const IDENTIFYING_FIELDS = [

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { presetWorld } from '../../../../engine/cluster/presets/presets.ts'
+import { presetWorld } from '#engine/cluster/presets/presets.ts'
 import { frameOf, initialSentState } from './frames.ts'
 import { advance, beginSession, enter, type Session, seek } from './session.ts'
-import '../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 
 test('a frame has the traffic of the viewed time', () => {
   const world = presetWorld('one-node', 1)!

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { presetWorld } from '../../../../engine/cluster/presets/presets.ts'
-import { sortedValues } from '../../../../engine/std/sorted.ts'
+import { presetWorld } from '#engine/cluster/presets/presets.ts'
+import { sortedValues } from '#engine/std/sorted.ts'
 import { frameOf, initialSentState } from './frames.ts'
 import { fileIn, terminalOfFile } from './home.ts'
 import { advance, applyAction, beginSession, terminalIn } from './session.ts'
-import '../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 
 const act = (session, fact) => advance(applyAction(session, fact), session.history.world.now + 4000, () => false)
 const type = (session, terminal, lines) =>

@@ -2,12 +2,12 @@
  * Lists and reads the files in the simulated terminal's home directory, for the editor. Hidden files are not listed.
  */
 
-import { HOME_FILES } from '../../../../engine/cluster/presets/presets.ts'
-import { borrowFiles, HOME } from '../../../../engine/cluster/terminal/terminal.ts'
-import { terminalOf, type World } from '../../../../engine/cluster/world.ts'
-import type { OpenEditor } from '../../../../engine/shell/commands/editors.ts'
-import { isPartLoaded, lazyPart } from '../../../../engine/std/part.ts'
-import { sortedEntries } from '../../../../engine/std/sorted.ts'
+import { HOME_FILES } from '#engine/cluster/presets/presets.ts'
+import { borrowFiles, HOME } from '#engine/cluster/terminal/terminal.ts'
+import { terminalOf, type World } from '#engine/cluster/world.ts'
+import type { OpenEditor } from '#engine/shell/commands/editors.ts'
+import { isPartLoaded, lazyPart } from '#engine/std/part.ts'
+import { sortedEntries } from '#engine/std/sorted.ts'
 import { TERMINAL } from './session.ts'
 
 const HOME_PREFIX = `${HOME}/`
@@ -19,7 +19,7 @@ export const filesIn = (world: World): readonly string[] =>
 
 export const pathOf = (name: string): string => (name.startsWith('/') ? name : HOME_PREFIX + name)
 
-const terminalPart = lazyPart<typeof import('../../../../engine/cluster/terminal/remote-editor.ts')>('terminal')
+const terminalPart = lazyPart<typeof import('#engine/cluster/terminal/remote-editor.ts')>('terminal')
 
 /** An editor on a node or in a container. The session that leads to it has loaded the terminal's code. */
 export const remoteEditorIn = (world: World, terminal: string): OpenEditor | undefined =>

@@ -1,15 +1,15 @@
 /** Creates the initial World for a preset, which names a built-in cluster or the scene of a lesson or an exercise. */
-import type { ReplayRecording } from '../../../../engine/cluster/history.ts'
-import { presetWorld } from '../../../../engine/cluster/presets/presets.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
-import { lazyPart } from '../../../../engine/std/part.ts'
-import { isDrill, PROJECT_PRESET, SALE_PRESET } from '../../../../exercises/scene-names.ts'
+import type { ReplayRecording } from '#engine/cluster/history.ts'
+import { presetWorld } from '#engine/cluster/presets/presets.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { lazyPart } from '#engine/std/part.ts'
+import { isDrill, PROJECT_PRESET, SALE_PRESET } from '#exercises/scene-names.ts'
 import type { StageOrigin } from '../messages.ts'
 import { drills, exerciseOf } from './exercise-store.ts'
 
 export const queries = lazyPart<typeof import('./queries.ts')>('queries')
 
-export const project = lazyPart<typeof import('../../../../exercises/project/cluster.ts')>('project')
+export const project = lazyPart<typeof import('#exercises/project/cluster.ts')>('project')
 
 /** Undefined if the preset does not exist. */
 export function initialWorldOf(preset: string, seed: number, manifests?: StageOrigin['manifests']): World | undefined {
@@ -21,7 +21,7 @@ export function initialWorldOf(preset: string, seed: number, manifests?: StageOr
   return world && manifests ? queries().withManifests(world, manifests) : world
 }
 
-const bundled = lazyPart<typeof import('../../../../engine/library/check-controllers.ts')>('controllers')
+const bundled = lazyPart<typeof import('#engine/library/check-controllers.ts')>('controllers')
 
 /**
  * The World from which a recorded session replays. Undefined if the page lacks its preset or one of its controllers.

@@ -1,5 +1,5 @@
 /** Fetches a real URL when a command references one, and only after the user has agreed. */
-import type { FetchedResponse } from '../../../../engine/cluster/fact.ts'
+import type { FetchedResponse } from '#engine/cluster/fact.ts'
 
 /** Rewrites URLs that do not allow cross-origin requests to equivalent ones that do. */
 const CORS_MIRRORS: readonly (readonly [usual: RegExp, open: string])[] = [

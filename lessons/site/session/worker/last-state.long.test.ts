@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { hashWorld } from '../../../../engine/cluster/hash.ts'
+import { hashWorld } from '#engine/cluster/hash.ts'
 import {
   canUndo,
   type History,
@@ -11,10 +11,10 @@ import {
   type ReplayRecording,
   readShared,
   sharedFrom,
-} from '../../../../engine/cluster/history.ts'
-import { withInternet } from '../../../../engine/cluster/internet.ts'
-import { presetWorld } from '../../../../engine/cluster/presets/presets.ts'
-import { clusterFrom } from '../../../../engine/index.ts'
+} from '#engine/cluster/history.ts'
+import { withInternet } from '#engine/cluster/internet.ts'
+import { presetWorld } from '#engine/cluster/presets/presets.ts'
+import { clusterFrom } from '#engine/index.ts'
 import { lastStateOf, openStored } from './last-state.ts'
 import { advance, beginSession, enter, newSession, type Session, setSpeed, stepOnce, undo } from './session.ts'
 

@@ -2,8 +2,8 @@
  * The last state of a stored session. A session is a list of actions, so a release that corrects the simulation may
  * replay it to another cluster than the one that the learner left. The session then goes on from its last state.
  */
-import { sessionUpgradesOf } from '../../../../engine/apiserver/session-upgrades.ts'
-import { hashWorld } from '../../../../engine/cluster/hash.ts'
+import { sessionUpgradesOf } from '#engine/apiserver/session-upgrades.ts'
+import { hashWorld } from '#engine/cluster/hash.ts'
 import {
   beginHistory,
   continueShared,
@@ -13,13 +13,13 @@ import {
   readShared,
   sharedFrom,
   type UserAction,
-} from '../../../../engine/cluster/history.ts'
-import { withoutInternet } from '../../../../engine/cluster/internet.ts'
-import { run } from '../../../../engine/cluster/run.ts'
-import { loadWorld, saveWorld } from '../../../../engine/cluster/save.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
-import { isValidFact } from '../../../../engine/library/facts.ts'
-import { isMissingPart } from '../../../../engine/std/part.ts'
+} from '#engine/cluster/history.ts'
+import { withoutInternet } from '#engine/cluster/internet.ts'
+import { run } from '#engine/cluster/run.ts'
+import { loadWorld, saveWorld } from '#engine/cluster/save.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { isValidFact } from '#engine/library/facts.ts'
+import { isMissingPart } from '#engine/std/part.ts'
 
 export interface LastState {
   readonly version: 1

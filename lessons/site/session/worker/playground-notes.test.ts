@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { presetWorld } from '../../../../engine/cluster/presets/presets.ts'
+import { presetWorld } from '#engine/cluster/presets/presets.ts'
 import type { Frame, TerminalFrame, TerminalName } from '../messages.ts'
 import { frameOf, initialSentState } from './frames.ts'
 import { noteAdder } from './playground-notes.ts'
 import { advance, beginSession, enter, type Session, seek, undo } from './session.ts'
-import '../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 import './lazy/chinese.ts'
 
 type Step = (session: Session) => Session

@@ -1,9 +1,9 @@
 /** Adds the notes about what kubefold does not model to the playground's frames, and paces their output. The worker loads it on demand. */
 
-import { foregroundPrompt, type Terminal } from '../../../../engine/cluster/terminal/terminal.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
-import { getSorted, lastKey } from '../../../../engine/std/sorted.ts'
-import { type NoteReader, noteReader } from '../../../shared/notes/notes.ts'
+import { foregroundPrompt, type Terminal } from '#engine/cluster/terminal/terminal.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { getSorted, lastKey } from '#engine/std/sorted.ts'
+import { type NoteReader, noteReader } from '#shared/notes/notes.ts'
 import type { Frame, OutputChunk, TerminalFrame, TerminalName } from '../messages.ts'
 import { outputPacer } from './output-pacing.ts'
 import { type Session, terminalIn } from './session.ts'

@@ -1,10 +1,10 @@
 /** The web worker's features that the first render does not need: completion, inspection, manifest validation, invariants and exercises. */
 
-import type { RecordedRun } from '../../../../engine/check/model/recorded-run.ts'
-import type { History } from '../../../../engine/cluster/history.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
-import { lazyPart } from '../../../../engine/std/part.ts'
-import { isDrill } from '../../../../exercises/scene-names.ts'
+import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
+import type { History } from '#engine/cluster/history.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { lazyPart } from '#engine/std/part.ts'
+import { isDrill } from '#exercises/scene-names.ts'
 import type { EditedFile, FileProblem } from '../../features/editor/problems.ts'
 import type { TaskRunQuery } from '../../features/failed-run/task-run.ts'
 import type { LiveVisit } from '../../features/storefront/live-visit.ts'
@@ -14,7 +14,7 @@ import { objectAt } from '../../ui/cluster/scene.ts'
 import type { Graded } from './exercise.ts'
 import { drills, exerciseOf } from './exercise-store.ts'
 
-export { complete } from '../../../../engine/cluster/terminal/completion.ts'
+export { complete } from '#engine/cluster/terminal/completion.ts'
 export { inspect } from '../../features/inspector/inspect.ts'
 export { exerciseWorld, withManifests } from './exercise.ts'
 

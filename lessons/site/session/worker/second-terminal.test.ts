@@ -1,16 +1,16 @@
 /** The second terminal: its own shell, with the files and the cluster of the first. */
 import { expect, test } from 'vitest'
-import { hashWorld } from '../../../../engine/cluster/hash.ts'
-import { openShared, sharedFrom } from '../../../../engine/cluster/history.ts'
-import { presetWorld } from '../../../../engine/cluster/presets/presets.ts'
-import { complete } from '../../../../engine/cluster/terminal/completion.ts'
-import { isValidFact } from '../../../../engine/library/facts.ts'
-import { sortedValues } from '../../../../engine/std/sorted.ts'
+import { hashWorld } from '#engine/cluster/hash.ts'
+import { openShared, sharedFrom } from '#engine/cluster/history.ts'
+import { presetWorld } from '#engine/cluster/presets/presets.ts'
+import { complete } from '#engine/cluster/terminal/completion.ts'
+import { isValidFact } from '#engine/library/facts.ts'
+import { sortedValues } from '#engine/std/sorted.ts'
 import type { TerminalName } from '../messages.ts'
 import { frameOf, initialSentState } from './frames.ts'
 import { fileIn } from './home.ts'
 import { advance, beginSession, enter, press, type Session, terminalIn, undo } from './session.ts'
-import '../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 
 const WORLD = presetWorld('one-node', 1)!
 

@@ -2,8 +2,8 @@
  * Runs the stage's cluster in the worker. It advances the simulation in slices of a few milliseconds, so that commands
  * from the page are handled promptly, and sends frames to the page.
  */
-import { DESCRIPTIONS } from '../../../../engine/api/descriptions.ts'
-import { hashWorld } from '../../../../engine/cluster/hash.ts'
+import { DESCRIPTIONS } from '#engine/api/descriptions.ts'
+import { hashWorld } from '#engine/cluster/hash.ts'
 import {
   beginHistory,
   type History,
@@ -11,13 +11,13 @@ import {
   openShared,
   readShared,
   sharedFrom,
-} from '../../../../engine/cluster/history.ts'
-import { urlToFetch, withInternet, withoutInternet } from '../../../../engine/cluster/internet.ts'
-import type { HelpSettings } from '../../../../engine/cluster/terminal/help-state.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
-import { isValidFact } from '../../../../engine/library/facts.ts'
-import { lazyPart, registerPart } from '../../../../engine/std/part.ts'
-import { isDrill, isProject, isScene } from '../../../../exercises/scene-names.ts'
+} from '#engine/cluster/history.ts'
+import { urlToFetch, withInternet, withoutInternet } from '#engine/cluster/internet.ts'
+import type { HelpSettings } from '#engine/cluster/terminal/help-state.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { isValidFact } from '#engine/library/facts.ts'
+import { lazyPart, registerPart } from '#engine/std/part.ts'
+import { isDrill, isProject, isScene } from '#exercises/scene-names.ts'
 import { isPicturePart, loadPicturePart, pictureDataOf } from '../../features/pictures/data-parts.ts'
 import { fetchDescriptions } from '../../platform/late-texts.ts'
 import { loadPart, withParts } from '../../platform/parts.ts'

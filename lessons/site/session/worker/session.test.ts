@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { hashWorld } from '../../../../engine/cluster/hash.ts'
-import { openShared, sharedFrom } from '../../../../engine/cluster/history.ts'
-import { presetWorld } from '../../../../engine/cluster/presets/presets.ts'
-import { complete } from '../../../../engine/cluster/terminal/completion.ts'
-import { getObject } from '../../../../engine/etcd/store.ts'
-import { sortedKeys } from '../../../../engine/std/sorted.ts'
+import { hashWorld } from '#engine/cluster/hash.ts'
+import { openShared, sharedFrom } from '#engine/cluster/history.ts'
+import { presetWorld } from '#engine/cluster/presets/presets.ts'
+import { complete } from '#engine/cluster/terminal/completion.ts'
+import { getObject } from '#engine/etcd/store.ts'
+import { sortedKeys } from '#engine/std/sorted.ts'
 import { problemsOf } from '../../features/editor/problems.ts'
 import { frameOf, initialSentState } from './frames.ts'
 import {
@@ -24,7 +24,7 @@ import {
   stepOnce,
   undo,
 } from './session.ts'
-import '../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 
 const INITIAL_WORLD = presetWorld('two-nodes', 1)!
 const begin = (): Session => beginSession('two-nodes', 1, INITIAL_WORLD)

@@ -2,7 +2,7 @@
  * Pure functions for the user's operations on a simulation session: enter commands, advance, step, seek, branch and undo.
  * serve.ts owns the clock and the messaging.
  */
-import type { Fact } from '../../../../engine/cluster/fact.ts'
+import type { Fact } from '#engine/cluster/fact.ts'
 import {
   advanceHistory,
   beginHistory,
@@ -11,16 +11,16 @@ import {
   applyAction as doNow,
   type History,
   worldAt,
-} from '../../../../engine/cluster/history.ts'
-import { nextFact } from '../../../../engine/cluster/run.ts'
-import { type HelpSettings, settingsForLine } from '../../../../engine/cluster/terminal/help-state.ts'
-import { SECOND_TERMINAL, secondTerminalOf } from '../../../../engine/cluster/terminal/second-terminal.ts'
-import { foregroundPrompt, type Terminal } from '../../../../engine/cluster/terminal/terminal.ts'
-import { terminalOf, type World } from '../../../../engine/cluster/world.ts'
-import { parseInterval } from '../../../../engine/shell/interval.ts'
-import { isIdle, MAIN_TASK, readsInput } from '../../../../engine/shell/state.ts'
-import { nextDue } from '../../../../engine/std/agenda.ts'
-import { hours, type Millis, seconds } from '../../../../engine/std/time.ts'
+} from '#engine/cluster/history.ts'
+import { nextFact } from '#engine/cluster/run.ts'
+import { type HelpSettings, settingsForLine } from '#engine/cluster/terminal/help-state.ts'
+import { SECOND_TERMINAL, secondTerminalOf } from '#engine/cluster/terminal/second-terminal.ts'
+import { foregroundPrompt, type Terminal } from '#engine/cluster/terminal/terminal.ts'
+import { terminalOf, type World } from '#engine/cluster/world.ts'
+import { parseInterval } from '#engine/shell/interval.ts'
+import { isIdle, MAIN_TASK, readsInput } from '#engine/shell/state.ts'
+import { nextDue } from '#engine/std/agenda.ts'
+import { hours, type Millis, seconds } from '#engine/std/time.ts'
 import type { CatchUp } from '../../features/steps/worker/catch-up.ts'
 import type { TerminalName } from '../messages.ts'
 import { formatFact } from './fact-text.ts'

@@ -1,13 +1,13 @@
 /** What a condition sees of a learner's cluster, which has no manifests. */
-import { keyOf } from '../../../../engine/api/object.ts'
-import { storeOf, type World } from '../../../../engine/cluster/world.ts'
+import { keyOf } from '#engine/api/object.ts'
+import { storeOf, type World } from '#engine/cluster/world.ts'
 import {
   type ClusterView,
   type Snapshot,
   visibleObjects,
   WORKLOAD_RESOURCES,
-} from '../../../../engine/conditions/functions/objects.ts'
-import { listObjects } from '../../../../engine/etcd/store.ts'
+} from '#engine/conditions/functions/objects.ts'
+import { listObjects } from '#engine/etcd/store.ts'
 import { isSystemNamespace } from '../../ui/cluster/system-namespaces.ts'
 
 /** Leaves out what the Map hides. */

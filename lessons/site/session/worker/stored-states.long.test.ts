@@ -1,8 +1,8 @@
 import { get, set } from 'idb-keyval'
 import { afterEach, expect, test, vi } from 'vitest'
-import { type History, sharedFrom } from '../../../../engine/cluster/history.ts'
-import { presetWorld } from '../../../../engine/cluster/presets/presets.ts'
-import '../../../../engine/index.ts'
+import { type History, sharedFrom } from '#engine/cluster/history.ts'
+import { presetWorld } from '#engine/cluster/presets/presets.ts'
+import '#engine/index.ts'
 import { beginSession, enter, newSession } from './session.ts'
 import { keepLastState, openerFor } from './stored-states.ts'
 

@@ -1,7 +1,7 @@
 /** Keeps the last state of each stored session in IndexedDB, because a saved world is too large for localStorage. */
 import { createStore, delMany, get, keys, set, type UseStore } from 'idb-keyval'
-import type { History, ReplayRecording } from '../../../../engine/cluster/history.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
+import type { History, ReplayRecording } from '#engine/cluster/history.ts'
+import type { World } from '#engine/cluster/world.ts'
 import { type LastState, lastStateOf, openStored } from './last-state.ts'
 
 export type SessionOpener = (session: ReplayRecording, initial: World) => History | 'edited'

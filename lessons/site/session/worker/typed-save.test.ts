@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { hashWorld } from '../../../../engine/cluster/hash.ts'
-import { openShared, sharedFrom } from '../../../../engine/cluster/history.ts'
-import { presetWorld } from '../../../../engine/cluster/presets/presets.ts'
+import { hashWorld } from '#engine/cluster/hash.ts'
+import { openShared, sharedFrom } from '#engine/cluster/history.ts'
+import { presetWorld } from '#engine/cluster/presets/presets.ts'
 import { frameOf, initialSentState } from './frames.ts'
 import { fileIn, pathOf } from './home.ts'
 import { advance, applyAction, beginSession, enter, redo, seek, undo } from './session.ts'
 import { saveTyped } from './typed-save.ts'
-import '../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 
 const INITIAL = presetWorld('one-node', 1)!
 const begin = () => beginSession('one-node', 1, INITIAL)

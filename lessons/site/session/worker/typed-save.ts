@@ -1,10 +1,10 @@
 /** The editor saves as the user types. A run of such saves is one action, so that it fills neither the session nor Undo. */
-import type { UserFact } from '../../../../engine/cluster/fact.ts'
-import type { History, UserAction } from '../../../../engine/cluster/history.ts'
-import { act } from '../../../../engine/cluster/run.ts'
-import type { Terminal } from '../../../../engine/cluster/terminal/terminal.ts'
-import { terminalOf, type World, withTerminal } from '../../../../engine/cluster/world.ts'
-import { getSorted, setSorted, sortedEntries } from '../../../../engine/std/sorted.ts'
+import type { UserFact } from '#engine/cluster/fact.ts'
+import type { History, UserAction } from '#engine/cluster/history.ts'
+import { act } from '#engine/cluster/run.ts'
+import type { Terminal } from '#engine/cluster/terminal/terminal.ts'
+import { terminalOf, type World, withTerminal } from '#engine/cluster/world.ts'
+import { getSorted, setSorted, sortedEntries } from '#engine/std/sorted.ts'
 import { applyAction, type Session, TERMINAL, terminalIn } from './session.ts'
 
 type Save = Extract<UserFact, { readonly type: 'file/saved' }>

@@ -1,6 +1,6 @@
 /** The icon of a kind of object, in the current text colour. It is decoration: text beside it must name the kind. */
 import type { JSX } from 'preact'
-import { iconOf } from '../../../shared/kind-shapes.ts'
+import { iconOf } from '#shared/kind-shapes.ts'
 
 interface KindProps {
   /** A kind or its resource as in the API, or one of `Client`, `Container` and `ControlPlane`. An unknown kind is a diamond. */

@@ -2,10 +2,10 @@
  * Builds the view model of the etcd members: their Raft roles and votes, their connectivity, and the tail of each log.
  */
 
-import { linkName, type World } from '../../../../engine/cluster/world.ts'
-import { lastIndex } from '../../../../engine/etcd/raft/log.ts'
-import { type Member, quorumOf } from '../../../../engine/etcd/raft/member.ts'
-import { getSorted, hasSorted, sortedValues } from '../../../../engine/std/sorted.ts'
+import { linkName, type World } from '#engine/cluster/world.ts'
+import { lastIndex } from '#engine/etcd/raft/log.ts'
+import { type Member, quorumOf } from '#engine/etcd/raft/member.ts'
+import { getSorted, hasSorted, sortedValues } from '#engine/std/sorted.ts'
 
 export interface EntryView {
   readonly index: number

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { cluster } from '../../../../engine/index.ts'
+import { cluster } from '#engine/index.ts'
 import { sceneOf } from './scene.ts'
 
 function marked(it) {

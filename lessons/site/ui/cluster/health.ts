@@ -3,7 +3,7 @@
  * latest Events. It names no cause: that is the job of the diagnosis, which is loaded when the user asks why.
  */
 
-import { matchesSelector } from '../../../../engine/api/selector.ts'
+import { matchesSelector } from '#engine/api/selector.ts'
 import type {
   Deployment,
   EndpointSlice,
@@ -13,9 +13,9 @@ import type {
   Pod,
   Service,
   StatefulSet,
-} from '../../../../engine/api/types.generated.ts'
-import { JOB_TRACKING_FINALIZER } from '../../../../engine/api/well-known-names.ts'
-import { getObject, listObjects, objectsByIndex, type Store } from '../../../../engine/etcd/store.ts'
+} from '#engine/api/types.generated.ts'
+import { JOB_TRACKING_FINALIZER } from '#engine/api/well-known-names.ts'
+import { getObject, listObjects, objectsByIndex, type Store } from '#engine/etcd/store.ts'
 import { eventsAbout } from './object-events.ts'
 
 type Conditions = readonly { readonly type?: string | undefined; readonly status?: string | undefined }[] | undefined

@@ -1,7 +1,7 @@
 /** Finds the Events of an object, and describes a starting Pod's progress from them. */
-import type { KubeObject } from '../../../../engine/api/object.ts'
-import type { Event } from '../../../../engine/api/types.generated.ts'
-import { objectsBetween, type Store } from '../../../../engine/etcd/store.ts'
+import type { KubeObject } from '#engine/api/object.ts'
+import type { Event } from '#engine/api/types.generated.ts'
+import { objectsBetween, type Store } from '#engine/etcd/store.ts'
 
 const revisionOf = ({ metadata }: Event): number => Number(metadata.resourceVersion)
 

@@ -1,13 +1,13 @@
 /** Summarises Ingresses and HTTPRoutes in one form: their hosts, and the Services that they send requests to. */
-import { keyFor, keyOf } from '../../../../engine/api/object.ts'
-import type { Ingress } from '../../../../engine/api/types.generated.ts'
-import type { View } from '../../../../engine/client/controller.ts'
-import { type HttpRoute, isConditionError, ROUTES } from '../../../../engine/controllers/gateway/objects.ts'
-import { serviceOf } from '../../../../engine/controllers/gateway/references.ts'
-import { INGRESSES } from '../../../../engine/controllers/ingress/ingress-class.ts'
-import { serviceBackendsOf } from '../../../../engine/links/backends.ts'
-import type { NameEdge } from '../../../../engine/links/edge.ts'
-import { resolveEdge } from '../../../../engine/links/resolve.ts'
+import { keyFor, keyOf } from '#engine/api/object.ts'
+import type { Ingress } from '#engine/api/types.generated.ts'
+import type { View } from '#engine/client/controller.ts'
+import { type HttpRoute, isConditionError, ROUTES } from '#engine/controllers/gateway/objects.ts'
+import { serviceOf } from '#engine/controllers/gateway/references.ts'
+import { INGRESSES } from '#engine/controllers/ingress/ingress-class.ts'
+import { serviceBackendsOf } from '#engine/links/backends.ts'
+import type { NameEdge } from '#engine/links/edge.ts'
+import { resolveEdge } from '#engine/links/resolve.ts'
 
 export type BackendProblem = 'serviceMissing' | 'portMissing' | 'notPermitted'
 

@@ -3,7 +3,7 @@
  * memoized per object.
  */
 
-import type { KubeObject } from '../../../../engine/api/object.ts'
+import type { KubeObject } from '#engine/api/object.ts'
 import type {
   ContainerStatus,
   Deployment,
@@ -13,16 +13,16 @@ import type {
   Pod,
   ReplicaSet,
   Service,
-} from '../../../../engine/api/types.generated.ts'
-import { CONTROL_PLANE_NODE_ROLE, REVISION_ANNOTATION, ZONE_LABEL } from '../../../../engine/api/well-known-names.ts'
-import { viewOf } from '../../../../engine/client/view.ts'
-import { SHARED_INFORMERS } from '../../../../engine/cluster/watch-dispatch.ts'
-import { simulationContextOf, type World } from '../../../../engine/cluster/world.ts'
-import { getObject, listObjects, objectsByIndex, type Store } from '../../../../engine/etcd/store.ts'
-import { podStatusText } from '../../../../engine/kinds/core/pod/table.ts'
-import { memoize } from '../../../../engine/std/cache.ts'
-import { hasSorted, sortedEntries, sortedKeys } from '../../../../engine/std/sorted.ts'
-import { instantOf } from '../../../../engine/std/time.ts'
+} from '#engine/api/types.generated.ts'
+import { CONTROL_PLANE_NODE_ROLE, REVISION_ANNOTATION, ZONE_LABEL } from '#engine/api/well-known-names.ts'
+import { viewOf } from '#engine/client/view.ts'
+import { SHARED_INFORMERS } from '#engine/cluster/watch-dispatch.ts'
+import { simulationContextOf, type World } from '#engine/cluster/world.ts'
+import { getObject, listObjects, objectsByIndex, type Store } from '#engine/etcd/store.ts'
+import { podStatusText } from '#engine/kinds/core/pod/table.ts'
+import { memoize } from '#engine/std/cache.ts'
+import { hasSorted, sortedEntries, sortedKeys } from '#engine/std/sorted.ts'
+import { instantOf } from '#engine/std/time.ts'
 import { type MemberView, membersOf } from './etcd-members.ts'
 import {
   hasCondition,

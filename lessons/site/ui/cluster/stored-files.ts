@@ -1,10 +1,10 @@
 /** Reads a file as a container sees it, or from the storage behind a PersistentVolume, for drawings that show data. */
-import type { PersistentVolume, Pod, Volume } from '../../../../engine/api/types.generated.ts'
-import type { World } from '../../../../engine/cluster/world.ts'
-import { directoryOf } from '../../../../engine/controllers/csi/disks.ts'
-import { filesOf, runningPrograms } from '../../../../engine/diagnosis/applications/program.ts'
-import { fileOn } from '../../../../engine/node/host/files.ts'
-import { sortedValues } from '../../../../engine/std/sorted.ts'
+import type { PersistentVolume, Pod, Volume } from '#engine/api/types.generated.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { directoryOf } from '#engine/controllers/csi/disks.ts'
+import { filesOf, runningPrograms } from '#engine/diagnosis/applications/program.ts'
+import { fileOn } from '#engine/node/host/files.ts'
+import { sortedValues } from '#engine/std/sorted.ts'
 
 const lastLine = (text: unknown): string => (typeof text === 'string' ? text.trim().split('\n').at(-1)! : '')
 

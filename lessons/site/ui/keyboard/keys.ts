@@ -1,5 +1,5 @@
 /** Translates terminal input sequences to the line editor's key names. */
-import { getOwn } from '../../../../engine/std/own.ts'
+import { getOwn } from '#engine/std/own.ts'
 
 const SEQUENCES: Readonly<Record<string, string>> = {
   '\r': 'enter',

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { cursorAfter } from '../../../../engine/std/cell-width.ts'
+import { cursorAfter } from '#engine/std/cell-width.ts'
 import { parseInput } from './keys.ts'
 import { applyKey, applyText, commonPrefix, type Line, newLine, searchPrompt, submitLine } from './line-editor.ts'
 

@@ -1,5 +1,5 @@
 /** Reads the values of the diagrams `pipeline` and `store` from the cluster, and chooses the texts that apply to them. */
-import { seconds } from '../../../../../engine/std/time.ts'
+import { seconds } from '#engine/std/time.ts'
 import { type Conditions, type Text, textIn } from '../file/figure.ts'
 import { fillText } from '../file/placeholders.ts'
 import type { Measures } from '../protocol.ts'

@@ -1,6 +1,6 @@
 /** Compares a figure's measures with conditions such as `ready: "<3"`. */
-import { getOwn } from '../../../../../engine/std/own.ts'
-import { matchesWildcard } from '../../../../../engine/std/wildcard.ts'
+import { getOwn } from '#engine/std/own.ts'
+import { matchesWildcard } from '#engine/std/wildcard.ts'
 import type { Measures } from '../protocol.ts'
 import type { Button, Conditions } from './figure.ts'
 

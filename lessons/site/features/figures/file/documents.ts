@@ -1,8 +1,8 @@
 /** Parses the documents of a figure's file. Its manifests are read as kubectl reads them, so `0644` is an octal number. */
 import { type Document, isNode, parseAllDocuments } from 'yaml'
-import { type JsonValue, jsonAtPath } from '../../../../../engine/std/json-value.ts'
-import { newAliasUse } from '../../../../../engine/std/yaml/decode.ts'
-import { parseYaml } from '../../../../../engine/std/yaml.ts'
+import { type JsonValue, jsonAtPath } from '#engine/std/json-value.ts'
+import { newAliasUse } from '#engine/std/yaml/decode.ts'
+import { parseYaml } from '#engine/std/yaml.ts'
 
 /** The line of a field in the file, or of the nearest written field above it. */
 export type LineFinder = (path: readonly (string | number)[]) => number

@@ -1,6 +1,6 @@
 /** A figure as the page and the worker get it: a valid file, with its manifests parsed and its options in full. */
-import type { JsonValue } from '../../../../../engine/std/json-value.ts'
-import type { Millis } from '../../../../../engine/std/time.ts'
+import type { JsonValue } from '#engine/std/json-value.ts'
+import type { Millis } from '#engine/std/time.ts'
 import type { Language } from '../../../platform/language.ts'
 import type { PictureOptions } from '../../pictures/picture.ts'
 import type { FigureFile } from './schema.ts'

@@ -1,7 +1,7 @@
 /** Puts the chosen options of a figure's settings into its manifests, and writes the YAML that an option stands for. */
-import { parsePath } from '../../../../../engine/grading/selection.ts'
-import { isRecord, type JsonValue, jsonAtPath } from '../../../../../engine/std/json-value.ts'
-import { formatYaml } from '../../../../../engine/std/yaml.ts'
+import { parsePath } from '#engine/grading/selection.ts'
+import { isRecord, type JsonValue, jsonAtPath } from '#engine/std/json-value.ts'
+import { formatYaml } from '#engine/std/yaml.ts'
 import type { Choices } from '../protocol.ts'
 import type { Figure, Setting } from './figure.ts'
 

@@ -1,5 +1,5 @@
 /** The placeholders in the texts of a diagram, such as `{ready}`, which stand for measures. */
-import { getOwn } from '../../../../../engine/std/own.ts'
+import { getOwn } from '#engine/std/own.ts'
 import type { Measures } from '../protocol.ts'
 import { type Text, textIn } from './figure.ts'
 

@@ -1,8 +1,8 @@
 /** Reads a figure's file: a `kind: Figure` document, followed by the manifests that it runs. */
-import { isSelectorError, parseSelector } from '../../../../../engine/api/selector-parser.ts'
-import { validate } from '../../../../../engine/check/schema/problems.ts'
-import type { JsonValue } from '../../../../../engine/std/json-value.ts'
-import { TRAFFIC_LIMITS } from '../../../../../engine/traffic/settings.ts'
+import { isSelectorError, parseSelector } from '#engine/api/selector-parser.ts'
+import { validate } from '#engine/check/schema/problems.ts'
+import type { JsonValue } from '#engine/std/json-value.ts'
+import { TRAFFIC_LIMITS } from '#engine/traffic/settings.ts'
 import { TICK_MILLIS } from '../protocol.ts'
 import { parseFigureDocuments } from './documents.ts'
 import {

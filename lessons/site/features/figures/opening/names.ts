@@ -1,5 +1,5 @@
 /** The figures that have a recorded opening: that of the home page, and the first one of each lesson. */
-import { lazy } from '../../../../../engine/std/cache.ts'
+import { lazy } from '#engine/std/cache.ts'
 import { figureFiles, figureNameOf, HOME_FIGURE, lessonOf } from '../catalogue.ts'
 
 const firstFigureIn = (text: string): string | undefined => /<Figure name="([^"]+)"/.exec(text)?.[1]

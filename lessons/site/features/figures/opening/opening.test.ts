@@ -1,5 +1,5 @@
 /** A recorded opening shows what the engine would, and the engine takes over without repeating or losing a tick. */
-import '../../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 import { expect, test } from 'vitest'
 import { loadPictureData } from '../../pictures/data-parts.ts'
 import { figureFileNamed } from '../catalogue.ts'

@@ -1,6 +1,6 @@
 /** The rules that all figures share, tried on the home page's figure and the manual's example. */
 import { expect, test } from 'vitest'
-import '../../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 import { loadPictureData } from '../../pictures/data-parts.ts'
 import { DIAGRAM_NAMES } from '../../pictures/names.ts'
 import { figureFileNamed } from '../catalogue.ts'

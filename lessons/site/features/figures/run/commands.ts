@@ -1,8 +1,8 @@
 /** Starts a figure, and applies ticks and the reader's inputs to it, as pure functions. */
-import { advanceHistory, type History } from '../../../../../engine/cluster/history.ts'
-import { memoize } from '../../../../../engine/std/cache.ts'
-import { jsonAtPath } from '../../../../../engine/std/json-value.ts'
-import type { Millis } from '../../../../../engine/std/time.ts'
+import { advanceHistory, type History } from '#engine/cluster/history.ts'
+import { memoize } from '#engine/std/cache.ts'
+import { jsonAtPath } from '#engine/std/json-value.ts'
+import type { Millis } from '#engine/std/time.ts'
 import { isWaiting } from '../file/conditions.ts'
 import { type Button, type Figure, leadOf, type Setting } from '../file/figure.ts'
 import { chosenObjects, manifestText, referenceTo } from '../file/manifest.ts'

@@ -1,12 +1,12 @@
 /** What a figure shows and measures of the control plane's components: which replicas serve, and which hold a Lease. */
-import type { Component } from '../../../../../engine/cluster/control-plane/state.ts'
-import type { World } from '../../../../../engine/cluster/world.ts'
-import { lazyPart } from '../../../../../engine/std/part.ts'
+import type { Component } from '#engine/cluster/control-plane/state.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { lazyPart } from '#engine/std/part.ts'
 import { membersOf } from '../../../ui/cluster/etcd-members.ts'
 import type { Figure } from '../file/figure.ts'
 import type { FrameComponent } from '../protocol.ts'
 
-const controlPlane = lazyPart<typeof import('../../../../../engine/cluster/control-plane/index.ts')>('control-plane')
+const controlPlane = lazyPart<typeof import('#engine/cluster/control-plane/index.ts')>('control-plane')
 
 function stateOf(world: World, node: string, component: Component): Pick<FrameComponent, 'state' | 'sinceRenewal'> {
   const { hasQuorumAt, instanceIdOf } = controlPlane()

@@ -1,7 +1,7 @@
 /** The containers that a figure draws inside a Pod, each with its state and the last line of its log. */
-import type { Container, Pod } from '../../../../../engine/api/types.generated.ts'
-import type { World } from '../../../../../engine/cluster/world.ts'
-import { readLog } from '../../../../../engine/node/log.ts'
+import type { Container, Pod } from '#engine/api/types.generated.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { readLog } from '#engine/node/log.ts'
 import { podView } from '../../../ui/cluster/scene.ts'
 import type { FrameContainer, PodState } from '../protocol.ts'
 import { recordOf } from './kubelet-details.ts'

@@ -1,8 +1,8 @@
 /** Derives what the page draws from a running figure. */
 
-import { keyOf } from '../../../../../engine/api/object.ts'
-import type { Pod } from '../../../../../engine/api/types.generated.ts'
-import type { World } from '../../../../../engine/cluster/world.ts'
+import { keyOf } from '#engine/api/object.ts'
+import type { Pod } from '#engine/api/types.generated.ts'
+import type { World } from '#engine/cluster/world.ts'
 import { podView } from '../../../ui/cluster/scene.ts'
 import { shortNameOf } from '../../pictures/pod-choice.ts'
 import type { Figure } from '../file/figure.ts'

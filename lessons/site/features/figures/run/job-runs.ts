@@ -1,15 +1,15 @@
 /** Records each Pod of a Job as one run: what it waited for, how long it ran, and how it ended. */
-import type { CronJob, Pod } from '../../../../../engine/api/types.generated.ts'
-import { storeOf, type World } from '../../../../../engine/cluster/world.ts'
-import { getObject } from '../../../../../engine/etcd/store.ts'
-import { SCHEDULED_TIMESTAMP } from '../../../../../engine/kinds/batch/cronjob/annotations.ts'
-import { lazyFunction, lazyPart } from '../../../../../engine/std/part.ts'
-import { instantOf, type Millis } from '../../../../../engine/std/time.ts'
+import type { CronJob, Pod } from '#engine/api/types.generated.ts'
+import { storeOf, type World } from '#engine/cluster/world.ts'
+import { getObject } from '#engine/etcd/store.ts'
+import { SCHEDULED_TIMESTAMP } from '#engine/kinds/batch/cronjob/annotations.ts'
+import { lazyFunction, lazyPart } from '#engine/std/part.ts'
+import { instantOf, type Millis } from '#engine/std/time.ts'
 import { podView } from '../../../ui/cluster/scene.ts'
 import type { JobRun, PodState } from '../protocol.ts'
 import { jobNameOf, podStateOf } from './objects.ts'
 
-const schedules = lazyPart<typeof import('../../../../../engine/controllers/cronjob/next-time.ts')>('programs')
+const schedules = lazyPart<typeof import('#engine/controllers/cronjob/next-time.ts')>('programs')
 const nextTime = lazyFunction(schedules, 'nextTime')
 
 const OUTCOMES: Partial<Record<PodState, JobRun['outcome']>> = {

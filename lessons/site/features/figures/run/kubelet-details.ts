@@ -1,11 +1,11 @@
 /** What the kubelet is doing to a Pod, which the API does not show. The words are those of Kubernetes in every language. */
-import type { Pod } from '../../../../../engine/api/types.generated.ts'
-import type { World } from '../../../../../engine/cluster/world.ts'
-import { uidOnMachine } from '../../../../../engine/kinds/core/pod/pod-state.ts'
-import { recordIn } from '../../../../../engine/node/kubelet/compact-pod.ts'
-import type { PodRecord } from '../../../../../engine/node/kubelet/pod-record.ts'
-import { probeKey, probeOf } from '../../../../../engine/node/kubelet/prober/worker.ts'
-import { getSorted } from '../../../../../engine/std/sorted.ts'
+import type { Pod } from '#engine/api/types.generated.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { uidOnMachine } from '#engine/kinds/core/pod/pod-state.ts'
+import { recordIn } from '#engine/node/kubelet/compact-pod.ts'
+import type { PodRecord } from '#engine/node/kubelet/pod-record.ts'
+import { probeKey, probeOf } from '#engine/node/kubelet/prober/worker.ts'
+import { getSorted } from '#engine/std/sorted.ts'
 
 export function recordOf(world: World, pod: Pod): PodRecord | undefined {
   const machine = getSorted(world.machines, pod.spec.nodeName ?? '')

@@ -1,10 +1,10 @@
 /** What a figure shows and measures of etcd's members: their election timers, their votes and their logs. */
-import type { World } from '../../../../../engine/cluster/world.ts'
-import { lastIndex } from '../../../../../engine/etcd/raft/log.ts'
-import type { Member } from '../../../../../engine/etcd/raft/member.ts'
-import { upcoming } from '../../../../../engine/std/agenda.ts'
-import { getSorted } from '../../../../../engine/std/sorted.ts'
-import type { Millis } from '../../../../../engine/std/time.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { lastIndex } from '#engine/etcd/raft/log.ts'
+import type { Member } from '#engine/etcd/raft/member.ts'
+import { upcoming } from '#engine/std/agenda.ts'
+import { getSorted } from '#engine/std/sorted.ts'
+import type { Millis } from '#engine/std/time.ts'
 import { type MemberView, membersOf } from '../../../ui/cluster/etcd-members.ts'
 import type { FrameMember } from '../protocol.ts'
 

@@ -1,6 +1,6 @@
 /** The order in which a figure draws its Pods. */
 import { expect, test } from 'vitest'
-import '../../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 import { readFigure } from '../file/read.ts'
 import { startFigure } from './commands.ts'
 import { frameOf } from './frame.ts'

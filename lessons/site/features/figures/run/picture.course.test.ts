@@ -1,6 +1,6 @@
 /** A figure that shows a picture. */
 import { expect, test } from 'vitest'
-import '../../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 import { loadPictureData } from '../../pictures/data-parts.ts'
 import { readFigure } from '../file/read.ts'
 import type { Command } from '../protocol.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import '../../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 import { loadPictureData } from '../../pictures/data-parts.ts'
 import { type FigureWithClaims, readFigure } from '../file/read.ts'
 import { startFigure } from './commands.ts'

@@ -1,12 +1,12 @@
 /** Finds misspelt resources and field paths in what a diagram reads. They would match nothing, and show no error. */
-import type { Schema } from '../../../../../engine/api/custom/structural.ts'
-import type { FieldType, ServedKind } from '../../../../../engine/api/schema.ts'
-import { resourceNameOf, typeOf } from '../../../../../engine/api/schema-table.ts'
-import { kindsIn } from '../../../../../engine/apiserver/resources.ts'
-import { storeOf, type World } from '../../../../../engine/cluster/world.ts'
-import { MEMBERS } from '../../../../../engine/grading/etcd-members.ts'
-import { parsePath } from '../../../../../engine/grading/selection.ts'
-import { getOwn } from '../../../../../engine/std/own.ts'
+import type { Schema } from '#engine/api/custom/structural.ts'
+import type { FieldType, ServedKind } from '#engine/api/schema.ts'
+import { resourceNameOf, typeOf } from '#engine/api/schema-table.ts'
+import { kindsIn } from '#engine/apiserver/resources.ts'
+import { storeOf, type World } from '#engine/cluster/world.ts'
+import { MEMBERS } from '#engine/grading/etcd-members.ts'
+import { parsePath } from '#engine/grading/selection.ts'
+import { getOwn } from '#engine/std/own.ts'
 import type { Figure, Reading } from '../file/figure.ts'
 
 type Steps = ReturnType<typeof parsePath>

@@ -1,6 +1,6 @@
 /** The data, disks and other objects that the course's figures draw. */
 import { expect, test } from 'vitest'
-import '../../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 import { loadPictureData } from '../../pictures/data-parts.ts'
 import { DIAGRAM_NAMES } from '../../pictures/names.ts'
 import { figureFileNamed } from '../catalogue.ts'

@@ -1,8 +1,8 @@
 /** The state of a running figure. Every change to its cluster is in `history`, so a share link can replay it. */
-import type { History } from '../../../../../engine/cluster/history.ts'
-import type { Reached } from '../../../../../engine/cluster/network.ts'
-import type { World } from '../../../../../engine/cluster/world.ts'
-import type { Millis } from '../../../../../engine/std/time.ts'
+import type { History } from '#engine/cluster/history.ts'
+import type { Reached } from '#engine/cluster/network.ts'
+import type { World } from '#engine/cluster/world.ts'
+import type { Millis } from '#engine/std/time.ts'
 import type { Figure } from '../file/figure.ts'
 import {
   type Choices,

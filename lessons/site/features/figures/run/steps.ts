@@ -1,13 +1,13 @@
 /** Performs the steps of a figure's controls and set-up: commands, and faults of containers, nodes and components. */
-import type { Pod } from '../../../../../engine/api/types.generated.ts'
-import type { Fact } from '../../../../../engine/cluster/fact.ts'
-import { applyAction, type History } from '../../../../../engine/cluster/history.ts'
-import { nodes } from '../../../../../engine/cluster/presets/cluster.ts'
-import type { World } from '../../../../../engine/cluster/world.ts'
-import { validFact } from '../../../../../engine/library/facts.ts'
-import { killContainers } from '../../../../../engine/search/faults/pod-faults.ts'
-import { sortedKeys } from '../../../../../engine/std/sorted.ts'
-import { hours, minutes } from '../../../../../engine/std/time.ts'
+import type { Pod } from '#engine/api/types.generated.ts'
+import type { Fact } from '#engine/cluster/fact.ts'
+import { applyAction, type History } from '#engine/cluster/history.ts'
+import { nodes } from '#engine/cluster/presets/cluster.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { validFact } from '#engine/library/facts.ts'
+import { killContainers } from '#engine/search/faults/pod-faults.ts'
+import { sortedKeys } from '#engine/std/sorted.ts'
+import { hours, minutes } from '#engine/std/time.ts'
 import type { Figure, Step } from '../file/figure.ts'
 import {
   availableMembers,

@@ -1,12 +1,12 @@
 /** Types a figure's commands and reads their output. A second terminal lets one command run while another waits. */
-import { applyAction, type History } from '../../../../../engine/cluster/history.ts'
-import { runUntil } from '../../../../../engine/cluster/run.ts'
-import { SECOND_TERMINAL } from '../../../../../engine/cluster/terminal/second-terminal.ts'
-import { HOME, isAtPrompt, type Terminal } from '../../../../../engine/cluster/terminal/terminal.ts'
-import { terminalOf, type World } from '../../../../../engine/cluster/world.ts'
-import { MAIN_TASK } from '../../../../../engine/shell/state.ts'
-import { getSorted, lastKey, sortedValues } from '../../../../../engine/std/sorted.ts'
-import type { Millis } from '../../../../../engine/std/time.ts'
+import { applyAction, type History } from '#engine/cluster/history.ts'
+import { runUntil } from '#engine/cluster/run.ts'
+import { SECOND_TERMINAL } from '#engine/cluster/terminal/second-terminal.ts'
+import { HOME, isAtPrompt, type Terminal } from '#engine/cluster/terminal/terminal.ts'
+import { terminalOf, type World } from '#engine/cluster/world.ts'
+import { MAIN_TASK } from '#engine/shell/state.ts'
+import { getSorted, lastKey, sortedValues } from '#engine/std/sorted.ts'
+import type { Millis } from '#engine/std/time.ts'
 
 const MAIN_TERMINAL = 'main'
 

@@ -1,7 +1,7 @@
 /** Records the recent past of a figure: failed requests, the state of each Pod, and the charted measures. */
 
-import type { Pod } from '../../../../../engine/api/types.generated.ts'
-import type { Millis } from '../../../../../engine/std/time.ts'
+import type { Pod } from '#engine/api/types.generated.ts'
+import type { Millis } from '#engine/std/time.ts'
 import { podView } from '../../../ui/cluster/scene.ts'
 import { shortNameOf } from '../../pictures/pod-choice.ts'
 import { type Figure, leadOf } from '../file/figure.ts'

@@ -1,6 +1,6 @@
 /** Counts what happens in a figure after each input of the reader. */
-import type { World } from '../../../../../engine/cluster/world.ts'
-import type { Millis } from '../../../../../engine/std/time.ts'
+import type { World } from '#engine/cluster/world.ts'
+import type { Millis } from '#engine/std/time.ts'
 import type { Figure } from '../file/figure.ts'
 import type { FrameRequest } from '../protocol.ts'
 import { podCounts } from './objects.ts'

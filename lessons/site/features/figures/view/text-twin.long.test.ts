@@ -2,7 +2,7 @@
 import { h } from 'preact'
 import { render } from 'preact-render-to-string'
 import { expect, test } from 'vitest'
-import '../../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 import { loadPictureData } from '../../pictures/data-parts.ts'
 import { DIAGRAM_NAMES } from '../../pictures/names.ts'
 import { figureFileNamed } from '../catalogue.ts'

@@ -1,7 +1,7 @@
 /** Decides when a figure's clock runs, and passes the reader's inputs to its worker. */
 import type { RefObject } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { ReplayRecording } from '../../../../../engine/cluster/history.ts'
+import type { ReplayRecording } from '#engine/cluster/history.ts'
 import type { Language } from '../../../platform/language.ts'
 import { pathTo } from '../../../platform/paths.ts'
 import { prefersReducedMotion, savesData } from '../../../platform/preferences.ts'
@@ -30,7 +30,7 @@ export interface Player {
 }
 
 async function showInPlayground(tab: Window | null, recording: ReplayRecording, language: Language): Promise<void> {
-  const { linkFor } = await import('../../../../shared/share-link.ts')
+  const { linkFor } = await import('#shared/share-link.ts')
   const link = await linkFor(recording, new URL(pathTo(language, 'playground'), location.href).href)
   const target = tab ?? window
   target.location.href = link

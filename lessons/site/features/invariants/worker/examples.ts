@@ -1,8 +1,8 @@
 /** Makes a few invariants from the objects of a cluster, for a learner who has not written one before. */
-import type { Deployment, Service } from '../../../../../engine/api/types.generated.ts'
-import type { World } from '../../../../../engine/cluster/world.ts'
-import { allWorkloads, visibleObjects } from '../../../../../engine/conditions/functions/objects.ts'
-import { podsSelectedBy } from '../../../../../engine/conditions/selection.ts'
+import type { Deployment, Service } from '#engine/api/types.generated.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { allWorkloads, visibleObjects } from '#engine/conditions/functions/objects.ts'
+import { podsSelectedBy } from '#engine/conditions/selection.ts'
 import { learnerView } from '../../../session/worker/snapshot.ts'
 import { destinationsOf } from '../../conditions/names.ts'
 import type { Example } from '../model.ts'

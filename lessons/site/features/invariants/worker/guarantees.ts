@@ -3,15 +3,10 @@
  * an `eventually` property must hold once the cluster has converged.
  */
 
-import type { World } from '../../../../../engine/cluster/world.ts'
-import { listObjects } from '../../../../../engine/etcd/store.ts'
-import { PROPERTIES } from '../../../../../engine/properties/cluster.ts'
-import {
-  descriptionOfProperty,
-  nameOfObject,
-  type Property,
-  type Violation,
-} from '../../../../../engine/search/property.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { listObjects } from '#engine/etcd/store.ts'
+import { PROPERTIES } from '#engine/properties/cluster.ts'
+import { descriptionOfProperty, nameOfObject, type Property, type Violation } from '#engine/search/property.ts'
 
 export interface Guarantee {
   readonly description: string

@@ -1,14 +1,14 @@
 /** Turns the learner's objects back into short manifests, and finds the add-ons that they run with. */
-import type { KubeObject } from '../../../../../engine/api/object.ts'
-import { dumpLookup, isCreatedByCluster, withoutServerFields } from '../../../../../engine/check/load/files/dumps.ts'
-import { readManifests } from '../../../../../engine/check/load/files/read-manifests.ts'
-import { withDefaults } from '../../../../../engine/check/mutations/weaken/defaults.ts'
-import { ADD_ON_NAMES, ADD_ONS, addOnLocation, FLANNEL } from '../../../../../engine/cluster/presets/add-ons.ts'
-import { LAPTOP_ADD_ONS } from '../../../../../engine/cluster/presets/laptop-add-ons.ts'
-import { storeOf, type World } from '../../../../../engine/cluster/world.ts'
-import { isBootstrapped } from '../../../../../engine/conditions/functions/objects.ts'
-import { listObjects } from '../../../../../engine/etcd/store.ts'
-import { lazy, memoizeByString } from '../../../../../engine/std/cache.ts'
+import type { KubeObject } from '#engine/api/object.ts'
+import { dumpLookup, isCreatedByCluster, withoutServerFields } from '#engine/check/load/files/dumps.ts'
+import { readManifests } from '#engine/check/load/files/read-manifests.ts'
+import { withDefaults } from '#engine/check/mutations/weaken/defaults.ts'
+import { ADD_ON_NAMES, ADD_ONS, addOnLocation, FLANNEL } from '#engine/cluster/presets/add-ons.ts'
+import { LAPTOP_ADD_ONS } from '#engine/cluster/presets/laptop-add-ons.ts'
+import { storeOf, type World } from '#engine/cluster/world.ts'
+import { isBootstrapped } from '#engine/conditions/functions/objects.ts'
+import { listObjects } from '#engine/etcd/store.ts'
+import { lazy, memoizeByString } from '#engine/std/cache.ts'
 import {
   isList,
   isMap,
@@ -18,8 +18,8 @@ import {
   jsonEquals,
   jsonTextAt,
   withoutJsonAtPath,
-} from '../../../../../engine/std/json-value.ts'
-import { sortedKeys } from '../../../../../engine/std/sorted.ts'
+} from '#engine/std/json-value.ts'
+import { sortedKeys } from '#engine/std/sorted.ts'
 import { isSystemNamespace } from '../../../ui/cluster/system-namespaces.ts'
 
 /** The kinds without a namespace that belong to an application, and not to its cluster. */

@@ -1,8 +1,8 @@
 /** Answers the requests of the Invariants tab in the stage's worker. */
-import type { CheckSource } from '../../../../../engine/check/model/run-plan.ts'
-import { HOME } from '../../../../../engine/cluster/terminal/terminal.ts'
-import { terminalOf } from '../../../../../engine/cluster/world.ts'
-import { hasSorted } from '../../../../../engine/std/sorted.ts'
+import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import { HOME } from '#engine/cluster/terminal/terminal.ts'
+import { terminalOf } from '#engine/cluster/world.ts'
+import { hasSorted } from '#engine/std/sorted.ts'
 import type { Language } from '../../../platform/language.ts'
 import { type Session, TERMINAL } from '../../../session/worker/session.ts'
 import { conditionErrorOf } from '../../conditions/errors.ts'

@@ -2,11 +2,11 @@
  * Judges the learner's invariants after every fact. It replays the history from where it last stopped, so the result is the same whether
  * the tab was open or not, and after a reload or an undo. Until the page asks, it costs nothing.
  */
-import { type History, startTimeOf, worldAt } from '../../../../../engine/cluster/history.ts'
-import { withoutInternet } from '../../../../../engine/cluster/internet.ts'
-import { replayStep } from '../../../../../engine/cluster/replay-steps.ts'
-import type { World } from '../../../../../engine/cluster/world.ts'
-import { isSameList } from '../../../../../engine/std/lists.ts'
+import { type History, startTimeOf, worldAt } from '#engine/cluster/history.ts'
+import { withoutInternet } from '#engine/cluster/internet.ts'
+import { replayStep } from '#engine/cluster/replay-steps.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { isSameList } from '#engine/std/lists.ts'
 import type { Language } from '../../../platform/language.ts'
 import type { Session } from '../../../session/worker/session.ts'
 import { learnerSnapshot } from '../../../session/worker/snapshot.ts'

@@ -2,7 +2,7 @@
  * Gives the cards and wires of a group their coordinates. A wire bends only between two layers, where there is no card. The code is
  * written for layers that run from left to right, and swaps the axes for those that run downwards.
  */
-import { sum } from '../../../../../engine/std/lists.ts'
+import { sum } from '#engine/std/lists.ts'
 import type { Box, Drawing, Point, Route, Size } from './drawing.ts'
 import type { Group } from './groups.ts'
 import { type Layers, mean, type Slot } from './layers.ts'

@@ -1,5 +1,5 @@
 /** A drawing is a rectangle with cards, wires and frames in it. Small ones are packed into larger ones. */
-import { unique } from '../../../../../engine/std/lists.ts'
+import { unique } from '#engine/std/lists.ts'
 import type { Link } from './groups.ts'
 
 export interface Size {

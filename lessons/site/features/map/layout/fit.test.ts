@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { draw } from '../../../../../engine/std/draw.ts'
+import { draw } from '#engine/std/draw.ts'
 import { fitLayout } from './fit.ts'
 import { sectionsOf } from './groups.ts'
 import { layersOf } from './layers.ts'

@@ -2,7 +2,7 @@
  * Fits the view by application to its pane. A plan says how much detail the cards have, how the groups are drawn, and at which scale. The
  * best plan whose drawing fits is chosen. This folder uses no DOM.
  */
-import { sum } from '../../../../../engine/std/lists.ts'
+import { sum } from '#engine/std/lists.ts'
 import { drawGroup } from './draw-group.ts'
 import { type Drawing, moved, packed, type Size } from './drawing.ts'
 import type { Group, Section } from './groups.ts'

@@ -1,6 +1,6 @@
 /** Groups the cards. That depends only on which cards and wires exist, so Pods that come and go change no group and no order. */
-import { groupBy } from '../../../../../engine/std/group-by.ts'
-import { unique } from '../../../../../engine/std/lists.ts'
+import { groupBy } from '#engine/std/group-by.ts'
+import { unique } from '#engine/std/lists.ts'
 import type { Card, Graph, Wire } from '../graph.ts'
 import { namespaceIn } from '../model.ts'
 

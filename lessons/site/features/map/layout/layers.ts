@@ -1,6 +1,6 @@
 /** Sorts a group into layers, with senders before their receivers, and orders each layer so that few wires cross. It knows no sizes. */
-import { groupBy } from '../../../../../engine/std/group-by.ts'
-import { sum } from '../../../../../engine/std/lists.ts'
+import { groupBy } from '#engine/std/group-by.ts'
+import { sum } from '#engine/std/lists.ts'
 import type { Group, Link } from './groups.ts'
 
 /** A place in a layer. It holds a card, or a Service above its workload, or no card if it only lets a wire pass. */

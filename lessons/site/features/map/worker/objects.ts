@@ -1,21 +1,21 @@
 /** Answers the map's query for the objects of the cluster. It reads statuses and Events, and sends no request. */
 
-import { type KubeObject, keyOf } from '../../../../../engine/api/object.ts'
-import { podTemplatePathOf } from '../../../../../engine/api/pod-template.ts'
-import { milliOf } from '../../../../../engine/api/quantity-units.ts'
-import { AUTOSCALERS, findAutoscaler } from '../../../../../engine/api/scale-target.ts'
-import { type Labels, matchesSelector } from '../../../../../engine/api/selector.ts'
-import type { HorizontalPodAutoscaler, Pod } from '../../../../../engine/api/types.generated.ts'
-import { CRD_RESOURCE } from '../../../../../engine/apiserver/resources.ts'
-import type { World } from '../../../../../engine/cluster/world.ts'
-import { controllingWorkload, WORKLOAD_RESOURCES } from '../../../../../engine/diagnosis/model/pod-owner.ts'
-import { getObject, listObjects } from '../../../../../engine/etcd/store.ts'
-import { groupBy } from '../../../../../engine/std/group-by.ts'
-import { jsonAtPath } from '../../../../../engine/std/json-value.ts'
-import { unique } from '../../../../../engine/std/lists.ts'
-import { lazyPart } from '../../../../../engine/std/part.ts'
-import { getSorted, hasSorted, sortedValues } from '../../../../../engine/std/sorted.ts'
-import { instantOf, seconds } from '../../../../../engine/std/time.ts'
+import { type KubeObject, keyOf } from '#engine/api/object.ts'
+import { podTemplatePathOf } from '#engine/api/pod-template.ts'
+import { milliOf } from '#engine/api/quantity-units.ts'
+import { AUTOSCALERS, findAutoscaler } from '#engine/api/scale-target.ts'
+import { type Labels, matchesSelector } from '#engine/api/selector.ts'
+import type { HorizontalPodAutoscaler, Pod } from '#engine/api/types.generated.ts'
+import { CRD_RESOURCE } from '#engine/apiserver/resources.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { controllingWorkload, WORKLOAD_RESOURCES } from '#engine/diagnosis/model/pod-owner.ts'
+import { getObject, listObjects } from '#engine/etcd/store.ts'
+import { groupBy } from '#engine/std/group-by.ts'
+import { jsonAtPath } from '#engine/std/json-value.ts'
+import { unique } from '#engine/std/lists.ts'
+import { lazyPart } from '#engine/std/part.ts'
+import { getSorted, hasSorted, sortedValues } from '#engine/std/sorted.ts'
+import { instantOf, seconds } from '#engine/std/time.ts'
 import { hasCondition, NODE_PROBLEMS } from '../../../ui/cluster/health.ts'
 import { type Scene, sceneOf } from '../../../ui/cluster/scene.ts'
 import {
@@ -33,7 +33,7 @@ import { detailsOf } from './details.ts'
 import { mapPodOf } from './pods.ts'
 import { type Owners, objectNameOf, replicasOf } from './workloads.ts'
 
-const controlPlane = lazyPart<typeof import('../../../../../engine/cluster/control-plane/index.ts')>('control-plane')
+const controlPlane = lazyPart<typeof import('#engine/cluster/control-plane/index.ts')>('control-plane')
 
 function autoscalerFor({ server: { store } }: World, object: KubeObject): HorizontalPodAutoscaler | undefined {
   const { name, namespace } = object.metadata

@@ -1,12 +1,12 @@
 /** What the card of a topic's object says: its state, and the few fields that matter most. The value of a Secret is never among them. */
-import type { KubeObject } from '../../../../../engine/api/object.ts'
-import { type LabelSelector, selectorOf, selectorText } from '../../../../../engine/api/selector.ts'
-import type * as api from '../../../../../engine/api/types.generated.ts'
-import { HELM_RELEASE_SECRET_TYPE } from '../../../../../engine/api/well-known-names.ts'
-import type { Gateway } from '../../../../../engine/controllers/gateway/objects.ts'
-import { dataKeysOf } from '../../../../../engine/links/resolve.ts'
-import { jsonListAt, jsonMapAt, jsonTextAt } from '../../../../../engine/std/json-value.ts'
-import { getOwn } from '../../../../../engine/std/own.ts'
+import type { KubeObject } from '#engine/api/object.ts'
+import { type LabelSelector, selectorOf, selectorText } from '#engine/api/selector.ts'
+import type * as api from '#engine/api/types.generated.ts'
+import { HELM_RELEASE_SECRET_TYPE } from '#engine/api/well-known-names.ts'
+import type { Gateway } from '#engine/controllers/gateway/objects.ts'
+import { dataKeysOf } from '#engine/links/resolve.ts'
+import { jsonListAt, jsonMapAt, jsonTextAt } from '#engine/std/json-value.ts'
+import { getOwn } from '#engine/std/own.ts'
 import { meter, pairsOf, shortFields, type Tags, tag, withHealth } from './tag.ts'
 
 interface Summary {

@@ -1,5 +1,5 @@
 /** Builds the tags that the topics write on objects. */
-import { amountOf } from '../../../../../engine/api/quantity-units.ts'
+import { amountOf } from '#engine/api/quantity-units.ts'
 import type { PodDisplayState } from '../../../ui/cluster/scene.ts'
 import type { Tag } from '../topics.ts'
 

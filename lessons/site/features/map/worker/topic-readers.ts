@@ -1,21 +1,13 @@
 /** For each topic of the map, the kinds that it adds, and the fields that it reads from the objects that are always drawn. */
-import { type KubeObject, keyOf } from '../../../../../engine/api/object.ts'
-import { type Labels, matchesSelector } from '../../../../../engine/api/selector.ts'
-import type {
-  Container,
-  Ingress,
-  NetworkPolicy,
-  Node,
-  Pod,
-  Probe,
-  Service,
-} from '../../../../../engine/api/types.generated.ts'
-import type { World } from '../../../../../engine/cluster/world.ts'
-import type { HttpRoute } from '../../../../../engine/controllers/gateway/objects.ts'
-import { getObject, listObjects, type Store } from '../../../../../engine/etcd/store.ts'
-import { sourceOfEnvFrom, sourceOfVariable, sourcesOfVolume } from '../../../../../engine/links/config-sources.ts'
-import { jsonKeysAt, jsonMapAt } from '../../../../../engine/std/json-value.ts'
-import { unique } from '../../../../../engine/std/lists.ts'
+import { type KubeObject, keyOf } from '#engine/api/object.ts'
+import { type Labels, matchesSelector } from '#engine/api/selector.ts'
+import type { Container, Ingress, NetworkPolicy, Node, Pod, Probe, Service } from '#engine/api/types.generated.ts'
+import type { World } from '#engine/cluster/world.ts'
+import type { HttpRoute } from '#engine/controllers/gateway/objects.ts'
+import { getObject, listObjects, type Store } from '#engine/etcd/store.ts'
+import { sourceOfEnvFrom, sourceOfVariable, sourcesOfVolume } from '#engine/links/config-sources.ts'
+import { jsonKeysAt, jsonMapAt } from '#engine/std/json-value.ts'
+import { unique } from '#engine/std/lists.ts'
 import { endpointsOf, podView } from '../../../ui/cluster/scene.ts'
 import type { Topic } from '../topics.ts'
 import { agentTags, controlPlaneTags, kubeletAccessTags, kubeletTags, requestMeters } from './node-tags.ts'

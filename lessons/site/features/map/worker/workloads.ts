@@ -1,24 +1,16 @@
 /** Groups the Pods by the workload that a person manages, and within it by ReplicaSet, Job or revision. */
 
-import { type KubeObject, keyOf } from '../../../../../engine/api/object.ts'
-import type {
-  CronJob,
-  DaemonSet,
-  Deployment,
-  Job,
-  Pod,
-  ReplicaSet,
-  StatefulSet,
-} from '../../../../../engine/api/types.generated.ts'
+import { type KubeObject, keyOf } from '#engine/api/object.ts'
+import type { CronJob, DaemonSet, Deployment, Job, Pod, ReplicaSet, StatefulSet } from '#engine/api/types.generated.ts'
 import {
   POD_TEMPLATE_GENERATION_LABEL,
   REVISION_ANNOTATION,
   REVISION_HASH_LABEL,
-} from '../../../../../engine/api/well-known-names.ts'
-import type { World } from '../../../../../engine/cluster/world.ts'
-import { WORKLOAD_RESOURCES } from '../../../../../engine/diagnosis/model/pod-owner.ts'
-import { groupBy } from '../../../../../engine/std/group-by.ts'
-import { instantOf, seconds } from '../../../../../engine/std/time.ts'
+} from '#engine/api/well-known-names.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { WORKLOAD_RESOURCES } from '#engine/diagnosis/model/pod-owner.ts'
+import { groupBy } from '#engine/std/group-by.ts'
+import { instantOf, seconds } from '#engine/std/time.ts'
 import { hasCondition } from '../../../ui/cluster/health.ts'
 import { eventsAbout } from '../../../ui/cluster/object-events.ts'
 import type { MapPod, ObjectName, PodGroup, Symptom, Workload } from '../model.ts'

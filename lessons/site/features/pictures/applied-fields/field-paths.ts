@@ -1,14 +1,7 @@
 /** Lists the fields of an object by their paths, such as `.spec.containers[name="web"].image`, and finds their managers. */
-import { setOfEntry } from '../../../../../engine/api/apply/managed-fields.ts'
-import type { FieldsV1, KubeObject } from '../../../../../engine/api/object.ts'
-import {
-  isList,
-  isMap,
-  type JsonValue,
-  jsonAtPath,
-  jsonEquals,
-  jsonTextAt,
-} from '../../../../../engine/std/json-value.ts'
+import { setOfEntry } from '#engine/api/apply/managed-fields.ts'
+import type { FieldsV1, KubeObject } from '#engine/api/object.ts'
+import { isList, isMap, type JsonValue, jsonAtPath, jsonEquals, jsonTextAt } from '#engine/std/json-value.ts'
 
 function itemPath(path: string, item: unknown, index: number): string {
   const name = jsonTextAt(item, 'name')

@@ -1,5 +1,5 @@
 /** Draws a file, the last-applied annotation and the live object side by side, with a row for each field. */
-import { Table } from '../../../../shared/table.ts'
+import { Table } from '#shared/table.ts'
 import { ControllerBox } from '../ControllerBox.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
 import type { AppliedField, AppliedFields } from './data.ts'

@@ -2,12 +2,12 @@
  * Follows each value from a ConfigMap or a Secret into a container of one Pod, as a variable or as a file. What the
  * container has is read from its process and its file system.
  */
-import type { Container, KeyToPath, Pod, Volume } from '../../../../../engine/api/types.generated.ts'
-import { storeOf, type World } from '../../../../../engine/cluster/world.ts'
-import { filesOf, runningPrograms, variablesOf } from '../../../../../engine/diagnosis/applications/program.ts'
-import { getObject } from '../../../../../engine/etcd/store.ts'
-import { textOfBase64 } from '../../../../../engine/std/base64.ts'
-import { getOwn } from '../../../../../engine/std/own.ts'
+import type { Container, KeyToPath, Pod, Volume } from '#engine/api/types.generated.ts'
+import { storeOf, type World } from '#engine/cluster/world.ts'
+import { filesOf, runningPrograms, variablesOf } from '#engine/diagnosis/applications/program.ts'
+import { getObject } from '#engine/etcd/store.ts'
+import { textOfBase64 } from '#engine/std/base64.ts'
+import { getOwn } from '#engine/std/own.ts'
 import { type PodDisplayState, podView } from '../../../ui/cluster/scene.ts'
 import type { PictureData, PictureInFigure } from '../picture.ts'
 import { activePods, findPod, keyOf, labelOf } from '../pod-choice.ts'

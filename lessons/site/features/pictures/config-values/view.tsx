@@ -1,6 +1,6 @@
 /** Draws each key of a ConfigMap or a Secret, with arrows to the variables and files that it becomes in a Pod. */
 import { Fragment } from 'preact'
-import { Table } from '../../../../shared/table.ts'
+import { Table } from '#shared/table.ts'
 import { ObjectCard, PodStatus, type Tone, toneOfPod } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
 import type { ConfigValue, ConfigValues } from './data.ts'

@@ -1,21 +1,21 @@
 /** Resolves one name as a program in a Pod does, and records each query that its resolver sends and each answer. */
-import type { Pod, Service } from '../../../../../engine/api/types.generated.ts'
+import type { Pod, Service } from '#engine/api/types.generated.ts'
 import {
   addressFromHostsFile,
   isNodeResolver,
   placeOfPod,
   queryNameserver,
   resolvConfOf,
-} from '../../../../../engine/cluster/network.ts'
-import { storeOf, type World } from '../../../../../engine/cluster/world.ts'
-import { selectsPod } from '../../../../../engine/controllers/endpointslice/selection.ts'
-import { listObjects } from '../../../../../engine/etcd/store.ts'
-import { canonical, type DnsResponse, dnsResponse, type Rcode } from '../../../../../engine/images/dns/message.ts'
-import { candidates, lookUp, parseResolvConf, type ResolverConfig } from '../../../../../engine/images/dns/resolver.ts'
-import { uidOnMachine } from '../../../../../engine/kinds/core/pod/pod-state.ts'
-import { recordIn } from '../../../../../engine/node/kubelet/compact-pod.ts'
-import type { NetworkLocation } from '../../../../../engine/node/network/packet.ts'
-import { getSorted } from '../../../../../engine/std/sorted.ts'
+} from '#engine/cluster/network.ts'
+import { storeOf, type World } from '#engine/cluster/world.ts'
+import { selectsPod } from '#engine/controllers/endpointslice/selection.ts'
+import { listObjects } from '#engine/etcd/store.ts'
+import { canonical, type DnsResponse, dnsResponse, type Rcode } from '#engine/images/dns/message.ts'
+import { candidates, lookUp, parseResolvConf, type ResolverConfig } from '#engine/images/dns/resolver.ts'
+import { uidOnMachine } from '#engine/kinds/core/pod/pod-state.ts'
+import { recordIn } from '#engine/node/kubelet/compact-pod.ts'
+import type { NetworkLocation } from '#engine/node/network/packet.ts'
+import { getSorted } from '#engine/std/sorted.ts'
 import type { PictureData, PictureInFigure, Subject } from '../picture.ts'
 import { activePods, findPod, isSystem, keyOf, labelOf } from '../pod-choice.ts'
 import { answeredAt, lastStageOf, sentAt } from './stages.ts'

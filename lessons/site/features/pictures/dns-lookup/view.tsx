@@ -1,6 +1,6 @@
 /** Draws a DNS lookup as a sequence diagram: the Pod on the left, its DNS server on the right, and a line for each query. */
 
-import { Table } from '../../../../shared/table.ts'
+import { Table } from '#shared/table.ts'
 import { KindIcon } from '../../../ui/cluster/KindIcon.tsx'
 import { Choice } from '../Choice.tsx'
 import { Banner, ObjectCard } from '../ObjectCard.tsx'

@@ -1,7 +1,7 @@
 /** Lists what a mutating admission plugin has changed in an object. */
-import type { KubeObject } from '../../../../../engine/api/object.ts'
-import { LIMIT_RANGER } from '../../../../../engine/kinds/core/pod/pod-state.ts'
-import { isList, isMap, type JsonValue, jsonEquals } from '../../../../../engine/std/json-value.ts'
+import type { KubeObject } from '#engine/api/object.ts'
+import { LIMIT_RANGER } from '#engine/kinds/core/pod/pod-state.ts'
+import { isList, isMap, type JsonValue, jsonEquals } from '#engine/std/json-value.ts'
 
 export interface Change {
   /** The last one or two names of the path, such as `requests.cpu`. */

@@ -1,16 +1,11 @@
 /** Describes the objects that a gate consults, such as the RoleBindings of authorization or the quota of a namespace. */
 
-import type { KubeObject } from '../../../../../engine/api/object.ts'
-import { POD_SECURITY_ENFORCE_LABEL } from '../../../../../engine/api/well-known-names.ts'
-import {
-  type BindingObject,
-  bindsUser,
-  CLUSTER_ROLE_BINDINGS,
-  ROLE_BINDINGS,
-} from '../../../../../engine/apiserver/rbac.ts'
-import type { User } from '../../../../../engine/apiserver/request.ts'
-import { getObject, listObjects, type Store } from '../../../../../engine/etcd/store.ts'
-import { jsonAtPath, jsonListAt, jsonTextAt } from '../../../../../engine/std/json-value.ts'
+import type { KubeObject } from '#engine/api/object.ts'
+import { POD_SECURITY_ENFORCE_LABEL } from '#engine/api/well-known-names.ts'
+import { type BindingObject, bindsUser, CLUSTER_ROLE_BINDINGS, ROLE_BINDINGS } from '#engine/apiserver/rbac.ts'
+import type { User } from '#engine/apiserver/request.ts'
+import { getObject, listObjects, type Store } from '#engine/etcd/store.ts'
+import { jsonAtPath, jsonListAt, jsonTextAt } from '#engine/std/json-value.ts'
 import { type CpuQuota, cpuQuotaOf } from '../quotas/cpu-quota.ts'
 
 export interface Card {

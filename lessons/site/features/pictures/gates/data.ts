@@ -4,8 +4,8 @@
  * `gates` lists the only gates to draw, `fields` those of the sent object, and `requests: 0` holds the request back.
  */
 
-import { isFailure } from '../../../../../engine/api/status.ts'
-import { memoize } from '../../../../../engine/std/cache.ts'
+import { isFailure } from '#engine/api/status.ts'
+import { memoize } from '#engine/std/cache.ts'
 import { type EnteredCommand, latestCommand } from '../before-command.ts'
 import { itemsOf } from '../option-values.ts'
 import type { PictureData, PictureInFigure } from '../picture.ts'

@@ -1,9 +1,9 @@
 /** The picture of a request passing the API server's gates. */
 import { expect, test } from 'vitest'
-import '../../../../../engine/parts/index.ts'
-import { hashWorld } from '../../../../../engine/cluster/hash.ts'
-import { advanceHistory, beginHistory, type History } from '../../../../../engine/cluster/history.ts'
-import { presetWorld } from '../../../../../engine/cluster/presets/presets.ts'
+import '#engine/parts/index.ts'
+import { hashWorld } from '#engine/cluster/hash.ts'
+import { advanceHistory, beginHistory, type History } from '#engine/cluster/history.ts'
+import { presetWorld } from '#engine/cluster/presets/presets.ts'
 import { typeCommand } from '../../figures/run/terminals.ts'
 import type { PictureOptions } from '../picture.ts'
 import { pictureData } from './data.ts'

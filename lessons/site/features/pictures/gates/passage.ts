@@ -1,17 +1,13 @@
 /** Turns the recorded steps of one request into its passage through the gates, which are the API server's phases. */
 
-import { isFailure, isStatus, type Status } from '../../../../../engine/api/status.ts'
-import { CLUSTER_ROLES, grantFor, MASTERS } from '../../../../../engine/apiserver/rbac.ts'
-import type { Request } from '../../../../../engine/apiserver/request.ts'
-import {
-  type ObservedStep,
-  REQUEST_PHASES,
-  type RequestPhase,
-} from '../../../../../engine/apiserver/request-observer.ts'
-import { attributesOf } from '../../../../../engine/apiserver/stages/authorization-filter.ts'
-import { policyOf } from '../../../../../engine/cluster/rbac-policy.ts'
-import type { World } from '../../../../../engine/cluster/world.ts'
-import { getObject } from '../../../../../engine/etcd/store.ts'
+import { isFailure, isStatus, type Status } from '#engine/api/status.ts'
+import { CLUSTER_ROLES, grantFor, MASTERS } from '#engine/apiserver/rbac.ts'
+import type { Request } from '#engine/apiserver/request.ts'
+import { type ObservedStep, REQUEST_PHASES, type RequestPhase } from '#engine/apiserver/request-observer.ts'
+import { attributesOf } from '#engine/apiserver/stages/authorization-filter.ts'
+import { policyOf } from '#engine/cluster/rbac-policy.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { getObject } from '#engine/etcd/store.ts'
 import { type Change, changesBetween } from './changes.ts'
 import type { Card } from './consulted.ts'
 import type { HandledRequest, RefusedRequest } from './trace.ts'

@@ -1,5 +1,5 @@
 /** The text of the picture of a request passing the API server's gates. */
-import type { RequestPhase } from '../../../../../engine/apiserver/request-observer.ts'
+import type { RequestPhase } from '#engine/apiserver/request-observer.ts'
 import type { Passage, Verdict } from './passage.ts'
 
 const en = {

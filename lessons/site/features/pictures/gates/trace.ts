@@ -1,12 +1,12 @@
 /** Runs a command on a copy of the cluster, and records how the API server handles each request that follows. */
-import type { Status } from '../../../../../engine/api/status.ts'
-import type { HttpRequest } from '../../../../../engine/apiserver/http/message.ts'
-import type { Request, Response } from '../../../../../engine/apiserver/request.ts'
-import type { ObservedStep, RequestObserver, RequestPhase } from '../../../../../engine/apiserver/request-observer.ts'
-import { act, runUntil } from '../../../../../engine/cluster/run.ts'
-import { isAtPrompt } from '../../../../../engine/cluster/terminal/terminal.ts'
-import { terminalOf, type World } from '../../../../../engine/cluster/world.ts'
-import { seconds } from '../../../../../engine/std/time.ts'
+import type { Status } from '#engine/api/status.ts'
+import type { HttpRequest } from '#engine/apiserver/http/message.ts'
+import type { Request, Response } from '#engine/apiserver/request.ts'
+import type { ObservedStep, RequestObserver, RequestPhase } from '#engine/apiserver/request-observer.ts'
+import { act, runUntil } from '#engine/cluster/run.ts'
+import { isAtPrompt } from '#engine/cluster/terminal/terminal.ts'
+import { terminalOf, type World } from '#engine/cluster/world.ts'
+import { seconds } from '#engine/std/time.ts'
 import type { EnteredLine } from '../before-command.ts'
 
 export interface HandledRequest {

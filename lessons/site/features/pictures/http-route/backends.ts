@@ -1,8 +1,8 @@
 /** Describes a Service that a rule leads to, with its Pods. */
 
-import type { EndpointSlice, Pod, Service } from '../../../../../engine/api/types.generated.ts'
-import type { View } from '../../../../../engine/client/controller.ts'
-import { isPodReady } from '../../../../../engine/kinds/core/pod/pod-state.ts'
+import type { EndpointSlice, Pod, Service } from '#engine/api/types.generated.ts'
+import type { View } from '#engine/client/controller.ts'
+import { isPodReady } from '#engine/kinds/core/pod/pod-state.ts'
 
 export interface BackendPod {
   readonly name: string

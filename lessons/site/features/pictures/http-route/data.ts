@@ -1,6 +1,6 @@
 /** Sends HTTP requests to an Ingress controller or a Gateway, and finds the rule, the Service and the Pod of each. */
-import { currentView } from '../../../../../engine/cluster/traffic/graph/entries.ts'
-import { parseUrl } from '../../../../../engine/images/http-clients.ts'
+import { currentView } from '#engine/cluster/traffic/graph/entries.ts'
+import { parseUrl } from '#engine/images/http-clients.ts'
 import type { PictureData, PictureInFigure } from '../picture.ts'
 import { type Backend, backendOf } from './backends.ts'
 import { gatewayProxy, gatewayUrls } from './gateway.ts'

@@ -1,8 +1,8 @@
 /** Describes the Gateway that gets a request, and how the rules of the HTTPRoutes that name it apply to it. */
-import type { View } from '../../../../../engine/client/controller.ts'
-import { matchesHostname } from '../../../../../engine/controllers/gateway/hostnames.ts'
-import { attachedTo, isParent } from '../../../../../engine/controllers/gateway/listeners.ts'
-import { listenerFor, matchesRequest, matchRule } from '../../../../../engine/controllers/gateway/matching.ts'
+import type { View } from '#engine/client/controller.ts'
+import { matchesHostname } from '#engine/controllers/gateway/hostnames.ts'
+import { attachedTo, isParent } from '#engine/controllers/gateway/listeners.ts'
+import { listenerFor, matchesRequest, matchRule } from '#engine/controllers/gateway/matching.ts'
 import {
   GATEWAYS,
   type Gateway,
@@ -11,8 +11,8 @@ import {
   ROUTES,
   type RouteMatch,
   type RouteRule,
-} from '../../../../../engine/controllers/gateway/objects.ts'
-import { serviceOf } from '../../../../../engine/controllers/gateway/references.ts'
+} from '#engine/controllers/gateway/objects.ts'
+import { serviceOf } from '#engine/controllers/gateway/references.ts'
 import { labelOf } from '../pod-choice.ts'
 import type { Asked, BackendRef, Condition, Proxy, Rule } from './proxy.ts'
 

@@ -1,21 +1,16 @@
 /** Describes the Ingress controller that gets a request, and how the rules of all Ingresses apply to it. */
-import type { Ingress, IngressBackend, IngressClass, Service } from '../../../../../engine/api/types.generated.ts'
-import type { View } from '../../../../../engine/client/controller.ts'
-import { ingressControllerOf, type ProxyWorkload } from '../../../../../engine/cluster/traffic/graph/entries.ts'
-import type { World } from '../../../../../engine/cluster/world.ts'
-import {
-  CLASSES,
-  classNameOf,
-  INGRESSES,
-  isManagedBy,
-} from '../../../../../engine/controllers/ingress/ingress-class.ts'
-import { routeFor } from '../../../../../engine/controllers/ingress/routes.ts'
-import { isCanary } from '../../../../../engine/controllers/ingress/settings.ts'
-import { ingressesOfHost, pathMatcherOf } from '../../../../../engine/images/ingress/data-plane.ts'
-import { withinMatchLimit } from '../../../../../engine/images/nginx/location-pattern.ts'
-import { wildcardOf } from '../../../../../engine/std/host.ts'
-import { pathOf } from '../../../../../engine/std/http.ts'
-import { sortedValues } from '../../../../../engine/std/sorted.ts'
+import type { Ingress, IngressBackend, IngressClass, Service } from '#engine/api/types.generated.ts'
+import type { View } from '#engine/client/controller.ts'
+import { ingressControllerOf, type ProxyWorkload } from '#engine/cluster/traffic/graph/entries.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { CLASSES, classNameOf, INGRESSES, isManagedBy } from '#engine/controllers/ingress/ingress-class.ts'
+import { routeFor } from '#engine/controllers/ingress/routes.ts'
+import { isCanary } from '#engine/controllers/ingress/settings.ts'
+import { ingressesOfHost, pathMatcherOf } from '#engine/images/ingress/data-plane.ts'
+import { withinMatchLimit } from '#engine/images/nginx/location-pattern.ts'
+import { wildcardOf } from '#engine/std/host.ts'
+import { pathOf } from '#engine/std/http.ts'
+import { sortedValues } from '#engine/std/sorted.ts'
 import { labelOf } from '../pod-choice.ts'
 import type { Asked, BackendRef, Proxy, Rule } from './proxy.ts'
 

@@ -1,5 +1,5 @@
 /** An Ingress controller or a Gateway, described in the same terms: where it listens, and its rules for one request. */
-import type { HttpRequest } from '../../../../../engine/std/http.ts'
+import type { HttpRequest } from '#engine/std/http.ts'
 
 export interface BackendRef {
   /** `NAMESPACE/NAME` of the Service. */

@@ -1,6 +1,6 @@
 /** Draws how a request is routed, from top to bottom: the client, the proxy with its rules, the Services and their Pods. */
 
-import { Table } from '../../../../shared/table.ts'
+import { Table } from '#shared/table.ts'
 import { KindIcon } from '../../../ui/cluster/KindIcon.tsx'
 import { InlineStatusIcon } from '../../../ui/cluster/StatusIcon.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'

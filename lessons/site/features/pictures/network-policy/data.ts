@@ -1,17 +1,17 @@
 /** Determines which Pods may connect to which, and the NetworkPolicy rule that decides each direction. */
-import type { NetworkPolicy, Pod, PolicyType } from '../../../../../engine/api/types.generated.ts'
-import { policySelectedIps } from '../../../../../engine/cluster/network-policies.ts'
-import { storeOf, type World } from '../../../../../engine/cluster/world.ts'
-import { getObject, listObjects } from '../../../../../engine/etcd/store.ts'
+import type { NetworkPolicy, Pod, PolicyType } from '#engine/api/types.generated.ts'
+import { policySelectedIps } from '#engine/cluster/network-policies.ts'
+import { storeOf, type World } from '#engine/cluster/world.ts'
+import { getObject, listObjects } from '#engine/etcd/store.ts'
 import {
   allowingRuleIndex,
   type NewConnection,
   type PodWithPolicies,
   selectsPod,
-} from '../../../../../engine/node/network/network-policy.ts'
-import type { JsonValue } from '../../../../../engine/std/json-value.ts'
-import { getSorted } from '../../../../../engine/std/sorted.ts'
-import { formatYaml } from '../../../../../engine/std/yaml/format.ts'
+} from '#engine/node/network/network-policy.ts'
+import type { JsonValue } from '#engine/std/json-value.ts'
+import { getSorted } from '#engine/std/sorted.ts'
+import { formatYaml } from '#engine/std/yaml/format.ts'
 import type { PictureData } from '../picture.ts'
 import { activePods, keyOf, workloadOf } from '../pod-choice.ts'
 

@@ -1,6 +1,6 @@
 /** Draws a matrix of the connections that NetworkPolicies allow. Selecting a cell shows its egress and ingress decisions. */
 import { useState } from 'preact/hooks'
-import { Scroll, Table } from '../../../../shared/table.ts'
+import { Scroll, Table } from '#shared/table.ts'
 import { Choice } from '../Choice.tsx'
 import { Banner, type Tone } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'

@@ -1,7 +1,7 @@
 /** Draws stacked bars of requests, limits and usage for each node, against its allocatable CPU and memory. */
 
 import { useState } from 'preact/hooks'
-import { Table } from '../../../../shared/table.ts'
+import { Table } from '#shared/table.ts'
 import { KindIcon } from '../../../ui/cluster/KindIcon.tsx'
 import { tonesOf } from '../../../ui/cluster/workload-tones.ts'
 import { Banner } from '../ObjectCard.tsx'

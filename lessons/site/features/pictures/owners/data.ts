@@ -3,9 +3,9 @@
  * have changed since the latest command, read from the store's change log, because controllers act too fast to watch.
  */
 
-import type { KubeObject } from '../../../../../engine/api/object.ts'
-import type { Pod } from '../../../../../engine/api/types.generated.ts'
-import { storeOf } from '../../../../../engine/cluster/world.ts'
+import type { KubeObject } from '#engine/api/object.ts'
+import type { Pod } from '#engine/api/types.generated.ts'
+import { storeOf } from '#engine/cluster/world.ts'
 import {
   compactedTo,
   getObject,
@@ -13,9 +13,9 @@ import {
   listObjects,
   objectChangesSince,
   type Store,
-} from '../../../../../engine/etcd/store.ts'
-import { jsonAtPath } from '../../../../../engine/std/json-value.ts'
-import { sortedKeys } from '../../../../../engine/std/sorted.ts'
+} from '#engine/etcd/store.ts'
+import { jsonAtPath } from '#engine/std/json-value.ts'
+import { sortedKeys } from '#engine/std/sorted.ts'
 import { type PodDisplayState, podView } from '../../../ui/cluster/scene.ts'
 import { worldBeforeCommand } from '../before-command.ts'
 import { storeWithBuiltIns } from '../built-ins.ts'

@@ -1,5 +1,5 @@
 /** Draws trees of owners from left to right, with an arrow for each owner reference. `Text` lists them as a table. */
-import { Table } from '../../../../shared/table.ts'
+import { Table } from '#shared/table.ts'
 import { ControllerBox } from '../ControllerBox.tsx'
 import { ObjectCard, PodObjectCard, type Tone } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'

@@ -1,6 +1,6 @@
 /** Draws the nodes of a figure with their Pods and one device each, and the packet that moves between them. */
 
-import { outlineOf } from '../../../../shared/kind-shapes.ts'
+import { outlineOf } from '#shared/kind-shapes.ts'
 import { KindGlyph } from '../../../ui/cluster/KindIcon.tsx'
 import { idOf, type Moment, type Place, receiversOf, showsTunnel } from './journey.ts'
 import { connects, endsOf, layoutOf, type Point, restingPointsOf, type Station, type Wire } from './map-layout.ts'

@@ -1,7 +1,7 @@
 /** What a figure draws of a packet: the same places for every way, and one stage for each place and change. */
 import { expect, test } from 'vitest'
-import { beginHistory } from '../../../../../engine/cluster/history.ts'
-import { cluster } from '../../../../../engine/index.ts'
+import { beginHistory } from '#engine/cluster/history.ts'
+import { cluster } from '#engine/index.ts'
 import type { PictureOptions } from '../picture.ts'
 import { pictureData } from './data.ts'
 import { idOf, receiversOf } from './journey.ts'

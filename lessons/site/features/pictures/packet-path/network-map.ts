@@ -1,18 +1,13 @@
 /** Reads what a figure draws around a packet: every node and Pod, whether or not the packet passes it. */
-import type { Node, Pod, Service } from '../../../../../engine/api/types.generated.ts'
-import { machinesOf } from '../../../../../engine/cluster/network.ts'
-import type { World } from '../../../../../engine/cluster/world.ts'
-import { uidOnMachine } from '../../../../../engine/kinds/core/pod/pod-state.ts'
-import { gatewayOf, leaseOf, OVERHEADS, vtepAddress } from '../../../../../engine/node/network/cni/flannel.ts'
-import { machineLinks, mtuOf } from '../../../../../engine/node/network/iproute2.ts'
-import {
-  bridgeName,
-  type MachineNetwork,
-  NODE_NETWORK,
-  podLink,
-} from '../../../../../engine/node/network/machine-network.ts'
-import { tunnelDevices } from '../../../../../engine/node/network/tunnel-device.ts'
-import { macOf } from '../../../../../engine/std/mac-address.ts'
+import type { Node, Pod, Service } from '#engine/api/types.generated.ts'
+import { machinesOf } from '#engine/cluster/network.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { uidOnMachine } from '#engine/kinds/core/pod/pod-state.ts'
+import { gatewayOf, leaseOf, OVERHEADS, vtepAddress } from '#engine/node/network/cni/flannel.ts'
+import { machineLinks, mtuOf } from '#engine/node/network/iproute2.ts'
+import { bridgeName, type MachineNetwork, NODE_NETWORK, podLink } from '#engine/node/network/machine-network.ts'
+import { tunnelDevices } from '#engine/node/network/tunnel-device.ts'
+import { macOf } from '#engine/std/mac-address.ts'
 import type { Focus, Moment } from './journey.ts'
 
 export interface Peers {

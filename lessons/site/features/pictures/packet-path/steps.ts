@@ -2,7 +2,7 @@
  * Turns the hops of a packet trace into steps to draw. Address translation is found by comparing consecutive packets,
  * and encapsulation by the shape of a hop, so the picture does not depend on a particular network backend.
  */
-import type { Hop, Packet } from '../../../../../engine/node/network/packet.ts'
+import type { Hop, Packet } from '#engine/node/network/packet.ts'
 
 export interface Header {
   readonly protocol: string

@@ -1,6 +1,6 @@
 /** Draws the path of a packet: its steps on each host, and its headers at the current step. */
 import { useEffect, useState } from 'preact/hooks'
-import { Table } from '../../../../shared/table.ts'
+import { Table } from '#shared/table.ts'
 import { Choice } from '../Choice.tsx'
 import { Banner } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'

@@ -1,8 +1,8 @@
 /** Finds the ResourceQuota that limits the CPU requests of a namespace, and what a Pod uses of it. */
-import { effectivePodResources } from '../../../../../engine/api/pod-resources.ts'
-import { milliOf } from '../../../../../engine/api/quantity-units.ts'
-import type { Pod, ResourceQuota } from '../../../../../engine/api/types.generated.ts'
-import { listObjects, type Store } from '../../../../../engine/etcd/store.ts'
+import { effectivePodResources } from '#engine/api/pod-resources.ts'
+import { milliOf } from '#engine/api/quantity-units.ts'
+import type { Pod, ResourceQuota } from '#engine/api/types.generated.ts'
+import { listObjects, type Store } from '#engine/etcd/store.ts'
 
 /** Amounts are in millicores. */
 export interface CpuQuota {

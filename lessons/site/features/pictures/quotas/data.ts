@@ -3,11 +3,11 @@
  * that admission has rejected. The option `resource` adds `Node`, `ReplicaSet` or both, which is the default.
  */
 
-import { milliOf } from '../../../../../engine/api/quantity-units.ts'
-import type { Node, Pod, ReplicaSet } from '../../../../../engine/api/types.generated.ts'
-import { storeOf } from '../../../../../engine/cluster/world.ts'
-import { listObjects, type Store } from '../../../../../engine/etcd/store.ts'
-import { sum } from '../../../../../engine/std/lists.ts'
+import { milliOf } from '#engine/api/quantity-units.ts'
+import type { Node, Pod, ReplicaSet } from '#engine/api/types.generated.ts'
+import { storeOf } from '#engine/cluster/world.ts'
+import { listObjects, type Store } from '#engine/etcd/store.ts'
+import { sum } from '#engine/std/lists.ts'
 import { type PodDisplayState, podView } from '../../../ui/cluster/scene.ts'
 import { itemsOf } from '../option-values.ts'
 import type { PictureData, PictureInFigure } from '../picture.ts'

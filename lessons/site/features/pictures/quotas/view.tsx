@@ -3,8 +3,8 @@
  * `Graphic` draws the result of data.ts, and `Text` lists it as a table.
  */
 
-import { sum } from '../../../../../engine/std/lists.ts'
-import { Table } from '../../../../shared/table.ts'
+import { sum } from '#engine/std/lists.ts'
+import { Table } from '#shared/table.ts'
 import { KindIcon } from '../../../ui/cluster/KindIcon.tsx'
 import { Arrow, ObjectCard } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'

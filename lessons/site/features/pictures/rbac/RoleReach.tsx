@@ -1,5 +1,5 @@
 /** Draws one role, the bindings that lead to it from each user, and the parts of the cluster in which they apply. */
-import { Table } from '../../../../shared/table.ts'
+import { Table } from '#shared/table.ts'
 import { Arrow, ObjectCard } from '../ObjectCard.tsx'
 import type { Area, BoundUser, Reach } from './reach.ts'
 import type { RbacStrings } from './strings.ts'

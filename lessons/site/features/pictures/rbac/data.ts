@@ -1,8 +1,8 @@
 /** Determines which subjects may use which verbs on a resource, and the bindings and rules that grant it. */
 
-import type { KubeObject } from '../../../../../engine/api/object.ts'
-import { BOOTSTRAPPING_LABEL } from '../../../../../engine/api/well-known-names.ts'
-import { groupsOf } from '../../../../../engine/apiserver/implicit-groups.ts'
+import type { KubeObject } from '#engine/api/object.ts'
+import { BOOTSTRAPPING_LABEL } from '#engine/api/well-known-names.ts'
+import { groupsOf } from '#engine/apiserver/implicit-groups.ts'
 import {
   type Attributes,
   type BindingObject,
@@ -16,10 +16,10 @@ import {
   roleOf,
   ruleAllows,
   type Subject,
-} from '../../../../../engine/apiserver/rbac.ts'
-import type { User } from '../../../../../engine/apiserver/request.ts'
-import { kindsIn } from '../../../../../engine/apiserver/resources.ts'
-import { listObjects, type Store } from '../../../../../engine/etcd/store.ts'
+} from '#engine/apiserver/rbac.ts'
+import type { User } from '#engine/apiserver/request.ts'
+import { kindsIn } from '#engine/apiserver/resources.ts'
+import { listObjects, type Store } from '#engine/etcd/store.ts'
 import { storeWithBuiltIns } from '../built-ins.ts'
 import { itemsOf } from '../option-values.ts'
 import type { PictureData, PictureInFigure } from '../picture.ts'

@@ -1,6 +1,6 @@
 /** Determines how far one role reaches: the users that are bound to it, their verbs, and where these apply. */
 
-import { groupsOf } from '../../../../../engine/apiserver/implicit-groups.ts'
+import { groupsOf } from '#engine/apiserver/implicit-groups.ts'
 import {
   type BindingObject,
   bindsUser,
@@ -10,9 +10,9 @@ import {
   ROLE_BINDINGS,
   ROLES,
   type RoleObject,
-} from '../../../../../engine/apiserver/rbac.ts'
-import type { User } from '../../../../../engine/apiserver/request.ts'
-import { listObjects, type Store } from '../../../../../engine/etcd/store.ts'
+} from '#engine/apiserver/rbac.ts'
+import type { User } from '#engine/apiserver/request.ts'
+import { listObjects, type Store } from '#engine/etcd/store.ts'
 import { itemsOf } from '../option-values.ts'
 import type { PictureOptions } from '../picture.ts'
 

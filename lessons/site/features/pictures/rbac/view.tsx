@@ -1,6 +1,6 @@
 /** Draws a grid of RBAC subjects and verbs. Selecting a cell shows the chain from the subject through a binding to a role's rule. */
 import { useState } from 'preact/hooks'
-import { Scroll, Table } from '../../../../shared/table.ts'
+import { Scroll, Table } from '#shared/table.ts'
 import { Choice } from '../Choice.tsx'
 import { Arrow, Banner, ObjectCard } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'

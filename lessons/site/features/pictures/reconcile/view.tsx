@@ -3,9 +3,9 @@
  * horizontal extent of one sample.
  */
 
-import { CountAxis, Legend, type Span, stepArea, stepLine } from '../../../../shared/chart.ts'
-import { clockTime, shortDuration, timeTicks } from '../../../../shared/format.ts'
-import { Table } from '../../../../shared/table.ts'
+import { CountAxis, Legend, type Span, stepArea, stepLine } from '#shared/chart.ts'
+import { clockTime, shortDuration, timeTicks } from '#shared/format.ts'
+import { Table } from '#shared/table.ts'
 import type { Language } from '../../../platform/language.ts'
 import { Cursor, pointerHandlers } from '../chart.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'

@@ -1,25 +1,20 @@
 /** Samples one rollout of a Deployment: its Pods, its surge and availability limits, and the share of requests to its Service that fail. */
 
-import { isDeleting, type KubeObject, keyOf } from '../../../../../engine/api/object.ts'
-import type { Pod } from '../../../../../engine/api/types.generated.ts'
-import { REVISION_ANNOTATION } from '../../../../../engine/api/well-known-names.ts'
-import { serviceRoutesOf } from '../../../../../engine/check/deploy/monitor/routes.ts'
-import { proxyBackendsOf } from '../../../../../engine/cluster/traffic/observer/backends.ts'
-import { requestFailuresAt } from '../../../../../engine/cluster/traffic/observer/failures.ts'
-import { sharedInformerOf, storeOf, type World } from '../../../../../engine/cluster/world.ts'
-import {
-  type Deployment,
-  maxSurge,
-  maxUnavailable,
-  usesRecreate,
-} from '../../../../../engine/controllers/deployment/deployment.ts'
-import { findNewReplicaSet } from '../../../../../engine/controllers/deployment/revision.ts'
-import { isComplete } from '../../../../../engine/controllers/deployment/status.ts'
-import type { ReplicaSet } from '../../../../../engine/controllers/replicaset/replicaset.ts'
-import { wordpressImage } from '../../../../../engine/diagnosis/model/shop.ts'
-import { getObject } from '../../../../../engine/etcd/store.ts'
-import { type Millis, seconds } from '../../../../../engine/std/time.ts'
-import { visitShop } from '../../../../../exercises/project/visit.ts'
+import { isDeleting, type KubeObject, keyOf } from '#engine/api/object.ts'
+import type { Pod } from '#engine/api/types.generated.ts'
+import { REVISION_ANNOTATION } from '#engine/api/well-known-names.ts'
+import { serviceRoutesOf } from '#engine/check/deploy/monitor/routes.ts'
+import { proxyBackendsOf } from '#engine/cluster/traffic/observer/backends.ts'
+import { requestFailuresAt } from '#engine/cluster/traffic/observer/failures.ts'
+import { sharedInformerOf, storeOf, type World } from '#engine/cluster/world.ts'
+import { type Deployment, maxSurge, maxUnavailable, usesRecreate } from '#engine/controllers/deployment/deployment.ts'
+import { findNewReplicaSet } from '#engine/controllers/deployment/revision.ts'
+import { isComplete } from '#engine/controllers/deployment/status.ts'
+import type { ReplicaSet } from '#engine/controllers/replicaset/replicaset.ts'
+import { wordpressImage } from '#engine/diagnosis/model/shop.ts'
+import { getObject } from '#engine/etcd/store.ts'
+import { type Millis, seconds } from '#engine/std/time.ts'
+import { visitShop } from '#exercises/project/visit.ts'
 import type { PictureData } from '../picture.ts'
 import { type Sample, seriesOf } from '../series.ts'
 import { candidatesIn, chooseCandidate, hasReadyCondition, ownedBy, podsOf, subjectsOf } from '../workloads.ts'

@@ -1,5 +1,5 @@
 /** The text of the rollout chart. */
-import { shortDuration } from '../../../../shared/format.ts'
+import { shortDuration } from '#shared/format.ts'
 import type { RolloutData, RolloutState, Traffic } from './data.ts'
 
 export const percent = (share: number): string => `${Math.round(share * 100)}%`

@@ -1,8 +1,8 @@
 /** Charts a rollout: old and new Pods stacked between the Deployment's limits, and failing requests below. */
 
-import { CountAxis, Legend, type Span, stepArea, stepLine } from '../../../../shared/chart.ts'
-import { shortDuration, timeTicks } from '../../../../shared/format.ts'
-import { Table } from '../../../../shared/table.ts'
+import { CountAxis, Legend, type Span, stepArea, stepLine } from '#shared/chart.ts'
+import { shortDuration, timeTicks } from '#shared/format.ts'
+import { Table } from '#shared/table.ts'
 import type { Language } from '../../../platform/language.ts'
 import { Cursor, pointerHandlers } from '../chart.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'

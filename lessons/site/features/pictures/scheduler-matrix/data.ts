@@ -1,9 +1,6 @@
 /** Collects the scheduler's filter results and scores for one Pod. */
-import type { Pod } from '../../../../../engine/api/types.generated.ts'
-import {
-  explainPodScheduling,
-  type SchedulingExplanation,
-} from '../../../../../engine/cluster/scheduling-explanation.ts'
+import type { Pod } from '#engine/api/types.generated.ts'
+import { explainPodScheduling, type SchedulingExplanation } from '#engine/cluster/scheduling-explanation.ts'
 import type { PictureData, PictureInFigure } from '../picture.ts'
 import { activePods, findPod, keyOf, labelOf, shortNameOf } from '../pod-choice.ts'
 

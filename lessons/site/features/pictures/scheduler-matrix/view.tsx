@@ -1,8 +1,8 @@
 /** Draws a matrix with a column for each node, and a row for each Filter and Score plugin of the scheduler. */
 
-import { sum } from '../../../../../engine/std/lists.ts'
-import { getOwn } from '../../../../../engine/std/own.ts'
-import { Scroll, Table } from '../../../../shared/table.ts'
+import { sum } from '#engine/std/lists.ts'
+import { getOwn } from '#engine/std/own.ts'
+import { Scroll, Table } from '#shared/table.ts'
 import { KindIcon } from '../../../ui/cluster/KindIcon.tsx'
 import { Banner } from '../ObjectCard.tsx'
 import { itemsOf } from '../option-values.ts'

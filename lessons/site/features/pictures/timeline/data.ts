@@ -3,9 +3,9 @@
  * same command as its cause, so commands that overlap in time are kept apart.
  */
 
-import { storeOf } from '../../../../../engine/cluster/world.ts'
-import { getSorted, hasSorted } from '../../../../../engine/std/sorted.ts'
-import type { Millis } from '../../../../../engine/std/time.ts'
+import { storeOf } from '#engine/cluster/world.ts'
+import { getSorted, hasSorted } from '#engine/std/sorted.ts'
+import type { Millis } from '#engine/std/time.ts'
 import { isSystemNamespace } from '../../../ui/cluster/system-namespaces.ts'
 import { itemsOf } from '../option-values.ts'
 import type { PictureData, PictureInFigure } from '../picture.ts'

@@ -2,9 +2,9 @@
  * Classifies a write to an API object as an action for the timeline diagram, such as `bind` or `scale`. Heartbeats and
  * other routine writes are omitted.
  */
-import { isDeleting, type KubeObject } from '../../../../../engine/api/object.ts'
-import type { Deployment, EndpointSlice, Event, Node, Pod } from '../../../../../engine/api/types.generated.ts'
-import type { LoggedChange } from '../../../../../engine/etcd/store.ts'
+import { isDeleting, type KubeObject } from '#engine/api/object.ts'
+import type { Deployment, EndpointSlice, Event, Node, Pod } from '#engine/api/types.generated.ts'
+import type { LoggedChange } from '#engine/etcd/store.ts'
 import { podView } from '../../../ui/cluster/scene.ts'
 import { hasReadyCondition } from '../workloads.ts'
 import type { Action, Description } from './step.ts'

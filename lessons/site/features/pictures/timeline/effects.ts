@@ -2,14 +2,14 @@
  * Derives the Effects of one simulation event for the timeline diagram: who acted, on which object, and in reaction to which other objects.
  */
 
-import { type KubeObject, keyFor, keyOf } from '../../../../../engine/api/object.ts'
-import type { Event, Pod } from '../../../../../engine/api/types.generated.ts'
-import { SERVICE_NAME_LABEL } from '../../../../../engine/api/well-known-names.ts'
-import type { Fact } from '../../../../../engine/cluster/fact.ts'
-import { sharedInformerOf, storeOf, type World } from '../../../../../engine/cluster/world.ts'
-import { changesSince, collectionOf, type LoggedChange } from '../../../../../engine/etcd/store.ts'
-import { getSorted } from '../../../../../engine/std/sorted.ts'
-import { visitDifferences } from '../../../../../engine/std/sorted-differences.ts'
+import { type KubeObject, keyFor, keyOf } from '#engine/api/object.ts'
+import type { Event, Pod } from '#engine/api/types.generated.ts'
+import { SERVICE_NAME_LABEL } from '#engine/api/well-known-names.ts'
+import type { Fact } from '#engine/cluster/fact.ts'
+import { sharedInformerOf, storeOf, type World } from '#engine/cluster/world.ts'
+import { changesSince, collectionOf, type LoggedChange } from '#engine/etcd/store.ts'
+import { getSorted } from '#engine/std/sorted.ts'
+import { visitDifferences } from '#engine/std/sorted-differences.ts'
 import type { Transition } from '../replay.ts'
 import { describeChange, describeEvent, readyPodsIn } from './describe-change.ts'
 import type { Actor, Description, Effect } from './step.ts'

@@ -2,7 +2,7 @@
  * The types of the timeline diagram, which shows the steps that components took after a user's command and what caused
  * each.
  */
-import type { Millis } from '../../../../../engine/std/time.ts'
+import type { Millis } from '#engine/std/time.ts'
 
 export type Role = 'user' | 'client' | 'controller' | 'scheduler' | 'kubelet' | 'proxy'
 

@@ -1,6 +1,6 @@
 /** The lane names of the causal timeline, and a sentence for each kind of step. */
 
-import { shortKey } from '../../../../shared/format.ts'
+import { shortKey } from '#shared/format.ts'
 import type { Action, Actor, Step } from './step.ts'
 
 const CONTROLLERS: Readonly<Record<string, string>> = {

@@ -3,9 +3,9 @@
  * Steps have no numbers, which would compete with those of the lesson's lists.
  */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { Legend } from '../../../../shared/chart.ts'
-import { shortDuration } from '../../../../shared/format.ts'
-import { Table } from '../../../../shared/table.ts'
+import { Legend } from '#shared/chart.ts'
+import { shortDuration } from '#shared/format.ts'
+import { Table } from '#shared/table.ts'
 import type { Language } from '../../../platform/language.ts'
 import { isEarlyLesson } from '../../../session/early-lesson.ts'
 import type { PictureView, ViewProps } from '../picture.ts'

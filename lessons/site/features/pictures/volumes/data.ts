@@ -1,16 +1,10 @@
 /** Follows each chain from Pods through a PersistentVolumeClaim and a PersistentVolume to the storage, and lists the Pods' other volumes. */
-import { amountOf } from '../../../../../engine/api/quantity-units.ts'
-import type {
-  Event,
-  PersistentVolume,
-  PersistentVolumeClaim,
-  Pod,
-  Volume,
-} from '../../../../../engine/api/types.generated.ts'
-import { storeOf } from '../../../../../engine/cluster/world.ts'
-import { listObjects, type Store } from '../../../../../engine/etcd/store.ts'
-import { accessModesText } from '../../../../../engine/kinds/core/persistentvolume/access-modes.ts'
-import { claimNameOf } from '../../../../../engine/kinds/core/persistentvolumeclaim/claim-name.ts'
+import { amountOf } from '#engine/api/quantity-units.ts'
+import type { Event, PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '#engine/api/types.generated.ts'
+import { storeOf } from '#engine/cluster/world.ts'
+import { listObjects, type Store } from '#engine/etcd/store.ts'
+import { accessModesText } from '#engine/kinds/core/persistentvolume/access-modes.ts'
+import { claimNameOf } from '#engine/kinds/core/persistentvolumeclaim/claim-name.ts'
 import { type PodDisplayState, podView } from '../../../ui/cluster/scene.ts'
 import { lineOnVolume } from '../../../ui/cluster/stored-files.ts'
 import type { PictureData, PictureInFigure } from '../picture.ts'

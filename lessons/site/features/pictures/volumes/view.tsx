@@ -1,6 +1,6 @@
 /** Draws volumes as chains of cards: Pod, PersistentVolumeClaim, PersistentVolume and the storage behind it. */
 
-import { Table } from '../../../../shared/table.ts'
+import { Table } from '#shared/table.ts'
 import { KindIcon } from '../../../ui/cluster/KindIcon.tsx'
 import { Arrow, ObjectCard, PodObjectCard } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'

@@ -3,11 +3,11 @@
  * the responses to lists to `list.json`, and saves the events of a watch in `events.json`.
  */
 
-import { storeOf } from '../../../../../engine/cluster/world.ts'
-import { changesSince, compactedTo, type LoggedChange, listObjects } from '../../../../../engine/etcd/store.ts'
-import { jsonAtPath, jsonListAt, jsonMapAt, jsonTextAt } from '../../../../../engine/std/json-value.ts'
-import { unique } from '../../../../../engine/std/lists.ts'
-import { parseYaml } from '../../../../../engine/std/yaml.ts'
+import { storeOf } from '#engine/cluster/world.ts'
+import { changesSince, compactedTo, type LoggedChange, listObjects } from '#engine/etcd/store.ts'
+import { jsonAtPath, jsonListAt, jsonMapAt, jsonTextAt } from '#engine/std/json-value.ts'
+import { unique } from '#engine/std/lists.ts'
+import { parseYaml } from '#engine/std/yaml.ts'
 import { homeFiles } from '../home-files.ts'
 import { itemsOf } from '../option-values.ts'
 import type { PictureData, PictureInFigure } from '../picture.ts'

@@ -1,5 +1,5 @@
 /** Draws the objects of the API server beside a client's copy, and below them which changes reached the client. */
-import { Table } from '../../../../shared/table.ts'
+import { Table } from '#shared/table.ts'
 import { ObjectCard } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
 import type { CachedObject, Watched, WatchedChange } from './data.ts'

@@ -1,8 +1,8 @@
 /** Shows the run of a trial in the player, with the page that a customer gets at each moment. */
 
 import type { JSX } from 'preact'
-import styles from '../../../../shared/player/player.css?inline'
-import { Player } from '../../../../shared/player/player.ts'
+import styles from '#shared/player/player.css?inline'
+import { Player } from '#shared/player/player.ts'
 import type { Language } from '../../../platform/language.ts'
 import { PlayerPanel } from '../../player/PlayerPanel.tsx'
 import { ShopPage } from '../../storefront/ShopPage.tsx'

@@ -1,15 +1,15 @@
 /** What the shop's customers get at one moment of a trial, and how many Pods serve them. */
-import { isReadyReplica } from '../../../../../engine/check/deploy/monitor/workload.ts'
-import type { PropertyState } from '../../../../../engine/check/model/recorded-run.ts'
-import { serviceStates } from '../../../../../engine/check/specs/verdicts/frames/cluster-states.ts'
-import type { World } from '../../../../../engine/cluster/world.ts'
-import { type Millis, seconds } from '../../../../../engine/std/time.ts'
-import { webAutoscaler } from '../../../../../exercises/project/diagnosis/autoscaler.ts'
-import type { TrialStep } from '../../../../../exercises/project/result.ts'
-import { SALE, SLOW_DATABASE } from '../../../../../exercises/project/sale-settings.ts'
-import { windowFigures } from '../../../../../exercises/project/trials/sale-traffic.ts'
-import { podsBehind, SHOP_PORTS } from '../../../../../exercises/project/trials/shop.ts'
-import { type ShopVisit, visitShop } from '../../../../../exercises/project/visit.ts'
+import { isReadyReplica } from '#engine/check/deploy/monitor/workload.ts'
+import type { PropertyState } from '#engine/check/model/recorded-run.ts'
+import { serviceStates } from '#engine/check/specs/verdicts/frames/cluster-states.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { type Millis, seconds } from '#engine/std/time.ts'
+import { webAutoscaler } from '#exercises/project/diagnosis/autoscaler.ts'
+import type { TrialStep } from '#exercises/project/result.ts'
+import { SALE, SLOW_DATABASE } from '#exercises/project/sale-settings.ts'
+import { windowFigures } from '#exercises/project/trials/sale-traffic.ts'
+import { podsBehind, SHOP_PORTS } from '#exercises/project/trials/shop.ts'
+import { type ShopVisit, visitShop } from '#exercises/project/visit.ts'
 
 /** Enough to meet a failing Pod among a few. */
 const SAMPLED_VISITS = 12

@@ -1,10 +1,10 @@
 /** Tells the steps of a trial as the moments and the markers of the player. */
-import type { Marker, Moment, MomentSubject, Sentence } from '../../../../../engine/check/model/recorded-run.ts'
-import type { RunFrames } from '../../../../../engine/check/model/run-frames.ts'
-import { groupBy } from '../../../../../engine/std/group-by.ts'
-import { distinctBy } from '../../../../../engine/std/lists.ts'
-import { fillMessage, HARMFUL_STEPS, REASONS, STEPS, type StepKey } from '../../../../../exercises/project/messages.ts'
-import { causeText, type TrialFailure, type TrialStep } from '../../../../../exercises/project/result.ts'
+import type { Marker, Moment, MomentSubject, Sentence } from '#engine/check/model/recorded-run.ts'
+import type { RunFrames } from '#engine/check/model/run-frames.ts'
+import { groupBy } from '#engine/std/group-by.ts'
+import { distinctBy } from '#engine/std/lists.ts'
+import { fillMessage, HARMFUL_STEPS, REASONS, STEPS, type StepKey } from '#exercises/project/messages.ts'
+import { causeText, type TrialFailure, type TrialStep } from '#exercises/project/result.ts'
 import type { Language } from '../../../platform/language.ts'
 
 const POD_CHANGES: readonly StepKey[] = ['created', 'scheduled', 'ready', 'unready', 'terminating', 'deleted']

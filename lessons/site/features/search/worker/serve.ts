@@ -1,16 +1,16 @@
 /** Answers the requests of the page in a worker of a search. The page stops a search by terminating its workers. */
-import { readManifests } from '../../../../../engine/check/load/files/read-manifests.ts'
-import { IN_ORDER } from '../../../../../engine/check/model/executor.ts'
-import { isCheck } from '../../../../../engine/check/model/kinds.ts'
-import type { CheckSource } from '../../../../../engine/check/model/run-plan.ts'
-import { readCheckFile } from '../../../../../engine/check/specs/file/read-check.ts'
-import type { SourceHost } from '../../../../../engine/check/specs/playback/source.ts'
+import { readManifests } from '#engine/check/load/files/read-manifests.ts'
+import { IN_ORDER } from '#engine/check/model/executor.ts'
+import { isCheck } from '#engine/check/model/kinds.ts'
+import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import { readCheckFile } from '#engine/check/specs/file/read-check.ts'
+import type { SourceHost } from '#engine/check/specs/playback/source.ts'
 import type { FileProblem } from '../../editor/problems.ts'
 import type { SearchJob, SearchRequest, SearchResponse } from '../protocol.ts'
 import { runJob } from './run-job.ts'
 import { computeItems, isWorthSharing, type JobState, runPass, type SharingRule } from './shared-job.ts'
 
-import '../../../../../engine/parts/index.ts'
+import '#engine/parts/index.ts'
 
 const FILE = 'check.yaml'
 

@@ -2,9 +2,9 @@
  * "Catch up to here" starts the lesson's cluster again and runs the essay's steps in it. It therefore works whatever the reader has
  * done or left running. The result is an ordinary session, which is stored and shared like any other.
  */
-import { applyAction, type History } from '../../../../../engine/cluster/history.ts'
-import { pendingSearchesOf } from '../../../../../engine/cluster/terminal/hosted-search.ts'
-import { terminalOf, type World } from '../../../../../engine/cluster/world.ts'
+import { applyAction, type History } from '#engine/cluster/history.ts'
+import { pendingSearchesOf } from '#engine/cluster/terminal/hosted-search.ts'
+import { terminalOf, type World } from '#engine/cluster/world.ts'
 import {
   drainQueuedLines,
   historyToKeep,

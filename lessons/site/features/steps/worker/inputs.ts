@@ -1,8 +1,8 @@
 /** Reads from a session what the reader has done: the commands with their output, the saved files, and other changes. */
-import type { History } from '../../../../../engine/cluster/history.ts'
-import { HOME, type PrintedText } from '../../../../../engine/cluster/terminal/terminal.ts'
-import { isIdle } from '../../../../../engine/shell/state.ts'
-import { firstSorted, sortedValues } from '../../../../../engine/std/sorted.ts'
+import type { History } from '#engine/cluster/history.ts'
+import { HOME, type PrintedText } from '#engine/cluster/terminal/terminal.ts'
+import { isIdle } from '#engine/shell/state.ts'
+import { firstSorted, sortedValues } from '#engine/std/sorted.ts'
 import type { LessonFile } from '../../../session/lesson-files.ts'
 import type { TerminalName } from '../../../session/messages.ts'
 import { terminalIn } from '../../../session/worker/session.ts'

@@ -1,10 +1,10 @@
 /** Carries the reader's files over to the cluster that "Catch up to here" has started. */
-import type { History } from '../../../../../engine/cluster/history.ts'
-import type { ImportedFile } from '../../../../../engine/cluster/terminal/imported-file-type.ts'
-import { HOME } from '../../../../../engine/cluster/terminal/terminal.ts'
-import { terminalOf, type World } from '../../../../../engine/cluster/world.ts'
-import type { FileNode } from '../../../../../engine/images/file-tree.ts'
-import { getSorted, sortedEntries } from '../../../../../engine/std/sorted.ts'
+import type { History } from '#engine/cluster/history.ts'
+import type { ImportedFile } from '#engine/cluster/terminal/imported-file-type.ts'
+import { HOME } from '#engine/cluster/terminal/terminal.ts'
+import { terminalOf, type World } from '#engine/cluster/world.ts'
+import type { FileNode } from '#engine/images/file-tree.ts'
+import { getSorted, sortedEntries } from '#engine/std/sorted.ts'
 import { TERMINAL } from '../../../session/worker/session.ts'
 import { type LessonStep, OWN_VERSIONS } from '../model.ts'
 

@@ -1,11 +1,11 @@
 /** Runs the steps of an essay. "Catch up to here" and the test of the transcripts both use it, so they reach the same cluster. */
-import type { Fact } from '../../../../../engine/cluster/fact.ts'
-import { advanceHistory, applyAction, type History } from '../../../../../engine/cluster/history.ts'
-import { runUntil } from '../../../../../engine/cluster/run.ts'
-import type { HelpSettings } from '../../../../../engine/cluster/terminal/help-state.ts'
-import { HOME, isAtPrompt } from '../../../../../engine/cluster/terminal/terminal.ts'
-import { terminalOf, type World } from '../../../../../engine/cluster/world.ts'
-import { hours, type Millis } from '../../../../../engine/std/time.ts'
+import type { Fact } from '#engine/cluster/fact.ts'
+import { advanceHistory, applyAction, type History } from '#engine/cluster/history.ts'
+import { runUntil } from '#engine/cluster/run.ts'
+import type { HelpSettings } from '#engine/cluster/terminal/help-state.ts'
+import { HOME, isAtPrompt } from '#engine/cluster/terminal/terminal.ts'
+import { terminalOf, type World } from '#engine/cluster/world.ts'
+import { hours, type Millis } from '#engine/std/time.ts'
 import type { LessonStep } from '../model.ts'
 
 const terminal = 'main'

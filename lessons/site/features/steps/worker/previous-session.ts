@@ -1,13 +1,7 @@
 /** Lets Undo take a catch-up back after a reload. The page keeps the session that the catch-up has replaced. */
-import {
-  type History,
-  openShared,
-  type ReplayRecording,
-  readShared,
-  sharedFrom,
-} from '../../../../../engine/cluster/history.ts'
-import type { World } from '../../../../../engine/cluster/world.ts'
-import { isValidFact } from '../../../../../engine/library/facts.ts'
+import { type History, openShared, type ReplayRecording, readShared, sharedFrom } from '#engine/cluster/history.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { isValidFact } from '#engine/library/facts.ts'
 import type { Session } from '../../../session/worker/session.ts'
 import { actionKey, type PreviousSession } from '../model.ts'
 

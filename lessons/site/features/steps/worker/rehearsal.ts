@@ -2,14 +2,14 @@
  * Finds out what a command has done. The cluster also changes by itself, so the command runs again in a copy of the world in which it
  * was entered, and that is compared with a copy in which nothing, or the essay's command, was entered.
  */
-import type { History, UserAction } from '../../../../../engine/cluster/history.ts'
-import { withFetchedResponse, withoutInternet } from '../../../../../engine/cluster/internet.ts'
-import { act, run, runUntil } from '../../../../../engine/cluster/run.ts'
-import { foregroundPrompt, isAtPrompt, lastExitCode } from '../../../../../engine/cluster/terminal/terminal.ts'
-import type { World } from '../../../../../engine/cluster/world.ts'
-import { getOrCompute, weakCache } from '../../../../../engine/std/cache.ts'
-import { lastKey, sortedValues } from '../../../../../engine/std/sorted.ts'
-import { type Millis, seconds } from '../../../../../engine/std/time.ts'
+import type { History, UserAction } from '#engine/cluster/history.ts'
+import { withFetchedResponse, withoutInternet } from '#engine/cluster/internet.ts'
+import { act, run, runUntil } from '#engine/cluster/run.ts'
+import { foregroundPrompt, isAtPrompt, lastExitCode } from '#engine/cluster/terminal/terminal.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { getOrCompute, weakCache } from '#engine/std/cache.ts'
+import { lastKey, sortedValues } from '#engine/std/sorted.ts'
+import { type Millis, seconds } from '#engine/std/time.ts'
 import type { TerminalName } from '../../../session/messages.ts'
 import { terminalIn } from '../../../session/worker/session.ts'
 import { haveSameState } from './same-state.ts'

@@ -1,11 +1,11 @@
 /** Compares two worlds that have a common past, apart from the traces that any command leaves, such as logs and counters. */
-import { terminalOf, type World } from '../../../../../engine/cluster/world.ts'
-import { changesSince } from '../../../../../engine/etcd/store.ts'
-import { recordsIn } from '../../../../../engine/node/kubelet/compact-pod.ts'
-import type { Machine } from '../../../../../engine/node/machine.ts'
-import { MAIN_TASK } from '../../../../../engine/shell/state.ts'
-import { jsonEquals } from '../../../../../engine/std/json-value.ts'
-import { sortedEntries, sortedValues } from '../../../../../engine/std/sorted.ts'
+import { terminalOf, type World } from '#engine/cluster/world.ts'
+import { changesSince } from '#engine/etcd/store.ts'
+import { recordsIn } from '#engine/node/kubelet/compact-pod.ts'
+import type { Machine } from '#engine/node/machine.ts'
+import { MAIN_TASK } from '#engine/shell/state.ts'
+import { jsonEquals } from '#engine/std/json-value.ts'
+import { sortedEntries, sortedValues } from '#engine/std/sorted.ts'
 import type { TerminalName } from '../../../session/messages.ts'
 import { TERMINAL, terminalIn } from '../../../session/worker/session.ts'
 

@@ -1,5 +1,5 @@
 /** Compares commands by their text. */
-import { editDistance } from '../../../../../engine/std/edit-distance.ts'
+import { editDistance } from '#engine/std/edit-distance.ts'
 import { commandKey } from '../../../session/command-runs.ts'
 import type { Run } from './inputs.ts'
 

@@ -2,7 +2,7 @@
  * Draws each request as a track that runs through open gates, and ends at a closed one. Every part has a place along
  * the tracks and one across them, so that the styles can turn the whole drawing on a narrow screen.
  */
-import { Table } from '../../../../../shared/table.ts'
+import { Table } from '#shared/table.ts'
 import type { Language } from '../../../../platform/language.ts'
 import type { Tone } from '../../../pictures/ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../../../pictures/picture.ts'

@@ -1,7 +1,7 @@
 /** Finds which messages of a sequence diagram have been sent since the reader's last input, and in which order. */
-import type { Pod } from '../../../../../../engine/api/types.generated.ts'
-import { valueAt, valueText } from '../../../../../../engine/grading/selection.ts'
-import type { Millis } from '../../../../../../engine/std/time.ts'
+import type { Pod } from '#engine/api/types.generated.ts'
+import { valueAt, valueText } from '#engine/grading/selection.ts'
+import type { Millis } from '#engine/std/time.ts'
 import type { PictureInFigure } from '../../../pictures/picture.ts'
 import { shortNameOf } from '../../../pictures/pod-choice.ts'
 import type { Text } from '../../file/figure.ts'

@@ -1,7 +1,7 @@
 /** Draws a sequence diagram: a line for each component, an arrow for each message, and time running down. */
 import { useRef } from 'preact/hooks'
-import { shortDuration } from '../../../../../shared/format.ts'
-import { Table } from '../../../../../shared/table.ts'
+import { shortDuration } from '#shared/format.ts'
+import { Table } from '#shared/table.ts'
 import type { PictureView, ViewProps } from '../../../pictures/picture.ts'
 import { textIn } from '../../file/figure.ts'
 import { DiagramText } from '../DiagramText.tsx'

@@ -1,5 +1,5 @@
 /** Draws a store as a cylinder with a row for each key and a column for each revision, and its readers below it. */
-import { Table } from '../../../../../shared/table.ts'
+import { Table } from '#shared/table.ts'
 import type { Language } from '../../../../platform/language.ts'
 import type { PictureView, ViewProps } from '../../../pictures/picture.ts'
 import { Caption, DiagramText, joinedTexts } from '../DiagramText.tsx'

@@ -1,6 +1,6 @@
 /** Decides whether a message of a sequence, or a rule of a control loop, applies. */
-import { failingPaths, isSubject, valueAt } from '../../../../../../engine/grading/selection.ts'
-import { jsonEquals } from '../../../../../../engine/std/json-value.ts'
+import { failingPaths, isSubject, valueAt } from '#engine/grading/selection.ts'
+import { jsonEquals } from '#engine/std/json-value.ts'
 import { unmetConditions } from '../../file/conditions.ts'
 import type { Conditions, Reading } from '../../file/figure.ts'
 import type { Trigger } from '../../file/sequence-and-loop-schema.ts'
