@@ -7,9 +7,9 @@ import { figureFileNamed, figureFiles, figureNameOf, lessonOf } from '../../less
 import { type Figure, textIn } from '../../lessons/site/features/figures/file/figure.ts'
 import { PICTURE_MEASURE_PREFIX } from '../../lessons/site/features/figures/file/measure-names.ts'
 import { loadFigure } from '../../lessons/site/features/figures/load.ts'
+import { loadPictureData } from '../../lessons/site/features/figures/picture-data.ts'
 import { proveFigure } from '../../lessons/site/features/figures/proof.ts'
 import { type Frame, TICK_MILLIS } from '../../lessons/site/features/figures/protocol.ts'
-import { loadPictureData } from '../../lessons/site/features/pictures/data-parts.ts'
 import type { Sheet } from './screenshots.ts'
 
 const HELP = `usage: npm run figures -- [NAME...] [--trace] [--screenshots DIR]

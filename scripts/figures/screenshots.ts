@@ -1,7 +1,9 @@
 /** Draws frames of figures in Chromium without building the site. */
+
 import { buildSync } from 'esbuild'
 import type { PlayedClaim } from '../../lessons/site/features/figures/claims.ts'
 import type { Figure } from '../../lessons/site/features/figures/file/figure.ts'
+import { isDiagram } from '../../lessons/site/features/pictures/names.ts'
 import { launchChromium } from '../../tests/browser/site.ts'
 import type { Shot } from './sheet.tsx'
 
@@ -39,7 +41,7 @@ function entryFor(sheets: readonly Sheet[]): string {
     "import { pictureViews } from './scripts/figures/sheet.tsx'",
     "export * from './scripts/figures/sheet.tsx'",
     ...names.flatMap((name, index) => [
-      `import { view as view${index} } from './lessons/site/pictures/${name}/view.tsx'`,
+      `import { view as view${index} } from './lessons/site/features/${isDiagram(name) ? 'figures/diagrams' : 'pictures'}/${name}/view.tsx'`,
       `pictureViews.set('${name}', view${index})`,
     ]),
   ].join('\n')

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import '../../engine/parts/index.ts'
 import { figureFiles, figureNameOf, lessonOf } from '../../lessons/site/features/figures/catalogue.ts'
 import { loadFigure } from '../../lessons/site/features/figures/load.ts'
+import { loadPictureData } from '../../lessons/site/features/figures/picture-data.ts'
 import { proveFigure } from '../../lessons/site/features/figures/proof.ts'
-import { loadPictureData } from '../../lessons/site/features/pictures/data-parts.ts'
 
 const files = figureFiles()
 

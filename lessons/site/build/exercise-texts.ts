@@ -1,6 +1,6 @@
 /** Loads the exercises and the lessons' scenes at build time, with their text in each language. */
 
-import type { ExamQuestion, Exercise } from '#engine/grading/exercise.ts'
+import type { Exercise } from '#engine/grading/exercise.ts'
 import { shopPathsIn } from '#engine/grading/prose.ts'
 import { promiseIdOf } from '#exercises/promises/task.ts'
 import { exerciseIdOf, sitePathOf, versionOf } from '#exercises/scene-names.ts'
@@ -13,6 +13,7 @@ import type { FormerIds } from '../features/progress/progress.ts'
 import { coursePromises } from '../features/promises/catalogue.ts'
 import type { ExerciseProse } from '../features/tasks/exercise-prose.ts'
 import { proseFromFiles } from '../features/tasks/exercise-prose-files.ts'
+import type { FrozenTexts } from '../features/tasks/frozen.ts'
 import type { Language } from '../platform/language.ts'
 import type { StageOrigin } from '../session/messages.ts'
 import { LAPTOP_PARTS, partsOfScene } from './scene-parts.ts'
@@ -22,8 +23,6 @@ const SOURCES = readSources('.')
 
 const SCENES = new Map([...SOURCES].map(([name, files]) => [name, sceneFileOf(name, files)]))
 
-export type { ExerciseProse }
-
 export function proseOf(id: string, language: Language): ExerciseProse {
   const files = SOURCES.get(`exercise:${id}`)
   if (!files) throw new Error(`There is no exercise "${id}". Use the id in its exercise.yaml.`)
@@ -32,14 +31,6 @@ export function proseOf(id: string, language: Language): ExerciseProse {
 
 /** The preset of the exercise's current version. */
 export const presetOfExercise = (id: string): string => currentPreset(`exercise:${id}`, frozen)
-
-/** A question of an exam attempt, with its texts. */
-export interface Question extends ExamQuestion {
-  readonly id: string
-  /** The preset of its cluster. */
-  readonly preset: string
-  readonly prose: ExerciseProse
-}
 
 export const EXERCISES: readonly Exercise[] = [...SCENES.values()].map(({ exercise }) => exercise)
 
@@ -66,14 +57,6 @@ export function clustersFor(
   if (lesson) return { origin: { ...lesson, exercise: SCENES.get(`lesson:${page}`)! }, exercise }
   const { preset = 'three-nodes' } = stage
   return { origin: exercise ?? { preset, seed: 1, ...(preset === 'laptop' && { parts: LAPTOP_PARTS }) } }
-}
-
-/** What a page needs to show an earlier version of an exercise. */
-export interface FrozenTexts {
-  readonly id: string
-  readonly preset: string
-  readonly exam?: ExamQuestion | undefined
-  readonly prose: Readonly<Record<Language, ExerciseProse>>
 }
 
 function thaw(preset: string, packed: string): { readonly texts: FrozenTexts; readonly file: object } {

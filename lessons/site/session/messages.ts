@@ -30,6 +30,7 @@ import type { Deferred, FinishedJob } from '../features/tasks/deferred-checks.ts
 import type { TaskCauseQuery } from '../features/tasks/grade.ts'
 import type { WhyResult } from '../features/why/answers.ts'
 import type { Language } from '../platform/language.ts'
+import type { PodEvent } from '../ui/cluster/object-names.ts'
 import type { Scene } from '../ui/cluster/scene.ts'
 import type { Graded, LoadedExercise } from './worker/exercise.ts'
 import type { FetchAnswer } from './worker/internet.ts'
@@ -58,8 +59,6 @@ export type TerminalName = 'main' | 'second'
 export interface TerminalSearch extends PendingSearch {
   readonly terminal: TerminalName
 }
-
-export type PodEvent = 'restarted' | 'removed' | 'placed'
 
 /** What a "Why?" button asks about: an object, something that happened to a Pod, a terminal's last line, or an address of the Browser tab. */
 export type WhyQuestion =

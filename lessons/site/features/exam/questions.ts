@@ -1,11 +1,20 @@
 /** Fetches the questions of an exam attempt, each with the texts of its version and variant. */
 
+import type { ExamQuestion } from '#engine/grading/exercise.ts'
 import { resolvePreset, type SceneFile } from '#engine/grading/resolve-preset.ts'
 import { sitePathOf } from '#exercises/scene-names.ts'
-import type { FrozenTexts, Question } from '../../build/exercise-texts.ts'
 import type { Language } from '../../platform/language.ts'
+import type { ExerciseProse } from '../tasks/exercise-prose.ts'
 import { proseFromFiles } from '../tasks/exercise-prose-files.ts'
-import { download } from '../tasks/frozen.ts'
+import { download, type FrozenTexts } from '../tasks/frozen.ts'
+
+/** A question of an exam attempt, with its texts. */
+export interface Question extends ExamQuestion {
+  readonly id: string
+  /** The preset of its cluster. */
+  readonly preset: string
+  readonly prose: ExerciseProse
+}
 
 /** Rejects if the site lacks that version or variant, or cannot be reached. */
 export async function loadQuestion(preset: string, language: Language): Promise<Question> {

@@ -11,7 +11,7 @@ import type { PictureName } from './names.ts'
 import type { PictureOptions, PictureResult, PictureView, ViewProps } from './picture.ts'
 import { PICTURE_STRINGS } from './strings.ts'
 import { usePictureData, useViewport } from './use-picture.ts'
-import { loadView } from './views.ts'
+import { loadPictureView } from './views.ts'
 
 interface FrameProps {
   readonly name: PictureName
@@ -25,7 +25,7 @@ interface FrameProps {
 function useView(name: PictureName, isWanted: boolean): PictureView<unknown> | 'failed' | undefined {
   const [view, setView] = useState<PictureView<unknown> | 'failed'>()
   useEffect(() => {
-    if (isWanted) loadView(name).then(setView, () => setView('failed'))
+    if (isWanted) loadPictureView(name).then(setView, () => setView('failed'))
   }, [name, isWanted])
   return view
 }

@@ -4,11 +4,10 @@ import type { Language } from '../../platform/language.ts'
 import { getState, showPicture } from '../../session/connection.ts'
 import { isEarlyLesson } from '../../session/early-lesson.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
-import type { PictureName } from './names.ts'
+import { PICTURE_NAMES, type PictureName } from './names.ts'
 import { PictureFrame } from './PictureFrame.tsx'
 import type { PictureOptions } from './picture.ts'
 import { PICTURE_STRINGS } from './strings.ts'
-import { AVAILABLE_PICTURES } from './views.ts'
 
 /** The options of the lesson's first inline picture with this name. */
 const optionsInLesson = (name: PictureName): PictureOptions =>
@@ -16,7 +15,7 @@ const optionsInLesson = (name: PictureName): PictureOptions =>
 
 /** The picture of watches is offered once the course has explained them. */
 const offeredPictures = (): readonly PictureName[] =>
-  isEarlyLesson() ? AVAILABLE_PICTURES.filter((name) => name !== 'watch') : AVAILABLE_PICTURES
+  isEarlyLesson() ? PICTURE_NAMES.filter((name) => name !== 'watch') : PICTURE_NAMES
 
 /**
  * Asks the stage for the height of the picture. The pane only grows, so that the terminal does not jump at every step.

@@ -24,6 +24,8 @@ export type PictureName = (typeof PICTURE_NAMES)[number]
 /** The diagrams, which are pictures whose content a figure's file describes. Only figures can show them. */
 export const DIAGRAM_NAMES = ['sequence', 'control-loop', 'pipeline', 'store'] as const
 
+export const isDiagram = (name: string): boolean => DIAGRAM_NAMES.some((diagram) => diagram === name)
+
 export const FIGURE_PICTURE_NAMES = [...PICTURE_NAMES, ...DIAGRAM_NAMES] as const
 
 export type FigurePictureName = (typeof FIGURE_PICTURE_NAMES)[number]

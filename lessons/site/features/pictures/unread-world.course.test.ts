@@ -6,8 +6,8 @@ import { materializedServer } from '#engine/cluster/control-plane/etcd-registry.
 import { advanceHistory, beginHistory } from '#engine/cluster/history.ts'
 import { presetWorld } from '#engine/cluster/presets/presets.ts'
 import type { World } from '#engine/cluster/world.ts'
+import { loadPictureData, pictureDataOf } from '../figures/picture-data.ts'
 import { completeSteps } from '../figures/run/steps.ts'
-import { loadPictureData, pictureDataOf } from './data-parts.ts'
 import { PICTURE_NAMES } from './names.ts'
 import type { PictureOptions } from './picture.ts'
 

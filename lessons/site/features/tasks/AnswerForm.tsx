@@ -4,11 +4,11 @@
  */
 import { useEffect, useState } from 'preact/hooks'
 import { answerFile } from '#engine/cluster/terminal/answer-file.ts'
-import type { ExerciseProse } from '../../build/exercise-texts.ts'
 import { getState, notify, queryWorker, sendCommand } from '../../session/connection.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 import type { Strings } from '../../ui/strings.ts'
+import type { ExerciseProse } from './exercise-prose.ts'
 
 interface AnswerFormProps {
   readonly task: ExerciseProse['tasks'][number]

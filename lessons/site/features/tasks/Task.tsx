@@ -1,11 +1,11 @@
 /** One task of an exercise, an exam or a drill, with its mark, its feedback, its answer field and its hints. */
 import type { ComponentChildren } from 'preact'
 import type { TaskResult } from '#engine/grading/grade.ts'
-import type { ExerciseProse } from '../../build/exercise-texts.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 import { ICONS } from '../../ui/icons.tsx'
 import type { Strings } from '../../ui/strings.ts'
 import { AnswerForm } from './AnswerForm.tsx'
+import type { ExerciseProse } from './exercise-prose.ts'
 import { useTaskListing } from './listed-tasks.ts'
 import { isFolded } from './task-feedback.ts'
 

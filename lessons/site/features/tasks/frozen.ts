@@ -3,12 +3,20 @@
  * them. A preset is the name of one version of an exercise, such as `exercise:pods/probes@2`.
  */
 
+import type { ExamQuestion } from '#engine/grading/exercise.ts'
 import { sitePathOf } from '#exercises/scene-names.ts'
-import type { FrozenTexts } from '../../build/exercise-texts.ts'
 import type { Language } from '../../platform/language.ts'
 import { readJson } from '../../platform/read-json.ts'
 import { sceneUrl } from '../../platform/scene-url.ts'
 import type { ExerciseProse } from './exercise-prose.ts'
+
+/** What a page needs to show an earlier version of an exercise. */
+export interface FrozenTexts {
+  readonly id: string
+  readonly preset: string
+  readonly exam?: ExamQuestion | undefined
+  readonly prose: Readonly<Record<Language, ExerciseProse>>
+}
 
 export async function download<Content>(path: string | undefined): Promise<Content> {
   const response = path === undefined ? undefined : await fetch(sceneUrl(path))

@@ -3,7 +3,6 @@
  * until the end.
  */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { Question } from '../../build/exercise-texts.ts'
 import {
   type ExamRun,
   endRun,
@@ -17,6 +16,7 @@ import {
   toggleFlag,
 } from '../../features/exam/exam.ts'
 import type { Translate } from '../../features/exam/exam-strings.ts'
+import type { Question } from '../../features/exam/questions.ts'
 import { Introduction } from '../../features/tasks/Introduction.tsx'
 import { Task } from '../../features/tasks/Task.tsx'
 import { getState, queryWorker, sendCommand, showPane } from '../../session/connection.ts'

@@ -1,8 +1,8 @@
 /** The exam result: the score by domain and by question, and the reason for each failed task. */
 import { useEffect, useRef } from 'preact/hooks'
-import type { Question } from '../../build/exercise-texts.ts'
 import { fractionalTotalOf, pointsFor, scoresByDomain, shuffleQuestions, totalOf } from '../../features/exam/exam.ts'
 import type { ExamStringKey, Translate } from '../../features/exam/exam-strings.ts'
+import type { Question } from '../../features/exam/questions.ts'
 import { SubmissionForm } from '../../features/submission/SubmissionForm.tsx'
 import { SUBMISSION_STRINGS } from '../../features/submission/strings.ts'
 import { Explanation } from '../../features/tasks/Explanation.tsx'

@@ -5,7 +5,6 @@
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { exerciseIdOf } from '#exercises/scene-names.ts'
-import type { Question } from '../../build/exercise-texts.ts'
 import {
   discardSessions,
   type ExamRun,
@@ -17,6 +16,7 @@ import {
   stageName,
 } from '../../features/exam/exam.ts'
 import { examTranslator, type Translate } from '../../features/exam/exam-strings.ts'
+import type { Question } from '../../features/exam/questions.ts'
 import type { Blueprint } from '../../features/exam/sitting.ts'
 import { ExercisePanel } from '../../features/exercise/ExercisePanel.tsx'
 import { progressIn } from '../../features/progress/progress.ts'

@@ -1,7 +1,7 @@
 /** Loads the questions of an exam attempt. The page itself has no texts of the pool. */
 import { useEffect, useState } from 'preact/hooks'
-import type { Question } from '../../build/exercise-texts.ts'
 import { type ExamRun, withPoints } from '../../features/exam/exam.ts'
+import type { Question } from '../../features/exam/questions.ts'
 import type { Exam } from './ExamRoom.tsx'
 
 interface AttemptedQuestions {

@@ -1,6 +1,5 @@
 /** How the inspector, the tables and the "Why?" panel name objects and the questions about them. */
 
-import type { PodEvent } from '../../session/messages.ts'
 import type { StringKey } from '../strings.ts'
 
 export const KINDS: Readonly<Record<string, string>> = {
@@ -21,6 +20,8 @@ export const KINDS: Readonly<Record<string, string>> = {
 }
 
 export const nameIn = (key: string): string => key.slice(key.indexOf('/') + 1)
+
+export type PodEvent = 'restarted' | 'removed' | 'placed'
 
 export const HISTORY_LABELS: Readonly<Record<PodEvent, StringKey>> = {
   restarted: 'whyRestarted',

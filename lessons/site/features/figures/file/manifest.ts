@@ -1,21 +1,14 @@
 /** Puts the chosen options of a figure's settings into its manifests, and writes the YAML that an option stands for. */
-import { parsePath } from '#engine/grading/selection.ts'
+
 import { isRecord, type JsonValue, jsonAtPath } from '#engine/std/json-value.ts'
 import { formatYaml } from '#engine/std/yaml.ts'
+import { type FieldPath, fieldPathOf } from '../../pictures/field-path.ts'
 import type { Choices } from '../protocol.ts'
 import type { Figure, Setting } from './figure.ts'
-
-type FieldPath = readonly (string | number)[]
 
 /** `Deployment/web` */
 export const referenceTo = (object: JsonValue): string =>
   `${jsonAtPath(object, 'kind')}/${jsonAtPath(object, 'metadata', 'name')}`
-
-/** Undefined if the path is empty or selects a list item by a field, which cannot be written to. */
-export function fieldPathOf(field: string): FieldPath | undefined {
-  const path = parsePath(field)
-  return path.length > 0 && path.every((segment) => typeof segment !== 'object') ? path : undefined
-}
 
 /** Null removes the field. */
 function withField(parent: JsonValue | undefined, [key, ...rest]: FieldPath, value: JsonValue): JsonValue {

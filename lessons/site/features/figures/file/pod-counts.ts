@@ -1,7 +1,9 @@
 /** Limits the Pods that a figure asks for, in its manifests, its options and its commands. It runs in the reader's browser. */
+
 import { isRecord } from '#engine/std/json-value.ts'
+import { fieldPathOf } from '../../pictures/field-path.ts'
 import type { FigureDocuments } from './documents.ts'
-import { fieldPathOf, referenceTo } from './manifest.ts'
+import { referenceTo } from './manifest.ts'
 import type { FigureFile } from './schema.ts'
 
 type Path = readonly (string | number)[]

@@ -1,8 +1,10 @@
 /** Reads a figure's file: a `kind: Figure` document, followed by the manifests that it runs. */
+
 import { isSelectorError, parseSelector } from '#engine/api/selector-parser.ts'
 import { validate } from '#engine/check/schema/problems.ts'
 import type { JsonValue } from '#engine/std/json-value.ts'
 import { TRAFFIC_LIMITS } from '#engine/traffic/settings.ts'
+import { fieldPathOf } from '../../pictures/field-path.ts'
 import { TICK_MILLIS } from '../protocol.ts'
 import { parseFigureDocuments } from './documents.ts'
 import {
@@ -16,7 +18,7 @@ import {
   type Setting,
   serviceNameOf,
 } from './figure.ts'
-import { fieldPathOf, optionYaml, referenceTo } from './manifest.ts'
+import { optionYaml, referenceTo } from './manifest.ts'
 import { measureNamesOf, usedMeasures, usedPictureMeasures } from './measure-names.ts'
 import { pictureProblems } from './picture-options.ts'
 import { podCountProblems } from './pod-counts.ts'

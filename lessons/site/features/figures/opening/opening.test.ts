@@ -1,9 +1,9 @@
 /** A recorded opening shows what the engine would, and the engine takes over without repeating or losing a tick. */
 import '#engine/parts/index.ts'
 import { expect, test } from 'vitest'
-import { loadPictureData } from '../../pictures/data-parts.ts'
 import { figureFileNamed } from '../catalogue.ts'
 import { loadFigure } from '../load.ts'
+import { loadPictureData } from '../picture-data.ts'
 import type { Frame, WorkerReply } from '../protocol.ts'
 import { applyCommand, startFigure } from '../run/commands.ts'
 import { frameOf } from '../run/frame.ts'

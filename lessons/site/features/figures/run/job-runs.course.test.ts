@@ -1,10 +1,10 @@
 /** What the timeline records of the course's Jobs, of a static Pod, and of the reader's inputs. */
 import { expect, test } from 'vitest'
 import '#engine/parts/index.ts'
-import { loadPictureData } from '../../pictures/data-parts.ts'
 import { DIAGRAM_NAMES } from '../../pictures/names.ts'
 import { figureFileNamed } from '../catalogue.ts'
 import { loadFigure } from '../load.ts'
+import { loadPictureData } from '../picture-data.ts'
 import type { Command } from '../protocol.ts'
 import { applyCommand, startFigure } from './commands.ts'
 import { isFinished } from './state.ts'

@@ -1,8 +1,8 @@
 /** A figure that shows a picture. */
 import { expect, test } from 'vitest'
 import '#engine/parts/index.ts'
-import { loadPictureData } from '../../pictures/data-parts.ts'
 import { readFigure } from '../file/read.ts'
+import { loadPictureData } from '../picture-data.ts'
 import type { Command } from '../protocol.ts'
 import { applyCommand, startFigure } from './commands.ts'
 import { frameOf } from './frame.ts'

@@ -1,7 +1,8 @@
 /** Computes the picture that a figure shows: its options, its data, the stage that it has reached, and its measures. */
-import { pictureModuleOf } from '../../pictures/data-parts.ts'
+
 import { PICTURE_MEASURE_PREFIX, usedPictureMeasures } from '../file/measure-names.ts'
 import { pictureOptionsOf } from '../file/picture-options.ts'
+import { pictureModuleOf } from '../picture-data.ts'
 import type { FramePicture, Measures } from '../protocol.ts'
 import { readingProblems } from './reading-problems.ts'
 import { type FigureRun, hasPlayedPicture, ticksPerStage } from './state.ts'

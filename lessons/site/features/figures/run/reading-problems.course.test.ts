@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import '#engine/parts/index.ts'
-import { loadPictureData } from '../../pictures/data-parts.ts'
 import { type FigureWithClaims, readFigure } from '../file/read.ts'
+import { loadPictureData } from '../picture-data.ts'
 import { startFigure } from './commands.ts'
 
 await loadPictureData('sequence')

@@ -7,6 +7,7 @@ import { DiagramText, joinedTexts } from '../DiagramText.tsx'
 import type { ControlLoop } from './data.ts'
 import { STRINGS } from './strings.ts'
 import '../../../pictures/pictures.css'
+import '../diagrams.css'
 
 function State({ data, language, side }: ViewProps<ControlLoop> & { readonly side: 'desired' | 'actual' }) {
   const { label, value, isBad } = data[side]

@@ -10,6 +10,7 @@ import { textIn } from '../../file/figure.ts'
 import { Caption, DiagramText, joinedTexts } from '../DiagramText.tsx'
 import type { Crossing, Pipeline, PipelineGate, PipelineRequest, Verdict } from './data.ts'
 import '../../../pictures/pictures.css'
+import '../diagrams.css'
 
 const STRINGS = {
   en: {

@@ -8,6 +8,7 @@ import { DiagramText } from '../DiagramText.tsx'
 import type { Sequence, SequenceRow } from './data.ts'
 import { STRINGS } from './strings.ts'
 import '../../../pictures/pictures.css'
+import '../diagrams.css'
 
 interface RowProps extends ViewProps<Sequence> {
   readonly row: SequenceRow

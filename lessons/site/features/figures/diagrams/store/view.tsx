@@ -5,6 +5,7 @@ import type { PictureView, ViewProps } from '../../../pictures/picture.ts'
 import { Caption, DiagramText, joinedTexts } from '../DiagramText.tsx'
 import type { Revision, StoreData, StoredValue, StoreReader } from './data.ts'
 import '../../../pictures/pictures.css'
+import '../diagrams.css'
 
 const STRINGS = {
   en: { absent: 'none', deleted: 'deleted', value: 'Value' },

@@ -1,8 +1,8 @@
 /** Loads the function that computes the data of a picture when it is first needed. */
 import { lazyPart, registerPart } from '#engine/std/part.ts'
-import type { FigureRun } from '../figures/run/state.ts'
-import type { FigurePictureName, PictureName } from './names.ts'
-import type { PictureData, PictureInFigure } from './picture.ts'
+import { type FigurePictureName, isDiagram, type PictureName } from '../pictures/names.ts'
+import type { PictureData, PictureInFigure } from '../pictures/picture.ts'
+import type { FigureRun } from './run/state.ts'
 
 /** A picture exports `pictureData`, and a diagram exports `diagramData`. */
 interface DataModule {
@@ -17,7 +17,9 @@ const PREFIX = 'picture/'
 export const isPicturePart = (name: string): boolean => name.startsWith(PREFIX)
 
 export async function loadPicturePart(name: string): Promise<void> {
-  registerPart(name, await import(`../pictures/${name.slice(PREFIX.length)}/data.ts`))
+  const folder = name.slice(PREFIX.length)
+  const module = isDiagram(folder) ? import(`./diagrams/${folder}/data.ts`) : import(`../pictures/${folder}/data.ts`)
+  registerPart(name, await module)
 }
 
 /** For scripts, tests and the build, which load a picture before they use it. */
