@@ -15,7 +15,7 @@ const preload = (parts: readonly string[]): Promise<unknown> =>
   )
 
 function serveStage(): void {
-  const stage = import('./session/worker/serve.ts')
+  const stage = import('./session/worker/service.ts')
   stage.then(({ startClock }) => startClock(), reportError)
   // Every scene and every command needs it. The first frame of a built-in cluster does not wait for it.
   void preload(['terminal'])
@@ -29,12 +29,12 @@ function serveStage(): void {
 
 function serveFiles(): void {
   addEventListener('message', ({ data }) =>
-    import('./features/files/serve.ts').then(({ readChosen }) => postMessage(readChosen(data))).catch(reportError),
+    import('./features/files/service.ts').then(({ readChosen }) => postMessage(readChosen(data))).catch(reportError),
   )
 }
 
 function serveSearch(): void {
-  const search = import('./features/search/worker/main.ts')
+  const search = import('./features/search/service.ts')
   addEventListener('message', ({ data }) =>
     search.then(({ handleSearchRequest }) => handleSearchRequest(data)).catch(reportError),
   )
@@ -42,21 +42,21 @@ function serveSearch(): void {
 
 function servePlayer(): void {
   addEventListener('message', ({ data }) =>
-    import('./features/player/serve.ts')
+    import('./features/player/service.ts')
       .then(({ handlePlayerRequest }) => handlePlayerRequest(data))
       .catch(reportError),
   )
 }
 
 function serveFigures(): void {
-  const figures = import('./features/figures/serve.ts')
+  const figures = import('./features/figures/service.ts')
   figures.catch(reportError)
   addEventListener('message', async ({ data }) => (await figures).handleFigureRequest(data))
 }
 
 function serveProject(): void {
   addEventListener('message', ({ data }) =>
-    import('./features/project/serve.ts')
+    import('./features/project/service.ts')
       .then(({ handleTrialsRequest }) => handleTrialsRequest(data))
       .catch(reportError),
   )
@@ -64,7 +64,7 @@ function serveProject(): void {
 
 function serveDrills(): void {
   addEventListener('message', ({ data }) =>
-    import('./features/drills/serve.ts')
+    import('./features/drills/service.ts')
       .then(({ describeDrill }) => postMessage({ view: describeDrill(data) }))
       .catch(reportError),
   )
@@ -72,7 +72,7 @@ function serveDrills(): void {
 
 function serveGrader(): void {
   addEventListener('message', ({ data: job }) =>
-    import('./features/tasks/serve-grader.ts')
+    import('./features/tasks/service.ts')
       .then(({ runCheckJob }) => postMessage({ job, results: runCheckJob(job) }))
       .catch(reportError),
   )

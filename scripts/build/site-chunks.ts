@@ -32,8 +32,8 @@ function group(name: string, priority: number, paths: readonly string[]): ChunkG
 
 /** `engine` draws the first frame, and `terminal` answers the first command. Some scenes need the others. */
 export const WORKER_CHUNKS: readonly ChunkGroup[] = [
-  group('engine', 9, ['lessons/site/session/worker/serve.ts']),
-  group('terminal', 8, ['lessons/site/session/worker/lazy/queries.ts', 'engine/parts/terminal.ts']),
+  group('engine', 9, ['lessons/site/session/worker/service.ts']),
+  group('terminal', 8, ['lessons/site/session/worker/lazy/scenes.ts', 'engine/parts/terminal.ts']),
   // A lesson may open with the map, which shares a few modules with the large groups below and must not load them.
   group('map-objects', 7, ['lessons/site/features/map/worker/objects.ts']),
   group('uncommon', 6, ['lessons/site/session/worker/lazy/uncommon.ts']),
@@ -45,7 +45,7 @@ export const WORKER_CHUNKS: readonly ChunkGroup[] = [
     2,
     ['replay', 'series', 'workloads', 'option-values'].map((name) => `lessons/site/features/pictures/${name}.ts`),
   ),
-  group('figures', 1, ['lessons/site/features/figures/serve.ts']),
+  group('figures', 1, ['lessons/site/features/figures/service.ts']),
 ]
 
 export const PAGE_CHUNKS: readonly ChunkGroup[] = [

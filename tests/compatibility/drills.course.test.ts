@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import '../../engine/parts/index.ts'
 import { chooseDrill } from '../../exercises/drills/index.ts'
-import { describeDrill } from '../../lessons/site/features/drills/serve.ts'
+import { describeDrill } from '../../lessons/site/features/drills/service.ts'
 import { drillSummary, podSummaries } from './drill-summaries.ts'
 
 const { seeds, codes, pods } = JSON.parse(readFileSync(new URL('./testdata/drills-1.json', import.meta.url), 'utf8'))

@@ -1,6 +1,6 @@
 /** The page's side of the generator of drills, which runs in a web worker of its own. */
-import { createWorker } from '../../platform/create-worker.ts'
-import type { DrillView, GeneratorRequest } from './serve.ts'
+import { createWorker } from '../../platform/worker-client.ts'
+import type { DrillView, GeneratorRequest } from './service.ts'
 
 /** Resolves with undefined if the code is invalid, and rejects if the generator cannot be loaded. */
 export function requestDrill(request: GeneratorRequest): Promise<DrillView | undefined> {

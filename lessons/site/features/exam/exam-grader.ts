@@ -3,7 +3,7 @@
  * `StageOrigin` names the initial cluster from which a session is replayed.
  */
 
-import { createWorker } from '../../platform/create-worker.ts'
+import { createWorker } from '../../platform/worker-client.ts'
 import { keepIfBest } from '../../session/best-session.ts'
 import type { StageOrigin, WorkerCommand, WorkerMessage } from '../../session/messages.ts'
 import type { Graded } from '../../session/worker/exercise.ts'

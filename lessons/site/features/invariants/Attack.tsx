@@ -7,11 +7,11 @@ import { InlineCode } from '../../ui/InlineCode.tsx'
 import { createSearch, type Search } from '../search/create-search.ts'
 import { isSearching } from '../search/state.ts'
 import { useSearchState } from '../search/use-search.ts'
-import { ask } from './ask.ts'
 import { FAULT_COUNTS, OFFERED_FAULTS } from './model.ts'
 import { SearchPanel } from './SearchPanel.tsx'
 import { INVARIANT_STRINGS } from './strings.ts'
 import type { Invariants } from './use-invariants.ts'
+import { ask } from './use-live-answer.ts'
 
 export interface AttackSetting {
   readonly canSearch: boolean

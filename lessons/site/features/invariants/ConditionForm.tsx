@@ -5,9 +5,9 @@ import type { Language } from '../../platform/language.ts'
 import { ConditionInput } from '../conditions/ConditionInput.tsx'
 import type { ConditionNames } from '../conditions/completion.ts'
 import type { ConditionError } from '../conditions/errors.ts'
-import { ask } from './ask.ts'
 import { type Invariant, MAX_CONDITION_LENGTH, MAX_INVARIANTS } from './model.ts'
 import { INVARIANT_STRINGS } from './strings.ts'
+import { ask } from './use-live-answer.ts'
 
 interface ConditionFormProps {
   readonly language: Language

@@ -2,10 +2,10 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
-import { ask, useLiveAnswer } from './ask.ts'
 import { GUARANTEE_NOTES } from './guarantee-notes.ts'
 import { StatusSign } from './InvariantRow.tsx'
 import { INVARIANT_STRINGS } from './strings.ts'
+import { ask, useLiveAnswer } from './use-live-answer.ts'
 import type { Guarantee } from './worker/guarantees.ts'
 
 interface GuaranteesProps {

@@ -6,7 +6,6 @@ import { useCluster } from '../../session/clusters.ts'
 import { notify } from '../../session/connection.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { Attack, type AttackSetting } from './Attack.tsx'
-import { ask, useLiveAnswer } from './ask.ts'
 import { ConditionForm } from './ConditionForm.tsx'
 import { Guarantees } from './Guarantees.tsx'
 import { InvariantRow } from './InvariantRow.tsx'
@@ -15,6 +14,7 @@ import type { Example, Invariant } from './model.ts'
 import { runAndSettle } from './run-command.ts'
 import { INVARIANT_STRINGS } from './strings.ts'
 import { useInvariants } from './use-invariants.ts'
+import { ask, useLiveAnswer } from './use-live-answer.ts'
 
 export interface InvariantsPaneProps {
   /** The name under which the page's session is saved. */

@@ -9,11 +9,11 @@ import { PlayerPanel } from '../player/PlayerPanel.tsx'
 import type { Search } from '../search/create-search.ts'
 import { SearchView } from '../search/SearchView.tsx'
 import { isSearching } from '../search/state.ts'
-import { ask, useLiveAnswer } from './ask.ts'
 import { stageTime } from './InvariantRow.tsx'
 import { APPLY_FIX, type InvariantSet } from './model.ts'
 import { runAndSettle } from './run-command.ts'
 import { INVARIANT_STRINGS } from './strings.ts'
+import { ask, useLiveAnswer } from './use-live-answer.ts'
 
 interface SearchPanelProps {
   readonly search: Search

@@ -2,9 +2,9 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
 import { watchOtherTabs } from '../../platform/storage.ts'
-import { ask, useLiveAnswer } from './ask.ts'
 import type { InvariantSet, InvariantStatus } from './model.ts'
 import { loadSet, saveSet } from './stored-set.ts'
+import { ask, useLiveAnswer } from './use-live-answer.ts'
 
 export interface Invariants {
   readonly set: InvariantSet

@@ -1,9 +1,9 @@
 /** A player's client for its worker, which starts with the first question. */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { createWorker } from '../../platform/create-worker.ts'
 import type { Language } from '../../platform/language.ts'
+import { createWorker } from '../../platform/worker-client.ts'
 import type { Answers, Subject } from './answers.ts'
-import type { PlayerRequest, PlayerResponse } from './serve.ts'
+import type { PlayerRequest, PlayerResponse } from './service.ts'
 import { LIVE_STRINGS } from './strings.ts'
 
 type ArgumentsOf<Name extends keyof Answers> = Answers[Name] extends (played: never, ...rest: infer Rest) => unknown

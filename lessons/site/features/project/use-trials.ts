@@ -2,10 +2,10 @@
 
 import { useRef, useState } from 'preact/hooks'
 import { type ShopFiles, type StageId, stagePageId } from '#exercises/project/stages.ts'
-import { createWorker } from '../../platform/create-worker.ts'
+import { createWorker } from '../../platform/worker-client.ts'
 import { saveProgress } from '../progress/progress.ts'
 import type { ReplayedResult } from './replay/replay.ts'
-import type { TrialsMessage, TrialsRequest } from './serve.ts'
+import type { TrialsMessage, TrialsRequest } from './service.ts'
 import { isForeignSession } from './shop-folder.ts'
 import { saveStageFiles, storedStage } from './stored-files.ts'
 

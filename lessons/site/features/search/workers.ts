@@ -1,5 +1,5 @@
 /** Starts the web workers of searches, and keeps an idle one, whose code is loaded and compiled, for the next search. */
-import { createWorker } from '../../platform/create-worker.ts'
+import { createWorker } from '../../platform/worker-client.ts'
 import type { OpenWorker, SearchRequest, SearchResponse } from './protocol.ts'
 
 /** The name of this file in the site has a hash, which covers the name of the worker's script, and so the whole engine. */

@@ -22,8 +22,6 @@ import {
 import { saveTyped } from '../../session/worker/typed-save.ts'
 import { actionKey, type LessonStep } from './model.ts'
 import { nextStepOf, shortened } from './naming.ts'
-import { hasEffect } from './worker/effects.ts'
-import { playStep } from './worker/play.ts'
 import {
   beginCatchUp,
   continueCatchUp,
@@ -31,7 +29,9 @@ import {
   previousSessionOf,
   progressOf,
   withPreviousSession,
-} from './worker/requests.ts'
+} from './queries.ts'
+import { hasEffect } from './worker/effects.ts'
+import { playStep } from './worker/play.ts'
 import '#engine/parts/index.ts'
 
 const RUN = 'kubectl run web --image=nginx'

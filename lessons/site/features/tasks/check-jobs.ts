@@ -1,6 +1,6 @@
 /** Runs the Checks that a grading waits for, in a worker of their own. */
 import type { CheckJob } from '#engine/grading/check-exercises.ts'
-import { createWorker } from '../../platform/create-worker.ts'
+import { createWorker } from '../../platform/worker-client.ts'
 import type { FinishedJob } from './deferred-checks.ts'
 
 let worker: Worker | undefined

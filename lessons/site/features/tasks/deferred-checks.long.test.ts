@@ -8,7 +8,7 @@ import { exerciseWorld } from '../../session/worker/exercise.ts'
 import { pathOf } from '../../session/worker/home.ts'
 import { deferringChecks } from './deferred-checks.ts'
 import { grade } from './grade.ts'
-import { runCheckJob } from './serve-grader.ts'
+import { runCheckJob } from './service.ts'
 
 test('a grading asks for each Check once', () => {
   const { exercise, scene } = readExerciseFolder(

@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { hintTexts } from '#shared/drill-hints.ts'
 import { type Attempt, stageName } from '../../features/drills/attempts.ts'
-import type { DrillView } from '../../features/drills/serve.ts'
+import type { DrillView } from '../../features/drills/service.ts'
 import { DRILL_STRINGS, type DrillStrings } from '../../features/drills/strings.ts'
 import { Task } from '../../features/tasks/Task.tsx'
 import { feedbackFor, isWaiting, needsAttention } from '../../features/tasks/task-feedback.ts'

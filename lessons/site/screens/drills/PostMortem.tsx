@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'preact/hooks'
 import { TOPIC_NAMES } from '#exercises/drills/topics.ts'
 import type { Outcome } from '../../features/drills/attempts.ts'
-import type { DrillView } from '../../features/drills/serve.ts'
+import type { DrillView } from '../../features/drills/service.ts'
 import { DRILL_STRINGS } from '../../features/drills/strings.ts'
 import type { Language } from '../../platform/language.ts'
 import { pathTo } from '../../platform/paths.ts'

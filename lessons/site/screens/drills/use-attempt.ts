@@ -10,7 +10,7 @@ import {
   type Outcome,
   saveAttempt,
 } from '../../features/drills/attempts.ts'
-import type { DrillView } from '../../features/drills/serve.ts'
+import type { DrillView } from '../../features/drills/service.ts'
 import { DRILL_STRINGS, type DrillStrings } from '../../features/drills/strings.ts'
 import { useGrade } from '../../features/tasks/use-grade.ts'
 import type { Language } from '../../platform/language.ts'

@@ -1,8 +1,8 @@
 /** Reads dropped files in a worker, which has the synchronous file reader that the rules of an import need. */
 import { listFiles } from '../../features/files/list-files.ts'
-import type { ChosenFiles } from '../../features/files/serve.ts'
-import { createWorker } from '../../platform/create-worker.ts'
+import type { ChosenFiles } from '../../features/files/service.ts'
 import type { Language } from '../../platform/language.ts'
+import { createWorker } from '../../platform/worker-client.ts'
 
 export async function readDropped(
   items: readonly (FileSystemEntry | File)[],

@@ -8,7 +8,7 @@ import { readJson } from '../../platform/read-json.ts'
 import { sceneUrl } from '../../platform/scene-url.ts'
 import type { LoadedExercise } from './exercise.ts'
 
-export const drills = lazyPart<typeof import('../../features/drills/cluster.ts')>('drills')
+export const drills = lazyPart<typeof import('./drill-cluster.ts')>('drills')
 
 /** Undefined if the preset is not that of an exercise or a lesson. Throws `MissingPart` until it has been fetched. */
 export const exerciseOf = (preset: string): LoadedExercise | undefined =>

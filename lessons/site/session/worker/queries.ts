@@ -22,7 +22,7 @@ const answers = lazyPart<typeof import('../../features/why/answers.ts')>('answer
 const editor = lazyPart<typeof import('../../features/editor/problems.ts')>('editor')
 const files = lazyPart<typeof import('../../features/files/read-files.ts')>('files')
 const grading = lazyPart<typeof import('../../features/tasks/grade.ts')>('grading')
-const invariants = lazyPart<typeof import('../../features/invariants/worker/requests.ts')>('invariants')
+const invariants = lazyPart<typeof import('../../features/invariants/queries.ts')>('invariants')
 const taskRuns = lazyPart<typeof import('../../features/failed-run/task-run.ts')>('task-run')
 const storefront = lazyPart<typeof import('../../features/storefront/live-visit.ts')>('storefront')
 

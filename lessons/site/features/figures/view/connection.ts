@@ -1,5 +1,5 @@
 /** Connects a figure to the worker that all figures of a page share. The first request starts the worker. */
-import { createWorker } from '../../../platform/create-worker.ts'
+import { createWorker } from '../../../platform/worker-client.ts'
 import type { Figure } from '../file/figure.ts'
 import type { CatchUp } from '../opening/protocol.ts'
 import type { PreloadRequest } from '../preload.ts'

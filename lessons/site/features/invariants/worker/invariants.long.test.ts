@@ -10,8 +10,8 @@ import { lazy } from '#engine/std/cache.ts'
 import { advance, applyAction, beginSession, enter, newSession, undo } from '../../../session/worker/session.ts'
 import { GUARANTEE_NOTES } from '../guarantee-notes.ts'
 import { APPLY_FIX } from '../model.ts'
+import { REQUESTS } from '../queries.ts'
 import { ownObjectsOf } from './own-objects.ts'
-import { REQUESTS } from './requests.ts'
 import { createWatch } from './watch.ts'
 
 const READY = "pods.labelled('app=web').ready().size() >= 2"

@@ -1,5 +1,5 @@
 /** Importing this file registers the generator of drills as a part (a lazily loaded module). */
 import { registerPart } from '#engine/std/part.ts'
-import * as drills from '../../../features/drills/cluster.ts'
+import * as drills from '../drill-cluster.ts'
 
 registerPart('drills', drills)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { drillOf } from './cluster.ts'
+import { drillOf } from './drill-cluster.ts'
 
 test('the worker reuses the running drill, whose tasks cache their results', () => {
   expect(drillOf('drill:16-xkcv').exercise).toBe(drillOf('drill:16-xkcv').exercise)

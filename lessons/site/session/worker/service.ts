@@ -65,7 +65,7 @@ const KEEP_STATE_MILLIS = 1000
 const STORED_STATE = 'state '
 
 const browser = lazyPart<typeof import('../../features/browser/queries.ts')>('browser')
-const steps = lazyPart<typeof import('../../features/steps/worker/requests.ts')>('steps')
+const steps = lazyPart<typeof import('../../features/steps/queries.ts')>('steps')
 
 let session: Session | undefined
 /** The stage's initial world. */

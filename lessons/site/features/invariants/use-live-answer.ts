@@ -1,7 +1,7 @@
 /** Sends the requests of the Invariants tab to the stage's worker. */
 import { useEffect, useState } from 'preact/hooks'
 import { getState, queryWorker } from '../../session/connection.ts'
-import type { REQUESTS } from './worker/requests.ts'
+import type { REQUESTS } from './queries.ts'
 
 type Requests = typeof REQUESTS
 
