@@ -20,6 +20,8 @@ function pageId(entry: string): string {
 
 /** The cluster shown next to the text: a preset, or that of an exercise. */
 const stage = z.object({
+  /** session/page-kind.ts describes the kinds. */
+  kind: z.enum(['lesson', 'scenario', 'project', 'playground']).default('lesson'),
   preset: z.string().optional(),
   exercise: z.string().optional(),
   /** The picture that the stage opens with. */
@@ -40,8 +42,6 @@ const stage = z.object({
   folded: z.boolean().optional(),
   /** The home directory has the Tea Shop's manifests, and the customer's window appears with the Service `web`. */
   shop: z.boolean().optional(),
-  /** A playground, in which the user selects the preset. */
-  free: z.boolean().default(false),
 })
 
 const frontMatter = z.object({

@@ -33,9 +33,14 @@ function group(name: string, priority: number, paths: readonly string[]): ChunkG
 /** `engine` draws the first frame, and `terminal` answers the first command. Some scenes need the others. */
 export const WORKER_CHUNKS: readonly ChunkGroup[] = [
   group('engine', 9, ['lessons/site/session/worker/service.ts']),
-  group('terminal', 8, ['lessons/site/session/worker/lazy/scenes.ts', 'engine/parts/terminal.ts']),
+  group('terminal', 8, [
+    'lessons/site/session/worker/lazy/scenes.ts',
+    'lessons/site/features/terminal/queries.ts',
+    'lessons/site/features/inspector/queries.ts',
+    'engine/parts/terminal.ts',
+  ]),
   // A lesson may open with the map, which shares a few modules with the large groups below and must not load them.
-  group('map-objects', 7, ['lessons/site/features/map/worker/objects.ts']),
+  group('map-objects', 7, ['lessons/site/features/map/queries.ts']),
   group('uncommon', 6, ['lessons/site/session/worker/lazy/uncommon.ts']),
   group('network', 5, ['engine/parts/network.ts']),
   group('programs', 4, ['engine/parts/programs.ts']),

@@ -16,11 +16,11 @@ const STAND_IN = '\0stand-in:'
 
 /**
  * The parts and jobs that are not in the first download. They load this part first, so their code never meets a stand-in
- * that throws: some of it runs when it is evaluated, catches every error, or is never retried. The map's part does none
- * of these, and a lesson may open with it.
+ * that throws: some of it runs when it is evaluated, catches every error, or is never retried. The queries of the map and
+ * the pictures do none of these, and a lesson may open with them.
  */
 const LATER_ENTRY_POINT =
-  /\/(engine\/parts|worker\/lazy)\/(?!terminal|queries|uncommon|map\.)[\w-]+\.ts$|\/site\/\w+(?<!worker)\/serve\.ts$/
+  /\/(engine\/parts|worker\/lazy)\/(?!terminal|scenes|uncommon)[\w-]+\.ts$|\/features\/(?!(terminal|inspector|map|pictures)\/queries)[\w-]+\/([\w-]*queries|service)\.ts$/
 
 const LISTED_FILE = /^import '(.+)'$/gm
 /** `export function name` and `export const name = (…) =>`, whose parameters may have a type before them. */

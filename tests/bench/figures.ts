@@ -22,7 +22,7 @@ const READING_MILLIS = 1000
 
 type TimedWindow = typeof globalThis & { responseMillis?: number | undefined }
 
-/** Runs in the page. A figure has one request at a time, so the next reply with its id is the answer. */
+/** Runs in the page. A message of birpc has the call's id in `i`, and its arguments in `a`. */
 function timeResponses(): void {
   let pressedAt = 0
   addEventListener('keydown', ({ timeStamp }) => {
@@ -30,15 +30,13 @@ function timeResponses(): void {
     Object.assign(globalThis, { responseMillis: undefined })
   })
   const { postMessage } = Worker.prototype
-  Worker.prototype.postMessage = function (this: Worker, message: { id?: number; control?: string }) {
-    // An input that waited for a tick is sent while that tick's reply is being dispatched.
-    const current = window.event
-    const onReply = (event: MessageEvent<{ id?: number }>): void => {
-      if (event === current || event.data.id !== message.id) return
+  Worker.prototype.postMessage = function (this: Worker, message: { i: string; a: [number, { control?: string }?] }) {
+    const onReply = (event: MessageEvent<{ i?: string }>): void => {
+      if (event.data.i !== message.i) return
       this.removeEventListener('message', onReply)
       requestAnimationFrame(() => Object.assign(globalThis, { responseMillis: performance.now() - pressedAt }))
     }
-    if (message.control !== undefined) this.addEventListener('message', onReply)
+    if (message.a[1]?.control !== undefined) this.addEventListener('message', onReply)
     postMessage.call(this, message)
   }
 }

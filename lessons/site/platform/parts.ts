@@ -1,21 +1,20 @@
 /**
- * Loads parts, which are the lazily loaded modules of the simulator's web worker. Work that needs a missing part throws
- * before it has any effect, and is retried after the part has loaded. Other work is queued meanwhile.
+ * Loads parts, which are the lazily loaded modules of a web worker. Work that needs a missing part throws before it has any effect,
+ * and is retried after the part has loaded. Other work is queued meanwhile.
  */
-import { isMissingPart } from '#engine/std/part.ts'
-
-const ENGINE_MODULES = import.meta.glob(['../../../engine/parts/*.ts', '!**/index.ts'])
-const WORKER_MODULES = import.meta.glob('./lazy/*.ts')
-
-export const loadPart = (name: string): Promise<unknown> =>
-  (ENGINE_MODULES[`../../../engine/parts/${name}.ts`] ?? WORKER_MODULES[`./lazy/${name}.ts`])!()
+import { isMissingPart, registerPart } from '#engine/std/part.ts'
+import { downloaded } from './failures.ts'
+import { importPart } from './worker-server.ts'
 
 type Load = (part: string) => Promise<unknown>
 
-type Work = () => void
+export async function loadPart(name: string): Promise<void> {
+  const code = await importPart(name)
+  if (code) registerPart(name, code)
+}
 
-/** The queued work, in order. Undefined while no module is loading. */
-let pending: Work[] | undefined
+/** The queued work, in order. Undefined while no part is loading. */
+let pending: (() => void)[] | undefined
 
 function runPending(): void {
   const work = pending ?? []
@@ -23,25 +22,31 @@ function runPending(): void {
   for (const task of work) task()
 }
 
-/** Runs the work now, or once the modules that it needs are loaded. */
-export function withParts(work: Work, load: Load, onError: (error: unknown) => void): void {
-  const retry = () => withParts(work, load, onError)
-  if (pending) {
-    pending.push(retry)
-    return
-  }
-  try {
-    work()
-  } catch (error) {
-    if (!isMissingPart(error)) {
-      onError(error)
-      return
+/** Runs the work now, or once the parts that it needs are loaded. `onError` is called before any later work runs. */
+export function withParts<Result>(
+  work: () => Result,
+  load: Load = loadPart,
+  onError?: (error: unknown) => void,
+): Promise<Result> {
+  return new Promise((resolve, reject) => {
+    const fail = (error: unknown): void => {
+      onError?.(error)
+      reject(error)
     }
-    pending = [retry]
-    load(error.part).then(runPending, () => {
-      pending = pending?.slice(1)
-      onError(new Error('A part of the cluster could not be loaded. Is this computer offline?'))
-      runPending()
-    })
-  }
+    const attempt = (): void => {
+      if (pending) return void pending.push(attempt)
+      try {
+        resolve(work())
+      } catch (error) {
+        if (!isMissingPart(error)) return fail(error)
+        pending = [attempt]
+        downloaded(load(error.part)).then(runPending, (failure) => {
+          pending?.shift()
+          fail(failure)
+          runPending()
+        })
+      }
+    }
+    attempt()
+  })
 }

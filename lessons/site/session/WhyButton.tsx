@@ -1,7 +1,7 @@
 /** The "Why?" buttons of the inspector, the tables and the terminal. */
 import { useContext } from 'preact/hooks'
-import { askWhy } from './connection.ts'
 import type { WhyQuestion } from './messages.ts'
+import { askWhy } from './panes.ts'
 import { OffersWhy } from './why.ts'
 
 interface WhyButtonProps {

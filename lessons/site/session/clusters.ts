@@ -5,18 +5,11 @@
 
 import { versionOf } from '#exercises/scene-names.ts'
 import { load, loadText, store } from '../platform/storage.ts'
-import {
-  closeStage,
-  dismissNotice,
-  INITIAL_STATE,
-  leaveStage,
-  openStage,
-  type Stage,
-  wantStage,
-  whenOpened,
-} from './connection.ts'
 import type { StageOrigin } from './messages.ts'
+import { wantStage } from './panes.ts'
 import { sessionName } from './saved-session.ts'
+import { closeStage, leaveStage, openStage, type Stage } from './stage.ts'
+import { dismissNotice, INITIAL_STATE, whenOpened } from './state.ts'
 import { useUiState } from './use-ui-state.ts'
 
 export type ClusterName = 'lesson' | 'exercise'

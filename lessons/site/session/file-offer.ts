@@ -1,7 +1,7 @@
 /** Finds the file blocks that a lesson's command needs, when the reader pastes or types it instead of pressing its button. */
 import { countRuns } from './command-runs.ts'
-import { setFileOffer } from './connection.ts'
 import type { LessonFile } from './lesson-files.ts'
+import { setFileOffer } from './state.ts'
 
 interface LessonCommand {
   readonly command: string

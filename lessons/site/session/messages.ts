@@ -3,36 +3,14 @@
  * displays frames (state updates).
  */
 
-import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
-import type { InputDigests } from '#engine/check/terminal/input-digests.ts'
 import type { Fact } from '#engine/cluster/fact.ts'
 import type { ReplayRecording, Unreadable } from '#engine/cluster/history.ts'
-import type { Completions } from '#engine/cluster/terminal/completion.ts'
 import type { EndedLine, HelpCounts, HelpSettings } from '#engine/cluster/terminal/help-state.ts'
 import type { PendingSearch } from '#engine/cluster/terminal/hosted-search.ts'
 import type { SourceStatus } from '#engine/cluster/terminal/traffic-command.ts'
-import type { Files } from '#engine/images/file-tree.ts'
-import type { Site } from '../features/browser/sites.ts'
-import type { Visit } from '../features/browser/visit.ts'
-import type { EditedFile, FileProblem } from '../features/editor/problems.ts'
-import type { TaskRunQuery } from '../features/failed-run/task-run.ts'
-import type { FileChoice } from '../features/files/read-chosen.ts'
-import type { ReadFiles } from '../features/files/read-files.ts'
-import type { Inspection, InspectionQuery } from '../features/inspector/inspect.ts'
-import type { InvariantsRequest } from '../features/invariants/queries.ts'
-import type { MapConnections, MapObjects } from '../features/map/model.ts'
-import type { Topic } from '../features/map/topics.ts'
-import type { PictureName } from '../features/pictures/names.ts'
-import type { PictureOptions, PictureResult } from '../features/pictures/picture.ts'
-import type { CatchUpRequest, PreviousSession, Progress, ProgressQuery } from '../features/steps/model.ts'
-import type { LiveVisit } from '../features/storefront/live-visit.ts'
-import type { Deferred, FinishedJob } from '../features/tasks/deferred-checks.ts'
-import type { TaskCauseQuery } from '../features/tasks/grade.ts'
-import type { WhyResult } from '../features/why/answers.ts'
-import type { Language } from '../platform/language.ts'
 import type { PodEvent } from '../ui/cluster/object-names.ts'
 import type { Scene } from '../ui/cluster/scene.ts'
-import type { Graded, LoadedExercise } from './worker/exercise.ts'
+import type { LoadedExercise } from './worker/exercise.ts'
 import type { FetchAnswer } from './worker/internet.ts'
 
 /** The preset and seed that a stage starts from. */
@@ -68,78 +46,6 @@ export type WhyQuestion =
   | { readonly type: 'terminal'; readonly terminal: TerminalName; readonly about?: EndedLine | undefined }
   | { readonly type: 'request'; readonly url: string }
 
-/** A query, which gets exactly one response with the same `id`. */
-export type Query =
-  | { readonly type: 'completion'; readonly line: string; readonly terminal?: TerminalName }
-  | ({ readonly type: 'inspection' } & InspectionQuery)
-  | ({ readonly type: 'stepProgress' } & ProgressQuery)
-  | { readonly type: 'previousSession' }
-  | { readonly type: 'link' }
-  | { readonly type: 'hash' }
-  | { readonly type: 'files' }
-  | { readonly type: 'defaultFiles' }
-  /** All files of the workstation at present, for a search. */
-  | { readonly type: 'fileSystem' }
-  | { readonly type: 'inputsChanged'; readonly inputs: InputDigests }
-  | { readonly type: 'file'; readonly path: string }
-  | ({ readonly type: 'readFiles' } & FileChoice)
-  | { readonly type: 'problems'; readonly file: EditedFile; readonly language: Language }
-  | ({ readonly type: 'invariants' } & InvariantsRequest)
-  | { readonly type: 'mapObjects'; readonly topic: Topic | undefined }
-  | { readonly type: 'mapConnections'; readonly topic?: Topic | undefined }
-  | { readonly type: 'why'; readonly question: WhyQuestion; readonly language: Language }
-  | { readonly type: 'picture'; readonly name: PictureName; readonly options: PictureOptions }
-  /** With `settled`, a copy of the cluster first gets time to settle, as at the end of an exam. */
-  | { readonly type: 'grade'; readonly exercise: string; readonly settled?: boolean }
-  | { readonly type: 'liveGrade'; readonly exercise: string; readonly finished: FinishedJob | undefined }
-  /** The root cause behind a task that is not met, if the diagnosis knows it. */
-  | ({ readonly type: 'taskCause' } & TaskCauseQuery)
-  | ({ readonly type: 'taskRun' } & TaskRunQuery)
-  /** Which causes of the running drill are fixed. */
-  | { readonly type: 'fixedCauses' }
-  /** The project's folder at present, even while the past is being viewed. */
-  | { readonly type: 'shopFiles' }
-  /** A customer's visit to the project's shop. There is none without the Service `web`. */
-  | { readonly type: 'shopVisit'; readonly attempt: number; readonly language: Language }
-  /** A request of the Browser tab. `attempt` distinguishes requests at the same instant. */
-  | { readonly type: 'visit'; readonly url: string; readonly attempt: number }
-  /** The links of that pane's start page. */
-  | { readonly type: 'sites' }
-  /** The second line of the running drill's alert, by language. */
-  | { readonly type: 'alertDetail' }
-
-export interface QueryResults {
-  readonly completion: Completions
-  readonly inspection: Inspection | undefined
-  readonly stepProgress: Progress
-  readonly previousSession: PreviousSession | undefined
-  readonly link: ReplayRecording
-  readonly hash: string
-  readonly files: readonly string[]
-  readonly defaultFiles: readonly string[]
-  readonly fileSystem: Files
-  readonly inputsChanged: boolean
-  readonly file: string | undefined
-  readonly readFiles: ReadFiles
-  readonly problems: readonly FileProblem[]
-  /** `ask` of the Invariants tab knows the type for each request. */
-  readonly invariants: unknown
-  readonly taskRun: RecordedRun | undefined
-  readonly mapObjects: MapObjects
-  readonly mapConnections: MapConnections
-  readonly why: WhyResult | undefined
-  readonly picture: PictureResult<unknown>
-  readonly grade: Graded
-  readonly liveGrade: Graded | Deferred
-  readonly taskCause: string | undefined
-  readonly shopFiles: Readonly<Record<string, string>>
-  readonly shopVisit: LiveVisit | undefined
-  readonly visit: Visit
-  readonly sites: readonly Site[]
-  readonly fixedCauses: readonly boolean[]
-  readonly alertDetail: Readonly<Record<string, string>> | undefined
-}
-
 export type WorkerCommand =
   | { readonly type: 'start'; readonly origin: StageOrigin }
   /** Opens a session from a share link or storage. Falls back to `origin` if it is unreadable. */
@@ -161,14 +67,11 @@ export type WorkerCommand =
   /** Advances the cluster's clock as fast as possible. */
   | { readonly type: 'wait'; readonly millis: number }
   | { readonly type: 'seek'; readonly at: number | undefined }
-  | ({ readonly type: 'catchUp'; readonly preset: string; readonly seed: number } & CatchUpRequest)
-  | { readonly type: 'setPreviousSession'; readonly previous: PreviousSession }
   | { readonly type: 'branch' }
   | { readonly type: 'undo' }
   | { readonly type: 'fetch-answer'; readonly answer: FetchAnswer }
   | { readonly type: 'redo' }
   | { readonly type: 'suspend'; readonly isSuspended: boolean }
-  | { readonly type: 'query'; readonly id: number; readonly query: Query }
 
 export interface OutputChunk {
   readonly stream: 'stdout' | 'stderr' | 'typed' | 'note'
@@ -232,14 +135,16 @@ export interface ScoredSession {
   readonly session: ReplayRecording
 }
 
-export type WorkerMessage =
-  /** Precedes the answer to a `grade` query, if a task is met. */
-  | ({ readonly type: 'scored' } & ScoredSession)
-  | { readonly type: 'frame'; readonly frame: Frame }
-  | { readonly type: 'answer'; readonly id: number; readonly result: QueryResults[keyof QueryResults] }
+/** What the worker tells the page unasked. */
+export interface ClusterEvents {
+  readonly frame: (frame: Frame) => void
+  /** Precedes the answer to a grading, if a task is met. */
+  readonly scored: (scored: ScoredSession) => void
   /** A command wants to fetch this URL. The simulation waits for a `fetch-answer`. */
-  | { readonly type: 'fetch-request'; readonly url: string }
+  readonly fetchRequested: (url: string) => void
   /** The replay of the stored session gave another cluster, so it was opened from its last state. */
-  | { readonly type: 'resumed' }
-  | { readonly type: 'refused'; readonly reason: LoadError }
-  | { readonly type: 'crashed'; readonly message: string; readonly id?: number }
+  readonly resumed: () => void
+  readonly refused: (reason: LoadError) => void
+  /** The cluster has stopped, and all later calls fail with this error. */
+  readonly halted: (error: unknown) => void
+}

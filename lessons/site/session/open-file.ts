@@ -1,5 +1,7 @@
 /** Lets the page save the file that is open in the editor, and keeps its edits from being lost unnoticed. */
-import { getState, lastSession } from './connection.ts'
+
+import { lastSession } from './recording.ts'
+import { getState } from './state.ts'
 
 export interface OpenFile {
   readonly path: string

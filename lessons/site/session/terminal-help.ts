@@ -1,7 +1,8 @@
 /** Connects the terminal's `hint` and `why` commands to the page's exercise, project stage or drill. */
 import { useEffect, useRef } from 'preact/hooks'
-import { changeHelpSettings, onHelpUsed, printNote } from './connection.ts'
+import { changeHelpSettings, onHelpUsed } from './help.ts'
 import type { TerminalName } from './messages.ts'
+import { printNote } from './terminals.ts'
 
 interface TerminalHelp {
   /** Shows the next hint in the page's panel and returns it, or returns why there is none. */

@@ -3,7 +3,7 @@
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import type { Scene } from '../ui/cluster/scene.ts'
 import { isSystem } from '../ui/cluster/system-namespaces.ts'
-import { getState, INITIAL_STATE, subscribe, type UiState } from './connection.ts'
+import { getState, INITIAL_STATE, subscribe, type UiState } from './state.ts'
 
 /**
  * Rerenders when the selected value changes. It starts from the initial state that the build rendered, because an

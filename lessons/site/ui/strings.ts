@@ -170,6 +170,10 @@ const EN = {
   exercise: 'Exercise',
   tasks: 'Tasks',
   paneNotLoaded: 'This view could not be loaded. Check the network connection and reload the page.',
+  downloadFailed:
+    'A part of the simulator could not be downloaded. Your work is saved, and continues when the network returns. If you are online, reload the page: the course may have been updated.',
+  tryAgain: 'Try again',
+  reloadPage: 'Reload the page',
   notLoaded: 'The grader for this exercise did not load, so your work will not be checked.',
   met: 'done',
   pending: 'to do',
@@ -411,6 +415,10 @@ const ZH_CN: Strings = {
   exercise: '练习',
   tasks: '任务',
   paneNotLoaded: '无法加载此视图。请检查网络连接并刷新页面。',
+  downloadFailed:
+    '无法下载模拟器的一部分。之前的操作已保存，网络恢复后会自动继续。如果网络正常，请刷新页面：课程可能已更新。',
+  tryAgain: '重试',
+  reloadPage: '刷新页面',
   notLoaded: '本练习的评分器加载失败，无法检查你的操作。',
   met: '已完成',
   pending: '未完成',

@@ -1,6 +1,6 @@
 /** Folds the pane above the terminal to its tabs, or unfolds it. */
 import type { JSX } from 'preact'
-import { foldUpperPane } from '../session/connection.ts'
+import { foldUpperPane } from '../session/panes.ts'
 import { useUiState } from '../session/use-ui-state.ts'
 import { ICONS } from '../ui/icons.tsx'
 import type { Strings } from '../ui/strings.ts'

@@ -1,11 +1,12 @@
 /** The first page of the Browser tab, with a link to every Ingress, HTTPRoute and Service. */
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { queryWorker } from '../../session/connection.ts'
+import { isStopped } from '../../platform/failures.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { KindIcon } from '../../ui/cluster/KindIcon.tsx'
 import { isSystemNamespace } from '../../ui/cluster/system-namespaces.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
+import { browserQueries } from './ask.ts'
 import { navigate } from './navigation.ts'
 import type { Site } from './sites.ts'
 import type { BrowserStrings } from './strings.ts'
@@ -22,11 +23,11 @@ function useSites(): readonly Site[] | Error | undefined {
     let isCurrent = true
     const keepAsking = async (): Promise<void> => {
       while (isCurrent) {
-        if (!document.hidden) setSites(await queryWorker({ type: 'sites' }))
+        if (!document.hidden) setSites(await browserQueries.sites())
         await new Promise((resolve) => setTimeout(resolve, REFRESH_MILLIS))
       }
     }
-    keepAsking().catch(setSites)
+    keepAsking().catch((error) => isStopped(error) || setSites(error))
     return () => {
       isCurrent = false
     }

@@ -1,7 +1,8 @@
 /** The lines under a page: its status, the Pod that answered, the recent answers, and how the request got there. */
 import type { JSX } from 'preact'
 import type { Language } from '../../platform/language.ts'
-import { select, suggestCommand } from '../../session/connection.ts'
+import { select } from '../../session/state.ts'
+import { suggestCommand } from '../../session/terminals.ts'
 import { WhyButton } from '../../session/WhyButton.tsx'
 import { KindIcon } from '../../ui/cluster/KindIcon.tsx'
 import { nameIn } from '../../ui/cluster/object-names.ts'

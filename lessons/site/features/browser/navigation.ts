@@ -1,7 +1,9 @@
 /** The state of the Browser tab: its page, the way back, and the recent answers. It lasts while other tabs are shown. */
-import { useLayoutEffect, useState } from 'preact/hooks'
-import { getState, queryWorker, subscribe, type UiState, whenOpened } from '../../session/connection.ts'
+import { signal } from '@preact/signals-core'
+import { useSignal } from '../../platform/use-signal.ts'
+import { getState, subscribe, type UiState, whenOpened } from '../../session/state.ts'
 import { typedUrlOf } from './address.ts'
+import { browserQueries } from './ask.ts'
 import { isMarkup, mediaTypeOf } from './content.ts'
 import { START_PAGE } from './open.ts'
 import { type FetchResource, type SafeDocument, safeDocumentOf } from './safe-document.ts'
@@ -43,26 +45,24 @@ const INITIAL: Navigation = {
   recent: [],
 }
 
-let navigation = INITIAL
+const navigation = signal(INITIAL)
 /** Counts the loads. Only the last one that has begun is shown. */
 let loads = 0
 let handled: UiState['browsed']
-const listeners = new Set<() => void>()
 
 function change(changes: Partial<Navigation>): void {
-  navigation = { ...navigation, ...changes }
-  for (const listener of listeners) listener()
+  navigation.value = { ...navigation.peek(), ...changes }
 }
 
 const fetchResource: FetchResource = async (url, type) => {
-  const { result } = await queryWorker({ type: 'visit', url, attempt: loads })
+  const { result } = await browserQueries.request(url, loads)
   return 'code' in result && result.code < 400 && mediaTypeOf(result) === type ? result.body : undefined
 }
 
 /** The address of an object stands for its first link. */
 async function resolve(address: string): Promise<string> {
   if (!address.startsWith(`${START_PAGE}#`)) return address
-  const sites = await queryWorker({ type: 'sites' })
+  const sites = await browserQueries.sites()
   return sites.find(({ resource, key }) => address === `${START_PAGE}#${resource}/${key}`)?.urls[0] ?? START_PAGE
 }
 
@@ -72,7 +72,7 @@ async function load(address: string, attempt: number): Promise<Pick<Navigation, 
   if (text === START_PAGE || text === '') return { url: START_PAGE, shown: { type: 'start' } }
   const url = typedUrlOf(text)
   if (!url) return { url: text, shown: { type: 'invalid' } }
-  const visit = await queryWorker({ type: 'visit', url: url.href, attempt })
+  const visit = await browserQueries.request(url.href, attempt)
   const { result } = visit
   const html = 'code' in result && !visit.shop && isMarkup(result) ? result.body : undefined
   const page = html === undefined ? undefined : await safeDocumentOf(html, visit.url, fetchResource)
@@ -94,22 +94,23 @@ async function go(address: string, earlier?: readonly string[]): Promise<void> {
     shown: { type: 'failed', message } as const,
   }))
   if (id !== loads) return
-  const isSame = url === navigation.url
+  const isSame = url === navigation.peek().url
   change({
     id,
     url,
     shown,
     isLoading: false,
-    earlier: earlier ?? (isSame ? navigation.earlier : [...navigation.earlier, navigation.url]),
-    recent: [...(isSame ? navigation.recent : []), ...answersOf(id, shown)].slice(-MAX_RECENT),
+    earlier: earlier ?? (isSame ? navigation.peek().earlier : [...navigation.peek().earlier, navigation.peek().url]),
+    recent: [...(isSame ? navigation.peek().recent : []), ...answersOf(id, shown)].slice(-MAX_RECENT),
   })
 }
 
 export const navigate = (address: string): void => void go(address.trim())
 
-export const reload = (): void => void go(navigation.url, navigation.earlier)
+export const reload = (): void => void go(navigation.peek().url, navigation.peek().earlier)
 
-export const goBack = (): void => void go(navigation.earlier.at(-1) ?? START_PAGE, navigation.earlier.slice(0, -1))
+export const goBack = (): void =>
+  void go(navigation.peek().earlier.at(-1) ?? START_PAGE, navigation.peek().earlier.slice(0, -1))
 
 /** Opens what the rest of the page asks for, and forgets the pages of a cluster that has been replaced. */
 function followUiState(): void {
@@ -118,7 +119,7 @@ function followUiState(): void {
     handled = browsed
     if (browsed) navigate(browsed.url)
   }
-  if (!opening || browsed || navigation.id + Number(navigation.isLoading) === 0) return
+  if (!opening || browsed || navigation.peek().id + Number(navigation.peek().isLoading) === 0) return
   loads++
   change(INITIAL)
 }
@@ -126,13 +127,4 @@ function followUiState(): void {
 subscribe(followUiState)
 followUiState()
 
-export function useNavigation(): Navigation {
-  const [value, setValue] = useState(navigation)
-  useLayoutEffect(() => {
-    const refresh = (): void => setValue(navigation)
-    refresh()
-    listeners.add(refresh)
-    return () => void listeners.delete(refresh)
-  }, [])
-  return value
-}
+export const useNavigation = (): Navigation => useSignal(navigation)

@@ -1,5 +1,7 @@
 /** Opens an address in the Browser tab. The first load contains this file, but not the pane. */
-import { getState, type Selection, select, showPane, showUrl } from '../../session/connection.ts'
+
+import { showPane } from '../../session/panes.ts'
+import { getState, type Selection, select, showUrl } from '../../session/state.ts'
 
 /** The address of the start page. `about:cluster#RESOURCE/KEY` leads to the first link of that object. */
 export const START_PAGE = 'about:cluster'

@@ -3,12 +3,15 @@ import { describe, expect, test } from 'vitest'
 import { hashWorld } from '#engine/cluster/hash.ts'
 import type { World } from '#engine/cluster/world.ts'
 import { cluster } from '#engine/index.ts'
+import { registerPart } from '#engine/std/part.ts'
+import * as storefront from '../storefront/queries.ts'
 import { answerWhy } from '../why/answers.ts'
-import '../../session/worker/lazy/storefront.ts'
 import { typedUrlOf } from './address.ts'
 import { readableText } from './content.ts'
 import { sitesOf } from './sites.ts'
 import { visit } from './visit.ts'
+
+registerPart('storefront/queries', storefront)
 
 function worldAfter(addOns: readonly string[], ...commands: readonly string[]): World {
   const it = cluster({ nodes: 2, addOns })

@@ -25,7 +25,7 @@ import { type Access, accessTo } from './access.ts'
 import { isSecure, portOf, webUrlOf } from './address.ts'
 import { type ServedRequest, trackServed } from './served-requests.ts'
 
-const storefront = lazyPart<typeof import('../storefront/live-visit.ts')>('storefront')
+const storefront = lazyPart<typeof import('../storefront/queries.ts')>('storefront/queries')
 
 export interface PageResponse {
   readonly code: number

@@ -3,9 +3,10 @@
  * `StageOrigin` names the initial cluster from which a session is replayed.
  */
 
-import { createWorker } from '../../platform/worker-client.ts'
+import { startWorker } from '../../platform/worker-client.ts'
 import { keepIfBest } from '../../session/best-session.ts'
-import type { StageOrigin, WorkerCommand, WorkerMessage } from '../../session/messages.ts'
+import { type ClusterWorker, queriesOf } from '../../session/cluster-worker.ts'
+import type { ClusterEvents, StageOrigin } from '../../session/messages.ts'
 import type { Graded } from '../../session/worker/exercise.ts'
 
 /** Replaying and settling a question takes seconds. This only catches a worker that no longer responds. */
@@ -17,42 +18,36 @@ export interface Grader {
   readonly stop: () => void
 }
 
-/** A session that is refused is replaced by a fresh cluster, whose grade must not count. */
-const isFailure = (message: WorkerMessage): boolean =>
-  message.type === 'crashed' ||
-  (message.type === 'refused' && message.reason !== 'no-texts') ||
-  (message.type === 'answer' && !(message.result as Graded).loaded)
-
 export function startGrader(): Grader {
-  let worker: Worker | undefined
-  let timer: ReturnType<typeof setTimeout> | undefined
-  const stop = () => {
-    clearTimeout(timer)
-    worker?.terminate()
+  let worker: ClusterWorker | undefined
+  let gradedExercise = ''
+  const stop = (): void => {
+    worker?.stop()
     worker = undefined
   }
-  const grade: Grader['grade'] = (exercise, origin, text) =>
-    new Promise((resolve) => {
-      const fail = () => {
-        stop()
-        resolve(undefined)
-      }
-      clearTimeout(timer)
-      timer = setTimeout(fail, TIMEOUT_MILLIS)
-      worker ??= createWorker()
-      worker.onerror = fail
-      worker.onmessage = ({ data }: MessageEvent<WorkerMessage>) => {
-        if (isFailure(data)) fail()
-        else if (data.type === 'scored') keepIfBest(exercise, data)
-        else if (data.type === 'answer') resolve(data.result as Graded)
-        else if (data.type === 'fetch-request') worker?.postMessage({ type: 'fetch-answer', answer: 'deny' })
-      }
-      const commands: readonly WorkerCommand[] = [
-        { type: 'suspend', isSuspended: true },
-        { type: 'open', text, origin },
-        { type: 'query', id: 1, query: { type: 'grade', exercise, settled: true } },
-      ]
-      for (const command of commands) worker.postMessage(command)
-    })
+  const ignore = (): undefined => undefined
+  const events: ClusterEvents = {
+    frame: ignore,
+    resumed: ignore,
+    scored: (scored) => void keepIfBest(gradedExercise, scored),
+    fetchRequested: () => void worker?.call.command({ type: 'fetch-answer', answer: 'deny' }),
+    // A session that is refused is replaced by a fresh cluster, whose grade must not count.
+    refused: (reason) => (reason === 'no-texts' ? undefined : stop()),
+    halted: stop,
+  }
+  const grade: Grader['grade'] = async (exercise, origin, text) => {
+    gradedExercise = exercise
+    const started = (worker ??= startWorker('cluster', events))
+    const timer = setTimeout(stop, TIMEOUT_MILLIS)
+    const graded = await Promise.all([
+      started.call.command({ type: 'suspend', isSuspended: true }),
+      started.call.command({ type: 'open', text, origin }),
+      queriesOf<typeof import('../tasks/queries.ts')>('tasks/queries', started).grade(exercise, { settled: true }),
+    ]).then((answers) => answers[2], ignore)
+    clearTimeout(timer)
+    if (graded?.loaded) return graded
+    stop()
+    return undefined
+  }
   return { grade, stop }
 }

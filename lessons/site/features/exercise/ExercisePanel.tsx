@@ -6,14 +6,16 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
-import { queryWorker, startOver, suggestCommand } from '../../session/connection.ts'
+import { startOver } from '../../session/stage.ts'
 import { useTerminalHelp } from '../../session/terminal-help.ts'
+import { suggestCommand } from '../../session/terminals.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import type { Graded } from '../../session/worker/exercise.ts'
 import { STRINGS, type Strings } from '../../ui/strings.ts'
 import { RunButton } from '../failed-run/RunButton.tsx'
 import { type ExerciseProgress, type FormerIds, progressIn, saveProgress } from '../progress/progress.ts'
 import { ProgressMenu } from '../progress-menu/ProgressMenu.tsx'
+import { tasksQueries } from '../tasks/ask.ts'
 import type { ExerciseProse } from '../tasks/exercise-prose.ts'
 import { FinalGrade, type FinalResult } from '../tasks/FinalGrade.tsx'
 import { Introduction } from '../tasks/Introduction.tsx'
@@ -116,7 +118,7 @@ function useTerminalHints({ exercise, language, prose }: ExercisePanelProps, rec
     async nextHint() {
       if (!prose) return strings.notLoaded
       // The panel's grade may be a few commands old.
-      const { tasks } = await queryWorker({ type: 'grade', exercise })
+      const { tasks } = await tasksQueries.grade(exercise)
       const at = prose.tasks.findIndex(({ id }) => tasks.find((task) => task.id === id)?.state !== 'met')
       if (at < 0) return strings.noHintNeeded
       const { id, hints } = prose.tasks[at]!

@@ -1,17 +1,22 @@
 /** Shows the exercise of a page: until the exercise's cluster runs, only the tasks and a button that starts it. */
+
 import { useEffect, useState } from 'preact/hooks'
 import { nameOf } from '#exercises/scene-names.ts'
 import type { Language } from '../../platform/language.ts'
 import { hasExerciseSession, showCluster, useCluster } from '../../session/clusters.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
+import { lazyComponent } from '../../ui/lazy-component.tsx'
 import { STRINGS } from '../../ui/strings.ts'
 import { progressIn } from '../progress/progress.ts'
 import { ProgressMenu } from '../progress-menu/ProgressMenu.tsx'
-import { LazySolvedCard } from '../solved/LazySolvedCard.tsx'
 import type { ExerciseProse } from '../tasks/exercise-prose.ts'
 import { Introduction } from '../tasks/Introduction.tsx'
 import { ExercisePanel } from './ExercisePanel.tsx'
+
+const SolvedCard = lazyComponent(async () => (await import('../solved/SolvedCard.tsx')).SolvedCard, {
+  failed: () => null,
+})
 
 interface LessonExerciseProps {
   readonly exercise: string
@@ -54,7 +59,7 @@ function Preview({ exercise, language, prose }: LessonExerciseProps) {
         ))}
       </ol>
       <p class="verdict">{isSolved && strings.solvedBefore}</p>
-      {isSolved && <LazySolvedCard exercise={exercise} language={language} />}
+      {isSolved && <SolvedCard exercise={exercise} language={language} />}
     </section>
   )
 }
@@ -85,7 +90,7 @@ export function LessonExercise(props: LessonExerciseProps) {
       language={language}
       prose={prose}
       isExam={isOnlyCluster}
-      afterSolved={<LazySolvedCard isNew={!wasSolved} exercise={exercise} language={language} />}
+      afterSolved={<SolvedCard isNew={!wasSolved} exercise={exercise} language={language} />}
     />
   ) : (
     <Preview {...props} />

@@ -4,11 +4,14 @@ import { useEffect, useState } from 'preact/hooks'
 import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
 import styles from '#shared/player/player.css?inline'
 import { Player } from '#shared/player/player.ts'
-import { getState, queryWorker } from '../../session/connection.ts'
+import { queriesOf } from '../../session/cluster-worker.ts'
+import { getState } from '../../session/state.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 import { PlayerPanel } from '../player/PlayerPanel.tsx'
 import type { TaskRunQuery } from './task-run.ts'
+
+const failedRunQueries = queriesOf<typeof import('./queries.ts')>('failed-run/queries')
 
 interface TaskRunPanelProps extends TaskRunQuery {
   readonly text: string
@@ -41,7 +44,7 @@ export function TaskRunPanel({ task, language, messages, text, onClose }: TaskRu
   const repeat = () => {
     setAskedAt(getState().sessionChanges)
     setResult('running')
-    queryWorker({ type: 'taskRun', task, language, messages }).then(
+    failedRunQueries.taskRun({ task, language, messages }).then(
       (run) => setResult(run ?? 'passes'),
       () => setResult('failed'),
     )

@@ -1,6 +1,6 @@
-/** Loads the function that computes the data of a picture when it is first needed. */
+/** Finds the code that computes the data of a figure's picture. It is a part. */
 import { lazyPart, registerPart } from '#engine/std/part.ts'
-import { type FigurePictureName, isDiagram, type PictureName } from '../pictures/names.ts'
+import { type FigurePictureName, isDiagram } from '../pictures/names.ts'
 import type { PictureData, PictureInFigure } from '../pictures/picture.ts'
 import type { FigureRun } from './run/state.ts'
 
@@ -12,19 +12,12 @@ interface DataModule {
   readonly inFigure?: PictureInFigure<unknown>
 }
 
-const PREFIX = 'picture/'
-
-export const isPicturePart = (name: string): boolean => name.startsWith(PREFIX)
-
-export async function loadPicturePart(name: string): Promise<void> {
-  const folder = name.slice(PREFIX.length)
-  const module = isDiagram(folder) ? import(`./diagrams/${folder}/data.ts`) : import(`../pictures/${folder}/data.ts`)
-  registerPart(name, await module)
-}
+const partOf = (name: FigurePictureName): string => `${isDiagram(name) ? 'figures/diagrams' : 'pictures'}/${name}/data`
 
 /** For scripts, tests and the build, which load a picture before they use it. */
-export const loadPictureData = (name: FigurePictureName): Promise<void> => loadPicturePart(PREFIX + name)
+export async function loadPictureData(name: FigurePictureName): Promise<void> {
+  const module = isDiagram(name) ? import(`./diagrams/${name}/data.ts`) : import(`../pictures/${name}/data.ts`)
+  registerPart(partOf(name), await module)
+}
 
-export const pictureModuleOf = (name: FigurePictureName): DataModule => lazyPart<DataModule>(PREFIX + name)()
-
-export const pictureDataOf = (name: PictureName): PictureData<unknown> => pictureModuleOf(name).pictureData!
+export const pictureModuleOf = (name: FigurePictureName): DataModule => lazyPart<DataModule>(partOf(name))()

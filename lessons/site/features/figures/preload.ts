@@ -2,22 +2,16 @@
  * Tries each control of a figure on a copy. That loads and compiles the code that it needs, so the reader's first
  * touch is answered as quickly as later ones. The figure keeps running meanwhile.
  */
+
 import { isMissingPart } from '#engine/std/part.ts'
+import { loadPart } from '../../platform/parts.ts'
 import type { Setting } from './file/figure.ts'
 import type { Input } from './protocol.ts'
 import { applyCommand } from './run/commands.ts'
 import { frameOf } from './run/frame.ts'
 import type { FigureRun } from './run/state.ts'
 
-/** It gets no reply. */
-export interface PreloadRequest {
-  readonly type: 'preload'
-  readonly id: number
-}
-
 const MAX_RESTARTS = 3
-
-type Load = (part: string) => Promise<unknown>
 
 /** An option that restarts the figure has a cluster of its own, which is kept. The nearest ones come first. */
 function optionsToTry({ initial, options, restart }: Setting): readonly number[] {
@@ -33,17 +27,17 @@ const inputsOf = ({ figure }: FigureRun): readonly Input[] => [
   ),
 ]
 
-async function tryInput(run: FigureRun, input: Input, load: Load): Promise<void> {
+async function tryInput(run: FigureRun, input: Input): Promise<void> {
   await new Promise((resolve) => setTimeout(resolve))
   try {
     frameOf(applyCommand(run, input))
   } catch (error) {
     if (!isMissingPart(error)) throw error
-    await load(error.part)
-    await tryInput(run, input, load)
+    await loadPart(error.part)
+    await tryInput(run, input)
   }
 }
 
-export async function preloadControls(run: FigureRun, load: Load): Promise<void> {
-  for (const input of inputsOf(run)) await tryInput(run, input, load)
+export async function preloadControls(run: FigureRun): Promise<void> {
+  for (const input of inputsOf(run)) await tryInput(run, input)
 }

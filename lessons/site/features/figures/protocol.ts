@@ -8,7 +8,6 @@ import type { Millis } from '#engine/std/time.ts'
 import type { MemberView } from '../../ui/cluster/etcd-members.ts'
 import type { PodDisplayState } from '../../ui/cluster/scene.ts'
 import type { PictureOptions } from '../pictures/picture.ts'
-import type { Figure } from './file/figure.ts'
 
 /** What the reader does. */
 export type Input =
@@ -22,17 +21,10 @@ export type Command = Input | { readonly type: 'tick' }
 
 export const TICK_MILLIS = 125
 
-export type WorkerRequest = { readonly id: number } & (
-  | Command
-  | { readonly type: 'open'; readonly figure: Figure }
-  | { readonly type: 'record' }
-)
-
-export type WorkerReply = { readonly id: number } & (
+export type WorkerReply =
   | { readonly frame: Frame }
   | { readonly recording: ReplayRecording }
   | { readonly error: string }
-)
 
 /** The index of the chosen option, by the name of the setting. */
 export type Choices = Readonly<Record<string, number>>

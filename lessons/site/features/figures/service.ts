@@ -6,12 +6,12 @@
  * visible.
  */
 import { loadEmptyDescriptionsIfMissing } from '#engine/api/descriptions.ts'
-import { sharedFrom } from '#engine/cluster/history.ts'
-import { loadPart, withParts } from '../../platform/parts.ts'
+import { type ReplayRecording, sharedFrom } from '#engine/cluster/history.ts'
+import { withParts } from '../../platform/parts.ts'
+import type { Figure } from './file/figure.ts'
 import type { CatchUp } from './opening/protocol.ts'
-import { isPicturePart, loadPicturePart } from './picture-data.ts'
-import { type PreloadRequest, preloadControls } from './preload.ts'
-import type { WorkerReply, WorkerRequest } from './protocol.ts'
+import { preloadControls } from './preload.ts'
+import type { Command, Frame } from './protocol.ts'
 import { applyCommand, startFigure } from './run/commands.ts'
 import { frameOf } from './run/frame.ts'
 import type { FigureRun } from './run/state.ts'
@@ -21,43 +21,31 @@ loadEmptyDescriptionsIfMissing()
 
 const runs = new Map<number, FigureRun>()
 
-const reply = (message: WorkerReply): void => postMessage(message)
-
 function runOf(id: number): FigureRun {
   const run = runs.get(id)
   if (!run) throw new Error('The figure has not started.')
   return run
 }
 
-type AnsweredRequest = WorkerRequest | (CatchUp & { readonly id: number })
-
-function runAfter(request: Exclude<AnsweredRequest, { readonly type: 'record' }>): FigureRun {
-  if (request.type === 'open') return startFigure(request.figure)
-  let run = runOf(request.id)
-  if (request.type !== 'catch-up') return applyCommand(run, request)
-  for (let tick = 0; tick < request.ticks; tick++) run = applyCommand(run, { type: 'tick' })
-  return run
-}
-
 /** The run is stored last, because the work is repeated if it needs a part that is not loaded. */
-function answer(request: AnsweredRequest): WorkerReply {
-  const { id } = request
-  if (request.type === 'record') return { id, recording: sharedFrom(runOf(id).history) }
-  const run = runAfter(request)
-  const frame = frameOf(run)
-  runs.set(id, run)
-  return { id, frame }
-}
+const frameAfter = (id: number, next: () => FigureRun): Promise<Frame> =>
+  withParts(() => {
+    const run = next()
+    const frame = frameOf(run)
+    runs.set(id, run)
+    return frame
+  })
 
-const load = (part: string): Promise<unknown> => (isPicturePart(part) ? loadPicturePart(part) : loadPart(part))
+export const open = (id: number, figure: Figure): Promise<Frame> => frameAfter(id, () => startFigure(figure))
 
-export function handleFigureRequest(request: AnsweredRequest | PreloadRequest): void {
-  if (request.type === 'preload') {
-    // A control that fails here fails again when the reader uses it, and the figure reports that.
-    preloadControls(runOf(request.id), load).catch(console.warn)
-    return
-  }
-  const fail = (error: unknown): void =>
-    reply({ id: request.id, error: error instanceof Error ? error.message : String(error) })
-  withParts(() => reply(answer(request)), load, fail)
-}
+export const apply = (id: number, command: Command | CatchUp): Promise<Frame> =>
+  frameAfter(id, () => {
+    let run = runOf(id)
+    if (command.type !== 'catch-up') return applyCommand(run, command)
+    for (let tick = 0; tick < command.ticks; tick++) run = applyCommand(run, { type: 'tick' })
+    return run
+  })
+
+export const record = (id: number): ReplayRecording => sharedFrom(runOf(id).history)
+
+export const preload = (id: number): Promise<void> => preloadControls(runOf(id))

@@ -1,7 +1,8 @@
 /** Downloads the files of the Files tab. The code for the archive is loaded when the button is pressed. */
 import { PLACEHOLDER } from '#engine/cluster/terminal/imported-file-type.ts'
-import { notify, queryWorker } from '../../session/connection.ts'
+import { sessionQueries } from '../../session/cluster-worker.ts'
 import { saveOpenFile } from '../../session/open-file.ts'
+import { notify } from '../../session/state.ts'
 import { isAddOn } from './file-choice.ts'
 import { fileStrings } from './strings.ts'
 
@@ -9,8 +10,8 @@ import { fileStrings } from './strings.ts'
 async function downloadFiles(): Promise<void> {
   const unsaved = saveOpenFile()
   if (unsaved !== undefined) return notify(fileStrings().unsaved(unsaved))
-  const [{ downloadFolder }, paths] = await Promise.all([import('./download.ts'), queryWorker({ type: 'files' })])
-  const read = async (path: string) => [path, (await queryWorker({ type: 'file', path })) ?? ''] as const
+  const [{ downloadFolder }, paths] = await Promise.all([import('./download.ts'), sessionQueries.files()])
+  const read = async (path: string) => [path, (await sessionQueries.file(path)) ?? ''] as const
   const entries = await Promise.all(paths.filter((path) => !isAddOn(path)).map(read))
   downloadFolder('kubefold', Object.fromEntries(entries.filter(([, text]) => text !== PLACEHOLDER)))
 }

@@ -1,19 +1,22 @@
 /** Accepts files that are dropped anywhere on a page with a workspace. The code that reads them is loaded on demand. */
 
 import { showCluster } from '../../session/clusters.ts'
-import { setDroppedFiles } from '../../session/connection.ts'
+import { setDroppedFiles } from '../../session/state.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
+import { lazyComponent } from '../../ui/lazy-component.tsx'
 import type { Strings } from '../../ui/strings.ts'
-import { LaterPane } from '../../workspace/LaterPane.tsx'
 import { useFileDrop } from './use-file-drop.ts'
+
+const DropHint = lazyComponent<object>(async () => (await import('./DropHint.tsx')).DropHint)
+const ImportNotice = lazyComponent(async () => (await import('./ImportNotice.tsx')).ImportNotice)
 
 export function FileDrop({ strings, isRefused }: { readonly strings: Strings; readonly isRefused: boolean }) {
   const isDragging = useFileDrop((items) => void showCluster().then(() => setDroppedFiles(items)), isRefused)
   const hasFiles = useUiState((state) => state.droppedFiles !== undefined)
   return (
     <>
-      {isDragging && <LaterPane name="dropHint" strings={strings} />}
-      {hasFiles && <LaterPane name="importNotice" strings={strings} />}
+      {isDragging && <DropHint />}
+      {hasFiles && <ImportNotice strings={strings} />}
     </>
   )
 }

@@ -1,7 +1,9 @@
 /** Offers to save the lesson's files that a pasted or typed command needs. */
 import { useEffect, useState } from 'preact/hooks'
-import { getState, notify, queryWorker, sendCommand, setFileOffer, suggestCommand } from '../../session/connection.ts'
+import { sendCommand, sessionQueries } from '../../session/cluster-worker.ts'
 import type { LessonFile } from '../../session/lesson-files.ts'
+import { getState, notify, setFileOffer } from '../../session/state.ts'
+import { suggestCommand } from '../../session/terminals.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import type { Strings } from '../../ui/strings.ts'
 
@@ -12,7 +14,7 @@ interface ComparedFile extends LessonFile {
 
 const compareFile = async (file: LessonFile): Promise<ComparedFile> => ({
   ...file,
-  current: await queryWorker({ type: 'file', path: file.name }),
+  current: await sessionQueries.file(file.name),
 })
 
 export function FileOfferNotice({ strings }: { readonly strings: Strings }) {

@@ -5,20 +5,19 @@
 
 import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { shellWord } from '#engine/std/shell-word.ts'
+import { pageLanguage } from '../../platform/language.ts'
 import { load, store } from '../../platform/storage.ts'
-import {
-  getState,
-  notify,
-  queryWorker,
-  savedNames,
-  sendCommand,
-  showPane,
-  suggestCommand,
-} from '../../session/connection.ts'
+import { queriesOf, sendCommand, sessionQueries } from '../../session/cluster-worker.ts'
 import { saveOpenFile, startAutosave, trackOpenFile } from '../../session/open-file.ts'
+import type { PaneProps } from '../../session/pane-props.ts'
+import { showPane } from '../../session/panes.ts'
+import { savedNames } from '../../session/recording.ts'
+import { getState, notify } from '../../session/state.ts'
+import { suggestCommand } from '../../session/terminals.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { OffersWhy } from '../../session/why.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
+import { NotLoaded } from '../../ui/NotLoaded.tsx'
 import type { Strings } from '../../ui/strings.ts'
 import type { FileProblem } from '../editor/problems.ts'
 import type { VimHost } from '../editor/vim-mode.ts'
@@ -30,7 +29,9 @@ import { fileToOpen, groupFiles, pathOfNewFile, workFolderOf } from './file-choi
 import { ImportButtons } from './ImportButtons.tsx'
 import styles from './import.css?inline'
 import { type HeldText, NewFileForm } from './NewFileForm.tsx'
-import { fileStrings, pageLanguage } from './strings.ts'
+import { fileStrings } from './strings.ts'
+
+const editorQueries = queriesOf<typeof import('../editor/queries.ts')>('editor/queries')
 
 interface FileEditorProps {
   readonly path: string
@@ -65,7 +66,7 @@ interface EditorState {
   readonly element: { readonly current: HTMLDivElement | null }
   readonly problems: readonly FileProblem[]
   readonly isDirty: boolean
-  readonly isBinary: boolean
+  readonly phase: 'loading' | 'open' | 'binary' | 'notLoaded'
   /** Returns false if the text is too large, or the past is being viewed. */
   readonly save: () => boolean
 }
@@ -92,7 +93,7 @@ const isComposeFile = (path: string): boolean => /(^|\/)(docker-)?compose\.ya?ml
 
 async function problemsIn(path: string, text: string, withholdsHelp: boolean): Promise<readonly FileProblem[]> {
   if (!isCheckedYaml(path) || text.length > MAX_FILE_SIZE) return []
-  return queryWorker({ type: 'problems', file: { path, text, withholdsHelp }, language: pageLanguage() })
+  return editorQueries.problems({ path, text, withholdsHelp }, pageLanguage())
 }
 
 function takeFocus(editor: YamlEditor, held: HeldText): void {
@@ -107,7 +108,7 @@ function useEditor({ path, strings, waits, isVi, held, onGone }: FileEditorProps
   const element = useRef<HTMLDivElement>(null)
   const editor = useRef<YamlEditor | undefined>(undefined)
   const savedText = useRef('')
-  const [phase, setPhase] = useState<'loading' | 'open' | 'binary'>('loading')
+  const [phase, setPhase] = useState<EditorState['phase']>('loading')
   const isOpen = phase === 'open'
   const [problems, setProblems] = useState<readonly FileProblem[]>([])
   const [isDirty, setDirty] = useState(false)
@@ -136,13 +137,14 @@ function useEditor({ path, strings, waits, isVi, held, onGone }: FileEditorProps
     let isUnmounted = false
     const closeFile = trackOpenFile({ path, hasChanges, save: waits ? undefined : save })
     rejectLargePastes(element.current!, MAX_FILE_SIZE, warnTooLarge)
-    const loading = [loadEditor(), queryWorker({ type: 'file', path }), usesVim && loadVim()] as const
-    void Promise.all(loading).then(([{ openYamlEditor }, text]) => {
+    const loading = [loadEditor(), sessionQueries.file(path), usesVim && loadVim()] as const
+    void Promise.all(loading).then(([code, text]) => {
       if (isUnmounted) return
+      if (!code) return setPhase('notLoaded')
       if (!waits && text?.includes('\0')) return setPhase('binary')
       const host = { label: path, save: () => void save(), changed: () => setDirty(hasChanges()), problems: check }
       // For vi, the final newline ends the last line and does not start another.
-      editor.current = openYamlEditor(element.current!, (isVi ? text?.replace(/\n$/, '') : text) ?? '', host)
+      editor.current = code.openYamlEditor(element.current!, (isVi ? text?.replace(/\n$/, '') : text) ?? '', host)
       savedText.current = editor.current.text()
       setPhase('open')
     })
@@ -162,7 +164,7 @@ function useEditor({ path, strings, waits, isVi, held, onGone }: FileEditorProps
     // The user's files come back at the end of a catch-up.
     if (!isOpen || waits || getState().frame?.catchUp === 'running') return
     const known = savedText.current
-    void queryWorker({ type: 'file', path }).then((text) => {
+    void sessionQueries.file(path).then((text) => {
       if (hasChanges() || text === known || known !== savedText.current) return
       if (text === undefined) return onGone()
       editor.current!.setText(text)
@@ -170,10 +172,10 @@ function useEditor({ path, strings, waits, isVi, held, onGone }: FileEditorProps
       setDirty(false)
     })
   }, [useFileActivity()])
-  return { element, problems, isDirty, isBinary: phase === 'binary', save }
+  return { element, problems, isDirty, phase, save }
 }
 
-const loadEditor = () => import('../editor/yaml-editor.ts')
+const loadEditor = () => import('../editor/yaml-editor.ts').catch(() => undefined)
 
 const loadVim = () => import('../editor/vim-mode.ts').catch(() => undefined)
 
@@ -186,7 +188,7 @@ async function switchKeys(
   host: Omit<VimHost, 'vimrc'> | undefined,
   strings: Strings,
 ): Promise<void> {
-  const vimrc = (host && (await queryWorker({ type: 'file', path: '.vimrc' }))) ?? ''
+  const vimrc = (host && (await sessionQueries.file('.vimrc'))) ?? ''
   let hasQuit = false
   const quit = () => {
     hasQuit = true
@@ -280,7 +282,7 @@ function FileEditor(props: FileEditorProps) {
   const [prefersVim, setPrefersVim] = usePreference('editor.vim', !matchMedia('(pointer: coarse)').matches)
   const [isFullHeight, setFullHeight] = usePreference('editor.fullHeight', false)
   const usesVim = isVi && prefersVim
-  const { element, problems, isDirty, isBinary, save } = useEditor(props, usesVim)
+  const { element, problems, isDirty, phase, save } = useEditor(props, usesVim)
   const resize = (next: boolean) => {
     setFullHeight(next)
     showPane('files')
@@ -307,8 +309,9 @@ function FileEditor(props: FileEditorProps) {
         )}
       </div>
       <div class="editor" ref={element} />
-      {isBinary && <p class="quiet">{fileStrings().binary}</p>}
-      {!isBinary && isCheckedYaml(path) && <Problems problems={problems} strings={strings} />}
+      {phase === 'notLoaded' && <NotLoaded />}
+      {phase === 'binary' && <p class="quiet">{fileStrings().binary}</p>}
+      {phase !== 'binary' && isCheckedYaml(path) && <Problems problems={problems} strings={strings} />}
     </div>
   )
 }
@@ -318,31 +321,25 @@ function useFiles(): readonly [files: readonly string[], defaults: readonly stri
     state.frame?.busy ? -1 : state.frame?.prompt === undefined ? 0 : state.frame.end - (state.frame.end % 2000),
   )
   const [[files, defaults], setLists] = useState<[readonly string[], readonly string[]]>([[], []])
-  const refresh = () =>
-    void Promise.all([queryWorker({ type: 'files' }), queryWorker({ type: 'defaultFiles' })]).then(setLists)
+  const refresh = () => void Promise.all([sessionQueries.files(), sessionQueries.defaultFiles()]).then(setLists)
   useEffect(refresh, [refreshKey, useFileActivity()])
   return [files, defaults]
 }
 
 /** Creates the file unless it exists. Returns the reason if it cannot be created. */
 async function createFile(path: string, strings: Strings): Promise<string | undefined> {
-  const exists = async () => (await queryWorker({ type: 'file', path })) !== undefined
+  const exists = async () => (await sessionQueries.file(path)) !== undefined
   if (await exists()) return undefined
   if (getState().frame?.isViewingPast) return strings.pastReadOnly
   sendCommand({ type: 'save', path, text: '', isTyped: true })
   return (await exists()) ? undefined : fileStrings().notAFile(path)
 }
 
-interface FilesPaneProps {
-  readonly strings: Strings
-  readonly canImport?: boolean
-}
-
-export function FilesPane({ strings, canImport = true }: FilesPaneProps) {
+export function FilesPane({ strings, kind }: PaneProps) {
+  const canImport = kind !== 'strict-exam'
   const [files, defaults] = useFiles()
-  const isPlayground = /\/playground\/?$/.test(location.pathname)
   const untouched = defaults.filter((file) => !savedNames().includes(file))
-  const groups = groupFiles(files, isPlayground ? [] : untouched)
+  const groups = groupFiles(files, kind === 'playground' ? [] : untouched)
   const [selected, setSelected] = useState<{ readonly path: string | undefined; readonly held?: HeldText }>()
   const select = (path: string | undefined) => setSelected({ path })
   const terminalEditPath = useUiState((state) => state.frame?.editing)
@@ -388,6 +385,3 @@ export function FilesPane({ strings, canImport = true }: FilesPaneProps) {
     </div>
   )
 }
-
-/** The candidate of a strict exam brings no files. */
-export const StrictFilesPane = ({ strings }: FilesPaneProps) => <FilesPane strings={strings} canImport={false} />

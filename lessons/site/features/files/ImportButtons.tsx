@@ -1,6 +1,6 @@
 /** Opens the browser's dialogs for files and for a folder, for those who do not drag, and offers the download. */
 import { useRef } from 'preact/hooks'
-import { setDroppedFiles } from '../../session/connection.ts'
+import { setDroppedFiles } from '../../session/state.ts'
 import { DownloadButton } from './DownloadButton.tsx'
 import { fileStrings } from './strings.ts'
 

@@ -1,16 +1,12 @@
 /** Adds the dropped or chosen files to the session as one action, and says what has arrived. */
 import { useEffect, useState } from 'preact/hooks'
 import { shellWord } from '#engine/std/shell-word.ts'
-import {
-  getState,
-  lastSession,
-  queryWorker,
-  sendCommand,
-  setDroppedFiles,
-  setMainFile,
-  suggestCommand,
-} from '../../session/connection.ts'
+import { pageLanguage } from '../../platform/language.ts'
+import { queriesOf, sendCommand, sessionQueries } from '../../session/cluster-worker.ts'
 import { saveOpenFile } from '../../session/open-file.ts'
+import { lastSession } from '../../session/recording.ts'
+import { getState, setDroppedFiles, setMainFile } from '../../session/state.ts'
+import { suggestCommand } from '../../session/terminals.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 import type { Strings } from '../../ui/strings.ts'
@@ -18,7 +14,9 @@ import { workFolderOf } from './file-choice.ts'
 import styles from './import.css?inline'
 import { listFiles } from './list-files.ts'
 import type { ReadFiles } from './read-files.ts'
-import { fileStrings, pageLanguage } from './strings.ts'
+import { fileStrings } from './strings.ts'
+
+const filesQueries = queriesOf<typeof import('./queries.ts')>('files/queries')
 
 interface Outcome extends ReadFiles {
   /** The number of the session's actions, with this import. */
@@ -32,11 +30,10 @@ async function addFiles(items: readonly (FileSystemEntry | File)[], strings: Str
   if (getState().frame?.isViewingPast) return refused(strings.pastReadOnly)
   saveOpenFile()
   const prefix = workFolderOf(getState().preset)
-  const read = await queryWorker({ type: 'readFiles', chosen, prefix, language: pageLanguage() })
+  const read = await filesQueries.read({ chosen, prefix, language: pageLanguage() })
   if (read.files.length === 0) return { ...read, actionCount: 0 }
   sendCommand({ type: 'inject', fact: { type: 'files/imported', terminal: 'main', files: read.files } })
-  // The worker answers in order, so by then the page has the session with the files.
-  await queryWorker({ type: 'files' })
+  await sessionQueries.commandsApplied()
   const manifest = read.files.find(({ path, text }) => text !== undefined && /^(?!(.*\/)?\.).*\.ya?ml$/.test(path))
   if (manifest) setMainFile(manifest.path)
   return { ...read, actionCount: getState().actionCount }

@@ -1,4 +1,4 @@
-/** Compares dropped files, and the inputs of a search, with the home directory. It runs in the worker, and does not change the world. */
+/** Compares dropped files with the home directory. It runs in the worker, and does not change the world. */
 
 import type { ImportedFile } from '#engine/cluster/terminal/imported-file-type.ts'
 import { previewImport } from '#engine/cluster/terminal/imported-files.ts'
@@ -7,8 +7,6 @@ import { refusalText, remarkTexts } from '#shared/files/report.ts'
 import { commonFolder } from '#shared/files/rules.ts'
 import { TERMINAL } from '../../session/worker/session.ts'
 import { type FileChoice, importChosen } from './read-chosen.ts'
-
-export { haveInputsChanged } from '#engine/check/terminal/input-digests.ts'
 
 export interface ReadFiles {
   /** Those that the home directory does not have yet. */

@@ -1,7 +1,8 @@
 /** The inspector's views of what a kubectl command prints: a row, a description, YAML, Events or logs. */
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { type Selection, suggestCommand } from '../../session/connection.ts'
+import type { Selection } from '../../session/state.ts'
+import { suggestCommand } from '../../session/terminals.ts'
 import type { Strings } from '../../ui/strings.ts'
 import type { Inspection, InspectionFormat, LogChoice, LogSources } from './inspect.ts'
 import { inspectorStrings } from './strings.ts'

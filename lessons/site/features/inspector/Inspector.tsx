@@ -1,7 +1,9 @@
 /** The inspector for the selected object: a summary with suggested commands, its YAML, Events, logs and description. */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { type Selection, select, sendCommand, suggestCommand } from '../../session/connection.ts'
+import { sendCommand } from '../../session/cluster-worker.ts'
 import { isEarlyLesson } from '../../session/early-lesson.ts'
+import { type Selection, select } from '../../session/state.ts'
+import { suggestCommand } from '../../session/terminals.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { WhyButton } from '../../session/WhyButton.tsx'
 import { backendsText } from '../../ui/cluster/backend-text.ts'

@@ -1,7 +1,10 @@
 /** Asks the worker about an object, and asks again while the cluster changes. */
 import { useEffect, useState } from 'preact/hooks'
-import { getState, queryWorker } from '../../session/connection.ts'
+import { queriesOf } from '../../session/cluster-worker.ts'
+import { getState } from '../../session/state.ts'
 import type { Inspection, InspectionQuery } from './inspect.ts'
+
+const inspectorQueries = queriesOf<typeof import('./queries.ts')>('inspector/queries')
 
 /** A log grows without any change of an object, and frames come too often to ask after each. */
 const REFRESH_MILLIS = 700
@@ -18,7 +21,7 @@ export function useInspection(query: InspectionQuery): Inspection | 'loading' | 
       if (isAsking || getState().frame === shownFrame) return
       shownFrame = getState().frame
       isAsking = true
-      const answer = await queryWorker({ type: 'inspection', ...query }).catch(failedInspection)
+      const answer = await inspectorQueries.inspection(query).catch(failedInspection)
       isAsking = false
       if (isCurrent) setInspection(answer ?? 'gone')
     }

@@ -2,16 +2,18 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
-import { sendCommand, setMainFile, suggestCommand } from '../../session/connection.ts'
+import { sendCommand } from '../../session/cluster-worker.ts'
+import { setMainFile } from '../../session/state.ts'
+import { suggestCommand } from '../../session/terminals.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 import { createSearch, type Search } from '../search/create-search.ts'
 import { isSearching } from '../search/state.ts'
 import { useSearchState } from '../search/use-search.ts'
+import { invariantsQueries } from './ask.ts'
 import { FAULT_COUNTS, OFFERED_FAULTS } from './model.ts'
 import { SearchPanel } from './SearchPanel.tsx'
 import { INVARIANT_STRINGS } from './strings.ts'
 import type { Invariants } from './use-invariants.ts'
-import { ask } from './use-live-answer.ts'
 
 export interface AttackSetting {
   readonly canSearch: boolean
@@ -67,12 +69,12 @@ export function Attack(props: AttackProps): JSX.Element {
   const fail = () => setNote({ text: strings.failed })
   const start = async () => {
     setNote(set.kinds.length === 0 ? { text: strings.noFault } : undefined)
-    if (set.kinds.length > 0) search.start(await ask('source', set))
+    if (set.kinds.length > 0) search.start(await invariantsQueries.source(set))
     setOpen(set.kinds.length > 0)
   }
   const onSearch = () => start().catch(fail)
   const save = async () => {
-    const file = await ask('checkFile', set)
+    const file = await invariantsQueries.checkFile(set)
     sendCommand({ type: 'save', ...file })
     setMainFile(file.path)
     setNote({ text: strings.saved(file.path), command: `kubefold check ~/${file.path}` })

@@ -1,13 +1,14 @@
 /** The form in which an invariant is written or edited. A mistake shows after a pause in typing, and keeps the text. */
+
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
 import { ConditionInput } from '../conditions/ConditionInput.tsx'
 import type { ConditionNames } from '../conditions/completion.ts'
 import type { ConditionError } from '../conditions/errors.ts'
+import { invariantsQueries } from './ask.ts'
 import { type Invariant, MAX_CONDITION_LENGTH, MAX_INVARIANTS } from './model.ts'
 import { INVARIANT_STRINGS } from './strings.ts'
-import { ask } from './use-live-answer.ts'
 
 interface ConditionFormProps {
   readonly language: Language
@@ -28,7 +29,7 @@ export function ConditionForm({ language, names, others, initial, onAccept }: Co
     if (others.length >= MAX_INVARIANTS) return { message: strings.tooMany(MAX_INVARIANTS) }
     if (typed.length > MAX_CONDITION_LENGTH) return { message: strings.tooLong(MAX_CONDITION_LENGTH) }
     if (others.some((other) => other.text === typed.trim())) return { message: strings.duplicate }
-    return ask('error', typed, language).catch(() => ({ message: strings.failed }))
+    return invariantsQueries.error(typed, language).catch(() => ({ message: strings.failed }))
   }
   const isValid = async (typed: string): Promise<boolean> => {
     if (typed.trim() === '') return false

@@ -1,11 +1,13 @@
 /** The guarantees of Kubernetes itself, with the objects that violate them. They are evaluated only while they are unfolded. */
+
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
+import { invariantsQueries } from './ask.ts'
 import { GUARANTEE_NOTES } from './guarantee-notes.ts'
 import { StatusSign } from './InvariantRow.tsx'
 import { INVARIANT_STRINGS } from './strings.ts'
-import { ask, useLiveAnswer } from './use-live-answer.ts'
+import { useLiveAnswer } from './use-live-answer.ts'
 import type { Guarantee } from './worker/guarantees.ts'
 
 interface GuaranteesProps {
@@ -45,7 +47,7 @@ function GuaranteeRow({
 
 function GuaranteeLists({ page, language }: GuaranteesProps) {
   const strings = INVARIANT_STRINGS[language]
-  const all = useLiveAnswer(() => ask('guarantees'), [], { interval: GUARANTEE_MILLIS }) ?? []
+  const all = useLiveAnswer(() => invariantsQueries.guarantees(), [], { interval: GUARANTEE_MILLIS }) ?? []
   const own = all.filter(({ description }) =>
     GUARANTEE_NOTES[description]?.lessons.some((name) => page.endsWith(`/${name}`)),
   )

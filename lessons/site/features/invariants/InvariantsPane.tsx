@@ -1,12 +1,16 @@
 /** The Invariants tab: the learner's own conditions, watched on the running cluster, and below them the guarantees of Kubernetes. */
+
 import type { JSX } from 'preact'
 import { useRef } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
 import { useCluster } from '../../session/clusters.ts'
-import { notify } from '../../session/connection.ts'
+import type { PaneProps } from '../../session/pane-props.ts'
+import { notify } from '../../session/state.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { Attack, type AttackSetting } from './Attack.tsx'
+import { invariantsQueries } from './ask.ts'
 import { ConditionForm } from './ConditionForm.tsx'
+import { canSearchOn } from './can-search.ts'
 import { Guarantees } from './Guarantees.tsx'
 import { InvariantRow } from './InvariantRow.tsx'
 import styles from './invariants.css?inline'
@@ -14,14 +18,7 @@ import type { Example, Invariant } from './model.ts'
 import { runAndSettle } from './run-command.ts'
 import { INVARIANT_STRINGS } from './strings.ts'
 import { useInvariants } from './use-invariants.ts'
-import { ask, useLiveAnswer } from './use-live-answer.ts'
-
-export interface InvariantsPaneProps {
-  /** The name under which the page's session is saved. */
-  readonly page: string
-  readonly canSearch: boolean
-  readonly language: Language
-}
+import { useLiveAnswer } from './use-live-answer.ts'
 
 interface ExamplesProps {
   readonly examples: readonly Example[]
@@ -60,7 +57,8 @@ function OwnInvariants(setting: AttackSetting) {
   const strings = INVARIANT_STRINGS[language]
   const { set, statuses, change } = useInvariants(storageKey, language)
   const { invariants } = set
-  const { names, examples } = useLiveAnswer(() => ask('suggestions'), [], { interval: SUGGESTION_MILLIS }) ?? {}
+  const { names, examples } =
+    useLiveAnswer(() => invariantsQueries.suggestions(), [], { interval: SUGGESTION_MILLIS }) ?? {}
   const list = useRef<HTMLUListElement>(null)
   // The button that was pressed disappears, so the list takes the focus.
   const replace = (index: number, replacement?: Invariant) => {
@@ -99,13 +97,14 @@ function OwnInvariants(setting: AttackSetting) {
   )
 }
 
-export function InvariantsPane({ page, canSearch, language }: InvariantsPaneProps): JSX.Element | null {
+export function InvariantsPane(props: PaneProps): JSX.Element | null {
+  const { name: page, language } = props
   const storageKey = `invariants.${page}${useCluster() === 'exercise' ? '/exercise' : ''}`
   if (!useUiState(({ frame }) => frame !== undefined)) return null
   return (
     <div class="invariants" key={storageKey}>
       <style>{styles}</style>
-      <OwnInvariants canSearch={canSearch} storageKey={storageKey} language={language} />
+      <OwnInvariants canSearch={canSearchOn(props)} storageKey={storageKey} language={language} />
       <Guarantees page={page} language={language} />
     </div>
   )

@@ -3,17 +3,19 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { CheckSource } from '#engine/check/model/run-plan.ts'
 import type { Language } from '../../platform/language.ts'
-import { getState, sendCommand } from '../../session/connection.ts'
+import { sendCommand } from '../../session/cluster-worker.ts'
+import { getState } from '../../session/state.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 import { PlayerPanel } from '../player/PlayerPanel.tsx'
 import type { Search } from '../search/create-search.ts'
 import { SearchView } from '../search/SearchView.tsx'
 import { isSearching } from '../search/state.ts'
+import { invariantsQueries } from './ask.ts'
 import { stageTime } from './InvariantRow.tsx'
 import { APPLY_FIX, type InvariantSet } from './model.ts'
 import { runAndSettle } from './run-command.ts'
 import { INVARIANT_STRINGS } from './strings.ts'
-import { ask, useLiveAnswer } from './use-live-answer.ts'
+import { useLiveAnswer } from './use-live-answer.ts'
 
 interface SearchPanelProps {
   readonly search: Search
@@ -32,14 +34,16 @@ export function SearchPanel({ search, set, language, onSearch, onClose }: Search
   const [isApplying, setApplying] = useState(false)
   const outdated = useLiveAnswer(
     async () =>
-      JSON.stringify((await ask('source', set)).files) === JSON.stringify(source?.files) ? undefined : source,
+      JSON.stringify((await invariantsQueries.source(set)).files) === JSON.stringify(source?.files)
+        ? undefined
+        : source,
     [set, source],
     { interval: STALENESS_MILLIS },
   )
   const isStale = outdated !== undefined && outdated === source
   const apply = async (fixed: CheckSource): Promise<string> => {
     if (getState().frame?.busy) return strings.busy
-    const file = await ask('fixFile', source!, fixed)
+    const file = await invariantsQueries.fixFile(source!, fixed)
     sendCommand({ type: 'save', ...file })
     if ((await runAndSettle(`${APPLY_FIX} ~/${file.path}`)) !== 'done') return strings.notApplied
     await onSearch()

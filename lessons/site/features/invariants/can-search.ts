@@ -1,13 +1,8 @@
 /** Decides whether the Invariants tab of a stage offers "Try to break it". */
 import { isScene, sitePathOf } from '#exercises/scene-names.ts'
 import type { StageOrigin } from '../../session/messages.ts'
-import type { WhyCost } from '../../session/why.ts'
-
-interface SearchedStage {
-  readonly origin: StageOrigin
-  readonly withholdsHelp?: boolean
-  readonly whyCost?: WhyCost | undefined
-}
+import { withholdsHelp } from '../../session/page-kind.ts'
+import type { PaneProps } from '../../session/pane-props.ts'
 
 /**
  * A search replays the session from the name of its preset, and fetches a scene from this site. It cannot get the manifests or the
@@ -17,5 +12,5 @@ const isReplayable = ({ preset, manifests }: StageOrigin): boolean =>
   !manifests?.length && (!isScene(preset) || sitePathOf(preset) !== undefined)
 
 /** In an exam or a drill, the cause that a search names would be a free hint. */
-export const canSearchOn = ({ origin, withholdsHelp, whyCost }: SearchedStage): boolean =>
-  isReplayable(origin) && !withholdsHelp && !whyCost
+export const canSearchOn = ({ origin, kind }: Pick<PaneProps, 'origin' | 'kind'>): boolean =>
+  isReplayable(origin) && !withholdsHelp(kind) && kind !== 'drill'

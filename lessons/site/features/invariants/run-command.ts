@@ -1,13 +1,14 @@
 /** Runs a command for the learner in the main terminal, where it can be read and undone. */
-import { getState, queryWorker, sendCommand, subscribe } from '../../session/connection.ts'
+
+import { sendCommand, sessionQueries } from '../../session/cluster-worker.ts'
+import { getState, subscribe } from '../../session/state.ts'
 
 /** Resolves when the cluster has settled afterwards. A busy terminal is left alone. */
 export async function runAndSettle(line: string): Promise<'done' | 'failed' | 'busy'> {
   if (getState().frame?.busy) return 'busy'
   sendCommand({ type: 'enter', lines: [line] })
   sendCommand({ type: 'settle' })
-  // The worker answers in order, so the frames of both commands have then arrived.
-  await queryWorker({ type: 'files' })
+  await sessionQueries.commandsApplied()
   return new Promise((resolve) => {
     const check = () => {
       const { frame } = getState()

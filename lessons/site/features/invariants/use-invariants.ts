@@ -1,10 +1,12 @@
 /** The learner's invariants of one cluster, which are stored, and their live statuses. */
+
 import { useEffect, useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
 import { watchOtherTabs } from '../../platform/storage.ts'
+import { invariantsQueries } from './ask.ts'
 import type { InvariantSet, InvariantStatus } from './model.ts'
 import { loadSet, saveSet } from './stored-set.ts'
-import { ask, useLiveAnswer } from './use-live-answer.ts'
+import { useLiveAnswer } from './use-live-answer.ts'
 
 export interface Invariants {
   readonly set: InvariantSet
@@ -24,7 +26,7 @@ export function useInvariants(key: string, language: Language): Invariants {
   }
   const { invariants } = set
   const answer = useLiveAnswer(
-    async () => ({ asked: invariants, statuses: await ask('statuses', invariants, language) }),
+    async () => ({ asked: invariants, statuses: await invariantsQueries.statuses(invariants, language) }),
     [invariants],
     {
       interval: STATUS_MILLIS,

@@ -1,17 +1,7 @@
-/** Sends the requests of the Invariants tab to the stage's worker. */
+/** Keeps an answer of the cluster's worker up to date. */
 import { useEffect, useState } from 'preact/hooks'
-import { getState, queryWorker } from '../../session/connection.ts'
-import type { REQUESTS } from './queries.ts'
-
-type Requests = typeof REQUESTS
-
-type ArgumentsOf<Handler> = Handler extends (session: never, ...args: infer Args) => unknown ? Args : never
-
-export const ask = <Name extends keyof Requests>(
-  name: Name,
-  ...args: ArgumentsOf<Requests[Name]>
-): Promise<ReturnType<Requests[Name]>> =>
-  queryWorker({ type: 'invariants', name, args }) as Promise<ReturnType<Requests[Name]>>
+import { reportBug } from '../../platform/failures.ts'
+import { getState } from '../../session/state.ts'
 
 interface Polling<Answer> {
   readonly interval: number
@@ -33,7 +23,7 @@ export function useLiveAnswer<Answer>(
       if (!isCurrent) return
       const { frame } = getState()
       if (frame !== answered) {
-        const next = await request().catch(reportError)
+        const next = await request().catch(reportBug)
         if (isCurrent) setAnswer(next ?? undefined)
         answered = next && isPartial?.(next) ? undefined : frame
       }

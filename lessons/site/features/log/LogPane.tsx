@@ -1,5 +1,5 @@
 /** The activity log: recent writes and their authors, newest first. */
-import { select } from '../../session/connection.ts'
+import { select } from '../../session/state.ts'
 import { useScene, useUiState } from '../../session/use-ui-state.ts'
 import type { Strings } from '../../ui/strings.ts'
 import { clockText } from '../time/TimeBar.tsx'

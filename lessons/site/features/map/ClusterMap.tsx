@@ -1,14 +1,16 @@
 /** The map: a live drawing of the cluster, by application or by node. */
+
 import type { ComponentChildren, JSX, RefObject } from 'preact'
-import { useContext, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { useContext, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { OffersWhy } from '../../session/why.ts'
+import { lazyComponent } from '../../ui/lazy-component.tsx'
 import { ControlPlane, ControlPlaneToggle } from './ControlPlane.tsx'
 import { failingComponentsOf, problemCountOf } from './cluster-health.ts'
 import { coloursOf } from './colours.ts'
 import { type Graph, graphOf, pathsThrough, withoutHealthySystem } from './graph.ts'
-import type { MapProps, MapView } from './LazyMap.tsx'
 import { ClusterAlerts, LatestActivity, MapBar, TopicSelect, TrafficStatus } from './MapBar.tsx'
+import type { MapProps, MapView } from './MapPane.tsx'
 import { type MapObjects, objectId } from './model.ts'
 import { NodesView } from './NodesView.tsx'
 import { HighlightContext, MapContext, RecordedContext, type RecordedMoment } from './parts.tsx'
@@ -97,21 +99,10 @@ function useControlPlane(
   return [isOpen, toggle]
 }
 
-let applications: typeof import('./ApplicationsView.tsx') | undefined
-
 /** An empty cluster shows only its nodes, so the first download does without this view. */
-function LazyApplicationsView({ graph }: { readonly graph: Graph }): JSX.Element {
-  const { strings } = useContext(MapContext)
-  const [code, setCode] = useState<typeof applications | 'failed'>(applications)
-  useEffect(() => {
-    import('./ApplicationsView.tsx').then(
-      (module) => setCode((applications = module)),
-      () => setCode('failed'),
-    )
-  }, [])
-  if (typeof code === 'object') return <code.ApplicationsView graph={graph} />
-  return <p class="invitation">{code && strings.paneNotLoaded}</p>
-}
+const LazyApplicationsView = lazyComponent(async () => (await import('./ApplicationsView.tsx')).ApplicationsView, {
+  loading: () => <p class="invitation" />,
+})
 
 type DrawingProps = MapProps & {
   readonly answer: MapObjects

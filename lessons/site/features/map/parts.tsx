@@ -1,8 +1,9 @@
 /** The pieces that both views of the map are made of: selectable objects, Pods, and the lines that say what is broken. */
 import { type ComponentChildren, createContext, type JSX } from 'preact'
 import { useContext } from 'preact/hooks'
-import { askWhy, type Selection, select } from '../../session/connection.ts'
 import type { Frame, WhyQuestion } from '../../session/messages.ts'
+import { askWhy } from '../../session/panes.ts'
+import { type Selection, select } from '../../session/state.ts'
 import { OffersWhy } from '../../session/why.ts'
 import { InlineStatusIcon } from '../../ui/cluster/StatusIcon.tsx'
 import type { Wire } from './graph.ts'

@@ -1,10 +1,16 @@
 /** Asks the worker for what the map draws, whenever the cluster has changed. */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { getState, queryWorker, subscribe } from '../../session/connection.ts'
+import { isStopped } from '../../platform/failures.ts'
+import { queriesOf } from '../../session/cluster-worker.ts'
+import { getState, subscribe } from '../../session/state.ts'
 import { useScene, useUiState } from '../../session/use-ui-state.ts'
 import type { Scene } from '../../ui/cluster/scene.ts'
 import { type MapConnections, type MapObjects, objectId } from './model.ts'
 import type { Topic } from './topics.ts'
+
+const mapConnectionQueries = queriesOf<typeof import('./connection-queries.ts')>('map/connection-queries')
+
+const mapQueries = queriesOf<typeof import('./queries.ts')>('map/queries')
 
 /** The use of CPU and the age of a Pod change without a write. */
 const CLUSTER_MILLIS = 2000
@@ -21,7 +27,6 @@ function useAnswer<Answer>(
   topic?: Topic,
 ): Answer | 'failed' | undefined {
   const [answer, setAnswer] = useState<Answer | 'failed'>()
-  // A restarted worker never answers the queries of its predecessor.
   const isOpening = useUiState((state) => state.opening)
   useEffect(() => {
     if (!isWanted || isOpening) return
@@ -35,7 +40,7 @@ function useAnswer<Answer>(
       isAsking = true
       asked = [scene, time]
       const start = performance.now()
-      const result = await ask().catch(() => 'failed' as const)
+      const result = await ask().catch((error) => (isStopped(error) ? undefined : ('failed' as const)))
       if (isCurrent) setAnswer(result)
       const pause = Math.max(minPause, Math.min(MAX_PAUSE, PAUSE_FACTOR * (performance.now() - start)))
       setTimeout(() => {
@@ -65,7 +70,7 @@ export function useMapObjects(isVisible: boolean, topic: Topic | undefined): Map
   const whole = useUiState((state) => state.scene)
   const isTroubled = whole?.members !== undefined || whole?.pods.some(({ isUnhealthy }) => isUnhealthy) === true
   const isNeeded = visible !== undefined && (isTroubled || topic !== undefined || hasContent(visible))
-  const answer = useAnswer(() => queryWorker({ type: 'mapObjects', topic }), isNeeded && isVisible, 60, topic)
+  const answer = useAnswer(() => mapQueries.objects(topic), isNeeded && isVisible, 60, topic)
   const empty = useMemo(
     () => visible && { scene: visible, workloads: [], nodes: [], failingComponents: [], trafficHosts: [] },
     [visible],
@@ -91,7 +96,7 @@ export function useConnections(objects: MapObjects | undefined, isWanted: boolea
   const hasServices = (useScene()?.services.length ?? 0) > 0
   // No other topic changes the answer, and asking again would take the wires away for a moment.
   const topic = objects?.details?.topic === 'policies' ? 'policies' : undefined
-  const answer = useAnswer(() => queryWorker({ type: 'mapConnections', topic }), isWanted && hasServices, 1000, topic)
+  const answer = useAnswer(() => mapConnectionQueries.connections(topic), isWanted && hasServices, 1000, topic)
   const last = useRef(NO_CONNECTIONS)
   return useMemo(() => {
     const isKnown = typeof answer === 'object' && objects !== undefined

@@ -2,13 +2,16 @@
  * Renders the frame around a picture: the title, the graphic/text toggle, the selector of the subject (the object shown), the empty state
  * and the caption. A picture appears either in the lesson's text or on the stage, the cluster panel next to it.
  */
+
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
-import { showPicture, suggestCommand } from '../../session/connection.ts'
+import { useSignal } from '../../platform/use-signal.ts'
+import { suggestCommand } from '../../session/terminals.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import type { PictureName } from './names.ts'
 import type { PictureOptions, PictureResult, PictureView, ViewProps } from './picture.ts'
+import { shownPicture, showPicture } from './shown-picture.ts'
 import { PICTURE_STRINGS } from './strings.ts'
 import { usePictureData, useViewport } from './use-picture.ts'
 import { loadPictureView } from './views.ts'
@@ -94,8 +97,8 @@ export function PictureFrame({ name, language, options: initial, caption, choose
   const [asText, setAsText] = useState(false)
   const options = { ...chosen, system: useUiState((state) => state.system) }
   const isPast = useUiState((state) => state.frame?.isViewingPast ?? false)
-  const isOnStage =
-    useUiState(({ upper, picture }) => upper === 'pictures' && (picture?.name ?? 'timeline') === name) && !chooser
+  const isShown = (useSignal(shownPicture)?.name ?? 'timeline') === name
+  const isOnStage = useUiState(({ upper }) => upper === 'pictures') && isShown && !chooser
   const view = useView(name, isVisible)
   const { result, error } = usePictureData(name, options, isVisible && view !== 'failed')
   const setOptions = (change: PictureOptions) => setChosen((before) => ({ ...before, ...change }))

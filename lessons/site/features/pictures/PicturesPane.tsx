@@ -1,12 +1,12 @@
 /** The Pictures tab of the cluster panel, which shows one picture and a drop-down list to choose it. */
 import { useEffect, useRef } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
-import { getState, showPicture } from '../../session/connection.ts'
+import { useSignal } from '../../platform/use-signal.ts'
 import { isEarlyLesson } from '../../session/early-lesson.ts'
-import { useUiState } from '../../session/use-ui-state.ts'
 import { PICTURE_NAMES, type PictureName } from './names.ts'
 import { PictureFrame } from './PictureFrame.tsx'
 import type { PictureOptions } from './picture.ts'
+import { shownPicture, showPicture } from './shown-picture.ts'
 import { PICTURE_STRINGS } from './strings.ts'
 
 /** The options of the lesson's first inline picture with this name. */
@@ -43,7 +43,7 @@ function growToFit(pane: HTMLElement): () => void {
 
 export function PicturesPane({ language }: { readonly language: Language }) {
   const strings = PICTURE_STRINGS[language]
-  const picture = useUiState((state) => state.picture) ?? getState().picture
+  const picture = useSignal(shownPicture)
   const name = picture?.name ?? 'timeline'
   const options = picture?.options ?? optionsInLesson(name)
   const frameKey = name + JSON.stringify(options)

@@ -4,10 +4,14 @@
  */
 import type { RefObject } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { getState, queryWorker, subscribe } from '../../session/connection.ts'
+import { isStopped } from '../../platform/failures.ts'
+import { queriesOf } from '../../session/cluster-worker.ts'
+import { getState, subscribe } from '../../session/state.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import type { PictureName } from './names.ts'
 import type { PictureOptions, PictureResult } from './picture.ts'
+
+const picturesQueries = queriesOf<typeof import('./queries.ts')>('pictures/queries')
 
 const MIN_INTERVAL_MILLIS = 250
 const MAX_INTERVAL_MILLIS = 2000
@@ -35,11 +39,11 @@ export function useViewport(ref: RefObject<HTMLElement>): { readonly width: numb
 function followWorld(refresh: () => Promise<void>): () => void {
   let drawn: string | undefined
   let isBusy = false
-  let isStopped = false
+  let hasEnded = false
   const check = async (): Promise<void> => {
     const { frame, actionCount } = getState()
     const version = frame && `${frame.now} ${frame.factCount} ${actionCount}`
-    if (isStopped || isBusy || version === undefined || version === drawn) return
+    if (hasEnded || isBusy || version === undefined || version === drawn) return
     drawn = version
     isBusy = true
     const started = performance.now()
@@ -55,7 +59,7 @@ function followWorld(refresh: () => Promise<void>): () => void {
   const unsubscribe = subscribe(() => void check())
   void check()
   return () => {
-    isStopped = true
+    hasEnded = true
     unsubscribe()
   }
 }
@@ -67,15 +71,15 @@ interface PictureQueryState {
 
 export function usePictureData(name: PictureName, options: PictureOptions, isActive: boolean): PictureQueryState {
   const [answer, setAnswer] = useState<PictureQueryState>({})
-  // A restarted worker never answers the queries of its predecessor, so the loop restarts with it.
+  // The loop restarts with the cluster.
   const isOpening = useUiState((state) => state.opening)
   useEffect(() => {
     if (!isActive || isOpening) return
     let isCurrent = true
     const stop = followWorld(async () => {
-      const next = await queryWorker({ type: 'picture', name, options }).then(
+      const next = await picturesQueries.picture(name, options).then(
         (result) => ({ result }),
-        (error: Error) => ({ error: error.message }),
+        (error: Error) => (isStopped(error) ? {} : { error: error.message }),
       )
       if (isCurrent) setAnswer(next)
     })

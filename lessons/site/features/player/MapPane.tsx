@@ -1,7 +1,7 @@
 /** The course's map at the current frame, with the YAML of the selected object. */
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Selection } from '../../session/connection.ts'
+import type { Selection } from '../../session/state.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 import { RecordedMap } from '../map/ClusterMap.tsx'
 import { useAnswer } from './connection.ts'

@@ -1,9 +1,9 @@
 /** A player's client for its worker, which starts with the first question. */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { isFailedDownload } from '../../platform/failures.ts'
 import type { Language } from '../../platform/language.ts'
-import { createWorker } from '../../platform/worker-client.ts'
+import { workerOnDemand } from '../../platform/worker-client.ts'
 import type { Answers, Subject } from './answers.ts'
-import type { PlayerRequest, PlayerResponse } from './service.ts'
 import { LIVE_STRINGS } from './strings.ts'
 
 type ArgumentsOf<Name extends keyof Answers> = Answers[Name] extends (played: never, ...rest: infer Rest) => unknown
@@ -22,37 +22,15 @@ export interface Connection {
 }
 
 function connect(notLoaded: string): Connection {
-  let worker: Worker | undefined
-  let nextId = 0
-  const waiting = new Map<number, (response: PlayerResponse) => void>()
-  const close = (): void => {
-    worker?.terminate()
-    worker = undefined
-    waiting.clear()
-  }
-  const start = (): Worker => {
-    const started = createWorker('player')
-    started.onmessage = ({ data }: MessageEvent<PlayerResponse>) => waiting.get(data.id)?.(data)
-    started.onerror = () => {
-      for (const [id, settle] of waiting) settle({ id, error: notLoaded })
-      close()
-    }
-    return started
+  const worker = workerOnDemand<typeof import('./service.ts')>('player')
+  const reword = (error: unknown): never => {
+    throw isFailedDownload(error) ? new Error(notLoaded) : error
   }
   const about =
     (subject: Subject): Ask =>
     (name, ...rest) =>
-      new Promise((resolve, reject) => {
-        const id = nextId++
-        waiting.set(id, (response) => {
-          waiting.delete(id)
-          if ('error' in response) reject(new Error(response.error))
-          else resolve(response.answer as never)
-        })
-        worker ??= start()
-        worker.postMessage({ id, subject, name, rest } satisfies PlayerRequest)
-      })
-  return { about, close }
+      worker.call.answerAbout(subject, name, rest).catch(reword) as Promise<never>
+  return { about, close: worker.stop }
 }
 
 export function useConnection(language: Language): Connection {

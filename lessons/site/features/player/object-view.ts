@@ -5,7 +5,7 @@ import type { World } from '#engine/cluster/world.ts'
 import type { JsonObject } from '#engine/std/json-value.ts'
 import { fileDiff } from '#engine/std/unified-diff.ts'
 import { formatYaml } from '#engine/std/yaml.ts'
-import type { Selection } from '../../session/connection.ts'
+import type { Selection } from '../../session/state.ts'
 import { objectAt } from '../../ui/cluster/scene.ts'
 
 export interface ObjectView {

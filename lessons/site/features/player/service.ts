@@ -5,15 +5,6 @@ import { hostFor } from '../../session/worker/check-host.ts'
 import { ANSWERS, type Answers, openRun, type Played, type Subject, validSubject } from './answers.ts'
 import '#engine/parts/index.ts'
 
-export interface PlayerRequest {
-  readonly id: number
-  readonly subject: Subject
-  readonly name: keyof Answers
-  readonly rest: readonly unknown[]
-}
-
-export type PlayerResponse = { readonly id: number } & ({ readonly answer: unknown } | { readonly error: string })
-
 /** The original and an edited plan, each with and without the fix. */
 const KEPT_RUNS = 4
 
@@ -34,7 +25,7 @@ function playedOf(subject: Subject): Promise<Played> {
   return played
 }
 
-async function answerTo({ subject, name, rest }: PlayerRequest): Promise<unknown> {
+export async function answerAbout(subject: Subject, name: keyof Answers, rest: readonly unknown[]): Promise<unknown> {
   const played = await playedOf(subject)
   const answer = ANSWERS[name] as (played: Played, ...rest: readonly unknown[]) => unknown
   try {
@@ -46,11 +37,3 @@ async function answerTo({ subject, name, rest }: PlayerRequest): Promise<unknown
     return answer(played, ...rest)
   }
 }
-
-const respond = (response: PlayerResponse): void => postMessage(response)
-
-export const handlePlayerRequest = (request: PlayerRequest): Promise<void> =>
-  answerTo(request).then(
-    (answer) => respond({ id: request.id, answer }),
-    (error: Error) => respond({ id: request.id, error: error.message }),
-  )

@@ -1,11 +1,12 @@
 /** The panes of a live player, and the tracks of the reader's conditions. The map and the editor are loaded when they are opened. */
+
 import type { ComponentType, JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import type { PropertyTrack } from '#engine/check/model/recorded-run.ts'
 import type { SourceTarget } from '#shared/player/lane.ts'
 import type { PlayerProps } from '#shared/player/player.ts'
 import type { Language } from '../../platform/language.ts'
-import { useLazyModule } from '../../platform/use-lazy-module.ts'
+import { lazyComponent } from '../../ui/lazy-component.tsx'
 import type { ConditionError } from '../conditions/errors.ts'
 import { useAnswer } from './connection.ts'
 import { FilesPane } from './FilesPane.tsx'
@@ -19,13 +20,8 @@ interface Panes {
   readonly tracks: readonly PropertyTrack[]
 }
 
-function lazyPane<Props extends PaneProps>(load: () => Promise<ComponentType<Props>>): (props: Props) => JSX.Element {
-  return function LazyPane(props) {
-    const module = useLazyModule(async () => ({ Pane: await load() }))
-    if (typeof module === 'object') return <module.Pane {...props} />
-    return <Waiting answer={{ error: module && LIVE_STRINGS[props.language].notLoaded }} language={props.language} />
-  }
-}
+const lazyPane = <Props extends PaneProps>(load: () => Promise<ComponentType<Props>>): ComponentType<Props> =>
+  lazyComponent(load, { loading: ({ language }) => <Waiting answer={{}} language={language} /> })
 
 const MapPane = lazyPane(async () => (await import('./MapPane.tsx')).MapPane)
 const ConditionsPane = lazyPane(async () => (await import('./ConditionsPane.tsx')).ConditionsPane)

@@ -5,11 +5,15 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { ShopFiles, StageId } from '#exercises/project/stages.ts'
 import { isProject } from '#exercises/scene-names.ts'
-import { getState, queryWorker, sendCommand, startOver } from '../../session/connection.ts'
+import { queriesOf, sendCommand } from '../../session/cluster-worker.ts'
+import { startOver } from '../../session/stage.ts'
+import { getState } from '../../session/state.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { areSameFiles, backUpFiles, saveStageFiles, startingFiles, staysInFolder } from './stored-files.ts'
 
-export const readShopFolder = (): Promise<ShopFiles> => queryWorker({ type: 'shopFiles' })
+const projectQueries = queriesOf<typeof import('./queries.ts')>('project/queries')
+
+export const readShopFolder = (): Promise<ShopFiles> => projectQueries.shopFiles()
 
 /** The session comes from a share link, or another tab has moved on, so its files may not be the learner's latest. */
 export const isForeignSession = (): boolean => getState().isFromLink || getState().hasConflict

@@ -1,7 +1,7 @@
 /** Gets `~/shop` with the editor's latest edits, and tells the learner about work that it does not include. */
 import { useState } from 'preact/hooks'
 import type { ShopFiles } from '#exercises/project/stages.ts'
-import { queryWorker } from '../../session/connection.ts'
+import { sessionQueries } from '../../session/cluster-worker.ts'
 import { saveOpenFile } from '../../session/open-file.ts'
 import { readShopFolder } from './shop-folder.ts'
 import type { ProjectStrings } from './strings.ts'
@@ -17,7 +17,7 @@ export function useCurrentFiles(strings: ProjectStrings) {
   const withFiles = async (action: (files: ShopFiles) => void): Promise<void> => {
     const unsaved = saveOpenFile()
     if (unsaved !== undefined) return setWarning(strings.unsaved(unsaved))
-    const [files, paths] = await Promise.all([readShopFolder(), queryWorker({ type: 'files' })])
+    const [files, paths] = await Promise.all([readShopFolder(), sessionQueries.files()])
     const leftOut = paths.filter(isLeftOut)
     setWarning(leftOut.length > 0 ? strings.leftOut(leftOut.join(', ')) : '')
     action(files)

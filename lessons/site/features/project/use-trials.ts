@@ -2,12 +2,15 @@
 
 import { useRef, useState } from 'preact/hooks'
 import { type ShopFiles, type StageId, stagePageId } from '#exercises/project/stages.ts'
-import { createWorker } from '../../platform/worker-client.ts'
+import { isStopped, messageOf } from '../../platform/failures.ts'
+import { startWorker, type WorkerClient } from '../../platform/worker-client.ts'
 import { saveProgress } from '../progress/progress.ts'
 import type { ReplayedResult } from './replay/replay.ts'
-import type { TrialsMessage, TrialsRequest } from './service.ts'
+import type { TrialEvents } from './service.ts'
 import { isForeignSession } from './shop-folder.ts'
 import { saveStageFiles, storedStage } from './stored-files.ts'
+
+type Service = typeof import('./service.ts')
 
 export interface TrialsRun {
   readonly files: ShopFiles
@@ -29,10 +32,10 @@ function recordPass(stage: StageId, files: ShopFiles): void {
 }
 
 export function useTrials(stage: StageId): Trials {
-  const worker = useRef<Worker | undefined>(undefined)
+  const worker = useRef<WorkerClient<Service> | undefined>(undefined)
   const [run, setRun] = useState<TrialsRun | undefined>(undefined)
   const endWith = (last: TrialsRun | undefined) => {
-    worker.current?.terminate()
+    worker.current?.stop()
     setRun(last)
   }
   const start = (files: ShopFiles) => {
@@ -42,15 +45,16 @@ export function useTrials(stage: StageId): Trials {
       if (hasPassed) recordPass(stage, files)
       endWith({ files, results, state: hasPassed ? 'passed' : 'failed' })
     }
-    const add = (result: ReplayedResult) => {
+    const onResult = (result: ReplayedResult) => {
       results.push(result)
       setRun({ files, results, state: 'running' })
     }
-    worker.current?.terminate()
-    worker.current = createWorker('project')
-    worker.current.onmessage = ({ data }: MessageEvent<TrialsMessage>) => (data === 'finished' ? finish() : add(data))
-    worker.current.onerror = ({ message }) => endWith({ files, results, state: 'crashed', error: message })
-    worker.current.postMessage({ stage, files } satisfies TrialsRequest)
+    const fail = (error: unknown) => {
+      if (!isStopped(error)) endWith({ files, results, state: 'crashed', error: messageOf(error) })
+    }
+    worker.current?.stop()
+    worker.current = startWorker<Service, TrialEvents>('project', { onResult })
+    worker.current.call.runStage(stage, files).then(finish, fail)
     setRun({ files, results, state: 'running' })
   }
   return { run, start, stop: () => endWith(undefined) }

@@ -7,7 +7,6 @@
  */
 import type { CheckSource } from '#engine/check/model/run-plan.ts'
 import type { SearchCommandRequest } from '#engine/check/terminal/search-command.ts'
-import type { FileProblem } from '../editor/problems.ts'
 import type { SearchUpdate } from './state.ts'
 
 export interface SearchSettings {
@@ -36,7 +35,6 @@ export interface ComputedItem {
 
 export type SearchRequest =
   | { readonly type: 'warm' }
-  | { readonly type: 'validate'; readonly text: string }
   | { readonly type: 'start'; readonly job: SearchJob; readonly hasHelpers: boolean }
   | { readonly type: 'help'; readonly job: SearchJob; readonly known: SharedBatch['known'] }
   | { readonly type: 'compute'; readonly from: number; readonly to: number }
@@ -44,12 +42,15 @@ export type SearchRequest =
   | { readonly type: 'resume'; readonly results: readonly unknown[] }
 
 export type SearchResponse =
-  | { readonly type: 'problems'; readonly problems: readonly FileProblem[] }
   | { readonly type: 'update'; readonly update: SearchUpdate }
   | { readonly type: 'share'; readonly batch: SharedBatch }
   | { readonly type: 'item'; readonly item: ComputedItem }
   /** The worker waits for items of the shared batch. */
   | { readonly type: 'idle' }
+
+export interface SearchEvents {
+  readonly respond: (response: SearchResponse) => void
+}
 
 export interface SearchWorker {
   readonly send: (request: SearchRequest) => void

@@ -1,5 +1,26 @@
-/** Connects the server of searches to its web worker. */
+/** A worker of a search. */
+import { readManifests } from '#engine/check/load/files/read-manifests.ts'
+import { isCheck } from '#engine/check/model/kinds.ts'
+import { readCheckFile } from '#engine/check/specs/file/read-check.ts'
+import { pageEvents } from '../../platform/worker-server.ts'
 import { hostFor } from '../../session/worker/check-host.ts'
+import type { FileProblem } from '../editor/problems.ts'
+import type { SearchEvents } from './protocol.ts'
 import { searchServer } from './worker/serve.ts'
 
-export const handleSearchRequest = searchServer((response) => self.postMessage(response), hostFor)
+export const handle = searchServer(pageEvents<SearchEvents>().respond, hostFor)
+
+/** The mistakes in the text of an editor. */
+export function problemsIn(text: string): readonly FileProblem[] {
+  const { manifests, findings } = readManifests(text, 'check.yaml')
+  const checkProblems = manifests
+    .filter(({ object }) => isCheck(object))
+    .flatMap(({ object, placeOf }) => {
+      const { errors, warnings } = readCheckFile(object)
+      return [...errors, ...warnings].map(({ path, message, fix = '' }) => ({
+        line: placeOf(path).line,
+        message: `${message}. ${fix}`.trim(),
+      }))
+    })
+  return [...findings.map(({ place, message }) => ({ line: place.line, message })), ...checkProblems]
+}

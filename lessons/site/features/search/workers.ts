@@ -1,6 +1,7 @@
 /** Starts the web workers of searches, and keeps an idle one, whose code is loaded and compiled, for the next search. */
-import { createWorker } from '../../platform/worker-client.ts'
-import type { OpenWorker, SearchRequest, SearchResponse } from './protocol.ts'
+import { isFailedDownload, messageOf } from '../../platform/failures.ts'
+import { startWorker } from '../../platform/worker-client.ts'
+import type { OpenWorker, SearchEvents, SearchResponse, SearchWorker } from './protocol.ts'
 
 /** The name of this file in the site has a hash, which covers the name of the worker's script, and so the whole engine. */
 export const CODE_VERSION: string = import.meta.url
@@ -8,48 +9,50 @@ export const CODE_VERSION: string = import.meta.url
 /** Each worker has its own copy of the engine in memory. */
 const MAX_WORKERS = 4
 
-let spare: Worker | undefined
+interface ReusableWorker extends SearchWorker {
+  listener: SearchEvents['respond'] | undefined
+}
+
+let spare: ReusableWorker | undefined
 
 export const workerCount = (): number => Math.min(MAX_WORKERS, navigator.hardwareConcurrency || 1)
 
-function keepAsSpare(worker: Worker): void {
-  spare?.terminate()
-  spare = worker
-  // An idle worker sends nothing but a failure. The next search starts another, and reports its own.
-  const discard = (): void => {
-    worker.terminate()
+function startSearchWorker(): ReusableWorker {
+  const respond = (response: SearchResponse): void => worker.listener?.(response)
+  const { call, stop } = startWorker<typeof import('./service.ts'), SearchEvents>('search', { respond })
+  const terminate = (): void => {
+    worker.listener = undefined
     if (spare === worker) spare = undefined
+    stop()
   }
-  worker.onerror = discard
-  worker.onmessage = discard
+  const fail = (error: unknown): void => {
+    respond({ type: 'update', update: { type: 'crash', message: isFailedDownload(error) ? '' : messageOf(error) } })
+    // After the failure of an idle worker, the next search starts another, and reports its own.
+    terminate()
+  }
+  const worker: ReusableWorker = {
+    listener: undefined,
+    send: (request) => void call.handle(request).catch(fail),
+    terminate,
+    release() {
+      spare?.terminate()
+      worker.listener = undefined
+      spare = worker
+    },
+  }
+  return worker
 }
 
 /** Call it when a search becomes likely, as it downloads the checker. */
 export function warmSearch(): void {
   if (spare) return
-  const worker = createWorker('search')
-  keepAsSpare(worker)
-  worker.postMessage({ type: 'warm' } satisfies SearchRequest)
+  spare = startSearchWorker()
+  spare.send({ type: 'warm' })
 }
-
-function connect(worker: Worker, listener: Parameters<OpenWorker>[0]): ReturnType<OpenWorker> {
-  worker.onmessage = ({ data }: MessageEvent<SearchResponse>) => listener(data)
-  worker.onerror = ({ message = '' }) => listener({ type: 'update', update: { type: 'crash', message } })
-  return {
-    send: (request) => worker.postMessage(request),
-    release: () => keepAsSpare(worker),
-    terminate() {
-      worker.onmessage = null
-      worker.onerror = null
-      worker.terminate()
-    },
-  }
-}
-
-export const openNewWorker: OpenWorker = (listener) => connect(createWorker('search'), listener)
 
 export const openWorker: OpenWorker = (listener) => {
-  const idle = spare
+  const worker = spare ?? startSearchWorker()
   spare = undefined
-  return idle ? connect(idle, listener) : openNewWorker(listener)
+  worker.listener = listener
+  return worker
 }

@@ -1,6 +1,6 @@
 /** A sentence about the essay's steps, with its buttons. */
 import type { JSX } from 'preact'
-import { askWhy } from '../../session/connection.ts'
+import { askWhy } from '../../session/panes.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 import type { Advice } from './advice.ts'
 

@@ -1,10 +1,12 @@
 /** Loads the code that follows the reader through an essay, once there may be a step to tick or a slip to explain. */
+
 import type { JSX } from 'preact'
 import type { Language } from '../../platform/language.ts'
-import { useLazyModule } from '../../platform/use-lazy-module.ts'
 import { commandKey } from '../../session/command-runs.ts'
-import { commandHistory, type UiState } from '../../session/connection.ts'
+import { commandHistory } from '../../session/recording.ts'
+import type { UiState } from '../../session/state.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
+import { lazyComponent } from '../../ui/lazy-component.tsx'
 import { PAGE_STEPS } from './page-steps.ts'
 
 interface Props {
@@ -22,10 +24,9 @@ function isNeeded({ preset, actionCount, frame }: UiState): boolean {
   )
 }
 
-function Loaded(props: Props): JSX.Element | null {
-  const module = useLazyModule(() => import('./StepNotice.tsx'))
-  return typeof module === 'object' ? <module.StepNotice {...props} /> : null
-}
+const StepNotice = lazyComponent<Props>(async () => (await import('./StepNotice.tsx')).StepNotice, {
+  failed: () => null,
+})
 
 export const LazyStepNotice = (props: Props): JSX.Element | null =>
-  useUiState(isNeeded) ? <Loaded {...props} /> : null
+  useUiState(isNeeded) ? <StepNotice {...props} /> : null

@@ -1,6 +1,9 @@
 /** Words a slip, and offers the ways back to the essay. */
+
+import { sendCommand } from '../../session/cluster-worker.ts'
 import { commandKey } from '../../session/command-runs.ts'
-import { sendCommand, showPane, suggestCommand } from '../../session/connection.ts'
+import { showPane } from '../../session/panes.ts'
+import { suggestCommand } from '../../session/terminals.ts'
 import type { Progress, Slip } from './model.ts'
 import { CONTEXT, commonLength, MAX_QUOTE, nextStepOf, shortened } from './naming.ts'
 import { catchUp, noteClick, PAGE_STEPS, STEP_ELEMENTS } from './page-steps.ts'

@@ -1,15 +1,12 @@
 /** Keeps the marks of the essay's steps up to date, and holds what the notice and the "Why?" panel say about them. */
-import { useLayoutEffect, useState } from 'preact/hooks'
+import { signal } from '@preact/signals-core'
+import { reportBug } from '../../platform/failures.ts'
+import { useSignal } from '../../platform/use-signal.ts'
+import { onCommandSent } from '../../session/cluster-worker.ts'
 import { commandKey } from '../../session/command-runs.ts'
-import {
-  beforeLinesEntered,
-  commandHistory,
-  getState,
-  lastSession,
-  queryWorker,
-  sendCommand,
-  subscribe,
-} from '../../session/connection.ts'
+import { commandHistory, lastSession } from '../../session/recording.ts'
+import { getState, subscribe } from '../../session/state.ts'
+import { stepsQueries } from './ask.ts'
 import { type Attention, actionKey, type Progress, type StepState } from './model.ts'
 import { catchUp, PAGE_STEPS, STEP_ELEMENTS, takeClickedStep } from './page-steps.ts'
 import type { StepStrings } from './strings.ts'
@@ -23,26 +20,17 @@ export interface Guide {
   readonly hasUndoneRepeat?: boolean
 }
 
-let guide: Guide = {}
+const guide = signal<Guide>({})
 /** The lines that have gone to the worker, and are not yet among the session's actions after `from`. */
 let entered: readonly { readonly line: string; readonly from: number; readonly attention: Attention }[] = []
-const listeners = new Set<(guide: Guide) => void>()
 
-export const currentGuide = (): Guide => guide
+export const currentGuide = (): Guide => guide.peek()
 
 export function changeGuide(change: Guide): void {
-  guide = { ...guide, ...change }
-  for (const listener of listeners) listener(guide)
+  guide.value = { ...currentGuide(), ...change }
 }
 
-export function useGuide(): Guide {
-  const [value, setValue] = useState(guide)
-  useLayoutEffect(() => {
-    listeners.add(setValue)
-    return () => void listeners.delete(setValue)
-  }, [])
-  return value
-}
+export const useGuide = (): Guide => useSignal(guide)
 
 function markSteps(states: readonly StepState[], strings: StepStrings): void {
   for (const [index, element] of STEP_ELEMENTS.entries()) {
@@ -83,16 +71,13 @@ function keepAttention(preset: string): void {
 }
 
 const keepPreviousSession = (preset: string): Promise<void> =>
-  queryWorker({ type: 'previousSession' }).then(
-    (previous) => previous && changeRecord(preset, { previous }),
-    reportError,
-  )
+  stepsQueries.previousSession().then((previous) => previous && changeRecord(preset, { previous }), reportBug)
 
 /** A repeat really runs, and is taken back when the reader goes on with the essay. */
 function beforeLines([line = '']: readonly string[]): void {
   if (/^\s*(why\b|$)/.test(line)) return
   noteAttention(line, getState().actionCount)
-  const { progress, dismissed } = guide
+  const { progress, dismissed } = currentGuide()
   const slip = progress?.slipAction === dismissed ? undefined : progress?.slip
   // Catching up would discard the unsaved text of an editor.
   const canTakeBack = slip?.type === 'repeated' && getState().frame?.editing === undefined
@@ -113,7 +98,7 @@ export function followSteps(strings: StepStrings): () => void {
   const show = (progress: Progress): void => {
     if (isStopped) return
     markSteps(progress.states, strings)
-    changeGuide({ progress, ...(progress.slipAction !== guide.dismissed && { dismissed: undefined }) })
+    changeGuide({ progress, ...(progress.slipAction !== currentGuide().dismissed && { dismissed: undefined }) })
     isAsking = false
     refresh()
   }
@@ -121,14 +106,11 @@ export function followSteps(strings: StepStrings): () => void {
     const { frame, sessionChanges } = getState()
     if (!frame || isAsking) return
     const key = [sessionChanges, outputs, frame.catchUp, frame.busy, frame.second.busy].join()
-    if (key === asked && frame.end < (guide.progress?.changesAt ?? 0)) return
+    if (key === asked && frame.end < (currentGuide().progress?.changesAt ?? 0)) return
     asked = key
     isAsking = true
     keepAttention(preset)
-    queryWorker({ type: 'stepProgress', steps: PAGE_STEPS, attention: loadRecord(preset).attention }).then(
-      show,
-      reportError,
-    )
+    stepsQueries.progress({ steps: PAGE_STEPS, attention: loadRecord(preset).attention }).then(show, reportBug)
   }
   const onChange = (): void => {
     const { frame } = getState()
@@ -143,11 +125,14 @@ export function followSteps(strings: StepStrings): () => void {
     refresh()
   }
   const { previous } = loadRecord(preset)
-  if (previous && !isFromLink) sendCommand({ type: 'setPreviousSession', previous })
+  if (previous && !isFromLink) stepsQueries.setPreviousSession(previous).catch(reportBug)
   entered = []
   // This code has loaded after the first command.
   if (!restored && !isFromLink) noteAttention(commandHistory().at(-1) ?? '', actionCount - 1)
-  const subscriptions = [subscribe(onChange), beforeLinesEntered(beforeLines)]
+  const subscriptions = [
+    subscribe(onChange),
+    onCommandSent((command) => command.type === 'enter' && beforeLines(command.lines)),
+  ]
   onChange()
   return () => {
     isStopped = true

@@ -1,5 +1,11 @@
 /** The steps of the open essay with their elements, which page/type-buttons.ts collects. */
-import { catchUpTo } from '../../session/connection.ts'
+
+import { reportBug } from '../../platform/failures.ts'
+import { pageLanguage } from '../../platform/language.ts'
+import { runningOrigin } from '../../session/stage.ts'
+import { dismissNotice, getState, notify, setFileOffer } from '../../session/state.ts'
+import { STRINGS } from '../../ui/strings.ts'
+import { stepsQueries } from './ask.ts'
 import type { LessonStep } from './model.ts'
 
 export const PAGE_STEPS: LessonStep[] = []
@@ -13,7 +19,15 @@ export function registerStep(element: HTMLElement, step: LessonStep): void {
 }
 
 /** Brings the cluster to the point just before that step. */
-export const catchUp = (to: number, { runsStep = false } = {}): void => catchUpTo({ steps: PAGE_STEPS, to, runsStep })
+export function catchUp(to: number, { runsStep = false } = {}): void {
+  const { preset, seed } = runningOrigin() ?? {}
+  if (preset === undefined || seed === undefined) return
+  // The unsaved text of `vi` or `kubectl edit` is not in the session, so Undo could not bring it back.
+  if (getState().frame?.editing !== undefined) return notify(STRINGS[pageLanguage()].closeEditorFirst)
+  dismissNotice()
+  setFileOffer(undefined)
+  stepsQueries.catchUp({ preset, seed }, { steps: PAGE_STEPS, to, runsStep }).catch(reportBug)
+}
 
 let clicked: number | undefined
 

@@ -22,16 +22,12 @@ import {
 import { saveTyped } from '../../session/worker/typed-save.ts'
 import { actionKey, type LessonStep } from './model.ts'
 import { nextStepOf, shortened } from './naming.ts'
-import {
-  beginCatchUp,
-  continueCatchUp,
-  inputsOf,
-  previousSessionOf,
-  progressOf,
-  withPreviousSession,
-} from './queries.ts'
+import { beginCatchUp, continueCatchUp } from './worker/catch-up.ts'
 import { hasEffect } from './worker/effects.ts'
+import { inputsOf } from './worker/inputs.ts'
 import { playStep } from './worker/play.ts'
+import { previousSessionOf, withPreviousSession } from './worker/previous-session.ts'
+import { progressOf } from './worker/progress.ts'
 import '#engine/parts/index.ts'
 
 const RUN = 'kubectl run web --image=nginx'

@@ -6,11 +6,14 @@
 
 import { EXIT_COMMENT, exitCodesIn } from '#engine/grading/exit-comment.ts'
 import { parseDuration } from '#engine/std/duration.ts'
+import { sendCommand } from '../../session/cluster-worker.ts'
 import { currentCluster, showCluster } from '../../session/clusters.ts'
-import { getState, notify, savedVersions, sendCommand, subscribe, suggestCommand } from '../../session/connection.ts'
 import { registerLessonCommand } from '../../session/file-offer.ts'
 import { filesToSave, type LessonFile } from '../../session/lesson-files.ts'
+import { savedVersions } from '../../session/recording.ts'
+import { getState, notify, subscribe } from '../../session/state.ts'
 import { isTableRow } from '../../session/table-row.ts'
+import { suggestCommand } from '../../session/terminals.ts'
 import { STRINGS, type Strings } from '../../ui/strings.ts'
 import { catchUp, noteClick, PAGE_STEPS, registerStep } from './page-steps.ts'
 

@@ -1,10 +1,12 @@
 /** The place of the shop's page in the workspace. Its code is loaded only where it is shown. */
+
 import type { JSX } from 'preact'
 import type { Language } from '../../platform/language.ts'
-import { useLazyModule } from '../../platform/use-lazy-module.ts'
-import { STRINGS } from '../../ui/strings.ts'
-import type { MapView } from '../map/LazyMap.tsx'
+import { lazyComponent } from '../../ui/lazy-component.tsx'
+import type { MapView } from '../map/MapPane.tsx'
 import type { Topic } from '../map/topics.ts'
+
+const LiveShop = lazyComponent(async () => (await import('./LiveShop.tsx')).LiveShop)
 
 /** The shop needs room beside the terminal. live-shop.css repeats this percentage. */
 export const PROSE_SIZE_WITH_SHOP = 39
@@ -22,11 +24,9 @@ interface ShopProps {
 /** The place follows from what the lesson opens with, so that nothing the learner does moves the window. */
 export function LazyLiveShop({ language, picture, map, mapTopic }: ShopProps): JSX.Element {
   const isBelow = picture || (map !== 'nodes' && mapTopic && !NARROW_TOPICS.includes(mapTopic))
-  const module = useLazyModule(() => import('./LiveShop.tsx'))
   return (
     <div class={isBelow ? 'stage-shop shop-below' : 'stage-shop shop-above'}>
-      {typeof module === 'object' && <module.LiveShop language={language} />}
-      {module === 'failed' && <p class="opening">{STRINGS[language].paneNotLoaded}</p>}
+      <LiveShop language={language} />
     </div>
   )
 }

@@ -1,11 +1,16 @@
 /** Visits the shop in the learner's cluster about once a second, and keeps the recent visits. */
+
 import { useEffect, useRef, useState } from 'preact/hooks'
+import { isStopped } from '../../platform/failures.ts'
 import type { Language } from '../../platform/language.ts'
-import { getState, queryWorker } from '../../session/connection.ts'
+import { queriesOf } from '../../session/cluster-worker.ts'
+import { getState } from '../../session/state.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import type { LiveVisit } from './live-visit.ts'
 import { isOutdated, type TimedVisit, withRecentVisit } from './recent-visits.ts'
 import { SLOW_MILLIS } from './visit-grade.ts'
+
+const storefrontQueries = queriesOf<typeof import('./queries.ts')>('storefront/queries')
 
 const INTERVAL_MILLIS = 1000
 /** A rollout without a preStop hook fails for a fraction of a second, which the usual interval would often miss. */
@@ -47,7 +52,7 @@ export function useVisits(language: Language, isActive: boolean): readonly [Visi
   const [visits, setVisits] = useState<Visits>({ recent: [] })
   const [reloads, setReloads] = useState(0)
   const attempts = useRef(0)
-  // A restarted worker never answers the queries of its predecessor, so the loop restarts with it.
+  // The loop restarts with the cluster.
   const isOpening = useUiState((state) => state.opening)
   useEffect(() => {
     if (!isActive || isOpening) return
@@ -56,7 +61,9 @@ export function useVisits(language: Language, isActive: boolean): readonly [Visi
     let interval = INTERVAL_MILLIS
     const visit = async (): Promise<void> => {
       visited = worldVersion()
-      const answer = await queryWorker({ type: 'shopVisit', attempt: attempts.current++, language })
+      // The code for visits is loaded only once there is a shop.
+      const hasShop = getState().scene?.services.some(({ key }) => key === 'default/web')
+      const answer = hasShop ? await storefrontQueries.visit(attempts.current++, language) : undefined
       interval = answer?.isChanging ? INTERVAL_WHILE_CHANGING : INTERVAL_MILLIS
       if (!isCurrent) return
       // The strip does not wait for a slow page, or it would keep the visits from before a jump in time.
@@ -76,7 +83,9 @@ export function useVisits(language: Language, isActive: boolean): readonly [Visi
         await pause(interval)
       }
     }
-    keepVisiting().catch(({ message }: Error) => isCurrent && setVisits({ recent: [], error: message }))
+    keepVisiting().catch(
+      (error: Error) => isCurrent && !isStopped(error) && setVisits({ recent: [], error: error.message }),
+    )
     return () => {
       isCurrent = false
     }

@@ -1,6 +1,6 @@
 /** Shows the cluster map as tables, for screen readers and small screens. */
 
-import { type Selection, select } from '../../session/connection.ts'
+import { type Selection, select } from '../../session/state.ts'
 import { useScene } from '../../session/use-ui-state.ts'
 import { WhyButton } from '../../session/WhyButton.tsx'
 import { backendsText } from '../../ui/cluster/backend-text.ts'

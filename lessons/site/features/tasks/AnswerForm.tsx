@@ -4,7 +4,9 @@
  */
 import { useEffect, useState } from 'preact/hooks'
 import { answerFile } from '#engine/cluster/terminal/answer-file.ts'
-import { getState, notify, queryWorker, sendCommand } from '../../session/connection.ts'
+import { reportBug } from '../../platform/failures.ts'
+import { sendCommand, sessionQueries } from '../../session/cluster-worker.ts'
+import { getState, notify } from '../../session/state.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 import type { Strings } from '../../ui/strings.ts'
@@ -21,7 +23,7 @@ function useSavedAnswer(task: string): string | undefined {
   const sessionChanges = useUiState((state) => state.sessionChanges)
   useEffect(() => {
     if (sessionChanges === 0) setSaved(undefined)
-    else queryWorker({ type: 'file', path: answerFile(task) }).then(setSaved, reportError)
+    else sessionQueries.file(answerFile(task)).then(setSaved, reportBug)
   }, [sessionChanges])
   return saved
 }

@@ -1,8 +1,9 @@
 /** Grades an exercise as an exam question is graded at the end: on a copy of the cluster that has settled. */
 import { useState } from 'preact/hooks'
-import { getState, queryWorker } from '../../session/connection.ts'
+import { getState } from '../../session/state.ts'
 import type { Graded } from '../../session/worker/exercise.ts'
 import type { Strings } from '../../ui/strings.ts'
+import { tasksQueries } from './ask.ts'
 
 /** The grade is valid until the user's next action. */
 export interface FinalResult {
@@ -23,7 +24,7 @@ export function FinalGrade({ exercise, graded, onResult, strings }: FinalGradePr
     const { sessionChanges } = getState()
     setState('grading')
     try {
-      onResult({ graded: await queryWorker({ type: 'grade', exercise, settled: true }), sessionChanges })
+      onResult({ graded: await tasksQueries.grade(exercise, { settled: true }), sessionChanges })
       setState('idle')
     } catch {
       setState('gradingFailed')

@@ -1,30 +1,21 @@
 /** Runs the Checks that a grading waits for, in a worker of their own. */
 import type { CheckJob } from '#engine/grading/check-exercises.ts'
-import { createWorker } from '../../platform/worker-client.ts'
+import { workerOnDemand } from '../../platform/worker-client.ts'
 import type { FinishedJob } from './deferred-checks.ts'
 
-let worker: Worker | undefined
-let running: string | undefined
+const worker = workerOnDemand<typeof import('./service.ts')>('tasks')
 
-function stop(): void {
-  worker?.terminate()
-  worker = running = undefined
+let running: { readonly key: string; readonly results: Promise<FinishedJob['results']> } | undefined
+
+/** Another job stops this one, whose files have then changed. The same job shares its run. */
+export async function finishJob(job: CheckJob): Promise<FinishedJob> {
+  const key = JSON.stringify(job)
+  if (running && running.key !== key) worker.stop()
+  const started = running?.key === key ? running : { key, results: worker.call.runCheckJob(job) }
+  running = started
+  try {
+    return { job, results: await started.results }
+  } finally {
+    if (running === started) running = undefined
+  }
 }
-
-/** Only the latest call is answered, as the files of an earlier job have changed. The answer is undefined if the worker fails. */
-export const finishJob = (job: CheckJob): Promise<FinishedJob | undefined> =>
-  new Promise((resolve) => {
-    const key = JSON.stringify(job)
-    if (running !== undefined && running !== key) stop()
-    worker ??= createWorker('grader')
-    worker.onmessage = ({ data }: MessageEvent<FinishedJob>) => {
-      running = undefined
-      resolve(data)
-    }
-    worker.onerror = () => {
-      stop()
-      resolve(undefined)
-    }
-    if (running !== key) worker.postMessage(job)
-    running = key
-  })

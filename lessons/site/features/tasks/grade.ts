@@ -14,8 +14,6 @@ import type { Graded, LoadedExercise } from '../../session/worker/exercise.ts'
 import { tasksWithFailedRun } from '../failed-run/failed-tasks.ts'
 import { withKnownResults } from './deferred-checks.ts'
 
-export { deferringChecks } from './deferred-checks.ts'
-
 const NOT_LOADED: Graded = { loaded: false, tasks: [], score: { got: 0, of: 0 }, done: false }
 
 /** Grades only the exercise `id`, because the stage may have switched to another cluster. */

@@ -1,6 +1,8 @@
 /** The tasks that the page's text shows. A narrow screen hides that text behind the stage, which therefore repeats them. */
+import { signal } from '@preact/signals-core'
 import type { ComponentChildren } from 'preact'
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useEffect, useRef } from 'preact/hooks'
+import { useSignal } from '../../platform/use-signal.ts'
 import type { TaskProps } from './Task.tsx'
 
 export interface ListedTask extends TaskProps {
@@ -9,12 +11,12 @@ export interface ListedTask extends TaskProps {
 }
 
 const listed = new Map<object, ListedTask>()
-const listeners = new Set<() => void>()
+const tasks = signal<readonly ListedTask[]>([])
 
 function setListed(owner: object, task: ListedTask | undefined): void {
   if (task) listed.set(owner, task)
   else listed.delete(owner)
-  for (const listener of listeners) listener()
+  tasks.value = [...listed.values()]
 }
 
 /** Lists a task for as long as the calling component is mounted. */
@@ -24,15 +26,6 @@ export function useTaskListing(task: ListedTask): void {
   useEffect(() => () => setListed(owner, undefined), [])
 }
 
-export const listedTasks = (): readonly ListedTask[] => [...listed.values()]
+export const listedTasks = (): readonly ListedTask[] => tasks.peek()
 
-export function useListedTasks(): readonly ListedTask[] {
-  const [tasks, setTasks] = useState<readonly ListedTask[]>([])
-  useEffect(() => {
-    const refresh = () => setTasks(listedTasks())
-    refresh()
-    listeners.add(refresh)
-    return () => void listeners.delete(refresh)
-  }, [])
-  return tasks
-}
+export const useListedTasks = (): readonly ListedTask[] => useSignal(tasks)

@@ -1,8 +1,9 @@
 import { h, render } from 'preact'
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { stubWorkers } from '../../../../tests/helpers/fake-worker.ts'
 import { memoryStorage } from '../../../../tests/helpers/memory-storage.ts'
 import { useAttempt } from '../../screens/drills/use-attempt.ts'
-import { closeStage, openStage } from '../../session/connection.ts'
+import { closeStage, openStage } from '../../session/stage.ts'
 import { useGrade } from './use-grade.ts'
 
 /** Runs a hook beside a worker that answers queries in order. The learner has acted once, and the clock runs. */
@@ -10,22 +11,20 @@ function mount(useHook: () => unknown, { millis = 10, done = false } = {}) {
   vi.useFakeTimers()
   const queries: string[] = []
   let busyUntil = 0
-  const send = (data: object) => worker.dispatchEvent(new MessageEvent('message', { data }))
-  const sendFrame = (frame = {}) => send({ type: 'frame', frame: { ...frame, end: Date.now(), second: {} } })
+  const sendFrame = (frame = {}) => void workers[0]!.tell('frame', { ...frame, end: Date.now(), second: {} })
   const actions: object[] = []
   const act = () => {
     actions.push({})
     sendFrame({ scene: { revision: 1 }, shared: { preset: 'empty', seed: 1, actions } })
   }
-  const postMessage = ({ id, query }) => {
-    if (!query) return
-    queries.push(query.type)
+  const query = async (_part, name, [, options]) => {
+    queries.push(name)
     busyUntil = Math.max(busyUntil, Date.now()) + millis
-    const answer = { type: 'answer', id, result: { tasks: [], done, millis } }
-    setTimeout(send, busyUntil - Date.now(), query.settled ? { type: 'crashed', id, message: 'It failed.' } : answer)
+    await new Promise((resolve) => setTimeout(resolve, busyUntil - Date.now()))
+    if (options?.settled) throw new Error('It failed.')
+    return { tasks: [], done, millis }
   }
-  const worker = Object.assign(new EventTarget(), { postMessage, terminate: vi.fn() })
-  vi.stubGlobal('Worker', new Proxy(EventTarget, { construct: () => worker }))
+  const workers = stubWorkers(() => ({ command: vi.fn(), query }))
   vi.stubGlobal('document', {})
   for (const area of ['localStorage', 'sessionStorage']) vi.stubGlobal(area, memoryStorage())
   for (const name of ['addEventListener', 'removeEventListener', 'reportError']) vi.stubGlobal(name, vi.fn())

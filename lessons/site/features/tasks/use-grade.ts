@@ -1,8 +1,12 @@
 /** Keeps the grade of an exercise up to date, and knows when it is not. */
+
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { getState, lastSession, queryWorker, type UiState } from '../../session/connection.ts'
+import { isStopped, reportBug } from '../../platform/failures.ts'
+import { lastSession } from '../../session/recording.ts'
+import { getState, type UiState } from '../../session/state.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import type { Graded } from '../../session/worker/exercise.ts'
+import { tasksQueries } from './ask.ts'
 import { finishJob } from './check-jobs.ts'
 import type { Deferred, FinishedJob } from './deferred-checks.ts'
 
@@ -57,13 +61,14 @@ export function useGrade(exercise: string): Grading {
     const startedAt = performance.now()
     const asked = { session: lastSession(), busy: busyTerminals(getState()) }
     const answer: Promise<Graded | Deferred> = isDeferring
-      ? queryWorker({ type: 'liveGrade', exercise, finished })
-      : queryWorker({ type: 'grade', exercise })
-    const graded = await answer.catch((error) => void reportError(error))
-    // If the other worker fails, the stage's worker runs the Check itself.
+      ? tasksQueries.liveGrade(exercise, finished)
+      : tasksQueries.grade(exercise)
+    const graded = await answer.catch((error) => (isStopped(error) ? 'stopped' : reportBug(error)))
+    if (graded === 'stopped') return
     if (graded && 'awaits' in graded) {
       setLast(({ graded: outdated }) => (outdated ? { graded: outdated } : {}))
-      return finishJob(graded.awaits).then((next) => grade(next, next !== undefined))
+      // If the other worker fails, the cluster's worker runs the Check itself.
+      return finishJob(graded.awaits).then(grade, (error) => (isStopped(error) ? undefined : grade(undefined, false)))
     }
     const millis = graded?.millis ?? performance.now() - startedAt
     interval.current = Math.max(MIN_GRADING_INTERVAL, GRADING_BACKOFF_FACTOR * millis)

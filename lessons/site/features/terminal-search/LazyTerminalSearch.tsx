@@ -1,7 +1,7 @@
 /** Loads the code for searches once the terminal's session has one. */
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { lastSession } from '../../session/connection.ts'
+import { lastSession } from '../../session/recording.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { STRINGS } from '../../ui/strings.ts'
 import { endSearch, failureOutput, pendingSearchId } from './pending.ts'

@@ -4,7 +4,8 @@ import { useEffect, useState } from 'preact/hooks'
 import type { SearchCommandOutput } from '#engine/check/terminal/search-command.ts'
 import { INTERRUPTED } from '#engine/cluster/terminal/help-state.ts'
 import type { Language } from '../../platform/language.ts'
-import { getState, queryWorker } from '../../session/connection.ts'
+import { queriesOf, sessionQueries } from '../../session/cluster-worker.ts'
+import { getState } from '../../session/state.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { PlayerPanel } from '../player/PlayerPanel.tsx'
 import type { Search } from '../search/create-search.ts'
@@ -12,6 +13,8 @@ import { SearchView } from '../search/SearchView.tsx'
 import { isSearching, type SearchState } from '../search/state.ts'
 import { useSearch } from '../search/use-search.ts'
 import { endSearch, failureOutput, pendingSearchId } from './pending.ts'
+
+const terminalSearchQueries = queriesOf<typeof import('./queries.ts')>('terminal-search/queries')
 
 export interface TerminalSearchProps {
   readonly language: Language
@@ -34,7 +37,7 @@ function outputOf({ output, crash }: SearchState): SearchCommandOutput {
 function runPending(search: Search, id: string, onStart: () => void): () => void {
   let isAbandoned = false
   let unsubscribe: (() => void) | undefined
-  void queryWorker({ type: 'fileSystem' }).then((files) => {
+  void sessionQueries.fileSystem().then((files) => {
     const pending = getState().frame?.search
     if (isAbandoned || !pending) return
     search.startCommand({ argv: pending.argv, directory: pending.directory, files })
@@ -59,7 +62,7 @@ function useStaleness({ inputs }: SearchState, isShown: boolean): boolean {
   const [changed, setChanged] = useState<SearchState['inputs']>()
   useEffect(() => {
     if (!isShown || !inputs) return
-    void queryWorker({ type: 'inputsChanged', inputs }).then((isChanged) => setChanged(isChanged ? inputs : undefined))
+    void terminalSearchQueries.inputsChanged(inputs).then((isChanged) => setChanged(isChanged ? inputs : undefined))
   }, [activity, isShown, inputs])
   return inputs !== undefined && changed === inputs
 }

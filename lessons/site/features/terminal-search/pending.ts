@@ -1,6 +1,7 @@
 /** The `kubefold` command for which a terminal waits. */
 import type { SearchCommandOutput } from '#engine/check/terminal/search-command.ts'
-import { getState, sendCommand, type UiState } from '../../session/connection.ts'
+import { sendCommand } from '../../session/cluster-worker.ts'
+import { getState, type UiState } from '../../session/state.ts'
 
 /** Each frame has a new copy of the command, so its text identifies it. */
 export const pendingSearchId = ({ frame }: UiState): string | undefined => frame?.search && JSON.stringify(frame.search)

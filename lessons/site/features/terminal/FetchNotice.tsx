@@ -1,6 +1,6 @@
 /** Asks the user before a command in the terminal fetches a real URL. */
 import type { JSX } from 'preact'
-import { answerFetchRequest } from '../../session/connection.ts'
+import { answerFetchRequest } from '../../session/cluster-worker.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import type { Strings } from '../../ui/strings.ts'
 

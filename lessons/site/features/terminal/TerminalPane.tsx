@@ -1,30 +1,25 @@
 /** The workstation's two terminals, with a plain input line and extra keys for touch devices. */
+
 import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { watchTheme } from '../../platform/theme.ts'
-import {
-  commandHistory,
-  getState,
-  notify,
-  onCommandSuggested,
-  onPrinted,
-  printNote,
-  queryWorker,
-  select,
-  sendCommand,
-  subscribe,
-  suggestCommand,
-} from '../../session/connection.ts'
+import { queriesOf, sendCommand, sessionQueries } from '../../session/cluster-worker.ts'
 import { offerFilesFor } from '../../session/file-offer.ts'
 import { whenWorkspaceNeeded } from '../../session/follow-reader.ts'
 import type { TerminalName } from '../../session/messages.ts'
+import { commandHistory } from '../../session/recording.ts'
+import { getState, notify, select, subscribe } from '../../session/state.ts'
+import { onCommandSuggested, onPrinted, printNote, suggestCommand } from '../../session/terminals.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { WhyButton } from '../../session/WhyButton.tsx'
 import { OffersWhy } from '../../session/why.ts'
 import type { Scene } from '../../ui/cluster/scene.ts'
+import { NotLoaded } from '../../ui/NotLoaded.tsx'
 import type { Strings } from '../../ui/strings.ts'
 import { listedTasks } from '../tasks/listed-tasks.ts'
 import { resolveAnswers } from './answer-command.ts'
 import type { TerminalScreen } from './terminal-screen.ts'
+
+const terminalQueries = queriesOf<typeof import('./queries.ts')>('terminal/queries')
 
 function selectionFor(scene: Scene | undefined, word: string): { resource: string; key: string } | undefined {
   if (!scene) return undefined
@@ -59,17 +54,22 @@ function enter(terminal: TerminalName, lines: readonly string[], strings: String
   return !frame.isViewingPast
 }
 
-async function open(element: HTMLElement, terminal: TerminalName, strings: Strings): Promise<TerminalScreen> {
+/** Resolves with undefined if the terminal's code cannot be downloaded. */
+async function open(
+  element: HTMLElement,
+  terminal: TerminalName,
+  strings: Strings,
+): Promise<TerminalScreen | undefined> {
   await whenWorkspaceNeeded()
-  const { openTerminal } = await import('./terminal-screen.ts')
-  return openTerminal(element, terminal, {
+  const code = await import('./terminal-screen.ts').catch(() => undefined)
+  return code?.openTerminal(element, terminal, {
     label: terminal === 'main' ? strings.terminalLabel : strings.terminalLabel.replace(strings.terminal, '$& 2'),
     history: commandHistory(),
     enter: (lines) => enter(terminal, lines, strings),
     press: (press) => sendCommand({ type: 'press', press, terminal }),
     pasted: offerFilesFor,
     refuse: (characters) => notify(strings.tooLong.replace('{size}', String(Math.round(characters / 1000)))),
-    complete: (line) => queryWorker({ type: 'completion', line, terminal }),
+    complete: (line) => terminalQueries.completion(line, terminal),
     isObjectName: (word) => selectionFor(getState().scene, word) !== undefined,
     select: (word) => select(selectionFor(getState().scene, word)),
   })
@@ -95,8 +95,8 @@ function focusWithMouse(screen: TerminalScreen | undefined): void {
 
 /** Runs the command at the prompt. A command that is still running would take it as its input. */
 async function runUnlessBusy(screen: TerminalScreen, terminal: TerminalName, strings: Strings): Promise<void> {
-  // The worker answers in order, so afterwards the page knows of the files that were saved for this command.
-  if (getState().frame) await queryWorker({ type: 'files' })
+  // The page must first know of the files that were saved for this command.
+  if (getState().frame) await sessionQueries.commandsApplied()
   const { frame } = getState()
   if ((terminal === 'main' ? frame : frame?.second)?.busy) notify(strings.terminalBusy)
   else screen.key('\r')
@@ -201,7 +201,7 @@ function TouchLine({
 }
 
 async function completeTouch(terminal: TerminalName, text: string, setText: (text: string) => void): Promise<void> {
-  const { from, candidates, open: isPartial } = await queryWorker({ type: 'completion', line: text, terminal })
+  const { from, candidates, open: isPartial } = await terminalQueries.completion(text, terminal)
   const { commonPrefix } = await import('../../ui/keyboard/line-editor.ts')
   if (candidates.length > 0)
     setText(text.slice(0, from) + commonPrefix(candidates) + (candidates.length === 1 && !isPartial ? ' ' : ''))
@@ -267,10 +267,12 @@ function Screen({ strings, name, screens, isActive, activate }: ScreenProps) {
   const element = useRef<HTMLDivElement>(null)
   const field = useRef<HTMLTextAreaElement>(null)
   const [screen, setScreen] = useState<TerminalScreen | undefined>(undefined)
+  const [isMissing, setMissing] = useState(false)
   useEffect(() => {
     let stop: (() => void) | undefined
     let isUnmounted = false
     void open(element.current!, name, strings).then((opened) => {
+      if (!opened) return setMissing(true)
       if (isUnmounted) return opened.dispose()
       stop = connect(opened, name)
       takeOver(field.current!, opened)
@@ -291,7 +293,8 @@ function Screen({ strings, name, screens, isActive, activate }: ScreenProps) {
   }, [isActive, screen])
   return (
     <div class={isActive ? 'screen active' : 'screen'} ref={element} onFocusIn={() => activate(name)}>
-      {!screen && (
+      {isMissing && <NotLoaded />}
+      {!screen && !isMissing && (
         <textarea
           class="early-input"
           ref={field}

@@ -5,8 +5,9 @@
  * It also holds an Enter that is pressed before the cluster has started, and all that follows it. The line stays at the prompt meanwhile.
  */
 
-import { getState, queryWorker, subscribe } from '../../session/connection.ts'
+import { sessionQueries } from '../../session/cluster-worker.ts'
 import type { TerminalName } from '../../session/messages.ts'
+import { getState, subscribe } from '../../session/state.ts'
 
 /** Keys arrive before the worker reports an editor, so the line is a first hint: `sudo vi f`, `k -n a edit pod b`. */
 const MAY_OPEN_EDITOR = /(^|[;&|]|sudo)\s*(vim?|nano|k(ubectl)?( .*)? edit) /m
@@ -82,8 +83,7 @@ export function newTypeAhead(terminal: TerminalName, toShell: (data: string) => 
   const entered = (command: string) => {
     if (state.phase !== 'idle' || !MAY_OPEN_EDITOR.test(command)) return
     state.phase = 'sent'
-    // The worker answers in order, so any answer shows that it has started the command.
-    queryWorker({ type: 'files' }).then(onStarted, onStarted)
+    sessionQueries.commandsApplied().then(onStarted, onStarted)
   }
   return { entered, input, awaitsCluster, discardEarly, dispose: subscribe(followFrame) }
 }

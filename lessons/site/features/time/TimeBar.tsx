@@ -1,8 +1,10 @@
 /** The time controls: pause, step, speed, scrubbing through the past, and branching from it. */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { getState, notify, queryWorker, sendCommand, startOver } from '../../session/connection.ts'
+import { sendCommand, sessionQueries } from '../../session/cluster-worker.ts'
 import type { Frame } from '../../session/messages.ts'
 import { copyLink } from '../../session/share.ts'
+import { startOver } from '../../session/stage.ts'
+import { getState, notify } from '../../session/state.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { ICONS } from '../../ui/icons.tsx'
 import type { Strings } from '../../ui/strings.ts'
@@ -48,7 +50,7 @@ export function BarButton({ icon, label, hint, onClick, pressed, disabled, shows
 }
 
 async function share(strings: Strings): Promise<void> {
-  notify(await copyLink(await queryWorker({ type: 'link' }), strings))
+  notify(await copyLink(await sessionQueries.link(), strings))
 }
 
 /** Sends at most one seek per animation frame. */

@@ -1,6 +1,7 @@
 /** Shows the "Why?" panel while a question is open. Its code is loaded on first use. */
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import { askWhy, notify } from '../../session/connection.ts'
+import { askWhy } from '../../session/panes.ts'
+import { notify } from '../../session/state.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { STRINGS } from '../../ui/strings.ts'
 import type { WhyPanelProps } from './WhyPanel.tsx'

@@ -1,8 +1,10 @@
 /** The panel that answers a "Why?" question. It lies over the upper pane, so that the terminal stays in view. */
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
-import { askWhy, getState, notify, subscribe, suggestCommand } from '../../session/connection.ts'
 import type { WhyQuestion } from '../../session/messages.ts'
+import { askWhy } from '../../session/panes.ts'
+import { getState, notify, subscribe } from '../../session/state.ts'
+import { suggestCommand } from '../../session/terminals.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import type { WhyCost } from '../../session/why.ts'
 import { HISTORY_LABELS, KINDS, nameIn } from '../../ui/cluster/object-names.ts'

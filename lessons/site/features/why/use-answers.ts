@@ -1,11 +1,15 @@
 /** Asks the worker a "Why?" question, and asks again whenever the viewed cluster changes. */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
-import { askWhy, getState, queryWorker } from '../../session/connection.ts'
+import { queriesOf } from '../../session/cluster-worker.ts'
 import type { WhyQuestion } from '../../session/messages.ts'
+import { askWhy } from '../../session/panes.ts'
+import { getState } from '../../session/state.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import type { WhyCost } from '../../session/why.ts'
 import type { WhyResult } from './answers.ts'
+
+const whyQueries = queriesOf<typeof import('./queries.ts')>('why/queries')
 
 export type Answers =
   | { readonly is: 'loading' | 'notCounted' | 'gone' }
@@ -38,7 +42,7 @@ function useChanges(interval: () => number): number {
 async function ask(question: WhyQuestion, language: Language, cost: WhyCost | undefined): Promise<Answers> {
   try {
     if (cost && !(await cost.isCounted())) return { is: 'notCounted' }
-    const result = await queryWorker({ type: 'why', question, language })
+    const result = await whyQueries.why(question, language)
     return result ? { is: 'found', result } : { is: 'gone' }
   } catch (error) {
     return { is: 'failed', message: (error as Error).message }

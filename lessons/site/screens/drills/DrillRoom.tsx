@@ -1,13 +1,14 @@
 /** An open drill: the alert, the briefing, the criteria and the hints, or its post-mortem, next to its cluster. */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { hintTexts } from '#shared/drill-hints.ts'
+import { drillsQueries } from '../../features/drills/ask.ts'
 import { type Attempt, stageName } from '../../features/drills/attempts.ts'
 import type { DrillView } from '../../features/drills/service.ts'
 import { DRILL_STRINGS, type DrillStrings } from '../../features/drills/strings.ts'
 import { Task } from '../../features/tasks/Task.tsx'
 import { feedbackFor, isWaiting, needsAttention } from '../../features/tasks/task-feedback.ts'
 import type { Language } from '../../platform/language.ts'
-import { notify, queryWorker } from '../../session/connection.ts'
+import { notify } from '../../session/state.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
 import { InlineCode } from '../../ui/InlineCode.tsx'
@@ -97,7 +98,8 @@ function AlertDetail({ language }: { readonly language: Language }) {
   const [detail, setDetail] = useState(strings.measuring)
   useEffect(() => {
     if (!isOpen) return
-    void queryWorker({ type: 'alertDetail' })
+    void drillsQueries
+      .alertDetail()
       .catch(() => undefined)
       .then((measured) => setDetail(measured?.[language] ?? strings.notMeasured))
   }, [isOpen])
@@ -184,6 +186,7 @@ export function DrillRoom({ view, opened, language, lessonTitles, leave, next }:
         {outcome && <PostMortem {...{ view, outcome, language, lessonTitles }} />}
       </div>
       <Stage
+        kind="drill"
         name={stageName(view.code)}
         language={language}
         origin={origin}

@@ -1,6 +1,7 @@
 /** Follows an open drill: grades its cluster, hands out hints, and records how it ends. */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { hintTexts, type NoHint, nextHintCause } from '#shared/drill-hints.ts'
+import { drillsQueries } from '../../features/drills/ask.ts'
 import {
   type Attempt,
   attemptName,
@@ -12,10 +13,11 @@ import {
 } from '../../features/drills/attempts.ts'
 import type { DrillView } from '../../features/drills/service.ts'
 import { DRILL_STRINGS, type DrillStrings } from '../../features/drills/strings.ts'
+import { tasksQueries } from '../../features/tasks/ask.ts'
 import { useGrade } from '../../features/tasks/use-grade.ts'
 import type { Language } from '../../platform/language.ts'
 import { watchOtherTabs } from '../../platform/storage.ts'
-import { getState, queryWorker } from '../../session/connection.ts'
+import { getState } from '../../session/state.ts'
 import { useTerminalHelp } from '../../session/terminal-help.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import type { WhyCost } from '../../session/why.ts'
@@ -33,9 +35,9 @@ export interface RunningAttempt {
   readonly giveUp: () => void
 }
 
-/** Undefined while no cluster is running, because a worker without one answers no query. */
+/** Undefined while no cluster is running. */
 const fixedCauses = async (): Promise<readonly boolean[] | undefined> =>
-  getState().frame && getState().crashed === undefined ? queryWorker({ type: 'fixedCauses' }) : undefined
+  getState().frame && getState().crashed === undefined ? drillsQueries.fixedCauses() : undefined
 
 interface WhyCounter {
   readonly countWhy: () => Promise<boolean>
@@ -83,7 +85,7 @@ export function useAttempt(
     if (isChecking.current) return
     isChecking.current = true
     setMessage('checking')
-    const graded = await queryWorker({ type: 'grade', exercise, settled: true }).catch(() => undefined)
+    const graded = await tasksQueries.grade(exercise, { settled: true }).catch(() => undefined)
     isChecking.current = false
     setSettled(graded)
     if (graded?.done) end('solved')

@@ -8,7 +8,7 @@ import { loadDrillProgress, topicWeights } from '../../features/drills/progress.
 import type { DrillView } from '../../features/drills/service.ts'
 import type { Language } from '../../platform/language.ts'
 import { load, store } from '../../platform/storage.ts'
-import { showPane } from '../../session/connection.ts'
+import { showPane } from '../../session/panes.ts'
 
 /** Without a topic, the drill prefers the learner's weak ones. */
 export interface Choice {

@@ -87,7 +87,7 @@ export function Embed({ language }: { readonly language: Language }) {
           <HandIn stage={stage} language={language} />
         </div>
       )}
-      <Stage embedded name={stage.name} language={language} origin={stage.origin} />
+      <Stage kind="embed" name={stage.name} language={language} origin={stage.origin} />
     </div>
   )
 }

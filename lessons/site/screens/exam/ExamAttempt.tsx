@@ -19,8 +19,10 @@ import type { Translate } from '../../features/exam/exam-strings.ts'
 import type { Question } from '../../features/exam/questions.ts'
 import { Introduction } from '../../features/tasks/Introduction.tsx'
 import { Task } from '../../features/tasks/Task.tsx'
-import { getState, queryWorker, sendCommand, showPane } from '../../session/connection.ts'
+import { sendCommand, sessionQueries } from '../../session/cluster-worker.ts'
+import { showPane } from '../../session/panes.ts'
 import { StorageNotice } from '../../session/StorageNotice.tsx'
+import { getState } from '../../session/state.ts'
 import { STRINGS } from '../../ui/strings.ts'
 import { type AttemptedExam, type ExamProps, QuestionStage } from './ExamRoom.tsx'
 
@@ -31,8 +33,7 @@ async function finishInput(): Promise<void> {
   const { frame, crashed, requestedUrl } = getState()
   if (!frame || crashed !== undefined || requestedUrl !== undefined) return
   sendCommand({ type: 'finishInput' })
-  // The worker answers in order, so by then the page has the last frame. A failed query changes nothing about that.
-  const saved = Promise.allSettled([queryWorker({ type: 'files' })])
+  const saved = Promise.allSettled([sessionQueries.commandsApplied()])
   await Promise.race([saved, new Promise((resolve) => setTimeout(resolve, MAX_LEAVING_MILLIS))])
 }
 

@@ -23,8 +23,8 @@ import { progressIn } from '../../features/progress/progress.ts'
 import { Explanation } from '../../features/tasks/Explanation.tsx'
 import type { Language } from '../../platform/language.ts'
 import { readArea, store, watchOtherTabs } from '../../platform/storage.ts'
-import { getState, subscribe } from '../../session/connection.ts'
 import { sessionName } from '../../session/saved-session.ts'
+import { getState, subscribe } from '../../session/state.ts'
 import { Stage } from '../../workspace/Stage.tsx'
 import { ExamAttempt } from './ExamAttempt.tsx'
 import { ExamGrading } from './ExamGrading.tsx'
@@ -147,9 +147,7 @@ export const QuestionStage = ({
     name={stageName(id, run.over)}
     language={exam.language}
     origin={{ preset, seed: run.seed }}
-    exam
-    withholdsHelp={!run.over}
-    strict={run.strict && !run.over}
+    kind={run.over ? 'exam-review' : run.strict ? 'strict-exam' : 'exam'}
   />
 )
 

@@ -1,7 +1,8 @@
 /** Starts the download of the course for offline use, once that cannot delay the learner's first command. */
 
 import { savesData } from '../../platform/preferences.ts'
-import { commandHistory, getState, subscribe } from '../../session/connection.ts'
+import { commandHistory } from '../../session/recording.ts'
+import { getState, subscribe } from '../../session/state.ts'
 
 /** How long a page waits for a first command after it has loaded. */
 const IDLE_MILLIS = 20_000

@@ -4,9 +4,13 @@ import { formatCheckMessage } from '#engine/grading/messages.ts'
 import { type Card, commandNamesOf, type Option, type ReviewTask } from '#exercises/review/task.ts'
 import type { Outcome } from '../../features/practice/record.ts'
 import { PRACTICE_STRINGS } from '../../features/practice/strings.ts'
+import { tasksQueries } from '../../features/tasks/ask.ts'
 import { useGrade } from '../../features/tasks/use-grade.ts'
 import type { Language } from '../../platform/language.ts'
-import { getState, onHelpUsed, queryWorker, sendCommand, suggestCommand } from '../../session/connection.ts'
+import { sendCommand } from '../../session/cluster-worker.ts'
+import { onHelpUsed } from '../../session/help.ts'
+import { getState } from '../../session/state.ts'
+import { suggestCommand } from '../../session/terminals.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import type { Graded } from '../../session/worker/exercise.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
@@ -83,7 +87,7 @@ export function TerminalWork({ task, offersHint, card, language, finish }: Termi
   }
   const check = async () => {
     setFeedback(strings.checking)
-    const graded = await queryWorker({ type: 'grade', exercise, settled: true }).catch(() => undefined)
+    const graded = await tasksQueries.grade(exercise, { settled: true }).catch(() => undefined)
     const unmet = graded?.tasks[0]?.unmet
     const messages = Object.fromEntries(Object.entries(card.messages).map(([key, text]) => [key, text[language]]))
     if (graded?.done) solve()

@@ -24,7 +24,8 @@ import type { Language } from '../../platform/language.ts'
 import { pathTo } from '../../platform/paths.ts'
 import { sceneUrl } from '../../platform/scene-url.ts'
 import { store, storedNames } from '../../platform/storage.ts'
-import { sendCommand, showPane } from '../../session/connection.ts'
+import { sendCommand } from '../../session/cluster-worker.ts'
+import { showPane } from '../../session/panes.ts'
 import { sessionName } from '../../session/saved-session.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { CommandText } from '../../ui/CommandText.tsx'
@@ -208,11 +209,11 @@ export function TaskRoom(props: TaskRoomProps) {
       </div>
       {card && (outcome || !isPrediction) ? (
         <Stage
+          kind="practice"
           name={exercise}
           language={language}
           origin={{ preset: withVariant(`exercise:${exercise}`, variant), seed: seedOfVariant(variant) }}
           textTab={strings.task}
-          exam
         />
       ) : (
         <p class="practice-waiting">{isPrediction && strings.runsLater}</p>

@@ -6,7 +6,9 @@ import { isForeignSession, replaceShopFolder, useStoredFolder } from '../../feat
 import { areSameFiles, startingFiles, storedStage } from '../../features/project/stored-files.ts'
 import { PROJECT_STRINGS, type ProjectStrings } from '../../features/project/strings.ts'
 import type { Language } from '../../platform/language.ts'
-import { commandHistory, dismissNotice, getState, setMainFile, showPane } from '../../session/connection.ts'
+import { showPane } from '../../session/panes.ts'
+import { commandHistory } from '../../session/recording.ts'
+import { dismissNotice, getState, setMainFile } from '../../session/state.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 
 interface FilesPanelProps {

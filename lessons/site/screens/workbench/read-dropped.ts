@@ -2,17 +2,14 @@
 import { listFiles } from '../../features/files/list-files.ts'
 import type { ChosenFiles } from '../../features/files/service.ts'
 import type { Language } from '../../platform/language.ts'
-import { createWorker } from '../../platform/worker-client.ts'
+import { type Remote, withWorker } from '../../platform/worker-client.ts'
 
 export async function readDropped(
   items: readonly (FileSystemEntry | File)[],
   language: Language,
 ): Promise<ChosenFiles> {
   const chosen = await listFiles(items)
-  const worker = createWorker('files')
-  return new Promise<ChosenFiles>((resolve, reject) => {
-    worker.onmessage = ({ data }: MessageEvent<ChosenFiles>) => resolve(data)
-    worker.onerror = reject
-    worker.postMessage({ chosen, prefix: '', language })
-  }).finally(() => worker.terminate())
+  return withWorker('files', ({ readChosen }: Remote<typeof import('../../features/files/service.ts')>) =>
+    readChosen({ chosen, prefix: '', language }),
+  )
 }

@@ -7,7 +7,7 @@ import { isDrill, PROJECT_PRESET, SALE_PRESET } from '#exercises/scene-names.ts'
 import type { StageOrigin } from '../messages.ts'
 import { drills, exerciseOf } from './exercise-store.ts'
 
-export const queries = lazyPart<typeof import('./queries.ts')>('queries')
+const scenes = lazyPart<typeof import('./exercise.ts')>('scenes')
 
 export const project = lazyPart<typeof import('#exercises/project/cluster.ts')>('project')
 
@@ -17,8 +17,8 @@ export function initialWorldOf(preset: string, seed: number, manifests?: StageOr
   if (preset === PROJECT_PRESET) return project().projectWorld()
   if (preset === SALE_PRESET) return project().saleWorld()
   const scene = exerciseOf(preset)
-  const world = scene ? queries().exerciseWorld(scene, seed) : presetWorld(preset, seed)
-  return world && manifests ? queries().withManifests(world, manifests) : world
+  const world = scene ? scenes().exerciseWorld(scene, seed) : presetWorld(preset, seed)
+  return world && manifests ? scenes().withManifests(world, manifests) : world
 }
 
 const bundled = lazyPart<typeof import('#engine/library/check-controllers.ts')>('controllers')

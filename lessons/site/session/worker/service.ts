@@ -3,37 +3,31 @@
  * from the page are handled promptly, and sends frames to the page.
  */
 import { DESCRIPTIONS } from '#engine/api/descriptions.ts'
-import { hashWorld } from '#engine/cluster/hash.ts'
-import {
-  beginHistory,
-  type History,
-  hasWholePast,
-  openShared,
-  readShared,
-  sharedFrom,
-} from '#engine/cluster/history.ts'
-import { urlToFetch, withInternet, withoutInternet } from '#engine/cluster/internet.ts'
+import { type History, hasWholePast, openShared, readShared } from '#engine/cluster/history.ts'
+import { urlToFetch, withInternet } from '#engine/cluster/internet.ts'
 import type { HelpSettings } from '#engine/cluster/terminal/help-state.ts'
 import type { World } from '#engine/cluster/world.ts'
 import { isValidFact } from '#engine/library/facts.ts'
 import { lazyPart, registerPart } from '#engine/std/part.ts'
 import { isDrill, isProject, isScene } from '#exercises/scene-names.ts'
-import { isPicturePart, loadPicturePart, pictureDataOf } from '../../features/figures/picture-data.ts'
 import { fetchDescriptions } from '../../platform/late-texts.ts'
 import { loadPart, withParts } from '../../platform/parts.ts'
-import type { Query, QueryResults, StageOrigin, WorkerCommand, WorkerMessage } from '../messages.ts'
-import { drills, fetchExercise, registerExercise } from './exercise-store.ts'
+import { pageEvents } from '../../platform/worker-server.ts'
+import type { ClusterEvents, StageOrigin, WorkerCommand } from '../messages.ts'
+import { fetchExercise, registerExercise } from './exercise-store.ts'
 import { chineseOutput, frameOf, initialSentState, progressOf, type SentState } from './frames.ts'
-import { defaultFilesIn, fileIn, filesIn, pathOf, terminalOfFile } from './home.ts'
-import { initialWorldFor, initialWorldOf, project, queries } from './initial-world.ts'
+import { pathOf, terminalOfFile } from './home.ts'
+import { initialWorldFor, initialWorldOf } from './initial-world.ts'
 import { answerFetchRequest, fetchIfAllowed, forgetDenials } from './internet.ts'
 import type { NoteAdder } from './playground-notes.ts'
+import * as sessionQueries from './queries.ts'
 import {
   advance,
   advanceUntilIdle,
   applyAction,
   beginSession,
   branch,
+  type Cluster,
   clockTarget,
   enter,
   fastForward,
@@ -47,8 +41,6 @@ import {
   seek,
   setSpeed,
   stepOnce,
-  TERMINAL,
-  terminalIn,
   undo,
 } from './session.ts'
 import type { SessionOpener } from './stored-states.ts'
@@ -64,9 +56,6 @@ const KEEP_STATE_MILLIS = 1000
 /** With the name of a session, it names the part that opens the session with its last state. */
 const STORED_STATE = 'state '
 
-const browser = lazyPart<typeof import('../../features/browser/queries.ts')>('browser')
-const steps = lazyPart<typeof import('../../features/steps/queries.ts')>('steps')
-
 let session: Session | undefined
 /** The stage's initial world. */
 let initialWorld: World | undefined
@@ -79,9 +68,10 @@ let lastScene = 0
 let shownProgress = ''
 let addNotes: NoteAdder | undefined
 let helpSettings: HelpSettings = {}
+let failure: { readonly error: unknown } | undefined
 let keepStateTimer: ReturnType<typeof setTimeout> | undefined
 
-const post = (message: WorkerMessage): void => postMessage(message)
+const page = pageEvents<ClusterEvents>()
 
 function sendFrame(includeScene = true): void {
   if (!session) return
@@ -92,7 +82,7 @@ function sendFrame(includeScene = true): void {
   shownProgress = progressOf(session)
   if (frame.scene) lastScene = lastFrame
   session = { ...session, stepped: undefined }
-  post({ type: 'frame', frame: shown })
+  page.frame(shown)
 }
 
 function startSession(next: Session, beginning: World): void {
@@ -112,7 +102,7 @@ function online(now: Session): Session {
 function begin({ preset, seed, manifests }: StageOrigin): void {
   const world = initialWorldOf(preset, seed, manifests)
   if (world) startSession(beginSession(preset, seed, withInternet(world)), world)
-  else post({ type: 'refused', reason: 'no-such-cluster' })
+  else page.refused('no-such-cluster')
 }
 
 /** Opens a shared or saved session. If that fails, starts from the fallback and reports why. */
@@ -128,11 +118,11 @@ function open(text: string, fallback: StageOrigin, storedAs: string | undefined)
       : world && (stored?.open?.(shared, world) ?? openShared(shared, world, isValidFact))
   if (typeof history === 'object' && world) {
     startSession(online(newSession(history)), world)
-    if (!hasWholePast(history)) post({ type: 'resumed' })
+    if (!hasWholePast(history)) page.resumed()
     return
   }
   begin(fallback)
-  post({ type: 'refused', reason: typeof history === 'string' ? history : 'no-such-cluster' })
+  page.refused(typeof history === 'string' ? history : 'no-such-cluster')
 }
 
 type Transition = {
@@ -155,77 +145,10 @@ const TRANSITIONS: Transition = {
   finishInput,
   settle: runUntilIdle,
   wait: (now, { millis }) => fastForward(now, millis),
-  catchUp: (now, { preset, seed, ...request }) =>
-    steps().beginCatchUp(now, beginHistory(preset, seed, initialWorldOf(preset, seed)!), request),
-  setPreviousSession: (now, { previous }) => steps().withPreviousSession(now, previous, initialWorldFor),
   seek: (now, { at }) => seek(now, at),
   branch,
   undo,
   redo,
-}
-
-function grade(history: History, exercise: string, settled: boolean): QueryResults['grade'] {
-  const graded = queries().gradeExercise(
-    history.preset,
-    exercise,
-    initialWorld!,
-    withoutInternet(history.world),
-    settled,
-  )
-  const { got, of } = graded.score
-  if (got > 0) post({ type: 'scored', score: got / of, settled, session: sharedFrom(history) })
-  return graded
-}
-
-function timedGrade(history: History, exercise: string): QueryResults['grade'] {
-  const startedAt = performance.now()
-  const graded = grade(history, exercise, false)
-  return { ...graded, millis: performance.now() - startedAt }
-}
-
-const map = lazyPart<typeof import('../../features/map/worker/objects.ts')>('map')
-const mapConnections = lazyPart<typeof import('../../features/map/worker/connections.ts')>('map-connections')
-
-const QUERY_HANDLERS: { [K in Query['type']]: (now: Session, query: Extract<Query, { type: K }>) => QueryResults[K] } =
-  {
-    completion: (now, { line, terminal }) => queries().complete(now.history.world, line, terminal),
-    inspection: ({ viewedWorld: seen }, query) => queries().inspect(withoutInternet(seen), query),
-    stepProgress: ({ history }, query) => steps().progressOf(steps().inputsOf(history), history.world.now, query),
-    previousSession: (now) => steps().previousSessionOf(now),
-    link: ({ history }) => sharedFrom(history),
-    hash: ({ history }) => hashWorld(withoutInternet(history.world)),
-    files: ({ viewedWorld: seen }) => filesIn(seen),
-    defaultFiles: ({ viewedWorld: seen }) => defaultFilesIn(seen),
-    fileSystem: ({ history }) => terminalIn(history.world, TERMINAL).files,
-    inputsChanged: ({ history }, { inputs }) =>
-      queries().haveInputsChanged(terminalIn(history.world, TERMINAL).files, inputs),
-    file: ({ viewedWorld: seen }, { path }) => fileIn(seen, path),
-    readFiles: ({ history }, choice) => queries().readFiles(history.world, choice),
-    problems: ({ viewedWorld }, { file, language }) => queries().problemsOf(viewedWorld, file, language),
-    invariants: (now, request) => queries().answerInvariants(now, request),
-    taskRun: ({ history }, query) => queries().taskRun(initialWorld!, history, query),
-    mapObjects: ({ viewedWorld: seen }, { topic }) => map().mapObjectsOf(seen, topic),
-    mapConnections: ({ viewedWorld: seen }, { topic }) =>
-      mapConnections().mapConnectionsOf(withoutInternet(seen), topic),
-    why: ({ viewedWorld: seen }, { question, language }) => queries().answerWhy(seen, question, language),
-    picture: ({ viewedWorld, history }, { name, options }) => pictureDataOf(name)(viewedWorld, history, options),
-    grade: ({ history }, { exercise, settled = false }) => grade(history, exercise, settled),
-    liveGrade: ({ history }, { exercise, finished }) =>
-      queries().deferringChecks(() => timedGrade(history, exercise), finished),
-    taskCause: ({ history }, query) =>
-      queries().taskCause(history.preset, initialWorld!, withoutInternet(history.world), query),
-    shopFiles: ({ history }) => project().shopFilesIn(history.world),
-    shopVisit: ({ viewedWorld: seen }, { attempt, language }) =>
-      queries().shopVisit(withoutInternet(seen), attempt, language),
-    visit: ({ viewedWorld: seen }, { url, attempt }) => browser().visit(withoutInternet(seen), url, attempt),
-    sites: ({ viewedWorld: seen }) => browser().sitesOf(seen),
-    alertDetail: ({ history }) => drills().alertDetailOf(history.preset, initialWorld!),
-    fixedCauses: ({ history }) => drills().fixedCausesOf(history.preset, initialWorld!, withoutInternet(history.world)),
-  }
-
-function handleQuery(now: Session, id: number, query: Query): void {
-  const handler = QUERY_HANDLERS[query.type] as (now: Session, query: Query) => QueryResults[keyof QueryResults]
-  post({ type: 'answer', id, result: handler(now, query) })
 }
 
 function setSuspended(pausing: boolean): void {
@@ -238,12 +161,16 @@ function setHelp(settings: HelpSettings): void {
   if (session) session = { ...session, helpSettings }
 }
 
-function applyTransition(command: WorkerCommand): void {
-  const transition = TRANSITIONS[command.type] as ((now: Session, command: WorkerCommand) => Session) | undefined
-  if (!session || !transition) return
-  session = online(transition(session, command))
+function changeSession(transition: (now: Session) => Session): void {
+  if (!session) return
+  session = online(transition(session))
   // Guarded separately, so that the action is not repeated if rendering needs a module that is not loaded.
-  guarded(sendFrame)
+  guardInBackground(sendFrame)
+}
+
+function applyTransition(command: WorkerCommand): void {
+  const transition = TRANSITIONS[command.type] as (now: Session, command: WorkerCommand) => Session
+  changeSession((now) => transition(now, command))
 }
 
 /** No command waits for the notes, and the cluster works without them. A link to an exercise or a drill gets none. */
@@ -257,13 +184,11 @@ function loadNotes({ preset, world }: History): void {
 /** Saving a world takes a while, so it waits for a pause between the user's actions. If it fails, the session goes on. */
 function keepStateSoon(storedAs: string, all: readonly string[]): void {
   clearTimeout(keepStateTimer)
-  const keep = ({ keepLastState }: typeof import('./stored-states.ts')): void =>
-    withParts(
-      () => void (session && keepLastState(storedAs, historyToKeep(session), all).catch(console.warn)),
-      load,
-      console.warn,
-    )
-  keepStateTimer = setTimeout(() => import('./stored-states.ts').then(keep, console.warn), KEEP_STATE_MILLIS)
+  const keep = async (): Promise<void> => {
+    const { keepLastState } = await import('./stored-states.ts')
+    await withParts(() => session && keepLastState(storedAs, historyToKeep(session), all), load)
+  }
+  keepStateTimer = setTimeout(() => keep().catch(console.warn), KEEP_STATE_MILLIS)
 }
 
 /** Without its last state, as when the browser blocks storage, a session is replayed. */
@@ -275,23 +200,22 @@ async function loadStoredState(part: string): Promise<void> {
 }
 
 function handleCommand(command: WorkerCommand): void {
-  // Loaded first, because a replay would otherwise run twice, and a catch-up could lose its last frame.
-  if (helpSettings.language && (command.type === 'open' || command.type === 'catchUp')) chineseOutput()
+  // Loaded first, because a replay would otherwise run twice.
+  if (helpSettings.language && command.type === 'open') chineseOutput()
   if ('origin' in command && command.origin.exercise) registerExercise(command.origin.preset, command.origin.exercise)
   if (command.type === 'start') begin(command.origin)
   else if (command.type === 'open') open(command.text, command.origin, command.storedAs)
   else if (command.type === 'keepState') keepStateSoon(command.storedAs, command.all)
   else if (command.type === 'suspend') setSuspended(command.isSuspended)
   else if (command.type === 'setHelp') setHelp(command.settings)
-  else if (command.type !== 'query') applyTransition(command)
-  else if (session) handleQuery(session, command.id, command.query)
+  else applyTransition(command)
   if ('origin' in command && command.origin.hasNotes && session) loadNotes(session.history)
 }
 
 /** The response is recorded in the history, so that a share link replays without network access. */
 async function recordFetchedPage(url: string): Promise<void> {
-  const page = await fetchIfAllowed(url, (address) => post({ type: 'fetch-request', url: address }))
-  if (session) session = applyAction(session, { type: 'url/fetched', url, response: page })
+  const response = await fetchIfAllowed(url, page.fetchRequested)
+  if (session) session = applyAction(session, { type: 'url/fetched', url, response })
 }
 
 /** A failure to fetch descriptions is tolerated. A failure to load code is not. */
@@ -299,29 +223,34 @@ async function load(part: string): Promise<void> {
   const url = urlToFetch(part)
   if (url !== undefined) await recordFetchedPage(url)
   else if (part.startsWith(STORED_STATE)) await loadStoredState(part)
-  else if (isPicturePart(part)) await loadPicturePart(part)
   else if (isScene(part)) await fetchExercise(part)
   else if (part !== DESCRIPTIONS) await loadPart(part)
-  else if (!(await fetchDescriptions())) post({ type: 'refused', reason: 'no-texts' })
+  else if (!(await fetchDescriptions())) page.refused('no-texts')
 }
 
-/** Reports errors to the page, which keeps the user's actions and offers recovery. */
-function guarded(work: () => void, id?: number): void {
-  withParts(work, load, (error) => {
-    post({
-      type: 'crashed',
-      message: error instanceof Error ? error.message : String(error),
-      ...(id !== undefined && { id }),
-    })
-    if (id === undefined) session = undefined
-  })
+/** The page keeps the user's actions, and offers recovery. */
+function halt(error: unknown): void {
+  failure ??= { error }
+  session = undefined
+  page.halted(failure.error)
 }
+
+function unlessHalted<Result>(work: () => Result): Result {
+  if (failure) throw failure.error
+  return work()
+}
+
+/** Runs work that changes the session, so that its failure halts the cluster. */
+const guarded = (work: () => void): Promise<void> => withParts(() => unlessHalted(work), load, halt)
+
+/** For work that no call waits for. `halt` reports its failure. */
+const guardInBackground = (work: () => void): void => void guarded(work).catch(() => undefined)
 
 /** Advances the world to match real time, for at most one slice. */
 function followClock(now: Session, realNow: number): Session {
   const end = performance.now() + SLICE_MILLIS
   const shouldYield = () => performance.now() >= end
-  if (now.catchUp) return steps().continueCatchUp(now, shouldYield)
+  if (now.catchUp) return now.catchUp.advance(now, shouldYield)
   if (now.settling) return advanceUntilIdle(now, shouldYield)
   if (now.speed === 0 || now.viewedTime !== undefined) return now
   const lag = Math.min(realNow - lastCatchUp, MAX_CATCH_UP_MILLIS)
@@ -341,14 +270,26 @@ function runSlice(): void {
     else if (session !== before && realNow - lastFrame >= FRAME_MILLIS && progressOf(session) !== shownProgress)
       sendFrame(realNow - lastScene >= SCENE_MILLIS)
   }
-  setTimeout(() => guarded(runSlice), session?.settling || session?.catchUp ? 0 : 16)
+  setTimeout(() => guardInBackground(runSlice), session?.settling || session?.catchUp ? 0 : 16)
 }
 
-export function handleStageCommand(command: WorkerCommand): void {
-  if (command.type === 'enter') forgetDenials()
+export async function command(received: WorkerCommand): Promise<void> {
+  if (received.type === 'enter') forgetDenials()
   // Other commands wait while the user is being asked, so the answer must not queue behind them.
-  if (command.type === 'fetch-answer') answerFetchRequest(command.answer)
-  else guarded(() => handleCommand(command), command.type === 'query' ? command.id : undefined)
+  if (received.type === 'fetch-answer') answerFetchRequest(received.answer)
+  else await guarded(() => handleCommand(received))
 }
 
-export const startClock = (): void => guarded(runSlice)
+type Queries = Readonly<Record<string, (cluster: Cluster, ...args: readonly unknown[]) => unknown>>
+
+/** Calls a function of a module of queries, which is a part. */
+export const query = (part: string, name: string, args: readonly unknown[]): Promise<unknown> =>
+  withParts(() => {
+    const cluster = unlessHalted(() => ({ ...session!, initial: initialWorld! }))
+    return lazyPart<Queries>(part)()[name]!({ ...cluster, change: changeSession }, ...args)
+  }, load)
+
+export function startClock(): void {
+  registerPart('session', sessionQueries)
+  guardInBackground(runSlice)
+}

@@ -21,7 +21,6 @@ import { parseInterval } from '#engine/shell/interval.ts'
 import { isIdle, MAIN_TASK, readsInput } from '#engine/shell/state.ts'
 import { nextDue } from '#engine/std/agenda.ts'
 import { hours, type Millis, seconds } from '#engine/std/time.ts'
-import type { CatchUp } from '../../features/steps/worker/catch-up.ts'
 import type { TerminalName } from '../messages.ts'
 import { formatFact } from './fact-text.ts'
 
@@ -72,6 +71,21 @@ export interface Session {
   readonly jumps?: readonly Jump[]
   /** The editor's last save while the user typed, and the world just after it. */
   readonly typedSave?: { readonly fact: Extract<Fact, { readonly type: 'file/saved' }>; readonly world: World }
+}
+
+export interface CatchUp {
+  /** What Undo returns to. */
+  readonly from: History
+  /** Goes on until `shouldYield` returns true. */
+  readonly advance: (session: Session, shouldYield: () => boolean) => Session
+}
+
+/** What a query gets as its first argument. */
+export interface Cluster extends Session {
+  /** The world with which the session began. */
+  readonly initial: World
+  /** Changes the session, and sends a frame. It must be the query's last step, because a query that lacks a part is repeated. */
+  readonly change: (transition: (session: Session) => Session) => void
 }
 
 export function newSession(history: History): Session {

@@ -10,7 +10,7 @@ import { lazy } from '#engine/std/cache.ts'
 import { advance, applyAction, beginSession, enter, newSession, undo } from '../../../session/worker/session.ts'
 import { GUARANTEE_NOTES } from '../guarantee-notes.ts'
 import { APPLY_FIX } from '../model.ts'
-import { REQUESTS } from '../queries.ts'
+import * as queries from '../queries.ts'
 import { ownObjectsOf } from './own-objects.ts'
 import { createWatch } from './watch.ts'
 
@@ -66,7 +66,7 @@ test.each([
 })
 
 test('each example holds in the cluster that it was made from', () => {
-  const { examples } = REQUESTS.suggestions(running())
+  const { examples } = queries.suggestions(running())
   expect(examples.map(({ text }) => statusOf(running(), text).type)).toEqual(['holds', 'holds', 'holds'])
 })
 
@@ -78,28 +78,28 @@ test.each(['laptop', 'control-plane', 'cloud'])(
 )
 
 test('the saved Check runs by itself, has no secret, and overwrites nothing', () => {
-  const { path, text } = REQUESTS.checkFile(running(), SET)
+  const { path, text } = queries.checkFile(running(), SET)
   expect(text).not.toMatch(/hunter2|aHVudGVy|terminationMessagePath/)
   const { run } = playPlan({ path, files: { [path]: text } }, { seed: 1, faults: [] })
   expect(run.properties[0].verdict).toBe('held')
   const crowded = after(running(), `touch ${path}; mkdir invariants-2.yaml`)
-  expect(REQUESTS.checkFile(crowded, SET).path).toBe('invariants-3.yaml')
+  expect(queries.checkFile(crowded, SET).path).toBe('invariants-3.yaml')
 })
 
 test('the fix of a counterexample can be applied to the cluster, which outdates the search', () => {
   const { history } = running()
-  const source = REQUESTS.source(running(), { ...SET, maxFaults: 1 })
+  const source = queries.source(running(), { ...SET, maxFaults: 1 })
   const { name } = allPods(history.world).find(({ metadata }) => metadata.labels.app === 'web').metadata
   const faults = [{ fault: 'PodDeletion', target: `default/${name}`, at: 0, duration: 0 }]
   const fixed = playPlan(source, { seed: 1, faults }, { openStart: () => history }).fixed()
-  const { text } = REQUESTS.fixFile(running(), source, fixed.source)
+  const { text } = queries.fixFile(running(), source, fixed.source)
   expect(text).not.toContain('kind: Service')
   const saved = applyAction(running(), { type: 'file/saved', terminal: 'main', path: '/tmp/fix.yaml', text })
   const repaired = after(saved, `${APPLY_FIX} /tmp/fix.yaml`)
   expect(JSON.stringify(terminalOf(repaired.history.world, 'main').printed)).not.toContain('Warning')
   expect(statusOf(repaired, READY).values[0].number).toBe(3)
-  expect(REQUESTS.source(saved, SET).files).toEqual(REQUESTS.source(running(), SET).files)
-  expect(REQUESTS.source(repaired, SET).files).not.toEqual(REQUESTS.source(running(), SET).files)
+  expect(queries.source(saved, SET).files).toEqual(queries.source(running(), SET).files)
+  expect(queries.source(repaired, SET).files).not.toEqual(queries.source(running(), SET).files)
 })
 
 test('a search starts from a cluster with bare Pods, a node port, a Job, a Secret in use and a broken workload', () => {
@@ -112,14 +112,14 @@ test('a search starts from a cluster with bare Pods, a node port, a Job, a Secre
     'kubectl create deployment typo --image=nginx:1.27 -- false',
     'kubectl set env deployment/web --from=secret/db',
   )
-  const played = playPlan(REQUESTS.source(session, SET), { seed: 1, faults: [] }, { openStart: () => session.history })
+  const played = playPlan(queries.source(session, SET), { seed: 1, faults: [] }, { openStart: () => session.history })
   expect(played.findings).toBeUndefined()
   expect(played.run.frames.pods.filter(({ label }) => label.includes('/'))).toEqual([])
   expect(played.run.properties).toMatchObject([{ verdict: 'held' }])
 })
 
 test('each guarantee has a translation, and lessons that exist', () => {
-  expect(Object.keys(GUARANTEE_NOTES)).toEqual(REQUESTS.guarantees(running()).map(({ description }) => description))
+  expect(Object.keys(GUARANTEE_NOTES)).toEqual(queries.guarantees(running()).map(({ description }) => description))
   const lessons = globSync('lessons/[0-9]*/*').map((folder) => folder.replace(/^.*[/\\](\d+-)?/, ''))
   expect(lessons).toEqual(expect.arrayContaining(Object.values(GUARANTEE_NOTES).flatMap((note) => note.lessons)))
 })

@@ -1,11 +1,7 @@
 /** Answers the requests of the page in a worker of a search. The page stops a search by terminating its workers. */
-import { readManifests } from '#engine/check/load/files/read-manifests.ts'
 import { IN_ORDER } from '#engine/check/model/executor.ts'
-import { isCheck } from '#engine/check/model/kinds.ts'
 import type { CheckSource } from '#engine/check/model/run-plan.ts'
-import { readCheckFile } from '#engine/check/specs/file/read-check.ts'
 import type { SourceHost } from '#engine/check/specs/playback/source.ts'
-import type { FileProblem } from '../../editor/problems.ts'
 import type { SearchJob, SearchRequest, SearchResponse } from '../protocol.ts'
 import { runJob } from './run-job.ts'
 import { computeItems, isWorthSharing, type JobState, runPass, type SharingRule } from './shared-job.ts'
@@ -28,20 +24,6 @@ spec:
   template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: "nginx:1.27"}]}}
 `
 
-function problemsOfText(text: string): readonly FileProblem[] {
-  const { manifests, findings } = readManifests(text, FILE)
-  const checkProblems = manifests
-    .filter(({ object }) => isCheck(object))
-    .flatMap(({ object, placeOf }) => {
-      const { errors, warnings } = readCheckFile(object)
-      return [...errors, ...warnings].map(({ path, message, fix = '' }) => ({
-        line: placeOf(path).line,
-        message: `${message}. ${fix}`.trim(),
-      }))
-    })
-  return [...findings.map(({ place, message }) => ({ line: place.line, message })), ...checkProblems]
-}
-
 export function searchServer(
   post: (response: SearchResponse) => void,
   hostFor: (source: CheckSource) => Promise<SourceHost>,
@@ -59,8 +41,6 @@ export function searchServer(
           { source: { files: { [FILE]: WARM_UP }, path: FILE } },
           { host: {}, executor: IN_ORDER, report: () => {} },
         )
-      case 'validate':
-        return post({ type: 'problems', problems: problemsOfText(request.text) })
       case 'start':
         return begin(request.job, { known: [], shouldShare: (timing) => request.hasHelpers && rule(timing) })
       case 'help':

@@ -6,6 +6,7 @@ import { applyAction, type History } from '#engine/cluster/history.ts'
 import { pendingSearchesOf } from '#engine/cluster/terminal/hosted-search.ts'
 import { terminalOf, type World } from '#engine/cluster/world.ts'
 import {
+  type CatchUp,
   drainQueuedLines,
   historyToKeep,
   type Session,
@@ -18,11 +19,9 @@ import { onlyLooks } from './effects.ts'
 import { ownFilesOf } from './own-files.ts'
 import { continueStep, type RunningStep, startStep } from './play.ts'
 
-export interface CatchUp {
+interface StepsToRun extends CatchUp {
   readonly remaining: readonly LessonStep[]
   readonly running?: RunningStep | undefined
-  /** What Undo returns to. */
-  readonly from: History
   readonly initial: World
   readonly steps: readonly LessonStep[]
 }
@@ -34,11 +33,11 @@ const isIdleSearch = (step: LessonStep): boolean =>
 export function beginCatchUp(session: Session, start: History, { steps, to, runsStep }: CatchUpRequest): Session {
   const from = historyToKeep(session)
   const remaining = steps.filter((step, index) => (index < to ? !isIdleSearch(step) : index === to && runsStep))
-  const catchUp = { remaining, from, initial: start.world, steps }
+  const catchUp = { remaining, from, initial: start.world, steps, advance: continueCatchUp }
   return { ...switchHistory(session, start), undone: [], catchUp }
 }
 
-function finish(session: Session, played: History, { from, initial, steps }: CatchUp): Session {
+function finish(session: Session, played: History, { from, initial, steps }: StepsToRun): Session {
   const files = ownFilesOf(from, [initial, played.world], steps)
   // Even without files, the action marks the point from which Undo jumps back.
   const last = { type: 'files/imported', terminal: TERMINAL, files } as const
@@ -51,17 +50,19 @@ const waitsForPage = (world: World): boolean => pendingSearchesOf(terminalOf(wor
 
 /** Starts the next step, or goes on with the running one until `shouldYield` returns true. */
 export function continueCatchUp(session: Session, shouldYield: () => boolean): Session {
-  const catchUp = session.catchUp!
+  const catchUp = session.catchUp as StepsToRun
   if (catchUp.running) {
     const [history, running] = continueStep(
       session.history,
       catchUp.running,
       (world) => shouldYield() || waitsForPage(world),
     )
-    return { ...withHistory(session, history), catchUp: { ...catchUp, running } }
+    const next: StepsToRun = { ...catchUp, running }
+    return { ...withHistory(session, history), catchUp: next }
   }
   const [step, ...remaining] = catchUp.remaining
   if (!step) return finish(session, session.history, catchUp)
   const [history, running] = startStep(session.history, step, session.helpSettings)
-  return { ...withHistory(session, history), catchUp: { ...catchUp, remaining, running } }
+  const next: StepsToRun = { ...catchUp, remaining, running }
+  return { ...withHistory(session, history), catchUp: next }
 }

@@ -1,5 +1,5 @@
-/** Importing this file registers the handlers of the page's queries as a part (a lazily loaded module). */
+/** Importing this file registers the code that builds scenes as a part (a lazily loaded module). */
 import { registerPart } from '#engine/std/part.ts'
-import * as queries from '../queries.ts'
+import * as scenes from '../exercise.ts'
 
-registerPart('queries', queries)
+registerPart('scenes', scenes)

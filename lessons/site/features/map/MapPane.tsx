@@ -1,7 +1,10 @@
 /** The place of the map in the workspace. Its code is loaded once that place is visible. */
+
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
+import { useCluster } from '../../session/clusters.ts'
+import { lazyComponent } from '../../ui/lazy-component.tsx'
 import { STRINGS } from '../../ui/strings.ts'
 import type { Topic } from './topics.ts'
 
@@ -17,26 +20,41 @@ export interface MapProps {
   readonly controlPlane: boolean | undefined
 }
 
-let loaded: typeof import('./ClusterMap.tsx') | undefined
+/** What a lesson's front matter says about its map. */
+export interface MapSettings {
+  /** The view that the map opens with. */
+  readonly map?: MapView | undefined
+  /** The fields that the map writes on its objects. */
+  readonly mapTopic?: Topic | undefined
+  readonly mapRevealsAnswers?: boolean | undefined
+  readonly mapTopicInExercise?: boolean | undefined
+  /** The map opens with the control plane unfolded. */
+  readonly controlPlane?: boolean | undefined
+}
+
+const opening = (language: Language): JSX.Element => <p class="opening">{STRINGS[language].opening}</p>
+
+const ClusterMap = lazyComponent(async () => (await import('./ClusterMap.tsx')).ClusterMap, {
+  loading: ({ language }) => opening(language),
+})
+
+let wasVisible = false
 
 /** It stays true when the learner visits another tab and returns. */
 let wasRequested = false
 
 /** A map that would reveal an exercise's answers is drawn only on request. */
-export function LazyMap({
+function MapPlace({
   revealsAnswers,
   ...props
 }: MapProps & { readonly revealsAnswers?: boolean | undefined }): JSX.Element {
   const pane = useRef<HTMLDivElement>(null)
-  const [module, setModule] = useState<typeof loaded | 'failed'>(loaded)
+  const [isVisible, setVisible] = useState(wasVisible)
   useEffect(() => {
     const observer = new IntersectionObserver((entries) => {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return
       observer.disconnect()
-      import('./ClusterMap.tsx').then(
-        (code) => setModule((loaded = code)),
-        () => setModule('failed'),
-      )
+      setVisible((wasVisible = true))
     })
     observer.observe(pane.current!)
     return () => observer.disconnect()
@@ -56,11 +74,32 @@ export function LazyMap({
             {strings.showMapAnyway}
           </button>
         </div>
-      ) : typeof module === 'object' ? (
-        <module.ClusterMap {...props} pane={pane} />
+      ) : isVisible ? (
+        <ClusterMap {...props} pane={pane} />
       ) : (
-        <p class="opening">{module === 'failed' ? strings.paneNotLoaded : strings.opening}</p>
+        opening(props.language)
       )}
     </div>
+  )
+}
+
+export function MapPane({
+  language,
+  map,
+  mapTopic,
+  mapTopicInExercise = true,
+  mapRevealsAnswers,
+  controlPlane,
+}: MapSettings & { readonly language: Language }): JSX.Element {
+  const isLesson = useCluster() === 'lesson'
+  const topic = isLesson || mapTopicInExercise ? mapTopic : undefined
+  return (
+    <MapPlace
+      language={language}
+      view={map}
+      topic={topic}
+      controlPlane={controlPlane}
+      revealsAnswers={!isLesson && mapRevealsAnswers}
+    />
   )
 }

@@ -1,7 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest'
+import { stubWorkers } from '../../../tests/helpers/fake-worker.ts'
 import { load, store } from '../platform/storage.ts'
-import { closeStage, openStage } from './connection.ts'
 import { sessionName } from './saved-session.ts'
+import { closeStage, openStage } from './stage.ts'
 
 function memoryStorage() {
   const items = new Map<string, string>()
@@ -31,42 +32,41 @@ const sessionOf = (preset: string, ...lines: string[]) => {
 }
 
 function stubBrowser() {
-  const worker = Object.assign(new EventTarget(), { postMessage: vi.fn(), terminate: vi.fn() })
+  const command = vi.fn()
+  const workers = stubWorkers(() => ({ command }))
   const globals = {
-    Worker: new Proxy(EventTarget, { construct: () => worker }),
     localStorage: memoryStorage(),
     sessionStorage: memoryStorage(),
     addEventListener: vi.fn(),
     removeEventListener: vi.fn(),
   }
   for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value)
-  const receive = (shared: object) =>
-    worker.dispatchEvent(new MessageEvent('message', { data: { type: 'frame', frame: { shared, second: {} } } }))
-  return { worker, receive }
+  const receive = (shared: object) => workers[0]!.tell('frame', { shared, second: {} })
+  return { command, receive }
 }
 
-test('a session that cannot be opened is kept until the user acts in the fresh cluster', () => {
+test('a session that cannot be opened is kept until the user acts in the fresh cluster', async () => {
   const { receive } = stubBrowser()
   const saved = sessionOf('lesson:a/b@9', 'ls')
   store('localStorage', sessionName('page'), saved)
   openStage({ name: 'page', origin: { preset: 'lesson:a/b@2', seed: 1 } }, undefined)
-  receive(sessionOf('lesson:a/b@2'))
+  await receive(sessionOf('lesson:a/b@2'))
   expect(load('localStorage', sessionName('page'))).toEqual(saved)
-  receive(sessionOf('lesson:a/b@2', 'pwd'))
+  await receive(sessionOf('lesson:a/b@2', 'pwd'))
   expect(load('localStorage', sessionName('page'))).toEqual(sessionOf('lesson:a/b@2', 'pwd'))
 })
 
 test.each([
   ['a stored session is kept at once', false, 1],
   ['a link is kept only after an action', true, 0],
-])('the last state of %s', (_, isLink, keptAtOnce) => {
-  const { worker, receive } = stubBrowser()
-  const kept = () => worker.postMessage.mock.calls.filter(([{ type }]) => type === 'keepState').length
+])('the last state of %s', async (_, isLink, keptAtOnce) => {
+  const { command, receive } = stubBrowser()
+  const kept = () => command.mock.calls.filter(([{ type }]) => type === 'keepState').length
   const saved = sessionOf('one-node', 'ls')
   store('localStorage', sessionName('page'), saved)
   openStage({ name: 'page', origin: { preset: 'one-node', seed: 1 } }, isLink ? JSON.stringify(saved) : undefined)
-  receive(saved)
+  await receive(saved)
   expect(kept()).toBe(keptAtOnce)
-  receive(sessionOf('one-node', 'ls', 'pwd'))
+  await receive(sessionOf('one-node', 'ls', 'pwd'))
   expect(kept()).toBe(keptAtOnce + 1)
 })

@@ -1,0 +1,63 @@
+/**
+ * The panes above the terminal, in the order of their tabs. Each is downloaded when it is first shown. A pane asks the cluster's worker
+ * through the `queries.ts` of its folder, which needs no entry anywhere.
+ */
+import { type ComponentType, h } from 'preact'
+import { whenWorkspaceStarted } from '../session/follow-reader.ts'
+import type { PaneProps } from '../session/pane-props.ts'
+import type { UiState } from '../session/state.ts'
+import { lazyComponent } from '../ui/lazy-component.tsx'
+import type { StringKey } from '../ui/strings.ts'
+import { MapPane } from './map/MapPane.tsx'
+
+interface PaneEntry {
+  /** Also the key of the tab's label in ui/strings.ts. */
+  readonly name: StringKey
+  readonly View: ComponentType<PaneProps>
+  /** The number of the first lesson that needs the tab. Earlier lessons keep it behind a button. */
+  readonly firstLesson?: number
+  readonly isHiddenInAssessments?: boolean
+  /** Whether the running cluster has something to show in it. By default, every cluster has. */
+  readonly applies?: (state: UiState) => boolean
+}
+
+export const FilesPane = lazyComponent<PaneProps>(async () => (await import('./files/FilesPane.tsx')).FilesPane)
+
+/** A lesson's workspace may begin with this tab, but it is not visible on standby. */
+const PicturesPane = lazyComponent<PaneProps>(
+  async () => (await whenWorkspaceStarted().then(() => import('./pictures/PicturesPane.tsx'))).PicturesPane,
+  { loading: ({ strings }) => h('p', { class: 'opening' }, strings.opening) },
+)
+
+export const PANES: readonly PaneEntry[] = [
+  { name: 'map', View: MapPane },
+  {
+    name: 'browser',
+    View: lazyComponent<PaneProps>(async () => (await import('./browser/BrowserPane.tsx')).BrowserPane),
+    firstLesson: 1,
+  },
+  { name: 'pictures', View: PicturesPane, firstLesson: 4, isHiddenInAssessments: true },
+  {
+    name: 'members',
+    View: lazyComponent<PaneProps>(async () => (await import('./members/EtcdPane.tsx')).EtcdPane),
+    firstLesson: 48,
+    applies: ({ scene }) => scene?.members !== undefined,
+  },
+  {
+    name: 'table',
+    View: lazyComponent<PaneProps>(async () => (await import('./table/ClusterTables.tsx')).ClusterTables),
+    firstLesson: 8,
+  },
+  { name: 'files', View: FilesPane, firstLesson: 1 },
+  {
+    name: 'log',
+    View: lazyComponent<PaneProps>(async () => (await import('./log/LogPane.tsx')).LogPane),
+    firstLesson: 10,
+  },
+  {
+    name: 'invariants',
+    View: lazyComponent<PaneProps>(async () => (await import('./invariants/InvariantsPane.tsx')).InvariantsPane),
+    firstLesson: 13,
+    isHiddenInAssessments: true,
+  },
+]

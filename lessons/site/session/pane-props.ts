@@ -1,0 +1,14 @@
+/** What the workspace tells each of its panes. */
+import type { Language } from '../platform/language.ts'
+import type { Strings } from '../ui/strings.ts'
+import type { StageOrigin } from './messages.ts'
+import type { PageKind } from './page-kind.ts'
+
+export interface PaneProps {
+  /** The name under which the page's session is saved. */
+  readonly name: string
+  readonly kind: PageKind
+  readonly origin: StageOrigin
+  readonly language: Language
+  readonly strings: Strings
+}

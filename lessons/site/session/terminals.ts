@@ -1,0 +1,36 @@
+/** The page's side of the two terminals: their output, and the commands that the page suggests. */
+import { emitter } from '../platform/emitter.ts'
+import type { OutputChunk, TerminalName } from './messages.ts'
+import { showPane } from './panes.ts'
+
+type Printed = [pieces: readonly OutputChunk[], shouldClear: boolean]
+
+/** The output so far, for a terminal that mounts later. */
+const printed: Record<TerminalName, readonly OutputChunk[]> = { main: [], second: [] }
+const printing = { main: emitter<Printed>(), second: emitter<Printed>() }
+
+export function print(terminal: TerminalName, pieces: readonly OutputChunk[], shouldClear: boolean): void {
+  printed[terminal] = shouldClear ? pieces : [...printed[terminal], ...pieces]
+  printing[terminal].emit(pieces, shouldClear)
+}
+
+export function onPrinted(terminal: TerminalName, listener: (...printed: Printed) => void): () => void {
+  listener(printed[terminal], true)
+  return printing[terminal].on(listener)
+}
+
+/** Prints a line of the page's own. It is not part of the session, and cannot control the terminal. */
+export const printNote = (terminal: TerminalName, text: string): void =>
+  print(terminal, [{ stream: 'note', text: `${text.trim().replace(/\p{Cc}/gu, ' ')}\n` }], false)
+
+const suggestions = emitter<[command: string, shouldRun: boolean]>()
+
+export const onCommandSuggested = suggestions.on
+
+/** Puts a command at the prompt of the active terminal. */
+export function suggestCommand(command: string, { shouldRun = false } = {}): void {
+  suggestions.emit(command, shouldRun)
+  showPane('terminal')
+}
+
+export const clearPrompt = (): void => suggestions.emit('', false)

@@ -1,0 +1,61 @@
+/** Moves between the workspace's panes: by the keyboard's shortcuts, and when a command opens an editor. */
+import { useEffect } from 'preact/hooks'
+import { sendCommand } from '../session/cluster-worker.ts'
+import { foldUpperPane, showPane } from '../session/panes.ts'
+import { getState, type Pane, whenOpened } from '../session/state.ts'
+import { useUiState } from '../session/use-ui-state.ts'
+
+/** Shows a pane and focuses its main control. */
+const focusPane = (pane: Pane, selector: string) => (): void => {
+  const focus = () => document.querySelector<HTMLElement>(selector)?.focus()
+  showPane(pane)
+  focus()
+  // On a narrow screen, the pane is hidden until the next frame.
+  requestAnimationFrame(focus)
+  if (getState().opening) void whenOpened().then(() => requestAnimationFrame(focus))
+}
+
+const focusTerminal = focusPane('terminal', '.screen.active textarea')
+
+const ALT_KEYS: Readonly<Record<string, () => void>> = {
+  Digit1: focusPane('lesson', '.lesson-page :is(h1, h2)'),
+  Digit2: focusPane('map', '.stage :is(.map-bar button, .clickable)'),
+  Digit3: focusTerminal,
+  Digit4: focusPane('files', '.file-list :is(button, summary)'),
+  KeyP: () => sendCommand({ type: 'setSpeed', speed: getState().frame?.speed === 0 ? 1 : 0 }),
+  KeyS: () => sendCommand({ type: 'step' }),
+}
+
+const STRICT_ALT_KEYS: readonly string[] = ['Digit1', 'Digit3', 'Digit4']
+
+const isTyping = (target: EventTarget | null): boolean =>
+  target instanceof HTMLElement && (target.isContentEditable || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName))
+
+export function useShortcuts(help: () => void, strict: boolean): void {
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent) => {
+      const handler = event.altKey && !event.ctrlKey && !event.metaKey ? ALT_KEYS[event.code] : undefined
+      if (handler) event.preventDefault()
+      if (!strict || STRICT_ALT_KEYS.includes(event.code)) handler?.()
+      if (event.key === '?' && !isTyping(event.target)) help()
+    }
+    addEventListener('keydown', onKey, { capture: true })
+    return () => removeEventListener('keydown', onKey, { capture: true })
+  }, [])
+}
+
+/** Shows the files pane while a terminal command has an editor open, and then returns to the terminal. */
+export function useShowEditor(): void {
+  const isEditing = useUiState((state) => state.frame?.editing !== undefined)
+  useEffect(() => {
+    if (!isEditing) return
+    const { upper, isFolded } = getState()
+    showPane('files')
+    return () => {
+      if (!getState().frame || getState().frame?.isViewingPast) return
+      showPane(upper)
+      foldUpperPane(isFolded)
+      focusTerminal()
+    }
+  }, [isEditing])
+}
