@@ -48,8 +48,8 @@ const CONNECTION_FAILURES: readonly RegExp[] = [
   /ConnectionPool\(host='(?<host>[\w.-]+)', port=(?<port>\d+)\)/,
   /can't connect to remote host|download timed out|while connecting to upstream|no servers could be reached/,
   /Connection (?:refused|timed out)|Name or service not known|Temporary failure in name resolution/,
-  // The words of a script's own message.
-  /(?:could not|couldn't|cannot|unable to|failed to) (?:resolve|connect)\b/i,
+  // The words of a script's own message. Programs also resolve other things than hosts, as in Spring's "Could not resolve placeholder".
+  /(?:could not|couldn't|cannot|unable to|failed to) (?:connect\b|resolve\b(?! (?:the )?(?:placeholder|module|import|dependenc(?:y|ies)|symbol|class|reference|variable|path)\b))/i,
 ]
 
 const FILE_PROBLEMS: readonly (readonly [RegExp, FileProblem])[] = [

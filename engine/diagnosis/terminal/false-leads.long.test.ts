@@ -61,3 +61,15 @@ test('a Secret without a certificate is not offered in place of a missing one', 
   it.run("kubectl create ingress web --class=nginx --rule='a.test/*=web:80,tls=web-tls'; sleep 40")
   expect(answerTo(it, 'why ingress/web')).toMatch(/^(?!.*There is one).*Secret `web-tls`/)
 })
+
+test.each([
+  ["Could not resolve placeholder 'db.user'", 'container-crashes'],
+  ['Error: Cannot resolve module ./routes', 'container-crashes'],
+  ['Could not resolve the address of the API', 'app-unknown-host'],
+])('a crash with the log line %j has the cause %s', (line, root) => {
+  const crashing = {
+    ...script(`: "$API_URL"; echo "${line}"; exit 1`),
+    env: [{ name: 'API_URL', value: 'http://api' }],
+  }
+  expect(rootsAfter([workload(crashing), 40])[0]).toBe(root)
+})
