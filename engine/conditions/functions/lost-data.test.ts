@@ -4,16 +4,19 @@ import { alwaysYaml, runTrafficCheck, serverYaml } from '../../check/specs/traff
 
 const CLAIM = `---
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: d}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`
+const POD_NAME = '{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}'
 
 test.each([
   ['valueFrom: {fieldRef: {fieldPath: metadata.name}}', 'rollout restart deploy/web', 'broken'],
   ['valueFrom: {fieldRef: {fieldPath: metadata.namespace}}', 'rollout restart deploy/web', 'held'],
+  ['value: pods/$(POD)', 'rollout restart deploy/web', 'broken'],
+  ['value: pods/$$(POD)', 'rollout restart deploy/web', 'held'],
   ['value: v1', 'set env deploy/web PART=v2', 'broken'],
   ['value: v1', 'set env deploy/web OTHER=v2', 'held'],
 ])('a subPathExpr with {%s} after kubectl %s is %s', (source, command, verdict) => {
   const web = serverYaml('web', {
     replicas: 1,
-    container: `env: [{name: PART, ${source}}], volumeMounts: [{name: d, mountPath: /data, subPathExpr: $(PART)}]`,
+    container: `env: [${POD_NAME}, {name: PART, ${source}}], volumeMounts: [{name: d, mountPath: /data, subPathExpr: $(PART)}]`,
     pod: 'volumes: [{name: d, persistentVolumeClaim: {claimName: d}}]',
   })
   const fields = {

@@ -80,14 +80,22 @@ function hasLeftNode(start: World, world: World, workload: KubeObject, { spec }:
 
 export const mountedPartOf = ({ subPath, subPathExpr }: VolumeMount): string => subPath || subPathExpr || ''
 
+/** PATH_MAX of Linux. It also bounds variables that repeat each other. */
+const MAX_PATH_LENGTH = 4096
+
 /** A `subPathExpr` such as `$(POD_NAME)` names another part in each Pod. Variables from other objects stay unexpanded. */
 function expandedPartOf(pod: Pod, { env = [] }: Container, mount: VolumeMount): string {
-  const context = { pod, podIp: pod.status?.podIP, hostIp: pod.status?.hostIP } as FieldContext
   if (!mount.subPathExpr) return mountedPartOf(mount)
-  return expandReferences(mount.subPathExpr, (name) => {
-    const { value, valueFrom } = env.findLast((variable) => variable.name === name) ?? {}
-    return valueFrom?.fieldRef ? fieldValue(valueFrom.fieldRef.fieldPath, context) : value
-  })
+  const context = { pod, podIp: pod.status?.podIP, hostIp: pod.status?.hostIP } as FieldContext
+  const variables = new Map<string, string | undefined>()
+  const expand = (text: string): string =>
+    expandReferences(text, (name) => variables.get(name)).slice(0, MAX_PATH_LENGTH)
+  for (const { name, value, valueFrom } of env)
+    variables.set(
+      name,
+      valueFrom?.fieldRef ? fieldValue(valueFrom.fieldRef.fieldPath, context) : value && expand(value),
+    )
+  return expand(mount.subPathExpr)
 }
 
 /** Whether the Pods that have replaced this one mount another claim, or another part of it. They may mount it at another path. */
