@@ -252,3 +252,13 @@ test('a rule and a source read back as they were', () => {
   const source = trafficSource.parse({ name: 'a', url: 'a:1', rate: '5/h', endpointDelay: '15s' })
   expect(trafficSource.parse(writtenSource(source))).toEqual(source)
 })
+
+test.each([
+  ['IfNotPresent', undefined],
+  ['Never', ['http://api/']],
+])('a rule for calls does not make an image run that no registry has: pull policy %s', (imagePullPolicy, calls) => {
+  const container = { image: 'storefront:1', imagePullPolicy }
+  const model = modelOf([...app('shop', { container, env: { API_URL: 'http://api' } }), ...app('api')])
+  expect(callsOf(model, 'shop')).toEqual(calls)
+  expect(urlsOf(model)).toEqual([calls ? 'http://shop/' : 'http://api/'])
+})

@@ -145,7 +145,8 @@ function inferFromManifests(request: ModelRequest, prepare: PrepareCheck): Appli
   const workloads = distinctBy(accepted, ({ manifest }) => titleOf(manifest))
   const members = workloads.flatMap((workload) => membersOf(workload, plain.deployed.images, config.images))
   const application = { world: plain.deployed.world, index, members }
-  const undescribed = members.filter((member) => statedRequestPaths(member).length === 0)
+  // A rule with calls asks for a stand-in, which would run in place of an image that cannot be pulled.
+  const undescribed = members.filter((member) => !member.isUnpullable && statedRequestPaths(member).length === 0)
   const named = new Map(undescribed.map((member) => [member, namedCallsOf(application, member)]))
   const namedCalls = [...named.values()].flatMap(({ calls }) => calls)
   const working = workingCallsOf(

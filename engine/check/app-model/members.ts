@@ -4,6 +4,7 @@ import type { Pod } from '../../api/types.generated.ts'
 import { type ImageReference, isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { ruleFor } from '../../images/registry/image-rules.ts'
 import type { ImageRule, ImageSettings } from '../../images/registry/image-settings.ts'
+import { resolveImage } from '../../images/registry/resolve-image.ts'
 import { standInFor } from '../../images/stand-in/choice.ts'
 import { type FieldPath, titleOf } from '../model/identity.ts'
 import type { Workload } from '../model/workload.ts'
@@ -16,6 +17,7 @@ export interface Member extends ApplicationContainer {
   readonly path: FieldPath
   /** Otherwise it runs a model of its image, or the image cannot be pulled. */
   readonly isStandIn: boolean
+  readonly isUnpullable: boolean
 }
 
 export const keyOfMember = ({ workload, spec }: Member): string => `${workload} ${spec.name}`
@@ -49,6 +51,7 @@ export function membersOf(owner: Workload, images: ImageSettings, userRules: rea
       isFirst: index === 0,
       rule: userRuleOf(userRules, reference, container.name),
       isStandIn: standInFor(images, { spec: pod } as Pod, container) !== undefined,
+      isUnpullable: resolveImage(reference, images, container).kind === 'unavailable',
     }
   })
 }
