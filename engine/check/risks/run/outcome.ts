@@ -1,8 +1,9 @@
 /** Performs an experiment, and reduces it to plain data, which a thread or a shard can hand over. */
 
+import { scaleTargetTitle } from '../../../api/scale-target.ts'
 import type { ApplicationModel, CheckSetup } from '../../model/application-model.ts'
 import type { NamedCause, Place } from '../../model/finding.ts'
-import { locationIn, nameOf, titleOf } from '../../model/identity.ts'
+import { kindOf, locationIn, nameOf, namespaceOf, titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { namedCause } from '../../model/named-cause.ts'
 import { timesPerYearOf } from '../../model/risk-operations.ts'
@@ -61,7 +62,10 @@ export const observePlanned = ({ experiment, model, prepare }: PlannedExperiment
 function summaryOf(suspect: Suspect, model: ApplicationModel): SuspectSummary {
   const { type, cause, suggestion, manifest, field } = suspect
   const object = titleOf(manifest)
-  const name = model.workloads.find(({ workload }) => workload === object)?.name ?? nameOf(manifest) ?? object
+  // A report says of this name that it "has a single replica", which is not true of an autoscaler.
+  const isAutoscaled = type === 'single-replica' && kindOf(manifest) === 'HorizontalPodAutoscaler'
+  const subject = isAutoscaled ? scaleTargetTitle(manifest.object, namespaceOf(manifest)) : object
+  const name = model.workloads.find(({ workload }) => workload === subject)?.name ?? nameOf(manifest) ?? object
   const { place } = locationIn(manifest, field)
   const rootCause = suspect.rootCause ?? namedCause(type, object, field)
   return { type, cause, ...(suggestion && { suggestion }), object, name, place, rootCause }
