@@ -1,7 +1,7 @@
 /** The mistakes in an Ingress or a Service that the checker's lints find too. They need not make a request fail. */
 
 import { keyOf } from '../../api/object.ts'
-import type { Ingress, IngressClass, Service } from '../../api/types.generated.ts'
+import type { Ingress, IngressClass, Pod, Service } from '../../api/types.generated.ts'
 import { currentView } from '../../cluster/traffic/graph/entries.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { CLASSES, INGRESSES, NGINX_CONTROLLER, servingClassOf } from '../../controllers/ingress/ingress-class.ts'
@@ -17,6 +17,8 @@ import {
 import { exclusiveRoutesOf, tlsHostsOf, unmatchedTlsHosts } from '../../links/ingress/hosts.ts'
 import { pathsLostInRewrite, pathsOf, patternsOf, REWRITE_TARGET, usesRegexFor } from '../../links/ingress/paths.ts'
 import { podsLackingPort } from '../../links/pod-ports.ts'
+import { destinationsOf } from '../applications/destinations.ts'
+import { programOf } from '../applications/program.ts'
 import { closedPortGap } from '../gaps/programs.ts'
 import { selectedPods } from '../lookup/selected-pods.ts'
 import type { SettingMistake } from '../model/causes/observations.ts'
@@ -80,18 +82,29 @@ export function ingressMistakes(world: World, ingress: Ingress): readonly Link[]
   ]
 }
 
+/** Whether the configuration of a container names the Service itself, and not one of its Pods, with this port. */
+function isCalledAt(world: World, called: Service, port: number): boolean {
+  const pods = listObjects(storeOf(world), 'pods') as readonly Pod[]
+  return pods
+    .flatMap((pod) => pod.spec.containers.flatMap(({ name }) => programOf(world, pod, name) ?? []))
+    .flatMap(destinationsOf)
+    .filter(({ service }) => service !== undefined && keyOf(service) === keyOf(called))
+    .some((destination) => destination.port === port && destination.host.split('.')[0] === called.metadata.name)
+}
+
 /** A stand-in may answer on a port on which the real program does not listen. */
 function podsWithoutPort(world: World, service: Service): readonly Link[] {
-  const pods = service.spec.clusterIP === 'None' ? [] : selectedPods(world, service)
+  const pods = selectedPods(world, service)
   return (service.spec.ports ?? []).flatMap(({ targetPort: port }) => {
     if (typeof port !== 'number') return []
-    return podsLackingPort(pods, port)
-      .filter((pod) => closedPortGap(world, pod, port))
-      .map((pod) => ({
-        cause: { type: 'observed-pod-without-port', workload: workloadReference(topWorkloadOf(world, pod)), port },
-        field: ['spec', 'selector'],
-        evidence: [selectorShown(service), labelsShown(pod)],
-      }))
+    const lacking = podsLackingPort(pods, port).filter((pod) => closedPortGap(world, pod, port))
+    // A headless Service may exist only to give its Pods DNS names.
+    if (lacking.length > 0 && service.spec.clusterIP === 'None' && !isCalledAt(world, service, port)) return []
+    return lacking.map((pod) => ({
+      cause: { type: 'observed-pod-without-port', workload: workloadReference(topWorkloadOf(world, pod)), port },
+      field: ['spec', 'selector'],
+      evidence: [selectorShown(service), labelsShown(pod)],
+    }))
   })
 }
 

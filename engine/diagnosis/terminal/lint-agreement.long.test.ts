@@ -111,3 +111,19 @@ test.each([
   for (const question of ['why', 'why service/web', 'why web:6379 --from deploy/web'])
     expect(answerTo(it, question).includes('also selects Deployment `metrics`')).toBe(isNamed)
 })
+
+test.each([
+  ['web:6379', true],
+  ['web-0.web:6379', false],
+  ['web:9121', false],
+])('a headless Service also selects a stand-in without its port, and a client calls %s', (value, isNamed) => {
+  const exporter = workload({ image: 'oliver006/redis_exporter', ports: [{ containerPort: 9121 }] })
+  const client = { name: 'client', image: 'acme/client:1', env: [{ name: 'CACHE_ADDRESS', value }] }
+  const it = clusterWith([
+    workload({ image: 'redis:7', ports: [{ containerPort: 6379 }] }),
+    { ...exporter, metadata: { name: 'metrics' } },
+    service({ port: 6379 }, { clusterIP: 'None' }),
+    manifest('v1', 'Pod', 'client', { spec: { containers: [client] } }),
+  ])
+  expect(answerTo(it, 'why service/web').includes('also selects Deployment `metrics`')).toBe(isNamed)
+})
