@@ -43,16 +43,22 @@ function causesAfterApplying(text) {
   return causesOfWhy(applied.world())
 }
 
+const compared = []
+
 test.each(EXAMPLES)('%s', async (name, failing, fixed) => {
   const faults = causesAfterApplying(failing)
   const remaining = faults.length > 0 ? causesAfterApplying(fixed) : []
   const cause = faults.find((one) => !remaining.includes(one))
   if (!cause) return expect(DIFFERENCES).not.toHaveProperty(name)
+  compared.push(name)
   const findingsFor = (text) => findingsOfCheck({ 'app.yaml': text }, 'app.yaml')
   const ofCheck = causesIn(await findingsFor(failing))
   expect(ofCheck.includes(cause), `why names ${cause}, and check ${ofCheck}`).toBe(!(name in DIFFERENCES))
   expect(causesIn(await findingsFor(fixed)).filter((one) => !remaining.includes(one))).toEqual([])
 })
+
+/** An example in which `why` finds no fault passes without a comparison, so all would pass if it found none at all. */
+test('why finds the fault of many examples', () => expect(compared.length).toBeGreaterThanOrEqual(19))
 
 test('each listed difference has an example', () =>
   expect(EXAMPLES.map(([name]) => name)).toEqual(expect.arrayContaining(Object.keys(DIFFERENCES))))
