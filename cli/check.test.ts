@@ -240,6 +240,15 @@ test('a Check reports the files that it read outside the paths given, and its li
   log.mockRestore()
 })
 
+test('a failed report names the Config, which may have raised its error', async () => {
+  const { code, text } = await checkFolder(
+    { 'a.yaml': deployment({ image: 'nginx:latest' }), 'kubefold.yaml': config('severity: {latest-tag: error}') },
+    '--static',
+  )
+  expect(code).toBe(1)
+  expect(text).toMatch(/^Configured by \S*kubefold\.yaml\.$/m)
+})
+
 describe('advice', () => {
   const LATEST = { 'a.yaml': deployment({ image: 'nginx:latest' }) }
 

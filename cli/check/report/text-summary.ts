@@ -68,10 +68,10 @@ function applicationsText({ applications, base }: Report): string {
   return `${outcomeCounts(passed)}${where}: ${shortList(names, 70, (shown) => passed.length - shown)}.`
 }
 
-/** A pass covers only what was checked, while an error stands however much else was. */
+/** A pass covers only what was checked, while an error stands however much else was. The Config may have decided either. */
 function checkedText(report: Report, hasFailed: boolean): string {
   const config = report.configFile ? `Configured by ${report.configFile}.` : ''
-  return hasFailed ? '' : [scopeText(report), config].filter(Boolean).join(' ')
+  return [hasFailed ? '' : scopeText(report), config].filter(Boolean).join(' ')
 }
 
 /** The user can best judge these assumptions, so they are the first to get names. */
