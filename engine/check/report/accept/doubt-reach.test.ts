@@ -198,5 +198,5 @@ test.each([
     'web/values.yaml': 'mode: old\nhosts: {prod: a}',
     'a.sh': `helm install ${command}`,
   }
-  expect(run(files).exit === 1).toBe(fails)
+  expect(run(files).exit).toBe(fails ? 1 : 4)
 })

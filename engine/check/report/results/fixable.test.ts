@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { aFinding, anApplication, anObjectResult, aReport } from '../../model/fixtures.ts'
-import { hasFailedScenario, hasFixableFailure, isCheapToFix } from './fixable.ts'
+import { filesOfTriedFixes, hasFailedScenario, hasFixableFailure, isCheapToFix } from './fixable.ts'
 
 const failing = (fields = {}) => anApplication({ findings: [aFinding({ rule: 'scenario-drain' })], ...fields })
 const check = (verdict, fields = {}) => ({ findings: [], expectations: [{ verdict: 'held' }, { verdict }], ...fields })
@@ -23,6 +23,19 @@ test.each([
   [check('undecided'), false],
 ])('a Check is fixable if it is broken and not accepted (case %#)', (one, expected) => {
   expect(hasFixableFailure(aReport({ checks: [one] }))).toBe(expected)
+})
+
+const brokenWith = (fixFiles, fields = {}) =>
+  check('broken', { findings: [aFinding({ rule: 'check-broken', fixFiles })], ...fields })
+const TRIED = brokenWith(['web.yaml'])
+
+test.each([
+  ['another tried fix', [brokenWith(['db.yaml'])], [], ['web.yaml', 'db.yaml']],
+  ['an accepted Check without a fix', [brokenWith(undefined, { isWaived: true })], [], ['web.yaml']],
+  ['a broken Check without a fix', [brokenWith(undefined)], [], []],
+  ['a failed scenario', [], [failing()], []],
+])('the files to fix for a tried fix beside %s', (_, others, applications, expected) => {
+  expect(filesOfTriedFixes(aReport({ applications, checks: [TRIED, ...others] }))).toEqual(expected)
 })
 
 test.each([

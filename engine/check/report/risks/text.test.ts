@@ -117,11 +117,14 @@ test('sentences wrap, but YAML does not', () => {
   expect(long.filter((line) => !/\{match/.test(line))).toEqual([])
 })
 
-test.each([undefined, 30])('text from the input cannot act on a terminal or a CI runner (width %s)', (width) => {
-  const text = risksText(withSuffix(SHOP, '\x1b[2J\r\n::error::x ##[group]\u202e'), { width, verbose: true })
-  expect(text.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\u202e]|##\[/u)
-  expect(text).not.toMatch(/^\s*::/m)
-})
+test.each([{ verbose: true }, { verbose: true, width: 30 }, {}, { width: 30 }, { rows: 30 }, { rows: 30, width: 30 }])(
+  'text from the input cannot act on a terminal or a CI runner: %j',
+  (options) => {
+    const text = risksText(withSuffix(SHOP, '\x1b[2J\r\n::error::x ##[group]\u202e'), options)
+    expect(text.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\u202e]|##\[/u)
+    expect(text).not.toMatch(/^\s*::/m)
+  },
+)
 
 test('a question of the model is asked if the risks leave room for it', () => {
   const model = { ...SHOP.model, questions: [{ text: 'Are they sampled?', answer: 'traffic: []' }] }
