@@ -3,22 +3,34 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
-import { MAX_PORT, serveSite } from './course/site-server.ts'
+import { type Intercept, MAX_PORT, type Serving, serveSite } from './course/site-server.ts'
 
 /** This module runs either as cli/course.ts or in the bundle in dist/cli. */
 export const SITE = fileURLToPath(
   new URL(import.meta.url.endsWith('.ts') ? '../dist/site' : '../site', import.meta.url),
 )
 
-async function run(args: ParsedArgs): Promise<number> {
-  const port = args.number('port', { min: 0, max: MAX_PORT })
-  if (!existsSync(join(SITE, 'index.html')))
-    throw new UsageError(`the course is not built in ${SITE}. Run \`npm run build\` in the clone.`)
-  const { address, close } = await serveSite(SITE, port).catch((error: Error) => {
+export const coursePort = (args: ParsedArgs): number => args.number('port', { min: 0, max: MAX_PORT })
+
+/** Starts the server, and prints its address. */
+export async function listenForCourse(port: number, intercept?: Intercept): Promise<Serving> {
+  const serving = await serveSite(SITE, port, intercept).catch((error: Error) => {
     throw new UsageError(`cannot listen on port ${port}: ${error.message}. Choose another with --port.`)
   })
-  const stopped = new Promise((resolve) => process.once('SIGINT', resolve).once('SIGTERM', resolve))
-  console.log(`The kubefold course is at ${address}\nPress Ctrl-C to stop.`)
+  console.log(`The kubefold course is at ${serving.address}\nPress Ctrl-C to stop.`)
+  return serving
+}
+
+export const untilStopped = (): Promise<unknown> =>
+  new Promise((resolve) => process.once('SIGINT', resolve).once('SIGTERM', resolve))
+
+async function run(args: ParsedArgs): Promise<number> {
+  const port = coursePort(args)
+  if (!existsSync(join(SITE, 'index.html')))
+    throw new UsageError(`the course is not built in ${SITE}. Run \`npm run build\` in the clone.`)
+  // A signal may arrive as soon as the address is printed.
+  const stopped = untilStopped()
+  const { close } = await listenForCourse(port)
   await stopped
   await close()
   return EXIT.ok

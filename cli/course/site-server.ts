@@ -70,11 +70,14 @@ export interface Serving {
   readonly close: () => Promise<void>
 }
 
+/** May answer a request in place of the site, and returns whether it did. */
+export type Intercept = (response: ServerResponse) => boolean
+
 /** Listens on the first free port at or above `firstPort`, or on any free port if that is 0. */
-export async function serveSite(root: string, firstPort: number): Promise<Serving> {
+export async function serveSite(root: string, firstPort: number, intercept?: Intercept): Promise<Serving> {
   const lastPort = Math.min(firstPort + PORTS_TO_TRY - 1, MAX_PORT)
   for (let port = firstPort; port <= lastPort; port++) {
-    const server = createServer((request, response) => respond(root, request, response))
+    const server = createServer((request, response) => intercept?.(response) || respond(root, request, response))
     if (await tryListen(server, port))
       return { address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, close: () => close(server) }
   }

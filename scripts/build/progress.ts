@@ -8,14 +8,15 @@ const running = new Map<Target, number>()
 
 const secondsSince = (start: number): number => Math.round((Date.now() - start) / 1000)
 
-/** A terminal cannot clear a line that has wrapped. */
-function statusText(): string {
+/** The elapsed time and the targets that are being built. It is empty if there are none. */
+export function buildStatus(): string {
+  if (running.size === 0) return ''
   const parts = [...running].map(([{ name, phase }]) => (phase ? `${name} (${phase()})` : name))
-  return `  ${secondsSince(Math.min(...running.values()))} s: ${parts.join(', ')}`.slice(
-    0,
-    process.stderr.columns || undefined,
-  )
+  return `${secondsSince(Math.min(...running.values()))} s: ${parts.join(', ')}`
 }
+
+/** A terminal cannot clear a line that has wrapped. */
+const statusText = (): string => `  ${buildStatus()}`.slice(0, process.stderr.columns || undefined)
 
 function log(text: string): void {
   line.end()
