@@ -61,6 +61,14 @@ test('a result keeps the values that JSON lacks', async () => {
   expect(openCache(root).read(['frame'])).toStrictEqual(frame)
 })
 
+test('a cache that is still open stores results after the code has changed', async () => {
+  const open = openCache(root)
+  write(CODE[0]!, '[]')
+  await build('new')
+  expect(await open.get(['later'], () => 'stored')).toBe('stored')
+  expect(await build('newer', 'later')).toBe('newer')
+})
+
 test('a failure is not stored', async () => {
   await expect(openCache(root).get(['broken'], () => Promise.reject(new Error('no')))).rejects.toThrow('no')
   expect(await build('new', 'broken')).toBe('new')

@@ -41,6 +41,8 @@ export function openCache(root: string): Cache {
     const stored = read<Result>(inputs)
     if (stored !== undefined) return stored
     const result = await compute()
+    // A development server outlives its version, whose folder a later version removes.
+    mkdirSync(join(versions, version), { recursive: true })
     // An interrupted build must not leave part of a result.
     const temporary = join(versions, version, `${randomUUID()}.tmp`)
     writeFileSync(temporary, serialize(result))
