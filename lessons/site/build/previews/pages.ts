@@ -23,9 +23,9 @@ type NamedPreview = readonly [name: string, preview: Preview]
 const LANGUAGES: readonly Language[] = ['en', 'zh-cn']
 
 /** The first of the page's figures that has something on a node, or else the figure of the home page. */
-function drawingFor(text = ''): Drawing {
+async function drawingFor(text = ''): Promise<Drawing> {
   const names = [...text.matchAll(/<Figure name="([^"]+)"/g)].map(([, name]) => name!)
-  const figures = [...names, HOME_FIGURE].map(stillFigure)
+  const figures = await Promise.all([...names, HOME_FIGURE].map(stillFigure))
   return figures.flatMap(({ figure, still }) => drawingOf(figure, still) ?? [])[0]!
 }
 
@@ -39,14 +39,15 @@ async function coursePreviews(language: Language): Promise<readonly NamedPreview
     ({ id }) => languageOf(id.split('/')[0]) === language,
   )
   const embeds: readonly Page[] = ['embed', 'embed/figure'].map((id) => ({ id, data: { title: 'kube-fold' } }))
-  return [...pages, ...embeds].map(({ id, body, data }) => [
+  const previewOf = async ({ id, body, data }: Page): Promise<NamedPreview> => [
     previewName(language, plainId(id)),
-    { title: data.title, chapter: chapterOf(plainId(id)), drawing: drawingFor(body) },
-  ])
+    { title: data.title, chapter: chapterOf(plainId(id)), drawing: await drawingFor(body) },
+  ]
+  return Promise.all([...pages, ...embeds].map(previewOf))
 }
 
 async function manualPreviews(): Promise<readonly NamedPreview[]> {
-  const drawing = drawingFor()
+  const drawing = await drawingFor()
   const previewOf = async (file: string): Promise<NamedPreview> => {
     const { title } = await renderPage(file, import.meta.env.BASE_URL)
     return [previewName('en', `docs/${nameOf(file)}`), { title, chapter: 'Manual', drawing }]

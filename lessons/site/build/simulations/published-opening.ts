@@ -6,15 +6,12 @@ import { createHash } from 'node:crypto'
 import { lazyTable } from '#engine/std/cache.ts'
 import { recordedOpening, stillFigure } from './results.ts'
 
-export interface PublishedOpening {
-  /** The file's name without `.opening.json.gz`. */
-  readonly stem: string
-  readonly json: string
-}
-
-export const publishedOpening = lazyTable((name: string): PublishedOpening => {
-  const { still } = stillFigure(name)
-  const json = recordedOpening(name)
+/** The file's name without `.opening.json.gz`. */
+export const openingStem = lazyTable(async (name: string): Promise<string> => {
+  // The development server lists all names to serve one file, and must not record every opening for that.
+  if (import.meta.env.DEV) return name
+  const { still } = await stillFigure(name)
+  const json = await recordedOpening(name)
   const hash = createHash('sha256').update(JSON.stringify(still)).update(json).digest('hex')
-  return { stem: `${name}.${hash.slice(0, 8)}`, json }
+  return `${name}.${hash.slice(0, 8)}`
 })

@@ -1,4 +1,4 @@
-/** The results of simulations, which the pages read from the cache. `scripts/site-simulations/` stores them first. */
+/** The results of simulations, for the pages. In a build, `scripts/site-simulations/` has stored them in the cache first. */
 import { readFileSync } from 'node:fs'
 import type { CheckResult } from '#engine/check/model/check-result.ts'
 import { lazyTable } from '#engine/std/cache.ts'
@@ -9,21 +9,31 @@ import { siteCache } from '../cache/store.ts'
 import type { Simulations } from './engine.ts'
 import type { ShowcaseScene } from './showcase.ts'
 
-function resultOf<Kind extends keyof Simulations>(kind: Kind, file: string): ReturnType<Simulations[Kind]> {
-  const result = siteCache().read<ReturnType<Simulations[Kind]>>([kind, readFileSync(file, 'utf8')])
+declare global {
+  /** Set by the development server. It is global because Vite evaluates this module again after an edit. */
+  var simulateOnRequest: ((kind: keyof Simulations, file: string) => Promise<unknown>) | undefined
+}
+
+type Result<Kind extends keyof Simulations> = ReturnType<Simulations[Kind]>
+
+async function resultOf<Kind extends keyof Simulations>(kind: Kind, file: string): Promise<Result<Kind>> {
+  if (globalThis.simulateOnRequest) return (await globalThis.simulateOnRequest(kind, file)) as Result<Kind>
+  const result = siteCache().read<Result<Kind>>([kind, readFileSync(file, 'utf8')])
   if (result === undefined)
     throw new Error(`${file} has not been simulated, because it or the code changed during the build. Build again.`)
   return result
 }
 
-export const stillFigure = lazyTable((name: string): StillFigure => resultOf('still', figureFileNamed(name)))
+export const stillFigure = lazyTable((name: string): Promise<StillFigure> => resultOf('still', figureFileNamed(name)))
 
 /** Returns the recording as JSON. */
-export const recordedOpening = (name: string): string => resultOf('opening', figureFileNamed(name))
+export const recordedOpening = (name: string): Promise<string> => resultOf('opening', figureFileNamed(name))
 
-export const galleryResult = (name: string): CheckResult => resultOf('check', `lessons/gallery/${name}/check.yaml`)
+export const galleryResult = (name: string): Promise<CheckResult> =>
+  resultOf('check', `lessons/gallery/${name}/check.yaml`)
 
-export const showcaseScenes = (): readonly ShowcaseScene[] =>
+export const showcaseScenes = (): Promise<readonly ShowcaseScene[]> =>
   resultOf('showcase', 'lessons/site/build/simulations/shop.yaml')
 
-export const homeSearch = (): CheckProgress => resultOf('search', 'lessons/site/build/simulations/promise.yaml')
+export const homeSearch = (): Promise<CheckProgress> =>
+  resultOf('search', 'lessons/site/build/simulations/promise.yaml')

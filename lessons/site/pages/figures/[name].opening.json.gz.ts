@@ -1,12 +1,14 @@
 /** Publishes the recorded opening of each lesson's first figure. */
 
 import { gzipSync } from 'node:zlib'
-import { type PublishedOpening, publishedOpening } from '../../build/simulations/published-opening.ts'
+import { openingStem } from '../../build/simulations/published-opening.ts'
+import { recordedOpening } from '../../build/simulations/results.ts'
 import { namesWithOpening } from '../../features/figures/opening/names.ts'
 
-export const getStaticPaths = (): readonly object[] =>
-  namesWithOpening()
-    .map((name) => publishedOpening(name))
-    .map((opening) => ({ params: { name: opening.stem }, props: opening }))
+export const getStaticPaths = (): Promise<readonly object[]> =>
+  Promise.all(
+    namesWithOpening().map(async (figure) => ({ params: { name: await openingStem(figure) }, props: { figure } })),
+  )
 
-export const GET = ({ props }: { readonly props: PublishedOpening }): Response => new Response(gzipSync(props.json))
+export const GET = async ({ props }: { readonly props: { readonly figure: string } }): Promise<Response> =>
+  new Response(gzipSync(await recordedOpening(props.figure)))

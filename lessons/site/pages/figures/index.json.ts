@@ -3,11 +3,8 @@
 import { stillFigure } from '../../build/simulations/results.ts'
 import { figureFiles, figureNameOf } from '../../features/figures/catalogue.ts'
 
-export const GET = (): Response =>
-  Response.json(
-    Object.fromEntries(
-      figureFiles()
-        .map(figureNameOf)
-        .map((name) => [name, stillFigure(name).figure.title]),
-    ),
-  )
+export async function GET(): Promise<Response> {
+  const names = figureFiles().map(figureNameOf)
+  const titles = await Promise.all(names.map(async (name) => [name, (await stillFigure(name)).figure.title]))
+  return Response.json(Object.fromEntries(titles))
+}

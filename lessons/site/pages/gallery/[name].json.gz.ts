@@ -18,7 +18,7 @@ async function expectationOf(id: string): Promise<string> {
 }
 
 export async function GET({ params: { name } }: { readonly params: { readonly name: string } }): Promise<Response> {
-  const played = galleryResult(name).playbacks?.[0]
+  const played = (await galleryResult(name)).playbacks?.[0]
   if (!played) throw new Error(`lessons/gallery/${name}/check.yaml: the Check finds no violation`)
   const title = { en: await expectationOf(`gallery/${name}`), 'zh-cn': await expectationOf(`zh-cn/gallery/${name}`) }
   const { properties } = played.run
