@@ -44,7 +44,14 @@ const withoutNeedlessQuotes = (tag: string): string => tag.replace(SIMPLE_ATTRIB
  * the link only if its own markup uses the sheet, as the first frame of a figure with a picture does.
  */
 const LATER_STYLE_SHEET =
-  /<link rel="stylesheet" href="[^"]*\/_astro\/(ClusterMap|later-panes|pictures)\.[\w-]+\.css">/g
+  /<link rel="stylesheet" href="[^"]*\/_astro\/(ClusterMap|Inspector|pictures|diagrams|ShopPage)\.[\w-]+\.css">/g
+
+/** The class by which a page shows that it uses such a sheet. */
+const CLASS_OF_SHEET: Readonly<Record<string, string>> = {
+  pictures: 'live-picture',
+  diagrams: 'live-picture',
+  ShopPage: 'shop-window',
+}
 
 /** An empty shape of a drawing, and a group that is not moved. */
 const SHAPE = /<(path|circle|rect|line)( [^<>]*)><\/\1>/g
@@ -100,7 +107,9 @@ export function compactPage(page: string, base: string): CompactPage {
     return `<script defer src="${base}${path}"></script>`
   }
   const html = withSharedTokenColours(withPlainIndentation(page.replace(PLAIN_TOKEN, '$1')))
-    .replace(LATER_STYLE_SHEET, (link, name) => (name === 'pictures' && page.includes('live-picture') ? link : ''))
+    .replace(LATER_STYLE_SHEET, (link, name) =>
+      name in CLASS_OF_SHEET && page.includes(CLASS_OF_SHEET[name]!) ? link : '',
+    )
     .replace(INLINE_SCRIPT, compactScript)
     .replace(NO_TRANSLATION, '<g')
     .replace(FREQUENT_TAG, withoutNeedlessQuotes)

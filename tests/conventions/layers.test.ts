@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join, posix, sep } from 'node:path'
 import { parseSync } from 'vite'
 import { expect, test } from 'vitest'
+import { cyclesOf, pathOfImport } from './imports.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 
@@ -80,8 +81,8 @@ const sources = sourcesIn('engine')
 /** `all` includes type-only imports. `values` are evaluated when the module loads, and `lazy` are reached through a part. */
 function importsOf(path: string) {
   const text = readFileSync(join(ROOT, path), 'utf8')
-  const resolve = (specifier: string) => posix.join(posix.dirname(path), specifier)
-  const all = [...text.matchAll(/(?:from |import ?\(?)'(\.[^']+)'/g)].map(([, specifier]) => resolve(specifier!))
+  const resolve = (specifier: string) => pathOfImport(specifier, path)
+  const all = [...text.matchAll(/(?:from |import ?\(?)'([.#][^']+)'/g)].map(([, specifier]) => resolve(specifier!))
   const { staticImports, staticExports } = parseSync(path, text).module
   const values = [
     ...staticImports.filter(({ entries }) => entries.length === 0 || entries.some(({ isType }) => !isType)),
@@ -108,19 +109,6 @@ test('a folder imports only from the folders below it', () => {
   const upward = imports.filter(([path, target]) => rankOf(target) > rankOf(path))
   expect(upward.map((pair) => pair.join(' imports '))).toEqual([])
 })
-
-/** The cycles that consist of these nodes only. */
-function cyclesOf(nodes: readonly string[], targetsOf: (node: string) => Iterable<string>): readonly string[] {
-  const unvisited = new Set(nodes)
-  const cycles: string[] = []
-  const visit = (path: string, stack: readonly string[]): void => {
-    if (stack.includes(path)) cycles.push([...stack.slice(stack.indexOf(path)), path].join(' → '))
-    if (!unvisited.delete(path)) return
-    for (const target of targetsOf(path)) visit(target, [...stack, path])
-  }
-  for (const node of nodes) visit(node, [])
-  return cycles
-}
 
 const cyclesAmong = (files: readonly string[], imports: 'all' | 'values'): readonly string[] =>
   cyclesOf(files, (path) => graph.get(path)![imports])
@@ -195,7 +183,6 @@ test('no folder of the checker imports from a folder that depends on it', () => 
 
 /** The same order for the folders of `cli`. The files beside them are the subcommands' entry points, and small shared helpers. */
 const COMMAND_LAYERS = [
-  'ui',
   'help',
   'disk',
   'parallel',
@@ -233,11 +220,11 @@ test('a folder of the command imports only from the folders before it', () => {
   expect(imports.filter(({ path, target }) => rankOf(target) > rankOf(path))).toEqual([])
 })
 
-test('the command imports nothing from the course', () => {
+test('the command imports nothing from the course but what is shared', () => {
   const files = sourcesIn('cli')
   const imports = files.flatMap((path) => importsOf(path).all.map((target) => `${path} imports ${target}`))
   expect(imports.length).toBeGreaterThan(500)
-  expect(imports.filter((line) => line.includes(' imports lessons/'))).toEqual([])
+  expect(imports.filter((line) => / imports lessons\/(?!shared\/)/.test(line))).toEqual([])
 })
 
 test('the exercises and their tests import nothing from the command or the site', () => {

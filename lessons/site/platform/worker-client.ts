@@ -49,14 +49,14 @@ export function startWorker<Service, Events extends object = object>(
   let ending: Error | undefined
   const rpc = createBirpc<Record<string, (...args: readonly unknown[]) => unknown>, Events, false>(events, {
     post: (message) => worker.postMessage(message),
-    on: (receive) => worker.addEventListener('message', ({ data }) => ending || receive(data)),
+    on: (receive) => worker.addEventListener('message', ({ data }) => receive(data)),
     timeout: -1,
     proxify: false,
     // It turns the error of an event's handler, which nobody awaits, into an unhandled one.
     resolver:
       (_, handler) =>
       (...args) =>
-        queueMicrotask(() => handler(...args)),
+        queueMicrotask(() => ending || handler(...args)),
   })
   const end = (error: Error): void => {
     ending ??= error

@@ -33,12 +33,14 @@ import { Splitter } from '../ui/Splitter.tsx'
 import { STRINGS, type Strings } from '../ui/strings.ts'
 import { ClusterSwitch } from './ClusterSwitch.tsx'
 import { useShortcuts, useShowEditor } from './focus.ts'
-import { KeyboardHelp } from './KeyboardHelp.tsx'
 import { ConflictNotice, DownloadNotice, SessionNotice } from './Notices.tsx'
 import { PaneBar, StrictSection, UpperSection } from './Sections.tsx'
 import type { StageProps } from './stage-props.ts'
 import { useHiddenTabs } from './use-hidden-tabs.ts'
 
+const KeyboardHelp = lazyComponent(async () => (await import('./KeyboardHelp.tsx')).KeyboardHelp, {
+  failed: () => null,
+})
 const FileOfferNotice = lazyComponent(
   async () => (await import('../features/files/FileOfferNotice.tsx')).FileOfferNotice,
 )
@@ -85,7 +87,8 @@ export function Stage(props: StageProps) {
   const exam = isAssessment(kind)
   const isWithheld = withholdsHelp(kind)
   const strings = STRINGS[props.language]
-  const [isHelpOpen, setHelpOpen] = useState(false)
+  // Undefined until the help is first opened.
+  const [isHelpOpen, setHelpOpen] = useState<boolean>()
   const showsFiles = useUiState(({ pane, frame }) => pane === 'files' || frame?.editing !== undefined)
   // The "Why?" panel lies over the upper pane, and needs its room.
   const isFolded = useUiState((state) => (state.isFolded ?? props.folded ?? false) && !state.whyQuestion)
@@ -131,7 +134,9 @@ export function Stage(props: StageProps) {
       {hasShop && <LazyLiveShop {...props} />}
       <TimeBar strings={strings} help={() => setHelpOpen(true)} exam={exam} strict={strict} />
       <PaneBar {...section} />
-      <KeyboardHelp strings={strings} language={props.language} open={isHelpOpen} close={() => setHelpOpen(false)} />
+      {isHelpOpen !== undefined && (
+        <KeyboardHelp strings={strings} language={props.language} open={isHelpOpen} close={() => setHelpOpen(false)} />
+      )}
     </div>
   )
 }
