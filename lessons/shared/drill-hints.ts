@@ -1,5 +1,4 @@
 /** The hints of a troubleshooting drill and the words of its post-mortem, which the course and `kubefold drill` share. */
-import type { Locale } from '#engine/grading/messages.ts'
 import type { CauseText } from '#exercises/drills/drill.ts'
 
 export type NoHint = 'noCauseLeft' | 'noHintLeft'
@@ -65,4 +64,4 @@ const ZH_CN: typeof EN = {
   oddities: '看似可疑但无害的现象',
 }
 
-export const DRILL_WORDS: Readonly<Record<Locale, typeof EN>> = { en: EN, 'zh-cn': ZH_CN }
+export const DRILL_WORDS = { en: EN, 'zh-cn': ZH_CN } as const

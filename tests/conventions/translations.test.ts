@@ -1,5 +1,6 @@
-/** The compiler demands both languages of a `Bilingual` text. These tests catch English that was pasted in the place of the Chinese. */
+/** Keeps translated text in the form that CONTRIBUTING.md describes, and catches English that was pasted in the place of the Chinese. */
 import { globSync, readFileSync } from 'node:fs'
+import { parseAst } from 'vite'
 import { expect, test } from 'vitest'
 import { STRINGS } from '../../lessons/site/ui/strings.ts'
 
@@ -18,4 +19,83 @@ test('every note, piece of advice and entry of the activity log has a Chinese te
 
 test('only single names, such as Deployment, stay in English in the Chinese workspace', () => {
   expect(Object.values(STRINGS['zh-cn']).filter((text) => text.includes(' ') && !isChinese(text))).toEqual([])
+})
+
+const SITE = globSync('lessons/{site,shared}/**/*.{ts,tsx,astro}')
+  .filter((path) => !/\.test\.tsx?$/.test(path))
+  .map((path) => ({ path: path.replaceAll('\\', '/'), source: readFileSync(path, 'utf8') }))
+  .filter(({ source }) => isChinese(source))
+
+/** The Chinese in these files has no English twin beside it. */
+const WITHOUT_RECORDS = [
+  // These translate the engine's English, and look the translation up by it.
+  'lessons/site/session/chinese/',
+  'lessons/site/session/worker/activity.ts',
+  'lessons/site/features/conditions/terms.ts',
+  'lessons/site/features/invariants/guarantee-notes.ts',
+  // This offers the Chinese page to a reader of the English one.
+  'lessons/site/screens/layout/language-offer.ts',
+  // This still has a row with both languages for each shortcut.
+  'lessons/site/workspace/KeyboardHelp.tsx',
+]
+
+interface SyntaxNode {
+  readonly type?: string
+  readonly start: number
+  readonly end: number
+  readonly value?: unknown
+  readonly cooked?: string
+  readonly key?: { readonly name?: string; readonly value?: string }
+  readonly callee?: { readonly name?: string }
+  readonly properties?: readonly SyntaxNode[]
+}
+
+const keyOf = ({ key }: SyntaxNode): string | undefined => key?.name ?? key?.value
+
+/** The Chinese strings that are neither in a table nor the Chinese half of a single text. */
+function strayChinese(node: SyntaxNode, code: string): readonly string[] {
+  const text = typeof node.value === 'string' ? node.value : node.cooked
+  // The English page names the other language in that language.
+  if (text !== undefined) return isChinese(text) && text !== '中文' ? [text] : []
+  if (node.type === 'VariableDeclarator' && code.startsWith('ZH_CN: typeof EN = {', node.start)) return []
+  if (node.callee?.name === 'bilingual') return []
+  // An object under 'zh-cn' would be a table whose keys nothing compares with the English ones.
+  const isChineseHalf = (property: SyntaxNode): boolean =>
+    keyOf(property) === 'zh-cn' && (property.value as SyntaxNode).type !== 'ObjectExpression'
+  const children = node.properties?.some((property) => keyOf(property) === 'en')
+    ? node.properties.filter((property) => !isChineseHalf(property))
+    : Object.values(node)
+  return children.flatMap((child) => (child && typeof child === 'object' ? strayChinese(child, code) : []))
+}
+
+function strayChineseIn(path: string, source: string): readonly string[] {
+  const [, code = '', ...markup] = path.endsWith('.astro') ? source.split(/^---$/m) : ['', source]
+  const program = parseAst(code, { lang: path.endsWith('.tsx') ? 'tsx' : 'ts' })
+  return [...strayChinese(program, code), ...markup.join('').split('\n').filter(isChinese)]
+}
+
+test("the site's Chinese is in a record by language", () => {
+  const files = SITE.filter(({ path }) => !WITHOUT_RECORDS.some((start) => path.startsWith(start)))
+  expect(files.length).toBeGreaterThan(100)
+  expect(files.flatMap(({ path, source }) => strayChineseIn(path, source).map((text) => `${path}: ${text}`))).toEqual(
+    [],
+  )
+})
+
+test.each([
+  "const label = language === 'en' ? 'Close' : '关闭'",
+  "const ZH_CN = { close: '关闭' }",
+  "const STRINGS = { en: { close: 'Close' }, 'zh-cn': { close: '关闭' } }",
+  "const ROWS = [['Close', `关闭${name}`]]",
+  "const CLOSE = { 'zh-cn': '关闭' }",
+  'const button = <button>关闭</button>',
+])('%s is not a record by language', (source) => expect(strayChineseIn('Button.tsx', source)).toEqual(['关闭']))
+
+test('a Chinese table is read only through its record', () => {
+  const otherUses = SITE.filter(({ source }) => /\bZH_CN\b/.test(source.replace(/const ZH_CN|'zh-cn': .*ZH_CN/g, '')))
+  expect(otherUses.map(({ path }) => path)).toEqual([])
+})
+
+test('an Astro component, which the compiler does not check, has no table', () => {
+  expect(SITE.filter(({ path, source }) => path.endsWith('.astro') && source.includes('ZH_CN'))).toEqual([])
 })

@@ -1,9 +1,10 @@
 /** Says in either language what an import of files has left out, changed or refused. */
+
 import type { ImportPreview } from '#engine/cluster/terminal/imported-files.ts'
+import type { Language } from '#engine/diagnosis/text/cause-text.ts'
+import type { Bilingual } from '#engine/std/bilingual.ts'
 import { IMPORT_LIMITS } from './limits.ts'
 import type { FileImport, Refusal, Remark } from './rules.ts'
-
-type Language = 'en' | 'zh-cn'
 
 const COUNT = IMPORT_LIMITS.count.toLocaleString('en')
 const TOTAL = `${IMPORT_LIMITS.totalBytes / 1e6} MB`
@@ -11,7 +12,7 @@ const FILE = `${IMPORT_LIMITS.fileBytes / 1e6} MB`
 const BINARY = `${IMPORT_LIMITS.binaryBytes / 1e3} kB`
 const ZIP = `${IMPORT_LIMITS.zipBytes / 1e6} MB`
 
-const REFUSALS: Readonly<Record<Refusal, Readonly<Record<Language, string>>>> = {
+const REFUSALS: Readonly<Record<Refusal, Bilingual>> = {
   'too-many': {
     en: `There are more than ${COUNT} files, or their paths alone exceed the limit of size. Choose only the folder that you need.`,
     'zh-cn': `文件超过 ${COUNT} 个，或者仅路径就超出了大小上限。请只选择你需要的文件夹。`,
@@ -27,7 +28,7 @@ const REFUSALS: Readonly<Record<Refusal, Readonly<Record<Language, string>>>> = 
 }
 
 /** In the order of the report. */
-const REMARKS: Readonly<Record<Remark | 'replaced', Readonly<Record<Language, string>>>> = {
+const REMARKS: Readonly<Record<Remark | 'replaced', Bilingual>> = {
   replaced: {
     en: 'These files existed already, and their old versions are now in {backup}: {names}.',
     'zh-cn': '以下文件已经存在，旧版本已移到 {backup}：{names}。',
@@ -65,8 +66,8 @@ const MAX_NAMES = 5
 function listNames(names: readonly string[], language: Language): string {
   const shown = names.slice(0, MAX_NAMES).map((name) => name.replace(/\p{Cc}/gu, '?'))
   const more = names.length - shown.length
-  if (language === 'en') return shown.join(', ') + (more > 0 ? ` and ${more} more` : '')
-  return shown.join('、') + (more > 0 ? ` 等 ${names.length} 个文件` : '')
+  const rest = { en: ` and ${more} more`, 'zh-cn': ` 等 ${names.length} 个文件` }[language]
+  return shown.join({ en: ', ', 'zh-cn': '、' }[language]) + (more > 0 ? rest : '')
 }
 
 export const refusalText = (refusal: Refusal, language: Language): string => REFUSALS[refusal][language]

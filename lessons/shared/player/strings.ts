@@ -100,7 +100,7 @@ const EN = {
 
 export type PlayerStrings = typeof EN
 
-const ZH: PlayerStrings = {
+const ZH_CN: typeof EN = {
   language: 'zh-cn',
   verdicts: { broken: '被违反', held: '本次运行中成立', 'not reached': '未测试到', undecided: '无法判定' },
   states: { holds: '成立', broken: '被违反', waiting: '等待中', idle: '未判定' },
@@ -195,4 +195,4 @@ const ZH: PlayerStrings = {
   },
 }
 
-export const PLAYER_STRINGS: Readonly<Record<Language, PlayerStrings>> = { en: EN, 'zh-cn': ZH }
+export const PLAYER_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

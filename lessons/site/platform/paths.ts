@@ -8,6 +8,8 @@ export const pathTo = (language: Language, id: string): string =>
 
 export const languageOf = (locale: string | undefined): Language => (locale === 'zh-cn' ? 'zh-cn' : 'en')
 
+export const pageLanguage = (): Language => languageOf(document.documentElement.lang.toLowerCase())
+
 /** `zh-cn/pods/your-first-pod` → `pods/your-first-pod` */
 export function plainId(id: string): string {
   const plain = id.replace(/^zh-cn(\/|$)/, '')

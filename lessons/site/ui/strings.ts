@@ -242,12 +242,12 @@ const EN = {
   noTexts: 'The field descriptions could not be downloaded. Check your network connection.',
   tooLong: '{size} kB is too large to paste at the prompt. Save it as a file under “Files” and apply the file.',
   tooLarge: 'This file is {size} MB. The limit is 3 MB, the same as the request size limit of the API server.',
-} as const
+}
 
 export type StringKey = keyof typeof EN
 export type Strings = Readonly<Record<StringKey, string>>
 
-const ZH_CN: Strings = {
+const ZH_CN: typeof EN = {
   terminal: '终端',
   addTerminal: '第二个终端',
   hideTerminal: '隐藏终端 2，其中的命令会继续运行。',

@@ -3,7 +3,7 @@ import type { Need } from './needs.ts'
 
 type Requirements = Readonly<Partial<Record<Need['kind'], (name: string) => string>>>
 
-const ENGLISH = {
+const EN = {
   locale: 'en-GB',
   space: ' ',
   title: 'Where this lesson runs',
@@ -34,7 +34,7 @@ const ENGLISH = {
     `We replayed ${ran} of its ${all} commands on a real cluster, and ${agreed} gave the same result as here.`,
 }
 
-const CHINESE: typeof ENGLISH = {
+const ZH_CN: typeof EN = {
   locale: 'zh-CN',
   space: '',
   title: '本课可以在哪里运行',
@@ -64,4 +64,4 @@ const CHINESE: typeof ENGLISH = {
     `本课共有 ${all} 条命令，我们在真实集群上重放了 ${ran} 条，其中 ${agreed} 条的结果与这里相同。`,
 }
 
-export const NOTE_STRINGS = { en: ENGLISH, 'zh-cn': CHINESE }
+export const NOTE_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -1,5 +1,4 @@
 /** The texts of the Browser tab. Text between backticks is shown as code. */
-import type { Language } from '../../platform/language.ts'
 
 const EN = {
   address: 'Address',
@@ -47,7 +46,7 @@ const EN = {
 
 export type BrowserStrings = typeof EN
 
-const ZH_CN: BrowserStrings = {
+const ZH_CN: typeof EN = {
   address: '地址',
   addressHint: 'web、localhost:8080 或 shop.example',
   back: '后退',
@@ -90,4 +89,4 @@ const ZH_CN: BrowserStrings = {
   policies: 'NetworkPolicy 对节点和 Pod 的处理可能不同，所以请从 Pod 里测试策略。',
 }
 
-export const BROWSER_STRINGS: Readonly<Record<Language, BrowserStrings>> = { en: EN, 'zh-cn': ZH_CN }
+export const BROWSER_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

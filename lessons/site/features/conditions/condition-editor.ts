@@ -123,7 +123,7 @@ export function openConditionEditor(parent: HTMLElement, text: string, host: Con
         ...standardKeymap,
         ...historyKeymap,
       ]),
-      EditorState.phrases.of(host.language === 'en' ? {} : { Completions: '补全建议' }),
+      EditorState.phrases.of({ Completions: { en: 'Completions', 'zh-cn': '补全建议' }[host.language] }),
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({
         'aria-label': host.label,

@@ -34,7 +34,7 @@ const ZH_CN: typeof EN = {
   noEndpoint: (service) => `${service} 没有就绪的端点。`,
 }
 
-const WORDS: Readonly<Record<Language, typeof EN>> = { en: EN, 'zh-cn': ZH_CN }
+const WORDS = { en: EN, 'zh-cn': ZH_CN } as const
 
 export function conditionErrorOf(mistake: ConditionMistake, language: Language): ConditionError {
   const words = WORDS[language]

@@ -1,6 +1,5 @@
 /** The UI strings of the drills page, by language. They are separate so that lesson pages do not load them. */
 import { DRILL_WORDS } from '#shared/drill-hints.ts'
-import type { Language } from '../../platform/language.ts'
 
 const EN = {
   ...DRILL_WORDS.en,
@@ -108,4 +107,4 @@ const ZH_CN: typeof EN = {
 
 export type DrillStrings = typeof EN
 
-export const DRILL_STRINGS: Readonly<Record<Language, DrillStrings>> = { en: EN, 'zh-cn': ZH_CN }
+export const DRILL_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

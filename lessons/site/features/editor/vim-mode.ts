@@ -2,14 +2,16 @@
  * Adds Vim keys to the CodeMirror editor, with the commands that write, quit and set options. "The library" below is
  * the third-party Vim emulation. This module is loaded only when the user runs `vi`.
  */
+
 import type { Extension } from '@codemirror/state'
 import { Compartment, Facet } from '@codemirror/state'
 import { EditorView, ViewPlugin } from '@codemirror/view'
 import { type CodeMirror, getCM, Vim, vim } from '@replit/codemirror-vim'
+import { pageLanguage } from '../../platform/paths.ts'
 import { display } from './vim-display.ts'
 import { indentation, shiftLines } from './vim-indent.ts'
 import { effectiveOptions, type Message, readVimrc, runOptionCommands, type VimOptions } from './vim-options.ts'
-import { vimStrings } from './vim-strings.ts'
+import { VIM_STRINGS } from './vim-strings.ts'
 
 export interface VimHost {
   /** Returns false if the file could not be saved. */
@@ -21,7 +23,7 @@ export interface VimHost {
   readonly vimrc: string
 }
 
-const strings = vimStrings(document.documentElement.lang)
+const strings = VIM_STRINGS[pageLanguage()]
 const hostFacet = Facet.define<VimHost>()
 const optionsFacet = Facet.define<VimOptions>()
 const optionsCompartment = new Compartment()

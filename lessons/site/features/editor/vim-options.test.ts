@@ -1,9 +1,9 @@
 /** `:set` and `~/.vimrc`. */
 import { expect, test } from 'vitest'
 import { DEFAULT_OPTIONS, effectiveOptions, readVimrc, runOptionCommands } from './vim-options.ts'
-import { vimStrings } from './vim-strings.ts'
+import { VIM_STRINGS } from './vim-strings.ts'
 
-const strings = vimStrings('en')
+const strings = VIM_STRINGS.en
 const run = (line: string) => runOptionCommands(DEFAULT_OPTIONS, line, strings)
 
 test.each([

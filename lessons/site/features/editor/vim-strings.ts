@@ -12,7 +12,7 @@ const EN = {
 
 export type VimStrings = Readonly<typeof EN>
 
-const ZH: VimStrings = {
+const ZH_CN: typeof EN = {
   unsaved: 'E37：更改尚未保存。使用 :wq 保存，或使用 :q! 放弃更改。',
   noArguments: '此处不支持指定文件名。请先用 :w 保存，再用 cp 复制文件。',
   notModelled: '未模拟“{text}”，它不会生效。:set all 可列出已支持的选项。',
@@ -22,4 +22,4 @@ const ZH: VimStrings = {
   vimrcLine: '~/.vimrc 第 {line} 行：',
 }
 
-export const vimStrings = (language: string): VimStrings => (language === 'zh-CN' ? ZH : EN)
+export const VIM_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

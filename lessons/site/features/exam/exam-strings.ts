@@ -71,11 +71,11 @@ const EN = {
   microservices: 'Minimize microservice vulnerabilities',
   'supply-chain': 'Supply chain security',
   runtime: 'Monitoring, logging and runtime security',
-} as const
+}
 
 export type ExamStringKey = keyof typeof EN
 
-const ZH_CN: Readonly<Record<ExamStringKey, string>> = {
+const ZH_CN: typeof EN = {
   overview: '{questions} 道题，{minutes} 分钟。满分 100 分，{pass} 分及格。',
   start: '开始考试',
   bestScore: '历史最高分：{points} 分。',
@@ -142,7 +142,7 @@ const ZH_CN: Readonly<Record<ExamStringKey, string>> = {
   runtime: '监控、日志与运行时安全',
 }
 
-const STRINGS: Readonly<Record<Language, Readonly<Record<string, string>>>> = { en: EN, 'zh-cn': ZH_CN }
+const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const
 
 export type Translate = (key: ExamStringKey, values?: Readonly<Record<string, string | number>>) => string
 

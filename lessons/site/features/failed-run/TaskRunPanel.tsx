@@ -33,8 +33,10 @@ const ZH_CN: typeof EN = {
   again: '重新运行',
 }
 
+const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const
+
 export function TaskRunPanel({ task, language, messages, text, onClose }: TaskRunPanelProps): JSX.Element {
-  const strings = language === 'en' ? EN : ZH_CN
+  const strings = STRINGS[language]
   const [result, setResult] = useState<RecordedRun | 'running' | 'passes' | 'failed'>('running')
   const [askedAt, setAskedAt] = useState(0)
   const isOutdated = useUiState((state) => state.sessionChanges) !== askedAt && result !== 'running'

@@ -5,6 +5,7 @@
 
 import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { shellWord } from '#engine/std/shell-word.ts'
+import { pageLanguage } from '../../platform/paths.ts'
 import { load, store } from '../../platform/storage.ts'
 import {
   getState,
@@ -30,7 +31,7 @@ import { fileToOpen, groupFiles, pathOfNewFile, workFolderOf } from './file-choi
 import { ImportButtons } from './ImportButtons.tsx'
 import styles from './import.css?inline'
 import { type HeldText, NewFileForm } from './NewFileForm.tsx'
-import { fileStrings, pageLanguage } from './strings.ts'
+import { fileStrings } from './strings.ts'
 
 interface FileEditorProps {
   readonly path: string

@@ -1,6 +1,8 @@
 /** Adds the dropped or chosen files to the session as one action, and says what has arrived. */
+
 import { useEffect, useState } from 'preact/hooks'
 import { shellWord } from '#engine/std/shell-word.ts'
+import { pageLanguage } from '../../platform/paths.ts'
 import {
   getState,
   lastSession,
@@ -18,7 +20,7 @@ import { workFolderOf } from './file-choice.ts'
 import styles from './import.css?inline'
 import { listFiles } from './list-files.ts'
 import type { ReadFiles } from './read-files.ts'
-import { fileStrings, pageLanguage } from './strings.ts'
+import { fileStrings } from './strings.ts'
 
 interface Outcome extends ReadFiles {
   /** The number of the session's actions, with this import. */

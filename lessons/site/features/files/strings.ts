@@ -1,6 +1,6 @@
 /** The texts of the Files tab and of an import, which are loaded with them. */
 import { IMPORT_LIMITS } from '#shared/files/limits.ts'
-import type { Language } from '../../platform/language.ts'
+import { pageLanguage } from '../../platform/paths.ts'
 
 const COUNT = IMPORT_LIMITS.count.toLocaleString('en')
 const TOTAL = IMPORT_LIMITS.totalBytes / 1e6
@@ -52,6 +52,6 @@ const ZH_CN: typeof EN = {
   binary: '这是二进制文件，编辑器无法显示。',
 }
 
-export const pageLanguage = (): Language => (document.documentElement.lang === 'zh-CN' ? 'zh-cn' : 'en')
+const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const
 
-export const fileStrings = (): typeof EN => (pageLanguage() === 'en' ? EN : ZH_CN)
+export const fileStrings = (): typeof EN => STRINGS[pageLanguage()]

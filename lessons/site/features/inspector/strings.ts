@@ -1,4 +1,5 @@
 /** The inspector's texts that the first load does not need. */
+import { pageLanguage } from '../../platform/paths.ts'
 
 const EN = {
   events: 'Events',
@@ -31,4 +32,6 @@ const ZH_CN: typeof EN = {
   previous: '上次重启之前',
 }
 
-export const inspectorStrings = (): typeof EN => (document.documentElement.lang === 'zh-CN' ? ZH_CN : EN)
+const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const
+
+export const inspectorStrings = (): typeof EN => STRINGS[pageLanguage()]

@@ -1,5 +1,4 @@
 /** The texts of the Invariants tab, by language. Backticks mark code. */
-import type { Language } from '../../platform/language.ts'
 
 const EN = {
   question: 'What must always be true?',
@@ -142,4 +141,4 @@ const ZH_CN: typeof EN = {
   because: '原因：',
 }
 
-export const INVARIANT_STRINGS: Readonly<Record<Language, typeof EN>> = { en: EN, 'zh-cn': ZH_CN }
+export const INVARIANT_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

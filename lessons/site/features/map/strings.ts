@@ -130,7 +130,7 @@ const EN = {
   } satisfies Partial<Record<TrafficReason, string>>,
 }
 
-const ZH: typeof EN = {
+const ZH_CN: typeof EN = {
   view: '拓扑图的视图',
   applications: '应用',
   namespace: '命名空间',
@@ -261,7 +261,7 @@ export type MapStrings = Strings & typeof EN
 
 export const MAP_STRINGS: Readonly<Record<Language, MapStrings>> = {
   en: { ...STRINGS.en, ...EN },
-  'zh-cn': { ...STRINGS['zh-cn'], ...ZH },
+  'zh-cn': { ...STRINGS['zh-cn'], ...ZH_CN },
 }
 
 export const fill = (template: string, values: Readonly<Record<string, string | number>>): string =>

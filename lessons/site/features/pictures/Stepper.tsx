@@ -7,10 +7,11 @@ import { useEffect, useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
 import './pictures.css'
 
-const STRINGS = {
-  en: { back: 'Back', next: 'Next', play: 'Play', pause: 'Pause', step: 'Step' },
-  'zh-cn': { back: '上一步', next: '下一步', play: '播放', pause: '暂停', step: '步骤' },
-}
+const EN = { back: 'Back', next: 'Next', play: 'Play', pause: 'Pause', step: 'Step' }
+
+const ZH_CN: typeof EN = { back: '上一步', next: '下一步', play: '播放', pause: '暂停', step: '步骤' }
+
+const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const
 
 const PLAY_MILLIS = 1800
 

@@ -1,7 +1,7 @@
 /** The text of the frame that all pictures share. */
 import type { PictureName } from './names.ts'
 
-const en = {
+const EN = {
   choose: 'Picture',
   subject: 'Object',
   showAs: 'Show as',
@@ -36,7 +36,7 @@ const en = {
   } satisfies Record<PictureName, string>,
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   choose: '图示',
   subject: '对象',
   showAs: '显示方式',
@@ -71,4 +71,4 @@ const zh: typeof en = {
   },
 }
 
-export const PICTURE_STRINGS = { en, 'zh-cn': zh } as const
+export const PICTURE_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -1,5 +1,4 @@
 /** The texts of the live player and of its page. */
-import type { Language } from '../../platform/language.ts'
 
 const EN = {
   loading: 'Playing the run in the simulator…',
@@ -72,7 +71,7 @@ const EN = {
   earlierSession: 'Open your earlier session of this page in the playground',
 }
 
-const ZH: typeof EN = {
+const ZH_CN: typeof EN = {
   loading: '正在模拟器中重放这次运行…',
   notLoaded: '无法加载模拟器。请检查网络连接后重试。',
   notPlayed: '无法重放这次运行。',
@@ -142,4 +141,4 @@ const ZH: typeof EN = {
   earlierSession: '在练习场中打开你此前在本页的会话',
 }
 
-export const LIVE_STRINGS: Readonly<Record<Language, typeof EN>> = { en: EN, 'zh-cn': ZH }
+export const LIVE_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -3,7 +3,7 @@ import { counted } from '#engine/std/plural.ts'
 import type { Language } from '../../platform/language.ts'
 import type { NextStep } from './next-step.ts'
 
-const en = {
+const EN = {
   loading: 'Loading…',
   notLoaded: 'This could not be loaded. Check your connection, and try again.',
   retry: 'Try again',
@@ -113,9 +113,9 @@ const en = {
   ofExam: (weight: number) => `${weight}% of the exam`,
 }
 
-export type PracticeStrings = typeof en
+export type PracticeStrings = typeof EN
 
-const zhCn: PracticeStrings = {
+const ZH_CN: typeof EN = {
   loading: '正在加载…',
   notLoaded: '加载失败。请检查网络连接后重试。',
   retry: '重试',
@@ -208,7 +208,7 @@ const zhCn: PracticeStrings = {
   ofExam: (weight) => `占考试的 ${weight}%`,
 }
 
-export const PRACTICE_STRINGS: Readonly<Record<Language, PracticeStrings>> = { en, 'zh-cn': zhCn }
+export const PRACTICE_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const
 
 export function reasonFor(step: NextStep, language: Language): string {
   const { reasons } = PRACTICE_STRINGS[language]

@@ -1,5 +1,6 @@
 /** Adds a check mark to the links of lessons whose exercise is solved, and a seal to the titles of finished chapters. */
 
+import { pageLanguage } from '../../platform/paths.ts'
 import { STRINGS } from '../../ui/strings.ts'
 import { progressIn } from './progress.ts'
 
@@ -14,7 +15,7 @@ function mark(element: Element, className: string): void {
   const checkMark = document.createElement('span')
   checkMark.className = className
   checkMark.role = 'img'
-  checkMark.ariaLabel = STRINGS[document.documentElement.lang === 'zh-CN' ? 'zh-cn' : 'en'].met
+  checkMark.ariaLabel = STRINGS[pageLanguage()].met
   element.append(' ', checkMark)
 }
 

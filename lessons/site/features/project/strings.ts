@@ -1,5 +1,4 @@
 /** The texts of the project's panels. Text between backticks is shown as code. */
-import type { Language } from '../../platform/language.ts'
 
 const EN = {
   stage: (number: number) => `Project, stage ${number}`,
@@ -50,7 +49,7 @@ const EN = {
 
 export type ProjectStrings = typeof EN
 
-const ZH_CN: ProjectStrings = {
+const ZH_CN: typeof EN = {
   stage: (number) => `项目第 ${number} 阶段`,
   after: (chapter) => `学完「${chapter}」之后`,
   yourFiles: '你的文件',
@@ -96,4 +95,4 @@ const ZH_CN: ProjectStrings = {
   download: '下载 shop.zip',
 }
 
-export const PROJECT_STRINGS: Readonly<Record<Language, ProjectStrings>> = { en: EN, 'zh-cn': ZH_CN }
+export const PROJECT_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

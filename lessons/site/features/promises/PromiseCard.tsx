@@ -17,20 +17,21 @@ interface PromiseCardProps {
   readonly language: Language
 }
 
-const TEXTS = {
-  en: {
-    label: 'A promise to break',
-    kept: 'A promise that you have kept',
-    open: 'Try to break it',
-    failed: 'The promise could not be loaded. Check your connection, and reload the page.',
-  },
-  'zh-cn': {
-    label: '一个等你打破的承诺',
-    kept: '你已守住的承诺',
-    open: '试着打破它',
-    failed: '无法加载这个承诺。请检查网络连接，然后刷新页面。',
-  },
-} as const
+const EN = {
+  label: 'A promise to break',
+  kept: 'A promise that you have kept',
+  open: 'Try to break it',
+  failed: 'The promise could not be loaded. Check your connection, and reload the page.',
+}
+
+const ZH_CN: typeof EN = {
+  label: '一个等你打破的承诺',
+  kept: '你已守住的承诺',
+  open: '试着打破它',
+  failed: '无法加载这个承诺。请检查网络连接，然后刷新页面。',
+}
+
+const TEXTS = { en: EN, 'zh-cn': ZH_CN } as const
 
 interface Loaded {
   readonly Room: typeof PromiseRoom

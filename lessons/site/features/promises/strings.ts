@@ -1,18 +1,16 @@
 /** The texts of an open promise. */
 
+import type { Bilingual } from '#engine/std/bilingual.ts'
 import type { Millis } from '#engine/std/time.ts'
 import type { AttackBudget } from '#exercises/promises/task.ts'
 import { timeText } from '#shared/player/parts.ts'
-import type { Language } from '../../platform/language.ts'
 
-function englishBound({ max, period, minInterval }: AttackBudget): string {
-  const gap = max > 1 && minInterval > 0 ? `, at least ${timeText(minInterval)} apart` : ''
-  return `${max === 1 ? 'one fault' : `up to ${max} faults`} in the first ${timeText(period)}${gap}`
-}
-
-function chineseBound({ max, period, minInterval }: AttackBudget): string {
-  const gap = max > 1 && minInterval > 0 ? `，间隔至少 ${timeText(minInterval)}` : ''
-  return `前 ${timeText(period)} 内最多 ${max} 个故障${gap}`
+function boundText({ max, period, minInterval }: AttackBudget): Bilingual {
+  const gap = max > 1 && minInterval > 0 ? timeText(minInterval) : ''
+  return {
+    en: `${max === 1 ? 'one fault' : `up to ${max} faults`} in the first ${timeText(period)}${gap && `, at least ${gap} apart`}`,
+    'zh-cn': `前 ${timeText(period)} 内最多 ${max} 个故障${gap && `，间隔至少 ${gap}`}`,
+  }
 }
 
 const EN = {
@@ -39,7 +37,7 @@ const EN = {
     right: 'Your condition catches the flaw, and accepts the repaired manifests.',
   },
   toAttack: 'Next: attack it',
-  attackIntro: (budget: AttackBudget) => `You may cause ${englishBound(budget)}. Can you break the promise?`,
+  attackIntro: (budget: AttackBudget) => `You may cause ${boundText(budget).en}. Can you break the promise?`,
   fault: 'Fault',
   target: 'Target',
   start: 'Starts at',
@@ -65,7 +63,7 @@ const EN = {
   found: 'The search broke it. Your repair must withstand this case, and all the others.',
   toRepair: 'Next: repair it',
   repairIntro: (budget: AttackBudget) =>
-    `Edit the files until the promise holds in every case with ${englishBound(budget)}.`,
+    `Edit the files until the promise holds in every case with ${boundText(budget).en}.`,
   also: ' This must hold too:',
   readOnly: 'read-only',
   edited: 'edited',
@@ -89,7 +87,7 @@ const EN = {
 
 export type PromiseStrings = typeof EN
 
-const ZH_CN: PromiseStrings = {
+const ZH_CN: typeof EN = {
   stagesLabel: '阶段',
   stages: { write: '写出条件', attack: '手动攻击', search: '自动搜索', repair: '修复' },
   passed: '已完成：',
@@ -111,7 +109,7 @@ const ZH_CN: PromiseStrings = {
     right: '你的条件发现了缺陷，也接受了修复后的清单。',
   },
   toAttack: '下一步：手动攻击',
-  attackIntro: (budget) => `你的预算是${chineseBound(budget)}。你能打破这个承诺吗？`,
+  attackIntro: (budget) => `你的预算是${boundText(budget)['zh-cn']}。你能打破这个承诺吗？`,
   fault: '故障',
   target: '目标',
   start: '开始时刻',
@@ -135,7 +133,7 @@ const ZH_CN: PromiseStrings = {
   searchAgain: '重新搜索',
   found: '搜索打破了承诺。你的修复必须经得住这种情况，以及其余所有情况。',
   toRepair: '下一步：修复',
-  repairIntro: (budget) => `修改文件，直到承诺在限定范围（${chineseBound(budget)}）的每种情况下都成立。`,
+  repairIntro: (budget) => `修改文件，直到承诺在限定范围（${boundText(budget)['zh-cn']}）的每种情况下都成立。`,
   also: '同时还必须满足：',
   readOnly: '只读',
   edited: '已修改',
@@ -157,4 +155,4 @@ const ZH_CN: PromiseStrings = {
   },
 }
 
-export const PROMISE_STRINGS: Readonly<Record<Language, PromiseStrings>> = { en: EN, 'zh-cn': ZH_CN }
+export const PROMISE_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -1,7 +1,6 @@
 /** The texts of a search. */
 import { formatDuration } from '#engine/std/duration.ts'
 import type { Millis } from '#engine/std/time.ts'
-import type { Language } from '../../platform/language.ts'
 import type { PlanChange } from './shrink-steps.ts'
 import type { Bound, ShownRun } from './state.ts'
 
@@ -91,7 +90,7 @@ const EN = {
 
 export type SearchStrings = typeof EN
 
-const ZH_CN: SearchStrings = {
+const ZH_CN: typeof EN = {
   deploying: '正在部署清单…',
   searching: '正在寻找违反期望的运行…',
   shrinking: '已找到反例，正在收缩…',
@@ -165,7 +164,7 @@ const ZH_CN: SearchStrings = {
   assumptions: '假设',
 }
 
-export const SEARCH_STRINGS: Readonly<Record<Language, SearchStrings>> = { en: EN, 'zh-cn': ZH_CN }
+export const SEARCH_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const
 
 export const planText = ({ plan, maskedTargets }: ShownRun, strings: SearchStrings): string =>
   plan.faults

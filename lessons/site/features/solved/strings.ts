@@ -1,5 +1,4 @@
 /** The texts of a solved exercise and a finished chapter. */
-import type { Language } from '../../platform/language.ts'
 
 const EN = {
   solved: 'Exercise solved',
@@ -11,7 +10,7 @@ const EN = {
   lesson: (title: string, isSolved: boolean): string => `${title} (${isSolved ? 'solved' : 'not solved yet'})`,
 }
 
-const ZH: typeof EN = {
+const ZH_CN: typeof EN = {
   solved: '练习完成',
   finished: (chapter) => `本章完成：${chapter}`,
   count: (chapter, solved, total) => `${chapter}：共 ${total} 项练习，你已完成 ${solved} 项。`,
@@ -19,4 +18,4 @@ const ZH: typeof EN = {
   lesson: (title, isSolved) => `${title}（${isSolved ? '已完成' : '未完成'}）`,
 }
 
-export const SOLVED_STRINGS: Readonly<Record<Language, typeof EN>> = { en: EN, 'zh-cn': ZH }
+export const SOLVED_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

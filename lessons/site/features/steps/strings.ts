@@ -1,7 +1,6 @@
 /** What the page says about the steps of an essay. Text between backticks is shown as code. */
-import type { Language } from '../../platform/language.ts'
 
-const ENGLISH = {
+const EN = {
   states: { open: '', done: 'Done', skipped: 'Skipped' },
   skipped: (step: string, others: number) =>
     `You have skipped ${step}${others === 0 ? '' : ` and ${others} other ${others === 1 ? 'step' : 'steps'}`}, so your result can differ from the lesson’s.`,
@@ -63,9 +62,9 @@ const ENGLISH = {
   goBack: 'Return to my previous cluster',
 }
 
-export type StepStrings = typeof ENGLISH
+export type StepStrings = typeof EN
 
-const CHINESE: StepStrings = {
+const ZH_CN: typeof EN = {
   states: { open: '', done: '已完成', skipped: '已跳过' },
   skipped: (step, others) =>
     `你跳过了 ${step}${others === 0 ? '' : ` 和另外 ${others} 个步骤`}，所以结果可能与课文不同。`,
@@ -121,4 +120,4 @@ const CHINESE: StepStrings = {
   goBack: '回到我之前的集群',
 }
 
-export const STEP_STRINGS: Readonly<Record<Language, StepStrings>> = { en: ENGLISH, 'zh-cn': CHINESE }
+export const STEP_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

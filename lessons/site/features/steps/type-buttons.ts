@@ -6,6 +6,7 @@
 
 import { EXIT_COMMENT, exitCodesIn } from '#engine/grading/exit-comment.ts'
 import { parseDuration } from '#engine/std/duration.ts'
+import { pageLanguage } from '../../platform/paths.ts'
 import { currentCluster, showCluster } from '../../session/clusters.ts'
 import { getState, notify, savedVersions, sendCommand, subscribe, suggestCommand } from '../../session/connection.ts'
 import { registerLessonCommand } from '../../session/file-offer.ts'
@@ -14,7 +15,7 @@ import { isTableRow } from '../../session/table-row.ts'
 import { STRINGS, type Strings } from '../../ui/strings.ts'
 import { catchUp, noteClick, PAGE_STEPS, registerStep } from './page-steps.ts'
 
-const pageStrings = (): Strings => STRINGS[document.documentElement.lang === 'zh-CN' ? 'zh-cn' : 'en']
+const pageStrings = (): Strings => STRINGS[pageLanguage()]
 
 const textOf = (line: Element): string => (line.querySelector('.code')?.textContent ?? '').replace(/\n$/, '')
 

@@ -1,6 +1,5 @@
 /** The texts of the shop's page and of the browser window around it. Text between backticks is shown as code. */
 import type { VisitOutcome } from '#exercises/project/visit.ts'
-import type { Language } from '../../platform/language.ts'
 import { RECENT_SECONDS } from './recent-visits.ts'
 
 const EN = {
@@ -35,7 +34,7 @@ const EN = {
 
 export type StorefrontStrings = typeof EN
 
-const ZH_CN: StorefrontStrings = {
+const ZH_CN: typeof EN = {
   title: '顾客看到的页面',
   shopName: '茶具小铺',
   products: ['茶壶', '茶杯', '绿茶'],
@@ -64,4 +63,4 @@ const ZH_CN: StorefrontStrings = {
   failed: '无法访问网店。',
 }
 
-export const STOREFRONT_STRINGS: Readonly<Record<Language, StorefrontStrings>> = { en: EN, 'zh-cn': ZH_CN }
+export const STOREFRONT_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -9,15 +9,14 @@ const EN = {
   position: (number: number, count: number) => `Task ${number} of ${count}`,
 }
 
-const LABELS: Readonly<Record<Language, typeof EN>> = {
-  en: EN,
-  'zh-cn': {
-    allMet: '所有任务均已满足要求。',
-    only: '任务',
-    count: (count) => `共 ${count} 项任务`,
-    position: (number, count) => `任务 ${number}/${count}`,
-  },
+const ZH_CN: typeof EN = {
+  allMet: '所有任务均已满足要求。',
+  only: '任务',
+  count: (count) => `共 ${count} 项任务`,
+  position: (number, count) => `任务 ${number}/${count}`,
 }
+
+const LABELS = { en: EN, 'zh-cn': ZH_CN } as const
 
 interface ListedTask {
   /** An exam and a review do not show it. */

@@ -1,14 +1,14 @@
 /** The explanation of a solution. Its labels are here, so that lesson pages do not load them. */
-import type { Explanation as Texts } from '#engine/grading/prose.ts'
 import type { Language } from '../../platform/language.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 import type { ExerciseProse } from './exercise-prose.ts'
 import '../../ui/styles/explanation.css'
 
-const LABELS: Readonly<Record<Language, Texts>> = {
-  en: { approach: 'How to find it', shortcut: 'The quick way', pitfall: 'The usual mistake' },
-  'zh-cn': { approach: '解题思路', shortcut: '快捷做法', pitfall: '常见错误' },
-}
+const EN = { approach: 'How to find it', shortcut: 'The quick way', pitfall: 'The usual mistake' }
+
+const ZH_CN: typeof EN = { approach: '解题思路', shortcut: '快捷做法', pitfall: '常见错误' }
+
+const LABELS = { en: EN, 'zh-cn': ZH_CN } as const
 
 const PARTS = ['approach', 'shortcut', 'pitfall'] as const
 

@@ -19,10 +19,17 @@ export interface TerminalSearchProps {
   readonly name: string
 }
 
-const TEXTS = {
-  en: { running: 'Running:', last: 'Last search:', stop: 'Stop', show: 'Show the runs', dismiss: 'Dismiss' },
-  'zh-cn': { running: '正在运行：', last: '上次搜索：', stop: '停止', show: '查看各次运行', dismiss: '关闭' },
-} as const
+const EN = { running: 'Running:', last: 'Last search:', stop: 'Stop', show: 'Show the runs', dismiss: 'Dismiss' }
+
+const ZH_CN: typeof EN = {
+  running: '正在运行：',
+  last: '上次搜索：',
+  stop: '停止',
+  show: '查看各次运行',
+  dismiss: '关闭',
+}
+
+const TEXTS = { en: EN, 'zh-cn': ZH_CN } as const
 
 function outputOf({ output, crash }: SearchState): SearchCommandOutput {
   if (output) return output

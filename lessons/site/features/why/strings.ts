@@ -1,5 +1,4 @@
 /** The UI strings of the "Why?" panel, by language. They are separate so that lesson pages do not load them. */
-import type { Language } from '../../platform/language.ts'
 
 const EN = {
   looking: 'Looking for the cause…',
@@ -33,4 +32,4 @@ const ZH_CN: typeof EN = {
   inCluster: '集群中还有以下情况（可能与此无关）',
 }
 
-export const WHY_STRINGS: Readonly<Record<Language, typeof EN>> = { en: EN, 'zh-cn': ZH_CN }
+export const WHY_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -1,5 +1,4 @@
 /** The prose of the home page, in English and Chinese. */
-import type { Language } from '../../platform/language.ts'
 
 /** Counted when the site is built. */
 export interface Counts {
@@ -112,7 +111,7 @@ const EN = {
   ] as readonly Tool[],
 }
 
-const ZH: typeof EN = {
+const ZH_CN: typeof EN = {
   title: '在浏览器里动手学 Kubernetes',
   lead: ({ lessons }) =>
     `${lessons} 节课，从第一个 Pod 讲到 etcd 运维。你可以在模拟集群上制造故障、动手修复，还能回退重来。`,
@@ -197,4 +196,4 @@ const ZH: typeof EN = {
   ],
 }
 
-export const LANDING_TEXT: Readonly<Record<Language, typeof EN>> = { en: EN, 'zh-cn': ZH }
+export const LANDING_TEXT = { en: EN, 'zh-cn': ZH_CN } as const

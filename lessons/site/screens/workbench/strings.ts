@@ -1,5 +1,4 @@
 /** The texts of the workbench. */
-import type { Language } from '../../platform/language.ts'
 
 const EN = {
   choose: 'Choose another question',
@@ -27,7 +26,7 @@ const EN = {
   badLink: 'The link is incomplete, or comes from a newer version. Ask for it again. Your own work is unchanged.',
 }
 
-const ZH: typeof EN = {
+const ZH_CN: typeof EN = {
   choose: '换一个问题',
   yours: '你的文件',
   own: '我自己的清单经得起考验吗？',
@@ -55,4 +54,4 @@ const ZH: typeof EN = {
 
 export type WorkbenchStrings = typeof EN
 
-export const WORKBENCH_STRINGS: Readonly<Record<Language, WorkbenchStrings>> = { en: EN, 'zh-cn': ZH }
+export const WORKBENCH_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

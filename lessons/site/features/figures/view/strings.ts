@@ -1,5 +1,4 @@
 /** The texts that all figures share, in English and Chinese. */
-import type { Language } from '../../../platform/language.ts'
 import type { MemberRole } from '../../../ui/cluster/etcd-members.ts'
 import type { ComponentState, FrameContainer, PodState } from '../protocol.ts'
 
@@ -109,7 +108,7 @@ const EN = {
 
 export type FigureStrings = typeof EN
 
-const ZH: FigureStrings = {
+const ZH_CN: typeof EN = {
   states: {
     still: '尚未启动',
     loading: '正在启动…',
@@ -204,4 +203,4 @@ const ZH: FigureStrings = {
   notSelected: '未选中',
 }
 
-export const FIGURE_STRINGS: Readonly<Record<Language, FigureStrings>> = { en: EN, 'zh-cn': ZH }
+export const FIGURE_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -1,5 +1,5 @@
 /** The text of the comparison of a file with its live object. */
-const en = {
+const EN = {
   title: 'The file and the live object',
   field: 'Field',
   file: 'Your file',
@@ -32,7 +32,7 @@ const en = {
   },
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   title: '文件与集群中的对象',
   field: '字段',
   file: '你的文件',
@@ -65,6 +65,6 @@ const zh: typeof en = {
   },
 }
 
-export type AppliedStrings = typeof en
+export type AppliedStrings = typeof EN
 
-export const STRINGS = { en, 'zh-cn': zh } as const
+export const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

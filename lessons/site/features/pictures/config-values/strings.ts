@@ -1,5 +1,5 @@
 /** The text of the picture of configuration values. */
-const en = {
+const EN = {
   title: 'Values from ConfigMaps and Secrets',
   columns: ['Source', 'Stored value', 'Passed by', 'In the container', 'Value there'],
   variable: 'Variable',
@@ -13,7 +13,7 @@ const en = {
   },
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   title: '来自 ConfigMap 和 Secret 的值',
   columns: ['来源', '存储的值', '传递方式', '容器中的位置', '容器中的值'],
   variable: '环境变量',
@@ -27,6 +27,6 @@ const zh: typeof en = {
   },
 }
 
-export type ConfigStrings = typeof en
+export type ConfigStrings = typeof EN
 
-export const STRINGS = { en, 'zh-cn': zh } as const
+export const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -1,5 +1,5 @@
 /** The text of the DNS lookup. */
-const en = {
+const EN = {
   from: 'From',
   name: 'Name',
   lookUp: 'Look up',
@@ -23,7 +23,7 @@ const en = {
   columns: ['Query', 'Answer'],
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   from: '源',
   name: '名称',
   lookUp: '解析',
@@ -45,6 +45,6 @@ const zh: typeof en = {
   columns: ['查询', '应答'],
 }
 
-export type LookupStrings = typeof en
+export type LookupStrings = typeof EN
 
-export const STRINGS = { en, 'zh-cn': zh } as const
+export const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -2,7 +2,7 @@
 import type { RequestPhase } from '#engine/apiserver/request-observer.ts'
 import type { Passage, Verdict } from './passage.ts'
 
-const en = {
+const EN = {
   title: 'The path of a request through the API server',
   columns: ['Step', 'Result', 'Details'],
   response: 'Response',
@@ -47,7 +47,7 @@ const en = {
   group: (name: string) => `the group ${name}`,
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   title: '请求在 API 服务器中的处理过程',
   columns: ['步骤', '结果', '详情'],
   response: '响应',
@@ -90,6 +90,6 @@ const zh: typeof en = {
   group: (name) => `组 ${name}`,
 }
 
-export type GatesStrings = typeof en
+export type GatesStrings = typeof EN
 
-export const STRINGS = { en, 'zh-cn': zh } as const
+export const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

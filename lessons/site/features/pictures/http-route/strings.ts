@@ -1,5 +1,5 @@
 /** The text of the HTTP routing picture. */
-const en = {
+const EN = {
   url: 'URL',
   controller: 'Ingress controller',
   defaultBackend: 'default backend',
@@ -28,7 +28,7 @@ const en = {
   columns: ['Object', 'Conditions', 'Service', 'Ready Pods', 'Result'],
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   url: 'URL',
   controller: 'Ingress 控制器',
   defaultBackend: '默认后端',
@@ -57,6 +57,6 @@ const zh: typeof en = {
   columns: ['对象', '条件', 'Service', '就绪的 Pod', '结果'],
 }
 
-export type RouteStrings = typeof en
+export type RouteStrings = typeof EN
 
-export const STRINGS = { en, 'zh-cn': zh } as const
+export const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

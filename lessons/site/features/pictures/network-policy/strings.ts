@@ -1,5 +1,5 @@
 /** The text of the NetworkPolicy matrix. */
-const en = {
+const EN = {
   title: 'Connections by source and destination',
   port: 'Port',
   corner: 'from ↓  to →',
@@ -21,7 +21,7 @@ const en = {
   omitted: (count: number) => `${count} more workloads are not shown.`,
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   title: '按源和目标列出的连接',
   port: '端口',
   corner: '源 ↓  目标 →',
@@ -38,6 +38,6 @@ const zh: typeof en = {
   omitted: (count) => `另有 ${count} 个工作负载未显示。`,
 }
 
-export type PolicyStrings = typeof en
+export type PolicyStrings = typeof EN
 
-export const STRINGS = { en, 'zh-cn': zh } as const
+export const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

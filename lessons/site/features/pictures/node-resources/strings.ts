@@ -1,5 +1,5 @@
 /** The text of the node resources picture. */
-const en = {
+const EN = {
   title: 'Node resources',
   cpu: 'CPU',
   memory: 'Memory',
@@ -16,7 +16,7 @@ const en = {
   note: 'The scheduler compares only requests with the allocatable amount (the vertical line). Limits may add up to more. Select a workload to see its share.',
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   title: '节点资源',
   cpu: 'CPU',
   memory: '内存',
@@ -32,6 +32,6 @@ const zh: typeof en = {
   note: '调度器只将请求与可分配量（竖线）作比较，限制的总和可以超过可分配量。选择一个工作负载可查看其占比。',
 }
 
-export type ResourceStrings = typeof en
+export type ResourceStrings = typeof EN
 
-export const STRINGS = { en, 'zh-cn': zh } as const
+export const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

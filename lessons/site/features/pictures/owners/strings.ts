@@ -1,5 +1,5 @@
 /** The text of the tree of owners. */
-const en = {
+const EN = {
   title: 'Owners and dependents',
   columns: ['Object', 'State', 'Owner', 'Finalizers'],
   deleted: 'deleted',
@@ -27,7 +27,7 @@ const en = {
   },
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   title: '属主与附属对象',
   columns: ['对象', '状态', '属主', 'Finalizer'],
   deleted: '已删除',
@@ -55,6 +55,6 @@ const zh: typeof en = {
   },
 }
 
-export type OwnerStrings = typeof en
+export type OwnerStrings = typeof EN
 
-export const STRINGS = { en, 'zh-cn': zh } as const
+export const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

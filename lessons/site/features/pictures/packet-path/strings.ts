@@ -1,5 +1,5 @@
 /** The text of the packet path. */
-const en = {
+const EN = {
   from: 'From',
   to: 'To',
   outside: 'Outside the cluster',
@@ -93,7 +93,7 @@ const en = {
   },
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   from: '源',
   to: '目标',
   outside: '集群外部',
@@ -186,6 +186,6 @@ const zh: typeof en = {
   },
 }
 
-export type PacketStrings = typeof en
+export type PacketStrings = typeof EN
 
-export const STRINGS = { en, 'zh-cn': zh } as const
+export const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

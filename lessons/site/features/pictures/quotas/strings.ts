@@ -1,7 +1,7 @@
 /** The text of the picture of quotas. */
 import type { Placement } from './data.ts'
 
-const en = {
+const EN = {
   title: 'CPU requests by namespace',
   columns: ['Namespace', 'Quota', 'Requested', 'Pods'],
   namespace: 'Namespace',
@@ -19,7 +19,7 @@ const en = {
   } as Record<Placement, (count: number) => string>,
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   title: '各命名空间的 CPU 请求',
   columns: ['命名空间', '配额', '已请求', 'Pod'],
   namespace: '命名空间',
@@ -37,6 +37,6 @@ const zh: typeof en = {
   },
 }
 
-export type QuotaStrings = typeof en
+export type QuotaStrings = typeof EN
 
-export const STRINGS = { en, 'zh-cn': zh } as const
+export const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

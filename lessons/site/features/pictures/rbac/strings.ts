@@ -1,5 +1,5 @@
 /** The text of the RBAC picture. */
-const en = {
+const EN = {
   title: 'Permissions by subject and verb',
   verb: 'Who can',
   resource: 'Resource',
@@ -29,7 +29,7 @@ const en = {
   dangling: (binding: string, role: string) => `The binding ${binding} grants nothing, because ${role} does not exist.`,
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   title: '按主体和动词列出的权限',
   verb: '谁可以',
   resource: '资源',
@@ -59,6 +59,6 @@ const zh: typeof en = {
   dangling: (binding, role) => `绑定 ${binding} 不授予任何权限，因为 ${role} 不存在。`,
 }
 
-export type RbacStrings = typeof en
+export type RbacStrings = typeof EN
 
-export const STRINGS = { en, 'zh-cn': zh } as const
+export const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

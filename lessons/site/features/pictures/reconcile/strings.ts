@@ -1,7 +1,7 @@
 /** The text of the chart of desired and observed state. */
 import { controllerName } from '../timeline/strings.ts'
 
-const en = {
+const EN = {
   title: 'Desired and observed Pods over time',
   time: 'Time',
   change: 'Change',
@@ -44,7 +44,7 @@ const en = {
   decision: (count: number) => `Desired replicas: ${count}.`,
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   title: '期望与实际的 Pod 数量随时间的变化',
   time: '时间',
   change: '变化',
@@ -87,4 +87,4 @@ const zh: typeof en = {
   decision: (count) => `期望副本数：${count}。`,
 }
 
-export const RECONCILE_STRINGS = { en, 'zh-cn': zh } as const
+export const RECONCILE_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -7,7 +7,7 @@ export const percent = (share: number): string => `${Math.round(share * 100)}%`
 export const totalOf = (state: RolloutState): number =>
   state.oldReady + state.oldUnready + state.newReady + state.newUnready
 
-const en = {
+const EN = {
   title: 'Pods during the rollout',
   revision: 'Revision',
   time: 'Time',
@@ -46,7 +46,7 @@ const en = {
       : `Requests failed for ${shortDuration(failingFor)}: at 100 per second, about ${Math.max(1, lostRequests)} would be lost.`,
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   title: '滚动更新期间的 Pod',
   revision: '修订版本',
   time: '时间',
@@ -85,4 +85,4 @@ const zh: typeof en = {
       : `有 ${shortDuration(failingFor)} 出现请求失败：按每秒 100 个请求计算，约 ${Math.max(1, lostRequests)} 个会失败。`,
 }
 
-export const ROLLOUT_STRINGS = { en, 'zh-cn': zh } as const
+export const ROLLOUT_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -1,7 +1,7 @@
 /** The text of the scheduler matrix. */
 type Titles = Readonly<Record<string, string>>
 
-const en = {
+const EN = {
   matrix: 'Scheduler plugins by node',
   filter: '1 Filter',
   score: '2 Score',
@@ -36,7 +36,7 @@ const en = {
   unknown: (name: string) => `spec.schedulerName is "${name}", but no scheduler has that name.`,
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   matrix: '各节点的调度插件结果',
   filter: '1 过滤',
   score: '2 打分',
@@ -71,6 +71,6 @@ const zh: typeof en = {
   unknown: (name) => `spec.schedulerName 为“${name}”，但不存在同名的调度器。`,
 }
 
-export type SchedulerStrings = typeof en
+export type SchedulerStrings = typeof EN
 
-export const STRINGS = { en, 'zh-cn': zh } as const
+export const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -1,7 +1,7 @@
 /** The timeline's wording for the first lessons, which have not explained watches, revisions, bindings or sandboxes. */
 import { TIMELINE_STRINGS, type TimelineWording } from './strings.ts'
 
-const en: TimelineWording = {
+const EN: TimelineWording = {
   ...TIMELINE_STRINGS.en,
   apiServer: 'API server',
   scheduler: 'Scheduler',
@@ -29,7 +29,7 @@ const en: TimelineWording = {
   },
 }
 
-const zh: TimelineWording = {
+const ZH_CN: typeof EN = {
   ...TIMELINE_STRINGS['zh-cn'],
   apiServer: 'API 服务器',
   scheduler: '调度器',
@@ -56,4 +56,4 @@ const zh: TimelineWording = {
   },
 }
 
-export const PLAIN_TIMELINE_STRINGS = { en, 'zh-cn': zh } as const
+export const PLAIN_TIMELINE_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -25,7 +25,7 @@ interface TimelineStrings {
   readonly detail: string
 }
 
-const en = {
+const EN = {
   title: 'Steps after the command',
   time: 'Time',
   step: 'What happens',
@@ -78,9 +78,9 @@ const en = {
   } as Record<Action, (words: TimelineStrings) => string>,
 }
 
-export type TimelineWording = typeof en
+export type TimelineWording = typeof EN
 
-const zh: TimelineWording = {
+const ZH_CN: typeof EN = {
   title: '命令之后的各个步骤',
   time: '时间',
   step: '发生了什么',
@@ -130,7 +130,7 @@ const zh: TimelineWording = {
   },
 }
 
-export const TIMELINE_STRINGS = { en, 'zh-cn': zh } as const
+export const TIMELINE_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const
 
 export function sentenceOf({ action, actor, kind, key, detail = '' }: Step, strings: TimelineWording): string {
   return strings.actions[action]({ who: strings.who(actor), object: `${kind} \`${shortKey(key)}\``, detail })

@@ -1,5 +1,5 @@
 /** The text of the volumes picture. */
-const en = {
+const EN = {
   title: 'Volumes',
   storage: 'Storage',
   volume: 'Volume',
@@ -36,7 +36,7 @@ const en = {
   } as Readonly<Record<string, string>>,
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   title: '卷',
   storage: '存储',
   volume: '卷',
@@ -73,6 +73,6 @@ const zh: typeof en = {
   },
 }
 
-export type VolumeStrings = typeof en
+export type VolumeStrings = typeof EN
 
-export const STRINGS = { en, 'zh-cn': zh } as const
+export const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

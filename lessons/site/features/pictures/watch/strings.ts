@@ -1,5 +1,5 @@
 /** The text of the picture of a list and a watch. */
-const en = {
+const EN = {
   changes: 'Changes',
   objects: 'Objects',
   changeColumns: ['resourceVersion', 'Change', 'Received by the client'],
@@ -12,7 +12,7 @@ const en = {
   deliveries: { list: 'in the list', watch: 'watch event', none: 'not received' },
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   changes: '变更',
   objects: '对象',
   changeColumns: ['resourceVersion', '变更', '客户端是否收到'],
@@ -25,4 +25,4 @@ const zh: typeof en = {
   deliveries: { list: '包含在列表中', watch: '监视事件', none: '未收到' },
 }
 
-export const STRINGS = { en, 'zh-cn': zh } as const
+export const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -3,6 +3,7 @@ import { isReadyReplica } from '#engine/check/deploy/monitor/workload.ts'
 import type { PropertyState } from '#engine/check/model/recorded-run.ts'
 import { serviceStates } from '#engine/check/specs/verdicts/frames/cluster-states.ts'
 import type { World } from '#engine/cluster/world.ts'
+import { type Bilingual, bilingual } from '#engine/std/bilingual.ts'
 import { type Millis, seconds } from '#engine/std/time.ts'
 import { webAutoscaler } from '#exercises/project/diagnosis/autoscaler.ts'
 import type { TrialStep } from '#exercises/project/result.ts'
@@ -19,8 +20,8 @@ export const hasTraffic = ({ traffic }: World): boolean => (traffic?.sources.len
 export const isDatabaseSlow = (past: readonly TrialStep[]): boolean =>
   past.findLast(({ says }) => says === 'database-slows' || says === 'database-recovers')?.says === 'database-slows'
 
-const measured = (en: string, chinese: string, number: number, unit = ''): PropertyState['values'][number] => ({
-  label: { en, 'zh-cn': chinese },
+const measured = (label: Bilingual, number: number, unit = ''): PropertyState['values'][number] => ({
+  label,
   number,
   text: `${number}${unit}`,
 })
@@ -35,13 +36,19 @@ function sampleVisit(world: World, mayFail: boolean): ShopVisit {
 }
 
 export function podCounts(world: World): PropertyState['values'] {
-  const ready = measured('ready `web` Pods', '就绪的 `web` Pod', podsBehind(world, 'web').filter(isReadyReplica).length)
+  const ready = measured(
+    bilingual('ready `web` Pods', '就绪的 `web` Pod'),
+    podsBehind(world, 'web').filter(isReadyReplica).length,
+  )
   const autoscaler = hasTraffic(world) ? webAutoscaler(world) : undefined
   if (!autoscaler?.status) return [ready]
   const { maxReplicas } = autoscaler.spec
   return [
     ready,
-    measured(`HPA wants, of ${maxReplicas}`, `HPA 期望（上限 ${maxReplicas}）`, autoscaler.status.desiredReplicas),
+    measured(
+      bilingual(`HPA wants, of ${maxReplicas}`, `HPA 期望（上限 ${maxReplicas}）`),
+      autoscaler.status.desiredReplicas,
+    ),
   ]
 }
 
@@ -61,10 +68,10 @@ export function customersIn(
   const isSlow = isDatabaseSlow(past.filter((step) => step.says !== 'database-recovers' || step.at + SALE.window <= at))
   const maxP99 = (isSlow ? SLOW_DATABASE.maxLatency : SALE.maxLatency) / seconds(1)
   const values = [
-    measured('p99 latency', 'p99 延迟', p99, ' s'),
-    measured('its bound', '延迟上限', maxP99, ' s'),
-    measured('pages a second', '每秒页面数', rate),
-    measured('errors', '错误率', errors, '%'),
+    measured(bilingual('p99 latency', 'p99 延迟'), p99, ' s'),
+    measured(bilingual('its bound', '延迟上限'), maxP99, ' s'),
+    measured(bilingual('pages a second', '每秒页面数'), rate),
+    measured(bilingual('errors', '错误率'), errors, '%'),
   ]
   const isBroken = errors > 100 * SALE.maxErrorRate || p99 > maxP99
   return { visit: sampleVisit(world, errors > 0), state: { type: isBroken ? 'broken' : 'holds', values } }

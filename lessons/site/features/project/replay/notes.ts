@@ -7,6 +7,7 @@ import { type RunFrames, stateAt, type Track } from '#engine/check/model/run-fra
 import { trackOf } from '#engine/check/specs/verdicts/frames/run-frames.ts'
 import { storeOf, type World } from '#engine/cluster/world.ts'
 import { getObject } from '#engine/etcd/store.ts'
+import { bilingual } from '#engine/std/bilingual.ts'
 import { seconds } from '#engine/std/time.ts'
 import { serverLoads } from '#engine/traffic/statistics.ts'
 import { OTHER_NAMESPACE } from '#exercises/project/cluster.ts'
@@ -25,12 +26,10 @@ interface Scene {
 /** In millicores. */
 const CPU_STEP = 10
 
-const note = (en: string, chinese = en): Sentence => ({ en, 'zh-cn': chinese })
-
 const NOTES_OF_STEPS: Readonly<Partial<Record<TrialStep['says'], Sentence>>> = {
-  'order-stored': note('has the order', '有订单'),
-  'order-missing': note('no order', '无订单'),
-  'pod-hangs': note('hangs', '卡死'),
+  'order-stored': bilingual('has the order', '有订单'),
+  'order-missing': bilingual('no order', '无订单'),
+  'pod-hangs': bilingual('hangs', '卡死'),
 }
 
 /** The present load. Metrics Server would report it up to half a minute later. */
@@ -39,7 +38,8 @@ function cpuNote({ traffic }: World, pod: Pod): Sentence | undefined {
   const load = serverLoads(traffic!).find(({ server }) => traffic!.graph.servers[server]!.pod === pod.metadata.uid)
   if (!load || !limit) return undefined
   const share = load.backlog >= 1 ? 1 : Math.min(1, load.rate / load.capacity)
-  return note(`CPU ${Math.min(limit, CPU_STEP * Math.round((share * limit) / CPU_STEP))}/${limit}m`)
+  const text = `CPU ${Math.min(limit, CPU_STEP * Math.round((share * limit) / CPU_STEP))}/${limit}m`
+  return bilingual(text, text)
 }
 
 function podNote(label: string, { world, past }: Scene, hasRestarted: boolean): Sentence | undefined {
@@ -48,16 +48,16 @@ function podNote(label: string, { world, past }: Scene, hasRestarted: boolean): 
   const pod = getObject(storeOf(world), 'pods', label.includes('/') ? label : `default/${label}`) as Pod | undefined
   if (!pod || !hasTraffic(world)) return undefined
   if (pod.metadata.namespace === OTHER_NAMESPACE || !pod.spec.nodeName)
-    return note(`requests ${requestedCpu(pod)}m`, `请求 ${requestedCpu(pod)}m`)
+    return bilingual(`requests ${requestedCpu(pod)}m`, `请求 ${requestedCpu(pod)}m`)
   const queryTime = SLOW_DATABASE.queryTime / seconds(1)
   if (isDatabaseSlow(past) && podsBehind(world, 'db').includes(pod))
-    return note(`${queryTime} s a query`, `查询 ${queryTime} 秒`)
+    return bilingual(`${queryTime} s a query`, `查询 ${queryTime} 秒`)
   return cpuNote(world, pod)
 }
 
 function nodeNote(name: string, { world }: Scene): Sentence | undefined {
   const zone = getObject(storeOf(world), 'nodes', name)?.metadata.labels?.[ZONE_LABEL]
-  return zone ? note(`zone ${zone}`, `可用区 ${zone}`) : undefined
+  return zone ? bilingual(`zone ${zone}`, `可用区 ${zone}`) : undefined
 }
 
 /** There is one scene for each frame. */

@@ -1,5 +1,5 @@
 /** The text of the diagram of a control loop. */
-const en = {
+const EN = {
   desired: 'Desired',
   actual: 'Actual',
   reads: 'reads',
@@ -10,7 +10,7 @@ const en = {
   done: (count: number) => `done ×${count}`,
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   desired: '期望',
   actual: '实际',
   reads: '读取',
@@ -21,4 +21,4 @@ const zh: typeof en = {
   done: (count) => `执行 ×${count}`,
 }
 
-export const STRINGS = { en, 'zh-cn': zh } as const
+export const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -12,27 +12,28 @@ import type { Crossing, Pipeline, PipelineGate, PipelineRequest, Verdict } from 
 import '../../../pictures/pictures.css'
 import '../diagrams.css'
 
-const STRINGS = {
-  en: {
-    title: 'What happens at each step',
-    step: 'Step',
-    result: 'Result',
-    verdicts: {
-      pass: 'Passes',
-      stop: 'Is stopped',
-      wait: 'Waits',
-      skip: 'Skips this step',
-      end: 'Ends here',
-      unreached: 'Not reached',
-    },
-  },
-  'zh-cn': {
-    title: '每一步发生了什么',
-    step: '步骤',
-    result: '结果',
-    verdicts: { pass: '通过', stop: '被拦下', wait: '等待', skip: '跳过这一步', end: '到此结束', unreached: '未到达' },
+const EN = {
+  title: 'What happens at each step',
+  step: 'Step',
+  result: 'Result',
+  verdicts: {
+    pass: 'Passes',
+    stop: 'Is stopped',
+    wait: 'Waits',
+    skip: 'Skips this step',
+    end: 'Ends here',
+    unreached: 'Not reached',
   },
 }
+
+const ZH_CN: typeof EN = {
+  title: '每一步发生了什么',
+  step: '步骤',
+  result: '结果',
+  verdicts: { pass: '通过', stop: '被拦下', wait: '等待', skip: '跳过这一步', end: '到此结束', unreached: '未到达' },
+}
+
+const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const
 
 const LOOKS: Readonly<Record<Verdict, { readonly sign: string; readonly tone: Tone }>> = {
   pass: { sign: '✓', tone: 'good' },

@@ -1,5 +1,5 @@
 /** The text of the sequence diagram. */
-const en = {
+const EN = {
   title: 'Messages between components',
   time: 'Time',
   columns: ['From', 'To', 'Message'],
@@ -8,7 +8,7 @@ const en = {
   down: 'not running',
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   title: '组件之间的消息',
   time: '时间',
   columns: ['发送方', '接收方', '消息'],
@@ -17,4 +17,4 @@ const zh: typeof en = {
   down: '未运行',
 }
 
-export const STRINGS = { en, 'zh-cn': zh } as const
+export const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -7,10 +7,11 @@ import type { Revision, StoreData, StoredValue, StoreReader } from './data.ts'
 import '../../../pictures/pictures.css'
 import '../diagrams.css'
 
-const STRINGS = {
-  en: { absent: 'none', deleted: 'deleted', value: 'Value' },
-  'zh-cn': { absent: '无', deleted: '已删除', value: '值' },
-}
+const EN = { absent: 'none', deleted: 'deleted', value: 'Value' }
+
+const ZH_CN: typeof EN = { absent: '无', deleted: '已删除', value: '值' }
+
+const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const
 
 const ABSENT: StoredValue = { text: '' }
 
