@@ -99,3 +99,28 @@ test('a Chinese table is read only through its record', () => {
 test('an Astro component, which the compiler does not check, has no table', () => {
   expect(SITE.filter(({ path, source }) => path.endsWith('.astro') && source.includes('ZH_CN'))).toEqual([])
 })
+
+/** The word that the lessons and their glossary use for a term, and the synonyms that the site must not use for it. */
+const TERMS: readonly (readonly [term: string, chinese: string, rejected: RegExp])[] = [
+  ['namespace', '命名空间', /名字空间/],
+  ['cordon', '封锁', /不可调度|恢复为可调度/],
+  ['drain', '腾空', /排空/],
+  ['rollout', '滚动更新', /完成上线|上线没有进展|滚动升级|滚动发布/],
+  ['terminating', '正在终止', /终止中/],
+  ['watch event', 'watch 事件', /监视事件/],
+  ['control plane', '控制平面', /控制面(?!板)/],
+  ['selector', '选择算符', /选择器/],
+  ['custom resource', '定制资源', /自定义资源/],
+  ['disruption budget', '干扰预算', /中断预算/],
+  // A promise is 打破, but the verdict on an expectation or an invariant is not.
+  ['broken', '被违反', /被打破（broken|期望[^，。]{0,6}被打破|已被打破/],
+  ['not reached', '未测试到', /未检验到/],
+  ['undecided', '无法判定', /未能判定/],
+  ['not tried', '未经验证', /未试验/],
+  ['try to break it', '尝试打破它', /试着打破它/],
+  ['pane', '面板', /窗格/],
+]
+
+test.each(TERMS)('the site translates "%s" only as %s', (_term, _chinese, rejected) => {
+  expect(SITE.filter(({ source }) => rejected.test(source)).map(({ path }) => path)).toEqual([])
+})

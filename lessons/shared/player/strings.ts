@@ -141,7 +141,7 @@ const ZH_CN: typeof EN = {
   restarts: (count) => `重启 ${count} 次`,
   down: '已宕机',
   stillReady: '仍显示为 Ready',
-  cordoned: '不可调度',
+  cordoned: '已封锁',
   absent: '不存在',
   unscheduled: '尚未调度',
   services: { none: '端点正常应答', some: '部分请求失败', all: '所有请求失败' },

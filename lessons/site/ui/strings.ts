@@ -369,7 +369,7 @@ const ZH_CN: typeof EN = {
   podWaiting: '未调度',
   podFailing: '异常',
   podDone: '已完成',
-  podLeaving: '终止中',
+  podLeaving: '正在终止',
   legend: '拓扑图中的 Pod 状态',
   pastReadOnly: '历史状态不可修改。请先选择「回到现在」或「从这里继续」。',
   resizeProse: '调整正文与集群面板的宽度',

@@ -46,7 +46,7 @@ show:
         - { from: you, to: api, text: { en: Delete a Pod, zh-cn: 删除一个 Pod }, on: deleted, object: { labels: { app: web } } }
         - from: api
           to: script
-          text: { en: "Watch event: `DELETED`", zh-cn: 监视事件：`DELETED` }
+          text: { en: "Watch event: `DELETED`", zh-cn: watch 事件：`DELETED` }
           on: removed
           object: { labels: { app: web } }
           only: { script: Running }

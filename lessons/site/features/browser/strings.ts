@@ -65,7 +65,7 @@ const ZH_CN: typeof EN = {
   noAddress: '它没有主机名，也没有地址。',
   invalid: '这不是 HTTP 地址。请输入 http://web 或 localhost:8080 这样的地址。',
   failed: '模拟器无法发送这个请求。',
-  internet: (host) => `${host} 不是这个集群里的主机，而此窗格无法访问互联网。`,
+  internet: (host) => `${host} 不是这个集群里的主机，而此面板无法访问互联网。`,
   redirectLoop: '服务器重定向的次数过多（ERR_TOO_MANY_REDIRECTS）。',
   empty: '响应没有正文。',
   noResponse: '没有响应',

@@ -39,7 +39,7 @@ const CEL_TERMS = [
 
 /** By the first form of a term. */
 const CHINESE: Readonly<Record<string, string>> = {
-  pods: '任何内置类别的复数名称都是一个列表，包含你在所有名字空间中的这类对象。',
+  pods: '任何内置类别的复数名称都是一个列表，包含你在所有命名空间中的这类对象。',
   'objects(resource)': '列出任意资源的对象，包括定制资源。请给出复数名称和 API 组。',
   'runningPods()': '列出在某个节点上仍有容器运行的 Pod，即使 API 服务器已将其删除。',
   'list.labelled(selector)': '保留列表中与标签选择算符匹配的对象。',

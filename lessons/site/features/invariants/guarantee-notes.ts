@@ -13,7 +13,7 @@ export const GUARANTEE_NOTES: Readonly<Record<string, GuaranteeNote>> = {
   },
   'no namespace stays Terminating': {
     lessons: ['names-and-labels', 'owners-and-finalizers'],
-    chinese: ['没有名字空间停留在 Terminating 状态', '其中的对象删除后，Finalizer 就会被移除'],
+    chinese: ['没有命名空间停留在 Terminating 状态', '其中的对象删除后，Finalizer 就会被移除'],
   },
   'a machine never runs two containers of one name for a Pod': {
     lessons: ['life-and-death', 'several-containers', 'interfaces'],
@@ -113,7 +113,7 @@ export const GUARANTEE_NOTES: Readonly<Record<string, GuaranteeNote>> = {
   'every StatefulSet completes its rollout: all Pods are updated and available': {
     lessons: ['statefulsets'],
     chinese: [
-      '每个 StatefulSet 都会完成上线：所有 Pod 已更新且可用',
+      '每个 StatefulSet 都会完成滚动更新：所有 Pod 已更新且可用',
       '无论在哪个节点上运行，每个 Pod 都必须取回自己的卷',
     ],
   },
@@ -127,7 +127,7 @@ export const GUARANTEE_NOTES: Readonly<Record<string, GuaranteeNote>> = {
   },
   'no terminated Pod keeps the finalizer of its Job': {
     lessons: ['jobs-and-cronjobs'],
-    chinese: ['已终止的 Pod 不会保留其 Job 的 Finalizer', '否则该 Pod 及其名字空间永远无法删除'],
+    chinese: ['已终止的 Pod 不会保留其 Job 的 Finalizer', '否则该 Pod 及其命名空间永远无法删除'],
   },
   'disruptionsAllowed of a PodDisruptionBudget never exceeds currentHealthy minus desiredHealthy': {
     lessons: ['priority-and-disruption', 'upgrades'],
@@ -150,7 +150,7 @@ export const GUARANTEE_NOTES: Readonly<Record<string, GuaranteeNote>> = {
   },
   'every Deployment completes its rollout: all Pods are updated and available': {
     lessons: ['deployments', 'rollouts', 'canary', 'broken-workloads', 'write-the-grader'],
-    chinese: ['每个 Deployment 都会完成上线：所有 Pod 已更新且可用', '故障停止后，集群必须收敛到期望状态'],
+    chinese: ['每个 Deployment 都会完成滚动更新：所有 Pod 已更新且可用', '故障停止后，集群必须收敛到期望状态'],
   },
   'an EndpointSlice has at most 100 endpoints and no duplicates': {
     lessons: ['services'],

@@ -230,7 +230,7 @@ const ZH_CN: typeof EN = {
     stuckTerminating: '卡在 Terminating 状态',
     cannotCreate: 'API 服务器拒绝创建它的 Pod',
     podsMissing: 'Deployment 没有 ReplicaSet',
-    rolloutStalled: '上线没有进展',
+    rolloutStalled: '滚动更新没有进展',
     jobFailed: 'Job {detail} 已失败',
     runSkipped: '仍有 Job 在运行，后续的运行被跳过',
     claimUnbound: '申领 {detail} 未绑定',

@@ -27,7 +27,7 @@ const EN = {
 const ZH_CN: typeof EN = {
   label: '一个等你打破的承诺',
   kept: '你已守住的承诺',
-  open: '试着打破它',
+  open: '尝试打破它',
   failed: '无法加载这个承诺。请检查网络连接，然后刷新页面。',
 }
 

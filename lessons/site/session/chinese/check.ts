@@ -40,8 +40,8 @@ const SENTENCES: Patterns = {
   '{} is Ready': '{}已就绪',
   '{} is no longer Ready': '{}不再就绪',
   '{} is NotReady': '{}变为 NotReady',
-  '{} is cordoned': '{}被标记为不可调度',
-  '{} is uncordoned': '{}恢复为可调度',
+  '{} is cordoned': '{}已封锁',
+  '{} is uncordoned': '{}已解除封锁',
   '{} has {n} ready endpoint(s)': '{}有{}个就绪的端点',
   '{} is scaled from {n} to {n}': '{}的副本数从{}变为{}',
   '{} is being terminated in a rollout': '{}因滚动更新而开始终止',
@@ -86,12 +86,12 @@ const SENTENCES: Patterns = {
     '等价的情形共用一次运行，例如其间没有相关变化的几个时刻。{}',
   'Check {}: {,}; {n} run(s).': 'Check {}：{}；共运行{}次。',
   held: '成立（held）',
-  'broken: {}': '被打破（broken）：{}',
+  'broken: {}': '被违反（broken）：{}',
   'Verified fix for {}': '{}的修复方案（已验证）',
   'Partial fix for {}': '{}的部分修复方案',
   'No verified fix for {}': '没有为{}找到通过验证的修复方案',
   '{}: give container {} a preStop sleep of {}': '{}：让容器{}在 preStop 中休眠{}',
-  '{}: broken → held': '{}：被打破 → 成立',
+  '{}: broken → held': '{}：被违反 → 成立',
   'More replicas: the others serve while one is evicted or lost.':
     '增加副本的原因：一个副本被驱逐或丢失时，其余副本可以继续服务。',
   'The budget: a drain evicts one Pod at a time, and waits for its replacement.':
@@ -130,7 +130,7 @@ const SENTENCES: Patterns = {
   'Tried {n} mutant(s): {,}.': '尝试了{}个变异体：{}。',
   'For {n} of the missed ones, which seem unrelated to the expectations, the search ended after the required faults. Set --runs to go on.':
     '漏掉的变异体中有{}个看起来与期望无关，搜索在试完必需的故障后就结束了。设置 --runs 可以继续搜索。',
-  'Passed: each expectation can fail.': '通过：每条期望都有可能被打破。',
+  'Passed: each expectation can fail.': '通过：每条期望都有可能被违反。',
   'Failed: a Check does not hold on the unchanged manifests.': '未通过：有 Check 在未改动的清单上就不成立。',
   'Failed: {n} expectation(s) caught no mistake. Make the condition stricter, or add the step or the fault that would violate it.':
     '未通过：{}条期望没有抓到任何错误。请收紧条件，或者加入会违反它的步骤或故障。',
@@ -168,7 +168,7 @@ const PHRASES: Patterns = {
   'Here, read the output.': '在这里，请直接阅读输出。',
   'Here, run the command on both folders.': '在这里，请对两个文件夹分别运行这条命令。',
   'Here, accept a risk with an annotation.': '在这里，请用注解来接受风险。',
-  'error: Check {}: expectation {}is broken: {}': '错误：Check {}的期望{}被打破：{}',
+  'error: Check {}: expectation {}is broken: {}': '错误：Check {}的期望{}被违反：{}',
   'warning: {}: container {} uses the mutable tag {}, because image {} has no tag {}':
     '警告：{}的容器{}使用了可变标签{}，因为镜像{}没有写标签{}',
   'Container {} of {} has no `preStop` hook, so it exits on SIGTERM while a proxy still sends it requests.':
@@ -226,9 +226,9 @@ const PHRASES: Patterns = {
   'Allow more "runs", a longer "duration", or less than the faults.minInterval of {}.':
     '请增加 "runs"、延长 "duration"，或者把 faults.minInterval 调到{}以下。',
   '{n} held': '{}条成立（held）',
-  '{n} broken': '{}条被打破（broken）',
-  '{n} not reached': '{}条未检验到（not reached）',
-  '{n} undecided': '{}条未能判定（undecided）',
+  '{n} broken': '{}条被违反（broken）',
+  '{n} not reached': '{}条未测试到（not reached）',
+  '{n} undecided': '{}条无法判定（undecided）',
   invalid: '无效',
   'No remedy can be dropped': '每项改动都不可缺少',
   'The search ended before each remedy was shown to be needed': '搜索结束时，尚未证明每项改动都是必需的',

@@ -46,7 +46,7 @@ test('output stays if another program of the line may have printed it', () => {
 
 test.each([
   ['Because: no Pod is deleted', '理由：no Pod is deleted'],
-  ['broken: every Job is created', '被打破（broken）：every Job is created'],
+  ['broken: every Job is created', '被违反（broken）：every Job is created'],
 ])("the words of a Check's author stay in %j", (text, chinese) =>
   expect(inChinese({ command: 'kubefold check .', text }).text).toBe(chinese),
 )

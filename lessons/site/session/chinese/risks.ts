@@ -14,7 +14,7 @@ const SENTENCES: Patterns = {
   'At worst, {*} when {*}.': '最坏的情况是{2}时，{1}。',
   'The same kind of cause: {,}.': '{}也有同类问题。',
   'Fix (tried): {.}': '修复（已试验）：{}',
-  'Suggestion (not tried): {.}': '建议（未试验）：{}',
+  'Suggestion (not tried): {.}': '建议（未经验证）：{}',
   'Suggestion (no fix passed its trial): {.}': '建议（没有修复通过试验）：{}',
   'Patch for {} (tried as a whole):': '{}的补丁（已整体试验）：',
   '# A new object': '# 新的对象',

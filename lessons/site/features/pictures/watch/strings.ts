@@ -22,7 +22,7 @@ const ZH_CN: typeof EN = {
   absent: '无',
   outdated: '已过时',
   current: '最新',
-  deliveries: { list: '包含在列表中', watch: '监视事件', none: '未收到' },
+  deliveries: { list: '包含在列表中', watch: 'watch 事件', none: '未收到' },
 }
 
 export const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -75,7 +75,7 @@ export const view: PictureView<Watched> = {
   Text,
   empty: {
     en: 'Save a list of ConfigMaps in list.json, and the events of a watch in events.json, to compare them with the cluster.',
-    'zh-cn': '把 ConfigMap 列表保存到 list.json，把监视事件保存到 events.json，即可将它们与集群对比。',
+    'zh-cn': '把 ConfigMap 列表保存到 list.json，把 watch 事件保存到 events.json，即可将它们与集群对比。',
   },
   emptyCommand: 'kubectl get --raw /api/v1/namespaces/default/configmaps > list.json',
 }
