@@ -67,7 +67,7 @@ narration:
   - when: { nodesLost: 1 }
     text:
       en: The controller has replaced the lost Pods on the other node. The old ones are marked for removal (Terminating).
-      zh-cn: 控制器已在另一个节点上补齐了 Pod。失联节点上的旧 Pod 被标记为待删除（终止中）。
+      zh-cn: 控制器已在另一个节点上补齐了 Pod。失联节点上的旧 Pod 被标记为待删除（正在终止）。
   - text:
       en: Both nodes have power, and the Service spreads the requests over the ready Pods.
       zh-cn: 两个节点都有电，Service 把请求分发给就绪的 Pod。

@@ -74,7 +74,7 @@ narration:
   - when: { pods: 0 }
     text:
       en: Kubernetes has given up on the Pod and marked it for removal (Terminating). Nothing replaces it.
-      zh-cn: Kubernetes 放弃了这个 Pod，把它标记为待删除（终止中），但没有谁来替换它。
+      zh-cn: Kubernetes 放弃了这个 Pod，把它标记为待删除（正在终止），但没有谁来替换它。
   - text:
       en: Kubernetes has marked the silent node NotReady. Still, nothing starts on the other one.
       zh-cn: Kubernetes 已把失联的节点标记为 NotReady（未就绪），但另一个节点上仍然什么也没有启动。
