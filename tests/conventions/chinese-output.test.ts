@@ -1,10 +1,14 @@
-/** Finds the English texts of the engine and of the lessons' transcripts that lessons/site/session/chinese/ does not translate. */
+/**
+ * Finds the English texts of the engine and of the lessons' transcripts that lessons/site/session/chinese/ does not translate, and the
+ * patterns there that translate a text which the engine no longer has.
+ */
 import { globSync, readFileSync } from 'node:fs'
 import { parseAst } from 'vite'
 import { expect, test } from 'vitest'
 import { translateNotice } from '../../lessons/site/session/chinese/notices.ts'
 import { inChinese } from '../../lessons/site/session/chinese/output.ts'
 import { isOwnProgram, programsIn } from '../../lessons/site/session/chinese/own-commands.ts'
+import { speller, stringsIn } from './source-texts.ts'
 
 const read = (path: string): string => readFileSync(path, 'utf8')
 
@@ -16,7 +20,7 @@ interface SyntaxNode {
   readonly left?: SyntaxNode
   readonly right?: SyntaxNode
   readonly callee?: { readonly name?: string }
-  readonly key?: { readonly name?: string }
+  readonly key?: { readonly name?: string; readonly value?: string }
   readonly id?: { readonly name?: string }
 }
 
@@ -97,6 +101,27 @@ test.each([
   expect(messages.filter(hasEnglish)).toEqual([])
 })
 
+const inChineseCheck = (text: string): string => inChinese({ command: 'kubefold check', text }).text
+
+test('every remedy, its reason and its caveats have a Chinese text', () => {
+  const lines = globSync('engine/check/{fixes/remedies/*,report/results/fix-wording}.ts')
+    .filter((path) => !/(\.test|fixtures)\.ts$/.test(path))
+    .flatMap((path) => linesOf(read(path)).map((line) => ({ ...line, isRemedy: path.includes('remedies') })))
+  // An optional ending of a summary has a pattern of its own.
+  const summaries = lines
+    .filter(({ owner, line }) => owner === 'summary' && line.includes(' '))
+    .map(
+      ({ line }) =>
+        `Deployment web: ${line.replace(/(?<=[s"])7$/, '').replace(/ different .*/, '$& for its replicas')}`,
+    )
+  const sentences = lines
+    .filter(({ owner, line, isRemedy }) => (isRemedy ? /caveat/i.test(owner) : /^[\w. ]+: [a-z].*[a-z]\.$/.test(line)))
+    .map(({ line }) => line)
+    .filter((line) => line.includes(' '))
+  expect(Math.min(summaries.length, sentences.length)).toBeGreaterThan(8)
+  expect([...summaries, ...sentences].map(inChineseCheck).filter(hasEnglish)).toEqual([])
+})
+
 test("what the lessons show of kubefold's own commands has a Chinese text", () => {
   const lines = globSync('lessons/*/*/zh-cn.mdx').flatMap((path) => {
     const essay = read(path)
@@ -110,3 +135,58 @@ test("what the lessons show of kubefold's own commands has a Chinese text", () =
   expect(lines.length).toBeGreaterThan(150)
   expect(lines.filter(hasEnglish)).toEqual([])
 })
+
+const keysBelow = (node: SyntaxNode): readonly string[] =>
+  node.type === 'Property'
+    ? [node.key!.name ?? node.key!.value!]
+    : Object.values(node).flatMap((child) => (child && typeof child === 'object' ? keysBelow(child) : []))
+
+/** A sentence matches a whole line, so it stands between line breaks. */
+function patternsIn(path: string): readonly string[] {
+  return [...read(path).matchAll(/const (\w+): Patterns = \{$[\s\S]*?^\}/gm)].flatMap(([table, name]) =>
+    keysBelow(parseAst(table, { lang: 'ts' })).map((pattern) => (name === 'SENTENCES' ? `\n${pattern}\n` : pattern)),
+  )
+}
+
+/** A value, a plural ending, or the punctuation at which one file often continues the text of another. */
+const GAP = / *(?:\{[n*,.;]?\}|\(s\)|[:.] |[()]) */
+
+/** A report may capitalise a text, or print it without the marks of code. */
+const withVariants = (text: string): readonly string[] =>
+  text.includes(' ') ? [text, text.replaceAll('`', ''), text.charAt(0).toUpperCase() + text.slice(1)] : [text]
+
+/** Words that a pattern spells out, but that the engine inserts as values from another file or from the keys of an object. */
+const INSERTED =
+  / is being |\bit (?=has no )|(?<=spread over )nodes|the program can deadlock|broken → held|Harmed|Survived/g
+
+function unmatchedPatterns(patterns: readonly string[], files: readonly (readonly string[])[]): readonly string[] {
+  const canSpell = speller(files)
+  return patterns.filter((pattern) =>
+    pattern
+      .replace(INSERTED, '{}')
+      .split(GAP)
+      .some((text) => /[a-z]/i.test(text) && !canSpell(text)),
+  )
+}
+
+test('the engine still prints the fixed text of every pattern', () => {
+  const patterns = globSync('lessons/site/session/chinese/*.ts').flatMap(patternsIn)
+  const files = globSync('{engine,lessons/site/session/worker}/**/*.ts')
+    .filter((path) => !/(\.test|\.generated|fixtures)\.ts$/.test(path))
+    .map((path) => stringsIn(read(path)).flatMap(withVariants))
+  expect(patterns.length).toBeGreaterThan(900)
+  expect(unmatchedPatterns(patterns, files)).toEqual([])
+})
+
+// biome-ignore-start lint/suspicious/noTemplateCurlyInString: these strings are source code
+test.each([
+  [true, 'print(`No case ${isDone ? "within this bound" : "that was tried"} fails: ${list}.`)'],
+  [true, "const QUOTE = /['`]/; print('No case within this bound fails: ' + list)"],
+  [false, 'print(`No case within the bound fails: ${list}.`)'],
+  [false, 'print(`Good news: No case within this bound fails: ${list}.`)'],
+  [false, "// 'No case within this bound fails: '"],
+])('whether a pattern is still printed is %s for %s', (isPrinted, source) => {
+  const unmatched = unmatchedPatterns(['\nNo case within this bound fails: {}.\n'], [stringsIn(source)])
+  expect(unmatched.length === 0).toBe(isPrinted)
+})
+// biome-ignore-end lint/suspicious/noTemplateCurlyInString: these strings are source code

@@ -1,5 +1,22 @@
-/** The output of `kubefold check` and `kubefold init` in Chinese: usage errors, and the kinds of sentence that the lessons show. */
+/** The output of `kubefold check` and `kubefold init` in Chinese: usage errors, the remedies, and the kinds of sentence that the lessons show. */
 import { type Patterns, phrasebook, type Translate } from './phrasebook.ts'
+
+/** A caveat follows the advice in a finding, and has a line of its own in the output of --find-fixes. */
+const CAVEATS: Patterns = {
+  '`kubefold risks --base` counts this change as risk-hang-not-restarted.':
+    '`kubefold risks --base` 会把这项改动记为 risk-hang-not-restarted。',
+  'The sleep action needs Kubernetes 1.30 or later.': 'sleep 动作需要 Kubernetes 1.30 或更高版本。',
+  'The simulation cannot show that the old and the new version of a program work side by side.':
+    '模拟无法证明程序的新旧版本能够同时工作。',
+  'The simulation cannot show that a program that holds data keeps its quorum while one of its Pods is evicted.':
+    '模拟无法证明保存数据的程序在一个 Pod 被驱逐时仍能保持法定人数。',
+  'The first apply without spec.replicas may scale a running workload to 1, so remove the field with `kubectl apply edit-last-applied` first.':
+    '第一次应用不含 spec.replicas 的清单时，运行中的工作负载可能被缩容到 1，因此请先用 `kubectl apply edit-last-applied` 删除这个字段。',
+  'Confirm that two copies of the program can run: it must have no sessions in memory, no data inside its container, and no scheduled jobs.':
+    '请确认程序可以同时运行两份：它不能把会话保存在内存里，不能把数据保存在容器内，也不能有定时任务。',
+  'Such a probe does not notice a program that hangs, so a path that calls nothing is better still.':
+    '这样的探针发现不了程序卡死，因此更好的做法是请求一个不调用其他服务的路径。',
+}
 
 const SENTENCES: Patterns = {
   'usage: {}': '用法：{}',
@@ -90,7 +107,20 @@ const SENTENCES: Patterns = {
   'Verified fix for {}': '{}的修复方案（已验证）',
   'Partial fix for {}': '{}的部分修复方案',
   'No verified fix for {}': '没有为{}找到通过验证的修复方案',
-  '{}: give container {} a preStop sleep of {}': '{}：让容器{}在 preStop 中休眠{}',
+  '{}: {;}': '{}：{}',
+  '{} still fails {}: {*}.': '{}仍未通过{}：{}。',
+  'Tried: {;}.': '已尝试：{}。',
+  'Tried, but the run still fails: {.}': '已尝试，但这次运行仍然失败：{}',
+  'More replicas let this run pass, but only hide the cause.{}': '增加副本能让这次运行通过，但只是掩盖了原因。{}',
+  'Confirm that the program has no sessions in memory, no files or database inside its container, and no scheduled jobs, which manifests cannot show. If it has any, add --skip-remedy replicas (after --fix, revert the files first).':
+    '请确认程序没有保存在内存里的会话、保存在容器内的文件或数据库，也没有定时任务，这些从清单中看不出来。如果有，请加上 --skip-remedy replicas（用过 --fix 的话，请先还原文件）。',
+  'No new budget: these scenarios pass without one. A PodDisruptionBudget is still advisable for drains in quick succession.':
+    '没有添加干扰预算的原因：没有它，这些场景也能通过。如果会连续腾空多个节点，仍建议添加 PodDisruptionBudget。',
+  'No spec.replicas: an apply then keeps the scale that the autoscaler has set.':
+    '去掉 spec.replicas 的原因：这样应用清单时会保留自动扩缩器设定的副本数。',
+  'There is no broken Check to fix.': '没有需要修复的 Check。',
+  'Not searched: {n} more that are broken. Name their files in another run.':
+    '还有{}个被违反的 Check 没有搜索。请再运行一次，并指定它们的文件。',
   '{}: broken → held': '{}：被违反 → 成立',
   'More replicas: the others serve while one is evicted or lost.':
     '增加副本的原因：一个副本被驱逐或丢失时，其余副本可以继续服务。',
@@ -108,7 +138,7 @@ const SENTENCES: Patterns = {
     '修改策略的原因：它决定更新时是否先启动新 Pod，再停止旧 Pod。',
   'Simulated with seeds {,}, without a new finding. {*} ({n} trial(s)).':
     '已用种子{}模拟，没有发现新问题。{}（共试验{}次）。',
-  'The sleep action needs Kubernetes 1.30 or later.': 'sleep 动作需要 Kubernetes 1.30 或更高版本。',
+  ...CAVEATS,
   'Check {} holds on the unchanged manifests.': 'Check {}在未改动的清单上成立。',
   'Check {} was not tested, because it fails on the unchanged manifests.':
     'Check {}在未改动的清单上就不成立，因此没有对它进行测试。',
@@ -179,10 +209,23 @@ const PHRASES: Patterns = {
     '故障之后，{}不知道自己已经创建过{}，又用新名字创建了一个。',
   'Derive the name of the {} from its purpose, so that the API server refuses a second one.':
     '根据用途生成固定的{}名称，这样 API 服务器会拒绝重复创建。',
-  '{}: give container {} a preStop sleep of {} ({}).': '{}：让容器{}在 preStop 中休眠{}（{}）。',
-  '{}: run {n} replicas.': '{}：运行{}个副本。',
-  'With this change, the same run violates no expectation.': '这样修改后，同一次运行不再违反任何期望。',
-  'The sleep action needs Kubernetes 1.30 or later.': 'sleep 动作需要 Kubernetes 1.30 或更高版本。',
+  '{}: {;}.': '{}：{}。',
+  'with the handler of its livenessProbe': '检查方式与它的 livenessProbe 相同',
+  'on port {}': '检查端口{}',
+  'prefer different nodes': '优先使用不同的节点',
+  'prefer different nodes and zones': '优先使用不同的节点和可用区',
+  'require different nodes': '必须使用不同的节点',
+  'require different zones': '必须使用不同的可用区',
+  'Do the same in {}, which a step applies.': '有步骤会应用{}，请在其中做同样的修改。',
+  'With this change, {*}.': '这样修改后，{}。',
+  'With these changes, {*}.': '这样修改后，{}。',
+  'the same run violates no expectation': '同一次运行不再违反任何期望',
+  'this expectation holds in the same run': '这条期望在同一次运行中成立',
+  'no remedy passes': '没有改动能通过验证',
+  'no remedy that was tried passes': '尝试过的改动都没有通过验证',
+  'the catalogue has no remedy for its workloads': '没有适用于它的工作负载的改动',
+  '{} has no workload in manifests, a kustomization or a chart': '{}的清单、kustomization 或 chart 中没有工作负载',
+  ...CAVEATS,
   'Pin a version or a digest.': '请固定版本或摘要。',
   'all ready': '全部就绪',
   '{n} not ready': '{}个未就绪',
@@ -242,4 +285,28 @@ const PHRASES: Patterns = {
   '{} is also bound to cluster-admin in all namespaces': '{}还在所有命名空间中绑定了 cluster-admin',
 }
 
-export const translateCheck: Translate = phrasebook(SENTENCES, PHRASES)
+const REMEDIES: Patterns = {
+  '{;} (`{}`)': '{}（`{}`）',
+  'run {n} replicas': '运行{}个副本',
+  '{;} (each new Pod requests {})': '{}（每个新 Pod 请求{}）',
+  'set {} in its HorizontalPodAutoscaler': '在它的 HorizontalPodAutoscaler 中设置{}',
+  'leave spec.replicas to its HorizontalPodAutoscaler': '把 spec.replicas 交给它的 HorizontalPodAutoscaler 管理',
+  'add a PodDisruptionBudget with maxUnavailable: 1': '添加一个设置了 maxUnavailable: 1 的 PodDisruptionBudget',
+  'set maxUnavailable: 1 in PodDisruptionBudget "{}"': '在 PodDisruptionBudget "{}" 中设置 maxUnavailable: 1',
+  'set terminationGracePeriodSeconds: {n}': '设置 terminationGracePeriodSeconds: {}',
+  'give container {} a preStop sleep of {n}s': '让容器{}在 preStop 中休眠{}s',
+  '{;}, within a grace period of {n}s': '{}，并把宽限期设为{}s',
+  'give container {} a readinessProbe {*}': '给容器{}添加 readinessProbe，{}',
+  '{*} for its replicas': '让它的副本{}',
+  'use the RollingUpdate strategy': '改用 RollingUpdate 策略',
+  'set {} in its strategy': '在它的策略中设置{}',
+  'set maxUnavailable: 0 and maxSurge: 1 in its strategy': '在它的策略中设置 maxUnavailable: 0 和 maxSurge: 1',
+  'raise resources.{} of container {} to {}': '把容器{2}的 resources.{1}提高到{3}',
+  'remove resources.limits.cpu of container "{}"': '去掉容器 "{}" 的 resources.limits.cpu',
+  'remove resources.limits.cpu of container {}, and request {} instead':
+    '去掉容器{}的 resources.limits.cpu，改为请求{}',
+  'let the livenessProbe of container {} only connect to port {}, with tcpSocket':
+    '让容器{}的 livenessProbe 改用 tcpSocket，只连接端口{}',
+}
+
+export const translateCheck: Translate = phrasebook(SENTENCES, PHRASES, REMEDIES)

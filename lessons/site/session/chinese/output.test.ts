@@ -50,3 +50,14 @@ test.each([
 ])("the words of a Check's author stay in %j", (text, chinese) =>
   expect(inChinese({ command: 'kubefold check .', text }).text).toBe(chinese),
 )
+
+test.each([
+  [
+    'Fix: Deployment web: run 2 replicas; give container "web" a preStop sleep of 5s (`seconds: 5`). With these changes, the same run violates no expectation.',
+    '修复：Deployment web：运行 2 个副本；让容器 "web" 在 preStop 中休眠 5s（`seconds: 5`）。这样修改后，同一次运行不再违反任何期望。',
+  ],
+  ['Deployment web: require different zones for its replicas', 'Deployment web：让它的副本必须使用不同的可用区'],
+  ['Check web: 6 cases with one fault', 'Check web: 6 cases with one fault'],
+])('a list of remedies is translated only if it begins with a known one: %j', (text, chinese) =>
+  expect(inChinese({ command: 'kubefold check .', text }).text).toBe(chinese),
+)

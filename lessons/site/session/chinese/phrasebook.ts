@@ -5,7 +5,8 @@
 
 /**
  * Chinese patterns by their English ones. In English, `{}` is any text, which is kept, `{n}` a number, `{*}` a phrase of the same book,
- * `{,}` a list of such phrases, `{.}` several that end in full stops, and `(s)` a plural ending.
+ * `{,}` a list of such phrases, `{.}` several that end in full stops, and `(s)` a plural ending. `{;}` is one or more of the book's items,
+ * between semicolons. Unlike the others, it matches only if the first is known, so a pattern with it needs little fixed text.
  * In Chinese, `{}` takes these values in order, and `{2}` takes the second.
  */
 export type Patterns = Readonly<Record<string, string>>
@@ -13,7 +14,7 @@ export type Patterns = Readonly<Record<string, string>>
 /** Returns a text that it does not know unchanged. */
 export type Translate = (text: string) => string
 
-const TOKEN = /(\{[n*,.]?\}|\(s\))/
+const TOKEN = /(\{[n*,.;]?\}|\(s\))/
 
 const TOKEN_SOURCES: Readonly<Record<string, string>> = {
   '{}': '(.*?)',
@@ -21,6 +22,7 @@ const TOKEN_SOURCES: Readonly<Record<string, string>> = {
   '{*}': '(.+?)',
   '{,}': '(.+?)',
   '{.}': '(.+?)',
+  '{;}': '(.+?)',
   '(s)': 's?',
 }
 
@@ -62,11 +64,13 @@ function fill(pattern: string, values: readonly string[]): string {
 }
 
 /** A sentence matches a whole text. A phrase matches only a part of a sentence or of another phrase. */
-export function phrasebook(sentences: Patterns, phrases: Patterns): Translate {
+export function phrasebook(sentences: Patterns, phrases: Patterns, items: Patterns = {}): Translate {
   // A fixed beginning is tried first, because the user's own words after it may end like another sentence.
   const outer = entriesOf(sentences).toSorted((one, other) => Number(!one.literals[0]) - Number(!other.literals[0]))
   const inner = entriesOf(phrases)
+  const listed = entriesOf(items)
   const phrase: Translate = (text) => translate(inner, text)
+  const item: Translate = (text) => translate(listed, text)
   function translateHole(hole: string, text: string): string {
     if (hole === '{,}')
       return text
@@ -79,6 +83,7 @@ export function phrasebook(sentences: Patterns, phrases: Patterns): Translate {
         .map(phrase)
         .join(' ')
         .replaceAll('。 ', '。')
+    if (hole === '{;}') return text.split('; ').map(item).join('；')
     return hole === '{*}' ? phrase(text) : text
   }
   function translate(entries: readonly Entry[], text: string): string {
@@ -86,6 +91,8 @@ export function phrasebook(sentences: Patterns, phrases: Patterns): Translate {
       const match = literals.every((literal) => text.includes(literal)) && english.exec(text)
       if (!match) continue
       const values = holes.map((hole, at) => translateHole(hole, match[at + 1]!))
+      const startsUnknown = (at: number): boolean => values[at]!.split('；')[0] === match[at + 1]!.split('; ')[0]
+      if (holes.some((hole, at) => hole === '{;}' && startsUnknown(at))) continue
       return fill(chinese, values)
     }
     return text
