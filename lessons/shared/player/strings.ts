@@ -100,7 +100,7 @@ const EN = {
 
 export type PlayerStrings = typeof EN
 
-const ZH: PlayerStrings = {
+const ZH_CN: typeof EN = {
   language: 'zh-cn',
   verdicts: { broken: '被违反', held: '本次运行中成立', 'not reached': '未测试到', undecided: '无法判定' },
   states: { holds: '成立', broken: '被违反', waiting: '等待中', idle: '未判定' },
@@ -141,7 +141,7 @@ const ZH: PlayerStrings = {
   restarts: (count) => `重启 ${count} 次`,
   down: '已宕机',
   stillReady: '仍显示为 Ready',
-  cordoned: '不可调度',
+  cordoned: '已封锁',
   absent: '不存在',
   unscheduled: '尚未调度',
   services: { none: '端点正常应答', some: '部分请求失败', all: '所有请求失败' },
@@ -195,4 +195,4 @@ const ZH: PlayerStrings = {
   },
 }
 
-export const PLAYER_STRINGS: Readonly<Record<Language, PlayerStrings>> = { en: EN, 'zh-cn': ZH }
+export const PLAYER_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

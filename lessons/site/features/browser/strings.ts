@@ -1,5 +1,4 @@
 /** The texts of the Browser tab. Text between backticks is shown as code. */
-import type { Language } from '../../platform/language.ts'
 
 const EN = {
   address: 'Address',
@@ -47,7 +46,7 @@ const EN = {
 
 export type BrowserStrings = typeof EN
 
-const ZH_CN: BrowserStrings = {
+const ZH_CN: typeof EN = {
   address: '地址',
   addressHint: 'web、localhost:8080 或 shop.example',
   back: '后退',
@@ -66,7 +65,7 @@ const ZH_CN: BrowserStrings = {
   noAddress: '它没有主机名，也没有地址。',
   invalid: '这不是 HTTP 地址。请输入 http://web 或 localhost:8080 这样的地址。',
   failed: '模拟器无法发送这个请求。',
-  internet: (host) => `${host} 不是这个集群里的主机，而此窗格无法访问互联网。`,
+  internet: (host) => `${host} 不是这个集群里的主机，而此面板无法访问互联网。`,
   redirectLoop: '服务器重定向的次数过多（ERR_TOO_MANY_REDIRECTS）。',
   empty: '响应没有正文。',
   noResponse: '没有响应',
@@ -90,4 +89,4 @@ const ZH_CN: BrowserStrings = {
   policies: 'NetworkPolicy 对节点和 Pod 的处理可能不同，所以请从 Pod 里测试策略。',
 }
 
-export const BROWSER_STRINGS: Readonly<Record<Language, BrowserStrings>> = { en: EN, 'zh-cn': ZH_CN }
+export const BROWSER_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

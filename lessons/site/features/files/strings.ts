@@ -52,4 +52,6 @@ const ZH_CN: typeof EN = {
   binary: '这是二进制文件，编辑器无法显示。',
 }
 
-export const fileStrings = (): typeof EN => (pageLanguage() === 'en' ? EN : ZH_CN)
+const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const
+
+export const fileStrings = (): typeof EN => STRINGS[pageLanguage()]

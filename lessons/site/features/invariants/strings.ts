@@ -1,5 +1,4 @@
 /** The texts of the Invariants tab, by language. Backticks mark code. */
-import type { Language } from '../../platform/language.ts'
 
 const EN = {
   question: 'What must always be true?',
@@ -91,7 +90,7 @@ const ZH_CN: typeof EN = {
   yours: '你的不变量',
   status: {
     holds: '成立',
-    broken: '已被打破',
+    broken: '被违反',
     recovered: '曾被打破',
     'not-yet': '尚未成立',
     unmatched: '尚未匹配任何对象',
@@ -123,9 +122,9 @@ const ZH_CN: typeof EN = {
   maxFaults: '每次运行的故障数',
   upTo: (count) => `最多 ${count} 个`,
   noFault: '请至少选择一种故障。',
-  attack: '试着打破它',
+  attack: '尝试打破它',
   attackHelp: '搜索在集群的副本上进行，你的集群不受影响。',
-  attackFrom: (time) => `试着打破它：你的集群在 ${time} 时的副本`,
+  attackFrom: (time) => `尝试打破它：你的集群在 ${time} 时的副本`,
   again: '重新搜索',
   showSearch: '查看上次搜索',
   save: '保存为 Check',
@@ -142,4 +141,4 @@ const ZH_CN: typeof EN = {
   because: '原因：',
 }
 
-export const INVARIANT_STRINGS: Readonly<Record<Language, typeof EN>> = { en: EN, 'zh-cn': ZH_CN }
+export const INVARIANT_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

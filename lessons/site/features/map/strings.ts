@@ -130,7 +130,7 @@ const EN = {
   } satisfies Partial<Record<TrafficReason, string>>,
 }
 
-const ZH: typeof EN = {
+const ZH_CN: typeof EN = {
   view: '拓扑图的视图',
   applications: '应用',
   namespace: '命名空间',
@@ -230,7 +230,7 @@ const ZH: typeof EN = {
     stuckTerminating: '卡在 Terminating 状态',
     cannotCreate: 'API 服务器拒绝创建它的 Pod',
     podsMissing: 'Deployment 没有 ReplicaSet',
-    rolloutStalled: '上线没有进展',
+    rolloutStalled: '滚动更新没有进展',
     jobFailed: 'Job {detail} 已失败',
     runSkipped: '仍有 Job 在运行，后续的运行被跳过',
     claimUnbound: '申领 {detail} 未绑定',
@@ -261,7 +261,7 @@ export type MapStrings = Strings & typeof EN
 
 export const MAP_STRINGS: Readonly<Record<Language, MapStrings>> = {
   en: { ...STRINGS.en, ...EN },
-  'zh-cn': { ...STRINGS['zh-cn'], ...ZH },
+  'zh-cn': { ...STRINGS['zh-cn'], ...ZH_CN },
 }
 
 export const fill = (template: string, values: Readonly<Record<string, string | number>>): string =>

@@ -6,6 +6,7 @@
 
 import { EXIT_COMMENT, exitCodesIn } from '#engine/grading/exit-comment.ts'
 import { parseDuration } from '#engine/std/duration.ts'
+import { pageLanguage } from '../../platform/language.ts'
 import { sendCommand } from '../../session/cluster-worker.ts'
 import { currentCluster, showCluster } from '../../session/clusters.ts'
 import { registerLessonCommand } from '../../session/file-offer.ts'
@@ -17,7 +18,7 @@ import { suggestCommand } from '../../session/terminals.ts'
 import { STRINGS, type Strings } from '../../ui/strings.ts'
 import { catchUp, noteClick, PAGE_STEPS, registerStep } from './page-steps.ts'
 
-const pageStrings = (): Strings => STRINGS[document.documentElement.lang === 'zh-CN' ? 'zh-cn' : 'en']
+const pageStrings = (): Strings => STRINGS[pageLanguage()]
 
 const textOf = (line: Element): string => (line.querySelector('.code')?.textContent ?? '').replace(/\n$/, '')
 

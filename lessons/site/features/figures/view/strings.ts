@@ -1,5 +1,4 @@
 /** The texts that all figures share, in English and Chinese. */
-import type { Language } from '../../../platform/language.ts'
 import type { MemberRole } from '../../../ui/cluster/etcd-members.ts'
 import type { ComponentState, FrameContainer, PodState } from '../protocol.ts'
 
@@ -109,7 +108,7 @@ const EN = {
 
 export type FigureStrings = typeof EN
 
-const ZH: FigureStrings = {
+const ZH_CN: typeof EN = {
   states: {
     still: '尚未启动',
     loading: '正在启动…',
@@ -135,7 +134,7 @@ const ZH: FigureStrings = {
     unready: '未就绪',
     failing: '故障',
     done: '已完成',
-    leaving: '终止中',
+    leaving: '正在终止',
     stopped: '已断电',
   },
   nodeReady: '就绪',
@@ -146,7 +145,7 @@ const ZH: FigureStrings = {
   selects: (selector) => `选择 ${selector}`,
   usedBy: (names) => `由 ${names} 挂载`,
   faults: { off: '已断电', cut: '已断网' },
-  cordoned: '不可调度',
+  cordoned: '已封锁',
   containerKinds: { init: 'Init 容器', sidecar: '边车容器', app: '容器' },
   running: '运行中',
   restart: '重启',
@@ -204,4 +203,4 @@ const ZH: FigureStrings = {
   notSelected: '未选中',
 }
 
-export const FIGURE_STRINGS: Readonly<Record<Language, FigureStrings>> = { en: EN, 'zh-cn': ZH }
+export const FIGURE_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -1,5 +1,5 @@
 /** The text of the picture of a list and a watch. */
-const en = {
+const EN = {
   changes: 'Changes',
   objects: 'Objects',
   changeColumns: ['resourceVersion', 'Change', 'Received by the client'],
@@ -12,7 +12,7 @@ const en = {
   deliveries: { list: 'in the list', watch: 'watch event', none: 'not received' },
 }
 
-const zh: typeof en = {
+const ZH_CN: typeof EN = {
   changes: '变更',
   objects: '对象',
   changeColumns: ['resourceVersion', '变更', '客户端是否收到'],
@@ -22,7 +22,7 @@ const zh: typeof en = {
   absent: '无',
   outdated: '已过时',
   current: '最新',
-  deliveries: { list: '包含在列表中', watch: '监视事件', none: '未收到' },
+  deliveries: { list: '包含在列表中', watch: 'watch 事件', none: '未收到' },
 }
 
-export const STRINGS = { en, 'zh-cn': zh } as const
+export const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const
