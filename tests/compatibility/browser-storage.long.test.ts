@@ -7,7 +7,7 @@ import { loadDrillProgress, progressByTopic } from '../../lessons/site/features/
 import { endRun, loadRun, scoresByDomain, totalOf, withPoints } from '../../lessons/site/features/exam/exam.ts'
 import { loadSet } from '../../lessons/site/features/invariants/stored-set.ts'
 import { addPractice, loadPractice, unfinishedTest } from '../../lessons/site/features/practice/record.ts'
-import { importProgress, progressIn } from '../../lessons/site/features/progress/progress.ts'
+import { progressIn } from '../../lessons/site/features/progress/progress.ts'
 import { exportAllProgress, importAllProgress } from '../../lessons/site/features/progress-menu/progress-file.ts'
 import { loadRecord } from '../../lessons/site/features/steps/tab-record.ts'
 import { openSlot } from '../../lessons/site/session/saved-session.ts'
@@ -28,10 +28,10 @@ afterAll(() => void vi.unstubAllGlobals())
 test('the learner’s invariants, and what is valid of a damaged entry', () => {
   restore('invariants-1')
   const invariants = [{ text: 'pods.size() <= 2', title: 'Few Pods', since: 86400 }]
-  expect(loadSet('invariants.playground')).toEqual({ invariants, kinds: ['NodeCrash'], maxFaults: 2 })
+  expect(loadSet('playground')).toEqual({ invariants, kinds: ['NodeCrash'], maxFaults: 2 })
   const damaged = { version: 1, invariants: [null, { text: 'ready', since: 'x' }], kinds: ['Flood'], maxFaults: 99 }
   localStorage.setItem('kubefold.invariants.other', JSON.stringify(damaged))
-  expect(loadSet('invariants.other')).toEqual({ invariants: [{ text: 'ready' }], kinds: [], maxFaults: 1 })
+  expect(loadSet('other')).toEqual({ invariants: [{ text: 'ready' }], kinds: [], maxFaults: 1 })
 })
 
 test('the reader’s way through a lesson', () => {
@@ -47,7 +47,9 @@ test('course progress', () => {
 
 test('progress carries over to renamed questions and tasks, also from an imported file', () => {
   const old = { done: true, met: ['back', 'history', 'same'], hints: ['back/0'], answers: { back: 'free text' } }
-  expect(importProgress(JSON.stringify({ format: 'kubefold progress 1', exercises: { 'cka/ferry': old } }))).toBe(true)
+  expect(importAllProgress(JSON.stringify({ format: 'kubefold progress 1', exercises: { 'cka/ferry': old } }))).toBe(
+    true,
+  )
   expect(progressIn('cka/rollback', { ids: ['cka/ferry'], tasks: { back: 'undo', history: null } })).toMatchObject({
     done: true,
     met: ['undo', 'same'],

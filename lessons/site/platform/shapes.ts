@@ -6,7 +6,7 @@ export type Shape = (value: unknown) => boolean
 export const isText: Shape = (value) => typeof value === 'string'
 export const isFlag: Shape = (value) => typeof value === 'boolean'
 export const isNumber: Shape = Number.isFinite
-export const isCount: Shape = (value) => Number.isSafeInteger(value) && (value as number) >= 0
+export const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0
 export const isTime: Shape = (value) => typeof value === 'number' && value >= 0
 
 export const oneOf =
@@ -45,6 +45,6 @@ export const sourceShape = (maxFiles = Infinity): Shape =>
     start: optional(isRecord),
     titles: optional(listOf(tableOf(isText))),
     namespace: optional(isText),
-    nodeCount: optional((count) => isCount(count) && (count as number) <= MAX_NODES),
+    nodeCount: optional((count) => isCount(count) && count <= MAX_NODES),
     timeout: optional(isTime),
   })

@@ -4,7 +4,7 @@
  */
 
 import { versionOf } from '#exercises/scene-names.ts'
-import { load, loadText, store } from '../platform/storage.ts'
+import { defineStore, type Store } from '../platform/define-store.ts'
 import {
   closeStage,
   dismissNotice,
@@ -16,7 +16,7 @@ import {
   whenOpened,
 } from './connection.ts'
 import type { StageOrigin } from './messages.ts'
-import { sessionName } from './saved-session.ts'
+import { sessionStore } from './saved-session.ts'
 import { useUiState } from './use-ui-state.ts'
 
 export type ClusterName = 'lesson' | 'exercise'
@@ -43,11 +43,15 @@ export const currentCluster = (): ClusterName => current
 const exerciseSlot = (name: string): string => `${name}/exercise`
 
 /** The tab remembers its cluster, for a reload. */
-const choiceName = (name: string): string => `cluster.${name}`
+export const clusterChoiceStore: Store<ClusterName> = defineStore({
+  key: 'cluster.*',
+  area: 'sessionStorage',
+  read: (stored) => (stored === 'exercise' ? stored : undefined),
+})
 
-export const lastCluster = (name: string): ClusterName => load('sessionStorage', choiceName(name)) ?? 'lesson'
+export const lastCluster = (name: string): ClusterName => clusterChoiceStore.at(name).load() ?? 'lesson'
 
-export const hasSession = (slot: string): boolean => loadText('localStorage', sessionName(slot)) !== undefined
+export const hasSession = (slot: string): boolean => sessionStore.at(slot).text() !== undefined
 
 export const hasExerciseSession = (): boolean => page !== undefined && hasSession(exerciseSlot(page.name))
 
@@ -67,7 +71,7 @@ function clusterOfLink(text: string): ClusterName {
 function open({ name, origin, exercise, onOpen }: PageClusters, cluster: ClusterName, linked?: string): void {
   const isExercise = cluster === 'exercise' && exercise !== undefined
   current = isExercise ? 'exercise' : 'lesson'
-  if (exercise) store('sessionStorage', choiceName(name), isExercise ? current : undefined)
+  if (exercise) clusterChoiceStore.at(name).save(isExercise ? current : undefined)
   openStage(isExercise ? { name: exerciseSlot(name), origin: exercise } : { name, origin }, linked)
   if (!isExercise) onOpen()
 }

@@ -6,9 +6,9 @@
  * Code whose result appears in the workspace calls `showPane` or `wantStage`.
  */
 
+import { defineStore, type Entry, type Store } from '../platform/define-store.ts'
 import { savesData } from '../platform/preferences.ts'
 import { whenReaderActs } from '../platform/reader.ts'
-import { load, store } from '../platform/storage.ts'
 import { currentCluster, hasSession, lastCluster } from './clusters.ts'
 import { getState, onStageWanted, setStandby } from './connection.ts'
 import { type Extent, needsClusterSoon, overlaps, READING_AREA, type Screen, shouldBeOpen } from './workspace-need.ts'
@@ -29,8 +29,13 @@ const pageName = (): string => lessonPage()!.dataset.page!
 const isOpen = (): boolean => lessonPage()?.dataset.workspace !== 'closed'
 
 /** The tab remembers the reader's choice for each lesson. */
-const choiceName = (): string => `workspace.${pageName()}`
-const choice = (): Layout | undefined => load('sessionStorage', choiceName())
+export const layoutStore: Store<Layout> = defineStore({
+  key: 'workspace.*',
+  area: 'sessionStorage',
+  read: (stored) => (stored === 'open' || stored === 'closed' ? stored : undefined),
+})
+const storedChoice = (): Entry<Layout> => layoutStore.at(pageName())
+const choice = (): Layout | undefined => storedChoice().load()
 
 let loadCluster: () => void
 const clusterNeeded = new Promise<void>((resolve) => {
@@ -98,12 +103,12 @@ function setOpen(shouldOpen: boolean): void {
 
 /** An action that needs the workspace ends an earlier choice to keep it closed. */
 function reveal(): void {
-  if (choice() === 'closed') store('sessionStorage', choiceName(), undefined)
+  if (choice() === 'closed') storedChoice().save(undefined)
   setOpen(true)
 }
 
 function toggle(): void {
-  store('sessionStorage', choiceName(), isOpen() ? 'closed' : 'open')
+  storedChoice().save(isOpen() ? 'closed' : 'open')
   setOpen(!isOpen())
 }
 
@@ -133,7 +138,7 @@ export function followReader(): void {
   onStageWanted(reveal)
   if (!savesData()) afterPaint(startOnStandby)
   // A share link is opened for its cluster.
-  if (location.hash.startsWith('#s=')) store('sessionStorage', choiceName(), 'open')
+  if (location.hash.startsWith('#s=')) storedChoice().save('open')
   const hasWorkToResume = lastCluster(pageName()) === 'exercise' || hasSession(pageName())
   if (hasWorkToResume) startCluster()
   setOpen(choice() === undefined ? hasWorkToResume : choice() === 'open')

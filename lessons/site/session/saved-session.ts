@@ -5,9 +5,13 @@
  */
 import type { ReplayRecording } from '#engine/cluster/history.ts'
 import { migrateSession } from '#engine/cluster/migrations/session-5.ts'
+import { defineStore, fieldsOf, type Store } from '../platform/define-store.ts'
 import { loadText, migrateTabStorage, namesIn, readArea, retryUnsaved, store } from '../platform/storage.ts'
 
-export const sessionName = (name: string): string => `session.${name}`
+/** A session has the version of a share link. The worker validates and migrates it when it opens (`readShared`). */
+export const sessionStore: Store<Readonly<Record<string, unknown>>> = defineStore({ key: 'session.*', read: fieldsOf })
+
+export const sessionName = (name: string): string => sessionStore.at(name).name
 
 export interface SessionSlot {
   /** The session to open, if there is one. */

@@ -1,6 +1,6 @@
 /** A handle that resizes two neighbouring panes, by pointer or keyboard. Its position is remembered. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { load, store } from '../platform/storage.ts'
+import { defineStore, type Store } from '../platform/define-store.ts'
 
 /** Sizes are percentages of the container. The style sheets repeat the initial ones. */
 const SPLITS = {
@@ -9,6 +9,11 @@ const SPLITS = {
 } as const
 
 const KEY_STEP = 2
+
+export const splitStore: Store<number> = defineStore({
+  key: 'split.*',
+  read: (stored) => (typeof stored === 'number' ? stored : undefined),
+})
 
 interface SplitterProps {
   /**
@@ -35,14 +40,14 @@ export function Splitter({ name, label, initial = SPLITS[name].initial }: Splitt
   }
   const resize = (wanted: number) => {
     parent()?.style.removeProperty(`--${name}-wanted`)
-    store('localStorage', `split.${name}`, show(wanted))
+    splitStore.at(name).save(show(wanted))
   }
   /** The upper pane can be larger than its setting, to fit a picture or the editor. */
   const actualSize = () =>
     isVertical ? size : (100 * parent()!.querySelector('.upper')!.clientHeight) / parent()!.clientHeight
   useLayoutEffect(() => {
-    const saved = load<unknown>('localStorage', `split.${name}`)
-    if (typeof saved === 'number') show(saved)
+    const saved = splitStore.at(name).load()
+    if (saved !== undefined) show(saved)
   }, [])
   const positionOf = ({ clientX, clientY }: PointerEvent) => {
     const { width, height } = parent()!.getBoundingClientRect()

@@ -3,15 +3,15 @@
  * few are kept, and one with unfinished work is removed only at the learner's request.
  */
 import { isTopic, LEVELS, type Level, type Topic } from '#exercises/drills/topics.ts'
-import { load, loadText, namesIn, store } from '../../platform/storage.ts'
-import type { BestSession } from '../../session/best-session.ts'
-import { sessionName } from '../../session/saved-session.ts'
-import { addResults, isCount, loadDrillProgress } from './progress.ts'
+import { defineStore, type Store } from '../../platform/define-store.ts'
+import { isCount } from '../../platform/shapes.ts'
+import { bestSessionStore } from '../../session/best-session.ts'
+import { sessionStore } from '../../session/saved-session.ts'
+import { addResults, loadDrillProgress } from './progress.ts'
 
 export type Outcome = 'solved' | 'gaveUp'
 
 export interface Attempt {
-  readonly version: 2
   readonly code: string
   readonly level: Level
   /** The topic that the learner picked. A mixed or shared drill has none. */
@@ -27,22 +27,14 @@ export interface Attempt {
 
 export const MAX_ATTEMPTS = 5
 
-const PREFIX = 'drill.'
-
-export const attemptName = (code: string): string => PREFIX + code
-
 export const stageName = (code: string): string => `drills/${code}`
 
-/** Version 1 had no `explained`. */
-const VERSIONS: readonly unknown[] = [1, 2]
+/** Version 1 had no `explained`. The id of an entry is the drill's code. */
+export const attemptStore: Store<Omit<Attempt, 'code'>> = defineStore({ key: 'drill.*', version: 2, read: readAttempt })
 
-export function loadAttempt(code: string): Attempt | undefined {
-  const { version, level, topic, startedAt, hints, explained, outcome } =
-    load<Partial<Attempt>>('localStorage', attemptName(code)) ?? {}
-  if (!VERSIONS.includes(version)) return undefined
+function readAttempt(stored: unknown): Omit<Attempt, 'code'> {
+  const { level, topic, startedAt, hints, explained, outcome } = stored as Partial<Attempt>
   return {
-    version: 2,
-    code,
     level: LEVELS.find((known) => known === level) ?? 1,
     ...(topic !== undefined && isTopic(topic) && { topic }),
     startedAt: isCount(startedAt) ? startedAt : 0,
@@ -52,15 +44,21 @@ export function loadAttempt(code: string): Attempt | undefined {
   }
 }
 
+export function loadAttempt(code: string): Attempt | undefined {
+  const stored = attemptStore.at(code).load()
+  return stored && { code, ...stored }
+}
+
 export function saveAttempt(attempt: Attempt): Attempt {
-  store('localStorage', attemptName(attempt.code), attempt)
-  return attempt
+  attemptStore.at(attempt.code).save(attempt)
+  return { code: attempt.code, ...attemptStore.tagged(attempt) }
 }
 
 /** Newest first. */
 const allAttempts = (): readonly Attempt[] =>
-  namesIn('localStorage')
-    .flatMap((name) => (name.startsWith(PREFIX) && loadAttempt(name.slice(PREFIX.length))) || [])
+  attemptStore
+    .ids()
+    .flatMap((code) => loadAttempt(code) ?? [])
     .toSorted((a, b) => b.startedAt - a.startedAt)
 
 export const unfinishedAttempts = (): readonly Attempt[] => allAttempts().filter(({ outcome }) => !outcome)
@@ -73,11 +71,12 @@ export function pastDrills(): readonly string[] {
 }
 
 export function discardAttempt(code: string): void {
-  for (const name of [attemptName(code), sessionName(stageName(code))]) store('localStorage', name, undefined)
+  attemptStore.at(code).save(undefined)
+  sessionStore.at(stageName(code)).save(undefined)
 }
 
 const hasWork = ({ code, hints, explained }: Attempt): boolean =>
-  hints.length + explained.length > 0 || loadText('localStorage', sessionName(stageName(code))) !== undefined
+  hints.length + explained.length > 0 || sessionStore.at(stageName(code)).text() !== undefined
 
 const MAX_SOLUTIONS = 30
 
@@ -87,12 +86,12 @@ const MAX_SOLUTIONS = 30
  */
 function removeOldSolutions(): void {
   const kept = loadDrillProgress()
-    .results.map(({ code }) => `best-settled.drill:${code}`)
-    .filter((name) => load<BestSession>('localStorage', name)?.score === 1)
+    .results.map(({ code }) => `-settled.drill:${code}`)
+    .filter((id) => bestSessionStore.at(id).load()?.score === 1)
     .slice(-MAX_SOLUTIONS)
-  for (const name of namesIn('localStorage')) {
-    const code = /^best(?:-settled)?\.drill:(.*)$/.exec(name)?.[1]
-    if (code !== undefined && !kept.includes(name) && !loadAttempt(code)) store('localStorage', name, undefined)
+  for (const id of bestSessionStore.ids()) {
+    const code = /^(?:-settled)?\.drill:(.*)$/.exec(id)?.[1]
+    if (code !== undefined && !kept.includes(id) && !loadAttempt(code)) bestSessionStore.at(id).save(undefined)
   }
 }
 
@@ -112,7 +111,7 @@ export function beginAttempt(code: string, level: Level, topic: Topic | undefine
   const earlier = loadAttempt(code)
   if (earlier && !earlier.outcome) return earlier
   if (!makeRoom()) return undefined
-  return saveAttempt({ version: 2, code, level, ...(topic && { topic }), startedAt: now, hints: [], explained: [] })
+  return saveAttempt({ code, level, ...(topic && { topic }), startedAt: now, hints: [], explained: [] })
 }
 
 /** The cause that a question would count against. Undefined if the question is free: it was asked before, or all is fixed. */

@@ -1,7 +1,8 @@
 /** The results of finished drills, stored in localStorage, and what they say about each topic. */
 import { sum } from '#engine/std/lists.ts'
 import { isTopic, TOPICS, type Topic } from '#exercises/drills/topics.ts'
-import { load, store } from '../../platform/storage.ts'
+import { defineStore, fieldsOf, type Store } from '../../platform/define-store.ts'
+import { isCount } from '../../platform/shapes.ts'
 
 export interface CauseResult {
   readonly topic: Topic
@@ -18,20 +19,13 @@ export interface DrillResult {
 }
 
 export interface DrillProgress {
-  readonly format: typeof FORMAT
   /** Oldest first. */
   readonly results: readonly DrillResult[]
 }
 
-const FORMAT = 'kubefold drills 1'
-const NAME = 'drills'
 const MAX_RESULTS = 500
 const MAX_CODE_LENGTH = 100
 const MAX_CAUSES = 3
-
-export const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0
-
-const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> => (value ?? {}) as Record<string, unknown>
 
 function readCause(value: unknown): readonly CauseResult[] {
   const { topic, hints, isSolved } = fieldsOf(value)
@@ -45,33 +39,32 @@ function readResult(value: unknown): readonly DrillResult[] {
   return [{ code, at: isCount(at) ? at : 0, causes: causes.slice(0, MAX_CAUSES).flatMap(readCause) }]
 }
 
-/** Skips damaged results. Undefined if the value has another format. */
-export function readResults(value: unknown): readonly DrillResult[] | undefined {
-  const { format, results } = fieldsOf(value)
-  return format === FORMAT && Array.isArray(results) ? results.flatMap(readResult) : undefined
-}
-
-export const loadDrillProgress = (): DrillProgress => ({
-  format: FORMAT,
-  results: readResults(load('localStorage', NAME)) ?? [],
+/** Reading skips damaged results. */
+export const drillProgressStore: Store<DrillProgress> = defineStore({
+  key: 'drills',
+  format: 'kubefold drills',
+  version: 1,
+  protects: 'later-versions',
+  read(stored) {
+    const { results } = fieldsOf(stored)
+    return Array.isArray(results) ? { results: results.flatMap(readResult) } : undefined
+  },
 })
 
-/** Whether a later release, perhaps in another tab, has stored the progress. */
-function isNewerFormat(): boolean {
-  const { format } = fieldsOf(load('localStorage', NAME))
-  return typeof format === 'string' && /^kubefold drills \d+$/.test(format) && format !== FORMAT
-}
+export const loadDrillProgress = (): DrillProgress =>
+  drillProgressStore.load() ?? drillProgressStore.tagged({ results: [] })
 
-/** Only the first result of a drill counts, because its post-mortem gives the answer away. Returns whether it stored them. */
-export function addResults(added: readonly DrillResult[]): boolean {
-  if (isNewerFormat()) return false
+/** Only the first result of a drill counts, because its post-mortem gives the answer away. */
+export function mergeResults(stored: DrillProgress | undefined, added: DrillProgress): DrillProgress {
   const first = new Map<string, DrillResult>()
-  for (const result of [...loadDrillProgress().results, ...added].toSorted((a, b) => a.at - b.at))
+  for (const result of [...(stored?.results ?? []), ...added.results].toSorted((a, b) => a.at - b.at))
     if (!first.has(result.code)) first.set(result.code, result)
-  return store('localStorage', NAME, { format: FORMAT, results: [...first.values()].slice(-MAX_RESULTS) })
+  return { results: [...first.values()].slice(-MAX_RESULTS) }
 }
 
-export const eraseDrillProgress = (): void => void store('localStorage', NAME, undefined)
+/** Returns whether they were stored. */
+export const addResults = (results: readonly DrillResult[]): boolean =>
+  drillProgressStore.save(mergeResults(drillProgressStore.load(), { results }))
 
 export type Standing = 'untried' | 'weak' | 'good'
 

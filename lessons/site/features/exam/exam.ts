@@ -4,14 +4,13 @@
  */
 import { draw } from '#engine/std/draw.ts'
 import { exerciseIdOf } from '#exercises/scene-names.ts'
-import { load, loadText, migrateTabStorage, store } from '../../platform/storage.ts'
-import { sessionName } from '../../session/saved-session.ts'
+import { defineStore, type Store } from '../../platform/define-store.ts'
+import { migrateTabStorage } from '../../platform/storage.ts'
+import { sessionStore } from '../../session/saved-session.ts'
 import type { Graded } from '../../session/worker/exercise.ts'
 import { type Blueprint, drawSitting, type EarlierSittings, type Sitting } from './sitting.ts'
 
 export interface ExamRun {
-  /** Version 1 has no `version` and no `strict`. Version 2 has no `presets` and no `ungraded`, and version 3 no `points` and no `earlier`. */
-  readonly version: 4
   /** The name of each question's initial cluster, with its version and variant. `first` stands for the first version of the exam. */
   readonly presets: readonly string[] | 'first'
   /** The points of each question in this attempt, by id. A question that is not listed has those of its exercise.yaml. */
@@ -47,34 +46,32 @@ export interface ScoredQuestion {
 
 const MINUTE_MILLIS = 60_000
 
-export const runName = (exam: string): string => `exam.${exam}`
-
 /** The storage key of a question's session. */
 export const stageName = (id: string, practised: boolean): string => `exams/${practised ? 'practice/' : ''}${id}`
 
 /** Undefined if the user has done nothing in the question's cluster during this attempt. */
-export const savedSessionOf = (id: string): string | undefined =>
-  loadText('localStorage', sessionName(stageName(id, false)))
+export const savedSessionOf = (id: string): string | undefined => sessionStore.at(stageName(id, false)).text()
 
 export const shuffleQuestions = <T extends { readonly id: string }>(
   questions: readonly T[],
   seed: number,
 ): readonly T[] => questions.toSorted((a, b) => draw(seed, 'question', a.id) - draw(seed, 'question', b.id))
 
-type StoredRun = Partial<Omit<ExamRun, 'version'>> & { readonly version?: number }
-
 /**
  * An attempt that began before strict mode existed continues without it. One that has ended keeps its grades, and one
  * that has not is graded again when it ends. One from before there were pools keeps its questions and their own points.
  */
-function migrate(run: StoredRun): StoredRun {
-  if (run.version === undefined) return migrate({ ...run, version: 2, strict: false })
-  if (run.version === 2) return migrate({ ...run, version: 3, presets: 'first', ungraded: [] })
-  return run.version === 3 ? { ...run, version: 4, points: {}, earlier: [] } : run
+function readRun(stored: unknown, version: number): ExamRun | undefined {
+  const run: Partial<ExamRun> = {
+    ...Object(stored),
+    ...(version < 2 && { strict: false }),
+    ...(version < 3 && { presets: 'first', ungraded: [] }),
+    ...(version < 4 && { points: {}, earlier: [] }),
+  }
+  return isRun(run) ? run : undefined
 }
 
-const isRun = (run: StoredRun): run is ExamRun =>
-  run.version === 4 &&
+const isRun = (run: Partial<ExamRun>): run is ExamRun =>
   typeof run.open === 'string' &&
   [run.seed, run.leftMillis].every(Number.isFinite) &&
   [run.seen, run.flagged, run.ungraded, run.earlier].every(Array.isArray) &&
@@ -83,19 +80,21 @@ const isRun = (run: StoredRun): run is ExamRun =>
   (run.presets === 'first' || Array.isArray(run.presets)) &&
   run.found instanceof Object
 
+export const examStore: Store<ExamRun> = defineStore({ key: 'exam.*', version: 4, opensUntagged: true, read: readRun })
+
+export const runName = (exam: string): string => examStore.at(exam).name
+
 /** The saved attempt. Undefined if there is none, or if it is unreadable. */
 export function loadRun(exam: string): ExamRun | undefined {
   migrateTabStorage()
-  const run = migrate(load<StoredRun>('localStorage', runName(exam)) ?? {})
-  return isRun(run) ? run : undefined
+  return examStore.at(exam).load()
 }
 
-export const saveRun = (exam: string, run: ExamRun): boolean => store('localStorage', runName(exam), run)
+export const saveRun = (exam: string, run: ExamRun): boolean => examStore.at(exam).save(run)
 
 /** Discards the clusters of the questions, and those of their practice. */
 export function discardSessions(ids: readonly string[]): void {
-  for (const id of ids)
-    for (const practised of [true, false]) store('localStorage', sessionName(stageName(id, practised)), undefined)
+  for (const id of ids) for (const practised of [true, false]) sessionStore.at(stageName(id, practised)).save(undefined)
 }
 
 /** A retake avoids the questions and variants of this many attempts. */
@@ -122,7 +121,6 @@ export function newRun(
   const questions = presets.map((preset) => ({ id: exerciseIdOf(preset) }))
   const { id } = shuffleQuestions(questions, seed)[0]!
   return {
-    version: 4,
     presets,
     points,
     earlier,

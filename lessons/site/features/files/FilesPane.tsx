@@ -5,7 +5,7 @@
 
 import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { shellWord } from '#engine/std/shell-word.ts'
-import { load, store } from '../../platform/storage.ts'
+import { defineStore, type Store } from '../../platform/define-store.ts'
 import {
   getState,
   notify,
@@ -205,10 +205,15 @@ async function switchKeys(
   }
 }
 
+export const editorStore: Store<boolean> = defineStore({
+  key: 'editor.*',
+  read: (stored) => (typeof stored === 'boolean' ? stored : undefined),
+})
+
 function usePreference(key: string, initial: boolean): readonly [isOn: boolean, setOn: (isOn: boolean) => void] {
-  const [isOn, setOn] = useState(() => load<boolean>('localStorage', key) ?? initial)
+  const [isOn, setOn] = useState(() => editorStore.at(key).load() ?? initial)
   const remember = (next: boolean) => {
-    store('localStorage', key, next)
+    editorStore.at(key).save(next)
     setOn(next)
   }
   return [isOn, remember]
@@ -277,8 +282,8 @@ function AutosaveStatus({ isDirty, strings }: { readonly isDirty: boolean; reado
 function FileEditor(props: FileEditorProps) {
   const { path, strings, waits, isVi } = props
   // The keyboards of touch devices have no Escape key.
-  const [prefersVim, setPrefersVim] = usePreference('editor.vim', !matchMedia('(pointer: coarse)').matches)
-  const [isFullHeight, setFullHeight] = usePreference('editor.fullHeight', false)
+  const [prefersVim, setPrefersVim] = usePreference('vim', !matchMedia('(pointer: coarse)').matches)
+  const [isFullHeight, setFullHeight] = usePreference('fullHeight', false)
   const usesVim = isVi && prefersVim
   const { element, problems, isDirty, isBinary, save } = useEditor(props, usesVim)
   const resize = (next: boolean) => {

@@ -100,7 +100,7 @@ function OwnInvariants(setting: AttackSetting) {
 }
 
 export function InvariantsPane({ page, canSearch, language }: InvariantsPaneProps): JSX.Element | null {
-  const storageKey = `invariants.${page}${useCluster() === 'exercise' ? '/exercise' : ''}`
+  const storageKey = `${page}${useCluster() === 'exercise' ? '/exercise' : ''}`
   if (!useUiState(({ frame }) => frame !== undefined)) return null
   return (
     <div class="invariants" key={storageKey}>

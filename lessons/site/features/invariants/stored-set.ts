@@ -1,5 +1,5 @@
 /** Keeps the learner's invariants of each cluster in the browser's storage. */
-import { load, store } from '../../platform/storage.ts'
+import { defineStore, fieldsOf, type Store } from '../../platform/define-store.ts'
 import {
   FAULT_COUNTS,
   type Invariant,
@@ -8,8 +8,6 @@ import {
   MAX_INVARIANTS,
   OFFERED_FAULTS,
 } from './model.ts'
-
-const VERSION = 1
 
 const EMPTY_SET: InvariantSet = { invariants: [], kinds: ['PodDeletion', 'ContainerCrash', 'NodeDrain'], maxFaults: 1 }
 
@@ -22,9 +20,9 @@ function readInvariant(value: unknown): readonly Invariant[] {
 }
 
 /** Keeps what is valid of a damaged entry. */
-export function loadSet(key: string): InvariantSet {
-  const { version, invariants, kinds, maxFaults } = load<Record<string, unknown>>('localStorage', key) ?? {}
-  if (version !== VERSION || !Array.isArray(invariants)) return EMPTY_SET
+function readSet(stored: unknown): InvariantSet | undefined {
+  const { invariants, kinds, maxFaults } = fieldsOf(stored)
+  if (!Array.isArray(invariants)) return undefined
   const read = invariants.slice(0, MAX_INVARIANTS).flatMap(readInvariant)
   return {
     invariants: [...new Map(read.map((invariant) => [invariant.text, invariant])).values()],
@@ -33,5 +31,10 @@ export function loadSet(key: string): InvariantSet {
   }
 }
 
-export const saveSet = (key: string, set: InvariantSet): void =>
-  void store('localStorage', key, { version: VERSION, ...set })
+/** The id of an entry is the name under which the cluster's session is saved. */
+export const invariantStore: Store<InvariantSet> = defineStore({ key: 'invariants.*', version: 1, read: readSet })
+
+export function loadSet(id: string): InvariantSet {
+  const { invariants, kinds, maxFaults } = invariantStore.at(id).load() ?? EMPTY_SET
+  return { invariants, kinds, maxFaults }
+}

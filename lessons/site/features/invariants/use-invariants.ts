@@ -1,10 +1,9 @@
 /** The learner's invariants of one cluster, which are stored, and their live statuses. */
 import { useEffect, useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
-import { watchOtherTabs } from '../../platform/storage.ts'
 import { ask, useLiveAnswer } from './ask.ts'
 import type { InvariantSet, InvariantStatus } from './model.ts'
-import { loadSet, saveSet } from './stored-set.ts'
+import { invariantStore, loadSet } from './stored-set.ts'
 
 export interface Invariants {
   readonly set: InvariantSet
@@ -16,10 +15,10 @@ const STATUS_MILLIS = 200
 
 export function useInvariants(key: string, language: Language): Invariants {
   const [set, setSet] = useState(() => loadSet(key))
-  useEffect(() => watchOtherTabs(key, () => setSet(loadSet(key))), [key])
+  useEffect(() => invariantStore.at(key).watch(() => setSet(loadSet(key))), [key])
   const change = (changed: Partial<InvariantSet>) => {
     const next = { ...loadSet(key), ...changed }
-    saveSet(key, next)
+    invariantStore.at(key).save(next)
     setSet(next)
   }
   const { invariants } = set

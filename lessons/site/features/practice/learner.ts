@@ -4,7 +4,7 @@
  */
 import { type DrillResult, loadDrillProgress } from '../drills/progress.ts'
 import { loadRun } from '../exam/exam.ts'
-import { loadLastLesson } from '../progress/last-lesson.ts'
+import { lastLessonStore } from '../progress/last-lesson.ts'
 import { type ExerciseProgress, progressIn } from '../progress/progress.ts'
 import { type Catalogue, lessonsOf, pagesOf } from './catalogue.ts'
 import { isSolved, loadPractice, type PracticeRecord } from './record.ts'
@@ -44,7 +44,7 @@ export const loadLearner = (catalogue: Catalogue): Learner => ({
   examScores: examScoresOf(catalogue),
   drills: loadDrillProgress().results,
   practice: loadPractice(),
-  lastPage: loadLastLesson(),
+  lastPage: lastLessonStore.load(),
 })
 
 /** The lessons in which the learner has met a task, answered a question or solved a task of the placement test. */

@@ -3,7 +3,9 @@
  * are stored: the schedule is computed from them, so the records of two browsers merge without loss.
  */
 import { groupBy } from '#engine/std/group-by.ts'
-import { load, store } from '../../platform/storage.ts'
+import { defineStore, fieldsOf, type Store } from '../../platform/define-store.ts'
+import { isCount } from '../../platform/shapes.ts'
+import { PRACTICE_KEY } from './storage-key.ts'
 
 const OUTCOMES = ['solved', 'helped', 'repaired', 'failed', 'skipped'] as const
 
@@ -43,7 +45,6 @@ export interface Placement {
 }
 
 export interface PracticeRecord {
-  readonly format: typeof FORMAT
   /** Oldest first. */
   readonly answers: readonly TaskAnswer[]
   readonly quizzes: readonly QuizAnswer[]
@@ -52,18 +53,9 @@ export interface PracticeRecord {
   readonly testStartedAt?: number | undefined
 }
 
-const FORMAT = 'kubefold practice 2'
-const FORMAT_1 = 'kubefold practice 1'
-const NAME = 'practice'
 const MAX_ANSWERS_PER_TASK = 30
 /** The first day of the year 3000. Intervals that are added to a later time could leave the range of dates. */
 const MAX_TIME = 32_503_680_000_000
-
-const EMPTY: PracticeRecord = { format: FORMAT, answers: [], quizzes: [] }
-
-const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> => (value ?? {}) as Record<string, unknown>
-
-const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0
 
 const isTime = (value: unknown): value is number => isCount(value) && value < MAX_TIME
 
@@ -94,14 +86,13 @@ function readPlacement(value: unknown): Placement | undefined {
   return isTime(startedAt) && typeof start === 'string' ? { startedAt, start } : undefined
 }
 
-/** Skips damaged answers. Undefined if the value has another format. */
-export function readPractice(value: unknown): PracticeRecord | undefined {
-  const { format, answers, quizzes, placement, testStartedAt } = fieldsOf(value)
-  if ((format !== FORMAT && format !== FORMAT_1) || !Array.isArray(answers) || !Array.isArray(quizzes)) return undefined
+/** Skips damaged answers. */
+function readPractice(stored: unknown, version: number): PracticeRecord | undefined {
+  const { answers, quizzes, placement, testStartedAt } = fieldsOf(stored)
+  if (!Array.isArray(answers) || !Array.isArray(quizzes)) return undefined
   // In format 1, `placement` is the latest test, even an unfinished one.
-  const startedAt = format === FORMAT_1 ? fieldsOf(placement).startedAt : testStartedAt
+  const startedAt = version === 1 ? fieldsOf(placement).startedAt : testStartedAt
   return {
-    format: FORMAT,
     answers: answers.flatMap(readAnswer),
     quizzes: quizzes.flatMap(readQuizAnswer),
     placement: readPlacement(placement),
@@ -109,15 +100,17 @@ export function readPractice(value: unknown): PracticeRecord | undefined {
   }
 }
 
-export const loadPractice = (): PracticeRecord => readPractice(load('localStorage', NAME)) ?? EMPTY
+export const practiceStore: Store<PracticeRecord> = defineStore({
+  key: PRACTICE_KEY,
+  format: 'kubefold practice',
+  version: 2,
+  protects: 'later-versions',
+  read: readPractice,
+})
 
-/** Whether a later release, perhaps in another tab, has stored the record. */
-function isNewerFormat(): boolean {
-  const { format } = fieldsOf(load('localStorage', NAME))
-  return (
-    typeof format === 'string' && /^kubefold practice \d+$/.test(format) && format !== FORMAT && format !== FORMAT_1
-  )
-}
+const EMPTY: PracticeRecord = practiceStore.tagged({ answers: [], quizzes: [] })
+
+export const loadPractice = (): PracticeRecord => practiceStore.load() ?? EMPTY
 
 const byTime = (one: { readonly at: number }, other: { readonly at: number }): number => one.at - other.at
 
@@ -132,25 +125,21 @@ function laterPlacement(stored: Placement | undefined, added: Placement | undefi
   return stored.startedAt > added.startedAt ? stored : added
 }
 
-/** Merges into the stored record, which is read again so that another tab's answers are kept. Returns whether it was stored. */
-export function addPractice({
-  answers = [],
-  quizzes = [],
-  placement,
-  testStartedAt = 0,
-}: Partial<PracticeRecord>): boolean {
-  if (isNewerFormat()) return false
-  const stored = loadPractice()
+export function mergePractice(stored: PracticeRecord, added: Partial<PracticeRecord>): PracticeRecord {
+  const { answers = [], quizzes = [], placement, testStartedAt = 0 } = added
   const distinct = latestOfEach([...stored.answers, ...answers], ({ task, at }) => `${task} ${at}`)
   const byTask = [...groupBy(distinct, ({ task }) => task).values()]
-  return store('localStorage', NAME, {
-    format: FORMAT,
+  return {
     answers: byTask.flatMap((ofTask) => ofTask.slice(-MAX_ANSWERS_PER_TASK)).sort(byTime),
     quizzes: latestOfEach([...stored.quizzes, ...quizzes], ({ lesson, question }) => `${lesson} ${question}`),
     placement: laterPlacement(stored.placement, placement),
     testStartedAt: Math.max(stored.testStartedAt ?? 0, testStartedAt) || undefined,
-  } satisfies PracticeRecord)
+  }
 }
+
+/** Merges into the stored record, which is read again so that another tab's answers are kept. Returns whether it was stored. */
+export const addPractice = (added: Partial<PracticeRecord>): boolean =>
+  practiceStore.save(mergePractice(loadPractice(), added))
 
 /** The time for the start of a placement test or for an answer in it. It follows the earlier ones, even if the clock stands still or was set back. */
 export function placementTime(): number {
@@ -165,5 +154,3 @@ export function placementTime(): number {
 /** The start of the placement test that is under way, if one is. */
 export const unfinishedTest = ({ placement, testStartedAt = 0 }: PracticeRecord): number | undefined =>
   testStartedAt > (placement?.startedAt ?? 0) ? testStartedAt : undefined
-
-export const erasePractice = (): void => void store('localStorage', NAME, undefined)

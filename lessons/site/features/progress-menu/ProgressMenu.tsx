@@ -1,11 +1,15 @@
 /** The menu for the user's progress. Its contents are loaded when it first opens. */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { loadText } from '../../platform/storage.ts'
+import { defineStore, readText, type Store } from '../../platform/define-store.ts'
 import type { Strings } from '../../ui/strings.ts'
 
 type Actions = typeof import('./ProgressActions.tsx')
 
-const IMPORT_MESSAGE = 'import-message'
+export const importMessageStore: Store<string> = defineStore({
+  key: 'import-message',
+  area: 'sessionStorage',
+  read: readText,
+})
 
 export function ProgressMenu({ strings }: { readonly strings: Strings }) {
   const [actions, setActions] = useState<Actions | 'failed' | undefined>(undefined)
@@ -13,7 +17,7 @@ export function ProgressMenu({ strings }: { readonly strings: Strings }) {
   const menu = useRef<HTMLDetailsElement>(null)
   // An import reloads the page, and then says what it has imported.
   useEffect(() => {
-    if (loadText('sessionStorage', IMPORT_MESSAGE) !== undefined) menu.current!.open = true
+    if (importMessageStore.load() !== undefined) menu.current!.open = true
   }, [])
   return (
     <details ref={menu} class="progress-menu" onToggle={load}>
@@ -21,7 +25,7 @@ export function ProgressMenu({ strings }: { readonly strings: Strings }) {
       {actions === 'failed' ? (
         <div role="alert">{strings.menuNotLoaded}</div>
       ) : (
-        actions && <actions.ProgressActions strings={strings} messageKey={IMPORT_MESSAGE} />
+        actions && <actions.ProgressActions strings={strings} storedMessage={importMessageStore} />
       )}
     </details>
   )

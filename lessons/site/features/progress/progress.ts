@@ -1,6 +1,6 @@
 /** The user's exercise progress, stored only in localStorage. It can be exported and imported as a file. */
 
-import { load, store } from '../../platform/storage.ts'
+import { defineStore, fieldsOf, type Store } from '../../platform/define-store.ts'
 import { MOVED_TASKS } from './moved-tasks.ts'
 
 export interface ExerciseProgress {
@@ -14,14 +14,22 @@ export interface ExerciseProgress {
 }
 
 export interface Progress {
-  readonly format: 'kubefold progress 1'
   readonly exercises: Readonly<Record<string, ExerciseProgress>>
 }
 
-const NONE: Progress = { format: 'kubefold progress 1', exercises: {} }
-const NOT_STARTED: ExerciseProgress = { done: false, met: [], hints: [], answers: {} }
+export const NOT_STARTED: ExerciseProgress = { done: false, met: [], hints: [], answers: {} }
 
-export const loadProgress = (): Progress => withMovedTasks(load<Progress>('localStorage', 'progress') ?? NONE)
+/** A damaged exercise is kept as it is, so that it does not cost the others. */
+export const progressStore: Store<Progress> = defineStore({
+  key: 'progress',
+  format: 'kubefold progress',
+  version: 1,
+  opensUntagged: true,
+  protects: 'unreadable',
+  read: (stored) => withMovedTasks(fieldsOf(stored) as unknown as Progress),
+})
+
+export const loadProgress = (): Progress => progressStore.load() ?? { exercises: {} }
 
 /** An exercise's formerly.yaml: its former ids, and the current id of each renamed task, or null for a removed one. */
 export interface FormerIds {
@@ -70,54 +78,18 @@ export function progressIn(exercise: string, { ids = [], tasks = {} }: FormerIds
 export function saveProgress(exercise: string, change: Partial<ExerciseProgress>): ExerciseProgress {
   const now = loadProgress()
   const changed = { ...(now.exercises[exercise] ?? NOT_STARTED), ...change }
-  store('localStorage', 'progress', { ...now, exercises: { ...now.exercises, [exercise]: changed } })
+  progressStore.save({ ...now, exercises: { ...now.exercises, [exercise]: changed } })
   return changed
 }
 
-export const eraseProgress = (): void => void store('localStorage', 'progress', undefined)
-
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null
-
-const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every((item) => typeof item === 'string')
-
-/** Every field may be absent. */
-function isExerciseProgress(value: unknown): boolean {
-  if (!isRecord(value)) return false
-  const { done = false, met = [], hints = [], answers = {}, points } = value
-  const hasAnswers = isRecord(answers) && isTexts(Object.values(answers))
-  return typeof done === 'boolean' && isTexts(met) && isTexts(hints) && hasAnswers && typeof (points ?? 0) === 'number'
-}
-
-export const isProgress = (value: unknown): value is Progress =>
-  isRecord(value) &&
-  value.format === NONE.format &&
-  isRecord(value.exercises) &&
-  Object.values(value.exercises).every(isExerciseProgress)
-
 const union = (one: readonly string[], other: readonly string[]): readonly string[] => [...new Set([...one, ...other])]
 
-function mergeProgress(local: ExerciseProgress, imported: ExerciseProgress): ExerciseProgress {
+export function mergeProgress(local: ExerciseProgress, imported: ExerciseProgress): ExerciseProgress {
   return {
     done: local.done || imported.done,
     met: union(local.met, imported.met ?? []),
     hints: union(local.hints, imported.hints ?? []),
     answers: { ...imported.answers, ...local.answers },
     points: Math.max(local.points ?? 0, imported.points ?? 0),
-  }
-}
-
-/** Merges an exported file into the stored progress. Returns false if the file is invalid. */
-export function importProgress(text: string): boolean {
-  try {
-    const imported: unknown = JSON.parse(text)
-    if (!isProgress(imported)) return false
-    const local = loadProgress().exercises
-    const both = Object.entries(imported.exercises).map(
-      ([name, one]) => [name, mergeProgress(local[name] ?? NOT_STARTED, one)] as const,
-    )
-    return store('localStorage', 'progress', { ...NONE, exercises: { ...local, ...Object.fromEntries(both) } })
-  } catch {
-    return false
   }
 }

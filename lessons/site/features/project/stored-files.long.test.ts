@@ -3,7 +3,7 @@ import version1 from '../../../../tests/compatibility/testdata/project-1.json' w
 import { memoryStorage } from '../../../../tests/helpers/memory-storage.ts'
 import { load, store } from '../../platform/storage.ts'
 import { eraseAllProgress, exportAllProgress, importAllProgress } from '../progress-menu/progress-file.ts'
-import { loadProject, saveStageFiles, startingFiles, storedStage } from './stored-files.ts'
+import { projectStore, saveStageFiles, startingFiles, storedStage } from './stored-files.ts'
 
 function openNewBrowser(): void {
   for (const area of ['localStorage', 'sessionStorage']) vi.stubGlobal(area, memoryStorage())
@@ -35,7 +35,7 @@ test('version 1 opens whole, outlasts erased progress, and moves to another brow
   const exported = exportAllProgress()
   openNewBrowser()
   expect(importAllProgress(exported)).toBe(true)
-  expect(loadProject()).toEqual(version1)
+  expect(projectStore.load()).toEqual(version1)
 })
 
 test('an import never replaces files', () => {

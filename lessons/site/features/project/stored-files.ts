@@ -2,11 +2,9 @@
  * Keeps the learner's `~/shop` in localStorage, with one copy for each stage. Only the learner's own edits overwrite a
  * copy. Whatever else would lose a file, such as an import, another tab or `rm`, first leaves a backup.
  */
-import { PROJECT_STAGES, type ShopFiles, type StageId, stageBefore } from '#exercises/project/stages.ts'
-import { load, store } from '../../platform/storage.ts'
-
-const KEY = 'project'
-const FORMAT = 'kubefold project 1'
+import { type ShopFiles, type StageId, stageBefore } from '#exercises/project/stages.ts'
+import { defineStore, type Store } from '../../platform/define-store.ts'
+import { isText, listOf, optional, shape, tableOf } from '../../platform/shapes.ts'
 
 export interface StoredStage {
   /** Absent until the learner changes a file or passes the stage. */
@@ -16,50 +14,30 @@ export interface StoredStage {
 }
 
 export interface StoredProject {
-  readonly format: typeof FORMAT
   readonly stages: Readonly<Partial<Record<StageId, StoredStage>>>
 }
-
-const NO_PROJECT: StoredProject = { format: FORMAT, stages: {} }
-
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** The name becomes a path in the terminal and in the download. */
 export const staysInFolder = (name: string): boolean =>
   name.split(/[/\\]/).every((part) => part !== '' && part !== '..')
 
-const areFiles = (value: unknown): boolean =>
-  isObject(value) && Object.values(value).every((text) => typeof text === 'string')
+const areFiles = tableOf(isText)
 
-const isStoredStage = (value: unknown): boolean =>
-  isObject(value) &&
-  (value.files === undefined || areFiles(value.files)) &&
-  Array.isArray(value.backups) &&
-  value.backups.every(areFiles)
+const isStoredProject = shape({ stages: tableOf(shape({ files: optional(areFiles), backups: listOf(areFiles) })) })
 
-export const isStoredProject = (value: unknown): value is StoredProject =>
-  isObject(value) &&
-  value.format === FORMAT &&
-  isObject(value.stages) &&
-  Object.values(value.stages).every(isStoredStage)
+/** While an unreadable value blocks saving, the stage's session still holds the files. */
+export const projectStore: Store<StoredProject> = defineStore({
+  key: 'project',
+  format: 'kubefold project',
+  version: 1,
+  protects: 'unreadable',
+  read: (stored) => (isStoredProject(stored) ? (stored as StoredProject) : undefined),
+})
 
-export function loadProject(): StoredProject | undefined {
-  const stored = load<unknown>('localStorage', KEY)
-  return isStoredProject(stored) ? stored : undefined
-}
+export const storedStage = (stage: StageId): StoredStage => projectStore.load()?.stages[stage] ?? { backups: [] }
 
-export const storedStage = (stage: StageId): StoredStage => loadProject()?.stages[stage] ?? { backups: [] }
-
-/** Leaves the data of a later release alone. The stage's session still holds the files then. */
-function updateStage(stage: StageId, change: Partial<StoredStage>): boolean {
-  const project = load<unknown>('localStorage', KEY) ?? NO_PROJECT
-  if (!isStoredProject(project)) return false
-  return store('localStorage', KEY, {
-    ...project,
-    stages: { ...project.stages, [stage]: { ...storedStage(stage), ...change } },
-  })
-}
+const updateStage = (stage: StageId, change: Partial<StoredStage>): boolean =>
+  projectStore.save({ stages: { ...projectStore.load()?.stages, [stage]: { ...storedStage(stage), ...change } } })
 
 const containsFiles = (all: ShopFiles, some: ShopFiles): boolean =>
   Object.entries(some).every(([name, text]) => all[name] === text)
@@ -67,10 +45,16 @@ const containsFiles = (all: ShopFiles, some: ShopFiles): boolean =>
 export const areSameFiles = (one: ShopFiles, other: ShopFiles): boolean =>
   containsFiles(one, other) && containsFiles(other, one)
 
-export function backUpFiles(stage: StageId, files: ShopFiles): boolean {
-  const { backups } = storedStage(stage)
+/** Returns the same list if a backup has these files already. */
+export function withBackup(backups: readonly ShopFiles[], files: ShopFiles): readonly ShopFiles[] {
   const isKept = Object.keys(files).length === 0 || backups.some((backup) => containsFiles(backup, files))
-  return isKept || updateStage(stage, { backups: [...backups, files] })
+  return isKept ? backups : [...backups, files]
+}
+
+export function backUpFiles(stage: StageId, files: ShopFiles): boolean {
+  const before = storedStage(stage).backups
+  const backups = withBackup(before, files)
+  return backups === before || updateStage(stage, { backups })
 }
 
 /** `editedFrom` is the version that the learner changed into `files`, if they did. */
@@ -95,16 +79,3 @@ export function startingFiles(stage: StageId, reference: ShopFiles): StartingFil
   const carried = previous && storedStage(previous).files
   return carried ? { source: 'carried', files: carried } : { source: 'reference', files: reference }
 }
-
-/** Where this browser has other files for the stage, the imported ones become a backup. */
-function importStage(stage: StageId, { files, backups }: StoredStage): boolean {
-  const hasBackups = backups.map((backup) => backUpFiles(stage, backup)).every(Boolean)
-  if (!files) return hasBackups
-  const local = storedStage(stage).files
-  const hasFiles = local ? areSameFiles(local, files) || backUpFiles(stage, files) : saveStageFiles(stage, files)
-  return hasBackups && hasFiles
-}
-
-/** Returns false if a part could not be stored. */
-export const importProject = ({ stages }: StoredProject): boolean =>
-  PROJECT_STAGES.map(({ id }) => importStage(id, stages[id] ?? { backups: [] })).every(Boolean)

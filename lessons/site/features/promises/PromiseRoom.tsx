@@ -3,7 +3,6 @@ import type { JSX } from 'preact'
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { CHECK_FILE, type PromiseTask, repairedSource } from '#exercises/promises/task.ts'
 import type { Language } from '../../platform/language.ts'
-import { watchOtherTabs } from '../../platform/storage.ts'
 import { useConnection } from '../player/connection.ts'
 import { AttackStage } from './AttackStage.tsx'
 import { FileTabs } from './FileTabs.tsx'
@@ -11,10 +10,9 @@ import { FileText, type StageProps } from './parts.tsx'
 import { RepairStage } from './RepairStage.tsx'
 import STYLE from './room.css?inline'
 import { SearchStage } from './SearchStage.tsx'
-import { WORK_PREFIX } from './storage-key.ts'
 import { PROMISE_STRINGS } from './strings.ts'
 import { WriteStage } from './WriteStage.tsx'
-import { loadWork, NO_WORK, type PromiseStage, type PromiseWork, STAGES, saveWork } from './work.ts'
+import { loadWork, NO_WORK, type PromiseStage, type PromiseWork, STAGES, saveWork, workStore } from './work.ts'
 
 interface PromiseRoomProps {
   readonly task: PromiseTask
@@ -33,7 +31,7 @@ function useWork(name: string): Pick<StageProps, 'work' | 'change'> {
   const [work, setWork] = useState(() => loadWork(name) ?? NO_WORK)
   // Each tab stays at its own stage.
   const adopt = (): void => setWork(({ stage }) => ({ ...NO_WORK, ...loadWork(name), stage }))
-  useEffect(() => watchOtherTabs(WORK_PREFIX + name, adopt), [])
+  useEffect(() => workStore.at(name).watch(adopt), [])
   const change = (changes: Partial<PromiseWork>): void => {
     setWork((now) => ({ ...now, ...changes }))
     saveWork(name, changes)

@@ -1,18 +1,16 @@
 /** The learner's work on promises, in localStorage. It is exported, imported and erased with the progress. */
 import type { PlannedFault } from '#engine/check/model/run-plan.ts'
 import { type Files, isRepair, promiseIdOf } from '#exercises/promises/task.ts'
-import { load, store, storedNames } from '../../platform/storage.ts'
+import { defineStore, type Store } from '../../platform/define-store.ts'
+import { isText, isTime, listOf, oneOf, optional, shape } from '../../platform/shapes.ts'
 import { saveProgress } from '../progress/progress.ts'
 import { WORK_PREFIX } from './storage-key.ts'
-
-const FORMAT = 'kubefold promise 1'
 
 export const STAGES = ['write', 'attack', 'search', 'repair'] as const
 
 export type PromiseStage = (typeof STAGES)[number]
 
 export interface PromiseWork {
-  readonly format: typeof FORMAT
   readonly stage: PromiseStage
   /** The stages whose goal the learner has reached. */
   readonly passed: readonly PromiseStage[]
@@ -31,7 +29,6 @@ export interface PromiseWork {
 export type AllWork = Readonly<Record<string, PromiseWork>>
 
 export const NO_WORK: PromiseWork = {
-  format: FORMAT,
   stage: 'write',
   passed: [],
   condition: '',
@@ -41,73 +38,43 @@ export const NO_WORK: PromiseWork = {
 }
 
 export const CONDITION_LENGTH = 10_000
-const MAX_ITEMS = 100
+export const MAX_ITEMS = 100
 
-const isListOf = (value: unknown, isItem: (item: unknown) => boolean): boolean =>
-  Array.isArray(value) && value.length <= MAX_ITEMS && value.every(isItem)
+const isStage = oneOf(...STAGES)
 
-const isStage = (value: unknown): boolean => STAGES.includes(value as PromiseStage)
+const isAmount = (value: unknown): boolean => isTime(value) && Number.isFinite(value)
 
-const isAmount = (value: unknown): boolean => typeof value === 'number' && Number.isFinite(value) && value >= 0
+const isWork = shape({
+  stage: isStage,
+  passed: listOf(isStage, MAX_ITEMS),
+  condition: (text) => typeof text === 'string' && text.length <= CONDITION_LENGTH,
+  faults: listOf(shape({ fault: isText, target: isText, at: isAmount, duration: isAmount }), MAX_ITEMS),
+  files: isRepair,
+  hints: isAmount,
+  kept: optional(isRepair),
+})
 
-function isFault(value: unknown): boolean {
-  const { fault, target, at, duration } = Object(value)
-  return typeof fault === 'string' && typeof target === 'string' && isAmount(at) && isAmount(duration)
-}
+export const workStore: Store<PromiseWork> = defineStore({
+  key: `${WORK_PREFIX}*`,
+  format: 'kubefold promise',
+  version: 1,
+  read: (stored) => (isWork(stored) ? (stored as PromiseWork) : undefined),
+})
 
-function isWork(value: unknown): value is PromiseWork {
-  const { format, stage, passed, condition, faults, files, hints, kept = {} } = Object(value)
-  const hasStages = isStage(stage) && isListOf(passed, isStage)
-  const hasCondition = typeof condition === 'string' && condition.length <= CONDITION_LENGTH
-  const hasRepair = isRepair(files) && isRepair(kept) && isAmount(hints)
-  return format === FORMAT && hasStages && hasCondition && isListOf(faults, isFault) && hasRepair
-}
-
-export const isAllWork = (value: unknown): value is AllWork =>
-  typeof value === 'object' && value !== null && !Array.isArray(value) && isListOf(Object.values(value), isWork)
-
-export function loadWork(name: string): PromiseWork | undefined {
-  const stored = load<unknown>('localStorage', WORK_PREFIX + name)
-  return isWork(stored) ? stored : undefined
-}
+export const loadWork = (name: string): PromiseWork | undefined => workStore.at(name).load()
 
 /** Rereads the stored work first, so that another tab's changes are preserved. A change that exceeds a limit is not stored. */
 export function saveWork(name: string, change: Partial<PromiseWork>): boolean {
   const work = { ...NO_WORK, ...loadWork(name), ...change }
   if (!isWork(work)) return false
   if (change.kept) saveProgress(promiseIdOf(name), { done: true })
-  return store('localStorage', WORK_PREFIX + name, work)
+  return workStore.at(name).save(work)
 }
-
-const namesWithWork = (): readonly string[] =>
-  storedNames().flatMap((key) => (key.startsWith(WORK_PREFIX) ? [key.slice(WORK_PREFIX.length)] : []))
 
 export const loadAllWork = (): AllWork =>
   Object.fromEntries(
-    namesWithWork()
+    workStore
+      .ids()
       .map((name) => [name, loadWork(name)])
       .filter(([, work]) => work),
   )
-
-/** Where both have something, this browser's version stays. */
-function mergeWork(local: PromiseWork | undefined, imported: PromiseWork): PromiseWork {
-  if (!local) return imported
-  return {
-    ...imported,
-    ...local,
-    passed: [...new Set([...local.passed, ...imported.passed])],
-    condition: local.condition || imported.condition,
-    faults: local.faults.length > 0 ? local.faults : imported.faults,
-    files: Object.keys(local.files).length > 0 ? local.files : imported.files,
-    hints: Math.max(local.hints, imported.hints),
-  }
-}
-
-export const importAllWork = (all: AllWork): boolean =>
-  Object.entries(all)
-    .map(([name, work]) => saveWork(name, mergeWork(loadWork(name), work)))
-    .every(Boolean)
-
-export function eraseAllWork(): void {
-  for (const name of namesWithWork()) store('localStorage', WORK_PREFIX + name, undefined)
-}

@@ -1,10 +1,10 @@
 /** Keeps the latest searches in IndexedDB, where they take no room from sessions. A search can be repeated, so a failure is ignored. */
 import { clear, createStore, del, delMany, get, set, type UseStore, update } from 'idb-keyval'
 import type { SearchState } from './state.ts'
-import { readStoredSearch, storedSearchText } from './stored-search.ts'
+import { readStoredSearch, searchStore, storedSearchText } from './stored-search.ts'
 import { CODE_VERSION } from './workers.ts'
 
-const SEARCHES: UseStore = createStore('kubefold-searches', 'searches')
+const SEARCHES: UseStore = createStore(searchStore.key, 'searches')
 
 const MAX_STORED_SEARCHES = 40
 

@@ -1,4 +1,5 @@
 /** The stored form of a search. It opens only with the code that wrote it, because another simulation may give another verdict. */
+import type { StoreLocation } from '../../platform/define-store.ts'
 import {
   isFlag,
   isNumber,
@@ -12,7 +13,7 @@ import {
 } from '../../platform/shapes.ts'
 import { type CheckProgress, isSearching, MAX_SHOWN_RUNS, type SearchState } from './state.ts'
 
-const VERSION = 1
+export const searchStore: StoreLocation = { key: 'kubefold-searches', area: 'indexedDB', version: 1 }
 
 const MAX_STORED_LENGTH = 2_000_000
 
@@ -95,7 +96,7 @@ export function storedSearchText(state: SearchState, code: string): string | und
   if (state.status === 'idle') return undefined
   const status = isSearching(state) ? 'stopped' : state.status
   const text = JSON.stringify({
-    version: VERSION,
+    version: searchStore.version,
     code,
     state: { ...state, status, checks: state.checks.map(withoutRecordings) },
   })
@@ -104,7 +105,7 @@ export function storedSearchText(state: SearchState, code: string): string | und
 
 export function readStoredSearch(text: unknown, code: string): SearchState | undefined {
   if (typeof text !== 'string' || text.length > MAX_STORED_LENGTH) return undefined
-  const isUsable = shape({ version: oneOf(VERSION), code: oneOf(code), state: STATE })
+  const isUsable = shape({ version: oneOf(searchStore.version), code: oneOf(code), state: STATE })
   try {
     const stored = JSON.parse(text) as { readonly state: SearchState }
     return isUsable(stored) ? stored.state : undefined

@@ -2,9 +2,10 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { memoryStorage } from '../../../../tests/helpers/memory-storage.ts'
 import { store, storedNames } from '../../platform/storage.ts'
-import { eraseBestSessions, keepIfBest } from '../../session/best-session.ts'
+import { keepIfBest } from '../../session/best-session.ts'
 import { saveProgress } from '../progress/progress.ts'
-import { courseSubmission, embedRecordName, embedSubmission } from './collect.ts'
+import { eraseAllProgress } from '../progress-menu/progress-file.ts'
+import { courseSubmission, embedSubmission } from './collect.ts'
 import { fileOf } from './file.ts'
 
 beforeEach(() => {
@@ -40,7 +41,7 @@ test('the best session survives a worse one, comes first, and is erased with the
   expect(fileOf(courseSubmission('Ada')).text).not.toContain('score')
   store('localStorage', 'session.pods/probes/exercise', session(PROBES, 'solved', 1))
   expect(linesOf(courseSubmission('Ada'))).toEqual(['solved'])
-  eraseBestSessions()
+  eraseAllProgress()
   expect(storedNames()).toEqual(['session.pods/probes/exercise'])
 })
 
@@ -74,7 +75,7 @@ test('in shared storage, a site gets only the sessions of its own pages', () => 
   for (const site of ['https://a.example', 'https://a.example.org']) {
     const stage = `embed.${site}/week-1#0.x`
     const folder = `${site}/folder/`
-    store('localStorage', embedRecordName(stage), { folder, about: { exercise: 'scale', scene: 'x' } })
+    store('localStorage', `about.${stage}`, { folder, about: { exercise: 'scale', scene: 'x' } })
     keepIfBest(stage, { score: 1, settled: false, session: session(`exercise:${folder}`, site) })
     saveProgress(`${site}/lost/`, { done: true })
   }

@@ -14,7 +14,9 @@ import {
   type SubmittedPromise,
   type SubmittedSession,
 } from '#shared/submission.ts'
-import { load, storedNames } from '../../platform/storage.ts'
+import { defineStore, fieldsOf, type Store } from '../../platform/define-store.ts'
+import { bestSessionStore } from '../../session/best-session.ts'
+import { sessionStore } from '../../session/saved-session.ts'
 import { loadProgress } from '../progress/progress.ts'
 import { loadAllWork } from '../promises/work.ts'
 
@@ -29,13 +31,16 @@ interface StoredSession {
 }
 
 function storedSessions(): readonly StoredSession[] {
-  return storedNames().flatMap((name) => {
-    const [, kind, stage = ''] = /^(session|best|best-settled)\.(.*)$/s.exec(name) ?? []
-    const value = kind === undefined ? undefined : load<Record<string, unknown> | null>('localStorage', name)
-    const session = (kind === 'session' ? value : value?.session) as StoredSession['session'] | null | undefined
-    if (typeof session?.preset !== 'string') return []
-    const score = kind === 'session' ? undefined : Number(value?.score)
-    return [{ stage, preset: session.preset, score, isSettled: kind === 'best-settled', session }]
+  const running = sessionStore
+    .ids()
+    .map((stage) => ({ stage, score: undefined, isSettled: false, session: sessionStore.at(stage).load() }))
+  const best = bestSessionStore.ids().map((id) => {
+    const { score, session } = bestSessionStore.at(id).load() ?? {}
+    return { stage: id.slice(id.indexOf('.') + 1), score, isSettled: id.startsWith('-settled.'), session }
+  })
+  return [...running, ...best].flatMap((stored) => {
+    const session = fieldsOf(stored.session)
+    return typeof session.preset === 'string' ? [{ ...stored, preset: session.preset, session }] : []
   })
 }
 
@@ -114,21 +119,27 @@ export interface EmbedRecord {
   readonly about: EmbeddedExercise
 }
 
-export const embedRecordName = (stage: string): string => `about.${stage}`
+/** The id of an entry is the name under which the embed's session is saved. */
+export const embedRecordStore: Store<EmbedRecord> = defineStore({
+  key: 'about.*',
+  read: (stored) =>
+    typeof fieldsOf(fieldsOf(stored).about).exercise === 'string' ? (stored as EmbedRecord) : undefined,
+})
 
 /** The exercises that the pages of `origin` have embedded. */
 export function embedSubmission(name: string, origin: string): Submission {
   const prefix = `embed.${origin}/`
-  const records = storedNames()
-    .filter((key) => key.startsWith(embedRecordName(prefix)))
-    .flatMap((key) => load<EmbedRecord>('localStorage', key) ?? [])
+  const records = embedRecordStore
+    .ids()
+    .filter((stage) => stage.startsWith(prefix))
+    .flatMap((stage) => embedRecordStore.at(stage).load() ?? [])
   // A session of an earlier release has no record until its page is opened again. By default, the id is the name of the folder.
   const idOf = (folder: string): string =>
     records.find((record) => record.folder === folder)?.about.exercise ?? folder.split('/').at(-2)!
   const identify = ({ stage, preset }: StoredSession): EmbeddedExercise | undefined => {
     const folder = stage.startsWith(prefix) ? folderOfPreset(preset) : undefined
     if (folder === undefined) return undefined
-    return load<EmbedRecord>('localStorage', embedRecordName(stage))?.about ?? { exercise: idOf(folder) }
+    return embedRecordStore.at(stage).load()?.about ?? { exercise: idOf(folder) }
   }
   // Progress is kept by folder and not by embedding page, so another site must not learn it by naming the folder.
   const solved = Object.entries(loadProgress().exercises).filter(

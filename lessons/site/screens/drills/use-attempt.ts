@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { hintTexts, type NoHint, nextHintCause } from '#shared/drill-hints.ts'
 import {
   type Attempt,
-  attemptName,
+  attemptStore,
   causeToExplain,
   endAttempt,
   loadAttempt,
@@ -14,7 +14,6 @@ import type { DrillView } from '../../features/drills/serve.ts'
 import { DRILL_STRINGS, type DrillStrings } from '../../features/drills/strings.ts'
 import { useGrade } from '../../features/tasks/use-grade.ts'
 import type { Language } from '../../platform/language.ts'
-import { watchOtherTabs } from '../../platform/storage.ts'
 import { getState, queryWorker } from '../../session/connection.ts'
 import { useTerminalHelp } from '../../session/terminal-help.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
@@ -104,7 +103,7 @@ export function useAttempt(
   const { countWhy, whyCost } = whyCounter(current, setAttempt, strings)
   useTerminalHelp({ nextHint: takeHint, afterWhy: async () => ((await countWhy()) ? strings.whyCounted : undefined) })
   const giveUp = async () => end('gaveUp', await fixedCauses().catch(() => undefined))
-  useEffect(() => watchOtherTabs(attemptName(code), () => setAttempt((own) => loadAttempt(code) ?? own)), [])
+  useEffect(() => attemptStore.at(code).watch(() => setAttempt((own) => loadAttempt(code) ?? own)), [])
   useEffect(() => {
     // Another tab may have removed the attempt to make room, while it had no work yet.
     if (actionCount > 0 && !loadAttempt(code)) saveAttempt(attempt)

@@ -6,8 +6,8 @@ import { type Attempt, beginAttempt, loadAttempt, pastDrills } from '../../featu
 import { requestDrill } from '../../features/drills/generator.ts'
 import { loadDrillProgress, topicWeights } from '../../features/drills/progress.ts'
 import type { DrillView } from '../../features/drills/serve.ts'
+import { defineStore, readText, type Store } from '../../platform/define-store.ts'
 import type { Language } from '../../platform/language.ts'
-import { load, store } from '../../platform/storage.ts'
 import { showPane } from '../../session/connection.ts'
 
 /** Without a topic, the drill prefers the learner's weak ones. */
@@ -30,7 +30,7 @@ export interface OpenDrill {
 }
 
 /** The tab's last drill. There, a finished drill keeps its post-mortem. Elsewhere, its link opens it unsolved. */
-const LAST_DRILL = 'last-drill'
+export const lastDrillStore: Store<string> = defineStore({ key: 'last-drill', area: 'sessionStorage', read: readText })
 
 const codeInUrl = (): string | undefined => new URLSearchParams(location.search).get('code')?.trim()
 
@@ -47,15 +47,15 @@ function requestOf({ level, topic }: Choice): DrillRequest {
   const seed = Math.floor(Math.random() * 2 ** 31)
   const past = pastDrills()
   // The tab's last drill counts even if it was discarded.
-  const last = load('sessionStorage', LAST_DRILL)
-  const recent = typeof last === 'string' ? [...past.filter((code) => code !== last), last] : past
+  const last = lastDrillStore.load()
+  const recent = last !== undefined ? [...past.filter((code) => code !== last), last] : past
   return topic
     ? { seed, level, recent, topic }
     : { seed, level, recent, topicWeights: topicWeights(loadDrillProgress().results) }
 }
 
 function attemptAt({ code, level }: DrillView, topic: Topic | undefined): Attempt | undefined {
-  const shown = load('sessionStorage', LAST_DRILL) === code ? loadAttempt(code) : undefined
+  const shown = lastDrillStore.load() === code ? loadAttempt(code) : undefined
   return shown ?? beginAttempt(code, level, topic, Date.now())
 }
 
@@ -65,7 +65,7 @@ export function useOpenDrill(locale: Language): OpenDrill {
   const show = (view: DrillView, topic: Topic | undefined) => {
     const attempt = attemptAt(view, topic)
     if (!attempt) return setScreen({ is: 'tooMany', retry: () => show(view, topic) })
-    store('sessionStorage', LAST_DRILL, view.code)
+    lastDrillStore.save(view.code)
     showInUrl(view.code)
     showPane('lesson')
     setScreen({ is: 'open', view, attempt })

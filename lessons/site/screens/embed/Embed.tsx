@@ -1,12 +1,11 @@
 /** Renders the contents of a `<kube-fold>` element's iframe: the stage, and the tasks if the element has an exercise. */
 import { useEffect, useState } from 'preact/hooks'
 import { ExercisePanel } from '../../features/exercise/ExercisePanel.tsx'
-import { type EmbedRecord, embedRecordName, embedSubmission } from '../../features/submission/collect.ts'
+import { embedRecordStore, embedSubmission } from '../../features/submission/collect.ts'
 import { SubmissionForm } from '../../features/submission/SubmissionForm.tsx'
 import { SUBMISSION_STRINGS } from '../../features/submission/strings.ts'
 import { Explanation } from '../../features/tasks/Explanation.tsx'
 import type { Language } from '../../platform/language.ts'
-import { store } from '../../platform/storage.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import type { Graded } from '../../session/worker/exercise.ts'
 import { Stage } from '../../workspace/Stage.tsx'
@@ -25,7 +24,7 @@ async function open(language: Language): Promise<EmbeddedStage> {
   const stage = await loadStage(await requestSettings(), language, requestFile)
   const folder = stage.origin.exercise?.exercise.id
   const { about } = stage
-  if (folder && about) store('localStorage', embedRecordName(stage.name), { folder, about } satisfies EmbedRecord)
+  if (folder && about) embedRecordStore.at(stage.name).save({ folder, about })
   return stage
 }
 

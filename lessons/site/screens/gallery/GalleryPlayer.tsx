@@ -8,8 +8,7 @@ import { LIVE_STRINGS } from '../../features/player/strings.ts'
 import type { Language } from '../../platform/language.ts'
 import { pathTo } from '../../platform/paths.ts'
 import { readJson } from '../../platform/read-json.ts'
-import { loadText } from '../../platform/storage.ts'
-import { sessionName } from '../../session/saved-session.ts'
+import { sessionStore } from '../../session/saved-session.ts'
 
 export type GalleryRun = Pick<LivePlayerProps, 'source' | 'plan' | 'origin' | 'run' | 'fixedSource'>
 
@@ -22,7 +21,7 @@ interface GalleryProps {
 async function earlierSessionLink({ name, language }: GalleryProps): Promise<string | undefined> {
   const playground = pathTo(language, 'playground')
   if (location.hash.startsWith('#s=')) location.replace(playground + location.hash)
-  const saved = loadText('localStorage', sessionName(`gallery/${name}`))
+  const saved = sessionStore.at(`gallery/${name}`).text()
   return saved && linkFor(JSON.parse(saved), playground)
 }
 

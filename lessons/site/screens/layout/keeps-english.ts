@@ -1,16 +1,14 @@
 /** Remembers that a reader whose browser prefers Chinese has chosen the English course. */
-import { load, store } from '../../platform/storage.ts'
-
-const KEY = 'keeps-english'
+import { defineStore, fieldsOf, type Store } from '../../platform/define-store.ts'
 
 /** Version 1 was a bare `true`. */
-type StoredChoice = true | { readonly version: number; readonly keepsEnglish: boolean }
+export const englishStore: Store<{ readonly keepsEnglish: boolean }> = defineStore({
+  key: 'keeps-english',
+  version: 2,
+  opensUntagged: true,
+  read: (stored) => ({ keepsEnglish: stored === true || fieldsOf(stored).keepsEnglish === true }),
+})
 
-export function keepEnglish(): void {
-  store('localStorage', KEY, { version: 2, keepsEnglish: true } satisfies StoredChoice)
-}
+export const keepEnglish = (): void => void englishStore.save({ keepsEnglish: true })
 
-export function keepsEnglish(): boolean {
-  const stored = load<StoredChoice | null>('localStorage', KEY)
-  return stored === true || stored?.keepsEnglish === true
-}
+export const keepsEnglish = (): boolean => englishStore.load()?.keepsEnglish === true

@@ -23,9 +23,8 @@ import { useTaskListing } from '../../features/tasks/listed-tasks.ts'
 import type { Language } from '../../platform/language.ts'
 import { pathTo } from '../../platform/paths.ts'
 import { sceneUrl } from '../../platform/scene-url.ts'
-import { store, storedNames } from '../../platform/storage.ts'
 import { sendCommand, showPane } from '../../session/connection.ts'
-import { sessionName } from '../../session/saved-session.ts'
+import { sessionStore } from '../../session/saved-session.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { CommandText } from '../../ui/CommandText.tsx'
 import { InlineCode } from '../../ui/InlineCode.tsx'
@@ -50,7 +49,7 @@ interface TaskRoomProps {
 
 /** A task always starts in a new cluster, so the sessions that the stage has saved are of no use. */
 function discardTaskSessions(): void {
-  for (const name of storedNames()) if (name.startsWith(sessionName('review/'))) store('localStorage', name, undefined)
+  for (const id of sessionStore.ids()) if (id.startsWith('review/')) sessionStore.at(id).save(undefined)
 }
 
 /** An `# exit 1` comment would give a prediction away. */

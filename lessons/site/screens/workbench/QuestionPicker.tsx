@@ -1,7 +1,7 @@
 /** The open question, which unfolds into all others, and the choice between the two versions of its example. */
 import type { JSX } from 'preact'
 import { useRef } from 'preact/hooks'
-import { linkedWork, loadDraft } from './drafts.ts'
+import { linkedWork, loadDraft } from '../../features/workbench/drafts.ts'
 import { OWN_WORK, type Topic } from './examples.ts'
 import type { WorkbenchStrings } from './strings.ts'
 import type { Work } from './use-work.ts'

@@ -1,7 +1,7 @@
 /** Which work is open on the workbench, and its files. */
 import { useEffect, useMemo, useState } from 'preact/hooks'
 import type { CheckSource } from '#engine/check/model/run-plan.ts'
-import { lastWork, loadDraft, rememberWork, saveDraft, watchDraft } from './drafts.ts'
+import { draftStore, loadDraft, openWorkStore, saveDraft } from '../../features/workbench/drafts.ts'
 import { OWN_SOURCE, OWN_WORK, sourceOfExample, type Topic } from './examples.ts'
 
 export interface Work {
@@ -31,10 +31,10 @@ export function useWork(topics: readonly Topic[]): Work {
     const draft = loadDraft(name)
     return draft || originals.has(name) ? { name, draft } : read([...originals.keys()][0]!)
   }
-  const [{ name, draft, replaced }, setOpened] = useState(() => read(lastWork()))
+  const [{ name, draft, replaced }, setOpened] = useState(() => read(openWorkStore.load() ?? ''))
   useEffect(() => {
-    rememberWork(name)
-    return watchDraft(name, () => setOpened(read(name)))
+    openWorkStore.save(name)
+    return draftStore.at(name).watch(() => setOpened(read(name)))
   }, [name])
   const write = (next: Opened): void => {
     saveDraft(next.name, next.draft)

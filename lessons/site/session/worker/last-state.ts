@@ -20,9 +20,12 @@ import { loadWorld, saveWorld } from '#engine/cluster/save.ts'
 import type { World } from '#engine/cluster/world.ts'
 import { isValidFact } from '#engine/library/facts.ts'
 import { isMissingPart } from '#engine/std/part.ts'
+import type { StoreLocation } from '../../platform/define-store.ts'
+
+export const lastStateStore = { key: 'kubefold', area: 'indexedDB', version: 1 } as const satisfies StoreLocation
 
 export interface LastState {
-  readonly version: 1
+  readonly version: typeof lastStateStore.version
   /** The session up to this state, as JSON. */
   readonly session: string
   /** With it, a replay is compared without loading the world. */
@@ -39,12 +42,17 @@ export function lastStateOf(history: History): LastState | undefined {
   if (history.world.userControllers) return undefined
   // The clock may stand between two facts of one instant, whereas a session replays whole instants.
   const world = run(withoutInternet(history.world), history.world.now)
-  return { version: 1, session: JSON.stringify(sharedFrom(history)), hash: hashOf(world), world: saveWorld(world) }
+  return {
+    version: lastStateStore.version,
+    session: JSON.stringify(sharedFrom(history)),
+    hash: hashOf(world),
+    world: saveWorld(world),
+  }
 }
 
 function isLastState(value: unknown): value is LastState {
   const { version, session, hash, world } = (value ?? {}) as Partial<LastState>
-  return version === 1 && [session, hash, world].every((text) => typeof text === 'string')
+  return version === lastStateStore.version && [session, hash, world].every((text) => typeof text === 'string')
 }
 
 const textOf = (actions: readonly UserAction[]): string => JSON.stringify(actions.map(({ at, fact }) => [at, fact]))

@@ -2,11 +2,11 @@
 import { createStore, delMany, get, keys, set, type UseStore } from 'idb-keyval'
 import type { History, ReplayRecording } from '#engine/cluster/history.ts'
 import type { World } from '#engine/cluster/world.ts'
-import { type LastState, lastStateOf, openStored } from './last-state.ts'
+import { type LastState, lastStateOf, lastStateStore, openStored } from './last-state.ts'
 
 export type SessionOpener = (session: ReplayRecording, initial: World) => History | 'edited'
 
-const STATES: UseStore = createStore('kubefold', 'last-states')
+const STATES: UseStore = createStore(lastStateStore.key, 'last-states')
 
 /** A browser may never answer, for example while another tab blocks the database. */
 const READ_LIMIT_MILLIS = 3000

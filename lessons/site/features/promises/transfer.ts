@@ -1,0 +1,21 @@
+/** The work on promises in the progress file. */
+import { type Transfer, transferOf } from '../../platform/transfer.ts'
+import { MAX_ITEMS, type PromiseWork, workStore } from './work.ts'
+
+/** Where both have something, this browser's version stays. */
+function mergeWork(local: PromiseWork | undefined, imported: PromiseWork): PromiseWork {
+  if (!local) return imported
+  return {
+    ...imported,
+    ...local,
+    passed: [...new Set([...local.passed, ...imported.passed])],
+    condition: local.condition || imported.condition,
+    faults: local.faults.length > 0 ? local.faults : imported.faults,
+    files: Object.keys(local.files).length > 0 ? local.files : imported.files,
+    hints: Math.max(local.hints, imported.hints),
+  }
+}
+
+export const TRANSFERS: readonly Transfer[] = [
+  transferOf(workStore, { field: 'promises', merge: mergeWork, maxEntries: MAX_ITEMS }),
+]
