@@ -135,14 +135,14 @@ test('a record of version 2, during a second placement test', () => {
   expect([loadPractice(), unfinishedTest(loadPractice())]).toEqual([stored, stored.testStartedAt])
 })
 
-test.each([1, 2, 3])('a file of exported progress of version %i', (version) => {
+test.each([1, 2, 3, 4])('a file of exported progress of version %i', (version) => {
   for (const area of ['localStorage', 'sessionStorage']) vi.stubGlobal(area, memoryStorage())
   const text = readFileSync(new URL(`./testdata/progress-${version}.json`, import.meta.url), 'utf8')
   const file = JSON.parse(text)
   expect(importAllProgress(text)).toBe(true)
   expect(JSON.parse(exportAllProgress())).toMatchObject({
     ...file,
-    format: 'kubefold progress 3',
+    format: 'kubefold progress 4',
     practice: { ...file.practice, format: 'kubefold practice 2' },
   })
 })

@@ -28,6 +28,7 @@ export const ISOLATED = [
   'lessons/site/session/worker/stored-states.long.test.ts',
   'tests/compatibility/browser-storage.long.test.ts',
   'tests/compatibility/promise-submission.long.test.ts',
+  'tests/compatibility/stores.long.test.ts',
   'lessons/site/session/saved-session.long.test.ts',
 ]
 

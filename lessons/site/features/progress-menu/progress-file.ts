@@ -10,9 +10,9 @@ const PARTS = ALL_TRANSFERS.flatMap(({ file }) => file ?? [])
 
 /**
  * Each version only adds fields, so a file is migrated by leaving the stores of its absent fields as they are. Version 2
- * added `solutions` and `lastLesson`, and version 3 `promises`.
+ * added `solutions` and `lastLesson`, version 3 `promises`, and version 4 `invariants` and `drafts`.
  */
-export const PROGRESS_FILE_VERSION = 3
+export const PROGRESS_FILE_VERSION = 4
 
 const FORMATS: readonly unknown[] = Array.from(
   { length: PROGRESS_FILE_VERSION },

@@ -7,7 +7,7 @@ const LINK = 'link-'
 
 const isSource = sourceShape()
 
-interface Draft {
+export interface Draft {
   readonly source: CheckSource
 }
 
