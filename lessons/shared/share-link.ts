@@ -2,7 +2,6 @@
 
 import type { RunLink } from '#engine/check/model/run-link.ts'
 import type { ReplayRecording } from '#engine/cluster/history.ts'
-import { newBudget, spend, TEXT_LENGTH } from '#engine/std/budget.ts'
 
 const FRAGMENT_PREFIX = '#s='
 
@@ -30,10 +29,42 @@ export async function linkFor(shared: ReplayRecording | RunLink, page: string): 
 /** Input is fed in small pieces, because a stream inflates each piece whole. */
 const PIECE = 4096
 
-async function decompress(text: string): Promise<string> {
+/** The limit that a link exceeds: its unpacked `size` in bytes, or the `depth` to which its JSON is nested. */
+export interface LinkRefusal {
+  readonly limit: 'size' | 'depth'
+  readonly max: number
+}
+
+const TOO_LARGE: LinkRefusal = { limit: 'size', max: 32_000_000 }
+
+/** Deeper than any document that the engine accepts, and far from the end of the JavaScript stack. */
+const TOO_DEEP: LinkRefusal = { limit: 'depth', max: 500 }
+
+/** Returns a function that takes the successive pieces of a JSON text, and tells when they exceed a limit. */
+function limitWatcher(): (piece: Uint8Array) => LinkRefusal | undefined {
+  let size = 0
+  let depth = 0
+  let isInString = false
+  let isEscaped = false
+  return (piece) => {
+    size += piece.length
+    if (size > TOO_LARGE.max) return TOO_LARGE
+    for (let at = 0; at < piece.length; at++) {
+      const char = String.fromCharCode(piece[at]!)
+      if (isEscaped) isEscaped = false
+      else if (char === '"') isInString = !isInString
+      else if (isInString) isEscaped = char === '\\'
+      else if (char === ']' || char === '}') depth--
+      else if ((char === '[' || char === '{') && ++depth > TOO_DEEP.max) return TOO_DEEP
+    }
+    return undefined
+  }
+}
+
+async function decompress(text: string): Promise<string | LinkRefusal> {
   try {
     const bytes = bytesOf(text)
-    const size = newBudget(TEXT_LENGTH)
+    const exceededLimit = limitWatcher()
     let at = 0
     const pieces = new ReadableStream<BufferSource>({
       pull(controller) {
@@ -45,7 +76,8 @@ async function decompress(text: string): Promise<string> {
     const reader = pieces.pipeThrough(new DecompressionStream('deflate-raw')).getReader()
     const chunks: BlobPart[] = []
     for (let read = await reader.read(); !read.done; read = await reader.read()) {
-      spend(size, read.value.length)
+      const refusal = exceededLimit(read.value)
+      if (refusal) return refusal
       chunks.push(read.value)
     }
     return await new Blob(chunks).text()
@@ -54,8 +86,8 @@ async function decompress(text: string): Promise<string> {
   }
 }
 
-/** The session text in a URL. Undefined if there is none, and empty if it is truncated or too large. */
-export async function sessionInUrl(url: string): Promise<string | undefined> {
+/** The session text in a URL. Undefined if there is none, and empty if it is truncated. Unpacking stops at a limit. */
+export async function sessionInUrl(url: string): Promise<string | LinkRefusal | undefined> {
   const at = url.indexOf(FRAGMENT_PREFIX)
   return at < 0 ? undefined : decompress(url.slice(at + FRAGMENT_PREFIX.length))
 }

@@ -153,7 +153,7 @@ test('the variables of a Dockerfile have a limit', () => {
   )
 })
 
-test('a share link that expands is treated as damaged', async () => {
+test('a share link that expands is refused', async () => {
   const fragment = deflateRawSync(Buffer.alloc(40_000_000, ' '), { level: 1 }).toString('base64url')
-  expect(await sessionInUrl(`https://example.com/#s=${fragment}`)).toBe('')
+  expect(await sessionInUrl(`https://example.com/#s=${fragment}`)).toEqual({ limit: 'size', max: 32_000_000 })
 })

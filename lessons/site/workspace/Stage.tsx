@@ -286,11 +286,13 @@ async function openForPage({ name, language, origin, exercise, exam, picture, et
     if (etcd) showUpperPane('members')
   }
   await whenWorkspaceNeeded()
-  const linked = exam ? undefined : await sessionInUrl(location.href)
+  const link = exam ? undefined : await sessionInUrl(location.href)
+  const linked = typeof link === 'string' ? link : undefined
   // The links of `kubefold check` lead to the playground, because `--page` names that page.
   if (linked && isRunLinkText(linked)) return location.replace(pathTo(language, 'player') + location.hash)
   openClusters({ name, origin, exercise, onOpen }, linked)
   if (exam) dismissNotice()
+  if (typeof link === 'object') notify((await import('../ui/link-refusal.ts')).refusalText(link, language))
 }
 
 const PRESETS = [

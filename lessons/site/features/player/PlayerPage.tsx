@@ -4,9 +4,10 @@ import { useEffect, useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
 import { pathTo } from '../../platform/paths.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
+import { refusalText } from '../../ui/link-refusal.ts'
 import { useAnswer } from './connection.ts'
 import { LivePlayer } from './LivePlayer.tsx'
-import { runInUrl } from './link.ts'
+import { isRefusal, runInUrl } from './link.ts'
 import { LIVE_STRINGS } from './strings.ts'
 
 function useFragment(): string {
@@ -31,11 +32,11 @@ export function PlayerPage({ language }: { readonly language: Language }): JSX.E
   const isSession = !isPending && link === undefined && fragment.startsWith('#s=')
   useEffect(() => void (isSession && location.replace(pathTo(language, 'playground') + fragment)), [isSession])
   if (isPending || isSession) return null
-  if (typeof link !== 'object')
+  if (typeof link !== 'object' || isRefusal(link))
     return (
       <>
         {link ? (
-          <p role="alert">{strings.unreadable[link]}</p>
+          <p role="alert">{typeof link === 'string' ? strings.unreadable[link] : refusalText(link, language)}</p>
         ) : (
           <p>
             <InlineCode text={strings.noLink} />

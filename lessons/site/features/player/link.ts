@@ -3,7 +3,7 @@
 import { RUN_LINK_VERSION, type RunLink } from '#engine/check/model/run-link.ts'
 import type { Unreadable } from '#engine/cluster/history.ts'
 import { isRecord } from '#engine/std/json-value.ts'
-import { sessionInUrl } from '#shared/share-link.ts'
+import { type LinkRefusal, sessionInUrl } from '#shared/share-link.ts'
 import { isCount, isFlag, isText, isTime, listOf, optional, shape, sourceShape } from '../../platform/shapes.ts'
 
 export const MAX_CONDITIONS = 8
@@ -39,12 +39,15 @@ function parsed(text: string): unknown {
 }
 
 /** Undefined if the URL has no link, or that of a session. */
-export async function runInUrl(url: string): Promise<RunLink | Unreadable | undefined> {
+export async function runInUrl(url: string): Promise<RunLink | Unreadable | LinkRefusal | undefined> {
   const text = await sessionInUrl(url)
-  if (text === undefined) return undefined
+  if (typeof text !== 'string') return text
   const value = parsed(text)
   if (!isRecord(value)) return 'cut'
   if (value.kubefoldRun === undefined) return undefined
   if (value.kubefoldRun !== RUN_LINK_VERSION) return 'other-version'
   return isRunLink(value) ? (value as unknown as RunLink) : 'edited'
 }
+
+/** A run can have any further fields, so it is told by the one that it must have. */
+export const isRefusal = (link: RunLink | LinkRefusal): link is LinkRefusal => !('kubefoldRun' in link)

@@ -3,12 +3,13 @@ import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { CheckSource } from '#engine/check/model/run-plan.ts'
 import { type DroppedItems, useFileDrop } from '../../features/files/use-file-drop.ts'
-import { runInUrl } from '../../features/player/link.ts'
+import { isRefusal, runInUrl } from '../../features/player/link.ts'
 import { SearchView } from '../../features/search/SearchView.tsx'
 import { useSearch } from '../../features/search/use-search.ts'
 import { isLinked, keepLinked, loadDraft } from '../../features/workbench/drafts.ts'
 import type { Language } from '../../platform/language.ts'
 import { StorageNotice } from '../../session/StorageNotice.tsx'
+import { refusalText } from '../../ui/link-refusal.ts'
 import { STRINGS } from '../../ui/strings.ts'
 import { withAddedFiles } from './add-files.ts'
 import { Editors } from './Editors.tsx'
@@ -32,12 +33,13 @@ async function addFiles(items: DroppedItems, work: Work, language: Language): Pr
 }
 
 /** The link leaves the address, so that a reload shows the edited files. */
-function useLink(work: Work, onUnreadable: () => void): void {
+function useLink(work: Work, language: Language, showProblem: (message: string) => void): void {
   useEffect(() => {
     const open = async (): Promise<void> => {
       const link = await runInUrl(location.href)
-      if (typeof link === 'string') onUnreadable()
+      if (typeof link === 'string') showProblem(WORKBENCH_STRINGS[language].badLink)
       if (typeof link !== 'object') return
+      if (isRefusal(link)) return showProblem(refusalText(link, language))
       work.open(keepLinked(link.source))
       history.replaceState(undefined, '', location.pathname + location.search)
     }
@@ -93,7 +95,7 @@ export function Workbench({ language, topics }: Props): JSX.Element {
   const add = (items: DroppedItems): void =>
     void addFiles(items, work, language).then(setMessage, () => setMessage(strings.unreadable))
   const isDragging = useFileDrop(add)
-  useLink(work, () => setMessage(strings.badLink))
+  useLink(work, language, setMessage)
   useEffect(search.warm, [])
   const { source } = work
   const run = (next: CheckSource): void => {

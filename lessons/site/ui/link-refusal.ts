@@ -1,0 +1,18 @@
+/** Tells the reader which limit a link exceeds. */
+import type { LinkRefusal } from '#shared/share-link.ts'
+import type { Language } from '../platform/language.ts'
+
+const TEXTS: Readonly<Record<Language, Readonly<Record<LinkRefusal['limit'], (max: number) => string>>>> = {
+  en: {
+    size: (max) =>
+      `This link was not opened, because it unpacks to more than the limit of ${max / 1e6} MB. Ask for the files instead.`,
+    depth: (max) =>
+      `This link was not opened, because its data is nested deeper than the limit of ${max} levels. Ask for a new link.`,
+  },
+  'zh-cn': {
+    size: (max) => `未打开此链接，因为它解压后超过了 ${max / 1e6} MB 的上限。请直接索取文件。`,
+    depth: (max) => `未打开此链接，因为其数据的嵌套深度超过了 ${max} 层的上限。请索取新的链接。`,
+  },
+}
+
+export const refusalText = ({ limit, max }: LinkRefusal, language: Language): string => TEXTS[language][limit](max)
