@@ -1,5 +1,5 @@
 /** Tells the reader which limit a link exceeds. */
-import type { LinkRefusal } from '#shared/share-link.ts'
+import type { LinkRefusal } from '#shared/unpack-link.ts'
 import type { Language } from '../platform/language.ts'
 
 const TEXTS: Readonly<Record<Language, Readonly<Record<LinkRefusal['limit'], (max: number) => string>>>> = {

@@ -3,7 +3,8 @@
 import { RUN_LINK_VERSION, type RunLink } from '#engine/check/model/run-link.ts'
 import type { Unreadable } from '#engine/cluster/history.ts'
 import { isRecord } from '#engine/std/json-value.ts'
-import { type LinkRefusal, sessionInUrl } from '#shared/share-link.ts'
+import { sessionInUrl } from '#shared/share-link.ts'
+import type { LinkRefusal } from '#shared/unpack-link.ts'
 import { isCount, isFlag, isText, isTime, listOf, optional, shape, sourceShape } from '../../platform/shapes.ts'
 
 export const MAX_CONDITIONS = 8
