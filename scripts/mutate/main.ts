@@ -28,25 +28,28 @@ function parseOptions() {
   }
 }
 
-const isInEngine = (path: string): boolean => relative('.', resolve(path)).split(sep)[0] === 'engine'
+const isMutable = (path: string): boolean =>
+  /^(engine|lessons\/(site|shared))(\/|$)/.test(relative('.', resolve(path)).replaceAll(sep, '/'))
 
 function filesMatching(glob: string): readonly string[] {
   const files = globSync(glob).sort()
   return files.length > 0 ? files : fail(`--tests "${glob}" matches no file.`)
 }
 
-function engineFolder(path: string): string {
+function sourceFolder(path: string): string {
   const folder = relative('.', resolve(path))
   const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory()
-  return isFolder && isInEngine(path) ? folder : fail(`"${path}" is not a folder of engine/.`)
+  return isFolder && isMutable(path)
+    ? folder
+    : fail(`"${path}" is not a folder of engine/, lessons/site/ or lessons/shared/.`)
 }
 
 const args = process.argv.slice(2)
 
-if (args.some(isInEngine)) {
+if (args.some(isMutable)) {
   const { values, positionals } = parseOptions()
-  if (positionals.length === 0) fail('Name at least one folder of engine/.')
-  const folders = positionals.map(engineFolder)
+  if (positionals.length === 0) fail('Name at least one folder of engine/, lessons/site/ or lessons/shared/.')
+  const folders = positionals.map(sourceFolder)
   const options = {
     folders,
     seed: values.seed,

@@ -33,10 +33,17 @@ const UNUSABLE = [
 
 const isInChecker = (folder: string): boolean => `${folder}${sep}`.startsWith(join('engine', 'check', sep))
 
-/** The rest of the engine does not use the checker, so its tests cannot catch a mutant there. */
+const isInSite = (folder: string): boolean => folder.startsWith(`lessons${sep}`)
+
+/**
+ * A folder of the site has its own tests. The rest of the engine does not use the checker, so its tests cannot catch a
+ * mutant there.
+ */
 export function defaultTestFiles(folders: readonly string[]): readonly string[] {
-  const globs = folders.every(isInChecker) ? CHECKER_TESTS : [...ENGINE_TESTS, ...CHECKER_TESTS]
-  return globs
+  const inEngine = folders.filter((folder) => !isInSite(folder))
+  const ofEngine = inEngine.every(isInChecker) ? CHECKER_TESTS : [...ENGINE_TESTS, ...CHECKER_TESTS]
+  const ofSite = folders.filter(isInSite).map((folder) => `${folder.replaceAll(sep, '/')}/**/!(*.course).test.ts`)
+  return [...(inEngine.length > 0 ? ofEngine : []), ...ofSite]
     .flatMap((glob) => globSync(glob).sort())
     .filter((file) => !UNUSABLE.some((pattern) => matchesGlob(file, pattern)))
 }
