@@ -29,7 +29,6 @@ export const ISOLATED = [
   'tests/compatibility/browser-storage.long.test.ts',
   'tests/compatibility/promise-submission.long.test.ts',
   'tests/compatibility/stores.long.test.ts',
-  'lessons/site/session/saved-session.long.test.ts',
 ]
 
 /** These use `import.meta.glob`, or import JSX or the package by its name, which only Vite resolves. */

@@ -1,0 +1,66 @@
+/** Whatever a job reports of a result or a run has the values of Secrets masked. */
+import { expect, test } from 'vitest'
+import { IN_ORDER } from '#engine/check/model/executor.ts'
+import { MASK } from '#engine/check/model/secrets.ts'
+import { noFiles, textFile } from '#engine/images/file-tree.ts'
+import { setSorted } from '#engine/std/sorted.ts'
+import '#engine/parts/index.ts'
+import { sourceWith, webCheckYaml, webYaml } from '../fixtures.ts'
+import type { SearchJob } from '../protocol.ts'
+import type { SearchUpdate, ShownResult } from '../state.ts'
+import { runJob } from './run-job.ts'
+
+const PASSWORD = 'hunter2-of-the-shop'
+const SECRET = `apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {password: ${PASSWORD}}\n`
+const BROKEN = webCheckYaml(`runs: 1, expect: [{always: "'${PASSWORD}' == ''"}, {always: "true"}]`)
+const INVALID = webCheckYaml(`expect: [{always: "unknown('${PASSWORD}')"}], faults: {kinds: [${PASSWORD}]}`)
+
+function updatesOf(job: SearchJob): readonly SearchUpdate[] {
+  const updates: SearchUpdate[] = []
+  runJob(job, { host: {}, executor: IN_ORDER, report: (update) => updates.push(update) })
+  return updates
+}
+
+const resultsIn = (updates: readonly SearchUpdate[]): readonly ShownResult[] =>
+  updates.flatMap((update) => (update.type === 'result' ? update.result : []))
+
+function commandFor(...documents: readonly string[]): SearchJob {
+  const files = setSorted(noFiles, '/check.yaml', textFile(documents.join('---\n')))
+  return { command: { argv: ['kubefold', 'check', 'check.yaml'], directory: '/', files } }
+}
+
+/** `check` returns the user's own files, and `end` the text that the engine prints in the terminal. The job masks neither. */
+function expectMasked(updates: readonly SearchUpdate[]): void {
+  const shown = JSON.stringify(updates.filter(({ type }) => type !== 'check' && type !== 'end'))
+  expect(shown).not.toContain(PASSWORD)
+  expect(JSON.stringify(resultsIn(updates))).toContain(MASK)
+}
+
+test('the findings of manifests without a Check are masked', () => {
+  const web = webYaml(1).replace('nginx:1.27', `nginx:1.27", imagePullPolicy: "${PASSWORD}`)
+  expectMasked(updatesOf({ source: sourceWith(web, SECRET) }))
+})
+
+test.each([
+  ['a source', { source: sourceWith(BROKEN, SECRET) }],
+  ['a command', commandFor(BROKEN, SECRET)],
+])('the early and the final result of %s are masked', (_name, job) => {
+  const updates = updatesOf(job)
+  expect(resultsIn(updates).length).toBeGreaterThan(1)
+  expect(resultsIn(updates).at(-1)!.outcome).toBe('broken')
+  expectMasked(updates)
+})
+
+test.each([
+  ['a source', { source: sourceWith(INVALID, SECRET) }],
+  ['a command', commandFor(INVALID, SECRET)],
+])('the errors of an invalid Check in %s are masked', (_name, job) => expectMasked(updatesOf(job)))
+
+test('a run has masked names for the targets of its faults', () => {
+  const steps = `steps: [{run: kubectl create deployment ${PASSWORD} --image=nginx:1.27}, {wait: ready}]`
+  const check = webCheckYaml(`runs: 5, ${steps}, faults: {kinds: [PodDeletion]}, expect: [{always: "true"}]`)
+  const runs = updatesOf({ source: sourceWith(check, SECRET) }).flatMap((update) =>
+    update.type === 'run' && update.run.plan.faults.length > 0 ? update.run : [],
+  )
+  expect(runs[0]).toMatchObject({ maskedTargets: expect.arrayContaining([expect.stringContaining(MASK)]) })
+})
