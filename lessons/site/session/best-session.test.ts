@@ -28,3 +28,9 @@ test('a review task, a session without actions and a score of 0 are not kept', (
   keep('page', 0, [1])
   expect(storedNames()).toEqual([])
 })
+
+test('an entry without a numeric score does not block a solution', () => {
+  localStorage.setItem('kubefold.best.exercise:a', '{"score":"high"}')
+  keep('page', 0.5, [1])
+  expect(load('localStorage', 'best.exercise:a')).toMatchObject({ score: 0.5 })
+})

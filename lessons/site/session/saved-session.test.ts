@@ -146,3 +146,11 @@ test('freeing storage keeps this page, drills and everything that is not a sessi
   deleteOtherSessions('page')
   expect(namesIn('localStorage')).toEqual(kept)
 })
+
+test('a save that does not fit is not mistaken for the shared session', () => {
+  vi.stubGlobal('localStorage', memoryStorage({}, JSON.stringify(session('a')).length))
+  const other = openSlot('page')
+  other.save(session('a'))
+  openSlot('page').save(session('a', 'b'))
+  expect([other.hasConflict(), saved()]).toEqual([false, session('a')])
+})
