@@ -2,7 +2,7 @@
 
 import type { RunLink } from '#engine/check/model/run-link.ts'
 import type { ReplayRecording } from '#engine/cluster/history.ts'
-import { newBudget, spend, TEXT_LENGTH } from '#engine/std/budget.ts'
+import type { LinkRefusal } from './unpack-link.ts'
 
 const FRAGMENT_PREFIX = '#s='
 
@@ -16,48 +16,19 @@ function base64Url(bytes: Uint8Array): string {
   return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
 }
 
-function bytesOf(text: string): Uint8Array<ArrayBuffer> {
-  const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'))
-  return Uint8Array.from(binary, (char) => char.charCodeAt(0))
-}
-
 export async function linkFor(shared: ReplayRecording | RunLink, page: string): Promise<string> {
   // Node before 20.12 has no 'deflate-raw', which is 'deflate' without its 2-byte header and 4-byte checksum.
   const bytes = (await pipeBytes(JSON.stringify(shared), new CompressionStream('deflate'))).subarray(2, -4)
   return page.replace(/#.*$/, '') + FRAGMENT_PREFIX + base64Url(bytes)
 }
 
-/** Input is fed in small pieces, because a stream inflates each piece whole. */
-const PIECE = 4096
-
-async function decompress(text: string): Promise<string> {
-  try {
-    const bytes = bytesOf(text)
-    const size = newBudget(TEXT_LENGTH)
-    let at = 0
-    const pieces = new ReadableStream<BufferSource>({
-      pull(controller) {
-        if (at >= bytes.length) return controller.close()
-        controller.enqueue(bytes.subarray(at, at + PIECE))
-        at += PIECE
-      },
-    })
-    const reader = pieces.pipeThrough(new DecompressionStream('deflate-raw')).getReader()
-    const chunks: BlobPart[] = []
-    for (let read = await reader.read(); !read.done; read = await reader.read()) {
-      spend(size, read.value.length)
-      chunks.push(read.value)
-    }
-    return await new Blob(chunks).text()
-  } catch {
-    return ''
-  }
-}
-
-/** The session text in a URL. Undefined if there is none, and empty if it is truncated or too large. */
-export async function sessionInUrl(url: string): Promise<string | undefined> {
+/** The session text in a URL. Undefined if there is none, and empty if it is truncated. Unpacking stops at a limit. */
+export async function sessionInUrl(url: string): Promise<string | LinkRefusal | undefined> {
   const at = url.indexOf(FRAGMENT_PREFIX)
-  return at < 0 ? undefined : decompress(url.slice(at + FRAGMENT_PREFIX.length))
+  if (at < 0) return undefined
+  // Most pages open without a link, and do not load this.
+  const { unpackLink } = await import('./unpack-link.ts')
+  return unpackLink(url.slice(at + FRAGMENT_PREFIX.length))
 }
 
 export const isRunLinkText = (text: string): boolean => text.startsWith('{"kubefoldRun":')

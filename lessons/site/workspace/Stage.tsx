@@ -25,7 +25,7 @@ import { changeHelpSettings } from '../session/help.ts'
 import { isAssessment, withholdsHelp } from '../session/page-kind.ts'
 import { showPane, showUpperPane } from '../session/panes.ts'
 import { StorageNotice } from '../session/StorageNotice.tsx'
-import { dismissNotice, getState } from '../session/state.ts'
+import { dismissNotice, getState, notify } from '../session/state.ts'
 import { useUiState } from '../session/use-ui-state.ts'
 import { OffersWhy } from '../session/why.ts'
 import { lazyComponent } from '../ui/lazy-component.tsx'
@@ -73,11 +73,13 @@ async function openForPage({ name, language, origin, exercise, kind, picture, et
     if (etcd) showUpperPane('members')
   }
   await whenWorkspaceNeeded()
-  const linked = exam ? undefined : await sessionInUrl(location.href)
+  const link = exam ? undefined : await sessionInUrl(location.href)
+  const linked = typeof link === 'string' ? link : undefined
   // The links of `kubefold check` lead to the playground, because `--page` names that page.
   if (linked && isRunLinkText(linked)) return location.replace(pathTo(language, 'player') + location.hash)
   openClusters({ name, origin, exercise, onOpen }, linked)
   if (exam) dismissNotice()
+  if (typeof link === 'object') notify((await import('../ui/link-refusal.ts')).refusalText(link, language))
 }
 
 export function Stage(props: StageProps) {

@@ -99,7 +99,7 @@ function OwnInvariants(setting: AttackSetting) {
 
 export function InvariantsPane(props: PaneProps): JSX.Element | null {
   const { name: page, language } = props
-  const storageKey = `invariants.${page}${useCluster() === 'exercise' ? '/exercise' : ''}`
+  const storageKey = `${page}${useCluster() === 'exercise' ? '/exercise' : ''}`
   if (!useUiState(({ frame }) => frame !== undefined)) return null
   return (
     <div class="invariants" key={storageKey}>

@@ -2,10 +2,9 @@
 
 import { useEffect, useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
-import { watchOtherTabs } from '../../platform/storage.ts'
 import { invariantsQueries } from './ask.ts'
 import type { InvariantSet, InvariantStatus } from './model.ts'
-import { loadSet, saveSet } from './stored-set.ts'
+import { invariantStore, loadSet } from './stored-set.ts'
 import { useLiveAnswer } from './use-live-answer.ts'
 
 export interface Invariants {
@@ -18,10 +17,10 @@ const STATUS_MILLIS = 200
 
 export function useInvariants(key: string, language: Language): Invariants {
   const [set, setSet] = useState(() => loadSet(key))
-  useEffect(() => watchOtherTabs(key, () => setSet(loadSet(key))), [key])
+  useEffect(() => invariantStore.at(key).watch(() => setSet(loadSet(key))), [key])
   const change = (changed: Partial<InvariantSet>) => {
     const next = { ...loadSet(key), ...changed }
-    saveSet(key, next)
+    invariantStore.at(key).save(next)
     setSet(next)
   }
   const { invariants } = set

@@ -4,7 +4,7 @@ import { hintTexts, type NoHint, nextHintCause } from '#shared/drill-hints.ts'
 import { drillsQueries } from '../../features/drills/ask.ts'
 import {
   type Attempt,
-  attemptName,
+  attemptStore,
   causeToExplain,
   endAttempt,
   loadAttempt,
@@ -16,7 +16,6 @@ import { DRILL_STRINGS, type DrillStrings } from '../../features/drills/strings.
 import { tasksQueries } from '../../features/tasks/ask.ts'
 import { useGrade } from '../../features/tasks/use-grade.ts'
 import type { Language } from '../../platform/language.ts'
-import { watchOtherTabs } from '../../platform/storage.ts'
 import { getState } from '../../session/state.ts'
 import { useTerminalHelp } from '../../session/terminal-help.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
@@ -106,7 +105,7 @@ export function useAttempt(
   const { countWhy, whyCost } = whyCounter(current, setAttempt, strings)
   useTerminalHelp({ nextHint: takeHint, afterWhy: async () => ((await countWhy()) ? strings.whyCounted : undefined) })
   const giveUp = async () => end('gaveUp', await fixedCauses().catch(() => undefined))
-  useEffect(() => watchOtherTabs(attemptName(code), () => setAttempt((own) => loadAttempt(code) ?? own)), [])
+  useEffect(() => attemptStore.at(code).watch(() => setAttempt((own) => loadAttempt(code) ?? own)), [])
   useEffect(() => {
     // Another tab may have removed the attempt to make room, while it had no work yet.
     if (actionCount > 0 && !loadAttempt(code)) saveAttempt(attempt)
