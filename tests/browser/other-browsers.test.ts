@@ -54,7 +54,9 @@ async function workInLesson(tab: Tab): Promise<void> {
   await tab.open(host.address + FIRST_LESSON)
   await waitForElement(tab, `${HYDRATED} .stage`)
   await poll(tab, CUT_OFF_LABEL).toBeLessThan(0)
-  await tab.click('.workspace-toggle')
+  // A pointer would hit the scroll bar, which WebKitGTK lays over the edge of the page.
+  await tab.evaluate(`document.querySelector('.workspace-toggle').click()`)
+  await waitForElement(tab, '[data-workspace=open]')
   await runCommand(tab, 'kubectl run hello --image=nginx:1.27', /pod\/hello created/)
   await waitForElement(tab, '.map .pod.ready')
   await runCommand(tab, 'kubectl get pods', /hello +1\/1 +Running/)
