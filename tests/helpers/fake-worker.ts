@@ -27,7 +27,7 @@ export function stubWorkers(serviceOf: (worker: FakeWorker) => Service): readonl
     postMessage!: (message: unknown) => void
     readonly #page = createBirpc<Service, Service, false>(serviceOf(this), {
       post: (data) => void this.dispatchEvent(new MessageEvent('message', { data })),
-      on: (receive) => void Object.assign(this, { postMessage: receive }),
+      on: (receive) => void Object.assign(this, { postMessage: (message: unknown) => void receive(message) }),
       proxify: false,
     })
     constructor(_script: URL, { name }: { readonly name: string }) {

@@ -198,6 +198,7 @@ test('a new worker is told the standby and the help of the page', async () => {
   setStandby(true)
   expect(await page.commands('suspend')).toHaveLength(1)
   changeHelpSettings({ language: 'zh-cn', hasHints: true })
+  await messagesDelivered()
   startOver()
   setStandby(false)
   changeHelpSettings({ language: 'en', isWithheld: true })

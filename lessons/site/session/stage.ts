@@ -146,7 +146,7 @@ export function closeStage(): void {
   saveTime()
   stopClusterWorker()
   stopWatchingTabs?.()
-  stage = slot = undefined
+  stage = slot = stopWatchingTabs = undefined
   resetState()
 }
 
