@@ -4,6 +4,7 @@
  *
  * Left out: report files, scenarios, writing files, the choice of lints, and kubefold.yaml.
  */
+
 import { strToU8 } from 'fflate'
 import { type Flags, type FlagValues, type ParsedLine, parseFlags } from '../../kubectl/flags.ts'
 import {
@@ -28,6 +29,7 @@ import { isCheck } from '../model/kinds.ts'
 import type { Manifest } from '../model/manifest.ts'
 import { mutateSources } from '../mutate.ts'
 import { checkManifests } from '../plain-check/check-manifests.ts'
+import { maskResult } from '../report/mask/mask-results.ts'
 import { assumptionText } from '../report/results/phrases.ts'
 import { awaitingText, questionLines } from '../report/results/question-wording.ts'
 import { questionsAbout } from '../report/results/questions.ts'
@@ -35,6 +37,7 @@ import { limitOfCheck, withLimit } from '../specs/check-limit.ts'
 import { type EachOptions, type FileCheckResult, runChecksWith, tableText } from '../specs/each.ts'
 import type { CheckFile } from '../specs/file/check-file.ts'
 import { MAX_RUNS } from '../specs/file/max-runs.ts'
+import { secretsOfCheck } from '../specs/inputs/check-secrets.ts'
 import { inputSource, stepFiles } from '../specs/inputs/input-source.ts'
 import { inputsFor, type TextFile } from '../specs/inputs/inputs.ts'
 import { mutationOutcomeOf } from '../specs/mutants/outcome.ts'
@@ -108,7 +111,10 @@ function checkFile(files: FileTree, { path, text }: TextFile, options: TerminalO
   if (findings.some(({ severity }) => severity === 'error')) return [{ findings, summary: `${path} was not checked` }]
   if (manifests.length === 0) return rejectUsage(`there is no Kubernetes object in "${path}"`)
   const [first, ...others] = checkDocuments(files, manifests, options)
-  return [{ ...first!, findings: [...findings, ...first!.findings] }, ...others]
+  const { secrets } = secretsOfCheck(manifests, undefined, [], undefined)
+  const sections = [{ ...first!, findings: [...findings, ...first!.findings] }, ...others]
+  // The result of a Check is not printed, and the search for fixes needs its real values.
+  return sections.map(({ check, ...printed }) => ({ ...maskResult(printed, secrets), ...(check && { check }) }))
 }
 
 function checkDocuments(

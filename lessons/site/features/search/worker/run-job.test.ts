@@ -29,9 +29,9 @@ function commandFor(...documents: readonly string[]): SearchJob {
   return { command: { argv: ['kubefold', 'check', 'check.yaml'], directory: '/', files } }
 }
 
-/** `check` returns the user's own files, and `end` the text that the engine prints in the terminal. The job masks neither. */
+/** `check` returns the user's own files. */
 function expectMasked(updates: readonly SearchUpdate[]): void {
-  const shown = JSON.stringify(updates.filter(({ type }) => type !== 'check' && type !== 'end'))
+  const shown = JSON.stringify(updates.filter(({ type }) => type !== 'check'))
   expect(shown).not.toContain(PASSWORD)
   expect(JSON.stringify(resultsIn(updates))).toContain(MASK)
 }
