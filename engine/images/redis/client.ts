@@ -1,39 +1,11 @@
-/**
- * redis-cli: runs one command from its arguments, or an interactive prompt.
- *
- * Left out: options other than `-h`, `-p`, `-a` and `--raw`.
- */
+/** redis-cli: runs one command from its arguments, or an interactive prompt. */
 
 import { REFUSED_EXIT_CODE, refusalCount } from '../../std/notice.ts'
 import { getEnv, type ProgramHost, type ProgramOutput } from '../program.ts'
 import { replProgram } from '../repl.ts'
 import { passwordHeaders } from './authentication.ts'
-import { PORT } from './server.ts'
+import { type Invocation, parseInvocation } from './client-options.ts'
 import { joinWords, splitWords } from './words.ts'
-
-const WITH_VALUE = ['-h', '-p', '-a', '-n', '--user', '--pass']
-
-interface Invocation {
-  readonly server: string
-  readonly port: number
-  readonly args: readonly string[]
-  readonly password?: string
-}
-
-function parseArgs({ argv }: ProgramHost): Invocation {
-  let server = '127.0.0.1'
-  let port = PORT
-  let rest = argv.slice(1)
-  let password: string | undefined
-  while (rest[0]?.startsWith('-')) {
-    if (rest[0] === '-h') server = rest[1] ?? server
-    // As with atoi, a text that starts with no digit is 0.
-    if (rest[0] === '-p') port = Number.parseInt(rest[1] ?? '', 10) || 0
-    if (rest[0] === '-a' || rest[0] === '--pass') password = rest[1]
-    rest = rest.slice(WITH_VALUE.includes(rest[0]) ? 2 : 1)
-  }
-  return { server, port, args: rest, ...(password && { password }) }
-}
 
 function sendCommand({ server, port, password }: Invocation, line: string, host: ProgramHost): ProgramOutput {
   const local = `${server}:${port}`
@@ -65,21 +37,27 @@ const CONNECT_ERRORS = {
 const PASSWORD_WARNING =
   "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n"
 
-function authenticationFailure(call: Invocation, host: ProgramHost): string {
-  const reply =
-    call.password &&
-    sendCommand(call, joinWords(['AUTH', call.password]), { ...host, isAtTerminal: false }).stdout?.trim()
-  return reply && reply !== 'OK' ? `AUTH failed: ${reply}\n` : ''
+/** A wrong password is only a warning. The output has an exit code if the server's model lacks the user. */
+function authenticate(call: Invocation, host: ProgramHost): ProgramOutput {
+  if (!call.password) return {}
+  const command = joinWords(['AUTH', ...(call.user === undefined ? [] : [call.user]), call.password])
+  const output = sendCommand(call, command, { ...host, isAtTerminal: false })
+  if (output.exit === REFUSED_EXIT_CODE) return output
+  const reply = output.stdout?.trim()
+  return reply && reply !== 'OK' ? { stderr: `AUTH failed: ${reply}\n` } : {}
 }
 
 export const redisCli = replProgram<Invocation>({
   begin: (host) => {
-    const given = parseArgs(host)
-    if (given.port < 0 || given.port > 65_535) return { stderr: 'Invalid server port.\n', exit: 1 }
-    const password = given.password ?? getEnv(host, 'REDISCLI_AUTH')
+    const parsed = parseInvocation(host.argv)
+    if ('error' in parsed) return { stderr: parsed.error, exit: 1 }
+    const given = parsed.value
+    const password = given.password || getEnv(host, 'REDISCLI_AUTH')
     const call = { ...given, ...(password && { password }) }
     const warning = given.password && !host.argv.includes('--no-auth-warning') ? PASSWORD_WARNING : ''
-    const warnings = warning + authenticationFailure(call, host)
+    const login = authenticate(call, host)
+    const warnings = parsed.warning + warning + (login.stderr ?? '')
+    if (login.exit !== undefined) return { stderr: warnings, exit: login.exit }
     if (call.args.length === 0) return { state: call, warnings }
     const output = sendCommand(call, joinWords(call.args), host)
     return { exit: 0, ...output, stderr: warnings + (output.stderr ?? '') }

@@ -101,8 +101,8 @@ export const MODELLED_OPTIONS: Readonly<Record<string, ModelledOptions>> = {
     withValue: /^(-[tAwWX]*[Uhpdcfv]|--command)$/,
   },
   'redis-cli': {
-    modelled: /^(-[hpa]|-n 0|--pass|--raw|--no-auth-warning)$/,
-    withValue: /^(-[hpan]|--(user|pass))$/,
+    modelled: /^(-[hpau]|-n 0|--user|--pass|--raw|--no-auth-warning)$/,
+    withValue: /^(-[hpanu]|--(user|pass))$/,
     stopsAtOperand: true,
     invalid: (option) => `Unrecognized option or bad number of args for: '${option}'`,
   },

@@ -135,6 +135,9 @@ test.each([
   ['startupProbe', '-a wrong', ['probe-command-fails']],
   ['readinessProbe', '-a right', []],
   ['readinessProbe', '-a right -p 1', []],
+  ['readinessProbe', '-u redis://default:right@localhost:6379', []],
+  ['readinessProbe', '-u redis://default:wrong@localhost:6379', ['probe-command-fails']],
+  ['readinessProbe', '-u redis://app:other@localhost:6379', []],
 ])('a stand-in does not hide a refused login: %s with redis-cli %s', (probe, options, expected) => {
   const command = ['sh', '-c', `answer=$(redis-cli ${options} ping); echo $answer; [ "$answer" = PONG ]`]
   const redis = { image: 'redis:7.2', args: ['--requirepass', 'right'], [probe]: { exec: { command } } }
