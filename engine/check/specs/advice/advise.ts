@@ -185,8 +185,9 @@ function adviceFrom(request: AdviceRequest, search: Search): Choice {
   const [main = {}] = leads
   const declined = unique(declinedOf(main, targets))
   const { type, cure } = request.cause.root
-  // The cure would only repeat a remedy that is shown, has failed or is withheld.
-  const isCovered = remedies.length + declined.length > 0 || failed.some(({ remedy }) => remedy === main.remedies?.[0])
+  // The cure would only repeat an edit or a remedy that is shown, has failed or is withheld.
+  const hasCureFailed = failed.some(({ remedy }) => remedy === 'edit' || remedy === main.remedies?.[0])
+  const isCovered = remedies.length + declined.length > 0 || hasCureFailed
   // Only the manifests of the steps show whether a scale-down was meant.
   const suggestion = (type === 'scaled-down' && main.suggestion) || cure?.en
   // The strongest form of each remedy comes last.

@@ -117,6 +117,19 @@ spec:
   expect(await textOf(filesOf(spec, web))).toMatch(/Fix: Set .*averageUtilization: 70`/)
 })
 
+test('an edit that has failed is not suggested again as the cure of its cause', async () => {
+  const spec = {
+    steps: [
+      { run: 'kubectl rollout restart deployment/web' },
+      { after: '2m', run: 'kubectl scale deployment/web --replicas=4' },
+    ],
+    expect: [{ always: 'pods.size() <= 3' }],
+  }
+  const text = await textOf(filesOf(spec, WEB.replace('replicas: 2', 'replicas: 3')))
+  expect(text).toMatch(/Tried, but the run still fails: .*Recreate/)
+  expect(text).not.toContain('Suggestion')
+})
+
 const STORE = `apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: web}
