@@ -25,13 +25,20 @@ function confinementText(
   quote: Naming['quote'],
 ): OutageText {
   const spread = `spread the replicas with \`topologySpreadConstraints\` on \`${TOPOLOGY_KEY_OF_DOMAIN[domain]}\``
-  const matchMore = `Let it match more than one ${domain}, and ${spread}.`
-  const chinese = [`设置了\`${confinement.by}\``, '去掉这个限制，并用`topologySpreadConstraints`分散Pod。'] as const
+  const matchMore = (constraint: string): string => `Let ${constraint} match more than one ${domain}, and ${spread}.`
+  const isWidened = confinement.by === 'nodeSelector' || confinement.by === 'nodeAffinity'
+  const chineseChange = isWidened
+    ? `让\`${confinement.by}\`匹配多个${domain === 'node' ? '节点' : '可用区'}`
+    : `去掉\`${confinement.by}\``
+  const chinese = [
+    `设置了\`${confinement.by}\``,
+    `${chineseChange}，并用\`topologySpreadConstraints\`分散Pod。`,
+  ] as const
   switch (confinement.by) {
     case 'nodeName':
       return { reason: `\`nodeName\` allows no other ${domain}`, fix: `Remove \`nodeName\`, and ${spread}.`, chinese }
     case 'nodeSelector':
-      return { reason: `the \`nodeSelector\` allows no other ${domain}`, fix: matchMore, chinese }
+      return { reason: `the \`nodeSelector\` allows no other ${domain}`, fix: matchMore('the `nodeSelector`'), chinese }
     case 'taints':
       return {
         reason: `the cluster has no other ${domain} that accepts them`,
@@ -40,10 +47,14 @@ function confinementText(
       }
     case 'nodeAffinity':
       if (confinement.isRequired)
-        return { reason: `the required node affinity allows no other ${domain}`, fix: matchMore, chinese }
+        return {
+          reason: `the required node affinity allows no other ${domain}`,
+          fix: matchMore('the required node affinity'),
+          chinese,
+        }
       return {
         reason: 'the preferred node affinity draws them there',
-        fix: `Let the preference match more than one ${domain}, or ${spread} and \`whenUnsatisfiable: DoNotSchedule\`.`,
+        fix: `Let the preferred node affinity match more than one ${domain}, or ${spread} and \`whenUnsatisfiable: DoNotSchedule\`.`,
         chinese,
       }
     case 'podAffinity':
