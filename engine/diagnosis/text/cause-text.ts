@@ -47,6 +47,9 @@ export function code(text: string | number): string {
   return `\`${plain.length > MAX_CODE_LENGTH ? `${plain.slice(0, MAX_CODE_LENGTH)}…` : plain}\``
 }
 
+/** For a message that does not mark code. */
+export const withoutCodeMarks = (text: string): string => text.replaceAll('`', '')
+
 /** ``Pod `web` ``. API names are the same in both languages. */
 export const named = ({ kind, name }: Pick<ObjectReference, 'kind' | 'name'>): string => `${kind} ${code(name)}`
 

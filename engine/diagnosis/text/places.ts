@@ -46,6 +46,13 @@ export const recreateEn = (place: Place): string =>
 export const recreateZh = (place: Place): string =>
   isImmutable(place) ? `要修改该字段，请删除 ${place.object!.kind} 后重新创建。` : ''
 
+/** A sentence to append to a fix of a CronJob whose Job never ends. For a Job, `recreateEn` says the same. */
+export const stuckJobEn = ({ object }: Place): string =>
+  object?.kind === 'CronJob' ? ' Then delete the running Job, which keeps the old template.' : ''
+
+export const stuckJobZh = ({ object }: Place): string =>
+  object?.kind === 'CronJob' ? '然后删除正在运行的 Job，因为它仍使用旧模板。' : ''
+
 /** Adds the field and the object to an instruction. */
 export const changeEn = (instruction: string, place: Place): string =>
   place.object && place.field

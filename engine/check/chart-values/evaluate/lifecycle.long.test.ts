@@ -107,7 +107,7 @@ test.each([PRE, 'helm.sh/hook: "pre-install,post-install"'])('a Pod may wait for
 test.each(['readinessProbe', 'startupProbe'])('the initial delay of a %s is named as the cause', async (probe) => {
   const container = `ports: [{containerPort: 80}], ${probe}: {tcpSocket: {port: 80}, initialDelaySeconds: 3000}`
   expect(findingsText(await check(deployment({ container })), 'not-ready')).toContain(
-    `${probe.replace('Probe', ' probe')} of container "app" first runs after 3000 seconds`,
+    `${probe.replace('Probe', ' probe')} of container "app" has not run yet, because it has an initial delay of 3000 seconds`,
   )
 })
 

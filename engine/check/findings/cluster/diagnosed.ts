@@ -4,7 +4,7 @@ import type { Cause } from '../../../diagnosis/model/cause.ts'
 import { type Chain, type Link, rootOf } from '../../../diagnosis/model/chain.ts'
 import { titleOfReference } from '../../../diagnosis/outages/titles.ts'
 import { diagnosisPart } from '../../../diagnosis/part.ts'
-import { changeEn, recreateEn } from '../../../diagnosis/text/places.ts'
+import { changeEn, recreateEn, stuckJobEn } from '../../../diagnosis/text/places.ts'
 import type { NamedCause } from '../../model/finding.ts'
 import { namedCause } from '../../model/named-cause.ts'
 import { MASK } from '../../model/secrets.ts'
@@ -45,7 +45,7 @@ const ORDINARY_WORD = /^(?!Pod|Kubernetes)(?:Container|[A-Z][a-z]*(?= [^"]))/
 
 /** A finding points at its field, and a file can be edited even where a stored object cannot. */
 const fixForFile = (advice: string, root: Link): string =>
-  reportedText(advice.replace(changeEn('', root), '').replace(recreateEn(root), ''))
+  reportedText(advice.replace(changeEn('', root), '').replace(recreateEn(root), '').replace(stuckJobEn(root), ''))
 
 export function describeDiagnosed({ type, chain }: DiagnosedCause): FindingText {
   const root = rootOf(chain)

@@ -51,6 +51,8 @@ const LABELS_FIX = 'If your nodes have the label, add it to cluster.nodeLabels i
 
 const PORTS_FIX = 'If the program has changed its ports, update "listens" in the rule for its image.'
 
+const TIMEOUT_FIX = 'If the delay is needed, allow more time with --timeout.'
+
 /** @param outcome What the cause leads to: `0 of 3 replicas became available`. */
 export function describeRootCause(cause: RootCauseWithEvidence, outcome: string): FindingText {
   const because = cause.evidence
@@ -66,7 +68,9 @@ export function describeRootCause(cause: RootCauseWithEvidence, outcome: string)
     default: {
       const text = 'chain' in cause ? describeDiagnosed(cause) : describeImageCause(cause)
       const nodesFix = cause.needsUnlistedLabel ? LABELS_FIX : cause.dependsOnNodes && NODES_FIX
-      const fix = [text.fix, nodesFix, cause.dependsOnStatedPorts && PORTS_FIX].filter(Boolean).join(' ')
+      const portsFix = cause.dependsOnStatedPorts && PORTS_FIX
+      const timeoutFix = cause.type === 'probe-delayed' && TIMEOUT_FIX
+      const fix = [text.fix, nodesFix, portsFix, timeoutFix].filter(Boolean).join(' ')
       return { ...text, message: `${text.message}; ${outcome}`, because, ...(fix && { fix }) }
     }
   }

@@ -6,11 +6,12 @@
 import { amountOf } from '../../../api/quantity-units.ts'
 import type { Container } from '../../../api/types.generated.ts'
 import { statusesOf } from '../../../diagnosis/readiness/pod-problems.ts'
+import { withoutCodeMarks } from '../../../diagnosis/text/cause-text.ts'
+import { lowMemoryLimitFix } from '../../../diagnosis/text/workloads/start-failures.ts'
 import { serverImageOf } from '../../../images/registry/server-image.ts'
 import { startupMebibytes } from '../../../images/startup-memory.ts'
 import { isBelowRuntimeMemory } from '../../../node/kubelet/cm/runtime-memory.ts'
 import { MEBIBYTE } from '../../../node/kubelet/eviction/state.ts'
-import { describeLowMemoryLimit } from '../../findings/cluster/low-memory-limit.ts'
 import { hasUnmodelledImage } from './image-knowledge.ts'
 import type { LintContext, LintResult, Lints } from './input/lint.ts'
 
@@ -20,8 +21,8 @@ function lowMemoryLimit(container: Container, { lintInput, pod }: LintContext): 
   // `not-ready` reports a failure that the simulation has seen.
   const wasSimulated = statusesOf(pod!).length > 0
   if (isBelowRuntimeMemory(limit)) {
-    const { reason, fix } = describeLowMemoryLimit(String(limit))
-    return !wasSimulated && { message: `container "${container.name}" ${reason}`, fix }
+    const message = `container "${container.name}" has a memory limit of ${limit}, which is too low for the container runtime to start it`
+    return !wasSimulated && { message, fix: withoutCodeMarks(lowMemoryLimitFix(String(limit)).en) }
   }
   // 0 for an image that is not a well-known server.
   const needed = startupMebibytes(serverImageOf(container)?.executables?.[0]?.program ?? '', container)

@@ -3,8 +3,9 @@
 import { allContainers } from '../../../api/pod-template.ts'
 import type { Container, Pod, VolumeMount } from '../../../api/types.generated.ts'
 import { lastTerminationOf, statusesOf } from '../../../diagnosis/readiness/pod-problems.ts'
+import { withoutCodeMarks } from '../../../diagnosis/text/cause-text.ts'
+import { refusedMountText } from '../../../diagnosis/text/workloads/start-failures.ts'
 import { findRefusedMount } from '../../../node/kubelet/kuberuntime/mount-points.ts'
-import { describeRefusedMount } from '../../findings/cluster/refused-mount.ts'
 import type { LintContext, LintResult, Lints } from './input/lint.ts'
 import { filesOfVolume } from './volumes.ts'
 
@@ -53,16 +54,18 @@ function unmountableVolume({ name, image = '' }: Container, { lintInput, pod: fo
   if (!refused) return undefined
   // If a mount point cannot be created in a read-only volume, that volume is the one to move.
   const mount = refused.parent ?? refused.mount
-  const { reason, fix } = describeRefusedMount({
-    type: 'refused-mount',
-    container: name,
+  const { reason, fix } = refusedMountText({
     obstacle: refused.obstacle,
     volume: mount.name,
     mountPath: mount.mountPath,
     failingPath: refused.mount.mountPath,
   })
-  const details = certain ? [] : [LINK_ASSUMED]
-  return { message: `container "${name}" ${reason}`, path: mountPathField(container, mount), details, fix }
+  return {
+    message: `container "${name}" cannot start: the mount of volume "${mount.name}" at ${mount.mountPath} ${withoutCodeMarks(reason.en)}`,
+    path: mountPathField(container, mount),
+    details: certain ? [] : [LINK_ASSUMED],
+    fix: withoutCodeMarks(fix.en),
+  }
 }
 
 export const MOUNT_PATHS: Lints = {

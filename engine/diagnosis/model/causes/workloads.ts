@@ -81,6 +81,7 @@ export type ContainerCause = OfContainer &
         readonly obstacle: MountObstacle
         readonly volume: string
         readonly mountPath: string
+        readonly failingPath: string
       }
     | { readonly type: 'container-start-failed'; readonly message: string }
     | { readonly type: 'container-hook-failed' | 'container-hook-running' }

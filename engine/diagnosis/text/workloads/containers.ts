@@ -3,21 +3,7 @@
 import type { ContainerCause } from '../../model/causes/workloads.ts'
 import { type CauseTexts, code } from '../cause-text.ts'
 import { changeEn, changeZh } from '../places.ts'
-
-const OBSTACLES = {
-  'over-root': { en: 'would hide the whole image', zh: '会遮住整个镜像' },
-  'over-dev': { en: 'would hide the devices', zh: '会遮住设备文件' },
-  'over-proc': { en: 'would hide `/proc`', zh: '会遮住 `/proc`' },
-  'inside-proc': { en: 'lies in `/proc`', zh: '会改动 `/proc`' },
-  'wrong-type': {
-    en: 'puts a directory over a file, or a file over a directory',
-    zh: '会用目录覆盖文件，或用文件覆盖目录',
-  },
-  'read-only-parent': {
-    en: 'is read-only, and another mount point has to be created in it',
-    zh: '后该目录只读，无法在其中创建另一个挂载点',
-  },
-} as const
+import { lowMemoryLimitFix, refusedMountText } from './start-failures.ts'
 
 export const CONTAINER_TEXTS: CauseTexts<ContainerCause> = {
   'container-not-created': {
@@ -157,20 +143,20 @@ export const CONTAINER_TEXTS: CauseTexts<ContainerCause> = {
   },
   'container-mount-refused': {
     lesson: 'storage/volumes',
-    en: ({ container, volume, mountPath, obstacle }, link) => ({
-      statement: `Container ${code(container)} cannot start, because the mount of volume ${code(volume)} at ${code(mountPath)} ${OBSTACLES[obstacle].en}.`,
-      fix: changeEn(
-        `Mount the volume at a directory of its own. To mount one file, set ${code('subPath')} and end ${code('mountPath')} with the name of the file.`,
-        link,
-      ),
-    }),
-    'zh-cn': ({ container, volume, mountPath, obstacle }, link) => ({
-      statement: `容器 ${code(container)} 无法启动，因为把卷 ${code(volume)} 挂载到 ${code(mountPath)} ${OBSTACLES[obstacle].zh}。`,
-      fix: changeZh(
-        `请把卷挂载到单独的目录。若只挂载一个文件，请设置 ${code('subPath')}，并让 ${code('mountPath')} 以文件名结尾。`,
-        link,
-      ),
-    }),
+    en: (cause, link) => {
+      const { reason, fix } = refusedMountText(cause)
+      return {
+        statement: `Container ${code(cause.container)} cannot start, because the mount of volume ${code(cause.volume)} at ${code(cause.mountPath)} ${reason.en}.`,
+        fix: changeEn(fix.en, link),
+      }
+    },
+    'zh-cn': (cause, link) => {
+      const { reason, fix } = refusedMountText(cause)
+      return {
+        statement: `容器 ${code(cause.container)} 无法启动，因为把卷 ${code(cause.volume)} 挂载到 ${code(cause.mountPath)} ${reason['zh-cn']}。`,
+        fix: changeZh(fix['zh-cn'], link),
+      }
+    },
   },
   'container-start-failed': {
     lesson: 'troubleshooting/broken-workloads',
@@ -280,17 +266,11 @@ export const CONTAINER_TEXTS: CauseTexts<ContainerCause> = {
     lesson: 'pods/resources',
     en: ({ container, limit }, link) => ({
       statement: `The memory limit ${code(limit)} of container ${code(container)} is too small for any container to start.`,
-      fix: changeEn(
-        `Write the limit with a unit such as ${code('Mi')}, as in ${code('128Mi')}. A plain number means bytes, and ${code('m')} means thousandths of a byte.`,
-        link,
-      ),
+      fix: changeEn(lowMemoryLimitFix(limit).en, link),
     }),
     'zh-cn': ({ container, limit }, link) => ({
       statement: `容器 ${code(container)} 的内存限制 ${code(limit)} 太小，任何容器都无法启动。`,
-      fix: changeZh(
-        `请使用 ${code('Mi')} 等单位，例如 ${code('128Mi')}。不带单位的数字表示字节，${code('m')} 表示千分之一字节。`,
-        link,
-      ),
+      fix: changeZh(lowMemoryLimitFix(limit)['zh-cn'], link),
     }),
   },
   'container-killed-for-node-memory': {

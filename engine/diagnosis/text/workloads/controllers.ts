@@ -3,7 +3,7 @@
 import type { ControllerCause } from '../../model/causes/workloads.ts'
 import { type CauseTexts, code, named } from '../cause-text.ts'
 import { nearEn, nearZh } from '../near-object.ts'
-import { changeEn, changeZh } from '../places.ts'
+import { changeEn, changeZh, stuckJobEn, stuckJobZh } from '../places.ts'
 
 export const CONTROLLER_TEXTS: CauseTexts<ControllerCause> = {
   'workload-not-ready': {
@@ -135,20 +135,22 @@ export const CONTROLLER_TEXTS: CauseTexts<ControllerCause> = {
         finished === undefined
           ? `The real program of container ${code(running)} runs until it is stopped, so on a real cluster the Pods of ${named(workload)} never complete.`
           : `Container ${code(finished)} has finished, but container ${code(running)} keeps running, so ${named(workload)} does not complete.`,
-      fix: changeEn(
-        `Move ${code(running)} to ${code('initContainers')} with ${code('restartPolicy: Always')}, so that the kubelet stops it at the end, and delete the running Job.`,
-        link,
-      ),
+      fix:
+        changeEn(
+          `Move ${code(running)} to ${code('initContainers')} with ${code('restartPolicy: Always')}, so that the kubelet stops it at the end.`,
+          link,
+        ) + (finished === undefined ? '' : stuckJobEn(link)),
     }),
     'zh-cn': ({ workload, finished, running }, link) => ({
       statement:
         finished === undefined
           ? `容器 ${code(running)} 中的真实程序会一直运行到被停止为止，因此在真实集群中，${named(workload)} 的 Pod 永远不会完成。`
           : `容器 ${code(finished)} 已结束，但容器 ${code(running)} 仍在运行，因此 ${named(workload)} 无法完成。`,
-      fix: changeZh(
-        `请把 ${code(running)} 移到 ${code('initContainers')} 并设置 ${code('restartPolicy: Always')}，让 kubelet 在最后停止它，然后删除正在运行的 Job。`,
-        link,
-      ),
+      fix:
+        changeZh(
+          `请把 ${code(running)} 移到 ${code('initContainers')} 并设置 ${code('restartPolicy: Always')}，让 kubelet 在最后停止它。`,
+          link,
+        ) + (finished === undefined ? '' : stuckJobZh(link)),
     }),
   },
   'job-never-ends': {

@@ -183,12 +183,15 @@ export const PROBE_TEXTS: CauseTexts<ProbeCause> = {
   'probe-delayed': {
     lesson: 'pods/probes',
     en: ({ container, seconds, probe }, link) => ({
-      statement: `The ${PROBES[probe].en} of container ${code(container)} first runs after ${seconds} seconds, and the Pod is not ready until then.`,
-      fix: changeEn(`Wait, or lower the delay.`, link),
+      statement: `The ${PROBES[probe].en} of container ${code(container)} has not run yet, because it has an initial delay of ${seconds} seconds.`,
+      fix: changeEn(
+        'Lower `initialDelaySeconds`, and cover a slow start with the `failureThreshold` of a startup probe.',
+        link,
+      ),
     }),
     'zh-cn': ({ container, seconds, probe }, link) => ({
-      statement: `容器 ${code(container)} 的${PROBES[probe].zh}要在 ${seconds} 秒后才首次运行，在此之前 Pod 不会就绪。`,
-      fix: changeZh(`请等待，或缩短延迟。`, link),
+      statement: `容器 ${code(container)} 的${PROBES[probe].zh}尚未运行，因为它有 ${seconds} 秒的初始延迟。`,
+      fix: changeZh('请调低 `initialDelaySeconds`，并用启动探针的 `failureThreshold` 为较慢的启动留出时间。', link),
     }),
   },
 }

@@ -127,12 +127,8 @@ function faultChain(
       ]
     }
     case 'refused-mount': {
-      const { obstacle, volume, mountPath } = fault
-      return [
-        containerLink(subject, { type: 'container-mount-refused', container, obstacle, volume, mountPath }, path, [
-          podDescriptionShows(pod, fault.failingPath),
-        ]),
-      ]
+      const cause = { ...fault, type: 'container-mount-refused' } as const
+      return [containerLink(subject, cause, path, [podDescriptionShows(pod, fault.failingPath)])]
     }
     case 'memory-limit':
       return [
