@@ -66,6 +66,8 @@ export const PAGE_CHUNKS: readonly ChunkGroup[] = [
     'lessons/site/session/early-lesson.ts',
     'lessons/site/ui/CommandText.tsx',
     'lessons/site/ui/cluster/KindIcon.tsx',
+    'lessons/site/ui/cluster/StatusIcon.tsx',
+    'lessons/site/features/practice/storage-key.ts',
     'lessons/site/platform/paths.ts',
     'lessons/site/ui/cluster/object-names.ts',
     'lessons/site/ui/cluster/backend-text.ts',
