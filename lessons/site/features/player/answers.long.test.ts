@@ -63,7 +63,7 @@ test('the fix in a link is validated, and its diff has the files that it removes
   const broken = open({ 'check.yaml': CHECK, 'notes.txt': 'old\n' })
   const fixed = { files: { 'check.yaml': CHECK }, path: 'check.yaml' }
   expect(() => ANSWERS.fix(broken, { ...fixed, nodeCount: 1001 })).toThrow('source.nodeCount')
-  expect(ANSWERS.fix(broken, fixed).cure.diff).toEqual(['+++ notes.txt', expect.stringMatching(/^/), '-old'])
+  expect(ANSWERS.fix(broken, fixed).cure.diff).toEqual(['+++ notes.txt', expect.stringMatching(/^@@/), '-old'])
 })
 
 test('an expectation, an object and a field lead to their lines', () => {

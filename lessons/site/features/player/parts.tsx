@@ -36,7 +36,7 @@ export const Listing = ({ children }: { readonly children: ComponentChildren }):
 )
 
 function diffLine(line: string, index: number): ComponentChildren {
-  if (line.startsWith('')) return index > 0 && ' ⋯\n'
+  if (line.startsWith('@@')) return index > 0 && ' ⋯\n'
   if (line.startsWith('+')) return <ins>{line}</ins>
   return line.startsWith('-') ? <del>{line}</del> : `${line}\n`
 }
