@@ -6,7 +6,7 @@ import { materializedServer } from '#engine/cluster/control-plane/etcd-registry.
 import { advanceHistory, beginHistory } from '#engine/cluster/history.ts'
 import { presetWorld } from '#engine/cluster/presets/presets.ts'
 import type { World } from '#engine/cluster/world.ts'
-import { loadPictureData, pictureDataOf } from '../figures/picture-data.ts'
+import { loadPictureData, pictureModuleOf } from '../figures/picture-data.ts'
 import { completeSteps } from '../figures/run/steps.ts'
 import { PICTURE_NAMES } from './names.ts'
 import type { PictureOptions } from './picture.ts'
@@ -38,7 +38,7 @@ test('nothing has read the built-in objects of these clusters', () => {
 
 test.each(PICTURE_NAMES)('%s is the same before and after the built-in objects are read', async (name) => {
   await loadPictureData(name)
-  const draw = pictureDataOf(name)
+  const draw = pictureModuleOf(name).pictureData!
   for (const history of HISTORIES)
     for (const options of OPTIONS)
       expect(draw(history.world, history, options)).toEqual(draw(afterReading(history.world), history, options))
