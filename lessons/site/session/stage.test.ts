@@ -87,6 +87,39 @@ test('a link whose worker could not be downloaded is opened once on a retry', as
   expect(await page.commands('start', 'open')).toEqual([{ type: 'open', origin, text }])
 })
 
+async function retry(page) {
+  await page.tell('halted', failedDownload())
+  retryDownload()
+  const [{ text }] = await page.commands('open')
+  return JSON.parse(text)
+}
+
+test('a retry keeps a saved session that could not be opened', async () => {
+  const page = open()
+  const saved = JSON.stringify({ ...typed('ls'), version: 999 })
+  localStorage.setItem('kubefold.session.page', saved)
+  loadSavedSession()
+  await page.frame({ shared: typed() })
+  await retry(page)
+  await page.frame({ shared: typed() })
+  expect(localStorage.getItem('kubefold.session.page')).toBe(saved)
+})
+
+test('a retry does not bring back what was undone', async () => {
+  const page = open(JSON.stringify(typed('ls')))
+  await page.frame({ shared: typed('ls') })
+  await page.frame({ shared: typed() })
+  expect(localStorage.getItem('kubefold.session.page')).toBeNull()
+  expect((await retry(page)).actions).toEqual([])
+})
+
+test('a retry during a catch-up returns to the time of the session', async () => {
+  const page = open()
+  await page.frame({ shared: typed('ls') })
+  await page.frame({ catchUp: 'running', end: 900 })
+  expect(await retry(page)).toEqual(typed('ls'))
+})
+
 test('a query reports a failed download, and is cut off without a cluster', async () => {
   const page = open()
   expect(await sessionQueries.hash()).toBe('answer')

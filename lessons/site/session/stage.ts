@@ -58,7 +58,8 @@ function saveSession(session: ReplayRecording): void {
 function onFrame(frame: Frame): void {
   if (frame.shared && stage) {
     // A fresh cluster may stand in for a saved session that could not be opened, which is kept until the user acts.
-    if (getState().preset !== undefined || frame.shared.actions.length > 0) saveSession(frame.shared)
+    const hadActions = getState().actionCount > 0 && !getState().opening
+    if (hadActions || frame.shared.actions.length > 0) saveSession(frame.shared)
     checkConflict()
     const { preset } = stage.origin
     if (getState().preset === undefined) setState({ isOutdated: isScene(preset) && frame.shared.preset !== preset })
@@ -114,8 +115,9 @@ export function retryDownload(): void {
   if (!stage || !hasDownloadFailed) return
   const unapplied = stopClusterWorker().filter((command) => !('origin' in command))
   setState({ hasDownloadFailed: false, opening: true })
-  if (session && frame && session.actions.length > 0) {
-    const text = JSON.stringify({ ...session, until: frame.end })
+  if (session && frame) {
+    // During a catch-up, the frame has the time of another history.
+    const text = JSON.stringify(frame.catchUp === 'running' ? session : { ...session, until: frame.end })
     restart({ type: 'open', text, origin: stage.origin, ...(!isFromLink && { storedAs: sessionName(stage.name) }) })
   } else restart(opening)
   if (frame) sendCommand({ type: 'setSpeed', speed: frame.speed })
