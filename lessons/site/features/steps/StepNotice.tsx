@@ -55,7 +55,9 @@ function SlipNotice({ language }: Props): JSX.Element | null {
 export function StepNotice({ language }: Props): JSX.Element {
   const strings = STEP_STRINGS[language]
   const phase = useUiState(({ frame }) => frame?.catchUp)
-  useEffect(() => followSteps(strings), [])
+  // After a failed download, the session goes on in a new worker.
+  const isOpening = useUiState(({ opening }) => opening)
+  useEffect(() => (isOpening ? undefined : followSteps(strings)), [isOpening])
   useEffect(
     () =>
       onHelpUsed((command, terminal) => {

@@ -1,4 +1,4 @@
-/** The steps of the open essay with their elements, which page/type-buttons.ts collects. */
+/** The steps of the open essay with their elements, which type-buttons.ts collects. */
 
 import { reportBug } from '../../platform/failures.ts'
 import { pageLanguage } from '../../platform/language.ts'
