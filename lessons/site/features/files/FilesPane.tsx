@@ -137,8 +137,8 @@ function useEditor({ path, strings, waits, isVi, held, onGone }: FileEditorProps
     let isUnmounted = false
     const closeFile = trackOpenFile({ path, hasChanges, save: waits ? undefined : save })
     rejectLargePastes(element.current!, MAX_FILE_SIZE, warnTooLarge)
-    const loading = [loadEditor(), sessionQueries.file(path), usesVim && loadVim()] as const
-    void Promise.all(loading).then(([code, text]) => {
+    const loading = Promise.all([loadEditor(), sessionQueries.file(path), usesVim && loadVim()]).catch(() => [])
+    void loading.then(([code, text]) => {
       if (isUnmounted) return
       if (!code) return setPhase('notLoaded')
       if (!waits && text?.includes('\0')) return setPhase('binary')
