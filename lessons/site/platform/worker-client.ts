@@ -28,12 +28,12 @@ export const callsBy = <Calls>(call: (name: string, args: readonly unknown[]) =>
     },
   ) as Calls
 
-/** A call that was cut off on purpose has not failed, so its caller need not handle that. */
-const ignoreStopped = (event: PromiseRejectionEvent): void => {
-  if (isStopped(event.reason)) event.preventDefault()
+/** A caller need not handle a call that was cut off on purpose, nor a failed download, for which the workspace has a notice. */
+const ignoreExpected = (event: PromiseRejectionEvent): void => {
+  if (isStopped(event.reason) || isFailedDownload(event.reason)) event.preventDefault()
 }
 
-globalThis.addEventListener?.('unhandledrejection', ignoreStopped)
+globalThis.addEventListener?.('unhandledrejection', ignoreExpected)
 
 /**
  * Starts a worker with the service in `features/NAME/service.ts`, or with a cluster if the name is `cluster`. `onFailure` is called if

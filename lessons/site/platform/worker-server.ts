@@ -22,6 +22,8 @@ export function serve(service: Promise<object>, parts: ImportPart): void {
       post: (message) => postMessage(message),
       on: (receive) => addEventListener('message', ({ data }) => receive(data)),
       proxify: false,
+      // Without it, a call whose result cannot be cloned gets no answer.
+      onGeneralError: () => true,
       resolver:
         (name) =>
         async (...args) =>

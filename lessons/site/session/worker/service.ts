@@ -10,6 +10,7 @@ import type { World } from '#engine/cluster/world.ts'
 import { isValidFact } from '#engine/library/facts.ts'
 import { lazyPart, registerPart } from '#engine/std/part.ts'
 import { isDrill, isProject, isScene } from '#exercises/scene-names.ts'
+import { stopped } from '../../platform/failures.ts'
 import { fetchDescriptions } from '../../platform/late-texts.ts'
 import { loadPart, withParts } from '../../platform/parts.ts'
 import { pageEvents } from '../../platform/worker-server.ts'
@@ -285,8 +286,8 @@ type Queries = Readonly<Record<string, (cluster: Cluster, ...args: readonly unkn
 /** Calls a function of a module of queries, which is a part. */
 export const query = (part: string, name: string, args: readonly unknown[]): Promise<unknown> =>
   withParts(() => {
-    const cluster = unlessHalted(() => ({ ...session!, initial: initialWorld! }))
-    return lazyPart<Queries>(part)()[name]!({ ...cluster, change: changeSession }, ...args)
+    if (!session) throw failure?.error ?? stopped()
+    return lazyPart<Queries>(part)()[name]!({ ...session, initial: initialWorld!, change: changeSession }, ...args)
   }, load)
 
 export function startClock(): void {
