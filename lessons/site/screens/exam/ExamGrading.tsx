@@ -25,16 +25,22 @@ function Grading({ exam, run, change, strings, finish }: ExamProps & { readonly 
   useEffect(() => {
     heading.current?.focus()
     const grader = startGrader()
+    let isUnmounted = false
     const gradeAll = async () => {
       for (const [at, { id, preset }] of questions.entries()) {
         const session = savedSessionOf(id)
         const graded = session === undefined ? undefined : await grader.grade(id, { preset, seed: run.seed }, session)
+        if (isUnmounted) return
         if (graded) change((now) => withGrade(now, id, graded))
         setFinished(at + 1)
       }
+      finish()
     }
-    void gradeAll().then(finish)
-    return grader.stop
+    void gradeAll()
+    return () => {
+      isUnmounted = true
+      grader.stop()
+    }
   }, [])
   return (
     <div class="exam-result exam-grading exercise not-content">
