@@ -3,6 +3,7 @@ import type { Language } from '../platform/language.ts'
 import type { Strings } from '../ui/strings.ts'
 import type { StageOrigin } from './messages.ts'
 import type { PageKind } from './page-kind.ts'
+import type { WhyCost } from './why.ts'
 
 export interface PaneProps {
   /** The name under which the page's session is saved. */
@@ -11,4 +12,6 @@ export interface PaneProps {
   readonly origin: StageOrigin
   readonly language: Language
   readonly strings: Strings
+  /** What an answer to "Why?" costs, while a drill runs. */
+  readonly whyCost?: WhyCost | undefined
 }

@@ -3,13 +3,10 @@ import type { MapSettings } from '../features/map/MapPane.tsx'
 import type { PictureName } from '../features/pictures/names.ts'
 import type { StageOrigin } from '../session/messages.ts'
 import type { PaneProps } from '../session/pane-props.ts'
-import type { WhyCost } from '../session/why.ts'
 
 export interface StageProps extends Omit<PaneProps, 'strings'>, MapSettings {
   /** The second cluster of a lesson. */
   readonly exercise?: StageOrigin | undefined
-  /** What an answer to "Why?" costs, in a drill. */
-  readonly whyCost?: WhyCost | undefined
   /** The label of the narrow layout's tab for the page's text, if that is not a lesson. */
   readonly textTab?: string
   /** The lesson that the reader has reached. The tabs that only later lessons need are behind a button. */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import type { WhyCost } from '../../session/why.ts'
 import type { LoadedExercise } from '../../session/worker/exercise.ts'
 import { canSearchOn } from './can-search.ts'
 
@@ -22,5 +23,9 @@ test('the files of an embedding page cannot be replayed', () => {
 
 test('a running exam or drill withholds the search', () => {
   expect(canSearchOn({ origin: { preset: 'exercise:cka/logs~2', seed: 1 }, kind: 'exam' })).toBe(false)
-  expect(canSearchOn({ origin: { preset: 'drill:web', seed: 1 }, kind: 'drill' })).toBe(false)
+  expect(canSearchOn({ origin: { preset: 'drill:web', seed: 1 }, kind: 'drill', whyCost: {} as WhyCost })).toBe(false)
+})
+
+test('a drill that has ended offers the search', () => {
+  expect(canSearchOn({ origin: { preset: 'drill:web', seed: 1 }, kind: 'drill' })).toBe(true)
 })

@@ -11,6 +11,6 @@ import type { PaneProps } from '../../session/pane-props.ts'
 const isReplayable = ({ preset, manifests }: StageOrigin): boolean =>
   !manifests?.length && (!isScene(preset) || sitePathOf(preset) !== undefined)
 
-/** In an exam or a drill, the cause that a search names would be a free hint. */
-export const canSearchOn = ({ origin, kind }: Pick<PaneProps, 'origin' | 'kind'>): boolean =>
-  isReplayable(origin) && !withholdsHelp(kind) && kind !== 'drill'
+/** While an exam or a drill runs, the cause that a search names would be a free hint. */
+export const canSearchOn = ({ origin, kind, whyCost }: Pick<PaneProps, 'origin' | 'kind' | 'whyCost'>): boolean =>
+  isReplayable(origin) && !withholdsHelp(kind) && !whyCost
