@@ -3,11 +3,11 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
+import { useLiveAnswer } from '../../session/use-live-answer.ts'
 import { invariantsQueries } from './ask.ts'
 import { GUARANTEE_NOTES } from './guarantee-notes.ts'
 import { StatusSign } from './InvariantRow.tsx'
 import { INVARIANT_STRINGS } from './strings.ts'
-import { useLiveAnswer } from './use-live-answer.ts'
 import type { Guarantee } from './worker/guarantees.ts'
 
 interface GuaranteesProps {

@@ -6,6 +6,7 @@ import type { Language } from '../../platform/language.ts'
 import { useCluster } from '../../session/clusters.ts'
 import type { PaneProps } from '../../session/pane-props.ts'
 import { notify } from '../../session/state.ts'
+import { useLiveAnswer } from '../../session/use-live-answer.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { Attack, type AttackSetting } from './Attack.tsx'
 import { invariantsQueries } from './ask.ts'
@@ -18,7 +19,6 @@ import type { Example, Invariant } from './model.ts'
 import { runAndSettle } from './run-command.ts'
 import { INVARIANT_STRINGS } from './strings.ts'
 import { useInvariants } from './use-invariants.ts'
-import { useLiveAnswer } from './use-live-answer.ts'
 
 interface ExamplesProps {
   readonly examples: readonly Example[]

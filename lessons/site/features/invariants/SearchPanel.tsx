@@ -5,6 +5,7 @@ import type { CheckSource } from '#engine/check/model/run-plan.ts'
 import type { Language } from '../../platform/language.ts'
 import { sendCommand } from '../../session/cluster-worker.ts'
 import { getState } from '../../session/state.ts'
+import { useLiveAnswer } from '../../session/use-live-answer.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 import { PlayerPanel } from '../player/PlayerPanel.tsx'
 import type { Search } from '../search/create-search.ts'
@@ -15,7 +16,6 @@ import { stageTime } from './InvariantRow.tsx'
 import { APPLY_FIX, type InvariantSet } from './model.ts'
 import { runAndSettle } from './run-command.ts'
 import { INVARIANT_STRINGS } from './strings.ts'
-import { useLiveAnswer } from './use-live-answer.ts'
 
 interface SearchPanelProps {
   readonly search: Search

@@ -2,10 +2,10 @@
 
 import { useEffect, useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
+import { useLiveAnswer } from '../../session/use-live-answer.ts'
 import { invariantsQueries } from './ask.ts'
 import type { InvariantSet, InvariantStatus } from './model.ts'
 import { invariantStore, loadSet } from './stored-set.ts'
-import { useLiveAnswer } from './use-live-answer.ts'
 
 export interface Invariants {
   readonly set: InvariantSet

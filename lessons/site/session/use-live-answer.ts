@@ -1,7 +1,7 @@
 /** Keeps an answer of the cluster's worker up to date. */
 import { useEffect, useState } from 'preact/hooks'
-import { reportBug } from '../../platform/failures.ts'
-import { getState } from '../../session/state.ts'
+import { reportBug } from '../platform/failures.ts'
+import { getState } from './state.ts'
 
 interface Polling<Answer> {
   readonly interval: number
