@@ -29,7 +29,6 @@ import { isCheck } from '../model/kinds.ts'
 import type { Manifest } from '../model/manifest.ts'
 import { mutateSources } from '../mutate.ts'
 import { checkManifests } from '../plain-check/check-manifests.ts'
-import { maskResult } from '../report/mask/mask-results.ts'
 import { assumptionText } from '../report/results/phrases.ts'
 import { awaitingText, questionLines } from '../report/results/question-wording.ts'
 import { questionsAbout } from '../report/results/questions.ts'
@@ -37,7 +36,6 @@ import { limitOfCheck, withLimit } from '../specs/check-limit.ts'
 import { type EachOptions, type FileCheckResult, runChecksWith, tableText } from '../specs/each.ts'
 import type { CheckFile } from '../specs/file/check-file.ts'
 import { MAX_RUNS } from '../specs/file/max-runs.ts'
-import { secretsOfCheck } from '../specs/inputs/check-secrets.ts'
 import { inputSource, stepFiles } from '../specs/inputs/input-source.ts'
 import { inputsFor, type TextFile } from '../specs/inputs/inputs.ts'
 import { mutationOutcomeOf } from '../specs/mutants/outcome.ts'
@@ -46,6 +44,7 @@ import { runCheck } from '../specs/run-check.ts'
 import { type CheckWatcher, runWatched, runWatchedWith, sourceOfCheck } from './check-watcher.ts'
 import { printFirstCheck } from './first-check.ts'
 import { fixLines } from './fixes.ts'
+import { withMaskedOutput } from './masked-output.ts'
 import { printRisks } from './risks.ts'
 import { runOptionsOf, type TerminalRequest } from './run-options.ts'
 
@@ -111,10 +110,7 @@ function checkFile(files: FileTree, { path, text }: TextFile, options: TerminalO
   if (findings.some(({ severity }) => severity === 'error')) return [{ findings, summary: `${path} was not checked` }]
   if (manifests.length === 0) return rejectUsage(`there is no Kubernetes object in "${path}"`)
   const [first, ...others] = checkDocuments(files, manifests, options)
-  const { secrets } = secretsOfCheck(manifests, undefined, [], undefined)
-  const sections = [{ ...first!, findings: [...findings, ...first!.findings] }, ...others]
-  // The result of a Check is not printed, and the search for fixes needs its real values.
-  return sections.map(({ check, ...printed }) => ({ ...maskResult(printed, secrets), ...(check && { check }) }))
+  return [{ ...first!, findings: [...findings, ...first!.findings] }, ...others]
 }
 
 function checkDocuments(
@@ -316,7 +312,8 @@ export function runKubefold(host: Invocation, watcher?: CheckWatcher): CommandRe
   try {
     if (verb === 'init') return runInitVerb(terminalFiles(host), args)
     if (verb === 'risks') return runRisksVerb(terminalFiles(host), args)
-    return verb === 'check' ? runCheckVerb(terminalFiles(host), args, watcher) : USAGE_RESULT
+    if (verb !== 'check') return USAGE_RESULT
+    return withMaskedOutput(terminalFiles(host), (files) => runCheckVerb(files, args, watcher))
   } catch (thrown) {
     const { usage } = thrown as Partial<UsageError>
     if (usage === undefined) throw thrown
