@@ -7,7 +7,7 @@ import { commandsOf } from '../../engine/grading/prose.ts'
 import { withVariant } from '../../exercises/scene-names.ts'
 import frozen from '../../exercises/versions/frozen.json' with { type: 'json' }
 import { currentPreset } from '../../exercises/versions/versions.ts'
-import { newRun, resume, shuffleQuestions } from '../../lessons/site/features/exam/exam.ts'
+import { examStore, newRun, resume, shuffleQuestions } from '../../lessons/site/features/exam/exam.ts'
 import {
   HYDRATED,
   runCommand,
@@ -50,7 +50,7 @@ async function startExam(page: Page): Promise<void> {
     variants: 1,
   }))
   const run = resume(newRun({ size: pool.length, minutes: 120, weights: { any: 100 }, pool }, undefined, true))
-  await page.evaluate((text) => localStorage.setItem('kubefold.exam.cka', text), JSON.stringify(run))
+  await page.evaluate((text) => localStorage.setItem('kubefold.exam.cka', text), JSON.stringify(examStore.tagged(run)))
   await page.reload()
 }
 

@@ -3,16 +3,22 @@
  * through the `queries.ts` of its folder, which needs no entry anywhere.
  */
 import { type ComponentType, h } from 'preact'
+import type { Language } from '../platform/language.ts'
 import { whenWorkspaceStarted } from '../session/follow-reader.ts'
 import type { PaneProps } from '../session/pane-props.ts'
-import type { UiState } from '../session/state.ts'
+import type { Pane, UiState } from '../session/state.ts'
 import { lazyComponent } from '../ui/lazy-component.tsx'
-import type { StringKey } from '../ui/strings.ts'
+import { STRINGS, type StringKey } from '../ui/strings.ts'
 import { MapPane } from './map/MapPane.tsx'
 
+type Label = Readonly<Record<Language, string>>
+
+/** A label that other parts of the page use too. */
+const commonLabel = (key: StringKey): Label => ({ en: STRINGS.en[key], 'zh-cn': STRINGS['zh-cn'][key] })
+
 interface PaneEntry {
-  /** Also the key of the tab's label in ui/strings.ts. */
-  readonly name: StringKey
+  readonly name: Pane
+  readonly label: Label
   readonly View: ComponentType<PaneProps>
   /** The number of the first lesson that needs the tab. Earlier lessons keep it behind a button. */
   readonly firstLesson?: number
@@ -30,32 +36,43 @@ const PicturesPane = lazyComponent<PaneProps>(
 )
 
 export const PANES: readonly PaneEntry[] = [
-  { name: 'map', View: MapPane },
+  { name: 'map', label: commonLabel('map'), View: MapPane },
   {
     name: 'browser',
+    label: { en: 'Browser', 'zh-cn': '浏览器' },
     View: lazyComponent<PaneProps>(async () => (await import('./browser/BrowserPane.tsx')).BrowserPane),
     firstLesson: 1,
   },
-  { name: 'pictures', View: PicturesPane, firstLesson: 4, isHiddenInAssessments: true },
+  {
+    name: 'pictures',
+    label: { en: 'Pictures', 'zh-cn': '图示' },
+    View: PicturesPane,
+    firstLesson: 4,
+    isHiddenInAssessments: true,
+  },
   {
     name: 'members',
+    label: commonLabel('members'),
     View: lazyComponent<PaneProps>(async () => (await import('./members/EtcdPane.tsx')).EtcdPane),
     firstLesson: 48,
     applies: ({ scene }) => scene?.members !== undefined,
   },
   {
     name: 'table',
+    label: commonLabel('table'),
     View: lazyComponent<PaneProps>(async () => (await import('./table/ClusterTables.tsx')).ClusterTables),
     firstLesson: 8,
   },
-  { name: 'files', View: FilesPane, firstLesson: 1 },
+  { name: 'files', label: commonLabel('files'), View: FilesPane, firstLesson: 1 },
   {
     name: 'log',
+    label: commonLabel('log'),
     View: lazyComponent<PaneProps>(async () => (await import('./log/LogPane.tsx')).LogPane),
     firstLesson: 10,
   },
   {
     name: 'invariants',
+    label: { en: 'Invariants', 'zh-cn': '不变量' },
     View: lazyComponent<PaneProps>(async () => (await import('./invariants/InvariantsPane.tsx')).InvariantsPane),
     firstLesson: 13,
     isHiddenInAssessments: true,

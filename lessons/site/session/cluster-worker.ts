@@ -49,7 +49,7 @@ export function answerFetchRequest(answer: FetchAnswer): void {
 
 type Queries<Module> = {
   readonly [Name in keyof Module]: Module[Name] extends (cluster: never, ...args: infer Args) => infer Result
-    ? (...args: Args) => Promise<Result>
+    ? (...args: Args) => Promise<Awaited<Result>>
     : never
 }
 

@@ -97,10 +97,10 @@ const EVENTS: ClusterEvents = {
 }
 
 /** The command that has opened the running cluster. */
-let opening: WorkerCommand
+let firstCommand: WorkerCommand
 
 function restart(first: WorkerCommand): void {
-  opening = first
+  firstCommand = first
   startClusterWorker(EVENTS)
   print('main', [], true)
   print('second', [], true)
@@ -119,7 +119,7 @@ export function retryDownload(): void {
     // During a catch-up, the frame has the time of another history.
     const text = JSON.stringify(frame.catchUp === 'running' ? session : { ...session, until: frame.end })
     restart({ type: 'open', text, origin: stage.origin, ...(!isFromLink && { storedAs: sessionName(stage.name) }) })
-  } else restart(opening)
+  } else restart(firstCommand)
   if (frame) sendCommand({ type: 'setSpeed', speed: frame.speed })
   for (const command of unapplied) sendCommand(command)
 }

@@ -41,17 +41,17 @@ export function UpperSection({ strings, hiddenTabs, showAllTabs, withMap, isFold
   const tabs = PANES.filter(
     ({ name, isHiddenInAssessments }) =>
       applicable.includes(name) && !(isHiddenInAssessments && isAssessment(props.kind)),
-  ).map(({ name }) => name)
-  const { name: open, View } = PANES.find(({ name }) => name === upper)!
-  const shown = tabs.filter((tab) => !hiddenTabs.includes(tab))
+  )
+  const { View, label } = PANES.find(({ name }) => name === upper)!
+  const shown = tabs.filter(({ name }) => !hiddenTabs.includes(name))
   const showMore = ({ currentTarget }: { readonly currentTarget: HTMLElement }) => {
     currentTarget.parentElement!.querySelector<HTMLElement>(isFolded ? 'button' : '[aria-pressed="true"]')?.focus()
     showAllTabs()
   }
   return (
-    <section class="upper" aria-label={strings[withMap ? 'map' : open]}>
+    <section class="upper" aria-label={withMap ? strings.map : label[props.language]}>
       <div class="tabs">
-        {shown.map((tab) => (
+        {shown.map(({ name: tab, label }) => (
           <button
             key={tab}
             type="button"
@@ -59,7 +59,7 @@ export function UpperSection({ strings, hiddenTabs, showAllTabs, withMap, isFold
             aria-pressed={tab === upper && !isFolded}
             onClick={() => showPane(tab)}
           >
-            {strings[tab]}
+            {label[props.language]}
           </button>
         ))}
         {shown.length < tabs.length && (

@@ -38,8 +38,14 @@ import { PaneBar, StrictSection, UpperSection } from './Sections.tsx'
 import type { StageProps } from './stage-props.ts'
 import { useHiddenTabs } from './use-hidden-tabs.ts'
 
+/** The dialog has no place in the layout, so its failure is shown among the notices. */
+function HelpNotLoaded({ strings, open }: { readonly strings: Strings; readonly open: boolean }) {
+  useEffect(() => notify(strings.paneNotLoaded), [open])
+  return null
+}
+
 const KeyboardHelp = lazyComponent(async () => (await import('./KeyboardHelp.tsx')).KeyboardHelp, {
-  failed: () => null,
+  failed: (props) => <HelpNotLoaded {...props} />,
 })
 const FileOfferNotice = lazyComponent(
   async () => (await import('../features/files/FileOfferNotice.tsx')).FileOfferNotice,

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { STRINGS } from '../ui/strings.ts'
+import { PANES } from '../features/panes.ts'
 import { laterTabs } from './lesson-tabs.ts'
 
 const ROOT = join(import.meta.dirname, '../../..')
@@ -27,7 +27,10 @@ test.each(['en', 'zh-cn'] as const)('no lesson or exercise in %s needs a hidden 
     const text = read(file) + read(`${exerciseFolders.get(stage.exercise)}/${language}.mdx`)
     const isNamed = (label: string) => new RegExp(`${label}[*”\\s]*(tab\\b|标签页)`).test(text)
     return laterTabs(lesson)
-      .filter((tab) => isNamed(STRINGS[language][tab]) || (tab === 'pictures' && stage.picture))
+      .filter(
+        (tab) =>
+          isNamed(PANES.find(({ name }) => name === tab)!.label[language]) || (tab === 'pictures' && stage.picture),
+      )
       .map((tab) => `${file}: ${tab}`)
   })
   expect(hidden).toEqual([])

@@ -20,11 +20,11 @@ export function catchUp(
   { helpSettings, change }: Cluster,
   { preset, seed }: Pick<StageOrigin, 'preset' | 'seed'>,
   request: CatchUpRequest,
-): void {
+): Promise<void> | undefined {
   // Loaded first, because the catch-up could otherwise lose its last frame.
   if (helpSettings?.language) chineseOutput()
-  change((session) => beginCatchUp(session, beginHistory(preset, seed, initialWorldOf(preset, seed)!), request))
+  return change((session) => beginCatchUp(session, beginHistory(preset, seed, initialWorldOf(preset, seed)!), request))
 }
 
-export const setPreviousSession = ({ change }: Cluster, previous: PreviousSession): void =>
+export const setPreviousSession = ({ change }: Cluster, previous: PreviousSession): Promise<void> | undefined =>
   change((session) => withPreviousSession(session, previous, initialWorldFor))

@@ -162,16 +162,17 @@ function setHelp(settings: HelpSettings): void {
   if (session) session = { ...session, helpSettings }
 }
 
-function changeSession(transition: (now: Session) => Session): void {
-  if (!session) return
+/** The page has the change only once the frame is sent, which is when the promise resolves. */
+function changeSession(transition: (now: Session) => Session): Promise<void> | undefined {
+  if (!session) return undefined
   session = online(transition(session))
   // Guarded separately, so that the action is not repeated if rendering needs a module that is not loaded.
-  guardInBackground(sendFrame)
+  return guarded(sendFrame)
 }
 
-function applyTransition(command: WorkerCommand): void {
+function applyTransition(command: WorkerCommand): Promise<void> | undefined {
   const transition = TRANSITIONS[command.type] as (now: Session, command: WorkerCommand) => Session
-  changeSession((now) => transition(now, command))
+  return changeSession((now) => transition(now, command))
 }
 
 /** No command waits for the notes, and the cluster works without them. A link to an exercise or a drill gets none. */
@@ -200,7 +201,7 @@ async function loadStoredState(part: string): Promise<void> {
   registerPart(part, { open: opener })
 }
 
-function handleCommand(command: WorkerCommand): void {
+function handleCommand(command: WorkerCommand): Promise<void> | undefined {
   // Loaded first, because a replay would otherwise run twice.
   if (helpSettings.language && command.type === 'open') chineseOutput()
   if ('origin' in command && command.origin.exercise) registerExercise(command.origin.preset, command.origin.exercise)
@@ -209,8 +210,9 @@ function handleCommand(command: WorkerCommand): void {
   else if (command.type === 'keepState') keepStateSoon(command.storedAs, command.all)
   else if (command.type === 'suspend') setSuspended(command.isSuspended)
   else if (command.type === 'setHelp') setHelp(command.settings)
-  else applyTransition(command)
+  else return applyTransition(command)
   if ('origin' in command && command.origin.hasNotes && session) loadNotes(session.history)
+  return undefined
 }
 
 /** The response is recorded in the history, so that a share link replays without network access. */
@@ -242,7 +244,8 @@ function unlessHalted<Result>(work: () => Result): Result {
 }
 
 /** Runs work that changes the session, so that its failure halts the cluster. */
-const guarded = (work: () => void): Promise<void> => withParts(() => unlessHalted(work), load, halt)
+const guarded = async (work: () => unknown): Promise<void> =>
+  void (await withParts(() => unlessHalted(work), load, halt))
 
 /** For work that no call waits for. `halt` reports its failure. */
 const guardInBackground = (work: () => void): void => void guarded(work).catch(() => undefined)

@@ -84,8 +84,8 @@ export interface CatchUp {
 export interface Cluster extends Session {
   /** The world with which the session began. */
   readonly initial: World
-  /** Changes the session, and sends a frame. It must be the query's last step, because a query that lacks a part is repeated. */
-  readonly change: (transition: (session: Session) => Session) => void
+  /** Changes the session, and sends a frame. A query returns this as its last step, because one that lacks a part is repeated. */
+  readonly change: (transition: (session: Session) => Session) => Promise<void> | undefined
 }
 
 export function newSession(history: History): Session {
