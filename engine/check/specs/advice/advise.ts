@@ -56,6 +56,26 @@ export interface Advised {
 const MAX_SETS = 4
 const MAX_REPLAYS = 8
 
+/** The cure of these causes only puts their edits into words. That of any other may offer more, such as a second field to examine. */
+const CURE_REPEATS_EDITS: readonly RunCause['type'][] = [
+  'autoscaler-counts-start-up',
+  'autoscaler-flaps',
+  'autoscaler-range',
+  'backoff-limit-too-low',
+  'budget-keeps-unhealthy-pod',
+  'claim-not-retained',
+  'host-network',
+  'job-blocks-schedule',
+  'lax-budget',
+  'never-restarted',
+  'ordered-start',
+  'overlapping-jobs',
+  'replaced-while-terminating',
+  'rollout-overlap',
+  'spread-counts-old-pods',
+  'unready-addresses-published',
+]
+
 const changesOf = (set: CandidateSet): readonly ObjectChange[] => set.flatMap(({ changes }) => changes)
 
 interface Replays {
@@ -186,7 +206,9 @@ function adviceFrom(request: AdviceRequest, search: Search): Choice {
   const declined = unique(declinedOf(main, targets))
   const { type, cure } = request.cause.root
   // The cure would only repeat an edit or a remedy that is shown, has failed or is withheld.
-  const hasCureFailed = failed.some(({ remedy }) => remedy === 'edit' || remedy === main.remedies?.[0])
+  const hasCureFailed = failed.some(({ remedy }) =>
+    remedy === 'edit' ? CURE_REPEATS_EDITS.includes(type) : remedy === main.remedies?.[0],
+  )
   const isCovered = remedies.length + declined.length > 0 || hasCureFailed
   // Only the manifests of the steps show whether a scale-down was meant.
   const suggestion = (type === 'scaled-down' && main.suggestion) || cure?.en
