@@ -113,7 +113,7 @@ const TERMS: readonly (readonly [term: string, chinese: string, rejected: RegExp
   ['custom resource', '定制资源', /自定义资源/],
   ['disruption budget', '干扰预算', /中断预算/],
   // A promise is 打破, but the verdict on an expectation or an invariant is not.
-  ['broken', '被违反', /被打破（broken|期望[^，。]{0,6}被打破|已被打破/],
+  ['broken', '被违反', /被打破（broken|期望[^，。]{0,6}被打破|[已曾]被打破|\{time\} 被打破/],
   ['not reached', '未测试到', /未检验到/],
   ['undecided', '无法判定', /未能判定/],
   ['not tried', '未经验证', /未试验/],

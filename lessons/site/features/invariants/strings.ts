@@ -91,7 +91,7 @@ const ZH_CN: typeof EN = {
   status: {
     holds: '成立',
     broken: '被违反',
-    recovered: '曾被打破',
+    recovered: '曾被违反',
     'not-yet': '尚未成立',
     unmatched: '尚未匹配任何对象',
     undecided: '目前无法判定',
@@ -99,7 +99,7 @@ const ZH_CN: typeof EN = {
     replaying: '正在检查…',
   },
   since: (time) => `自 ${time} 起`,
-  brokeAt: (time) => `在 ${time} 被打破`,
+  brokeAt: (time) => `在 ${time} 被违反`,
   lasted: (millis) =>
     millis === 0 ? '，仅一瞬间' : millis < 1000 ? `，持续 ${millis} 毫秒` : `，持续 ${(millis / 1000).toFixed(1)} 秒`,
   times: (count) => `共 ${count} 次`,
