@@ -24,11 +24,10 @@ export async function linkFor(shared: ReplayRecording | RunLink, page: string): 
 
 /** The session text in a URL. Undefined if there is none, and empty if it is truncated. Unpacking stops at a limit. */
 export async function sessionInUrl(url: string): Promise<string | LinkRefusal | undefined> {
-  const at = url.indexOf(FRAGMENT_PREFIX)
-  if (at < 0) return undefined
+  if (!url.includes(FRAGMENT_PREFIX)) return undefined
   // Most pages open without a link, and do not load this.
   const { unpackLink } = await import('./unpack-link.ts')
-  return unpackLink(url.slice(at + FRAGMENT_PREFIX.length))
+  return unpackLink(url)
 }
 
 export const isRunLinkText = (text: string): boolean => text.startsWith('{"kubefoldRun":')

@@ -40,8 +40,10 @@ function limitWatcher(): (piece: Uint8Array) => LinkRefusal | undefined {
   }
 }
 
-/** The text is empty if the link is truncated. */
-export async function unpackLink(text: string): Promise<string | LinkRefusal> {
+/** Undefined if the URL has no link. The text is empty if the link is truncated. */
+export async function unpackLink(url: string): Promise<string | LinkRefusal | undefined> {
+  const text = /#s=(.*)/s.exec(url)?.[1]
+  if (text === undefined) return undefined
   try {
     const bytes = bytesOf(text)
     const exceededLimit = limitWatcher()

@@ -33,6 +33,10 @@ test('the player and the workbench learn which limit a link exceeds', async () =
   expect(await runInUrl(run(`"${' '.repeat(TOO_LARGE.max)}"`))).toEqual(TOO_LARGE)
 })
 
+test('a URL without a link has no run, and a truncated link is cut', async () => {
+  expect([await runInUrl('/checks/#top'), await runInUrl('/checks/#s=')]).toEqual([undefined, 'cut'])
+})
+
 test('a run cannot pass for a refusal', async () => {
   const run = { kubefoldRun: 1, source: { files: {}, path: 'a' }, plan: { seed: 1, faults: [] }, ...TOO_DEEP }
   expect([isRefusal(await runInUrl(linkWith(JSON.stringify(run)))), isRefusal(TOO_DEEP)]).toEqual([false, true])

@@ -3,8 +3,7 @@
 import { RUN_LINK_VERSION, type RunLink } from '#engine/check/model/run-link.ts'
 import type { Unreadable } from '#engine/cluster/history.ts'
 import { isRecord } from '#engine/std/json-value.ts'
-import { sessionInUrl } from '#shared/share-link.ts'
-import type { LinkRefusal } from '#shared/unpack-link.ts'
+import { type LinkRefusal, unpackLink } from '#shared/unpack-link.ts'
 import { isCount, isFlag, isText, isTime, listOf, optional, shape, sourceShape } from '../../platform/shapes.ts'
 
 export const MAX_CONDITIONS = 8
@@ -41,7 +40,8 @@ function parsed(text: string): unknown {
 
 /** Undefined if the URL has no link, or that of a session. */
 export async function runInUrl(url: string): Promise<RunLink | Unreadable | LinkRefusal | undefined> {
-  const text = await sessionInUrl(url)
+  // `sessionInUrl` would download this code first, and a failed download must not pass for a URL without a run.
+  const text = await unpackLink(url)
   if (typeof text !== 'string') return text
   const value = parsed(text)
   if (!isRecord(value)) return 'cut'
