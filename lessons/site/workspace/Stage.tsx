@@ -79,13 +79,17 @@ async function openForPage({ name, language, origin, exercise, kind, picture, et
     if (etcd) showUpperPane('members')
   }
   await whenWorkspaceNeeded()
-  const link = exam ? undefined : await sessionInUrl(location.href)
+  const link = exam ? undefined : await sessionInUrl(location.href).catch(() => null)
+  // Without a cluster, the link stays in the address bar for a reload.
+  if (link === null) return notify(STRINGS[language].paneNotLoaded)
   const linked = typeof link === 'string' ? link : undefined
   // The links of `kubefold check` lead to the playground, because `--page` names that page.
   if (linked && isRunLinkText(linked)) return location.replace(pathTo(language, 'player') + location.hash)
   openClusters({ name, origin, exercise, onOpen }, linked)
   if (exam) dismissNotice()
-  if (typeof link === 'object') notify((await import('../ui/link-refusal.ts')).refusalText(link, language))
+  if (typeof link !== 'object') return
+  const texts = await import('../ui/link-refusal.ts').catch(() => undefined)
+  notify(texts?.refusalText(link, language) ?? STRINGS[language].paneNotLoaded)
 }
 
 export function Stage(props: StageProps) {
