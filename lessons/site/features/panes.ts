@@ -21,7 +21,7 @@ interface PaneEntry {
   readonly label: Label
   readonly View: ComponentType<PaneProps>
   /** The number of the first lesson that needs the tab. Earlier lessons keep it behind a button. */
-  readonly firstLesson?: number
+  readonly firstLesson: number
   readonly isHiddenInAssessments?: boolean
   /** Whether the running cluster has something to show in it. By default, every cluster has. */
   readonly applies?: (state: UiState) => boolean
@@ -36,7 +36,7 @@ const PicturesPane = lazyComponent<PaneProps>(
 )
 
 export const PANES: readonly PaneEntry[] = [
-  { name: 'map', label: commonLabel('map'), View: MapPane },
+  { name: 'map', label: commonLabel('map'), firstLesson: 0, View: MapPane },
   {
     name: 'browser',
     label: { en: 'Browser', 'zh-cn': '浏览器' },

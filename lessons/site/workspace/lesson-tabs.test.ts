@@ -15,7 +15,7 @@ const exerciseFolders = new Map(
 )
 
 test('lesson 0 has only the map, and other pages have every tab', () => {
-  expect(laterTabs(0).toSorted()).toEqual(['browser', 'files', 'invariants', 'log', 'members', 'pictures', 'table'])
+  expect(PANES.map(({ name }) => name).filter((name) => !laterTabs(0).includes(name))).toEqual(['map'])
   expect(laterTabs(undefined)).toEqual([])
 })
 

@@ -4,6 +4,4 @@ import type { Pane } from '../session/state.ts'
 
 /** A page that is not a lesson has all tabs. */
 export const laterTabs = (lesson: number | undefined): readonly Pane[] =>
-  PANES.filter(({ firstLesson }) => lesson !== undefined && firstLesson !== undefined && lesson < firstLesson).map(
-    ({ name }) => name,
-  )
+  PANES.filter(({ firstLesson }) => lesson !== undefined && lesson < firstLesson).map(({ name }) => name)
