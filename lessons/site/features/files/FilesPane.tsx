@@ -46,13 +46,13 @@ interface FileEditorProps {
   readonly onGone: () => void
 }
 
-function Problems({ problems, strings }: { readonly problems: readonly FileProblem[]; readonly strings: Strings }) {
-  if (problems.length === 0) return <p class="quiet">{strings.noProblems}</p>
+function Problems({ problems }: { readonly problems: readonly FileProblem[] }) {
+  if (problems.length === 0) return <p class="quiet">{fileStrings().noProblems}</p>
   return (
     <ul class="problems">
       {problems.map(({ line, message: label }) => (
         <li key={`${line} ${label}`}>
-          <b>{strings.atLine.replace('{line}', String(line))}</b> <InlineCode text={label} />
+          <b>{fileStrings().atLine.replace('{line}', String(line))}</b> <InlineCode text={label} />
         </li>
       ))}
     </ul>
@@ -120,7 +120,7 @@ function useEditor({ path, strings, waits, isVi, held, onGone }: FileEditorProps
     setProblems(found)
     return found
   }
-  const warnTooLarge = (characters: number) => notify(strings.tooLarge.replace('{size}', megabytes(characters)))
+  const warnTooLarge = (characters: number) => notify(fileStrings().tooLarge.replace('{size}', megabytes(characters)))
   const save = () => {
     const text = editor.current?.text() ?? ''
     const isRefused = getState().frame?.isViewingPast
@@ -156,7 +156,7 @@ function useEditor({ path, strings, waits, isVi, held, onGone }: FileEditorProps
   }, [path])
   useLayoutEffect(() => {
     const host = { save, quit: closeEditor, isDirty: hasChanges, path }
-    if (isOpen && waits) void switchKeys(editor.current!, usesVim ? host : undefined, strings)
+    if (isOpen && waits) void switchKeys(editor.current!, usesVim ? host : undefined)
     else if (isOpen && held) takeFocus(editor.current!, held)
   }, [isOpen, usesVim, held])
   useLayoutEffect(() => editor.current?.setReadOnly(isPast), [isOpen, isPast])
@@ -183,11 +183,7 @@ const loadVim = () => import('../editor/vim-mode.ts').catch(() => undefined)
  * Focuses the editor only after its keys are in place, so that a Vim command is never inserted as text. Then it gets
  * what was typed while it loaded.
  */
-async function switchKeys(
-  editor: YamlEditor,
-  host: Omit<VimHost, 'vimrc'> | undefined,
-  strings: Strings,
-): Promise<void> {
+async function switchKeys(editor: YamlEditor, host: Omit<VimHost, 'vimrc'> | undefined): Promise<void> {
   const vimrc = (host && (await sessionQueries.file('.vimrc'))) ?? ''
   let hasQuit = false
   const quit = () => {
@@ -195,7 +191,7 @@ async function switchKeys(
     host?.quit()
   }
   const keys = host && (await loadVim())?.vimMode({ ...host, vimrc, quit })
-  if (host && !keys) notify(strings.vimNotLoaded)
+  if (host && !keys) notify(fileStrings().vimNotLoaded)
   editor.setKeys(keys)
   editor.focus()
   // Vim finishes starting in a microtask.
@@ -244,16 +240,16 @@ function applyFile(path: string): void {
 }
 
 /** The button that applies a manifest, or buttons that return to the waiting terminal command. */
-function FileEditorButtons({ path, strings, waits, save }: FileEditorProps & Pick<EditorState, 'save'>) {
+function FileEditorButtons({ path, waits, save }: FileEditorProps & Pick<EditorState, 'save'>) {
   const finish = (shouldSave: boolean) => {
     if (shouldSave && !save()) return
     closeEditor()
   }
-  const apply = { label: strings.applyIt, onClick: () => saveOpenFile() === undefined && applyFile(path) }
+  const apply = { label: fileStrings().applyIt, onClick: () => saveOpenFile() === undefined && applyFile(path) }
   const buttons = waits
     ? [
-        { label: strings.closeEditor, onClick: () => finish(true) },
-        { label: strings.quitEditor, onClick: () => finish(false) },
+        { label: fileStrings().closeEditor, onClick: () => finish(true) },
+        { label: fileStrings().quitEditor, onClick: () => finish(false) },
       ]
     : isManifest(path)
       ? [apply]
@@ -304,19 +300,19 @@ function FileEditor(props: FileEditorProps) {
         ) : (
           <AutosaveStatus isDirty={isDirty} strings={strings} />
         )}
-        <Switch name="height" label={strings.fullHeight} isOn={isFullHeight} setOn={resize} />
-        {isVi && <Switch name="vim" label={strings.vimMode} isOn={usesVim} setOn={setPrefersVim} />}
+        <Switch name="height" label={fileStrings().fullHeight} isOn={isFullHeight} setOn={resize} />
+        {isVi && <Switch name="vim" label={fileStrings().vimMode} isOn={usesVim} setOn={setPrefersVim} />}
         <FileEditorButtons {...props} save={save} />
         {usesVim && (
           <p class="vim-hint">
-            <InlineCode text={strings.vimHint} />
+            <InlineCode text={fileStrings().vimHint} />
           </p>
         )}
       </div>
       <div class="editor" ref={element} />
       {phase === 'notLoaded' && <NotLoaded />}
       {phase === 'binary' && <p class="quiet">{fileStrings().binary}</p>}
-      {phase !== 'binary' && isCheckedYaml(path) && <Problems problems={problems} strings={strings} />}
+      {phase !== 'binary' && isCheckedYaml(path) && <Problems problems={problems} />}
     </div>
   )
 }
@@ -372,8 +368,8 @@ export function FilesPane({ strings, kind }: PaneProps) {
       <style>{styles}</style>
       <nav class="file-list" aria-label={strings.files}>
         <NewFileForm strings={strings} create={create} />
-        {groups.own.length === 0 && <p class="quiet">{strings.noFiles}</p>}
-        <FileList groups={groups} samplesLabel={strings.sampleFiles} current={path} select={select} />
+        {groups.own.length === 0 && <p class="quiet">{fileStrings().noFiles}</p>}
+        <FileList groups={groups} samplesLabel={fileStrings().sampleFiles} current={path} select={select} />
         {canImport && <ImportButtons />}
       </nav>
       {path !== undefined && (

@@ -38,7 +38,7 @@ export function NewFileForm({ strings, create }: NewFileFormProps) {
         value={name}
         onInput={({ currentTarget }) => setName(currentTarget.value)}
         aria-label={strings.fileName}
-        placeholder={`+ ${strings.newFile}`}
+        placeholder={`+ ${fileStrings().newFile}`}
         autocomplete="off"
         autocapitalize="off"
         spellcheck={false}
@@ -48,7 +48,7 @@ export function NewFileForm({ strings, create }: NewFileFormProps) {
           {fileStrings().create}
         </button>
       )}
-      <textarea ref={holder} class="held-text" tabIndex={-1} aria-label={strings.newFile} />
+      <textarea ref={holder} class="held-text" tabIndex={-1} aria-label={fileStrings().newFile} />
     </form>
   )
 }
