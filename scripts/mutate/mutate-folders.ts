@@ -5,6 +5,7 @@ import { dirname, join, normalize } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { groupBy } from '../../engine/std/group-by.ts'
 import { unique } from '../../engine/std/lists.ts'
+import { counted } from '../../engine/std/plural.ts'
 import { instrument, type Mutant } from './instrument.ts'
 import {
   catches,
@@ -57,7 +58,9 @@ function installMutants(folders: readonly string[]): { mutants: readonly Mutant[
     resolve: (specifier, context, next) => next(specifier === 'vitest' ? TEST_API : specifier, context),
     load(url, context, next) {
       const loaded = next(url, context)
-      return sources.has(url) ? { ...loaded, source: sources.get(url)! } : loaded
+      // A test adds a query to get a module with fresh state.
+      const source = sources.get(url.split('?')[0]!)
+      return source === undefined ? loaded : { ...loaded, source }
     },
   })
   return { mutants, digest: digestOf([...sources.values()].join()) }
@@ -71,21 +74,32 @@ function draw(mutants: readonly Mutant[], { seed, count, ids }: Options): readon
   return shuffled.slice(0, count).map(({ mutant }) => mutant)
 }
 
-async function recordTests(testFiles: readonly string[], cacheFolder: string): Promise<readonly RecordedTest[]> {
+type Recording = Readonly<Record<'usable' | 'unusable', readonly RecordedTest[]>>
+
+async function recordTests(testFiles: readonly string[], cacheFolder: string): Promise<Recording> {
   mkdirSync(cacheFolder, { recursive: true })
   const files = [...new Set(testFiles)]
   const usable: RecordedTest[] = []
+  const unusable: RecordedTest[] = []
   for (const [index, file] of files.entries()) {
     const start = cpuSeconds()
     const tests = await recordFile(file, cacheFolder)
     const seconds = (cpuSeconds() - start).toFixed(1)
     console.log(`[${index + 1}/${files.length}] recorded ${file}: ${tests.length} tests, ${seconds} s`)
-    for (const test of tests)
+    for (const test of tests) {
       if (test.error) console.log(`    not used, because it fails in this runner: ${test.title}: ${test.error}`)
-      else usable.push(test)
+      const list = test.error ? unusable : usable
+      list.push(test)
+    }
   }
   console.log(`Using ${usable.length} tests of ${files.length} files.\n`)
-  return usable
+  return { usable, unusable }
+}
+
+/** These end the output, because a score or a list of unreached lines misleads without them. */
+function printUnusable(tests: readonly RecordedTest[]): void {
+  for (const [file, { length }] of groupBy(tests, (test) => test.file))
+    console.log(`Warning: this runner could not use ${counted(length, 'test')} of ${file}. The reasons are above.`)
 }
 
 const reachesWithSetup = (test: RecordedTest, id: number): boolean => reaches(test, id) || reaches(test.setup, id)
@@ -150,8 +164,11 @@ export async function mutateFolders(options: Options): Promise<void> {
   isolateTests()
   // Loaded first, so that its cost is not taken for that of the first test file.
   await import(pathToFileURL('engine/index.ts').href)
-  const tests = await recordTests(options.testFiles, join('dist/mutate', digest))
-  if (options.listsUnreached) return printUnreached(selected, tests)
+  const { usable: tests, unusable } = await recordTests(options.testFiles, join('dist/mutate', digest))
+  if (options.listsUnreached) {
+    printUnreached(selected, tests)
+    return printUnusable(unusable)
+  }
   const summary: string[] = []
   for (const folder of options.folders) {
     const inFolder = selected.filter((mutant) => holdsMutant(folder, mutant))
@@ -164,4 +181,5 @@ export async function mutateFolders(options: Options): Promise<void> {
     summary.push(`${folder}: caught ${caught} of ${drawn.length}, out of ${inFolder.length} possible mutants`)
   }
   console.log(`\n${summary.join('\n')}\nSeed ${options.seed}, ${cpuSeconds().toFixed(0)} s of CPU`)
+  printUnusable(unusable)
 }

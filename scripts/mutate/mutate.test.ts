@@ -5,7 +5,7 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { instrument } from './instrument.ts'
-import { runAlone } from './suite.ts'
+import { finishTest, runAlone } from './suite.ts'
 import { NO_MUTANT, SWITCH, state } from './switch.ts'
 import * as runner from './test-api.ts'
 import { defaultTestFiles } from './test-files.ts'
@@ -69,6 +69,19 @@ test('a test that fails runs between the hooks of its own suites', async () => {
     'block afterAll',
     'file afterAll',
   ])
+})
+
+test('the hooks of a test that never ends can be run from outside, and only once', async () => {
+  const calls = []
+  const [endless] = await runner.collectTests('example.test.ts', () => {
+    runner.afterEach(() => calls.push('afterEach'))
+    runner.test('waits', () => new Promise(() => runner.onTestFinished(() => calls.push('finished'))))
+  })
+  void runAlone(endless)
+  await new Promise((resolve) => setImmediate(resolve))
+  await finishTest()
+  await finishTest()
+  expect(calls).toEqual(['afterEach', 'finished'])
 })
 
 test('an inline snapshot is compared without its indentation', () => {

@@ -7,9 +7,9 @@ import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { deserialize, serialize } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { enterSuite, leaveSuite, runAlone, runTest, type Suite, type Test } from './suite.ts'
+import { enterSuite, finishTest, leaveSuite, runAlone, runTest, type Suite, type Test } from './suite.ts'
 import { NO_MUTANT, state } from './switch.ts'
-import { collectTests, restoreGlobals } from './test-api.ts'
+import { collectTests, enableFakeTimers, restoreGlobals } from './test-api.ts'
 
 interface Measurement {
   readonly cpuSeconds: number
@@ -31,6 +31,9 @@ export interface RecordedTest extends Measurement {
 /** Stops an endless loop that reaches no mutant, and so is not counted in steps, and a promise that never settles. */
 const TIMEOUT_MILLIS = 120_000
 
+/** A test may have replaced the global ones. */
+const { setTimeout, clearTimeout, setImmediate } = globalThis
+
 export const digestOf = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 16)
 
 export function cpuSeconds(): number {
@@ -39,7 +42,11 @@ export function cpuSeconds(): number {
 }
 
 /** Fails the test that is running. */
-let interrupt: (error: unknown) => void = () => {}
+let interrupt: ((error: unknown) => void) | undefined
+
+function fail(error: unknown): never {
+  throw error
+}
 
 /** Gives the tests the environment of vitest.config.ts, and keeps their work and their uncaught errors in the runner. */
 export function isolateTests(): void {
@@ -48,7 +55,15 @@ export function isolateTests(): void {
   // The command uses a worker thread for each further core, and a worker would load the sources without mutants.
   os.availableParallelism = () => 1
   syncBuiltinESMExports()
-  process.on('unhandledRejection', (error) => interrupt(error))
+  process.on('unhandledRejection', (error) => interrupt?.(error))
+  // Outside a test, it is an error of the runner.
+  process.on('uncaughtException', (error) => (interrupt ?? fail)(error))
+  // Node has nothing left to do, so the test would wait for its timeout in vain.
+  process.on(
+    'beforeExit',
+    () => interrupt && setImmediate(interrupt, new Error('the test waits for a promise that never settles')),
+  )
+  enableFakeTimers()
 }
 
 /** Returns the first line of the error, if `body` fails. */
@@ -57,14 +72,17 @@ async function attempt(body: () => unknown, active: number, maxSteps: number): P
   const interruption = new Promise((_resolve, reject) => {
     interrupt = reject
   })
-  const timer = setTimeout(() => interrupt(new Error('the test timed out')), TIMEOUT_MILLIS)
+  const timer = setTimeout(() => interrupt?.(new Error('the test timed out')), TIMEOUT_MILLIS).unref()
   try {
     await Promise.race([interruption, (async () => runInNewContext('body()', { body }, { timeout: TIMEOUT_MILLIS }))()])
+    // An error that the test has left unhandled must fail this test, and not the next.
+    await Promise.race([interruption, new Promise((resolve) => setImmediate(resolve))])
     return undefined
   } catch (error) {
     return String(error).split('\n')[0]!.slice(0, 200)
   } finally {
     clearTimeout(timer)
+    interrupt = undefined
     Object.assign(state, { active: NO_MUTANT, maxSteps: Number.POSITIVE_INFINITY })
   }
 }
@@ -114,9 +132,14 @@ async function recordInOrder(file: string, tests: readonly Test[], imported: Mea
   return recorded
 }
 
-/** Runs each test of a file without a mutant. The result is kept in `cacheFolder` until the file changes. */
+/** A test that an earlier runner could not use may work in this one. */
+const RUNNER = ['run-tests.ts', 'suite.ts', 'test-api.ts']
+  .map((name) => readFileSync(new URL(name, import.meta.url)))
+  .join()
+
+/** Runs each test of a file without a mutant. The result is kept in `cacheFolder` until the file or the runner changes. */
 export async function recordFile(file: string, cacheFolder: string): Promise<readonly RecordedTest[]> {
-  const cachePath = join(cacheFolder, digestOf(file + readFileSync(file, 'utf8')))
+  const cachePath = join(cacheFolder, digestOf(RUNNER + file + readFileSync(file, 'utf8')))
   if (existsSync(cachePath)) return deserialize(readFileSync(cachePath))
   let tests: readonly Test[] = []
   const setup = await measure(async () => {
@@ -150,6 +173,7 @@ export async function catches(test: RecordedTest, id: number): Promise<boolean> 
   const maxSteps = 3 * (test.steps + setup.steps) + 100_000
   async function passesWith(active: number): Promise<boolean> {
     const error = await attempt(body, active, maxSteps)
+    if (error) await attempt(finishTest, NO_MUTANT, Number.POSITIVE_INFINITY)
     restoreGlobals()
     return error === undefined
   }

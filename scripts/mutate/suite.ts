@@ -21,7 +21,7 @@ export interface Test {
 export const newSuite = (): Suite => ({ beforeAll: [], afterAll: [], beforeEach: [], afterEach: [] })
 
 /** The test that runs now, or ran last. */
-export const running = { file: '', onFinished: [] as Hook[] }
+export const running = { file: '', onFinished: [] as Hook[], afterEach: [] as Hook[] }
 
 /** Runs hooks, and collects the functions that they return to undo their work. */
 async function setUp(hooks: readonly Hook[], cleanups: Hook[]): Promise<void> {
@@ -39,15 +39,20 @@ export const enterSuite = (suite: Suite): Promise<void> => setUp(suite.beforeAll
 
 export const leaveSuite = (suite: Suite): Promise<void> => tearDown(suite.afterAll)
 
+/** Runs the hooks that follow the running test, unless they have run. A test that never ends does not get to them itself. */
+export const finishTest = ({ onFinished, afterEach } = running): Promise<void> =>
+  tearDown([...onFinished.splice(0), ...afterEach.splice(0)])
+
 /** Runs a test between its `beforeEach` and `afterEach` hooks. The caller has entered its suites. */
 export async function runTest({ file, body, suites }: Test): Promise<void> {
   const onFinished: Hook[] = []
-  Object.assign(running, { file, onFinished })
+  const run = { file, onFinished, afterEach: suites.flatMap((suite) => suite.afterEach) }
+  Object.assign(running, run)
   try {
     for (const suite of suites) await setUp(suite.beforeEach, onFinished)
     await body()
   } finally {
-    await tearDown([...onFinished, ...suites.flatMap((suite) => suite.afterEach)])
+    await finishTest(run)
   }
 }
 

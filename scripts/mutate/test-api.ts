@@ -2,7 +2,7 @@
  * Replaces the module `vitest` for test files. It collects their tests and hooks, so that one process can run each test many
  * times, in any order. The assertions are Vitest's own.
  *
- * Left out: module mocks, fake timers, `expect.poll`, the test context, and inline snapshots of anything but a string.
+ * Left out: module mocks, `expect.poll`, the test context, and inline snapshots of anything but a string.
  */
 import { readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
@@ -105,8 +105,15 @@ export const vi = {
   },
 }
 
-/** Undoes the spies and stubs that a test has left behind. */
+/** Vitest's fake timers read their settings from the state of its worker, and need nothing else of it. */
+export function enableFakeTimers(): void {
+  const fakeTimers = { loopLimit: 10_000, shouldClearNativeTimers: true }
+  Object.assign(globalThis, { __vitest_worker__: { config: { fakeTimers } } })
+}
+
+/** Undoes the fake timers, spies and stubs that a test has left behind. */
 export function restoreGlobals(): void {
+  vi.useRealTimers()
   vi.restoreAllMocks()
   vi.unstubAllEnvs()
   vi.unstubAllGlobals()

@@ -21,7 +21,7 @@ const ENGINE_TESTS = [
   'tests/{rules,settings}/*.test.ts',
 ]
 
-/** A mutant is active in this process only, and the runner has no module mocks, fake timers, `expect.poll` or loader of Vite. */
+/** A mutant is active in this process only, and the runner has no module mocks, `expect.poll` or loader of Vite. */
 const UNUSABLE = [
   'cli/{completion,drill,init,main,merge}.long.test.ts',
   'cli/check/watch/session.long.test.ts',
