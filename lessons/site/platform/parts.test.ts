@@ -1,7 +1,15 @@
-import { expect, test, vi } from 'vitest'
-import { missing } from '#engine/std/part.ts'
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { lazyPart, missing, registerPart } from '#engine/std/part.ts'
+import { importFresh } from '../../../tests/helpers/import-fresh.ts'
 import { isFailedDownload } from './failures.ts'
-import { withParts } from './parts.ts'
+import { importPart, serve } from './worker-server.ts'
+
+let withParts: typeof import('./parts.ts').withParts
+
+// A test that fails can leave work in the queue.
+beforeEach(async () => {
+  withParts = (await importFresh('./parts.ts', import.meta.url)).withParts
+})
 
 function part() {
   const download = Promise.withResolvers()
@@ -23,6 +31,7 @@ test('work that lacks a part is repeated once it has loaded, before any later wo
 
 test('a failed download fails only its work, which is told before later work runs', async () => {
   const warn = vi.spyOn(console, 'warn').mockReturnValue()
+  onTestFinished(() => warn.mockRestore())
   const { download, load, use } = part()
   const order = []
   const first = withParts(
@@ -36,7 +45,7 @@ test('a failed download fails only its work, which is told before later work run
   await second
   expect(order).toEqual(['failed', 'second'])
   expect(load).toHaveBeenCalledOnce()
-  warn.mockRestore()
+  expect(warn).toHaveBeenCalledWith(expect.any(TypeError))
 })
 
 test('any other error is passed on without a download', async () => {
@@ -45,4 +54,25 @@ test('any other error is passed on without a download', async () => {
   await expect(withParts(() => JSON.parse(''), load, onError)).rejects.toThrow(SyntaxError)
   expect(onError).toHaveBeenCalledWith(expect.any(SyntaxError))
   expect(load).not.toHaveBeenCalled()
+})
+
+/** The engine cannot forget a part, so each use needs a name that nothing else has. */
+function servedPart(codeOf) {
+  const name = `test-${crypto.randomUUID()}`
+  const original = importPart
+  vi.stubGlobal('addEventListener', vi.fn())
+  serve(Promise.resolve({}), async (part) => codeOf(part))
+  onTestFinished(() => {
+    serve(Promise.resolve({}), original)
+    vi.unstubAllGlobals()
+  })
+  return lazyPart(name)
+}
+
+test('by default, the worker imports a missing part and registers its code', async () => {
+  expect(await withParts(servedPart(() => ({ answer: 42 })))).toEqual({ answer: 42 })
+})
+
+test('a part that has registered itself keeps its code', async () => {
+  expect(await withParts(servedPart((name) => registerPart(name, { answer: 42 })))).toEqual({ answer: 42 })
 })

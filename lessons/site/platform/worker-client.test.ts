@@ -1,5 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { messagesDelivered, stubWorkers } from '../../../tests/helpers/fake-worker.ts'
+import { importFresh } from '../../../tests/helpers/import-fresh.ts'
+import { stubWindowEvents } from '../../../tests/helpers/window-events.ts'
 import { failedDownload, isFailedDownload, isStopped, messageOf, reportBug, stopped } from './failures.ts'
 import { startWorker, withWorker, workerOnDemand } from './worker-client.ts'
 
@@ -89,4 +91,37 @@ test('only a bug is reported in the console', () => {
   const bugs = [Object.assign(new Error('A bug.'), { name: 'AbortError' }), new DOMException('', 'DataCloneError')]
   for (const error of [stopped(), failedDownload(), ...bugs]) reportBug(error)
   expect(reportError.mock.calls.flat()).toEqual(bugs)
+})
+
+test('an event that is on its way when the worker stops is dropped, and so is a later one', async () => {
+  const workers = stub()
+  const told = vi.fn()
+  const { stop } = startWorker('drills', { told })
+  const isSent = [1, 2].map((count) => workers[0].tell('told', count))
+  told.mockImplementation(stop)
+  await Promise.all(isSent)
+  await workers[0].tell('told', 3)
+  expect(told.mock.calls).toEqual([[1]])
+})
+
+test('a failed download does not stop the worker that has replaced its own', async () => {
+  vi.useFakeTimers()
+  const workers = stub()
+  const { call, stop } = workerOnDemand('player')
+  await expect(call.download()).rejects.toSatisfy(isFailedDownload)
+  stop()
+  await call.add(1, 2)
+  vi.runAllTimers()
+  expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([true, false])
+})
+
+test('the page ignores an unhandled rejection only if it is no bug', async () => {
+  const send = stubWindowEvents()
+  await importFresh('./worker-client.ts', import.meta.url)
+  const isIgnored = (reason) => send('unhandledrejection', { reason }).defaultPrevented
+  expect([stopped(), failedDownload(), new Error('A bug.')].map(isIgnored)).toEqual([true, true, false])
+})
+
+test('anything that is thrown has a message', () => {
+  expect([new Error('It failed.'), 'text', undefined].map(messageOf)).toEqual(['It failed.', 'text', 'undefined'])
 })
