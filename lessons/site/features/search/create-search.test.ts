@@ -150,3 +150,49 @@ test('an editor gets the problems of its text, and none if the worker fails', as
   expect(await problemsIn('text')).toEqual([{ line: 1, message: 'text' }])
   expect(await problemsIn('crash')).toEqual([])
 })
+
+test('a listener hears at once of the first counterexample, and of a search that replaces another', async () => {
+  const search = createSearch()
+  const seen = []
+  search.start(source)
+  await update(0, { type: 'check', source })
+  search.subscribe(({ status, outcome }) => seen.push(`${status} ${outcome}`))
+  await update(0, { type: 'result', result: { outcome: 'broken' }, isDone: false })
+  search.start(source)
+  search.start(source)
+  expect(seen).toEqual(['running broken', 'running undefined', 'running undefined'])
+})
+
+test('a running search warms no further worker', () => {
+  const search = createSearch()
+  search.start(source)
+  search.warm()
+  expect(workers).toHaveLength(1)
+})
+
+test('of the workers of two searches that have ended, only the later one is kept', async () => {
+  const searches = [createSearch(), createSearch()]
+  for (const search of searches) search.start(source)
+  for (const index of [0, 1]) await update(index, { type: 'end' })
+  for (const search of searches) search.stop()
+  expect(terminated()).toEqual([true, false])
+})
+
+test('a listener hears at once that a search with results has stopped', async () => {
+  const search = createSearch()
+  const listener = vi.fn()
+  search.start(source)
+  await update(0, { type: 'check', source })
+  search.subscribe(listener)
+  search.stop()
+  expect(listener.mock.calls).toMatchObject([[{ status: 'stopped' }]])
+})
+
+test('stopping a search keeps the idle worker of another', async () => {
+  const search = createSearch()
+  search.start(source)
+  createSearch().warm()
+  search.stop()
+  search.start(source)
+  expect(terminated()).toEqual([true, false])
+})

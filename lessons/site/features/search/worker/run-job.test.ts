@@ -1,4 +1,4 @@
-/** Whatever a job reports of a result or a run has the values of Secrets masked. */
+/** What a job reads of a source, and that whatever it reports of a result or a run has the values of Secrets masked. */
 import { expect, test } from 'vitest'
 import { IN_ORDER } from '#engine/check/model/executor.ts'
 import { MASK } from '#engine/check/model/secrets.ts'
@@ -63,4 +63,38 @@ test('a run has masked names for the targets of its faults', () => {
     update.type === 'run' && update.run.plan.faults.length > 0 ? update.run : [],
   )
   expect(runs[0]).toMatchObject({ maskedTargets: expect.arrayContaining([expect.stringContaining(MASK)]) })
+})
+
+const TRIVIAL = 'runs: 1, expect: [{always: "true"}]'
+
+test('a source that names a Check runs only that one, with its own number of runs', () => {
+  const source = { ...sourceWith(webCheckYaml(TRIVIAL, 'a'), webCheckYaml(TRIVIAL, 'b')), name: 'b' }
+  const updates = updatesOf({ source })
+  expect(updates.filter(({ type }) => type === 'check')).toEqual([{ type: 'check', source }])
+  expect(resultsIn(updates)).toMatchObject([{ outcome: 'held', bound: { count: 1 } }])
+})
+
+test('without a Check, the main file and all YAML and JSON files are read, and an error in one deploys nothing', () => {
+  const files = { main: 'a: b: c', 'web.yaml': webYaml(1), 'more.json': '{', 'notes.txt': 'a: b: c' }
+  const [result] = resultsIn(updatesOf({ source: { files, path: 'main' } }))
+  expect(result.findings.map(({ file }) => file)).toEqual(['main', 'more.json'])
+  expect(result.summary).toBeUndefined()
+})
+
+test('files without manifests have neither a summary nor findings', () => {
+  const [result] = resultsIn(updatesOf({ source: sourceWith('') }))
+  expect([result.summary, result.findings]).toEqual([undefined, []])
+})
+
+test('a source that names a Check which it lacks has an error and no verdict', () => {
+  const source = { ...sourceWith(webCheckYaml(TRIVIAL, 'a')), name: 'b' }
+  expect(resultsIn(updatesOf({ source }))).toMatchObject([
+    { outcome: 'inconclusive', findings: [{ role: 'obstacle' }] },
+  ])
+})
+
+test('a command reports each Check, with the files that it has read', () => {
+  const checks = updatesOf(commandFor(webCheckYaml(TRIVIAL))).filter(({ type }) => type === 'check')
+  expect(checks).toMatchObject([{ source: { name: 'web' } }])
+  expect(Object.keys(checks[0].inputs).join()).toContain('check.yaml')
 })
