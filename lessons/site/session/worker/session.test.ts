@@ -4,6 +4,7 @@ import { openShared, sharedFrom } from '#engine/cluster/history.ts'
 import { presetWorld } from '#engine/cluster/presets/presets.ts'
 import { complete } from '#engine/cluster/terminal/completion.ts'
 import { getObject } from '#engine/etcd/store.ts'
+import { nextDue } from '#engine/std/agenda.ts'
 import { sortedKeys } from '#engine/std/sorted.ts'
 import { problemsOf } from '../../features/editor/problems.ts'
 import { frameOf, initialSentState } from './frames.ts'
@@ -17,7 +18,9 @@ import {
   enter,
   fastForward,
   finishInput,
+  press,
   redo,
+  runUntilIdle,
   type Session,
   seek,
   setSpeed,
@@ -134,6 +137,107 @@ describe('a session', () => {
     const after = stepOnce(before)
     expect(after.history.world.factCount).toBe(before.history.world.factCount + 1)
     expect(after.stepped).toMatch(/^\w+\/\w+/)
+  })
+})
+
+const linesOf = ({ history }: Session) => history.actions.map(({ fact }) => fact.line ?? fact.type)
+const isBetweenFacts = ({ history: { world } }: Session) => nextDue(world.agenda) <= world.now
+const passing = (session: Session, millis: number) => advance(session, session.history.world.now + millis, never)
+
+describe('queued lines', () => {
+  const queued = () => enter(enter(begin(), ['sleep 5', 'echo main']), ['sleep 5', 'echo second'], 'second')
+
+  it('are discarded by an interrupt in their own terminal only', () => {
+    expect(press(queued(), 'interrupt').waiting).toEqual([{ terminal: 'second', line: 'echo second' }])
+    expect(press(queued(), 'endOfInput').waiting).toHaveLength(2)
+  })
+
+  it('do not include a single line for a busy terminal, unless that already has a queue', () => {
+    const busy = enter(enter(begin(), ['sleep 5']), ['sleep 5', 'echo second'], 'second')
+    expect(linesOf(enter(busy, ['one'])).at(-1)).toBe('one')
+    expect(enter(busy, ['one', 'two']).waiting).toHaveLength(3)
+    expect(enter(busy, ['one'], 'second').waiting).toHaveLength(2)
+  })
+
+  it('go at once to a command that reads its input', () =>
+    expect(enter(begin(), ['cat', 'one', 'two']).waiting).toEqual([]))
+
+  it('wait for a fast-forward only if they are entered during it, and a change of speed releases them', () => {
+    const held = enter(fastForward(begin(), 6000), ['true'])
+    expect([linesOf(held), linesOf(setSpeed(held, 1))]).toEqual([[], ['true']])
+    expect(enter(fastForward(enter(begin(), ['sleep 5']), 6000), ['true']).waiting).toHaveLength(1)
+    expect(passing(fastForward(queued(), 6000), 5500).waiting).toEqual([])
+    expect(linesOf(enter(runUntilIdle(begin()), ['true']))).toEqual(['true'])
+  })
+
+  it('are waited for no longer than they need, and for at most five minutes', () => {
+    const waited = (line) => finishInput(enter(begin(), [line, 'true'])).history.world.now - INITIAL_WORLD.now
+    expect([waited('sleep 5'), waited('sleep 301')]).toEqual([5000, 300_000])
+  })
+
+  it('are marked if they are entered in a pause', () => {
+    const inPause = (speed) => enter(setSpeed(begin(), speed), ['true']).history.actions[0].fact.inPause
+    expect([inPause(0), inPause(1)]).toEqual([true, undefined])
+  })
+})
+
+describe('the time controls', () => {
+  it('run until ten seconds have passed without a write', () => {
+    let session = runUntilIdle(enter(begin(), ['sleep 5; kubectl create configmap a']))
+    let lastWrite = INITIAL_WORLD.now
+    while (session.settling) {
+      const { revision } = session.history.world.server.store
+      let facts = 0
+      session = advanceUntilIdle(session, () => facts++ > 0)
+      if (session.history.world.server.store.revision !== revision) lastWrite = session.history.world.now
+    }
+    expect(lastWrite).toBeGreaterThanOrEqual(INITIAL_WORLD.now + 5000)
+    expect(session.history.world.now).toBe(lastWrite + 10_000)
+  })
+
+  it('finish the instant only when a running cluster is paused', () => {
+    const running = enter(begin(), ['kubectl apply -f web.yaml'])
+    const sliced = Array.from({ length: 20 }).reduce(
+      (found) => (isBetweenFacts(found) ? found : stepOnce(found)),
+      running,
+    )
+    const moves = (from, to) => setSpeed({ ...sliced, speed: from }, to).history !== sliced.history
+    expect([moves(1, 0), moves(0, 0), moves(1, 2)]).toEqual([true, false, false])
+  })
+
+  it('keep showing the past while an action changes the present, until the present is sought', () => {
+    const viewing = enter(seek(passing(begin(), 1000), INITIAL_WORLD.now), ['true'])
+    expect(viewing.viewedWorld.now).toBe(INITIAL_WORLD.now)
+    for (const at of [undefined, INITIAL_WORLD.now + 1000]) expect(seek(viewing, at).viewedTime).toBeUndefined()
+  })
+
+  it('do nothing if there is nothing to undo, redo or branch from', () => {
+    const session = begin()
+    for (const control of [undo, redo, branch]) expect(control(session) === session).toBe(true)
+  })
+
+  it('undo an action at the fact before it, and keep the earlier ones of that instant', () => {
+    const one = stepOnce(enter(passing(begin(), 1000), ['kubectl run one --image=nginx']))
+    expect(hashOf(undo(passing(enter(one, ['true']), 1000)))).toBe(hashOf(one))
+  })
+})
+
+describe('a catch-up', () => {
+  const catchingUp = (): Session => ({
+    ...passing(enter(begin(), ['echo step']), 1000),
+    catchUp: { from: begin().history },
+  })
+
+  it("holds the user's lines, and allows no branch", () => {
+    const session = seek(enter(catchingUp(), ['true']), INITIAL_WORLD.now)
+    expect([linesOf(session), branch(session) === session]).toEqual([['echo step'], true])
+  })
+
+  it('is cancelled by an interrupt, which keeps only the files that were written meanwhile', () => {
+    const saved = applyAction(catchingUp(), { type: 'file/saved', terminal: 'main', path: '/home/learner/a', text: '' })
+    const imported = applyAction(saved, { type: 'files/imported', terminal: 'main', files: [{ path: 'b', text: '' }] })
+    const cancelled = press(press(imported, 'endOfInput'), 'interrupt')
+    expect([linesOf(cancelled), cancelled.catchUp]).toEqual([['file/saved', 'files/imported'], undefined])
   })
 })
 
