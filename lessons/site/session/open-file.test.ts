@@ -1,5 +1,6 @@
-import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { type FakeWorker, stubWorkers } from '../../../tests/helpers/fake-worker.ts'
+import { stubClock } from '../../../tests/helpers/manual-clock.ts'
 import { memoryStorage } from '../../../tests/helpers/memory-storage.ts'
 import { saveOpenFile, startAutosave, trackOpenFile } from './open-file.ts'
 import { closeStage, openStage } from './stage.ts'
@@ -8,7 +9,7 @@ const page = new EventTarget()
 let workers: readonly FakeWorker[]
 const confirmSave = () => workers[0].tell('frame', { shared: { preset: 'empty', seed: 1, actions: [] }, second: {} })
 
-afterAll(() => void vi.unstubAllGlobals())
+beforeEach(() => onTestFinished(() => void vi.unstubAllGlobals()))
 
 async function editFile(canSave: boolean) {
   for (const area of ['localStorage', 'sessionStorage']) vi.stubGlobal(area, memoryStorage())
@@ -44,4 +45,32 @@ test('edits that only the user may save are reported', async () => {
   await editFile(false)
   expect(saveOpenFile()).toBe('a.yaml')
   expect(mayLeave()).toBe(false)
+})
+
+test.each([
+  ['no terminal', 500, { second: {} }],
+  ['the main terminal', 5000, { busy: true, second: {} }],
+  ['the second terminal', 5000, { second: { busy: true } }],
+])('if %s is busy, edits are saved %i ms after the last key', async (_, pause, frame) => {
+  const { save } = await editFile(true)
+  await workers[0].tell('frame', frame)
+  const clock = stubClock()
+  onTestFinished(startAutosave())
+  page.dispatchEvent(new Event('keyup'))
+  await clock.advance(100)
+  page.dispatchEvent(new Event('keyup'))
+  expect(clock.pending()).toEqual([pause])
+  await clock.next()
+  expect(save).toHaveBeenCalledOnce()
+})
+
+test('nothing is saved once autosave has stopped', async () => {
+  const { save } = await editFile(true)
+  const clock = stubClock()
+  const stop = startAutosave()
+  page.dispatchEvent(new Event('keyup'))
+  stop()
+  page.dispatchEvent(new Event('pointerdown'))
+  await clock.advance(5000)
+  expect(save).not.toHaveBeenCalled()
 })

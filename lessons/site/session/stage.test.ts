@@ -122,15 +122,20 @@ test('a retry during a catch-up returns to the time of the session', async () =>
 
 test('a query reports a failed download, and is cut off without a cluster', async () => {
   const page = open()
+  const failure = () =>
+    sessionQueries.hash().then(
+      () => undefined,
+      (error) => error,
+    )
   expect(await sessionQueries.hash()).toBe('answer')
   page.refusal = new Error('A bug.')
-  await expect(sessionQueries.hash()).rejects.toThrow('A bug.')
+  expect((await failure()).message).toBe('A bug.')
   expect(getState().hasDownloadFailed).toBe(false)
   page.refusal = failedDownload()
-  await expect(sessionQueries.hash()).rejects.toSatisfy(isFailedDownload)
+  expect(isFailedDownload(await failure())).toBe(true)
   expect(getState().hasDownloadFailed).toBe(true)
   closeStage()
-  await expect(sessionQueries.hash()).rejects.toSatisfy(isStopped)
+  expect(isStopped(await failure())).toBe(true)
 })
 
 test('after a crash, the session goes on without its last action, or starts over if that was the only one', async () => {

@@ -61,3 +61,10 @@ test.each([
 ])('a list of remedies is translated only if it begins with a known one: %j', (text, chinese) =>
   expect(inChinese({ command: 'kubefold check .', text }).text).toBe(chinese),
 )
+
+test('a notice that the command raised is replaced, also inside the quotes of a structured log', () => {
+  const text = 'kubefold does not model the directive "aio"'
+  const shown = (line) => inChinese({ command: 'nginx -t', text: line, notices: [{ kind: 'ignored', text }] })
+  expect(shown(`error: ${text}`)).toEqual({ text: 'error: kubefold 没有模拟指令 "aio"', notes: [] })
+  expect(shown(`msg=${JSON.stringify(text)}`).text).toBe('msg="kubefold 没有模拟指令 "aio""')
+})

@@ -1,5 +1,4 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { presetWorld } from '#engine/cluster/presets/presets.ts'
 import { stubClock } from '../../../../tests/helpers/manual-clock.ts'
 import { importCopies } from '../../../../tests/helpers/module-copies.ts'
 import { isFailedDownload, isStopped } from '../../platform/failures.ts'
@@ -9,15 +8,18 @@ import { setSpeed } from './session.ts'
 import './playground-notes.ts'
 import '#engine/parts/index.ts'
 
-const origin = { preset: 'one-node', seed: 1 }
 const CONFIG_MAP = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n'
-const START = presetWorld('one-node', 1).now
 
-const sceneWith = (more) => ({
-  exercise: { seed: 1, nodes: 1, addOns: [], scene: ['a.yaml'], onNodes: {}, command: '', incidents: [] },
+const sceneWith = (scene, showsSetup) => ({
+  exercise: { seed: 1, nodes: 1, addOns: [], scene, onNodes: {}, command: '', incidents: [] },
   files: { 'a.yaml': CONFIG_MAP },
-  ...more,
+  showsSetup,
 })
+
+/** The cluster of a scene boots only once, whereas that of a preset boots in each test. */
+const origin = { preset: 'lesson:a/b', seed: 1, exercise: sceneWith([]) }
+const playground = { preset: 'one-node', seed: 1 }
+const START = scenes.exerciseWorld(origin.exercise).now
 
 const own = {
   elapsed: ({ history, initial }) => history.world.now - initial.now,
@@ -100,9 +102,12 @@ test('before a cluster runs, commands do nothing and queries are cut off', async
 })
 
 test('a cluster starts with one frame that has its scene, and an unknown preset is refused', async () => {
-  const worker = await workerAfter({ type: 'start', origin: { preset: 'unknown', seed: 1, hasNotes: true } }, start)
+  const worker = await workerAfter(
+    { type: 'start', origin: { preset: 'unknown', seed: 1, hasNotes: true } },
+    { type: 'start', origin: playground },
+  )
   expect(worker.told('refused')).toEqual(['no-such-cluster'])
-  expect(worker.told('frame')).toMatchObject([{ now: START, scene: { nodes: [{}], activity: [] }, shared: origin }])
+  expect(worker.told('frame')).toMatchObject([{ scene: { nodes: [{}], activity: [] }, shared: playground }])
   expect(worker.loaded).toEqual([])
 })
 
@@ -125,7 +130,7 @@ test('a query loads its module once, and can change the session', async () => {
   const worker = await workerAfter(start)
   await worker.query('own', 'setSpeed', 4)
   await worker.clock.advance(160)
-  expect([worker.frame().speed, await worker.elapsed(), worker.loaded]).toEqual([4, 640, ['own']])
+  expect([worker.frame().speed, await worker.elapsed(), worker.loaded]).toEqual([4, 640, ['scenes', 'own']])
 })
 
 test('a link opens the same cluster in another worker', async () => {
@@ -157,7 +162,7 @@ test('the manifests of an origin are applied before the user starts', async () =
 })
 
 test.each([true, false])('a scene that the page sends is not fetched, and showsSetup is %s', async (showsSetup) => {
-  const exercise = sceneWith({ showsSetup })
+  const exercise = sceneWith(['a.yaml'], showsSetup)
   const worker = await workerAfter({ type: 'start', origin: { preset: 'lesson:a/b', seed: 1, exercise } })
   expect(await worker.query('session', 'file', 'a.yaml')).toBe(CONFIG_MAP)
   expect(worker.output().includes('configmap/a created')).toBe(showsSetup)
@@ -171,21 +176,20 @@ test('a scene whose name is no path of the site is refused without a request', a
 })
 
 test('only a playground that asks for notes gets them', async () => {
-  const exercise = sceneWith()
   const hasNote = async (more) => {
-    const worker = await workerAfter({ type: 'start', origin: { ...origin, ...more } })
+    const worker = await workerAfter({ type: 'start', origin: { ...playground, ...more } })
     await worker.send(enter('popeye'))
     return worker.frame().printed.pieces.some(({ stream }) => stream === 'note')
   }
   expect(await hasNote({ hasNotes: true })).toBe(true)
   expect(await hasNote({})).toBe(false)
-  expect(await hasNote({ hasNotes: true, preset: 'lesson:a/b', exercise })).toBe(false)
+  expect(await hasNote({ ...origin, hasNotes: true })).toBe(false)
 })
 
 test('the language applies to the running session and to later ones', async () => {
   const worker = await workerAfter(start, { type: 'setHelp', settings: { language: 'zh-cn' } })
   const isChinese = () => worker.frame().printed.pieces.some(({ text }) => /\p{sc=Han}/u.test(text))
-  expect(worker.loaded).toEqual([])
+  expect(worker.loaded).not.toContain('chinese')
   await worker.send(enter('help'))
   expect([isChinese(), worker.frame().shared.actions.length]).toEqual([true, 1])
   await worker.send(start, enter('help'))
