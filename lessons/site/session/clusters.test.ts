@@ -215,6 +215,26 @@ describe('the stage of a lesson', () => {
     },
   )
 
+  test('starts no worker once it is closed', async () => {
+    const tab = await newTab()
+    tab.open()
+    tab.closeClusters()
+    tab.setState({ hasDownloadFailed: true, session: sessionOf(origin, [ACTION, ACTION]) })
+    for (const action of [tab.retryDownload, tab.loadSavedSession, tab.reopenWithoutLast]) action()
+    tab.startOver(origin)
+    expect(tab.workers).toHaveLength(1)
+  })
+
+  test('does not replace a saved session with a fresh cluster when its tab is hidden', async () => {
+    const tab = await newTab()
+    const unreadable = { ...sessionOf(origin), version: 999 }
+    saveInOtherTab(unreadable)
+    tab.open()
+    await tab.frame({ shared: sessionOf(origin, []) })
+    await tab.setHidden(true)
+    expect(stored()).toEqual(unreadable)
+  })
+
   test('clears both terminals when it starts over', async () => {
     const tab = await newTab()
     tab.open()

@@ -97,3 +97,14 @@ test('the page answers hint and why in order, in their terminal, for as long as 
   await page.clock.advance(0)
   expect([notes, settings, reportError.mock.calls]).toEqual([['Counted.\n', 'A hint.\n'], ['hints', undefined], []])
 })
+
+test('a live answer that arrives after its component is gone ends the polling', async () => {
+  const { promise, resolve } = Promise.withResolvers()
+  const { clock, values, setState, unmount } = await mountLiveAnswer(() => promise)
+  setState({ frame: {} })
+  await clock.advance(100)
+  unmount()
+  resolve('late')
+  await clock.advance(100)
+  expect([values, clock.pending()]).toEqual([[undefined], []])
+})

@@ -68,3 +68,9 @@ test('a notice that the command raised is replaced, also inside the quotes of a 
   expect(shown(`error: ${text}`)).toEqual({ text: 'error: kubefold 没有模拟指令 "aio"', notes: [] })
   expect(shown(`msg=${JSON.stringify(text)}`).text).toBe('msg="kubefold 没有模拟指令 "aio""')
 })
+
+test('a sentence stays and gets a note if a program in a substitution may have printed it', () => {
+  const shown = (command) => inChinese({ command, text: 'a powered off' })
+  expect(shown('poweroff "$(cat name)"')).toEqual({ text: 'a powered off', notes: ['译文：a 已关机'] })
+  expect(shown('poweroff "a; cat name"')).toEqual({ text: 'a 已关机', notes: [] })
+})

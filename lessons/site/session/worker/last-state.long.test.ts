@@ -88,6 +88,15 @@ test.each([
   ['another action took its place', type(begin(), 'kubectl create deployment api --image=nginx'), state],
   ['there is none', left, null],
   ['it is from a later version', left, { ...state, version: 2 }],
+  ['its session is cut short', left, { ...state, session: state!.session.slice(0, -9) }],
+  ['it lacks its hash', left, { ...state, hash: undefined }],
+  ['it has another preset', { history: { ...left.history, preset: 'one-node' } }, state],
+  ['it has another seed', { history: { ...left.history, seed: 2 } }, state],
+  [
+    'the next action came before it',
+    type(enter(begin(), ['kubectl create deployment web --image=nginx']), 'true'),
+    state,
+  ],
   ['its world is cut short', left, { ...state, world: state!.world.slice(0, -9) }],
 ])('the state is not used if %s', (_, session, stored) => {
   const replayed = openShared(sharedFrom(session.history), CORRECTED)
@@ -102,3 +111,6 @@ test('a last state of format 1 opens, and its cluster runs on', () => {
   const { history } = type(newSession(opened), 'kubectl scale deployment web --replicas=2')
   expect(podsOf(history).match(/pod\/web-/g)).toHaveLength(2)
 })
+
+test("a cluster with a Check's controllers has no last state", () =>
+  expect(lastStateOf({ ...left.history, world: { ...left.history.world, userControllers: {} } })).toBeUndefined())

@@ -68,3 +68,26 @@ test.each([
 test('text that only looks like a notice gets no note', () => {
   expect(notesIn(framesOf(inChinese, typing('echo git: kubefold does not model this program'))[1]!)).toBe('')
 })
+
+test.each([
+  ['runs', true, { speed: 1 }],
+  ['is paused', false, { speed: 0 }],
+  ['shows the past', false, { speed: 1, isViewingPast: true }],
+])('if the cluster %s, a stream of output is held back: %s', (_, isHeld, time) => {
+  const addNotes = noteAdder(WORLD)
+  const session = beginSession('one-node', 1, WORLD)
+  const frame = { ...time, busy: true, printed: { pieces: [{ stream: 'stdout', text: 'a' }] }, second: {} }
+  expect(Array.from({ length: 11 }, () => addNotes(frame, session)).some(({ printed }) => !printed)).toBe(isHeld)
+})
+
+test('a Chinese note follows the whole lines of an output, and never splits an unfinished one', () => {
+  const chinese = (session: Session) => ({ ...session, helpSettings: { language: 'zh-cn' } })
+  const printing = (format) => typing(`printf '%s: redirected to a${format}' 301`)
+  const [, whole, unfinished] = framesOf(chinese, printing('\\nrest'), printing(''))
+  expect(whole.printed.pieces.slice(1, 4).map(({ text }) => text)).toEqual([
+    '301: redirected to a\n',
+    '译文：已重定向到 a\n',
+    'rest',
+  ])
+  expect(notesIn(unfinished)).toBe('')
+})
