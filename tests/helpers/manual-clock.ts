@@ -1,4 +1,4 @@
-/** Replaces `setTimeout` and `performance.now`. Unlike Vitest's fake timers, it also works in `npm run mutate`. */
+/** Replaces `setTimeout` and `performance.now`. A test can also let time pass without running a timer, as in a busy thread. */
 import { setImmediate } from 'node:timers/promises'
 import { vi } from 'vitest'
 
