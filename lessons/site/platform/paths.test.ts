@@ -1,9 +1,11 @@
 /** The addresses of pages and files, on a site that is hosted under /k8s/. */
+
 import { expect, test } from 'vitest'
+import { importFresh } from '../../../tests/helpers/import-fresh.ts'
 import { withBaseUrl } from '../../../tests/helpers/with-base-url.ts'
 
-const { languageOf, pathTo, plainId } = await withBaseUrl(() => import('./paths.ts'))
-const { sceneUrl } = await withBaseUrl(() => import('./scene-url.ts'))
+const { languageOf, pathTo, plainId } = await withBaseUrl(() => importFresh('./paths.ts', import.meta.url))
+const { sceneUrl } = await withBaseUrl(() => importFresh('./scene-url.ts', import.meta.url))
 
 test('a path has the base, the language unless it is English, and a final slash', () => {
   const paths = [pathTo('en', ''), pathTo('en', 'pods/probes'), pathTo('zh-cn', ''), pathTo('zh-cn', 'drills')]
