@@ -32,6 +32,8 @@ function group(name: string, priority: number, paths: readonly string[]): ChunkG
 
 /** `engine` draws the first frame, and `terminal` answers the first command. Some scenes need the others. */
 export const WORKER_CHUNKS: readonly ChunkGroup[] = [
+  // The worker's entry point imports these. Inside `engine`, they would delay the download of all parts.
+  group('calls', 10, ['lessons/site/platform/worker-server.ts', 'lessons/site/platform/failures.ts']),
   group('engine', 9, ['lessons/site/session/worker/service.ts']),
   group('terminal', 8, [
     'lessons/site/session/worker/lazy/scenes.ts',

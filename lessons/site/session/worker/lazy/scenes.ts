@@ -1,5 +1,5 @@
 /** Importing this file registers the code that builds scenes as a part (a lazily loaded module). */
 import { registerPart } from '#engine/std/part.ts'
-import * as scenes from '../exercise.ts'
+import { exerciseWorld, withManifests } from '../exercise.ts'
 
-registerPart('scenes', scenes)
+registerPart('scenes', { exerciseWorld, withManifests })
