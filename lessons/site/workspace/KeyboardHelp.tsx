@@ -41,7 +41,7 @@ const Legend = ({ strings }: { readonly strings: Strings }) => (
   </ul>
 )
 
-interface HelpProps {
+export interface HelpProps {
   readonly strings: Strings
   readonly language: Language
   readonly open: boolean

@@ -2,6 +2,7 @@
  * The stage, which is the interactive panel next to a lesson: cluster map, terminal, files, pictures (live diagrams) and time controls. All
  * of them show one simulated cluster, which runs in a web worker. A frame is a state update from the worker.
  */
+
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import { isRunLinkText, sessionInUrl } from '#shared/share-link.ts'
 import { offerBrowser } from '../features/browser/open.ts'
@@ -33,14 +34,19 @@ import { Splitter } from '../ui/Splitter.tsx'
 import { STRINGS, type Strings } from '../ui/strings.ts'
 import { ClusterSwitch } from './ClusterSwitch.tsx'
 import { useShortcuts, useShowEditor } from './focus.ts'
+import type { HelpProps } from './KeyboardHelp.tsx'
 import { ConflictNotice, DownloadNotice, SessionNotice } from './Notices.tsx'
 import { PaneBar, StrictSection, UpperSection } from './Sections.tsx'
 import type { StageProps } from './stage-props.ts'
 import { useHiddenTabs } from './use-hidden-tabs.ts'
 
 /** The dialog has no place in the layout, so its failure is shown among the notices. */
-function HelpNotLoaded({ strings, open }: { readonly strings: Strings; readonly open: boolean }) {
-  useEffect(() => notify(strings.paneNotLoaded), [open])
+function HelpNotLoaded({ strings, open, close }: HelpProps) {
+  useEffect(() => {
+    if (!open) return
+    notify(strings.paneNotLoaded)
+    close()
+  }, [open])
   return null
 }
 

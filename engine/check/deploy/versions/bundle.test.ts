@@ -5,9 +5,11 @@ import { importedPath } from '../../../../scripts/build/imported-path.js'
 
 test("the course's cluster does not import the table", () => {
   const seen = new Set(
-    globSync(['engine/parts/*.ts', 'lessons/site/session/worker/*.ts', 'lessons/site/features/*/*queries.ts']).filter(
-      (one) => !one.includes('.test.'),
-    ),
+    globSync([
+      'engine/parts/*.ts',
+      'lessons/site/session/worker/**/*.ts',
+      'lessons/site/features/*/*queries.ts',
+    ]).filter((one) => !one.includes('.test.')),
   )
   for (const file of seen)
     for (const [, path] of readFileSync(file, 'utf8').matchAll(

@@ -1,9 +1,9 @@
 /** A search, its coordinator and its pool, with workers whose responses the tests write. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { messagesDelivered, stubWorkers } from '../../../../tests/helpers/fake-worker.ts'
+import { importFresh } from '../../../../tests/helpers/import-fresh.ts'
 import { createSearch } from './create-search.ts'
 import { sourceWith } from './fixtures.ts'
-import { problemsIn } from './problems.ts'
 import { openWorker, workerCount } from './workers.ts'
 
 const source = sourceWith('check')
@@ -147,6 +147,7 @@ test('a shared batch is dealt out in chunks, and ends in order at its last item'
 })
 
 test('an editor gets the problems of its text, and none if the worker fails', async () => {
+  const { problemsIn } = await importFresh('./problems.ts', import.meta.url)
   expect(await problemsIn('text')).toEqual([{ line: 1, message: 'text' }])
   expect(await problemsIn('crash')).toEqual([])
 })
