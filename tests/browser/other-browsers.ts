@@ -38,7 +38,7 @@ function findProgram(names: readonly string[], debianPackage: string): string {
   return path
 }
 
-/** An empty home keeps the user's settings out. As root, Firefox also refuses a home that belongs to somebody else. */
+/** An empty home keeps the user's settings out. As root, Firefox also refuses a home that belongs to another user. */
 function emptyEnvironment(defer: Defer): NodeJS.ProcessEnv {
   const home = mkdtempSync(join(tmpdir(), 'kubefold-browser-'))
   defer(() => rmSync(home, { recursive: true, force: true, maxRetries: 5 }))

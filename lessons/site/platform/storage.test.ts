@@ -76,7 +76,7 @@ test('blocked storage keeps values in memory, and a removal is not a problem', (
   expect([storedNames(), problems]).toEqual([['tab'], [undefined, undefined, 'blocked', undefined]])
 })
 
-test('a listener that has left hears of no problem', () => {
+test('an unsubscribed listener is not notified of a problem', () => {
   const listener = vi.fn()
   watchStorageProblem(listener)()
   store('localStorage', 'a', 1)

@@ -203,7 +203,7 @@ test('a pane other than the lesson wants the stage, and only an upper one unfold
   expect(wanted).toHaveBeenCalledTimes(3)
 })
 
-test('listeners hear of changes only, and a refusal ends the opening', async () => {
+test('listeners are notified only of changes, and a refusal ends the opening', async () => {
   const page = open()
   const listener = vi.fn()
   const opened = vi.fn()

@@ -101,7 +101,7 @@ test('a warm worker that fails is replaced without a report', async () => {
   expect([search.state.status, terminated()]).toEqual(['running', [true, false]])
 })
 
-test('a listener hears of a new status at once, and of progress once in a while', async () => {
+test('a listener is notified of a new status immediately, and of progress periodically', async () => {
   const search = createSearch()
   const seen = []
   const unsubscribe = search.subscribe(({ status, checks }) => seen.push(`${status} ${checks.length}`))
