@@ -28,7 +28,7 @@ export const callsBy = <Calls>(call: (name: string, args: readonly unknown[]) =>
     },
   ) as Calls
 
-/** A caller need not handle a call that was cut off on purpose, nor a failed download. Views that need one show their own notice. */
+/** A caller need not handle a call that was cut off on purpose, nor a failed download. Views report failed downloads where needed. */
 const ignoreExpected = (event: PromiseRejectionEvent): void => {
   if (isStopped(event.reason) || isFailedDownload(event.reason)) event.preventDefault()
 }
@@ -52,7 +52,7 @@ export function startWorker<Service, Events extends object = object>(
     on: (receive) => worker.addEventListener('message', ({ data }) => receive(data)),
     timeout: -1,
     proxify: false,
-    // birpc discards an error that an event's handler throws. In a microtask, the browser reports it.
+    // birpc discards an error that an event's handler throws. The handler runs in a microtask, so that the browser reports the error.
     resolver:
       (_, handler) =>
       (...args) =>

@@ -203,7 +203,7 @@ test('a pane other than the lesson wants the stage, and only an upper one unfold
   expect(wanted).toHaveBeenCalledTimes(3)
 })
 
-test('listeners are notified only of changes, and a refusal ends the opening', async () => {
+test('listeners are notified only of changes, and a refused session ends the wait for the cluster', async () => {
   const page = open()
   const listener = vi.fn()
   const opened = vi.fn()

@@ -3,7 +3,7 @@ import { type Transfer, transferOf } from '../../platform/transfer.ts'
 import { type InvariantSet, MAX_INVARIANTS } from './model.ts'
 import { invariantStore } from './stored-set.ts'
 
-/** This browser's invariants and faults stay. An added invariant is watched from the start, because its time is that of another cluster. */
+/** This browser's invariants and faults stay. An added invariant is watched from the start, because its timestamp comes from another cluster. */
 function mergeSets(local: InvariantSet | undefined, imported: InvariantSet): InvariantSet {
   const own = local?.invariants ?? []
   const added = imported.invariants
