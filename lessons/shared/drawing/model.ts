@@ -1,0 +1,125 @@
+/**
+ * What a drawing of a cluster shows, as plain data in the reader's language. Figures, the Map, the player and the reports
+ * translate their data to it. `layout.ts` places it, and `drawing.ts` draws it.
+ */
+
+/**
+ * `normal` works, `good` is a success worth pointing out, `warning` is not ready, and `bad` fails. `changed` is what somebody
+ * did on purpose, such as a drain. `idle` waits or has finished, and `gone` no longer exists or never did.
+ * Only a colour and an outline show a tone, so a text must say the same.
+ */
+export type Tone = 'normal' | 'good' | 'warning' | 'bad' | 'changed' | 'idle' | 'gone'
+
+/** A line of small text. An empty one keeps its room. */
+export interface Line {
+  readonly text: string
+  readonly tone?: Tone | undefined
+  /** Makes the line a meter, which is filled to this share between 0 and 1. */
+  readonly fill?: number | undefined
+  /** The text is what a file or a disk holds. */
+  readonly isData?: boolean | undefined
+  /** A long text takes more lines. By default it is cut off, so that its box keeps its height. */
+  readonly wraps?: boolean | undefined
+}
+
+export interface Action {
+  readonly id: string
+  readonly label: string
+}
+
+/** What boxes, areas and links have in common. */
+export interface Target {
+  /** Unique in the drawing, and the same in every frame. */
+  readonly id: string
+  /** Makes it a button that offers these actions. */
+  readonly actions?: readonly Action[] | undefined
+  /** Makes it a button that selects it. */
+  readonly isSelectable?: boolean | undefined
+  readonly emphasis?: 'strong' | 'faint' | undefined
+}
+
+interface Labelled extends Target {
+  /**
+   * Decides the shape. `Client`, `Service`, `Pod` and `Node` have their own, and `Volume`, `PersistentVolume` and
+   * `PersistentVolumeClaim` are disks. Any other kind is a plain box with the icon of that kind, if there is one.
+   */
+  readonly kind: string
+  /** Short, such as `web A` or `Service web`. */
+  readonly name: string
+  /** For the tooltip, the menu of actions and screen readers. */
+  readonly fullName?: string | undefined
+  /** Small words before the name, such as `The customer sees` or `Deployment`. */
+  readonly caption?: string | undefined
+  /** A few words in the colour of the tone. An empty one keeps its room. */
+  readonly status?: string | undefined
+  readonly tone?: Tone | undefined
+  readonly lines?: readonly Line[] | undefined
+  /** The IDs of boxes or areas in earlier rows. It stands below their middle, as far as its neighbours allow. */
+  readonly under?: readonly string[] | undefined
+}
+
+export interface Box extends Labelled {
+  /** Tells workloads or versions apart while the tone is `normal`. There are six colours, which repeat. */
+  readonly colour?: number | undefined
+  /** The containers of a Pod, and a volume that they share. */
+  readonly parts?: readonly Part[] | undefined
+}
+
+export interface Part extends Pick<Labelled, 'name' | 'caption' | 'status' | 'tone' | 'lines'> {
+  readonly kind: 'Container' | 'Volume'
+  readonly mountsVolume?: boolean | undefined
+}
+
+/** Holds boxes. Areas of the kinds `Node` and `Area` share the whole width of their row. Others are as wide as their content. */
+export interface Area extends Labelled {
+  /** An undefined entry keeps a place free, so that no box moves when another comes or goes. */
+  readonly boxes: readonly (Box | undefined)[]
+  /**
+   * Fixes the height, whatever the area holds: it has this many rows, for boxes with this many lines of text (name and status
+   * included) and containers. More boxes than `rows` times `columns` become narrower.
+   */
+  readonly grid?: Grid | undefined
+  /** Its boxes are small tiles without text. */
+  readonly isDense?: boolean | undefined
+}
+
+export interface Grid {
+  readonly rows: number
+  readonly columns: number
+  readonly lines: number
+  readonly containers?: number
+}
+
+/**
+ * Requests move along a `flowing` link, and move and fail along a `failing` one. An `open` link could carry them, an `idle` one
+ * gets none, a `broken` one leads to nothing that works, and a `blocked` one has a barrier.
+ */
+export type LinkType = 'flowing' | 'failing' | 'open' | 'idle' | 'broken' | 'blocked' | 'mount' | 'grant' | 'reference'
+
+export interface Link extends Target {
+  /** The IDs of boxes or areas. Without `to`, the link ends in the open. */
+  readonly from: string
+  readonly to: string | undefined
+  readonly type: LinkType
+  /** Written on the link, such as the verbs of a grant or the name of the policy that blocks it. */
+  readonly label?: string | undefined
+  /** Replaces the colour of its type. */
+  readonly tone?: Tone | undefined
+}
+
+export type Item = Box | Area
+
+export interface Drawing {
+  /** From top to bottom, each from left to right. A row that is too long for the width continues below. */
+  readonly rows: readonly (readonly Item[])[]
+  readonly links: readonly Link[]
+}
+
+export const isArea = (item: Item): item is Area => 'boxes' in item
+
+export const isDisk = ({ kind }: Pick<Item, 'kind'>): boolean =>
+  ['Volume', 'PersistentVolume', 'PersistentVolumeClaim'].includes(kind)
+
+/** All areas and boxes, in the order of reading. */
+export const itemsOf = ({ rows }: Drawing): readonly Item[] =>
+  rows.flat().flatMap((item) => (isArea(item) ? [item, ...item.boxes.filter((box) => box !== undefined)] : [item]))
