@@ -40,7 +40,9 @@ const EN = {
   dnsDown: 'Cluster DNS has no ready Pod',
   nextProblem: 'Unhealthy objects: {count}. Go to the next one.',
   problemCount: 'unhealthy',
-  topic: 'Details to show',
+  groupByNode: 'Group Pods by node',
+  showSystem: 'Show system components',
+  topic: 'Details on the Map',
   noTopic: 'Status only',
   topics: {
     labels: 'Labels, selectors',
@@ -166,7 +168,9 @@ const ZH_CN: typeof EN = {
   dnsDown: '集群 DNS 没有就绪的 Pod',
   nextProblem: '有 {count} 个对象不健康。转到下一个。',
   problemCount: '个对象不健康',
-  topic: '要显示的细节',
+  groupByNode: '按节点分组 Pod',
+  showSystem: '显示系统组件',
+  topic: '拓扑图上的细节',
   noTopic: '只显示状态',
   topics: {
     labels: '标签和选择算符',

@@ -1,0 +1,45 @@
+/** The map's entries in the workspace's menu. */
+import type { JSX } from 'preact'
+import { useContext } from 'preact/hooks'
+import type { Language } from '../../platform/language.ts'
+import { showSystem } from '../../session/state.ts'
+import { useUiState } from '../../session/use-ui-state.ts'
+import { OffersWhy } from '../../session/why.ts'
+import type { MapSettings } from './MapPane.tsx'
+import { MAP_STRINGS } from './strings.ts'
+import { chooseSubject, useSubject } from './subject.ts'
+import { TOPICS } from './topics.ts'
+
+export function MapOptions({ language, ...settings }: MapSettings & { readonly language: Language }): JSX.Element {
+  const strings = MAP_STRINGS[language]
+  const { view, topic } = useSubject(settings)
+  const showsSystem = useUiState((state) => state.system)
+  const offersTopics = useContext(OffersWhy)
+  const switchView = (): void => chooseSubject({ view: view === 'nodes' ? 'applications' : 'nodes' })
+  const chooseTopic = (name: string): void => chooseSubject({ topic: TOPICS.find((known) => known === name) })
+  return (
+    <>
+      <label>
+        <input type="checkbox" checked={view === 'nodes'} onChange={switchView} />
+        {strings.groupByNode}
+      </label>
+      <label>
+        <input type="checkbox" checked={showsSystem} onChange={() => showSystem(!showsSystem)} />
+        {strings.showSystem}
+      </label>
+      {offersTopics && (
+        <label>
+          {strings.topic}
+          <select value={topic ?? ''} onChange={({ currentTarget }) => chooseTopic(currentTarget.value)}>
+            <option value="">{strings.noTopic}</option>
+            {TOPICS.map((name) => (
+              <option key={name} value={name}>
+                {strings.topics[name]}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+    </>
+  )
+}
