@@ -3,17 +3,35 @@
  * `frames.times`.
  */
 import type { Language } from '../../diagnosis/text/cause-text.ts'
+import type { FaultKind } from '../../search/faults/catalogue.ts'
 import type { Millis } from '../../std/time.ts'
 import type { RunFrames } from './run-frames.ts'
 
 /** Plain text in every language of the course. Backticks mark code, and nothing else is markup. */
 export type Sentence = Readonly<Record<Language, string>>
 
+/** The bound that a condition sets for a number. */
+export interface Threshold {
+  readonly type: 'at least' | 'at most' | 'above' | 'below' | 'exactly'
+  readonly value: number
+  /** With its unit, such as `1%`. */
+  readonly text: string
+}
+
+/** What a condition measures, such as `ready Pods of web` and `1`. A `number` can be plotted. */
+export interface MeasuredValue {
+  readonly label: Sentence
+  readonly text: string
+  readonly number?: number
+  /** A `share` is from 0 to 1, and a `rate` is per second. */
+  readonly unit?: 'share' | 'millis' | 'rate' | 'requests'
+  readonly threshold?: Threshold
+}
+
 export interface PropertyState {
   /** `waiting`: a deadline is running. `idle`: the property is not judged at this moment, or has nothing to judge. */
   readonly type: 'holds' | 'broken' | 'waiting' | 'idle'
-  /** What the condition measured, such as `ready Pods of web` and `1`. A `number` can be plotted. */
-  readonly values: readonly { readonly label: Sentence; readonly text: string; readonly number?: number }[]
+  readonly values: readonly MeasuredValue[]
 }
 
 /** One expectation during the whole run, also after its violation. */
@@ -25,6 +43,8 @@ export interface PropertyTrack {
   readonly isWatch?: boolean
   /** It breaks when it has been `waiting` for too long. */
   readonly hasDeadline?: boolean
+  /** How long it may be `waiting` before it breaks. */
+  readonly deadline?: Millis
   /** The verdict of this run alone. */
   readonly verdict: 'held' | 'broken' | 'not reached' | 'undecided'
   /** Why it is `not reached` or `undecided`, or what `held` does not mean. */
@@ -39,6 +59,7 @@ export interface Marker {
   readonly at: Millis
   readonly until?: Millis
   readonly label: Sentence
+  readonly fault?: { readonly type: FaultKind; readonly target: string }
   /** The index in `RunPlan.faults`, if the reader can move it or switch it off. */
   readonly planIndex?: number
   /** `off`: the reader switched it off. `missed`: it found no target. */
@@ -80,6 +101,8 @@ export interface RecordedRun {
   readonly moments: readonly Moment[]
   /** Why a property broke, in terms of what a person can change. */
   readonly cause?: Sentence
+  /** The gist of a `cause` that is too long to stand under a title. */
+  readonly shortCause?: Sentence
   readonly cure?: Cure
 }
 

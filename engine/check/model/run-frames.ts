@@ -31,6 +31,8 @@ export interface PodState extends Annotated {
   readonly restarts: number
   /** Absent until the Pod is scheduled. */
   readonly node?: string
+  /** The name of its workload, if its own name is generated. */
+  readonly owner?: string
 }
 
 export interface ServiceState {

@@ -4,6 +4,7 @@ import type { ReplayRecording } from '../../../cluster/history.ts'
 import type { World } from '../../../cluster/world.ts'
 import type { Snapshot } from '../../../conditions/functions/objects.ts'
 import { type Fault, hasDuration, injectionFacts, parametersFrom, targetsOf } from '../../../search/faults/catalogue.ts'
+import { lazy } from '../../../std/cache.ts'
 import { jsonEquals } from '../../../std/json-value.ts'
 import type { Millis } from '../../../std/time.ts'
 import { titleOf } from '../../model/identity.ts'
@@ -30,7 +31,12 @@ import type { SourceHost, Unplayable } from './source.ts'
 
 /** Secrets are masked in `run` and by `evaluate`, but not in a world or a recording. */
 export interface Playback {
+  /** Reading it tries the cures, which takes further runs. */
   readonly run: RecordedRun
+  /** The same run, whose cure has not been tried. */
+  readonly untried: RecordedRun
+  /** The faults of `spec.faults` that would hit something in a frame. */
+  readonly faultsAt: (frame: number) => readonly PossibleFault[]
   readonly worldAt: (frame: number) => World
   /** Replays the run up to the end of the instant of a frame. */
   readonly recordingAt: (frame: number) => ReplayRecording
@@ -84,18 +90,22 @@ export function playPlan(source: CheckSource, plan: RunPlan, host: SourceHost = 
   const { secrets } = deployed.options
   const recording = recordPlan(deployed, plan)
   const { run, recorded, worldAt } = recording
-  const advised = tryCures(deployed, recording)
-  const shown = withTriedCure(recorded, advised, deployed.manifests)
+  const advised = lazy(() => ({ cures: tryCures(deployed, recording) }))
+  const shown = lazy(() => maskResult(withTriedCure(recorded, advised().cures, deployed.manifests), secrets))
   const snapshots = (): readonly Snapshot[] =>
     recorded.frames.times.map((_at, frame) => snapshotOf(runUntil(run, worldAt(frame))))
   return {
-    run: maskResult(shown, secrets),
+    get run() {
+      return shown()
+    },
+    untried: maskResult(recorded, secrets),
+    faultsAt: (frame) => faultsIn(worldAt(frame), deployed),
     worldAt,
     recordingAt: (frame) => replayRecordingOf(runUntil(run, worldAt(frame))),
     evaluate: (expression) => evaluateInFrames(expression, snapshots, secrets),
     fixed() {
-      if (!shown.cure?.isTried) return undefined
-      const cure = advised!.remedies.flatMap(({ changes }) => changes)
+      if (!shown().cure?.isTried) return undefined
+      const cure = advised().cures!.remedies.flatMap(({ changes }) => changes)
       const fixed = fixedSource(source, deployed, cure)
       const cured = fixed && deploySource(fixed, plan, host)
       if (!cured || 'findings' in cured) return undefined
@@ -127,8 +137,11 @@ export function possibleFaults(
 ): readonly PossibleFault[] {
   const deployed = deploySource(source, plan, host)
   if ('findings' in deployed || !deployed.check.faults) return []
-  const budget = deployed.check.faults
-  const world = worldDuringRun(deployed.check, deployed.initial, stepsOfPlan(plan), at)
+  return faultsIn(worldDuringRun(deployed.check, deployed.initial, stepsOfPlan(plan), at), deployed)
+}
+
+function faultsIn(world: World, { check: { faults: budget } }: DeployedSource): readonly PossibleFault[] {
+  if (!budget) return []
   return budget.kinds.flatMap((fault) => {
     const settings = { fault, duration: hasDuration(fault) ? budget.maxDuration : 0, ...parametersFrom(fault, budget) }
     const targets = targetsOf(world, fault).filter(

@@ -21,6 +21,7 @@ function markerOf(step: Step | Fault, at: Millis): Marker {
     at,
     ...(length > 0 && { until: at + length }),
     label: stepLabel(step),
+    ...('fault' in step && { fault: { type: step.fault, target: step.target } }),
   }
 }
 

@@ -5,7 +5,7 @@
  * Left out: for a Service, NetworkPolicies and traffic policies, which depend on the client.
  */
 
-import { isDeleting, type KubeObject, keyFor } from '../../../../api/object.ts'
+import { controllerOf, isDeleting, type KubeObject, keyFor } from '../../../../api/object.ts'
 import type { Pod, Service } from '../../../../api/types.generated.ts'
 import { proxyBackendsOf, type ServiceTarget } from '../../../../cluster/traffic/observer/backends.ts'
 import { requestFailuresAt } from '../../../../cluster/traffic/observer/failures.ts'
@@ -17,6 +17,7 @@ import {
   visibleObjects,
 } from '../../../../conditions/functions/objects.ts'
 import { clusterNodes, isNodeUp, zoneOf } from '../../../../diagnosis/lookup/cluster-state.ts'
+import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { isPodReady, isPodTerminal } from '../../../../kinds/core/pod/pod-state.ts'
 import { podStatusText } from '../../../../kinds/core/pod/table.ts'
 import type { Service as ProxiedService } from '../../../../node/proxy/objects.ts'
@@ -66,15 +67,17 @@ function podTypeOf(pod: Pod): PodState['type'] {
   return isFailing ? 'failing' : 'not-ready'
 }
 
-const podStateOf = (pod: Pod): PodState => ({
+const podStateOf = (world: World, pod: Pod): PodState => ({
   type: podTypeOf(pod),
   statusText: podStatusText(pod),
   restarts: sum(allContainerStatuses(pod).map(({ restartCount }) => restartCount)),
   ...(pod.spec.nodeName && { node: pod.spec.nodeName }),
+  ...(pod.metadata.generateName &&
+    controllerOf(pod)?.kind !== 'StatefulSet' && { owner: topWorkloadOf(world, pod).metadata.name }),
 })
 
 export const podStates = (view: FrameView): LabelledStates<PodState> =>
-  new Map(visibleObjects(view, 'pods').map((pod) => [objectLabel(pod), podStateOf(pod as Pod)]))
+  new Map(visibleObjects(view, 'pods').map((pod) => [objectLabel(pod), podStateOf(view.world, pod as Pod)]))
 
 /** The `type` of the result says which requests to the port fail: `all`, `some` or `none`. */
 function serviceStateOf(world: World, target: ServiceTarget): ServiceState {

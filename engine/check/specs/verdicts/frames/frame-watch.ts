@@ -6,7 +6,6 @@
 import { sharedInformerOf, storeOf, type World } from '../../../../cluster/world.ts'
 import type { ClusterView } from '../../../../conditions/functions/objects.ts'
 import { collectionOf } from '../../../../etcd/store.ts'
-import { hasDuration } from '../../../../search/faults/catalogue.ts'
 import type { Millis } from '../../../../std/time.ts'
 import type { PropertyState } from '../../../model/recorded-run.ts'
 import type { NodeState, PodState, ServiceState } from '../../../model/run-frames.ts'
@@ -144,7 +143,7 @@ export function watchFrames(
     observeNow: () => observe(true),
     onStep(step, time) {
       advanceTo(time)
-      if ('fault' in step && hasDuration(step.fault)) hasFaultChanged = true
+      if ('fault' in step) hasFaultChanged = true
     },
     onRecovery(_fault, time) {
       advanceTo(time)
