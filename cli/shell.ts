@@ -6,13 +6,11 @@
 import { remarkTexts } from '#shared/files/report.ts'
 import { type NoteReader, noteReader } from '#shared/notes/notes.ts'
 import { withInternet } from '../engine/cluster/internet.ts'
-import { HOME_FILES } from '../engine/cluster/presets/presets.ts'
+import { withoutSamples } from '../engine/cluster/presets/home-files.ts'
 import { previewImport, withImportedFiles } from '../engine/cluster/terminal/imported-files.ts'
-import { HOME } from '../engine/cluster/terminal/terminal.ts'
-import { terminalOf, type World, withTerminal } from '../engine/cluster/world.ts'
+import type { World } from '../engine/cluster/world.ts'
 import { utf8Bytes } from '../engine/std/base64.ts'
 import { counted } from '../engine/std/plural.ts'
-import { deleteSorted } from '../engine/std/sorted.ts'
 import type { Flag, ParsedArgs, Subcommand } from './command.ts'
 import { EXIT, UsageError } from './command.ts'
 import { loadInstalledDescriptions } from './descriptions.ts'
@@ -58,14 +56,6 @@ function hostCommandsOf(args: ParsedArgs): HostCommands {
   return onlyHelpSettings(language === 'zh-cn' ? { language } : {})
 }
 
-/** The user's folder takes the place of the samples, so that `ls` and `*.yaml` show what they do on the user's computer. */
-function withoutSamples(world: World): World {
-  const terminal = terminalOf(world, TERMINAL)
-  const samples = Object.keys(HOME_FILES).filter((name) => !name.includes('/'))
-  const files = samples.reduce((rest, name) => deleteSorted(rest, `${HOME}/${name}`), terminal.files)
-  return withTerminal(world, TERMINAL, { ...terminal, files })
-}
-
 /** The preset's world, with the files of `--files` in its home directory. */
 function initialWorld(args: ParsedArgs): World {
   const path = args.text('files')
@@ -73,6 +63,7 @@ function initialWorld(args: ParsedArgs): World {
   if (typeof imported === 'string') throw new UsageError(`cannot read --files "${path}". ${imported}`)
   const preset = withInternet(createWorld(args))
   if (!imported) return preset
+  // The user's folder takes the place of the samples, so that `ls` and `*.yaml` show what they do on the user's computer.
   const world = withoutSamples(preset)
   const { files, remarks } = imported
   const language = args.text('lang') === 'zh-cn' ? 'zh-cn' : 'en'

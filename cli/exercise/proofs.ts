@@ -3,7 +3,6 @@
  * and each script in mistakes/ is caught. `kubefold exercise test` and the tests of the course both run them.
  */
 
-import { HOME_FILES } from '../../engine/cluster/presets/presets.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import { type GradeResult, type TaskResult, verifyScene } from '../../engine/grading/grade.ts'
 import { CHECK_MESSAGES, formatCheckMessage } from '../../engine/grading/messages.ts'
@@ -31,8 +30,7 @@ export interface Proof {
   readonly run: () => Findings
 }
 
-const begin = ({ exercise, scene }: ExerciseFolder, seed: number): World =>
-  beginExercise(exercise, { ...HOME_FILES, ...scene }, seed)
+const begin = ({ exercise, scene }: ExerciseFolder, seed: number): World => beginExercise(exercise, scene, seed)
 
 /** Worlds are immutable, so the proofs of an exercise share one initial state. Only the latest is kept. */
 let latest: { readonly folder: ExerciseFolder; readonly world: World } | undefined

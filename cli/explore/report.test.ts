@@ -31,7 +31,7 @@ const FORMER_NAMES: readonly (readonly [Fact, object])[] = [
 
 test.each(FORMER_NAMES)('the JSON report has %j under its former and its standard names', async (fact, former) => {
   const actions = [{ at: 5, factCount: 7, fact }]
-  const shared: ReplayRecording = { version: 18, preset: 'one-node', seed: 1, until: 9, actions }
+  const shared: ReplayRecording = { version: 19, preset: 'one-node', seed: 1, until: 9, actions }
   const found = { seed: 1, plan: [{ after: 5, fact }], broken: [], shrinks: 0 }
   const coverage = { properties: [], situations: [], faults: [] }
   const log = vi.spyOn(console, 'log').mockImplementation(() => {})

@@ -3,7 +3,6 @@
  */
 import '../../engine/parts/index.ts'
 import { type History, openShared, type ReplayRecording } from '../../engine/cluster/history.ts'
-import { HOME_FILES } from '../../engine/cluster/presets/presets.ts'
 import { run } from '../../engine/cluster/run.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import type { Exercise } from '../../engine/grading/exercise.ts'
@@ -57,7 +56,7 @@ function startOf(scene: Scene, seed: number): Start {
   const known = starts.get(key)
   if (known) return known
   const { exercise, files } = scene
-  const world = beginExercise(exercise, { ...HOME_FILES, ...files }, seed)
+  const world = beginExercise(exercise, files, seed)
   const freePoints = (initial: World): number => settleAndGrade(exercise, initial, initial).score.got
   const free = seed === exercise.seed ? 0 : freePoints(world)
   const start = { exercise, world, isEasier: free > 0 && free > freePoints(startOf(scene, exercise.seed).world) }

@@ -193,6 +193,8 @@ export const CORRECTED_IN = {
   'applied-samples': 17,
   /** In a Pod, curl trusts the API server although the file of `--cacert` is missing. */
   'ignored-missing-cacert': 17,
+  /** The home directory of a lesson, an exercise or a drill has the playground's sample manifests. */
+  'samples-in-scenes': 19,
 } as const
 
 export type FormerBehaviour = keyof typeof CORRECTED_IN

@@ -4,7 +4,7 @@
  * between checkpoints are replayed.
  */
 
-import { type SessionUpgrades, sessionUpgradesOf } from '../apiserver/session-upgrades.ts'
+import { type SessionUpgrades, sessionUpgradesOf, wasRecordedWith } from '../apiserver/session-upgrades.ts'
 import {
   deleteSorted,
   emptySorted,
@@ -18,6 +18,7 @@ import {
 import { hours, type Millis } from '../std/time.ts'
 import type { Fact } from './fact.ts'
 import { migrateSession } from './migrations/session-5.ts'
+import { withSamples } from './presets/home-files.ts'
 import { act, run } from './run.ts'
 import type { World } from './world.ts'
 
@@ -127,7 +128,7 @@ export const canUndo = (history: History): boolean =>
   history.actions.length > 0 && isAfterStart(history, history.actions.at(-1)!)
 
 /** The version of the format of share links and saved sessions. `migrations/session-5.ts` has its history. */
-export const SESSION_VERSION = 18
+export const SESSION_VERSION = 19
 
 /** The contents of a share link. */
 export interface ReplayRecording extends SessionUpgrades {
@@ -210,7 +211,8 @@ export function openShared(
   advance = advanceHistory,
 ): History | 'edited' {
   const server = { ...initial.server, ...sessionUpgradesOf(shared) }
-  return continueShared(beginHistory(shared.preset, shared.seed, { ...initial, server }), shared, isValid, advance)
+  const start = wasRecordedWith(shared, 'samples-in-scenes', 0) ? withSamples(initial) : initial
+  return continueShared(beginHistory(shared.preset, shared.seed, { ...start, server }), shared, isValid, advance)
 }
 
 /** Replays the rest of a record, after the actions that the history already has. */

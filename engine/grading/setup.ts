@@ -6,6 +6,7 @@
 import { ADD_ONS, addOnLocation } from '../cluster/presets/add-ons.ts'
 import { bareCloudCluster } from '../cluster/presets/cloud.ts'
 import { newCluster, nodes } from '../cluster/presets/cluster.ts'
+import { SAMPLES, withoutSamples } from '../cluster/presets/home-files.ts'
 import { act, run, runUntil, settle } from '../cluster/run.ts'
 import { answerPath } from '../cluster/terminal/teaching-commands.ts'
 import { isAtPrompt, newTerminal } from '../cluster/terminal/terminal.ts'
@@ -72,21 +73,22 @@ function emptyWorld(exercise: Exercise, seed: number, files: Readonly<Record<str
 
 /**
  * Builds the initial world. The cluster settles after each manifest. `files` maps the scene's manifest paths to their
- * contents.
+ * contents. The scene's command may use the playground's samples, which are then removed, because a learner could mistake
+ * one for a file of the exercise.
  */
 export function beginExercise(
   exercise: Exercise,
   files: Readonly<Record<string, string>>,
   seed = exercise.seed,
 ): World {
-  const world = emptyWorld(exercise, seed, { ...ADD_ONS, ...files })
+  const world = emptyWorld(exercise, seed, { ...ADD_ONS, ...SAMPLES, ...files })
   const manifests = [...exercise.addOns.map(addOnLocation), ...exercise.scene]
   const ready = manifests.reduce(applyManifest, world)
   const aged = exercise.elapsedDays ? run(ready, ready.now + hours(24 * exercise.elapsedDays)) : ready
   const prepared = runNodeCommands(aged, exercise)
   const configured = exercise.command === '' ? prepared : runInSeparateTerminal(prepared, exercise.command, hours(1))
   const withTraffic = exercise.traffic ? startTraffic(configured, exercise.traffic) : configured
-  return scheduleIncidents(withTraffic, exercise.incidents)
+  return withoutSamples(scheduleIncidents(withTraffic, exercise.incidents))
 }
 
 /** Removes the commands of the setup and their output, so that the user starts with an empty terminal. */

@@ -2,6 +2,7 @@
 
 import { ADD_ONS, addOnLocation } from '../../engine/cluster/presets/add-ons.ts'
 import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
+import { withoutSamples } from '../../engine/cluster/presets/home-files.ts'
 import { HOME_FILES } from '../../engine/cluster/presets/presets.ts'
 import { run, settle } from '../../engine/cluster/run.ts'
 import { machineOf, terminalOf, type World, withMachine, withTerminal } from '../../engine/cluster/world.ts'
@@ -96,7 +97,10 @@ const MAX_STARTUP = seconds(60)
 export function buildWorld(plan: Plan): Session {
   const { app, incidents, oddities } = plan
   const { filesOf, manifestsOf, listManifests, warmUp } = BLUEPRINTS[app.name]
-  const session: Session = { world: filesOf(app).reduce(withNodeFile, emptyCluster(plan)), problems: [] }
+  const session: Session = {
+    world: filesOf(app).reduce(withNodeFile, withoutSamples(emptyCluster(plan))),
+    problems: [],
+  }
   const emptyTerminal = terminalOf(session.world, 'main')
   const manifests = manifestsOf(app)
   manifests.others.push(...snapshotOf(oddities.map(({ object }) => object)))

@@ -4,7 +4,6 @@
  * its cases have at least two different answers.
  */
 
-import { HOME_FILES } from '../../engine/cluster/presets/presets.ts'
 import { run } from '../../engine/cluster/run.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import type { Check, Exercise } from '../../engine/grading/exercise.ts'
@@ -59,7 +58,7 @@ function unsolvedProblems(exercise: Exercise, mistakes: readonly string[], initi
 /** Only variant 0 is also played without the solution, and with each alternative and mistake. */
 function variantProblems(task: ReadTask, variant: number): readonly string[] {
   const { exercise, files } = resolvePreset(variant === 0 ? task.id : `${task.id}~${variant}`, () => task)!
-  const prepared = beginExercise(exercise, { ...HOME_FILES, ...files }, seedOfVariant(variant))
+  const prepared = beginExercise(exercise, files, seedOfVariant(variant))
   const setupErrors = errorsIn(prepared).filter((line) => !line.startsWith('Warning:'))
   if (setupErrors.length > 0) return setupErrors.map((line) => `manifests: ${line}`)
   const unverified = verifyScene(exercise, prepared)

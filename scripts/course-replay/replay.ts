@@ -6,7 +6,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Pod } from '../../engine/api/types.generated.ts'
-import { HOME_FILES } from '../../engine/cluster/presets/presets.ts'
+import { ADD_ONS } from '../../engine/cluster/presets/add-ons.ts'
 import { type Millis, seconds } from '../../engine/std/time.ts'
 import type { Procedure } from '../../lessons/site/build/real-cluster/procedures.ts'
 import { INTERRUPTIONS } from '../../lessons/site/build/real-cluster/results.ts'
@@ -72,7 +72,7 @@ async function awaitPods(cluster: RealCluster, ours: readonly Pod[], patience: M
 }
 
 async function prepare(cluster: RealCluster, shell: Shell, { files }: Procedure, plan: Plan): Promise<void> {
-  for (const [path, text] of Object.entries({ ...HOME_FILES, ...files, '.kube/config': cluster.kubeconfig }))
+  for (const [path, text] of Object.entries({ ...ADD_ONS, ...files, '.kube/config': cluster.kubeconfig }))
     await shell.save(path, text)
   for (const [at, command] of plan.setup.entries()) {
     if (at > 0) await sleep(seconds(command.startsWith('kubectl apply') ? 1 : 5))

@@ -3,7 +3,6 @@
  * add-ons. Prints the CPU time of the process, of the first opening alone, and of the best later one.
  */
 import '../../engine/parts/index.ts'
-import { HOME_FILES } from '../../engine/cluster/presets/presets.ts'
 import { beginExercise } from '../../engine/grading/setup.ts'
 import { buildDrill, type Drill, drillWorld } from '../../exercises/drills/index.ts'
 
@@ -18,7 +17,7 @@ const lesson = side === 'lesson' ? (buildDrill(code) as Drill).exercise : undefi
 
 function open(): number {
   const start = cpuMs()
-  if (lesson) beginExercise(lesson, HOME_FILES)
+  if (lesson) beginExercise(lesson, {})
   else drillWorld(buildDrill(code) as Drill)
   return cpuMs() - start
 }

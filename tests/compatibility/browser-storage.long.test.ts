@@ -153,7 +153,7 @@ test('a terminal session', () => {
   const actions = deeds.map(({ at, happened, fact }) => ({ at, factCount: happened, fact }))
   expect(readShared(openSlot('pods/your-first-pod').text!)).toEqual({
     ...rest,
-    version: 18,
+    version: 19,
     upgradedAt: {
       7: rest.until,
       8: rest.until,
@@ -162,6 +162,7 @@ test('a terminal session', () => {
       11: rest.until,
       13: rest.until,
       17: rest.until,
+      19: rest.until,
     },
     actions,
   })

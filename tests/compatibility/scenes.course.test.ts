@@ -2,7 +2,10 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { hashWorld } from '../../engine/cluster/hash.ts'
 import { type History, openShared, type ReplayRecording, readShared } from '../../engine/cluster/history.ts'
+import { newCluster } from '../../engine/cluster/presets/cluster.ts'
+import { SAMPLES, withoutSamples, withSamples } from '../../engine/cluster/presets/home-files.ts'
 import { terminalOf } from '../../engine/cluster/world.ts'
 import { isValidFact } from '../../engine/library/facts.ts'
 import { sortedValues } from '../../engine/std/sorted.ts'
@@ -33,6 +36,19 @@ test.each([4, 5])('a session of version %i replays on a scene whose setup is hid
   expect(terminalAfter(fixture(`session-${version}.json`))).toMatch(
     /^.*kubectl create configmap note.*\nconfigmap\/note created\n$/,
   )
+})
+
+test('a session of version 18 still has the sample manifests, and a new one does not', () => {
+  const text = fixture('session-18.json')
+  expect(terminalAfter(text)).toContain('pod/hello created')
+  expect(terminalAfter(JSON.stringify(readShared(text)))).toContain('pod/hello created')
+  expect(terminalAfter(text.replace('"version":18', '"version":19'))).toContain('"hello.yaml" does not exist')
+})
+
+test('the restored samples give the same world as before, so a session still matches its last state', () => {
+  const many = Object.fromEntries(Array.from({ length: 60 }, (_, index) => [`scene/${index}.yaml`, '']))
+  const before = newCluster({ files: { ...SAMPLES, ...many, 'web.yaml': 'of the scene' } })
+  expect(hashWorld(withSamples(withoutSamples(before)))).toBe(hashWorld(before))
 })
 
 test('the site keeps the 118 exercises and the three exams of version 1, with their texts', () => {

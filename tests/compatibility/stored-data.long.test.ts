@@ -100,7 +100,7 @@ test('a session of version 5 opens unchanged', () => {
   const text = fixture('session-5.json').toString()
   expect(readShared(text)).toEqual({
     ...JSON.parse(text),
-    version: 18,
+    version: 19,
     upgradedAt: {
       7: JSON.parse(text).until,
       8: JSON.parse(text).until,
@@ -109,6 +109,7 @@ test('a session of version 5 opens unchanged', () => {
       11: JSON.parse(text).until,
       13: JSON.parse(text).until,
       17: JSON.parse(text).until,
+      19: JSON.parse(text).until,
     },
   })
 })
@@ -240,7 +241,7 @@ test.each<readonly [string, () => World]>([
       const stored = JSON.parse(fixture('session-10.json').toString())
       expect(shared).toEqual({
         ...stored,
-        version: 18,
+        version: 19,
         upgradedAt: { 11: stored.until, 13: stored.until, 17: stored.until },
       })
       return (openShared(shared, presetWorld(shared.preset, shared.seed)!, isValidFact) as History).world
@@ -264,7 +265,7 @@ test('a world of version 13 goes on with its traffic, which a local traffic poli
 test.each([11, 12])('a session of version %i replays with its image rules and former behaviours', (version) => {
   const text = fixture(`session-${version}.json`).toString()
   const shared = readShared(text) as ReplayRecording
-  expect(shared).toEqual({ ...JSON.parse(text), version: 18, upgradedAt: { 13: shared.until, 17: shared.until } })
+  expect(shared).toEqual({ ...JSON.parse(text), version: 19, upgradedAt: { 13: shared.until, 17: shared.until } })
   const { world } = openShared(shared, presetWorld(shared.preset, shared.seed)!, isValidFact) as History
   expect(isReplayingWith(world, 'nginx-follows-dns')).toBe(true)
   expect(clusterFrom(world).run('kubectl get pod shop').out).toMatch(/1\/1 +Running/)
@@ -281,7 +282,7 @@ test.each([
   const shared = readShared(text) as ReplayRecording
   expect(shared).toEqual({
     ...JSON.parse(text),
-    version: 18,
+    version: 19,
     ...(session < 17 && { upgradedAt: { 17: shared.until } }),
   })
   const replayed = (openShared(shared, presetWorld(shared.preset, shared.seed)!, isValidFact) as History).world

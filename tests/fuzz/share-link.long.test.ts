@@ -53,7 +53,7 @@ const FACTS: readonly Fact[] = [
 ]
 
 const recordOf = (facts: readonly Fact[]) => ({
-  ...{ version: 18, preset: 'cloud', seed: 1, until: WORLD.now + 3000 },
+  ...{ version: 19, preset: 'cloud', seed: 1, until: WORLD.now + 3000 },
   actions: facts.map((fact, index) => ({ at: WORLD.now + index * 100, factCount: WORLD.factCount + index, fact })),
 })
 

@@ -1,5 +1,5 @@
 /**
- * Migrates a share link or a saved session to version 18. Version 5 has the standard names for its keys and facts. A
+ * Migrates a share link or a saved session to version 19. Version 5 has the standard names for its keys and facts. A
  * session records the user's actions on a simulated cluster, each as a fact.
  *
  * Version 2 added the facts `machine/added` and `images/configured`, version 3 `controllers` and more faults, and version 4 the terminal
@@ -13,6 +13,7 @@
  * Version 15 added the fact `faults/isolated`, and `exitCode` and `kubectlImages` in the settings of images.
  * Version 16 added the fact `search/ended`, and the optional `hostsSearches` of an entered line.
  * Version 17 corrected procedures, such as the restore of etcd. Version 18 added the optional `showsShop` of an entered line.
+ * Since version 19, lessons, exercises and drills start without the sample manifests.
  */
 import { type LegacyFact, migrateFact } from './format-6/facts.ts'
 
@@ -75,5 +76,7 @@ export function migrateSession(stored: StoredSession): object {
   let session = migrateToVersion8(stored)
   for (const [version, predecessors] of CORRECTIONS)
     if (predecessors.includes(session.version)) session = toCorrectedVersion(session, version, stored)
-  return session.version === 17 ? { ...session, version: 18 } : session
+  if (session.version !== 17 && session.version !== 18) return session
+  const hadSamples = typeof session.preset === 'string' && /^(lesson|exercise|drill):/.test(session.preset)
+  return hadSamples ? toCorrectedVersion(session, 19, stored) : { ...session, version: 19 }
 }

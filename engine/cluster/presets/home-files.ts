@@ -1,4 +1,8 @@
 /** Example manifests in a preset's home directory: a Pod, a Deployment with a Service, and the three-tier guestbook. */
+import { withTextFile } from '../../images/file-tree.ts'
+import { deleteSorted, getSorted } from '../../std/sorted.ts'
+import { HOME } from '../terminal/terminal.ts'
+import { terminalOf, type World, withTerminal } from '../world.ts'
 
 const HELLO = `apiVersion: v1
 kind: Pod
@@ -124,4 +128,23 @@ export const SAMPLES: Readonly<Record<string, string>> = {
   'guestbook.yaml': GUESTBOOK,
   'hello.yaml': HELLO,
   'web.yaml': WEB,
+}
+
+/** Removes the samples from the home directory. A file with other contents stays. */
+export function withoutSamples(world: World): World {
+  const terminal = terminalOf(world, 'main')
+  const files = Object.entries(SAMPLES)
+    .filter(([name, text]) => getSorted(terminal.files, `${HOME}/${name}`)?.text === text)
+    .reduce((rest, [name]) => deleteSorted(rest, `${HOME}/${name}`), terminal.files)
+  return withTerminal(world, 'main', { ...terminal, files })
+}
+
+/** Adds the samples to the home directory. A file that already has one of their names stays. */
+export function withSamples(world: World): World {
+  const terminal = terminalOf(world, 'main')
+  const files = Object.entries(SAMPLES)
+    .map(([name, text]) => [`${HOME}/${name}`, text] as const)
+    .filter(([path]) => !getSorted(terminal.files, path))
+    .reduce(withTextFile, terminal.files)
+  return withTerminal(world, 'main', { ...terminal, files })
 }

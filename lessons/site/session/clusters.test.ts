@@ -12,7 +12,7 @@ const STATEFUL = ['clusters', 'stage', 'state', 'panes', 'cluster-worker', 'help
 const origin = { preset: 'lesson:a/b@2', seed: 1 }
 const exercise = { preset: 'exercise:a/b@2', seed: 1 }
 const ACTION = { at: 1, factCount: 1, fact: { type: 'line/entered', terminal: 'main', line: 'ls' } }
-const sessionOf = ({ preset }, actions = [ACTION]) => ({ version: 18, preset, seed: 1, until: 5, actions })
+const sessionOf = ({ preset }, actions = [ACTION]) => ({ version: 19, preset, seed: 1, until: 5, actions })
 
 /** A tab with a lesson that is named `page`. `commands` are those of its latest worker. */
 async function newTab(...more) {

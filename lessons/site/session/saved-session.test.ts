@@ -7,7 +7,7 @@ import { namesIn, type StorageProblem, watchStorageProblem } from '../platform/s
 import { deleteOtherSessions, openSlot } from './saved-session.ts'
 
 const session = (...lines: string[]): ReplayRecording => ({
-  version: 18,
+  version: 19,
   preset: 'one-node',
   seed: 1,
   until: 100,

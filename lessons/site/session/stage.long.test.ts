@@ -28,7 +28,7 @@ const sessionOf = (preset: string, ...lines: string[]) => {
     factCount: 1,
     fact: { type: 'line/entered', terminal: 'main', line },
   }))
-  return { version: 18, preset, seed: 1, until: 1, actions }
+  return { version: 19, preset, seed: 1, until: 1, actions }
 }
 
 function stubBrowser() {

@@ -23,7 +23,7 @@ const origin = { preset: 'one-node', seed: 1 }
 
 const entered = (line) => ({ type: 'line/entered', terminal: 'main', line })
 const sessionOf = (...facts) => ({
-  version: 18,
+  version: 19,
   ...origin,
   until: 5,
   actions: facts.map((fact, index) => ({ at: index + 1, factCount: 1, fact })),

@@ -19,7 +19,7 @@ afterEach(() => {
 })
 
 const session = (preset, line, until = 9) => ({
-  version: 18,
+  version: 19,
   preset,
   seed: 1,
   until,

@@ -3,7 +3,6 @@
  * files, so this runs both in the web worker and in tests.
  */
 
-import { HOME_FILES } from '#engine/cluster/presets/presets.ts'
 import { act } from '#engine/cluster/run.ts'
 import type { World } from '#engine/cluster/world.ts'
 import type { GradeResult as GradedWorld } from '#engine/grading/grade.ts'
@@ -27,7 +26,7 @@ export interface Graded extends GradedWorld {
 
 /** The initial world of an exercise or a lesson. */
 export function exerciseWorld({ exercise, files, showsSetup }: LoadedExercise, seed = exercise.seed): World {
-  const world = beginExercise(exercise, { ...HOME_FILES, ...files }, seed)
+  const world = beginExercise(exercise, files, seed)
   return showsSetup ? world : hideSetup(world)
 }
 
