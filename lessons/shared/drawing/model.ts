@@ -35,7 +35,8 @@ export interface Target {
   readonly actions?: readonly Action[] | undefined
   /** Makes it a button that selects it. */
   readonly isSelectable?: boolean | undefined
-  readonly emphasis?: 'strong' | 'faint' | undefined
+  /** A hidden box or area only keeps its place. */
+  readonly emphasis?: 'strong' | 'faint' | 'hidden' | undefined
 }
 
 interface Labelled extends Target {

@@ -46,7 +46,10 @@ export const optionIndex = (options: readonly Option[], name: string | number): 
   options.findIndex((option) => optionName(option) === String(name))
 
 /** A picture replaces the board, unless it asks for both. */
-export const showsBoard = ({ show }: Figure): boolean => show.picture?.board ?? true
+export const showsBoard = ({ show }: Figure): boolean => show.board && (show.picture?.board ?? true)
+
+export const showsTimeline = ({ show, clients, duration }: Figure): boolean =>
+  show.timeline && Boolean(duration) && clients.length + show.lanes + show.chart.length > 0
 
 /** The clients share one Service. */
 export const serviceNameOf = ({ clients }: Figure): string | undefined =>

@@ -192,6 +192,10 @@ function figureProblems(figure: Figure): readonly string[] {
     problems.push('show.colorBy: a meter cannot decide the colour. Use a line of text, such as version.')
   if (!duration && (show.lanes > 0 || show.chart.length > 0 || show.results))
     problems.push('show: "lanes", "chart" and "results" need a "duration", such as 30s.')
+  if (
+    !(showsBoard(figure) || showsTimeline(figure) || show.picture || show.steps.length > 0 || show.members === 'logs')
+  )
+    problems.push('show.board: nothing is left to draw. Remove "board: false", or add a picture, steps or a timeline.')
   return problems
 }
 

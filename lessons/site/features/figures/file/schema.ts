@@ -177,6 +177,8 @@ const shownStep = z.strictObject({
 
 const show = z.strictObject({
   picture: picture.optional(),
+  board: z.boolean().default(true),
+  timeline: z.boolean().default(true),
   only: z.string().default(''),
   pods: z.array(podDetail).max(3).default([]),
   nodes: z.array(nodeDetail).max(3).default([]),

@@ -3,7 +3,7 @@ import type { JSX, Ref } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Language } from '../../../platform/language.ts'
 import type { PictureView } from '../../pictures/picture.ts'
-import { type Figure, showsBoard, textIn } from '../file/figure.ts'
+import { type Figure, showsBoard, showsTimeline, textIn } from '../file/figure.ts'
 import { Board } from './Board.tsx'
 import { Controls } from './Controls.tsx'
 import { Counters, Results } from './Counters.tsx'
@@ -62,7 +62,7 @@ function Footer(props: PartProps): JSX.Element {
           <span class="visually-hidden"> {strings.newTab}</span>
         </button>
       </div>
-      {open === 'asText' && showsBoard(figure) && <TextTwin {...props} />}
+      {open === 'asText' && (showsBoard(figure) || !frame.picture) && <TextTwin {...props} />}
       {open === 'asText' && frame.picture && (
         <FigurePicture frame={frame} language={language} view={pictureView} asText />
       )}
@@ -117,7 +117,7 @@ export function FigureView({ figure, language, player, pictureView, element = nu
             />
           )}
           {figure.show.members === 'logs' && <MemberLogs {...props} />}
-          <TimelineChart {...props} />
+          {showsTimeline(figure) && <TimelineChart {...props} />}
           {frame.replays > 0 && (
             <div key={frame.replays} class="live-replay" aria-hidden="true">
               {strings.replayed}

@@ -1,13 +1,21 @@
 /** Draws a figure's recent past on one time axis: its requests, a lane for each Pod, and charts of its measures. */
 import type { ComponentChildren, JSX } from 'preact'
+import { type Figure, showsBoard } from '../file/figure.ts'
 import type { JobRun, PodPeriod, PodState, Span, Timeline } from '../protocol.ts'
 import { axisOriginOf, clientName, inputText, measureText, type ViewProps } from './wording.ts'
 
-const LANE_HEIGHT = 11
 const MIN_NAMED_LANE = 9
-const CHART_HEIGHT = 44
 const MAX_TICKS = 6
 const TICK_SECONDS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200]
+
+const standsAlone = (figure: Figure): boolean => !showsBoard(figure) && !figure.show.picture
+
+/** In pixels. A timeline is small beside another drawing. */
+function heightsOf(figure: Figure): Readonly<Record<'lane' | 'row' | 'chart', number>> {
+  if (!standsAlone(figure)) return { lane: 11, row: 16, chart: 44 }
+  const { lanes, chart } = figure.show
+  return { lane: lanes > 8 ? 16 : 22, row: 22, chart: lanes > 0 || chart.length > 1 ? 76 : 120 }
+}
 
 export const percentAt = ({ from, to }: Timeline, time: number): number =>
   Math.max(0, (100 * (time - from)) / (to - from))
@@ -40,7 +48,7 @@ const Row = ({ label, height, timeline, children }: RowProps): JSX.Element => (
 function Lanes({ figure, frame: { timeline }, strings }: ViewProps): JSX.Element {
   const count = Math.max(figure.show.lanes, timeline.lanes.length)
   const share = 100 / count
-  const height = Math.max(2, figure.show.lanes) * LANE_HEIGHT
+  const height = Math.max(2, figure.show.lanes) * heightsOf(figure).lane
   const names = timeline.lanes.map((lane) => lane.at(-1)?.value.shortName)
   const isNamed = height / count >= MIN_NAMED_LANE && names.some(Boolean)
   const label = isNamed ? (
@@ -87,7 +95,7 @@ function ContainerLanes({ figure, frame: { timeline } }: ViewProps): JSX.Element
       <Row
         key={index}
         label={lane.at(-1)?.value.name.split('/')[1] ?? '\u00a0'}
-        height={LANE_HEIGHT + 3}
+        height={heightsOf(figure).row}
         timeline={timeline}
       >
         {lane.map((span) => (
@@ -121,7 +129,7 @@ function Series({
   )
   const level = typeof line === 'string' ? measures[line] : line
   return (
-    <Row label={heading} height={CHART_HEIGHT} timeline={timeline}>
+    <Row label={heading} height={heightsOf(figure).chart} timeline={timeline}>
       {timeline.series[index]!.map((span) => (
         <i
           key={`${span.from} ${span.value}`}
@@ -135,7 +143,6 @@ function Series({
   )
 }
 
-const RUN_HEIGHT = 16
 const MIN_LABELLED_WAIT = 5000
 const OUTCOME_SIGNS = { running: '', succeeded: '✓', failed: '✗', deleted: '✗' }
 
@@ -178,7 +185,7 @@ function RunLanes({ figure, frame: { timeline, tones }, strings, translate }: Vi
     <Row
       key={index}
       label={runs[index] ? `${translate(label)} ${runs[index].number}` : '\u00a0'}
-      height={RUN_HEIGHT}
+      height={heightsOf(figure).row}
       timeline={timeline}
     >
       {runs[index] && marksOf(runs[index], runs[index - 1])}
@@ -301,19 +308,18 @@ function PodRows(props: ViewProps): JSX.Element {
   return containers > 0 ? <ContainerLanes {...props} /> : <Lanes {...props} />
 }
 
-export function TimelineChart(props: ViewProps): JSX.Element | null {
+export function TimelineChart(props: ViewProps): JSX.Element {
   const { figure, frame, strings } = props
-  const { clients, show, duration } = figure
+  const { clients, show } = figure
   const { timeline } = frame
-  if (!duration || clients.length + show.lanes + show.chart.length === 0) return null
   return (
-    <div class="live-timeline" aria-hidden="true">
+    <div class={standsAlone(figure) ? 'live-timeline is-large' : 'live-timeline'} aria-hidden="true">
       {figure.settings.length + figure.buttons.length > 0 && <InputMark {...props} />}
       {clients.map(({ name }, index) => (
         <Row
           key={name}
           label={clients.length > 1 ? clientName(props, index) : strings.requests}
-          height={LANE_HEIGHT + 3}
+          height={heightsOf(figure).row}
           timeline={timeline}
         >
           {timeline.failures[index]!.map((span) => (
