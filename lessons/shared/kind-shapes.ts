@@ -23,9 +23,24 @@ const pod = (x: number, y: number, width: number, height = width, r = height / 2
 const hexagon = (x: number, y: number, width: number, height: number, tip: number): string =>
   `M${x} ${y + height / 2}l${tip} ${-height / 2}h${width - 2 * tip}l${tip} ${height / 2}l${-tip} ${height / 2}h${2 * tip - width}z`
 
-/** The outline of a large object in an SVG. Every kind but Pod and Service has square corners. */
-export function outlineOf(kind: string, { x, y, width, height }: Box): string {
-  if (kind === 'Pod') return pod(x, y, width, height, Math.min(16, height / 2))
+function rounded({ x, y, width, height }: Box, r: number): string {
+  const corner = (dx: number, dy: number): string => `a${r} ${r} 0 0 1 ${dx} ${dy}`
+  const across = width - 2 * r
+  const down = height - 2 * r
+  return `M${x + r} ${y}h${across}${corner(r, r)}v${down}${corner(-r, r)}h${-across}${corner(-r, -r)}v${-down}${corner(r, -r)}z`
+}
+
+/** A body, and then the front edge of its lid. */
+function cylinder({ x, y, width, height }: Box, r: number): string {
+  const arc = (dx: number): string => `a${width / 2} ${r} 0 0 1 ${dx} 0`
+  return `M${x} ${y + r}${arc(width)}v${height - 2 * r}${arc(-width)}zm${width} 0${arc(-width)}`
+}
+
+/** The outline of a large object in an SVG. Every kind but Pod, Node, Service and `Disk` has square corners. */
+export function outlineOf(kind: string, place: Box): string {
+  const { x, y, width, height } = place
+  if (kind === 'Pod' || kind === 'Node') return rounded(place, Math.min(10, height / 2, width / 2))
+  if (kind === 'Disk') return cylinder(place, 7)
   return kind === 'Service' ? hexagon(x, y, width, height, Math.min(12, height / 3)) : box(x, y, width, height)
 }
 

@@ -25,6 +25,8 @@ export interface Line {
 export interface Action {
   readonly id: string
   readonly label: string
+  /** For the only action of its target: a click performs it without a menu. */
+  readonly isImmediate?: boolean
 }
 
 /** What boxes, areas and links have in common. */
@@ -71,7 +73,10 @@ export interface Part extends Pick<Labelled, 'name' | 'caption' | 'status' | 'to
   readonly mountsVolume?: boolean | undefined
 }
 
-/** Holds boxes. Areas of the kinds `Node` and `Area` share the whole width of their row. Others are as wide as their content. */
+/**
+ * Holds boxes. Areas of the kinds `Node`, `Area` and `Row` share the whole width of their row, and others are as wide as their
+ * content. A `Row` only arranges its boxes, and has neither a frame nor a name.
+ */
 export interface Area extends Labelled {
   /** An undefined entry keeps a place free, so that no box moves when another comes or goes. */
   readonly boxes: readonly (Box | undefined)[]
@@ -89,6 +94,8 @@ export interface Grid {
   readonly columns: number
   readonly lines: number
   readonly containers?: number
+  /** The width of a box in pixels, where there is room. */
+  readonly width?: number
 }
 
 /**
@@ -117,6 +124,8 @@ export interface Drawing {
 }
 
 export const isArea = (item: Item): item is Area => 'boxes' in item
+
+export const fillsRow = (item: Item): boolean => isArea(item) && ['Node', 'Area', 'Row'].includes(item.kind)
 
 export const isDisk = ({ kind }: Pick<Item, 'kind'>): boolean =>
   ['Volume', 'PersistentVolume', 'PersistentVolumeClaim'].includes(kind)

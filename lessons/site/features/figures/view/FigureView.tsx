@@ -1,16 +1,18 @@
 /** Lays out one frame of a figure. It has no connection to the worker. */
 import type { JSX, Ref } from 'preact'
 import { useState } from 'preact/hooks'
+import { ClusterDrawing } from '#shared/drawing/drawing.ts'
 import type { Language } from '../../../platform/language.ts'
 import type { PictureView } from '../../pictures/picture.ts'
 import { type Figure, showsBoard, showsTimeline, textIn } from '../file/figure.ts'
-import { Board } from './Board.tsx'
 import { Controls } from './Controls.tsx'
 import { Counters, Results } from './Counters.tsx'
 import { Code, Narration } from './Explanation.tsx'
 import { FigurePicture } from './FigurePicture.tsx'
+import { figureDrawing } from './figure-drawing.ts'
 import { IconButton } from './IconButton.tsx'
 import { MemberLogs } from './MemberLogs.tsx'
+import { RequestDots } from './RequestDots.tsx'
 import { Steps } from './Steps.tsx'
 import { FIGURE_STRINGS } from './strings.ts'
 import { TextTwin } from './TextTwin.tsx'
@@ -41,6 +43,16 @@ function StatusBar({ figure, frame, strings, translate, perform, player }: PartP
     </div>
   )
 }
+
+const Board = (props: PartProps): JSX.Element => (
+  <ClusterDrawing
+    drawing={figureDrawing(props)}
+    label={props.strings.cluster}
+    language={props.language === 'en' ? 'en' : 'zh'}
+    onAction={(pod, control) => props.perform({ type: 'press', control, pod })}
+    overlay={(layout) => <RequestDots {...props} layout={layout} />}
+  />
+)
 
 type Panel = 'asText' | 'manifest'
 

@@ -1,8 +1,9 @@
 /** The canvas on which a figure's requests travel. It is redrawn only while it has a dot. */
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
+import type { Layout } from '#shared/drawing/layout.ts'
 import { prefersReducedMotion } from '../../../platform/preferences.ts'
-import type { Layout } from './layout.ts'
+import { SERVICE_ID } from './figure-drawing.ts'
 import { type Dot, dotsFor, drawDots, isVisibleAt, type Surface } from './request-dots.ts'
 import type { ViewProps } from './wording.ts'
 
@@ -34,10 +35,13 @@ export function RequestDots({ figure, frame, layout }: ViewProps & { readonly la
     if (dots.current.length === 0) return
     const element = canvas.current!
     const surface = surfaceOf(element)
+    const service = layout.places.get(SERVICE_ID)
     const draw = (): void => {
       const now = performance.now()
       dots.current = dots.current.filter((dot) => isVisibleAt(dot, now))
       drawDots(surface, dots.current, now)
+      // Requests pass behind the Service.
+      if (service) surface.context.clearRect(service.x, service.y, service.width, service.height)
       element.toggleAttribute('data-moving', dots.current.length > 0)
       if (dots.current.length > 0) scheduled = requestAnimationFrame(draw)
     }

@@ -2,9 +2,12 @@
  * Draws each request as a dot that travels from its client through the Service to a Pod, where it succeeds or fails.
  * All dots share one canvas: an element for each would make the browser restyle and regroup its layers in every frame.
  */
+
+import type { Layout } from '#shared/drawing/layout.ts'
+import { type Point, wayBetween } from '#shared/drawing/routes.ts'
 import type { Figure } from '../file/figure.ts'
 import type { FrameRequest } from '../protocol.ts'
-import { type Layout, type Point, wireFromClient, wireToCard, wireToService } from './layout.ts'
+import { clientId, SERVICE_ID } from './figure-drawing.ts'
 
 const TRAVEL_MILLIS = 600
 const FADE_MILLIS = 400
@@ -27,11 +30,9 @@ export interface Surface {
 }
 
 function routeOf(figure: Figure, layout: Layout, request: FrameRequest): readonly Point[] {
-  const client = layout.clients[request.client]!
-  const card = layout.cards.get(request.target ?? '')
-  const service = figure.clients[request.client]!.service ? layout.service : undefined
-  if (!service) return wireFromClient(layout, client, card)
-  return [...wireToService(client, service), ...wireToCard(layout, service, card)]
+  const via = figure.clients[request.client]!.service ? [SERVICE_ID] : []
+  const stops = [clientId(request.client), ...via, request.target ?? ''].map((id) => layout.places.get(id))
+  return stops.slice(1).flatMap((stop, index) => wayBetween(layout, stops[index]!, stop).points)
 }
 
 /** A request that was aborted has already travelled. */
@@ -51,9 +52,8 @@ export const dotsFor = (
 
 export const isVisibleAt = ({ arrivesAt }: Dot, now: number): boolean => now < arrivesAt + FADE_MILLIS
 
-/** The point, in pixels, after this share of the route's length. */
-function pointAlong(route: readonly Point[], width: number, share: number): Point {
-  const points = route.map(({ x, y }) => ({ x: (x * width) / 100, y }))
+/** The point after this share of the route's length. */
+function pointAlong(points: readonly Point[], share: number): Point {
   const lengths = points.slice(1).map(({ x, y }, index) => Math.hypot(x - points[index]!.x, y - points[index]!.y))
   let remaining = share * lengths.reduce((sum, length) => sum + length, 0)
   for (const [index, length] of lengths.entries()) {
@@ -93,7 +93,7 @@ export function drawDots(surface: Surface, dots: readonly Dot[], now: number): v
     (a, b) => Number(a.arrivesAt <= now) - Number(b.arrivesAt <= now),
   )) {
     const faded = Math.max(0, now - arrivesAt) / FADE_MILLIS
-    const { x, y } = pointAlong(route, width, 1 - (arrivesAt - now) / TRAVEL_MILLIS)
+    const { x, y } = pointAlong(route, 1 - (arrivesAt - now) / TRAVEL_MILLIS)
     context.fillStyle = hasFailed ? colours.failed : colours.served
     context.globalAlpha = 1 - faded
     if (hasFailed && arrivesAt <= now) drawCross(surface, { x, y: y - CROSS_RADIUS + 2 })

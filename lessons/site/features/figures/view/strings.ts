@@ -20,6 +20,7 @@ const EN = {
   client: 'Client',
   endpoints: (count: number) => `${count} ready Pod${count === 1 ? '' : 's'}`,
   noService: 'does not exist',
+  cluster: 'The cluster',
   unscheduled: 'Waiting for a node',
   pods: {
     waiting: 'Pending',
@@ -126,6 +127,7 @@ const ZH_CN: typeof EN = {
   client: '客户端',
   endpoints: (count) => `${count} 个就绪的 Pod`,
   noService: '不存在',
+  cluster: '集群',
   unscheduled: '等待分配节点',
   pods: {
     waiting: '等待中',

@@ -17,19 +17,23 @@ import type {
 } from '../protocol.ts'
 import type { FigureStrings } from './strings.ts'
 
-/** What every part of a figure's view gets. */
-export interface ViewProps {
+/** A frame, and the words for it. */
+export interface FrameProps {
   readonly figure: Figure
   readonly frame: Frame
   readonly strings: FigureStrings
   readonly translate: (text: Text) => string
+}
+
+/** What every part of a figure's view gets. */
+export interface ViewProps extends FrameProps {
   readonly perform: (input: Input) => void
 }
 
 const MEBIBYTE = 1024 ** 2
 
 /** `300 / 500m`, or `300m` without a limit. */
-export function meterText({ resource, amount, limit }: Meter): string {
+function meterText({ resource, amount, limit }: Meter): string {
   const scaled = (value: number): number => Math.round(resource === 'cpu' ? value : value / MEBIBYTE)
   const numbers = limit > 0 ? `${scaled(amount)} / ${scaled(limit)}` : scaled(amount)
   return `${numbers}${resource === 'cpu' ? 'm' : 'Mi'}`
@@ -55,7 +59,7 @@ export function podStateText(strings: FigureStrings, { state, status, isOfJob }:
 }
 
 /** The first of `show.nodeNotes` that fits the node and the number of its Pods. */
-export function noteOn({ figure, frame, translate }: ViewProps, { name }: FrameNode): { text: string; bad: boolean } {
+export function noteOn({ figure, frame, translate }: FrameProps, { name }: FrameNode): { text: string; bad: boolean } {
   const count = frame.pods.filter(({ node }) => node === name).length
   const note = figure.show.nodeNotes?.find(({ pods, node = name }) => pods === count && node === name)
   return { text: translate(note?.text ?? ''), bad: note?.bad ?? false }
@@ -77,13 +81,13 @@ export function nodeStateText(strings: FigureStrings, { isReady, isCordoned, fau
   return isCordoned ? strings.cordoned : strings.nodeReady
 }
 
-export const clientName = ({ figure, strings, translate }: ViewProps, index: number): string =>
+export const clientName = ({ figure, strings, translate }: FrameProps, index: number): string =>
   translate(figure.clients[index]!.label ?? strings.client)
 
-export const serviceExists = ({ figure, frame }: ViewProps): boolean =>
+export const serviceExists = ({ figure, frame }: FrameProps): boolean =>
   frame.clients[figure.clients.findIndex(({ service }) => service)]!.address !== ''
 
-export function serviceStateText(props: ViewProps): string {
+export function serviceStateText(props: FrameProps): string {
   const { frame, strings } = props
   if (!serviceExists(props)) return strings.noService
   return frame.selector ? strings.selects(frame.selector) : strings.endpoints(Number(frame.measures.endpoints))
@@ -95,7 +99,7 @@ export function objectStateText(strings: FigureStrings, { text, content, state }
 }
 
 /** A control that the reader used, in its own words. */
-export function inputText({ figure, translate }: ViewProps, input: NamedInput): string {
+export function inputText({ figure, translate }: FrameProps, input: NamedInput): string {
   const [name, undo] = input.name.split('.')
   const button = figure.buttons.find((one) => one.name === name)
   if (button) return translate(((undo && button.undo) || button).label)
@@ -109,7 +113,7 @@ export function inputText({ figure, translate }: ViewProps, input: NamedInput): 
 export const measureText = (value: Measures[string]): string =>
   String(typeof value === 'number' && value >= 10 ? Math.round(value) : (value ?? '–'))
 
-export function counterText({ translate }: ViewProps, { measure, unit }: Counter, measures: Measures): string {
+export function counterText({ translate }: FrameProps, { measure, unit }: Counter, measures: Measures): string {
   const value = measures[measure]
   const unitText = value === undefined ? '' : translate(unit)
   return `${measureText(value)}${/^\p{L}/u.test(unitText) ? ' ' : ''}${unitText}`

@@ -1,0 +1,38 @@
+/** What screen readers and tooltips say about the parts of a drawing. */
+import { type Item, isArea, type Link, type LinkType, type Part } from './model.ts'
+import type { Placement } from './routes.ts'
+
+export type DrawingLanguage = 'en' | 'zh'
+
+const LINK_STATES: Readonly<Record<LinkType, Readonly<Record<DrawingLanguage, string>>>> = {
+  flowing: { en: 'requests arrive', zh: '请求正常到达' },
+  failing: { en: 'requests fail', zh: '请求失败' },
+  open: { en: 'connected', zh: '已连通' },
+  idle: { en: 'no requests', zh: '没有请求' },
+  broken: { en: 'not working', zh: '不通' },
+  blocked: { en: 'blocked', zh: '被阻止' },
+  mount: { en: 'mounted', zh: '已挂载' },
+  grant: { en: 'allowed', zh: '已授权' },
+  reference: { en: 'related', zh: '相关联' },
+}
+
+const joined = (texts: readonly (string | undefined)[], separator = ', '): string =>
+  texts.filter(Boolean).join(separator)
+
+const textsOf = ({ caption, name, status, lines = [] }: Item | Part): readonly (string | undefined)[] => [
+  joined([caption, name], ' '),
+  status,
+  ...lines.map(({ text }) => text),
+]
+
+export function describeItem(item: Item): string {
+  const parts = isArea(item) ? [] : (item.parts ?? [])
+  return joined([...textsOf(item), item.fullName === item.name ? '' : item.fullName, ...parts.flatMap(textsOf)])
+}
+
+/** `Service web → web A` */
+export const linkName = ({ places }: Placement, { from, to = '' }: Link): string =>
+  joined([places.get(from)?.item.name, places.get(to)?.item.name], ' → ')
+
+export const describeLink = (placement: Placement, link: Link, language: DrawingLanguage): string =>
+  joined([linkName(placement, link), LINK_STATES[link.type][language], link.label])

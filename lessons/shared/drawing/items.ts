@@ -1,0 +1,129 @@
+/** Draws boxes and areas. */
+import { type ComponentChildren, h } from 'preact'
+import { iconOf, kindNamed, outlineOf } from '../kind-shapes.ts'
+import { el } from '../markup.ts'
+import { type Attributes, type Canvas, described, placed, sign, stretched } from './canvas.ts'
+import { describeItem } from './descriptions.ts'
+import { type Area, type Box, type Item, isArea, isDisk, type Line, type Part, type Tone } from './model.ts'
+import type { Place } from './routes.ts'
+import { clamp, GAP, textWidth } from './sizes.ts'
+
+const COLOURS = 6
+const MIN_WIDTH_FOR_TEXT = 36
+const MIN_WIDTH_FOR_LARGE_TEXT = 100
+
+/** What stands for the status on a box that is too small for words. */
+const TILE_SIGNS: Readonly<Record<Tone, string>> = {
+  normal: '',
+  good: '✓',
+  warning: '!',
+  bad: '✕',
+  changed: '↻',
+  idle: '–',
+  gone: '',
+}
+
+function line({ text, tone, fill, isData, wraps }: Line): ComponentChildren {
+  const meter =
+    fill !== undefined &&
+    h('svg', null, h('rect', { width: `${Math.round(100 * clamp(fill, 0, 1))}%`, height: '100%' }))
+  const classes = ['drawing-line', meter && 'is-meter', isData && 'is-data', wraps && 'is-wrapped']
+  return h(
+    'span',
+    { class: classes.filter(Boolean).join(' '), 'data-ink': tone },
+    meter,
+    meter ? el('span', text) : text,
+  )
+}
+
+/** Only for a kind that has no shape of its own. */
+function icon(item: Item): ComponentChildren {
+  if (['Pod', 'Service', 'Node'].includes(item.kind) || isDisk(item) || !kindNamed(item.kind)) return null
+  return h(
+    'svg',
+    { class: 'drawing-icon', viewBox: '0 0 16 16' },
+    iconOf(item.kind).map((d) => h('path', { d })),
+  )
+}
+
+const part = ({ kind, name, caption, status, tone = 'normal', lines, mountsVolume }: Part): ComponentChildren =>
+  h(
+    'span',
+    { class: `drawing-${kind.toLowerCase()}${mountsVolume ? ' has-mount' : ''}`, 'data-ink': tone },
+    el('span.drawing-name', name, ' ', el('span.drawing-caption', caption)),
+    status && el('span.drawing-status', status),
+    lines?.map(line),
+  )
+
+/** Pods differ at the end of their names, so a long name loses its middle. */
+function podName(name: string): ComponentChildren {
+  const start = /^.+(?=-\w{1,5}$| \w{1,2}$)/.exec(name)?.[0] ?? ''
+  return el('span.drawing-name.is-split', el('span', start), el('span', name.slice(start.length)))
+}
+
+function boxContent(box: Box, width: number): ComponentChildren {
+  const { kind, caption, name, status, lines, parts = [], tone = 'normal' } = box
+  if (width < MIN_WIDTH_FOR_TEXT) return el('span.drawing-status', TILE_SIGNS[tone])
+  return [
+    caption && el('span.drawing-caption', icon(box), caption),
+    kind === 'Pod' ? podName(name) : el('span.drawing-name', !caption && icon(box), name),
+    status && el('span.drawing-status', status),
+    lines?.map(line),
+    parts.length > 0 &&
+      el(
+        'span.drawing-parts',
+        el('span', parts.filter((one) => !isDisk(one)).map(part)),
+        parts.filter(isDisk).map(part),
+      ),
+  ]
+}
+
+const areaContent = ({ caption, name, status, lines = [] }: Area): ComponentChildren => [
+  el(
+    'span.drawing-heading',
+    el('span.drawing-name', caption && el('span.drawing-caption', caption, ' '), name),
+    status && el('span.drawing-status', status),
+  ),
+  lines.length > 0 && el('span.drawing-lines', lines.map(line)),
+]
+
+/** The outlines that a border cannot follow. */
+function outline({ layout }: Canvas, place: Place): ComponentChildren {
+  const { item, width, height } = place
+  if (isArea(item) || !(isDisk(item) || item.kind === 'Service')) return null
+  const d = outlineOf(isDisk(item) ? 'Disk' : item.kind, { x: 0, y: 0, width, height })
+  return stretched(layout, place, h('path', { class: 'drawing-outline', d }))
+}
+
+const paintOf = (item: Item): Attributes => ({
+  key: item.id,
+  'data-shape': isDisk(item) ? 'Disk' : item.kind,
+  'data-ink': item.tone ?? 'normal',
+  'data-colour': isArea(item) || item.colour === undefined ? undefined : item.colour % COLOURS,
+  'data-emphasis': item.emphasis,
+})
+
+/** It lies below the links, and the area's text lies above them. */
+export const areaGround = ({ layout }: Canvas, place: Place): ComponentChildren =>
+  h('rect', { class: 'drawing-ground', rx: 10, ...paintOf(place.item), ...placed(layout, place) })
+
+export function drawItem(canvas: Canvas, place: Place): ComponentChildren {
+  const { layout } = canvas
+  const { item, x, y, width } = place
+  const isNarrow = width < Math.max(MIN_WIDTH_FOR_LARGE_TEXT, textWidth(item.name, 14) + GAP, textWidth(item.status))
+  const attributes = {
+    class: `${isArea(item) ? 'drawing-area' : 'drawing-box'}${isNarrow ? ' is-narrow' : ''}`,
+    'data-kind': item.kind,
+    'data-tone': item.tone ?? 'normal',
+  }
+  const content = isArea(item) ? areaContent(item) : boxContent(item, width)
+  const corner = isArea(item) ? { x: x + width - 13, y: y + place.height - 15 } : { x: x + width - 4, y: y + 3 }
+  const action = item.actions?.[0]
+  return h(
+    'g',
+    { class: 'drawing-item', ...paintOf(item) },
+    outline(canvas, place),
+    h('foreignObject', placed(layout, place), described(canvas, item, describeItem(item), attributes, content)),
+    action && sign(layout, corner, action.isImmediate ? 'remove' : 'menu'),
+  )
+}

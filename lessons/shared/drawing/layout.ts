@@ -1,0 +1,114 @@
+/** Places the boxes and areas of a drawing at a given width, and finds the ways of its links. */
+import { sum } from '#engine/std/lists.ts'
+import { type Area, type Drawing, fillsRow, type Item, isArea, type Link } from './model.ts'
+import { type Band, bottomOf, middleOf, type Place, type Placement, type Route, routesOf } from './routes.ts'
+import { AREA_TOP, cellsOf, clamp, GAP, heightOf, leastWidth, MAX_PITCH, textWidth, wantedWidth } from './sizes.ts'
+
+export interface Layout extends Placement {
+  readonly height: number
+  readonly routes: readonly Route[]
+}
+
+const LINK_LENGTH = 36
+const MAX_LABEL_WIDTH = 110
+
+const mean = (numbers: readonly number[]): number => sum(numbers) / numbers.length
+
+/** Neighbours leave room for a link between them. */
+function gapIn(row: readonly Item[], links: readonly Link[]): number {
+  const ids = new Set<string | undefined>(row.filter((item) => !fillsRow(item)).map(({ id }) => id))
+  const within = links.filter(({ from, to }) => ids.has(from) && ids.has(to))
+  return Math.max(GAP, ...within.map(({ label }) => clamp(textWidth(label) + 2 * GAP, LINK_LENGTH, MAX_LABEL_WIDTH)))
+}
+
+/** Divides a row that is too long into parts of about the same length. */
+function wrapped(row: readonly Item[], width: number, gap: number): readonly (readonly Item[])[] {
+  const fitting = Math.max(1, Math.floor((width + gap) / (Math.max(0, ...row.map(leastWidth)) + gap)))
+  const count = Math.ceil(row.length / fitting)
+  const length = Math.ceil(row.length / count)
+  return Array.from({ length: count }, (_, index) => row.slice(index * length, (index + 1) * length))
+}
+
+/** Narrow items get what they want, and the others share the rest equally. */
+function widthsOf(items: readonly Item[], room: number): readonly number[] {
+  const wanted = items.map((item) => (fillsRow(item) ? room : wantedWidth(item)))
+  const sorted = wanted.toSorted((a, b) => a - b)
+  const limit = Math.max(...sorted.map((_, index) => (room - sum(sorted.slice(0, index))) / (sorted.length - index)))
+  return wanted.map((width) => Math.min(width, limit))
+}
+
+/** The left edges that bring the items nearest to these middles. Items that would overlap move together. */
+function leftEdges(
+  middles: readonly number[],
+  widths: readonly number[],
+  gap: number,
+  width: number,
+): readonly number[] {
+  const packed = widths.map((_, index) => sum(widths.slice(0, index)) + index * gap)
+  const slack = width - packed.at(-1)! - widths.at(-1)!
+  const groups: number[][] = []
+  for (const [index, middle] of middles.entries()) {
+    const shifts = [middle - widths[index]! / 2 - packed[index]!]
+    while (groups.length > 0 && mean(groups.at(-1)!) > mean(shifts)) shifts.push(...groups.pop()!)
+    groups.push(shifts)
+  }
+  return groups
+    .flatMap((shifts) => shifts.map(() => clamp(mean(shifts), 0, slack)))
+    .map((shift, index) => packed[index]! + shift)
+}
+
+function placeBoxes(area: Area, place: Place): readonly Place[] {
+  const { columns, pitch, width, height } = cellsOf(area, place.width)
+  const top = place.y + (area.kind === 'Row' ? 0 : AREA_TOP)
+  return area.boxes.flatMap((item, index) => {
+    const x = middleOf(place) + ((index % columns) - (columns - 1) / 2) * pitch - width / 2
+    const y = top + Math.floor(index / columns) * (height + GAP)
+    return item ? { item, x, y, width, height, band: place.band } : []
+  })
+}
+
+/** Frames follow each other closely. Elsewhere there is room for links, whether or not there are any at the moment. */
+function topAfter(above: Band | undefined, items: readonly Item[]): number {
+  if (!above) return 0
+  const isClose = items.every(fillsRow) && above.places.every(({ item }) => fillsRow(item) && item.kind !== 'Row')
+  return above.bottom + (isClose ? 2 * GAP : LINK_LENGTH)
+}
+
+function nextBand({ width, bands, places }: Placement, items: readonly Item[], gap: number): Band {
+  const widths = widthsOf(items, width - gap * (items.length - 1))
+  const pitch = Math.min(MAX_PITCH, width / items.length)
+  const middles = items.map(({ under = [] }, index) => {
+    const above = under.flatMap((id) => places.get(id) ?? [])
+    return above.length > 0 ? mean(above.map(middleOf)) : width / 2 + (index - (items.length - 1) / 2) * pitch
+  })
+  const lefts = leftEdges(middles, widths, gap, width)
+  const heights = items.map((item, index) => heightOf(item, widths[index]!))
+  const tallest = Math.max(...heights)
+  const top = topAfter(bands.at(-1), items)
+  const placed = items.map((item, index): Place => {
+    const height = fillsRow(item) ? tallest : heights[index]!
+    const y = gap > GAP ? top + (tallest - height) / 2 : top
+    return { item, x: lefts[index]!, y, width: widths[index]!, height, band: bands.length }
+  })
+  return { top, bottom: Math.max(...placed.map(bottomOf)), places: placed }
+}
+
+export function layoutOf({ rows, links }: Drawing, width: number): Layout {
+  const bands: Band[] = []
+  const places = new Map<string, Place>()
+  const placement = { width, bands, places }
+  for (const row of rows) {
+    const gap = gapIn(row, links)
+    for (const items of wrapped(row, width, gap)) {
+      const band = nextBand(placement, items, gap)
+      bands.push(band)
+      const all = band.places.flatMap((place) =>
+        isArea(place.item) ? [place, ...placeBoxes(place.item, place)] : place,
+      )
+      for (const place of all) places.set(place.item.id, place)
+    }
+  }
+  const routes = routesOf(placement, links)
+  const height = Math.max(bands.at(-1)?.bottom ?? 0, ...routes.map(({ middle }) => middle.y + AREA_TOP))
+  return { ...placement, routes, height: Math.ceil(height) }
+}

@@ -1,0 +1,91 @@
+/** Draws links: their lines and requests below the boxes, and their signs, labels and buttons above them. */
+import { type ComponentChildren, h } from 'preact'
+import { type Attributes, type Canvas, described, percentOf, placed, sign } from './canvas.ts'
+import { describeLink } from './descriptions.ts'
+import type { Link, LinkType, Tone } from './model.ts'
+import { type Point, pathOf, type Rectangle, type Route } from './routes.ts'
+import { clamp, textWidth } from './sizes.ts'
+
+const TONES: Readonly<Record<LinkType, Tone>> = {
+  flowing: 'good',
+  failing: 'bad',
+  open: 'good',
+  idle: 'idle',
+  broken: 'bad',
+  blocked: 'bad',
+  mount: 'idle',
+  grant: 'good',
+  reference: 'idle',
+}
+
+const HANDLE = 28
+const ARROW = 7
+
+const paintOf = ({ id, type, tone = TONES[type], emphasis }: Link): Attributes => ({
+  key: id,
+  'data-link': type,
+  'data-ink': tone,
+  'data-emphasis': emphasis,
+})
+
+function arrowhead(points: readonly Point[]): string {
+  const tip = points.at(-1)!
+  const before = points.findLast(({ x, y }) => Math.hypot(x - tip.x, y - tip.y) > ARROW / 2) ?? points[0]!
+  const angle = Math.atan2(before.y - tip.y, before.x - tip.x)
+  const barb = (turn: number): Point => ({
+    x: tip.x + ARROW * Math.cos(angle + turn),
+    y: tip.y + ARROW * Math.sin(angle + turn),
+  })
+  return pathOf([barb(-0.55), tip, barb(0.55)])
+}
+
+/** Requests go downwards unless an arrow says otherwise. */
+export function drawWire({ link, points }: Route): ComponentChildren {
+  const d = pathOf(points)
+  const hasArrow = link.type === 'grant' || (link.type !== 'mount' && points.at(-1)!.y <= points[0]!.y)
+  return h(
+    'g',
+    { class: 'drawing-wire', ...paintOf(link) },
+    h('path', { d }),
+    hasArrow && h('path', { d: arrowhead(points) }),
+    (link.type === 'flowing' || link.type === 'failing') && h('path', { class: 'drawing-requests', d }),
+  )
+}
+
+export const handleOf = ({ middle: { x, y } }: Route): Rectangle => ({
+  x: x - HANDLE / 2,
+  y: y - HANDLE / 2,
+  width: HANDLE,
+  height: HANDLE,
+})
+
+/** It stands above a link that runs across. Otherwise it stands on the link, or beside its sign on the outer side. */
+function label({ layout }: Canvas, { link, middle, span }: Route, hasSign: boolean): ComponentChildren {
+  const half = textWidth(link.label) / 2
+  const side = middle.x < layout.width / 2 - 1 && middle.x > 2 * half + HANDLE / 2 ? -1 : 1
+  const shift = hasSign && span === undefined ? side * (half + HANDLE / 2) : 0
+  const x = percentOf(layout, clamp(middle.x + shift, half, layout.width - half))
+  const y = span === undefined ? middle.y : middle.y - (hasSign ? 19 : 11)
+  return h('text', { class: 'drawing-label', x, y, 'aria-hidden': true }, link.label)
+}
+
+function signOf({ type, to, actions }: Link): 'barrier' | 'failure' | 'menu' | undefined {
+  if (type === 'blocked') return 'barrier'
+  if (type === 'failing' || (type === 'broken' && to === undefined)) return 'failure'
+  return actions?.length ? 'menu' : undefined
+}
+
+export function drawHandle(canvas: Canvas, route: Route): ComponentChildren {
+  const { layout, language } = canvas
+  const { link, middle } = route
+  const type = signOf(link)
+  const attributes = { class: 'drawing-handle', 'data-type': link.type }
+  const handle = described(canvas, link, describeLink(layout, link, language), attributes)
+  return h(
+    'g',
+    paintOf(link),
+    link.label && label(canvas, route, type !== undefined),
+    h('foreignObject', placed(layout, handleOf(route)), handle),
+    type && sign(layout, middle, type),
+  )
+}

@@ -1,0 +1,157 @@
+/** The ways of links. They bend between the rows, and pass beside boxes, which would otherwise seem to be their ends. */
+import { type Item, isArea, type Link } from './model.ts'
+import { clamp, GAP } from './sizes.ts'
+
+export interface Point {
+  readonly x: number
+  readonly y: number
+}
+
+export interface Rectangle extends Point {
+  readonly width: number
+  readonly height: number
+}
+
+export interface Place extends Rectangle {
+  readonly item: Item
+  /** The index of its band. */
+  readonly band: number
+}
+
+/** A row, or a part of a row that was too long. */
+export interface Band {
+  readonly top: number
+  readonly bottom: number
+  /** Without the boxes inside areas. */
+  readonly places: readonly Place[]
+}
+
+export interface Placement {
+  readonly width: number
+  readonly bands: readonly Band[]
+  /** All areas and boxes by their IDs, in the order of reading. */
+  readonly places: ReadonlyMap<string, Place>
+}
+
+interface Way {
+  readonly points: readonly Point[]
+  /** Where a label, a barrier or a button has room. */
+  readonly middle: Point
+  /** Set if it runs across at that point: the width that is free for a label. */
+  readonly span?: number
+}
+
+export interface Route extends Way {
+  readonly link: Link
+}
+
+const CURVE_STEPS = 16
+const OPEN_END = 22
+const ARCH_HEIGHT = 26
+
+export const middleOf = ({ x, width }: Rectangle): number => x + width / 2
+export const bottomOf = ({ y, height }: Rectangle): number => y + height
+const rightOf = ({ x, width }: Rectangle): number => x + width
+const halfway = (a: Point, b: Point): Point => ({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 })
+const reversed = (way: Way): Way => ({ ...way, points: way.points.toReversed() })
+const straight = (from: Point, to: Point): Way => ({ points: [from, to], middle: halfway(from, to) })
+
+/** A Bézier curve that leaves and arrives vertically, with both control points at the height `level`. */
+function curve(from: Point, to: Point, level = (from.y + to.y) / 2): readonly Point[] {
+  return Array.from({ length: CURVE_STEPS + 1 }, (_, step) => {
+    const t = step / CURVE_STEPS
+    return {
+      x: from.x + (to.x - from.x) * t * t * (3 - 2 * t),
+      y: from.y * (1 - t) ** 3 + level * 3 * t * (1 - t) + to.y * t ** 3,
+    }
+  })
+}
+
+/** Whether a box lies on a horizontal or vertical line. */
+const isObstructed = ({ places }: Placement, a: Point, b: Point): boolean =>
+  [...places.values()].some(
+    (place) =>
+      !isArea(place.item) &&
+      place.item.emphasis !== 'hidden' &&
+      place.x < Math.max(a.x, b.x) &&
+      rightOf(place) > Math.min(a.x, b.x) &&
+      place.y < Math.max(a.y, b.y) &&
+      bottomOf(place) > Math.min(a.y, b.y),
+  )
+
+/** From a box to the top or the bottom of its band. */
+function wayOut(placement: Placement, place: Place, edge: 'top' | 'bottom', x = middleOf(place)): readonly Point[] {
+  const start = { x, y: edge === 'top' ? place.y : bottomOf(place) }
+  const end = { x, y: placement.bands[place.band]![edge] }
+  if (isArea(place.item) || !isObstructed(placement, start, end)) return [start, end]
+  const y = place.y + place.height / 2
+  const beside = place.x - Math.min(GAP / 2, place.width / 22)
+  return [
+    { x: place.x, y },
+    { x: beside, y: y + (edge === 'top' ? -GAP : GAP) },
+    { x: beside, y: end.y },
+  ]
+}
+
+/** The place nearest to `wanted` at which a link can cross a band. */
+function passage({ places }: Band, wanted: number): number {
+  const index = places.findIndex((place) => place.x - GAP / 2 < wanted && wanted < rightOf(place) + GAP / 2)
+  const place = places[index]
+  if (!place) return wanted
+  const before = places[index - 1]
+  const after = places[index + 1]
+  if (wanted < middleOf(place)) return Math.max(place.x - 2 * GAP, before ? (rightOf(before) + place.x) / 2 : 0)
+  return rightOf(place) + Math.min(2 * GAP, after ? (after.x - rightOf(place)) / 2 : 2 * GAP)
+}
+
+/** Links from different sides arrive at different points of a Pod, so that the failures of one do not cover another. */
+function wayDown(placement: Placement, from: Place, to: Place): Way {
+  const offset = ((middleOf(from) - middleOf(to)) / placement.width) * (to.width / 2)
+  const arrival = wayOut(placement, to, 'top', middleOf(to) + offset).toReversed()
+  const end = arrival[0]!
+  const points = [...wayOut(placement, from, 'bottom')]
+  for (const band of placement.bands.slice(from.band + 1, to.band)) {
+    const x = clamp(passage(band, halfway(points.at(-1)!, end).x), 0, placement.width)
+    points.push(...curve(points.at(-1)!, { x, y: band.top }), { x, y: band.bottom })
+  }
+  return { points: [...points, ...curve(points.at(-1)!, end), ...arrival], middle: halfway(points.at(-1)!, end) }
+}
+
+/** Neighbours are joined directly. Others are joined by an arch above their band, or below the first one. */
+function wayAcross(placement: Placement, left: Place, right: Place): Way {
+  const top = Math.max(left.y, right.y)
+  const bottom = Math.min(bottomOf(left), bottomOf(right))
+  const start = { x: rightOf(left), y: (top + bottom) / 2 }
+  const end = { x: right.x, y: start.y }
+  if (top < bottom && end.x - start.x > 2 * GAP && !isObstructed(placement, start, end))
+    return { ...straight(start, end), span: end.x - start.x }
+  const edge = left.band === 0 ? 'bottom' : 'top'
+  const departure = wayOut(placement, left, edge, middleOf(left) + left.width / 4)
+  const arrival = wayOut(placement, right, edge, middleOf(right) - right.width / 4).toReversed()
+  const arch = curve(departure.at(-1)!, arrival[0]!, arrival[0]!.y + (edge === 'top' ? -ARCH_HEIGHT : ARCH_HEIGHT))
+  return { points: [...departure, ...arch, ...arrival], middle: arch[CURVE_STEPS / 2]! }
+}
+
+/** Without `to`, the way ends in the open. */
+export function wayBetween(placement: Placement, from: Place, to: Place | undefined): Way {
+  if (!to) {
+    const points = wayOut(placement, from, 'bottom')
+    const middle = { x: points.at(-1)!.x, y: points.at(-1)!.y + OPEN_END }
+    return { points: [...points, middle], middle }
+  }
+  if (from.band === to.band)
+    return from.x <= to.x ? wayAcross(placement, from, to) : reversed(wayAcross(placement, to, from))
+  return from.band < to.band ? wayDown(placement, from, to) : reversed(wayDown(placement, to, from))
+}
+
+/** A link is left out if one of its ends is not drawn. */
+export function routesOf(placement: Placement, links: readonly Link[]): readonly Route[] {
+  return links.flatMap((link) => {
+    const ends = [link.from, link.to].filter((id) => id !== undefined).map((id) => placement.places.get(id))
+    if (link.emphasis === 'hidden' || ends.some((end) => !end || end.item.emphasis === 'hidden')) return []
+    return { link, ...wayBetween(placement, ends[0]!, ends[1]) }
+  })
+}
+
+export const pathOf = (points: readonly Point[]): string =>
+  `M${points.map(({ x, y }) => `${Number(x.toFixed(1))} ${Number(y.toFixed(1))}`).join('L')}`

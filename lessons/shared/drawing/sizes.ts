@@ -1,0 +1,116 @@
+/** The sizes of boxes and areas in pixels. Text is estimated and never measured, so the server and the browser agree. */
+import { sum } from '#engine/std/lists.ts'
+import { type Area, type Box, fillsRow, type Item, isArea, isDisk, type Line } from './model.ts'
+
+/** Between neighbours, and around the boxes of an area. */
+export const GAP = 8
+export const AREA_TOP = 12
+/** The greatest distance between the middles of neighbours that do not need more. */
+export const MAX_PITCH = 260
+
+/** These heights are also in `drawing.css`. */
+const LINE = 16
+const CONTAINER = 42
+const AREA_NAME = 32
+const DISK_LID = 12
+
+const PADDING = 14
+const TILE = 24
+const MAX_TILE_COLUMNS = 12
+const MAX_COLUMNS = 4
+const WIDTHS = { least: 84, usual: 128, most: 240, withContainers: 480 }
+const NAME_SIZE = 14.5
+const SMALL_SIZE = 12
+const ICON = 20
+
+export const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(most, value))
+
+/** A Chinese character is a square, and others are a little more than half as wide. */
+export const textWidth = (text = '', size = SMALL_SIZE): number =>
+  size * sum([...text].map((character) => (character >= '\u2e80' ? 1 : 0.56)))
+
+function rowsOfText({ text, wraps }: Line, width: number): number {
+  if (!wraps) return 1
+  const room = Math.max(TILE, width - GAP)
+  let used = 0
+  for (const word of text.split(/(?<=[ \u2e80-\uffff])/)) {
+    const taken = used % room
+    if (taken > 0 && taken + textWidth(word.trimEnd()) > room) used += room - taken
+    used += textWidth(word)
+  }
+  return Math.max(1, Math.ceil(used / room))
+}
+
+const heightOfLines = ({ lines = [] }: Item, width: number): number =>
+  LINE * sum(lines.map((line) => rowsOfText(line, width)))
+
+function boxHeight(box: Box, width: number): number {
+  const texts = [box.caption, box.name, box.status].filter((text) => text !== undefined)
+  const containers = box.parts?.filter(({ kind }) => kind === 'Container').length ?? 0
+  const lid = isDisk(box) ? DISK_LID : 0
+  return PADDING + lid + LINE * texts.length + heightOfLines(box, width) + CONTAINER * containers
+}
+
+function widthOfTexts(item: Item): number {
+  const { caption, name, status, lines = [] } = item
+  const title = textWidth(name, NAME_SIZE) + (item.kind === 'Pod' ? 0 : ICON)
+  const heading = isArea(item) ? textWidth(caption) + title : Math.max(textWidth(caption), title)
+  const widest = Math.max(heading, textWidth(status), ...lines.map(({ text }) => textWidth(text)))
+  return clamp(widest + (item.kind === 'Service' ? 3 : 2) * GAP, WIDTHS.usual, WIDTHS.most)
+}
+
+function cellWidth({ boxes, grid, isDense }: Area): number {
+  if (isDense) return TILE
+  if (grid?.containers) return WIDTHS.withContainers
+  return grid?.width ?? Math.max(WIDTHS.usual, ...boxes.map((box) => (box ? wantedWidth(box) : 0)))
+}
+
+/** The width of an item that has enough room. */
+export function wantedWidth(item: Item): number {
+  if (!isArea(item)) return item.parts?.length ? WIDTHS.withContainers : widthOfTexts(item)
+  const columns = item.grid?.columns ?? Math.min(item.boxes.length, item.isDense ? MAX_TILE_COLUMNS : MAX_COLUMNS)
+  return Math.max(widthOfTexts(item), GAP + columns * (cellWidth(item) + GAP))
+}
+
+/** A row continues below rather than make an item narrower than this. */
+export const leastWidth = (item: Item): number => (isArea(item) && item.grid ? 2 * TILE : WIDTHS.least + 2 * GAP)
+
+/** The places for the boxes of an area. */
+export interface Cells {
+  readonly rows: number
+  readonly columns: number
+  /** The distance between the middles of neighbours. */
+  readonly pitch: number
+  readonly width: number
+  readonly height: number
+}
+
+function columnsOf({ boxes: { length }, grid, isDense }: Area, width: number): number {
+  if (length === 0) return 1
+  if (grid) return Math.max(Math.min(grid.columns, length), Math.ceil(length / grid.rows))
+  const fitting = Math.max(1, Math.floor((width - GAP) / ((isDense ? TILE : WIDTHS.least) + GAP)))
+  return Math.ceil(length / Math.ceil(length / fitting))
+}
+
+function cellHeight({ boxes, grid, isDense }: Area, width: number): number {
+  if (isDense) return TILE
+  if (grid) return PADDING + LINE * grid.lines + CONTAINER * (grid.containers ?? 0)
+  return Math.max(0, ...boxes.map((box) => (box ? boxHeight(box, width) : PADDING + 2 * LINE)))
+}
+
+export function cellsOf(area: Area, areaWidth: number): Cells {
+  const columns = columnsOf(area, areaWidth)
+  const room = (areaWidth + (area.kind === 'Row' ? GAP : -GAP)) / columns
+  const width = Math.min(cellWidth(area), room - Math.min(GAP, room / 12))
+  const pitch = Math.min(room, Math.max(width + GAP, fillsRow(area) && !area.isDense ? MAX_PITCH : 0))
+  const rows = area.grid?.rows ?? Math.ceil(area.boxes.length / columns)
+  return { rows, columns, pitch, width, height: cellHeight(area, width) }
+}
+
+export function heightOf(item: Item, width: number): number {
+  if (!isArea(item)) return boxHeight(item, width)
+  const { rows, height } = cellsOf(item, width)
+  const content = rows * (height + GAP) - GAP
+  if (item.kind === 'Row') return Math.max(0, content)
+  return AREA_TOP + content + AREA_NAME + (item.lines?.length ? heightOfLines(item, width) + GAP : 0)
+}
