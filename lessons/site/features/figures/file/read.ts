@@ -17,7 +17,7 @@ import {
   optionName,
   type Setting,
   serviceNameOf,
-} from './figure.ts'
+, showsBoard, showsTimeline } from './figure.ts'
 import { optionYaml, referenceTo } from './manifest.ts'
 import { measureNamesOf, usedMeasures, usedPictureMeasures } from './measure-names.ts'
 import { pictureProblems } from './picture-options.ts'
