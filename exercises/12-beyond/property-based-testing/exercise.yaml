@@ -26,3 +26,65 @@ tasks:
     weight: 2
     needs: [holds]
     check: { finds: check.yaml, in: scene/mutants/no-probe.yaml, runs: 6, original: manifests }
+  # The fields that the visible mutants change are in order here, and the harm is the same.
+  hidden-mutants:
+    mode: level
+    weight: 3
+    needs: [recreate, one-replica, no-probe]
+    check:
+      all:
+        - finds: check.yaml
+          in: scene/checkout.yaml
+          runs: 6
+          original: manifests
+          replacing: { "type: RollingUpdate": "type: RollingUpdate, rollingUpdate: { maxUnavailable: 2 }" }
+          message: missed-release
+        - finds: check.yaml
+          in: scene/checkout.yaml
+          runs: 6
+          original: manifests
+          replacing: { "tcpSocket: { port: 80 }": "exec: { command: [cat, /etc/nginx/nginx.conf] }" }
+          message: missed-early-traffic
+  # These have the fields of the visible mutants, and do no harm.
+  hidden-variants:
+    mode: level
+    weight: 3
+    needs: [recreate, one-replica, no-probe]
+    check:
+      all:
+        - finds: check.yaml
+          in: scene/checkout.yaml
+          not: true
+          runs: 6
+          original: manifests
+          replacing: { readinessProbe: startupProbe }
+          message: rejected-startup-probe
+        - finds: check.yaml
+          in: scene/mutants/one-replica.yaml
+          not: true
+          runs: 6
+          original: manifests
+          replacing:
+            RollingUpdate: Recreate
+            "matchLabels: { app: checkout }": "matchLabels: { app: checkout, track: canary }"
+            "labels: { app: checkout }": "labels: { app: checkout, track: canary }"
+            "---": |-
+              ---
+              apiVersion: apps/v1
+              kind: Deployment
+              metadata: { name: checkout-stable }
+              spec:
+                replicas: 2
+                selector:
+                  matchLabels: { app: checkout, track: stable }
+                template:
+                  metadata:
+                    labels: { app: checkout, track: stable }
+                  spec:
+                    containers:
+                      - name: checkout
+                        image: nginx:1.27
+                        readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 5 }
+                        lifecycle: { preStop: { sleep: { seconds: 3 } } }
+              ---
+          message: rejected-canary
