@@ -7,5 +7,4 @@ import { simulate } from './simulate.ts'
 for (const file of figureFiles()) await simulate('still', file)
 for (const name of namesWithOpening()) await simulate('opening', figureFileNamed(name))
 for (const file of globSync('lessons/gallery/*/check.yaml')) await simulate('check', file)
-await simulate('search', 'lessons/site/build/simulations/promise.yaml')
 await simulate('showcase', 'lessons/site/build/simulations/shop.yaml')

@@ -61,11 +61,12 @@ test('a reload shows the stored counterexample, an edit marks it as out of date,
   )
   await waitForStatus(page, 'done')
   await page.locator('.search-view .player').waitFor()
-  const shown = await page.textContent('.search-card')
-  expect(shown).toMatch(/Broken in run \d+.*NodeDrain for only 1s/)
+  const shown = await page.textContent('.search-summary')
+  expect(shown).toMatch(/^Broken in run \d+/)
+  expect(await page.locator('.search-check > :has(.player) ~ .search-summary .search-cell').count()).toBeGreaterThan(1)
   expect(await seriousViolations(page)).toEqual([])
   await page.reload()
-  expect(await page.textContent('.search-card')).toBe(shown)
+  expect(await page.textContent('.search-summary')).toBe(shown)
   await page.locator('.search-view[data-stale=false] .player').waitFor()
   await typeInto(page.locator('.cm-content').first(), ' ')
   await page.locator('.search-stale').waitFor()
@@ -75,6 +76,17 @@ test('a reload shows the stored counterexample, an edit marks it as out of date,
   await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: 'Erase all progress' }).click()])
   expect(await storedEntryCount(page)).toBe(0)
   expect(complaints).toEqual([])
+})
+
+test('a search with one run shows only the player if it fails, and offers to play the run if it holds', async () => {
+  const { page: broken } = await startSearch('runs: 1, expect: [{always: "pods.size() > 5"}]')
+  await broken.locator('.search-view[data-status=done] .player').waitFor()
+  expect(await broken.locator('.search-head, .search-cell').count()).toBe(0)
+  const { page: held } = await startSearch('runs: 1, expect: [{always: "pods.size() < 5"}]')
+  await held.getByRole('button', { name: 'Play the run' }).click()
+  await held.locator('.search-view .player').waitFor()
+  expect(await held.textContent('.search-verdict')).toBe('Held in 1 run')
+  expect(await held.locator('.search-cell').count()).toBe(0)
 })
 
 test('a worker that cannot be loaded is reported', async () => {

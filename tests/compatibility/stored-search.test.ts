@@ -4,12 +4,15 @@ import { expect, test } from 'vitest'
 import { MAX_SHOWN_RUNS, stateAfter } from '../../lessons/site/features/search/state.ts'
 import { readStoredSearch, storedSearchText } from '../../lessons/site/features/search/stored-search.ts'
 
-const TEXT = readFileSync(new URL('testdata/search-1.json', import.meta.url), 'utf8')
+const fixtureOf = (version: number): string =>
+  readFileSync(new URL(`testdata/search-${version}.json`, import.meta.url), 'utf8')
+
+const TEXT = fixtureOf(2)
 const STATE = readStoredSearch(TEXT, 'build')!
 
-test('version 1 opens, but only with the code that wrote it', () => {
-  expect(STATE).toMatchObject({ status: 'done', outcome: 'broken' })
-  expect(readStoredSearch(TEXT, 'later build')).toBeUndefined()
+test.each([1, 2])('version %d opens, but only with the code that wrote it', (version) => {
+  expect(readStoredSearch(fixtureOf(version), 'build')).toMatchObject({ status: 'done', outcome: 'broken' })
+  expect(readStoredSearch(fixtureOf(version), 'later build')).toBeUndefined()
 })
 
 test.each(['version', 'checks', 'rounds', 'plan', 'target', 'headline'])('it is ignored without "%s"', (field) => {

@@ -15,7 +15,7 @@ import { runSeriesOf } from '../verdicts/metrics/run-series.ts'
 import type { RunWatch } from '../verdicts/metrics/run-watch.ts'
 import { type Plan, plannedSteps, shrinkPlan, type Write } from './plans.ts'
 import type { PodHistory } from './pod-history.ts'
-import { finishedRunOf, runPlanOf } from './progress.ts'
+import { runPlanOf } from './progress.ts'
 import { recordRun, type SearchResult } from './result.ts'
 import type { CheckSearch, SearchTask } from './task.ts'
 
@@ -107,12 +107,8 @@ export function performCountedRun(task: CheckSearch, result: SearchResult, plan:
 export function shrinkFailure(task: CheckSearch, result: SearchResult, plan: Plan, first: CheckRun): SearchResult {
   const { seed } = plan
   const found = { run: result.runs, faultsBeforeShrinking: runPlanOf(seed, first).faults.length }
-  const fails = (candidate: Plan): boolean => {
-    const attempt = performCountedRun(task, result, candidate)
-    const isKept = failureKey(attempt) === failureKey(first)
-    task.onSearchEvent?.({ type: 'shrink', run: finishedRunOf(seed, attempt), isKept })
-    return isKept
-  }
+  const fails = (candidate: Plan): boolean =>
+    failureKey(performCountedRun(task, result, candidate)) === failureKey(first)
   const smallest = task.endsAtFirstFailure ? plan : shrinkPlan(task.check, first.initial, plan, fails)
   const run = smallest === plan ? first : runOnce(task.check, first.initial, plannedSteps(task.check, smallest))
   return { ...result, failure: { seed, run, origin: { ...found, faults: runPlanOf(seed, run).faults.length } } }

@@ -3,7 +3,6 @@
  * reports it, so a caller that spreads the runs puts the events back in order.
  */
 import { parametersFrom } from '../../../search/faults/catalogue.ts'
-import type { Millis } from '../../../std/time.ts'
 import type { PlannedFault, RunPlan } from '../../model/run-plan.ts'
 import type { CheckRun } from '../run/check-run.ts'
 import { failsUnderFaults } from '../run/failure.ts'
@@ -12,8 +11,6 @@ export interface FinishedRun {
   readonly plan: RunPlan
   /** `incomplete`: a step did not finish, matched nothing or is not modelled. */
   readonly result: 'passed' | 'failed' | 'incomplete'
-  /** The time of its violation, since the start of the run. */
-  readonly brokenAt?: Millis
 }
 
 export type SearchEvent =
@@ -21,8 +18,6 @@ export type SearchEvent =
   | { readonly type: 'search'; readonly values: readonly string[]; readonly isFurther: boolean }
   /** `planned` is the number of runs that the search expects to make. It is not known before the runs with faults. */
   | { readonly type: 'run'; readonly run: FinishedRun; readonly planned?: number }
-  /** A smaller plan is kept if it fails in the same way. */
-  | { readonly type: 'shrink'; readonly run: FinishedRun; readonly isKept: boolean }
 
 /** The plan that repeats a run. It has the faults that took effect, with the targets that they hit. */
 export function runPlanOf(seed: number, { injected, check: { values } }: CheckRun): RunPlan {
@@ -45,9 +40,7 @@ export function runPlanOf(seed: number, { injected, check: { values } }: CheckRu
 }
 
 export function finishedRunOf(seed: number, run: CheckRun): FinishedRun {
-  const { violation, initial, problems } = run
   const plan = runPlanOf(seed, run)
-  if (!failsUnderFaults(run)) return { plan, result: problems.length > 0 ? 'incomplete' : 'passed' }
-  const time = violation && { brokenAt: Math.max(0, violation.snapshot.world.now - initial.world.now) }
-  return { plan, result: 'failed', ...time }
+  if (failsUnderFaults(run)) return { plan, result: 'failed' }
+  return { plan, result: run.problems.length > 0 ? 'incomplete' : 'passed' }
 }

@@ -8,9 +8,7 @@ import { loadFigure } from '../../features/figures/load.ts'
 import { recordOpening } from '../../features/figures/opening/record.ts'
 import { firstFrame } from '../../features/figures/still.ts'
 import type { StillFigure } from '../../features/figures/view/LiveFigure.tsx'
-import type { CheckProgress } from '../../features/search/state.ts'
 import { runGalleryCheck } from './counterexample.ts'
-import { recordSearch } from './record-search.ts'
 import { runShowcase, type ShowcaseScene } from './showcase.ts'
 
 const figures = new Map<string, Figure>()
@@ -34,7 +32,6 @@ export const SIMULATIONS = {
   },
   opening: (file: string, text: string): string => JSON.stringify(recordOpening(sharedFigure(file, text))),
   check: (_file: string, text: string): CheckResult => runGalleryCheck(text),
-  search: (_file: string, text: string): CheckProgress => recordSearch(text),
   showcase: (_file: string, text: string): readonly ShowcaseScene[] => runShowcase(text),
 }
 

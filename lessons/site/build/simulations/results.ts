@@ -4,7 +4,6 @@ import type { CheckResult } from '#engine/check/model/check-result.ts'
 import { lazyTable } from '#engine/std/cache.ts'
 import { figureFileNamed } from '../../features/figures/catalogue.ts'
 import type { StillFigure } from '../../features/figures/view/LiveFigure.tsx'
-import type { CheckProgress } from '../../features/search/state.ts'
 import { siteCache } from '../cache/store.ts'
 import type { Simulations } from './engine.ts'
 import type { ShowcaseScene } from './showcase.ts'
@@ -34,6 +33,3 @@ export const galleryResult = (name: string): Promise<CheckResult> =>
 
 export const showcaseScenes = (): Promise<readonly ShowcaseScene[]> =>
   resultOf('showcase', 'lessons/site/build/simulations/shop.yaml')
-
-export const homeSearch = (): Promise<CheckProgress> =>
-  resultOf('search', 'lessons/site/build/simulations/promise.yaml')

@@ -79,51 +79,41 @@ export function Reasons({ result, isDone, titles, strings }: ReasonsProps): JSX.
   )
 }
 
-const Fold = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
-  <details>
-    <summary>{title}</summary>
-    {children}
-  </details>
-)
+function TitledList({
+  title,
+  lines,
+}: {
+  readonly title: string
+  readonly lines: readonly string[]
+}): JSX.Element | null {
+  if (lines.length === 0) return null
+  return (
+    <div>
+      <strong>{title}</strong>
+      <ul lang="en">
+        {lines.map((line, index) => (
+          <li key={index}>{line}</li>
+        ))}
+      </ul>
+    </div>
+  )
+}
 
-export function FoldedDetails({ result, strings }: Props): JSX.Element {
+/** The rest of what the command would print. */
+export function FoldedDetails({ result, strings }: Props): JSX.Element | null {
   const { details, assumptions } = result
   const unfolded = unfoldedFindingsOf(result)
-  const folded = result.findings.filter((finding) => !unfolded.includes(finding))
-  const violations = folded.filter(({ role }) => role === 'violation')
-  const advice = folded.filter(({ role }) => role === 'advice')
+  const findings = result.findings.filter((finding) => !unfolded.includes(finding))
+  if (findings.length + details.length + assumptions.length === 0) return null
   return (
-    <div class="search-folds">
-      {violations.length > 0 && (
-        <Fold title={strings.report}>
-          <Findings findings={violations} strings={strings} />
-        </Fold>
-      )}
-      {details.length > 0 && (
-        <Fold title={strings.coverage}>
-          <ul lang="en">
-            {details.map((line, index) => (
-              <li key={index}>{line}</li>
-            ))}
-          </ul>
-        </Fold>
-      )}
-      {advice.length > 0 && (
-        <Fold title={`${strings.advice} (${advice.length})`}>
-          <Findings findings={advice} strings={strings} />
-        </Fold>
-      )}
-      {assumptions.length > 0 && (
-        <Fold title={`${strings.assumptions} (${assumptions.length})`}>
-          <ul lang="en">
-            {assumptions.map(({ subject, message }, index) => (
-              <li key={index}>
-                <code>{subject}</code> {message}
-              </li>
-            ))}
-          </ul>
-        </Fold>
-      )}
-    </div>
+    <details class="search-report">
+      <summary>{strings.report}</summary>
+      <Findings findings={findings} strings={strings} />
+      <TitledList title={strings.coverage} lines={details} />
+      <TitledList
+        title={strings.assumptions}
+        lines={assumptions.map(({ subject, message }) => `${subject}: ${message}`)}
+      />
+    </details>
   )
 }

@@ -5,13 +5,14 @@ import type { RunPlan } from '#engine/check/model/run-plan.ts'
 import { MAX_SHOWN_RUNS, type Round, type ShownRun } from './state.ts'
 import { planText, type SearchStrings } from './strings.ts'
 
-export interface RoundProps {
+interface Props {
   readonly round: Round
   /** The search is in this round now. */
   readonly isLive: boolean
   readonly played: RunPlan | undefined
   readonly onPlay: (plan: RunPlan, title: string) => void
   readonly strings: SearchStrings
+  readonly hasHint: boolean
 }
 
 function moveFocus(event: KeyboardEvent): void {
@@ -29,14 +30,7 @@ function moveFocus(event: KeyboardEvent): void {
   cells[target]?.focus()
 }
 
-export function RunCells({
-  round,
-  isLive,
-  played,
-  onPlay,
-  strings,
-  hasHint,
-}: RoundProps & { readonly hasHint: boolean }): JSX.Element {
+export function RunCells({ round, isLive, played, onPlay, strings, hasHint }: Props): JSX.Element {
   const { runs, count, planned = count } = round
   const [pointed, setPointed] = useState<ShownRun>()
   const [focused, setFocused] = useState<ShownRun>()

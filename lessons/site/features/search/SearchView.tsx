@@ -1,5 +1,5 @@
-/** Shows a search as it goes: its runs, the shrinking of a failing plan, the verdict, and the player. */
-import { Fragment, type JSX } from 'preact'
+/** Shows a search as it goes: its runs and its verdict, or the player with its counterexample. */
+import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { CheckSource, RunPlan } from '#engine/check/model/run-plan.ts'
 import { sum } from '#engine/std/lists.ts'
@@ -7,9 +7,8 @@ import { ChosenRun, type ChosenRunProps, loadPlayer, type RunChoice } from './Ch
 import type { Search } from './create-search.ts'
 import { FoldedDetails, Reasons } from './ResultDetails.tsx'
 import { RunCells } from './RunCells.tsx'
-import { Shrinking } from './Shrinking.tsx'
 import styles from './search.css?inline'
-import { type CheckProgress, isSearching, type SearchState, type ShownResult } from './state.ts'
+import { type CheckProgress, isSearching, type Round, type SearchState, type ShownResult } from './state.ts'
 import { SEARCH_STRINGS, type SearchStrings } from './strings.ts'
 import { usePlayerInView } from './use-player-in-view.ts'
 import { useSearchState } from './use-search.ts'
@@ -40,10 +39,15 @@ function headlineOf({ result, rounds }: CheckProgress, { status, argv }: SearchS
 }
 
 /** Further rounds repeat the runs of the first. */
+const runCountOf = (rounds: readonly Round[]): number => sum(rounds.map((round) => (round.isFurther ? 0 : round.count)))
+
 function countText({ rounds, result, isDone }: CheckProgress, isRunning: boolean, strings: SearchStrings): string {
   const { count = 0, planned = 0 } = rounds.at(-1) ?? {}
   if (isRunning && !isDone && planned > count) return strings.runsOfPlanned(count, planned)
-  const total = sum(rounds.map((round) => (round.isFurther ? 0 : round.count)))
+  const origin = result?.playbacks[0]?.origin
+  if (origin && origin.faults < origin.faultsBeforeShrinking)
+    return strings.shrunk(origin.faultsBeforeShrinking, origin.faults)
+  const total = runCountOf(rounds)
   const isInVerdict = result?.outcome === 'broken' || (result?.outcome === 'held' && result.bound?.count === total)
   return total > 0 && !isInVerdict ? strings.runCount(total) : ''
 }
@@ -59,31 +63,70 @@ interface CheckProps extends ChosenRunProps {
   readonly onStop: () => void
 }
 
-function CheckView({ state, onStop, ...chosen }: CheckProps) {
-  const { check, choice, onChoose, language } = chosen
+/** The runs that the reader can play. A single run gets no square. */
+function Runs({
+  check,
+  choice,
+  onChoose,
+  language,
+  isLive,
+}: ChosenRunProps & { readonly isLive: boolean }): JSX.Element | null {
+  const { rounds, isDone } = check
+  const strings = SEARCH_STRINGS[language]
+  const onPlay = (plan: RunPlan, title: string): void => onChoose({ plan, title })
+  if (runCountOf(rounds) <= 1) {
+    const only = rounds[0]?.runs[0]
+    if (!only || isLive || choice !== undefined || check.result?.playbacks.length) return null
+    return (
+      <button type="button" class="search-button" onClick={() => onPlay(only.plan, strings.run(1))}>
+        {strings.playOnlyRun}
+      </button>
+    )
+  }
+  // A further round ignores the broken expectation, so a green cell would play a run that fails.
+  const drawn = rounds.filter(({ isFurther }) => !isFurther)
+  return (
+    <>
+      {drawn.map((round, index) => (
+        <RunCells
+          key={index}
+          round={round}
+          isLive={isLive && !isDone && round === rounds.at(-1)}
+          played={typeof choice === 'object' ? choice.plan : undefined}
+          onPlay={onPlay}
+          strings={strings}
+          hasHint={round === drawn.at(-1)}
+        />
+      ))}
+    </>
+  )
+}
+
+function CheckView({ state, onStop, ...chosen }: CheckProps): JSX.Element {
+  const { check, choice, language } = chosen
   const { source, rounds, isDone } = check
   const result = check.result && chosen.hidesCure ? withoutCure(check.result) : check.result
   const strings = SEARCH_STRINGS[language]
   const headline = useRef<HTMLParagraphElement>(null)
   const isLive = isSearching(state) && check === (state.checks.at(-1) ?? UNREAD_CHECK)
-  const played = typeof choice === 'object' ? choice.plan : undefined
-  const onPlay = (plan: RunPlan, title: string): void => onChoose({ plan, title })
-  // A further round ignores the broken expectation, so a green cell would play a run that fails.
-  const drawn = rounds.filter(({ isFurther }) => !isFurther)
-  const shrunk = drawn.find(({ runs }) => runs.at(-1)?.result === 'failed')
+  // Among several Checks, the verdict comes first, because it says which one the player shows.
+  const startsWithPlayer = state.checks.length === 1 && choice !== undefined && Boolean(result?.playbacks.length)
+  const isToldByPlayer = startsWithPlayer && !isLive && runCountOf(rounds) <= 1
   const remainingWork = rounds.at(-1)?.isFurther ? strings.judgingOthers : strings.tryingFixes
   const stop = (): void => {
     headline.current?.focus()
     onStop()
   }
+  const player = <ChosenRun key="player" {...chosen} />
   return (
     <div class="search-check">
-      <div class="search-card" data-outcome={result?.outcome ?? (isLive ? 'open' : 'none')}>
-        <div class="search-head">
+      {startsWithPlayer && player}
+      <div class="search-summary" data-outcome={result?.outcome ?? (isLive ? 'open' : 'none')}>
+        <div class={isToldByPlayer ? 'sr-only' : 'search-head'}>
           <p class="search-verdict" role="status" tabIndex={-1} ref={headline}>
             {headlineOf(check, state, strings)}
           </p>
-          {(state.checks.length > 1 || state.argv) && source.name && <code>{source.name}</code>}
+          {state.checks.length > 1 && source.name && <code>{source.name}</code>}
           {result && isLive && <span class="search-note">{isDone ? strings.working : remainingWork}</span>}
           <span class="search-count">{countText(check, isLive && state.status === 'running', strings)}</span>
           {isLive && (
@@ -92,15 +135,7 @@ function CheckView({ state, onStop, ...chosen }: CheckProps) {
             </button>
           )}
         </div>
-        {drawn.map((round, index) => {
-          const props = { round, isLive: isLive && !isDone && round === rounds.at(-1), played, onPlay, strings }
-          return (
-            <Fragment key={index}>
-              <RunCells {...props} hasHint={round === drawn.at(-1)} />
-              {round === shrunk && <Shrinking {...props} />}
-            </Fragment>
-          )
-        })}
+        <Runs {...chosen} isLive={isLive} />
         {result && (
           <Reasons
             result={result}
@@ -110,7 +145,7 @@ function CheckView({ state, onStop, ...chosen }: CheckProps) {
           />
         )}
       </div>
-      <ChosenRun {...chosen} />
+      {!startsWithPlayer && player}
       {result && <FoldedDetails result={result} strings={strings} />}
     </div>
   )

@@ -62,16 +62,17 @@ test.each([
   expect(readStoredSearch(storedSearchText(alone.state, 'code'), 'code')?.outcome).toBe('broken')
 })
 
-test('the first counterexample comes early, and is the last plan that the shrinker kept', async () => {
+test('the first counterexample comes early, and is shrunk from the last run', async () => {
   const { updates, rounds, result } = await search(jobWith(`${RANDOM}, expect: [${NO_CORDON}, {always: "true"}]`))
   expect(updates.flatMap((update) => (update.type === 'result' ? update.isDone : []))).toEqual([false, false, true])
   const early = updates.find((update) => update.type === 'result')!.result
   expect(early.outcome).toBe('broken')
   expect(early.playbacks[0]!.run).toEqual({ ...result.playbacks[0]!.run, cure: undefined })
   expect(rounds.map(({ isFurther }) => isFurther)).toEqual([false, true])
-  const { count, attempts } = rounds[0]!
-  const { plan } = attempts.findLast(({ isKept }) => isKept)!.run
-  expect(result.playbacks).toMatchObject([{ plan, origin: { run: count, faults: 1 } }])
+  const { count, runs } = rounds[0]!
+  const { seed, faults } = runs.at(-1)!.plan
+  const origin = { run: count, faultsBeforeShrinking: faults.length, faults: 1 }
+  expect(result.playbacks).toMatchObject([{ plan: { seed, faults: [{ fault: 'NodeDrain' }] }, origin }])
 })
 
 test('an exhaustive search that runs out of runs shows only those, and has no verdict', async () => {

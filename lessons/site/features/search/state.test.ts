@@ -21,7 +21,6 @@ const run = (result: 'passed' | 'failed', seed = 1): SearchUpdate => ({
   run: { plan: { ...PLAN, seed }, result },
   planned: 9,
 })
-const SHRINK: SearchUpdate = { type: 'shrink', run: { plan: PLAN, result: 'passed' }, isKept: false }
 
 const result = (outcome: SearchOutcome, playbacks = []): SearchUpdate => ({
   type: 'result',
@@ -34,7 +33,6 @@ const after = (...updates: readonly SearchUpdate[]): SearchState => updates.redu
 test.each([
   ['running', true, run('passed')],
   ['shrinking', true, run('failed')],
-  ['shrinking', true, SHRINK],
   ['running', true, result('broken')],
   ['done', false, END],
   ['stopped', false, { type: 'crash', message: '' }],
@@ -54,15 +52,13 @@ test.each([
 })
 
 test('an update changes only the last round of the last Check', () => {
-  const { checks } = after(CHECK, ROUND, CHECK, ROUND, ROUND, run('failed'), SHRINK)
-  const sizes = checks.map(({ rounds }) =>
-    rounds.map(({ count, runs, attempts }) => [count, runs.length, attempts.length]),
-  )
+  const { checks } = after(CHECK, ROUND, CHECK, ROUND, ROUND, run('failed'))
+  const sizes = checks.map(({ rounds }) => rounds.map(({ count, runs }) => [count, runs.length]))
   expect(sizes).toEqual([
-    [[0, 0, 0]],
+    [[0, 0]],
     [
-      [0, 0, 0],
-      [1, 1, 1],
+      [0, 0],
+      [1, 1],
     ],
   ])
 })

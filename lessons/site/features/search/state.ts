@@ -57,11 +57,6 @@ export interface ShownRun extends FinishedRun {
   readonly maskedTargets?: readonly string[]
 }
 
-interface ShrinkAttempt {
-  readonly run: ShownRun
-  readonly isKept: boolean
-}
-
 /** The runs from one `search` event to the next. */
 export interface Round {
   readonly values: readonly string[]
@@ -70,7 +65,6 @@ export interface Round {
   readonly planned?: number | undefined
   /** The last of the `count` runs. */
   readonly runs: readonly ShownRun[]
-  readonly attempts: readonly ShrinkAttempt[]
 }
 
 export interface CheckProgress {
@@ -118,10 +112,9 @@ const withLast = <Item>(items: readonly Item[], change: (last: Item) => Item): r
 
 function roundsAfter(rounds: readonly Round[], event: SearchEvent): readonly Round[] {
   if (event.type === 'search')
-    return [...rounds, { values: event.values, isFurther: event.isFurther, count: 0, runs: [], attempts: [] }]
+    return [...rounds, { values: event.values, isFurther: event.isFurther, count: 0, runs: [] }]
   const { run } = event
   return withLast(rounds, (round) => {
-    if (event.type === 'shrink') return { ...round, attempts: [...round.attempts, { run, isKept: event.isKept }] }
     const earlier = round.runs.slice(round.runs.length < MAX_SHOWN_RUNS ? 0 : DROPPED_RUNS)
     return { ...round, count: round.count + 1, planned: event.planned, runs: [...earlier, run] }
   })
@@ -153,7 +146,7 @@ export function stateAfter(state: SearchState, update: SearchUpdate): SearchStat
     case 'crash':
       return { ...state, status: 'stopped', crash: update.message }
     default: {
-      const isShrinking = update.type === 'shrink' || (update.type === 'run' && update.run.result === 'failed')
+      const isShrinking = update.type === 'run' && update.run.result === 'failed'
       const checks = withLast(state.checks, (check) => ({ ...check, rounds: roundsAfter(check.rounds, update) }))
       return { ...state, status: isShrinking ? 'shrinking' : 'running', checks }
     }

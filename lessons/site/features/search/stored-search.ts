@@ -13,7 +13,7 @@ import {
 } from '../../platform/shapes.ts'
 import { type CheckProgress, isSearching, MAX_SHOWN_RUNS, type SearchState } from './state.ts'
 
-export const searchStore: StoreLocation = { key: 'kubefold-searches', area: 'indexedDB', version: 1 }
+export const searchStore: StoreLocation = { key: 'kubefold-searches', area: 'indexedDB', version: 2 }
 
 const MAX_STORED_LENGTH = 2_000_000
 
@@ -31,7 +31,6 @@ const PLAN = shape({
 const RUN = shape({
   plan: PLAN,
   result: oneOf('passed', 'failed', 'incomplete'),
-  brokenAt: optional(isNumber),
   maskedTargets: optional(TEXTS),
 })
 
@@ -41,7 +40,6 @@ const ROUND = shape({
   count: isNumber,
   planned: optional(isNumber),
   runs: listOf(RUN, MAX_SHOWN_RUNS),
-  attempts: listOf(shape({ run: RUN, isKept: isFlag })),
 })
 
 const FINDING = shape({
@@ -105,7 +103,8 @@ export function storedSearchText(state: SearchState, code: string): string | und
 
 export function readStoredSearch(text: unknown, code: string): SearchState | undefined {
   if (typeof text !== 'string' || text.length > MAX_STORED_LENGTH) return undefined
-  const isUsable = shape({ version: oneOf(searchStore.version), code: oneOf(code), state: STATE })
+  // Version 1 also has the attempts at shrinking, which nothing reads.
+  const isUsable = shape({ version: oneOf(1, searchStore.version), code: oneOf(code), state: STATE })
   try {
     const stored = JSON.parse(text) as { readonly state: SearchState }
     return isUsable(stored) ? stored.state : undefined

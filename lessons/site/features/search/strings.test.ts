@@ -11,12 +11,15 @@ test('a time is rounded to a tenth of a second, and whole minutes have no second
 
 test('a count has separators, and only one is singular', () => {
   expect([0, 1, 1200].map(en.runCount)).toEqual(['0 runs', '1 run', '1,200 runs'])
-  expect([1, 2].map(en.allAttempts)).toEqual(['Show the attempt', 'Show all 2 attempts'])
 })
 
 test('a violation names its run, if that is known', () => {
   expect(inBoth(({ broken }) => broken())).toEqual(['Broken', '不成立'])
   expect(inBoth(({ broken }) => broken(3))).toEqual(['Broken in run 3', '在第 3 次运行中被违反'])
+})
+
+test('shrinking is one sentence', () => {
+  expect(inBoth(({ shrunk }) => shrunk(4, 2))).toEqual(['Shrunk from 4 faults to 2', '故障从 4 个收缩到 2 个'])
 })
 
 test('a counterexample has a number only among several', () => {

@@ -1,7 +1,6 @@
 /** The texts of a search. */
 import { formatDuration } from '#engine/std/duration.ts'
 import type { Millis } from '#engine/std/time.ts'
-import type { PlanChange } from './shrink-steps.ts'
 import type { Bound, ShownRun } from './state.ts'
 
 const NUMBER_FORMAT = new Intl.NumberFormat('en')
@@ -56,25 +55,8 @@ const EN = {
   noFaults: (seed: number) => `no added fault, seed ${seed}`,
   fault: (kind: string, target: string, at: Millis, duration: Millis) =>
     `${kind} ${target} at ${timeText(at)}${duration > 0 ? ` for ${timeText(duration)}` : ''}`,
-  shrinkTitle: 'Shrinking',
-  shrinkRule: 'A smaller plan is kept if it still fails.',
-  shrunk: (from: number, to: number) => `From ${counted(from, 'fault')} to ${to}.`,
-  unshrunk: 'None of the smaller plans that were tried fails in the same way.',
-  found: (run: number) => `Run ${grouped(run)}, as found`,
-  change: ({ type, subject, time }: PlanChange): string =>
-    ({
-      removed: `Without the ${subject} at ${timeText(time)}`,
-      earlier: `${subject} earlier, at ${timeText(time)}`,
-      shorter: `${subject} for only ${timeText(time)}`,
-      startup: `${subject} starts in ${timeText(time)}`,
-    })[type],
-  fails: 'fails',
-  kept: 'still fails',
-  undone: 'not kept',
-  faultKey: 'fault',
-  violationKey: 'violation',
-  allAttempts: (count: number) => (count === 1 ? 'Show the attempt' : `Show all ${count} attempts`),
-  fewerAttempts: 'Show less',
+  shrunk: (from: number, to: number) => `Shrunk from ${counted(from, 'fault')} to ${to}`,
+  playOnlyRun: 'Play the run',
   playing: (title: string) => `Playing: ${title}`,
   counterexample: (number?: number) => (number === undefined ? 'Play the counterexample' : `Counterexample ${number}`),
   close: 'Close',
@@ -83,7 +65,6 @@ const EN = {
   fix: 'Fix:',
   untriedFix: 'Suggestion (not tried):',
   report: 'Report as text',
-  advice: 'Warnings and notes',
   coverage: 'What was tried',
   assumptions: 'Assumptions',
 }
@@ -132,25 +113,8 @@ const ZH_CN: typeof EN = {
   noFaults: (seed) => `未额外注入故障，种子为 ${seed}`,
   fault: (kind, target, at, duration) =>
     `${timeText(at)} 时对 ${target} 注入 ${kind}${duration > 0 ? `，持续 ${timeText(duration)}` : ''}`,
-  shrinkTitle: '收缩',
-  shrinkRule: '更小的计划如果仍然失败，就会被保留。',
-  shrunk: (from, to) => `故障从 ${from} 个减少到 ${to} 个。`,
-  unshrunk: '尝试过的更小计划都没有以同样的方式失败。',
-  found: (run) => `第 ${grouped(run)} 次运行的原始计划`,
-  change: ({ type, subject, time }) =>
-    ({
-      removed: `去掉 ${timeText(time)} 时的 ${subject}`,
-      earlier: `${subject} 提前到 ${timeText(time)}`,
-      shorter: `${subject} 缩短为 ${timeText(time)}`,
-      startup: `${subject} 的启动时间改为 ${timeText(time)}`,
-    })[type],
-  fails: '失败',
-  kept: '仍然失败',
-  undone: '未保留',
-  faultKey: '故障',
-  violationKey: '违反期望',
-  allAttempts: (count) => `显示全部 ${count} 次尝试`,
-  fewerAttempts: '收起',
+  shrunk: (from, to) => `故障从 ${from} 个收缩到 ${to} 个`,
+  playOnlyRun: '回放这次运行',
   playing: (title) => `正在回放：${title}`,
   counterexample: (number) => (number === undefined ? '回放反例' : `反例 ${number}`),
   close: '关闭',
@@ -159,7 +123,6 @@ const ZH_CN: typeof EN = {
   fix: '修复建议：',
   untriedFix: '建议（未经验证）：',
   report: '文字报告',
-  advice: '警告和提示',
   coverage: '尝试了什么',
   assumptions: '假设',
 }
