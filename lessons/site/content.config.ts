@@ -24,6 +24,8 @@ const stage = z.object({
   kind: z.enum(['lesson', 'scenario', 'project', 'playground']).default('lesson'),
   preset: z.string().optional(),
   exercise: z.string().optional(),
+  /** The panes of features/panes.ts that the lesson teaches. The others are in the workspace's menu. */
+  tabs: z.array(z.string()).max(2).optional(),
   /** The picture that the stage opens with. */
   picture: z.enum(PICTURE_NAMES).optional(),
   /** The stage opens with the etcd members. */
@@ -38,7 +40,7 @@ const stage = z.object({
   mapRevealsAnswers: z.boolean().optional(),
   /** The map opens with the control plane unfolded. */
   controlPlane: z.boolean().optional(),
-  /** The map has little to show, so it is folded to its tabs and the terminal gets the room. */
+  /** The map has little to show, so it is folded away and the terminal gets the room. */
   folded: z.boolean().optional(),
   /** The home directory has the Tea Shop's manifests, and the customer's window appears with the Service `web`. */
   shop: z.boolean().optional(),

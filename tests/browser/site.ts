@@ -134,6 +134,25 @@ export async function waitForPrompt(page: Page): Promise<void> {
   })
 }
 
+/** Opens the workspace's menu, and returns it. On a phone, the page's text must not cover the workspace. */
+export async function openMenu(page: Page): Promise<Locator> {
+  const menu = page.locator('.stage-menu')
+  if (!(await menu.isVisible())) await page.locator('.stage-actions .more').click()
+  await menu.getByRole('button').first().waitFor()
+  return menu
+}
+
+/** Chooses an entry such as `Rewind`, `Run until idle` or `Start over`. */
+export async function chooseInMenu(page: Page, name: string): Promise<void> {
+  await (await openMenu(page)).getByRole('button', { name, exact: true }).click()
+}
+
+/** Opens a pane by its tab, or from the menu if it has none. */
+export async function openPane(page: Page, name: string): Promise<void> {
+  const tab = page.locator('.stage-head .tabs, .pane-bar').getByRole('button', { name, exact: true })
+  await ((await tab.isVisible()) ? tab.click() : chooseInMenu(page, name))
+}
+
 /** The terminal rejects commands until the simulator has returned from the past. */
 export const waitForPresent = (page: Page): Promise<void> =>
   page.locator('.time-bar .past').waitFor({ state: 'detached' })

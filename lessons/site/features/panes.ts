@@ -16,18 +16,16 @@ type Label = Readonly<Record<Language, string>>
 /** A label that other parts of the page use too. */
 const commonLabel = (key: StringKey): Label => ({ en: STRINGS.en[key], 'zh-cn': STRINGS['zh-cn'][key] })
 
-interface PaneEntry {
+export interface PaneEntry {
   readonly name: Pane
   readonly label: Label
   readonly View: ComponentType<PaneProps>
-  /** The number of the first lesson that needs the tab. Earlier lessons keep it behind a button. */
-  readonly firstLesson: number
   readonly isHiddenInAssessments?: boolean
   /** Whether the running cluster has something to show in it. By default, every cluster has. */
   readonly applies?: (state: UiState) => boolean
 }
 
-export const FilesPane = lazyComponent<PaneProps>(async () => (await import('./files/FilesPane.tsx')).FilesPane)
+const FilesPane = lazyComponent<PaneProps>(async () => (await import('./files/FilesPane.tsx')).FilesPane)
 
 /** A lesson's workspace may begin with this tab, but it is not visible on standby. */
 const PicturesPane = lazyComponent<PaneProps>(
@@ -36,45 +34,39 @@ const PicturesPane = lazyComponent<PaneProps>(
 )
 
 export const PANES: readonly PaneEntry[] = [
-  { name: 'map', label: commonLabel('map'), firstLesson: 0, View: MapPane },
+  { name: 'map', label: commonLabel('map'), View: MapPane },
   {
     name: 'browser',
     label: { en: 'Browser', 'zh-cn': '浏览器' },
     View: lazyComponent<PaneProps>(async () => (await import('./browser/BrowserPane.tsx')).BrowserPane),
-    firstLesson: 1,
   },
   {
     name: 'pictures',
     label: { en: 'Pictures', 'zh-cn': '图示' },
     View: PicturesPane,
-    firstLesson: 4,
     isHiddenInAssessments: true,
   },
   {
     name: 'members',
     label: commonLabel('members'),
     View: lazyComponent<PaneProps>(async () => (await import('./members/EtcdPane.tsx')).EtcdPane),
-    firstLesson: 48,
     applies: ({ scene }) => scene?.members !== undefined,
   },
   {
     name: 'table',
     label: commonLabel('table'),
     View: lazyComponent<PaneProps>(async () => (await import('./table/ClusterTables.tsx')).ClusterTables),
-    firstLesson: 8,
   },
-  { name: 'files', label: commonLabel('files'), View: FilesPane, firstLesson: 1 },
+  { name: 'files', label: commonLabel('files'), View: FilesPane },
   {
     name: 'log',
     label: commonLabel('log'),
     View: lazyComponent<PaneProps>(async () => (await import('./log/LogPane.tsx')).LogPane),
-    firstLesson: 10,
   },
   {
     name: 'invariants',
     label: { en: 'Invariants', 'zh-cn': '不变量' },
     View: lazyComponent<PaneProps>(async () => (await import('./invariants/InvariantsPane.tsx')).InvariantsPane),
-    firstLesson: 13,
     isHiddenInAssessments: true,
   },
 ]

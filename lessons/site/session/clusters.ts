@@ -5,11 +5,15 @@
 
 import { versionOf } from '#exercises/scene-names.ts'
 import { defineStore, type Store } from '../platform/define-store.ts'
+import { pageLanguage } from '../platform/language.ts'
+import { STRINGS } from '../ui/strings.ts'
+import { sessionQueries } from './cluster-worker.ts'
 import type { StageOrigin } from './messages.ts'
+import { isSaving, saveOpenFile } from './open-file.ts'
 import { wantStage } from './panes.ts'
 import { sessionStore } from './saved-session.ts'
 import { closeStage, leaveStage, openStage, type Stage } from './stage.ts'
-import { dismissNotice, INITIAL_STATE, whenOpened } from './state.ts'
+import { dismissNotice, INITIAL_STATE, notify, whenOpened } from './state.ts'
 import { useUiState } from './use-ui-state.ts'
 
 export type ClusterName = 'lesson' | 'exercise'
@@ -32,6 +36,9 @@ const firstOpen = new Promise<void>((resolve) => {
 export const useCluster = (): ClusterName => useUiState((state) => (state === INITIAL_STATE ? 'lesson' : current))
 
 export const currentCluster = (): ClusterName => current
+
+/** The page has an exercise, but the lesson's cluster runs. */
+export const isOutsideExercise = (): boolean => page?.exercise !== undefined && current === 'lesson'
 
 const exerciseSlot = (name: string): string => `${name}/exercise`
 
@@ -81,6 +88,7 @@ export function closeClusters(): void {
   closeStage()
 }
 
+/** @internal Tests switch without waiting for a worker. */
 export function switchCluster(cluster: ClusterName): void {
   if (!page || cluster === current) return
   leaveStage()
@@ -89,10 +97,24 @@ export function switchCluster(cluster: ClusterName): void {
   dismissNotice()
 }
 
-/** Shows the stage, which starts it if it is closed. Resolves when that cluster runs, or by default the current one. */
-export async function showCluster(cluster?: ClusterName): Promise<void> {
+/** Returns false if an editor such as `vi` has unsaved text, which is not in the session. */
+async function saveBeforeLeaving(): Promise<boolean> {
+  const unsaved = saveOpenFile()
+  if (unsaved !== undefined) notify(STRINGS[pageLanguage()].saveBeforeLeaving.replace('{name}', () => unsaved))
+  // A cluster that has halted has nothing more to save, and its notice says so.
+  else if (isSaving()) await sessionQueries.commandsApplied().catch(console.warn)
+  return unsaved === undefined
+}
+
+/**
+ * Shows the stage with that cluster, or by default the current one, and waits for it to open. Resolves with false if the other
+ * cluster runs by then, so that the caller's action does not land there.
+ */
+export async function showCluster(cluster?: ClusterName): Promise<boolean> {
   wantStage()
   await firstOpen
-  if (cluster) switchCluster(cluster)
+  const wanted = cluster ?? current
+  if (wanted !== current && (await saveBeforeLeaving())) switchCluster(wanted)
   await whenOpened()
+  return wanted === current
 }

@@ -81,12 +81,12 @@ function extentOf(element: Element): Extent {
 const all = (selector: string): readonly Element[] => [...document.querySelectorAll(selector)]
 
 function currentScreen(): Screen {
-  const { frame } = getState()
+  const { frame, isPromiseShown = false } = getState()
   const isBusy = Boolean(frame?.busy || frame?.second.busy || frame?.editing)
   return {
     tasks: all(TASKS).map(extentOf),
     figures: all(FIGURES).map(extentOf),
-    isInUse: isBusy || currentCluster() === 'exercise',
+    isInUse: isBusy || isPromiseShown || currentCluster() === 'exercise',
   }
 }
 

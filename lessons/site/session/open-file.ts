@@ -22,10 +22,11 @@ export function saveOpenFile(): string | undefined {
   return undefined
 }
 
+export const isSaving = (): boolean => sessionBeforeSave !== undefined && sessionBeforeSave === lastSession()
+
 function confirmLeaving(event: Event): void {
   saveOpenFile()
-  const isSaving = sessionBeforeSave !== undefined && sessionBeforeSave === lastSession()
-  if (isSaving || openFile?.hasChanges()) event.preventDefault()
+  if (isSaving() || openFile?.hasChanges()) event.preventDefault()
 }
 
 /** Returns the function that saves and closes the file. */

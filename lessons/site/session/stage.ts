@@ -25,7 +25,9 @@ let isOnStandby = false
 
 const isTabHidden = (): boolean => typeof document !== 'undefined' && document.hidden
 
-const sendSuspension = (): void => sendCommand({ type: 'suspend', isSuspended: isOnStandby || isTabHidden() })
+const isSuspended = (): boolean => isOnStandby || isTabHidden() || getState().isPromiseShown === true
+
+export const sendSuspension = (): void => sendCommand({ type: 'suspend', isSuspended: isSuspended() })
 
 export function setStandby(shouldStandBy: boolean): void {
   if (isOnStandby === shouldStandBy) return
@@ -105,7 +107,7 @@ function restart(first: WorkerCommand): void {
   print('main', [], true)
   print('second', [], true)
   sendHelpSettings()
-  if (isOnStandby || isTabHidden()) sendSuspension()
+  if (isSuspended()) sendSuspension()
   sendCommand(first)
 }
 

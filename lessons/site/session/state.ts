@@ -1,5 +1,6 @@
 /** The state that the page's islands share. */
 import { batch, type Signal, signal } from '@preact/signals-core'
+import type { ComponentChildren } from 'preact'
 import type { ReplayRecording } from '#engine/cluster/history.ts'
 import type { Scene } from '../ui/cluster/scene.ts'
 import type { LessonFile } from './lesson-files.ts'
@@ -11,6 +12,12 @@ export type Pane = string
 export interface Selection {
   readonly resource: string
   readonly key: string
+}
+
+export interface OfferedPromise {
+  readonly name: string
+  /** Once it has been shown, the game stays mounted. */
+  readonly render: (isShown: boolean) => ComponentChildren
 }
 
 /** The UI state that the page's islands share. */
@@ -54,8 +61,11 @@ export interface UiState {
   /** `pane` is the only pane on a narrow screen. `upper` is the one above the terminal on a wide screen. */
   readonly pane: Pane
   readonly upper: Pane
-  /** Whether only the tabs of the upper pane show. Until the reader or a command chooses, the page decides. */
+  /** Whether the terminal has the room of the upper pane. Until the reader or a command chooses, the page decides. */
   readonly isFolded?: boolean | undefined
+  readonly promise?: OfferedPromise
+  /** Undefined until the promise is first shown. */
+  readonly isPromiseShown?: boolean
   /** The file that the editor shows until the user selects another. */
   readonly mainFile?: string
   /** The question of the open "Why?" panel. */

@@ -34,3 +34,12 @@ export function suggestCommand(command: string, { shouldRun = false } = {}): voi
 }
 
 export const clearPrompt = (): void => suggestions.emit('', false)
+
+const secondTerminal = emitter()
+
+export const onSecondTerminalWanted = secondTerminal.on
+
+export function showSecondTerminal(): void {
+  showPane('terminal')
+  secondTerminal.emit()
+}

@@ -10,7 +10,7 @@ export interface Screen {
   /** Commands, files, pictures of the reader's cluster and the exercise. */
   readonly tasks: readonly Extent[]
   readonly figures: readonly Extent[]
-  /** A command is running, an editor is open, or the exercise has been started. */
+  /** A command is running, an editor is open, or the exercise or the promise is shown. */
   readonly isInUse: boolean
 }
 

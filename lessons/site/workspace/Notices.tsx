@@ -53,7 +53,7 @@ export function SessionNotice({ strings }: { readonly strings: Strings }) {
   return (
     <div class="notice" role="status">
       <p>{message}</p>
-      {(restored || isOutdated) && (
+      {isOutdated && (
         <button type="button" onClick={() => startOver()}>
           {strings.startOver}
         </button>

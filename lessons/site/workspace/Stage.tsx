@@ -3,6 +3,7 @@
  * of them show one simulated cluster, which runs in a web worker. A frame is a state update from the worker.
  */
 
+import type { JSX } from 'preact'
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import { isRunLinkText, sessionInUrl } from '#shared/share-link.ts'
 import { offerBrowser } from '../features/browser/open.ts'
@@ -15,7 +16,6 @@ import { LazyTaskBar } from '../features/task-bar/LazyTaskBar.tsx'
 import { FetchNotice } from '../features/terminal/FetchNotice.tsx'
 import { TerminalPane } from '../features/terminal/TerminalPane.tsx'
 import { LazyTerminalSearch } from '../features/terminal-search/LazyTerminalSearch.tsx'
-import { TimeBar } from '../features/time/TimeBar.tsx'
 import { LazyWhyPanel } from '../features/why/LazyWhyPanel.tsx'
 import { pathTo } from '../platform/paths.ts'
 import { useMediaQuery } from '../platform/use-media-query.ts'
@@ -26,19 +26,23 @@ import { changeHelpSettings } from '../session/help.ts'
 import { isAssessment, withholdsHelp } from '../session/page-kind.ts'
 import { showPane, showUpperPane } from '../session/panes.ts'
 import { StorageNotice } from '../session/StorageNotice.tsx'
+import { useIsPromiseShown } from '../session/shown-promise.ts'
 import { dismissNotice, getState, notify } from '../session/state.ts'
 import { useUiState } from '../session/use-ui-state.ts'
 import { OffersWhy } from '../session/why.ts'
 import { lazyComponent } from '../ui/lazy-component.tsx'
 import { Splitter } from '../ui/Splitter.tsx'
 import { STRINGS, type Strings } from '../ui/strings.ts'
-import { ClusterSwitch } from './ClusterSwitch.tsx'
+import { Actions } from './Actions.tsx'
+import { ActivitySwitch, PromiseSection } from './Activities.tsx'
 import { useShortcuts, useShowEditor } from './focus.ts'
 import type { HelpProps } from './KeyboardHelp.tsx'
 import { ConflictNotice, DownloadNotice, SessionNotice } from './Notices.tsx'
-import { PaneBar, StrictSection, UpperSection } from './Sections.tsx'
-import type { StageProps } from './stage-props.ts'
-import { useHiddenTabs } from './use-hidden-tabs.ts'
+import { PresetSelect } from './PresetSelect.tsx'
+import type { SectionProps, StageProps } from './stage-props.ts'
+import { PaneBar, Tabs } from './Tabs.tsx'
+import { UpperSection } from './UpperSection.tsx'
+import { useOnScreenKeyboard } from './use-keyboard.ts'
 
 /** The dialog has no place in the layout, so its failure is shown among the notices. */
 function HelpNotLoaded({ strings, open, close }: HelpProps) {
@@ -53,6 +57,7 @@ function HelpNotLoaded({ strings, open, close }: HelpProps) {
 const KeyboardHelp = lazyComponent(async () => (await import('./KeyboardHelp.tsx')).KeyboardHelp, {
   failed: (props) => <HelpNotLoaded {...props} />,
 })
+const TimeBar = lazyComponent(async () => (await import('../features/time/TimeBar.tsx')).TimeBar)
 const FileOfferNotice = lazyComponent(
   async () => (await import('../features/files/FileOfferNotice.tsx')).FileOfferNotice,
 )
@@ -98,63 +103,106 @@ async function openForPage({ name, language, origin, exercise, kind, picture, et
   notify(texts?.refusalText(link, language) ?? STRINGS[language].paneNotLoaded)
 }
 
-export function Stage(props: StageProps) {
+function useSession(props: StageProps, showsShop: boolean): void {
   const { kind, language } = props
   const free = kind === 'playground'
-  const strict = kind === 'strict-exam'
-  const exam = isAssessment(kind)
-  const isWithheld = withholdsHelp(kind)
-  const strings = STRINGS[props.language]
-  // Undefined until the help is first opened.
-  const [isHelpOpen, setHelpOpen] = useState<boolean>()
-  const showsFiles = useUiState(({ pane, frame }) => pane === 'files' || frame?.editing !== undefined)
-  // The "Why?" panel lies over the upper pane, and needs its room.
-  const isFolded = useUiState((state) => (state.isFolded ?? props.folded ?? false) && !state.whyQuestion)
-  const withMap = useMapAboveTerminal(props) && !isFolded
-  const section = { ...props, ...useHiddenTabs(props.lesson), strings, withMap, isFolded }
-  const isInProject = kind === 'project'
-  const hasShop = useShopOfLesson(props.shop ?? false, props.exercise) || isInProject
-  const isTerminalOnly = strict ? !showsFiles : isFolded
-  useEffect(() => changeHelpSettings({ language, isWithheld, showsShop: hasShop }), [isWithheld, hasShop])
+  useEffect(() => changeHelpSettings({ language, isWithheld: withholdsHelp(kind), showsShop }), [kind, showsShop])
   useEffect(() => {
     void openForPage(free ? { ...props, origin: { ...props.origin, hasNotes: true } } : props)
+    if (free && getState().pane === 'lesson') showPane('terminal')
     return closeClusters
   }, [])
-  useEffect(() => {
-    if (free && getState().pane === 'lesson') showPane('terminal')
-  }, [])
-  useEffect(() => offerBrowser(!strict), [strict])
-  useShowEditor()
-  usePaneAttribute()
-  useShortcuts(() => setHelpOpen(true), strict)
+  useEffect(() => offerBrowser(kind !== 'strict-exam'), [kind])
+}
+
+function useIsFolded({ kind, folded = false }: StageProps): boolean {
+  const showsFiles = useUiState(({ pane, frame }) => pane === 'files' || frame?.editing !== undefined)
+  // The "Why?" panel lies over the upper pane, and needs its room.
+  const isFolded = useUiState((state) => (state.isFolded ?? folded) && !state.whyQuestion)
+  return kind === 'strict-exam' ? !showsFiles : isFolded
+}
+
+/** The timeline opens by itself when the clock leaves its normal pace, so that a paused cluster never looks broken. */
+function useTimeline(): readonly [isOpen: boolean, open: () => void, close: () => void] {
+  const [isOpen, setOpen] = useState(false)
+  const isUnusual = useUiState(({ frame }) => frame !== undefined && (frame.speed !== 1 || frame.isViewingPast))
+  useEffect(() => void (isUnusual && setOpen(true)), [isUnusual])
+  const close = (): void => {
+    setOpen(false)
+    document.querySelector<HTMLElement>('.stage-actions .more')?.focus()
+  }
+  return [isOpen, () => setOpen(true), close]
+}
+
+function Notices({ strings, language, kind, name }: SectionProps): JSX.Element {
+  const isPromiseShown = useIsPromiseShown()
   return (
-    <div class={`stage not-content${isTerminalOnly ? ' terminal-only' : ''}${withMap ? ' with-map' : ''}`}>
-      <Splitter name="prose" label={strings.resizeProse} initial={isInProject ? PROSE_SIZE_WITH_SHOP : undefined} />
-      <div class="notices">
-        <ClusterSwitch strings={strings} origin={props.origin} exercise={props.exercise} />
+    <>
+      <div hidden={isPromiseShown}>
         <SessionNotice strings={strings} />
         <DownloadNotice strings={strings} />
         <LazyStepNotice language={language} />
         <FileOffer strings={strings} />
-        <FileDrop strings={strings} isRefused={strict} />
+        <FileDrop strings={strings} isRefused={kind === 'strict-exam' || isPromiseShown} />
         <FetchNotice strings={strings} />
-        <LazyTerminalSearch language={language} name={props.name} />
-        {!exam && <ConflictNotice strings={strings} />}
-        <StorageNotice strings={strings} page={props.name} />
-        {kind !== 'embed' && <LazyTaskBar language={language} />}
+        <LazyTerminalSearch language={language} name={name} />
+        {!isAssessment(kind) && <ConflictNotice strings={strings} />}
       </div>
-      <OffersWhy.Provider value={!isWithheld}>
-        {strict ? <StrictSection {...section} isOpen={showsFiles} /> : <UpperSection {...section} />}
+      <StorageNotice strings={strings} page={name} />
+      {kind !== 'embed' && <LazyTaskBar language={language} />}
+    </>
+  )
+}
+
+export function Stage(props: StageProps): JSX.Element {
+  const { kind, language } = props
+  const strings = STRINGS[language]
+  const isPhone = useMediaQuery('(max-width: 56rem)') && kind !== 'embed'
+  // Undefined until the help is first opened.
+  const [isHelpOpen, setHelpOpen] = useState<boolean>()
+  const [hasTimeline, showTimeline, closeTimeline] = useTimeline()
+  const isFolded = useIsFolded(props)
+  const withMap = useMapAboveTerminal(props) && !isFolded
+  const hasShop = useShopOfLesson(props.shop ?? false, props.exercise) || kind === 'project'
+  const section = { ...props, strings, isPhone, isFolded }
+  const actions = <Actions {...section} showTimeline={showTimeline} showHelp={() => setHelpOpen(true)} />
+  const modes = [isFolded && 'terminal-only', withMap && 'with-map', useIsPromiseShown() && 'with-promise']
+  useSession(props, hasShop)
+  useShowEditor()
+  usePaneAttribute()
+  useOnScreenKeyboard(isPhone)
+  useShortcuts(() => setHelpOpen(true), kind === 'strict-exam')
+  return (
+    <div class={['stage not-content', ...modes.filter(Boolean)].join(' ')}>
+      <OffersWhy.Provider value={!withholdsHelp(kind)}>
+        <Splitter
+          name="prose"
+          label={strings.resizeProse}
+          initial={kind === 'project' ? PROSE_SIZE_WITH_SHOP : undefined}
+        />
+        <div class="notices">
+          <div class="stage-head">
+            {kind === 'lesson' && <ActivitySwitch {...section} />}
+            {isPhone ? actions : <Tabs {...section} />}
+            {kind === 'playground' && !isPhone && <PresetSelect strings={strings} preset={props.origin.preset} />}
+          </div>
+          <Notices {...section} />
+        </div>
+        <PromiseSection strings={strings} />
+        <UpperSection {...section} withMap={withMap} />
         <LazyWhyPanel language={language} cost={props.whyCost} />
-        {!isTerminalOnly && <Splitter name="upper" label={strings.resizeUpper} />}
-        <TerminalPane strings={strings} free={free} />
+        {!isFolded && <Splitter name="upper" label={strings.resizeUpper} />}
+        <TerminalPane strings={strings} free={kind === 'playground'} />
+        {hasShop && <LazyLiveShop {...props} />}
+        <div class="stage-foot">
+          {hasTimeline && <TimeBar strings={strings} strict={kind === 'strict-exam'} close={closeTimeline} />}
+          {!isPhone && actions}
+        </div>
+        <PaneBar {...section} />
+        {isHelpOpen !== undefined && (
+          <KeyboardHelp strings={strings} language={language} open={isHelpOpen} close={() => setHelpOpen(false)} />
+        )}
       </OffersWhy.Provider>
-      {hasShop && <LazyLiveShop {...props} />}
-      <TimeBar strings={strings} help={() => setHelpOpen(true)} exam={exam} strict={strict} />
-      <PaneBar {...section} />
-      {isHelpOpen !== undefined && (
-        <KeyboardHelp strings={strings} language={props.language} open={isHelpOpen} close={() => setHelpOpen(false)} />
-      )}
     </div>
   )
 }

@@ -19,7 +19,7 @@ const focusTerminal = focusPane('terminal', '.screen.active textarea')
 
 const ALT_KEYS: Readonly<Record<string, () => void>> = {
   Digit1: focusPane('lesson', '.lesson-page :is(h1, h2)'),
-  Digit2: focusPane('map', '.stage :is(.map-bar button, .clickable)'),
+  Digit2: focusPane('map', '.map-pane :is(button, [tabindex]):not([tabindex="-1"])'),
   Digit3: focusTerminal,
   Digit4: focusPane('files', '.file-list :is(button, summary)'),
   KeyP: () => sendCommand({ type: 'setSpeed', speed: getState().frame?.speed === 0 ? 1 : 0 }),

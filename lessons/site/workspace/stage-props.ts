@@ -9,14 +9,16 @@ export interface StageProps extends Omit<PaneProps, 'strings'>, MapSettings {
   readonly exercise?: StageOrigin | undefined
   /** The label of the narrow layout's tab for the page's text, if that is not a lesson. */
   readonly textTab?: string
-  /** The lesson that the reader has reached. The tabs that only later lessons need are behind a button. */
-  readonly lesson?: number | undefined
+  /** The panes that the page teaches, which have a tab from the start. */
+  readonly tabs?: readonly string[] | undefined
   /** The picture that the stage opens with. */
   readonly picture?: PictureName | undefined
-  /** The stage opens with the upper pane folded to its tabs. */
+  /** The stage opens with the upper pane folded away. */
   readonly folded?: boolean | undefined
   /** The lesson builds the Tea Shop. */
   readonly shop?: boolean | undefined
   /** The stage opens with the etcd members. */
   readonly etcd?: boolean | undefined
 }
+
+export type SectionProps = StageProps & Pick<PaneProps, 'strings'>

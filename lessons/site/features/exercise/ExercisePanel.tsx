@@ -6,7 +6,6 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
-import { startOver } from '../../session/stage.ts'
 import { useTerminalHelp } from '../../session/terminal-help.ts'
 import { suggestCommand } from '../../session/terminals.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
@@ -192,9 +191,6 @@ export function ExercisePanel(props: ExercisePanelProps) {
         <Solution lines={prose.solution} strings={strings}>
           {children}
         </Solution>
-        <button type="button" class="quiet-button" onClick={() => startOver()} disabled={!touched}>
-          {strings.startOver}
-        </button>
       </footer>
     </section>
   )

@@ -4,6 +4,7 @@ import { useEffect, useState } from 'preact/hooks'
 import { nameOf } from '#exercises/scene-names.ts'
 import type { Language } from '../../platform/language.ts'
 import { hasExerciseSession, showCluster, useCluster } from '../../session/clusters.ts'
+import { useIsPromiseShown } from '../../session/shown-promise.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 import { lazyComponent } from '../../ui/lazy-component.tsx'
@@ -79,7 +80,8 @@ function FrozenExercise({ exercise, preset, language }: Pick<LessonExerciseProps
 export function LessonExercise(props: LessonExerciseProps) {
   const { exercise, preset, language, prose, isOnlyCluster } = props
   const running = useUiState((state) => state.preset)
-  const isOn = useCluster() === 'exercise' || isOnlyCluster
+  const isPromiseShown = useIsPromiseShown()
+  const isOn = (useCluster() === 'exercise' && !isPromiseShown) || isOnlyCluster
   const [wasSolved, setWasSolved] = useState(true)
   useEffect(() => setWasSolved(progressIn(exercise, prose.former).done), [])
   if (running !== undefined && running !== preset && nameOf(running) === nameOf(preset))

@@ -11,7 +11,10 @@ const DropHint = lazyComponent<object>(async () => (await import('./DropHint.tsx
 const ImportNotice = lazyComponent(async () => (await import('./ImportNotice.tsx')).ImportNotice)
 
 export function FileDrop({ strings, isRefused }: { readonly strings: Strings; readonly isRefused: boolean }) {
-  const isDragging = useFileDrop((items) => void showCluster().then(() => setDroppedFiles(items)), isRefused)
+  const isDragging = useFileDrop(
+    (items) => void showCluster().then((isShown) => isShown && setDroppedFiles(items)),
+    isRefused,
+  )
   const hasFiles = useUiState((state) => state.droppedFiles !== undefined)
   return (
     <>

@@ -11,7 +11,7 @@ interface FileButtonsProps {
   readonly select: (file: string) => void
 }
 
-const FileButtons = ({ files, current, select }: FileButtonsProps) => (
+export const FileButtons = ({ files, current, select }: FileButtonsProps) => (
   <ul>
     {files.map((file) => (
       <li key={file}>

@@ -26,9 +26,9 @@ import { rejectLargePastes } from '../terminal/large-paste.ts'
 import { takeHeldInput } from '../terminal/type-ahead.ts'
 import { FileList } from './FileList.tsx'
 import { fileToOpen, groupFiles, pathOfNewFile, workFolderOf } from './file-choice.ts'
-import { ImportButtons } from './ImportButtons.tsx'
 import styles from './import.css?inline'
 import { type HeldText, NewFileForm } from './NewFileForm.tsx'
+import { Problems } from './Problems.tsx'
 import { fileStrings } from './strings.ts'
 
 const editorQueries = queriesOf<typeof import('../editor/queries.ts')>('editor/queries')
@@ -44,19 +44,6 @@ interface FileEditorProps {
   readonly held: HeldText | undefined
   /** Called when a command or an undo has removed the file. */
   readonly onGone: () => void
-}
-
-function Problems({ problems }: { readonly problems: readonly FileProblem[] }) {
-  if (problems.length === 0) return <p class="quiet">{fileStrings().noProblems}</p>
-  return (
-    <ul class="problems">
-      {problems.map(({ line, message: label }) => (
-        <li key={`${line} ${label}`}>
-          <b>{fileStrings().atLine.replace('{line}', String(line))}</b> <InlineCode text={label} />
-        </li>
-      ))}
-    </ul>
-  )
 }
 
 /** Matches the API server's request size limit. */
@@ -337,7 +324,6 @@ async function createFile(path: string, strings: Strings): Promise<string | unde
 }
 
 export function FilesPane({ strings, kind }: PaneProps) {
-  const canImport = kind !== 'strict-exam'
   const [files, defaults] = useFiles()
   const untouched = defaults.filter((file) => !savedNames().includes(file))
   const groups = groupFiles(files, kind === 'playground' ? [] : untouched)
@@ -370,7 +356,6 @@ export function FilesPane({ strings, kind }: PaneProps) {
         <NewFileForm strings={strings} create={create} />
         {groups.own.length === 0 && <p class="quiet">{fileStrings().noFiles}</p>}
         <FileList groups={groups} samplesLabel={fileStrings().sampleFiles} current={path} select={select} />
-        {canImport && <ImportButtons />}
       </nav>
       {path !== undefined && (
         <FileEditor

@@ -18,7 +18,7 @@ function ImportButton({ label, isFolder }: { readonly label: string; readonly is
   }
   return (
     <>
-      <button type="button" aria-describedby="import-limit" onClick={open}>
+      <button type="button" title={`${fileStrings().dropAnywhere} ${fileStrings().limit}`} onClick={open}>
         {label}
       </button>
       <input ref={input} type="file" multiple hidden onChange={add} />
@@ -27,16 +27,12 @@ function ImportButton({ label, isFolder }: { readonly label: string; readonly is
 }
 
 export function ImportButtons() {
-  const { addFiles, addFolder, dropAnywhere, limit } = fileStrings()
+  const { addFiles, addFolder } = fileStrings()
   return (
-    <div class="import-buttons">
+    <>
       <ImportButton label={addFiles} isFolder={false} />
       <ImportButton label={addFolder} isFolder />
-      <p id="import-limit">
-        <span class="with-mouse">{dropAnywhere} </span>
-        {limit}
-      </p>
       <DownloadButton />
-    </div>
+    </>
   )
 }

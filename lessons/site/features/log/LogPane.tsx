@@ -2,7 +2,7 @@
 import { select } from '../../session/state.ts'
 import { useScene, useUiState } from '../../session/use-ui-state.ts'
 import type { Strings } from '../../ui/strings.ts'
-import { clockText } from '../time/TimeBar.tsx'
+import { clockText } from '../time/clock-text.ts'
 
 const SELECTABLE_RESOURCES = new Set([
   'pods',

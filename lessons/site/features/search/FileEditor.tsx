@@ -1,6 +1,7 @@
 /** An editor for a Check or its manifests, which shows mistakes on their lines. Give it a `key` for each file. */
 import type { JSX } from 'preact'
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
+import type { FileProblem } from '../editor/problems.ts'
 import { openYamlEditor, type YamlEditor } from '../editor/yaml-editor.ts'
 import { problemsIn } from './problems.ts'
 
@@ -11,6 +12,8 @@ interface FileEditorProps {
   readonly onChange: (text: string) => void
   /** Ctrl-S */
   readonly onSave: () => void
+  readonly isReadOnly?: boolean
+  readonly onProblems?: (problems: readonly FileProblem[]) => void
 }
 
 /** The other files of a chart or a kustomization hold no objects. */
@@ -31,8 +34,13 @@ export function FileEditor(props: FileEditorProps): JSX.Element {
       label: path,
       save: () => latest.current.onSave(),
       changed: (edited) => edited !== asInEditor(latest.current.text) && latest.current.onChange(edited),
-      problems: async (edited) => (isManifestPath(path) ? problemsIn(edited) : []),
+      problems: async (edited) => {
+        const found = isManifestPath(path) ? await problemsIn(edited) : []
+        latest.current.onProblems?.(found)
+        return found
+      },
     })
+    editor.current.setReadOnly(props.isReadOnly ?? false)
     return editor.current.dispose
   }, [])
   useLayoutEffect(() => {

@@ -31,7 +31,7 @@ function CaughtUp({ language }: Props): JSX.Element | null {
   const hasOwnVersions = fact?.type === 'files/imported' && fact.files.some(({ path }) => path.startsWith(OWN_VERSIONS))
   const text = strings.caughtUp + (hasOwnVersions ? strings.ownVersions : '')
   const dismiss = [STRINGS[language].dismiss, () => setDismissed(true)] as const
-  return isDismissed ? null : <AdviceView text={text} actions={[[strings.goBack, undo], dismiss]} />
+  return isDismissed ? null : <AdviceView text={text} actions={[dismiss]} />
 }
 
 function SlipNotice({ language }: Props): JSX.Element | null {

@@ -161,7 +161,7 @@ export function adviceFor(slip: Slip, progress: Progress, strings: StepStrings):
         text:
           strings.repeated +
           (slip.undoneBefore.length > 0 ? wayOn(strings.willUndo, progress, strings).text : strings.startsAgain),
-        actions: [[strings.takeBack, () => catchUp(progress.next)]],
+        actions: [[strings.catchUp, () => catchUp(progress.next)]],
       }
   }
 }

@@ -43,10 +43,10 @@ const EN = {
   nextFile: (file: string) => ` The next step is to save the file ${file}.`,
   repeated: 'You had already run this step, and a second run can change the results of later steps.',
   willUndo: ' It will be taken back when you run the lesson’s next command.',
-  startsAgain: ' Taking it back starts a new cluster without your own changes.',
+  startsAgain: ' Catching up starts a new cluster without your own changes.',
   hasUndone: 'The repeated step was taken back first, so your cluster matches the lesson again.',
   catchingUp: 'Catching up: the cluster has started again, and the lesson’s steps are running…',
-  caughtUp: 'The lesson’s steps up to this point have run in a new cluster.',
+  caughtUp: 'The lesson’s steps up to this point have run in a new cluster. Undo brings back your previous one.',
   ownVersions: ' Files that differed from the lesson’s are kept in the folder `my-versions`.',
   catchUp: 'Catch up',
   catchUpAndRun: 'Catch up and run it again',
@@ -55,11 +55,9 @@ const EN = {
   endAndType: 'End it and use the lesson’s command',
   waitAndRun: 'Wait and run it again',
   typeStep: 'Use the lesson’s command',
-  replace: 'Take it back and run the lesson’s command',
-  takeBack: 'Take it back now',
+  replace: 'Catch up and run the lesson’s command',
   keep: 'Keep it',
   cancel: 'Cancel',
-  goBack: 'Return to my previous cluster',
 }
 
 export type StepStrings = typeof EN
@@ -101,10 +99,10 @@ const ZH_CN: typeof EN = {
   nextFile: (file) => `下一步是保存文件 ${file}。`,
   repeated: '你之前已经运行过这一步，再次运行可能会改变后续步骤的结果。',
   willUndo: '当你运行课程的下一条命令时，这次重复会被自动撤回。',
-  startsAgain: '撤回会启动一个新集群，其中没有你自己做的更改。',
+  startsAgain: '同步进度会启动一个新集群，其中没有你自己做的更改。',
   hasUndone: '重复的步骤已先被撤回，你的集群又与课文一致了。',
   catchingUp: '正在同步：集群已重新开始，正在运行课文中的步骤……',
-  caughtUp: '课文中到这里为止的步骤已在新的集群中运行完毕。',
+  caughtUp: '课文中到这里为止的步骤已在新的集群中运行完毕。点击“撤销”可以回到之前的集群。',
   ownVersions: '与课文不同的文件保存在文件夹 `my-versions` 中。',
   catchUp: '同步进度',
   catchUpAndRun: '同步进度并重新运行',
@@ -113,11 +111,9 @@ const ZH_CN: typeof EN = {
   endAndType: '结束它并使用课文中的命令',
   waitAndRun: '等待后重新运行',
   typeStep: '使用课文中的命令',
-  replace: '撤回并运行课文中的命令',
-  takeBack: '立即撤回',
+  replace: '同步进度并运行课文中的命令',
   keep: '保留',
   cancel: '取消',
-  goBack: '回到我之前的集群',
 }
 
 export const STEP_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -39,18 +39,12 @@ function outputAt(line: Element): string {
   return output
 }
 
-/** A click takes effect once the cluster has started, and not while an earlier state is being viewed. */
-function newButton(
-  className: string,
-  text: string,
-  title: string,
-  action: () => void,
-  cluster: 'lesson' | 'active' = 'lesson',
-): HTMLButtonElement {
+/** A click takes effect in the lesson's cluster once it has started, and not while an earlier state is being viewed. */
+function newButton(className: string, text: string, title: string, action: () => void): HTMLButtonElement {
   const button = Object.assign(document.createElement('button'), { type: 'button', className, title })
   button.textContent = text
   button.addEventListener('click', async () => {
-    await showCluster(cluster === 'lesson' ? cluster : undefined)
+    if (!(await showCluster('lesson'))) return
     if (getState().frame?.isViewingPast) notify(pageStrings().pastReadOnly)
     else action()
   })
@@ -68,14 +62,13 @@ function addSaveButton(frame: HTMLElement, file: LessonFile): void {
   registerStep(frame, { type: 'file', ...file })
   const strings = pageStrings()
   const hint = strings.saveFileHint.replace('{name}', file.name)
-  const button = newButton('save-file', strings.saveFile, hint, () => saveFile(file), 'active')
+  const button = newButton('save-file', strings.saveFile, hint, () => saveFile(file))
   const status = Object.assign(document.createElement('span'), { className: 'file-status', role: 'status' })
   let sessionChanges = 0
   subscribe(() => {
     if (getState().sessionChanges === sessionChanges) return
     sessionChanges = getState().sessionChanges
-    const saved = currentCluster() === 'exercise' ? strings.fileSavedInExercise : strings.fileSaved
-    const text = savedVersions(file.name).at(-1) === file.text ? saved : ''
+    const text = currentCluster() === 'lesson' && savedVersions(file.name).at(-1) === file.text ? strings.fileSaved : ''
     if (status.textContent !== text) status.textContent = text
   })
   frame.querySelector('.header')!.append(status, button)

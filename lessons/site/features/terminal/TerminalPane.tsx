@@ -3,12 +3,19 @@
 import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { watchTheme } from '../../platform/theme.ts'
 import { queriesOf, sendCommand, sessionQueries } from '../../session/cluster-worker.ts'
+import { isOutsideExercise } from '../../session/clusters.ts'
 import { offerFilesFor } from '../../session/file-offer.ts'
 import { whenWorkspaceNeeded } from '../../session/follow-reader.ts'
 import type { TerminalName } from '../../session/messages.ts'
 import { commandHistory } from '../../session/recording.ts'
 import { getState, notify, select, subscribe } from '../../session/state.ts'
-import { onCommandSuggested, onPrinted, printNote, suggestCommand } from '../../session/terminals.ts'
+import {
+  onCommandSuggested,
+  onPrinted,
+  onSecondTerminalWanted,
+  printNote,
+  suggestCommand,
+} from '../../session/terminals.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { WhyButton } from '../../session/WhyButton.tsx'
 import { OffersWhy } from '../../session/why.ts'
@@ -16,7 +23,7 @@ import type { Scene } from '../../ui/cluster/scene.ts'
 import { NotLoaded } from '../../ui/NotLoaded.tsx'
 import type { Strings } from '../../ui/strings.ts'
 import { listedTasks } from '../tasks/listed-tasks.ts'
-import { resolveAnswers } from './answer-command.ts'
+import { hasAnswerCommand, resolveAnswers } from './answer-command.ts'
 import type { TerminalScreen } from './terminal-screen.ts'
 
 const terminalQueries = queriesOf<typeof import('./queries.ts')>('terminal/queries')
@@ -45,7 +52,8 @@ function enter(terminal: TerminalName, lines: readonly string[], strings: String
   // Without the shell's main prompt, the lines may be the input of a program or of a here-document.
   const isCommand = (terminal === 'main' ? frame : frame.second).prompt.endsWith('$ ')
   const tasks = isCommand ? listedTasks().map(({ task }) => task) : []
-  const { text, refusal } = resolveAnswers(lines.join('\n'), tasks, strings)
+  const { text, refusal: badTask } = resolveAnswers(lines.join('\n'), tasks, strings)
+  const refusal = isCommand && isOutsideExercise() && hasAnswerCommand(text) ? strings.answerOutsideExercise : badTask
   if (frame.isViewingPast) notify(strings.pastReadOnly)
   // Printing redraws the prompt, which is emptied only after this function returns.
   else if (refusal) queueMicrotask(() => printNote(terminal, refusal))
@@ -311,27 +319,21 @@ function Screen({ strings, name, screens, isActive, activate }: ScreenProps) {
 interface TerminalTabsProps {
   readonly strings: Strings
   readonly active: TerminalName
-  readonly hasSecond: boolean
   readonly show: (name: TerminalName) => void
   readonly hideSecond: () => void
 }
 
-function TerminalTabs({ strings, active, hasSecond, show, hideSecond }: TerminalTabsProps) {
+function TerminalTabs({ strings, active, show, hideSecond }: TerminalTabsProps) {
   return (
     <div class="terminal-tabs">
-      {hasSecond && (
-        <button type="button" aria-pressed={active === 'main'} onClick={() => show('main')}>
-          {strings.terminal} 1
+      {(['main', 'second'] as const).map((name, index) => (
+        <button key={name} type="button" aria-pressed={active === name} onClick={() => show(name)}>
+          {strings.terminal} {index + 1}
         </button>
-      )}
-      <button type="button" aria-pressed={hasSecond ? active === 'second' : undefined} onClick={() => show('second')}>
-        {hasSecond ? `${strings.terminal} 2` : `+ ${strings.addTerminal}`}
+      ))}
+      <button type="button" title={strings.hideTerminal} aria-label={strings.hideTerminal} onClick={hideSecond}>
+        ×
       </button>
-      {hasSecond && (
-        <button type="button" title={strings.hideTerminal} aria-label={strings.hideTerminal} onClick={hideSecond}>
-          ×
-        </button>
-      )}
     </div>
   )
 }
@@ -357,6 +359,7 @@ export function TerminalPane({ strings, free }: TerminalPaneProps) {
     else earlyField()!.value = shouldRun ? `${command}\n` : command
     if (screen && shouldRun) runUnlessBusy(screen, active, strings).catch(reportError)
   }
+  useEffect(() => onSecondTerminalWanted(() => show('second')), [hasSecond])
   useEffect(() => void (isSecondUsed && setHasSecond(true)), [isSecondUsed])
   useLayoutEffect(
     () =>
@@ -374,7 +377,7 @@ export function TerminalPane({ strings, free }: TerminalPaneProps) {
       <div class="terminal-bar">
         {free && <Starters strings={strings} />}
         <FailedLine strings={strings} names={active === 'main' ? names : names.toReversed()} />
-        <TerminalTabs {...{ strings, active, hasSecond, show, hideSecond }} />
+        {hasSecond && <TerminalTabs {...{ strings, active, show, hideSecond }} />}
       </div>
       <div class="screens">
         {names.map((name) => (

@@ -13,6 +13,9 @@ interface ShownTask {
 const ANSWER_COMMAND =
   /\\.|'[^']*'|"(?:\\.|[^"\\])*"|\B#.*|<<[\s\S]*|((?:^|[;&]) *answer)(?: +(["']?)([\p{L}\d_.-]+)\2(?![^\s;&])| *$)/gmu
 
+export const hasAnswerCommand = (input: string): boolean =>
+  [...input.matchAll(ANSWER_COMMAND)].some(([, command]) => command)
+
 /** With a `refusal`, the input has an `answer` command that names no task that takes an answer. */
 export function resolveAnswers(
   input: string,

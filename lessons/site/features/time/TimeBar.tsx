@@ -1,57 +1,27 @@
-/** The time controls: pause, step, speed, scrubbing through the past, and branching from it. */
+/** The timeline: pause, step, speed, and rewinding to an earlier state. */
+import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { sendCommand, sessionQueries } from '../../session/cluster-worker.ts'
+import { sendCommand } from '../../session/cluster-worker.ts'
 import type { Frame } from '../../session/messages.ts'
-import { copyLink } from '../../session/share.ts'
-import { startOver } from '../../session/stage.ts'
-import { getState, notify } from '../../session/state.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { ICONS } from '../../ui/icons.tsx'
 import type { Strings } from '../../ui/strings.ts'
+import { clockText } from './clock-text.ts'
 
 const SPEEDS = [1, 10, 100] as const
 
-/** `1:02:03.4` */
-export function clockText(millis: number): string {
-  const tenths = Math.floor(millis / 100)
-  const hours = Math.floor(tenths / 36_000)
-  const minutes = Math.floor(tenths / 600) % 60
-  const seconds = Math.floor(tenths / 10) % 60
-  const short = `${String(minutes).padStart(2, '0')}:${String(seconds).padStart(2, '0')}.${tenths % 10}`
-  return hours > 0 ? `${hours}:${short}` : short
-}
-
 interface ButtonProps {
-  readonly icon?: keyof typeof ICONS
+  readonly icon: keyof typeof ICONS
   readonly label: string
   readonly hint?: string
   readonly onClick: () => void
-  readonly pressed?: boolean
-  readonly disabled?: boolean
-  readonly showsLabel?: boolean
 }
 
-export function BarButton({ icon, label, hint, onClick, pressed, disabled, showsLabel }: ButtonProps) {
-  return (
-    <button
-      type="button"
-      class={`bar-button${showsLabel ? ' worded' : ''}`}
-      data-action={icon}
-      onClick={onClick}
-      title={hint ?? label}
-      aria-label={label}
-      aria-pressed={pressed}
-      disabled={disabled}
-    >
-      {icon && ICONS[icon]}
-      {showsLabel && <span>{label}</span>}
-    </button>
-  )
-}
-
-async function share(strings: Strings): Promise<void> {
-  notify(await copyLink(await sessionQueries.link(), strings))
-}
+const BarButton = ({ icon, label, hint = label, onClick }: ButtonProps): JSX.Element => (
+  <button type="button" class="bar-button" onClick={onClick} title={hint} aria-label={label}>
+    {ICONS[icon]}
+  </button>
+)
 
 /** Sends at most one seek per animation frame. */
 function useScrubbing(): (at: number) => void {
@@ -98,142 +68,55 @@ function PastBanner({ strings }: { readonly strings: Strings }) {
   )
 }
 
-/** Remembers the speed at which playback resumes. */
-function usePlayback(speed: number): readonly [playing: boolean, toggle: () => void] {
-  const [last, setLast] = useState(1)
-  useEffect(() => {
-    if (speed > 0) setLast(speed)
-  }, [speed])
-  return [speed > 0, () => sendCommand({ type: 'setSpeed', speed: speed > 0 ? 0 : last })]
-}
+const setSpeed = (speed: number): void => sendCommand({ type: 'setSpeed', speed })
 
-const EMPTY_FRAME: Frame = {
-  now: 0,
-  start: 0,
-  end: 0,
-  isViewingPast: false,
-  speed: 1,
-  settling: false,
-  factCount: 0,
-  prompt: '',
-  busy: false,
-  second: { prompt: '', busy: false, isUsed: false },
-  editing: undefined,
-  undoable: false,
-  redoable: false,
-}
-
-interface ControlsProps {
-  readonly strings: Strings
-  readonly frame: Frame
-  readonly isReady: boolean
-  readonly exam: boolean
-  readonly strict: boolean
-}
-
-/** Play, pause, step, speed and run until idle. */
-function PlaybackControls({ strings, frame, isReady, strict }: ControlsProps) {
-  const [isPlaying, toggle] = usePlayback(frame.speed)
-  const step = () => {
-    if (getState().frame?.speed !== 0) sendCommand({ type: 'setSpeed', speed: 0 })
+function Playback({ strings, speed }: { readonly strings: Strings; readonly speed: number }): JSX.Element {
+  const resumesAt = useRef(1)
+  if (speed > 0) resumesAt.current = speed
+  const action = speed > 0 ? 'pause' : 'play'
+  const step = (): void => {
+    if (speed > 0) setSpeed(0)
     sendCommand({ type: 'step' })
   }
   return (
     <>
-      {!strict && (
-        <BarButton
-          icon={isPlaying ? 'pause' : 'play'}
-          label={isPlaying ? strings.pause : strings.play}
-          onClick={toggle}
-          disabled={!isReady}
-        />
-      )}
-      {!strict && (
-        <BarButton icon="step" label={strings.step} hint={strings.stepHint} onClick={step} disabled={!isReady} />
-      )}
-      <fieldset class="speeds" aria-label={strings.speed}>
-        {SPEEDS.map((speed) => (
-          <button
-            key={speed}
-            type="button"
-            aria-pressed={frame.speed === speed}
-            onClick={() => sendCommand({ type: 'setSpeed', speed })}
-            disabled={!isReady}
-          >
-            {`×${speed}`}
-          </button>
-        ))}
-      </fieldset>
-      <BarButton
-        icon="quiet"
-        label={strings.quiet}
-        showsLabel
-        hint={strings.quietHint}
-        onClick={() => sendCommand({ type: 'settle' })}
-        pressed={frame.settling}
-        disabled={!isReady}
-      />
-    </>
-  )
-}
-
-/** Undo, redo, share and reset. */
-function HistoryControls({ strings, frame, isReady, exam }: ControlsProps) {
-  return (
-    <>
-      <BarButton
-        icon="undo"
-        label={strings.undo}
-        showsLabel
-        hint={strings.undoHint}
-        onClick={() => sendCommand({ type: 'undo' })}
-        disabled={!frame.undoable}
-      />
-      <BarButton
-        icon="redo"
-        label={strings.redo}
-        onClick={() => sendCommand({ type: 'redo' })}
-        disabled={!frame.redoable}
-      />
-      {!exam && (
-        <BarButton
-          icon="share"
-          label={strings.share}
-          hint={strings.shareHint}
-          onClick={() => void share(strings)}
-          disabled={!isReady}
-        />
-      )}
-      <BarButton icon="reset" label={strings.startOver} showsLabel onClick={() => startOver()} />
+      <BarButton icon={action} label={strings[action]} onClick={() => setSpeed(speed > 0 ? 0 : resumesAt.current)} />
+      <BarButton icon="step" label={strings.step} hint={strings.stepHint} onClick={step} />
     </>
   )
 }
 
 interface TimeBarProps {
   readonly strings: Strings
-  readonly help: () => void
-  readonly exam: boolean
-  /** Time can only run forwards, and nothing can be undone. */
-  readonly strict?: boolean
+  /** Time can only run forwards. */
+  readonly strict: boolean
+  readonly close: () => void
 }
 
-export function TimeBar({ strings, help, exam, strict = false }: TimeBarProps) {
-  const shown = useUiState((state) => state.frame)
-  const frame = shown ?? EMPTY_FRAME
-  const controlsProps = { strings, frame, exam, strict, isReady: shown !== undefined }
+export function TimeBar({ strings, strict, close }: TimeBarProps): JSX.Element | null {
+  const frame = useUiState((state) => state.frame)
   const [stepped, setStepped] = useState('')
-  useEffect(() => setStepped((previous) => frame.stepped ?? (frame.speed > 0 ? '' : previous)), [frame])
+  useEffect(() => setStepped((previous) => frame?.stepped ?? (frame?.speed === 0 ? previous : '')), [frame])
+  if (!frame) return null
+  const resume = (): void => {
+    if (frame.isViewingPast) sendCommand({ type: 'seek', at: undefined })
+    setSpeed(1)
+    close()
+  }
   return (
     <div class="time-bar" role="toolbar" aria-label={strings.timeLabel}>
       {frame.isViewingPast && <PastBanner strings={strings} />}
       <div class="time-row">
-        <PlaybackControls {...controlsProps} />
+        {!strict && <Playback strings={strings} speed={frame.speed} />}
         {!strict && <Scrubber frame={frame} strings={strings} />}
-        <output class="clock" aria-label={strings.timeLabel} aria-live="off">
-          {clockText(frame.now - frame.start)}
-        </output>
-        {!strict && <HistoryControls {...controlsProps} />}
-        <BarButton icon="keys" label={strings.keysHelp} hint={`${strings.keysHelp} (?)`} onClick={help} />
+        <fieldset class="speeds" aria-label={strings.speed}>
+          {SPEEDS.map((speed) => (
+            <button key={speed} type="button" aria-pressed={frame.speed === speed} onClick={() => setSpeed(speed)}>
+              {`×${speed}`}
+            </button>
+          ))}
+        </fieldset>
+        <BarButton icon="close" label={strings.closeTimeline} onClick={resume} />
       </div>
       {stepped !== '' && (
         <p class="stepped" role="status">
