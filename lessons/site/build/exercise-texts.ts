@@ -40,7 +40,6 @@ function originOf(name: string): StageOrigin | undefined {
   return {
     preset: currentPreset(name, frozen),
     seed: scene.seed,
-    hasObjects: scene.scene.length > 0 || scene.command !== '',
     hasShop: shopPathsIn([...scene.scene, ...scene.files]).length > 0,
     parts: partsOfScene(scene),
   }

@@ -17,8 +17,6 @@ import type { FetchAnswer } from './worker/internet.ts'
 export interface StageOrigin {
   readonly preset: string
   readonly seed: number
-  /** Its scene creates objects before the user starts, which the stage mentions. */
-  readonly hasObjects?: boolean
   /** Its scene names manifests of the Tea Shop, so an exercise shows the customer's window. */
   readonly hasShop?: boolean
   /** The terminals show notes about what kubefold does not model. */
