@@ -17,7 +17,9 @@ import {
   optionName,
   type Setting,
   serviceNameOf,
-, showsBoard, showsTimeline } from './figure.ts'
+  showsBoard,
+  showsTimeline,
+} from './figure.ts'
 import { optionYaml, referenceTo } from './manifest.ts'
 import { measureNamesOf, usedMeasures, usedPictureMeasures } from './measure-names.ts'
 import { pictureProblems } from './picture-options.ts'
