@@ -10,7 +10,7 @@ import { clamp, GAP, textWidth } from './sizes.ts'
 
 const COLOURS = 6
 const MIN_WIDTH_FOR_TEXT = 36
-const MIN_WIDTH_FOR_LARGE_TEXT = 100
+const MIN_WIDTH_FOR_LARGE_TEXT = 84
 
 /** What stands for the status on a box that is too small for words. */
 const TILE_SIGNS: Readonly<Record<Tone, string>> = {

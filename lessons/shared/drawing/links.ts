@@ -65,7 +65,7 @@ function label({ layout }: Canvas, { link, middle, span }: Route, hasSign: boole
   const side = middle.x < layout.width / 2 - 1 && middle.x > 2 * half + HANDLE / 2 ? -1 : 1
   const shift = hasSign && span === undefined ? side * (half + HANDLE / 2) : 0
   const x = percentOf(layout, clamp(middle.x + shift, half, layout.width - half))
-  const y = span === undefined ? middle.y : middle.y - (hasSign ? 19 : 11)
+  const y = middle.y - (span === undefined ? 0 : 11) - (hasSign ? 7 : 0)
   return h('text', { class: 'drawing-label', x, y, 'aria-hidden': true }, link.label)
 }
 

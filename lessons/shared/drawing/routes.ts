@@ -105,16 +105,37 @@ function passage({ places }: Band, wanted: number): number {
 }
 
 /** Links from different sides arrive at different points of a Pod, so that the failures of one do not cover another. */
-function wayDown(placement: Placement, from: Place, to: Place): Way {
+function wayDown(placement: Placement, from: Place, to: Place, start = middleOf(from)): Way {
+  const isBelow = Math.abs(start - middleOf(to)) < to.width / 3
   const offset = ((middleOf(from) - middleOf(to)) / placement.width) * (to.width / 2)
-  const arrival = wayOut(placement, to, 'top', middleOf(to) + offset).toReversed()
+  const arrival = wayOut(placement, to, 'top', isBelow ? start : middleOf(to) + offset).toReversed()
   const end = arrival[0]!
-  const points = [...wayOut(placement, from, 'bottom')]
+  const points = [...wayOut(placement, from, 'bottom', start)]
   for (const band of placement.bands.slice(from.band + 1, to.band)) {
     const x = clamp(passage(band, halfway(points.at(-1)!, end).x), 0, placement.width)
     points.push(...curve(points.at(-1)!, { x, y: band.top }), { x, y: band.bottom })
   }
   return { points: [...points, ...curve(points.at(-1)!, end), ...arrival], middle: halfway(points.at(-1)!, end) }
+}
+
+/** It arrives at the side of a box if that is free, and always away from the links that leave the box. */
+function wayUp(placement: Placement, from: Place, to: Place): Way {
+  const side = middleOf(from) <= middleOf(to) ? -1 : 1
+  const end = { x: middleOf(to) + (side * to.width) / 2, y: to.y + to.height / 2 }
+  const start = { x: clamp(end.x + side * 6 * GAP, from.x + 2 * GAP, rightOf(from) - 2 * GAP), y: from.y }
+  const corner = { x: start.x, y: end.y }
+  const isBeside = from.band === to.band + 1 && side * (start.x - end.x) > 2 * GAP
+  if (
+    !isBeside ||
+    isObstructed(placement, start, corner) ||
+    isObstructed(placement, corner, { ...end, x: end.x + side })
+  )
+    return reversed(wayDown(placement, to, from, middleOf(to) + (side * to.width) / 4))
+  const points = Array.from({ length: CURVE_STEPS + 1 }, (_, step) => ({
+    x: start.x + (end.x - start.x) * (step / CURVE_STEPS) ** 3,
+    y: end.y + (start.y - end.y) * (1 - step / CURVE_STEPS) ** 3,
+  }))
+  return { points, middle: points[CURVE_STEPS / 4]! }
 }
 
 /** Neighbours are joined directly. Others are joined by an arch above their band, or below the first one. */
@@ -141,7 +162,7 @@ export function wayBetween(placement: Placement, from: Place, to: Place | undefi
   }
   if (from.band === to.band)
     return from.x <= to.x ? wayAcross(placement, from, to) : reversed(wayAcross(placement, to, from))
-  return from.band < to.band ? wayDown(placement, from, to) : reversed(wayDown(placement, to, from))
+  return from.band < to.band ? wayDown(placement, from, to) : wayUp(placement, from, to)
 }
 
 /** A link is left out if one of its ends is not drawn. */

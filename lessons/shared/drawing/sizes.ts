@@ -54,7 +54,7 @@ function boxHeight(box: Box, width: number): number {
 function widthOfTexts(item: Item): number {
   const { caption, name, status, lines = [] } = item
   const title = textWidth(name, NAME_SIZE) + (item.kind === 'Pod' ? 0 : ICON)
-  const heading = isArea(item) ? textWidth(caption) + title : Math.max(textWidth(caption), title)
+  const heading = isArea(item) ? textWidth(caption) + title : Math.max(textWidth(caption) + ICON, title)
   const widest = Math.max(heading, textWidth(status), ...lines.map(({ text }) => textWidth(text)))
   return clamp(widest + (item.kind === 'Service' ? 3 : 2) * GAP, WIDTHS.usual, WIDTHS.most)
 }
