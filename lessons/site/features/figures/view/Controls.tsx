@@ -3,7 +3,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { InlineCode } from '../../../ui/InlineCode.tsx'
 import { isWaiting } from '../file/conditions.ts'
-import type { Setting } from '../file/figure.ts'
+import type { Button, Setting } from '../file/figure.ts'
 import type { ViewProps } from './wording.ts'
 
 /** The choice is kept here, so that the control moves before the worker has answered. */
@@ -59,6 +59,12 @@ function SettingControl({
   )
 }
 
+/** Everything that a button can say. */
+function labelsOf({ strings, translate }: ViewProps, { label, undo, waitFor }: Button): readonly string[] {
+  const labels = [label, undo?.label ?? '', undo?.final ? strings.runAgain : ''].map(translate)
+  return waitFor ? labels.map((text) => text + strings.notYet) : labels
+}
+
 /** A form of its own keeps the radio buttons apart from those of other figures. */
 export function Controls(props: ViewProps): JSX.Element {
   const { figure, frame, strings, translate, perform } = props
@@ -78,6 +84,7 @@ export function Controls(props: ViewProps): JSX.Element {
               key={name}
               type="button"
               class={offered && 'is-on'}
+              data-labels={labelsOf(props, button).join('\n')}
               aria-disabled={waits || undefined}
               onClick={() => waits || perform({ type: 'press', control: name })}
             >

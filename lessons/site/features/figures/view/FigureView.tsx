@@ -116,6 +116,11 @@ export function FigureView({ figure, language, player, pictureView, element = nu
       disabled={state === 'broken'}
     >
       <StatusBar {...props} />
+      {error === undefined ? (
+        <Narration {...props} />
+      ) : (
+        <p class="is-bad" role="alert">{`${strings.broken} (${error})`}</p>
+      )}
       <div class="live-body">
         <div class="live-scene">
           {figure.show.steps.length > 0 && <Steps {...props} />}
@@ -138,11 +143,6 @@ export function FigureView({ figure, language, player, pictureView, element = nu
         </div>
         <div class="live-panel">
           <Counters {...props} />
-          {error === undefined ? (
-            <Narration {...props} />
-          ) : (
-            <p class="is-bad" role="alert">{`${strings.broken} (${error})`}</p>
-          )}
           <Controls {...props} />
           <Code {...props} />
           <Results {...props} />

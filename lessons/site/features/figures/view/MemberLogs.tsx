@@ -1,6 +1,7 @@
 /** The ends of the etcd members' logs, with equal indexes in one column. */
 import type { JSX } from 'preact'
 import type { EntryView } from '../../../ui/cluster/etcd-members.ts'
+import type { FrameMember, FrameNode } from '../protocol.ts'
 import type { FigureStrings } from './strings.ts'
 import type { ViewProps } from './wording.ts'
 
@@ -22,7 +23,18 @@ function Entry({
   )
 }
 
-export const MemberLogs = ({ frame: { members }, strings }: ViewProps): JSX.Element => (
+const Role = ({
+  role,
+  fault,
+  strings,
+}: Pick<FrameMember, 'role'> & Pick<FrameNode, 'fault'> & Pick<ViewProps, 'strings'>): JSX.Element => (
+  <span class="live-role">
+    {role === 'leads' ? <b>{strings.roles.leads}</b> : strings.roles[role]}
+    {fault && <b class="is-bad"> {strings.faults[fault]}</b>}
+  </span>
+)
+
+export const MemberLogs = ({ frame: { members, nodes }, strings }: ViewProps): JSX.Element => (
   <div class="live-logs">
     <table>
       <thead>
@@ -36,9 +48,11 @@ export const MemberLogs = ({ frame: { members }, strings }: ViewProps): JSX.Elem
         </tr>
       </thead>
       <tbody>
-        {members.map(({ name, entries }) => (
+        {members.map(({ name, role, entries }) => (
           <tr key={name}>
-            <th scope="row">{name}</th>
+            <th scope="row">
+              {name} <Role role={role} fault={nodes.find((node) => node.name === name)?.fault} strings={strings} />
+            </th>
             {entries.slice(-ENTRIES_SHOWN).map((entry) => (
               <Entry key={entry.index} entry={entry} strings={strings} />
             ))}
