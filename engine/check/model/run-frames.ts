@@ -5,16 +5,18 @@
 import type { Language } from '../../diagnosis/text/cause-text.ts'
 import type { Millis } from '../../std/time.ts'
 
-/** The history of one node, Pod, Service port or traffic source. */
+/** The history of one node, Pod, part, link or traffic source. */
 export interface Track<State> {
   readonly label: string
   /** Each state applies from its frame until the next change. Without a state, and before the first change, the subject does not exist. */
   readonly changes: readonly { readonly frame: number; readonly state?: State }[]
 }
 
+type Words = Readonly<Record<Language, string>>
+
 interface Annotated {
   /** A few words that the recorder of a run adds, such as a zone or a load. */
-  readonly note?: Readonly<Record<Language, string>>
+  readonly note?: Words
 }
 
 export interface NodeState extends Annotated {
@@ -26,6 +28,10 @@ export interface NodeState extends Annotated {
 
 export interface PodState extends Annotated {
   readonly type: 'ready' | 'not-ready' | 'failing' | 'terminating' | 'completed'
+  /** What has happened to it, which the API may not know yet. An `unlisted` Pod runs although its object is gone. */
+  readonly status?: 'starting' | 'crashed' | 'restarting' | 'hung' | 'overloaded' | 'evicted' | 'preempted' | 'unlisted'
+  /** Its workload and, after a space, the hash of its template. */
+  readonly revision?: string
   /** The STATUS column of `kubectl get pods`. */
   readonly statusText: string
   readonly restarts: number
@@ -35,13 +41,23 @@ export interface PodState extends Annotated {
   readonly owner?: string
 }
 
-export interface ServiceState {
-  /** The Pods that receive the requests. A Pod that fails some or all of them has the reason as its `failure`. */
-  readonly backends: readonly { readonly pod: string; readonly failure?: string }[]
-  /** The Pods beyond `FRAME_LIMITS.backends`. Those that fail are listed first. */
-  readonly omittedBackends: number
-  /** Which requests fail. */
-  readonly type: 'none' | 'some' | 'all'
+/** Something that the run is about beside its Pods and nodes, such as a customer, a Service, a disk or a role. Its label is its ID. */
+export interface PartState {
+  readonly kind: string
+  /** The nodes are between `lower` and `bottom`. */
+  readonly row: 'top' | 'middle' | 'lower' | 'bottom'
+  readonly caption?: Words | undefined
+  readonly title: Words
+  /** Its state, in a few words. */
+  readonly text?: Words | undefined
+  readonly status?: 'good' | 'warning' | 'bad' | 'idle' | 'gone' | undefined
+}
+
+/** Its ends are the labels of parts, Pods or nodes. */
+export interface LinkState extends Pick<PartState, 'text' | 'status'> {
+  readonly from: string
+  readonly to: string
+  readonly type: 'flowing' | 'failing' | 'idle' | 'broken' | 'blocked' | 'mount' | 'grant' | 'reference'
 }
 
 /** The requests that were sent in the second before a frame. */
@@ -61,11 +77,12 @@ export interface RunFrames {
   readonly violationFrame?: number
   readonly nodes: readonly Track<NodeState>[]
   readonly pods: readonly Track<PodState>[]
-  /** Filled only if the Check sends no traffic. Otherwise `sources` shows what happens to the requests. */
-  readonly services: readonly Track<ServiceState>[]
+  readonly services?: readonly never[]
+  readonly parts: readonly Track<PartState>[]
+  readonly links: readonly Track<LinkState>[]
   readonly sources: readonly Track<SourceState>[]
   /** How many of each were left out because of `FRAME_LIMITS`. */
-  readonly omitted: Readonly<Record<'frames' | 'nodes' | 'pods' | 'services' | 'sources', number>>
+  readonly omitted: Readonly<Record<'frames' | 'nodes' | 'pods' | 'sources', number>>
 }
 
 /** The most that is kept of one run, which limits the size of the report. */
@@ -73,9 +90,8 @@ export const FRAME_LIMITS = {
   frames: 500,
   nodes: 30,
   pods: 150,
-  services: 12,
   sources: 5,
-  backends: 12,
+  links: 600,
 } as const
 
 export const stateAt = <State>({ changes }: Track<State>, frame: number): State | undefined =>

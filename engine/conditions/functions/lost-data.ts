@@ -173,29 +173,35 @@ export interface DataLoss {
   readonly isLeftBehind?: true
 }
 
-/** The first replica that has lost the directory. */
-export function findDataLoss(
+export type ReplicaData = DataLoss & { readonly isLost: boolean }
+
+/** Where each replica had the directory at the start of the run, and whether it has lost it. */
+export function replicaDataOf(
   snapshot: Snapshot,
   reference: string,
   container: string,
   directory: string,
-): DataLoss | undefined {
+): readonly ReplicaData[] {
   const { world, start = world } = snapshot
-  for (const [workload, pod] of replicasAtStart(snapshot, reference)) {
+  return replicasAtStart(snapshot, reference).flatMap(([workload, pod]): ReplicaData | [] => {
     const storage = storageOf(start, pod, container, directory)
-    if (!storage) continue
+    if (!storage) return []
     const current = currentVersionOf(world, 'pods', pod)
     const isLost =
       (storage.medium === 'container' && (!current || restartsOf(current, container) !== restartsOf(pod, container))) ||
       (storage.medium === 'emptyDir' && !current) ||
       (storage.medium === 'hostPath' && hasLeftNode(start, world, workload, pod)) ||
       (storage.medium === 'claim' && !currentVersionOf(world, 'persistentvolumeclaims', storage.claim))
-    const loss = { workload, pod, storage }
-    if (isLost) return loss
-    if (hasLeftClaim(world, loss, container, directory)) return { ...loss, isLeftBehind: true }
-  }
-  return undefined
+    const data = { workload, pod, storage, isLost }
+    return !isLost && hasLeftClaim(world, data, container, directory)
+      ? { ...data, isLost: true, isLeftBehind: true }
+      : data
+  })
 }
+
+/** The first replica that has lost the directory. */
+export const findDataLoss = (...query: Parameters<typeof replicaDataOf>): DataLoss | undefined =>
+  replicaDataOf(...query).find(({ isLost }) => isLost)
 
 /** How the first replica has lost the directory, as a clause. Undefined if none has. */
 export function dataLossIn(

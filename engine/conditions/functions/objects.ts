@@ -233,7 +233,7 @@ interface RolloutCounts {
   readonly total: number
 }
 
-function rolloutCounts(workload: KubeObject): RolloutCounts {
+export function rolloutCounts(workload: KubeObject): RolloutCounts {
   if (workload.kind === 'DaemonSet') {
     const { status } = workload as DaemonSet
     const desired = status?.desiredNumberScheduled ?? 0

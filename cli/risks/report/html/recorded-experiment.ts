@@ -27,9 +27,10 @@ const RUN_VERDICTS = { harmed: 'broken', undecided: 'undecided', survived: 'held
 const NO_CLUSTER = {
   nodes: [],
   pods: [],
-  services: [],
+  parts: [],
+  links: [],
   sources: [],
-  omitted: { frames: 0, nodes: 0, pods: 0, services: 0, sources: 0 },
+  omitted: { frames: 0, nodes: 0, pods: 0, sources: 0 },
 }
 
 /** The report exists only in English. */

@@ -8,8 +8,7 @@ import { evaluate } from '../../../lang/cel/interpreter.ts'
 import { isErrorValue } from '../../../lang/cel/values.ts'
 import { getOrCompute } from '../../../std/cache.ts'
 import type { Secrets } from '../../model/secrets.ts'
-import { scopesOf } from '../explain/explain.ts'
-import { amountOf } from './properties/measured-values.ts'
+import { celValueText, scopesOf } from '../explain/explain.ts'
 
 interface FrameValue {
   /** The value, or why there is none in this frame. */
@@ -35,7 +34,9 @@ function frameValueOf(
   const mask = (text: string): string => secrets.mask(scope!.mask(text))
   const value = evaluate(expression.root, scope!)
   if (isErrorValue(value)) return { text: mask(value.errorMessage), isError: true }
-  return typeof value === 'boolean' ? { text: String(mustHold), holds: mustHold } : amountOf(value, { ...scope!, mask })
+  if (typeof value === 'boolean') return { text: String(mustHold), holds: mustHold }
+  const isNumber = typeof value === 'bigint' || Number.isFinite(value)
+  return { text: celValueText(value, mask), ...(isNumber && { number: Number(value) }) }
 }
 
 export function evaluateInFrames(text: string, snapshots: () => readonly Snapshot[], secrets: Secrets): Evaluation {

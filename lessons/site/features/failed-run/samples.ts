@@ -1,8 +1,11 @@
 /** Makes the frames and the tracks of a run that has no Check, from states of its cluster that are already judged. */
 import type { PropertyState, PropertyTrack, RecordedRun, Sentence } from '#engine/check/model/recorded-run.ts'
+import { answerTopic, trafficTopic } from '#engine/check/specs/playback/topics/customers.ts'
+import { topicTracks } from '#engine/check/specs/playback/topics/topic-tracks.ts'
 import { watchFrames } from '#engine/check/specs/verdicts/frames/frame-watch.ts'
 import { framesToKeep, runFramesAt, trackAt } from '#engine/check/specs/verdicts/frames/run-frames.ts'
 import type { World } from '#engine/cluster/world.ts'
+import { createProbes } from '#engine/conditions/questions.ts'
 import type { Millis } from '#engine/std/time.ts'
 import { learnerSnapshot } from '../../session/worker/snapshot.ts'
 
@@ -20,6 +23,8 @@ interface SampledRun {
   readonly violation: Sample | undefined
   /** Each gets a frame. They count from the first sample. */
   readonly times: readonly Millis[]
+  /** What the customers ask for, if the cluster has no traffic. */
+  readonly destinations: readonly string[]
 }
 
 export function framesOfSamples({
@@ -27,16 +32,13 @@ export function framesOfSamples({
   samples,
   violation,
   times,
+  destinations,
 }: SampledRun): Pick<RecordedRun, 'frames' | 'properties'> {
   let current = samples[0]!
   const initial = learnerSnapshot(current.world)
   const { world } = samples.at(-1)!
   const traffic = (world.traffic?.sources ?? []).map(({ source }) => source)
-  const watch = watchFrames(
-    initial,
-    traffic.length === 0,
-    () => new Map(current.states.map((state, index) => [String(index), state])),
-  )
+  const watch = watchFrames(initial, () => new Map(current.states.map((state, index) => [String(index), state])))
   for (const sample of samples) {
     watch.onState(sample.world)
     current = sample
@@ -54,5 +56,12 @@ export function framesOfSamples({
     const isBroken = samples.some(({ states }) => states[index]!.type === 'broken')
     return { title, says: '', verdict: isBroken ? 'broken' : 'held', changes }
   })
-  return { frames: runFramesAt(kept, observations, run), properties }
+  const frames = runFramesAt(kept, observations, run)
+  const probes = createProbes()
+  const topics =
+    traffic.length > 0
+      ? frames.sources.map((track, index) => trafficTopic(track, traffic[index]!))
+      : destinations.map((destination) => answerTopic(probes(destination)))
+  const snapshots = kept.frames.map(({ observation }) => ({ ...initial, world: observations.worlds[observation]! }))
+  return { frames: { ...frames, ...topicTracks([{ property: properties[0]!, topics }], snapshots) }, properties }
 }

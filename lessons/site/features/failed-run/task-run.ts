@@ -1,5 +1,6 @@
 /** Records the run in which a task of an exercise has failed, for the player. It names no cure, because finding one is the exercise. */
 import type { KubeObject } from '#engine/api/object.ts'
+import type { Service } from '#engine/api/types.generated.ts'
 import type { Marker, PropertyState, RecordedRun, Sentence } from '#engine/check/model/recorded-run.ts'
 import { watchPast } from '#engine/check/specs/causes/watch.ts'
 import { credentialMask } from '#engine/check/specs/explain/mask-credentials.ts'
@@ -50,11 +51,28 @@ function availabilityOf(world: World, check: Check): readonly KubeObject[] {
     : []
 }
 
+function destinationsOf(object: KubeObject): readonly string[] {
+  const { name, namespace } = object.metadata
+  const port = object.kind === 'Service' && (object as Service).spec.ports?.[0]?.port
+  return port ? [`${name}.${namespace}:${port}`] : []
+}
+
 function measuredBy(check: Check, world: World): PropertyState['values'] {
   if (!('count' in check)) return []
   const number = objectsOf(world, check.count).filter((object) => failingPaths(object, check.where).length === 0).length
   const name = subjectName(check.count)
-  return [{ label: { en: `\`${name}\` that count`, 'zh-cn': `符合要求的 \`${name}\`` }, number, text: String(number) }]
+  const isTooMany = check.max !== undefined && (number > check.max || check.min === undefined)
+  const value = isTooMany ? check.max : check.min
+  const threshold =
+    value !== undefined && ({ type: isTooMany ? 'at most' : 'at least', value, text: String(value) } as const)
+  return [
+    {
+      label: { en: `\`${name}\` that count`, 'zh-cn': `符合要求的 \`${name}\`` },
+      number,
+      text: String(number),
+      ...(threshold && { threshold }),
+    },
+  ]
 }
 
 /** The task's command, or an incident. What the learner types meanwhile may hold a secret, and is left out. */
@@ -136,6 +154,7 @@ export function taskRunOf(
     samples,
     violation: samples[failedAt],
     times,
+    destinations: unavailable.flatMap(destinationsOf),
   })
   return {
     frames,

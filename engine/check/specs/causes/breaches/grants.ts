@@ -32,7 +32,7 @@ interface Grant {
   readonly subject: number
 }
 
-function grantsOf(world: World, request: Attributes): readonly Grant[] {
+export function grantsOf(world: World, request: Attributes): readonly Grant[] {
   const store = policyOf(world)
   return grantsFor(store, request.user, request.namespace).flatMap(({ binding }) => {
     const bound = roleOf(store, binding) as ClusterRole | undefined

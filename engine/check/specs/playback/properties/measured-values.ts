@@ -1,110 +1,148 @@
-/** Finds what a condition measures in one state: the sides of its comparisons, the answers to its questions, and the items that pass. */
-import type { ConditionValue } from '../../../../conditions/evaluate.ts'
+/** Finds what a condition measures in one state: the numbers that it compares, with their thresholds, and the answers to its questions. */
+import { bodyOf } from '../../../../conditions/evaluate.ts'
 import type { CelCondition } from '../../../../conditions/expression.ts'
 import type { Snapshot } from '../../../../conditions/functions/objects.ts'
-import { COMPARISONS, celSource, isCallOf, literalArgumentOf } from '../../../../conditions/functions/syntax.ts'
+import { allNodes, isCallOf, literalArgumentOf } from '../../../../conditions/functions/syntax.ts'
 import { measure } from '../../../../conditions/functions/traffic.ts'
-import type { TrafficQuery } from '../../../../conditions/functions/traffic-queries.ts'
-import { matchingObjects } from '../../../../conditions/partial/partial-object.ts'
 import { evaluate } from '../../../../lang/cel/interpreter.ts'
-import type { Comprehension, Node } from '../../../../lang/cel/parser.ts'
-import { isErrorValue, isList, type Value } from '../../../../lang/cel/values.ts'
-import { formatDuration } from '../../../../std/duration.ts'
-import { distinctBy } from '../../../../std/lists.ts'
-import type { PropertyState, Sentence } from '../../../model/recorded-run.ts'
-import { celValueText, type ExplanationScope, scopesOf } from '../../explain/explain.ts'
+import type { Call, Node } from '../../../../lang/cel/parser.ts'
+import { formatDuration, parseDuration } from '../../../../std/duration.ts'
+import { groupBy } from '../../../../std/group-by.ts'
+import { pluralOfKind } from '../../../model/check-result.ts'
+import type { MeasuredValue, Sentence, Threshold } from '../../../model/recorded-run.ts'
+import { listedKind } from '../../causes/breaches/counts.ts'
+import { type ExplanationScope, scopesOf } from '../../explain/explain.ts'
 import {
   asCode,
   claimPhrase,
-  listPhrase,
+  countedList,
   phrase,
   precisePercentText,
   quantityPhrase,
   trafficQueryAt,
   untranslated,
 } from './phrases.ts'
+import { type SingleTest, singleTestsOf } from './single-tests.ts'
 
-type MeasuredValues = PropertyState['values']
+const MAX_VALUES = 4
 
-type Amount = Omit<MeasuredValues[number], 'label'>
+const UNITS = { errorRate: 'share', latency: 'millis', throughput: 'rate', failedRequests: 'requests' } as const
 
-const MAX_VALUES = 3
-
-export const amountOf = (value: Value, { mask }: ExplanationScope): Amount => ({
-  text: celValueText(value, mask),
-  ...((typeof value === 'bigint' || Number.isFinite(value)) && { number: Number(value) }),
-})
-
-function trafficAmount(query: TrafficQuery, snapshot: Snapshot): Amount | undefined {
-  const measured = measure(snapshot, query)
-  if ('reason' in measured) return undefined
-  if (query.metric === 'failedRequests') return { text: String(measured.value), number: measured.value }
-  const number = Number(measured.value.toPrecision(3))
-  if (query.metric === 'errorRate') return { text: precisePercentText(number), number }
-  return { text: query.metric === 'latency' ? formatDuration(number) : `${number}/s`, number }
+function numberText(number: number, unit: MeasuredValue['unit']): string {
+  if (unit === 'share') return precisePercentText(number)
+  if (unit === 'millis') return formatDuration(number)
+  return unit === 'rate' ? `${number}/s` : String(number)
 }
 
-function shareOfItems(list: Sentence | undefined, matching: number, total: number): MeasuredValues {
-  const items = list ?? phrase('items', '项')
-  const label = phrase(`${items.en} that meet the condition`, `满足条件的 ${items['zh-cn']}`)
-  return [{ label, text: `${matching}/${total}`, number: matching }]
-}
+/** What a comparison asks of its left side, if it must be true and if it must be false. */
+const BOUNDS = new Map<string, readonly (Threshold['type'] | undefined)[]>([
+  ['_>=_', ['at least', 'below']],
+  ['_<=_', ['at most', 'above']],
+  ['_>_', ['above', 'at most']],
+  ['_<_', ['below', 'at least']],
+  ['_==_', ['exactly', undefined]],
+  ['_!=_', [undefined, 'exactly']],
+])
 
-/** With a single item, what the macro reads of it says more than a count. */
-function valuesOfMacro({ range, names, steps: [body] }: Comprehension, scope: ExplanationScope): MeasuredValues {
-  const items = evaluate(range, scope)
-  if (!isList(items)) return []
-  const scopes = items.map((item) => ({ ...scope, names: { ...scope.names, [names[0]!]: item } }))
-  if (scopes.length === 1) return valuesOfNode(body!, scopes[0]!)
-  return shareOfItems(listPhrase(range), scopes.filter((inner) => evaluate(body!, inner) === true).length, items.length)
-}
-
-/** The name in a test such as `c.metadata.name == 'sale'`. */
-function soughtName(node: Node): string | undefined {
-  const [field, name] = node.kind === 'call' && node.name === '_==_' ? node.args : []
-  return field && celSource(field).endsWith('.metadata.name') && name?.kind === 'literal'
-    ? String(name.value)
-    : undefined
-}
-
-function valuesOfNode(node: Node, scope: ExplanationScope): MeasuredValues {
-  if (node.kind === 'literal' || literalArgumentOf(node, 'duration') !== undefined) return []
-  if (node.kind === 'call' && isCallOf(node, '!_', '_&&_', '_||_', ...COMPARISONS))
-    return (
-      node.args
-        // A name that matches only picks the object that the rest is about.
-        .filter((operand) => !(node.name === '_&&_' && soughtName(operand) && evaluate(operand, scope) === true))
-        .flatMap((operand) => valuesOfNode(operand, scope))
-    )
-  if (node.kind === 'walk' && node.names.length === 1 && ['all', 'exists'].includes(node.name))
-    return valuesOfMacro(node, scope)
-  const label = quantityPhrase(node) ?? claimPhrase(node) ?? untranslated(asCode(celSource(node)))
+function numberAt(node: Node, scope: ExplanationScope): number | undefined {
+  const duration = literalArgumentOf(node, 'duration')
+  if (duration !== undefined) return Number(parseDuration(duration)) || 0
   const query = trafficQueryAt(node)
   if (query) {
-    const amount = trafficAmount(query, scope.snapshot)
-    return amount ? [{ label, ...amount }] : []
+    const measured = measure(scope.snapshot, query)
+    if ('reason' in measured) return undefined
+    return query.metric === 'failedRequests' ? measured.value : Number(measured.value.toPrecision(3))
   }
+  // The number may be made from the data of a Secret.
   const value = evaluate(node, scope)
-  if (isErrorValue(value)) return node.kind === 'field' ? [{ label, text: '—' }] : []
-  return [{ label, ...amountOf(value, scope) }]
+  const isNumber = typeof value === 'bigint' || Number.isFinite(value)
+  const isSecret =
+    allNodes(node).some((inner) => isCallOf(inner, 'int', 'double')) && scope.mask(String(value)) !== String(value)
+  return isNumber && !isSecret ? Number(value) : undefined
 }
 
-const countsOfItems = (items: NonNullable<ConditionValue['items']>): MeasuredValues =>
-  [...items].flatMap(([title, { count }]) =>
-    count === undefined ? [] : { label: untranslated(title), text: String(count), number: count },
-  )
-
-/** If the readings of the condition differ, the values are those of the one that violates it. Credentials in the cluster are masked. */
-export function measuredValues(condition: CelCondition, snapshot: Snapshot): MeasuredValues {
-  const { source } = condition
-  if (!('root' in source)) {
-    const { length } = matchingObjects(source, snapshot)
-    return [{ label: phrase('matching objects', '匹配的对象'), text: String(length), number: length }]
+/** Names a number without CEL: by what it counts, or else by the fields that it reads. */
+function numberLabel(node: Node): Sentence {
+  const known = quantityPhrase(node)
+  if (known) return known
+  if (node.kind === 'call' && isCallOf(node, '_-_')) {
+    const { en, 'zh-cn': chinese } = numberLabel(node.args[0]!)
+    return phrase(`difference in ${en}`, `${chinese} 的差值`)
   }
-  const { mustHold, mayHold, items, count } = condition.evaluate(snapshot)
-  if (items && count !== undefined) return countsOfItems(items).slice(0, MAX_VALUES)
+  const parts = allNodes(node)
+  const list = parts.map(countedList).findLast(Boolean)
+  const kind = list && !isCallOf(list, 'distinct') && listedKind(list)
+  if (kind) return phrase(`${pluralOfKind(kind)} that count`, `计入的 ${kind}`)
+  const field = parts.findLast((part) => part.kind === 'field')
+  if (!field) return phrase('value', '数值')
+  const name = asCode(field.name)
+  return list ? phrase(`number of ${name}`, `${name} 的数量`) : untranslated(name)
+}
+
+const isConstant = (node: Node): boolean => node.kind === 'literal' || isCallOf(node, 'duration')
+
+/** `1 < x` becomes `x > 1`. */
+const withConstantLast = (call: Call): Call =>
+  isConstant(call.args[0]!)
+    ? { ...call, name: call.name.replace(/[<>]/, (sign) => (sign === '<' ? '>' : '<')), args: call.args.toReversed() }
+    : call
+
+function comparedValue({ name, args: [left, right] }: Call, { scope, wanted }: SingleTest): MeasuredValue | undefined {
+  const value = numberAt(right!, scope)
+  const number = value === undefined ? undefined : numberAt(left!, scope)
+  if (value === undefined || number === undefined) return undefined
+  const query = trafficQueryAt(left!)
+  const unit = query && UNITS[query.metric]
+  // No count or measurement is negative, so one that must not be 0 must be above it.
+  const type = BOUNDS.get(name)![wanted ? 0 : 1] ?? (value === 0 ? 'above' : undefined)
+  return {
+    label: numberLabel(left!),
+    text: numberText(number, unit),
+    number,
+    ...(unit && { unit }),
+    ...(type && { threshold: { type, value, text: numberText(value, unit) } }),
+  }
+}
+
+function valueOfTest(test: SingleTest): MeasuredValue | undefined {
+  const { node, scope, isOfItem } = test
+  if (node.kind === 'call' && BOUNDS.has(node.name)) return comparedValue(withConstantLast(node), test)
+  const label = isOfItem ? undefined : claimPhrase(node)
+  return label && { label, text: String(evaluate(node, scope) === true) }
+}
+
+/** How far a number is on the good side of its threshold. */
+function marginOf({ number = 0, threshold }: MeasuredValue): number {
+  if (!threshold) return 0
+  const excess = number - threshold.value
+  if (threshold.type === 'exactly') return -Math.abs(excess)
+  return threshold.type === 'at least' || threshold.type === 'above' ? excess : -excess
+}
+
+/** The tests of the reading that violates the condition, if one does. They are valid until the condition is evaluated again. */
+export function decisiveTests(condition: CelCondition, snapshot: Snapshot): readonly SingleTest[] {
+  const { source } = condition
+  if (!('root' in source)) return []
+  const { mustHold, mayHold } = condition.evaluate(snapshot)
+  const wanted = source.expected ?? true
   for (const scope of scopesOf(source, snapshot))
-    if (mustHold === mayHold || evaluate(source.root, scope) !== (source.expected ?? true))
-      return distinctBy(valuesOfNode(source.root, scope), ({ label }) => label.en).slice(0, MAX_VALUES)
+    if (mustHold === mayHold || evaluate(source.root, scope) !== wanted)
+      return singleTestsOf({ node: source.root, scope, wanted })
   return []
+}
+
+/** Of the items of a list, the one with the worst number stands for all. */
+export function measuredValues(condition: CelCondition, snapshot: Snapshot): readonly MeasuredValue[] {
+  const { source } = condition
+  const { items, count } = condition.evaluate(snapshot)
+  if (count !== undefined && 'root' in source) {
+    const counts = items
+      ? [...items].map(([title, item]) => ({ label: untranslated(title), number: item.count ?? 0 }))
+      : [{ label: numberLabel(bodyOf(source)), number: count }]
+    return counts.slice(0, MAX_VALUES).map((one) => ({ ...one, text: String(one.number) }))
+  }
+  const values = decisiveTests(condition, snapshot).flatMap((test) => valueOfTest(test) ?? [])
+  return [...groupBy(values, ({ label }) => label.en).values()]
+    .slice(0, MAX_VALUES)
+    .map((alike) => alike.reduce((worst, value) => (marginOf(value) < marginOf(worst) ? value : worst)))
 }

@@ -66,7 +66,7 @@ function metricPhrase({ metric, source, window = 0, quantile = 0 }: TrafficQuery
   }
 }
 
-const countedList = (node: Node): Node | undefined =>
+export const countedList = (node: Node): Node | undefined =>
   node.kind === 'call' && node.name === 'size' ? (node.target ?? node.args[0]) : undefined
 
 /** The name of a count or of a measurement of traffic. */

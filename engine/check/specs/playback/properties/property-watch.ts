@@ -1,7 +1,7 @@
 /** Follows the state of one expectation through a run, also after its violation, when its monitor no longer looks. */
 import type { ConditionValue } from '../../../../conditions/evaluate.ts'
 import type { Snapshot } from '../../../../conditions/functions/objects.ts'
-import { distinctBy, isSameList } from '../../../../std/lists.ts'
+import { isSameList } from '../../../../std/lists.ts'
 import type { Millis } from '../../../../std/time.ts'
 import type { PropertyState } from '../../../model/recorded-run.ts'
 import { conditionsOf, type Expectation, START_POINTS } from '../../file/check-file.ts'
@@ -72,14 +72,14 @@ export function watchProperty(monitor: ExpectationMonitor, run: CheckRun): Prope
   return watch
 }
 
-/** The state at the last update. What a `when` requires comes before its trigger. */
+/** The state at the last update. Of a `when`, only what it requires is measured. */
 export function propertyStateOf(watch: PropertyWatch): PropertyState {
   const { monitor, snapshot, type } = watch
-  const conditions = conditionsOf(monitor.expectation).toReversed()
+  const conditions = conditionsOf(monitor.expectation).slice(-1)
   const results = conditions.map((condition) => condition.evaluate(snapshot))
   if (!watch.measured || !isSameList(watch.measured.results, results)) {
     const values = conditions.flatMap((condition) => measuredValues(condition, snapshot))
-    watch.measured = { results, values: distinctBy(values, ({ label }) => label.en) }
+    watch.measured = { results, values }
   }
   return { type, values: watch.measured.values }
 }

@@ -22,6 +22,7 @@ import { watchMarkers } from './markers.ts'
 import { framedMoments } from './moments.ts'
 import { stepsOfPlan } from './plan-steps.ts'
 import { type RunSetting, type RunVerdict, watchVerdicts } from './run-verdicts.ts'
+import { withSubject } from './subject.ts'
 import { awaitRecovery, performWatchedRun } from './watched-run.ts'
 
 export interface PlanRecording {
@@ -118,7 +119,7 @@ export function recordPlan(given: RunSetting, plan: RunPlan): PlanRecording {
   const spread = violation && traffic && spreadOf(...traffic, run)
   const isUndecided = !violation && verdicts.some(({ verdict }) => verdict !== 'held')
   const recoveredAt = violation?.property.recoveredAt
-  const { moments, runCause, ...words } = tellStory(story, {
+  const { moments, runCause, breach, ...words } = tellStory(story, {
     violation,
     recoveredAt,
     expectations,
@@ -143,8 +144,10 @@ export function recordPlan(given: RunSetting, plan: RunPlan): PlanRecording {
       changes: trackAt(kept.frames, observations.properties, String(index)).changes as PropertyTrack['changes'],
     }),
   )
+  const recorded = { frames, properties, markers, moments: framedMoments(moments, frames, initial.world), ...words }
+  const worlds = kept.frames.map(({ observation }) => observations.worlds[observation]!)
   return {
-    recorded: { frames, properties, markers, moments: framedMoments(moments, frames, initial.world), ...words },
+    recorded: withSubject(recorded, { run, worlds, breach, runCause, isPromise: setting.titles !== undefined }),
     run,
     brokenEarlier: violation ? broken.slice(0, broken.indexOf(violation.monitor.expectation)) : [],
     spread,

@@ -32,7 +32,7 @@ export interface WatchedRun {
 function startWatching(run: CheckRun): WatchedRun {
   const properties = run.monitors.map((monitor) => watchProperty(monitor, run))
   const states = () => new Map(properties.map((property, index) => [String(index), propertyStateOf(property)]))
-  return { run, properties, violations: [], frames: watchFrames(run.initial, run.check.traffic === undefined, states) }
+  return { run, properties, violations: [], frames: watchFrames(run.initial, states) }
 }
 
 /** The frames first close the previous instant, for which they need the previous states. */
@@ -78,7 +78,7 @@ export function performWatchedRun(
     onStart(run) {
       watched = startWatching(run)
     },
-    onFact: (_before, after) => watched.frames.onState(after),
+    onFact: (before, after, fact) => watched.frames.onFact?.(before, after, fact),
     onStep: (step, now) => watched.frames.onStep?.(step, now),
     onRecovery: (fault, now) => watched.frames.onRecovery?.(fault, now),
   }

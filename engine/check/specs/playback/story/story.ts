@@ -45,7 +45,8 @@ export interface Story {
   readonly moments: readonly StoryMoment[]
   readonly cause?: Sentence
   readonly cure?: Cure
-  readonly runCause?: RunCause
+  readonly runCause?: RunCause | undefined
+  readonly breach?: Breach | undefined
 }
 
 const MAX_SUBJECTS = 8
@@ -172,6 +173,7 @@ function brokenStory(watch: PastWatch, outcome: RunOutcome): Story {
     ],
     cause: statedCause(cause),
     runCause: cause,
+    breach,
     ...(cause.cure && { cure: { sentence: cause.cure, isTried: false } }),
   }
 }

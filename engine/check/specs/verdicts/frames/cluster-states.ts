@@ -1,18 +1,12 @@
-/**
- * Reads what a frame shows from the cluster: the state of each node, Pod and Service port, by its label. A label is the name under which
- * the HTML report shows an object: `web`, `shop/web`, or `shop/web:80` for a Service port.
- *
- * Left out: for a Service, NetworkPolicies and traffic policies, which depend on the client.
- */
+/** Reads the state of each node and Pod from the cluster, by its label. A label is `web`, or `shop/web` outside the default namespace. */
 
 import { controllerOf, isDeleting, type KubeObject, keyFor } from '../../../../api/object.ts'
-import type { Pod, Service } from '../../../../api/types.generated.ts'
-import { proxyBackendsOf, type ServiceTarget } from '../../../../cluster/traffic/observer/backends.ts'
-import { requestFailuresAt } from '../../../../cluster/traffic/observer/failures.ts'
-import { sharedInformerOf, type World } from '../../../../cluster/world.ts'
+import type { Pod } from '../../../../api/types.generated.ts'
+import type { World } from '../../../../cluster/world.ts'
 import {
   allContainerStatuses,
   reportsReady,
+  runningPods,
   type Snapshot,
   visibleObjects,
 } from '../../../../conditions/functions/objects.ts'
@@ -20,11 +14,11 @@ import { clusterNodes, isNodeUp, zoneOf } from '../../../../diagnosis/lookup/clu
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { isPodReady, isPodTerminal } from '../../../../kinds/core/pod/pod-state.ts'
 import { podStatusText } from '../../../../kinds/core/pod/table.ts'
-import type { Service as ProxiedService } from '../../../../node/proxy/objects.ts'
-import { servicePorts } from '../../../../node/proxy/service-port.ts'
+import { containerKillFacts, hasRunningContainer } from '../../../../search/faults/pod-faults.ts'
+import { memoize } from '../../../../std/cache.ts'
 import { sum } from '../../../../std/lists.ts'
-import { isForMetrics } from '../../../deploy/monitor/routes.ts'
-import { FRAME_LIMITS, type NodeState, type PodState, type ServiceState } from '../../../model/run-frames.ts'
+import { serverLoads } from '../../../../traffic/statistics.ts'
+import type { NodeState, PodState } from '../../../model/run-frames.ts'
 
 export type LabelledStates<State> = ReadonlyMap<string, State>
 
@@ -67,51 +61,66 @@ function podTypeOf(pod: Pod): PodState['type'] {
   return isFailing ? 'failing' : 'not-ready'
 }
 
-const podStateOf = (world: World, pod: Pod): PodState => ({
-  type: podTypeOf(pod),
-  statusText: podStatusText(pod),
-  restarts: sum(allContainerStatuses(pod).map(({ restartCount }) => restartCount)),
-  ...(pod.spec.nodeName && { node: pod.spec.nodeName }),
-  ...(pod.metadata.generateName &&
-    controllerOf(pod)?.kind !== 'StatefulSet' && { owner: topWorkloadOf(world, pod).metadata.name }),
-})
-
-export const podStates = (view: FrameView): LabelledStates<PodState> =>
-  new Map(visibleObjects(view, 'pods').map((pod) => [objectLabel(pod), podStateOf(view.world, pod as Pod)]))
-
-/** The `type` of the result says which requests to the port fail: `all`, `some` or `none`. */
-function serviceStateOf(world: World, target: ServiceTarget): ServiceState {
-  const receiving = proxyBackendsOf(sharedInformerOf(world, 'kube-proxies').seen, target)
-  const failures = requestFailuresAt(world, receiving)
-  const backends = receiving
-    .map((backend) => {
-      const reason = failures.find((failure) => failure.backend === backend)?.cause.reason
-      return { pod: labelFor(target.service.metadata.namespace, backend.name), ...(reason && { failure: reason }) }
-    })
-    // Failing backends come first, so that the limit below leaves out healthy ones.
-    .sort((one, other) => Number(!one.failure) - Number(!other.failure))
-  // A failure with a path leaves the other paths of its Pod working. Without backends, both counts are 0 and all
-  // requests fail.
-  const failsAll = failures.filter(({ path }) => path === undefined).length === receiving.length
-  const typeIfServed = failures.length > 0 ? 'some' : 'none'
-  return {
-    type: failsAll ? 'all' : typeIfServed,
-    backends: backends.slice(0, FRAME_LIMITS.backends),
-    omittedBackends: Math.max(0, backends.length - FRAME_LIMITS.backends),
-  }
+function disruptionOf(pod: Pod): PodState['status'] {
+  const reason = pod.status?.conditions?.find(({ type }) => type === 'DisruptionTarget')?.reason
+  if (!reason) return undefined
+  return reason === 'PreemptionByScheduler' ? 'preempted' : 'evicted'
 }
 
-/** The TCP ports of the Services that select Pods, except those for metrics. */
-export function serviceStates(view: FrameView): LabelledStates<ServiceState> {
-  const services = visibleObjects(view, 'services') as readonly Service[]
-  const selecting: readonly Service[] = services.filter(({ spec }) => Object.keys(spec?.selector ?? {}).length > 0)
-  return new Map(
-    (selecting as readonly ProxiedService[]).flatMap((service) =>
-      servicePorts(service)
-        .filter(({ protocol, portName }) => protocol === 'tcp' && !isForMetrics(service.metadata.name, portName))
-        .map(
-          (port) => [`${objectLabel(service)}:${port.port}`, serviceStateOf(view.world, { service, port })] as const,
-        ),
-    ),
+function isHung(world: World, pod: Pod): boolean {
+  const names = pod.spec.containers.map(({ name }) => name)
+  return containerKillFacts(world, pod, names).some(({ container }) =>
+    world.faults.hangs!.some((hang) => hang.container === container && hang.until > world.now),
   )
+}
+
+/** The UIDs of the Pods that get more requests than they can serve. */
+const overloadedPods = memoize((traffic: NonNullable<World['traffic']>): readonly string[] =>
+  serverLoads(traffic).flatMap(({ server, rate, capacity }) =>
+    rate > capacity ? traffic.graph.servers[server]!.pod : [],
+  ),
+)
+
+function happeningOf(world: World, pod: Pod, { type, restarts, statusText }: PodState): PodState['status'] {
+  if (isDeleting(pod) || isPodTerminal(pod)) return disruptionOf(pod)
+  if (type === 'failing') return statusText === 'Error' ? 'crashed' : undefined
+  if (pod.status?.phase !== 'Running') return 'starting'
+  if (world.faults.hangs && isHung(world, pod)) return 'hung'
+  // The container of a Job ends just before its Pod does.
+  if (pod.spec.restartPolicy === 'Always' && !hasRunningContainer(world, pod)) return 'crashed'
+  if (world.traffic && overloadedPods(world.traffic).includes(pod.metadata.uid)) return 'overloaded'
+  return type === 'not-ready' && restarts > 0 ? 'restarting' : undefined
+}
+
+function podStateOf(world: World, pod: Pod): PodState {
+  const { generateName, labels = {} } = pod.metadata
+  const workload = topWorkloadOf(world, pod)
+  const hash = labels['pod-template-hash'] ?? labels['controller-revision-hash']
+  const owner = workload === pod ? generateName?.replace(/-$/, '') : workload.metadata.name
+  const state = {
+    type: podTypeOf(pod),
+    statusText: podStatusText(pod),
+    restarts: sum(allContainerStatuses(pod).map(({ restartCount }) => restartCount)),
+    ...(pod.spec.nodeName && { node: pod.spec.nodeName }),
+    ...(generateName && owner && controllerOf(pod)?.kind !== 'StatefulSet' && { owner }),
+    ...(hash && { revision: `${objectLabel(workload)} ${hash}` }),
+  }
+  const status = happeningOf(world, pod, state)
+  return status ? { ...state, status } : state
+}
+
+/** A Pod that still runs after its replacement has taken its name is labelled with its node too. */
+export function podStates(view: FrameView): LabelledStates<PodState> {
+  const stored = visibleObjects(view, 'pods') as readonly Pod[]
+  const states = new Map(stored.map((pod) => [objectLabel(pod), podStateOf(view.world, pod)]))
+  const uids = new Set(stored.map(({ metadata }) => metadata.uid))
+  for (const pod of runningPods(view) as readonly Pod[]) {
+    if (uids.has(pod.metadata.uid) || !pod.metadata.resourceVersion) continue
+    const label = objectLabel(pod)
+    states.set(states.has(label) ? `${label} (${pod.spec.nodeName})` : label, {
+      ...podStateOf(view.world, pod),
+      status: 'unlisted',
+    })
+  }
+  return states
 }

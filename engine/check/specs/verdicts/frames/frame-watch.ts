@@ -1,6 +1,6 @@
 /**
  * Observes a run, and records each change of what a frame shows. An observation is the state at the end of an
- * instant. The start and the violation are observations of their own. A subject is a node, a Pod or a Service port in a frame.
+ * instant. The start and the violation are observations of their own. A subject is a node or a Pod in a frame.
  */
 
 import { sharedInformerOf, storeOf, type World } from '../../../../cluster/world.ts'
@@ -8,9 +8,9 @@ import type { ClusterView } from '../../../../conditions/functions/objects.ts'
 import { collectionOf } from '../../../../etcd/store.ts'
 import type { Millis } from '../../../../std/time.ts'
 import type { PropertyState } from '../../../model/recorded-run.ts'
-import type { NodeState, PodState, ServiceState } from '../../../model/run-frames.ts'
+import type { NodeState, PodState } from '../../../model/run-frames.ts'
 import type { RunListener } from '../../run/check-run.ts'
-import { type LabelledStates, nodeStates, podStates, serviceStates } from './cluster-states.ts'
+import { type LabelledStates, nodeStates, podStates } from './cluster-states.ts'
 
 export interface ObservedChange<State> {
   readonly observation: number
@@ -28,7 +28,6 @@ export interface Observations {
   readonly properties: Histories<PropertyState>
   readonly nodes: Histories<NodeState>
   readonly pods: Histories<PodState>
-  readonly services: Histories<ServiceState>
   /** The index in `times` of the observation of the violation. */
   violation?: number | undefined
 }
@@ -68,12 +67,9 @@ const storedObjects = (world: World, resource: string): unknown => collectionOf(
 /** The parts of the cluster on which each kind of state depends. While they are the same, it is not read again. */
 const INPUTS = {
   nodes: (world: World) => [storedObjects(world, 'nodes'), world.faults],
-  pods: (world: World) => [storedObjects(world, 'pods')],
-  services: (world: World) => [
-    storedObjects(world, 'services'),
+  pods: (world: World) => [storedObjects(world, 'pods'), world.traffic?.graph],
+  endpoints: (world: World) => [
     collectionOf(sharedInformerOf(world, 'kube-proxies').seen, 'endpointslices.discovery.k8s.io').objects,
-    world.machines,
-    world.faults,
   ],
 }
 
@@ -83,7 +79,6 @@ const noObservations = (): Observations => ({
   properties: new Map(),
   nodes: new Map(),
   pods: new Map(),
-  services: new Map(),
 })
 
 function inputsDiffer(kind: keyof typeof INPUTS, observed: World | undefined, world: World): boolean {
@@ -94,30 +89,28 @@ function inputsDiffer(kind: keyof typeof INPUTS, observed: World | undefined, wo
 /** `propertyStates` gives those of the latest state that the watch has taken. */
 export function watchFrames(
   { world: start, added }: ClusterView,
-  watchesServices: boolean,
   propertyStates?: () => LabelledStates<PropertyState>,
 ): FrameWatch {
   const observations = noObservations()
-  // The start and the end of a fault get a frame, even if no subject changes.
-  let hasFaultChanged = false
+  // The writes of a step, and the start and the end of a fault, get a frame, even if no subject changes.
+  let needsFrame = false
   let world = start
   let now = start.now
   let observed: World | undefined
 
   function observe(isRequired = false): number {
-    const { times, worlds, properties, nodes, pods, services } = observations
-    const view = { world, added }
+    const { times, worlds, properties, nodes, pods } = observations
     const changed = [
       inputsDiffer('nodes', observed, world) && recordChanges(nodes, nodeStates(world), times.length),
-      inputsDiffer('pods', observed, world) && recordChanges(pods, podStates(view), times.length),
-      watchesServices &&
-        inputsDiffer('services', observed, world) &&
-        recordChanges(services, serviceStates(view), times.length),
-      hasFaultChanged,
+      inputsDiffer('endpoints', observed, world),
+      needsFrame,
       propertyStates && recordChanges(properties, propertyStates(), times.length),
     ]
+    // What happens to a Pod on its node is not in the store, so every frame reads it again.
+    if (isRequired || changed.includes(true) || inputsDiffer('pods', observed, world))
+      changed.push(recordChanges(pods, podStates({ world, added }), times.length))
     observed = world
-    hasFaultChanged = false
+    needsFrame = false
     if (isRequired || changed.includes(true)) {
       times.push(now - start.now)
       worlds.push(world)
@@ -139,15 +132,18 @@ export function watchFrames(
   observe(true)
   return {
     onState,
-    onFact: (_before, after) => onState(after),
+    onFact(before, after, fact) {
+      onState(after)
+      needsFrame ||= 'terminal' in fact && storeOf(before).collections !== storeOf(after).collections
+    },
     observeNow: () => observe(true),
     onStep(step, time) {
       advanceTo(time)
-      if ('fault' in step) hasFaultChanged = true
+      if ('fault' in step) needsFrame = true
     },
     onRecovery(_fault, time) {
       advanceTo(time)
-      hasFaultChanged = true
+      needsFrame = true
     },
     onViolation(violating) {
       onState(violating)

@@ -120,13 +120,14 @@ export function runFramesAt(
   const violationFrame = frames.findIndex(({ isViolation }) => isViolation)
   const nodes = limitedTracks(observations.nodes, FRAME_LIMITS.nodes, frames, observations)
   const pods = limitedTracks(observations.pods, FRAME_LIMITS.pods, frames, observations)
-  const services = limitedTracks(observations.services, FRAME_LIMITS.services, frames, observations)
   return {
     times: frames.map(({ at }) => at),
     ...(violationFrame >= 0 && { violationFrame }),
     nodes: nodes.tracks,
     pods: pods.tracks,
-    services: services.tracks,
+    services: [],
+    parts: [],
+    links: [],
     sources: sources.map((source) =>
       trackOf(
         source.name,
@@ -137,7 +138,6 @@ export function runFramesAt(
       frames: omitted,
       nodes: nodes.omitted,
       pods: pods.omitted,
-      services: services.omitted,
       sources: (run.check.traffic?.length ?? 0) - sources.length,
     },
   }

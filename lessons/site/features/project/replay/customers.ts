@@ -1,8 +1,8 @@
 /** What the shop's customers get at one moment of a trial, and how many Pods serve them. */
 import { isReadyReplica } from '#engine/check/deploy/monitor/workload.ts'
 import type { PropertyState } from '#engine/check/model/recorded-run.ts'
-import { serviceStates } from '#engine/check/specs/verdicts/frames/cluster-states.ts'
 import type { World } from '#engine/cluster/world.ts'
+import { testRequests, testSourceOf } from '#engine/conditions/connections/requests.ts'
 import { type Bilingual, bilingual } from '#engine/std/bilingual.ts'
 import { type Millis, seconds } from '#engine/std/time.ts'
 import { webAutoscaler } from '#exercises/project/diagnosis/autoscaler.ts'
@@ -14,6 +14,8 @@ import { type ShopVisit, visitShop } from '#exercises/project/visit.ts'
 
 /** Enough to meet a failing Pod among a few. */
 const SAMPLED_VISITS = 12
+
+export const SHOP_URL = `http://web:${SHOP_PORTS.web}/`
 
 export const hasTraffic = ({ traffic }: World): boolean => (traffic?.sources.length ?? 0) > 0
 
@@ -59,7 +61,8 @@ export function customersIn(
   at: Millis,
 ): { readonly visit: ShopVisit; readonly state: PropertyState } {
   if (!hasTraffic(world)) {
-    const someFail = serviceStates({ world }).get(`web:${SHOP_PORTS.web}`)?.type === 'some'
+    const { successes, failures } = testRequests(world, testSourceOf(SHOP_URL, undefined))
+    const someFail = successes > 0 && failures.length > 0
     const visit = sampleVisit(world, someFail)
     return { visit, state: { type: someFail || visit.outcome !== 'shop' ? 'broken' : 'holds', values: [] } }
   }

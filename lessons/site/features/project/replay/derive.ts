@@ -11,7 +11,7 @@ import type { TrialId } from '#exercises/project/stages.ts'
 import { TRIAL_TEXTS } from '#exercises/project/trial-texts.ts'
 import type { Language } from '../../../platform/language.ts'
 import { framesOfSamples } from '../../failed-run/samples.ts'
-import { customersIn, hasTraffic, podCounts } from './customers.ts'
+import { customersIn, hasTraffic, podCounts, SHOP_URL } from './customers.ts'
 import { withNotes } from './notes.ts'
 import type { Replay, ReplayedResult } from './replay.ts'
 import { causeOf, markersOf, momentsOf, toldSteps } from './story.ts'
@@ -65,6 +65,7 @@ function replayOf(trial: TrialId, recording: Recorded, failure: TrialFailure | u
     samples,
     violation,
     times: steps.map(({ at }) => at),
+    destinations: [SHOP_URL],
   })
   const scenes = frames.times.map(
     (time, frame) => (frame > 0 && samples.findLast(({ at }) => at <= time)) || samples[0]!,

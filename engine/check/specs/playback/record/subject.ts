@@ -1,0 +1,80 @@
+/** Gives the frames of a Check's run the parts that its subject needs, and takes out the Pods that have no share in it. */
+import type { World } from '../../../../cluster/world.ts'
+import { unique } from '../../../../std/lists.ts'
+import type { RecordedRun } from '../../../model/recorded-run.ts'
+import type { PodState, RunFrames, Track } from '../../../model/run-frames.ts'
+import { type Expectation, trafficQueriesOf } from '../../file/check-file.ts'
+import type { CheckRun } from '../../run/check-run.ts'
+import { snapshotOf } from '../../run/monitors.ts'
+import type { Story } from '../story/story.ts'
+import { refusalTopic } from '../topics/access.ts'
+import { breachTopics, causeTopics, conditionTopics } from '../topics/choose-topics.ts'
+import { trafficTopic } from '../topics/customers.ts'
+import type { Topic } from '../topics/topic.ts'
+import { topicTracks } from '../topics/topic-tracks.ts'
+
+interface SubjectSetting extends Pick<Story, 'breach' | 'runCause'> {
+  readonly run: CheckRun
+  /** One for each frame. */
+  readonly worlds: readonly World[]
+  /** The first expectation is a promise, and the reader may attack any Pod. The others stay hidden until they break. */
+  readonly isPromise: boolean
+}
+
+function topicsOf(
+  expectation: Expectation,
+  frames: RunFrames,
+  { run, breach, runCause }: SubjectSetting,
+): readonly Topic[] {
+  const violation = run.violation?.monitor.expectation === expectation ? run.violation : undefined
+  const traffic = frames.sources
+    .filter(({ label }) => trafficQueriesOf(expectation).some(({ source }) => source === label))
+    .map((track) => trafficTopic(track, run.check.traffic!.find(({ name }) => name === track.label)!))
+  const asked = [...traffic, ...conditionTopics(expectation, violation?.snapshot ?? snapshotOf(run))]
+  if (!violation) return asked
+  const { request } = violation.explanation
+  // The topic of a permission has its binding and its role.
+  const isToldAlready = !request && /^(Cluster)?Role|^ServiceAccount$/.test(runCause!.object?.kind ?? '')
+  return [
+    ...(request ? [refusalTopic(request, frames.violationFrame!)] : []),
+    ...breachTopics(asked.length > 0 ? { ...breach!, lackingKind: undefined } : breach!, violation.snapshot.world),
+    ...asked,
+    ...(isToldAlready ? [] : causeTopics(runCause!)),
+  ]
+}
+
+/** The replicas of a StatefulSet differ only in their ordinal. */
+const workloadOfTrack = ({ label, changes }: Track<PodState>): string =>
+  changes[0]?.state?.owner ?? label.replace(/-\d+( .*)?$/, '')
+
+/** Keeps the workloads that a link or a moment is about. */
+function concernedPods(
+  { moments }: RecordedRun,
+  { pods, parts, links }: RunFrames,
+  { breach }: SubjectSetting,
+): RunFrames['pods'] {
+  const named = new Set([
+    ...moments.flatMap(({ subjects }) => subjects.map(({ key }) => key)),
+    ...links.flatMap(({ changes }) => changes.flatMap(({ state }) => (state ? [state.from, state.to] : []))),
+    ...(breach?.objects ?? []).map(({ metadata }) => metadata.name),
+  ])
+  const workloads = new Set(
+    pods.filter((pod) => named.has(pod.label) || named.has(workloadOfTrack(pod))).map(workloadOfTrack),
+  )
+  return workloads.size === 0 && parts.length === 0 ? pods : pods.filter((pod) => workloads.has(workloadOfTrack(pod)))
+}
+
+export function withSubject(recorded: RecordedRun, setting: SubjectSetting): RecordedRun {
+  const { run, worlds, isPromise } = setting
+  const { expect } = run.check
+  const broken = run.violation ? [run.violation.monitor.expectation] : []
+  const promise = expect.filter(({ path }) => path[1] === 'expect').slice(0, 1)
+  const ofCheck = run.violation ? broken : expect
+  const topics = (isPromise ? unique([...promise, ...broken]) : ofCheck).map((expectation) => ({
+    property: recorded.properties[expect.indexOf(expectation)]!,
+    topics: topicsOf(expectation, recorded.frames, setting),
+  }))
+  const snapshots = worlds.map((world) => snapshotOf({ ...run, world }))
+  const frames = { ...recorded.frames, ...topicTracks(topics, snapshots) }
+  return { ...recorded, frames: isPromise ? frames : { ...frames, pods: concernedPods(recorded, frames, setting) } }
+}

@@ -1,0 +1,92 @@
+/** Describes a grant from a subject to a resource, and a request that the API server should have refused. */
+
+import type { Attributes } from '../../../../apiserver/rbac.ts'
+import { policyOf } from '../../../../cluster/rbac-policy.ts'
+import type { World } from '../../../../cluster/world.ts'
+import { type AccessQuery, attributesOf, isAuthorized } from '../../../../conditions/functions/access.ts'
+import { grantedVariantsOf } from '../../../../conditions/functions/banned-access.ts'
+import type { PartState } from '../../../model/run-frames.ts'
+import { grantsOf } from '../../causes/breaches/grants.ts'
+import { say, subjectAt } from '../../causes/words/sentences.ts'
+import type { UnrefusedRequest } from '../../explain/explanation.ts'
+import { untranslated } from '../properties/phrases.ts'
+import type { Topic } from './topic.ts'
+
+function grantPart(world: World, attributes: Attributes, isGranted: boolean): PartState {
+  const binding = grantsOf(world, attributes)[0]?.binding
+  const place = { kind: 'Role', row: 'middle' } as const
+  if (!isGranted) return { ...place, title: say('No role grants it', '没有角色授予此权限'), status: 'gone' }
+  if (!binding) return { ...place, title: say('Allowed without a role', '无需角色即可访问') }
+  const { kind, metadata, roleRef } = binding
+  return {
+    ...place,
+    caption: untranslated(`${kind} ${metadata.name}`),
+    title: untranslated(`${roleRef.kind} ${roleRef.name}`),
+  }
+}
+
+const resourcePart = ({ resource, subresource, path, name, namespace }: Attributes, wanted: boolean): PartState => ({
+  kind: 'Resource',
+  row: 'lower',
+  caption: namespace
+    ? say(`In namespace ${namespace}`, `命名空间${namespace}中`)
+    : say('In the whole cluster', '整个集群中'),
+  title: untranslated(path ?? [resource, subresource, name].filter(Boolean).join('/')),
+  text: wanted ? say('must be allowed', '必须允许') : say('must be denied', '必须拒绝'),
+})
+
+/** For `can`. While a ban is broken in another way than the one that it names, that way is shown. */
+export function accessTopic(query: AccessQuery, wanted: boolean): Topic {
+  const { kind, key } = subjectAt({ namespace: 'default', ...query.subject })
+  const subject = `${kind} ${key}`
+  const target = [subject, query.verb, query.resource, query.subresource, query.path, query.namespace, query.name].join(
+    ' ',
+  )
+  const grant = `Binding ${target}`
+  return ({ snapshot: { world }, wrongStatus }) => {
+    const variant = wanted || isAuthorized(world, query) ? undefined : grantedVariantsOf(world, query)[0]
+    const access = variant?.access ?? query
+    const isGranted = isAuthorized(world, access)
+    const attributes = attributesOf(policyOf(world), access)
+    const { verb } = attributes
+    const status = isGranted === wanted ? 'good' : wrongStatus
+    const text = isGranted ? say(`can ${verb}`, `可以${verb}`) : say(`cannot ${verb}`, `不能${verb}`)
+    return {
+      parts: [
+        { id: subject, kind, row: 'top', caption: untranslated(kind), title: untranslated(key) },
+        { id: grant, ...grantPart(world, attributes, isGranted) },
+        { id: target, ...resourcePart(attributes, wanted), status },
+      ],
+      links: [
+        { from: subject, to: grant, type: isGranted ? 'grant' : 'idle', status },
+        { from: grant, to: target, type: isGranted ? 'grant' : 'blocked', text, status },
+      ],
+    }
+  }
+}
+
+/** The request is sent in the frame `sentAt`. */
+export const refusalTopic =
+  ({ verb, resource, name, impersonated, error }: UnrefusedRequest, sentAt: number): Topic =>
+  ({ frame }) => {
+    const outcome = error
+      ? say('refused for another reason', '因其他原因被拒绝')
+      : say('accepted, but must be refused', '已接受，但本应拒绝')
+    const isSent = frame >= sentAt
+    const from = 'API client'
+    const to = 'API server'
+    const text = untranslated(`${verb} ${resource} ${name}`.trim())
+    return {
+      parts: [
+        { id: from, kind: 'Client', row: 'top', title: untranslated(impersonated || 'kubectl') },
+        {
+          id: to,
+          kind: 'Host',
+          row: 'middle',
+          title: say('API server', 'API服务器'),
+          ...(isSent && { text: outcome, status: 'bad' }),
+        },
+      ],
+      links: [{ from, to, text, type: 'idle', ...(isSent && { type: error ? 'blocked' : 'flowing', status: 'bad' }) }],
+    }
+  }

@@ -1,0 +1,84 @@
+/** Describes what customers get: from a single request, or from a source of traffic. */
+import type { World } from '../../../../cluster/world.ts'
+import { isUrl } from '../../../../conditions/connections/connections.ts'
+import { testGraphOf, testSourceOf } from '../../../../conditions/connections/requests.ts'
+import type { Probe } from '../../../../conditions/questions.ts'
+import type { TrafficReason } from '../../../../traffic/graph.ts'
+import { amountText, latencyText, percentText } from '../../../findings/checks/traffic-results.ts'
+import type { Sentence } from '../../../model/recorded-run.ts'
+import { type PartState, type SourceState, stateAt, type Track } from '../../../model/run-frames.ts'
+import { say, zh } from '../../causes/words/sentences.ts'
+import { serviceOf } from '../../explain/explain-traffic.ts'
+import { untranslated } from '../properties/phrases.ts'
+import { describeRoute, REASON_WORDS } from './routes.ts'
+import type { Description, Topic } from './topic.ts'
+
+function withCustomer(
+  id: string,
+  state: Omit<PartState, 'kind' | 'row'>,
+  fails: boolean,
+  route: Description,
+): Description {
+  const entries = route.parts.filter(({ row }) => row === 'middle')
+  const type = fails ? 'failing' : 'flowing'
+  return {
+    parts: [{ id, kind: 'Client', row: 'top', ...state }, ...route.parts],
+    links: [...entries.map((entry) => ({ from: id, to: entry.id, type }) as const), ...route.links],
+  }
+}
+
+function outcomeWords({ test }: Probe, world: World): Sentence | undefined {
+  const { successes, failures } = test(world)
+  if (successes > 0) return failures.length > 0 ? say('Some errors', '部分请求失败') : undefined
+  const { status, via } = failures[0]?.cause ?? {}
+  if (status) return say(`Error ${status}`, `错误${status}`)
+  return via?.length ? say('An error', '错误') : say('No answer', '没有响应')
+}
+
+/** For `answers`. `wanted` is false if the destination must not answer. */
+export const answerTopic =
+  (probe: Probe, wanted = true): Topic =>
+  ({ snapshot, wrongStatus }) => {
+    const { world } = snapshot
+    const { destination } = probe
+    const source = testSourceOf(destination, undefined)
+    const route = describeRoute(snapshot, testGraphOf(world, source), source, serviceOf(world, destination, undefined))
+    const failure = outcomeWords(probe, world)
+    const path = /^https?:\/\/[^/]*(\/.+)/.exec(destination)?.[1]
+    const ifAnswered = wanted ? 'good' : wrongStatus
+    const ifFailed = wanted ? 'bad' : 'idle'
+    const state = {
+      caption: isUrl(destination) ? say('The customer gets', '顾客得到') : say('A client gets', '客户端得到'),
+      title: failure ?? say('An answer', '正常响应'),
+      status: failure ? ifFailed : ifAnswered,
+      text: wanted ? (path && untranslated(path)) || undefined : say('should get none', '不应得到响应'),
+    } as const
+    return withCustomer(`Client ${destination}`, state, failure !== undefined, route)
+  }
+
+function trafficWords({ rate, errorRate, failure, latency }: SourceState): Pick<PartState, 'title' | 'text'> {
+  if (!latency) return { title: say('No requests', '没有请求') }
+  const amount = say(`${amountText(rate)} requests/s`, `每秒${amountText(rate)}个请求`)
+  const time = latencyText(latency.p99)
+  if (!failure) return { title: say(`Answers in ${time}`, `${time}内得到响应`), text: amount }
+  const reason = REASON_WORDS[failure as TrafficReason]
+  return {
+    title: say(`${percentText(errorRate)} fail`, `${percentText(errorRate)}失败`),
+    text: say(`${amount.en} · ${reason.en}`, `${zh(amount)} · ${zh(reason)}`),
+  }
+}
+
+/** `url` is where the source sends its requests. */
+export const trafficTopic =
+  (track: Track<SourceState>, { url, from }: { readonly url: string; readonly from?: string }): Topic =>
+  ({ snapshot, frame }) => {
+    const { world } = snapshot
+    const { label: name } = track
+    const source = { ...testSourceOf(url, from), name }
+    const graph = world.traffic?.graph.sources[name] ? world.traffic.graph : testGraphOf(world, source)
+    const route = describeRoute(snapshot, graph, source, serviceOf(world, url, undefined))
+    const state = stateAt(track, frame)!
+    const fails = state.failure !== undefined
+    const words = { caption: say(`Requests of ${name}`, `${name}的请求`), ...trafficWords(state) }
+    return withCustomer(`Traffic ${name}`, { ...words, status: fails ? 'bad' : 'good' }, fails, route)
+  }

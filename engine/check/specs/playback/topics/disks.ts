@@ -1,0 +1,51 @@
+/** Describes where each replica of a workload keeps a directory, and whether its data is still there. */
+import { type ReplicaData, replicaDataOf, storageOf } from '../../../../conditions/functions/lost-data.ts'
+import type { Sentence } from '../../../model/recorded-run.ts'
+import type { LinkState } from '../../../model/run-frames.ts'
+import { podsOfWorkloads } from '../../causes/words/pods.ts'
+import { say } from '../../causes/words/sentences.ts'
+import { untranslated } from '../properties/phrases.ts'
+import { type Description, joinDescriptions, partIdFor, type Topic } from './topic.ts'
+
+function mediumWords({ storage, pod: { spec } }: ReplicaData): Sentence {
+  if (storage.medium === 'container') return say('In the container', '容器内部')
+  if (storage.medium === 'hostPath') return say(`hostPath on ${spec.nodeName}`, `${spec.nodeName}上的hostPath`)
+  if (storage.medium === 'claim') return untranslated(`PVC ${storage.claim.metadata.name}`)
+  return untranslated(storage.medium === 'emptyDir' ? 'emptyDir' : storage.mount.name)
+}
+
+function dataWords({ isLost, isLeftBehind, storage }: ReplicaData): Sentence {
+  if (!isLost) return say('has the data', '存有数据')
+  return isLeftBehind || storage.medium === 'hostPath'
+    ? say('data left behind', '数据被留在原处')
+    : say('data lost', '数据已丢失')
+}
+
+export const diskTopic =
+  (reference: string, container: string, directory: string): Topic =>
+  ({ snapshot }) => {
+    const { world } = snapshot
+    const replicas = replicaDataOf(snapshot, reference, container, directory)
+    const originals = replicas.map(({ pod }) => partIdFor(pod))
+    const describe = (replica: ReplicaData): Description => {
+      const { workload, pod, storage, isLost } = replica
+      const id = `Volume ${partIdFor(storage.medium === 'claim' ? storage.claim : pod)} ${directory}`
+      const users = podsOfWorkloads(world, [workload]).filter((other) => {
+        if (originals.includes(partIdFor(other))) return false
+        const used = storageOf(world, other, container, directory)
+        const hasSameClaim =
+          used?.medium === 'claim' &&
+          storage.medium === 'claim' &&
+          used.claim.metadata.uid === storage.claim.metadata.uid
+        return isLost || hasSameClaim
+      })
+      const words = { caption: mediumWords(replica), title: untranslated(directory), text: dataWords(replica) }
+      return {
+        parts: [{ id, kind: 'Volume', row: 'bottom', ...words, status: isLost ? 'bad' : 'good' }],
+        links: [pod, ...users].map(
+          (user): LinkState => ({ from: partIdFor(user), to: id, type: isLost ? 'broken' : 'mount' }),
+        ),
+      }
+    }
+    return joinDescriptions(replicas.map(describe))
+  }

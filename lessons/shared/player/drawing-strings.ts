@@ -1,0 +1,105 @@
+/** The words on the Pods, nodes and faults in the drawing of a run. Other parts bring their own. */
+import type { FaultKind } from '#engine/search/faults/catalogue.ts'
+import { counted } from '#engine/std/plural.ts'
+
+type FaultWords = Readonly<Partial<Record<FaultKind, string>>>
+
+const EN = {
+  pods: {
+    ready: 'ready',
+    'not-ready': 'not ready',
+    starting: 'starting',
+    failing: 'failing',
+    terminating: 'stopping',
+    completed: 'completed',
+    crashed: 'crashed',
+    restarting: 'restarting',
+    hung: 'hangs',
+    overloaded: 'overloaded',
+    evicted: 'evicted',
+    preempted: 'preempted',
+    unlisted: 'deleted, still runs',
+    gone: 'deleted',
+    down: 'down',
+    deaf: 'ready, but fails',
+  },
+  versions: { old: 'old', new: 'new' },
+  nodes: { down: 'down', notReady: 'NotReady', cordoned: 'cordoned', absent: 'does not exist' },
+  unscheduled: 'Without a node',
+  faults: {
+    NodeDrain: 'drained',
+    NetworkPartition: 'cut',
+    NetworkDelay: 'slow network',
+    NodeIsolation: 'cut off',
+    LeaderPartition: 'leader cut off',
+    LeaderCrash: 'leader crashed',
+    KubeletCrash: 'kubelet down',
+    StaleKubeletRestart: 'stale data',
+    StaleControllerRestart: 'stale data',
+    WatchDelay: 'gets no updates',
+    WatchDrop: 'gets no updates',
+    RequestLoss: 'write lost',
+    ResponseLoss: 'response lost',
+    LoadBalancerDelay: 'slow',
+    SpotReclaim: 'reclaimed',
+  } as FaultWords,
+  targets: { DnsOutage: 'Cluster DNS', RegistryOutage: 'Image registry' } as FaultWords,
+  works: 'works',
+  thresholds: {
+    'at least': 'must be at least',
+    'at most': 'must be at most',
+    above: 'must be above',
+    below: 'must be below',
+    exactly: 'must be',
+  },
+  omitted: (pods: number, nodes: number): string => `Not shown: ${counted(pods, 'Pod')}, ${counted(nodes, 'node')}`,
+}
+
+export type DrawingStrings = typeof EN
+
+const ZH_CN: DrawingStrings = {
+  pods: {
+    ready: '就绪',
+    'not-ready': '未就绪',
+    starting: '正在启动',
+    failing: '失败',
+    terminating: '正在终止',
+    completed: '已完成',
+    crashed: '已崩溃',
+    restarting: '正在重启',
+    hung: '失去响应',
+    overloaded: '过载',
+    evicted: '被驱逐',
+    preempted: '被抢占',
+    unlisted: '已删除，仍在运行',
+    gone: '已删除',
+    down: '已停止',
+    deaf: '就绪，但请求失败',
+  },
+  versions: { old: '旧版', new: '新版' },
+  nodes: { down: '宕机', notReady: 'NotReady', cordoned: '不可调度', absent: '不存在' },
+  unscheduled: '未调度',
+  faults: {
+    NodeDrain: '已腾空',
+    NetworkPartition: '中断',
+    NetworkDelay: '网络缓慢',
+    NodeIsolation: '失联',
+    LeaderPartition: '领导者失联',
+    LeaderCrash: '领导者崩溃',
+    KubeletCrash: 'kubelet 停止',
+    StaleKubeletRestart: '数据过期',
+    StaleControllerRestart: '数据过期',
+    WatchDelay: '收不到更新',
+    WatchDrop: '收不到更新',
+    RequestLoss: '写请求丢失',
+    ResponseLoss: '响应丢失',
+    LoadBalancerDelay: '缓慢',
+    SpotReclaim: '被回收',
+  },
+  targets: { DnsOutage: '集群 DNS', RegistryOutage: '镜像仓库' },
+  works: '正常',
+  thresholds: { 'at least': '应至少为', 'at most': '应至多为', above: '应高于', below: '应低于', exactly: '应为' },
+  omitted: (pods, nodes) => `未显示：${pods} 个 Pod、${nodes} 个节点`,
+}
+
+export const DRAWING_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const
