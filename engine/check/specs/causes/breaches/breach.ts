@@ -101,7 +101,7 @@ function missingItemBreach(part: DecidingPart, search: ItemSearch): Breach | und
   return {
     ...breachAbout('state', [outer], forItem(outer, sentence)),
     isOmission: true,
-    lackingKind: kind,
+    counterpartKind: kind,
     cause: counterpartCause(outer, kind!),
   }
 }

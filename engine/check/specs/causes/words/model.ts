@@ -39,7 +39,8 @@ export interface Breach extends Scene {
   readonly isGuard?: boolean
   /** A setting or a counterpart is missing, rather than wrong. */
   readonly isOmission?: boolean
-  /** For a shortage or a missing counterpart, the kind of which there are too few. */
+  readonly counterpartKind?: string | undefined
+  /** For a shortage, the kind of which there are too few. */
   readonly lackingKind?: string | undefined
   readonly setup?: Sentence
   /** For a shortage, how many are required. */

@@ -100,7 +100,7 @@ const isShownInPlace = ({ kind, field = [] }: MomentSubject): boolean =>
 
 /** The objects that violate a condition in `world`, or the kind that it lacks. A connection or a permission has its own topic. */
 export function breachTopics(breach: Breach, world: World): readonly Topic[] {
-  const { type, fields = [], objects, lackingKind, cause } = breach
+  const { type, fields = [], objects, lackingKind = breach.counterpartKind, cause } = breach
   if (type === 'rule' || type === 'requests') return []
   // A Pod that does not exist yet has its fields in the template of its workload.
   const read =
