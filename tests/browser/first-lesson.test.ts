@@ -1,6 +1,6 @@
-/** What a new reader meets: the map, few tabs, and a prediction whose answer is hidden. */
+/** What a new reader meets: the map, few controls, and a prediction whose answer is hidden. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { runCommand, type Site, startSite, waitForPrompt } from './site.ts'
+import { openMenu, openPane, runCommand, type Site, startSite, waitForPrompt } from './site.ts'
 
 let site: Site
 beforeAll(async () => {
@@ -11,7 +11,7 @@ afterAll(() => site.close())
 
 const LESSON = '/before-the-cluster/what-is-kubernetes/'
 
-test('lesson 0 has the map and few tabs, and hides an answer until it is asked for', async () => {
+test('lesson 0 has the map and few controls, and hides an answer until it is asked for', async () => {
   const { page, complaints } = await site.open(LESSON)
   await waitForPrompt(page)
   await page.locator('.map .control').waitFor()
@@ -21,8 +21,8 @@ test('lesson 0 has the map and few tabs, and hides an answer until it is asked f
     'Scheduler',
     'Controller manager',
   ])
-  expect(await page.locator('.tabs > button:not(.fold)').allTextContents()).toEqual(['Map', 'More…'])
-  expect(await page.locator('.bar-button.worded').allTextContents()).toEqual(['Run until idle', 'Undo', 'Start over'])
+  expect(await page.locator('.stage-head button').count()).toBe(0)
+  expect(await page.locator('.stage-actions > button').allTextContents()).toEqual(['Undo', 'Wait 30 seconds', 'More'])
 
   await runCommand(page, 'kubectl get pods')
   await runCommand(page, 'k delete pods --all')
@@ -31,8 +31,7 @@ test('lesson 0 has the map and few tabs, and hides an answer until it is asked f
   await page.locator('.prediction summary').click()
   await page.locator('.prediction[open]').waitFor()
 
-  await page.getByRole('button', { name: 'More…' }).click()
-  await page.getByRole('button', { name: 'Pictures' }).click()
+  await openPane(page, 'Pictures')
   await page.locator('[data-inline-picture]').scrollIntoViewIfNeeded()
   await page.locator('.prose .picture-body').waitFor({ state: 'hidden' })
   expect(complaints).toEqual([])
@@ -54,6 +53,6 @@ test("the map names a Deployment's ReplicaSet", async () => {
   const { page } = await site.open(LESSON, { width: 1440, height: 900 })
   await waitForPrompt(page)
   await runCommand(page, 'kubectl create deployment web --image=nginx --replicas=2')
-  await page.locator('.map-bar').getByRole('button', { name: 'Applications' }).click()
+  await (await openMenu(page)).getByLabel('Group Pods by node').uncheck()
   expect(await page.locator('.map .set .kind').textContent()).toBe('ReplicaSet')
 })

@@ -5,6 +5,7 @@ import { hashWorld } from '../../engine/cluster/hash.ts'
 import { openShared, readShared } from '../../engine/cluster/history.ts'
 import { presetWorld } from '../../engine/cluster/presets/presets.ts'
 import {
+  chooseInMenu,
   clickTerminal,
   runCommand,
   type Site,
@@ -93,6 +94,7 @@ test('the timeline shows an earlier state and can resume from it', async () => {
   await waitForPrompt(page)
   await runCommand(page, 'kubectl run solo --image=nginx')
   await page.locator('.map .pod.ready').waitFor()
+  await chooseInMenu(page, 'Rewind')
   const slider = page.locator('.scrubber')
   await slider.click()
   await page.keyboard.press('Home')
@@ -102,7 +104,7 @@ test('the timeline shows an earlier state and can resume from it', async () => {
   await page.locator('.map .pod.ready').waitFor()
   await slider.click()
   await page.keyboard.press('Home')
-  await page.getByRole('button', { name: 'Continue from here' }).click()
+  await page.getByRole('button', { name: 'Undo to here' }).click()
   await waitForPresent(page)
   await runCommand(page, 'kubectl get pods')
   await waitForOutput(page, /No resources found in default namespace/)
@@ -116,14 +118,14 @@ test('undo reverts the last command, and redo reapplies it', async () => {
   await page.locator('.map .pod').waitFor()
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect.poll(() => page.locator('.map .pod').count()).toBe(0)
-  await page.getByRole('button', { name: 'Redo' }).click()
+  await chooseInMenu(page, 'Redo')
   await expect.poll(() => page.locator('.map .pod').count()).toBe(1)
 })
 
 test('Step processes one fact and shows its type', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
-  await page.getByRole('button', { name: 'Pause', exact: true }).click()
+  await chooseInMenu(page, 'Pause')
   await runCommand(page, 'kubectl run solo --image=nginx')
   await page.getByRole('button', { name: 'Step', exact: true }).click()
   await page.locator('.stepped code').waitFor()
@@ -144,9 +146,9 @@ test('a link replays to an identical state, in another tab and without a browser
   await runCommand(page, 'kubectl apply -f web.yaml')
   await page.locator('.map .pod.ready').nth(2).waitFor()
   await runCommand(page, 'kubectl scale deployment web --replicas=2')
-  await page.getByRole('button', { name: 'Pause', exact: true }).click()
+  await chooseInMenu(page, 'Pause')
   const hash = await waitForStableHash(page)
-  await page.getByRole('button', { name: 'Share' }).click()
+  await chooseInMenu(page, 'Share a link')
   await page.waitForURL(/#s=/)
   const link = page.url()
   expect(await getWorldHash(page)).toBe(hash)
@@ -174,7 +176,7 @@ test('the session persists across a reload', async () => {
   await page.locator('.map .pod.ready').waitFor()
   await page.reload()
   await waitForOutput(page, /pod\/solo created/)
-  await page.getByRole('button', { name: 'Start over' }).first().click()
+  await chooseInMenu(page, 'Start over')
   await expect.poll(() => page.locator('.map .pod').count()).toBe(0)
 })
 

@@ -48,6 +48,7 @@ test.each([844, 664])('at a height of %i, a command is drawn once, and its Pods 
   }
   await page.screenshot({ path: join(SCREENSHOT_DIR, `phone-${height}.png`) })
 
+  await field.tap()
   await page.getByRole('button', { name: '↑' }).tap()
   await field.tap()
   await expect.poll(() => field.inputValue()).toBe('kubectl scale deploy demo --replicas=4')
@@ -96,7 +97,6 @@ test('one tap saves the file of a command, runs the command and shows its output
 test('the tasks are above the terminal, and take an answer while a command is running', async () => {
   const { page, complaints } = await site.open('/pods/your-first-pod/', { width: 390 })
   await page.locator('.start-exercise button').tap()
-  await page.locator('.pane-bar').getByRole('button', { name: 'Terminal' }).tap()
   await typeInto(page.locator('.touch-line input'), 'kubectl get nodes -w\n')
   await waitForOutput(page, /node-1/)
   await page.getByRole('button', { name: /^Task 1 of/ }).tap()
@@ -120,4 +120,29 @@ test("on a short phone, a drill's tasks leave the tabs in view", async () => {
   await page.locator('.task-bar > button').tap()
   await page.locator('.task-bar > .tasks').waitFor()
   expect(await tabs.evaluate((bar) => bar.getBoundingClientRect().bottom)).toBeCloseTo(553, 0)
+})
+
+test('the terminal and its task fit above an on-screen keyboard, which the extra keys leave open', async () => {
+  const { page } = await site.open('/pods/your-first-pod/', { width: 390 })
+  const setVisibleHeight = (height: number) =>
+    page.evaluate((value) => {
+      Object.defineProperty(visualViewport, 'height', { value, configurable: true })
+      visualViewport!.dispatchEvent(new Event('resize'))
+    }, height)
+  await page.locator('.start-exercise button').tap()
+  await typeInto(page.locator('.touch-line input'), 'echo a')
+  await page.locator('.task-bar').waitFor()
+  await setVisibleHeight(400)
+  await page.getByRole('button', { name: '/', exact: true }).tap()
+  await page.keyboard.type('b\n')
+  await waitForOutput(page, /^a\/b$/m)
+  expect(await page.locator('.touch-line').evaluate((line) => line.getBoundingClientRect().bottom)).toBeCloseTo(400, 0)
+  expect((await page.locator('.screen').boundingBox())!.height).toBeGreaterThan(170)
+  await setVisibleHeight(800)
+  expect(await page.locator('.stage nav:visible button').allTextContents()).toEqual([
+    'Lesson',
+    'Terminal',
+    'Map',
+    'Files',
+  ])
 })

@@ -1,6 +1,7 @@
 /** The page follows a reader who skips and repeats the steps of an essay. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import {
+  chooseInMenu,
   runCommand,
   type Site,
   seriousViolations,
@@ -27,7 +28,7 @@ test('a skipped step is named, catching up is one step for Undo even after a rel
   await page.locator('.failed-line button').click()
   await page.locator('.why-panel').getByRole('button', { name: 'Catch up and run it again' }).click()
   await step('kubectl logs web', 'done').waitFor()
-  await page.getByRole('button', { name: 'Return to my previous cluster' }).waitFor()
+  await page.getByText('Undo brings back your previous one').waitFor()
   await page.reload()
   await step('kubectl logs web', 'done').waitFor()
   await page.getByRole('button', { name: 'Undo', exact: true }).click()
@@ -38,7 +39,7 @@ test('a skipped step is named, catching up is one step for Undo even after a rel
     .locator('.catch-up')
     .first()
     .click()
-  await page.getByRole('button', { name: 'Return to my previous cluster' }).waitFor()
+  await page.getByText('Undo brings back your previous one').waitFor()
   await runCommand(page, 'k delete pod web')
   await page.locator('.step-notice', { hasText: 'It will be taken back' }).waitFor()
   await runCommand(page, 'kubectl apply -f shop/web-service.yaml')
@@ -47,7 +48,7 @@ test('a skipped step is named, catching up is one step for Undo even after a rel
 
   await page.reload()
   await step('shop/web-service.yaml', 'done').waitFor()
-  await page.locator('.time-bar').getByRole('button', { name: 'Start over' }).click()
+  await chooseInMenu(page, 'Start over')
   await step('kubectl run web', 'open').waitFor()
 
   await waitForPrompt(page)

@@ -1,6 +1,6 @@
 /** The shop's page follows the learner's cluster, and its visits leave that cluster alone. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { runCommand, type Site, seriousViolations, startSite, waitForPrompt } from './site.ts'
+import { openPane, runCommand, type Site, seriousViolations, startSite, waitForPrompt } from './site.ts'
 
 let site: Site
 
@@ -42,7 +42,7 @@ test("a lesson's window appears with the Service, outlasts it, and shows the exe
   expect(await seriousViolations(page)).toEqual([])
   await runCommand(page, 'kubectl delete service web')
   await shop.getByText('ERR_NAME_NOT_RESOLVED').waitFor()
-  await page.locator('.cluster-switch').getByRole('button', { name: 'Exercise cluster' }).click()
+  await page.getByRole('button', { name: 'Start the exercise' }).click()
   await shop.getByText('ERR_CONNECTION_REFUSED').waitFor()
   expect(await shop.locator('.shop-cause').count()).toBe(0)
   expect(complaints).toEqual([])
@@ -57,7 +57,7 @@ test("a lesson's window keeps its place, and is a strip above a phone's terminal
   await shop.getByText('0 orders').waitFor()
   const { width } = (await terminal.boundingBox())!
   for (const name of ['Pictures', 'Table', 'Map']) {
-    await page.locator('.upper > .tabs').getByRole('button', { name, exact: true }).click()
+    await openPane(page, name)
     expect(await terminal.boundingBox(), name).toMatchObject({ width, y: (await shop.boundingBox())!.y })
   }
   await page.setViewportSize({ width: 390, height: 844 })

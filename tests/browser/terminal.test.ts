@@ -1,6 +1,6 @@
 /** The second terminal, the full-height editor, Vim's options, and tables on a phone. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { runCommand, type Site, startCommand, startSite, waitForOutput, waitForPrompt } from './site.ts'
+import { chooseInMenu, runCommand, type Site, startCommand, startSite, waitForOutput, waitForPrompt } from './site.ts'
 
 let site: Site
 
@@ -16,7 +16,7 @@ test('vi in the second terminal follows a vimrc from the first, and can take the
   const { page, complaints } = await site.open('/playground/')
   await waitForPrompt(page)
   await runCommand(page, "echo 'set sw=4 sts=3 cuc' > .vimrc")
-  await page.getByRole('button', { name: 'Second terminal' }).click()
+  await chooseInMenu(page, 'Second terminal')
   await page.locator('.screen + .screen :focus').waitFor({ state: 'attached' })
   await startCommand(page, "printf 'A\\na\\n' > f; vi f; tr ' \\t\\n' '_T,' < f; echo")
   await page.getByText('~/.vimrc, line 1: "cuc" is not modelled').waitFor()

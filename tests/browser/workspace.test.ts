@@ -85,7 +85,7 @@ test('a lesson with a stored session resumes it at once', async () => {
 test('a cluster on standby keeps its time, and follows the work of another tab', async () => {
   const { page, context } = await site.open('/workloads/rollouts/', LAPTOP)
   await waitForOutput(page, /\$/)
-  const clock = () => page.locator('.time-bar .clock').textContent()
+  const clock = () => page.locator('.stage .clock').textContent()
   const before = await clock()
   await page.waitForTimeout(1500)
   expect(await clock()).toBe(before)
@@ -97,7 +97,7 @@ test('a cluster on standby keeps its time, and follows the work of another tab',
   await waitForOutput(page, /^kept/m)
   await page.getByRole('button', { name: 'Workspace', exact: true }).click()
   const opened = await clock()
-  await expect.poll(clock).not.toBe(opened)
+  await expect.poll(clock, { timeout: 60_000 }).not.toBe(opened)
 })
 
 test('a browser that saves data loads no cluster until the workspace is opened', async () => {

@@ -4,6 +4,7 @@ import { useEffect, useState } from 'preact/hooks'
 import { nameOf } from '#exercises/scene-names.ts'
 import type { Language } from '../../platform/language.ts'
 import { hasExerciseSession, showCluster, useCluster } from '../../session/clusters.ts'
+import { showPane } from '../../session/panes.ts'
 import { useIsPromiseShown } from '../../session/shown-promise.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { InlineCode } from '../../ui/InlineCode.tsx'
@@ -29,6 +30,10 @@ interface LessonExerciseProps {
   readonly isOnlyCluster: boolean
 }
 
+async function start(): Promise<void> {
+  if (await showCluster('exercise')) showPane('terminal')
+}
+
 function Preview({ exercise, language, prose }: LessonExerciseProps) {
   const strings = STRINGS[language]
   const hasStage = useUiState(({ opening }) => !opening)
@@ -43,7 +48,7 @@ function Preview({ exercise, language, prose }: LessonExerciseProps) {
         <ProgressMenu strings={strings} />
       </header>
       <p class="start-exercise">
-        <button type="button" disabled={!isHydrated} onClick={() => showCluster('exercise')}>
+        <button type="button" disabled={!isHydrated} onClick={start}>
           {hasStage && hasExerciseSession() ? strings.continueExercise : strings.startExercise}
         </button>
         <span>{strings.ownCluster}</span>

@@ -129,9 +129,9 @@ const UNITS = [
 function formatDuration(millis: number): string {
   const [unit, length] = UNITS.find(([, length]) => millis % length === 0) ?? UNITS[2]
   const { lang } = document.documentElement
-  // In Chinese, the short form is the usual one: 30秒.
+  // In Chinese, the short form is the usual one, and the course writes a space after a number: 30 秒.
   const format = new Intl.NumberFormat(lang, { style: 'unit', unit, unitDisplay: lang === 'en' ? 'long' : 'short' })
-  return format.format(millis / length)
+  return format.format(millis / length).replace(/(\d)(?=\p{sc=Han})/u, '$1 ')
 }
 
 function addWaitButton(line: HTMLElement): void {
@@ -143,7 +143,9 @@ function addWaitButton(line: HTMLElement): void {
   const button = newButton('wait-button', '»', hint!, () => sendCommand({ type: 'wait', millis }))
   button.ariaLabel = hint!
   line.classList.add('pause')
-  line.querySelector('.code')!.textContent = label!
+  const text = line.querySelector('.code')!
+  text.textContent = label!
+  text.addEventListener('click', () => button.click())
   line.prepend(button)
 }
 
@@ -166,7 +168,7 @@ function addLastCatchUpButton(block: Element): void {
   if (!block.matches('.sl-markdown-content > :not(:has(~ .expressive-code [data-language="console"]))')) return
   let next = block.nextElementSibling
   while (next && !next.matches('h2, .level-h2')) next = next.nextElementSibling
-  const isBeforeExercise = next?.matches(':has(~ .exercise, ~ * .exercise)')
+  const isBeforeExercise = next?.matches(':has(~ h2 ~ * .exercise)')
   if (isBeforeExercise) next!.after(catchUpButton())
   else block.append(catchUpButton())
 }

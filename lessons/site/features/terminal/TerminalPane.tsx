@@ -128,6 +128,27 @@ const TOUCH_KEYS: readonly (readonly [label: string, data: string])[] = [
 
 const TOUCH_SYMBOLS = ['|', '-', '/', '"', '>'] as const
 
+interface TouchKeysProps {
+  readonly press: (data: string) => void
+  readonly insert: (symbol: string) => void
+}
+
+/** They appear while the user types, or may need Ctrl-C. They leave the focus in the field, so that the keyboard stays open. */
+function TouchKeys({ press, insert }: TouchKeysProps) {
+  const isBusy = useUiState(({ frame }) => frame?.busy || frame?.second.busy)
+  const key = (label: string, onClick: () => void) => (
+    <button key={label} type="button" onMouseDown={(event) => event.preventDefault()} onClick={onClick}>
+      {label}
+    </button>
+  )
+  return (
+    <div class={isBusy ? 'touch-keys busy' : 'touch-keys'}>
+      {TOUCH_KEYS.map(([label, data]) => key(label, () => press(data)))}
+      {TOUCH_SYMBOLS.map((symbol) => key(symbol, () => insert(symbol)))}
+    </div>
+  )
+}
+
 /** Takes the focus when a command is suggested, because the terminal covers the tapped button, and a field would open the keyboard. */
 function RunButton({ label }: { readonly label: string }) {
   const button = useRef<HTMLButtonElement>(null)
@@ -172,25 +193,14 @@ function TouchLine({
   }
   return (
     <form class="touch-line" onSubmit={submit}>
-      <div class="touch-keys">
-        {TOUCH_KEYS.map(([label, data]) => (
-          <button
-            key={label}
-            type="button"
-            onClick={() => (data === '\t' ? void completeTouch(terminal, edit(), setText) : press(data))}
-          >
-            {label}
-          </button>
-        ))}
-        {TOUCH_SYMBOLS.map((symbol) => (
-          <button key={symbol} type="button" onClick={() => edit(symbol)}>
-            {symbol}
-          </button>
-        ))}
-      </div>
+      <TouchKeys
+        press={(data) => (data === '\t' ? void completeTouch(terminal, edit(), setText) : press(data))}
+        insert={edit}
+      />
       <input
         value={text}
         onFocus={() => edit()}
+        onClick={() => edit()}
         onInput={({ currentTarget, inputType }) => {
           setText(currentTarget.value)
           if (inputType === 'insertFromPaste') offerFilesFor(currentTarget.value)
