@@ -57,6 +57,8 @@ export interface PartState {
 export interface LinkState extends Pick<PartState, 'text' | 'status'> {
   readonly from: string
   readonly to: string
+  /** Its requests fail on the way, and not in the server. */
+  readonly isUnreachable?: true
   readonly type: 'flowing' | 'failing' | 'idle' | 'broken' | 'blocked' | 'mount' | 'grant' | 'reference'
 }
 

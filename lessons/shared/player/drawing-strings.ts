@@ -14,6 +14,8 @@ const EN = {
     completed: 'completed',
     crashed: 'crashed',
     restarting: 'restarting',
+    restarted: 'restarted',
+    unreachable: 'unreachable',
     hung: 'hangs',
     overloaded: 'overloaded',
     evicted: 'evicted',
@@ -45,13 +47,6 @@ const EN = {
   } as FaultWords,
   targets: { DnsOutage: 'Cluster DNS', RegistryOutage: 'Image registry' } as FaultWords,
   works: 'works',
-  thresholds: {
-    'at least': 'must be at least',
-    'at most': 'must be at most',
-    above: 'must be above',
-    below: 'must be below',
-    exactly: 'must be',
-  },
   omitted: (pods: number, nodes: number): string => `Not shown: ${counted(pods, 'Pod')}, ${counted(nodes, 'node')}`,
 }
 
@@ -67,6 +62,8 @@ const ZH_CN: DrawingStrings = {
     completed: '已完成',
     crashed: '已崩溃',
     restarting: '正在重启',
+    restarted: '已重启',
+    unreachable: '无法访问',
     hung: '失去响应',
     overloaded: '过载',
     evicted: '被驱逐',
@@ -98,7 +95,6 @@ const ZH_CN: DrawingStrings = {
   },
   targets: { DnsOutage: '集群 DNS', RegistryOutage: '镜像仓库' },
   works: '正常',
-  thresholds: { 'at least': '应至少为', 'at most': '应至多为', above: '应高于', below: '应低于', exactly: '应为' },
   omitted: (pods, nodes) => `未显示：${pods} 个 Pod、${nodes} 个节点`,
 }
 

@@ -1,8 +1,7 @@
 /** The nodes of a run in one frame, with their Pods. */
 import { type NodeState, type PodState, type RunFrames, stateAt } from '#engine/check/model/run-frames.ts'
 import { memoize } from '#engine/std/cache.ts'
-import { groupBy } from '#engine/std/group-by.ts'
-import { unique } from '#engine/std/lists.ts'
+import { distinctBy } from '#engine/std/lists.ts'
 import { type Millis, seconds } from '#engine/std/time.ts'
 import type { Area, Box, Tone } from '../drawing/model.ts'
 import { DRAWING_STRINGS, type DrawingStrings } from './drawing-strings.ts'
@@ -23,6 +22,7 @@ type PodLook = keyof DrawingStrings['pods']
 
 const TONES: Readonly<Partial<Record<PodLook, Tone>>> = {
   ready: 'normal',
+  restarted: 'normal',
   'not-ready': 'warning',
   starting: 'warning',
   restarting: 'warning',
@@ -33,30 +33,49 @@ const TONES: Readonly<Partial<Record<PodLook, Tone>>> = {
   gone: 'gone',
 }
 
-/** What all frames have in common: the revisions of each workload, the oldest first, and whether Pods need room for a note. */
-const podTraitsOf = memoize(({ pods }: RunFrames) => {
-  const states = pods
-    .flatMap(({ changes }) => changes)
-    .sort((one, other) => one.frame - other.frame)
-    .flatMap(({ state }) => state ?? [])
-  const revisions = unique(states.map(({ revision = '' }) => revision))
-  const byWorkload = [...groupBy(revisions, (revision) => revision.split(' ')[0]!).values()]
-  return { revisions, byWorkload, hasNotes: states.some(({ note }) => note) }
+/** The revisions of all workloads, each with the frame of its first Pod, the oldest first. */
+const revisionsOf = memoize(({ pods }: RunFrames): readonly { readonly revision: string; readonly frame: number }[] => {
+  const all = pods.flatMap(({ changes }) =>
+    changes.flatMap(({ frame, state }) => (state ? { frame, revision: state.revision ?? '' } : [])),
+  )
+  return distinctBy(
+    all.sort((one, other) => one.frame - other.frame),
+    ({ revision }) => revision,
+  )
 })
+
+const hasNotes = memoize(({ pods }: RunFrames): boolean =>
+  pods.some(({ changes }) => changes.some(({ state }) => state?.note)),
+)
+
+/** Undefined until a workload has had Pods of two revisions. */
+function versionOf({ run, frame }: DrawnFrame, revision: string): 'old' | 'new' | undefined {
+  const own = revisionsOf(run.frames).filter(
+    (one) => one.frame <= frame && one.revision.split(' ')[0] === revision.split(' ')[0],
+  )
+  if (own.length < 2) return undefined
+  return own.at(-1)!.revision === revision ? 'new' : 'old'
+}
 
 function lookOf(
   { run, frame }: DrawnFrame,
-  { pod, until }: Stay,
+  { pod, from, until }: Stay,
   state: PodState,
   node: NodeState | undefined,
 ): PodLook {
   const { type, status } = state
   if (frame >= until) return status === 'evicted' || status === 'preempted' ? status : 'gone'
   if (node?.isDown) return 'down'
-  const fails = run.frames.links
-    .map((link) => stateAt(link, frame))
-    .some((link) => link?.to === pod.label && link.type === 'failing')
-  return status ?? (type === 'ready' && fails ? 'deaf' : type)
+  if (status) return status
+  if (type === 'not-ready') {
+    const firstReady = pod.changes.find((change) => change.frame >= from && change.state?.type === 'ready')
+    return firstReady && firstReady.frame > frame ? 'starting' : type
+  }
+  if (type !== 'ready') return type
+  const links = run.frames.links.map((link) => stateAt(link, frame))
+  const failing = links.find((link) => link?.to === pod.label && link.type === 'failing')
+  if (failing) return failing.isUnreachable ? 'unreachable' : 'deaf'
+  return state.restarts > 0 ? 'restarted' : 'ready'
 }
 
 function podBox(at: DrawnFrame, slot: readonly Stay[], node: NodeState | undefined): Box | undefined {
@@ -74,9 +93,7 @@ function podBox(at: DrawnFrame, slot: readonly Stay[], node: NodeState | undefin
   const isSlow = look === 'ready' && faultOn(at, pod.label) === 'NetworkDelay'
   const text = look === 'failing' || stay.node === UNSCHEDULED ? state.statusText : strings.pods[look]
   const { revision = '' } = state
-  const { revisions, byWorkload, hasNotes } = podTraitsOf(run.frames)
-  const versions = byWorkload.find((own) => own.includes(revision))!
-  const version = versions.length > 1 && strings.versions[versions[0] === revision ? 'old' : 'new']
+  const version = versionOf(at, revision)
   const isBlamed = run.moments.some(
     (moment) =>
       moment.type === 'violation' && moment.frame === frame && moment.subjects.some(({ key }) => key === pod.label),
@@ -88,11 +105,13 @@ function podBox(at: DrawnFrame, slot: readonly Stay[], node: NodeState | undefin
     kind: 'Pod',
     name: shortNameOf(pod.label, run) ?? pod.label.replace(/^.*\/| .*$/g, ''),
     fullName: pod.label,
-    status: [version, isSlow ? strings.faults.NetworkDelay : text].filter(Boolean).join(' · '),
+    status: [version && strings.versions[version], isSlow ? strings.faults.NetworkDelay : text]
+      .filter(Boolean)
+      .join(' · '),
     tone: isSlow ? 'changed' : (TONES[look] ?? 'bad'),
-    colour: revisions.indexOf(revision),
+    colour: revisionsOf(run.frames).findIndex((one) => one.revision === revision),
     emphasis: isBlamed && !isGone ? 'strong' : undefined,
-    lines: hasNotes ? [{ text: state.note?.[language] ?? '' }] : undefined,
+    lines: hasNotes(run.frames) ? [{ text: state.note?.[language] ?? '' }] : undefined,
   }
 }
 

@@ -6,14 +6,9 @@ import { type Box, type Drawing, itemsOf, type Link } from '../drawing/model.ts'
 import { DRAWING_STRINGS } from './drawing-strings.ts'
 import { type DrawnFrame, partitionLinks, targetBoxes } from './drawn-faults.ts'
 import { nodeAreas } from './drawn-nodes.ts'
-import { isWithin, measureOf } from './measure.ts'
-import { brokenPropertyOf, propertyStateAt } from './run.ts'
 import { withShortNames } from './short-names.ts'
 
 export { partIdOf } from './drawn-faults.ts'
-
-/** A number without a threshold has to settle, so its box has its last few values. */
-const SHOWN_VALUES = 5
 
 const plainText = ({ run, language }: DrawnFrame, sentence: Sentence | undefined): string | undefined =>
   sentence && withShortNames(sentence[language], run)
@@ -30,32 +25,9 @@ function partBox(at: DrawnFrame, track: Track<PartState>): Box {
     name: plainText(at, title)!,
     caption: plainText(at, caption) ?? roomFor('caption'),
     status: plainText(at, current?.text) ?? roomFor('text'),
-    tone: current ? current.status : 'gone',
+    tone: current ? current.status : 'idle',
+    emphasis: at.frame < track.changes[0]!.frame ? 'hidden' : undefined,
   }
-}
-
-/** The number that decides the property. Failed requests need none, because their client shows them. */
-function measureBoxes(at: DrawnFrame): readonly Box[] {
-  const { run, frame, language } = at
-  const property = brokenPropertyOf(run) ?? run.properties[0]
-  const measure = property && measureOf(property)
-  if (!measure || measure.unit === 'share' || measure.unit === 'requests') return []
-  const { label, threshold, points } = measure
-  if (!threshold && run.frames.links.length > 0) return []
-  const past = points.filter((point, index) => point.frame <= frame && point.value !== points[index - 1]?.value)
-  const shown = past.slice(threshold ? -1 : -SHOWN_VALUES)
-  const isOutside = threshold && shown.some(({ value }) => !isWithin(value, threshold))
-  const otherwise = isOutside ? 'warning' : 'good'
-  return [
-    {
-      id: 'Measured value',
-      kind: 'Client',
-      caption: plainText(at, label),
-      name: shown.map(({ text }) => text).join(' → ') || '—',
-      status: threshold && `${DRAWING_STRINGS[language].thresholds[threshold.type]} ${threshold.text}`,
-      tone: propertyStateAt(property, frame).type === 'broken' ? 'bad' : otherwise,
-    },
-  ]
 }
 
 function omissionBoxes({ run, language }: DrawnFrame): readonly Box[] {
@@ -77,7 +49,7 @@ export function drawingOf(run: RecordedRun, frame: number, language: Language): 
   const partsIn = (row: PartState['row']): readonly Box[] =>
     run.frames.parts.filter(({ changes }) => changes[0]!.state!.row === row).map((track) => partBox(at, track))
   const rows = [
-    [...partsIn('top'), ...measureBoxes(at), ...targetBoxes(at)],
+    [...partsIn('top'), ...targetBoxes(at)],
     partsIn('middle'),
     partsIn('lower'),
     nodeAreas(at),

@@ -29,7 +29,6 @@ import { htmlDocument } from './document.ts'
 import { link, list, type Section } from './elements.ts'
 import { adviceSection, findingLinks, findingsSection, shownRunsOf } from './findings.ts'
 import { fixesSection } from './fixes.ts'
-import { arrowDefinition } from './graph.ts'
 import { hasIsland } from './island.ts'
 import { planSection } from './plan.ts'
 import { questionsSection } from './questions.ts'
@@ -98,7 +97,6 @@ function body(report: Report, exit: number, context: ReportContext): string {
     ),
     el(
       'main',
-      arrowDefinition(),
       sections.map(({ title, content }) => h('section', { id: title.toLowerCase() }, el('h2', title), content)),
     ),
     el('footer', `Written by kubefold ${manifest.version}. Exit code ${exit}.${configured}`),

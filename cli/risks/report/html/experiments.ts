@@ -1,13 +1,14 @@
 /** Lets the reader choose an experiment, and shows it in the player with the graph of the application. It runs in the command and in the page. */
 import { type ComponentChildren, h } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import type { Drawing } from '#shared/drawing/model.ts'
 import { el } from '#shared/markup.ts'
 import { Player } from '#shared/player/player.ts'
 import { propertyStateAt } from '#shared/player/run.ts'
 import type { Headline } from '#shared/player/story.ts'
 import type { RecordedRun } from '../../../../engine/check/model/recorded-run.ts'
 import type { ExperimentResult, Health } from '../../../../engine/check/model/risk-report.ts'
-import { type GraphDrawing, graphView } from './graph-view.ts'
+import { graphView } from './graph-view.ts'
 
 export interface RecordedExperiment {
   readonly verdict: ExperimentResult['verdict']
@@ -22,7 +23,7 @@ export interface RecordedExperiment {
 }
 
 interface ExperimentsProps {
-  readonly graph: GraphDrawing
+  readonly graph: Drawing
   readonly experiments: readonly RecordedExperiment[]
   readonly first: number
 }

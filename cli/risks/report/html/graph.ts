@@ -1,10 +1,11 @@
-/** Lays an application out as a graph: its entry points, workloads and calls, with what keeps data and what needs a quorum. */
+/** Makes the drawing of an application: its entry points, workloads and calls, with what keeps data and what needs a quorum. */
+
+import type { Box, Drawing } from '#shared/drawing/model.ts'
 import type { ApplicationModel, DataStore, EntryPoint } from '../../../../engine/check/model/application-model.ts'
 import type { CallGraph, CallNode } from '../../../../engine/check/report/risks/call-graph.ts'
 import { unique } from '../../../../engine/std/lists.ts'
 import { counted } from '../../../../engine/std/plural.ts'
-import type { GraphDrawing } from './graph-view.ts'
-import { CARD_WIDTH, callLayoutOf } from './layout.ts'
+import { callRowsOf } from './call-rows.ts'
 
 const ENTRY_KINDS: Readonly<Record<EntryPoint['type'], string>> = {
   ingress: 'Ingress',
@@ -21,16 +22,6 @@ const MEDIA: Readonly<Record<DataStore['medium'], string>> = {
   hostPath: 'on a hostPath',
   claim: 'on a claim',
 }
-
-/** A name has a fixed-width font, and takes two lines at most. */
-const LINE_CHARACTERS = 21
-
-// In pixels.
-const CARD_HEIGHT = 46
-const LINE_HEIGHT = 16
-
-const labelOf = ({ name }: CallNode): string =>
-  name.length > 2 * LINE_CHARACTERS ? `${name.slice(0, LINE_CHARACTERS - 1)}…${name.slice(-LINE_CHARACTERS)}` : name
 
 export function kindOfNode(node: CallNode): string {
   if (node.type === 'entry-point') return ENTRY_KINDS[node.entryPoints[0]!.type]
@@ -49,21 +40,20 @@ export function detailsOfNode({ stores, quorums }: ApplicationModel, node: CallN
 const hasHealth = (node: CallNode): boolean =>
   node.type === 'workload' || (node.type === 'entry-point' && node.entryPoints.some(({ source }) => source))
 
-export function graphDrawingOf(model: ApplicationModel, { nodes, edges }: CallGraph): GraphDrawing {
-  const linesOf = (node: CallNode): number =>
-    detailsOfNode(model, node).length + Number(node.name.length > LINE_CHARACTERS)
-  const heights = new Map(nodes.map((node) => [node.id, CARD_HEIGHT + LINE_HEIGHT * linesOf(node)]))
-  const { width, height, cards, wires } = callLayoutOf(heights, edges)
-  const drawn = nodes.map((node) => {
-    const box = cards.get(node.id)
-    return {
-      id: node.id,
-      title: node.name,
-      props: { kind: kindOfNode(node), name: labelOf(node), shape: `is-${node.type}`, isMissing: node.type === 'host' },
-      details: detailsOfNode(model, node),
-      hasHealth: hasHealth(node),
-      box: box && { ...box, width: CARD_WIDTH },
-    }
+export function graphDrawingOf(model: ApplicationModel, { nodes, edges }: CallGraph): Drawing {
+  const boxOf = (node: CallNode): Box => ({
+    id: node.id,
+    kind: node.type === 'entry-point' ? 'Client' : kindOfNode(node),
+    caption: kindOfNode(node),
+    name: node.name,
+    status: hasHealth(node) ? '' : undefined,
+    tone: node.type === 'host' ? 'gone' : 'normal',
+    lines: detailsOfNode(model, node).map((text) => ({ text })),
+    under: edges.filter(({ to }) => to === node.id).map(({ from }) => from),
   })
-  return { width, height, cards: drawn, wires }
+  const boxes = new Map(nodes.map((node) => [node.id, boxOf(node)]))
+  return {
+    rows: callRowsOf([...boxes.keys()], edges).map((row) => row.map((id) => boxes.get(id)!)),
+    links: edges.map(({ from, to }) => ({ id: `${from} calls ${to}`, from, to, type: 'open' })),
+  }
 }

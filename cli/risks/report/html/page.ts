@@ -24,7 +24,6 @@ import { reportStyles, risksStyles } from '../../../../scripts/build/report-styl
 import { htmlDocument } from '../../../check/report/html/document.ts'
 import { folded, list, panel, placeOf, table } from '../../../check/report/html/elements.ts'
 import { patchElement } from '../../../check/report/html/fixes.ts'
-import { arrowDefinition } from '../../../check/report/html/graph.ts'
 import { island } from '../../../check/report/html/island.ts'
 import { printable } from '../../../printable.ts'
 import { Experiments, playButton, VERDICTS } from './experiments.ts'
@@ -105,7 +104,6 @@ function body(report: RiskReport, notes: ComponentChildren): string {
   const first = report.risks[0]?.instances[0]?.experiment ?? 0
   const main = el(
     'main',
-    arrowDefinition(),
     el(
       'div.review',
       report.risks.length > 0 && section('Risks', riskList(report, experiments)),

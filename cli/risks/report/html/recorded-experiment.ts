@@ -133,7 +133,7 @@ function conclusionOf(report: RiskReport, index: number): Pick<RecordedRun, 'cau
   }
 }
 
-const LASTING_STATUSES = { stuck: '✕ stuck', 'data-loss': '✕ data lost' }
+const LASTING_STATUSES = { stuck: 'stuck', 'data-loss': 'data lost' }
 
 function lastingHarmOf(
   { experiments, table, risks }: RiskReport,

@@ -1,6 +1,7 @@
 /** Makes the frames and the tracks of a run that has no Check, from states of its cluster that are already judged. */
 import type { PropertyState, PropertyTrack, RecordedRun, Sentence } from '#engine/check/model/recorded-run.ts'
 import { answerTopic, trafficTopic } from '#engine/check/specs/playback/topics/customers.ts'
+import { measureTopics } from '#engine/check/specs/playback/topics/measures.ts'
 import { topicTracks } from '#engine/check/specs/playback/topics/topic-tracks.ts'
 import { watchFrames } from '#engine/check/specs/verdicts/frames/frame-watch.ts'
 import { framesToKeep, runFramesAt, trackAt } from '#engine/check/specs/verdicts/frames/run-frames.ts'
@@ -58,10 +59,11 @@ export function framesOfSamples({
   })
   const frames = runFramesAt(kept, observations, run)
   const probes = createProbes()
-  const topics =
+  const customers =
     traffic.length > 0
       ? frames.sources.map((track, index) => trafficTopic(track, traffic[index]!))
       : destinations.map((destination) => answerTopic(probes(destination)))
+  const topics = customers.length > 0 ? customers : measureTopics(properties[0]!)
   const snapshots = kept.frames.map(({ observation }) => ({ ...initial, world: observations.worlds[observation]! }))
   return { frames: { ...frames, ...topicTracks([{ property: properties[0]!, topics }], snapshots) }, properties }
 }

@@ -17,6 +17,7 @@ import { type Frame, framesToKeep, runFramesAt, trackAt } from '../../verdicts/f
 import { spreadOf, watchIncident } from '../../verdicts/incident/spread.ts'
 import { watchRun } from '../../verdicts/metrics/run-watch.ts'
 import { propertyTitle } from '../properties/title.ts'
+import { withoutCel } from '../story/plain-words.ts'
 import { tellStory } from '../story/story.ts'
 import { watchMarkers } from './markers.ts'
 import { framedMoments } from './moments.ts'
@@ -145,9 +146,16 @@ export function recordPlan(given: RunSetting, plan: RunPlan): PlanRecording {
     }),
   )
   const recorded = { frames, properties, markers, moments: framedMoments(moments, frames, initial.world), ...words }
+  const isPromise = setting.titles !== undefined
   const worlds = kept.frames.map(({ observation }) => observations.worlds[observation]!)
   return {
-    recorded: withSubject(recorded, { run, worlds, breach, runCause, isPromise: setting.titles !== undefined }),
+    recorded: withSubject(isPromise ? withoutCel(recorded, expectations) : recorded, {
+      run,
+      worlds,
+      breach,
+      runCause,
+      isPromise,
+    }),
     run,
     brokenEarlier: violation ? broken.slice(0, broken.indexOf(violation.monitor.expectation)) : [],
     spread,

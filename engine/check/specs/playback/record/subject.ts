@@ -10,8 +10,9 @@ import type { Story } from '../story/story.ts'
 import { refusalTopic } from '../topics/access.ts'
 import { breachTopics, causeTopics, conditionTopics } from '../topics/choose-topics.ts'
 import { trafficTopic } from '../topics/customers.ts'
-import type { Topic } from '../topics/topic.ts'
-import { topicTracks } from '../topics/topic-tracks.ts'
+import { measureTopics } from '../topics/measures.ts'
+import { joinDescriptions, type Topic } from '../topics/topic.ts'
+import { type PropertyTopics, topicTracks } from '../topics/topic-tracks.ts'
 
 interface SubjectSetting extends Pick<Story, 'breach' | 'runCause'> {
   readonly run: CheckRun
@@ -21,26 +22,39 @@ interface SubjectSetting extends Pick<Story, 'breach' | 'runCause'> {
   readonly isPromise: boolean
 }
 
+const isFirst = ({ path }: Expectation): boolean => path[1] === 'expect' && Number(path[2]) === 0
+
 function topicsOf(
   expectation: Expectation,
-  frames: RunFrames,
-  { run, breach, runCause }: SubjectSetting,
-): readonly Topic[] {
+  { frames, properties }: RecordedRun,
+  setting: SubjectSetting,
+): PropertyTopics {
+  const { run, breach, runCause, isPromise } = setting
+  const property = properties[run.check.expect.indexOf(expectation)]!
   const violation = run.violation?.monitor.expectation === expectation ? run.violation : undefined
   const traffic = frames.sources
     .filter(({ label }) => trafficQueriesOf(expectation).some(({ source }) => source === label))
     .map((track) => trafficTopic(track, run.check.traffic!.find(({ name }) => name === track.label)!))
-  const asked = [...traffic, ...conditionTopics(expectation, violation?.snapshot ?? snapshotOf(run))]
-  if (!violation) return asked
+  const asked = [
+    ...traffic,
+    ...conditionTopics(expectation, violation?.snapshot ?? snapshotOf(run)),
+    ...measureTopics(property),
+  ]
+  if (!violation) return { property, topics: asked }
   const { request } = violation.explanation
+  const fromViolation = (topics: readonly Topic[]): readonly Topic[] =>
+    isPromise
+      ? topics.map((topic) => (at) => (at.frame < frames.violationFrame! ? joinDescriptions([]) : topic(at)))
+      : topics
   // The topic of a permission has its binding and its role.
   const isToldAlready = !request && /^(Cluster)?Role|^ServiceAccount$/.test(runCause!.object?.kind ?? '')
-  return [
+  const topics = [
     ...(request ? [refusalTopic(request, frames.violationFrame!)] : []),
     ...breachTopics(asked.length > 0 ? { ...breach!, lackingKind: undefined } : breach!, violation.snapshot.world),
     ...asked,
-    ...(isToldAlready ? [] : causeTopics(runCause!)),
+    ...fromViolation(isToldAlready ? [] : causeTopics(runCause!)),
   ]
+  return { property, topics: isFirst(expectation) ? topics : fromViolation(topics) }
 }
 
 /** The replicas of a StatefulSet differ only in their ordinal. */
@@ -53,6 +67,8 @@ function concernedPods(
   { pods, parts, links }: RunFrames,
   { breach }: SubjectSetting,
 ): RunFrames['pods'] {
+  const isAboutManifest = breach?.type === 'state' && breach.cause && breach.objects.every(({ kind }) => kind !== 'Pod')
+  if (isAboutManifest && parts.length > 0) return []
   const named = new Set([
     ...moments.flatMap(({ subjects }) => subjects.map(({ key }) => key)),
     ...links.flatMap(({ changes }) => changes.flatMap(({ state }) => (state ? [state.from, state.to] : []))),
@@ -68,12 +84,9 @@ export function withSubject(recorded: RecordedRun, setting: SubjectSetting): Rec
   const { run, worlds, isPromise } = setting
   const { expect } = run.check
   const broken = run.violation ? [run.violation.monitor.expectation] : []
-  const promise = expect.filter(({ path }) => path[1] === 'expect').slice(0, 1)
   const ofCheck = run.violation ? broken : expect
-  const topics = (isPromise ? unique([...promise, ...broken]) : ofCheck).map((expectation) => ({
-    property: recorded.properties[expect.indexOf(expectation)]!,
-    topics: topicsOf(expectation, recorded.frames, setting),
-  }))
+  const shown = isPromise ? unique([...expect.filter(isFirst), ...broken]) : ofCheck
+  const topics = shown.map((expectation) => topicsOf(expectation, recorded, setting))
   const snapshots = worlds.map((world) => snapshotOf({ ...run, world }))
   const frames = { ...recorded.frames, ...topicTracks(topics, snapshots) }
   return { ...recorded, frames: isPromise ? frames : { ...frames, pods: concernedPods(recorded, frames, setting) } }

@@ -31,6 +31,7 @@ import {
 import { type Expectation, START_POINTS } from '../../file/check-file.ts'
 import type { Violation } from '../../run/check-run.ts'
 import { lateReportSentence, leadUpOf } from './events.ts'
+import { gistOf } from './plain-words.ts'
 import { recoveryMoments } from './recovery.ts'
 
 export interface RunOutcome extends RunFailure {
@@ -44,6 +45,7 @@ export interface RunOutcome extends RunFailure {
 export interface Story {
   readonly moments: readonly StoryMoment[]
   readonly cause?: Sentence
+  readonly shortCause?: Sentence
   readonly cure?: Cure
   readonly runCause?: RunCause | undefined
   readonly breach?: Breach | undefined
@@ -163,6 +165,7 @@ function brokenStory(watch: PastWatch, outcome: RunOutcome): Story {
     ),
     subjects: [...(cause.subjects ?? []), ...blamed, ...breach.subjects, ...troubled.subjects],
   }
+  const shortCause = gistOf(statedCause(cause))
   const earlier = leadUp.filter((moment) => !trigger.includes(moment))
   return {
     moments: [
@@ -172,6 +175,7 @@ function brokenStory(watch: PastWatch, outcome: RunOutcome): Story {
       ...recoveryMoments(watch, run, outcome.recoveredAt, outcome.violation?.monitor.expectation),
     ],
     cause: statedCause(cause),
+    ...(shortCause && { shortCause }),
     runCause: cause,
     breach,
     ...(cause.cure && { cure: { sentence: cause.cure, isTried: false } }),

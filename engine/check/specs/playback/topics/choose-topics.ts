@@ -112,7 +112,7 @@ export function breachTopics(breach: Breach, world: World): readonly Topic[] {
   )
   const isLacking = lackingKind !== undefined && objects.every(({ kind }) => kind !== lackingKind)
   return [
-    ...shown.slice(0, MAX_TOPICS).map((subject) => objectTopic(subject, world)),
+    ...shown.slice(0, MAX_TOPICS).map((subject) => objectTopic(subject, isLacking ? undefined : world)),
     ...(isLacking ? [lackTopic(lackingKind, objects[0] && partIdFor(objects[0]))] : []),
   ]
 }

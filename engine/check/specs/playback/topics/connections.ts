@@ -36,7 +36,7 @@ function possibleClientWords({ world }: Snapshot, { pod, object, newNamespaceLab
 }
 
 const requirementOf = (wanted: boolean): Sentence =>
-  wanted ? say('must get through', '必须能连通') : say('must be kept out', '必须被阻止')
+  wanted ? say('must get through', '必须能连通') : say('must not get through', '必须被阻止')
 
 const portWords = (port: number | string, isOpen: boolean): Sentence =>
   isOpen ? say(`port ${port} is open`, `端口${port}畅通`) : say(`port ${port} is blocked`, `端口${port}被阻止`)

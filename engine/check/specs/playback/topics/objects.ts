@@ -12,7 +12,7 @@ import { say, settingText, shortFieldText, subjectFor } from '../../causes/words
 import { asCode, untranslated } from '../properties/phrases.ts'
 import type { Topic } from './topic.ts'
 
-export const ABSENT: Sentence = say('does not exist', '不存在')
+const ABSENT: Sentence = say('does not exist', '不存在')
 
 function jobWords(job: KubeObject): Sentence {
   if (statusCondition(job, 'Complete')) return say('complete', '已完成')
@@ -50,6 +50,7 @@ function objectOf(world: World, { kind, key }: MomentSubject): KubeObject | unde
 function stateWords(world: World, subject: MomentSubject): Sentence {
   const object = objectOf(world, subject)
   if (!object) return ABSENT
+  if (object.kind === 'Job' && subject.field?.[0] === 'status') return jobWords(object)
   if (subject.field?.length) return fieldWords(world, object, subject.field)
   return subject.detail ? untranslated(subject.detail) : progressWords(world, object)
 }

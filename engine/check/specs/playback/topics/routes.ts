@@ -81,7 +81,12 @@ function serviceOfBranch(
 
 function linkFor(from: string, to: string, reason: TrafficReason | undefined): LinkState {
   if (!reason) return { from, to, type: 'flowing' }
-  return { from, to, type: reason === 'denied' ? 'blocked' : 'failing' }
+  return {
+    from,
+    to,
+    type: reason === 'denied' ? 'blocked' : 'failing',
+    ...(reason === 'unreachable' && { isUnreachable: true }),
+  }
 }
 
 /** `caller` is the ID of a Pod. Without one, the requests come from the client, which has dialled `entry`. */

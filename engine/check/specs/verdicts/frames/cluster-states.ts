@@ -83,7 +83,7 @@ const overloadedPods = memoize((traffic: NonNullable<World['traffic']>): readonl
 
 function happeningOf(world: World, pod: Pod, { type, restarts, statusText }: PodState): PodState['status'] {
   if (isDeleting(pod) || isPodTerminal(pod)) return disruptionOf(pod)
-  if (type === 'failing') return statusText === 'Error' ? 'crashed' : undefined
+  if (type === 'failing') return ['Error', 'Unknown'].includes(statusText) ? 'crashed' : undefined
   if (pod.status?.phase !== 'Running') return 'starting'
   if (world.faults.hangs && isHung(world, pod)) return 'hung'
   // The container of a Job ends just before its Pod does.
