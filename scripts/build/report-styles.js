@@ -6,19 +6,21 @@ import { fromRoot } from './targets.js'
 export const SHARED_PICTURES = 'lessons/shared'
 
 const FILES = [
-  ...['palette', 'object-card', 'chart', 'table', 'shapes'].map((name) => `${SHARED_PICTURES}/${name}.css`),
+  ...['palette', 'object-card', 'chart', 'table', 'drawing/drawing'].map((name) => `${SHARED_PICTURES}/${name}.css`),
   'cli/check/report/html/page.css',
   `${SHARED_PICTURES}/player/player.css`,
 ]
 
 /**
  * The course chooses its theme with a script. The report follows the system.
+ * `FILES` has the style sheets that others import.
  * @param {readonly string[]} files
  */
 const styleSheet = (files) =>
   files
     .map((file) => readFileSync(fromRoot(file), 'utf8'))
     .join('')
+    .replace(/^@import .*/gm, '')
     .replace(/:root\[data-theme="light"\] (\{[^}]*\})/g, '@media print, (prefers-color-scheme: light) { :root $1 }')
     .replace(/\/\*.*?\*\//gs, '')
     .replace(/\s+/g, ' ')

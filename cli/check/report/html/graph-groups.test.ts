@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { layoutOf } from './graph-layout.ts'
+import { groupsOf } from './graph-groups.ts'
 
 const node = (object, more = {}) => ({ object, kind: object.split(' ')[0], presence: 'declared', ...more })
 
@@ -22,27 +22,29 @@ function shop(count) {
   }
 }
 
-test('requests go from left to right, a Service is beside its workload, and no cards overlap', () => {
-  const { cards, wires, width, height, unconnected } = layoutOf(shop(20))
-  const cardOf = (object) => cards.find((card) => card.node.object === object)
-  const middle = (object) => cardOf(object).y + cardOf(object).height / 2
-  const overlap = (a, b) => a !== b && a.x === b.x && a.y < b.y + b.height && b.y < a.y + a.height
-  expect([cards.length, wires.length, unconnected]).toEqual([42, 60, [node('Role shop/reader')]])
-  expect(wires.filter(({ from, to }) => cardOf(from).x >= cardOf(to).x)).toEqual([])
-  expect(wires.filter(({ from, to, relation }) => relation === 'selects' && middle(from) !== middle(to))).toEqual([])
-  expect(cards.filter((one) => cards.some((other) => overlap(one, other)))).toEqual([])
-  expect(cards.filter((card) => card.x + card.width > width || card.y + card.height > height)).toEqual([])
+const namesIn = (rows) => rows.map((row) => row.map(({ object }) => object))
+
+test('each workload has its own rows, which follow a request and repeat what it shares', () => {
+  const { groups, omitted } = groupsOf(shop(20))
+  expect([groups.length, omitted]).toEqual([20, 1])
+  expect(namesIn(groups[15])).toEqual([
+    ['Ingress shop/all'],
+    ['Service shop/15'],
+    ['Deployment shop/15'],
+    ['ConfigMap shop/all'],
+  ])
 })
 
 test('a large graph keeps the workload with an error, and counts what it leaves out', () => {
-  const { cards, omitted } = layoutOf(shop(1000))
-  expect([cards.length, omitted]).toEqual([200, 1802])
-  expect(cards.filter((card) => card.node.level === 'error')).toHaveLength(1)
+  const { groups, omitted } = groupsOf(shop(1000))
+  expect([groups.length, omitted]).toEqual([40, 1921])
+  expect(groups.flat(2).filter(({ level }) => level === 'error')).toHaveLength(1)
 })
 
-test('the many ConfigMaps of one workload share a card, except one that changes', () => {
+test('the many ConfigMaps of one workload share a box, except one that changes', () => {
   const maps = [0, 1, 2, 3, 4, 5].map((index) => node(`ConfigMap shop/c${index}`, index === 3 && { action: 'update' }))
   const edges = maps.map(({ object }) => ({ from: 'Pod shop/web', relation: 'uses', to: object }))
-  const { cards, wires } = layoutOf({ nodes: [node('Pod shop/web', { isWorkload: true }), ...maps], edges })
-  expect([cards.map(({ label }) => label), wires.length]).toEqual([['web', 'c0 and 4 more', 'c3'], 2])
+  const grouped = groupsOf({ nodes: [node('Pod shop/web', { isWorkload: true }), ...maps], edges })
+  expect(namesIn(grouped.groups[0])).toEqual([['Pod shop/web'], ['ConfigMap shop/c0 and 4 more', 'ConfigMap shop/c3']])
+  expect(grouped.edges).toHaveLength(2)
 })

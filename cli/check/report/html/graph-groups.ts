@@ -47,17 +47,20 @@ function groupFinder(graph: ApplicationGraph, placed: Set<GraphNode>): (start: G
     downward.get(`${upper.object}\0${lower.object}`)
   const isFree = (node: GraphNode): boolean =>
     !placed.has(node) && ![node, ...neighbours(node)].some(({ isWorkload }) => isWorkload)
+  const beyond = (node: GraphNode, level: number): readonly (readonly [GraphNode, number])[] => {
+    // What leads to a Service that is only called belongs to the workload behind it.
+    if (node.isWorkload || (level > 0 && node.kind === 'Service')) return []
+    return neighbours(node).flatMap((next) => {
+      if (['routes to', 'attaches to'].includes(relationOf(next, node) ?? '')) return [[next, level - 1] as const]
+      return isFree(next) ? [[next, level + 1] as const] : []
+    })
+  }
   return (start) => {
-    const levels = new Map([[start, 0]])
-    for (const next of neighbours(start)) if (next !== start) levels.set(next, relationOf(next, start) ? -1 : 1)
-    for (const [node, level] of levels) {
-      // What leads to a Service that is only called belongs to the workload behind it.
-      if (node.isWorkload || (level > 0 && node.kind === 'Service')) continue
-      const leadsHere = (next: GraphNode): boolean =>
-        ['routes to', 'attaches to'].includes(relationOf(next, node) ?? '')
-      const added = neighbours(node).filter((next) => !levels.has(next) && (leadsHere(next) || isFree(next)))
-      for (const next of added) levels.set(next, level + (leadsHere(next) ? -1 : 1))
-    }
+    const levels = new Map(
+      neighbours(start).map((next): [GraphNode, number] => [next, relationOf(next, start) ? -1 : 1]),
+    ).set(start, 0)
+    for (const [node, level] of levels)
+      for (const [next, found] of beyond(node, level)) levels.set(next, levels.get(next) ?? found)
     for (const node of levels.keys()) placed.add(node)
     return unique([...levels.values()])
       .toSorted((one, other) => one - other)

@@ -49,7 +49,7 @@ export const playButton = (experiment: number, text: string, name: string): Comp
 
 /** Scrolls a large graph, but not the page, to what the experiment hits. */
 function revealTarget(root: Element): void {
-  const target = root.querySelector('.call-node.is-target') ?? root.querySelector('.call-node[data-health="down"]')
+  const target = root.querySelector('[data-emphasis="strong"]') ?? root.querySelector('[data-tone="bad"]')
   const region = target?.closest('.picture-scroll')
   if (!target || !region) return
   const inner = target.getBoundingClientRect()

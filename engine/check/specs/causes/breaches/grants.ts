@@ -94,13 +94,13 @@ function grantSentence({ binding, role, rule, subject }: Grant, request: Attribu
   const text = code(ruleText(role.rules![rule]!, request))
   const isEverywhere = binding.kind === 'ClusterRoleBinding'
   return paragraph(
-    binding.subjects![subject]!.kind === 'Group' &&
-      grantee !== who &&
-      say(`${who} belongs to ${grantee}.`, `${who}属于${grantee}。`),
     say(
       `${title} gives ${grantee} the ${bound}${isEverywhere ? ' in every namespace' : ''}, and that role has the rule ${text}.`,
       `${title}${isEverywhere ? '在所有命名空间中' : ''}把${bound}授予了${grantee}，而该角色包含规则${text}。`,
     ),
+    binding.subjects![subject]!.kind === 'Group' &&
+      grantee !== who &&
+      say(`${who} belongs to ${grantee}.`, `${who}属于${grantee}。`),
     role.metadata.name !== binding.roleRef.name &&
       !isBootstrapped(role) &&
       say(
