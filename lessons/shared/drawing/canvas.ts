@@ -45,11 +45,23 @@ const SIGNS = {
   barrier: 'M-5 0H5',
 }
 
-/** A small round sign. */
-export const sign = (layout: Layout, { x, y }: Point, type: keyof typeof SIGNS): ComponentChildren =>
+/** A small round sign. One that sticks out of a button takes that button's clicks. */
+export const sign = (
+  layout: Layout,
+  { x, y }: Point,
+  type: keyof typeof SIGNS,
+  button?: Attributes,
+): ComponentChildren =>
   h(
     'svg',
-    { class: 'drawing-sign', 'data-sign': type, x: percentOf(layout, x), y, 'aria-hidden': true },
+    {
+      class: 'drawing-sign',
+      'data-sign': type,
+      x: percentOf(layout, x),
+      y,
+      'aria-hidden': true,
+      onClick: button?.onClick,
+    },
     h('circle', { r: type === 'barrier' ? 10 : 8.5 }),
     h('path', { d: SIGNS[type] }),
   )

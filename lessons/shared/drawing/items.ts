@@ -124,6 +124,6 @@ export function drawItem(canvas: Canvas, place: Place): ComponentChildren {
     { class: 'drawing-item', ...paintOf(item) },
     outline(canvas, place),
     h('foreignObject', placed(layout, place), described(canvas, item, describeItem(item), attributes, content)),
-    action && sign(layout, corner, action.isImmediate ? 'remove' : 'menu'),
+    action && sign(layout, corner, action.isImmediate ? 'remove' : 'menu', canvas.buttonFor(item)),
   )
 }

@@ -122,7 +122,8 @@ function wayDown(placement: Placement, from: Place, to: Place, start = middleOf(
 function wayUp(placement: Placement, from: Place, to: Place): Way {
   const side = middleOf(from) <= middleOf(to) ? -1 : 1
   const end = { x: middleOf(to) + (side * to.width) / 2, y: to.y + to.height / 2 }
-  const start = { x: clamp(end.x + side * 6 * GAP, from.x + 2 * GAP, rightOf(from) - 2 * GAP), y: from.y }
+  const inset = Math.min(2 * GAP, from.width / 2)
+  const start = { x: clamp(end.x + side * 6 * GAP, from.x + inset, rightOf(from) - inset), y: from.y }
   const corner = { x: start.x, y: end.y }
   const isBeside = from.band === to.band + 1 && side * (start.x - end.x) > 2 * GAP
   if (
