@@ -14,6 +14,7 @@ import { measuresOf, speedOf } from './measures.ts'
 import { untilElection } from './members.ts'
 import { shownPods } from './objects.ts'
 import { withPicture } from './picture.ts'
+import { seenPodsOf } from './pod-names.ts'
 import { sendRequests } from './requests.ts'
 import { abandonedWith, isExperiment, withResult } from './results.ts'
 import { type FigureRun, isFinished } from './state.ts'
@@ -26,7 +27,7 @@ import { countTick, newTotals } from './totals.ts'
 function observe(run: FigureRun, history: History): FigureRun {
   const since = run.history.world.now
   const tones = toneKeysWith(run, shownPods(run.figure, history.world))
-  const sent = sendRequests({ ...run, history, tones })
+  const sent = sendRequests({ ...run, history, tones, seenPods: seenPodsOf({ ...run, history }) })
   const counted = { ...sent, totals: countTick(sent, history.world.now - since) }
   return { ...counted, timeline: extendTimeline(counted, since) }
 }
@@ -58,6 +59,7 @@ function newRun(figure: Figure, choices: Choices): FigureRun {
     latency: 0,
     totals,
     tones: [],
+    seenPods: [],
     timeline: newTimeline(figure, world.now),
     results: [],
     abandoned: [],

@@ -4,7 +4,6 @@ import { keyOf } from '#engine/api/object.ts'
 import type { Pod } from '#engine/api/types.generated.ts'
 import type { World } from '#engine/cluster/world.ts'
 import { podView } from '../../../ui/cluster/scene.ts'
-import { shortNameOf } from '../../pictures/pod-choice.ts'
 import type { Figure } from '../file/figure.ts'
 import type { Frame, FrameNode, FramePod } from '../protocol.ts'
 import { frameComponents } from './components.ts'
@@ -23,13 +22,14 @@ import {
   shownPods,
 } from './objects.ts'
 import { framePicture } from './picture.ts'
+import { podNameIn } from './pod-names.ts'
 import { frameObjects, frameVolume } from './related-objects.ts'
 import { type FigureRun, isFinished } from './state.ts'
 
 /** The part of a Pod's card that depends only on the cluster. */
-function podCardOf(world: World, pod: Pod): Pick<FramePod, 'name' | 'shortName' | 'node' | 'state' | 'status'> {
+function podCardOf(world: World, pod: Pod): Pick<FramePod, 'name' | 'node' | 'state' | 'status'> {
   const { name, node, status } = podView(pod)
-  return { name, shortName: shortNameOf(pod), node, state: podStateOf(world, pod), status }
+  return { name, node, state: podStateOf(world, pod), status }
 }
 
 function framePods(run: FigureRun, output: string): readonly FramePod[] {
@@ -39,6 +39,7 @@ function framePods(run: FigureRun, output: string): readonly FramePod[] {
   const printedWords = output.split(/[\s/]+/)
   return shownPods(figure, world).map((pod) => ({
     ...podCardOf(world, pod),
+    shortName: podNameIn(run, pod),
     isOfJob: jobNameOf(pod) !== undefined,
     ...(figure.show.groups.length > 0 && {
       group: figure.show.groups.findIndex(({ pods }) => podsMatching([pod], pods).length > 0),

@@ -69,6 +69,8 @@ export interface FigureRun {
   readonly totals: Totals
   /** In the order of their first appearance. */
   readonly tones: readonly ToneKey[]
+  /** The names of all Pods so far, in the same order. */
+  readonly seenPods: readonly string[]
   readonly timeline: Timeline
   readonly results: readonly RunResult[]
   /** Runs that the reader left before their end, and that have no result yet. */

@@ -3,7 +3,6 @@
 import type { Pod } from '#engine/api/types.generated.ts'
 import type { Millis } from '#engine/std/time.ts'
 import { podView } from '../../../ui/cluster/scene.ts'
-import { shortNameOf } from '../../pictures/pod-choice.ts'
 import { type Figure, leadOf } from '../file/figure.ts'
 import type { PodPeriod, Span, Timeline } from '../protocol.ts'
 import { frameContainers } from './containers.ts'
@@ -11,6 +10,7 @@ import { toneOf } from './details.ts'
 import { extendRuns } from './job-runs.ts'
 import { measuresOf } from './measures.ts'
 import { podStateOf, shownPods } from './objects.ts'
+import { podNameIn } from './pod-names.ts'
 import { isFailure } from './requests.ts'
 import type { FigureRun } from './state.ts'
 
@@ -33,7 +33,7 @@ function periodsOf(run: FigureRun, pod: Pod): readonly PodPeriod[] {
   const { world } = run.history
   const { name, restarts } = podView(pod)
   if (run.figure.show.containers === 0)
-    return [{ name, shortName: shortNameOf(pod), state: podStateOf(world, pod), tone: toneOf(run, pod), restarts }]
+    return [{ name, shortName: podNameIn(run, pod), state: podStateOf(world, pod), tone: toneOf(run, pod), restarts }]
   return frameContainers(world, pod).map(({ name: container, state, restarts }) => ({
     name: `${name}/${container}`,
     state,
