@@ -45,7 +45,7 @@ const block = (style: Style, children: string | VNode[]): VNode =>
 const widthOf = (text: string): number => text.length + (text.match(/[\u2e80-\uffef]/g)?.length ?? 0)
 
 function labelBlock({ text, x, y, width, height }: Label): VNode {
-  const fontSize = Math.min(19, Math.floor((width - 12) / (0.6 * widthOf(text))))
+  const fontSize = Math.min(19, Math.ceil((0.85 * width) / (0.6 * widthOf(text))))
   const place = { position: 'absolute', left: x, top: y, width, height }
   return block({ ...place, alignItems: 'center', justifyContent: 'center', whiteSpace: 'nowrap', fontSize }, text)
 }
