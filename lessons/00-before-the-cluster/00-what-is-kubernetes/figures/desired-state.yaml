@@ -11,43 +11,8 @@ buttons:
       label: { en: Restore the power, zh-cn: 恢复供电 }
       steps: [powerOn: all]
 counters:
-  - { measure: ready, label: { en: of 3 Pods can answer, zh-cn: 能响应的 Pod（共 3 个） }, badIf: <3 }
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
-show:
-  rows: 2
-  columns: 2
-  picture:
-    name: sequence
-    board: true
-    sequence:
-      actors:
-        - { name: node, label: { en: One node, zh-cn: 一个节点 }, downIf: { nodesLost: ">0" } }
-        - { name: plane, label: Kubernetes }
-        - { name: other, label: { en: Another node, zh-cn: 另一个节点 } }
-      messages:
-        - from: node
-          to: plane
-          text: { en: Reports regularly, zh-cn: 定期报告 }
-          when: { nodesLost: 0 }
-          only: { nodesLost: 0 }
-        - from: node
-          to: node
-          text: { en: Falls silent, zh-cn: 不再有音信 }
-          when: { nodesLost: 1 }
-          only: { nodesLost: 1 }
-          bad: true
-        - from: plane
-          to: plane
-          text: { en: "If silent, it is `NotReady`", zh-cn: 没有音信就标为 `NotReady` }
-          on: changed
-          object: { resource: nodes, where: { "status.conditions[type=Ready].status": Unknown } }
-          bad: true
-        - from: plane
-          to: node
-          text: { en: "Waits, then gives up on its Pods", zh-cn: 等待之后，放弃它上面的 Pod }
-          on: deleted
-          bad: true
-        - { from: plane, to: other, text: { en: Creates a replacement, zh-cn: 创建替代的 Pod }, on: created }
+show: { rows: 2, columns: 2 }
 narration:
   - when: { podsLost: ">0", nodesNotReady: 0 }
     speed: 10

@@ -14,32 +14,7 @@ buttons:
   - name: delete
     label: { en: Delete a Pod, zh-cn: 删除一个 Pod }
     steps: [kubectl delete pod $POD]
-show:
-  rows: 2
-  columns: 2
-  code: false
-  picture:
-    name: control-loop
-    board: true
-    control-loop:
-      controller: { en: The program that keeps count, zh-cn: 负责计数的程序 }
-      desired: { label: { en: your number, zh-cn: 你给的数字 }, value: { en: "Pods: {replicas}", zh-cn: "{replicas} 个 Pod" } }
-      actual:
-        label: { en: counted now, zh-cn: 现在数到的 }
-        value: { en: "Pods: {pods} ({ready} running)", zh-cn: "{pods} 个 Pod（{ready} 个在运行）" }
-        badIf: { ready: <replicas }
-      rules:
-        - if: { en: Too few Pods, zh-cn: Pod 太少 }
-          action: { en: Create a Pod, zh-cn: 创建一个 Pod }
-          when: { pods: <replicas }
-          on: created
-        - if: { en: Too many Pods, zh-cn: Pod 太多 }
-          action: { en: Delete a Pod, zh-cn: 删除一个 Pod }
-          when: { pods: ">replicas" }
-          on: deleted
-        - if: { en: The numbers match, zh-cn: 数量一致 }
-          action: { en: Do nothing, zh-cn: 什么也不做 }
-          when: { pods: ">=replicas", replicas: ">=pods" }
+show: { rows: 2, columns: 2, code: false }
 narration:
   - when: { ready: <replicas }
     text:

@@ -14,7 +14,7 @@ buttons:
 counters:
   - { measure: ben.failed, label: { en: failed for Ben, zh-cn: Ben 失败的请求 }, badIf: ">0" }
   - { measure: ana.failed, label: { en: failed for Ana, zh-cn: Ana 失败的请求 }, badIf: ">0" }
-show: { pods: [ip], columns: 1, code: false }
+show: { timeline: false, pods: [ip], columns: 1, code: false }
 narration:
   - when: { delete: 0 }
     text:

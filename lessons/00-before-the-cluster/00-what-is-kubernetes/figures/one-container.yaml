@@ -19,37 +19,8 @@ buttons:
     steps: [crash: web]
     restart: true
 counters:
-  - { measure: served, label: { en: requests served, zh-cn: 成功的请求 } }
   - { measure: failed, label: { en: failed, zh-cn: 失败的请求 }, badIf: ">0" }
-show:
-  pods: [restarts]
-  code: false
-  picture:
-    name: sequence
-    board: true
-    sequence:
-      actors:
-        - { name: machine, label: { en: The machine, zh-cn: 机器 } }
-        - { name: shop, label: { en: Container, zh-cn: 容器 } }
-        - { name: customers, label: { en: Customers, zh-cn: 顾客 } }
-      messages:
-        - { from: shop, to: shop, text: { en: Crashes, zh-cn: 崩溃 }, on: exited, bad: true }
-        - from: customers
-          to: shop
-          text: { en: Requests fail while it is down, zh-cn: 它停止期间，请求失败 }
-          on: failed
-          bad: true
-        - from: machine
-          to: machine
-          text: { en: Nothing restarts it, zh-cn: 没有程序重启它 }
-          when: { ready: 0, restarts: 0 }
-          only: { policy: Never }
-          bad: true
-        - from: machine
-          to: shop
-          text: { en: A program starts it again, zh-cn: 一个程序再次启动它 }
-          on: started
-          only: { policy: Always }
+show: { timeline: false, pods: [restarts], code: false }
 narration:
   - when: { crash: 0 }
     text:

@@ -16,42 +16,8 @@ buttons:
       label: { en: Restore the power, zh-cn: 恢复供电 }
       steps: [powerOn: all]
 counters:
-  - { measure: served, label: { en: requests served, zh-cn: 成功的请求 } }
-  - { measure: failed, label: { en: failed, zh-cn: 失败的请求 }, badIf: ">0" }
-show:
-  picture:
-    name: sequence
-    board: true
-    sequence:
-      actors:
-        - { name: first, label: node-1, note: { en: Pod and kubelet, zh-cn: Pod 和 kubelet }, downIf: { nodesLost: 1 } }
-        - { name: plane, label: Kubernetes }
-        - { name: spare, label: node-2, note: { en: spare, zh-cn: 备用 } }
-      messages:
-        - from: first
-          to: plane
-          text: { en: Reports that the Pod runs here, zh-cn: 报告 Pod 在这里运行 }
-          when: { ready: 1 }
-          only: { nodesLost: 0, pods: 1 }
-        - from: first
-          to: first
-          text: { en: Pod and kubelet stop, zh-cn: Pod 和 kubelet 都停止 }
-          when: { nodesLost: 1 }
-          only: { nodesLost: 1 }
-          bad: true
-        # The essay asks what will happen, so the outcome is hidden until the power is cut.
-        - from: plane
-          to: first
-          text: { en: Gives up on the Pod, zh-cn: 放弃这个 Pod }
-          when: { pods: 0 }
-          only: { after: [power, power.undo] }
-          bad: true
-        - from: spare
-          to: spare
-          text: { en: Is never asked to run it, zh-cn: 从未被要求运行它 }
-          when: { pods: 0 }
-          only: { after: [power, power.undo] }
-          bad: true
+  - { measure: downtime, label: { en: without a shop, zh-cn: 关门时间 }, unit: { en: s, zh-cn: 秒 }, badIf: ">0" }
+show: { timeline: false }
 narration:
   - when: { after: power.undo, pods: 0 }
     text:

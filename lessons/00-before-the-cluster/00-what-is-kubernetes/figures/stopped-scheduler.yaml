@@ -15,35 +15,7 @@ settings:
     options:
       - { label: { en: Stopped, zh-cn: 停止 }, steps: [stop: kube-scheduler] }
       - { label: { en: Running, zh-cn: 运行 }, steps: [start: kube-scheduler] }
-counters:
-  - { measure: pending, label: { en: without a node, zh-cn: 没有节点的 Pod }, badIf: ">0" }
-  - { measure: ready, label: { en: ready, zh-cn: 已就绪 } }
-show:
-  pending: true
-  columns: 2
-  code: false
-  picture:
-    name: sequence
-    board: true
-    sequence:
-      actors:
-        - { name: controller, label: { en: Controller, zh-cn: 控制器 } }
-        - name: api
-          label: { en: Pod records, zh-cn: Pod 记录 }
-          note: { en: "{pending} without a node", zh-cn: "{pending} 个没有节点" }
-        - { name: scheduler, label: { en: Scheduler, zh-cn: 调度器 }, downIf: { scheduler: Stopped } }
-        - { name: kubelet, label: kubelet }
-      messages:
-        - { from: controller, to: api, text: { en: Creates a Pod with no node, zh-cn: 创建一个没有节点的 Pod }, when: { pods: ">1" } }
-        - from: scheduler
-          to: api
-          text: { en: Writes down a node for it, zh-cn: 为它写下一个节点 }
-          on: changed
-          object: { path: spec.nodeName }
-        - from: api
-          to: kubelet
-          text: { en: "That node sees the Pod, and starts it", zh-cn: 该节点看到这个 Pod，并启动它 }
-          on: started
+show: { pending: true, columns: 2, code: false }
 narration:
   - when: { scheduler: Stopped, pending: ">0" }
     text:

@@ -12,9 +12,6 @@ settings:
     options:
       - label: { en: Deployment only, zh-cn: 只有 Deployment }
       - { label: { en: With a Service, zh-cn: 加上 Service }, value: true }
-counters:
-  - { measure: ready, label: { en: Pods ready, zh-cn: 就绪的 Pod } }
-  - { measure: endpoints, label: { en: reachable by name, zh-cn: 可按名称访问 }, badIf: 0 }
 readings:
   services: { resource: services, name: db }
   address: { resource: services, name: db, path: spec.clusterIP }

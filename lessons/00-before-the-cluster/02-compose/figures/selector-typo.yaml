@@ -11,12 +11,7 @@ settings:
     object: Service/db
     field: spec.selector.app
     options: [db, bd]
-counters:
-  - { measure: ready, label: { en: Pods ready, zh-cn: 就绪的 Pod } }
-  - { measure: endpoints, label: { en: reachable by name, zh-cn: 可按名称访问 }, badIf: 0 }
-show:
-  pods: ["label:app"]
-  selector: true
+show: { pods: ["label:app"], selector: true, code: false }
 narration:
   - when: { selector: db }
     text:

@@ -22,14 +22,11 @@ buttons:
     steps: [kubectl scale deployment web --replicas=1]
     restart: true
 counters:
-  - { measure: served, label: { en: requests served, zh-cn: 成功的请求 } }
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
 show:
-  pods: [open, shutdown]
-  results: true
+  timeline: false
   picture:
     name: sequence
-    board: true
     sequence:
       actors:
         - { name: kubelet, label: kubelet, note: { en: "waits up to {grace} s", zh-cn: "最多等 {grace} 秒" } }

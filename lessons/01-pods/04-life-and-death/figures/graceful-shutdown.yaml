@@ -24,39 +24,8 @@ buttons:
     steps: [kubectl scale deployment web --replicas=1]
     restart: true
 counters:
-  - { measure: served, label: { en: requests served, zh-cn: 成功的请求 } }
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
-show:
-  pods: [open, shutdown]
-  results: true
-  picture:
-    name: sequence
-    board: true
-    sequence:
-      actors:
-        - { name: kubelet, label: kubelet }
-        - { name: pod, label: { en: Departing Pod, zh-cn: 要离开的 Pod } }
-        - { name: customers, label: { en: Customers, zh-cn: 顾客 } }
-      messages:
-        - { from: kubelet, to: pod, text: { en: "SIGTERM: please finish", zh-cn: SIGTERM：请收尾 }, on: SIGTERM, name: term }
-        - { from: pod, to: kubelet, text: { en: Exits at once, zh-cn: 立即退出 }, on: exited, only: { server: Exits at once } }
-        - from: pod
-          to: customers
-          text: { en: Open requests fail, zh-cn: 未完成的请求失败 }
-          on: failed
-          only: { server: Exits at once }
-          bad: true
-        - from: pod
-          to: customers
-          text: { en: Answers its open requests, zh-cn: 答复未完成的请求 }
-          when: { terminating: 1, failed: 0 }
-          after: term
-          only: { server: Finishes its work }
-        - from: pod
-          to: kubelet
-          text: { en: Exits when it is done, zh-cn: 做完之后退出 }
-          on: exited
-          only: { server: Finishes its work }
+show: { timeline: false, pods: [open, shutdown] }
 narration:
   - when: { after: start }
     text:

@@ -25,37 +25,7 @@ readings:
   lastExitCode: { name: web, path: "status.containerStatuses[0].lastState.terminated.exitCode" }
 counters:
   - { measure: restarts, label: { en: restart count, zh-cn: 重启次数 } }
-  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
-show:
-  pods: [ip]
-  lanes: 1
-  picture:
-    name: control-loop
-    board: true
-    control-loop:
-      controller: kubelet
-      desired: { label: "`restartPolicy`", value: "{policy}" }
-      actual: { label: { en: the container, zh-cn: 容器 }, value: "{statuses}", badIf: { ready: 0 } }
-      rules:
-        - if: { en: The process fails, zh-cn: 进程失败 }
-          action: { en: Leave it stopped, zh-cn: 让它保持停止 }
-          when: { exitCode: ">0" }
-          only: { policy: Never }
-          bad: true
-        - if: { en: The process fails, zh-cn: 进程失败 }
-          action: { en: Start a new container, zh-cn: 启动新容器 }
-          on: changed
-          object: { where: { "status.containerStatuses[0].lastState.terminated.exitCode": 137 } }
-          only: { policy: [OnFailure, Always] }
-        - if: { en: It exits with code 0, zh-cn: 进程以退出码 0 结束 }
-          action: { en: Leave it stopped, zh-cn: 让它保持停止 }
-          when: { exitCode: 0 }
-          only: { policy: [Never, OnFailure] }
-        - if: { en: It exits with code 0, zh-cn: 进程以退出码 0 结束 }
-          action: { en: Start a new container, zh-cn: 启动新容器 }
-          on: changed
-          object: { where: { "status.containerStatuses[0].lastState.terminated.exitCode": 0 } }
-          only: { policy: Always }
+show: { timeline: false, pods: [ip] }
 narration:
   - when: { after: start }
     text:

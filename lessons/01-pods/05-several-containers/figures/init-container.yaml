@@ -22,64 +22,12 @@ settings:
 readings:
   db: { name: db, where: { "status.conditions[type=Ready].status": "True" } }
 show:
+  board: false
   only: app=catalog
   containers: 2
   lanes: 2
   chart: [{ measure: db, label: { en: Database ready, zh-cn: 数据库就绪 }, max: 1 }]
   code: false
-  picture:
-    name: sequence
-    sequence:
-      actors:
-        - { name: kubelet, label: kubelet }
-        - { name: pod, label: Pod catalog, note: "{statuses}" }
-        - { name: db, label: { en: Database, zh-cn: 数据库 } }
-      messages:
-        - from: kubelet
-          to: pod
-          text: { en: "Starts the catalog, after ever longer waits", zh-cn: 启动 catalog，每次等得更久 }
-          on: started
-          object: { name: catalog }
-          only: { wait: Do nothing }
-        - from: pod
-          to: db
-          text: { en: "No answer, so the catalog exits", zh-cn: 没有响应，catalog 退出 }
-          on: exited
-          object: { name: catalog }
-          only: { wait: Do nothing }
-          bad: true
-        - from: kubelet
-          to: pod
-          text: { en: Starts only the container `wait`, zh-cn: 只启动容器 `wait` }
-          on: started
-          object: { name: catalog }
-          container: wait
-          only: { wait: Wait for the database }
-        - from: db
-          to: db
-          text: { en: Has loaded, zh-cn: 加载完毕 }
-          on: changed
-          object: { name: db, where: { "status.conditions[type=Ready].status": "True" } }
-        - from: db
-          to: pod
-          text: { en: "Answers, so `wait` exits", zh-cn: 有了响应，`wait` 退出 }
-          on: exited
-          object: { name: catalog }
-          container: wait
-          only: { wait: Wait for the database }
-        - from: kubelet
-          to: pod
-          text: { en: Only now starts the catalog, zh-cn: 这时才启动 catalog }
-          on: started
-          object: { name: catalog }
-          container: catalog
-          only: { wait: Wait for the database }
-        - from: pod
-          to: db
-          text: { en: "Fetches its prices, and runs", zh-cn: 取得价格，正常运行 }
-          on: changed
-          object: { name: catalog, where: { "status.conditions[type=Ready].status": "True" } }
-          when: { db: 1 }
 narration:
   - when: { wait: Do nothing, db: 0 }
     text:

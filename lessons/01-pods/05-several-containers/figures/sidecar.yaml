@@ -12,29 +12,7 @@ settings:
       - { label: { en: An init container, zh-cn: Init 容器 }, object: Pod/export-2 }
       - { label: { en: A sidecar, zh-cn: 边车容器 }, object: Pod/export-3 }
     restart: true
-show:
-  containers: 2
-  lanes: 2
-  picture:
-    name: sequence
-    board: true
-    sequence:
-      actors: [{ name: export, label: export }, { name: kubelet, label: kubelet }, { name: shipper, label: shipper }]
-      messages:
-        - { from: kubelet, to: shipper, text: { en: Starts it, zh-cn: 启动它 }, on: started, container: shipper }
-        - { from: kubelet, to: export, text: { en: Starts it, zh-cn: 启动它 }, on: started, container: export }
-        - { from: export, to: kubelet, text: { en: "Is done, and exits", zh-cn: 完成并退出 }, on: exited, container: export }
-        - from: kubelet
-          to: shipper
-          text: { en: Stops the sidecar, zh-cn: 停止边车 }
-          on: SIGTERM
-          only: { place: A sidecar }
-        - from: shipper
-          to: shipper
-          text: { en: "Runs on, so the Pod never ends", zh-cn: 继续运行，Pod 永不结束 }
-          when: { statuses: NotReady }
-          only: { place: A container }
-          bad: true
+show: { containers: 2 }
 narration:
   - when: { place: An init container }
     text:

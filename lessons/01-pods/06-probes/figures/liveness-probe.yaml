@@ -22,11 +22,9 @@ buttons:
     steps: [kubectl exec web -- rm /usr/share/nginx/html/index.html]
     restart: true
 counters:
-  - { measure: restarts, label: { en: restart count, zh-cn: 重启次数 } }
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
 show:
-  lanes: 1
-  results: true
+  timeline: false
   picture:
     name: sequence
     sequence:

@@ -20,35 +20,7 @@ settings:
     restart: true
 counters:
   - { measure: restarts, label: { en: restart count, zh-cn: 重启次数 }, badIf: ">0" }
-  - { measure: served, label: { en: requests served, zh-cn: 成功的请求 } }
-show:
-  lanes: 1
-  chart: [{ measure: restarts, label: { en: Restarts, zh-cn: 重启次数 }, max: 4 }]
-  results: true
-  picture:
-    name: sequence
-    sequence:
-      actors:
-        - { name: kubelet, label: kubelet }
-        - { name: pod, label: { en: Server, zh-cn: 服务器 }, note: { en: "restarts: {restarts}", zh-cn: "重启 {restarts} 次" } }
-        - { name: customers, label: { en: Customers, zh-cn: 顾客 } }
-      messages:
-        - { from: kubelet, to: pod, text: { en: "Starts it, and it begins to load", zh-cn: 启动它，它开始加载 }, on: started }
-        - from: kubelet
-          to: pod
-          text: { en: "Liveness check: no answer yet", zh-cn: 存活检查：还没有响应 }
-          on: livenessFailed
-          bad: true
-        - from: kubelet
-          to: pod
-          text: { en: "At the third failure, kills it", zh-cn: 第三次失败时杀掉它 }
-          on: SIGTERM
-          bad: true
-        - from: pod
-          to: kubelet
-          text: { en: "Or it loads in time, and passes", zh-cn: 或者及时加载完，通过检查 }
-          on: livenessPassed
-        - { from: pod, to: customers, text: { en: Serves requests, zh-cn: 处理请求 }, on: served }
+show: { board: false, lanes: 1 }
 narration:
   - when: { ready: 1 }
     speed: 10

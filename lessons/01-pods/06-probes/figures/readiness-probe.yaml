@@ -23,50 +23,8 @@ buttons:
     steps: [kubectl scale deployment web --replicas=2]
     restart: true
 counters:
-  - { measure: served, label: { en: requests served, zh-cn: 成功的请求 } }
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
-show:
-  pods: [served, probes]
-  results: true
-  picture:
-    name: sequence
-    board: true
-    sequence:
-      actors:
-        - { name: kubelet, label: kubelet }
-        - { name: pod, label: { en: New Pod, zh-cn: 新 Pod }, note: { en: loads for 10 s, zh-cn: 需要加载 10 秒 } }
-        - { name: service, label: Service }
-      messages:
-        - { from: kubelet, to: pod, text: { en: Starts the process, zh-cn: 启动进程 }, on: started }
-        - from: kubelet
-          to: pod
-          text: { en: "Checks it: no answer yet", zh-cn: 检查：还没有响应 }
-          on: readinessFailed
-          only: { probe: Every second }
-          bad: true
-        - from: pod
-          to: kubelet
-          text: { en: Answers the check, zh-cn: 通过检查 }
-          on: readinessPassed
-          only: { probe: Every second }
-        - from: kubelet
-          to: service
-          text: { en: "Reports it ready, without a check", zh-cn: 不做检查就报告就绪 }
-          on: changed
-          object: { where: { "status.conditions[type=Ready].status": "True" } }
-          only: { probe: None }
-        - from: kubelet
-          to: service
-          text: { en: Only now reports it ready, zh-cn: 这时才报告就绪 }
-          on: changed
-          object: { where: { "status.conditions[type=Ready].status": "True" } }
-          only: { probe: Every second }
-        - from: service
-          to: pod
-          text: { en: Requests fail while it loads, zh-cn: 加载期间请求失败 }
-          on: failed
-          only: { probe: None }
-          bad: true
+show: { timeline: false, pods: [served, probes] }
 narration:
   - when: { pods: 1 }
     text:

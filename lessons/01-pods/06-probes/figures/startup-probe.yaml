@@ -22,11 +22,8 @@ settings:
     restart: true
 counters:
   - { measure: restarts, label: { en: restart count, zh-cn: 重启次数 }, badIf: ">0" }
-  - { measure: served, label: { en: requests served, zh-cn: 成功的请求 } }
 show:
-  lanes: 1
-  chart: [{ measure: restarts, label: { en: Restarts, zh-cn: 重启次数 }, max: 4 }]
-  results: true
+  timeline: false
   picture:
     name: sequence
     sequence:

@@ -13,34 +13,8 @@ settings:
     slider: true
     restart: true
 counters:
-  - { measure: latency, label: { en: for one page, zh-cn: 单个页面的耗时 }, unit: ms, badIf: ">=1000" }
   - { measure: restarts, label: { en: restart count, zh-cn: 重启次数 } }
-  - { measure: failed, label: { en: failed pages, zh-cn: 失败的页面 }, badIf: ">0" }
-show:
-  results: true
-  chart: [{ measure: latency, label: { en: Time (ms), zh-cn: 耗时（毫秒） }, max: 2400 }]
-  picture:
-    name: sequence
-    sequence:
-      actors:
-        - { name: customer, label: { en: Customer, zh-cn: 顾客 } }
-        - { name: pod, label: { en: Server, zh-cn: 服务器 }, note: "{statuses}" }
-        - { name: kernel, label: { en: Kernel, zh-cn: 内核 }, note: { en: "CPU limit: {limit}", zh-cn: "CPU 限制：{limit}" } }
-      messages:
-        - { from: customer, to: pod, text: { en: Asks for a page, zh-cn: 请求一个页面 }, when: { latency: ">0" } }
-        - from: pod
-          to: kernel
-          text: { en: Needs 100 ms of CPU time, zh-cn: 需要 100 毫秒的 CPU 时间 }
-          when: { latency: ">0" }
-        - from: kernel
-          to: pod
-          text: { en: Pauses it whenever its share is used up, zh-cn: 份额一用完就让它暂停 }
-          when: { latency: ">100" }
-          bad: true
-        - from: pod
-          to: customer
-          text: { en: "Answers after {latency} ms", zh-cn: "{latency} 毫秒后响应" }
-          when: { latency: ">0" }
+show: { board: false, chart: [{ measure: latency, label: { en: Time (ms), zh-cn: 耗时（毫秒） }, max: 2400 }] }
 narration:
   - when: { limit: 1000m }
     text:

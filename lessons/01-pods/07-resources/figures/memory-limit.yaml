@@ -20,26 +20,7 @@ readings:
   reason: { name: web, path: "status.containerStatuses[0].lastState.terminated.reason" }
 counters:
   - { measure: restarts, label: { en: restart count, zh-cn: 重启次数 } }
-  - { measure: failed, label: { en: failed pages, zh-cn: 失败的页面 }, badIf: ">0" }
-show:
-  pods: [memory]
-  lanes: 1
-  picture:
-    name: sequence
-    board: true
-    sequence:
-      actors:
-        - { name: kubelet, label: kubelet }
-        - { name: pod, label: { en: Server, zh-cn: 服务器 } }
-        - { name: kernel, label: { en: Kernel, zh-cn: 内核 }, note: { en: "limit: {limit}", zh-cn: "限制：{limit}" } }
-      messages:
-        - { from: pod, to: kernel, text: { en: Needs about 200Mi, zh-cn: 需要约 200Mi }, when: { pods: 1 } }
-        - from: kernel
-          to: pod
-          text: { en: "Above the limit, kills it: `OOMKilled`", zh-cn: 超过限制就杀掉它：`OOMKilled` }
-          when: { reason: OOMKilled }
-          bad: true
-        - { from: kubelet, to: pod, text: { en: Starts a new container, zh-cn: 启动新容器 }, on: started }
+show: { timeline: false, pods: [memory] }
 narration:
   - when: { limit: [128Mi, 192Mi] }
     text:

@@ -11,33 +11,7 @@ settings:
     options: [100m, 250m, 400m, 500m, 800m, 1000m, 2000m]
     slider: true
     restart: true
-counters:
-  - { measure: ready, label: { en: running, zh-cn: 运行中的 Pod } }
-  - { measure: pending, label: { en: without a node, zh-cn: 没有节点的 Pod }, badIf: ">0" }
-show:
-  nodes: [cpu]
-  pending: true
-  columns: 4
-  picture:
-    name: control-loop
-    board: true
-    control-loop:
-      controller: { en: "Scheduler: it adds up requests, and ignores real use", zh-cn: 调度器：只累加请求量，不看实际用量 }
-      desired:
-        label: { en: CPU requests, zh-cn: CPU 请求 }
-        value: { en: "4 Pods × {request}", zh-cn: "4 个 Pod × {request}" }
-      actual:
-        label: { en: counted now, zh-cn: 当前数量 }
-        value: { en: "{pending} without a node", zh-cn: "{pending} 个没有节点" }
-        badIf: { pending: ">0" }
-      rules:
-        - if: { en: A Pod fits in the unreserved CPU, zh-cn: 未预留的 CPU 放得下 Pod }
-          action: { en: "Place it, and reserve {request}", zh-cn: "安置它，并预留 {request}" }
-          when: { pending: 0 }
-        - if: { en: It requests more than is left, zh-cn: 请求量超过剩余的 CPU }
-          action: { en: Leave the Pod `Pending`, zh-cn: 让 Pod 保持 `Pending` }
-          when: { pending: ">0" }
-          bad: true
+show: { nodes: [cpu], pending: true, columns: 4 }
 narration:
   - when: { pending: 0 }
     text:

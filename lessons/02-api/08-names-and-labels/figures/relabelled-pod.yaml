@@ -10,35 +10,8 @@ buttons:
       label: { en: Restore the label, zh-cn: 恢复标签 }
       steps: [kubectl label pod -l app=debug app=web --overwrite]
 readings:
-  desired: { resource: deployments.apps, name: web, path: spec.replicas }
   matching: { labels: { app: web }, where: { metadata.deletionTimestamp: absent } }
-counters:
-  - { measure: pods, label: { en: Pod count, zh-cn: Pod 总数 } }
-  - { measure: endpoints, label: { en: receiving requests, zh-cn: 正在接收请求 } }
-show:
-  pods: [label:app]
-  selector: true
-  picture:
-    name: control-loop
-    board: true
-    control-loop:
-      controller: { en: Controller, zh-cn: 控制器 }
-      desired: { label: "`replicas`", value: { en: "{desired} with `app=web`", zh-cn: "{desired} 个带 `app=web`" } }
-      actual:
-        label: { en: counted by label, zh-cn: 按标签计数 }
-        value: { en: "{matching} of {pods} Pods match", zh-cn: "{pods} 个 Pod 中 {matching} 个匹配" }
-      rules:
-        - if: { en: Too few Pods, zh-cn: Pod 太少 }
-          action: { en: Create a Pod, zh-cn: 创建一个 Pod }
-          when: { matching: <desired }
-          on: created
-        - if: { en: Too many Pods, zh-cn: Pod 太多 }
-          action: { en: Delete a Pod, zh-cn: 删除一个 Pod }
-          when: { matching: ">desired" }
-          on: deleted
-        - if: { en: The numbers match, zh-cn: 数量一致 }
-          action: { en: Do nothing, zh-cn: 什么也不做 }
-          when: { matching: ">=desired", desired: ">=matching" }
+show: { pods: [label:app], selector: true }
 narration:
   - when: { relabel: 1 }
     text:

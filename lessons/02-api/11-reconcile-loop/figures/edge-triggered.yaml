@@ -18,56 +18,14 @@ buttons:
   - name: delete
     label: { en: Delete a Pod, zh-cn: 删除一个 Pod }
     steps: [kubectl delete pod $POD]
-    onPods: true
 readings:
   desired: { resource: configmaps, name: web-pool, path: data.replicas }
   existing: { labels: { app: web } }
-counters:
-  - { measure: desired, label: { en: desired, zh-cn: 期望数量 } }
-  - { measure: pods, label: { en: actual, zh-cn: 实际数量 }, badIf: <desired }
 show:
+  board: false
   only: app=web
   code: false
   chart: [{ measure: pods, label: { en: Pods, zh-cn: Pod 数量 }, max: 6, line: desired }]
-  picture:
-    name: sequence
-    board: true
-    sequence:
-      actors:
-        - { name: you, label: { en: You, zh-cn: 你 } }
-        - name: api
-          label: { en: API server, zh-cn: API 服务器 }
-          note: { en: "{pods} of {desired} Pods", zh-cn: "{pods}/{desired} 个 Pod" }
-        - name: script
-          label: { en: Script, zh-cn: 脚本 }
-          note: { en: never counts, zh-cn: 从不计数 }
-          downIf: { script: Stopped }
-      messages:
-        - { from: you, to: api, text: { en: Delete a Pod, zh-cn: 删除一个 Pod }, on: deleted, object: { labels: { app: web } } }
-        - from: api
-          to: script
-          text: { en: "Watch event: `DELETED`", zh-cn: watch 事件：`DELETED` }
-          on: removed
-          object: { labels: { app: web } }
-          only: { script: Running }
-        - from: api
-          to: api
-          text: { en: "No watcher: the event is missed", zh-cn: 没有监视者：事件被错过 }
-          on: removed
-          object: { labels: { app: web } }
-          only: { script: Stopped }
-          bad: true
-        - from: script
-          to: api
-          text: { en: Creates one Pod for each event, zh-cn: 每个事件创建一个 Pod }
-          on: created
-          object: { labels: { app: web } }
-        - from: script
-          to: script
-          text: { en: "No event arrives, so it does nothing", zh-cn: 没有事件，所以什么也不做 }
-          when: { script: Running }
-          only: { after: script, script: Running, pods: <desired }
-          bad: true
 narration:
   - when: { script: Stopped }
     text:

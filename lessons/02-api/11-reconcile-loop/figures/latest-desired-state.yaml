@@ -21,13 +21,8 @@ settings:
 readings:
   desired: { resource: deployments.apps, name: web, path: spec.replicas }
 show:
-  chart:
-    - { measure: desired, label: { en: Desired, zh-cn: 期望 }, max: 5 }
-    - { measure: pods, label: { en: Actual, zh-cn: 实际 }, max: 5 }
-  columns: 5
   picture:
     name: control-loop
-    board: true
     control-loop:
       controller: { en: ReplicaSet controller, zh-cn: ReplicaSet 控制器 }
       downIf: { controller: Stopped }
@@ -48,6 +43,7 @@ show:
         - if: { en: The numbers match, zh-cn: 数量一致 }
           action: { en: Do nothing, zh-cn: 什么也不做 }
           when: { pods: ">=desired", desired: ">=pods" }
+  code: false
 narration:
   - when: { controller: Stopped }
     text:

@@ -14,34 +14,12 @@ buttons:
   - name: delete
     label: { en: Delete a Pod, zh-cn: 删除一个 Pod }
     steps: [kubectl delete pod $POD]
-    onPods: true
 readings:
   desired: { resource: deployments.apps, name: web, path: spec.replicas }
 show:
+  board: false
   chart: [{ measure: pods, label: { en: Pods, zh-cn: Pod 数量 }, max: 6, line: desired }]
-  picture:
-    name: control-loop
-    board: true
-    control-loop:
-      controller: { en: ReplicaSet controller, zh-cn: ReplicaSet 控制器 }
-      downIf: { controller: Stopped }
-      desired: { label: "`spec.replicas`", value: { en: "Pods: {desired}", zh-cn: "{desired} 个 Pod" } }
-      actual:
-        label: { en: counted now, zh-cn: 现在数到的 }
-        value: { en: "Pods: {pods}", zh-cn: "{pods} 个 Pod" }
-        badIf: { pods: <desired }
-      rules:
-        - if: { en: Too few Pods, zh-cn: Pod 太少 }
-          action: { en: Create a Pod, zh-cn: 创建一个 Pod }
-          when: { pods: <desired }
-          on: created
-        - if: { en: Too many Pods, zh-cn: Pod 太多 }
-          action: { en: Delete a Pod, zh-cn: 删除一个 Pod }
-          when: { pods: ">desired" }
-          on: deleted
-        - if: { en: The numbers match, zh-cn: 数量一致 }
-          action: { en: Do nothing, zh-cn: 什么也不做 }
-          when: { pods: ">=desired", desired: ">=pods" }
+  code: false
 narration:
   - when: { controller: Stopped, pods: <desired }
     text:

@@ -9,8 +9,6 @@ buttons:
     label: { en: Delete the Deployment, zh-cn: 删除 Deployment }
     steps: [kubectl delete deployment web]
     restart: true
-counters:
-  - { measure: picture.deleted, label: { en: deleted so far, zh-cn: 已删除的对象 } }
 show:
   picture: { name: owners, pace: 1500ms, options: { focus: collector } }
 narration:

@@ -16,8 +16,6 @@ buttons:
     undo:
       label: { en: Create it again, zh-cn: 重新创建 }
       steps: [kubectl apply -f web.yaml]
-counters:
-  - { measure: picture.deleted, label: { en: deleted so far, zh-cn: 已删除的对象 } }
 show:
   picture: { name: owners, pace: 1s, options: { focus: policies } }
 narration:

@@ -20,31 +20,7 @@ buttons:
     onPods: true
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
-show:
-  columns: 5
-  code: false
-  picture:
-    name: control-loop
-    board: true
-    control-loop:
-      controller: { en: Controller, zh-cn: 控制器 }
-      desired: { label: Deployment `web`, value: "`replicas: {replicas}`" }
-      actual:
-        label: { en: counted now, zh-cn: 现在数到的 }
-        value: { en: "Pods: {pods} ({ready} ready)", zh-cn: "{pods} 个 Pod（{ready} 个就绪）" }
-        badIf: { ready: <replicas }
-      rules:
-        - if: { en: Too few Pods, zh-cn: Pod 太少 }
-          action: { en: Create a Pod, zh-cn: 创建一个 Pod }
-          when: { pods: <replicas }
-          on: created
-        - if: { en: Too many Pods, zh-cn: Pod 太多 }
-          action: { en: Delete a Pod, zh-cn: 删除一个 Pod }
-          when: { pods: ">replicas" }
-          on: deleted
-        - if: { en: The numbers match, zh-cn: 数量一致 }
-          action: { en: Do nothing, zh-cn: 什么也不做 }
-          when: { pods: ">=replicas", replicas: ">=pods" }
+show: { timeline: false, columns: 5, code: false }
 narration:
   - when: { ready: 0 }
     text:

@@ -15,44 +15,8 @@ buttons:
     restart: true
     undo: { label: { en: Power it on, zh-cn: 重新开机 }, steps: [powerOn: all] }
 counters:
-  - { measure: ready, label: { en: of 3 Pods can answer, zh-cn: 能响应的 Pod（共 3 个） }, badIf: <3 }
   - { measure: elapsed, label: { en: since the change, zh-cn: 距上次操作 }, unit: { en: s, zh-cn: 秒 } }
-show:
-  columns: 2
-  picture:
-    name: sequence
-    board: true
-    sequence:
-      actors:
-        - { name: node, label: node-1, downIf: { nodesLost: ">0" } }
-        - { name: plane, label: { en: Control plane, zh-cn: 控制平面 } }
-        - { name: other, label: { en: Another node, zh-cn: 另一个节点 } }
-      messages:
-        - from: node
-          to: plane
-          text: { en: Sends heartbeats, zh-cn: 发送心跳 }
-          when: { nodesLost: 0 }
-          only: { nodesLost: 0 }
-        - from: node
-          to: node
-          text: { en: Falls silent, zh-cn: 不再有音信 }
-          when: { nodesLost: 1 }
-          only: { nodesLost: 1 }
-          bad: true
-        - from: plane
-          to: plane
-          text: { en: "If silent, it is `NotReady`", zh-cn: 没有音信就标为 `NotReady` }
-          on: changed
-          object: { resource: nodes, where: { "status.conditions[type=Ready].status": Unknown } }
-          bad: true
-        - from: plane
-          to: node
-          text: { en: "Waits, then gives up on its Pods", zh-cn: 等待之后，放弃它上面的 Pod }
-          on: deleted
-          # The reader is asked to predict this wait.
-          only: { nodesLost: 1 }
-          bad: true
-        - { from: plane, to: other, text: { en: Creates a replacement, zh-cn: 创建替代的 Pod }, on: created }
+show: { timeline: false, columns: 2 }
 narration:
   - when: { after: start }
     text:

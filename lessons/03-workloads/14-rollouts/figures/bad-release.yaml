@@ -29,32 +29,8 @@ buttons:
       label: { en: Roll back, zh-cn: 回滚 }
       steps: [kubectl rollout undo deploy/web]
 counters:
-  - { measure: served, label: { en: requests served, zh-cn: 成功的请求 } }
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
-readings:
-  image: { resource: deployments.apps, name: web, path: "spec.template.spec.containers[0].image" }
-show:
-  pods: [version]
-  columns: 4
-  lanes: 6
-  picture:
-    name: control-loop
-    board: true
-    control-loop:
-      controller: { en: Deployment controller, zh-cn: Deployment 控制器 }
-      desired: { label: Deployment `web`, value: "3 × `{image}`" }
-      actual:
-        label: { en: counted now, zh-cn: 现在数到的 }
-        value: { en: "Pods: {pods} ({ready} ready)", zh-cn: "{pods} 个 Pod（{ready} 个就绪）" }
-        badIf: { ready: <pods }
-      rules:
-        - if: { en: The new Pod counts as ready, zh-cn: 新 Pod 被视为就绪 }
-          action: { en: Remove an old Pod, zh-cn: 移除一个旧 Pod }
-          on: deleted
-          object: { where: { "status.conditions[type=Ready].status": "True" } }
-        - if: { en: It fails its readiness probe, zh-cn: 它没通过就绪探针 }
-          action: { en: "Wait, and keep the old Pods", zh-cn: 等待，保留旧 Pod }
-          when: { release: 1, ready: <pods, probe: Every second }
+show: { timeline: false, pods: [version], columns: 4 }
 narration:
   - when: { after: start }
     text:

@@ -23,11 +23,9 @@ buttons:
     steps: [kubectl set image deploy/web web=example.com/shop:2]
     restart: true
 counters:
-  - { measure: served, label: { en: requests served, zh-cn: 成功的请求 } }
   - { measure: failed, label: { en: failed, zh-cn: 失败的请求 }, badIf: ">0" }
 show:
-  lanes: 2
-  results: true
+  timeline: false
   picture:
     name: sequence
     sequence:

@@ -30,31 +30,7 @@ counters:
   - { measure: untilReady, label: { en: to update, zh-cn: 更新耗时 }, unit: { en: s, zh-cn: 秒 } }
   - { measure: mostPods, label: { en: most Pods (not terminating), zh-cn: Pod 最多时（不含终止中） } }
   - { measure: fewestReady, label: { en: fewest ready, zh-cn: 就绪最少时 }, badIf: <4 }
-readings:
-  image: { resource: deployments.apps, name: web, path: "spec.template.spec.containers[0].image" }
-show:
-  pods: [version]
-  rows: 2
-  columns: 4
-  lanes: 8
-  results: true
-  picture:
-    name: control-loop
-    board: true
-    control-loop:
-      controller: { en: "Deployment controller, during a rollout", zh-cn: 滚动更新期间的 Deployment 控制器 }
-      desired: { label: Deployment `web`, value: "4 × `{image}`" }
-      actual:
-        label: { en: counted now, zh-cn: 现在数到的 }
-        value: { en: "Pods: {pods} ({ready} ready)", zh-cn: "{pods} 个 Pod（{ready} 个就绪）" }
-        badIf: { ready: <4 }
-      rules:
-        - if: { en: "Pods < 4 + {surge} (`maxSurge`)", zh-cn: "Pod 数 < 4 + {surge}（`maxSurge`）" }
-          action: { en: Add a new Pod, zh-cn: 添加一个新 Pod }
-          on: created
-        - if: { en: "Ready > 4 − {unavailable} (`maxUnavailable`)", zh-cn: "就绪数 > 4 − {unavailable}（`maxUnavailable`）" }
-          action: { en: Remove an old Pod, zh-cn: 移除一个旧 Pod }
-          on: deleted
+show: { board: false, lanes: 8, results: true, code: false }
 narration:
   - when: { after: start }
     text:

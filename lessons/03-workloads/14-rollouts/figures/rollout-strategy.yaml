@@ -24,41 +24,7 @@ buttons:
     restart: true
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
-  - { measure: untilReady, label: { en: to update, zh-cn: 更新耗时 }, unit: { en: s, zh-cn: 秒 } }
-readings:
-  image: { resource: deployments.apps, name: web, path: "spec.template.spec.containers[0].image" }
-show:
-  pods: [version]
-  columns: 4
-  lanes: 6
-  results: true
-  picture:
-    name: control-loop
-    board: true
-    control-loop:
-      controller: { en: Deployment controller, zh-cn: Deployment 控制器 }
-      desired: { label: Deployment `web`, value: "3 × `{image}`" }
-      actual:
-        label: { en: counted now, zh-cn: 现在数到的 }
-        value: { en: "Pods: {pods} ({ready} ready)", zh-cn: "{pods} 个 Pod（{ready} 个就绪）" }
-        badIf: { ready: <3 }
-      rules:
-        - if: { en: Old Pods exist, zh-cn: 还有旧 Pod }
-          action: { en: Remove them all, zh-cn: 全部移除 }
-          on: deleted
-          only: { strategy: All at once }
-        - if: { en: All old Pods have stopped, zh-cn: 旧 Pod 都已停止 }
-          action: { en: Create the new Pods, zh-cn: 创建新 Pod }
-          on: created
-          only: { strategy: All at once }
-        - if: { en: There is no extra Pod, zh-cn: 没有多出的 Pod }
-          action: { en: Add a new Pod, zh-cn: 添加一个新 Pod }
-          on: created
-          only: { strategy: One by one }
-        - if: { en: The new Pod is ready, zh-cn: 新 Pod 已就绪 }
-          action: { en: Remove an old Pod, zh-cn: 移除一个旧 Pod }
-          on: deleted
-          only: { strategy: One by one }
+show: { board: false, lanes: 6 }
 narration:
   - when: { after: start }
     text:

@@ -21,6 +21,7 @@ counters:
   - { measure: failed, label: { en: failed checkouts, zh-cn: 失败的结账 }, badIf: ">0" }
   - { measure: pods, label: { en: Pods to pay for, zh-cn: 占用资源的 Pod } }
 show:
+  timeline: false
   pods: [label:version]
   columns: 3
   groups:

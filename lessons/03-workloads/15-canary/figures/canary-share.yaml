@@ -19,6 +19,7 @@ settings:
 counters:
   - { measure: customers.errors, label: { en: of checkouts fail, zh-cn: 结账失败率 }, unit: "%", badIf: ">0" }
 show:
+  timeline: false
   pods: [version]
   columns: 4
   groups:

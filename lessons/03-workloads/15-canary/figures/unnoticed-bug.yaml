@@ -15,11 +15,8 @@ buttons:
     steps: [kubectl set image deploy/web web=example.com/shop:2]
     restart: true
 counters:
-  - { measure: ready, label: { en: ready Pods, zh-cn: 就绪的 Pod } }
   - { measure: failed, label: { en: failed checkouts, zh-cn: 失败的结账 }, badIf: ">0" }
-show:
-  pods: [version, probes]
-  columns: 6
+show: { timeline: false, pods: [version, probes], columns: 6 }
 narration:
   - when: { after: start }
     text:

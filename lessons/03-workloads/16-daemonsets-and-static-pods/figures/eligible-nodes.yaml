@@ -34,29 +34,6 @@ show:
   nodeNotes:
     - { pods: 0, node: node-2, text: { en: not selected, zh-cn: 未被选中 } }
     - { pods: 0, node: node-3, bad: true, text: { en: taint not tolerated, zh-cn: 污点未被容忍 } }
-  picture:
-    name: control-loop
-    board: true
-    control-loop:
-      controller: { en: DaemonSet controller, zh-cn: DaemonSet 控制器 }
-      desired:
-        label: { en: one for each eligible node, zh-cn: 每个合格节点一个 }
-        value: { en: "Pods: {desired}", zh-cn: "{desired} 个 Pod" }
-      actual:
-        label: { en: counted now, zh-cn: 现在数到的 }
-        value: { en: "Pods: {pods} ({ready} ready)", zh-cn: "{pods} 个 Pod（{ready} 个就绪）" }
-        badIf: { ready: <desired }
-      rules:
-        - if: { en: The node's taint is not tolerated, zh-cn: 节点的污点未被容忍 }
-          action: { en: Leave it out, zh-cn: 跳过它 }
-          when: { toleration: Not tolerated }
-          bad: true
-        - if: { en: The node lacks the selected label, zh-cn: 节点没有所选的标签 }
-          action: { en: Leave it out, zh-cn: 跳过它 }
-          when: { selector: disk=ssd }
-        - if: { en: Any other node, zh-cn: 其他节点 }
-          action: { en: Keep one Pod on it, zh-cn: 在上面保持一个 Pod }
-          when: { desired: ">0" }
 narration:
   - when: { ready: <desired }
     text:

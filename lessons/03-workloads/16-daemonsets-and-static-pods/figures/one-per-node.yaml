@@ -23,9 +23,6 @@ buttons:
     label: { en: Shrink to 2 nodes, zh-cn: 减少到 2 个节点 }
     steps:
       - for node in node-4 node-3; do kubectl drain $node --ignore-daemonsets && poweroff $node && kubectl delete node $node; done
-readings:
-  nodes: { resource: nodes }
-  kind: { path: "metadata.ownerReferences[0].kind" }
 show:
   rows: 2
   columns: 1
@@ -34,35 +31,6 @@ show:
     - { pods: 0, bad: true, text: { en: no agent, zh-cn: 没有代理 } }
     - { pods: 1, text: { en: logs sent, zh-cn: 日志已转发 } }
     - { pods: 2, bad: true, text: { en: logs sent twice, zh-cn: 日志重复转发 } }
-  picture:
-    name: control-loop
-    board: true
-    control-loop:
-      controller: { en: Controller, zh-cn: 控制器 }
-      desired: { label: { en: the workload, zh-cn: 工作负载 }, value: "{kind}" }
-      actual:
-        label: { en: counted now, zh-cn: 现在数到的 }
-        value: { en: "{ready} ready Pods, {nodes} nodes", zh-cn: "{ready} 个就绪 Pod，{nodes} 个节点" }
-        badIf: { placement: ["*0*", "*2*"] }
-      rules:
-        - if: { en: Fewer than three Pods, zh-cn: Pod 少于三个 }
-          action: { en: Create one on any node, zh-cn: 在任意节点上创建一个 }
-          when: { pods: <3 }
-          on: created
-          only: { workload: Three replicas }
-        - if: { en: "Three Pods, wherever they are", zh-cn: 有三个 Pod，不论在哪里 }
-          action: { en: Do nothing, zh-cn: 什么也不做 }
-          when: { pods: 3 }
-          only: { workload: Three replicas }
-        - if: { en: A node has no Pod, zh-cn: 某个节点没有 Pod }
-          action: { en: Create one on that node, zh-cn: 在该节点上创建一个 }
-          when: { pods: <nodes }
-          on: created
-          only: { workload: One per node }
-        - if: { en: Each node has one, zh-cn: 每个节点都有一个 }
-          action: { en: Do nothing, zh-cn: 什么也不做 }
-          when: { pods: ">=nodes" }
-          only: { workload: One per node }
 narration:
   - when: { after: [start, workload] }
     text:

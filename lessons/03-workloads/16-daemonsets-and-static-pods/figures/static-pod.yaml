@@ -20,9 +20,10 @@ buttons:
 readings:
   copies: { name: web-node-1 }
   mirror: { name: web-node-1, path: status.phase }
+counters:
+  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
 show:
-  containers: 1
-  lanes: 1
+  timeline: false
   code: false
   picture:
     name: sequence

@@ -14,42 +14,7 @@ settings:
 readings:
   running: { where: { status.phase: Running, metadata.deletionTimestamp: absent } }
   succeeded: { where: { status.phase: Succeeded, metadata.deletionTimestamp: absent } }
-counters:
-  - { measure: running, label: { en: backups running, zh-cn: 正在进行的备份 }, badIf: ">1" }
-  - { measure: succeeded, label: { en: finished, zh-cn: 已完成的备份 } }
-show:
-  columns: 5
-  lanes: 5
-  runs: Job
-  picture:
-    name: control-loop
-    board: true
-    control-loop:
-      controller: { en: CronJob controller, zh-cn: CronJob 控制器 }
-      desired: { label: { en: the schedule, zh-cn: 时间表 }, value: { en: A backup every minute, zh-cn: 每分钟备份一次 } }
-      actual:
-        label: { en: each takes 90 s, zh-cn: 每次需要 90 秒 }
-        value: { en: "{running} running", zh-cn: "{running} 个在运行" }
-        badIf: { running: ">1" }
-      rules:
-        - if: { en: A run is due, zh-cn: 到了运行时间 }
-          action: { en: Create a Job, zh-cn: 创建一个 Job }
-          on: created
-          object: { resource: jobs.batch }
-        - if: { en: "Due, but the last Job still runs", zh-cn: 到点了，上一个 Job 还在运行 }
-          action: { en: "`Allow`: run both", zh-cn: "`Allow`：同时运行" }
-          when: { running: ">1" }
-          only: { policy: Allow }
-          bad: true
-        - if: { en: The last Job still runs, zh-cn: 上一个 Job 还在运行 }
-          action: { en: "`Forbid`: start no other", zh-cn: "`Forbid`：不启动新的" }
-          when: { running: 1 }
-          only: { policy: Forbid }
-        - if: { en: "Due, but the last Job still runs", zh-cn: 到点了，上一个 Job 还在运行 }
-          action: { en: "`Replace`: delete it", zh-cn: "`Replace`：删除它" }
-          on: deleted
-          object: { resource: jobs.batch }
-          only: { policy: Replace }
+show: { board: false, lanes: 5, runs: Job }
 narration:
   - when: { elapsed: <60 }
     text:

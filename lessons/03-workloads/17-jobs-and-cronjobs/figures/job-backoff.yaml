@@ -23,34 +23,7 @@ readings:
   attempts: { labels: { job-name: migrate }, where: { status.phase: Failed } }
   gaveUp: { resource: jobs.batch, where: { "status.conditions[type=Failed].status": "True" } }
   complete: { resource: jobs.batch, where: { status.succeeded: 1 } }
-show:
-  only: job-name=migrate
-  objects: [{ resource: pods, name: db, label: { en: Database, zh-cn: 数据库 }, missing: { en: down, zh-cn: 不可用 } }]
-  columns: 5
-  lanes: 5
-  runs: { en: Attempt, zh-cn: 尝试 }
-  code: false
-  picture:
-    name: control-loop
-    board: true
-    control-loop:
-      controller: { en: Job controller, zh-cn: Job 控制器 }
-      desired: { label: Job `migrate`, value: { en: One success, zh-cn: 成功一次 } }
-      actual:
-        label: { en: its Pods, zh-cn: 它的 Pod }
-        value: { en: "{complete} succeeded, {attempts} failed", zh-cn: "{complete} 个成功，{attempts} 个失败" }
-        badIf: { gaveUp: 1 }
-      rules:
-        - if: { en: A Pod fails, zh-cn: Pod 失败 }
-          action: { en: "Retry, with twice the wait", zh-cn: 重试，等待时间加倍 }
-          when: { attempts: ">0", gaveUp: 0, complete: 0 }
-        - if: { en: "More than {limit} have failed", zh-cn: "失败超过 {limit} 次" }
-          action: { en: Give up, zh-cn: 放弃 }
-          when: { gaveUp: 1 }
-          bad: true
-        - if: { en: A Pod succeeds, zh-cn: Pod 成功 }
-          action: { en: Mark the Job complete, zh-cn: 将 Job 标记为完成 }
-          when: { complete: 1 }
+show: { board: false, only: job-name=migrate, lanes: 5, runs: { en: Attempt, zh-cn: 尝试 }, code: false }
 narration:
   - when: { complete: 1 }
     speed: 60

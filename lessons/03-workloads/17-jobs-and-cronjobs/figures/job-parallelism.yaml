@@ -14,30 +14,7 @@ settings:
     restart: true
 readings:
   succeeded: { where: { status.phase: Succeeded } }
-counters:
-  - { measure: succeeded, label: { en: of 6 completions, zh-cn: 已完成（共 6 次） } }
-show:
-  columns: 6
-  lanes: 6
-  runs: Pod
-  picture:
-    name: control-loop
-    board: true
-    control-loop:
-      controller: { en: Job controller, zh-cn: Job 控制器 }
-      desired:
-        label: Job `report`
-        value: { en: "6 successes, {parallelism} at a time", zh-cn: "成功 6 次，每次 {parallelism} 个" }
-      actual:
-        label: { en: its Pods, zh-cn: 它的 Pod }
-        value: { en: "{succeeded} succeeded, {ready} running", zh-cn: "{succeeded} 个成功，{ready} 个在运行" }
-      rules:
-        - if: { en: Work is left, zh-cn: 还有工作 }
-          action: { en: "Keep up to {parallelism} running", zh-cn: "最多同时运行 {parallelism} 个" }
-          when: { pods: <6 }
-        - if: { en: Six have succeeded, zh-cn: 已有六个成功 }
-          action: { en: Mark the Job complete, zh-cn: 将 Job 标记为完成 }
-          when: { succeeded: 6 }
+show: { board: false, lanes: 6, runs: Pod }
 narration:
   - when: { succeeded: 6 }
     speed: 20

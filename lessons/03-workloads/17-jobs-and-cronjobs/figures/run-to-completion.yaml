@@ -13,25 +13,7 @@ settings:
     restart: true
 counters:
   - { measure: restarts, label: { en: unwanted repeats, zh-cn: 多余的重复执行 }, badIf: ">0" }
-readings:
-  policy: { path: spec.restartPolicy }
-show:
-  containers: 1
-  lanes: 1
-  picture:
-    name: control-loop
-    control-loop:
-      controller: kubelet
-      desired: { label: "{workload}", value: "`restartPolicy: {policy}`" }
-      actual: { label: { en: the container, zh-cn: 容器 }, value: "{statuses}", badIf: { restarts: ">0" } }
-      rules:
-        - if: { en: It exits with 0 in a Deployment, zh-cn: 在 Deployment 中以 0 退出 }
-          action: { en: Run it again, zh-cn: 再运行一次 }
-          when: { restarts: ">0" }
-          bad: true
-        - if: { en: It exits with 0 in a Job, zh-cn: 在 Job 中以 0 退出 }
-          action: { en: Leave it stopped, zh-cn: 让它保持停止 }
-          when: { workload: Job, statuses: Completed }
+show: { board: false, containers: 1, lanes: 1 }
 narration:
   - when: { restarts: ">0" }
     text:

@@ -26,29 +26,7 @@ readings:
   updated: { where: { "spec.containers[0].image": "example.com/orders:v2" } }
   first: { name: db-0, where: { "spec.containers[0].image": "example.com/orders:v2" } }
   last: { name: db-3, where: { "spec.containers[0].image": "example.com/orders:v2" } }
-show:
-  pods: [version]
-  columns: 4
-  lanes: 4
-  picture:
-    name: control-loop
-    board: true
-    control-loop:
-      controller: { en: StatefulSet controller, zh-cn: StatefulSet 控制器 }
-      desired:
-        label: StatefulSet `db`
-        value: { en: "{version} from ordinal {partition} up", zh-cn: "序号 {partition} 及以上用 {version}" }
-      actual:
-        label: { en: its Pods, zh-cn: 它的 Pod }
-        value: { en: "{updated} of 4 on v2, {ready} ready", zh-cn: "4 个中 {updated} 个是 v2，{ready} 个就绪" }
-      rules:
-        - if: { en: All Pods are ready, zh-cn: 所有 Pod 都就绪 }
-          action: { en: Replace the highest outdated one, zh-cn: 替换序号最大的旧 Pod }
-          on: deleted
-        - { if: { en: One is not ready, zh-cn: 有一个未就绪 }, action: { en: Wait for it, zh-cn: 等它就绪 }, when: { ready: <4 } }
-        - if: { en: "An ordinal is below {partition}", zh-cn: "序号小于 {partition}" }
-          action: { en: Leave that Pod alone, zh-cn: 不动这个 Pod }
-          when: { partition: ">0", versions: 2 }
+show: { pods: [version], columns: 4 }
 narration:
   - when: { ready: <4 }
     text:

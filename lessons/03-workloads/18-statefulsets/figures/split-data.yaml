@@ -14,7 +14,7 @@ settings:
     options: [1, 3]
 counters:
   - { measure: shop.errors, label: { en: of reads do not find the order, zh-cn: 的读取找不到订单 }, unit: "%", badIf: ">0" }
-show: { pods: ["file:/usr/share/nginx/html/order"], code: false }
+show: { timeline: false, pods: ["file:/usr/share/nginx/html/order"], code: false }
 narration:
   - when: { replicas: 1 }
     text:

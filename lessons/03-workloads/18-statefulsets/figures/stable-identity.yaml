@@ -25,27 +25,10 @@ buttons:
     label: { en: Delete db-1, zh-cn: 删除 db-1 }
     steps: [kubectl delete pod db-1]
 show:
+  timeline: false
   pods: [ip, "file:/usr/share/nginx/html/order"]
   objects: [{ resource: persistentvolumeclaims, label: { en: Disk, zh-cn: 磁盘 }, file: order }]
   code: false
-  picture:
-    name: sequence
-    board: true
-    sequence:
-      actors: [{ name: set, label: StatefulSet }, { name: pod, label: Pod db-1 }]
-      messages:
-        - { from: set, to: pod, text: { en: Creates a new Pod with the same name, zh-cn: 创建一个同名的新 Pod }, on: created }
-        - from: pod
-          to: pod
-          text: { en: Starts with no data, zh-cn: 启动时没有数据 }
-          when: { client.response: "*404*" }
-          only: { storage: In the Pod }
-          bad: true
-        - from: pod
-          to: pod
-          text: { en: Mounts `data-db-1` again, zh-cn: 重新挂载 `data-db-1` }
-          on: started
-          only: { storage: On its own disk }
 narration:
   - when: { after: start }
     text:

@@ -12,7 +12,6 @@ settings:
     options: [0%, 20%, 50%]
 counters:
   - { measure: elapsed, label: { en: elapsed, zh-cn: 已过时间 }, unit: s }
-  - { measure: picture.outdated, label: { en: outdated copies, zh-cn: 过时的副本 }, badIf: ">0" }
 show:
   picture: { name: config-values }
   code: false

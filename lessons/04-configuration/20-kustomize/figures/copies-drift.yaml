@@ -26,16 +26,10 @@ buttons:
     steps: ["sed -i s/6.8/6.9/ base/web.yaml && kubectl apply -k staging && kubectl apply -k prod"]
     restart: true
 show:
-  groups:
-    - { label: { en: Staging, zh-cn: 预发环境 }, pods: env=staging }
-    - { label: { en: Production, zh-cn: 生产环境 }, pods: env=prod }
-  pods: [version]
-  rows: 2
   code: false
   picture:
     name: pipeline
     live: false
-    board: true
     pipeline:
       values: { base: "grep -o 'wordpress:.*' base/web.yaml", copy: "grep -o 'wordpress:.*' copy/web.yaml" }
       gates:

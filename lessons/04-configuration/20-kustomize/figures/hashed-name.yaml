@@ -33,7 +33,6 @@ readings:
   updated: { resource: configmaps, where: { data.discount: 20% } }
   generation: { resource: deployments.apps, name: web, path: metadata.generation }
 show:
-  lanes: 1
   code: false
   picture:
     name: pipeline

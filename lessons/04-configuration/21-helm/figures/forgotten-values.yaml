@@ -18,13 +18,9 @@ buttons:
     restart: true
 readings:
   wanted: { resource: deployments.apps, name: sale-page, path: spec.replicas }
-counters:
-  - { measure: wanted, label: { en: replicas wanted, zh-cn: 期望的副本数 }, badIf: "<3" }
 show:
-  columns: 5
   picture:
     name: pipeline
-    board: true
     live: false
     pipeline:
       values:

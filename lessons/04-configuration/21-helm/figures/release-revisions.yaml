@@ -18,15 +18,10 @@ buttons:
     waitFor: { current: 2 }
 readings:
   current: { resource: secrets, labels: { status: deployed }, path: metadata.labels.version }
-counters:
-  - { measure: current, label: { en: current revision, zh-cn: 当前修订版本 } }
 show:
-  pods: [version]
-  columns: 3
   picture:
     name: store
     live: false
-    board: true
     store:
       values:
         history: "helm history sale -o json | jq -r '.[] | \"\\(.revision) \\(.status) \\(.description)\"' | while read n status why; do echo \"sale.v$n|$why|$(helm get manifest sale --revision $n | grep -o 'nginx:[0-9.]*')|$status\"; done"

@@ -19,11 +19,7 @@ show:
   picture:
     name: scheduler-matrix
     options: { subject: search, phase: filter, fields: "NodeUnschedulable,NodeResourcesFit" }
-    board: true
     live: false
-  nodes: [memory]
-  columns: 1
-  pending: true
   code: false
 narration:
   - when: { picture.feasible: 2 }

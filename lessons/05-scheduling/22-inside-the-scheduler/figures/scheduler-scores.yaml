@@ -35,11 +35,7 @@ show:
   picture:
     name: scheduler-matrix
     options: { subject: search, phase: score, fields: "NodeResourcesFit,NodeAffinity" }
-    board: true
     live: false
-  nodes: [label:disk]
-  columns: 3
-  colorBy: label:app
   code: false
 narration:
   - when: { prefers: Any, picture.feasible: 2 }

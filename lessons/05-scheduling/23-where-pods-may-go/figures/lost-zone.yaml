@@ -31,48 +31,8 @@ buttons:
     steps: [powerOff: node-1, powerOff: node-2]
     restart: true
 counters:
-  - { measure: served, label: { en: requests served, zh-cn: 成功的请求 } }
-  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
-readings:
-  survivors: { where: { spec.nodeName: node-3 } }
-show:
-  nodes: [zone]
-  rows: 2
-  results: true
-  picture:
-    name: sequence
-    board: true
-    sequence:
-      actors:
-        - { name: a, label: zone-a, note: { en: "2 nodes, one power supply", zh-cn: 两个节点共用电源 }, downIf: { nodesLost: 2 } }
-        - { name: plane, label: { en: Control plane, zh-cn: 控制平面 } }
-        - { name: b, label: zone-b, note: { en: "Pods: {survivors}", zh-cn: "{survivors} 个 Pod" } }
-      messages:
-        - name: taint
-          from: plane
-          to: a
-          text: { en: "Taints a silent node: `NoExecute`", zh-cn: 给失联节点加 `NoExecute` 污点 }
-          on: changed
-          object: { resource: nodes, where: { "spec.taints[effect=NoExecute].key": node.kubernetes.io/unreachable } }
-          bad: true
-        - name: evict
-          from: plane
-          to: a
-          text: { en: Evicts its Pod 5 minutes later, zh-cn: 5 分钟后驱逐它的 Pod }
-          on: deleted
-          bad: true
-        - name: replace
-          from: plane
-          to: b
-          text: { en: Only then starts a replacement, zh-cn: 这时才启动替代的 Pod }
-          on: started
-          only: { pending: 0 }
-        - name: wait
-          from: plane
-          to: plane
-          text: { en: The replacement waits for zone-a, zh-cn: 替代的 Pod 等待 zone-a }
-          when: { pending: ">0" }
-          only: { pending: ">0" }
+  - { measure: downtime, label: { en: with failing requests, zh-cn: 有请求失败的时长 }, unit: { en: s, zh-cn: 秒 }, badIf: ">0" }
+show: { timeline: false, nodes: [zone], rows: 2 }
 narration:
   - when: { nodesLost: 0 }
     text:
@@ -102,15 +62,16 @@ claims:
     steps:
       - expect: { placement: 1/1/0 }
       - press: outage
+      - until: { nodesNotReady: 2, terminating: 0, placement: 1/1/0 }
       - finish
-      - expect: { downtime: 330..380, placement: 0/0/2, picture.sent: taint evict replace }
+      - expect: { downtime: 330..380, placement: 0/0/2, terminating: 2 }
   - says: the failures end within a minute
     steps:
       - choose: { spread: Across zones }
       - wait: 60s
       - expect: { endpoints: 1, ready: 1 }
       - finish
-      - expect: { downtime: 1..60, pending: 1, picture.sent: taint evict wait }
+      - expect: { downtime: 1..60, pending: 1 }
 ---
 apiVersion: apps/v1
 kind: Deployment

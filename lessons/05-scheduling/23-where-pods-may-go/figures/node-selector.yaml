@@ -17,18 +17,7 @@ settings:
     restart: true
 readings:
   slow: { where: { spec.nodeName: node-1 } }
-counters:
-  - { measure: slow, label: { en: on the slow disk, zh-cn: 慢磁盘上的 Pod }, badIf: ">0" }
-  - { measure: pending, label: { en: without a node, zh-cn: 没有节点的 Pod }, badIf: ">0" }
-show:
-  nodes: ["label:disk"]
-  pending: true
-  columns: 2
-  picture:
-    name: scheduler-matrix
-    board: true
-    options: { subject: search, phase: filter, fields: "NodeAffinity,NodeResourcesFit" }
-    live: false
+show: { nodes: ["label:disk"], pending: true, columns: 2 }
 narration:
   - when: { disk: Any }
     text:

@@ -18,18 +18,7 @@ settings:
     field: spec.template.spec.topologySpreadConstraints[0].whenUnsatisfiable
     options: [DoNotSchedule, ScheduleAnyway]
     restart: true
-counters:
-  - { measure: ready, label: { en: ready, zh-cn: 就绪的 Pod } }
-  - { measure: pending, label: { en: without a node, zh-cn: 没有节点的 Pod }, badIf: ">0" }
-show:
-  nodes: [zone, cpu]
-  rows: 2
-  pending: true
-  picture:
-    name: scheduler-matrix
-    board: true
-    options: { subject: web, phase: filter, fields: "NodeResourcesFit,PodTopologySpread" }
-    live: false
+show: { nodes: [zone, cpu], rows: 2, pending: true }
 narration:
   - when: { pending: ">0" }
     text:

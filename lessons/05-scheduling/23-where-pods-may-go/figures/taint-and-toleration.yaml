@@ -24,20 +24,7 @@ settings:
     restart: true
 readings:
   others: { labels: { app: web }, where: { spec.nodeName: node-2 } }
-counters:
-  - { measure: others, label: { en: of the web Pods on node-2, zh-cn: node-2 上的 web Pod }, badIf: ">0" }
-  - { measure: pending, label: { en: without a node, zh-cn: 没有节点的 Pod }, badIf: ">0" }
-show:
-  nodes: ["label:disk", taints]
-  colorBy: "label:app"
-  rows: 2
-  columns: 1
-  pending: true
-  picture:
-    name: scheduler-matrix
-    board: true
-    options: { subject: search, phase: filter, fields: "TaintToleration,NodeAffinity" }
-    live: false
+show: { nodes: ["label:disk", taints], colorBy: "label:app", rows: 2, columns: 1, pending: true }
 narration:
   - when: { taint: None }
     text:

@@ -18,29 +18,8 @@ readings:
   left: { where: { spec.nodeName: node-1 } }
   allowed: { resource: poddisruptionbudgets.policy, name: web, path: status.disruptionsAllowed }
 counters:
-  - { measure: left, label: { en: left on node-1, zh-cn: node-1 上的 Pod } }
   - { measure: allowed, label: { en: may be evicted, zh-cn: 允许的驱逐次数 }, badIf: 0 }
-show:
-  rows: 2
-  output: 1
-  picture:
-    name: control-loop
-    board: true
-    control-loop:
-      controller: { en: The API server decides each eviction, zh-cn: API 服务器裁决每次驱逐 }
-      desired: { label: PodDisruptionBudget, value: { en: At least 3 ready, zh-cn: 至少 3 个就绪 } }
-      actual:
-        label: { en: counted now, zh-cn: 现在数到的 }
-        value: { en: "{ready} ready, {allowed} to spare", zh-cn: "{ready} 个就绪，富余 {allowed} 个" }
-        badIf: { allowed: 0 }
-      rules:
-        - if: { en: There is a Pod to spare, zh-cn: 有富余的 Pod }
-          action: { en: Let the drain evict one, zh-cn: 允许驱逐一个 }
-          when: { allowed: ">0" }
-        - if: { en: There is none, zh-cn: 没有富余 }
-          action: { en: "Refuse, so the drain must retry", zh-cn: 拒绝，drain 只能重试 }
-          when: { allowed: 0 }
-          bad: true
+show: { rows: 2, output: 1 }
 narration:
   - when: { drain: 0, add: 0 }
     text:

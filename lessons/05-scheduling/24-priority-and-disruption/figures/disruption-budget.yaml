@@ -24,33 +24,8 @@ settings:
     restart: true
     press: drain
 counters:
-  - { measure: fewestReady, label: { en: fewest ready, zh-cn: 最少就绪数 }, badIf: 0 }
-  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
   - { measure: recovery, label: { en: until all are ready, zh-cn: 全部就绪用时 }, unit: { en: s, zh-cn: 秒 } }
-readings:
-  allowed: { resource: poddisruptionbudgets.policy, name: web, path: status.disruptionsAllowed }
-show:
-  columns: 3
-  chart: [{ measure: ready, label: { en: Ready Pods, zh-cn: 就绪的 Pod }, max: 3, line: minimum }]
-  results: true
-  picture:
-    name: control-loop
-    board: true
-    control-loop:
-      controller: { en: The API server decides each eviction, zh-cn: API 服务器裁决每次驱逐 }
-      desired: { label: PodDisruptionBudget, value: { en: "At least {minimum} ready", zh-cn: "至少 {minimum} 个就绪" } }
-      actual:
-        label: { en: counted now, zh-cn: 现在数到的 }
-        value: { en: "{ready} ready, {allowed} to spare", zh-cn: "{ready} 个就绪，富余 {allowed} 个" }
-        badIf: { allowed: 0 }
-      rules:
-        - if: { en: There is a Pod to spare, zh-cn: 有富余的 Pod }
-          action: { en: Let the drain evict one, zh-cn: 允许驱逐一个 }
-          when: { allowed: ">0" }
-        - if: { en: There is none, zh-cn: 没有富余 }
-          action: { en: "Refuse, so the drain must retry", zh-cn: 拒绝，drain 只能重试 }
-          when: { allowed: 0 }
-          bad: true
+show: { board: false, chart: [{ measure: ready, label: { en: Ready Pods, zh-cn: 就绪的 Pod }, max: 3, line: minimum }] }
 narration:
   - when: { drain: 0 }
     text:

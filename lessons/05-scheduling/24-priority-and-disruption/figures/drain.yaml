@@ -15,36 +15,8 @@ buttons:
     steps: [kubectl drain node-1 --ignore-daemonsets]
     restart: true
 counters:
-  - { measure: ready, label: { en: ready, zh-cn: 就绪的 Pod }, badIf: 0 }
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
-show:
-  columns: 3
-  picture:
-    name: sequence
-    board: true
-    sequence:
-      actors:
-        - { name: drain, label: kubectl drain }
-        - { name: old, label: node-1 }
-        - { name: set, label: ReplicaSet }
-        - { name: new, label: node-2 }
-      messages:
-        - from: drain
-          to: old
-          text: { en: Closes it to new Pods, zh-cn: 不再让它接收新 Pod }
-          on: changed
-          object: { resource: nodes, where: { spec.unschedulable: true } }
-        - from: drain
-          to: old
-          text: { en: Evicts each Pod without waiting, zh-cn: 逐个驱逐 Pod，毫不等待 }
-          on: deleted
-          bad: true
-        - { from: set, to: new, text: { en: Only then creates replacements, zh-cn: 这之后才创建替代的 Pod }, on: created }
-        - from: new
-          to: set
-          text: { en: "Ready, after loading", zh-cn: 加载之后才就绪 }
-          on: changed
-          object: { where: { "status.conditions[type=Ready].status": "True" } }
+show: { timeline: false, columns: 3 }
 narration:
   - when: { drain: 0 }
     text:

@@ -19,47 +19,7 @@ buttons:
     restart: true
 readings:
   web: { labels: { app: web }, where: { status.phase: Running } }
-counters:
-  - { measure: web, label: { en: running for web, zh-cn: 运行中的 web Pod } }
-  - { measure: pending, label: { en: without a node, zh-cn: 没有节点的 Pod }, badIf: ">0" }
-show:
-  nodes: [cpu]
-  colorBy: "label:app"
-  rows: 2
-  columns: 2
-  pending: true
-  picture:
-    name: sequence
-    board: true
-    sequence:
-      actors:
-        - name: web
-          label: { en: New web Pod, zh-cn: 新的 web Pod }
-          note: { en: "priority {priority}", zh-cn: "优先级 {priority}" }
-        - { name: scheduler, label: { en: Scheduler, zh-cn: 调度器 } }
-        - { name: report, label: reports Pod, note: { en: priority 0, zh-cn: 优先级 0 } }
-      messages:
-        - from: web
-          to: scheduler
-          text: { en: Needs room on a full node, zh-cn: 需要位置，但节点已满 }
-          on: created
-          object: { labels: { app: web } }
-        - from: scheduler
-          to: web
-          text: { en: "No Pod ranks lower: wait", zh-cn: 没有优先级更低的 Pod：等待 }
-          when: { add: 1, pending: 1 }
-          only: { priority: 0 }
-          bad: true
-        - from: scheduler
-          to: report
-          text: { en: Removes it if it ranks lower, zh-cn: 它的优先级更低就移除它 }
-          on: deleted
-          bad: true
-        - from: scheduler
-          to: web
-          text: { en: Gives it the freed room, zh-cn: 把腾出的位置给它 }
-          on: changed
-          object: { labels: { app: web }, path: spec.nodeName }
+show: { nodes: [cpu], colorBy: "label:app", rows: 2, columns: 2, pending: true }
 narration:
   - when: { add: 0 }
     text:

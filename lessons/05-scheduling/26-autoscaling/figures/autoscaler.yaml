@@ -24,36 +24,14 @@ readings:
     resource: horizontalpodautoscalers.autoscaling
     path: spec.metrics[0].resource.target.averageUtilization
 counters:
-  - { measure: measured, label: { en: CPU as last measured, zh-cn: 最近测得的 CPU 利用率 }, unit: "%", badIf: ">100" }
-  - { measure: target, label: { en: target, zh-cn: 目标值 }, unit: "%" }
-  - { measure: customers.p99, label: { en: latency (p99), zh-cn: 延迟（p99） }, unit: ms, badIf: ">1000" }
   - { measure: pods, label: { en: Pod count, zh-cn: Pod 数 } }
 show:
+  board: false
   code: false
   only: app=web
   chart:
     - { measure: measured, label: { en: CPU utilization, zh-cn: CPU 利用率 }, max: 220, line: target }
     - { measure: customers.p99, label: { en: Latency (ms), zh-cn: 延迟（ms） }, max: 5000 }
-  picture:
-    name: control-loop
-    control-loop:
-      controller: HorizontalPodAutoscaler
-      desired: { label: { en: the target, zh-cn: 目标 }, value: { en: "CPU at {target}%", zh-cn: "CPU 利用率 {target}%" } }
-      actual:
-        label: { en: last measured, zh-cn: 最近一次测量 }
-        value: { en: "CPU at {measured}% (Pods: {pods})", zh-cn: "CPU 利用率 {measured}%（{pods} 个 Pod）" }
-        badIf: { measured: ">55" }
-      rules:
-        - if: { en: Above 55%, zh-cn: 高于 55% }
-          action: { en: "Add Pods in proportion, at once", zh-cn: 立即按比例增加 Pod }
-          when: { measured: ">55" }
-          bad: true
-        - if: { en: From 45% to 55%, zh-cn: "45% 到 55%" }
-          action: { en: Do nothing, zh-cn: 什么也不做 }
-          when: { measured: 45..55 }
-        - if: { en: Below 45%, zh-cn: 低于 45% }
-          action: { en: "Remove spare Pods later, if any", zh-cn: 如有多余的 Pod，稍后移除 }
-          when: { measured: <45 }
 narration:
   - when: { traffic: Night, pods: 1 }
     text:

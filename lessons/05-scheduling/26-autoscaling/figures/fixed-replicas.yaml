@@ -22,42 +22,14 @@ settings:
     options: [1, 2, 3, 4, 5]
     slider: true
 counters:
-  - { measure: utilization, label: { en: CPU utilization, zh-cn: CPU 利用率 }, unit: "%", badIf: ">100" }
-  - { measure: customers.p99, label: { en: latency (p99), zh-cn: 延迟（p99） }, unit: ms, badIf: ">1000" }
   - { measure: customers.errors, label: { en: errors, zh-cn: 错误率 }, unit: "%", badIf: ">0" }
-  - { measure: pods, label: { en: Pod count, zh-cn: Pod 数 } }
 show:
+  board: false
   only: app=web
   chart:
     - { measure: utilization, label: { en: CPU utilization, zh-cn: CPU 利用率 }, max: 220 }
     - { measure: customers.p99, label: { en: Latency (ms), zh-cn: 延迟（ms） }, max: 5000 }
-  picture:
-    name: pipeline
-    pipeline:
-      gates:
-        - { label: Service, shape: service, note: { en: shares out the requests, zh-cn: 分配请求 } }
-        - { label: { en: Queue, zh-cn: 队列 }, note: { en: up to 200 in each Pod, zh-cn: 每个 Pod 最多排 200 个 } }
-        - label: { en: "Pods: {ready}", zh-cn: "{ready} 个 Pod" }
-          shape: pod
-          note: { en: each has CPU for 50 a second, zh-cn: 每个的 CPU 每秒够处理 50 个 }
-      requests:
-        - label: { en: Requests, zh-cn: 请求 }
-          note:
-            - { when: { traffic: Sale }, text: { en: "60 a second", zh-cn: 每秒 60 个 } }
-            - { en: "10 a second", zh-cn: 每秒 10 个 }
-          at:
-            - - { when: { endpoints: 1 }, text: { en: All to one Pod, zh-cn: 全给一个 Pod } }
-              - { en: "1/{endpoints} to each Pod", zh-cn: "每个 Pod 分到 1/{endpoints}" }
-            - - { when: { customers.errors: ">0" }, is: stop, text: { en: "Full: {customers.errors}% fail", zh-cn: "已满：{customers.errors}% 失败" } }
-              - { when: { customers.p99: ">500" }, is: wait, text: { en: They wait for CPU, zh-cn: 等待 CPU } }
-              - { en: Almost empty, zh-cn: 几乎是空的 }
-            - - { when: { utilization: <25 }, text: { en: "Mostly idle, but paid for", zh-cn: 大多闲置，仍要付费 } }
-              - { en: Keeping up, zh-cn: 处理得过来 }
-          result:
-            - when: { customers.p99: ">500" }
-              is: bad
-              text: { en: "Slow: {customers.p99} ms", zh-cn: "很慢：{customers.p99} ms" }
-            - { is: good, text: { en: "Quick: {customers.p99} ms", zh-cn: "很快：{customers.p99} ms" } }
+  code: false
 narration:
   - when: { traffic: Night, replicas: 1 }
     text:

@@ -62,7 +62,8 @@ test('a figure stops when a computed count has made its cluster too large', () =
 })
 
 test('a run that the reader leaves early gets the result that it would have had', () => {
-  const start = startFigure(loadFigure(figureFileNamed('readiness-probe')).figure)
+  const { figure } = loadFigure(figureFileNamed('readiness-probe'))
+  const start = startFigure({ ...figure, show: { ...figure.show, results: true } })
   const { buttons, settings } = start.figure
   const other: Command = { type: 'choose', control: settings[0]!.name, option: 1 }
   const patient = framesOf(start, [press(buttons[0]!.name), ...ticks(150)]).at(-1)!

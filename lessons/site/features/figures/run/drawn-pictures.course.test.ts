@@ -63,7 +63,7 @@ test('deletion-policy does not say that the owner exists beside an orphan', asyn
 })
 
 test('liveness-probe gives the times of the first and the last failed check, and records the restart', async () => {
-  const last = (await framesOf('liveness-probe', 1)).at(-1)!
+  const last = (await framesOf('liveness-probe', 1, (text) => text.replace('timeline: false', 'lanes: 1'))).at(-1)!
   expect(htmlOf(sequence, last)).toMatch(/>2\.7 s–\s12\.7 s</)
   expect(last.timeline.lanes[0]!.at(-1)!.value.restarts).toBe(1)
 })

@@ -11,8 +11,11 @@ import { isFinished } from './state.ts'
 
 await Promise.all(DIAGRAM_NAMES.map(loadPictureData))
 
+/** A figure that draws no lanes gets one for its container, so that the timeline records it. */
 function timelineAfter(name: string, ...inputs: readonly Command[]) {
-  let run = inputs.reduce(applyCommand, startFigure(loadFigure(figureFileNamed(name)).figure))
+  const { figure } = loadFigure(figureFileNamed(name))
+  const show = figure.show.lanes > 0 ? figure.show : { ...figure.show, lanes: 1, containers: 1 }
+  let run = inputs.reduce(applyCommand, startFigure({ ...figure, show }))
   while (!isFinished(run)) run = applyCommand(run, { type: 'tick' })
   return run.timeline
 }

@@ -1,15 +1,11 @@
 /** The data, disks and other objects that the course's figures draw. */
 import { expect, test } from 'vitest'
 import '#engine/parts/index.ts'
-import { DIAGRAM_NAMES } from '../../pictures/names.ts'
 import { figureFileNamed } from '../catalogue.ts'
 import { loadFigure } from '../load.ts'
-import { loadPictureData } from '../picture-data.ts'
 import type { Command } from '../protocol.ts'
 import { applyCommand, startFigure } from './commands.ts'
 import { frameOf } from './frame.ts'
-
-await Promise.all(DIAGRAM_NAMES.map(loadPictureData))
 
 function framesOf(name: string, inputs: readonly Command[], ticks: number, show: object = {}) {
   const { figure } = loadFigure(figureFileNamed(name))
@@ -65,9 +61,7 @@ test.each([
 })
 
 test('a Lease names the host of its holder, without the UUID', () => {
-  expect(framesOf('scheduler-lease', [], 1, { picture: undefined })[0]!.objects![0]).toMatchObject([
-    { text: 'control-plane-1_…' },
-  ])
+  expect(framesOf('scheduler-lease', [], 1)[0]!.objects![0]).toMatchObject([{ text: 'control-plane-1_…' }])
 })
 
 test('a Pod is in the group whose selector matches it', () => {

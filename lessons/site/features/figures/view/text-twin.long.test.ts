@@ -15,8 +15,8 @@ import { TextTwin } from './TextTwin.tsx'
 
 await Promise.all(DIAGRAM_NAMES.map(loadPictureData))
 
-function twinOf(name: string, ticks = 0): string {
-  const { figure } = loadFigure(figureFileNamed(name))
+function twinOf(file: string, ticks = 0): string {
+  const { figure } = loadFigure(file)
   let run = startFigure(figure)
   for (let tick = 0; tick < ticks; tick++) run = applyCommand(run, { type: 'tick' })
   const translate = (text) => textIn(text, 'en')
@@ -24,15 +24,19 @@ function twinOf(name: string, ticks = 0): string {
 }
 
 test('it lists the steps of the chosen design, and names the current one', () => {
-  expect(twinOf('idempotent-write')).toContain(
-    '<li>Steps: Read the request (current step) → Create a Job → Gap → Mark it as done</li>',
+  expect(twinOf('lessons/site/features/figures/file/several-drawings.yaml')).toContain(
+    '<li>Steps: Serve (current step) → Gap → Serve again</li>',
   )
 })
 
 test('it lists the Pods of each group', () => {
-  expect(twinOf('canary-share')).toMatch(/<li>v1 \(works\): (v1-\w+(, )?){4}<\/li><li>v2 \(has a bug\): no Pods<\/li>/)
+  expect(twinOf(figureFileNamed('canary-share'))).toMatch(
+    /<li>v1 \(works\): (v1-\w+(, )?){4}<\/li><li>v2 \(has a bug\): no Pods<\/li>/,
+  )
 })
 
 test('it gives the outcome and the times of each run', () => {
-  expect(twinOf('job-backoff', 16)).toMatch(/<li>Attempt 1: Failed \(0 s → \d+ s\)<\/li><li>Attempt 2: /)
+  expect(twinOf(figureFileNamed('job-backoff'), 16)).toMatch(
+    /<li>Attempt 1: Failed \(0 s → \d+ s\)<\/li><li>Attempt 2: /,
+  )
 })
