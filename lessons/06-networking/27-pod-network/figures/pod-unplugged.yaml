@@ -6,7 +6,6 @@ duration: 1s
 readings:
   running: { resource: pods, namespace: default, where: { status.phase: Running } }
 counters:
-  - { measure: running, label: { en: Pods running, zh-cn: 运行中的 Pod } }
   - { measure: ready, label: { en: Pods ready, zh-cn: 就绪的 Pod } }
 show:
   picture: { name: packet-path, live: false, pace: 750ms, options: { focus: bridge, from: client, to: "web:80" } }

@@ -13,8 +13,6 @@ settings:
     object: Service/web
     field: spec.ports[0].targetPort
     options: [8080, 80]
-counters:
-  - { measure: endpoints, label: { en: ready endpoint count, zh-cn: 就绪的端点 }, badIf: 0 }
 readings:
   wanted: { resource: services, name: web, path: spec.selector.app }
   port: { resource: services, name: web, path: "spec.ports[0].targetPort" }

@@ -10,27 +10,7 @@ buttons:
     restart: true
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
-readings:
-  address: { resource: services, name: web, path: spec.clusterIP }
-show:
-  lanes: 2
-  pods: [ip]
-  picture:
-    name: sequence
-    board: true
-    sequence:
-      actors:
-        - { name: client, label: { en: Client, zh-cn: 客户端 } }
-        - { name: service, label: Service, note: "`{address}`" }
-        - { name: pod, label: { en: New Pod, zh-cn: 新 Pod } }
-      messages:
-        - { from: client, to: service, text: { en: Always calls this address, zh-cn: 始终访问这个地址 }, on: served }
-        - from: pod
-          to: service
-          text: { en: "Ready: its IP joins the list", zh-cn: 就绪：它的 IP 加入列表 }
-          on: changed
-          object: { where: { "status.conditions[type=Ready].status": "True" } }
-        - { from: service, to: service, text: { en: Drops the old Pod's IP, zh-cn: 移除旧 Pod 的 IP }, on: ruleRemoved }
+show: { timeline: false, pods: [ip] }
 narration:
   - when: { after: replace }
     text:

@@ -12,28 +12,7 @@ buttons:
     steps: [kubectl rollout restart deployment web]
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
-show:
-  pods: [ip, restarts]
-  lanes: 2
-  picture:
-    name: sequence
-    board: true
-    sequence:
-      actors:
-        - { name: client, label: { en: Client, zh-cn: 客户端 }, note: { en: keeps the first address, zh-cn: 一直用最初的地址 } }
-        - { name: old, label: { en: First Pod, zh-cn: 最初的 Pod } }
-        - { name: new, label: { en: Replacement, zh-cn: 替代的 Pod } }
-      messages:
-        - from: old
-          to: old
-          text: { en: A restart keeps its address, zh-cn: 重启不改变地址 }
-          when: { restarts: ">0", replace: 0 }
-        - { from: new, to: new, text: { en: Gets a new address, zh-cn: 得到新地址 }, on: changed, object: { path: status.podIP } }
-        - from: client
-          to: old
-          text: { en: Calls an address that is gone, zh-cn: 访问已不存在的地址 }
-          when: { replace: 1, client.failing: 1 }
-          bad: true
+show: { timeline: false, pods: [ip, restarts] }
 narration:
   - when: { after: crash, replace: 1 }
     text:

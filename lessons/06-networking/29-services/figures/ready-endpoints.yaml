@@ -10,16 +10,15 @@ buttons:
     undo:
       label: { en: Repair web-2, zh-cn: 修复 web-2 }
       steps: [kubectl exec web-2 -- mv lost index.html]
-counters:
-  - { measure: endpoints, label: { en: ready endpoint count, zh-cn: 就绪的端点 }, badIf: 0 }
-  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
 readings:
   firstReady: { name: web-1, path: "status.conditions[type=Ready].status" }
   secondReady: { name: web-2, path: "status.conditions[type=Ready].status" }
   firstListed: { resource: endpointslices.discovery.k8s.io, labels: { kubernetes.io/service-name: web }, path: "endpoints[targetRef.name=web-1].conditions.ready" }
   secondListed: { resource: endpointslices.discovery.k8s.io, labels: { kubernetes.io/service-name: web }, path: "endpoints[targetRef.name=web-2].conditions.ready" }
+counters:
+  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
 show:
-  lanes: 2
+  timeline: false
   picture:
     name: pipeline
     pipeline:

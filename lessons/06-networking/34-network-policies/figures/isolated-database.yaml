@@ -15,9 +15,6 @@ settings:
     options:
       - { label: { en: Open, zh-cn: 开放 } }
       - { label: { en: Isolated, zh-cn: 隔离 }, value: true }
-counters:
-  - { measure: blog.served, label: { en: connections from the blog, zh-cn: 来自博客的连接 }, badIf: ">0" }
-  - { measure: web.failed, label: { en: failed for the shop, zh-cn: 茶店失败的连接 }, badIf: ">0" }
 readings:
   policies: { resource: networkpolicies.networking.k8s.io }
 show:

@@ -11,32 +11,7 @@ buttons:
     label: { en: Crash the container, zh-cn: 让容器崩溃 }
     steps: [crash: $POD]
     restart: true
-show:
-  pods: [restarts, "file:/usr/share/nginx/html/order"]
-  picture:
-    name: pipeline
-    board: true
-    pipeline:
-      gates:
-        - label: { en: Server, zh-cn: 服务器 }
-          note: { en: "restarts: {restarts}", zh-cn: "重启 {restarts} 次" }
-          within: { en: "Container: each restart makes a new one", zh-cn: 容器：每次重启都换一个新的 }
-        - label: { en: Its own files, zh-cn: 它自己的文件 }
-          note:
-            - { when: { client.response: HTTP 404 }, is: bad, text: { en: fresh from the image, zh-cn: 刚从镜像得到 } }
-            - { en: "the image, plus what it wrote", zh-cn: 镜像，加上它写入的内容 }
-          within: { en: "Container: each restart makes a new one", zh-cn: 容器：每次重启都换一个新的 }
-          shape: disk
-      requests:
-        - label: { en: A customer reads the order, zh-cn: 顾客读取订单 }
-          at:
-            - - { when: { client.response: [order 42, HTTP 404] }, text: { en: running, zh-cn: 运行中 } }
-              - { is: stop, text: { en: not running, zh-cn: 未运行 } }
-            - - { when: { client.response: HTTP 404 }, is: stop, text: { en: no such file, zh-cn: 没有这个文件 } }
-              - { en: has the file, zh-cn: 有这个文件 }
-          result:
-            - { when: { client.failing: 1 }, is: bad, text: "`{client.response}`" }
-            - { is: good, text: "`{client.response}`" }
+show: { timeline: false, pods: [restarts, "file:/usr/share/nginx/html/order"] }
 narration:
   - when: { after: start }
     text:

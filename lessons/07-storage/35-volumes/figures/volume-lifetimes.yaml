@@ -27,10 +27,9 @@ buttons:
     steps: [kubectl delete pod $POD]
     restart: true
 show:
-  pods: [restarts]
+  timeline: false
   picture:
     name: pipeline
-    board: true
     pipeline:
       gates:
         - { label: { en: Container, zh-cn: 容器 }, note: { en: replaced after a crash, zh-cn: 崩溃后被替换 }, within: Pod }

@@ -22,15 +22,10 @@ buttons:
 readings:
   zone: { resource: persistentvolumes, path: "spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions[0].values[0]" }
   phase: { resource: persistentvolumeclaims, name: orders, path: status.phase }
-counters:
-  - { measure: phase, label: { en: status of the PVC, zh-cn: PVC 的状态 } }
 show:
-  nodes: [zone, disks]
-  pending: true
   events: true
   picture:
     name: sequence
-    board: true
     sequence:
       actors:
         - { name: pod, label: Pod, note: { en: needs zone-b, zh-cn: 需要 zone-b } }

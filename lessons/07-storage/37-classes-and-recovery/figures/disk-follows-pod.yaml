@@ -23,13 +23,7 @@ buttons:
     label: { en: Drain the Pod's node, zh-cn: 腾空 Pod 所在节点 }
     steps: [kubectl drain $NODE --ignore-daemonsets]
     restart: true
-show:
-  nodes: [disks]
-  pending: true
-  picture:
-    name: scheduler-matrix
-    board: true
-    options: { subject: web, phase: filter, fields: "NodeUnschedulable,VolumeBinding" }
+show: { timeline: false, nodes: [disks], pending: true }
 narration:
   - when: { after: start }
     text:

@@ -19,14 +19,7 @@ buttons:
     steps: [kubectl uncordon node-1 node-2]
 readings:
   cordoned: { resource: nodes, where: { spec.unschedulable: true } }
-show:
-  nodes: [zone, disks]
-  pending: true
-  events: true
-  picture:
-    name: scheduler-matrix
-    board: true
-    options: { subject: web, phase: filter, fields: "NodeUnschedulable,VolumeBinding" }
+show: { timeline: false, nodes: [zone, disks], pending: true, events: true }
 narration:
   - when: { cordoned: 2 }
     text:

@@ -11,7 +11,6 @@ show:
   code: false
   picture:
     name: pipeline
-    board: true
     pipeline:
       gates:
         - label: { en: Pod Security admission, zh-cn: Pod 安全性准入 }
@@ -38,7 +37,6 @@ buttons:
   - name: delete
     label: { en: "Delete a Pod", zh-cn: "删除一个 Pod" }
     steps: [kubectl delete pod $POD]
-    onPods: true
 narration:
   - when: { enforce: 1, pods: <2 }
     text:

@@ -15,10 +15,8 @@ buttons:
 readings:
   labelled: { labels: { suspect: "yes", app: web } }
   evidence: { resource: pods, labels: { suspect: "yes" } }
-counters:
-  - { measure: evidence, label: { en: Pods with evidence, zh-cn: 留有证据的 Pod }, badIf: "<1" }
 show:
-  lanes: 3
+  timeline: false
   picture:
     name: pipeline
     pipeline:

@@ -26,7 +26,6 @@ show:
   code: false
   picture:
     name: control-loop
-    board: true
     control-loop:
       controller: Operator
       desired: { label: Website matcha, value: { en: "A Deployment with {wanted} Pods", zh-cn: "一个 Deployment，{wanted} 个 Pod" } }

@@ -27,7 +27,6 @@ show:
   code: false
   picture:
     name: control-loop
-    board: true
     control-loop:
       controller: { en: Garbage collector, zh-cn: 垃圾收集器 }
       desired: { label: { en: No object outlives its owner, zh-cn: 对象不会比属主活得更久 }, value: { en: "Websites: {websites}", zh-cn: "{websites} 个 Website" } }

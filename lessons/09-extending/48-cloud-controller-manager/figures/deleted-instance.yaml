@@ -25,6 +25,7 @@ counters:
   - { measure: nodeObjects, label: { en: Node objects, zh-cn: 个 Node 对象 } }
   - { measure: downtime, label: { en: without a shop, zh-cn: 关门时间 }, unit: { en: s, zh-cn: 秒 }, badIf: ">0" }
 show:
+  timeline: false
   code: false
   picture:
     name: sequence

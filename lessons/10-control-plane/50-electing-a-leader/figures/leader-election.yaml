@@ -19,21 +19,7 @@ buttons:
     restart: true
 counters:
   - { measure: downtime, label: { en: without writes, zh-cn: 无法写入的时间 }, unit: { en: s, zh-cn: 秒 }, badIf: ">0" }
-show:
-  members: roles
-  picture:
-    name: sequence
-    board: true
-    sequence:
-      actors:
-        - { name: leader, label: { en: First leader, zh-cn: 原领导者 }, downIf: { nodesLost: 1 } }
-        - { name: quick, label: { en: Shorter timeout, zh-cn: 超时较短的成员 } }
-        - { name: slow, label: { en: Longer timeout, zh-cn: 超时较长的成员 } }
-      messages:
-        - { from: leader, to: quick, text: { en: Heartbeats to both, zh-cn: 向两者发送心跳 }, when: { nodesLost: 0, leaders: 1 } }
-        - { from: quick, to: slow, text: { en: "No heartbeat. Could I win?", zh-cn: 心跳停了，我能当选吗？ }, when: { candidates: ">0" } }
-        - { name: request, from: quick, to: slow, text: { en: Vote for me in a new term, zh-cn: 请在新任期投我一票 }, when: { term: ">5" } }
-        - { name: vote, from: slow, to: quick, text: { en: "Yes: 2 votes of 3", zh-cn: 同意：三票中的两票 }, when: { leaders: 1 }, after: request }
+show: { timeline: false, members: roles }
 narration:
   - when: { nodesLost: 0 }
     text:
@@ -65,4 +51,4 @@ claims:
       - until: { candidates: 1, term: 5 }
       - until: { candidates: 1, term: 6 }
       - finish
-      - expect: { leaders: 1, term: 6, downtime: 1..2, client.response: OK, picture.sent: request vote }
+      - expect: { leaders: 1, term: 6, downtime: 1..2, client.response: OK }

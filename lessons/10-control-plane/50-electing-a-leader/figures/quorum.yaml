@@ -19,25 +19,7 @@ buttons:
   - name: boot
     label: { en: Power all on, zh-cn: 全部开机 }
     steps: [powerOn: all]
-counters:
-  - { measure: members, label: { en: of 3 members running, zh-cn: 运行中的成员（共 3 个） }, badIf: "<2" }
-show:
-  members: roles
-  picture:
-    name: pipeline
-    board: true
-    pipeline:
-      gates:
-        - { label: { en: "Is there a leader?", zh-cn: 有领导者吗？ }, note: { en: It needs 2 votes of 3, zh-cn: 需要三票中的两票 } }
-        - { label: { en: "Does a majority store it?", zh-cn: 多数成员保存了吗？ }, note: { en: It needs 2 members of 3, zh-cn: 需要三个成员中的两个 }, shape: disk }
-      requests:
-        - label: { en: A write, zh-cn: 一次写入 }
-          at:
-            - [{ when: { leaders: 0 }, is: stop, text: { en: "No", zh-cn: 没有 } }, { en: "Yes", zh-cn: 有 }]
-            - - { when: { members: <2 }, is: stop, text: { en: "Only {members} of 3", zh-cn: "只有 {members} 个" } }
-              - { when: { client.failing: 1 }, is: wait }
-              - { en: "{members} of 3", zh-cn: "有 {members} 个" }
-          result: [{ when: { client.failing: 1 }, is: bad, text: { en: Fails, zh-cn: 失败 } }, { is: good, text: "{client.response}" }]
+show: { timeline: false, members: roles }
 narration:
   - when: { nodesLost: 0, members: "<3" }
     text:
@@ -78,7 +60,7 @@ claims:
       - wait: 5s
       - expect: { members: 1, leaders: 0, served: 0 }
       - press: stop
-      - expect: { members: 0, picture.passed: 0 }
+      - expect: { members: 0 }
   - says: writes resume by themselves
     steps:
       - press: stop
@@ -86,4 +68,4 @@ claims:
       - wait: 5s
       - press: boot
       - finish
-      - expect: { members: 3, leaders: 1, client.response: OK, picture.passed: 2 }
+      - expect: { members: 3, leaders: 1, client.response: OK }

@@ -18,7 +18,7 @@ buttons:
     undo:
       label: { en: Reconnect it, zh-cn: 恢复连接 }
       steps: [reconnect: all]
-show: { members: logs, output: 1 }
+show: { board: false, members: logs, output: 1 }
 narration:
   - when: { after: start }
     text:

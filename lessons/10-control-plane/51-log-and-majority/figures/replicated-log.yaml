@@ -19,26 +19,7 @@ buttons:
       label: { en: Reconnect it, zh-cn: 恢复连接 }
       steps: [reconnect: all]
 speed: 0.1
-counters:
-  - { measure: lag, label: { en: lag in entries, zh-cn: 落后的条目 }, badIf: ">0" }
-show:
-  members: logs
-  output: 1
-  picture:
-    name: pipeline
-    board: true
-    pipeline:
-      gates:
-        - { label: { en: The leader, zh-cn: 领导者 }, note: { en: adds it to its log, zh-cn: 把它写入自己的日志 } }
-        - { label: { en: The followers, zh-cn: 跟随者 }, note: { en: get a copy from the leader, zh-cn: 从领导者得到副本 } }
-        - { label: { en: Commit, zh-cn: 提交 }, note: { en: needs 2 logs of 3, zh-cn: 需要三份日志中的两份 } }
-      requests:
-        - label: { en: A write, zh-cn: 一次写入 }
-          at:
-            - { when: { write: 0 }, is: unreached, text: { en: None sent yet, zh-cn: 尚未发送 } }
-            - [{ when: { lag: ">0" }, text: { en: "One is behind, and gets it later", zh-cn: 有一个落后了，之后会补上 } }, { en: Both store it, zh-cn: 两个都保存了 }]
-            - [{ when: { commands: ">0" }, is: wait }, { when: { lag: ">0" }, text: { en: 2 of 3 have it, zh-cn: 三份中有两份 } }, { en: 3 of 3 have it, zh-cn: 三份都有 }]
-          result: { when: { write: 1, commands: 0 }, is: good, text: { en: Committed, zh-cn: 已提交 } }
+show: { board: false, members: logs, output: 1 }
 narration:
   - when: { cut: 1, lag: 0 }
     text:
@@ -63,6 +44,6 @@ claims:
       - press: write
       - press: write
       - wait: 200ms
-      - expect: { output: OK, lag: ">=2", uncommitted: 0, picture.passed: 3 }
+      - expect: { output: OK, lag: ">=2", uncommitted: 0 }
       - press: cut
       - until: { lag: 0, term: 5 }

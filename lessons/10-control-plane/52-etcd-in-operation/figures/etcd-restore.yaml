@@ -27,8 +27,8 @@ readings:
   web: { resource: deployments.apps, name: web }
   mailer: { resource: deployments.apps, name: mailer }
 show:
+  timeline: false
   code: false
-  lanes: 2
   picture:
     name: store
     store:

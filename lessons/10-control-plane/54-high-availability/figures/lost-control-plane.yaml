@@ -19,7 +19,7 @@ buttons:
   - name: worker
     label: { en: Power off a worker, zh-cn: 关闭工作节点 }
     steps: [powerOff: node-2]
-show: { components: [kube-apiserver, etcd], rows: 2, columns: 1, output: 1 }
+show: { timeline: false, components: [kube-apiserver, etcd], rows: 2, columns: 1, output: 1 }
 narration:
   - when: { power: 1, podsLost: ">0", nodesNotReady: 0 }
     text:

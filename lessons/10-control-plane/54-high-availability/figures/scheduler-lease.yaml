@@ -11,11 +11,7 @@ buttons:
     steps: [powerOff: control-plane-1, "sleep 3; kubectl run web --image=nginx:1.27"]
     restart: true
 counters:
-  - { measure: active, label: { en: of 3 schedulers active, zh-cn: 个调度器在工作（共 3 个） }, badIf: 0 }
   - { measure: pending, label: { en: waiting for a node, zh-cn: 没有节点的 Pod }, badIf: ">0" }
-readings:
-  holder: { resource: leases.coordination.k8s.io, namespace: kube-system, name: kube-scheduler, path: spec.holderIdentity }
-  placed: { name: web, path: spec.nodeName }
 show:
   components: [kube-scheduler]
   workers: false
@@ -23,19 +19,6 @@ show:
   objects:
     - { resource: leases.coordination.k8s.io, namespace: kube-system, name: kube-scheduler, label: Lease, path: spec.holderIdentity }
   code: false
-  picture:
-    name: sequence
-    board: true
-    sequence:
-      actors:
-        - { name: first, label: { en: First holder, zh-cn: 原持有者 }, downIf: { nodesLost: 1 } }
-        - { name: api, label: { en: API server, zh-cn: API 服务器 } }
-        - { name: standby, label: { en: A standby, zh-cn: 待命的调度器 } }
-      messages:
-        - { from: first, to: api, text: { en: Keeps renewing the Lease, zh-cn: 不断续约 Lease }, when: { nodesLost: 0, holder: control-plane-1* } }
-        - { from: api, to: api, text: { en: A new Pod waits, zh-cn: 新 Pod 在等待 }, when: { pending: 1 }, bad: true }
-        - { from: standby, to: api, text: { en: Takes the expired Lease, zh-cn: 接手过期的 Lease }, when: { holder: [control-plane-2*, control-plane-3*] } }
-        - { from: standby, to: api, text: { en: Binds the Pod to a node, zh-cn: 把 Pod 绑定到节点 }, when: { placed: "*" } }
 narration:
   - when: { after: start }
     text:

@@ -14,10 +14,7 @@ buttons:
   - name: boot
     label: { en: Power all on, zh-cn: 全部开机 }
     steps: [powerOn: all]
-counters:
-  - { measure: members, label: { en: "of 3 etcd members run, and 2 are needed", zh-cn: 个 etcd 成员在运行（共 3 个，需要 2 个） }, badIf: <2 }
-  - { measure: apiServers, label: { en: of 3 API servers can answer, zh-cn: 个 API 服务器可用（共 3 个） }, badIf: 0 }
-show: { components: [kube-apiserver, etcd], workers: false, rows: 2, columns: 1 }
+show: { timeline: false, components: [kube-apiserver, etcd], workers: false, rows: 2, columns: 1 }
 narration:
   - when: { apiServers: 3 }
     text:

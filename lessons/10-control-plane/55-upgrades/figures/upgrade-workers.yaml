@@ -32,49 +32,12 @@ buttons:
     steps: [sh upgrade.sh]
     restart: true
 readings:
-  version1: { resource: nodes, name: node-1, path: status.nodeInfo.kubeletVersion }
-  cordoned1: { resource: nodes, name: node-1, where: { spec.unschedulable: true } }
-  pods1: { where: { spec.nodeName: node-1 } }
-  ready1: { where: { spec.nodeName: node-1, "status.conditions[type=Ready].status": "True" } }
-  version2: { resource: nodes, name: node-2, path: status.nodeInfo.kubeletVersion }
-  cordoned2: { resource: nodes, name: node-2, where: { spec.unschedulable: true } }
-  pods2: { where: { spec.nodeName: node-2 } }
-  ready2: { where: { spec.nodeName: node-2, "status.conditions[type=Ready].status": "True" } }
-  allowed: { resource: poddisruptionbudgets.policy, path: status.disruptionsAllowed }
   upgraded: { resource: nodes, labels: { kubernetes.io/os: linux }, where: { status.nodeInfo.kubeletVersion: v1.36.3 } }
+  cordoned: { resource: nodes, where: { spec.unschedulable: true } }
 counters:
   - { measure: upgraded, label: { en: of 3 kubelets on v1.36, zh-cn: 个 kubelet 已是 v1.36（共 3 个） } }
   - { measure: downtime, label: { en: without a shop, zh-cn: 关门时间 }, unit: { en: s, zh-cn: 秒 }, badIf: ">0" }
-show:
-  code: false
-  lanes: 4
-  picture:
-    name: pipeline
-    pipeline:
-      gates:
-        - label: { en: 1. Drain, zh-cn: 1. 腾空 }
-          note: [{ when: { allowed: "*" }, text: { en: evicts a Pod only if another is ready, zh-cn: 另有 Pod 就绪时才驱逐 } }, { en: evicts the Pods at once, zh-cn: 立即驱逐 Pod }]
-        - { label: { en: 2. Upgrade, zh-cn: 2. 升级 }, note: { en: installs the new kubelet, zh-cn: 安装新的 kubelet } }
-        - { label: { en: 3. Uncordon, zh-cn: 3. 解除封锁 }, note: { en: allows Pods again, zh-cn: 重新接收 Pod } }
-      requests:
-        - label: node-1
-          note: "`{version1}`"
-          at:
-            - - { when: { cordoned1: 0, version1: v1.35* }, is: unreached, text: { en: Not begun, zh-cn: 尚未开始 } }
-              - { when: { cordoned1: 1, ready1: ">0", allowed: 0 }, is: wait, text: { en: The budget allows no eviction now, zh-cn: 预算暂时不允许驱逐 } }
-              - { when: { cordoned1: 1, pods1: ">0" }, is: wait, text: { en: "Pods left: {pods1}", zh-cn: "还剩 {pods1} 个 Pod" } }
-            - { when: { version1: v1.35* }, is: wait }
-            - { when: { cordoned1: 1 }, is: wait }
-          result: [{ when: { ready1: 0 }, text: { en: No ready Pod, zh-cn: 没有就绪的 Pod } }, { is: good, text: { en: "Ready Pods: {ready1}", zh-cn: "{ready1} 个 Pod 就绪" } }]
-        - label: node-2
-          note: "`{version2}`"
-          at:
-            - - { when: { cordoned2: 0, version2: v1.35* }, is: unreached, text: { en: Not begun, zh-cn: 尚未开始 } }
-              - { when: { cordoned2: 1, ready2: ">0", allowed: 0 }, is: wait, text: { en: The budget allows no eviction now, zh-cn: 预算暂时不允许驱逐 } }
-              - { when: { cordoned2: 1, pods2: ">0" }, is: wait, text: { en: "Pods left: {pods2}", zh-cn: "还剩 {pods2} 个 Pod" } }
-            - { when: { version2: v1.35* }, is: wait }
-            - { when: { cordoned2: 1 }, is: wait }
-          result: [{ when: { ready2: 0 }, text: { en: No ready Pod, zh-cn: 没有就绪的 Pod } }, { is: good, text: { en: "Ready Pods: {ready2}", zh-cn: "{ready2} 个 Pod 就绪" } }]
+show: { timeline: false, pending: true, code: false }
 narration:
   - when: { ready: 0 }
     text:
@@ -101,11 +64,11 @@ narration:
       zh-cn: 控制平面已是 v1.36，两个工作节点还是 v1.35。
 claims:
   - says: the Pods have nowhere to go
-    steps: [expect: { upgraded: 1 }, press: upgrade, until: { pending: 2, ready: 0 }, finish, expect: { upgraded: 3, failed: ">0", picture.passed: 3/3 }]
+    steps: [expect: { upgraded: 1 }, press: upgrade, until: { pending: 2, ready: 0 }, finish, expect: { upgraded: 3, cordoned: 0, failed: ">0" }]
   - says: Taking the nodes in turn is not enough either
-    steps: [choose: { plan: In turn }, finish, expect: { upgraded: 3, fewestReady: 0, failed: ">0", picture.passed: 3/3 }]
+    steps: [choose: { plan: In turn }, finish, expect: { upgraded: 3, cordoned: 0, fewestReady: 0, failed: ">0" }]
   - says: no request fails
-    steps: [choose: { plan: In turn with a budget }, finish, expect: { upgraded: 3, failed: 0, commands: 0, picture.passed: 3/3 }]
+    steps: [choose: { plan: In turn with a budget }, finish, expect: { upgraded: 3, cordoned: 0, failed: 0, commands: 0 }]
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -24,6 +24,7 @@ readings:
   class: { resource: ingresses.networking.k8s.io, path: spec.ingressClassName }
   selected: { resource: services, name: web, path: spec.selector.app }
 show:
+  timeline: false
   only: app=web
   code: false
   picture:

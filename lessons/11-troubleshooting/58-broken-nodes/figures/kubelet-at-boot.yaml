@@ -19,6 +19,7 @@ buttons:
 readings:
   condition: { resource: nodes, name: node-1, path: "status.conditions[type=Ready].status" }
 show:
+  timeline: false
   only: app=db
   code: false
   picture:

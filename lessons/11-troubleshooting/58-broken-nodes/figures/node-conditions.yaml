@@ -20,14 +20,14 @@ settings:
         steps: [powerOff: node-1]
 readings:
   condition: { resource: nodes, name: node-1, path: "status.conditions[type=Ready].status" }
+counters:
+  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
 show:
+  timeline: false
   only: app=db
-  rows: 1
-  columns: 1
   code: false
   picture:
     name: sequence
-    board: true
     sequence:
       actors:
         - { name: kubelet, label: kubelet, note: node-1, downIf: { fault: [Its kubelet, Power] } }

@@ -27,7 +27,10 @@ buttons:
   - { name: scale, label: { en: Scale to 3, zh-cn: 扩容到 3 个 }, steps: [kubectl scale deployment web --replicas=3 --request-timeout=2s] }
 readings:
   desired: { resource: deployments.apps, name: web, path: spec.replicas }
+counters:
+  - { measure: customers.failed, label: { en: failed requests of customers, zh-cn: 顾客失败的请求 }, badIf: ">0" }
 show:
+  timeline: false
   only: app=web
   output: 1
   picture:

@@ -16,7 +16,11 @@ readings:
   mark: { resource: configmaps, name: report, path: metadata.labels.export }
   jobs: { resource: jobs.batch }
   marked: { resource: configmaps, labels: { export: done } }
+counters:
+  - { measure: mark, label: { en: state of the request, zh-cn: 请求的状态 } }
+  - { measure: jobs, label: { en: Jobs created, zh-cn: 已创建的 Job }, badIf: ">1" }
 show:
+  board: false
   only: app=exporter
   containers: 1
   steps:
@@ -25,19 +29,6 @@ show:
     - { label: { en: Gap, zh-cn: 间隙 }, when: { logs: job.batch* }, gap: true }
     - { label: { en: Mark it as done, zh-cn: 标记为已处理 }, when: { logs: [marking*, configmap*] } }
   code: false
-  picture:
-    name: store
-    board: true
-    store:
-      label: { en: "What the API server stores, which survives a crash", zh-cn: API 服务器保存的内容，崩溃后仍然存在 }
-      keys:
-        - label: { en: Controller, zh-cn: 控制器 }
-          outside: true
-          value: [{ when: { restarts: 0 }, text: { en: first run, zh-cn: 首次运行 } }, { is: bad, text: { en: "after crash {restarts}", zh-cn: "第 {restarts} 次崩溃后" } }]
-        - { label: { en: Request, zh-cn: 请求 }, value: { when: { mark: "*" }, text: "`{mark}`" } }
-        - label: { en: Jobs, zh-cn: Job }
-          value: [{ when: { jobs: ">1" }, is: bad, text: "{jobs}" }, { when: { jobs: <marked, restarts: ">0" }, is: bad, text: "{jobs}" }, "{jobs}"]
-      next: { when: { send: 0 }, text: { en: "The Job and the mark are two writes, and a crash can come between them", zh-cn: 创建 Job 和打标记是两次写入，崩溃可能发生在两者之间 } }
 narration:
   - when: { jobs: ">1" }
     text:

@@ -56,26 +56,12 @@ readings:
   mark: { resource: configmaps, name: report, path: metadata.labels.export }
   jobs: { resource: jobs.batch }
   marked: { resource: configmaps, labels: { export: done } }
-counters:
-  - { measure: marked, label: { en: Requests done, zh-cn: 已处理的请求 }, badIf: ">jobs" }
-  - { measure: jobs, label: { en: Jobs created, zh-cn: 已创建的 Job }, badIf: ">1" }
 show:
   only: app=exporter
   containers: 1
-  steps:
-    - { label: { en: Read the request, zh-cn: 读取请求 }, when: { logs: [waiting*, found*] } }
-    - { label: { en: Create a Job, zh-cn: 创建 Job }, only: { design: Job first }, when: { logs: creating* } }
-    - { label: { en: Mark it as done, zh-cn: 标记为已处理 }, only: { design: Mark first }, when: { logs: marking* } }
-    - { label: { en: Create export-report, zh-cn: 创建 export-report }, only: { design: Fixed name }, when: { logs: creating* } }
-    - { label: { en: Gap, zh-cn: 间隙 }, only: { design: [Job first, Fixed name] }, when: { logs: [job.batch*, "*already exists*"] }, gap: true }
-    - { label: { en: Gap, zh-cn: 间隙 }, only: { design: Mark first }, when: { logs: configmap* }, gap: true }
-    - { label: { en: Mark it as done, zh-cn: 标记为已处理 }, only: { design: [Job first, Fixed name] }, when: { logs: [marking*, configmap*] } }
-    - { label: { en: Create a Job, zh-cn: 创建 Job }, only: { design: Mark first }, when: { logs: [creating*, job.batch*] } }
-  results: true
   code: false
   picture:
     name: store
-    board: true
     store:
       label: { en: "What the API server stores, which survives a crash", zh-cn: API 服务器保存的内容，崩溃后仍然存在 }
       keys:

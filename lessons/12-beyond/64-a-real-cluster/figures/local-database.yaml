@@ -8,34 +8,7 @@ buttons:
     label: { en: Cut the power, zh-cn: 切断电源 }
     steps: [powerOff: $NODE]
     undo: { label: { en: Restore the power, zh-cn: 恢复供电 }, steps: [powerOn: all] }
-readings:
-  home: { resource: persistentvolumes, path: "spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions[0].values[0]" }
-show:
-  only: app=db
-  pods: [claim]
-  nodes: [disks]
-  rows: 1
-  columns: 2
-  pending: true
-  code: false
-  picture:
-    name: pipeline
-    board: true
-    pipeline:
-      gates:
-        - { label: { en: "Is the volume there?", zh-cn: 卷在这个节点上吗？ }, note: { en: "It is a directory on {home}", zh-cn: "它是 {home} 上的一个目录" }, shape: disk }
-        - { label: { en: "Does the node have power?", zh-cn: 节点有电吗？ }, shape: node }
-      requests:
-        - label: { en: "db on node-1?", zh-cn: db 放在 node-1？ }
-          at:
-            - [{ when: { home: node-1 }, text: { en: "Yes", zh-cn: 在 } }, { is: stop, text: { en: "No", zh-cn: 不在 } }]
-            - [{ when: { nodesLost: 1 }, is: stop, text: { en: "No", zh-cn: 没有 } }, { en: "Yes", zh-cn: 有 }]
-          result: [{ when: { home: node-1, nodesLost: 0 }, is: good, text: { en: Can run, zh-cn: 可以运行 } }, { is: bad, text: { en: Cannot run, zh-cn: 无法运行 } }]
-        - label: { en: "db on node-2?", zh-cn: db 放在 node-2？ }
-          at:
-            - [{ when: { home: node-2 }, text: { en: "Yes", zh-cn: 在 } }, { is: stop, text: { en: "No", zh-cn: 不在 } }]
-            - [{ when: { nodesLost: 1 }, is: stop, text: { en: "No", zh-cn: 没有 } }, { en: "Yes", zh-cn: 有 }]
-          result: [{ when: { home: node-2, nodesLost: 0 }, is: good, text: { en: Can run, zh-cn: 可以运行 } }, { is: bad, text: { en: Cannot run, zh-cn: 无法运行 } }]
+show: { only: app=db, pods: [claim], nodes: [disks], rows: 1, columns: 2, pending: true, code: false }
 narration:
   - when: { nodesLost: 1, pending: 1 }
     text: { en: "The replacement waits, because its volume is on the lost node.", zh-cn: 替补的 Pod 只能等着，因为它的卷在失联的节点上。 }
@@ -55,7 +28,7 @@ claims:
       - wait: 30s
       - expect: { pending: 1, ready: 0 }
       - press: power
-      - until: { ready: 1, pending: 0, picture.passed: 2/0 }
+      - until: { ready: 1, pending: 0, placement: 1/0 }
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim

@@ -9,24 +9,8 @@ buttons:
     label: { en: Delete a Pod, zh-cn: 删除一个 Pod }
     steps: [kubectl delete pod $POD --wait=false]
 counters:
-  - { measure: ready, label: { en: ready now, zh-cn: 当前就绪 }, badIf: "<4" }
   - { measure: fewestReady, label: { en: fewest ready, zh-cn: 最少就绪 }, badIf: "<4" }
-show:
-  code: false
-  chart: [{ measure: ready, label: { en: Ready, zh-cn: 就绪 }, max: 7, line: 4 }]
-  lanes: 7
-  picture:
-    name: sequence
-    sequence:
-      actors:
-        - { name: you, label: { en: You, zh-cn: 你 } }
-        - { name: pods, label: { en: Pods, zh-cn: Pod }, note: { en: "{ready} ready, 4 needed", zh-cn: "就绪 {ready}，需要 4" } }
-        - { name: controller, label: ReplicaSet }
-      messages:
-        - { name: deleted, from: you, to: pods, text: { en: Delete a Pod, zh-cn: 删除一个 Pod }, on: deleted }
-        - { name: created, from: controller, to: pods, text: { en: Create a replacement, zh-cn: 创建替补 }, on: created }
-        - { name: overlap, from: you, to: pods, text: { en: "Two deletions overlap: too few", zh-cn: 两次删除重叠：数量不足 }, when: { ready: <4 }, bad: true }
-        - { name: spare, from: pods, to: pods, text: { en: "Ready: there is a spare again", zh-cn: 替补就绪，又有了余量 }, when: { ready: 5 }, after: created }
+show: { board: false, code: false, chart: [{ measure: ready, label: { en: Ready, zh-cn: 就绪 }, max: 7, line: 4 }] }
 narration:
   - when: { ready: "<4" }
     text:
@@ -45,9 +29,9 @@ narration:
       zh-cn: 五个 Pod 就绪，虚线标出了必需的四个。
 claims:
   - says: four remain
-    steps: [press: delete, finish, expect: { fewestReady: 4, ready: 5, picture.sent: deleted created spare }]
+    steps: [press: delete, finish, expect: { fewestReady: 4, ready: 5 }]
   - says: only three are left
-    steps: [press: delete, wait: 2s, press: delete, finish, expect: { fewestReady: 3, picture.sent: "*overlap*" }]
+    steps: [press: delete, wait: 2s, press: delete, finish, expect: { fewestReady: 3 }]
 ---
 apiVersion: apps/v1
 kind: Deployment
