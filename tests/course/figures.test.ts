@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import '../../engine/parts/index.ts'
 import { figureFiles, figureNameOf, lessonOf } from '../../lessons/site/features/figures/catalogue.ts'
+import { showsBoard, showsTimeline } from '../../lessons/site/features/figures/file/figure.ts'
 import { loadFigure } from '../../lessons/site/features/figures/load.ts'
 import { loadPictureData } from '../../lessons/site/features/figures/picture-data.ts'
 import { proveFigure } from '../../lessons/site/features/figures/proof.ts'
@@ -10,6 +11,27 @@ const files = figureFiles()
 
 test('figures have distinct names', () => {
   expect(new Set(files.map(figureNameOf)).size).toBe(files.length)
+})
+
+function drawingsOf(file: string): readonly string[] {
+  const { figure } = loadFigure(file)
+  const drawings = {
+    steps: figure.show.steps.length > 0,
+    board: showsBoard(figure),
+    picture: figure.show.picture !== undefined,
+    logs: figure.show.members === 'logs',
+    timeline: showsTimeline(figure),
+  }
+  return Object.entries(drawings).flatMap(([name, isShown]) => (isShown ? [name] : []))
+}
+
+test.each(files)('%s has one drawing', (file) => {
+  expect(drawingsOf(file)).toHaveLength(1)
+})
+
+test('a figure outside the course keeps every drawing that it asks for', () => {
+  const drawings = drawingsOf('lessons/site/features/figures/file/several-drawings.yaml')
+  expect(drawings).toEqual(['steps', 'board', 'picture', 'timeline'])
 })
 
 test.each(files)('the claims of %s hold', async (file) => {
