@@ -4,7 +4,7 @@
  */
 import type { Marker, RecordedRun } from '#engine/check/model/recorded-run.ts'
 import type { Millis } from '#engine/std/time.ts'
-import { timeText } from './parts.ts'
+import { roughTimeText } from './parts.ts'
 import { lastFrameOf, openingFrame, periodsOf, violationFrameOf, violationPeriodOf } from './run.ts'
 
 export interface Axis {
@@ -14,7 +14,8 @@ export interface Axis {
 }
 
 const INSTANT: Millis = 0.001
-/** The room after the last frame, in which its state is drawn. */
+/** The states of the first and the last frame are drawn beyond these positions. */
+const START = 6
 const END = 96
 const LEAST_ROOM = 2
 /** The number of properties whose violations get knots. */
@@ -23,6 +24,12 @@ const MAX_VIOLATIONS = 3
 /** Frames that share their time are an instant apart, so that each has a position of its own. */
 export const instantOf = ({ frames: { times } }: RecordedRun, frame: number): Millis =>
   times[frame]! + INSTANT * (frame - times.indexOf(times[frame]!))
+
+export const frameAtInstant = (run: RecordedRun, instant: Millis): number =>
+  Math.max(
+    0,
+    run.frames.times.findLastIndex((time, frame) => time <= instant && instantOf(run, frame) <= instant),
+  )
 
 /** A marker stands below the moment that tells of it. */
 export function instantOfMarker(run: RecordedRun, { type, at }: Marker): Millis {
@@ -65,7 +72,7 @@ function axisThrough(times: readonly Millis[]): Axis {
   const offsets = [0]
   for (const [index, knot] of knots.slice(1).entries())
     offsets.push(offsets[index]! + 1 + 0.6 * Math.log10(1 + (knot - knots[index]!) / 500))
-  const positions = offsets.map((offset) => (END * offset) / (offsets.at(-1) || 1))
+  const positions = offsets.map((offset) => START + ((END - START) * offset) / (offsets.at(-1) || 1))
   return {
     knots,
     positionOf: (time) => interpolate(knots, positions, time),
@@ -86,14 +93,6 @@ export function axisOf(runs: readonly RecordedRun[]): Axis {
   return axisThrough(hidden.length > 0 ? [...knots, Math.min(...hidden)] : knots)
 }
 
-/** The roundest time that is still under the pointer. */
-export function roundTimeAt({ timeAt, positionOf }: Axis, position: number): Millis {
-  const exact = timeAt(position)
-  const candidates = [10_000, 1000, 100, 10].map((unit) => Math.round(exact / unit) * unit)
-  const end = timeAt(END)
-  return candidates.find((time) => time <= end && Math.abs(positionOf(time) - position) < 1) ?? Math.floor(exact)
-}
-
 export const framePosition = (axis: Axis, run: RecordedRun, frame: number): number =>
   axis.positionOf(instantOf(run, frame))
 
@@ -110,7 +109,7 @@ export function nearestFrame(axis: Axis, run: RecordedRun, position: number): nu
 export function ticksOf({ knots, positionOf }: Axis, run: RecordedRun, gap: number): readonly Millis[] {
   const ticks: Millis[] = []
   const collide = (one: Millis, other: Millis): boolean =>
-    Math.abs(positionOf(one) - positionOf(other)) < gap || timeText(one) === timeText(other)
+    Math.abs(positionOf(one) - positionOf(other)) < gap || roughTimeText(one) === roughTimeText(other)
   for (const knot of [instantOf(run, violationFrameOf(run) ?? 0), knots[0]!, knots.at(-1)!, ...knots])
     if (!ticks.some((tick) => collide(tick, knot))) ticks.push(knot)
   return ticks

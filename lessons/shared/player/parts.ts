@@ -2,11 +2,7 @@
  * The small pieces that all parts of the player use. None of the player's markup has a `style` attribute, because the content security
  * policy of the reports forbids it. Positions are therefore percentages in SVG attributes.
  */
-import { type ComponentChildren, h } from 'preact'
 import type { Millis } from '#engine/std/time.ts'
-import { iconOf } from '../kind-shapes.ts'
-
-export const classes = (...names: readonly (string | false | undefined)[]): string => names.filter(Boolean).join(' ')
 
 export const percent = (position: number): string => `${Number(position.toFixed(2))}%`
 
@@ -22,15 +18,13 @@ export function timeText(time: Millis): string {
   return amounts.map((amount, index) => (amount > 0 ? `${amount}${'hms'[index]}` : '')).join('')
 }
 
-export const kindIcon = (kind: string): ComponentChildren =>
-  h(
-    'svg',
-    { class: 'kind-icon', viewBox: '0 0 16 16', 'aria-hidden': true },
-    iconOf(kind).map((d) => h('path', { d })),
-  )
+/** A chart names whole seconds, except in the first ten. */
+export function roughTimeText(time: Millis): string {
+  const unit = time < 10_000 ? 100 : 1000
+  return timeText(time < 1000 ? time : Math.round(time / unit) * unit)
+}
 
-export const SIGNS = { holds: '✓', broken: '✕', waiting: '◔', idle: '–' } as const
+/** An estimate for the labels of a chart, in pixels. */
+export const textWidth = (text: string): number => 6.4 * text.replace(/\p{Script=Han}/gu, '00').length
 
-/** Text beside it must say the same. */
-export const sign = (type: keyof typeof SIGNS): ComponentChildren =>
-  h('span', { class: `player-sign is-${type}`, 'aria-hidden': true }, SIGNS[type])
+export const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches

@@ -1,60 +1,33 @@
 /**
  * The player of a recorded run, for the course and the HTML reports. It needs no engine, and it renders on a server too. The page supplies
- * `palette.css`, `shapes.css` and `player.css`.
+ * `palette.css` and `player.css`.
  */
-import { type ComponentChildren, h, type VNode } from 'preact'
-import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
-import type { RunOrigin } from '#engine/check/model/recorded-run.ts'
-import type { Language } from '#engine/diagnosis/text/cause-text.ts'
+import { type ComponentChildren, h } from 'preact'
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
+import type { RecordedRun, RunOrigin } from '#engine/check/model/recorded-run.ts'
+import { ClusterDrawing } from '../drawing/drawing.ts'
 import { el } from '../markup.ts'
-import { axisOf } from './axis.ts'
-import { ChangeList } from './change-list.ts'
-import { Cluster } from './cluster.ts'
-import type { SourceTarget } from './lane.ts'
-import type { EditFault } from './marker-rows.ts'
-import { classes, withoutBackticks } from './parts.ts'
-import { conclusion, type Headline, heading, headlineOf, momentList } from './story.ts'
+import { axisOf, nearestFrame } from './axis.ts'
+import { Card, type CardProps } from './card.ts'
+import { details } from './details.ts'
+import { timeText } from './parts.ts'
+import { chartedPropertyOf } from './run.ts'
+import { RunChart } from './run-chart.ts'
+import { drawingOf } from './run-drawing.ts'
+import { proseWithPods } from './short-names.ts'
+import { causeOf, type Headline, headlineOf, VERDICT_LOOKS } from './story.ts'
 import { PLAYER_STRINGS, type PlayerStrings } from './strings.ts'
-import { timeline } from './timeline.ts'
 import { type Cursor, type CursorProps, useCursor } from './use-cursor.ts'
 
-/** A tool that the reader opens below the run, such as a terminal. */
-interface Pane {
-  readonly id: string
-  readonly title: ComponentChildren
-  /** It is open at first. */
-  readonly isOpen?: boolean
-  /** It opens when the reader asks for the source of something, and then gets that as its `target`. */
-  readonly showsSource?: boolean
-  readonly render: (frame: number, target?: SourceTarget) => ComponentChildren
-}
-
-/** The pane that the reader has opened. Without `id`, all are closed. */
-interface PaneChoice {
-  readonly id?: string
-  readonly target?: SourceTarget
-}
-
-interface ToolsProps {
-  readonly actions: ComponentChildren
-  readonly panes: readonly Pane[]
-  readonly openId: string | undefined
-  readonly frame: number
-  readonly choice: PaneChoice | undefined
-  readonly choose: (choice: PaneChoice) => void
-}
-
-export interface PlayerProps extends CursorProps {
-  readonly language: Language
+export interface PlayerProps extends CursorProps, Pick<CardProps, 'language' | 'actions' | 'panes' | 'tools'> {
   readonly origin?: RunOrigin | undefined
-  readonly onEditFault?: EditFault | undefined
   /** The run is out of date, and a new one is on its way. */
   readonly isJudging?: boolean | undefined
-  readonly actions?: ComponentChildren
-  readonly panes?: readonly Pane[] | undefined
+  /** Follows the sentence under the title. */
+  readonly note?: string | undefined
   /** Replaces the heading that the properties give. */
   readonly headline?: Headline
-  /** Replaces the words on the tracks. */
+  /** Replaces the words for the states of a property. */
   readonly stateNames?: PlayerStrings['states']
   /** Replaces the drawing of the cluster. */
   readonly picture?: (frame: number) => ComponentChildren
@@ -63,72 +36,83 @@ export interface PlayerProps extends CursorProps {
 function stepWithArrows(event: KeyboardEvent, { toMoment, previous, moment }: Cursor): void {
   const target = { ArrowLeft: previous, ArrowRight: moment + 1 }[event.key]
   const isTaken = event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey
-  if (target === undefined || isTaken) return
-  if ((event.target as Element).closest('.player-pane, .player-picture, select, textarea, input:not([type=checkbox])'))
-    return
+  if (target === undefined || isTaken || (event.target as Element).closest('.player-pane, .player-picture')) return
   event.preventDefault()
   toMoment(target)
 }
 
-function Tools({ actions, panes, openId, frame, choice, choose }: ToolsProps): ComponentChildren {
-  const element = useRef<HTMLDivElement>(null)
-  useLayoutEffect(() => {
-    if (choice) element.current?.scrollIntoView({ block: 'nearest' })
-  }, [choice])
-  const open = panes.find(({ id }) => id === openId)
-  const toggles = panes.map(({ id, title }) =>
+function steppers({ moments }: RecordedRun, cursor: Cursor, strings: PlayerStrings): ComponentChildren {
+  const stepper = (moment: number, key: string, name: string, sign: string): ComponentChildren =>
     h(
       'button',
-      { type: 'button', 'aria-expanded': id === openId, onClick: () => choose(id === openId ? {} : { id }) },
-      title,
-    ),
-  )
+      {
+        type: 'button',
+        class: 'player-stepper',
+        title: name,
+        'aria-label': name,
+        // A button that is `disabled` would lose the focus.
+        'aria-disabled': !moments[moment],
+        'aria-keyshortcuts': key,
+        onClick: () => cursor.toMoment(moment),
+      },
+      sign,
+    )
   return [
-    (actions || panes.length > 0) &&
-      el('div.player-tools', el('div.player-actions', actions), el('div.player-actions', toggles)),
-    open && h('div', { class: 'player-pane', key: open.id, ref: element }, open.render(frame, choice?.target)),
+    stepper(cursor.previous, 'ArrowLeft', strings.back, '‹'),
+    stepper(cursor.moment + 1, 'ArrowRight', strings.next, '›'),
   ]
 }
 
-export function Player(props: PlayerProps): VNode {
-  const { run, before, language, origin, onEditFault, isJudging = false, actions, panes = [], picture } = props
+function momentText(run: RecordedRun, index: number, strings: PlayerStrings): ComponentChildren {
+  const moment = run.moments[index]
+  if (!moment) return undefined
+  return el(
+    `span.player-moment.is-${moment.type}`,
+    `${strings.position(index + 1, run.moments.length)} · `,
+    el('span.player-sentence', proseWithPods(moment.sentence[strings.language], run)),
+  )
+}
+
+export function Player(props: PlayerProps): ComponentChildren {
+  const { run, before, language, origin, isJudging, note, actions, tools, panes = [], picture } = props
   const cursor = useCursor(props)
+  const { frame, instant } = cursor
   const axis = useMemo(() => axisOf(before ? [run, before] : [run]), [run, before])
   const strings = { ...PLAYER_STRINGS[language], ...(props.stateNames && { states: props.stateNames }) }
+  // Until a script has run, nothing may claim to be a control.
   const [isStatic, setStatic] = useState(true)
   useLayoutEffect(() => setStatic(false), [])
-  const [choice, choose] = useState<PaneChoice>()
-  const openId = (choice ?? panes.find(({ isOpen }) => isOpen))?.id
-  const files = panes.find(({ showsSource }) => showsSource)
-  const showSource = files && ((target: SourceTarget): void => choose({ id: files.id, target }))
-  const view = { run, before, axis, cursor, strings, isStatic, showSource }
-  const changes = { id: 'changes', title: strings.allChanges, render: () => h(ChangeList, { view }) }
-  const headline = props.headline ?? headlineOf(view, origin)
+  const { title, verdict, verdictText, summary } = props.headline ?? headlineOf(run, before, origin, strings)
+  const cause = causeOf(run, language)
+  const render = (): ComponentChildren => details({ run, before, frame, strings, summary: cause && summary })
+  const scrubber = {
+    toPosition: (position: number): void => cursor.toFrame(nearestFrame(axis, run, position)),
+    step: (steps: number): void => cursor.toFrame(frame + steps),
+  }
+  const charts = [chartedPropertyOf(run, before), ...run.properties.filter(({ isWatch }) => isWatch)].map(
+    (property) =>
+      property && h(RunChart, { run, before, property, axis, instant, strings, ...(!isStatic && { scrubber }) }),
+  )
+  const story = run.moments.map((_moment, index) => el('p', momentText(run, index, strings)))
+  const label = strings.clusterAt(timeText(Math.min(instant, run.frames.times.at(-1)!)))
   return h(
-    'div',
+    Card,
     {
-      class: classes('player not-content', isJudging && 'is-judging', openId !== undefined && 'has-open-pane'),
-      role: 'group',
-      'aria-label': withoutBackticks(headline.title),
-      // A click anywhere in the player gives it the arrow keys.
-      tabIndex: -1,
-      onKeyDown: (event: KeyboardEvent) => stepWithArrows(event, cursor),
-    },
-    heading(view, headline, isJudging),
-    timeline(view, onEditFault, isJudging),
-    el(
-      'div.player-scene',
-      momentList(view),
-      picture ? el('div.player-picture', picture(cursor.frame)) : h(Cluster, { view }),
-    ),
-    conclusion(view),
-    h(Tools, {
+      language,
+      title,
+      verdict: isJudging
+        ? { look: 'idle', text: strings.judging }
+        : { look: VERDICT_LOOKS[verdict], text: verdictText },
+      lead: !isJudging && [proseWithPods(cause ?? summary, run), note && el('small', note)],
+      chart: [charts, isStatic && el('div.player-static', story, render())],
+      controls: !isStatic && steppers(run, cursor, strings),
+      status: !isStatic && momentText(run, cursor.moment, strings),
+      panes: isStatic ? [] : [{ id: 'details', title: strings.details, render }, ...panes],
+      frame,
       actions,
-      panes: isStatic || picture ? panes : [changes, ...panes],
-      openId,
-      frame: cursor.frame,
-      choice,
-      choose,
-    }),
-  ) as VNode
+      tools,
+      onKeyDown: (event) => stepWithArrows(event, cursor),
+    },
+    picture ? picture(frame) : h(ClusterDrawing, { drawing: drawingOf(run, frame, language), label, language }),
+  )
 }

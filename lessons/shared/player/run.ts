@@ -51,3 +51,9 @@ export function violationPeriodOf(run: RecordedRun, property: PropertyTrack): Pe
   const broken = periodsOf(property).filter(({ type }) => type === 'broken')
   return broken.findLast(({ from }) => from <= (violationFrameOf(run) ?? 0)) ?? broken[0]
 }
+
+/** The property that broke, or that broke in the run `before`, or else the first. */
+export function chartedPropertyOf(run: RecordedRun, before?: RecordedRun): PropertyTrack | undefined {
+  const former = before && run.properties[before.properties.indexOf(brokenPropertyOf(before)!)]
+  return brokenPropertyOf(run) ?? former ?? expectationsOf(run)[0]
+}

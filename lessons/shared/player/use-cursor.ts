@@ -1,8 +1,9 @@
 /** Where the reader is in a run, and the ways to move: to a frame, from moment to moment, or by playing. */
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
 import type { Millis } from '#engine/std/time.ts'
 import { instantOf } from './axis.ts'
+import { prefersReducedMotion } from './parts.ts'
 import { frameAtTime, lastFrameOf, openingFrame, violationFrameOf } from './run.ts'
 
 export interface CursorProps {
@@ -12,28 +13,25 @@ export interface CursorProps {
   /** Without it, the player keeps the frame itself, and opens each new run at `openingFrame`. */
   readonly frame?: number | undefined
   readonly onFrame?: ((frame: number) => void) | undefined
+  /** It plays from the start up to the violation, unless the reader moves. */
+  readonly playsAtFirst?: boolean
 }
 
 export interface Cursor {
   readonly frame: number
   /** Its time on the axis. */
   readonly instant: Millis
-  /** The frame of the run `before` at that time. */
-  readonly frameBefore: number
   /** The index of the latest moment, or -1 before the first. */
   readonly moment: number
   /** The moment that Back goes to. Between two moments, that is the latest one. */
   readonly previous: number
-  readonly isPlaying: boolean
-  readonly hasMoved: boolean
   readonly toFrame: (frame: number) => void
   readonly toMoment: (moment: number) => void
-  readonly togglePlay: () => void
 }
 
 // In real time.
-const MOMENT_PAUSE: Millis = 1800
-const FRAME_PAUSE: Millis = 140
+const MOMENT_PAUSE: Millis = 1400
+const FRAME_PAUSE: Millis = 80
 
 const MAX_FRAMES_BETWEEN_MOMENTS = 8
 
@@ -45,20 +43,13 @@ function momentAt({ moments }: RecordedRun, frame: number, chosen = -1): number 
 }
 
 /** A repaired run rarely has a frame at the former violation. So in the frame that covers it, the cursor stands at that violation. */
-function placeOf(
-  { run, before }: CursorProps,
-  frame: number,
-  isExact: boolean,
-): Pick<Cursor, 'instant' | 'frameBefore'> {
-  const instant = instantOf(run, frame)
-  if (!before) return { instant, frameBefore: 0 }
-  const former = violationFrameOf(before)
-  const coversFormer = former !== undefined && frame === frameAtTime(run, before.frames.times[former]!)
-  if (coversFormer && !isExact) return { instant: instantOf(before, former), frameBefore: former }
-  return { instant, frameBefore: frame === 0 ? 0 : frameAtTime(before, instant) }
+function instantAt({ run, before }: CursorProps, frame: number, isExact: boolean): Millis {
+  const former = before && violationFrameOf(before)
+  const coversFormer = former !== undefined && frame === frameAtTime(run, before!.frames.times[former]!)
+  return coversFormer && !isExact ? instantOf(before!, former) : instantOf(run, frame)
 }
 
-export function useCursor({ run, before, frame: given, onFrame }: CursorProps): Cursor {
+export function useCursor({ run, before, frame: given, onFrame, playsAtFirst }: CursorProps): Cursor {
   const [stored, store] = useState<{ run: RecordedRun; frame: number; moment: number; isPlaying: boolean }>()
   const own = stored?.run.frames === run.frames ? stored : undefined
   const last = lastFrameOf(run)
@@ -77,7 +68,9 @@ export function useCursor({ run, before, frame: given, onFrame }: CursorProps): 
     const target = run.moments[moment + 1]?.frame ?? last
     const stride = Math.ceil((target - (run.moments[moment]?.frame ?? 0)) / MAX_FRAMES_BETWEEN_MOMENTS)
     const next = Math.min(target, frame + stride)
-    move(next, moment + 1, next < last || moment + 2 < run.moments.length)
+    const end = openingFrame(run, before)
+    if (next < end) move(next, moment + 1, true)
+    else move(end, -1, false)
   }
 
   useEffect(() => {
@@ -86,16 +79,20 @@ export function useCursor({ run, before, frame: given, onFrame }: CursorProps): 
     return () => clearTimeout(timer)
   }, [own, frame])
 
-  const startsAgain = !isPlaying && (frame === last || frame === openingFrame(run, before))
+  useLayoutEffect(() => {
+    if (playsAtFirst && !prefersReducedMotion()) move(0, 0, true)
+  }, [])
+
   return {
     frame,
     moment,
-    ...placeOf({ run, before }, frame, frame === violationFrameOf(run) || (isAtMoment && own?.moment === moment)),
+    instant: instantAt(
+      { run, before },
+      frame,
+      frame === violationFrameOf(run) || (isAtMoment && own?.moment === moment),
+    ),
     previous: isAtMoment ? moment - 1 : moment,
-    isPlaying,
-    hasMoved: own !== undefined,
     toFrame: (wanted) => move(wanted, -1, false),
     toMoment: (index) => run.moments[index] && move(run.moments[index].frame, index, false),
-    togglePlay: () => (startsAgain ? move(0, 0, true) : move(frame, moment, !isPlaying)),
   }
 }

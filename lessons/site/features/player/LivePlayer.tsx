@@ -1,13 +1,11 @@
 /** The player with a simulator behind it. A given run is shown at once, and the worker starts with the first question about it. */
 import type { JSX } from 'preact'
-import { useMemo, useState } from 'preact/hooks'
+import { useMemo } from 'preact/hooks'
 import type { RecordedRun, RunOrigin } from '#engine/check/model/recorded-run.ts'
 import type { RunView } from '#engine/check/model/run-link.ts'
 import type { CheckSource, RunPlan } from '#engine/check/model/run-plan.ts'
-import playerStyles from '#shared/player/player.css?inline'
-import { Player } from '#shared/player/player.ts'
+import { Player, type PlayerProps } from '#shared/player/player.ts'
 import type { Language } from '../../platform/language.ts'
-import { Actions } from './Actions.tsx'
 import { type Connection, useConnection } from './connection.ts'
 import styles from './live.css?inline'
 import { Waiting } from './parts.tsx'
@@ -24,14 +22,12 @@ export interface LivePlayerProps {
   readonly run?: RecordedRun | undefined
   /** "Try the fix" plays these files, and not the fix that kubefold finds. */
   readonly fixedSource?: CheckSource | undefined
-  /** The cure is behind a button, so that the learner can think first. */
-  readonly hidesCure?: boolean | undefined
   /** For a caller that asks the same worker. */
   readonly connection?: Connection | undefined
   /** What the player opens with. */
   readonly view?: RunView | undefined
-  /** Gets each run of `source` that is shown, with the plan as the reader has edited it. */
-  readonly onPlayed?: ((run: RecordedRun, plan: RunPlan) => void) | undefined
+  /** Changes what the player shows and offers. */
+  readonly adapt?: ((props: PlayerProps) => PlayerProps) | undefined
   readonly onApplyFix?: ((source: CheckSource) => void) | undefined
 }
 
@@ -42,31 +38,57 @@ export interface ShownProps {
   readonly shown: Shown
 }
 
+function verdictOf({ properties }: RecordedRun): 'held' | 'broken' | 'undecided' {
+  if (properties.some(({ verdict }) => verdict === 'broken')) return 'broken'
+  return properties.every(({ verdict }) => verdict === 'held') ? 'held' : 'undecided'
+}
+
+/** Says how the run differs from the given one. */
+function noteOf({ given, live: { view }, shown: { run, fix } }: ShownProps): string {
+  const strings = LIVE_STRINGS[given.language]
+  const aboutFix = fix ? strings.fixVerdicts[verdictOf(run)] : strings.noFix
+  return [view.edits.length > 0 && strings.edited, view.showsFix && aboutFix].filter(Boolean).join(' ')
+}
+
+function FixButtons({ given, live: { view, change, isJudging }, shown: { run, fix } }: ShownProps): JSX.Element {
+  const { language, fixedSource, onApplyFix } = given
+  const strings = LIVE_STRINGS[language]
+  const hasFix = view.showsFix || (verdictOf(run) === 'broken' && (fixedSource !== undefined || run.cure?.isTried))
+  return (
+    <>
+      {hasFix && (
+        <button type="button" class={view.showsFix ? '' : 'main'} onClick={() => change({ showsFix: !view.showsFix })}>
+          {view.showsFix ? strings.hideFix : strings.tryFix}
+        </button>
+      )}
+      {fix && onApplyFix && !isJudging && (
+        <button type="button" class="main" onClick={() => onApplyFix(fix.source)}>
+          {strings.applyFix}
+        </button>
+      )}
+    </>
+  )
+}
+
 function ShownRun(props: ShownProps): JSX.Element {
   const { given, live, shown } = props
-  const { language, origin, hidesCure } = given
-  const [frame, setFrame] = useFrame(shown, given.view?.frame)
-  const [wantsCure, setWantsCure] = useState(false)
-  const isCureHidden = hidesCure && !wantsCure
-  const { panes, tracks } = usePanes(shown, live, language)
-  const run = useMemo(() => {
-    const { cure, ...rest } = shown.run
-    return { ...rest, ...(cure && !isCureHidden && { cure }), properties: [...rest.properties, ...tracks] }
-  }, [shown.run, tracks, isCureHidden])
-  return (
-    <Player
-      run={run}
-      language={language}
-      origin={live.view.edits.length === 0 && !live.view.showsFix ? origin : undefined}
-      before={shown.before}
-      frame={frame}
-      onFrame={setFrame}
-      onEditFault={live.editFault}
-      isJudging={live.isJudging}
-      actions={<Actions {...props} frame={frame} showCure={isCureHidden ? () => setWantsCure(true) : undefined} />}
-      panes={panes}
-    />
-  )
+  const [frame, onFrame] = useFrame(shown, given.view?.frame)
+  const { panes, tracks } = usePanes(props)
+  const run = useMemo(() => ({ ...shown.run, properties: [...shown.run.properties, ...tracks] }), [shown.run, tracks])
+  const note = noteOf(props)
+  const player: PlayerProps = {
+    run,
+    language: given.language,
+    origin: note === '' ? given.origin : undefined,
+    before: shown.before,
+    isJudging: live.isJudging,
+    actions: <FixButtons {...props} />,
+    frame,
+    onFrame,
+    note,
+    panes,
+  }
+  return <Player {...(given.adapt?.(player) ?? player)} />
 }
 
 export function LivePlayer(given: LivePlayerProps): JSX.Element {
@@ -77,7 +99,7 @@ export function LivePlayer(given: LivePlayerProps): JSX.Element {
   const { shown, error, view, change } = live
   return (
     <div class="live-player not-content">
-      <style>{playerStyles + styles}</style>
+      <style>{styles}</style>
       {shown ? (
         <ShownRun given={given} connection={connection} live={live} shown={shown} />
       ) : (

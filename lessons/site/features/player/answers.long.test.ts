@@ -17,18 +17,11 @@ metadata: {name: web}
 spec: {containers: [{name: web, image: 'nginx:1.27', env: [{name: COPY, value: ${PASSWORD}}]}]}
 `
 const SECRET = `apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {password: ${PASSWORD}}\n`
-const POD = { resource: 'pods', key: 'default/web' }
 
 const open = (files: Record<string, string>) =>
   openRun({ source: { files, path: 'check.yaml' }, plan: { seed: 1, faults: [] } }, {})
 const played = lazy(() => open({ 'check.yaml': `${CHECK}---\n${SECRET}` }))
 const typed = (...lines: string[]) => ANSWERS.terminal(played(), 0, lines, 'en')
-
-test('an object is compared with the previous moment', () => {
-  const { violationFrame } = ANSWERS.run(played()).frames
-  expect(ANSWERS.object(played(), violationFrame, POD).diff).toContain('+    tier: old')
-  expect(ANSWERS.object(played(), 0, POD).state).toBe('same')
-})
 
 test('commands change only their copy', () => {
   expect(typed('kubectl delete pod web', 'kubectl get pods')[1].output).toContain('No resources')
@@ -44,8 +37,6 @@ test('an endless command is interrupted, and a shell in a container takes the ne
 test('no pane shows a Secret, or a copy of it', () => {
   const shown = JSON.stringify([
     ANSWERS.files(played()),
-    ANSWERS.map(played(), 0),
-    ANSWERS.object(played(), 0, POD),
     ANSWERS.condition(played(), 'pods[0].spec.containers[0].env[0].value', 'en'),
     typed('kubectl get secret db -o yaml', 'kubectl exec web -- env'),
   ])
@@ -64,10 +55,4 @@ test('the fix in a link is validated, and its diff has the files that it removes
   const fixed = { files: { 'check.yaml': CHECK }, path: 'check.yaml' }
   expect(() => ANSWERS.fix(broken, { ...fixed, nodeCount: 1001 })).toThrow('source.nodeCount')
   expect(ANSWERS.fix(broken, fixed).cure.diff).toEqual(['+++ notes.txt', expect.stringMatching(/^@@/), '-old'])
-})
-
-test('an expectation, an object and a field lead to their lines', () => {
-  const pod = { kind: 'Pod', key: 'web' }
-  const targets = [{ expectation: 0 }, pod, { ...pod, detail: 'env[0].name: COPY' }, { ...pod, key: 'other' }]
-  expect(targets.map((target) => ANSWERS.place(played(), target)?.line)).toEqual([6, 8, 11, undefined])
 })

@@ -4,11 +4,10 @@ import { headline } from '#engine/check/model/finding.ts'
 import type { Cure, PropertyTrack, RecordedRun, Sentence } from '#engine/check/model/recorded-run.ts'
 import type { CheckSource, RunPlan } from '#engine/check/model/run-plan.ts'
 import type { Secrets } from '#engine/check/model/secrets.ts'
-import { maskResult } from '#engine/check/report/mask/mask-results.ts'
 import { maskSource } from '#engine/check/report/mask/mask-source.ts'
 import { credentialMask } from '#engine/check/specs/explain/mask-credentials.ts'
 import { disclosesSecret } from '#engine/check/specs/inputs/source-secrets.ts'
-import { type Playback, playPlan, possibleFaults, retargetPlan } from '#engine/check/specs/playback/play.ts'
+import { type Playback, type PossibleFault, playPlan, retargetPlan } from '#engine/check/specs/playback/play.ts'
 import { checkSourceSchema, runPlanSchema } from '#engine/check/specs/playback/schema.ts'
 import {
   type SourceHost,
@@ -18,22 +17,15 @@ import {
 } from '#engine/check/specs/playback/source.ts'
 import { complete } from '#engine/cluster/terminal/completion.ts'
 import { SECOND_TERMINAL } from '#engine/cluster/terminal/second-terminal.ts'
-import { sourceStatuses } from '#engine/cluster/terminal/traffic-command.ts'
 import type { World } from '#engine/cluster/world.ts'
 import { lazy } from '#engine/std/cache.ts'
 import { getOwn } from '#engine/std/own.ts'
 import type { Millis } from '#engine/std/time.ts'
-import type { SourceTarget } from '#shared/player/lane.ts'
+import { fileDiff } from '#engine/std/unified-diff.ts'
 import type { Language } from '../../platform/language.ts'
-import type { Selection } from '../../session/state.ts'
 import { type ConditionError, conditionErrorOf } from '../conditions/errors.ts'
 import { conditionNamesOf } from '../conditions/names.ts'
-import { mapConnectionsOf } from '../map/worker/connections.ts'
-import { mapObjectsOf } from '../map/worker/objects.ts'
-import { answerWhy } from '../why/answers.ts'
 import { conditionTrack } from './condition-track.ts'
-import { diffLines, objectViewOf } from './object-view.ts'
-import { sourcePlaceOf } from './source-place.ts'
 import { runLines } from './terminal.ts'
 
 /** What determines a run. */
@@ -51,6 +43,12 @@ export interface Played extends Subject {
 
 export interface Fix extends Subject {
   readonly cure: Cure
+}
+
+export interface AttackedRun {
+  readonly run: RecordedRun
+  /** The faults that would hit something, for each frame in which one may start. */
+  readonly possible: readonly (readonly PossibleFault[])[]
 }
 
 const WRITTEN_FIX: Sentence = {
@@ -103,6 +101,11 @@ function shownText({ source, options, hasSecret }: Played, path: string): string
 
 const withoutComments = (yaml: string): string => yaml.replace(/^#.*\n/gm, '')
 
+const diffLines = (before: string, after: string): readonly string[] =>
+  fileDiff(before, after, 2)
+    .split('\n')
+    .filter((line) => line !== '')
+
 function diffOfFiles(before: Played, after: Played): readonly string[] {
   const paths = Object.keys({ ...before.source.files, ...after.source.files })
   return paths.flatMap((path) => {
@@ -137,25 +140,6 @@ export const ANSWERS = {
 
   names: ({ playback }: Played, frame: number) => conditionNamesOf(playback().worldAt(frame)),
 
-  map(played: Played, frame: number) {
-    const world = played.playback().worldAt(frame)
-    const traffic = world.traffic && sourceStatuses(world.traffic, world.now)
-    return maskResult(
-      { objects: mapObjectsOf(world), connections: mapConnectionsOf(world), traffic },
-      secretsIn(played, world),
-    )
-  },
-
-  /** With a language, it also says why the object is unhealthy. */
-  object(played: Played, frame: number, selected: Selection, language?: Language) {
-    const { run, worldAt } = played.playback()
-    const world = worldAt(frame)
-    const earlier = worldAt(run.moments.findLast((moment) => moment.frame < frame)?.frame ?? 0)
-    const secrets = secretsIn(played, world)
-    const why = language && answerWhy(world, { type: 'object', ...selected }, language)?.headline
-    return { ...objectViewOf(earlier, world, selected, secrets), why: why && secrets.mask(why) }
-  },
-
   terminal(played: Played, frame: number, lines: readonly string[], language: Language) {
     const world = played.playback().worldAt(frame)
     const { mask } = secretsIn(played, world)
@@ -164,11 +148,6 @@ export const ANSWERS = {
 
   completion: ({ playback }: Played, frame: number, lines: readonly string[], language: Language, line: string) =>
     complete(runLines(playback().worldAt(frame), lines, language).world, line, SECOND_TERMINAL),
-
-  place({ source, options }: Played, target: SourceTarget) {
-    const place = sourcePlaceOf(source, options.manifest, target)
-    return place && { file: place.file, line: place.line }
-  },
 
   files: (played: Played) =>
     [...new Set([played.source.path, ...Object.keys(played.source.files)])].map((path) => {
@@ -180,7 +159,10 @@ export const ANSWERS = {
     played.hasSecret() ||
     (fixed !== undefined && openRun(validSubject({ source: fixed, plan: played.plan }), played.host).hasSecret()),
 
-  possibleFaults: ({ source, plan, host }: Played, at: Millis) => possibleFaults(source, plan, at, host),
+  attack({ playback }: Played, period: Millis): AttackedRun {
+    const { untried: run, faultsAt } = playback()
+    return { run, possible: run.frames.times.filter((time) => time <= period).map((_time, frame) => faultsAt(frame)) }
+  },
 }
 
 export type Answers = typeof ANSWERS

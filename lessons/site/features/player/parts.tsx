@@ -35,12 +35,9 @@ export const Listing = ({ children }: { readonly children: ComponentChildren }):
   </pre>
 )
 
-function diffLine(line: string, index: number): ComponentChildren {
-  if (line.startsWith('@@')) return index > 0 && ' ⋯\n'
-  if (line.startsWith('+')) return <ins>{line}</ins>
-  return line.startsWith('-') ? <del>{line}</del> : `${line}\n`
-}
-
-export const Diff = ({ lines }: { readonly lines: readonly string[] }): JSX.Element => (
-  <Listing>{lines.map(diffLine)}</Listing>
+export const FileListing = ({ title, text }: { readonly title: string; readonly text: string }): JSX.Element => (
+  <details>
+    <summary>{title}</summary>
+    <Listing>{text}</Listing>
+  </details>
 )

@@ -1,5 +1,5 @@
 /** The run that a live player shows: the given one, with the reader's edits, the fix and further conditions. */
-import { useEffect, useMemo, useState } from 'preact/hooks'
+import { useMemo, useState } from 'preact/hooks'
 import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
 import type { FaultEdit, RunView } from '#engine/check/model/run-link.ts'
 import type { RunPlan } from '#engine/check/model/run-plan.ts'
@@ -30,7 +30,7 @@ export interface LiveRun {
 
 const UNCHANGED: RunView = { edits: [], conditions: [], showsFix: false }
 
-const editedPlan = (plan: RunPlan, edits: readonly FaultEdit[]): RunPlan => ({
+export const editedPlan = (plan: RunPlan, edits: readonly FaultEdit[]): RunPlan => ({
   ...plan,
   faults: plan.faults.map((fault, index) => {
     const edit = edits.find((one) => one.index === index)
@@ -70,7 +70,7 @@ export function useFrame(
 }
 
 export function useLiveRun(connection: Connection, props: LivePlayerProps): LiveRun {
-  const { source, plan, run, onPlayed } = props
+  const { source, plan, run } = props
   // A caller may build equal props again on each render.
   const key = useMemo(() => JSON.stringify([source, plan]), [source, plan])
   const original = useMemo(
@@ -89,9 +89,6 @@ export function useLiveRun(connection: Connection, props: LivePlayerProps): Live
   const answer = useAnswer(async () => given ?? play(connection, props, view), [key, view.edits, view.showsFix])
   const shown: Shown | undefined = given ?? answer.value
   const isJudging = !given && answer.isPending
-  useEffect(() => {
-    if (shown && !isJudging && !shown.fix) onPlayed?.(shown.run, shown.plan)
-  }, [shown, isJudging])
   const editFault: LiveRun['editFault'] = (index, edit) => {
     if (index < plan.faults.length) change({ edits: withEdit(plan, view.edits, { ...edit, index }) })
   }

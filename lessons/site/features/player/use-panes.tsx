@@ -1,34 +1,35 @@
-/** The panes of a live player, and the tracks of the reader's conditions. The map and the editor are loaded when they are opened. */
+/** The panes of a live player, and the tracks of the reader's conditions. The editor is loaded when it is opened. */
 
-import type { ComponentType, JSX } from 'preact'
+import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import type { PropertyTrack } from '#engine/check/model/recorded-run.ts'
-import type { SourceTarget } from '#shared/player/lane.ts'
-import type { PlayerProps } from '#shared/player/player.ts'
-import type { Language } from '../../platform/language.ts'
+import type { Pane } from '#shared/player/card.ts'
 import { lazyComponent } from '../../ui/lazy-component.tsx'
 import type { ConditionError } from '../conditions/errors.ts'
 import { useAnswer } from './connection.ts'
+import { FaultsPane } from './FaultsPane.tsx'
 import { FilesPane } from './FilesPane.tsx'
+import type { ShownProps } from './LivePlayer.tsx'
 import { type PaneProps, Waiting } from './parts.tsx'
+import { SharePane } from './SharePane.tsx'
 import { LIVE_STRINGS } from './strings.ts'
 import { TerminalPane } from './TerminalPane.tsx'
-import type { LiveRun, Shown } from './use-live-run.ts'
 
 interface Panes {
-  readonly panes: PlayerProps['panes']
+  readonly panes: readonly Pane[]
   readonly tracks: readonly PropertyTrack[]
 }
 
-const lazyPane = <Props extends PaneProps>(load: () => Promise<ComponentType<Props>>): ComponentType<Props> =>
-  lazyComponent(load, { loading: ({ language }) => <Waiting answer={{}} language={language} /> })
-
-const MapPane = lazyPane(async () => (await import('./MapPane.tsx')).MapPane)
-const ConditionsPane = lazyPane(async () => (await import('./ConditionsPane.tsx')).ConditionsPane)
+const ConditionsPane = lazyComponent(async () => (await import('./ConditionsPane.tsx')).ConditionsPane, {
+  loading: ({ language }) => <Waiting answer={{}} language={language} />,
+})
 
 const NO_RESULTS: ReadonlyMap<string, PropertyTrack | ConditionError> = new Map()
 
-export function usePanes({ ask }: Shown, { view: { conditions }, change }: LiveRun, language: Language): Panes {
+export function usePanes(player: ShownProps): Panes {
+  const { language, plan } = player.given
+  const { ask } = player.shown
+  const { conditions } = player.live.view
   const [lines, setLines] = useState<readonly string[]>([])
   const { value } = useAnswer(async () => {
     const entries = conditions.map(async (text) => [text, await ask('condition', text, language)] as const)
@@ -37,26 +38,26 @@ export function usePanes({ ask }: Shown, { view: { conditions }, change }: LiveR
   const results = value?.ask === ask && conditions.length > 0 ? value.results : NO_RESULTS
   const tracks = useMemo(() => [...results.values()].filter((result) => 'changes' in result), [results])
   const pane = (
-    id: 'map' | 'terminal' | 'conditions' | 'files',
-    render: (props: PaneProps, target?: SourceTarget) => JSX.Element,
-  ) => ({
+    id: 'faults' | 'terminal' | 'conditions' | 'files' | 'share',
+    render: (props: PaneProps) => JSX.Element,
+  ): Pane => ({
     id,
     title: LIVE_STRINGS[language][id],
-    showsSource: id === 'files',
-    render: (frame: number, target?: SourceTarget) => render({ ask, frame, language }, target),
+    render: (frame) => render({ ask, frame, language }),
   })
   const panes = [
-    pane('map', (props) => <MapPane {...props} />),
+    ...(plan.faults.length > 0 ? [pane('faults', () => <FaultsPane {...player} />)] : []),
     pane('terminal', (props) => <TerminalPane {...props} lines={lines} setLines={setLines} />),
     pane('conditions', (props) => (
       <ConditionsPane
         {...props}
         conditions={conditions}
         results={results}
-        setConditions={(next) => change({ conditions: next })}
+        setConditions={(next) => player.live.change({ conditions: next })}
       />
     )),
-    pane('files', (props, target) => <FilesPane {...props} target={target} />),
+    pane('files', (props) => <FilesPane {...props} />),
+    pane('share', ({ frame }) => <SharePane {...player} frame={frame} />),
   ]
   return { panes, tracks }
 }

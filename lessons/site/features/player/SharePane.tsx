@@ -1,26 +1,24 @@
 /** Copies the link to a run, and says what it contains. A link with a secret is made only if the reader asks again. */
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { RunLink } from '#engine/check/model/run-link.ts'
+import { RUN_LINK_VERSION, type RunLink } from '#engine/check/model/run-link.ts'
 import { linkFor } from '#shared/share-link.ts'
-import type { Language } from '../../platform/language.ts'
 import { pathTo } from '../../platform/paths.ts'
 import { fileList, LONG_LINK_LENGTH, MAX_LINK_LENGTH } from '../../session/share.ts'
-import { type Connection, useAnswer } from './connection.ts'
+import { useAnswer } from './connection.ts'
+import type { ShownProps } from './LivePlayer.tsx'
 import { Waiting } from './parts.tsx'
 import { LIVE_STRINGS } from './strings.ts'
 
-interface ShareProps {
-  readonly link: RunLink
-  readonly connection: Connection
-  readonly language: Language
-}
-
-const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' })
-
-export function ShareNotice({ link, connection, language }: ShareProps): JSX.Element {
+export function SharePane({
+  given,
+  connection,
+  live: { view },
+  frame,
+}: ShownProps & { readonly frame: number }): JSX.Element {
+  const { source, plan, origin, fixedSource, language } = given
   const strings = LIVE_STRINGS[language]
-  const { source, plan, fixedSource } = link
+  const link: RunLink = { kubefoldRun: RUN_LINK_VERSION, source, plan, origin, fixedSource, view: { ...view, frame } }
   const [allowsSecrets, allowSecrets] = useState(false)
   const answer = useAnswer(async () => {
     const hasSecret = await connection.about({ source, plan })('hasSecret', fixedSource)
@@ -32,7 +30,7 @@ export function ShareNotice({ link, connection, language }: ShareProps): JSX.Ele
       () => false,
     )
     return { address, isCopied }
-  }, [link, allowsSecrets])
+  }, [JSON.stringify(link), allowsSecrets])
   const { value } = answer
   if (!value || answer.isPending) return <Waiting answer={answer} language={language} />
   if (value === 'too-large') return <p class="live-error">{strings.linkTooLarge}</p>
@@ -66,7 +64,7 @@ export function ShareNotice({ link, connection, language }: ShareProps): JSX.Ele
           {strings.openLink}
         </a>
       </div>
-      <p class="live-note" ref={reveal}>
+      <p class="live-note" role="status">
         {notes.filter(Boolean).join(' ')}
       </p>
     </>

@@ -1,0 +1,76 @@
+/** What the card leaves out: the whole cause, the cure, and every property with its values at the cursor. */
+import { type ComponentChildren, h } from 'preact'
+import type { Cure, PropertyTrack, RecordedRun } from '#engine/check/model/recorded-run.ts'
+import { el, prose } from '../markup.ts'
+import { expectationsOf, propertyStateAt } from './run.ts'
+import { proseWithPods } from './short-names.ts'
+import { VERDICT_LOOKS } from './story.ts'
+import type { PlayerStrings } from './strings.ts'
+
+interface DetailsProps {
+  readonly run: RecordedRun
+  readonly before: RecordedRun | undefined
+  readonly frame: number
+  readonly summary: string | undefined
+  readonly strings: PlayerStrings
+}
+
+/** Of the two lines that name a file, one is enough, and a hunk's numbers say nothing here. */
+function diffLine(line: string, index: number, lines: readonly string[]): ComponentChildren {
+  if (line.startsWith('--- ') && lines[index + 1]?.startsWith('+++ ')) return undefined
+  if (line.startsWith('+++ ')) return el('b', line.replace(/^\+\+\+ (b\/)?/, ''))
+  if (line.startsWith('@@')) return index > 0 && !lines[index - 1]!.startsWith('+++ ') && el('span', ' ⋯')
+  if (line.startsWith('+')) return el('ins', line)
+  return el(line.startsWith('-') ? 'del' : 'span', line)
+}
+
+function cureBlock(
+  { run, before, strings }: DetailsProps,
+  { sentence, diff = [], isTried, failed }: Cure,
+): ComponentChildren {
+  const [title, note] = isTried ? [strings.cure, strings.tried] : [strings.untriedCure, strings.untried]
+  return el(
+    'div.player-cure',
+    el('p', before ? el('b', strings.change) : [el('b', title), ' ', !failed && el('small', note)]),
+    el('p', proseWithPods(sentence[strings.language], before ?? run)),
+    failed && el('p', el('b', strings.failedCure), ' ', proseWithPods(failed[strings.language], before ?? run)),
+    diff.length > 0 &&
+      h('div', { class: 'player-diff', role: 'group', tabIndex: 0, 'aria-label': strings.change }, diff.map(diffLine)),
+  )
+}
+
+function propertyBlock({ frame, strings }: DetailsProps, property: PropertyTrack): ComponentChildren {
+  const { language, verdicts, states } = strings
+  const { title, verdict, says, reason } = property
+  const { type, values } = propertyStateAt(property, frame)
+  const facts = [states[type], ...values.map(({ label, text }) => `${label[language]} ${text}`)]
+  return el(
+    `div.player-property.is-${VERDICT_LOOKS[verdict]}`,
+    el('p', el('b', verdicts[verdict]), ' · ', prose(title[language])),
+    says && el('p', el('code', says)),
+    reason && el('p', prose(reason[language])),
+    el('p', el('small', prose(strings.atCursor(facts.join(' · '))))),
+  )
+}
+
+/** A comparison shows the change that was made, and the cause of the run before it unless the new run has one too. */
+export function details(props: DetailsProps): ComponentChildren {
+  const { run, before, summary, strings } = props
+  const caused = run.cause ? run : before
+  const { cure } = before ?? run
+  return [
+    caused?.cause &&
+      el(
+        'div.player-cause',
+        el(
+          'p',
+          el('b', run.cause ? strings.cause : strings.formerCause),
+          ' ',
+          summary && el('small.player-summary', prose(summary)),
+        ),
+        el('p', proseWithPods(caused.cause[strings.language], caused)),
+      ),
+    cure && cureBlock(props, cure),
+    expectationsOf(run).map((property) => propertyBlock(props, property)),
+  ]
+}

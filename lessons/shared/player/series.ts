@@ -1,0 +1,50 @@
+/** What the chart of a property plots: the number that it measures, or else its state. */
+import type { PropertyTrack } from '#engine/check/model/recorded-run.ts'
+import { measureOf } from './measure.ts'
+import type { PlayerStrings } from './strings.ts'
+
+export interface Level {
+  readonly value: number
+  readonly text: string
+}
+
+export interface Series {
+  readonly label: string
+  /** Each applies until the next. A point without a value is a gap. */
+  readonly points: readonly { readonly frame: number; readonly value: number | undefined; readonly text: string }[]
+  /** The values that the axis may name, with the most important first. */
+  readonly levels: readonly Level[]
+  readonly threshold?: Level | undefined
+}
+
+const STATE_VALUES = { holds: 1, waiting: 0.5, broken: 0, idle: undefined } as const
+
+/** The line of a count lies between the last value that is allowed and the first that is not. */
+const COUNT_OFFSETS = { 'at least': -0.5, below: -0.5, 'at most': 0.5, above: 0.5, exactly: 0 } as const
+
+function seriesOfStates({ changes, title }: PropertyTrack, { states, language }: PlayerStrings): Series {
+  const waits = changes.some(({ state }) => state.type === 'waiting')
+  const types = ['holds', 'broken', ...(waits ? (['waiting'] as const) : [])] as const
+  return {
+    label: title[language],
+    points: changes.map(({ frame, state: { type } }) => ({ frame, value: STATE_VALUES[type], text: states[type] })),
+    levels: types.map((type) => ({ value: STATE_VALUES[type], text: states[type] })),
+  }
+}
+
+export function seriesOf(property: PropertyTrack, strings: PlayerStrings): Series {
+  const measure = measureOf(property)
+  if (!measure) return seriesOfStates(property, strings)
+  const { label, points, threshold, unit } = measure
+  const isCount = !unit && [...points, threshold].every((one) => Number.isInteger(one?.value))
+  const highest = points.toSorted((one, other) => other.value - one.value).slice(0, 1)
+  return {
+    label: (property.isWatch ? property.title : label)[strings.language],
+    points,
+    levels: [...highest, { value: 0, text: '0' }, ...(threshold ? [threshold] : []), ...points],
+    threshold: threshold && {
+      value: threshold.value + (isCount ? COUNT_OFFSETS[threshold.type] : 0),
+      text: strings.threshold(strings.bounds[threshold.type], threshold.text),
+    },
+  }
+}
