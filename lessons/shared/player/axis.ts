@@ -81,8 +81,8 @@ function axisThrough(times: readonly Millis[]): Axis {
 }
 
 /** One axis for all of the runs, so that their tracks line up. The values at which the player opens get room, however soon they change. */
-export function axisOf(runs: readonly RecordedRun[]): Axis {
-  const { knots, positionOf } = axisThrough(runs.flatMap(knotsOf))
+export function axisOf(runs: readonly RecordedRun[], further: readonly Millis[] = []): Axis {
+  const { knots, positionOf } = axisThrough([...runs.flatMap(knotsOf), ...further])
   const broken = runs.find((run) => violationFrameOf(run) !== undefined)
   if (!broken) return axisThrough(knots)
   const opening = instantOf(broken, openingFrame(broken))

@@ -112,7 +112,8 @@ export function RunChart(props: RunChartProps): ComponentChildren {
   const former = formerProperty && seriesOf(formerProperty, strings)
   const levels = [...series.levels, ...(former?.levels ?? [])]
   const values = [...levels.map(({ value }) => value), threshold?.value ?? 0]
-  const [least, most] = [Math.min(...values), Math.max(...values)]
+  const least = Math.min(...values)
+  const most = Math.max(...values)
   const y = (value: number): number => Math.round(BOTTOM - ((BOTTOM - TOP) * (value - least)) / (most - least || 1))
   const position = axis.positionOf(instant)
   const plot = { ...props, y, width, end: hidesFuture ? position : 100 }

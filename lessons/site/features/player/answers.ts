@@ -7,7 +7,7 @@ import type { Secrets } from '#engine/check/model/secrets.ts'
 import { maskSource } from '#engine/check/report/mask/mask-source.ts'
 import { credentialMask } from '#engine/check/specs/explain/mask-credentials.ts'
 import { disclosesSecret } from '#engine/check/specs/inputs/source-secrets.ts'
-import { type Playback, type PossibleFault, playPlan, retargetPlan } from '#engine/check/specs/playback/play.ts'
+import { type Playback, playPlan, retargetPlan } from '#engine/check/specs/playback/play.ts'
 import { checkSourceSchema, runPlanSchema } from '#engine/check/specs/playback/schema.ts'
 import {
   type SourceHost,
@@ -25,6 +25,7 @@ import { fileDiff } from '#engine/std/unified-diff.ts'
 import type { Language } from '../../platform/language.ts'
 import { type ConditionError, conditionErrorOf } from '../conditions/errors.ts'
 import { conditionNamesOf } from '../conditions/names.ts'
+import { type AttackedRun, attackedRunOf } from './attacked-run.ts'
 import { conditionTrack } from './condition-track.ts'
 import { runLines } from './terminal.ts'
 
@@ -43,12 +44,6 @@ export interface Played extends Subject {
 
 export interface Fix extends Subject {
   readonly cure: Cure
-}
-
-export interface AttackedRun {
-  readonly run: RecordedRun
-  /** The faults that would hit something, for each frame in which one may start. */
-  readonly possible: readonly (readonly PossibleFault[])[]
 }
 
 const WRITTEN_FIX: Sentence = {
@@ -159,10 +154,7 @@ export const ANSWERS = {
     played.hasSecret() ||
     (fixed !== undefined && openRun(validSubject({ source: fixed, plan: played.plan }), played.host).hasSecret()),
 
-  attack({ playback }: Played, period: Millis): AttackedRun {
-    const { untried: run, faultsAt } = playback()
-    return { run, possible: run.frames.times.filter((time) => time <= period).map((_time, frame) => faultsAt(frame)) }
-  },
+  attack: ({ playback }: Played, period: Millis): AttackedRun => attackedRunOf(playback(), period),
 }
 
 export type Answers = typeof ANSWERS

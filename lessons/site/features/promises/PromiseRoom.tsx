@@ -1,17 +1,17 @@
 /** An open promise: its stages, and the learner's work in them. */
 import type { JSX } from 'preact'
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { CHECK_FILE, type PromiseTask, repairedSource } from '#exercises/promises/task.ts'
+import { useEffect, useMemo, useState } from 'preact/hooks'
+import { type PromiseTask, repairedSource } from '#exercises/promises/task.ts'
 import type { Language } from '../../platform/language.ts'
+import { lazyComponent } from '../../ui/lazy-component.tsx'
 import { useConnection } from '../player/connection.ts'
-import { AttackStage } from './AttackStage.tsx'
-import { FileTabs } from './FileTabs.tsx'
-import { FileText, type StageProps } from './parts.tsx'
+import { isWithinBudget } from './budget.ts'
+import { Contest } from './Contest.tsx'
+import { filesPane, textPanes } from './panes.tsx'
 import { RepairStage } from './RepairStage.tsx'
-import STYLE from './room.css?inline'
-import { SearchStage } from './SearchStage.tsx'
+import { Surface } from './Surface.tsx'
+import type { Setting, StageProps } from './setting.ts'
 import { PROMISE_STRINGS } from './strings.ts'
-import { WriteStage } from './WriteStage.tsx'
 import { loadWork, NO_WORK, type PromiseStage, type PromiseWork, STAGES, saveWork, workStore } from './work.ts'
 
 interface PromiseRoomProps {
@@ -20,11 +20,37 @@ interface PromiseRoomProps {
   readonly onKept: () => void
 }
 
-const VIEWS: Readonly<Record<PromiseStage, (props: StageProps) => JSX.Element>> = {
-  write: WriteStage,
-  attack: AttackStage,
-  search: SearchStage,
-  repair: RepairStage,
+const WriteStage = lazyComponent(async () => (await import('./WriteStage.tsx')).WriteStage)
+
+function ContestStage({ task, setting, work, change, pass, goTo }: StageProps): JSX.Element {
+  const strings = PROMISE_STRINGS[setting.language]
+  const turn = work.stage === 'search' ? 'search' : 'attack'
+  const hint = turn === 'attack' ? task.attackHint?.[setting.language] : undefined
+  return (
+    <Contest
+      setting={{ ...setting, panes: [...textPanes(strings.hint, hint), ...setting.panes!] }}
+      turn={turn}
+      setTurn={goTo}
+      faults={isWithinBudget(work.faults, task.budget) ? work.faults : NO_WORK.faults}
+      setFaults={(faults) => change({ faults })}
+      onBroken={pass}
+      next={
+        <button type="button" class="main" onClick={() => goTo('repair')}>
+          {strings.stages.repair}
+        </button>
+      }
+    />
+  )
+}
+
+const VIEWS = { write: WriteStage, attack: ContestStage, search: ContestStage, repair: RepairStage } as const
+
+/** The stages that More leads to. The main button leads to the next one. */
+const DETOURS: Readonly<Record<PromiseStage, readonly PromiseStage[]>> = {
+  write: ['attack'],
+  attack: ['write', 'repair'],
+  search: ['attack'],
+  repair: ['attack'],
 }
 
 function useWork(name: string): Pick<StageProps, 'work' | 'change'> {
@@ -43,49 +69,32 @@ export function PromiseRoom({ task, language, onKept }: PromiseRoomProps): JSX.E
   const strings = PROMISE_STRINGS[language]
   const { work, change } = useWork(task.name)
   const connection = useConnection(language)
-  const original = useMemo(() => repairedSource(task, {}), [task])
-  const list = useRef<HTMLOListElement>(null)
+  const source = useMemo(() => repairedSource(task, {}), [task])
   const stages = STAGES.filter((one) => one !== 'write' || task.condition)
   const stage = stages.includes(work.stage) ? work.stage : stages[0]!
   const View = VIEWS[stage]
   const pass = (): void => void (work.passed.includes(stage) || change({ passed: [...work.passed, stage] }))
-  const goTo = (next: PromiseStage): void => {
-    list.current!.querySelectorAll('button')[stages.indexOf(next)]!.focus()
-    change({ stage: next })
-  }
+  const goTo = (next: PromiseStage): void => change({ stage: next })
   useEffect(() => void (work.kept && onKept()), [work.kept])
+  const setting: Setting = {
+    source,
+    language,
+    connection,
+    title: task.title[language],
+    budget: task.budget,
+    showsConditions: task.mode !== 'words',
+    panes: [filesPane(strings.files, task, task.files)],
+    tools: DETOURS[stage]
+      .filter((one) => stages.includes(one))
+      .map((one) => (
+        <button key={one} type="button" onClick={() => goTo(one)}>
+          {strings.stages[one]}
+        </button>
+      )),
+  }
   return (
-    <>
-      <style>{STYLE}</style>
-      <ol class="promise-stages" aria-label={strings.stagesLabel} ref={list}>
-        {stages.map((one, index) => (
-          <li key={one}>
-            <button type="button" aria-current={one === stage ? 'step' : undefined} onClick={() => goTo(one)}>
-              {work.passed.includes(one) ? (
-                <span class="is-passed" role="img" aria-label={strings.passed}>
-                  ✓
-                </span>
-              ) : (
-                <span aria-hidden="true">{index + 1}</span>
-              )}
-              {strings.stages[one]}
-            </button>
-          </li>
-        ))}
-      </ol>
-      {task.mode !== 'words' && stage !== 'write' && (
-        <details class="promise-fold">
-          <summary>{strings.check}</summary>
-          <FileText text={task.files[CHECK_FILE]!} />
-        </details>
-      )}
-      {stage !== 'repair' && (
-        <details class="promise-fold">
-          <summary>{strings.files}</summary>
-          <FileTabs task={task} render={(path) => <FileText text={task.files[path]!} />} />
-        </details>
-      )}
-      <View {...{ task, original, language, strings, connection, work, change, pass, goTo }} />
-    </>
+    <Surface>
+      <View {...{ task, setting, work, change, pass, goTo }} />
+    </Surface>
   )
 }

@@ -2,13 +2,17 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { repairedSource, withCondition } from '#exercises/promises/task.ts'
-import { InlineCode } from '../../ui/InlineCode.tsx'
+import { ClusterDrawing } from '#shared/drawing/drawing.ts'
+import { Card } from '#shared/player/card.ts'
+import { drawingOf } from '#shared/player/run-drawing.ts'
 import { ConditionInput } from '../conditions/ConditionInput.tsx'
 import type { ConditionError } from '../conditions/errors.ts'
 import { useAnswer } from '../player/connection.ts'
-import { SearchView } from '../search/SearchView.tsx'
-import { Hint, Outcome, SEED, type StageProps, type Trial, useTrial } from './parts.tsx'
-import type { PromiseStrings } from './strings.ts'
+import { Counterexample } from './Counterexample.tsx'
+import { filesPane, textPanes } from './panes.tsx'
+import { SEED, type StageProps } from './setting.ts'
+import { PROMISE_STRINGS, type PromiseStrings } from './strings.ts'
+import { headingOfTrial, type Trial, useTrial } from './trial.tsx'
 import { CONDITION_LENGTH } from './work.ts'
 
 function outcomeOf(onBroken: Trial, onSolution: Trial): keyof PromiseStrings['written'] | undefined {
@@ -19,65 +23,106 @@ function outcomeOf(onBroken: Trial, onSolution: Trial): keyof PromiseStrings['wr
   return onSolution.verdict === 'broken' ? 'tooStrict' : onSolution.verdict
 }
 
-export function WriteStage(props: StageProps): JSX.Element {
-  const { task, original, language, strings, connection, work, change, pass, goTo } = props
-  const open = task.condition!
-  const { condition } = work
-  const ask = connection.about({ source: original, plan: { seed: SEED, faults: [] } })
-  const names = useAnswer(() => ask('names', 0), [])
-  const [read, setRead] = useState<{ readonly text: string; readonly error?: ConditionError | undefined }>()
-  const solved = repairedSource(task, task.solution)
-  const onBroken = useTrial(`${task.name}/broken`, withCondition(original, open, condition), condition === '')
-  const onSolution = useTrial(`${task.name}/solution`, withCondition(solved, open, condition), condition === '')
+interface WritingProps extends StageProps {
+  readonly outcome: ReturnType<typeof outcomeOf>
+  /** The latest of the two searches. */
+  readonly trial: Trial
+  readonly onTest: (condition: string) => void
+}
+
+function Writing({
+  task,
+  setting,
+  work: { condition },
+  change,
+  goTo,
+  outcome,
+  trial,
+  onTest,
+}: WritingProps): JSX.Element {
+  const { language, source, connection } = setting
+  const strings = PROMISE_STRINGS[language]
+  const { keyword, answer } = task.condition!
+  const ask = connection.about({ source, plan: { seed: SEED, faults: [] } })
+  const names = useAnswer(() => ask('names', 0), []).value
+  const run = useAnswer(() => ask('run'), []).value
+  const [read, setRead] = useState<{ readonly text: string; readonly error: ConditionError }>()
   const submit = async (text: string): Promise<void> => {
     if (text.length > CONDITION_LENGTH) return setRead({ text, error: { message: strings.tooLong } })
-    const answer = await ask('condition', text, language).catch(({ message }: Error) => ({ message }))
-    setRead({ text, error: 'message' in answer ? answer : undefined })
-    if ('message' in answer) return
-    onSolution.search.clear()
-    onBroken.search.start(withCondition(original, open, text))
+    const result = await ask('condition', text, language).catch(({ message }: Error) => ({ message }))
+    setRead('message' in result ? { text, error: result } : undefined)
+    if (!('message' in result)) onTest(text)
   }
-  const outcome = outcomeOf(onBroken, onSolution)
-  const hasFailed = onBroken.verdict === 'broken' && !onBroken.isRunning
-  useEffect(() => void (hasFailed && read && onSolution.isStale && onSolution.start()), [hasFailed])
-  useEffect(() => void (outcome === 'right' && pass()), [outcome])
-  const shown = onSolution.search.state.status === 'idle' ? onBroken : onSolution
+  const isRight = outcome === 'right'
+  const isEmpty = condition.trim() === ''
   return (
-    <>
-      <p>
-        <InlineCode text={strings.writeIntro[open.keyword]} />
-      </p>
+    <Card
+      {...setting}
+      lead={outcome ? strings.written[outcome] : strings.writeIntro[keyword]}
+      {...(outcome === 'inconclusive' && headingOfTrial(trial, language))}
+      panes={[
+        ...textPanes(strings.hint, task.conditionHint?.[language]),
+        filesPane(strings.files, { ...task, shownCheck: undefined }, task.files),
+        ...textPanes(strings.answer, `\`${answer}\``),
+      ]}
+      actions={
+        <button
+          type="button"
+          class="main"
+          aria-disabled={isEmpty}
+          onClick={() => (isRight ? goTo('attack') : isEmpty || submit(condition))}
+        >
+          {isRight ? strings.stages.attack : strings.testCondition}
+        </button>
+      }
+    >
       <div class="promise-condition">
-        <code>{open.keyword}:</code>
+        <code>{keyword}:</code>
         <ConditionInput
           value={condition}
           onChange={(text) => change({ condition: text })}
           onSubmit={submit}
           language={language}
-          names={names.value}
+          names={names}
           error={read?.text === condition ? read.error : undefined}
         />
       </div>
-      <div class="promise-row">
-        <button
-          type="button"
-          class={outcome === 'right' ? '' : 'main'}
-          disabled={condition.trim() === ''}
-          onClick={() => submit(condition)}
-        >
-          {strings.testCondition}
-        </button>
-      </div>
-      <Outcome text={outcome && strings.written[outcome]} isGood={outcome === 'right'}>
-        <button type="button" class="main" onClick={() => goTo('attack')}>
-          {strings.toAttack}
-        </button>
-      </Outcome>
-      <Hint label={strings.hint} text={task.conditionHint?.[language]} />
-      <Hint label={strings.answer} text={`\`${open.answer}\``} />
-      {outcome !== 'right' && (
-        <SearchView search={shown.search} language={language} isStale={shown.isStale} hidesCure />
+      {run && (
+        <ClusterDrawing drawing={drawingOf(run, 0, language)} label={strings.cluster} language={language} isPaused />
       )}
-    </>
+    </Card>
+  )
+}
+
+export function WriteStage(props: StageProps): JSX.Element {
+  const { task, setting, work, pass } = props
+  const strings = PROMISE_STRINGS[setting.language]
+  const open = task.condition!
+  const solved = withCondition(repairedSource(task, task.solution), open, work.condition)
+  const onBroken = useTrial(withCondition(setting.source, open, work.condition), `${task.name}/broken`)
+  const onSolution = useTrial(solved, `${task.name}/solution`)
+  const [isTesting, setTesting] = useState(false)
+  const onTest = (text: string): void => {
+    setTesting(true)
+    onSolution.search.clear()
+    onBroken.search.start(withCondition(setting.source, open, text))
+  }
+  const outcome = outcomeOf(onBroken, onSolution)
+  const hasFailed = onBroken.verdict === 'broken'
+  useEffect(() => void (hasFailed && isTesting && !onSolution.verdict && onSolution.start()), [hasFailed])
+  useEffect(() => void (outcome === 'right' && pass()), [outcome])
+  if (!isTesting || !onSolution.counterexample)
+    return <Writing {...props} outcome={outcome} trial={hasFailed ? onSolution : onBroken} onTest={onTest} />
+  return (
+    <Counterexample
+      setting={{ ...setting, source: solved, panes: [] }}
+      playback={onSolution.counterexample}
+      note={strings.written.tooStrict}
+      actions={
+        <button type="button" class="main" onClick={() => setTesting(false)}>
+          {strings.stages.write}
+        </button>
+      }
+    />
   )
 }

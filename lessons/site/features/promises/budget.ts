@@ -3,29 +3,29 @@ import type { PlannedFault } from '#engine/check/model/run-plan.ts'
 import type { Millis } from '#engine/std/time.ts'
 import type { AttackBudget } from '#exercises/promises/task.ts'
 
-const activeInOrder = (faults: readonly PlannedFault[]): readonly PlannedFault[] =>
-  faults.filter(({ isOff }) => !isOff).sort((one, other) => one.at - other.at)
-
-const earliestAfter = (last: PlannedFault | undefined, { minInterval }: AttackBudget): Millis =>
+export const earliestAfter = (last: PlannedFault | undefined, { minInterval }: AttackBudget): Millis =>
   last ? last.at + (last.notice ?? 0) + last.duration + minInterval : 0
 
-/** The player lets the reader move a fault anywhere. */
+/** Stored faults may come from a release in which the promise had another budget. */
 export function isWithinBudget(faults: readonly PlannedFault[], budget: AttackBudget): boolean {
-  const active = activeInOrder(faults)
-  const isInTime = ({ at }: PlannedFault, index: number): boolean =>
-    at >= earliestAfter(active[index - 1], budget) && at <= budget.period
-  return active.length <= budget.max && active.every(isInTime)
+  const isAllowed = ({ at, fault, duration, isOff }: PlannedFault, index: number): boolean =>
+    !isOff &&
+    at >= earliestAfter(faults[index - 1], budget) &&
+    at <= budget.period &&
+    duration <= budget.durations.at(-1)! &&
+    budget.kinds.some(({ kind }) => kind === fault)
+  return faults.length <= budget.max && faults.every(isAllowed)
 }
 
-export interface NextFault {
-  /** The faults that stay. If the budget or the time is used up, the next fault replaces the last. */
+interface NextFault {
+  /** The faults that stay. The next one replaces those that have not started. */
   readonly earlier: readonly PlannedFault[]
-  readonly earliest: Millis
+  readonly at: Millis
 }
 
-export function roomForNext(faults: readonly PlannedFault[], budget: AttackBudget): NextFault {
-  const earlier = activeInOrder(faults)
-    .slice(0, budget.max - 1)
-    .filter((fault) => earliestAfter(fault, budget) <= budget.period)
-  return { earlier, earliest: earliestAfter(earlier.at(-1), budget) }
+/** A fault that comes too soon after another is put off. Undefined if the faults or the time are used up. */
+export function roomAt(time: Millis, faults: readonly PlannedFault[], budget: AttackBudget): NextFault | undefined {
+  const earlier = faults.filter(({ at }) => at <= time)
+  const at = Math.max(time, earliestAfter(earlier.at(-1), budget))
+  return earlier.length < budget.max && at <= budget.period ? { earlier, at } : undefined
 }

@@ -1,0 +1,143 @@
+/** The cluster runs, and the learner causes faults by clicking its parts. */
+import type { ComponentChildren, JSX } from 'preact'
+import { useEffect, useMemo, useRef } from 'preact/hooks'
+import type { PlannedFault } from '#engine/check/model/run-plan.ts'
+import { unique } from '#engine/std/lists.ts'
+import { ClusterDrawing } from '#shared/drawing/drawing.ts'
+import { Card, type CardProps } from '#shared/player/card.ts'
+import { timeText } from '#shared/player/parts.ts'
+import { brokenPropertyOf, propertyStateAt } from '#shared/player/run.ts'
+import { RunChart } from '#shared/player/run-chart.ts'
+import { drawingOf } from '#shared/player/run-drawing.ts'
+import { proseWithPods } from '#shared/player/short-names.ts'
+import { causeOf, VERDICT_LOOKS } from '#shared/player/story.ts'
+import { PLAYER_STRINGS } from '#shared/player/strings.ts'
+import type { AttackedRun } from '../player/attacked-run.ts'
+import { useAnswer } from '../player/connection.ts'
+import { Waiting } from '../player/parts.tsx'
+import { LIVE_STRINGS } from '../player/strings.ts'
+import { SEED, type Setting } from './setting.ts'
+import { PROMISE_STRINGS } from './strings.ts'
+import { withMoves, withTargets } from './targets.ts'
+import { type AttackState, useAttack } from './use-attack.ts'
+
+type Heading = Pick<CardProps, 'verdict' | 'lead'>
+
+export interface AttackProps {
+  readonly setting: Setting
+  readonly faults: readonly PlannedFault[]
+  readonly setFaults: (faults: readonly PlannedFault[]) => void
+  /** The run without faults, if the caller has it. */
+  readonly opening?: AttackedRun | undefined
+  /** Replaces what the attack itself has to say. */
+  readonly heading?: Heading | undefined
+  readonly actions: ComponentChildren
+  readonly onBroken?: (() => void) | undefined
+}
+
+type BoardProps = AttackProps & AttackedRun & { readonly isPending: boolean }
+
+function invitation({ setting: { language, budget }, offers, faults, run }: BoardProps, { mode }: AttackState): string {
+  const strings = PROMISE_STRINGS[language]
+  const targets = unique(offers.flat().flatMap(({ targetType }) => strings.clickables[targetType] ?? strings.box))
+  const list = new Intl.ListFormat(language, { type: 'disjunction' }).format(targets)
+  if (mode !== 'playing' && run.markers.length > 0) return strings.yourTurn(list)
+  return faults.length > 0 ? strings.watching : strings.invitation(budget.max, list)
+}
+
+function headingOf(props: BoardProps, state: AttackState): Heading {
+  const { run, setting, faults } = props
+  const { language, budget } = setting
+  const strings = PROMISE_STRINGS[language]
+  const { verdicts } = PLAYER_STRINGS[language]
+  const promise = run.properties[0]!
+  if (state.phase === 'broken')
+    return {
+      verdict: { look: 'broken', text: verdicts.broken },
+      lead: proseWithPods(causeOf(run, language) ?? '', run),
+    }
+  if (state.phase === 'ended')
+    return {
+      verdict: { look: VERDICT_LOOKS[promise.verdict], text: verdicts[promise.verdict] },
+      lead: faults.length > 0 ? strings.survived : strings.tooLate(timeText(budget.period)),
+    }
+  const isAtRisk = propertyStateAt(promise, state.frame).type === 'waiting'
+  const isLate = faults.length < budget.max && !props.isPending
+  const watching = isLate ? strings.tooLate(timeText(budget.period)) : strings.watching
+  return {
+    verdict: isAtRisk ? { look: 'waiting', text: strings.atRisk } : { look: 'holds', text: strings.holding },
+    lead: state.phase === 'open' ? invitation(props, state) : watching,
+  }
+}
+
+function Board(props: BoardProps): JSX.Element {
+  const { setting, run, offers, faults, heading, actions, onBroken } = props
+  const { language, budget, showsConditions } = setting
+  const strings = PROMISE_STRINGS[language]
+  const play = useRef<HTMLButtonElement>(null)
+  // The time also waits while the card is hidden, or has an open menu.
+  const isHeld = (): boolean =>
+    !play.current?.offsetParent || play.current.closest('.player')!.querySelector('[aria-expanded=true]') !== null
+  const state = useAttack({ ...props, budget, strings, isHeld })
+  const { time, mode, axis, frame, phase, moves, pending, scrubber } = state
+  const isBroken = phase === 'broken'
+  useEffect(() => void (isBroken && onBroken?.()), [isBroken])
+  const drawing = useMemo(
+    () => withMoves(withTargets(drawingOf(run, frame, language), offers[0] ?? [], strings), moves, pending),
+    [run, frame, moves, pending],
+  )
+  const onAction = (_part: string, id: string): void => {
+    state.make(moves.find((move) => move.id === id)!)
+    // The target may stop being a button.
+    play.current!.focus({ preventScroll: true })
+  }
+  const property = (isBroken && brokenPropertyOf(run)) || run.properties[0]!
+  const chart = { run, property, axis, scrubber, instant: time, hidesFuture: !isBroken && phase !== 'ended' }
+  return (
+    <Card
+      {...setting}
+      {...(heading ?? headingOf(props, state))}
+      title={property.title[language]}
+      chart={
+        <>
+          {showsConditions && <code class="promise-says">{property.says}</code>}
+          <RunChart {...chart} strings={PLAYER_STRINGS[language]} />
+        </>
+      }
+      controls={
+        <>
+          <button type="button" ref={play} onClick={state.togglePlay}>
+            {mode === 'playing' ? strings.pause : strings.play}
+          </button>
+          <button type="button" aria-disabled={faults.length === 0} onClick={state.undo}>
+            {strings.undo}
+          </button>
+        </>
+      }
+      status={isBroken && faults.length > 0 ? strings.youBrokeIt : strings.faultsLeft(budget.max - faults.length)}
+      actions={actions}
+    >
+      <ClusterDrawing {...{ drawing, language, onAction }} label={strings.cluster} isPaused={mode === 'paused'} />
+    </Card>
+  )
+}
+
+export function Attack(props: AttackProps): JSX.Element {
+  const { setting, faults, setFaults, opening, heading, actions } = props
+  const { source, budget, connection, language } = setting
+  const given = faults.length === 0 ? opening : undefined
+  const ask = connection.about({ source, plan: { seed: SEED, faults } })
+  const answer = useAnswer(async () => given ?? ask('attack', budget.period), [faults])
+  const shown = given ?? answer.value
+  if (shown) return <Board {...props} {...shown} isPending={!given && answer.isPending} />
+  const retry = answer.error !== undefined && (
+    <button type="button" onClick={() => setFaults([])}>
+      {LIVE_STRINGS[language].retry}
+    </button>
+  )
+  return (
+    <Card {...setting} lead="" {...heading} controls={retry} actions={actions}>
+      <Waiting answer={answer} language={language} />
+    </Card>
+  )
+}

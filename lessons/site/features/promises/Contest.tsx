@@ -1,0 +1,46 @@
+/** The learner attacks a promise, and then the search does, on the same drawing. */
+import type { ComponentChildren, JSX } from 'preact'
+import { useEffect } from 'preact/hooks'
+import { Attack, type AttackProps } from './Attack.tsx'
+import { Counterexample } from './Counterexample.tsx'
+import { PROMISE_STRINGS } from './strings.ts'
+import { headingOfTrial, useTrial } from './trial.tsx'
+
+export type Turn = 'attack' | 'search'
+
+interface ContestProps extends Omit<AttackProps, 'heading' | 'actions'> {
+  readonly turn: Turn
+  readonly setTurn: (turn: Turn) => void
+  /** The main button after the search. */
+  readonly next: ComponentChildren
+}
+
+export function Contest({ turn, setTurn, next, onBroken, ...attack }: ContestProps): JSX.Element {
+  const { setting, faults } = attack
+  const strings = PROMISE_STRINGS[setting.language]
+  const trial = useTrial(setting.source)
+  const isSearch = turn === 'search'
+  const found = isSearch ? trial.counterexample : undefined
+  const search = (): void => void (trial.isRunning || trial.counterexample || trial.start())
+  useEffect(() => void (isSearch && search()), [isSearch])
+  useEffect(() => void (faults.length > 0 && trial.search.warm()), [faults.length > 0])
+  useEffect(() => void (found && onBroken?.()), [found !== undefined])
+  if (found) return <Counterexample setting={setting} playback={found} actions={next} />
+  return (
+    <Attack
+      {...attack}
+      onBroken={isSearch ? undefined : onBroken}
+      heading={isSearch ? headingOfTrial(trial, setting.language) : undefined}
+      actions={
+        <button
+          type="button"
+          class="main"
+          aria-disabled={isSearch && trial.isRunning}
+          onClick={isSearch ? search : () => setTurn('search')}
+        >
+          {strings.stages.search}
+        </button>
+      }
+    />
+  )
+}

@@ -1,0 +1,37 @@
+/** What the views of a promise share. */
+import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
+import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { AttackBudget, PromiseTask } from '#exercises/promises/task.ts'
+import type { CardProps } from '#shared/player/card.ts'
+import type { Connection } from '../player/connection.ts'
+import type { PromiseStage, PromiseWork } from './work.ts'
+
+export interface Setting extends Pick<CardProps, 'language' | 'title' | 'panes' | 'tools'> {
+  readonly source: CheckSource
+  readonly budget: AttackBudget
+  readonly connection: Connection
+  /** The reader has learned CEL. */
+  readonly showsConditions?: boolean
+}
+
+export interface StageProps {
+  readonly task: PromiseTask
+  /** Its source has the manifests before the repair. */
+  readonly setting: Setting
+  readonly work: PromiseWork
+  readonly change: (changes: Partial<PromiseWork>) => void
+  /** Marks this stage as passed. */
+  readonly pass: () => void
+  readonly goTo: (stage: PromiseStage) => void
+}
+
+/** That of the search, so that an attack by hand meets the same Pods. */
+export const SEED = 1
+
+/** The learner is to find the cure, and hears of a guard only when it breaks. */
+export const withoutSpoilers = ({ cure: _cure, ...run }: RecordedRun, showsConditions = false): RecordedRun => ({
+  ...run,
+  properties: run.properties
+    .filter(({ verdict, isWatch }, index) => index === 0 || isWatch || verdict === 'broken')
+    .map((property) => (showsConditions ? property : { ...property, says: '' })),
+})
