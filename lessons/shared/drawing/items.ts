@@ -9,7 +9,7 @@ import type { Place } from './routes.ts'
 import { clamp, GAP, textWidth } from './sizes.ts'
 
 const COLOURS = 6
-const MIN_WIDTH_FOR_TEXT = 36
+const MIN_WIDTH_FOR_TEXT = 28
 const MIN_WIDTH_FOR_LARGE_TEXT = 84
 
 /** What stands for the status on a box that is too small for words. */
@@ -107,12 +107,18 @@ const paintOf = (item: Item): Attributes => ({
 export const areaGround = ({ layout }: Canvas, place: Place): ComponentChildren =>
   h('rect', { class: 'drawing-ground', rx: 10, ...paintOf(place.item), ...placed(layout, place) })
 
+/** Text becomes smaller before it is cut off. */
+function textSizeClasses({ item: { name, status, lines = [] }, width }: Place): string {
+  const widest = Math.max(textWidth(status), ...lines.map(({ text, wraps }) => (wraps ? 0 : textWidth(text))))
+  if (width < 0.9 * widest) return ' is-narrow is-tight'
+  return width < Math.max(MIN_WIDTH_FOR_LARGE_TEXT, textWidth(name, 14) + GAP, widest) ? ' is-narrow' : ''
+}
+
 export function drawItem(canvas: Canvas, place: Place): ComponentChildren {
   const { layout } = canvas
   const { item, x, y, width } = place
-  const isNarrow = width < Math.max(MIN_WIDTH_FOR_LARGE_TEXT, textWidth(item.name, 14) + GAP, textWidth(item.status))
   const attributes = {
-    class: `${isArea(item) ? 'drawing-area' : 'drawing-box'}${isNarrow ? ' is-narrow' : ''}`,
+    class: `${isArea(item) ? 'drawing-area' : 'drawing-box'}${textSizeClasses(place)}`,
     'data-kind': item.kind,
     'data-tone': item.tone ?? 'normal',
   }

@@ -77,9 +77,10 @@ function topAfter(above: Band | undefined, items: readonly Item[]): number {
 function nextBand({ width, bands, places }: Placement, items: readonly Item[], gap: number): Band {
   const widths = widthsOf(items, width - gap * (items.length - 1))
   const pitch = Math.min(MAX_PITCH, width / items.length)
-  const middles = items.map(({ under = [] }, index) => {
+  const middles = items.map(({ under = [], at }, index) => {
     const above = under.flatMap((id) => places.get(id) ?? [])
-    return above.length > 0 ? mean(above.map(middleOf)) : width / 2 + (index - (items.length - 1) / 2) * pitch
+    if (above.length > 0) return mean(above.map(middleOf))
+    return at === undefined ? width / 2 + (index - (items.length - 1) / 2) * pitch : at * width
   })
   const lefts = leftEdges(middles, widths, gap, width)
   const heights = items.map((item, index) => heightOf(item, widths[index]!))

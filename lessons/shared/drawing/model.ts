@@ -59,6 +59,8 @@ interface Labelled extends Target {
   readonly lines?: readonly Line[] | undefined
   /** The IDs of boxes or areas in earlier rows. It stands below their middle, as far as its neighbours allow. */
   readonly under?: readonly string[] | undefined
+  /** Without `under`, where its middle should be, as a share of the width. */
+  readonly at?: number | undefined
 }
 
 export interface Box extends Labelled {
@@ -96,6 +98,8 @@ export interface Grid {
   readonly containers?: number
   /** The width of a box in pixels, where there is room. */
   readonly width?: number
+  /** Fewer boxes than `columns` do not become wider, so that areas can be compared. */
+  readonly keepsWidth?: boolean
 }
 
 /**

@@ -101,7 +101,8 @@ function cellHeight({ boxes, grid, isDense }: Area, width: number): number {
 export function cellsOf(area: Area, areaWidth: number): Cells {
   const columns = columnsOf(area, areaWidth)
   const room = (areaWidth + (area.kind === 'Row' ? GAP : -GAP)) / columns
-  const width = Math.min(cellWidth(area), room - Math.min(GAP, room / 12))
+  const share = area.grid?.keepsWidth ? room * Math.min(1, columns / area.grid.columns) : room
+  const width = Math.min(cellWidth(area), share - Math.min(GAP, share / 12))
   const pitch = Math.min(room, Math.max(width + GAP, fillsRow(area) && !area.isDense ? MAX_PITCH : 0))
   const rows = area.grid?.rows ?? Math.ceil(area.boxes.length / columns)
   return { rows, columns, pitch, width, height: cellHeight(area, width) }
@@ -112,5 +113,5 @@ export function heightOf(item: Item, width: number): number {
   const { rows, height } = cellsOf(item, width)
   const content = rows * (height + GAP) - GAP
   if (item.kind === 'Row') return Math.max(0, content)
-  return AREA_TOP + content + AREA_NAME + (item.lines?.length ? heightOfLines(item, width) + GAP : 0)
+  return AREA_TOP + content + AREA_NAME + (item.lines?.length ? heightOfLines(item, width) + GAP / 2 : 0)
 }

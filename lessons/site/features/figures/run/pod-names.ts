@@ -11,7 +11,7 @@ const RANDOM_SUFFIX = /-\w{5}$/
 
 /** The reader must be able to find a Pod that another part of the figure calls by its real name. */
 const printsRealNames = ({ show }: Figure): boolean =>
-  show.output > 0 || show.picture !== undefined || show.objects.length > 0
+  show.output > 0 || show.events || show.picture !== undefined || show.objects.length > 0
 
 export const seenPodsOf = ({ figure, history, seenPods }: FigureRun): readonly string[] =>
   unique([...seenPods, ...shownPods(figure, history.world).map(shortNameOf)])

@@ -39,17 +39,22 @@ const contentLine = (strings: FigureStrings, file: FileContent): Line => ({
   isData: file.content !== '',
 })
 
-const DETAIL_TONES: Readonly<Record<string, Tone>> = { taints: 'warning', disks: 'changed' }
+/** A taint is too long for a node on a phone, so its effect has a line of its own. */
+function taintLines(taints: string): readonly Line[] {
+  const end = taints.lastIndexOf(':') + 1
+  return [taints.slice(0, end), taints.slice(end)].map((text) => ({ text, tone: 'warning' }))
+}
 
 export const detailLines = (
   strings: FigureStrings,
   names: readonly string[],
   values: readonly Detail[],
 ): readonly Line[] =>
-  values.map((value, index) => {
+  values.flatMap((value, index): Line | readonly Line[] => {
     const name = names[index]!
     const text = detailText(strings, name, value)
-    if (typeof value === 'string') return { text, tone: DETAIL_TONES[name] }
+    if (name === 'taints') return taintLines(text)
+    if (typeof value === 'string') return { text, tone: name === 'disks' ? 'changed' : undefined }
     if ('content' in value) return contentLine(strings, value)
     const fill = value.limit > 0 ? value.amount / value.limit : 0
     return { text, fill, tone: value.kind === 'exceeded' ? 'bad' : undefined }

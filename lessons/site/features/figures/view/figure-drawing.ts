@@ -53,6 +53,7 @@ function gridOf({ figure: { show }, frame }: FrameProps): Grid {
     columns: show.columns ?? Math.max(1, Math.floor(BOXES_PER_ROW / areas)),
     lines: show.members ? 3 : 2 + show.pods.length,
     containers: show.containers,
+    keepsWidth: show.groups.length > 0,
     width: show.pods.length + show.components.length > 0 ? WIDTHS.withDetails : WIDTHS.plain,
   }
 }
