@@ -1,8 +1,8 @@
 /** Follows a promise from its condition to the submission. */
 import { readFileSync } from 'node:fs'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { openCatalog } from '../../cli/grade/catalog.ts'
-import { SITE, type Site, seriousViolations, startSite } from './site.ts'
+import { type PageOptions, SITE, type Site, seriousViolations, startSite } from './site.ts'
 
 let site: Site
 
@@ -10,59 +10,107 @@ beforeAll(async () => {
   site = await startSite()
 })
 
+afterEach(() => site.closePages())
 afterAll(() => site.close())
 
 const ID = 'promise/crash-during-release'
 
-test('a promise is written, broken by hand and by the search, and repaired, and the work survives a reload', async () => {
-  const { condition, solution } = openCatalog(SITE, []).promise(ID)
-  const { page, complaints } = await site.open('/beyond/write-the-grader/')
-  const card = page.locator('.promise')
-  const press = (name) => card.getByRole('button', { name }).click()
-  const outcome = (hasText) => card.locator('.promise-outcome', { hasText }).waitFor()
-  const editor = card.locator('.cm-content')
-  await card.scrollIntoViewIfNeeded()
-  await press('Try to break it')
+async function openPromise(path: string, options: PageOptions) {
+  const { page, complaints } = await site.open(path, options)
+  await page.locator('.promise button').click()
+  const game = page.locator('.stage-promise')
+  const press = (name: string) => game.getByRole('button', { name, exact: true }).click()
+  const shows = (hasText: string) => game.locator('.player-heading', { hasText }).waitFor()
+  const overflow = () =>
+    game.evaluate((one) => [one.scrollWidth - one.clientWidth, one.scrollHeight - one.clientHeight])
+  return { page, complaints, game, press, shows, overflow }
+}
 
-  await editor.fill('pods.size() < 1')
-  await editor.press('Escape')
-  await press('Test the condition')
-  await outcome('Too strict')
-  await editor.fill(condition.answer)
-  await editor.press('Escape')
-  await press('Test the condition')
-  await press('Next: attack it')
+const LAPTOP = { width: 1366, height: 768 }
 
-  await press('Cause this fault')
-  await outcome('did not break it')
-  await card.getByRole('slider', { name: 'Starts at' }).fill('18000')
-  await card.locator('.promise-form [aria-disabled="false"]').waitFor()
-  const target = card.getByRole('combobox', { name: 'Target' })
-  for (const label of await target.locator('option').allTextContents()) {
-    await target.selectOption({ label })
-    await press('Try this instead')
-    await outcome(/You broke it|did not break it/)
-    if (await card.getByText('You broke it').isVisible()) break
+test('the keyboard breaks a promise with two faults, between which the time waits, and Undo takes one back', async () => {
+  const { page, complaints, game, press, shows, overflow } = await openPromise('/scheduling/priority-and-disruption/', {
+    ...LAPTOP,
+    theme: 'light',
+  })
+  const drain = async (node: string) => {
+    await game.getByRole('button', { name: new RegExp(`^(Node )?${node}`) }).press('Enter')
+    await game.getByRole('menuitem', { name: 'Drain' }).press('Enter')
   }
+  await shows('You have 2 faults')
+  await drain('node-1')
+  await shows('Time waits for you')
+  await drain('node-2')
+  await shows('Broken')
+  expect(await game.locator('.player-value').textContent()).toBe('0')
+  expect(await overflow()).toEqual([0, 0])
   expect(await seriousViolations(page)).toEqual([])
-  await press('Next: the search')
-  await press('Let the search attack')
-  await press('Next: repair it')
+  await press('Undo')
+  await shows('Time waits for you')
+  await page.reload()
+  await shows('Time waits for you')
+  expect(await game.locator('.player-status').textContent()).toBe('1 fault left')
+  await game.getByRole('slider').press('End')
+  await shows('That did not break it')
+  await press('Let the search try')
+  await game.locator('.player:focus .player-moment.is-start').waitFor()
+  await game.locator('.player-moment.is-violation').waitFor()
+  expect(await overflow()).toEqual([0, 0])
+  expect(complaints).toEqual([])
+})
 
+test('the first promise is played on a phone in Chinese, without CEL or guards', async () => {
+  const { page, complaints, game, press, shows, overflow } = await openPromise('/zh-cn/pods/probes/', { width: 390 })
+  await game.locator('.drawing [aria-haspopup]').tap()
+  await game.getByRole('menuitem', { name: '卡死' }).tap()
+  await shows('被打破')
+  expect(await overflow()).toEqual([0, 0])
+  await press('让搜索试试')
+  await game.locator('.player-moment').waitFor()
+  await press('更多')
+  expect(await game.locator('.player-property:not(.is-broken)').count()).toBe(0)
+  expect(await game.innerText()).not.toContain('answers(')
+  await press('文件')
+  expect(await game.innerText()).not.toContain('check.yaml')
+  expect(await seriousViolations(page)).toEqual([])
+  expect(complaints).toEqual([])
+})
+
+test('a promise is written, broken by the search, and repaired, and the work survives a reload', async () => {
+  const { condition, solution } = openCatalog(SITE, []).promise(ID)
+  const { page, complaints, game, press, shows, overflow } = await openPromise('/beyond/write-the-grader/', LAPTOP)
+  const editor = game.locator('.cm-content')
+  await editor.fill('pods.size() < 1')
+  await press('Test the condition')
+  await shows('Too strict')
+  await press('Edit the condition')
+  await editor.fill(condition.answer)
+  await press('Test the condition')
+  await press('Attack it')
+  await press('Let the search try')
+  await press('Repair it')
+
+  await press('Test the repair')
+  await shows('Broken')
+  await press('Repair it')
   await editor.fill('kind: [')
   await press('Test the repair')
-  await outcome('no verdict')
-  expect(await card.getAttribute('data-kept')).toBe('false')
+  await shows('No verdict')
+  await shows('web.yaml:1')
+  await press('Hint')
+  expect(await overflow()).toEqual([0, 0])
+  expect(await seriousViolations(page)).toEqual([])
+  expect(await page.getAttribute('.promise', 'data-kept')).toBe('false')
   await editor.fill(solution['web.yaml'])
-  await card.locator('.search-view[data-stale="true"]').waitFor()
+  await shows('Edit the files until')
   await page.reload()
-  await card.scrollIntoViewIfNeeded()
   await press('Test the repair')
-  await outcome('Promise kept')
+  await shows('Promise kept')
 
+  await press('Edit the files')
+  await press('More')
   await press('Reset')
   await press('Reset the files')
-  await card.locator('.search-view[data-stale="true"]').waitFor()
   await page.getByText('Export or import').click()
   await page.getByLabel('Your name').fill('Ada')
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByLabel('Your name').press('Enter')])

@@ -18,6 +18,9 @@ const INSTANT: Millis = 0.001
 const START = 6
 const END = 96
 const LEAST_ROOM = 2
+/** The least room between two knots, and after the violation. Ten seconds get about 1. */
+const LEAST_GAP = 0.06
+const VIOLATION_GAP = 0.7
 /** The number of properties whose violations get knots. */
 const MAX_VIOLATIONS = 3
 
@@ -67,11 +70,13 @@ function interpolate(from: readonly number[], to: readonly number[], value: numb
   return to[next - 1]! + share * (to[next]! - to[next - 1]!)
 }
 
-function axisThrough(times: readonly Millis[]): Axis {
+function axisThrough(times: readonly Millis[], violation?: Millis): Axis {
   const knots = [...new Set(times)].sort((one, other) => one - other)
   const offsets = [0]
-  for (const [index, knot] of knots.slice(1).entries())
-    offsets.push(offsets[index]! + 1 + 0.6 * Math.log10(1 + (knot - knots[index]!) / 500))
+  for (const [index, knot] of knots.slice(1).entries()) {
+    const room = LEAST_GAP + Math.log10(1 + (knot - knots[index]!) / 1000)
+    offsets.push(offsets[index]! + (knots[index] === violation ? Math.max(VIOLATION_GAP, room) : room))
+  }
   const positions = offsets.map((offset) => START + ((END - START) * offset) / (offsets.at(-1) || 1))
   return {
     knots,
@@ -90,7 +95,7 @@ export function axisOf(runs: readonly RecordedRun[], further: readonly Millis[] 
     .flatMap((run) => run.properties.map(({ changes }) => changes.map(({ frame }) => instantOf(run, frame))))
     .flatMap((times) => times.find((time) => time > opening) ?? [])
     .filter((time) => positionOf(time) - positionOf(opening) < LEAST_ROOM)
-  return axisThrough(hidden.length > 0 ? [...knots, Math.min(...hidden)] : knots)
+  return axisThrough(hidden.length > 0 ? [...knots, Math.min(...hidden)] : knots, opening)
 }
 
 export const framePosition = (axis: Axis, run: RecordedRun, frame: number): number =>

@@ -1,13 +1,11 @@
 import { h } from 'preact'
 import { renderToString } from 'preact-render-to-string'
 import { expect, test } from 'vitest'
-import { axisOf, framePosition, nearestFrame, roundTimeAt } from './axis.ts'
-import { changesOf } from './change-list.ts'
+import { axisOf, framePosition, nearestFrame } from './axis.ts'
 import { brokenRun } from './fixtures.ts'
 import { timeText } from './parts.ts'
 import { Player } from './player.ts'
 import { occupantOf, podSlotsOf } from './pod-slots.ts'
-import { PLAYER_STRINGS } from './strings.ts'
 
 const BROKEN = brokenRun()
 const [PROPERTY] = BROKEN.properties
@@ -19,21 +17,23 @@ const HELD = {
 }
 
 const markupOf = (props) => renderToString(h(Player, { run: BROKEN, language: 'en', ...props }))
+const verdictOf = (props) => markupOf(props).match(/player-verdict[^>]*>([^<]*)/)[1]
 const textOf = (props) => markupOf(props).replace(/(<[^>]*>|\s)+/g, ' ')
 
-test('it opens at the violation, and not at a later moment of the same frame', () => {
-  expect(textOf({ origin: { run: 14, faultsBeforeShrinking: 6, faults: 2 } })).toMatch(
-    /Broken web At 5m, for 200ms · found in run 14 · shrunk from 6 faults to 2.* 2 of 3 .*Role web.*Why it broke.*What cures it/,
+test('it opens at the violation, with the cause under the title', () => {
+  const run = { ...BROKEN, shortCause: { en: 'One replica.' } }
+  expect(textOf({ run, origin: { run: 14, faultsBeforeShrinking: 6, faults: 2 } })).toMatch(
+    /^ web Broken One replica.* web 1 .*Why it broke At 5m, for 200ms · found in run 14 · shrunk from 6 faults to 2.*What cures it/,
   )
 })
 
 test.each([
-  [true, 'Deadline missed at 5m, during a wait of 2m0.2s'],
-  [false, 'At 5m, for 200ms'],
-])('the heading gives the whole wait only for a deadline: %s', (hasDeadline, summary) => {
+  [120_000, 'Deadline missed at 5m, during a wait of 2m0.2s'],
+  [undefined, 'At 5m, for 200ms'],
+])('the heading gives the whole wait only for a deadline: %s', (deadline, summary) => {
   const changes = ['holds', 'waiting', 'broken', 'holds'].map((type, frame) => ({ frame, state: { type, values: [] } }))
   const frames = { ...BROKEN.frames, times: [0, 180_000, 300_000, 300_200], violationFrame: 2 }
-  expect(textOf({ run: { ...BROKEN, frames, properties: [{ ...PROPERTY, hasDeadline, changes }] } })).toContain(summary)
+  expect(textOf({ run: { ...BROKEN, frames, properties: [{ ...PROPERTY, deadline, changes }] } })).toContain(summary)
 })
 
 test('a violation of 200 ms in ten minutes takes a tenth of the axis', () => {
@@ -48,17 +48,17 @@ test('the pointer reaches frames that share their time', () => {
   for (const frame of [0, 1, 2, 3]) expect(nearestFrame(axis, run, framePosition(axis, run, frame))).toBe(frame)
 })
 
-test('a repaired run opens where it broke before, with the values of both', () => {
-  expect(textOf({ run: HELD, before: BROKEN })).toMatch(
-    /Held in this run.*Before broken web 1 .*After holds web 2 .*cluster at 5m/,
+test('a repaired run opens where it broke before, with the lines of both', () => {
+  expect(markupOf({ run: HELD, before: BROKEN })).toMatch(
+    /Held in this run.*cluster at 5m.*player-value">2<.*"player-line is-former".*"player-line"/s,
   )
 })
 
 test('the verdict claims only what the expectations show', () => {
-  const withAnother = (other) => textOf({ run: { ...HELD, properties: [...HELD.properties, other] } })
+  const withAnother = (other) => verdictOf({ run: { ...HELD, properties: [...HELD.properties, other] } })
   expect(withAnother({ ...PROPERTY, isWatch: true })).toContain('Held in this run')
   expect(withAnother({ ...PROPERTY, verdict: 'not reached', changes: [] })).not.toContain('Held')
-  expect(textOf({ run: HELD, isJudging: true })).not.toContain('Held')
+  expect(verdictOf({ run: HELD, isJudging: true })).not.toContain('Held')
   expect(textOf({ run: { ...BROKEN, cure: { ...BROKEN.cure, isTried: false } } })).toContain('may cure it not tried')
   const { sentence } = BROKEN.cure
   const afterFailure = textOf({ run: { ...BROKEN, cure: { sentence, isTried: false, failed: sentence } } })
@@ -71,9 +71,9 @@ test('a run of one frame without moments renders, at any frame', () => {
   expect(markupOf({ run, frame: 99 })).not.toMatch(/NaN|undefined|Infinity/)
 })
 
-test('a fault has controls only if it can be edited', () => {
-  expect(markupOf({})).not.toMatch(/checkbox|player-handle/)
-  expect(markupOf({ onEditFault() {} })).toMatch(/checkbox.*player-handle/)
+test('without a script, the whole story is text, and nothing claims to be a control', () => {
+  expect(textOf({})).toMatch(/1 of 3 .*2 of 3 .*3 of 3 /)
+  expect(markupOf({})).not.toMatch(/<button|slider|style=/)
 })
 
 test('in Chinese, only the names of the API are English', () => {
@@ -94,21 +94,9 @@ test('times are short', () => {
   expect([0, 200, 3250, 59_999, 125_400, 3_600_000].map(timeText).join(' ')).toBe('0s 200ms 3.25s 1m 2m5.4s 1h')
 })
 
-test('a story about a NetworkPolicy leaves out the state of Services, which ignores policies', () => {
-  const moments = [{ ...BROKEN.moments[1], subjects: [{ kind: 'NetworkPolicy', key: 'db' }] }]
-  expect(textOf({})).toContain('all requests fail')
-  expect(textOf({ run: { ...BROKEN, moments } })).not.toContain('all requests fail')
-})
-
-test('a dragged fault gets a round time, and stays under the pointer where the axis is stretched', () => {
-  const axis = axisOf([BROKEN])
-  expect([121_234, 300_041].map((time) => roundTimeAt(axis, axis.positionOf(time)))).toEqual([120_000, 300_040])
-  expect([-50, 150].map((position) => roundTimeAt(axis, position))).toEqual([0, 600_000])
-})
-
 test('the cluster of a repaired run is never dated after its end', () => {
   const run = { ...HELD, frames: { ...HELD.frames, times: [0, 7000] } }
-  expect(textOf({ run, before: BROKEN })).toContain('cluster at 7s')
+  expect(markupOf({ run, before: BROKEN })).toContain('cluster at 7s')
 })
 
 test('the value at the violation has room, even if it changes a millisecond later', () => {
@@ -118,8 +106,26 @@ test('the value at the violation has room, even if it changes a millisecond late
   expect(positionOf(1001) - positionOf(1000)).toBeGreaterThan(10)
 })
 
-test('the list of changes has a fault before its effects, and not the initial states', () => {
-  expect(changesOf(BROKEN, PLAYER_STRINGS.en).map(({ frame, subject, text }) => `${frame} ${subject} ${text}`)).toEqual(
-    ['1 Fault web', '1 Property: web broken', '2 Property: web holds'],
+const withChanges = (types, values, more) => {
+  const changes = types.map((type, frame) => ({
+    frame,
+    state: { type, values: [{ label: PROPERTY.title, ...values[frame] }] },
+  }))
+  return { ...BROKEN, properties: [{ ...PROPERTY, changes, ...more }] }
+}
+
+test('the chart of a number has its threshold, and how long it was broken', () => {
+  const threshold = { type: 'at least', value: 2, text: '2' }
+  const run = withChanges(
+    ['holds', 'broken', 'holds'],
+    [2, 1, 2].map((number) => ({ number, text: String(number), threshold })),
   )
+  expect(textOf({ run })).toContain('web 1 must be at least 2 broken for 200ms')
+})
+
+test('the chart of an answer has its deadline', () => {
+  const run = withChanges(['waiting', 'broken', 'holds'], [{ text: 'false' }, { text: 'false' }, { text: 'true' }], {
+    deadline: 300_000,
+  })
+  expect(textOf({ run })).toContain('web no 5m allowed too late yes no')
 })

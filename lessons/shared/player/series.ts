@@ -1,6 +1,6 @@
-/** What the chart of a property plots: the number that it measures, or else its state. */
-import type { PropertyTrack } from '#engine/check/model/recorded-run.ts'
-import { measureOf } from './measure.ts'
+/** What the chart of a property plots: the number or the answer that it measures, or else its state. */
+import type { MeasuredValue, PropertyState, PropertyTrack } from '#engine/check/model/recorded-run.ts'
+import { measureOf } from '#engine/check/model/run-measure.ts'
 import type { PlayerStrings } from './strings.ts'
 
 export interface Level {
@@ -32,9 +32,37 @@ function seriesOfStates({ changes, title }: PropertyTrack, { states, language }:
   }
 }
 
+/** The answer to a question of the condition, such as whether a URL responds, if it differs when the property breaks. */
+function seriesOfAnswers(
+  { changes, isWatch, title }: PropertyTrack,
+  { answers, language }: PlayerStrings,
+): Series | undefined {
+  const answerIn = ({ values }: PropertyState, { label }: MeasuredValue): string | undefined =>
+    values.find((one) => one.label.en === label.en)?.text
+  const [held, broken] = ['holds', 'broken'].map((type) => changes.find(({ state }) => state.type === type)?.state)
+  const question = (broken ?? held ?? changes[0]?.state)?.values
+    .filter(({ text }) => text === 'true' || text === 'false')
+    .find((one) => !held || !broken || answerIn(held, one) !== one.text)
+  if (!question) return undefined
+  const levels = new Map<string | undefined, Level>([
+    ['true', { value: 1, text: answers.yes }],
+    ['false', { value: 0, text: answers.no }],
+  ])
+  return {
+    label: (isWatch ? title : question.label)[language],
+    points: changes.map(({ frame, state }) => ({
+      frame,
+      value: undefined,
+      text: '',
+      ...levels.get(answerIn(state, question)),
+    })),
+    levels: [...levels.values()],
+  }
+}
+
 export function seriesOf(property: PropertyTrack, strings: PlayerStrings): Series {
   const measure = measureOf(property)
-  if (!measure) return seriesOfStates(property, strings)
+  if (!measure) return seriesOfAnswers(property, strings) ?? seriesOfStates(property, strings)
   const { label, points, threshold, unit } = measure
   const isCount = !unit && [...points, threshold].every((one) => Number.isInteger(one?.value))
   const highest = points.toSorted((one, other) => other.value - one.value).slice(0, 1)

@@ -16,7 +16,7 @@ import type { AttackedRun } from '../player/attacked-run.ts'
 import { useAnswer } from '../player/connection.ts'
 import { Waiting } from '../player/parts.tsx'
 import { LIVE_STRINGS } from '../player/strings.ts'
-import { SEED, type Setting } from './setting.ts'
+import { prepareAttack, recordAttack, type Setting } from './setting.ts'
 import { PROMISE_STRINGS } from './strings.ts'
 import { withMoves, withTargets } from './targets.ts'
 import { type AttackState, useAttack } from './use-attack.ts'
@@ -70,6 +70,16 @@ function headingOf(props: BoardProps, state: AttackState): Heading {
   }
 }
 
+/** The worker keeps only a few runs. */
+const PREPARED_MOVES = 3
+
+/** While the learner reads an open menu, the worker already records the runs that it leads to. */
+function prepareMoves(setting: Setting, { moves, faultsAfter }: AttackState, drawing: Element): void {
+  const id = drawing.querySelector('[aria-expanded=true]')?.closest('[data-id]')?.getAttribute('data-id')
+  for (const move of moves.filter(({ part }) => part === id).slice(0, PREPARED_MOVES))
+    prepareAttack(setting, faultsAfter(move))
+}
+
 function Board(props: BoardProps): JSX.Element {
   const { setting, run, offers, faults, heading, actions, onBroken } = props
   const { language, budget, showsConditions } = setting
@@ -117,17 +127,18 @@ function Board(props: BoardProps): JSX.Element {
       status={isBroken && faults.length > 0 ? strings.youBrokeIt : strings.faultsLeft(budget.max - faults.length)}
       actions={actions}
     >
-      <ClusterDrawing {...{ drawing, language, onAction }} label={strings.cluster} isPaused={mode === 'paused'} />
+      <div onFocusIn={({ currentTarget }) => prepareMoves(setting, state, currentTarget)}>
+        <ClusterDrawing {...{ drawing, language, onAction }} label={strings.cluster} isPaused={mode === 'paused'} />
+      </div>
     </Card>
   )
 }
 
 export function Attack(props: AttackProps): JSX.Element {
   const { setting, faults, setFaults, opening, heading, actions } = props
-  const { source, budget, connection, language } = setting
+  const { language } = setting
   const given = faults.length === 0 ? opening : undefined
-  const ask = connection.about({ source, plan: { seed: SEED, faults } })
-  const answer = useAnswer(async () => given ?? ask('attack', budget.period), [faults])
+  const answer = useAnswer(async () => given ?? recordAttack(setting, faults), [faults])
   const shown = given ?? answer.value
   if (shown) return <Board {...props} {...shown} isPending={!given && answer.isPending} />
   const retry = answer.error !== undefined && (

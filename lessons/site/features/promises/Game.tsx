@@ -6,7 +6,7 @@ import type { AttackedRun } from '../player/attacked-run.ts'
 import { useConnection } from '../player/connection.ts'
 import { Contest, type Turn } from './Contest.tsx'
 import { Surface } from './Surface.tsx'
-import { SEED, type Setting } from './setting.ts'
+import { prepareAttack, type Setting } from './setting.ts'
 import { PROMISE_STRINGS } from './strings.ts'
 
 export interface GameProps extends Pick<Setting, 'source' | 'budget' | 'language'> {
@@ -21,17 +21,13 @@ export function Game({ source, budget, language, opening, next }: GameProps): JS
   const [turn, setTurn] = useState<Turn>('attack')
   const [faults, setFaults] = useState<readonly PlannedFault[]>([])
   const [isNear, setNear] = useState(false)
-  useEffect(() => {
-    const ask = connection.about({ source, plan: { seed: SEED, faults: [] } })
-    // The first fault asks again, and reports a failure.
-    if (isNear) ask('attack', budget.period).catch(() => undefined)
-  }, [isNear])
   const tools = (
     <button type="button" onClick={() => setTurn('attack')}>
       {PROMISE_STRINGS[language].stages.attack}
     </button>
   )
   const setting = { source, budget, language, connection, tools, title: opening.run.properties[0]!.title[language] }
+  useEffect(() => void (isNear && prepareAttack(setting, [])), [isNear])
   return (
     <Surface onPointerEnter={() => setNear(true)} onFocusIn={() => setNear(true)}>
       <Contest {...{ setting, opening, turn, setTurn, faults, setFaults, next }} />

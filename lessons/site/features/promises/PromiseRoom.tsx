@@ -5,7 +5,7 @@ import { type PromiseTask, repairedSource } from '#exercises/promises/task.ts'
 import type { Language } from '../../platform/language.ts'
 import { lazyComponent } from '../../ui/lazy-component.tsx'
 import { useConnection } from '../player/connection.ts'
-import { isWithinBudget } from './budget.ts'
+import { playableFaults } from './budget.ts'
 import { Contest } from './Contest.tsx'
 import { filesPane, textPanes } from './panes.tsx'
 import { RepairStage } from './RepairStage.tsx'
@@ -25,13 +25,14 @@ const WriteStage = lazyComponent(async () => (await import('./WriteStage.tsx')).
 function ContestStage({ task, setting, work, change, pass, goTo }: StageProps): JSX.Element {
   const strings = PROMISE_STRINGS[setting.language]
   const turn = work.stage === 'search' ? 'search' : 'attack'
+  const played = useMemo(() => playableFaults(work.faults, task.budget), [work.faults])
   const hint = turn === 'attack' ? task.attackHint?.[setting.language] : undefined
   return (
     <Contest
       setting={{ ...setting, panes: [...textPanes(strings.hint, hint), ...setting.panes!] }}
       turn={turn}
       setTurn={goTo}
-      faults={isWithinBudget(work.faults, task.budget) ? work.faults : NO_WORK.faults}
+      faults={played}
       setFaults={(faults) => change({ faults })}
       onBroken={pass}
       next={

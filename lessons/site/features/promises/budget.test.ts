@@ -1,18 +1,34 @@
 import { expect, test } from 'vitest'
-import { isWithinBudget, roomForNext } from './budget.ts'
+import { playableFaults, roomAt } from './budget.ts'
 
-const BUDGET = { max: 2, period: 30, minInterval: 5 }
-const fault = (at, duration = 0) => ({ at, duration })
+const BUDGET = { max: 2, period: 30, minInterval: 5, durations: [10], kinds: [{ kind: 'NodeDrain' }] }
+const fault = (at, duration = 0) => ({ fault: 'NodeDrain', at, duration })
 
 test.each([
-  [[fault(15), fault(0, 10)], true],
+  [[fault(0, 10), fault(15)], true],
   [[fault(0, 10), fault(14)], false],
   [[fault(31)], false],
   [[fault(0), fault(10), fault(20)], false],
-  [[fault(0), { ...fault(1), isOff: true }], true],
-])('%j is within the budget: %s', (faults, expected) => expect(isWithinBudget(faults, BUDGET)).toBe(expected))
+  [[fault(0, 11)], false],
+  [[{ ...fault(0), fault: 'NodeCrash' }], false],
+])('%j is within the budget: %s', (faults, expected) =>
+  expect(playableFaults(faults, BUDGET).length > 0).toBe(expected),
+)
 
-test('the next fault replaces the last if the budget or the time is used up', () => {
-  expect(roomForNext([fault(0, 10), fault(20)], BUDGET)).toEqual({ earlier: [fault(0, 10)], earliest: 15 })
-  expect(roomForNext([fault(26)], BUDGET)).toEqual({ earlier: [], earliest: 0 })
+test('a fault that comes too soon is put off, and one in the past replaces the later ones', () => {
+  expect(roomAt(3, [fault(0, 10), fault(20)], BUDGET)).toEqual({ earlier: [fault(0, 10)], at: 15 })
+  expect(roomAt(3, [fault(26)], BUDGET)).toEqual({ earlier: [], at: 3 })
+})
+
+test('there is no room when the faults or the time are used up', () => {
+  expect(roomAt(25, [fault(0), fault(10)], BUDGET)).toBeUndefined()
+  expect(roomAt(27, [fault(26)], BUDGET)).toBeUndefined()
+})
+
+test('a stored attack loses the faults that were switched off, and one from another budget is not played', () => {
+  expect(playableFaults([fault(15), { ...fault(1), isOff: true }, fault(0, 10)], BUDGET)).toEqual([
+    fault(0, 10),
+    fault(15),
+  ])
+  expect(playableFaults([fault(31)], BUDGET)).toEqual([])
 })

@@ -7,14 +7,14 @@ export const earliestAfter = (last: PlannedFault | undefined, { minInterval }: A
   last ? last.at + (last.notice ?? 0) + last.duration + minInterval : 0
 
 /** Stored faults may come from a release in which the promise had another budget. */
-export function isWithinBudget(faults: readonly PlannedFault[], budget: AttackBudget): boolean {
-  const isAllowed = ({ at, fault, duration, isOff }: PlannedFault, index: number): boolean =>
-    !isOff &&
+export function playableFaults(stored: readonly PlannedFault[], budget: AttackBudget): readonly PlannedFault[] {
+  const faults = stored.filter(({ isOff }) => !isOff).sort((one, other) => one.at - other.at)
+  const isAllowed = ({ at, fault, duration }: PlannedFault, index: number): boolean =>
     at >= earliestAfter(faults[index - 1], budget) &&
     at <= budget.period &&
     duration <= budget.durations.at(-1)! &&
     budget.kinds.some(({ kind }) => kind === fault)
-  return faults.length <= budget.max && faults.every(isAllowed)
+  return faults.length <= budget.max && faults.every(isAllowed) ? faults : []
 }
 
 interface NextFault {

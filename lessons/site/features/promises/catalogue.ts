@@ -1,6 +1,6 @@
 /** Finds the promises of the course, for the site's build and the tests. They run in the project's root. */
 import { globSync } from 'node:fs'
-import { basename, dirname, sep } from 'node:path'
+import { basename, dirname, normalize, sep } from 'node:path'
 import { lazy } from '#engine/std/cache.ts'
 import { readPromiseFolder } from '#exercises/promises/disk.ts'
 import { type PromiseTask, promiseIdOf } from '#exercises/promises/task.ts'
@@ -11,10 +11,17 @@ export const promiseFoldersOf = (chapter: string): readonly string[] =>
 
 const allFolders = lazy(() => promiseFoldersOf('*'))
 
+/** The folder of the promise that opens the home page. */
+export const HOME_PROMISE = normalize(
+  'lessons/05-scheduling/24-priority-and-disruption/promises/open-during-maintenance',
+)
+
+export const lessonOfPromise = (folder: string): string => pageIdOf(folder.split(sep).slice(1, 3).join('/'))
+
 /** The ids of the promises of a lesson, such as `pods/probes`. */
 export const promiseIdsIn = (lesson: string): readonly string[] =>
   allFolders()
-    .filter((folder) => pageIdOf(folder.split(sep).slice(1, 3).join('/')) === lesson)
+    .filter((folder) => lessonOfPromise(folder) === lesson)
     .map((folder) => promiseIdOf(basename(folder)))
 
 /** By name, in the order of the course. */

@@ -30,6 +30,8 @@ export interface AttackState extends Clock {
   readonly moves: readonly Move[]
   readonly pending: Move | undefined
   readonly scrubber: Scrubber
+  /** The faults that a move would lead to. */
+  readonly faultsAfter: (move: Move) => readonly PlannedFault[]
   readonly make: (move: Move) => void
   readonly undo: () => void
   readonly togglePlay: () => void
@@ -80,6 +82,8 @@ export function useAttack(setting: AttackSetting): AttackState {
   const moves = useMemo(() => movesOf(offered ?? [], budget.durations, strings), [offered])
   const latestTime = isSteady ? Math.min(end, budget.period) : end
   const goTo = (wanted: Millis): void => setClock({ time: Math.max(0, Math.min(latestTime, wanted)), mode: 'waiting' })
+  const faultsAfter = ({ fault }: Move): readonly PlannedFault[] =>
+    room ? [...room.earlier, { ...fault, at: room.at }] : faults
   const closed = time >= end && !isPending ? 'ended' : 'watching'
   const unbroken = room ? 'open' : closed
   return {
@@ -94,10 +98,11 @@ export function useAttack(setting: AttackSetting): AttackState {
       toPosition: (position) => goTo(axis.timeAt(position)),
       step: (steps) => goTo(timeAfterSteps(run, time, steps)),
     },
+    faultsAfter,
     make(move): void {
       if (!room) return
       setLatest(move)
-      setFaults([...room.earlier, { ...move.fault, at: room.at }])
+      setFaults(faultsAfter(move))
       setClock({ time: room.at + SAME_TIME, mode: 'playing' })
     },
     undo(): void {

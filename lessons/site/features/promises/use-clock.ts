@@ -23,7 +23,7 @@ const TICK: Millis = 50
 const STRIDE = 0.7
 const SLOW_STRIDE: Millis = 150
 
-export function tickFrom(time: Millis, { axis, stops, slow: [from, until] }: Pace): Clock {
+function tickFrom(time: Millis, { axis, stops, slow: [from, until] }: Pace): Clock {
   const stop = Math.min(axis.knots.at(-1)!, ...stops.filter((one) => one > time))
   const fast = axis.timeAt(axis.positionOf(time) + STRIDE)
   const next = time >= from && time < until ? Math.min(fast, time + SLOW_STRIDE) : fast
