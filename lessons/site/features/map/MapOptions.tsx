@@ -1,16 +1,15 @@
 /** The map's entries in the workspace's menu. */
 import type { JSX } from 'preact'
 import { useContext } from 'preact/hooks'
-import type { Language } from '../../platform/language.ts'
 import { showSystem } from '../../session/state.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { OffersWhy } from '../../session/why.ts'
-import type { MapSettings } from './MapPane.tsx'
+import type { MapProps } from './MapPane.tsx'
 import { MAP_STRINGS } from './strings.ts'
 import { chooseSubject, useSubject } from './subject.ts'
 import { TOPICS } from './topics.ts'
 
-export function MapOptions({ language, ...settings }: MapSettings & { readonly language: Language }): JSX.Element {
+export function MapOptions({ language, ...settings }: MapProps): JSX.Element {
   const strings = MAP_STRINGS[language]
   const { view, topic } = useSubject(settings)
   const showsSystem = useUiState((state) => state.system)

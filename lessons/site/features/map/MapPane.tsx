@@ -10,16 +10,6 @@ import type { Topic } from './topics.ts'
 
 export type MapView = 'applications' | 'nodes'
 
-export interface MapProps {
-  readonly language: Language
-  /** The view that the map opens with. */
-  readonly view: MapView | undefined
-  /** The topic that the map opens with. */
-  readonly topic?: Topic | undefined
-  /** The map opens with the control plane unfolded. */
-  readonly controlPlane: boolean | undefined
-}
-
 /** What a lesson's front matter says about its map. */
 export interface MapSettings {
   /** The view that the map opens with. */
@@ -28,9 +18,11 @@ export interface MapSettings {
   readonly mapTopic?: Topic | undefined
   readonly mapRevealsAnswers?: boolean | undefined
   readonly mapTopicInExercise?: boolean | undefined
-  /** The map opens with the control plane unfolded. */
+  /** The map draws the control plane, even while it works. */
   readonly controlPlane?: boolean | undefined
 }
+
+export type MapProps = MapSettings & { readonly language: Language }
 
 const opening = (language: Language): JSX.Element => <p class="opening">{STRINGS[language].opening}</p>
 
@@ -44,10 +36,8 @@ let wasVisible = false
 let wasRequested = false
 
 /** A map that would reveal an exercise's answers is drawn only on request. */
-function MapPlace({
-  revealsAnswers,
-  ...props
-}: MapProps & { readonly revealsAnswers?: boolean | undefined }): JSX.Element {
+export function MapPane(props: MapProps): JSX.Element {
+  const revealsAnswers = useCluster() !== 'lesson' && props.mapRevealsAnswers
   const pane = useRef<HTMLDivElement>(null)
   const [isVisible, setVisible] = useState(wasVisible)
   useEffect(() => {
@@ -80,26 +70,5 @@ function MapPlace({
         opening(props.language)
       )}
     </div>
-  )
-}
-
-export function MapPane({
-  language,
-  map,
-  mapTopic,
-  mapTopicInExercise = true,
-  mapRevealsAnswers,
-  controlPlane,
-}: MapSettings & { readonly language: Language }): JSX.Element {
-  const isLesson = useCluster() === 'lesson'
-  const topic = isLesson || mapTopicInExercise ? mapTopic : undefined
-  return (
-    <MapPlace
-      language={language}
-      view={map}
-      topic={topic}
-      controlPlane={controlPlane}
-      revealsAnswers={!isLesson && mapRevealsAnswers}
-    />
   )
 }

@@ -1,6 +1,5 @@
 /** What is wrong with the cluster itself: its control plane, its nodes and its DNS. */
 import type { NodeView } from '../../ui/cluster/scene.ts'
-import type { Graph } from './graph.ts'
 import type { MapObjects } from './model.ts'
 import type { MapStrings } from './strings.ts'
 
@@ -33,15 +32,3 @@ export const CLUSTER_DNS = { kind: 'Service', resource: 'services', key: 'kube-s
 
 export const hasDnsFailed = ({ scene }: MapObjects): boolean =>
   scene.services.some(({ key, isUnhealthy }) => key === CLUSTER_DNS.key && isUnhealthy)
-
-/** Counts all that the view by application draws in red: cards, nodes, components and the cluster's DNS. */
-export const problemCountOf = ({ cards }: Graph, objects: MapObjects, strings: MapStrings): number =>
-  cards.filter(
-    (card) =>
-      card.problems.length > 0 ||
-      (card.type === 'service' && !card.service) ||
-      (card.type === 'object' && card.presence === 'missing'),
-  ).length +
-  objects.scene.nodes.filter((node) => nodeProblems(node, objects, strings).length > 0).length +
-  failingComponentsOf(objects).size +
-  Number(hasDnsFailed(objects))

@@ -13,8 +13,8 @@ test.each([
 ])('the map asks for a topic only if help is offered (%s)', (value, topic) => {
   const map = h(ClusterMap, {
     language: 'en',
-    view: 'nodes',
-    topic: 'components',
+    map: 'nodes',
+    mapTopic: 'components',
     controlPlane: false,
     pane: { current: null },
   })

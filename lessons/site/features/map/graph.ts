@@ -1,9 +1,8 @@
 /**
- * Turns the worker's answers into the cards and wires of the view by application, with the words for what is broken.
+ * Turns the worker's answers into a graph, with the words for what is broken. A card is an object, and a wire joins two of them.
  *
- * The worker answers two queries: the workloads with their symptoms, and the connections that it tries. `layout/` orders the cards
- * from the wires alone, so a Pod never reorders them. The map shows symptoms, and leaves every cause to the diagnosis, which the panel
- * in `../why/` loads on demand.
+ * The worker answers two queries: the workloads with their symptoms, and the connections that it tries. The map shows symptoms, and
+ * leaves every cause to the diagnosis, which the panel in `../why/` loads on demand.
  */
 import { distinctBy } from '#engine/std/lists.ts'
 import { nameIn } from '../../ui/cluster/object-names.ts'
@@ -20,13 +19,12 @@ import {
   type ObjectName,
   objectId,
   type PassiveObject,
-  podId,
   podsOf,
   type SymptomType,
   serviceId,
   type Workload,
 } from './model.ts'
-import { failureText, fill, type MapStrings, podCountText, symptomText } from './strings.ts'
+import { failureText, fill, type MapStrings, symptomText } from './strings.ts'
 
 interface CardBase extends ObjectName {
   readonly id: string
@@ -43,7 +41,7 @@ export interface ServiceCard extends CardBase {
   readonly type: 'service'
   /** Undefined for a backend that does not exist. */
   readonly service: ServiceView | undefined
-  /** The Pods that it sends requests to, in words. */
+  /** The Pods that it sends requests to, in words. Empty unless it leaves some out. */
   readonly reaches: string
   readonly access?: readonly Access[] | undefined
 }
@@ -51,8 +49,6 @@ export interface ServiceCard extends CardBase {
 export interface WorkloadCard extends CardBase {
   readonly type: 'workload'
   readonly workload: Workload
-  /** The hosts that it calls. */
-  readonly calls: readonly string[]
   /** The Pod to ask "Why?" about, if only its connections fail. */
   readonly failingCaller: string | undefined
 }
@@ -68,8 +64,10 @@ export interface Wire {
   readonly to: string
   /** From a route to a Service, from a Service to a workload, from a workload to a Service, or to or from an object of the topic. `access` is a call that a workload could try. */
   readonly type: 'backend' | 'endpoints' | 'call' | 'access' | 'reference'
-  readonly state: 'ready' | 'unready' | 'failing'
+  readonly state: 'ready' | 'unready' | 'failing' | 'blocked'
   readonly isFlowing?: boolean
+  /** The RoleBinding or ClusterRoleBinding that it stands for. */
+  readonly binding?: Card
 }
 
 export interface Graph {
@@ -136,7 +134,7 @@ function reachedText(inputs: Inputs, service: ServiceView): string {
   const total = pods.filter(({ health }) => health === 'ready').length
   const listed = new Set(service.endpoints.map(({ pod }) => pod))
   const isSubset = pods.some(({ key, health }) => health === 'ready' && !listed.has(key))
-  if (!isSubset || ready.length === 0) return podCountText(ready.length, inputs.strings)
+  if (!isSubset || ready.length === 0) return ''
   return ready.length === 1 ? nameIn(ready[0]!) : fill(inputs.strings.somePods, { count: ready.length, total })
 }
 
@@ -197,7 +195,6 @@ function workloadCard(inputs: Inputs, workload: Workload): WorkloadCard {
     name,
     workload,
     problems: [...new Set(problems)],
-    calls: calls.map(({ host }) => host!),
     failingCaller: workload.symptoms.length === 0 ? (failed[0] ?? calls[0])?.pod : undefined,
   }
 }
@@ -227,11 +224,16 @@ function accessWires(inputs: Inputs): readonly Wire[] {
         from: objectId(client),
         to,
         type: 'access',
-        state: isAllowed ? 'ready' : 'failing',
+        state: isAllowed ? 'ready' : 'blocked',
       }),
     )
     .filter(({ from, to }) => clients.includes(from) && !between(inputs, from, to))
   return wires.length > MAX_ACCESS_WIRES ? [] : wires
+}
+
+function callState(failure: Connection['failure']): Wire['state'] {
+  if (!failure) return 'ready'
+  return failure.reason === 'denied' ? 'blocked' : 'failing'
 }
 
 function wiresOf(inputs: Inputs): readonly Wire[] {
@@ -239,7 +241,11 @@ function wiresOf(inputs: Inputs): readonly Wire[] {
   const backends = scene.routes.flatMap((route) =>
     route.backends.map(({ key, problem }): Wire => {
       const ends = { from: objectId(route), to: serviceId(key) }
-      return { ...ends, type: 'backend', state: problem || between(inputs, ends.from, ends.to) ? 'failing' : 'ready' }
+      return {
+        ...ends,
+        type: 'backend',
+        state: problem ? 'failing' : callState(between(inputs, ends.from, ends.to)?.failure),
+      }
     }),
   )
   const endpoints = scene.services.flatMap((service) =>
@@ -256,10 +262,10 @@ function wiresOf(inputs: Inputs): readonly Wire[] {
       .filter(({ from }) => from === objectId(workload))
       .flatMap(({ from, to, failure }): readonly Wire[] => {
         const isOwnService = workload.services.some((key) => serviceId(key) === to)
-        return to && !isOwnService ? [{ from, to, type: 'call', state: failure ? 'failing' : 'ready' }] : []
+        return to && !isOwnService ? [{ from, to, type: 'call', state: callState(failure) }] : []
       }),
   )
-  const failingLast = calls.toSorted((a, b) => Number(a.state === 'failing') - Number(b.state === 'failing'))
+  const failingLast = calls.toSorted((a, b) => Number(a.state !== 'ready') - Number(b.state !== 'ready'))
   const references = (inputs.objects.details?.references ?? []).map(
     ({ from, to, isBroken }): Wire => ({ from, to, type: 'reference', state: isBroken ? 'failing' : 'ready' }),
   )
@@ -274,7 +280,8 @@ function wiresOf(inputs: Inputs): readonly Wire[] {
 
 /** Requests flow towards the workloads that serve them. Of several Services, those carry them that a sender is known to use. */
 function withFlows({ objects }: Inputs, wires: readonly Wire[]): readonly Wire[] {
-  const { workloads, trafficHosts, scene } = objects
+  const { workloads, senders, scene } = objects
+  const trafficHosts = senders.map(({ host }) => host)
   const serving = new Set(workloads.filter((one) => podsOf(one).some(({ isServing }) => isServing)).map(objectId))
   const served = new Set(workloads.filter(({ services }) => services.length > 0).map(objectId))
   const open = wires.filter(({ state }) => state === 'ready')
@@ -313,29 +320,4 @@ export function graphOf(objects: MapObjects, connections: MapConnections, string
   const ids = new Set(cards.map(({ id }) => id))
   const wires = wiresOf(inputs).filter(({ from, to }) => ids.has(from) && ids.has(to))
   return { cards: distinctBy(cards, ({ id }) => id), wires: withFlows(inputs, wires) }
-}
-
-/** The IDs of the cards and Pods on the paths through an object, and the wires of those paths. */
-export function pathsThrough({ cards, wires }: Graph, id: string): ReadonlySet<string | Wire> {
-  const workloads = cards.filter((card) => card.type === 'workload')
-  const podIds = (pods: readonly { readonly key: string }[]) => pods.map(({ key }) => podId(key))
-  const group = workloads
-    .flatMap(({ workload }) => workload.groups)
-    .find(({ owner }) => owner && objectId(owner) === id)
-  if (group) return new Set(podIds(group.pods))
-  const holder = workloads.find((card) => podIds(podsOf(card.workload)).includes(id))
-  const endpointsOf = (cardId: string): readonly string[] => {
-    const card = cards.find((one) => one.id === cardId)
-    return card?.type === 'service' ? (card.service?.endpoints ?? []).map(({ pod }) => podId(pod)) : []
-  }
-  const start = holder?.id ?? id
-  const leaving = wires.filter(({ from }) => from === start)
-  const arriving = wires.filter(({ from, to }) => to === start && (!holder || endpointsOf(from).includes(id)))
-  const onward = wires.filter(({ from, type }) => type === 'endpoints' && leaving.some(({ to }) => to === from))
-  const earlier = wires.filter(({ to }) => arriving.some(({ from, type }) => type === 'endpoints' && from === to))
-  const path = [...leaving, ...arriving, ...onward, ...earlier]
-  const own = workloads.find((card) => card.id === id)
-  const reached = [start, ...leaving.map(({ to }) => to)].flatMap(endpointsOf)
-  const ends = path.flatMap(({ from, to }) => [from, to])
-  return new Set<string | Wire>([...path, ...ends, ...reached, ...(own ? podIds(podsOf(own.workload)) : [])])
 }

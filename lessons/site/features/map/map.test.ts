@@ -1,19 +1,14 @@
-import { h } from 'preact'
-import { render } from 'preact-render-to-string'
 import { expect, test } from 'vitest'
 import { cluster } from '#engine/index.ts'
-import { OffersWhy } from '../../session/why.ts'
+import { isArea, itemsOf } from '../../../shared/drawing/model.ts'
 import { backendsText } from '../../ui/cluster/backend-text.ts'
-import { CardBox } from './Cards.tsx'
-import { problemCountOf } from './cluster-health.ts'
-import { coloursOf } from './colours.ts'
-import { graphOf, pathsThrough, withoutHealthySystem } from './graph.ts'
-import { sectionsOf } from './layout/groups.ts'
-import { layersOf } from './layout/layers.ts'
+import { graphOf, withoutHealthySystem } from './graph.ts'
 import { drawnPods } from './model.ts'
-import { PodChip, Problems } from './parts.tsx'
 import { MAP_STRINGS, symptomText } from './strings.ts'
 import { TOPICS } from './topics.ts'
+import { mapContextOf } from './view/context.ts'
+import { fittedDrawing } from './view/fit.ts'
+import { podBox } from './view/pods.ts'
 import { mapConnectionsOf } from './worker/connections.ts'
 import { mapObjectsOf } from './worker/objects.ts'
 
@@ -43,11 +38,23 @@ const wiresIn = (it, topic?) =>
   graphIn(it, topic).wires.map(({ from, to, state }) => `${nameOf(from)} ${state} ${nameOf(to)}`)
 const cardIn = (it, kind, name) => graphIn(it).cards.find((card) => card.kind === kind && card.name === name)
 
-/** The layers of each group, with the names of their cards. */
-const layersIn = (it) =>
-  sectionsOf(graphIn(it))[0].groups.map((group) =>
-    layersOf(group, true, Infinity).layers.map((slots) => slots.flatMap(({ cards }) => cards.map(nameOf)).join(' ')),
-  )
+const contextIn = (it, topic?, inputs = {}) =>
+  mapContextOf({
+    objects: mapObjectsOf(it.world(), topic),
+    connections: mapConnectionsOf(it.world(), topic),
+    strings: MAP_STRINGS.en,
+    offersHelp: true,
+    ...inputs,
+  })
+const drawingIn = (it, topic?, { view = 'applications', ...inputs } = {}) =>
+  fittedDrawing(contextIn(it, topic, inputs), view, { width: 1200, height: 800 }).drawing
+const rowsIn = (it, topic?) =>
+  drawingIn(it, topic)
+    .rows.map((row) => row.map(({ name }) => name).join(', '))
+    .filter(Boolean)
+const linksOf = ({ links }) => links.map(({ from, to, type }) => `${nameOf(from)} ${type} ${nameOf(to)}`)
+const linesOf = (drawing) => itemsOf(drawing).flatMap(({ lines = [] }) => lines.map(({ text }) => text))
+const faultsOf = (drawing) => itemsOf(drawing).flatMap(({ tone, name }) => (tone === 'bad' ? name : []))
 
 test('a healthy application has wires and no symptom, also while it starts', () => {
   const it = cluster({ nodes: 2 })
@@ -102,15 +109,15 @@ test('a NetworkPolicy breaks the wire of a call, and the caller stands before th
   const spec = { podSelector: {}, policyTypes: ['Ingress'] }
   it.run(applied({ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'deny' }, spec }))
   it.advance('5s')
-  expect(wiresIn(it)).toContain('client failing web')
+  expect(linksOf(drawingIn(it))).toContain('client blocked web')
   expect(problemsIn(it)).toEqual(['Pod client: To web:80: blocked by a NetworkPolicy'])
-  expect(layersIn(it)).toEqual([['client', 'web web']])
+  expect(rowsIn(it)).toEqual(['Service web', 'client, web'])
 })
 
-test('a rollout separates old and new Pods, and keeps the layers and the colours', () => {
+test('a rollout separates old and new Pods, and keeps the order and the colours', () => {
   const it = after([served('web', '--image=nginx:1.27 --replicas=2'), served('api'), ingress('shop', 'web:80')])
-  const layers = layersIn(it)
-  const colours = coloursOf(graphIn(it))
+  expect(rowsIn(it)).toEqual(['shop', 'Service web, Service api', 'web, api'])
+  const colours = contextIn(it).colours
   it.run('kubectl set image deployment/web nginx=nginx:nope; kubectl create deployment aaa --image=nginx')
   it.advance('20s')
   const { groups } = cardIn(it, 'Deployment', 'web').workload
@@ -118,21 +125,21 @@ test('a rollout separates old and new Pods, and keeps the layers and the colours
     'old nginx:1.27 2',
     'new nginx:nope 1',
   ])
-  expect(layersIn(it)).toEqual([...layers, ['aaa']])
-  const later = coloursOf(graphIn(it))
+  expect(rowsIn(it)).toEqual(['shop', 'Service web, Service api', 'web, api, aaa'])
+  const sets = itemsOf(drawingIn(it, 'images')).filter(({ id }) => id.startsWith('replicasets.apps default/web'))
+  expect(sets.map(({ boxes, lines }) => `${boxes.length} ${lines[0].text}`)).toEqual(['2 nginx:1.27', '1 nginx:nope'])
+  const later = contextIn(it).colours
   expect(Object.fromEntries(later)).toMatchObject(Object.fromEntries(colours))
   expect(new Set(later.values()).size).toBe(3)
 })
 
-test('a Service that reaches one Pod of a workload names it, and highlights only that Pod', () => {
+test('a Service that reaches one Pod of a workload names it, and leads only to that Pod', () => {
   const it = after(['kubectl create deployment web --image=nginx --replicas=2', service('one')])
-  const [{ metadata }, other] = it.list('pods', { namespace: 'default' })
+  const [{ metadata }] = it.list('pods', { namespace: 'default' })
   it.run(`kubectl label pod ${metadata.name} role=primary; kubectl set selector service one role=primary`)
   it.advance('2s')
   expect(cardIn(it, 'Service', 'one').reaches).toBe(metadata.name)
-  const related = pathsThrough(graphIn(it), 'services default/one')
-  expect(related.has(`pods default/${metadata.name}`)).toBe(true)
-  expect(related.has(`pods default/${other.metadata.name}`)).toBe(false)
+  expect(linksOf(drawingIn(it))).toEqual([`one open ${metadata.name}`])
 })
 
 test('requests flow only along the wires that carry traffic', () => {
@@ -264,8 +271,8 @@ test.each([
 
 test('a very large group is cut, but keeps its order and its Pods with a symptom', () => {
   const pods = Array.from({ length: 1000 }, (_, at) => ({ name: at, symptom: at === 900 ? {} : undefined }))
-  expect(drawnPods(pods.slice(0, 150), (pod) => pod)).toHaveLength(150)
-  expect(drawnPods(pods, (pod) => pod)).toEqual([...pods.slice(0, 149), pods[900]])
+  expect(drawnPods(pods.slice(0, 150))).toHaveLength(150)
+  expect(drawnPods(pods)).toEqual([...pods.slice(0, 149), pods[900]])
 })
 
 test('a broken workload of the system appears, unless help is withheld', () => {
@@ -274,16 +281,19 @@ test('a broken workload of the system appears, unless help is withheld', () => {
   expect(withoutHealthySystem(objects, false).workloads).toEqual([])
 })
 
-test('the count of unhealthy objects includes nodes and components, but not a cordoned node', () => {
-  const it = after([served('web'), 'kubectl cordon node-1'])
-  const objects = mapObjectsOf(it.world())
-  const countWith = (changes) => problemCountOf(graphIn(it), { ...objects, ...changes }, MAP_STRINGS.en)
-  expect(countWith({})).toBe(0)
-  expect(countWith({ failingComponents: ['kube-apiserver'] })).toBe(1)
-  expect(countWith({ nodes: [{ name: 'node-2', milliCpu: 1000, problems: ['DiskPressure'] }] })).toBe(1)
-})
-
-const htmlOf = (component, props, value = true) => render(h(OffersWhy.Provider, { value }, h(component, props)))
+test.each(['applications', 'nodes'])(
+  'the view of %s marks failing nodes and components, but no cordoned node',
+  (view) => {
+    const it = after([served('web'), 'kubectl cordon node-1'])
+    const objects = mapObjectsOf(it.world())
+    const faultsWith = (changes, offersHelp = true) =>
+      faultsOf(drawingIn(it, undefined, { view, offersHelp, objects: { ...objects, ...changes } }))
+    expect(faultsWith({})).toEqual([])
+    expect(faultsWith({ failingComponents: ['kube-apiserver'] })).toEqual(['API server'])
+    expect(faultsWith({ failingComponents: ['kube-apiserver'] }, false)).toEqual([])
+    expect(faultsWith({ nodes: [{ name: 'node-2', problems: ['DiskPressure'] }] })).toEqual(['node-2'])
+  },
+)
 
 test.each(['Namespaced', 'Cluster'])('a workload leads to the %s custom resource that owns it', (scope) => {
   const versions = [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }]
@@ -297,7 +307,7 @@ test.each(['Namespaced', 'Cluster'])('a workload leads to the %s custom resource
   const uid = it.run(`${applied({ ...type, metadata: { name: 'matcha' } })} -o jsonpath={.metadata.uid}`).out
   const patch = { metadata: { ownerReferences: [{ ...type, name: 'matcha', uid }] } }
   it.run(`kubectl patch deployment web -p '${JSON.stringify(patch)}'`)
-  expect(htmlOf(CardBox, { card: cardIn(it, 'Deployment', 'web') })).toContain('Owned by Website matcha')
+  expect(linesOf(drawingIn(it))).toContain('Owned by Website matcha')
   expect(wiresIn(it, 'custom')).toEqual(['web ready web', 'websites.tea.example ready matcha', 'matcha ready web'])
 })
 
@@ -426,19 +436,14 @@ test('a name that is not found has no guessed port', () => {
   expect(problemsIn(it)).toEqual(['Pod client: To db: name not found'])
 })
 
-test('a long status can break between its words', () => {
-  expect(htmlOf(Problems, { object: {}, problems: ['CreateContainerConfigError'] })).toContain(
-    'Create<wbr/>Container<wbr/>Config<wbr/>Error',
-  )
-})
-
 test('a Pod with a symptom is not labelled as Running', () => {
-  const [pod] = cardIn(after([podWith({ containers: nginx() })]), 'Pod', 'web').workload.groups[0].pods
-  const html = (symptom, offersWhy = true) => htmlOf(PodChip, { pod: { ...pod, symptom } }, offersWhy)
-  expect(html(undefined)).toContain('>Running<')
-  expect(html({ type: 'nodeLost' })).toContain('>node not ready<')
-  expect(html({ type: 'readinessFails' })).toContain('>not ready<')
-  expect(html({ type: 'nodeLost' }, false)).toContain(`>${MAP_STRINGS.en.unhealthy}<`)
+  const context = contextIn(after([podWith({ containers: nginx() })]))
+  const [pod] = context.workloads[0].groups[0].pods
+  const status = (symptom, offersHelp = true) => podBox({ ...context, offersHelp }, { ...pod, symptom }).status
+  expect(status(undefined)).toBe('Running')
+  expect(status({ type: 'nodeLost' })).toBe('node not ready')
+  expect(status({ type: 'readinessFails' })).toBe('not ready')
+  expect(status({ type: 'nodeLost' }, false)).toBe(MAP_STRINGS.en.unhealthy)
 })
 
 test('the topic of policies shows which workloads can reach a Service, once a plugin enforces them', () => {
@@ -450,11 +455,11 @@ test('the topic of policies shows which workloads can reach a Service, once a pl
   const lines = [served('db'), 'kubectl run backup --image=nginx', 'kubectl run blog --image=nginx', policy]
   expect(wiresIn(after(lines), 'policies')).toEqual(['db ready db', 'backup ready db', 'blog ready db'])
   const it = after(lines, { addOns: ['kube-network-policies'] })
-  expect(wiresIn(it, 'policies')).toEqual(['db ready db', 'backup ready db', 'blog failing db'])
+  expect(wiresIn(it, 'policies')).toEqual(['db ready db', 'backup ready db', 'blog blocked db'])
   expect(wiresIn(it)).toEqual(['db ready db'])
   const { cards } = graphIn(it, 'policies')
   expect(cards.flatMap(({ problems }) => problems)).toEqual([])
-  expect(htmlOf(CardBox, { card: cards[0] })).toMatch(/Allowed from.*backup.*Blocked from.*blog/)
+  expect(linesOf(drawingIn(it, 'policies')).join()).toMatch(/Allowed from.*backup.*Blocked from.*blog/)
   expect(mapObjectsOf(it.world(), 'policies').details.tags['deployments.apps default/db']).toEqual([
     { field: '', value: 'app=db', isLink: true },
   ])
@@ -464,7 +469,7 @@ test('machines are drawn before they join, and a control plane that does not exi
   const it = cluster({ nodes: 1, bare: true })
   const before = mapObjectsOf(it.world())
   expect(before.unjoined.map(({ name }) => name)).toEqual(['cp-1', 'node-1'])
-  expect(problemCountOf(graphIn(it), before, MAP_STRINGS.en)).toBe(0)
+  expect(faultsOf(drawingIn(it))).toEqual([])
   expect(it.run('ssh cp-1 kubeadm init').code).toBe(0)
   expect(mapObjectsOf(it.world())).toMatchObject({ isUninitialized: false, unjoined: [{ name: 'node-1' }] })
 })
@@ -489,4 +494,59 @@ test('a binding to the user name of a ServiceAccount is wired to that account', 
     'kubectl create rolebinding readers --clusterrole=view --user=system:serviceaccount:default:robot',
   ])
   expect(wiresIn(it, 'accounts')).toContain('robot ready readers')
+})
+
+test.each(['applications', 'nodes'])('the view of %s names symptoms under every topic, but not in an exam', (view) => {
+  const it = after([service('lonely'), podWith({ containers: nginx(), nodeSelector: { disk: 'ssd' } })])
+  for (const topic of [undefined, ...TOPICS]) {
+    const text = linesOf(drawingIn(it, topic, { view })).join()
+    expect(text, topic).toContain('selects no Pods')
+    expect(text, topic).toContain('no node fits')
+  }
+  const inExam = drawingIn(it, undefined, { view, offersHelp: false })
+  expect(linesOf(inExam)).toEqual(['unhealthy', 'unhealthy'])
+  expect(JSON.stringify(inExam)).not.toMatch(/selects no|no node fits|FailedScheduling/)
+})
+
+test('a binding is a grant from its subject to its role, and that topic needs no Service', () => {
+  const role = 'kubectl create role reader --verb=get --resource=pods'
+  const it = after([served('web'), role, 'kubectl create rolebinding reads --role=reader --user=jane'])
+  expect(rowsIn(it, 'accounts')).toEqual(['jane, web', 'reader'])
+  expect(linksOf(drawingIn(it, 'accounts'))).toEqual(['jane grant reader'])
+  expect(linesOf(drawingIn(it, 'accounts')).slice(-2)).toEqual(['RoleBinding: reads', 'get: pods'])
+})
+
+test('a disk names its files, also after its Pod has gone, but does not show their content', () => {
+  const shared = { accessModes: ['ReadWriteOnce'], storageClassName: 'manual' }
+  const disk = (kind, spec) =>
+    applied({ apiVersion: 'v1', kind, metadata: { name: 'data' }, spec: { ...shared, ...spec } })
+  const it = after([
+    disk('PersistentVolume', { capacity: { storage: '1Gi' }, hostPath: { path: '/mnt/data' } }),
+    disk('PersistentVolumeClaim', { resources: { requests: { storage: '1Gi' } } }),
+    podWith({ containers: MOUNTS_MENU, volumes: [{ name: 'menu', persistentVolumeClaim: { claimName: 'data' } }] }),
+  ])
+  expect(linksOf(drawingIn(it, 'volumes'))).toContain('web mount data')
+  it.run(`kubectl exec web -- sh -c 'echo matcha > /menu/teas.txt'; kubectl delete pod web`)
+  expect(linesOf(drawingIn(it, 'volumes'))).toContain('teas.txt')
+  expect(JSON.stringify(mapObjectsOf(it.world(), 'volumes'))).not.toContain('matcha')
+})
+
+test('a source of traffic is a client, whose requests fail although the Pods are ready', () => {
+  const it = after([served('web')])
+  const objects = { ...mapObjectsOf(it.world()), senders: [{ name: 'users', host: 'web.default.svc' }] }
+  const linksAt = (errorPercent) =>
+    linksOf(drawingIn(it, undefined, { objects, traffic: [{ name: 'users', errorPercent }] }))
+  expect(linksAt(0)).toContain('users flowing web')
+  expect(linksAt(40)).toContain('users failing web')
+})
+
+test('a smaller pane shortens the names of Pods and then makes them tiles, which keep their real names', () => {
+  const context = contextIn(after([served('web', '--image=nginx --replicas=4')]))
+  const [{ name }] = context.workloads[0].groups[0].pods
+  const areaIn = (width, height) =>
+    itemsOf(fittedDrawing(context, 'applications', { width, height }).drawing).find(isArea)
+  expect(areaIn(900, 300).boxes[0].name).toBe(name)
+  expect(areaIn(480, 300).boxes[0].name).toBe(`web…${name.slice(-5)}`)
+  expect(areaIn(200, 140).isDense).toBe(true)
+  expect(areaIn(200, 140).boxes[0].fullName).toContain(name)
 })

@@ -49,7 +49,6 @@ export interface MapPod extends PodView {
   readonly milliCpu: number
   /** The use of CPU as a share of the limit, or else of the request, or else of one core. */
   readonly cpuShare: number
-  readonly requestedMilliCpu: number
   /** It receives a steady flow of requests. */
   readonly isServing: boolean
 }
@@ -101,7 +100,6 @@ export interface Workload extends ObjectName {
 
 export interface NodeDetails {
   readonly name: string
-  readonly milliCpu: number
   /** Conditions such as `DiskPressure`. */
   readonly problems: readonly string[]
 }
@@ -141,8 +139,8 @@ export interface MapObjects {
   readonly isUninitialized?: boolean
   /** The components of the control plane that do not work, although the scene may list them as running. */
   readonly failingComponents: readonly string[]
-  /** The hosts to which the sources of traffic send. */
-  readonly trafficHosts: readonly string[]
+  /** The sources of traffic, with the hosts to which they send. */
+  readonly senders: readonly { readonly name: string; readonly host: string }[]
   /** Set if the map has asked for a topic. */
   readonly details?: TopicDetails | undefined
 }
@@ -197,9 +195,8 @@ export const podsOf = ({ groups }: Pick<Workload, 'groups'>): readonly MapPod[] 
 const MAX_DRAWN_PODS = 150
 
 /** The members of a group or a node that are drawn, in their order. Pods with a symptom are left out last. */
-export function drawnPods<Item>(items: readonly Item[], podOf: (item: Item) => MapPod): readonly Item[] {
-  if (items.length <= MAX_DRAWN_PODS) return items
-  const rank = (item: Item): number => Number(podOf(item).symptom === undefined)
-  const drawn = new Set(items.toSorted((a, b) => rank(a) - rank(b)).slice(0, MAX_DRAWN_PODS))
-  return items.filter((item) => drawn.has(item))
+export function drawnPods(pods: readonly MapPod[]): readonly MapPod[] {
+  const rank = ({ symptom }: MapPod): number => Number(symptom === undefined)
+  const drawn = new Set(pods.toSorted((a, b) => rank(a) - rank(b)).slice(0, MAX_DRAWN_PODS))
+  return pods.filter((pod) => drawn.has(pod))
 }

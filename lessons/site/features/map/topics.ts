@@ -39,6 +39,8 @@ export interface Tag {
   readonly isLink?: boolean
   /** It is drawn in red, although nothing is unhealthy. */
   readonly isWarning?: boolean
+  /** It names what a disk holds. */
+  readonly isData?: boolean
   /** The state of what it names, such as a container. */
   readonly health?: PodDisplayState | undefined
   /** From 0 to 1. It makes the tag a meter. */

@@ -69,10 +69,11 @@ export function useMapObjects(isVisible: boolean, topic: Topic | undefined): Map
   const visible = useScene()
   const whole = useUiState((state) => state.scene)
   const isTroubled = whole?.members !== undefined || whole?.pods.some(({ isUnhealthy }) => isUnhealthy) === true
-  const isNeeded = visible !== undefined && (isTroubled || topic !== undefined || hasContent(visible))
+  const hasTraffic = useUiState((state) => Boolean(state.frame?.traffic?.length))
+  const isNeeded = visible !== undefined && (isTroubled || hasTraffic || topic !== undefined || hasContent(visible))
   const answer = useAnswer(() => mapQueries.objects(topic), isNeeded && isVisible, 60, topic)
   const empty = useMemo(
-    () => visible && { scene: visible, workloads: [], nodes: [], failingComponents: [], trafficHosts: [] },
+    () => visible && { scene: visible, workloads: [], nodes: [], failingComponents: [], senders: [] },
     [visible],
   )
   const last = useRef<MapObjects | 'failed'>()

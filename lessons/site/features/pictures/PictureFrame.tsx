@@ -7,6 +7,7 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
 import { useSignal } from '../../platform/use-signal.ts'
+import { showCluster } from '../../session/clusters.ts'
 import { suggestCommand } from '../../session/terminals.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import type { PictureName } from './names.ts'
@@ -37,6 +38,7 @@ interface ContentProps extends Omit<ViewProps<unknown>, 'data'> {
   readonly view: PictureView<unknown>
   readonly result: PictureResult<unknown>
   readonly asText: boolean
+  readonly isInEssay: boolean
 }
 
 function SubjectSelect({ view, result: { subjects = [], subject }, language, setOptions }: ContentProps) {
@@ -55,16 +57,15 @@ function SubjectSelect({ view, result: { subjects = [], subject }, language, set
   )
 }
 
-function Empty({ view: { empty, emptyCommand }, language }: ContentProps) {
+function Empty({ view: { empty, emptyCommand }, language, isInEssay }: ContentProps) {
+  const suggest = async (command: string): Promise<void> => {
+    if (!isInEssay || (await showCluster('lesson'))) suggestCommand(command)
+  }
   return (
     <div class="picture-empty">
       <p>{empty?.[language]}</p>
       {emptyCommand && (
-        <button
-          type="button"
-          title={PICTURE_STRINGS[language].typeCommand}
-          onClick={() => suggestCommand(emptyCommand)}
-        >
+        <button type="button" title={PICTURE_STRINGS[language].typeCommand} onClick={() => suggest(emptyCommand)}>
           <span aria-hidden="true">▸ </span>
           <code>{emptyCommand}</code>
         </button>
@@ -103,7 +104,9 @@ export function PictureFrame({ name, language, options: initial, caption, choose
   const { result, error } = usePictureData(name, options, isVisible && view !== 'failed')
   const setOptions = (change: PictureOptions) => setChosen((before) => ({ ...before, ...change }))
   const problem = view === 'failed' ? strings.notLoaded : error && `${strings.failed} ${error}`
-  const content = view && view !== 'failed' && result && { view, result, asText, language, options, setOptions, width }
+  const content = view &&
+    view !== 'failed' &&
+    result && { view, result, asText, isInEssay: !chooser, language, options, setOptions, width }
   // The stage is short of height, so its selector shares the row of the chooser.
   const isSelectorInHead = chooser !== undefined && width >= MIN_WIDTH_FOR_ONE_ROW
   return (

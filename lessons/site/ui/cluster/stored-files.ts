@@ -1,10 +1,10 @@
 /** Reads a file as a container sees it, or from the storage behind a PersistentVolume, for drawings that show data. */
 import type { PersistentVolume, Pod, Volume } from '#engine/api/types.generated.ts'
 import type { World } from '#engine/cluster/world.ts'
-import { directoryOf } from '#engine/controllers/csi/disks.ts'
 import { filesOf, runningPrograms } from '#engine/diagnosis/applications/program.ts'
 import { fileOn } from '#engine/node/host/files.ts'
 import { sortedValues } from '#engine/std/sorted.ts'
+import { volumeRoot } from './volume-root.ts'
 
 const lastLine = (text: unknown): string => (typeof text === 'string' ? text.trim().split('\n').at(-1)! : '')
 
@@ -15,8 +15,8 @@ export function lineInPod(world: World, pod: Pod, path: string): string | undefi
 }
 
 /** The last line of a file in the root of the volume, from the node that wrote it last. Empty without the file. */
-export function lineOnVolume(world: World, { spec }: PersistentVolume, name: string): string {
-  const root = spec.csi ? `${directoryOf(spec.csi)}/globalmount` : (spec.hostPath ?? spec.local)?.path
+export function lineOnVolume(world: World, volume: PersistentVolume, name: string): string {
+  const root = volumeRoot(volume)
   if (root === undefined) return ''
   const copies = sortedValues(world.machines).flatMap((machine) => fileOn(machine, `${root}/${name}`) ?? [])
   return lastLine(copies.toSorted((a, b) => a.modified - b.modified).at(-1)?.text)

@@ -7,6 +7,7 @@ import { getObject, listObjects, type Store } from '#engine/etcd/store.ts'
 import { jsonAtPath } from '#engine/std/json-value.ts'
 import { distinctBy } from '#engine/std/lists.ts'
 import type { Scene } from '../../../ui/cluster/scene.ts'
+import { namesOnVolume } from '../../../ui/cluster/volume-root.ts'
 import { namespaceIn, objectId, podId, podsOf, type TopicDetails, type Workload } from '../model.ts'
 import { sharedTags, type Tag, type TagsById, type Topic } from '../topics.ts'
 import { topicObjectsOf } from './topic-objects.ts'
@@ -40,6 +41,16 @@ function tagsOf(world: World, { routes }: Scene, workloads: readonly Workload[],
   return tags
 }
 
+/** Adds the names of its files to each PersistentVolume. Their content is left for the reader to look up. */
+function withStoredFiles(world: World, tags: TagsById): TagsById {
+  const ofVolumes = listObjects(world.server.store, 'persistentvolumes').flatMap((volume) => {
+    const id = objectId({ resource: 'persistentvolumes', key: keyOf(volume) })
+    const value = tags[id] && namesOnVolume(world, volume).join(', ')
+    return value ? [[id, [...tags[id]!, { field: '', value, isData: true }]]] : []
+  })
+  return { ...tags, ...Object.fromEntries(ofVolumes) }
+}
+
 export function detailsOf(world: World, scene: Scene, workloads: readonly Workload[], topic: Topic): TopicDetails {
   const { kinds } = READERS[topic]
   const added = kinds && topicObjectsOf(world.server.store, scene, workloads, kinds, topic === 'owners')
@@ -50,6 +61,6 @@ export function detailsOf(world: World, scene: Scene, workloads: readonly Worklo
     ...added,
     // Under this topic every wire is traffic. A marked label shows that a policy selects a Pod.
     ...(topic === 'policies' && { references: [] }),
-    tags: { ...tagsOf(world, scene, workloads, topic), ...added?.tags },
+    tags: { ...tagsOf(world, scene, workloads, topic), ...withStoredFiles(world, added?.tags ?? {}) },
   }
 }

@@ -2,7 +2,6 @@
 
 import { type KubeObject, keyOf } from '#engine/api/object.ts'
 import { podTemplatePathOf } from '#engine/api/pod-template.ts'
-import { milliOf } from '#engine/api/quantity-units.ts'
 import { AUTOSCALERS, findAutoscaler } from '#engine/api/scale-target.ts'
 import { type Labels, matchesSelector } from '#engine/api/selector.ts'
 import type { HorizontalPodAutoscaler, Pod } from '#engine/api/types.generated.ts'
@@ -163,15 +162,14 @@ export function mapObjectsOf(world: World, topic?: Topic): MapObjects {
     details: topic && detailsOf(world, scene, workloads, topic),
     nodes: listObjects(world.server.store, 'nodes').map(({ metadata, status }) => ({
       name: metadata.name,
-      milliCpu: milliOf(status?.allocatable?.cpu),
       problems: NODE_PROBLEMS.filter((type) => hasCondition(status?.conditions, type)),
     })),
     unjoined: unjoinedMachines(world, scene),
     isUninitialized:
       scene.nodes.length === 0 && world.controlPlane?.running.size === 0 && world.controlPlane.dataId === undefined,
     failingComponents: failingComponents(world, scene),
-    trafficHosts: (world.traffic?.sources ?? [])
+    senders: (world.traffic?.sources ?? [])
       .filter(({ source }) => source.rate > 0)
-      .map(({ source }) => source.url.replace(/^\w+:\/\/|[:/].*$/g, '')),
+      .map(({ source }) => ({ name: source.name, host: source.url.replace(/^\w+:\/\/|[:/].*$/g, '') })),
   }
 }

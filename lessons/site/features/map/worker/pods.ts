@@ -111,13 +111,11 @@ export function mapPodOf(world: World, pod: Pod, view: PodView, node: NodeView |
     sum(pod.spec.containers.map(({ resources }) => milliOf(resources?.[field]?.cpu)))
   const hasTraffic = ({ container }: RunningContainer): boolean =>
     (machine?.traffic?.[container.id]?.usage.at(-1)?.rate ?? 0) > 0
-  const hasEnded = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed'
   return {
     ...view,
     symptom: symptomOf(world, pod, view, node),
     milliCpu,
     cpuShare: milliCpu / (total('limits') || total('requests') || 1000),
-    requestedMilliCpu: hasEnded ? 0 : total('requests'),
     isServing: running.some((container) => hasTraffic(container) || servesManyRequests(container, since)),
   }
 }

@@ -1,0 +1,70 @@
+/** Gathers what the map's views draw from. */
+import { groupBy } from '#engine/std/group-by.ts'
+import type { Frame } from '../../../session/messages.ts'
+import { nameIn } from '../../../ui/cluster/object-names.ts'
+import { tonesOf } from '../../../ui/cluster/workload-tones.ts'
+import { graphOf, withoutHealthySystem } from '../graph.ts'
+import { type MapConnections, type MapObjects, namespaceIn, objectId, podId, podsOf, type Workload } from '../model.ts'
+import type { MapStrings } from '../strings.ts'
+import type { Topic } from '../topics.ts'
+import { simplified, type TaggedGraph } from './simplify.ts'
+
+export interface MapInputs {
+  /** With those of the system. */
+  readonly objects: MapObjects
+  readonly connections: MapConnections
+  readonly traffic: Frame['traffic']
+  readonly strings: MapStrings
+  /** An exam says only that an object is unhealthy. */
+  readonly offersHelp: boolean
+  readonly showsSystem: boolean
+  readonly showsControlPlane: boolean
+}
+
+export interface MapContext extends MapInputs, TaggedGraph {
+  readonly topic: Topic | undefined
+  /** Those that are drawn, from the largest. */
+  readonly workloads: readonly Workload[]
+  /** By the ID of a workload or a Pod. */
+  readonly colours: ReadonlyMap<string, number>
+  /** The one with the most objects comes first. */
+  readonly namespaces: readonly string[]
+  /** A `brief` Pod has a status only if it is not simply running. */
+  readonly detail: 'full' | 'brief' | 'tiles'
+}
+
+/** Pods without a controller share the colour of their Service. */
+const colourName = ({ kind, name, services: [service] }: Workload): string =>
+  kind === 'Pod' && service ? nameIn(service) : name
+
+/** Pods without a controller take no colour away from a workload. */
+function coloursOf(workloads: readonly Workload[]): ReadonlyMap<string, number> {
+  const names = [...new Set([...workloads.filter(({ kind }) => kind !== 'Pod'), ...workloads].map(colourName))]
+  const tones = tonesOf(names)
+  return new Map(
+    workloads.flatMap((workload) => {
+      const pods = podsOf(workload).map(({ key }) => podId(key))
+      return [objectId(workload), ...pods].map((id) => [id, tones[names.indexOf(colourName(workload))]!] as const)
+    }),
+  )
+}
+
+export function mapContextOf(inputs: MapInputs): MapContext {
+  const { connections, strings, offersHelp, showsSystem } = inputs
+  // In an exam, examining the cluster's components is the candidate's work.
+  const objects = offersHelp ? inputs.objects : { ...inputs.objects, failingComponents: [] }
+  const shown = showsSystem ? objects : withoutHealthySystem(objects, offersHelp)
+  const { topic, tags = {} } = objects.details ?? {}
+  const graph = simplified({ ...graphOf(shown, connections, strings), tags }, topic)
+  const byNamespace = [...groupBy(graph.cards, ({ key }) => namespaceIn(key))]
+  return {
+    ...inputs,
+    ...graph,
+    objects,
+    topic,
+    workloads: shown.workloads.toSorted((a, b) => b.desired - a.desired),
+    colours: coloursOf(shown.workloads),
+    namespaces: byNamespace.sort(([, a], [, b]) => b.length - a.length).flatMap(([name]) => name || []),
+    detail: 'full',
+  }
+}

@@ -1,0 +1,81 @@
+/** The boxes of Pods. They have their real names, because the reader types those. */
+import type { Box, Line, Tone } from '../../../../shared/drawing/model.ts'
+import { type MapPod, podId } from '../model.ts'
+import { symptomText } from '../strings.ts'
+import { hasTag, type Tag } from '../topics.ts'
+import type { MapContext } from './context.ts'
+import { HEALTH_TONES, phrase, tagLines } from './lines.ts'
+
+/** An idle container uses less. */
+const MIN_MILLI_CPU = 15
+
+/** kubectl's status stays `Running` when a Pod is not ready or its node is lost. */
+function podStatus({ strings, offersHelp }: MapContext, pod: MapPod): string {
+  const { symptom, progress, status, health } = pod
+  // An evicted Pod whose containers exit with 0 has the phase Succeeded, although it did not finish its work.
+  if (pod.isEvicted && health === 'done') return strings.wasEvicted
+  if (!offersHelp) return symptom && status === 'Running' ? strings.unhealthy : status
+  if (status !== 'Running') return (!symptom && progress) || status
+  if (symptom?.type === 'nodeLost') return strings.nodeLost
+  return symptom || health === 'unready' ? strings.notReady : status
+}
+
+function podTone({ symptom, health }: MapPod): Tone {
+  const isStuck = symptom && (symptom.type === 'nodeLost' || health === 'waiting' || health === 'starting')
+  return isStuck ? 'bad' : HEALTH_TONES[health]
+}
+
+function podDescription({ strings, offersHelp }: MapContext, pod: MapPod): string {
+  const parts = [
+    `Pod ${pod.key}`,
+    `${pod.ready} ${strings.ready}`,
+    pod.restarts > 0 && `${strings.restarts} ${pod.restarts}`,
+    pod.node && `${strings.node} ${pod.node}`,
+    offersHelp && pod.symptom && pod.symptom.type !== 'status' && symptomText(pod.symptom, strings),
+  ]
+  return phrase(parts, ', ')
+}
+
+function cpuLines(context: MapContext, { milliCpu, cpuShare }: MapPod): readonly Line[] {
+  const isShown = milliCpu >= MIN_MILLI_CPU && (context.topic ?? 'resources') === 'resources'
+  return isShown ? tagLines(context, [{ field: 'CPU', value: `${milliCpu}m`, share: cpuShare }]) : []
+}
+
+/** @param shared The tags that are written on its workload. */
+export function podBox(context: MapContext, pod: MapPod, shared?: readonly Tag[], isOld = false): Box {
+  const id = podId(pod.key)
+  const status = phrase([podStatus(context, pod), pod.restarts > 0 && `↻${pod.restarts}`, isOld && context.strings.old])
+  const tags = context.tags[id]?.filter((tag) => !hasTag(shared, tag))
+  const tone = podTone(pod)
+  return {
+    id,
+    kind: 'Pod',
+    name: pod.name,
+    fullName: podDescription(context, pod),
+    status: context.detail === 'brief' && status === 'Running' ? undefined : status,
+    tone,
+    emphasis: isOld && tone === 'normal' ? 'faint' : undefined,
+    colour: context.colours.get(id),
+    lines: [...tagLines(context, tags), ...cpuLines(context, pod)],
+    isSelectable: true,
+  }
+}
+
+/** Draws the containers as parts of the Pod, in place of their tags. */
+export function podWithContainers(context: MapContext, pod: MapPod): Box {
+  const tags = context.tags[podId(pod.key)] ?? []
+  const parts = tags.flatMap(({ field, value }) => {
+    const container = pod.containers.find(({ name }) => name === value.split(' ')[0])
+    if (!container) return []
+    const { name, status, health } = container
+    return { kind: 'Container' as const, name, caption: field, status, tone: HEALTH_TONES[health] }
+  })
+  return {
+    ...podBox(
+      context,
+      pod,
+      tags.filter(({ health }) => health),
+    ),
+    parts,
+  }
+}

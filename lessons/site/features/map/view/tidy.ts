@@ -1,0 +1,69 @@
+/** Adapts a drawing to the room that its items have got: it shortens names, straightens links and joins those that would tangle. */
+import { groupBy } from '#engine/std/group-by.ts'
+import { sum } from '#engine/std/lists.ts'
+import { type Layout, layoutOf } from '../../../../shared/drawing/layout.ts'
+import { type Area, type Box, type Drawing, type Item, isArea, type Link } from '../../../../shared/drawing/model.ts'
+import { middleOf } from '../../../../shared/drawing/routes.ts'
+import { GAP, textWidth } from '../../../../shared/drawing/sizes.ts'
+
+const NAME_SIZE = 14
+/** A narrow box uses this size. */
+const SMALL_NAME_SIZE = 12
+/** More links into one workload are hard to follow. */
+const MAX_POD_LINKS = 4
+
+/** The name of a workload, the hash of its template if there is one, and the five characters that tell its Pods apart. */
+const GENERATED_NAME = /^(.+?)(?:-[^aeiou.-]{6,10})?-([^aeiou.-]{5})$/
+
+const roomIn = ({ places }: Layout, { id }: Item): number => places.get(id)!.width - GAP
+
+function withShortName(layout: Layout, pod: Box): Box {
+  const [, stem, suffix] = (pod.kind === 'Pod' && GENERATED_NAME.exec(pod.name)) || []
+  // All Pods of a workload get the same form, however wide their random characters are.
+  const fits = (name: string): boolean => textWidth('x', SMALL_NAME_SIZE) * (name.length + 1) <= roomIn(layout, pod)
+  return suffix ? { ...pod, name: [pod.name, `${stem}…${suffix}`].find(fits) ?? `…${suffix}` } : pod
+}
+
+/** The kind stands before the name if both fit. */
+function withFittingNames(layout: Layout, item: Item): Item {
+  const { kind, caption, name } = item
+  const unnamed = { caption: undefined, fullName: `${caption ?? ''} ${item.fullName ?? name}`.trim() }
+  if (isArea(item)) {
+    const fits = textWidth(`${caption} `) + textWidth(name, NAME_SIZE) <= roomIn(layout, item)
+    return { ...item, ...(!fits && unnamed), boxes: item.boxes.map((box) => box && withShortName(layout, box)) }
+  }
+  if (kind !== 'Service') return item
+  const services = layout.bands[layout.places.get(item.id)!.band]!.places.filter((place) => place.item.kind === kind)
+  const isTight = services.some((place) => textWidth(place.item.name, NAME_SIZE) > place.width - 2 * GAP)
+  return isTight ? { ...item, name: name.replace(/^Service /, ''), fullName: `Service ${item.fullName ?? name}` } : item
+}
+
+/** An item that is below nothing moves above the ends of its links. */
+function aboveReceivers({ places, width }: Layout, links: readonly Link[], item: Item): Item {
+  const ends = links.flatMap(({ from, to = '' }) => (from === item.id && places.get(to)) || [])
+  const below = ends.filter(({ band }) => band === places.get(item.id)!.band + 1)
+  return isArea(item) || below.length === 0 ? item : { ...item, at: sum(below.map(middleOf)) / below.length / width }
+}
+
+/** A Service leads to each Pod of a workload if they are few and stand in one row, and otherwise to the workload. */
+function withJoinedLinks({ places }: Layout, links: readonly Link[], area: Area): readonly Link[] {
+  const pods = new Set(area.boxes.map((box) => box?.id))
+  const arriving = links.filter(({ to }) => pods.has(to))
+  const isOneRow = new Set([...pods].map((id = '') => places.get(id)?.y)).size === 1
+  if (area.kind === 'Node' || (isOneRow && !area.isDense && arriving.length <= MAX_POD_LINKS)) return links
+  const joined = [...groupBy(arriving, ({ from }) => from).values()].map((ofService) => ({
+    ...(ofService.find(({ type }) => type !== 'idle') ?? ofService[0]!),
+    to: area.id,
+  }))
+  return [...links.filter(({ to }) => !pods.has(to)), ...joined]
+}
+
+export function tidied(drawing: Drawing, width: number): Drawing {
+  // The links to Pods can be hundreds, and move no item.
+  const withoutPodLinks = drawing.links.filter(({ id }) => !id.startsWith('endpoints'))
+  const draft = layoutOf({ ...drawing, links: withoutPodLinks }, width)
+  let { links } = drawing
+  for (const area of drawing.rows.flat().filter(isArea)) links = withJoinedLinks(draft, links, area)
+  const rows = drawing.rows.map((row) => row.map((item) => aboveReceivers(draft, links, withFittingNames(draft, item))))
+  return { rows, links }
+}
