@@ -1,7 +1,15 @@
 /** The pictures of packets, scheduling, storage, resources and access, used with the pointer and the keyboard. */
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type OpenedPage, runCommand, type Site, seriousViolations, startSite, waitForPrompt } from './site.ts'
+import {
+  type OpenedPage,
+  openPane,
+  runCommand,
+  type Site,
+  seriousViolations,
+  startSite,
+  waitForPrompt,
+} from './site.ts'
 
 let site: Site
 let opened: OpenedPage
@@ -15,7 +23,7 @@ beforeAll(async () => {
 afterAll(() => site.close())
 
 async function showPicture(page: Page, name: string): Promise<Locator> {
-  await page.locator('.stage').getByText('Pictures', { exact: true }).first().click()
+  await openPane(page, 'Pictures')
   await page.locator('.pictures-pane select[aria-label="Picture"]').selectOption(name)
   return page.locator(`.pictures-pane [data-picture="${name}"]`)
 }

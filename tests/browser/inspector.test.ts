@@ -1,6 +1,15 @@
 /** Tests the inspector's Events and logs, and a lesson that begins with its map folded. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { runCommand, type Site, seriousViolations, startSite, waitForOutput, waitForPrompt } from './site.ts'
+import {
+  chooseInMenu,
+  openPane,
+  runCommand,
+  type Site,
+  seriousViolations,
+  startSite,
+  waitForOutput,
+  waitForPrompt,
+} from './site.ts'
 
 let site: Site
 
@@ -16,16 +25,15 @@ test.each([
 ])('%s/security/certificates/ unfolds its map, and inspects a Pod', async (prefix, map, events, logs, previous) => {
   const { page, complaints } = await site.open(`${prefix}/security/certificates/`)
   const inspector = page.locator('.inspector')
-  const fold = page.locator('.tabs .fold')
   const terminalHeight = async () => (await page.locator('.terminal-pane').boundingBox()).height
   await waitForPrompt(page)
-  expect(await fold.getAttribute('aria-expanded')).toBe('false')
+  expect(await page.locator('.map').isVisible()).toBe(false)
   const whileFolded = await terminalHeight()
   await runCommand(page, `kubectl run crash --image=busybox -- sh -c 'echo failed; exit 1'; sleep 5; echo slept`)
   await waitForOutput(page, /^slept/m)
 
-  await page.locator('.tabs').getByRole('button', { name: map, exact: true }).press('Enter')
-  await page.locator('.map .pod').press('Enter')
+  await openPane(page, map)
+  await page.locator('.map [data-kind=Pod]').press('Enter')
   expect(await terminalHeight()).toBeLessThan(whileFolded - 100)
   await inspector.getByRole('button', { name: events, exact: true }).press('Enter')
   await inspector.getByText('Scheduled', { exact: true }).waitFor()
@@ -38,7 +46,7 @@ test.each([
   await inspector.locator('.same-command').press('Enter')
   await waitForOutput(page, /--previous/)
 
-  await fold.press('Enter')
+  await chooseInMenu(page, prefix ? '只显示终端' : 'Terminal only')
   await expect.poll(terminalHeight).toBe(whileFolded)
   expect(complaints).toEqual([])
 })

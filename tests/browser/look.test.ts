@@ -14,10 +14,13 @@ afterEach(() => site.closePages())
 
 afterAll(() => site.close())
 
-test('the prose and a figure show a Service with the same icon, in the typeface of the site', async () => {
+test('the prose and a figure give a Service the same outline, in the typeface of the site', async () => {
   const { page, complaints } = await site.open('/networking/services/')
-  const iconIn = (selector: string) => page.locator(`${selector} .kind-icon path`).first().getAttribute('d')
-  expect(await iconIn('.kind-name[data-kind=Service]')).toBe(await iconIn('.live-service'))
+  const pathOf = (selector: string) => page.locator(`${selector} path`).first().getAttribute('d')
+  const strokesOf = (path: string | null) => path!.replace(/[^a-z]/gi, '')
+  expect(strokesOf(await pathOf('.drawing [data-shape=Service]'))).toBe(
+    strokesOf(await pathOf('.kind-name[data-kind=Service] .kind-icon')),
+  )
   expect(await page.locator('svg.kind-icon:not([aria-hidden=true])').count()).toBe(0)
   expect(await page.evaluate(async () => (await document.fonts.load('1em Figtree')).length)).toBe(1)
   expect(complaints).toEqual([])

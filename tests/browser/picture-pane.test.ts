@@ -1,7 +1,7 @@
 /** The pictures beside a lesson: they fit a laptop's screen, and use only words that the reader has met. */
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { openWorkspace, runCommand, SCREENSHOT_DIR, type Site, startSite, waitForPrompt } from './site.ts'
+import { openPane, openWorkspace, runCommand, SCREENSHOT_DIR, type Site, startSite, waitForPrompt } from './site.ts'
 
 let site: Site
 beforeAll(async () => {
@@ -16,12 +16,7 @@ async function openPictures(path: string, command: string) {
   const opened = await site.open(path, { width: 1440, height: 900, theme: 'light' })
   await waitForPrompt(opened.page)
   await runCommand(opened.page, `${command}; kubectl wait --for=condition=Available deploy/web`)
-  // Only the first lessons keep the Pictures tab behind this button.
-  if (path.includes('your-first-pod')) await opened.page.locator('.tabs .more').click()
-  await opened.page
-    .locator('.tabs')
-    .getByRole('button', { name: /Pictures|图示/ })
-    .click()
+  await openPane(opened.page, path.startsWith('/zh-cn') ? '图示' : 'Pictures')
   return { ...opened, pane: opened.page.locator('.pictures-pane') }
 }
 

@@ -4,8 +4,10 @@
  */
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { STRINGS, type Strings } from '../../lessons/site/ui/strings.ts'
 import {
   HYDRATED,
+  openPane,
   runCommand,
   SCREENSHOT_DIR,
   type Site,
@@ -42,6 +44,8 @@ const CASES = LESSONS.flatMap((lesson, index) =>
   }),
 )
 
+const stringsOf = (locale: string): Strings => STRINGS[locale === '' ? 'en' : 'zh-cn']
+
 const screenshotPath = (path: string, locale: string, theme: string, width: number, suffix: string): string =>
   join(SCREENSHOT_DIR, `${path.replaceAll('/', '-')}${locale === '' ? 'en' : 'zh-cn'}-${theme}-${width}${suffix}.png`)
 
@@ -49,9 +53,9 @@ test.each(CASES)('$name in $theme at 1280 pixels', async ({ path, locale, theme,
   const { page, complaints } = await site.open(`/${locale}${path}`, { theme })
   await waitForPrompt(page)
   await runCommand(page, run)
-  await page.locator('.tabs > button').first().click()
+  await openPane(page, stringsOf(locale).map)
   await page
-    .locator('.map .pod.ready')
+    .locator('.map [data-kind=Pod][data-tone=normal]')
     .nth(pods - 1)
     .waitFor()
   await runCommand(page, 'kubectl get pods -o wide')
@@ -70,16 +74,15 @@ test.each(CASES)('$name in $theme at 390 pixels', async ({ path, locale, theme, 
   const panes = page.locator(`${HYDRATED} .pane-bar button`)
   await page.screenshot({ path: screenshotPath(path, locale, theme, 390, '') })
   expect(await overflowsHorizontally()).toBe(false)
-  await panes.nth(2).click()
+  await panes.filter({ hasText: stringsOf(locale).terminal }).click()
   await waitForPrompt(page)
   await typeInto(page.locator('.touch-line input'), run)
   await page.locator('.touch-line button[type=submit]').click()
   await waitForPrompt(page)
   await page.screenshot({ path: screenshotPath(path, locale, theme, 390, '-terminal') })
   expect(await overflowsHorizontally()).toBe(false)
-  await panes.nth(1).click()
-  await page.locator('.tabs > button').first().click()
-  await page.locator('.map .pod.ready').first().waitFor()
+  await openPane(page, stringsOf(locale).map)
+  await page.locator('.map [data-kind=Pod][data-tone=normal]').first().waitFor()
   await page.screenshot({ path: screenshotPath(path, locale, theme, 390, '-map') })
   expect(await overflowsHorizontally()).toBe(false)
   expect(await seriousViolations(page)).toEqual([])

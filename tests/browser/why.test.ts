@@ -66,7 +66,7 @@ test('a failed command offers "Why?" on a phone in Chinese, without moving the t
 test('hint shows the same hint in the terminal and in the exercise, which need not be in view', async () => {
   const { page } = await site.open('/pods/your-first-pod/')
   await page.locator('.start-exercise button').click()
-  await page.locator('.cluster-switch.on-exercise').waitFor({ state: 'attached' })
+  await page.locator('.activities').getByRole('button', { name: 'Exercise', pressed: true }).waitFor()
   await page.evaluate(() => scrollTo(0, 0))
   await page.reload()
   await page.getByRole('button', { name: 'Hint', exact: true }).first().waitFor()

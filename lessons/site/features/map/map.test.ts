@@ -317,12 +317,12 @@ test.each([
   ['accounts', 'serviceaccount', { serviceAccountName: 'menu' }],
 ])('the topic %s marks a missing %s, unless help is withheld', (topic, kind, spec) => {
   const it = after([`kubectl create ${kind} menu`, podWith({ containers: nginx(), ...spec })])
-  const html = (offersWhy) =>
-    htmlOf(CardBox, { card: graphIn(it, topic).cards.find(({ name }) => name === 'menu') }, offersWhy)
-  expect(html(true)).not.toContain('does not exist')
+  const text = (offersHelp) =>
+    JSON.stringify(itemsOf(drawingIn(it, topic, { offersHelp })).find(({ name }) => name === 'menu'))
+  expect(text(true)).not.toContain('does not exist')
   it.run(`kubectl delete ${kind.split(' ')[0]} menu`)
-  expect(html(true)).toContain('does not exist')
-  expect(html(false)).not.toContain('does not exist')
+  expect(text(true)).toContain('does not exist')
+  expect(text(false)).not.toContain('does not exist')
 })
 
 test('an optional ConfigMap that is absent is not marked', () => {
@@ -360,7 +360,7 @@ test('a topic wires its objects to what they act on, and leaves out those of the
   expect(wiresIn(it, 'configuration')).toEqual(['web failing login'])
   expect(tagsIn(it, 'configuration', 'secrets default/login')).toEqual(['password •••'])
   expect(tagsIn(it, 'resources', 'resourcequotas default/few')).toEqual(['pods 1 / 4'])
-  expect(sectionsOf(graphIn(it, 'volumes')).map(({ namespaces }) => namespaces)).toEqual([['default', '']])
+  expect(contextIn(it, 'volumes').namespaces).toEqual(['default'])
 })
 
 test("a node's meters add up the requests of its Pods that have not ended", () => {

@@ -23,7 +23,7 @@ export interface MapInputs {
 
 export interface MapContext extends MapInputs, TaggedGraph {
   readonly topic: Topic | undefined
-  /** Those that are drawn, from the largest. */
+  /** Those that are drawn. The newest come first, as they tend to call the older ones, and Pods without a controller last. */
   readonly workloads: readonly Workload[]
   /** By the ID of a workload or a Pod. */
   readonly colours: ReadonlyMap<string, number>
@@ -62,7 +62,10 @@ export function mapContextOf(inputs: MapInputs): MapContext {
     ...graph,
     objects,
     topic,
-    workloads: shown.workloads.toSorted((a, b) => b.desired - a.desired),
+    workloads: [
+      ...shown.workloads.filter(({ kind }) => kind !== 'Pod').reverse(),
+      ...shown.workloads.filter(({ kind }) => kind === 'Pod'),
+    ],
     colours: coloursOf(shown.workloads),
     namespaces: byNamespace.sort(([, a], [, b]) => b.length - a.length).flatMap(([name]) => name || []),
     detail: 'full',
