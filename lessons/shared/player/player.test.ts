@@ -5,7 +5,7 @@ import { axisOf, framePosition, nearestFrame } from './axis.ts'
 import { brokenRun } from './fixtures.ts'
 import { timeText } from './parts.ts'
 import { Player } from './player.ts'
-import { occupantOf, podSlotsOf } from './pod-slots.ts'
+import { podSlotsOf } from './pod-slots.ts'
 
 const BROKEN = brokenRun()
 const [PROPERTY] = BROKEN.properties
@@ -82,12 +82,9 @@ test('in Chinese, only the names of the API are English', () => {
 
 test('a Pod keeps its slot, which a later Pod reuses', () => {
   const pod = (label, from, until) => ({ label, changes: [{ frame: from, state: { node: 'n' } }, { frame: until }] })
-  const slots = podSlotsOf({ nodes: [], pods: [pod('a', 0, 1), pod('b', 0, 3), pod('c', 2, 3)] }, new Set()).get('n')
-  expect([0, 1, 2].map((frame) => slots.map((slot) => occupantOf(slot, frame)?.label).join())).toEqual([
-    'a,b',
-    ',b',
-    'c,b',
-  ])
+  const pods = [pod('a', 0, 1), pod('b', 0, 3), pod('c', 2, 3)]
+  const slots = podSlotsOf({ times: [0, 1, 2, 3], nodes: [], pods }).get('n')
+  expect(slots.map((slot) => slot.map((stay) => stay.pod.label))).toEqual([['a', 'c'], ['b']])
 })
 
 test('times are short', () => {

@@ -1,1 +1,0 @@
-export { isWithin, type Measure, measureOf } from '#engine/check/model/run-measure.ts'
