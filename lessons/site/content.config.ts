@@ -26,7 +26,7 @@ const stage = z.object({
   exercise: z.string().optional(),
   /** The panes of features/panes.ts that the lesson teaches. The others are in the workspace's menu. */
   tabs: z.array(z.string()).max(2).optional(),
-  /** The picture that the stage opens with. */
+  /** The lesson has the Pictures tab, which opens with this picture. */
   picture: z.enum(PICTURE_NAMES).optional(),
   /** The stage opens with the etcd members. */
   etcd: z.boolean().optional(),

@@ -2,9 +2,8 @@
  * The panes above the terminal, in the order of their tabs. Each is downloaded when it is first shown. A pane asks the cluster's worker
  * through the `queries.ts` of its folder, which needs no entry anywhere.
  */
-import { type ComponentType, h } from 'preact'
+import type { ComponentType } from 'preact'
 import type { Language } from '../platform/language.ts'
-import { whenWorkspaceStarted } from '../session/follow-reader.ts'
 import type { PaneProps } from '../session/pane-props.ts'
 import type { Pane, UiState } from '../session/state.ts'
 import { lazyComponent } from '../ui/lazy-component.tsx'
@@ -25,14 +24,6 @@ export interface PaneEntry {
   readonly applies?: (state: UiState) => boolean
 }
 
-const FilesPane = lazyComponent<PaneProps>(async () => (await import('./files/FilesPane.tsx')).FilesPane)
-
-/** A lesson's workspace may begin with this tab, but it is not visible on standby. */
-const PicturesPane = lazyComponent<PaneProps>(
-  async () => (await whenWorkspaceStarted().then(() => import('./pictures/PicturesPane.tsx'))).PicturesPane,
-  { loading: ({ strings }) => h('p', { class: 'opening' }, strings.opening) },
-)
-
 export const PANES: readonly PaneEntry[] = [
   { name: 'map', label: commonLabel('map'), View: MapPane },
   {
@@ -43,7 +34,7 @@ export const PANES: readonly PaneEntry[] = [
   {
     name: 'pictures',
     label: { en: 'Pictures', 'zh-cn': '图示' },
-    View: PicturesPane,
+    View: lazyComponent<PaneProps>(async () => (await import('./pictures/PicturesPane.tsx')).PicturesPane),
     isHiddenInAssessments: true,
   },
   {
@@ -57,7 +48,7 @@ export const PANES: readonly PaneEntry[] = [
     label: commonLabel('table'),
     View: lazyComponent<PaneProps>(async () => (await import('./table/ClusterTables.tsx')).ClusterTables),
   },
-  { name: 'files', label: commonLabel('files'), View: FilesPane },
+  { name: 'files', label: commonLabel('files'), View: lazyComponent<PaneProps>(async () => (await import('./files/FilesPane.tsx')).FilesPane) },
   {
     name: 'log',
     label: commonLabel('log'),

@@ -45,16 +45,11 @@ const clusterNeeded = new Promise<void>((resolve) => {
 })
 
 let hasStarted = false
-let onStarted: () => void
-const clusterStarted = new Promise<void>((resolve) => {
-  onStarted = resolve
-})
 
 function startCluster(): void {
   hasStarted = true
   setStandby(false)
   loadCluster()
-  onStarted()
 }
 
 /** The cluster loads while the reader reads, so that the first command need not wait for it. */
@@ -69,9 +64,6 @@ const afterPaint = (callback: () => void): void => void requestAnimationFrame(()
 
 /** Resolves when the page's cluster and terminal have to be loaded. */
 export const whenWorkspaceNeeded = (): Promise<void> => (lessonPage() ? clusterNeeded : Promise.resolve())
-
-/** Resolves when the workspace opens or the reader comes near a task, which ends the standby. */
-export const whenWorkspaceStarted = (): Promise<void> => (lessonPage() ? clusterStarted : Promise.resolve())
 
 function extentOf(element: Element): Extent {
   const { top, bottom } = element.getBoundingClientRect()

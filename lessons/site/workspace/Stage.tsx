@@ -8,7 +8,7 @@ import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import { isRunLinkText, sessionInUrl } from '#shared/share-link.ts'
 import { offerBrowser } from '../features/browser/open.ts'
 import { FileDrop } from '../features/files/FileDrop.tsx'
-import { showPicture } from '../features/pictures/shown-picture.ts'
+import { shownPicture } from '../features/pictures/shown-picture.ts'
 import { LazyStepNotice } from '../features/steps/LazyStepNotice.tsx'
 import { LazyLiveShop, PROSE_SIZE_WITH_SHOP } from '../features/storefront/LazyLiveShop.tsx'
 import { useShopOfLesson } from '../features/storefront/use-shop-of-lesson.ts'
@@ -86,7 +86,7 @@ async function openForPage({ name, language, origin, exercise, kind, picture, et
   const exam = isAssessment(kind)
   Object.assign(globalThis, { kubefoldHash: sessionQueries.hash })
   const onOpen = () => {
-    if (picture) showPicture({ name: picture }, true)
+    if (picture) shownPicture.value = { name: picture }
     if (etcd) showUpperPane('members')
   }
   await whenWorkspaceNeeded()

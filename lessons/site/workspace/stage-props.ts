@@ -11,7 +11,7 @@ export interface StageProps extends Omit<PaneProps, 'strings'>, MapSettings {
   readonly textTab?: string
   /** The panes that the page teaches, which have a tab from the start. */
   readonly tabs?: readonly string[] | undefined
-  /** The picture that the stage opens with. */
+  /** The lesson has the Pictures tab, which opens with this picture. */
   readonly picture?: PictureName | undefined
   /** The stage opens with the upper pane folded away. */
   readonly folded?: boolean | undefined

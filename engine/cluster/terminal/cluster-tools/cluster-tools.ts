@@ -59,8 +59,8 @@ function start(call: Call): Advice {
 
 const stop = (): Advice => ({
   text: bilingual(
-    'The cluster keeps running. For a new one, choose "Start over" in the playground, or start `kubefold shell` again.',
-    '集群会继续运行。如需新集群，请在练习场中选择“重新开始”，或重新运行 `kubefold shell`。',
+    'The cluster keeps running. For a new one, choose "More" and then "Start over" in the playground, or start `kubefold shell` again.',
+    '集群会继续运行。如需新集群，请在练习场的“更多”菜单中选择“重新开始”，或重新运行 `kubefold shell`。',
   ),
 })
 
