@@ -16,7 +16,7 @@ type Words = Readonly<Record<Language, string>>
 
 interface Annotated {
   /** A few words that the recorder of a run adds, such as a zone or a load. */
-  readonly note?: Words
+  readonly note?: Words | undefined
 }
 
 export interface NodeState extends Annotated {
@@ -28,7 +28,7 @@ export interface NodeState extends Annotated {
 
 export interface PodState extends Annotated {
   readonly type: 'ready' | 'not-ready' | 'failing' | 'terminating' | 'completed'
-  /** What has happened to it, which the API may not know yet. An `unlisted` Pod runs although its object is gone. */
+  /** What has happened to it, which the API may not know yet. An `unlisted` Pod runs although it is deleted, because its kubelet does not know that. */
   readonly status?: 'starting' | 'crashed' | 'restarting' | 'hung' | 'overloaded' | 'evicted' | 'preempted' | 'unlisted'
   /** Its workload and, after a space, the hash of its template. */
   readonly revision?: string
@@ -42,7 +42,7 @@ export interface PodState extends Annotated {
 }
 
 /** Something that the run is about beside its Pods and nodes, such as a customer, a Service, a disk or a role. Its label is its ID. */
-export interface PartState {
+export interface PartState extends Annotated {
   readonly kind: string
   /** The nodes are between `lower` and `bottom`. */
   readonly row: 'top' | 'middle' | 'lower' | 'bottom'

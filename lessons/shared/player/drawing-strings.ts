@@ -47,7 +47,7 @@ const EN = {
   } as FaultWords,
   targets: { DnsOutage: 'Cluster DNS', RegistryOutage: 'Image registry' } as FaultWords,
   works: 'works',
-  omitted: (pods: number, nodes: number): string => `Not shown: ${counted(pods, 'Pod')}, ${counted(nodes, 'node')}`,
+  omitted: (count: number): string => `${counted(count, 'object')} not shown`,
 }
 
 export type DrawingStrings = typeof EN
@@ -95,7 +95,7 @@ const ZH_CN: DrawingStrings = {
   },
   targets: { DnsOutage: '集群 DNS', RegistryOutage: '镜像仓库' },
   works: '正常',
-  omitted: (pods, nodes) => `未显示：${pods} 个 Pod、${nodes} 个节点`,
+  omitted: (count) => `另有 ${count} 个对象未显示`,
 }
 
 export const DRAWING_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -10,7 +10,7 @@ import { podSlotsOf, type Stay, UNSCHEDULED } from './pod-slots.ts'
 import { shortNameOf } from './short-names.ts'
 
 /** For so long, a Pod that is gone leaves its outline. */
-const OUTLINE_TIME: Millis = seconds(30)
+const OUTLINE_TIME: Millis = seconds(15)
 
 /** With more Pods on one node, they are tiles without text. */
 const MAX_NAMED_PODS = 10
@@ -78,20 +78,28 @@ function lookOf(
   return state.restarts > 0 ? 'restarted' : 'ready'
 }
 
-function podBox(at: DrawnFrame, slot: readonly Stay[], node: NodeState | undefined): Box | undefined {
-  const { run, frame, language } = at
+/** The outline of a Pod that a fault or an eviction took away stays until the violation. */
+function shownStay(at: DrawnFrame, slot: readonly Stay[]): Stay | undefined {
+  const { run, frame } = at
   const { times, violationFrame = -1 } = run.frames
   const stay = slot.findLast(({ from }) => from <= frame)
-  if (!stay) return undefined
+  if (!stay || frame < stay.until) return stay
+  const { pod, node, until } = stay
+  const wasHit = faultOn(at, pod.label) ?? stateAt(pod, until - 1)!.status
+  const isRecent = times[frame]! - times[until]! <= OUTLINE_TIME
+  return node !== UNSCHEDULED && (isRecent || (wasHit && frame <= violationFrame)) ? stay : undefined
+}
+
+function podBox(at: DrawnFrame, stay: Stay, node: NodeState | undefined): Box {
+  const { run, frame, language } = at
   const { pod, until } = stay
   const isGone = frame >= until
-  const isForgotten = frame > violationFrame && times[frame]! - times[until]! > OUTLINE_TIME
-  if (isGone && (isForgotten || stay.node === UNSCHEDULED)) return undefined
   const strings = DRAWING_STRINGS[language]
   const state = stateAt(pod, Math.min(frame, until - 1))!
   const look = lookOf(at, stay, state, node)
   const isSlow = look === 'ready' && faultOn(at, pod.label) === 'NetworkDelay'
   const text = look === 'failing' || stay.node === UNSCHEDULED ? state.statusText : strings.pods[look]
+  const tone = isSlow ? 'changed' : (TONES[look] ?? 'bad')
   const { revision = '' } = state
   const version = versionOf(at, revision)
   const isBlamed = run.moments.some(
@@ -108,7 +116,8 @@ function podBox(at: DrawnFrame, slot: readonly Stay[], node: NodeState | undefin
     status: [version && strings.versions[version], isSlow ? strings.faults.NetworkDelay : text]
       .filter(Boolean)
       .join(' · '),
-    tone: isSlow ? 'changed' : (TONES[look] ?? 'bad'),
+    // Without any other part, only the Pod can show the violation.
+    tone: isBlamed && run.frames.parts.length === 0 ? 'bad' : tone,
     colour: revisionsOf(run.frames).findIndex((one) => one.revision === revision),
     emphasis: isBlamed && !isGone ? 'strong' : undefined,
     lines: hasNotes(run.frames) ? [{ text: state.note?.[language] ?? '' }] : undefined,
@@ -144,7 +153,7 @@ export function nodeAreas(at: DrawnFrame): readonly Area[] {
   const isDense = all.some(({ slots }) => slots.length > MAX_NAMED_PODS)
   return (showsAll ? all : concerned).map(({ name, slots, track }) => {
     const state = track && stateAt(track, frame)
-    const boxes = slots.map((slot) => podBox(at, slot, state))
+    const boxes = slots.map((slot) => shownStay(at, slot)).map((stay) => stay && podBox(at, stay, state))
     if (name === UNSCHEDULED)
       return { id: 'Unscheduled Pods', kind: 'Area', name: DRAWING_STRINGS[language].unscheduled, boxes, isDense }
     return {

@@ -10,13 +10,22 @@ import { withShortNames } from './short-names.ts'
 
 export { partIdOf } from './drawn-faults.ts'
 
+const MAX_SIDE_BY_SIDE = 2
+
 const plainText = ({ run, language }: DrawnFrame, sentence: Sentence | undefined): string | undefined =>
   sentence && withShortNames(sentence[language], run)
+
+/** The parts from which a link ever leads to this one. Pods are left out, because they come and go. */
+const sourcesOf = ({ frames: { links, parts } }: RecordedRun, id: string): readonly string[] =>
+  links
+    .map(({ changes }) => changes[0]!.state!)
+    .filter(({ from, to }) => to === id && parts.some(({ label }) => label === from))
+    .map(({ from }) => from)
 
 function partBox(at: DrawnFrame, track: Track<PartState>): Box {
   const states = track.changes.flatMap(({ state }) => state ?? [])
   const current = stateAt(track, at.frame)
-  const { kind, title, caption } = current ?? states[0]!
+  const { kind, title, caption, note } = current ?? states[0]!
   const roomFor = (field: 'caption' | 'text'): string | undefined =>
     states.some((state) => state[field]) ? '' : undefined
   return {
@@ -26,13 +35,15 @@ function partBox(at: DrawnFrame, track: Track<PartState>): Box {
     caption: plainText(at, caption) ?? roomFor('caption'),
     status: plainText(at, current?.text) ?? roomFor('text'),
     tone: current ? current.status : 'idle',
+    lines: note && [{ text: plainText(at, note)! }],
+    under: sourcesOf(at.run, track.label),
     emphasis: at.frame < track.changes[0]!.frame ? 'hidden' : undefined,
   }
 }
 
 function omissionBoxes({ run, language }: DrawnFrame): readonly Box[] {
   const { pods, nodes } = run.frames.omitted
-  const name = DRAWING_STRINGS[language].omitted(pods, nodes)
+  const name = DRAWING_STRINGS[language].omitted(pods + nodes)
   return pods + nodes > 0 ? [{ id: 'Omitted objects', kind: 'Note', name, tone: 'gone' }] : []
 }
 
@@ -48,9 +59,11 @@ export function drawingOf(run: RecordedRun, frame: number, language: Language): 
   const at = { run, frame, language }
   const partsIn = (row: PartState['row']): readonly Box[] =>
     run.frames.parts.filter(({ changes }) => changes[0]!.state!.row === row).map((track) => partBox(at, track))
+  const top = [...partsIn('top'), ...targetBoxes(at)]
+  const middle = partsIn('middle')
+  const fitsOneRow = top.length + middle.length <= MAX_SIDE_BY_SIDE && middle.every(({ under }) => under!.length === 0)
   const rows = [
-    [...partsIn('top'), ...targetBoxes(at)],
-    partsIn('middle'),
+    ...(fitsOneRow ? [[...top, ...middle]] : [top, middle]),
     partsIn('lower'),
     nodeAreas(at),
     [...partsIn('bottom'), ...omissionBoxes(at)],

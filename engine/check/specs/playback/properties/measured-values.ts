@@ -61,6 +61,17 @@ function numberAt(node: Node, scope: ExplanationScope): number | undefined {
   return isNumber && !isSecret ? Number(value) : undefined
 }
 
+/** Tells the objects of a filtered list by the most telling name in it. */
+function countLabel(kind: string, list: Node): Sentence {
+  const names = allNodes(list).flatMap((node) => ('name' in node ? node.name : []))
+  const plural = pluralOfKind(kind)
+  if (names.includes('nodeName') && names.includes('_==_'))
+    return phrase(`matching ${plural} on the node`, `节点上匹配的 ${kind}`)
+  if (isCallOf(list, 'ready')) return phrase(`matching ${plural} that are ready`, `匹配且就绪的 ${kind}`)
+  if (names.includes('runningPods')) return phrase('matching Pods that run', '匹配且在运行的 Pod')
+  return phrase(`matching ${plural}`, `匹配的 ${kind}`)
+}
+
 /** Names a number without CEL: by what it counts, or else by the fields that it reads. */
 function numberLabel(node: Node): Sentence {
   const known = quantityPhrase(node)
@@ -72,7 +83,7 @@ function numberLabel(node: Node): Sentence {
   const parts = allNodes(node)
   const list = parts.map(countedList).findLast(Boolean)
   const kind = list && !isCallOf(list, 'distinct') && listedKind(list)
-  if (kind) return phrase(`${pluralOfKind(kind)} that count`, `计入的 ${kind}`)
+  if (kind) return countLabel(kind, list)
   const field = parts.findLast((part) => part.kind === 'field')
   if (!field) return phrase('value', '数值')
   const name = asCode(field.name)

@@ -1,15 +1,18 @@
 /** Gives the frames of a Check's run the parts that its subject needs, and takes out the Pods that have no share in it. */
 import type { World } from '../../../../cluster/world.ts'
+import { isUrl } from '../../../../conditions/connections/connections.ts'
+import type { ConnectionTest } from '../../../../conditions/expression.ts'
+import { createProbes } from '../../../../conditions/questions.ts'
 import { unique } from '../../../../std/lists.ts'
 import type { RecordedRun } from '../../../model/recorded-run.ts'
 import type { PodState, RunFrames, Track } from '../../../model/run-frames.ts'
-import { type Expectation, trafficQueriesOf } from '../../file/check-file.ts'
+import { conditionsOf, type Expectation, trafficQueriesOf } from '../../file/check-file.ts'
 import type { CheckRun } from '../../run/check-run.ts'
 import { snapshotOf } from '../../run/monitors.ts'
 import type { Story } from '../story/story.ts'
 import { refusalTopic } from '../topics/access.ts'
 import { breachTopics, causeTopics, conditionTopics } from '../topics/choose-topics.ts'
-import { trafficTopic } from '../topics/customers.ts'
+import { answerTopic, trafficTopic } from '../topics/customers.ts'
 import { measureTopics } from '../topics/measures.ts'
 import { joinDescriptions, type Topic } from '../topics/topic.ts'
 import { type PropertyTopics, topicTracks } from '../topics/topic-tracks.ts'
@@ -24,6 +27,17 @@ interface SubjectSetting extends Pick<Story, 'breach' | 'runCause'> {
 
 const isFirst = ({ path }: Expectation): boolean => path[1] === 'expect' && Number(path[2]) === 0
 
+/** A promise that only counts Pods is still made to customers, whose request another expectation names. */
+function customersOfPromise(promise: Expectation, { check }: CheckRun): readonly Topic[] {
+  const testsOf = (expectation: Expectation): readonly ConnectionTest[] =>
+    conditionsOf(expectation).flatMap(({ connectionTests }) => connectionTests)
+  const request = check.expect
+    .flatMap(testsOf)
+    .find(({ selector, destination }) => selector === undefined && isUrl(destination))
+  const hasClient = testsOf(promise).length + trafficQueriesOf(promise).length > 0
+  return request && !hasClient ? [answerTopic(createProbes()(request.destination))] : []
+}
+
 function topicsOf(
   expectation: Expectation,
   { frames, properties }: RecordedRun,
@@ -37,8 +51,9 @@ function topicsOf(
     .map((track) => trafficTopic(track, run.check.traffic!.find(({ name }) => name === track.label)!))
   const asked = [
     ...traffic,
+    ...(isPromise && isFirst(expectation) ? customersOfPromise(expectation, run) : []),
     ...conditionTopics(expectation, violation?.snapshot ?? snapshotOf(run)),
-    ...measureTopics(property),
+    ...measureTopics(property, violation && breach),
   ]
   if (!violation) return { property, topics: asked }
   const { request } = violation.explanation

@@ -13,13 +13,13 @@ import { evaluate } from '../../../../lang/cel/interpreter.ts'
 import type { Call, Node } from '../../../../lang/cel/parser.ts'
 import { isErrorValue } from '../../../../lang/cel/values.ts'
 import { distinctBy } from '../../../../std/lists.ts'
-import type { MomentSubject } from '../../../model/recorded-run.ts'
+import type { MomentSubject, Sentence } from '../../../model/recorded-run.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { listedKind } from '../../causes/breaches/counts.ts'
 import { searchOf } from '../../causes/breaches/parts.ts'
 import type { ObjectField } from '../../causes/words/causes.ts'
 import type { Breach } from '../../causes/words/model.ts'
-import { subjectAt, subjectFor } from '../../causes/words/sentences.ts'
+import { say, subjectAt, subjectFor } from '../../causes/words/sentences.ts'
 import { conditionsOf, type Expectation } from '../../file/check-file.ts'
 import { decisiveTests } from '../properties/measured-values.ts'
 import { passes, type SingleTest } from '../properties/single-tests.ts'
@@ -98,6 +98,13 @@ const isShownInPlace = ({ kind, field = [] }: MomentSubject): boolean =>
   (kind === 'Pod' || kind === 'Node') &&
   (field.length === 0 || ['conditions', 'phase', 'deletionTimestamp', 'name'].includes(field[1]!))
 
+/** A text with which a wrong field would pass. A number has its threshold instead. */
+function expectedWords(cause: RunCause | undefined): Sentence | undefined {
+  const edit = cause?.type === 'wrong-field' ? cause.edits?.[0]?.[0] : undefined
+  const value = edit?.type === 'set' && edit.value
+  return typeof value === 'string' ? say(`expected: ${value}`, `预期：${value}`) : undefined
+}
+
 /** The objects that violate a condition in `world`, or the kind that it lacks. A connection or a permission has its own topic. */
 export function breachTopics(breach: Breach, world: World): readonly Topic[] {
   const { type, fields = [], objects, lackingKind = breach.counterpartKind, cause } = breach
@@ -112,7 +119,11 @@ export function breachTopics(breach: Breach, world: World): readonly Topic[] {
   )
   const isLacking = lackingKind !== undefined && objects.every(({ kind }) => kind !== lackingKind)
   return [
-    ...shown.slice(0, MAX_TOPICS).map((subject) => objectTopic(subject, isLacking ? undefined : world)),
+    ...shown
+      .slice(0, MAX_TOPICS)
+      .map((subject, index) =>
+        objectTopic(subject, isLacking ? undefined : world, index === 0 ? expectedWords(cause) : undefined),
+      ),
     ...(isLacking ? [lackTopic(lackingKind, objects[0] && partIdFor(objects[0]))] : []),
   ]
 }

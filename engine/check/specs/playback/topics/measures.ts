@@ -1,9 +1,10 @@
 /** Describes the number that decides a property, beside its threshold. */
 import type { PropertyTrack, Sentence, Threshold } from '../../../model/recorded-run.ts'
 import { isWithin, measureOf } from '../../../model/run-measure.ts'
+import type { Breach } from '../../causes/words/model.ts'
 import { say } from '../../causes/words/sentences.ts'
 import { untranslated } from '../properties/phrases.ts'
-import type { Topic } from './topic.ts'
+import { partIdFor, type Topic } from './topic.ts'
 
 /** A number without a threshold has to settle, so its last few values are shown. */
 const SHOWN_VALUES = 5
@@ -19,21 +20,29 @@ const CHINESE_BOUNDS = {
 const thresholdWords = ({ type, text }: Threshold): Sentence =>
   say(`must be ${type} ${text}`, `应${CHINESE_BOUNDS[type]}${text}`)
 
-/** A count of failed requests needs none, because their client shows them. */
-export function measureTopics(property: PropertyTrack): readonly Topic[] {
+/** With more, their links would hide them. */
+const MAX_LINKED = 6
+
+/** Failed requests need none, because their client shows them. If there are too many objects, it points at them. */
+export function measureTopics(property: PropertyTrack, breach?: Breach): readonly Topic[] {
   const measure = measureOf(property)
-  if (!measure || measure.unit === 'requests') return []
+  if (!measure || measure.unit === 'requests' || measure.unit === 'share') return []
   const { label: caption, threshold, points } = measure
   const changes = points.filter(({ value }, index) => value !== points[index - 1]?.value)
-  const text = threshold && thresholdWords(threshold)
+  const ofUnrest = breach?.type === 'unrest' ? say('must settle', '应稳定下来') : undefined
+  const text = threshold ? thresholdWords(threshold) : ofUnrest
+  const surplus = breach?.type === 'surplus' ? breach.objects.map(partIdFor) : []
+  // Two Pods of one name cannot be told apart by it.
+  const counted = surplus.length <= Math.min(MAX_LINKED, new Set(surplus).size) ? surplus : []
+  const id = `Measure ${caption.en}`
   const topic: Topic = ({ frame, wrongStatus }) => {
     const shown = changes.filter((point) => point.frame <= frame).slice(threshold ? -1 : -SHOWN_VALUES)
     const title = untranslated(shown.map((point) => point.text).join(' → ') || '—')
     const isMet = threshold && wrongStatus !== 'bad' && shown.some(({ value }) => isWithin(value, threshold))
     const status = isMet ? 'good' : wrongStatus
     return {
-      parts: [{ id: `Measure ${caption.en}`, kind: 'Measure', row: 'top', caption, title, text, status }],
-      links: [],
+      parts: [{ id, kind: 'Measure', row: 'top', caption, title, text, status }],
+      links: status === 'bad' ? counted.map((to) => ({ from: id, to, type: 'reference', status })) : [],
     }
   }
   return [topic]

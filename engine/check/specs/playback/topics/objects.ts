@@ -14,6 +14,9 @@ import type { Topic } from './topic.ts'
 
 const ABSENT: Sentence = say('does not exist', '不存在')
 
+/** A longer list or map does not fit a box, so only its field is named. */
+const MAX_NESTED_LENGTH = 36
+
 function jobWords(job: KubeObject): Sentence {
   if (statusCondition(job, 'Complete')) return say('complete', '已完成')
   return statusCondition(job, 'Failed') ? say('failed', '已失败') : say('not finished', '尚未完成')
@@ -38,7 +41,8 @@ function fieldWords(world: World, object: KubeObject, field: FieldPath): Sentenc
   const name = shortFieldText(field)
   const setting = settingText(world, object, field)
   if (!setting) return say(`${name} is not set`, `未设置${name}`)
-  return untranslated(setting.replace(/^status\.(\w+Statuses\[\d+\]\.)?/, ''))
+  const short = setting.replace(/^status\.(\w+Statuses\[\d+\]\.)?/, '')
+  return untranslated(short.length > MAX_NESTED_LENGTH && /[\]}]$/.test(short) ? name : short)
 }
 
 function objectOf(world: World, { kind, key }: MomentSubject): KubeObject | undefined {
@@ -56,7 +60,7 @@ function stateWords(world: World, subject: MomentSubject): Sentence {
 }
 
 /** The object counts as wrong whenever it is as in the world `wrongIn`. The field of a Pod or a node gets a box that points at it. */
-export function objectTopic(subject: MomentSubject, wrongIn?: World): Topic {
+export function objectTopic(subject: MomentSubject, wrongIn?: World, note?: Sentence): Topic {
   const { kind, key } = subject
   const id = `${kind} ${key}`
   const wrong = wrongIn && stateWords(wrongIn, subject)
@@ -67,7 +71,9 @@ export function objectTopic(subject: MomentSubject, wrongIn?: World): Topic {
     const status = (text.en === wrong?.en && wrongStatus) || otherwise
     const names = { caption: untranslated(kind), title: untranslated(asCode(key)) }
     return {
-      parts: [{ id, kind: isDrawn || kind === 'Service' ? 'Field' : kind, row: 'middle', ...names, text, status }],
+      parts: [
+        { id, kind: isDrawn || kind === 'Service' ? 'Field' : kind, row: 'middle', ...names, text, note, status },
+      ],
       links: isDrawn && text !== ABSENT ? [{ from: id, to: key, type: 'reference', status }] : [],
     }
   }

@@ -5,6 +5,7 @@ import { type Snapshot, visibleObjects } from '../../../../conditions/functions/
 import { selectedPods } from '../../../../diagnosis/lookup/selected-pods.ts'
 import { isPodTerminal } from '../../../../kinds/core/pod/pod-state.ts'
 import type { Branch, CallGraph, TrafficCause, TrafficReason } from '../../../../traffic/graph.ts'
+import { type ServerLoad, serverLoads } from '../../../../traffic/statistics.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
 import type { LinkState } from '../../../model/run-frames.ts'
 import { objectsTitled } from '../../causes/words/requests.ts'
@@ -34,7 +35,7 @@ export const REASON_WORDS: Readonly<Record<TrafficReason, Sentence>> = {
 }
 
 /** A Service, with an idle link to each Pod that it selects. */
-export function describeService(
+function describeService(
   { world }: Snapshot,
   service: Service,
   row: 'middle' | 'bottom',
@@ -50,7 +51,7 @@ export function describeService(
 }
 
 /** A destination that is no Service. */
-export function describeHost(destination: string): Description {
+function describeHost(destination: string): Description {
   const title = untranslated(isUrl(destination) ? parseDestination(destination).host : destination)
   return { parts: [{ id: `Host ${title.en}`, kind: 'Host', row: 'middle', title }], links: [] }
 }
@@ -58,6 +59,7 @@ export function describeHost(destination: string): Description {
 interface RouteWalk {
   readonly snapshot: Snapshot
   readonly graph: CallGraph
+  readonly loads: readonly ServerLoad[]
   /** A mere connection makes no calls, and succeeds with a container that hangs. */
   readonly sendsRequests: boolean
   readonly pods: ReadonlyMap<string | undefined, Pod>
@@ -89,6 +91,14 @@ function linkFor(from: string, to: string, reason: TrafficReason | undefined): L
   }
 }
 
+/** A route only says where new connections go. With traffic, a server may get no requests, or more than it can serve. */
+function withLoad({ loads }: RouteWalk, server: string | undefined, link: LinkState): LinkState {
+  if (loads.length === 0 || link.type !== 'flowing') return link
+  const load = loads.find((one) => one.server === server)
+  if (!load) return { ...link, type: 'idle' }
+  return load.rate > load.capacity ? { ...link, status: 'bad' } : link
+}
+
 /** `caller` is the ID of a Pod. Without one, the requests come from the client, which has dialled `entry`. */
 function describeBranch(walk: RouteWalk, branch: Branch, caller: string | undefined, entry?: Service): Description {
   const { snapshot, graph, sendsRequests, pods, followed } = walk
@@ -106,7 +116,7 @@ function describeBranch(walk: RouteWalk, branch: Branch, caller: string | undefi
   const reason = branch.failure?.reason ?? (sendsRequests ? ofServer : undefined)
   const id = partIdFor(service)
   const { parts, links } = describeService(snapshot, service, caller ? 'bottom' : 'middle', reason === 'no-endpoints')
-  const toPod = pod && reason !== 'denied' ? [linkFor(id, partIdFor(pod), reason)] : []
+  const toPod = pod && reason !== 'denied' ? [withLoad(walk, handler?.server, linkFor(id, partIdFor(pod), reason))] : []
   const fromCaller = caller ? [linkFor(caller, id, reason)] : []
   return joinDescriptions([{ parts, links: [...fromCaller, ...toPod, ...links] }, ...further])
 }
@@ -120,7 +130,9 @@ export function describeRoute(
 ): Description {
   const visible = visibleObjects(snapshot, 'pods') as readonly Pod[]
   const pods = new Map(visible.map((pod) => [pod.metadata.uid, pod]))
-  const walk: RouteWalk = { snapshot, graph, pods, sendsRequests: isUrl(url), followed: new Set() }
+  const { traffic } = snapshot.world
+  const loads = traffic?.graph === graph ? serverLoads(traffic) : []
+  const walk: RouteWalk = { snapshot, graph, loads, pods, sendsRequests: isUrl(url), followed: new Set() }
   const branches = graph.routes[graph.sources[name] ?? ''] ?? []
   const { parts, links } = joinDescriptions(branches.map((branch) => describeBranch(walk, branch, undefined, entry)))
   if (parts.length === 0) return entry ? describeService(snapshot, entry, 'middle') : describeHost(url)

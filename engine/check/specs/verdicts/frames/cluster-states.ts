@@ -19,6 +19,7 @@ import { memoize } from '../../../../std/cache.ts'
 import { sum } from '../../../../std/lists.ts'
 import { serverLoads } from '../../../../traffic/statistics.ts'
 import type { NodeState, PodState } from '../../../model/run-frames.ts'
+import { isOnLostNode } from '../../causes/words/pods.ts'
 
 export type LabelledStates<State> = ReadonlyMap<string, State>
 
@@ -82,6 +83,7 @@ const overloadedPods = memoize((traffic: NonNullable<World['traffic']>): readonl
 )
 
 function happeningOf(world: World, pod: Pod, { type, restarts, statusText }: PodState): PodState['status'] {
+  if (isDeleting(pod) && isOnLostNode(world, pod) && hasRunningContainer(world, pod)) return 'unlisted'
   if (isDeleting(pod) || isPodTerminal(pod)) return disruptionOf(pod)
   if (type === 'failing') return ['Error', 'Unknown'].includes(statusText) ? 'crashed' : undefined
   if (pod.status?.phase !== 'Running') return 'starting'
@@ -93,7 +95,8 @@ function happeningOf(world: World, pod: Pod, { type, restarts, statusText }: Pod
 }
 
 function podStateOf(world: World, pod: Pod): PodState {
-  const { generateName, labels = {} } = pod.metadata
+  // A script that creates Pods may end their names with a random number.
+  const { name, generateName = /^.+-(?=\d{3,}$)/.exec(name)?.[0], labels = {} } = pod.metadata
   const workload = topWorkloadOf(world, pod)
   const hash = labels['pod-template-hash'] ?? labels['controller-revision-hash']
   const owner = workload === pod ? generateName?.replace(/-$/, '') : workload.metadata.name
