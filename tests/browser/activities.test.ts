@@ -34,6 +34,7 @@ const controlsOf = (page: Page): Promise<readonly string[]> =>
 test.each([
   ['/before-the-cluster/what-is-kubernetes/', 1366],
   ['/pods/your-first-pod/', 1366],
+  ['/workloads/rollouts/', 1366],
   ['/zh-cn/before-the-cluster/what-is-kubernetes/', 390],
 ])('%s has at most 12 controls at %i pixels, also after its first command', async (path, width) => {
   const { page, complaints } = await site.open(path, { width, height: 768 })

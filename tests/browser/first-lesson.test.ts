@@ -14,13 +14,11 @@ const LESSON = '/before-the-cluster/what-is-kubernetes/'
 test('lesson 0 has the map and few controls, and hides an answer until it is asked for', async () => {
   const { page, complaints } = await site.open(LESSON)
   await waitForPrompt(page)
-  await page.locator('.map .control').waitFor()
-  expect(await page.locator('.map .part.up .label').allTextContents()).toEqual([
-    'API server',
-    'etcd',
-    'Scheduler',
-    'Controller manager',
-  ])
+  await page.locator('.map [data-id=control-plane]').waitFor()
+  const components = await page.locator('.map [data-kind=Component][data-tone=normal]').allTextContents()
+  expect(components).toEqual(
+    ['API server', 'etcd', 'Scheduler', 'Controller manager'].map((name) => expect.stringContaining(name)),
+  )
   expect(await page.locator('.stage-head button').count()).toBe(0)
   expect(await page.locator('.stage-actions > button').allTextContents()).toEqual(['Undo', 'Wait 30 seconds', 'More'])
 
@@ -54,5 +52,6 @@ test("the map names a Deployment's ReplicaSet", async () => {
   await waitForPrompt(page)
   await runCommand(page, 'kubectl create deployment web --image=nginx --replicas=2')
   await (await openMenu(page)).getByLabel('Group Pods by node').uncheck()
-  expect(await page.locator('.map .set .kind').textContent()).toBe('ReplicaSet')
+  await page.getByLabel('Details on the Map').selectOption('owners')
+  expect(await page.locator('.map [data-kind=ReplicaSet]').textContent()).toContain('ReplicaSet')
 })

@@ -11,7 +11,6 @@ import {
   type Site,
   startCommand,
   startSite,
-  tabTo,
   terminalText,
   waitForOutput,
   waitForPresent,
@@ -57,7 +56,7 @@ test('creating a Deployment shows running Pods on the map and in the terminal', 
   const { page, complaints } = await site.open('/playground/')
   await waitForPrompt(page)
   await runCommand(page, 'kubectl create deployment web --image=nginx --replicas=3')
-  await page.locator('.map .pod.ready').nth(2).waitFor()
+  await page.locator('.map [data-kind=Pod][data-tone=normal]').nth(2).waitFor()
   await runCommand(page, 'kubectl get pods')
   const text = await terminalText(page)
   expect(text.match(/web-\S+\s+1\/1\s+Running/g)).toHaveLength(3)
@@ -68,7 +67,7 @@ test('tab completes verbs, kinds and live names; ctrl-r searches the history; ct
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
   await runCommand(page, 'kubectl run solo --image=nginx')
-  await page.locator('.map .pod.ready').waitFor()
+  await page.locator('.map [data-kind=Pod][data-tone=normal]').waitFor()
   await page.keyboard.type('kubectl desc')
   await page.keyboard.press('Tab')
   await waitForOutput(page, /kubectl describe $/m)
@@ -93,15 +92,15 @@ test('the timeline shows an earlier state and can resume from it', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
   await runCommand(page, 'kubectl run solo --image=nginx')
-  await page.locator('.map .pod.ready').waitFor()
+  await page.locator('.map [data-kind=Pod][data-tone=normal]').waitFor()
   await chooseInMenu(page, 'Rewind')
   const slider = page.locator('.scrubber')
   await slider.click()
   await page.keyboard.press('Home')
   await page.locator('.past').waitFor()
-  await expect.poll(() => page.locator('.map .pod').count()).toBe(0)
+  await expect.poll(() => page.locator('.map [data-kind=Pod]').count()).toBe(0)
   await page.getByRole('button', { name: 'Back to now' }).click()
-  await page.locator('.map .pod.ready').waitFor()
+  await page.locator('.map [data-kind=Pod][data-tone=normal]').waitFor()
   await slider.click()
   await page.keyboard.press('Home')
   await page.getByRole('button', { name: 'Undo to here' }).click()
@@ -115,11 +114,11 @@ test('undo reverts the last command, and redo reapplies it', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
   await runCommand(page, 'kubectl run solo --image=nginx')
-  await page.locator('.map .pod').waitFor()
+  await page.locator('.map [data-kind=Pod]').waitFor()
   await page.getByRole('button', { name: 'Undo' }).click()
-  await expect.poll(() => page.locator('.map .pod').count()).toBe(0)
+  await expect.poll(() => page.locator('.map [data-kind=Pod]').count()).toBe(0)
   await chooseInMenu(page, 'Redo')
-  await expect.poll(() => page.locator('.map .pod').count()).toBe(1)
+  await expect.poll(() => page.locator('.map [data-kind=Pod]').count()).toBe(1)
 })
 
 test('Step processes one fact and shows its type', async () => {
@@ -144,7 +143,7 @@ test('a link replays to an identical state, in another tab and without a browser
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
   await runCommand(page, 'kubectl apply -f web.yaml')
-  await page.locator('.map .pod.ready').nth(2).waitFor()
+  await page.locator('.map [data-kind=Pod][data-tone=normal]').nth(2).waitFor()
   await runCommand(page, 'kubectl scale deployment web --replicas=2')
   await chooseInMenu(page, 'Pause')
   const hash = await waitForStableHash(page)
@@ -173,18 +172,18 @@ test('the session persists across a reload', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
   await runCommand(page, 'kubectl run solo --image=nginx')
-  await page.locator('.map .pod.ready').waitFor()
+  await page.locator('.map [data-kind=Pod][data-tone=normal]').waitFor()
   await page.reload()
   await waitForOutput(page, /pod\/solo created/)
   await chooseInMenu(page, 'Start over')
-  await expect.poll(() => page.locator('.map .pod').count()).toBe(0)
+  await expect.poll(() => page.locator('.map [data-kind=Pod]').count()).toBe(0)
 })
 
 test('a session that replays to another cluster opens from its last state', async () => {
   const { page, complaints } = await site.open('/playground/')
   await waitForPrompt(page)
   await runCommand(page, 'kubectl run solo --image=nginx')
-  await page.locator('.map .pod.ready').waitFor()
+  await page.locator('.map [data-kind=Pod][data-tone=normal]').waitFor()
   /** Gives the stored state another hash, as a correction of the simulation would give the replay. */
   const changeHash = () =>
     page.evaluate(async () => {
@@ -279,13 +278,13 @@ test('the Pod inspector opens and closes by keyboard', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
   await runCommand(page, 'kubectl run solo --image=nginx')
-  await page.locator('.map .pod.ready').waitFor()
+  await page.locator('.map [data-kind=Pod][data-tone=normal]').waitFor()
   await page.keyboard.press('Alt+2')
-  await tabTo(page.locator('.map .pod.ready'))
+  await page.locator('.map [data-kind=Pod]:focus').waitFor()
   await page.keyboard.press('Enter')
   await page.locator('.inspector').waitFor()
   await expect.poll(() => page.evaluate(() => document.activeElement?.className)).toBe('inspector')
   await page.keyboard.press('Escape')
   await expect.poll(() => page.locator('.inspector').count()).toBe(0)
-  await expect.poll(() => page.evaluate(() => document.activeElement?.classList.contains('pod'))).toBe(true)
+  await expect.poll(() => page.evaluate(() => document.activeElement?.matches('[data-kind=Pod]'))).toBe(true)
 })

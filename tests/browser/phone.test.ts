@@ -39,9 +39,9 @@ test.each([844, 664])('at a height of %i, a command is drawn once, and its Pods 
 
   await typeInto(field, 'kubectl scale deploy demo --replicas=4')
   await run.tap()
-  await page.locator('.map .pod.ready').nth(3).waitFor()
+  await page.locator('.map [data-kind=Pod][data-tone=normal]').nth(3).waitFor()
   const map = (await page.locator('.map').boundingBox())!
-  for (const pod of await page.locator('.map .pod').all()) {
+  for (const pod of await page.locator('.map [data-kind=Pod]').all()) {
     const box = (await pod.boundingBox())!
     expect(box.y).toBeGreaterThan(map.y)
     expect(box.y + box.height).toBeLessThan(map.y + map.height)

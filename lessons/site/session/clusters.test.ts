@@ -275,13 +275,10 @@ describe('a lesson that follows its reader', () => {
       scrollBy: vi.fn(),
     }
     for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value)
-    let progress = 'unloaded'
-    void tab.whenWorkspaceNeeded().then(() => {
-      progress = 'standby'
-      return tab.whenWorkspaceStarted().then(() => {
-        progress = 'started'
-      })
-    })
+    let isLoaded = false
+    void tab.whenWorkspaceNeeded().then(() => (isLoaded = true))
+    let isSuspended = false
+    tab.onCommandSent((command) => (isSuspended = command.isSuspended ?? isSuspended))
     return {
       ...tab,
       clock,
@@ -291,7 +288,7 @@ describe('a lesson that follows its reader', () => {
       toggle: () => button.dispatchEvent(new Event('click')),
       async stateAfter(millis = 0) {
         await clock.advance(millis)
-        return `${dataset.workspace} ${progress}`
+        return `${dataset.workspace} ${isLoaded ? (isSuspended ? 'standby' : 'started') : 'unloaded'}`
       },
       scrollTo(task, figure = FAR) {
         Object.assign(tops, { task, figure })

@@ -1,7 +1,6 @@
-/** The dialog with keyboard shortcuts and the map legend, opened with `?` or its button. */
+/** The dialog with keyboard shortcuts, opened with `?` or from the menu. */
 import { useEffect, useRef } from 'preact/hooks'
 import type { Language } from '../platform/language.ts'
-import { POD_STATE_LABELS, StatusIcon } from '../ui/cluster/StatusIcon.tsx'
 import { ICONS } from '../ui/icons.tsx'
 import type { Strings } from '../ui/strings.ts'
 
@@ -25,21 +24,6 @@ const SHORTCUTS: Shortcuts = [
   ['← → ↑ ↓', 'Move the focused divider; Enter resets it', '移动获得焦点的分隔条；按 Enter 复位'],
   ['?', 'Show this help', '显示本帮助'],
 ]
-
-const POD_STATES = ['waiting', 'starting', 'unready', 'ready', 'failing', 'leaving', 'done'] as const
-
-const Legend = ({ strings }: { readonly strings: Strings }) => (
-  <ul class="legend" aria-label={strings.legend}>
-    {POD_STATES.map((health) => (
-      <li key={health}>
-        <svg width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
-          <StatusIcon health={health} x={0} y={0} size={6} />
-        </svg>
-        {strings[POD_STATE_LABELS[health]]}
-      </li>
-    ))}
-  </ul>
-)
 
 export interface HelpProps {
   readonly strings: Strings
@@ -70,7 +54,6 @@ export function KeyboardHelp({ strings, language, open, close }: HelpProps) {
           <dd key={`${keys}=`}>{language === 'en' ? en : zh}</dd>,
         ])}
       </dl>
-      <Legend strings={strings} />
     </dialog>
   )
 }
