@@ -1,6 +1,7 @@
 /** Draws a cluster, on the server or in the browser. It is as wide as its parent, and as high as its content. */
 import { type ComponentChildren, h, type RefObject } from 'preact'
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { useWidth } from '../use-width.ts'
 import { type Attributes, type Canvas, stretched } from './canvas.ts'
 import type { DrawingLanguage } from './descriptions.ts'
 import { moveFocus } from './focus.ts'
@@ -29,19 +30,6 @@ export interface DrawingProps {
 }
 
 const USUAL_WIDTH = 640
-
-function useWidth(element: RefObject<HTMLElement>, expected: number): number {
-  const [width, setWidth] = useState(expected)
-  useLayoutEffect(() => {
-    const measure = (): void => setWidth((last) => element.current?.clientWidth || last)
-    // A change of size within the observer's callback would be reported as an error.
-    const observer = new ResizeObserver(() => requestAnimationFrame(measure))
-    observer.observe(element.current!)
-    measure()
-    return () => observer.disconnect()
-  }, [])
-  return width
-}
 
 /** An action can remove its own button. The focus then stays in the drawing. */
 function useKeptFocus(element: RefObject<HTMLElement>): void {

@@ -25,9 +25,13 @@ const ICON = 20
 
 export const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(most, value))
 
-/** A Chinese character is a square, and others are a little more than half as wide. */
-export const textWidth = (text = '', size = SMALL_SIZE): number =>
-  size * sum([...text].map((character) => (character >= '\u2e80' ? 1 : 0.56)))
+/** As a share of the font size. A Chinese character is a square. */
+function characterWidth(character: string): number {
+  if (character >= '\u2e80' || character === '…') return 1
+  return /[A-Zmw]/.test(character) ? 0.72 : 0.55
+}
+
+export const textWidth = (text = '', size = SMALL_SIZE): number => size * sum([...text].map(characterWidth))
 
 function rowsOfText({ text, wraps }: Line, width: number): number {
   if (!wraps) return 1

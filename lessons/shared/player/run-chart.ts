@@ -1,9 +1,10 @@
 /** The chart of one property, with its threshold or deadline, and the periods in which it is broken. It is also the slider for the time. */
-import { type ComponentChildren, h, type RefObject } from 'preact'
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { type ComponentChildren, h } from 'preact'
+import { useRef } from 'preact/hooks'
 import type { PropertyTrack, RecordedRun } from '#engine/check/model/recorded-run.ts'
 import type { Millis } from '#engine/std/time.ts'
 import { el, prose } from '../markup.ts'
+import { useWidth } from '../use-width.ts'
 import { type Axis, frameAtInstant, framePosition, ticksOf } from './axis.ts'
 import { chartMarks } from './chart-marks.ts'
 import { percent, roughTimeText, textWidth, timeText } from './parts.ts'
@@ -39,16 +40,6 @@ const HEIGHT = 86
 const LEVEL_GAP = 13
 const TICK_GAP = 48
 const USUAL_WIDTH = 560
-
-function useWidth(element: RefObject<Element>): number {
-  const [width, setWidth] = useState(USUAL_WIDTH)
-  useEffect(() => {
-    const observer = new ResizeObserver(([entry]) => setWidth(entry!.contentRect.width || USUAL_WIDTH))
-    observer.observe(element.current!)
-    return () => observer.disconnect()
-  }, [])
-  return width
-}
 
 function line({ axis, y, end }: Plot, run: RecordedRun, { points }: Series, name: string): ComponentChildren {
   const last = Math.min(end, 100 - axis.positionOf(axis.knots.at(-1)!) + axis.positionOf(run.frames.times.at(-1)! + 1))
@@ -105,7 +96,7 @@ function axes({ run, before, axis, y, end, width }: Plot, levels: readonly Level
 export function RunChart(props: RunChartProps): ComponentChildren {
   const { run, before, property, axis, instant, strings, hidesFuture, scrubber } = props
   const lane = useRef<HTMLDivElement>(null)
-  const width = useWidth(lane)
+  const width = useWidth(lane, USUAL_WIDTH)
   const series = seriesOf(property, strings)
   const { label, points, threshold } = series
   const formerProperty = before?.properties[run.properties.indexOf(property)]
