@@ -1,4 +1,5 @@
 /** Browser tests for the figures of the lessons. tests/course/figures.test.ts checks what each one shows. */
+import type { Locator } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { controlsOf, FIGURE_PAGES, figuresOn, moveControl, visitFigure } from './figure-pages.ts'
 import { runCommand, type Site, seriousViolations, startSite, waitForOutput, waitForPrompt } from './site.ts'
@@ -13,15 +14,13 @@ afterEach(() => site.closePages())
 
 afterAll(() => site.close())
 
-/** A figure has a board, a picture or both, and each has a twin. */
-async function expectTextTwins(figure) {
-  const hasBoard = (await figure.locator('.live-board').count()) > 0
+/** A picture has a twin of its own. All other drawings share one. */
+async function expectTextTwin(figure: Locator): Promise<void> {
   const pictures = figure.locator('.live-picture')
   const hasPicture = (await pictures.count()) > 0
-  expect(hasBoard || hasPicture).toBe(true)
   await figure.getByRole('button', { name: 'As text' }).press('Enter')
-  if (hasBoard) expect(await figure.locator('.live-twin').textContent()).toMatch(/node-1|control-plane/)
   if (hasPicture) expect(await pictures.nth(1).textContent()).toMatch(/\w{3}/)
+  else expect(await figure.locator('.live-twin').textContent()).toMatch(/node-1|control-plane/)
 }
 
 test.each(FIGURE_PAGES)('the figures of /%s fit a phone, and work by keyboard', async (path) => {
@@ -32,7 +31,7 @@ test.each(FIGURE_PAGES)('the figures of /%s fit a phone, and work by keyboard', 
   for (const figure of figures) {
     await visitFigure(figure)
     for (const control of await controlsOf(figure)) await moveControl(control)
-    await expectTextTwins(figure)
+    await expectTextTwin(figure)
     expect(await figure.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0)
   }
   await page.evaluate(() => scrollTo(0, document.body.scrollHeight))
@@ -41,22 +40,27 @@ test.each(FIGURE_PAGES)('the figures of /%s fit a phone, and work by keyboard', 
   expect(complaints).toEqual([])
 })
 
-test('the first frame of every figure fits a screen of 1366 × 650 with its controls, in both languages', async () => {
+test('the first frame of every figure fits a screen of 1366 × 650 in both languages, also beside the workspace', async () => {
   const { context } = await site.open('/no-such-page/')
-  const page = await context.browser()!.newPage({ javaScriptEnabled: false, viewport: { width: 1366, height: 650 } })
+  const page = await context
+    .browser()!
+    .newPage({ javaScriptEnabled: false, reducedMotion: 'reduce', viewport: { width: 1366, height: 650 } })
   const tooLarge: string[] = []
   for (const path of FIGURE_PAGES.flatMap((path) => [path, `zh-cn/${path}`])) {
     await page.goto(site.address + path)
     await figuresOn(page)
     const figures = await page.evaluate(() =>
-      [...document.querySelectorAll<HTMLElement>('[data-figure]')].map((figure) => {
-        const { left, right, width, height } = figure.getBoundingClientRect()
-        const room = innerHeight - document.querySelector('header.header')!.clientHeight
-        return {
-          name: `${figure.dataset.figure} is ${width} × ${height}`,
-          fits: height <= room && left >= 0 && right <= innerWidth,
-        }
-      }),
+      ['closed', 'open'].flatMap((workspace) =>
+        [...document.querySelectorAll<HTMLElement>('[data-figure]')].map((figure) => {
+          figure.closest('[data-workspace]')?.setAttribute('data-workspace', workspace)
+          const { left, right, width, height } = figure.getBoundingClientRect()
+          const room = innerHeight - document.querySelector('header.header')!.clientHeight
+          return {
+            name: `${figure.dataset.figure} is ${width} × ${height}`,
+            fits: height <= room && left >= 0 && right <= innerWidth,
+          }
+        }),
+      ),
     )
     expect(figures).not.toEqual([])
     tooLarge.push(...figures.filter(({ fits }) => !fits).map(({ name }) => `${path}: ${name}`))
@@ -65,15 +69,28 @@ test('the first frame of every figure fits a screen of 1366 × 650 with its cont
 })
 
 test('a figure opens in a terminal as the reader left it', async () => {
-  const { page, context } = await site.open('/')
-  const [figure] = await figuresOn(page)
-  await visitFigure(figure!)
-  await page.getByRole('button', { name: 'Start a rollout' }).click()
+  const { page, context } = await site.open('/workloads/rollouts/')
+  const figure = page.locator('[data-figure=rollout-strategy]')
+  await visitFigure(figure)
+  await figure.getByRole('button', { name: 'Release version 2' }).click()
   const opening = context.waitForEvent('page')
-  await page.getByRole('button', { name: 'Open in a terminal' }).click()
+  await figure.getByRole('button', { name: 'Open in a terminal' }).click()
   const terminal = await opening
   await terminal.waitForURL(/playground\/#s=/)
   await waitForPrompt(terminal)
   await runCommand(terminal, 'kubectl get deployment web -o wide')
-  expect(await waitForOutput(terminal, /SELECTOR/)).toMatch(/nginx:1\.28 +app=web/)
+  expect(await waitForOutput(terminal, /SELECTOR/)).toMatch(/shop:2 +app=web/)
+})
+
+test('a click deletes a Pod, whose replacement gets the next letter, and the drawing keeps its height', async () => {
+  const { page } = await site.open('/workloads/deployments/')
+  const figure = page.locator('[data-figure=deployment-replicas]')
+  await visitFigure(figure)
+  const drawing = figure.locator('.drawing')
+  const { height } = (await drawing.boundingBox())!
+  await drawing.getByRole('button', { name: /web A, Ready, web-\w+-\w{5}/ }).click()
+  const names = async (): Promise<string[]> =>
+    (await drawing.locator('[data-kind=Pod] .drawing-name').allTextContents()).sort()
+  await expect.poll(names, { timeout: 30_000 }).toEqual(['web B', 'web C', 'web D'])
+  expect((await drawing.boundingBox())!.height).toBe(height)
 })
