@@ -76,8 +76,8 @@ test('without a script, the whole story is text, and nothing claims to be a cont
   expect(markupOf({})).not.toMatch(/<button|slider|style=/)
 })
 
-test('in Chinese, only the names of the API are English', () => {
-  expect(new Set(textOf({ language: 'zh-cn' }).match(/[a-z]{4,}/gi))).toEqual(new Set(['Role', 'Service']))
+test('in Chinese, only the names in the run are English', () => {
+  expect(new Set(textOf({ language: 'zh-cn' }).match(/[a-z]{4,}/gi))).toEqual(new Set(['node']))
 })
 
 test('a Pod keeps its slot, which a later Pod reuses', () => {
