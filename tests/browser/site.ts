@@ -89,7 +89,7 @@ export function launchChromium(): Promise<Browser> {
   return chromium.launch({ executablePath, headless: true, args: ARGS })
 }
 
-/** For tests that open the built site. */
+/** For tests that host the complete site, with its link previews. */
 export function launchBrowser(): Promise<Browser> {
   if (!existsSync(`${SITE}/previews`))
     throw new Error('dist/site is missing, or npm start built it without link previews: run npm run build -- course')
@@ -97,7 +97,8 @@ export function launchBrowser(): Promise<Browser> {
 }
 
 export async function startSite(): Promise<Site> {
-  const browser = await launchBrowser()
+  if (!existsSync(`${SITE}/index.html`)) throw new Error('dist/site is missing: run npm run build -- course')
+  const browser = await launchChromium()
   const serving = await serveSite(SITE, 4500)
   return {
     address: serving.address,

@@ -41,7 +41,7 @@ export const TRANSFORMED = [
   'lessons/site/features/map/map.test.ts',
   'lessons/site/session/stage.long.test.ts',
   'lessons/site/features/figures/diagrams/pipeline-and-store.long.test.ts',
-  'lessons/site/workspace/lesson-tabs.test.ts',
+  'lessons/site/workspace/control-names.test.ts',
   'tests/compatibility/scenes.course.test.ts',
   'tests/compatibility/submission.course.test.ts',
   'tests/library-reference/library-docs.long.test.ts',
