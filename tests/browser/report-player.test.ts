@@ -66,16 +66,18 @@ afterAll(async () => {
   rmSync(folder, { recursive: true })
 })
 
+const DRAWING = '.player .drawing'
+
 const textOf = async (selector: string) => (await page.locator(selector).allTextContents()).join('\n')
-const slider = () => page.getByRole('slider', { name: 'Time in the run' })
-const isAt = (type: string) => page.locator(`.is-${type}[aria-current=step]`).isVisible()
+const slider = () => page.getByRole('slider')
+const isAt = (type: string) => page.locator(`.player-moment.is-${type}`).isVisible()
 
 test('it opens at the violation, which the page also shows without its script', async () => {
   expect(await isAt('violation')).toBe(true)
-  expect(await textOf('.player-map')).toMatch(/some requests fail.*connection refused.*Terminating/)
+  expect(await textOf(DRAWING)).toMatch(/Some errors.*Service web.*web [AB]old · stopping/)
   const plain = await browser.newPage({ javaScriptEnabled: false })
   await plain.goto(address)
-  expect(await plain.locator('.player-map').innerHTML()).toBe(await page.locator('.player-map').innerHTML())
+  expect(await plain.locator(DRAWING).textContent()).toBe(await textOf(DRAWING))
   expect(await plain.locator('button:enabled:visible, [role=slider]').count()).toBe(0)
   await plain.close()
 })
@@ -83,45 +85,47 @@ test('it opens at the violation, which the page also shows without its script', 
 test('dragging from the violation to the start shows the healthy cluster, and moves nothing', async () => {
   await slider().scrollIntoViewIfNeeded()
   const track = (await slider().boundingBox())!
-  const nodes = await page.locator('.player-nodes').boundingBox()
-  const pin = (await page.locator('.player-pin.is-violation').boundingBox())!
-  await page.mouse.move(pin.x + pin.width / 2, track.y + track.height / 2)
+  const nodes = await page.locator('[data-id=node-1]').boundingBox()
+  const position = Number(await slider().getAttribute('aria-valuenow'))
+  await page.mouse.move(track.x + (track.width * position) / 100, track.y + track.height / 2)
   await page.mouse.down()
   expect(await isAt('violation')).toBe(true)
   await page.mouse.move(track.x, track.y + track.height / 2, { steps: 20 })
   await page.mouse.up()
-  expect(await textOf('.player-cluster')).toMatch(/at 0s.*endpoints answer/)
+  expect(await textOf(DRAWING)).toContain('An answer')
+  expect(await isAt('start')).toBe(true)
   expect(await slider().boundingBox()).toEqual(track)
-  expect(await page.locator('.player-nodes').boundingBox()).toEqual(nodes)
+  expect(await page.locator('[data-id=node-1]').boundingBox()).toEqual(nodes)
 })
 
 test('the keyboard reaches every frame, markup stays text, and nothing is requested', async () => {
   await tabTo(slider())
   await page.keyboard.press('Home')
-  const lastFrame = Number(await slider().getAttribute('aria-valuemax'))
-  const seen = [await textOf('.player-cluster')]
-  for (let frame = 1; frame <= lastFrame; frame++) {
+  const { frames, moments } = JSON.parse(await textOf('script[type="application/json"]')).run
+  const seen = []
+  for (const _time of frames.times) {
+    seen.push(await textOf('.player'))
     await page.keyboard.press('ArrowRight')
-    seen.push(await textOf('.player-cluster'))
   }
-  for (const time of await page.locator('.player-time').allTextContents()) expect(seen.join()).toContain(`at ${time}`)
-  expect(seen.join()).toContain('Not scheduled')
-  expect(await slider().getAttribute('aria-valuenow')).toBe(String(lastFrame))
-  expect(await textOf('.player-timeline')).toContain(MARKUP)
+  expect(seen.join()).toContain('web Cnew · starting')
+  expect(seen.at(-1)).toContain(`${moments.length} of ${moments.length}`)
+  expect(await slider().getAttribute('aria-valuenow')).toBe('100')
+  expect(seen.join()).toContain(MARKUP)
   expect(await page.locator('img').count()).toBe(0)
   expect(events).toEqual([address])
 })
 
 test('a click, the arrow keys and the buttons go from moment to moment', async () => {
-  const current = () => textOf('[aria-current=step] .player-number')
-  await page.locator('.player-moment').first().click()
+  const current = async () => (await textOf('.player-moment')).split(' ')[0]
+  await slider().press('Home')
+  await page.locator('.player-title').click()
   await page.keyboard.press('ArrowLeft')
   expect(await current()).toBe('1')
   await page.keyboard.press('ArrowRight')
   await page.getByRole('button', { name: 'Next' }).click()
   expect(await current()).toBe('3')
   await page.getByRole('button', { name: 'Back' }).click()
-  expect(await textOf('.player-story [aria-live]')).toMatch(/^2 of \d+: \w/)
+  expect(await textOf('.player-status')).toMatch(/^2 of \d+ · \w/)
 })
 
 test.each([

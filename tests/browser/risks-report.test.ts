@@ -38,13 +38,12 @@ async function open(options: BrowserContextOptions, events: string[] = []): Prom
 }
 
 const namesOfDown = (page: Page) =>
-  page.locator('.call-node', { hasText: 'down' }).locator('.object-name').allTextContents()
+  page.locator('.drawing-box', { hasText: 'down' }).locator('.drawing-name').allTextContents()
 
 test('the keyboard chooses a risk and plays it, markup stays text, and nothing is requested', async () => {
   const events: string[] = []
   const page = await open({ viewport: { width: 1300, height: 900 } }, events)
   const slider = page.getByRole('slider')
-  await page.clock.install()
   await tabTo(page.getByRole('button', { name: 'risk 3' }))
   await page.keyboard.press('Enter')
   expect(await namesOfDown(page)).toEqual(['shop.example', 'cart'])
@@ -52,17 +51,11 @@ test('the keyboard chooses a risk and plays it, markup stays text, and nothing i
   await page.keyboard.press('Home')
   expect(await namesOfDown(page)).toEqual([])
   await page.keyboard.press('ArrowRight')
-  expect(await page.locator('[aria-current=step] .player-sentence').textContent()).toBe(`A Pod of cart ${MARKUP}`)
-  await page.getByRole('button', { name: 'Play' }).press('Enter')
-  await expect
-    .poll(async () => {
-      await page.clock.runFor(2000)
-      return slider.getAttribute('aria-valuetext')
-    })
-    .toBe('1m')
-  expect(await page.locator('.player-play').getAttribute('aria-label')).toBe('Play')
+  expect(await page.locator('.player-sentence').textContent()).toBe(`A Pod of cart ${MARKUP}`)
+  await page.keyboard.press('End')
+  expect(await slider.getAttribute('aria-valuetext')).toMatch(/^1m/)
   await page.getByRole('combobox').selectOption({ label: 'When etcd is rolled out' })
-  expect(await page.locator('.player-summary').textContent()).toContain('survives')
+  expect(await page.locator('.player-lead').textContent()).toContain('survives')
   expect(events).toEqual([address])
 })
 
@@ -71,8 +64,8 @@ test('a cell of the table opens the player on its experiment', async () => {
   const row = page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: 'cart' }) })
   await row.getByRole('button', { name: 'harmed: cart, Drain' }).press('Enter')
   expect(await namesOfDown(page)).toEqual(['shop.example', 'cart'])
-  expect(await page.locator('.player-play:focus').count()).toBe(1)
-  expect((await page.locator('.player-play').boundingBox())!.y).toBeGreaterThan(0)
+  expect(await page.locator('.player:focus').count()).toBe(1)
+  expect((await page.locator('.player-title').boundingBox())!.y).toBeGreaterThan(0)
 })
 
 test('without its script, it shows the graph, the risks and no control', async () => {
@@ -85,7 +78,7 @@ test('without its script, it shows the graph, the risks and no control', async (
 test.each(['dark', 'light'] as const)('it fits a phone and is accessible in the %s theme', async (colorScheme) => {
   const page = await open({ colorScheme, viewport: { width: 390, height: 800 } })
   await page.getByRole('button', { name: 'risk 1' }).click()
-  expect((await page.getByRole('button', { name: 'Play' }).boundingBox())!.y).toBeLessThan(400)
+  expect((await page.locator('.player-title').boundingBox())!.y).toBeLessThan(400)
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
   expect(await seriousViolations(page)).toEqual([])
 })
@@ -114,7 +107,7 @@ test('a cell shows the top of a long experiment, and the graph marks what is stu
   await page.goto(pathToFileURL(path).href)
   await page.getByRole('button', { name: 'harmed: cart, Drain' }).click()
   expect((await page.getByRole('combobox').boundingBox())!.y).toBeGreaterThanOrEqual(0)
-  const names = page.locator('.call-node', { hasText: 'stuck' }).locator('.object-name')
+  const names = page.locator('.drawing-box', { hasText: 'stuck' }).locator('.drawing-name')
   await page.getByRole('slider').press('End')
   expect(await names.allTextContents()).toEqual(['cart'])
   await page.getByRole('slider').press('Home')

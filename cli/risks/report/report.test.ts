@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest'
+import { layoutOf } from '#shared/drawing/layout.ts'
 import type { RiskReport } from '../../../engine/check/model/risk-report.ts'
 import { callGraphOf } from '../../../engine/check/report/risks/call-graph.ts'
 import { modelOf, riskRunOf, SHOP, withSuffix } from '../../../engine/check/report/risks/fixtures.ts'
 import { runStatements } from '../../../engine/check/report/risks/run-wording.ts'
 import { riskReportFiles } from './files.ts'
-import { CARD_WIDTH, callLayoutOf } from './html/layout.ts'
+import { graphDrawingOf } from './html/graph.ts'
 import { toneOf } from './html/page.ts'
 import { recordedExperiments } from './html/recorded-experiment.ts'
 
@@ -99,28 +100,26 @@ describe('text from the input stays text', () => {
 describe('the graph', () => {
   test('without the script, it shows the worst moment of the first risk in words', async () => {
     const page = await written('a.html')
-    expect(page).toMatch(/is-target" title="db" [^>]*data-health="down">.{0,150}✕ down/)
-    expect(page).toMatch(/title="cart" [^>]*data-health="up"/)
+    expect(page).toMatch(/data-emphasis="strong"((?!<g ).)*>db<.{0,50}>down</)
+    expect(page).toMatch(/drawing-name">cart<.{0,50}>up</)
     expect(page).toContain('Down: shop.example (requests), db. Degraded: web.')
   })
 
   test('an entry point is only degraded while one of its sources is up', async () => {
     const [entryPoint] = SHOP.model.entryPoints
     const model = { ...SHOP.model, entryPoints: [entryPoint, { ...entryPoint, source: 'other' }] }
-    expect(await written('a.html', { ...SHOP, model })).toContain('title="shop.example" data-health="degraded"')
+    expect(await written('a.html', { ...SHOP, model })).toMatch(/drawing-name">shop.example<.{0,50}>degraded</)
   })
 
-  test('40 workloads with cycles have cards that do not overlap, and a wire for each call', () => {
+  test('40 workloads with cycles have boxes that do not overlap, and a link for each call', () => {
     const calls = Array.from({ length: 90 }, (_none, index) => `s${index % 40}>s${(index * 7 + (index >> 3) + 1) % 40}`)
-    const { nodes, edges } = callGraphOf(modelOf(...calls))
-    const { cards, wires, width, height } = callLayoutOf(new Map(nodes.map(({ id }) => [id, 62])), edges)
-    const boxes = [...cards.values()]
-    expect(boxes).toHaveLength(41)
-    for (const box of boxes) {
-      expect(boxes.filter(({ x, y }) => x === box.x && Math.abs(y - box.y) < 62)).toEqual([box])
-      expect(box.y > 0 && box.y + 62 < height && box.x + CARD_WIDTH < width).toBe(true)
-    }
-    for (const { to, path } of wires) expect(path).toMatch(new RegExp(` ${cards.get(to)!.y + 31}H\\d+$`))
+    const model = modelOf(...calls)
+    const graph = callGraphOf(model)
+    const { places, routes } = layoutOf(graphDrawingOf(model, graph), 900)
+    const boxes = [...places.values()]
+    expect([boxes.length, routes.length]).toEqual([41, graph.edges.length])
+    for (const box of boxes)
+      expect(boxes.filter(({ band, x }) => band === box.band && box.x <= x && x < box.x + box.width)).toEqual([box])
   })
 })
 

@@ -41,8 +41,6 @@ export interface PropertyTrack {
   readonly says: string
   /** A condition of the reader, which has no part in the verdict of the run. */
   readonly isWatch?: boolean
-  /** It breaks when it has been `waiting` for too long. */
-  readonly hasDeadline?: boolean
   /** How long it may be `waiting` before it breaks. */
   readonly deadline?: Millis
   /** The verdict of this run alone. */

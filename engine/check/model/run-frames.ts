@@ -79,7 +79,6 @@ export interface RunFrames {
   readonly violationFrame?: number
   readonly nodes: readonly Track<NodeState>[]
   readonly pods: readonly Track<PodState>[]
-  readonly services?: readonly never[]
   readonly parts: readonly Track<PartState>[]
   readonly links: readonly Track<LinkState>[]
   readonly sources: readonly Track<SourceState>[]

@@ -1,7 +1,7 @@
 /** Chooses the number that decides a property, for its chart and for the drawing. */
 import type { MeasuredValue, PropertyTrack, Threshold } from './recorded-run.ts'
 
-export interface Measure extends Pick<MeasuredValue, 'label' | 'unit' | 'threshold'> {
+interface Measure extends Pick<MeasuredValue, 'label' | 'unit' | 'threshold'> {
   /** Each applies from its frame until the next. */
   readonly points: readonly { readonly frame: number; readonly value: number; readonly text: string }[]
 }

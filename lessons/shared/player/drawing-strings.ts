@@ -47,7 +47,9 @@ const EN = {
   } as FaultWords,
   targets: { DnsOutage: 'Cluster DNS', RegistryOutage: 'Image registry' } as FaultWords,
   works: 'works',
-  omitted: (count: number): string => `${counted(count, 'object')} not shown`,
+  notShown: 'Not shown',
+  objects: (count: number): string => counted(count, 'more object'),
+  changes: (count: number): string => counted(count, 'more change'),
 }
 
 export type DrawingStrings = typeof EN
@@ -95,7 +97,9 @@ const ZH_CN: DrawingStrings = {
   },
   targets: { DnsOutage: '集群 DNS', RegistryOutage: '镜像仓库' },
   works: '正常',
-  omitted: (count) => `另有 ${count} 个对象未显示`,
+  notShown: '未显示',
+  objects: (count) => `另外 ${count} 个对象`,
+  changes: (count) => `另外 ${count} 次变化`,
 }
 
 export const DRAWING_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -116,8 +116,8 @@ function podBox(at: DrawnFrame, stay: Stay, node: NodeState | undefined): Box {
     status: [version && strings.versions[version], isSlow ? strings.faults.NetworkDelay : text]
       .filter(Boolean)
       .join(' · '),
-    // Without any other part, only the Pod can show the violation.
-    tone: isBlamed && run.frames.parts.length === 0 ? 'bad' : tone,
+    // If no other part shows the violation, the Pod has to.
+    tone: isBlamed && run.frames.parts.every((part) => stateAt(part, frame)?.status !== 'bad') ? 'bad' : tone,
     colour: revisionsOf(run.frames).findIndex((one) => one.revision === revision),
     emphasis: isBlamed && !isGone ? 'strong' : undefined,
     lines: hasNotes(run.frames) ? [{ text: state.note?.[language] ?? '' }] : undefined,

@@ -42,9 +42,10 @@ function partBox(at: DrawnFrame, track: Track<PartState>): Box {
 }
 
 function omissionBoxes({ run, language }: DrawnFrame): readonly Box[] {
-  const { pods, nodes } = run.frames.omitted
-  const name = DRAWING_STRINGS[language].omitted(pods + nodes)
-  return pods + nodes > 0 ? [{ id: 'Omitted objects', kind: 'Note', name, tone: 'gone' }] : []
+  const { pods, nodes, frames } = run.frames.omitted
+  const { notShown, objects, changes } = DRAWING_STRINGS[language]
+  const status = [pods + nodes > 0 && objects(pods + nodes), frames > 0 && changes(frames)].filter(Boolean).join(' · ')
+  return status ? [{ id: 'Omitted objects', kind: 'Note', name: notShown, status, tone: 'gone' }] : []
 }
 
 const recordedLinks = (at: DrawnFrame): readonly Link[] =>

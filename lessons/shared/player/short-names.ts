@@ -4,12 +4,7 @@ import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
 import type { RunFrames } from '#engine/check/model/run-frames.ts'
 import { memoize } from '#engine/std/cache.ts'
 import { groupBy } from '#engine/std/group-by.ts'
-
-const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ'
-
-/** After Z comes AA. */
-const letterAt = (index: number): string =>
-  index < 0 ? '' : letterAt(Math.floor(index / LETTERS.length) - 1) + LETTERS[index % LETTERS.length]
+import { podLetters } from '../drawing/pod-letters.ts'
 
 const withoutNamespace = (label: string): string => label.replace(/^[\w-]+\//, '')
 
@@ -22,7 +17,7 @@ const shortNamesOf = memoize(({ pods }: RunFrames): ReadonlyMap<string, string> 
     .sort((one, other) => one.frame - other.frame || (one.node ?? '').localeCompare(other.node ?? '', 'en'))
   return new Map(
     [...groupBy(generated, ({ owner }) => owner!)].flatMap(([owner, group]) =>
-      group.map(({ label }, index) => [withoutNamespace(label), `${owner} ${letterAt(index)}`]),
+      group.map(({ label }, index) => [withoutNamespace(label), `${owner} ${podLetters(index)}`]),
     ),
   )
 })

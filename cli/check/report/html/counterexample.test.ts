@@ -28,8 +28,8 @@ test('a report without a counterexample has no script', async () => {
 
 test('the markup shows the violation and its timeline once, and the policy allows only the script of the page', async () => {
   const { page } = await outputs(podCheck('web'))
-  expect(page).toMatch(/shape-pod is-ready.{0,200}title="web"/)
-  expect(page.match(/player-moment is-violation" aria-current="step"/g)).toHaveLength(1)
+  expect(page).toMatch(/data-kind="Pod"[^>]*data-id="web"|data-id="web"[^>]*data-kind="Pod"/)
+  expect(page.match(/player-moment is-violation"/g)).toHaveLength(1)
   expect(page).not.toContain(' style="')
   expect(page.match(/<li class="is-violation"/g)).toHaveLength(1)
   expect(page).toContain('Reproduce it with --seed 1')
@@ -54,7 +54,7 @@ test('markup in any text stays text, and what is left out is named', () => {
   const markup = renderToString(counterexamplePlayer({ run: brokenRun(text) }))
   expect(markup.match(/<\/script|<!--|<img/g)).toEqual(['</script'])
   expect(dataIn(markup).frames.pods[0].label).toBe('</script><!--<img src=x>\\u202e')
-  expect(markup).toContain('Not shown: 3 more changes · 1 more Pod')
+  expect(markup).toMatch(/Not shown.*1 more object · 3 more changes/)
 })
 
 test.each([

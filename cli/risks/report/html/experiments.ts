@@ -68,7 +68,7 @@ function follow(root: Element): void {
   const section = root.closest('#application')!
   const target = getComputedStyle(section).position === 'sticky' ? section.parentElement! : root
   target.scrollIntoView()
-  root.querySelector<HTMLElement>('.player-play')!.focus({ preventScroll: true })
+  root.querySelector<HTMLElement>('.player')!.focus({ preventScroll: true })
 }
 
 export function Experiments({ graph, experiments, first }: ExperimentsProps): ComponentChildren {

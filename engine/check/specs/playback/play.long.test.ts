@@ -6,7 +6,7 @@ import { presetWorld } from '../../../cluster/presets/presets.ts'
 import { allPods } from '../../../cluster/world.ts'
 import { runCommand, saveFiles, startCluster } from '../../deploy/apply/start.ts'
 import { runCheck } from '../run-check.ts'
-import { playPlan, possibleFaults, retargetPlan } from './play.ts'
+import { playPlan, retargetPlan } from './play.ts'
 import { checkSourceSchema, runPlanSchema } from './schema.ts'
 import { sourceOptionsOf } from './source.ts'
 
@@ -47,7 +47,8 @@ const colours = ({ changes }) =>
   changes.map(({ state }) => state.type).filter((type, index, all) => type !== all[index - 1])
 
 function deletionAt(source, at, fields = {}) {
-  const [{ targets, ...fault }] = possibleFaults(source, NO_FAULTS, at)
+  const { untried, faultsAt } = playPlan(source, NO_FAULTS)
+  const [{ targets, ...fault }] = faultsAt(untried.frames.times.findLastIndex((time) => time <= at))
   return { seed: 1, faults: [{ ...fault, at, target: targets[0], ...fields }] }
 }
 

@@ -6,7 +6,6 @@ import type { Snapshot } from '../../../conditions/functions/objects.ts'
 import { type Fault, hasDuration, injectionFacts, parametersFrom, targetsOf } from '../../../search/faults/catalogue.ts'
 import { lazy } from '../../../std/cache.ts'
 import { jsonEquals } from '../../../std/json-value.ts'
-import type { Millis } from '../../../std/time.ts'
 import { titleOf } from '../../model/identity.ts'
 import type { RecordedRun } from '../../model/recorded-run.ts'
 import { changedManifestOf } from '../../model/remedy.ts'
@@ -19,7 +18,6 @@ import { adviseOnRun } from '../adviser.ts'
 import type { CheckRun } from '../run/check-run.ts'
 import { snapshotOf } from '../run/monitors.ts'
 import { replayRecordingOf } from '../run/run.ts'
-import { worldDuringRun } from '../run/world-at.ts'
 import { podsAtViolation } from '../verdicts/counterexample.ts'
 import { locatedCause } from '../verdicts/located-violations.ts'
 import { type DeployedSource, deploySource } from './deployed-source.ts'
@@ -127,18 +125,6 @@ export function retargetPlan(from: CheckSource, plan: RunPlan, to: CheckSource, 
 
 /** A kind of fault with the longest duration that the Check permits. */
 export type PossibleFault = Omit<Fault, 'target'> & { readonly targets: readonly string[] }
-
-/** The faults of `spec.faults` that would hit something at the time `at` of the plan's run. There are none if it cannot be played. */
-export function possibleFaults(
-  source: CheckSource,
-  plan: RunPlan,
-  at: Millis,
-  host: SourceHost = {},
-): readonly PossibleFault[] {
-  const deployed = deploySource(source, plan, host)
-  if ('findings' in deployed || !deployed.check.faults) return []
-  return faultsIn(worldDuringRun(deployed.check, deployed.initial, stepsOfPlan(plan), at), deployed)
-}
 
 function faultsIn(world: World, { check: { faults: budget } }: DeployedSource): readonly PossibleFault[] {
   if (!budget) return []

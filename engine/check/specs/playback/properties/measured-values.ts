@@ -2,10 +2,11 @@
 import { bodyOf } from '../../../../conditions/evaluate.ts'
 import type { CelCondition } from '../../../../conditions/expression.ts'
 import type { Snapshot } from '../../../../conditions/functions/objects.ts'
-import { allNodes, isCallOf, literalArgumentOf } from '../../../../conditions/functions/syntax.ts'
+import { allNodes, celSource, isCallOf, literalArgumentOf } from '../../../../conditions/functions/syntax.ts'
 import { measure } from '../../../../conditions/functions/traffic.ts'
 import { evaluate } from '../../../../lang/cel/interpreter.ts'
 import type { Call, Node } from '../../../../lang/cel/parser.ts'
+import { isErrorValue } from '../../../../lang/cel/values.ts'
 import { formatDuration, parseDuration } from '../../../../std/duration.ts'
 import { groupBy } from '../../../../std/group-by.ts'
 import { pluralOfKind } from '../../../model/check-result.ts'
@@ -44,6 +45,9 @@ const BOUNDS = new Map<string, readonly (Threshold['type'] | undefined)[]>([
   ['_!=_', [undefined, 'exactly']],
 ])
 
+/** Kubernetes omits these counts of a status when they are 0. */
+const OMITTED_IF_ZERO = /\.status\.(\w*[rR]eplicas|number\w+|active|succeeded|failed)$/
+
 function numberAt(node: Node, scope: ExplanationScope): number | undefined {
   const duration = literalArgumentOf(node, 'duration')
   if (duration !== undefined) return Number(parseDuration(duration)) || 0
@@ -53,9 +57,10 @@ function numberAt(node: Node, scope: ExplanationScope): number | undefined {
     if ('reason' in measured) return undefined
     return query.metric === 'failedRequests' ? measured.value : Number(measured.value.toPrecision(3))
   }
-  // The number may be made from the data of a Secret.
   const value = evaluate(node, scope)
+  if (isErrorValue(value) && node.kind === 'field' && OMITTED_IF_ZERO.test(celSource(node))) return 0
   const isNumber = typeof value === 'bigint' || Number.isFinite(value)
+  // The number may be made from the data of a Secret.
   const isSecret =
     allNodes(node).some((inner) => isCallOf(inner, 'int', 'double')) && scope.mask(String(value)) !== String(value)
   return isNumber && !isSecret ? Number(value) : undefined

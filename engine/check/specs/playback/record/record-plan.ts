@@ -140,7 +140,7 @@ export function recordPlan(given: RunSetting, plan: RunPlan): PlanRecording {
     (expectation, index): PropertyTrack => ({
       title: propertyTitle(expectation, setting.titles),
       says: expectation.text,
-      ...('within' in expectation && { hasDeadline: true, deadline: expectation.within }),
+      ...('within' in expectation && { deadline: expectation.within }),
       ...verdicts[index]!,
       changes: trackAt(kept.frames, observations.properties, String(index)).changes as PropertyTrack['changes'],
     }),

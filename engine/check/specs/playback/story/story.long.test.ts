@@ -101,7 +101,7 @@ test.each([
   const spec = { images: SLOW, steps: [fault(kind, 'node-1', '88s')], expect: [recovers] }
   const run = recordedRun(spec, web({ pod: PINNED, container: PROBED }))
   expect(run.cause.en).toMatch(cause)
-  expect(run.properties[0].hasDeadline).toBe(true)
+  expect(run.properties[0].deadline).toBeGreaterThan(0)
   expect(textOf(run)).toContain('past the deadline')
   expect(textOf(run)).not.toContain('lands')
 })
@@ -111,7 +111,7 @@ test('a count that Kubernetes omits stays in the track, and is explained', () =>
   const run = recordedRun({ steps: [fault('PodDeletion')], expect: [{ always }] }, web())
   expect(run.properties[0].changes.flatMap(({ state }) => state.values.map(({ text }) => text))).toEqual([
     '1',
-    '—',
+    '0',
     '1',
   ])
   expect(textOf(run)).toContain('omits a count of 0')

@@ -44,14 +44,15 @@ export const answerTopic =
     const source = testSourceOf(destination, undefined)
     const route = describeRoute(snapshot, testGraphOf(world, source), source, serviceOf(world, destination, undefined))
     const failure = outcomeWords(probe, world)
-    const path = /^https?:\/\/[^/]*(\/.+)/.exec(destination)?.[1]
+    // Only a whole URL can be masked, so its path is never shown alone.
+    const address = /^https?:\/\/[^/]*\/./.test(destination) ? untranslated(destination) : undefined
     const ifAnswered = wanted ? 'good' : wrongStatus
     const ifFailed = wanted ? 'bad' : 'idle'
     const state = {
       caption: isUrl(destination) ? say('The customer gets', '顾客得到') : say('A client gets', '客户端得到'),
       title: failure ?? say('An answer', '正常响应'),
       status: failure ? ifFailed : ifAnswered,
-      text: wanted ? (path && untranslated(path)) || undefined : say('should get none', '不应得到响应'),
+      text: wanted ? address : say('should get none', '不应得到响应'),
     } as const
     return withCustomer(`Client ${destination}`, state, failure !== undefined, route)
   }

@@ -62,7 +62,8 @@ function podTypeOf(pod: Pod): PodState['type'] {
   return isFailing ? 'failing' : 'not-ready'
 }
 
-function disruptionOf(pod: Pod): PodState['status'] {
+function endingOf(world: World, pod: Pod): PodState['status'] {
+  if (isDeleting(pod) && isOnLostNode(world, pod) && hasRunningContainer(world, pod)) return 'unlisted'
   const reason = pod.status?.conditions?.find(({ type }) => type === 'DisruptionTarget')?.reason
   if (!reason) return undefined
   return reason === 'PreemptionByScheduler' ? 'preempted' : 'evicted'
@@ -83,8 +84,7 @@ const overloadedPods = memoize((traffic: NonNullable<World['traffic']>): readonl
 )
 
 function happeningOf(world: World, pod: Pod, { type, restarts, statusText }: PodState): PodState['status'] {
-  if (isDeleting(pod) && isOnLostNode(world, pod) && hasRunningContainer(world, pod)) return 'unlisted'
-  if (isDeleting(pod) || isPodTerminal(pod)) return disruptionOf(pod)
+  if (isDeleting(pod) || isPodTerminal(pod)) return endingOf(world, pod)
   if (type === 'failing') return ['Error', 'Unknown'].includes(statusText) ? 'crashed' : undefined
   if (pod.status?.phase !== 'Running') return 'starting'
   if (world.faults.hangs && isHung(world, pod)) return 'hung'

@@ -125,7 +125,6 @@ export function runFramesAt(
     ...(violationFrame >= 0 && { violationFrame }),
     nodes: nodes.tracks,
     pods: pods.tracks,
-    services: [],
     parts: [],
     links: [],
     sources: sources.map((source) =>

@@ -32,11 +32,7 @@ export function TrialRunPanel({
     <PlayerPanel title={strings.trialRun} language={language} onClose={onClose}>
       <style>{styles}</style>
       <p role="status">{isOutdated && <strong>{strings.outdated}</strong>}</p>
-      <Player
-        run={run}
-        language={language}
-        panes={[{ id: 'customer', title: strings.customerSees, isOpen: true, render }]}
-      />
+      <Player run={run} language={language} panes={[{ id: 'customer', title: strings.customerSees, render }]} />
     </PlayerPanel>
   )
 }

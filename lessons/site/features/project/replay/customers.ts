@@ -22,10 +22,11 @@ export const hasTraffic = ({ traffic }: World): boolean => (traffic?.sources.len
 export const isDatabaseSlow = (past: readonly TrialStep[]): boolean =>
   past.findLast(({ says }) => says === 'database-slows' || says === 'database-recovers')?.says === 'database-slows'
 
-const measured = (label: Bilingual, number: number, unit = ''): PropertyState['values'][number] => ({
+const measured = (label: Bilingual, number: number, unit = '', most?: number): PropertyState['values'][number] => ({
   label,
   number,
   text: `${number}${unit}`,
+  ...(most !== undefined && { threshold: { type: 'at most', value: most, text: `${most}${unit}` } }),
 })
 
 function sampleVisit(world: World, mayFail: boolean): ShopVisit {
@@ -71,10 +72,9 @@ export function customersIn(
   const isSlow = isDatabaseSlow(past.filter((step) => step.says !== 'database-recovers' || step.at + SALE.window <= at))
   const maxP99 = (isSlow ? SLOW_DATABASE.maxLatency : SALE.maxLatency) / seconds(1)
   const values = [
-    measured(bilingual('p99 latency', 'p99 延迟'), p99, ' s'),
-    measured(bilingual('its bound', '延迟上限'), maxP99, ' s'),
+    measured(bilingual('p99 latency', 'p99 延迟'), p99, ' s', maxP99),
+    measured(bilingual('errors', '错误率'), errors, '%', 100 * SALE.maxErrorRate),
     measured(bilingual('pages a second', '每秒页面数'), rate),
-    measured(bilingual('errors', '错误率'), errors, '%'),
   ]
   const isBroken = errors > 100 * SALE.maxErrorRate || p99 > maxP99
   return { visit: sampleVisit(world, errors > 0), state: { type: isBroken ? 'broken' : 'holds', values } }

@@ -56,7 +56,10 @@ function replayOf(trial: TrialId, recording: Recorded, failure: TrialFailure | u
     const isBroken = failure !== undefined && index > 0 && at >= failedAt && at < recoveredAt
     // A trial without a harmful step judges only how the shop ends up.
     const otherwise = failure && !harm && reported === undefined ? 'waiting' : 'holds'
-    const own: PropertyState = { type: isBroken ? 'broken' : otherwise, values: podCounts(world) }
+    const own: PropertyState = {
+      type: isBroken ? 'broken' : otherwise,
+      values: [...state.values.filter(({ threshold }) => threshold), ...podCounts(world)],
+    }
     return { world, at, past, visit, isBroken, states: [own, state] }
   })
   const violation = samples.find(({ isBroken }) => isBroken)

@@ -29,7 +29,6 @@ const CPU_STEP = 10
 const NOTES_OF_STEPS: Readonly<Partial<Record<TrialStep['says'], Sentence>>> = {
   'order-stored': bilingual('has the order', '有订单'),
   'order-missing': bilingual('no order', '无订单'),
-  'pod-hangs': bilingual('hangs', '卡死'),
 }
 
 /** The present load. Metrics Server would report it up to half a minute later. */
@@ -42,9 +41,9 @@ function cpuNote({ traffic }: World, pod: Pod): Sentence | undefined {
   return bilingual(text, text)
 }
 
-function podNote(label: string, { world, past }: Scene, hasRestarted: boolean): Sentence | undefined {
+function podNote(label: string, { world, past }: Scene): Sentence | undefined {
   const told = past.findLast(({ says, values }) => values?.pod === label && NOTES_OF_STEPS[says])?.says
-  if (told && !(told === 'pod-hangs' && hasRestarted)) return NOTES_OF_STEPS[told]
+  if (told) return NOTES_OF_STEPS[told]
   const pod = getObject(storeOf(world), 'pods', label.includes('/') ? label : `default/${label}`) as Pod | undefined
   if (!pod || !hasTraffic(world)) return undefined
   if (pod.metadata.namespace === OTHER_NAMESPACE || !pod.spec.nodeName)
@@ -62,13 +61,10 @@ function nodeNote(name: string, { world }: Scene): Sentence | undefined {
 
 /** There is one scene for each frame. */
 export function withNotes(frames: RunFrames, scenes: readonly Scene[]): RunFrames {
-  const noted = <State>(
-    track: Track<State>,
-    noteOf: (scene: Scene, state: State) => Sentence | undefined,
-  ): Track<State> => {
+  const noted = <State>(track: Track<State>, noteOf: (scene: Scene) => Sentence | undefined): Track<State> => {
     const states = scenes.map((scene, frame) => {
       const state = stateAt(track, frame)
-      const found = state && noteOf(scene, state)
+      const found = state && noteOf(scene)
       return found ? { ...state, note: found } : state
     })
     return trackOf<State>(track.label, states)
@@ -83,10 +79,6 @@ export function withNotes(frames: RunFrames, scenes: readonly Scene[]): RunFrame
     nodes: frames.nodes.map((track) => noted(track, (scene) => nodeNote(track.label, scene))),
     pods: frames.pods
       .filter((track) => !isBystander(track))
-      .map((track) =>
-        noted(track, (scene, { restarts }) =>
-          podNote(track.label, scene, restarts > (stateAt(track, 0)?.restarts ?? 0)),
-        ),
-      ),
+      .map((track) => noted(track, (scene) => podNote(track.label, scene))),
   }
 }

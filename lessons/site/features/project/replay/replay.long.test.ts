@@ -26,7 +26,8 @@ function sceneAt({ run: { frames, properties }, visits }: Replay, frame: number)
     at: frames.times[frame],
     pods: present(frames.pods),
     nodes: present(frames.nodes),
-    web: present(frames.services).find(({ name }) => name === 'web:80'),
+    backends: present(frames.links).filter(({ from, type }) => from === 'Service web' && type !== 'idle'),
+    latencyBound: values.find(({ label }) => label.en === 'p99 latency')?.threshold.value,
     customers: propertyStateAt(properties[1], frame).type,
     values: Object.fromEntries(values.map(({ label, number }) => [label.en, number])),
     visit: visits[frame],
@@ -62,7 +63,7 @@ test.each<[TrialId, string]>([
 ])('in the trial %s, requests fail at the Pod that it names', (trial, type) => {
   const { scenes, scene, harm, marked } = replayed(filesAfter('compose'), trial)
   expect(marked).toEqual([harm.values.pod])
-  const failsAtPod = ({ web }) => web.backends.some(({ pod, failure }) => pod === harm.values.pod && failure)
+  const failsAtPod = ({ backends }) => backends.some(({ to, type }) => to === harm.values.pod && type === 'failing')
   expect(scenes.find(failsAtPod).at).toBe(harm.at)
   expect(scene.visit.outcome).not.toBe('shop')
   expect(podsOf(scene, marked[0])).toMatchObject([{ type }])
@@ -71,7 +72,7 @@ test.each<[TrialId, string]>([
 test('a drain without a budget leaves the Service without a ready Pod', () => {
   const { scenes, scene, harm, marked } = replayed(filesAfter('releases'), 'drain')
   expect(scenes[0].values[READY]).toBe(2)
-  expect(scenes.findLast(({ at }) => at < harm.at).web.backends).toHaveLength(2)
+  expect(scenes.findLast(({ at }) => at < harm.at).backends).toHaveLength(2)
   expect(scene.values[READY]).toBe(0)
   expect(scene.customers).toBe('broken')
   expect(marked).toEqual([])
@@ -146,8 +147,8 @@ test('a sale shows the figures of its narration, the bound that they break, and 
   expect(scene.values).toMatchObject({
     'pages a second': harm.values.rate,
     'p99 latency': harm.values.seconds,
-    'its bound': 1,
   })
+  expect(scene.latencyBound).toBe(1)
   expect(scene.customers).toBe('broken')
   expect(notesOf(before, 'web')).toEqual(Array(2).fill('CPU 100/1000m'))
   expect(notesOf(scene, 'web')).toEqual(Array(2).fill('CPU 1000/1000m'))
@@ -161,11 +162,11 @@ test('Pods that wait for a node are shown with what the autoscaler wants, and wi
 })
 
 test('a Pod’s card says that it hangs, was restarted or is slow', () => {
-  expect(notesOf(replayed(filesAfter('data'), 'hung-pod').scene, 'web')).toContain('hangs')
+  expect(podsOf(replayed(filesAfter('data'), 'hung-pod').scene, 'web').map(({ status }) => status)).toContain('hung')
   const { scene } = replayed(changed('sale', 'web.yaml', '/readme.html', '/'), 'slow-database')
   expect(podsOf(scene, 'web').map(({ restarts }) => restarts)).toContain(1)
   expect(notesOf(scene, 'db')).toEqual(['2 s a query'])
-  expect(scene.values['its bound']).toBe(3)
+  expect(scene.latencyBound).toBe(3)
 })
 
 test('a failure before the one that is reported is narrated too', () => {

@@ -98,11 +98,7 @@ export function momentsOf(
     }
   })
   if (failure) {
-    const pods = podsNamedIn([...harms, failure], frames)
-    const subjects =
-      pods.length > 0 || frames.services.length === 0
-        ? pods
-        : [{ kind: 'Service', key: String(failure.values?.service ?? 'web') }]
+    const subjects = podsNamedIn([...harms, failure], frames)
     moments.push({
       type: 'violation',
       frame: violationFrame,

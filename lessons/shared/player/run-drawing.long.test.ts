@@ -1,0 +1,111 @@
+import { expect, test } from 'vitest'
+import { measureOf } from '#engine/check/model/run-measure.ts'
+import { playPlan } from '#engine/check/specs/playback/play.ts'
+import { fault, ONE_READY, PLAN, STORIES, sourceOf, web } from '#engine/check/specs/playback/story/fixtures.ts'
+import '#engine/parts/index.ts'
+import { layoutOf } from '../drawing/layout.ts'
+import { itemsOf } from '../drawing/model.ts'
+import { drawingOf, partIdOf } from './run-drawing.ts'
+import { withShortNames } from './short-names.ts'
+
+const recorded = (source) => playPlan(source, PLAN).untried
+const story = (name) => STORIES.find((one) => one.name === name).source
+const after = (run, expectation) => sourceOf({ steps: [{ run }], expect: [expectation] }, web())
+const ANSWERS = [{ always: "answers('http://web/')" }]
+
+/** What a reader sees in a frame. `!` marks what is red. */
+function wordsOf(run, frame = run.frames.violationFrame) {
+  const drawing = drawingOf(run, frame, 'en')
+  return [...itemsOf(drawing), ...drawing.links]
+    .filter(({ emphasis }) => emphasis !== 'hidden')
+    .map(({ tone, caption, name, status, type, label }) =>
+      [tone === 'bad' && '!', caption, name, status, type, label].filter(Boolean).join(' '),
+    )
+}
+
+const DENY = {
+  apiVersion: 'networking.k8s.io/v1',
+  kind: 'NetworkPolicy',
+  metadata: { name: 'deny' },
+  spec: { podSelector: {} },
+}
+const UI = JSON.parse(JSON.stringify(web()).replaceAll('web', 'ui'))
+
+test.each([
+  [['! web A hangs', '! The customer gets No answer', '! Service web no ready Pod'], story('hang')],
+  [['node-2 drained', 'web B evicted', '! ready Pods with app=web 0 must be at least 1'], story('drain-and-crash')],
+  [['! In the container /data data lost', 'web A restarted'], story('lost-data')],
+  [['! flowing port 80 is open'], story('open-connection')],
+  [['! API server accepted, but must be refused'], story('not-refused')],
+  [['! Deployment web replicas: 1'], story('static-rule')],
+  [['! Deployment web 0 of 1 Pods updated', 'ResourceQuota small hard.pods: "1"'], story('quota')],
+  [
+    ['! blocked port 80 is blocked'],
+    sourceOf({ expect: [{ always: "reaches('app=ui', 'web:80')" }] }, [...web(), ...UI, DENY]),
+  ],
+  [
+    ['RoleBinding a ClusterRole edit', '! grant can get', '! In namespace default secrets must be denied'],
+    after('kubectl create rolebinding a --clusterrole=edit --user=ann', { never: "can('user:ann', 'get', 'secrets')" }),
+  ],
+  [
+    ['! Service web does not exist'],
+    after('kubectl delete service web', { always: "services.exists(s, s.metadata.name == 'web')" }),
+  ],
+  [
+    ['! Pods 2 must be at most 1', '! reference'],
+    after('kubectl scale deploy/web --replicas=2', { never: 'pods.size() > 1' }),
+  ],
+  [
+    ['! blocked cut', '! web A unreachable'],
+    sourceOf({ steps: [fault('NetworkPartition', 'node-1 node-2', '9s')], expect: ANSWERS }, web()),
+  ],
+])('the violation shows %j, and all frames have one height', (words, source) => {
+  const run = recorded(source)
+  expect(wordsOf(run)).toEqual(expect.arrayContaining(words))
+  const drawings = run.frames.times.map((_time, frame) => drawingOf(run, frame, 'zh-cn'))
+  expect(new Set(drawings.map((drawing) => layoutOf(drawing, 640).height)).size).toBe(1)
+  for (const items of drawings.map(itemsOf)) expect(new Set(items.map(({ id }) => id)).size).toBe(items.length)
+})
+
+test('of the Pods behind a Service, only the one that a fault hits fails, and it has one short name', () => {
+  const run = recorded(sourceOf({ steps: [fault('ContainerCrash')], expect: ANSWERS }, web({ replicas: 3 })))
+  const [{ fault: crash, label }] = run.markers
+  const drawing = drawingOf(run, run.frames.violationFrame, 'en')
+  const pod = itemsOf(drawing).find(({ id }) => id === partIdOf(crash.target))
+  expect(pod).toMatchObject({ name: expect.stringMatching(/^web [ABC]$/), fullName: pod.id, status: 'crashed' })
+  expect(withShortNames(label.en, run)).toBe(`${pod.name} crashes`)
+  expect(drawing.links.filter(({ type }) => type === 'failing').map(({ to }) => to)).toEqual(['Service web', pod.id])
+})
+
+test.each([
+  [{ never: 'pods.size() < 1' }, 'at least', 1],
+  [{ always: '3 >= pods.size()' }, 'at most', 3],
+  [{ always: "deployments.all(d, d.metadata.name != 'web' || d.spec.replicas > 0)" }, 'above', 0],
+])('the threshold of %j is %s %d', (expectation, type, value) => {
+  const { properties } = recorded(sourceOf({ expect: [expectation] }, web()))
+  expect(measureOf(properties[0])).toMatchObject({ threshold: { type, value }, points: [{ value: 1 }] })
+})
+
+test('the guard of a promise is hidden until it breaks, and its story has no CEL', () => {
+  const guard = { always: 'deployments.all(d, d.spec.replicas <= 1)' }
+  const source = sourceOf(
+    { steps: [{ run: 'kubectl scale deploy/web --replicas=2' }], expect: [...ONE_READY, guard] },
+    web(),
+  )
+  const run = recorded({ ...source, titles: ['Open', 'Cheap'].map((en) => ({ en, 'zh-cn': en })) })
+  expect(wordsOf(run, 0).join()).not.toContain('replicas')
+  expect(wordsOf(run)).toContain('! Deployment web replicas: 2')
+  expect(JSON.stringify(recorded(source).moments)).toContain('d.spec')
+  expect(JSON.stringify([run.moments, run.cause, run.cure])).not.toContain('d.spec')
+})
+
+test.each([
+  "pods.all(p, p.spec.containers.all(c, c.env.all(e, e.value == 'other')))",
+  'pods.all(p, int(p.spec.containers[0].env[0].value) < 5)',
+])('%s records no credential', (always) => {
+  const run = recorded(
+    sourceOf({ expect: [{ always }] }, web({ container: { env: [{ name: 'PASSWORD', value: '918273645546' }] } })),
+  )
+  expect(run.frames.parts).not.toEqual([])
+  expect(JSON.stringify(run)).not.toContain('918273645546')
+})
