@@ -1,9 +1,9 @@
-/** Adds to the frames of a trial what only the trial knows: the zone of a node, and the load, the fault or the order of a Pod. */
+/** Adds to the frames of a trial what only the trial knows: the zone of a node, the load or the order of a Pod, and an intrusion. */
 import { milliOf } from '#engine/api/quantity-units.ts'
 import type { Pod } from '#engine/api/types.generated.ts'
 import { ZONE_LABEL } from '#engine/api/well-known-names.ts'
 import type { Sentence } from '#engine/check/model/recorded-run.ts'
-import { type RunFrames, stateAt, type Track } from '#engine/check/model/run-frames.ts'
+import { type LinkState, type RunFrames, stateAt, type Track } from '#engine/check/model/run-frames.ts'
 import { trackOf } from '#engine/check/specs/verdicts/frames/run-frames.ts'
 import { storeOf, type World } from '#engine/cluster/world.ts'
 import { getObject } from '#engine/etcd/store.ts'
@@ -59,6 +59,16 @@ function nodeNote(name: string, { world }: Scene): Sentence | undefined {
   return zone ? bilingual(`zone ${zone}`, `可用区 ${zone}`) : undefined
 }
 
+function intrusionIn({ past }: Scene, { pods }: RunFrames): LinkState | undefined {
+  const podOf = (step: TrialStep['says']): string | undefined => {
+    const name = past.find(({ says }) => says === step)?.values?.pod
+    return pods.find(({ label }) => label.split('/').at(-1) === name)?.label
+  }
+  const from = podOf('client-starts')
+  const to = podOf('client-connects')
+  return from && to ? { from, to, type: 'flowing', status: 'bad', text: bilingual('connects', '连接成功') } : undefined
+}
+
 /** There is one scene for each frame. */
 export function withNotes(frames: RunFrames, scenes: readonly Scene[]): RunFrames {
   const noted = <State>(track: Track<State>, noteOf: (scene: Scene) => Sentence | undefined): Track<State> => {
@@ -74,8 +84,13 @@ export function withNotes(frames: RunFrames, scenes: readonly Scene[]): RunFrame
     track.label.startsWith(`${OTHER_NAMESPACE}/`) &&
     stateAt(track, 0) !== undefined &&
     !hasTraffic(scenes.at(-1)!.world)
+  const intrusion = trackOf(
+    'Intrusion',
+    scenes.map((scene) => intrusionIn(scene, frames)),
+  )
   return {
     ...frames,
+    links: intrusion.changes.length > 0 ? [...frames.links, intrusion] : frames.links,
     nodes: frames.nodes.map((track) => noted(track, (scene) => nodeNote(track.label, scene))),
     pods: frames.pods
       .filter((track) => !isBystander(track))

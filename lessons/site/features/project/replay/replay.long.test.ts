@@ -107,6 +107,10 @@ test('a lost zone takes all web Pods at once', () => {
 test.each<TrialId>(['neighbour', 'stray-pod'])('the intruder of the trial %s reaches the database', (trial) => {
   const { run, scene, harm, marked } = replayed(filesAfter('zones'), trial)
   const [intruder] = run.moments.find(({ type }) => type === 'step').subjects
+  expect(stateAt(run.frames.links.at(-1), run.frames.violationFrame)).toMatchObject({
+    from: intruder.key,
+    to: marked[0],
+  })
   expect(podsOf(scene, intruder.key)).toHaveLength(1)
   expect(scene.pods.filter(({ name }) => name !== intruder.key)).toHaveLength(3)
   expect(marked).toEqual([harm.values.pod])
