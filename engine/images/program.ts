@@ -149,6 +149,8 @@ export interface Program<State = unknown, Host extends ProgramHost = ProgramHost
   readonly watchesFiles?: true
   /** A mount at one of these paths changes startup, as does a command line in the Pod, so `precomputedStart` does not apply. */
   readonly startupPaths?: RegExp
+  /** The ports in a given state, for a server that a script may start and that does not listen at once. */
+  readonly latePorts?: (state: unknown) => readonly number[] | undefined
   readonly run: (state: State | undefined, input: ProgramInput, host: Host) => readonly [State, ProgramOutput]
 }
 

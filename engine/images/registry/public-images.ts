@@ -285,6 +285,16 @@ const IMAGES: Readonly<Record<string, readonly ImageDefinition[]>> = {
   'docker.io/kubefold/records-api': ['1.8.2', '1.9.0', '2.3.1', '2.4.0'].map((tag) =>
     serverImage('records-api', '/usr/local/bin/records-api', [tag], 14, { shell: true, user: '10001:10001' }),
   ),
+  'docker.io/kubefold/tea-shop': ['1.4', '1.5'].map((tag) =>
+    serverImage('tea-shop', '/usr/local/bin/tea-shop', [tag], 10, { shell: true, tools: ['curl'] }),
+  ),
+  'docker.io/kubefold/tea-shop-db': [
+    serverImage('tea-shop-db', '/usr/local/bin/tea-shop-db', ['1.0'], 10, {
+      shell: true,
+      tools: ['curl'],
+      directories: { '/var/lib/orders': ['root', 0o755] },
+    }),
+  ],
   'docker.io/kubefold/crash': [serverImage('crash', '/crash', ['latest', '1'], 1)],
 }
 

@@ -38,6 +38,7 @@ import { databaseServer } from '../../images/sql/server.ts'
 import { ncat, xbstream, xtrabackup } from '../../images/sql/xtrabackup.ts'
 import { ignoredSetting } from '../../images/stand-in/ignored-settings.ts'
 import { switchableServer } from '../../images/switchable-server.ts'
+import { teaShop, teaShopDatabase } from '../../images/tea-shop.ts'
 import {
   bootcamp,
   echoServer,
@@ -99,6 +100,8 @@ const PLAIN_HTTP_SERVERS = {
   wordpress,
   'php-apache': phpApache,
   'records-api': recordsApi,
+  'tea-shop': teaShop,
+  'tea-shop-db': teaShopDatabase,
   'serve-hostname': serveHostname,
   'switchable-server': switchableServer,
 } as Readonly<Record<string, NodeProgram>>

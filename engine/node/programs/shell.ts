@@ -525,13 +525,18 @@ function syncPorts([state, output]: StepResult, host: NodeHost): StepResult {
   const serving = Object.keys(shell.tasks)
     .map(Number)
     .filter((task) => serverIn(state, task, host))
-  if (serving.length === Object.keys(previous).length && serving.every((task) => previous[task])) return [state, output]
+  const portsOf = (task: number): readonly number[] | undefined => {
+    const server = serverIn(state, task, host)!
+    return programNamed(server.name, host)!.latePorts?.(server.state) ?? previous[task]
+  }
+  const isUnchanged = (task: number): boolean => task in previous && previous[task]!.length === portsOf(task)!.length
+  if (serving.length === Object.keys(previous).length && serving.every(isUnchanged)) return [state, output]
   const ports: Record<number, readonly number[]> = {}
   const bindAddresses: Record<number, readonly string[]> = {}
   let standIn: readonly [task: number, ports: StandInPorts] | undefined
   for (const task of serving) {
     const started = previous[task] ? undefined : startupOutputOf(serverIn(state, task, host)!, host)
-    ports[task] = previous[task] ?? started?.listens ?? []
+    ports[task] = portsOf(task) ?? started?.listens ?? []
     if (started?.standInPorts) standIn = [task, started.standInPorts]
     for (const port of ports[task]) {
       const addresses = (started ?? state).bindAddresses?.[port]
