@@ -11,7 +11,8 @@ import { listedFilesOf } from '../../engine/grading/prose.ts'
 import { resolvePreset, type SceneFile } from '../../engine/grading/resolve-preset.ts'
 import { getOwn } from '../../engine/std/own.ts'
 import { isPromiseFolder, readPromiseFolder } from '../../exercises/promises/disk.ts'
-import { type PromiseTask, promiseIdOf } from '../../exercises/promises/task.ts'
+import { type PromiseFiles, type PromiseTask, promiseIdOf } from '../../exercises/promises/task.ts'
+import earlierPromises from '../../exercises/versions/promises.json' with { type: 'json' }
 import { UsageError } from '../command.ts'
 import { readExerciseFolder } from '../exercise/folder.ts'
 import type { DrillScene, Scene } from './replay.ts'
@@ -28,8 +29,11 @@ export interface Catalog {
   readonly idOf: (entry: Pick<Entry, 'exercise' | 'recording'>) => string
   readonly resolve: (entry: Entry, preset: string) => Resolved
   /** A teacher's promise takes precedence over that of the course with the same id. */
-  readonly promise: (id: string) => PromiseTask | undefined
+  readonly promise: (id: string, version: number) => (PromiseFiles & { readonly isOutdated?: true }) | undefined
 }
+
+/** By version and id. */
+const EARLIER_PROMISES: Readonly<Record<number, Readonly<Record<string, PromiseFiles>>>> = earlierPromises
 
 /** A folder with exercise.yaml or promise.yaml, or the folders below it that have one. */
 function exerciseFoldersIn(folder: string): readonly string[] {
@@ -145,7 +149,10 @@ export function openCatalog(site: string | undefined, paths: readonly string[]):
     return loadOnce(preset)
   }
   const { exercises = [], promises = [] } = index ?? {}
-  const promise: Catalog['promise'] = (id) =>
-    ownPromises.get(id) ?? (promises.includes(id) ? readCourseFile<PromiseTask>(site!, id) : undefined)
+  const promise: Catalog['promise'] = (id, version) => {
+    if (ownPromises.has(id) || !promises.includes(id)) return ownPromises.get(id)
+    const earlier = getOwn(EARLIER_PROMISES[version], id)
+    return earlier ? { ...earlier, isOutdated: true } : readCourseFile<PromiseTask>(site!, id)
+  }
   return { own: [...own.keys(), ...ownPromises.keys()], course: [...exercises, ...promises], idOf, resolve, promise }
 }

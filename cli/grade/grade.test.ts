@@ -282,7 +282,7 @@ test.each([
   [{ format: 'kubefold progress 1' }, 'a progress file'],
   [{ format: 'kubefold progress 2' }, 'a progress file'],
   [{ format: { toString: 1 } }, 'not a kubefold submission'],
-  [{ kubefoldSubmission: 3 }, 'Upgrade kubefold'],
+  [{ kubefoldSubmission: 4 }, 'Upgrade kubefold'],
   [submission(' '), '"name" must be'],
   [{ ...submission('Ada'), sessions: {} }, '"sessions" must be'],
   [submission('Ada', ...Array(2001).fill(0)), '2000 sessions'],

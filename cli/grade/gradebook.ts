@@ -4,7 +4,7 @@ import { SESSIONS_PER_EXERCISE } from '#shared/submission.ts'
 import { matchesPattern } from '../../engine/shell/pattern.ts'
 import { limitMessage } from '../../engine/std/budget.ts'
 import type { Millis } from '../../engine/std/time.ts'
-import { repairedSource } from '../../exercises/promises/task.ts'
+import { untitledSource } from '../../exercises/promises/task.ts'
 import type { Catalog } from './catalog.ts'
 import { type Duplicate, findDuplicates } from './duplicates.ts'
 import type { Score } from './replay.ts'
@@ -86,19 +86,22 @@ const isSelected = (id: string, only: readonly string[]): boolean =>
 const skip = ({ learner, id, skipped }: Cell, session: number, reason: string): void =>
   void skipped.push({ file: learner.file, exercise: id, session, reason })
 
-function repairAttemptOf({ exercise, repair }: RepairEntry, position: number, catalog: Catalog): Attempt | string {
-  if (typeof repair === 'string') return repair
-  const task = catalog.promise(exercise)
-  if (!task) return 'it is not a promise of the course. Name its folder with --exercises'
-  return { request: { source: repairedSource(task, repair) }, position, isOutdated: false }
-}
-
-function attemptOf(
-  entry: Entry | RepairEntry,
+function repairAttemptOf(
+  { exercise, version, repair }: RepairEntry,
   position: number,
   { catalog, refusesOutdated }: GradebookOptions,
 ): Attempt | string {
-  if ('repair' in entry) return repairAttemptOf(entry, position, catalog)
+  if (typeof repair === 'string') return repair
+  const task = catalog.promise(exercise, version)
+  if (!task) return 'it is not a promise of the course. Name its folder with --exercises'
+  const { isOutdated = false } = task
+  if (isOutdated && refusesOutdated) return 'the repair is for an earlier version of the promise, and --current is set'
+  return { request: { source: untitledSource(task, repair) }, position, isOutdated }
+}
+
+function attemptOf(entry: Entry | RepairEntry, position: number, options: GradebookOptions): Attempt | string {
+  if ('repair' in entry) return repairAttemptOf(entry, position, options)
+  const { catalog, refusesOutdated } = options
   const { recording } = entry
   if (typeof recording === 'string') return recording
   const resolved = catalog.resolve(entry, recording.preset)

@@ -7,7 +7,7 @@ import { decodeText } from '../../engine/check/load/files/text.ts'
 import type { ReplayRecording } from '../../engine/cluster/history.ts'
 import { limitMessage } from '../../engine/std/budget.ts'
 import { isRecord } from '../../engine/std/json-value.ts'
-import { type Files, isRepair, REPAIR_LENGTH } from '../../exercises/promises/task.ts'
+import { type Files, isRepair, PROMISES_VERSION, REPAIR_LENGTH } from '../../exercises/promises/task.ts'
 import { UsageError } from '../command.ts'
 import { FILE_SIZE, SESSIONS } from './limits.ts'
 import { readSession } from './session.ts'
@@ -24,6 +24,8 @@ export interface Entry {
 export interface RepairEntry {
   /** The id of the promise. */
   readonly exercise: string
+  /** The version of the course's promises that it was written for. */
+  readonly version: number
   /** The repaired manifests, or the reason why they cannot be graded. */
   readonly repair: Files | string
 }
@@ -50,12 +52,18 @@ function entryOf(value: unknown): Entry {
   }
 }
 
+const isVersionUpTo = (latest: number, version: number): boolean =>
+  Number.isInteger(version) && version >= 1 && version <= latest
+
 function repairEntryOf(value: unknown): RepairEntry {
-  const { exercise, files } = isRecord(value) ? value : ({} as Record<string, unknown>)
+  const { exercise, files, version = 1 } = isRecord(value) ? value : ({} as Record<string, unknown>)
+  const entry = { exercise: idOf(exercise), version: typeof version === 'number' ? version : NaN }
+  if (!isVersionUpTo(PROMISES_VERSION, entry.version))
+    return { ...entry, repair: `"version" must be from 1 to ${PROMISES_VERSION}. For a later one, upgrade kubefold` }
   const repair = isRepair(files)
     ? files
     : `"files" must map names to texts, with at most ${REPAIR_LENGTH} characters in all`
-  return { exercise: idOf(exercise), repair }
+  return { ...entry, repair }
 }
 
 const EXPORT_AGAIN = 'Ask for a new file from "Hand in your solutions"'
@@ -86,7 +94,7 @@ export function parseSubmission(file: string, bytes: Uint8Array): Learner | stri
   if (typeof fields.format === 'string' && fields.format.startsWith('kubefold progress '))
     return `it is a progress file, not a submission. ${EXPORT_AGAIN}`
   if (typeof format !== 'number') return `it is not a kubefold submission. ${EXPORT_AGAIN}`
-  if (format !== 1 && format !== SUBMISSION_FORMAT)
+  if (!isVersionUpTo(SUBMISSION_FORMAT, format))
     return `it has format ${format}, and this kubefold reads up to format ${SUBMISSION_FORMAT}. Upgrade kubefold`
   if (typeof name !== 'string' || name.trim() === '' || name.length > NAME_LENGTH)
     return `"name" must be text of 1 to ${NAME_LENGTH} characters. ${EXPORT_AGAIN}`

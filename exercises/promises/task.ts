@@ -47,6 +47,8 @@ export interface PromiseTask {
   /** The Check, and the manifests before the repair. */
   readonly files: Files
   readonly editable: readonly string[]
+  /** The Check with only its first expectation, because the others stay hidden until they break. Absent in the mode `words`. */
+  readonly shownCheck?: string | undefined
   /** The files that the author's repair changes. */
   readonly solution: Files
   readonly budget: AttackBudget
@@ -56,6 +58,15 @@ export interface PromiseTask {
 
 /** Its id in the learner's progress, in a submission and in a gradebook. */
 export const promiseIdOf = (name: string): string => `promise/${name}`
+
+/**
+ * The version of the course's promises. A repair is graded by the version that it was written for, and
+ * exercises/versions/promises.json has the earlier ones.
+ */
+export const PROMISES_VERSION = 2
+
+/** What the verdict on a repair depends on. */
+export type PromiseFiles = Pick<PromiseTask, 'files' | 'editable'>
 
 /** The most characters in all files of a repair. */
 export const REPAIR_LENGTH = 100_000
@@ -67,10 +78,15 @@ export function isRepair(value: unknown): value is Files {
 }
 
 /** A repair replaces only editable files, so it can neither change the Check nor add a Config. */
-export function repairedSource({ title, also, files, editable }: PromiseTask, repair: Files): CheckSource {
+export function untitledSource({ files, editable }: PromiseFiles, repair: Files): CheckSource {
   const edited = editable.map((name) => [name, getOwn(repair, name) ?? files[name]!])
-  return { files: { ...files, ...Object.fromEntries(edited) }, path: CHECK_FILE, titles: [title, ...also] }
+  return { files: { ...files, ...Object.fromEntries(edited) }, path: CHECK_FILE }
 }
+
+export const repairedSource = (task: PromiseTask, repair: Files): CheckSource => ({
+  ...untitledSource(task, repair),
+  titles: [task.title, ...task.also],
+})
 
 /** The source in which the learner's condition is the only expectation. */
 export function withCondition(source: CheckSource, { keyword, check }: OpenCondition, condition: string): CheckSource {

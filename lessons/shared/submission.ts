@@ -8,8 +8,8 @@
 import type { Exercise } from '#engine/grading/exercise.ts'
 import { listedFilesOf } from '#engine/grading/prose.ts'
 
-/** Format 1 has no `promises`. */
-export const SUBMISSION_FORMAT = 2
+/** Format 1 has no `promises`, and those of format 2 have no `version`. */
+export const SUBMISSION_FORMAT = 3
 
 /** What the page knows about a teacher's exercise. Its preset holds only the URL of its folder. */
 export interface EmbeddedExercise {
@@ -30,6 +30,8 @@ export interface SubmittedSession extends EmbeddedExercise {
 export interface SubmittedPromise {
   /** `promise/NAME` */
   readonly exercise: string
+  /** The version of the course's promises that the repair was written for. */
+  readonly version: number
   readonly files: Readonly<Record<string, string>>
 }
 

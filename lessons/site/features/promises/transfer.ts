@@ -5,13 +5,16 @@ import { MAX_ITEMS, type PromiseWork, workStore } from './work.ts'
 /** Where both have something, this browser's version stays. */
 function mergeWork(local: PromiseWork | undefined, imported: PromiseWork): PromiseWork {
   if (!local) return imported
+  const withDraft = Object.keys(local.files).length > 0 ? local : imported
+  const handedIn = [local, imported].find(({ kept }) => kept) ?? withDraft
   return {
     ...imported,
     ...local,
     passed: [...new Set([...local.passed, ...imported.passed])],
     condition: local.condition || imported.condition,
     faults: local.faults.length > 0 ? local.faults : imported.faults,
-    files: Object.keys(local.files).length > 0 ? local.files : imported.files,
+    files: withDraft.files,
+    repairVersion: handedIn.repairVersion,
     hints: Math.max(local.hints, imported.hints),
   }
 }

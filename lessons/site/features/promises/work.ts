@@ -1,7 +1,7 @@
 /** The learner's work on promises, in localStorage. It is exported, imported and erased with the progress. */
 import type { PlannedFault } from '#engine/check/model/run-plan.ts'
-import { type Files, isRepair, promiseIdOf } from '#exercises/promises/task.ts'
-import { defineStore, type Store } from '../../platform/define-store.ts'
+import { type Files, isRepair, PROMISES_VERSION, promiseIdOf } from '#exercises/promises/task.ts'
+import { defineStore, fieldsOf, type Store } from '../../platform/define-store.ts'
 import { isText, isTime, listOf, oneOf, optional, shape } from '../../platform/shapes.ts'
 import { saveProgress } from '../progress/progress.ts'
 import { WORK_PREFIX } from './storage-key.ts'
@@ -23,6 +23,8 @@ export interface PromiseWork {
   readonly hints: number
   /** The last repair that kept the promise. Later edits do not lose it. */
   readonly kept?: Files
+  /** The version of the promises that `kept` was written for, or else `files`. `saveWork` sets it. */
+  readonly repairVersion: number
 }
 
 /** By the name of the promise. */
@@ -35,6 +37,7 @@ export const NO_WORK: PromiseWork = {
   faults: [],
   files: {},
   hints: 0,
+  repairVersion: PROMISES_VERSION,
 }
 
 export const CONDITION_LENGTH = 10_000
@@ -52,20 +55,26 @@ const isWork = shape({
   files: isRepair,
   hints: isAmount,
   kept: optional(isRepair),
+  repairVersion: Number.isInteger,
 })
 
 export const workStore: Store<PromiseWork> = defineStore({
   key: `${WORK_PREFIX}*`,
   format: 'kubefold promise',
-  version: 1,
-  read: (stored) => (isWork(stored) ? (stored as PromiseWork) : undefined),
+  version: 2,
+  read(stored, version) {
+    const work: unknown = version === 1 ? { ...fieldsOf(stored), repairVersion: 1 } : stored
+    return isWork(work) ? (work as PromiseWork) : undefined
+  },
 })
 
 export const loadWork = (name: string): PromiseWork | undefined => workStore.at(name).load()
 
 /** Rereads the stored work first, so that another tab's changes are preserved. A change that exceeds a limit is not stored. */
 export function saveWork(name: string, change: Partial<PromiseWork>): boolean {
-  const work = { ...NO_WORK, ...loadWork(name), ...change }
+  const stored = loadWork(name) ?? NO_WORK
+  const isNewRepair = change.kept !== undefined || (change.files !== undefined && !stored.kept)
+  const work = { ...stored, ...change, repairVersion: isNewRepair ? PROMISES_VERSION : stored.repairVersion }
   if (!isWork(work)) return false
   if (change.kept) saveProgress(promiseIdOf(name), { done: true })
   return workStore.at(name).save(work)

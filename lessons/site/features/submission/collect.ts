@@ -91,7 +91,11 @@ function submissionOf(
 /** The repair that kept each promise, or else the present one, which the learner may not have tested. */
 const submittedPromises = (): readonly SubmittedPromise[] =>
   Object.entries(loadAllWork())
-    .map(([name, { kept, files }]) => ({ exercise: promiseIdOf(name), files: kept ?? files }))
+    .map(([name, { kept, files, repairVersion }]) => ({
+      exercise: promiseIdOf(name),
+      version: repairVersion,
+      files: kept ?? files,
+    }))
     .filter(({ files }) => Object.keys(files).length > 0)
 
 /** The course's exercises, exam questions, drills and promises. */
