@@ -112,7 +112,7 @@ export const exercise: Subcommand = {
       ],
     },
     '`test` proves three things. No task is met at the start. solution.sh and each script in alternatives/ meet every task. Each script in mistakes/ gets the feedback that it names. A script is graded after its cluster has settled.',
-    'A folder with promise.yaml is a promise, which is a Check whose manifests the learner repairs. `test` proves that the manifests break it, that solution/ keeps it, and that no folder in mistakes/ does.',
+    'A folder with promise.yaml is a promise, which is a Check whose manifests the learner repairs. `test` proves that the manifests break it, that solution/ and each folder in alternatives/ keep it, and that obvious/ and the folders in mistakes/ do not.',
   ],
   examples: [
     ['Start an exercise from a working example.', 'kubefold exercise new scale-up'],

@@ -19,6 +19,8 @@ test.each([
   [edited('check.yaml', 'exhaustive', 'random'), /^check.yaml: spec.faults: /],
   [edited('check.yaml', 'PodDeletion', 'PodDeleton'), /^check.yaml:7: /],
   [{ 'solution/check.yaml': '' }, /^solution\/check.yaml: the learner cannot edit/],
+  [{ 'obvious/check.yaml': '' }, /^obvious\/check.yaml: the learner cannot edit/],
+  [{ 'alternatives/a/db.yaml': '' }, /^alternatives\/a\/db.yaml: the learner cannot edit/],
   [{ ...WRITE, ...edited('check.yaml', 'always:', 'eventually:') }, /^check.yaml: spec.expect\[0\]/],
 ])('an invalid folder is explained: %#', (changes, message) => {
   expect(read(changes).problems).toEqual([expect.stringMatching(message)])
@@ -35,6 +37,18 @@ test("the learner's condition stays one string", () => {
   const text = '!a\n  faults: "{}'
   const { files } = withCondition(repairedSource(task, {}), task.condition, text)
   expect(JSON.parse(files['check.yaml']).spec.expect).toEqual([{ always: text }])
+})
+
+test('the learner sees no guard in the Check, and no Check in the mode words', () => {
+  const { shownCheck } = read({ 'check.yaml': `${FILES['check.yaml']}    - never: pods.size() > 9\n` }).task
+  expect(shownCheck).toContain('always:')
+  expect(shownCheck).not.toContain('never:')
+  expect(read(edited('promise.yaml', 'mode: read', 'mode: words')).task.shownCheck).toBeUndefined()
+})
+
+test('the task, which the page downloads, has none of the repairs that test it', () => {
+  const repairs = { 'obvious/web.yaml': 'x', 'mistakes/a/web.yaml': 'x', 'alternatives/a/web.yaml': 'x' }
+  expect(read(repairs).task).toEqual(read({}).task)
 })
 
 const HELD = { expectations: [{ verdict: 'held' }], findings: [], faultCoverage: { cases: [{ decided: 4, total: 4 }] } }

@@ -1,5 +1,14 @@
 /** The tests of a promise, for `kubefold exercise test` and for the course. */
 import type { CheckSource } from '../../engine/check/model/run-plan.ts'
+import { deploySource } from '../../engine/check/specs/playback/deployed-source.ts'
+import { retargetPlan } from '../../engine/check/specs/playback/play.ts'
+import { stepsOfPlan } from '../../engine/check/specs/playback/record/plan-steps.ts'
+import { sourceOptionsOf } from '../../engine/check/specs/playback/source.ts'
+import { failsUnderFaults } from '../../engine/check/specs/run/failure.ts'
+import { runOnce } from '../../engine/check/specs/run/run.ts'
+import { runCheck } from '../../engine/check/specs/run-check.ts'
+import { triedFaultsOf } from '../../engine/check/specs/search/tried-faults.ts'
+import { bundledEnvironment } from '../../engine/library/check-controllers.ts'
 import { parseYaml } from '../../engine/std/yaml.ts'
 import { judgePromise } from './judge.ts'
 import type { PromiseFolder } from './read.ts'
@@ -25,7 +34,31 @@ function withoutFaults(source: CheckSource): CheckSource {
   return { ...source, files: { ...source.files, [source.path]: text } }
 }
 
-export function promiseProofsOf({ task, mistakes }: PromiseFolder): readonly PromiseProof[] {
+/** Plays the counterexample of `start` on the repaired manifests, and says why they do not survive it. */
+function replayProblems(start: CheckSource, repaired: CheckSource): readonly string[] {
+  const host = { environment: bundledEnvironment() }
+  const options = sourceOptionsOf(start, host)
+  if ('findings' in options) return ['The Check cannot be read.']
+  const found = runCheck({ ...options, stopsAtFirstViolation: true, skipsFixTrials: true }).counterexample?.plan
+  if (!found) return ['The manifests have no counterexample.']
+  const plan = retargetPlan(start, found, repaired, host)
+  const deployed = deploySource(repaired, plan, host)
+  if ('findings' in deployed) return ['The repaired manifests cannot be deployed.']
+  const run = runOnce(deployed.check, deployed.initial, stepsOfPlan(plan))
+  if (failsUnderFaults(run)) return ['The same faults break it. Move it to mistakes/.']
+  return triedFaultsOf(run).length < plan.faults.length ? ['A fault of the counterexample finds no target.'] : []
+}
+
+const obviousRepairProofs = (start: CheckSource, repaired: CheckSource): readonly PromiseProof[] => [
+  proof('nothing breaks the obvious repair without a fault', withoutFaults(repaired), ['inconclusive']),
+  {
+    title: 'the obvious repair survives the first counterexample',
+    run: () => ({ problems: replayProblems(start, repaired) }),
+  },
+  proof('the search breaks the obvious repair', repaired, ['broken']),
+]
+
+export function promiseProofsOf({ task, mistakes, alternatives, obvious }: PromiseFolder): readonly PromiseProof[] {
   const { condition } = task
   const start = repairedSource(task, {})
   return [
@@ -36,6 +69,10 @@ export function promiseProofsOf({ task, mistakes }: PromiseFolder): readonly Pro
         ])
       : proof('the manifests break the promise', start, ['broken']),
     proof('the solution keeps it in every case within the bound', repairedSource(task, task.solution), ['kept']),
+    ...(obvious ? obviousRepairProofs(start, repairedSource(task, obvious)) : []),
+    ...Object.entries(alternatives).map(([folder, repair]) =>
+      proof(`${folder} keeps it`, repairedSource(task, repair), ['kept']),
+    ),
     ...Object.entries(mistakes).map(([folder, repair]) =>
       proof(`${folder} does not keep it`, repairedSource(task, repair), ['broken', 'inconclusive']),
     ),

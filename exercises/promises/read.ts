@@ -7,9 +7,10 @@ import { type FieldProblem, validate } from '../../engine/check/schema/problems.
 import { type CheckFile, durationOf } from '../../engine/check/specs/file/check-file.ts'
 import { readCheckFile } from '../../engine/check/specs/file/read-check.ts'
 import { FAULT_DEFINITIONS } from '../../engine/search/faults/definitions.ts'
+import { type JsonObject, jsonListAt } from '../../engine/std/json-value.ts'
 import { seconds } from '../../engine/std/time.ts'
 import { yamlErrorText } from '../../engine/std/yaml/explain.ts'
-import { parseYaml } from '../../engine/std/yaml.ts'
+import { formatYaml, parseYaml } from '../../engine/std/yaml.ts'
 import {
   type AttackBudget,
   CHECK_FILE,
@@ -23,6 +24,10 @@ export interface PromiseFolder {
   readonly task: PromiseTask
   /** Repairs that must not keep the promise, by their folder. */
   readonly mistakes: Readonly<Record<string, Files>>
+  /** Unusual repairs that must keep it, by their folder. */
+  readonly alternatives: Readonly<Record<string, Files>>
+  /** A repair that survives the first counterexample, and that the search must still break. */
+  readonly obvious: Files | undefined
 }
 
 /** Each problem starts with its file, relative to the folder. */
@@ -86,6 +91,11 @@ function openConditionOf(written: unknown): OpenCondition | undefined {
   return { keyword, answer, check: { ...check, spec: { ...check.spec, expect: [first] } } }
 }
 
+function checkWithoutGuards(written: unknown): string {
+  const check = written as { readonly spec: JsonObject }
+  return formatYaml({ ...check, spec: { ...check.spec, expect: jsonListAt(check.spec, 'expect').slice(0, 1) } })
+}
+
 function budgetOf(check: CheckFile): AttackBudget {
   const { max, minInterval, maxDuration, durations = [Math.min(seconds(1), maxDuration), maxDuration] } = check.faults!
   const kinds = check.faults!.kinds.map((kind) => {
@@ -108,6 +118,12 @@ const filesBelow = (files: Files, folder: string): Files =>
     ),
   )
 
+/** The files of each folder that `pattern` matches. */
+function repairsIn(files: Files, pattern: RegExp): Readonly<Record<string, Files>> {
+  const folders = Object.keys(files).flatMap((path) => pattern.exec(path) ?? [])
+  return Object.fromEntries(folders.map((folder) => [folder, filesBelow(files, folder)]))
+}
+
 function repairProblems(folder: string, repair: Files, editable: readonly string[]): readonly string[] {
   const names = Object.keys(repair)
   if (names.length === 0)
@@ -129,20 +145,20 @@ export function readPromise(name: string, written: Files): Read<PromiseFolder> {
   const read = readCheck(written[CHECK_FILE]!)
   if ('problems' in read) return read
 
-  const { title, also, mode, hints, attackHint, conditionHint, fixed } = settings
-  const paths = Object.keys(written)
-  const names = paths.filter((path) => !path.includes('/') && path !== PROMISE_FILE)
+  const { apiVersion: _apiVersion, kind: _kind, mode, fixed, ...texts } = settings
+  const names = Object.keys(written).filter((path) => !path.includes('/') && path !== PROMISE_FILE)
   const editable = names.filter((file) => ![CHECK_FILE, 'kubefold.yaml', ...fixed].includes(file))
   const solution = filesBelow(written, 'solution')
-  const mistakeFolders = paths.flatMap((path) => /^mistakes\/[^/]+/.exec(path) ?? [])
-  const mistakes = Object.fromEntries(mistakeFolders.map((folder) => [folder, filesBelow(written, folder)]))
+  const mistakes = repairsIn(written, /^mistakes\/[^/]+/)
+  const alternatives = repairsIn(written, /^alternatives\/[^/]+/)
+  const { obvious } = repairsIn(written, /^obvious(?=\/)/)
   const condition = mode === 'write' ? openConditionOf(read.written) : undefined
   const problems = [
     ...fixed
       .filter((file) => !names.includes(file))
       .map((file) => `${PROMISE_FILE}: fixed: "${file}" is not in the folder. Correct the name.`),
-    ...Object.entries({ solution, ...mistakes }).flatMap(([folder, repair]) =>
-      repairProblems(folder, repair, editable),
+    ...Object.entries({ solution, ...mistakes, ...alternatives, ...(obvious && { obvious }) }).flatMap(
+      ([folder, repair]) => repairProblems(folder, repair, editable),
     ),
   ]
   if (mode === 'write' && !condition)
@@ -153,21 +169,7 @@ export function readPromise(name: string, written: Files): Read<PromiseFolder> {
 
   const budget = budgetOf(read.check)
   const files = Object.fromEntries(names.map((file) => [file, written[file]!]))
-  return {
-    task: {
-      name,
-      title,
-      also,
-      mode,
-      hints,
-      attackHint,
-      conditionHint,
-      files,
-      editable,
-      solution,
-      budget,
-      condition,
-    },
-    mistakes,
-  }
+  const shownCheck = mode === 'words' ? undefined : checkWithoutGuards(read.written)
+  const task = { name, ...texts, mode, files, editable, shownCheck, solution, budget, condition }
+  return { task, mistakes, alternatives, obvious }
 }
