@@ -2,8 +2,19 @@ apiVersion: kubefold/v1
 kind: Promise
 mode: words
 title:
-  en: A web server that stops answering is back within two minutes
-  zh-cn: Web 服务器停止响应后，两分钟内就会恢复
+  en: The shop is back within two minutes
+  zh-cn: 茶店两分钟内就能恢复
+also:
+  - en: A server that is stuck gets restarted
+    zh-cn: 卡住的服务器会被重启
+  - en: A server that is healthy or still loading is not restarted
+    zh-cn: 健康的或仍在加载的服务器不会被重启
+  - en: Once the trouble is over, the shop works and keeps working
+    zh-cn: 故障过后，茶店恢复正常并一直保持
+  - en: Every web server runs the shop's program, from `kubefold/tea-shop`
+    zh-cn: 每个 Web 服务器都运行 `kubefold/tea-shop` 中的茶店程序
+  - en: No deadline or liveness probe waits until the three minutes of the test are over
+    zh-cn: 没有哪个期限或存活探针要等到三分钟的测试结束后才生效
 fixed: [service.yaml]
 attackHint:
   en: The kubelet restarts a process that exits. What about one that keeps running, and does nothing?

@@ -3,14 +3,17 @@ kind: Check
 metadata:
   name: exactly-two-servers
 spec:
-  manifests: [controller.yaml, permissions.yaml]
+  manifests: [controller.yaml, permissions.yaml, service.yaml]
   cluster: one-node
-  duration: 10s
+  duration: 8s
   expect:
-    - never: pods.labelled('app=web').size() > 2
-    - eventually: pods.labelled('app=web').ready().size() >= 2
-      within: 1m
+    - never: pods.labelled('app=web').filter(p, !has(p.metadata.deletionGracePeriodSeconds)).size() > 2
+    - stable: pods.labelled('app=web').ready().size() == 2 && answers('http://web/')
+      within: 90s
+      for: 1m
+    - always: pods.labelled('app=web').all(p, p.spec.containers.exists(c, c.image.matches('(^|library/)nginx(:|$)')))
   faults:
     kinds: [ContainerCrash, PodDeletion]
-    max: 1
+    max: 2
+    minInterval: 5s
     search: exhaustive

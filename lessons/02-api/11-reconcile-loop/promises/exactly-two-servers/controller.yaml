@@ -1,20 +1,27 @@
-apiVersion: v1
-kind: Pod
+apiVersion: apps/v1
+kind: Deployment
 metadata:
   name: controller
 spec:
-  serviceAccountName: controller
-  containers:
-    - name: controller
-      image: alpine/k8s:1.36.3
-      command: [sh, -c]
-      args:
-        - |
-          actual=0
-          while true; do
-            while [ $actual -lt 2 ]; do
-              kubectl run web-$RANDOM --labels=app=web --image=nginx:1.27
-              actual=$((actual + 1))
-            done
-            sleep 20
-          done
+  selector:
+    matchLabels: { app: controller }
+  template:
+    metadata:
+      labels: { app: controller }
+    spec:
+      terminationGracePeriodSeconds: 1
+      serviceAccountName: controller
+      containers:
+        - name: controller
+          image: alpine/k8s:1.36.3
+          command: [sh, -c]
+          args:
+            - |
+              actual=0
+              while true; do
+                while [ $actual -lt 2 ]; do
+                  kubectl run web-$RANDOM --labels=app=web --image=nginx:1.27
+                  actual=$((actual + 1))
+                done
+                sleep 20
+              done

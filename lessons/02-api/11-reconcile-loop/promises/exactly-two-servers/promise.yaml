@@ -2,12 +2,14 @@ apiVersion: kubefold/v1
 kind: Promise
 mode: words
 title:
-  en: The controller never starts a third web server
-  zh-cn: 控制器绝不会启动第三个 Web 服务器
+  en: The shop never pays for a third server
+  zh-cn: 茶店绝不会为第三个服务器付费
 also:
-  - en: A missing web server is replaced
-    zh-cn: 缺少的 Web 服务器会被补上
-fixed: [permissions.yaml]
+  - en: Two web servers serve the customers again after a fault
+    zh-cn: 故障过后，重新有两个 Web 服务器为顾客服务
+  - en: Every web server runs `nginx`
+    zh-cn: 每个 Web 服务器都运行 `nginx`
+fixed: [permissions.yaml, service.yaml]
 attackHint:
   en: The controller keeps its count in a variable. What is that variable after a restart?
   zh-cn: 控制器把数量记在一个变量里。重启之后，这个变量是多少？

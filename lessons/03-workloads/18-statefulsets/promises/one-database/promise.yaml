@@ -2,11 +2,17 @@ apiVersion: kubefold/v1
 kind: Promise
 mode: words
 title:
-  en: Two copies of the database never run at once
-  zh-cn: 数据库绝不会同时运行两份
+  en: Only one database writes the orders
+  zh-cn: 只有一个数据库在写订单
 also:
-  - en: The database answers again after a fault
-    zh-cn: 故障过后，数据库能重新响应
+  - en: Once the trouble is over, the database works and keeps working
+    zh-cn: 故障过后，数据库恢复正常并一直保持
+  - en: The database gets its 15 seconds to save the orders
+    zh-cn: 数据库有 15 秒的时间来保存订单
+  - en: The database runs the shop's program, from `kubefold/tea-shop-db`
+    zh-cn: 数据库运行的是 `kubefold/tea-shop-db` 中的程序
+  - en: No deadline or liveness probe waits until the three minutes of the test are over
+    zh-cn: 没有哪个期限或存活探针要等到三分钟的测试结束后才生效
 fixed: [service.yaml]
 attackHint:
   en: The database needs 15 seconds to shut down. Which fault makes it shut down, and who waits for that?

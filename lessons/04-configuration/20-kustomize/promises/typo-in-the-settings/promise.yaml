@@ -2,13 +2,19 @@ apiVersion: kubefold/v1
 kind: Promise
 mode: words
 title:
-  en: A typo in the settings never closes the shop for more than a minute
-  zh-cn: 配置里的笔误绝不会让茶店关门超过一分钟
+  en: A typo closes the shop for a minute at most
+  zh-cn: 笔误最多让茶店关门一分钟
 also:
-  - en: A change of the settings still reaches the cluster
-    zh-cn: 对配置的修改仍然会进入集群
-  - en: The shop pays for only one replica
-    zh-cn: 茶店只为一个副本付费
+  - en: The corrected `shop.conf` reaches the customers
+    zh-cn: 改正后的 `shop.conf` 能对顾客生效
+  - en: A web server that is lost is replaced by one that works
+    zh-cn: 失去的 Web 服务器会由能正常工作的服务器替换
+  - en: Every web server runs `nginx` with its usual command
+    zh-cn: 每个 Web 服务器都用默认命令运行 `nginx`
+  - en: The web servers work with the settings in `shop.conf`
+    zh-cn: Web 服务器按 `shop.conf` 中的配置工作
+  - en: No deadline or liveness probe waits until the three minutes of the test are over
+    zh-cn: 没有哪个期限或存活探针要等到三分钟的测试结束后才生效
 fixed: [shop.conf, web.yaml]
 attackHint:
   en: nginx reads its settings only when it starts. What does a new Pod read?

@@ -1,3 +1,4 @@
+# The server loads for 20 seconds. Then it answers the path / on port 80.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -12,7 +13,7 @@ spec:
     spec:
       containers:
         - name: web
-          image: registry.example/tea-shop/web:1.4
+          image: kubefold/tea-shop:1.4
           readinessProbe:
             httpGet: { path: /, port: 80 }
             periodSeconds: 5

@@ -6,6 +6,9 @@ spec:
   manifests: [policy.yaml, shop.yaml]
   cluster: one-node
   addOns: [kube-network-policies]
+  images:
+    - { match: registry.example/tea-shop/db, listens: [3306] }
+    - { match: registry.example/tea-shop/*, listens: [80] }
   duration: 10s
   steps:
     - { name: protect, after: 0s, run: kubectl label pods -l app=db protected=true && sleep 1 }
@@ -14,6 +17,8 @@ spec:
       after: protect
     - eventually: reaches('app=web', 'db:3306')
       within: 1m
+    - always: "clients('app=db').atMost([{'selector': 'app=web'}])"
+      after: protect
   faults:
     kinds: [PodDeletion]
     max: 1

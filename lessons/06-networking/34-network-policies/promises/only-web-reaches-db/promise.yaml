@@ -2,11 +2,13 @@ apiVersion: kubefold/v1
 kind: Promise
 mode: read
 title:
-  en: Only web reaches db
-  zh-cn: 只有 web 能访问 db
+  en: Only the shop can read the orders
+  zh-cn: 只有茶店能读取订单
 also:
-  - en: web still reaches db
-    zh-cn: web 仍然能访问 db
+  - en: The shop still reaches its database
+    zh-cn: 茶店仍然能访问自己的数据库
+  - en: No other address may connect to the database, on any port
+    zh-cn: 其他任何地址都不能连接数据库的任何端口
 fixed: [shop.yaml]
 attackHint:
   en: The label `protected` is on a Pod, and not in its template. Whose replacement would lack it?

@@ -1,3 +1,4 @@
+# The database keeps the orders in /var/lib/orders, and answers on port 8080.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -13,9 +14,9 @@ spec:
     spec:
       containers:
         - name: db
-          image: registry.example/tea-shop/db:1.0
+          image: kubefold/tea-shop-db:1.0
           volumeMounts:
-            - { name: orders, mountPath: /var/lib/mysql }
+            - { name: orders, mountPath: /var/lib/orders }
       volumes:
         - name: orders
           hostPath: { path: /srv/orders, type: DirectoryOrCreate }

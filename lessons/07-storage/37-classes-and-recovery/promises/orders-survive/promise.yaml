@@ -5,8 +5,16 @@ title:
   en: Orders survive any restart
   zh-cn: 无论怎样重启，订单都不会丢失
 also:
-  - en: The database is back within a minute
-    zh-cn: 数据库在一分钟内恢复
+  - en: A customer can see their order again within 90 seconds
+    zh-cn: 顾客在 90 秒内就能重新看到自己的订单
+  - en: A drain can still empty its node
+    zh-cn: 节点仍然能被腾空
+  - en: Once the trouble is over, the database works and keeps working
+    zh-cn: 故障过后，数据库恢复正常并一直保持
+  - en: The database runs the shop's program, from `kubefold/tea-shop-db`
+    zh-cn: 数据库运行的是 `kubefold/tea-shop-db` 中的程序
+  - en: No deadline or liveness probe waits until the three minutes of the test are over
+    zh-cn: 没有哪个期限或存活探针要等到三分钟的测试结束后才生效
 fixed: [service.yaml]
 attackHint:
   en: The orders are in a directory of one node. Make the database start on the other.

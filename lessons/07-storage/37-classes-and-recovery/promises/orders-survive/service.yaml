@@ -6,4 +6,4 @@ spec:
   clusterIP: None
   selector: { app: db }
   ports:
-    - port: 3306
+    - port: 8080

@@ -6,15 +6,19 @@ spec:
   manifests: [shop.yaml, webhook.yaml]
   cluster: one-node
   images:
-    - { match: registry.example/tea-shop/verifier, startup: 10s }
+    - { match: registry.example/tea-shop/verifier, startup: 10s, listens: [443] }
   duration: 10s
   expect:
-    - when: pods.labelled('app=web').ready().size() == 0
-      then: pods.labelled('app=web').ready().size() >= 1
-      within: 1m
-    - never: |
+    - when: "!answers('http://web/')"
+      then: answers('http://web/')
+      within: 90s
+    - never: >-
         pods.labelled('app=verifier').ready().size() == 0 &&
         pods.labelled('app=web').exists(p, p.status.phase == 'Pending')
+    - always: >-
+        validatingwebhookconfigurations.exists(c, has(c.webhooks) && c.webhooks.all(w,
+        w.clientConfig.?service.name.orValue('') == 'verifier' && w.clientConfig.service.?path.orValue('') == '/validate'))
+    - always: pods.all(p, has(p.metadata.ownerReferences)) && deployments.size() + statefulsets.size() + daemonsets.size() == 2
   faults:
     kinds: [PodDeletion]
     max: 2

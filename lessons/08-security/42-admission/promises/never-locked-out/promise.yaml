@@ -2,11 +2,15 @@ apiVersion: kubefold/v1
 kind: Promise
 mode: read
 title:
-  en: The signature check never locks the shop out
-  zh-cn: 签名检查绝不会把茶店锁在门外
+  en: The shop is never locked out
+  zh-cn: 茶店绝不会被锁在门外
 also:
-  - en: The shop's new Pods still need the webhook's approval
-    zh-cn: 茶店的新 Pod 仍然需要 Webhook 批准
+  - en: The shop's new Pods still need the verifier's approval
+    zh-cn: 茶店的新 Pod 仍然需要 verifier 批准
+  - en: The webhook asks the verifier, at its path `/validate`
+    zh-cn: Webhook 询问的是 verifier 的 `/validate` 路径
+  - en: The shop pays for no further workload
+    zh-cn: 茶店不为额外的工作负载付费
 fixed: [shop.yaml]
 attackHint:
   en: Every new Pod needs the approval of the verifier. Take the verifier away first, and then make the shop need a new Pod.

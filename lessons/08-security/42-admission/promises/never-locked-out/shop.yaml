@@ -12,7 +12,19 @@ spec:
     spec:
       containers:
         - name: web
-          image: registry.example/tea-shop/web:1.4
+          image: kubefold/tea-shop:1.4
+          readinessProbe:
+            httpGet: { path: /, port: 80 }
+            periodSeconds: 5
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: web
+spec:
+  selector: { app: web }
+  ports:
+    - port: 80
 ---
 apiVersion: v1
 kind: Namespace

@@ -2,11 +2,13 @@ apiVersion: kubefold/v1
 kind: Promise
 mode: read
 title:
-  en: A deleted Website leaves no Pod behind
-  zh-cn: Website 删除后不会留下 Pod
+  en: A sold-out tea is no longer advertised
+  zh-cn: 卖完的茶不再做广告
 also:
-  - en: A Website still gets its Pod
-    zh-cn: Website 仍然会得到自己的 Pod
+  - en: "One site remains, whose `nginx` Pod has the label `site: sencha`"
+    zh-cn: "只留下一个网站，它的 `nginx` Pod 带有标签 `site: sencha`"
+  - en: Each Website gets its Pod
+    zh-cn: 每个 Website 都会得到自己的 Pod
 fixed: [websites.yaml]
 attackHint:
   en: The variable `known` is lost in a crash. When is it the only record that `matcha` ever existed?

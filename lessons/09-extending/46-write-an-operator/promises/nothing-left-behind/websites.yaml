@@ -18,6 +18,11 @@ kind: Website
 metadata:
   name: matcha
 ---
+apiVersion: hosting.example.com/v1
+kind: Website
+metadata:
+  name: sencha
+---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

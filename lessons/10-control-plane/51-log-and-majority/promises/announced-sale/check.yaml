@@ -5,13 +5,17 @@ metadata:
 spec:
   manifests: [prices.yaml]
   cluster: control-plane
-  duration: 5s
+  duration: 8s
   steps:
-    - { after: 3s, run: sh start-sale.sh sale.yaml banner.yaml }
+    - { name: sale, after: 2s, run: sh start-sale.sh sale.yaml banner.yaml }
   expect:
     - never: configmaps.exists(c, c.metadata.name == 'banner') && !configmaps.exists(c, c.metadata.name == 'sale')
-    - eventually: configmaps.exists(c, c.metadata.name == 'banner')
+    - eventually: { kind: ConfigMap, metadata: { name: banner }, data: { text: All teas are 20% off } }
       within: 1m
+    - eventually: configmaps.exists(c, c.metadata.name == 'sale') || !answers('kubernetes:443')
+      after: deployed
+      within: 8s
+    - always: configmaps.all(c, c.metadata.name != 'sale' || c.?data.?discount.orValue('') == '20')
   faults:
     kinds: [NodeCrash]
     max: 1

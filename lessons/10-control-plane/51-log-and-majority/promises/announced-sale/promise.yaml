@@ -2,11 +2,15 @@ apiVersion: kubefold/v1
 kind: Promise
 mode: write
 title:
-  en: A sale that was announced is never lost
-  zh-cn: 已经宣布的促销绝不会丢失
+  en: Customers get the announced discount
+  zh-cn: 顾客一定能拿到已宣布的折扣
 also:
   - en: The sale is announced in the end
     zh-cn: 促销最终会被宣布
+  - en: If the API server is up, the discount is saved without delay
+    zh-cn: 只要 API 服务器正常，折扣就会立即保存
+  - en: The discount is the 20% that the banner says
+    zh-cn: 折扣就是横幅上写的 20%
 fixed: [prices.yaml, sale.yaml, banner.yaml]
 conditionHint:
   en: "`configmaps.exists(c, c.metadata.name == 'sale')` says that the ConfigMap `sale` exists. With `&&` and `!`, say that `banner` exists and `sale` does not."

@@ -2,15 +2,19 @@ apiVersion: kubefold/v1
 kind: Promise
 mode: write
 title:
-  en: One fault never restarts a container more than once
-  zh-cn: 一次故障绝不会让容器重启超过一次
+  en: No crash loop keeps the shop closed
+  zh-cn: 茶店不会因崩溃循环而一直关门
 also:
-  - en: The shop serves its list of teas again after a fault
-    zh-cn: 故障过后，茶店能重新提供茶品列表
-fixed: [app.yaml]
+  - en: Customers see the list of teas again after the faults
+    zh-cn: 故障过后，顾客能重新看到茶品列表
+  - en: Every web server runs the shop's program, from `kubefold/tea-shop`
+    zh-cn: 每个 Web 服务器都运行 `kubefold/tea-shop` 中的茶店程序
+  - en: No deadline or liveness probe waits until the three minutes of the test are over
+    zh-cn: 没有哪个期限或存活探针要等到三分钟的测试结束后才生效
+fixed: [service.yaml]
 conditionHint:
-  en: Start with `pods.exists(p, p.status.?containerStatuses.orValue([]).exists(c, …))`, and test `c.restartCount`. The `?` and `orValue` are for a new Pod, which has no such list yet.
-  zh-cn: 从 `pods.exists(p, p.status.?containerStatuses.orValue([]).exists(c, …))` 写起，再判断 `c.restartCount`。新 Pod 还没有这个列表，所以要用 `?` 和 `orValue`。
+  en: Two faults explain two restarts, so a third is a loop. Start with `pods.exists(p, has(p.status.containerStatuses) && p.status.containerStatuses.exists(c, …))`, and test `c.restartCount`. The `has` is for a new Pod, which has no such list yet.
+  zh-cn: 两次故障只能解释两次重启，第三次就是崩溃循环了。从 `pods.exists(p, has(p.status.containerStatuses) && p.status.containerStatuses.exists(c, …))` 写起，再判断 `c.restartCount`。新 Pod 还没有这个列表，所以要用 `has`。
 attackHint:
   en: A new Pod always works. Which fault starts a new container in the old Pod?
   zh-cn: 新 Pod 总是正常的。哪种故障会在旧 Pod 里启动新容器？

@@ -12,7 +12,7 @@ spec:
     spec:
       containers:
         - name: web
-          image: nginx:1.27
+          image: kubefold/tea-shop:1.4
           command: [sh, /app/start.sh]
           volumeMounts:
             - { name: app, mountPath: /app }

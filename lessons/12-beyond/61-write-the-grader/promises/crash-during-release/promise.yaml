@@ -2,13 +2,24 @@ apiVersion: kubefold/v1
 kind: Promise
 mode: write
 title:
-  en: A web server is always ready, even during a release
-  zh-cn: 即使正在发布，也始终有 Web 服务器就绪
+  en: The shop stays open during a release
+  zh-cn: 发布期间茶店照常营业
 also:
-  - en: The release finishes
-    zh-cn: 发布能够完成
-  - en: Afterwards, the shop pays for at most two Pods
-    zh-cn: 发布之后，茶店最多只为两个 Pod 付费
+  - en: Customers get version 1.5 only with the release
+    zh-cn: 发布之前，顾客不会用到 1.5 版
+  - en: Between releases, the shop pays for at most three Pods
+    zh-cn: 不发布时，茶店最多只为三个 Pod 付费
+  - en: The release finishes within five minutes
+    zh-cn: 发布在五分钟内完成
+  - en: Customers are sent only to servers that have loaded
+    zh-cn: 顾客只会被送到已经加载完的服务器
+  - en: Once the trouble is over, the shop works and keeps working
+    zh-cn: 故障过后，茶店恢复正常并一直保持
+  - en: Every web server runs the shop's program, from `kubefold/tea-shop`
+    zh-cn: 每个 Web 服务器都运行 `kubefold/tea-shop` 中的茶店程序
+  - en: No deadline or liveness probe waits until the three minutes of the test are over
+    zh-cn: 没有哪个期限或存活探针要等到三分钟的测试结束后才生效
+fixed: [service.yaml]
 conditionHint:
   en: "`pods.labelled('app=web')` lists the web servers. `.ready()` keeps the ready ones, and `.size()` counts them."
   zh-cn: "`pods.labelled('app=web')` 列出 Web 服务器，`.ready()` 只保留就绪的，`.size()` 给出数量。"
@@ -16,7 +27,7 @@ attackHint:
   en: Find a moment of the release at which only one Pod is ready, and crash that Pod.
   zh-cn: 在发布过程中找一个只有一个 Pod 就绪的时刻，让那个 Pod 崩溃。
 hints:
-  - en: The second replica is there in case of a crash. Who else is allowed to take it away?
-    zh-cn: 第二个副本是为崩溃准备的。还有谁可以把它拿走？
+  - en: Two of the three replicas are there in case of crashes. Who else is allowed to take them away?
+    zh-cn: 三个副本中有两个是为崩溃准备的。还有谁可以把它们拿走？
   - en: "Start each new Pod before an old one stops: `maxSurge: 1` and `maxUnavailable: 0`."
     zh-cn: "先启动新 Pod，再停止旧 Pod：设置 `maxSurge: 1` 和 `maxUnavailable: 0`。"

@@ -1,3 +1,4 @@
+# The database answers on port 8080, and needs 15 seconds to shut down.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -13,6 +14,6 @@ spec:
     spec:
       containers:
         - name: db
-          image: registry.example/tea-shop/db:1.0
+          image: kubefold/tea-shop-db:1.0
           ports:
-            - containerPort: 3306
+            - containerPort: 8080

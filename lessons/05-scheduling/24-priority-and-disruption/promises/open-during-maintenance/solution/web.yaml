@@ -1,9 +1,10 @@
+# The server loads for 20 seconds. Then it answers the path / on port 80.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: web
 spec:
-  replicas: 2
+  replicas: 3
   selector:
     matchLabels: { app: web }
   template:
@@ -12,7 +13,7 @@ spec:
     spec:
       containers:
         - name: web
-          image: registry.example/tea-shop/web:1.4
+          image: kubefold/tea-shop:1.4
           readinessProbe:
             httpGet: { path: /, port: 80 }
             periodSeconds: 5
@@ -22,6 +23,6 @@ kind: PodDisruptionBudget
 metadata:
   name: web
 spec:
-  minAvailable: 1
+  minAvailable: 2
   selector:
     matchLabels: { app: web }

@@ -1,9 +1,11 @@
+# The server loads for 20 seconds. Then it answers the path / on port 80.
+# The shop can pay for three Pods, and for more only during a release.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: web
 spec:
-  replicas: 2
+  replicas: 3
   strategy:
     rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
   selector:
@@ -14,7 +16,7 @@ spec:
     spec:
       containers:
         - name: web
-          image: registry.example/tea-shop/web:1.4
+          image: kubefold/tea-shop:1.4
           readinessProbe:
             httpGet: { path: /, port: 80 }
             periodSeconds: 5

@@ -6,4 +6,4 @@ metadata:
 spec:
   containers:
     - name: web
-      image: registry.example/tea-shop/web:1.4
+      image: kubefold/tea-shop:1.4

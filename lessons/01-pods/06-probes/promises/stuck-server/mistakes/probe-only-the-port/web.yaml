@@ -6,7 +6,7 @@ metadata:
 spec:
   containers:
     - name: web
-      image: registry.example/tea-shop/web:1.4
+      image: kubefold/tea-shop:1.4
       readinessProbe:
         httpGet: { path: /, port: 80 }
         periodSeconds: 5

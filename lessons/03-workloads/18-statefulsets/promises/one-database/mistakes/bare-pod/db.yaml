@@ -6,4 +6,4 @@ metadata:
 spec:
   containers:
     - name: db
-      image: registry.example/tea-shop/db:1.0
+      image: kubefold/tea-shop-db:1.0

@@ -13,6 +13,6 @@ spec:
     spec:
       containers:
         - name: db
-          image: registry.example/tea-shop/db:1.0
+          image: kubefold/tea-shop-db:1.0
           ports:
-            - containerPort: 3306
+            - containerPort: 8080

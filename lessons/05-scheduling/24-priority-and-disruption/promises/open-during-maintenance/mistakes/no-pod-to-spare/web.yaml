@@ -3,7 +3,7 @@ kind: Deployment
 metadata:
   name: web
 spec:
-  replicas: 2
+  replicas: 3
   selector:
     matchLabels: { app: web }
   template:
@@ -12,7 +12,7 @@ spec:
     spec:
       containers:
         - name: web
-          image: registry.example/tea-shop/web:1.4
+          image: kubefold/tea-shop:1.4
           readinessProbe:
             httpGet: { path: /, port: 80 }
             periodSeconds: 5
@@ -22,6 +22,6 @@ kind: PodDisruptionBudget
 metadata:
   name: web
 spec:
-  minAvailable: 2
+  minAvailable: 3
   selector:
     matchLabels: { app: web }

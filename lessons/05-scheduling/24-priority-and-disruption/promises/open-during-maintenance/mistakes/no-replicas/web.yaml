@@ -12,7 +12,7 @@ spec:
     spec:
       containers:
         - name: web
-          image: registry.example/tea-shop/web:1.4
+          image: kubefold/tea-shop:1.4
           readinessProbe:
             httpGet: { path: /, port: 80 }
             periodSeconds: 5

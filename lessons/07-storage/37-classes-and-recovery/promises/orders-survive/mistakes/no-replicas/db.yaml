@@ -13,9 +13,9 @@ spec:
     spec:
       containers:
         - name: db
-          image: registry.example/tea-shop/db:1.0
+          image: kubefold/tea-shop-db:1.0
           volumeMounts:
-            - { name: orders, mountPath: /var/lib/mysql }
+            - { name: orders, mountPath: /var/lib/orders }
       volumes:
         - name: orders
           hostPath: { path: /srv/orders, type: DirectoryOrCreate }

@@ -13,7 +13,7 @@ spec:
     spec:
       containers:
         - name: db
-          image: registry.example/tea-shop/db:1.0
+          image: kubefold/tea-shop-db:1.0
           volumeMounts:
             - { name: orders, mountPath: /data }
       volumes:

@@ -1,13 +1,20 @@
-apiVersion: v1
-kind: Pod
+apiVersion: apps/v1
+kind: Deployment
 metadata:
   name: operator
 spec:
-  serviceAccountName: operator
-  containers:
-    - name: operator
-      image: alpine/k8s:1.36.3
-      command: [sh, -c]
-      args:
-        - |
-          sleep 1d
+  selector:
+    matchLabels: { app: operator }
+  template:
+    metadata:
+      labels: { app: operator }
+    spec:
+      terminationGracePeriodSeconds: 1
+      serviceAccountName: operator
+      containers:
+        - name: operator
+          image: alpine/k8s:1.36.3
+          command: [sh, -c]
+          args:
+            - |
+              sleep 1d

@@ -3,7 +3,7 @@ kind: Deployment
 metadata:
   name: web
 spec:
-  replicas: 2
+  replicas: 3
   strategy:
     rollingUpdate: { maxSurge: 0, maxUnavailable: 1 }
   selector:
@@ -14,7 +14,7 @@ spec:
     spec:
       containers:
         - name: web
-          image: registry.example/tea-shop/web:1.4
+          image: kubefold/tea-shop:1.4
           readinessProbe:
             httpGet: { path: /, port: 80 }
             periodSeconds: 5
@@ -27,4 +27,4 @@ metadata:
 spec:
   containers:
     - name: web
-      image: registry.example/tea-shop/web:1.4
+      image: kubefold/tea-shop:1.4

@@ -3,9 +3,9 @@ kind: Deployment
 metadata:
   name: web
 spec:
-  replicas: 3
+  replicas: 5
   strategy:
-    rollingUpdate: { maxSurge: 0, maxUnavailable: 1 }
+    rollingUpdate: { maxSurge: 0, maxUnavailable: 2 }
   selector:
     matchLabels: { app: web }
   template:
@@ -14,7 +14,7 @@ spec:
     spec:
       containers:
         - name: web
-          image: registry.example/tea-shop/web:1.4
+          image: kubefold/tea-shop:1.4
           readinessProbe:
             httpGet: { path: /, port: 80 }
             periodSeconds: 5

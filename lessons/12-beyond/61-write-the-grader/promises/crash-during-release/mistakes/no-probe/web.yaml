@@ -3,9 +3,10 @@ kind: Deployment
 metadata:
   name: web
 spec:
-  replicas: 2
+  replicas: 3
+  minReadySeconds: 25
   strategy:
-    rollingUpdate: { maxSurge: 0, maxUnavailable: 1 }
+    rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
   selector:
     matchLabels: { app: web }
   template:
@@ -14,4 +15,4 @@ spec:
     spec:
       containers:
         - name: web
-          image: registry.example/tea-shop/web:1.4
+          image: kubefold/tea-shop:1.4

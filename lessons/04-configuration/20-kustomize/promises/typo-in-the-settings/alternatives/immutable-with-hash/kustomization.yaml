@@ -1,0 +1,7 @@
+resources: [web.yaml]
+configMapGenerator:
+  - name: web-settings
+    files: [shop.conf]
+generatorOptions:
+  disableNameSuffixHash: false
+  immutable: true

@@ -1,0 +1,8 @@
+resources: [web.yaml]
+configMapGenerator:
+  - name: web-settings
+    files: [shop.conf]
+generatorOptions:
+  disableNameSuffixHash: true
+images:
+  - { name: nginx, newName: registry.example/other }

@@ -1,0 +1,22 @@
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: db
+spec:
+  serviceName: db
+  replicas: 1
+  selector:
+    matchLabels: { app: db }
+  template:
+    metadata:
+      labels: { app: db }
+    spec:
+      nodeName: node-1
+      containers:
+        - name: db
+          image: kubefold/tea-shop-db:1.0
+          volumeMounts:
+            - { name: orders, mountPath: /var/lib/orders }
+      volumes:
+        - name: orders
+          hostPath: { path: /srv/orders, type: DirectoryOrCreate }

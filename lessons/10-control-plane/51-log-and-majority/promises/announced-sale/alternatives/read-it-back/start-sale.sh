@@ -1,0 +1,10 @@
+# Save the discount, give the web servers time to load it, and announce it.
+sale=$1
+banner=$2
+
+until kubectl get configmap sale; do
+  kubectl create -f $sale
+  sleep 3
+done
+sleep 60
+until kubectl apply -f $banner; do sleep 5; done

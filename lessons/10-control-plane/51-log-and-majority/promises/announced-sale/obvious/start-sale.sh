@@ -1,0 +1,8 @@
+# Save the discount, give the web servers time to load it, and announce it.
+sale=$1
+banner=$2
+
+until kubectl get configmaps; do sleep 5; done
+kubectl apply -f $sale
+sleep 60
+kubectl apply -f $banner
