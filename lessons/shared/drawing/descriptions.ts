@@ -27,7 +27,7 @@ const textsOf = ({ caption, name, status, lines = [] }: Item | Part): readonly (
 
 export function describeItem(item: Item): string {
   const parts = isArea(item) ? [] : (item.parts ?? [])
-  return joined([...textsOf(item), item.fullName === item.name ? '' : item.fullName, ...parts.flatMap(textsOf)])
+  return joined([...textsOf(item), ...parts.flatMap(textsOf), item.fullName === item.name ? '' : item.fullName])
 }
 
 /** `Service web → web A` */

@@ -23,6 +23,10 @@ const TILE_SIGNS: Readonly<Record<Tone, string>> = {
   gone: '',
 }
 
+/** Spaces keep the texts of a box apart for whatever reads them without their layout. */
+const spaced = (...texts: readonly ComponentChildren[]): ComponentChildren =>
+  texts.flat().map((text) => text && [text, ' '])
+
 function line({ text, tone, fill, isData, wraps }: Line): ComponentChildren {
   const meter =
     fill !== undefined &&
@@ -50,9 +54,11 @@ const part = ({ kind, name, caption, status, tone = 'normal', lines, mountsVolum
   h(
     'span',
     { class: `drawing-${kind.toLowerCase()}${mountsVolume ? ' has-mount' : ''}`, 'data-ink': tone },
-    el('span.drawing-name', name, ' ', el('span.drawing-caption', caption)),
-    status && el('span.drawing-status', status),
-    lines?.map(line),
+    spaced(
+      el('span.drawing-name', el('span.drawing-caption', caption), ' ', name),
+      status && el('span.drawing-status', status),
+      lines?.map(line),
+    ),
   )
 
 /** Pods differ at the end of their names, so a long name loses its middle. */
@@ -64,7 +70,7 @@ function podName(name: string): ComponentChildren {
 function boxContent(box: Box, width: number): ComponentChildren {
   const { kind, caption, name, status, lines, parts = [], tone = 'normal' } = box
   if (width < MIN_WIDTH_FOR_TEXT) return el('span.drawing-status', TILE_SIGNS[tone])
-  return [
+  return spaced(
     caption && el('span.drawing-caption', icon(box), caption),
     kind === 'Pod' ? podName(name) : el('span.drawing-name', !caption && icon(box), name),
     status && el('span.drawing-status', status),
@@ -75,16 +81,18 @@ function boxContent(box: Box, width: number): ComponentChildren {
         el('span', parts.filter((one) => !isDisk(one)).map(part)),
         parts.filter(isDisk).map(part),
       ),
-  ]
+  )
 }
 
 const areaContent = ({ caption, name, status, lines = [] }: Area): ComponentChildren => [
   el(
     'span.drawing-heading',
-    el('span.drawing-name', caption && el('span.drawing-caption', caption, ' '), name),
-    status && el('span.drawing-status', status),
+    spaced(
+      el('span.drawing-name', caption && el('span.drawing-caption', caption, ' '), name),
+      status && el('span.drawing-status', status),
+    ),
   ),
-  lines.length > 0 && el('span.drawing-lines', lines.map(line)),
+  lines.length > 0 && el('span.drawing-lines', spaced(lines.map(line))),
 ]
 
 /** The outlines that a border cannot follow. */
@@ -110,8 +118,13 @@ export const areaGround = ({ layout }: Canvas, place: Place): ComponentChildren 
 /** Text becomes smaller before it is cut off. */
 function textSizeClasses({ item: { name, status, lines = [] }, width }: Place): string {
   const widest = Math.max(textWidth(status), ...lines.map(({ text, wraps }) => (wraps ? 0 : textWidth(text))))
-  if (width < 0.9 * widest) return ' is-narrow is-tight'
-  return width < Math.max(MIN_WIDTH_FOR_LARGE_TEXT, textWidth(name, 14) + GAP, widest) ? ' is-narrow' : ''
+  const hasSmallName = width < Math.max(MIN_WIDTH_FOR_LARGE_TEXT, textWidth(name, 14) + GAP)
+  const classes = [
+    hasSmallName && ' has-small-name',
+    (hasSmallName || width < widest) && ' is-narrow',
+    width < 0.9 * widest && ' is-tight',
+  ]
+  return classes.filter(Boolean).join('')
 }
 
 export function drawItem(canvas: Canvas, place: Place): ComponentChildren {

@@ -60,11 +60,14 @@ export const handleOf = ({ middle: { x, y } }: Route): Rectangle => ({
 })
 
 /** It stands above a link that runs across. Otherwise it stands on the link, or beside its sign on the outer side. */
-function label({ layout }: Canvas, { link, middle, span }: Route, hasSign: boolean): ComponentChildren {
+function label({ layout }: Canvas, { link, points, middle, span }: Route, hasSign: boolean): ComponentChildren {
   const half = textWidth(link.label) / 2
   const side = middle.x < layout.width / 2 - 1 && middle.x > 2 * half + HANDLE / 2 ? -1 : 1
   const shift = hasSign && span === undefined ? side * (half + HANDLE / 2) : 0
-  const x = percentOf(layout, clamp(middle.x + shift, half, layout.width - half))
+  // Links that fan out are furthest apart at their ends.
+  const fansOut = layout.routes.some(({ link: other }) => other !== link && other.label && other.from === link.from)
+  const anchor = fansOut && !hasSign && span === undefined ? points.at(-1)! : middle
+  const x = percentOf(layout, clamp(anchor.x + shift, half, layout.width - half))
   const y = middle.y - (span === undefined ? 0 : 11) - (hasSign ? 7 : 0)
   return h('text', { class: 'drawing-label', x, y, 'aria-hidden': true }, link.label)
 }

@@ -105,10 +105,19 @@ function passage({ places }: Band, wanted: number): number {
 }
 
 /** Links from different sides arrive at different points of a Pod, so that the failures of one do not cover another. */
-function wayDown(placement: Placement, from: Place, to: Place, start = middleOf(from)): Way {
-  const isBelow = Math.abs(start - middleOf(to)) < to.width / 3
-  const offset = ((middleOf(from) - middleOf(to)) / placement.width) * (to.width / 2)
-  const arrival = wayOut(placement, to, 'top', isBelow ? start : middleOf(to) + offset).toReversed()
+function arrivalOf({ width }: Placement, from: Place, to: Place): number {
+  const distance = middleOf(from) - middleOf(to)
+  return Math.abs(distance) < to.width / 3 ? middleOf(from) : middleOf(to) + (distance / width) * (to.width / 2)
+}
+
+function wayDown(
+  placement: Placement,
+  from: Place,
+  to: Place,
+  start = middleOf(from),
+  finish = arrivalOf(placement, from, to),
+): Way {
+  const arrival = wayOut(placement, to, 'top', finish).toReversed()
   const end = arrival[0]!
   const points = [...wayOut(placement, from, 'bottom', start)]
   for (const band of placement.bands.slice(from.band + 1, to.band)) {
@@ -131,7 +140,7 @@ function wayUp(placement: Placement, from: Place, to: Place): Way {
     isObstructed(placement, start, corner) ||
     isObstructed(placement, corner, { ...end, x: end.x + side })
   )
-    return reversed(wayDown(placement, to, from, middleOf(to) + (side * to.width) / 4))
+    return reversed(wayDown(placement, to, from, middleOf(to) + (side * to.width) / 4, start.x))
   const points = Array.from({ length: CURVE_STEPS + 1 }, (_, step) => ({
     x: start.x + (end.x - start.x) * (step / CURVE_STEPS) ** 3,
     y: end.y + (start.y - end.y) * (1 - step / CURVE_STEPS) ** 3,
