@@ -56,6 +56,13 @@ function withSpan<Value>(spans: readonly Span<Value>[], span: Span<Value>): read
   return continues ? spans.with(-1, { ...last, to: span.to }) : [...spans, span]
 }
 
+/** The axis shrinks, to half its scale at most, before a Job's run that still has a lane leaves the view. */
+function scrolledStart({ figure, timeline }: FigureRun, to: Millis): Millis {
+  const usual = to - widthOf(figure)
+  const oldest = timeline.runs?.slice(-figure.show.lanes)[0]?.from ?? usual
+  return Math.max(timeline.from, usual - widthOf(figure), Math.min(usual, oldest))
+}
+
 /** Adds the time from `since` until now, and drops what has left the view. */
 export function extendTimeline(run: FigureRun, since: Millis): Timeline {
   const { figure, timeline, requests } = run
@@ -63,7 +70,7 @@ export function extendTimeline(run: FigureRun, since: Millis): Timeline {
   const { now } = world
   const to = Math.max(timeline.to, now)
   // The last tick of a run may pass the end, and must not push the run's beginning out of view.
-  const from = since < timeline.to ? timeline.from : to - widthOf(figure)
+  const from = since < timeline.to ? timeline.from : scrolledStart(run, to)
   const extend = <Value>(spans: readonly Span<Value>[], value: Value | undefined): readonly Span<Value>[] => {
     const kept = spans.filter((span) => span.to > from)
     return value === undefined ? kept : withSpan(kept, { from: since, to: now, value })

@@ -34,6 +34,11 @@ function StatusBar({ figure, frame, strings, translate, perform, player }: PartP
       <small class="live-state">
         {state === 'live' && frame.speed !== 1 ? strings.speed(frame.speed) : strings.states[state]}
       </small>
+      {frame.replays > 0 && (
+        <div key={frame.replays} class="live-replay" aria-hidden="true">
+          {strings.replayed}
+        </div>
+      )}
       <IconButton
         name={state === 'live' || state === 'loading' ? 'pause' : 'play'}
         strings={strings}
@@ -135,11 +140,6 @@ export function FigureView({ figure, language, player, pictureView, element = nu
           )}
           {figure.show.members === 'logs' && <MemberLogs {...props} />}
           {showsTimeline(figure) && <TimelineChart {...props} />}
-          {frame.replays > 0 && (
-            <div key={frame.replays} class="live-replay" aria-hidden="true">
-              {strings.replayed}
-            </div>
-          )}
         </div>
         <div class="live-panel">
           <Counters {...props} />

@@ -129,7 +129,7 @@ function Series({
   )
   const level = typeof line === 'string' ? measures[line] : line
   return (
-    <Row label={heading} height={heightsOf(figure).chart} timeline={timeline}>
+    <Row label={heading} height={heightsOf(figure)[max === 1 ? 'row' : 'chart']} timeline={timeline}>
       {timeline.series[index]!.map((span) => (
         <i
           key={`${span.from} ${span.value}`}
@@ -138,7 +138,11 @@ function Series({
         />
       ))}
       <small class="live-scale">{max}</small>
-      {level !== undefined && <u style={{ bottom: percentOf(Number(level)) }} />}
+      {level !== undefined && (
+        <u style={{ bottom: percentOf(Number(level)) }}>
+          <small>{Number(level) < max && measureText(level)}</small>
+        </u>
+      )}
     </Row>
   )
 }
@@ -217,7 +221,7 @@ function RunLegend({ frame: { timeline, tones }, strings }: ViewProps): JSX.Elem
 /** Later inputs do not move the zero, and the time before it has no labels. */
 function Axis({ frame: { timeline }, strings }: ViewProps): JSX.Element {
   const origin = axisOriginOf(timeline)
-  const step = TICK_SECONDS.find((seconds) => seconds * 1000 * MAX_TICKS >= timeline.to - timeline.from)!
+  const step = TICK_SECONDS.find((seconds) => seconds * 1000 * MAX_TICKS >= timeline.to - timeline.from) ?? 3600
   const first = Math.max(0, Math.ceil((timeline.from - origin) / (step * 1000)))
   const ticks = Array.from({ length: MAX_TICKS + 1 }, (_, index) => (first + index) * step)
     .map((seconds) => ({ seconds, left: percentAt(timeline, origin + seconds * 1000) }))
