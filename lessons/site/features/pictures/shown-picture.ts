@@ -12,9 +12,8 @@ interface ShownPicture {
 
 export const shownPicture = clusterState<ShownPicture>()
 
-/** With `keepPane`, a narrow screen stays on its current pane. */
-export function showPicture(picture: ShownPicture, keepPane = false): void {
+export function showPicture(picture: ShownPicture): void {
   shownPicture.value = picture
   showUpperPane('pictures')
-  if (!keepPane) showPane('pictures')
+  showPane('pictures')
 }

@@ -35,12 +35,13 @@ const hasArrows = (trees: readonly OwnerTree[], stage: number): boolean =>
       dependents.some(({ states }) => states[stage]!.reference !== 'none') || hasArrows(dependents, stage),
   )
 
-/** In a figure, a card says what its object does or waits for. Beside the garbage collector, it says when the object was deleted. */
+/** In a figure, a card says when its object was deleted. Until then it says what the object does, unless the garbage collector is shown. */
 function cardNote({ data, language, options, stage }: ViewProps<Owners>, { kind, states }: OwnerTree): string {
   if (stage === undefined) return ''
   const { notes, step } = STRINGS[language]
   const deletedAt = states.slice(0, stage + 1).findIndex(({ phase }) => phase === 'deleted')
-  if (options.focus) return deletedAt < 0 ? '' : step(data.deletions.indexOf(deletedAt) + 1)
+  if (deletedAt >= 0) return step(data.deletions.indexOf(deletedAt) + 1)
+  if (options.focus) return ''
   if (states[stage]!.finalizers.length > 0) return notes.finalizer
   return kind === 'Deployment' ? notes.deployment : kind === 'ReplicaSet' ? notes.replicaSet : ''
 }

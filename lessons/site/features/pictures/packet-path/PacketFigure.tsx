@@ -134,7 +134,7 @@ function KernelRules({ map, stage, strings }: PartProps) {
   const rules = kernelRulesOf(map, stage).map(([name, count]) => ({
     ...strings.kernelRules[name],
     applies: count > 0,
-    isBad: name === 'drop' || (name === 'direct' && map.moments[stage]!.event === 'stopped'),
+    isBad: name === 'drop',
     status: count > 0 ? `×${count}` : '',
   }))
   return rules.length === 0 ? null : (

@@ -8,12 +8,6 @@ type RuleCount = readonly [name: keyof PacketStrings['kernelRules'], count: numb
 export function kernelRulesOf(map: NetworkMap, stage: number): readonly RuleCount[] {
   const played = map.moments.slice(0, stage + 1).filter(({ isReply }) => !isReply)
   const count = (change: Change): number => played.filter(({ changes }) => changes.includes(change)).length
-  if (map.focus === 'tunnel' && !map.sizes)
-    return [
-      ['direct', Number(played.some(({ place, tunnel }) => place.kind === 'network' && !tunnel))],
-      ['wrap', count('encapsulate')],
-      ['unwrap', count('decapsulate')],
-    ]
   if (map.focus !== 'rules' || !map.service) return []
   const { isLocal, hasAffinity } = map.service
   const translated = count('DNAT')

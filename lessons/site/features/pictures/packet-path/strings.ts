@@ -82,9 +82,6 @@ const EN = {
   } as Readonly<Record<string, string>>,
   kernel: "What a node's kernel does",
   kernelRules: {
-    direct: { condition: 'The route has no tunnel', action: 'Send the packet as it is' },
-    wrap: { condition: 'The route leads into a tunnel', action: 'Wrap it in a packet to the other node' },
-    unwrap: { condition: 'A wrapped packet arrives', action: 'Take out the inner one, and deliver it' },
     pick: { condition: 'A new connection to the cluster IP', action: 'Pick a random Pod as its destination' },
     remembered: { condition: '`ClientIP`, and a known client', action: 'Use the Pod that it got before' },
     cluster: { condition: '`Cluster`', action: "Send it to any Pod, with the node's address as its source (SNAT)" },
@@ -175,9 +172,6 @@ const ZH_CN: typeof EN = {
   },
   kernel: '节点的内核怎么做',
   kernelRules: {
-    direct: { condition: '路由不经过隧道', action: '原样发出数据包' },
-    wrap: { condition: '路由通向隧道', action: '把它装进发往对方节点的包' },
-    unwrap: { condition: '收到封装过的包', action: '取出内层的包并投递' },
     pick: { condition: '发往集群 IP 的新连接', action: '随机选一个 Pod 作为目的地' },
     remembered: { condition: '`ClientIP`，且客户端来过', action: '沿用它上次的 Pod' },
     cluster: { condition: '`Cluster`', action: '发给任意 Pod，源地址改为节点的地址（SNAT）' },
