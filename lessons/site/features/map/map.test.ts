@@ -547,6 +547,6 @@ test('a smaller pane shortens the names of Pods and then makes them tiles, which
     itemsOf(fittedDrawing(context, 'applications', { width, height }).drawing).find(isArea)
   expect(areaIn(900, 300).boxes[0].name).toBe(name)
   expect(areaIn(480, 300).boxes[0].name).toBe(`web…${name.slice(-5)}`)
-  expect(areaIn(200, 140).isDense).toBe(true)
-  expect(areaIn(200, 140).boxes[0].fullName).toContain(name)
+  expect(areaIn(200, 80).isDense).toBe(true)
+  expect(areaIn(200, 80).boxes[0].fullName).toContain(name)
 })

@@ -3,7 +3,7 @@ import { distinctBy, sum } from '#engine/std/lists.ts'
 import type { Area, Box, Drawing, Item } from '../../../../shared/drawing/model.ts'
 import type { NodeView } from '../../../ui/cluster/scene.ts'
 import type { Card } from '../graph.ts'
-import { drawnPods, type MapPod, objectId, podsOf, type UnjoinedMachine } from '../model.ts'
+import { drawnPods, type MapPod, objectId, podsOf, type UnjoinedMachine, type Workload } from '../model.ts'
 import { fill, symptomText } from '../strings.ts'
 import type { Tag } from '../topics.ts'
 import { cardBox } from './cards.ts'
@@ -107,7 +107,20 @@ function boxesAbove(context: MapContext, card: Card, linked: ReadonlySet<string>
   return problems.length > 0 || hasTags || !isImplied ? [box] : []
 }
 
-export function drawingByNode(context: MapContext): Drawing {
+/** Sorts the workloads by where their Pods are, so that few links cross. */
+function inOrderOfNodes({ workloads, objects }: MapContext): readonly Workload[] {
+  const names = objects.scene.nodes.map(({ name }) => name)
+  const placeOf = (workload: Workload): number => {
+    const places = podsOf(workload)
+      .map(({ node }) => names.indexOf(node))
+      .filter((place) => place >= 0)
+    return places.length > 0 ? sum(places) / places.length : names.length
+  }
+  return workloads.toSorted((a, b) => placeOf(a) - placeOf(b))
+}
+
+export function drawingByNode(unsorted: MapContext): Drawing {
+  const context = { ...unsorted, workloads: inOrderOfNodes(unsorted) }
   const { cards, wires, workloads, objects, strings } = context
   const { nodes } = objects.scene
   const served = workloads.flatMap((workload) =>
@@ -132,7 +145,11 @@ export function drawingByNode(context: MapContext): Drawing {
     ...inOrderOfPods.flatMap((card) => boxesAbove(context, card, linked)),
   ]
   return {
-    rows: [[...clusterFaults(context), ...above], machines, controlPlaneRow(context)],
+    rows: [
+      [...clusterFaults(context), ...above.filter(({ tone }) => !context.isStrip || tone === 'bad')],
+      machines,
+      controlPlaneRow(context),
+    ],
     links: [
       ...clients.flatMap((client) => client.wires.map(linkOf)),
       ...shown.flatMap(({ wire, workload }) => endpointLinks(context, wire, podsOf(workload))),

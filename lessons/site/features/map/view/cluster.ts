@@ -36,7 +36,7 @@ export function nodeBox(context: MapContext, node: NodeView): Box {
     kind: 'Node',
     name: node.name,
     fullName: `${strings.node} ${node.name}, ${node.address}`,
-    status: node.zone,
+    status: node.zone && `${strings.zone} ${node.zone}`,
     ...(node.cordoned && { status: strings.cordoned, tone: 'changed' }),
     ...(problems.length > 0 && { tone: 'bad' }),
     lines: problemLines(context, problems),

@@ -23,12 +23,14 @@ export interface MapInputs {
 
 export interface MapContext extends MapInputs, TaggedGraph {
   readonly topic: Topic | undefined
-  /** Those that are drawn. The newest come first, as they tend to call the older ones, and Pods without a controller last. */
+  /** Those that are drawn. */
   readonly workloads: readonly Workload[]
   /** By the ID of a workload or a Pod. */
   readonly colours: ReadonlyMap<string, number>
   /** The one with the most objects comes first. */
   readonly namespaces: readonly string[]
+  /** The pane is as low as the one above a phone's terminal, so it shows only Pods and faults. */
+  readonly isStrip?: boolean
   /** A `brief` Pod has a status only if it is not simply running. */
   readonly detail: 'full' | 'brief' | 'tiles'
 }
@@ -62,10 +64,7 @@ export function mapContextOf(inputs: MapInputs): MapContext {
     ...graph,
     objects,
     topic,
-    workloads: [
-      ...shown.workloads.filter(({ kind }) => kind !== 'Pod').reverse(),
-      ...shown.workloads.filter(({ kind }) => kind === 'Pod'),
-    ],
+    workloads: shown.workloads,
     colours: coloursOf(shown.workloads),
     namespaces: byNamespace.sort(([, a], [, b]) => b.length - a.length).flatMap(([name]) => name || []),
     detail: 'full',

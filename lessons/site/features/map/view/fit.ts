@@ -6,6 +6,7 @@ import { podsOf } from '../model.ts'
 import { drawingByApplication } from './by-application.ts'
 import { drawingByNode } from './by-node.ts'
 import type { MapContext } from './context.ts'
+import { withoutQuietNetwork } from './simplify.ts'
 import { tidied } from './tidy.ts'
 
 export interface Room {
@@ -28,6 +29,7 @@ const PLANS = SIZES.flatMap((size) => [false, true].map((isFlat) => ({ ...size, 
 
 /** More Pods than these are always tiles. */
 const MAX_NAMED_PODS = 60
+const STRIP_HEIGHT = 170
 
 export interface FittedDrawing {
   readonly drawing: Drawing
@@ -36,12 +38,14 @@ export interface FittedDrawing {
   readonly height: number
   /** The index of its plan. */
   readonly plan: number
-  /** It is too high, or its Pods have lost their names. */
+  /** It is too high, or has left out objects or the names of Pods. */
   readonly isCramped: boolean
 }
 
 /** @param firstPlan Better plans are not tried. */
-export function fittedDrawing(context: MapContext, view: MapView, room: Room, firstPlan = 0): FittedDrawing {
+export function fittedDrawing(whole: MapContext, view: MapView, room: Room, firstPlan = 0): FittedDrawing {
+  const isStrip = room.height < STRIP_HEIGHT
+  const context = isStrip ? { ...whole, ...withoutQuietNetwork(whole), isStrip, showsControlPlane: false } : whole
   // The nodes are all that there is to see in an empty cluster.
   const draw = view === 'nodes' || context.cards.length === 0 ? drawingByNode : drawingByApplication
   const tried: FittedDrawing[] = []
@@ -52,7 +56,7 @@ export function fittedDrawing(context: MapContext, view: MapView, room: Room, fi
     const columns = Math.max(1, Math.floor(width / columnWidth))
     const drawing = tidied(draw({ ...context, detail }, { width, columns, isFlat }), width)
     const height = layoutOf(drawing, width).height * zoom
-    if (height <= room.height) return { drawing, zoom, height, plan, isCramped: detail === 'tiles' }
+    if (height <= room.height) return { drawing, zoom, height, plan, isCramped: isStrip || detail === 'tiles' }
     tried.push({ drawing, zoom, height, plan, isCramped: true })
   }
   return tried.sort((a, b) => a.height - b.height)[0]!

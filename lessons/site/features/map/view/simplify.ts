@@ -16,7 +16,7 @@ function without(graph: TaggedGraph, removed: readonly Card[]): TaggedGraph {
   return { ...graph, cards: graph.cards.filter(({ id }) => !ids.has(id)), wires }
 }
 
-function withoutQuietNetwork(graph: TaggedGraph): TaggedGraph {
+export function withoutQuietNetwork(graph: TaggedGraph): TaggedGraph {
   const needed = graph.wires
     .filter(({ type, state, isFlowing }) => isFlowing || type === 'reference' || state === 'blocked')
     .flatMap(({ from, to }) => [from, to])

@@ -38,11 +38,13 @@ function withFittingNames(layout: Layout, item: Item): Item {
   return isTight ? { ...item, name: name.replace(/^Service /, ''), fullName: `Service ${item.fullName ?? name}` } : item
 }
 
-/** An item that is below nothing moves above the ends of its links. */
+/** The top of a stack moves above the ends of its links. */
 function aboveReceivers({ places, width }: Layout, links: readonly Link[], item: Item): Item {
   const ends = links.flatMap(({ from, to = '' }) => (from === item.id && places.get(to)) || [])
   const below = ends.filter(({ band }) => band === places.get(item.id)!.band + 1)
-  return isArea(item) || below.length === 0 ? item : { ...item, at: sum(below.map(middleOf)) / below.length / width }
+  return isArea(item) || item.at === undefined || below.length === 0
+    ? item
+    : { ...item, at: sum(below.map(middleOf)) / below.length / width }
 }
 
 /** A Service leads to each Pod of a workload if they are few and stand in one row, and otherwise to the workload. */
