@@ -6,7 +6,7 @@ import { sharedTags, type Tag, type Topic } from '../topics.ts'
 import { cardBox } from './cards.ts'
 import { clusterFaults, controlPlaneRow, nodeBox } from './cluster.ts'
 import type { MapContext } from './context.ts'
-import { moreLines, tagLines } from './lines.ts'
+import { moreLines, phrase, tagLines } from './lines.ts'
 import { clientsOf, endpointLinks, linkOf } from './links.ts'
 import { podBox, podWithContainers } from './pods.ts'
 import { type Arrangement, arrangedRows } from './rows.ts'
@@ -40,14 +40,13 @@ function groupArea(context: MapContext, group: PodGroup): Area {
     context,
     shared.filter(({ field }) => field !== 'owner'),
   )
-  const name = owner.name.slice(owner.name.lastIndexOf('-') + 1)
+  const hash = owner.name.slice(owner.name.lastIndexOf('-') + 1)
   const box = {
     id: objectId(owner),
     kind: owner.kind,
-    caption: owner.kind,
-    name,
+    name: owner.kind,
     fullName: owner.key,
-    status: group.age === 'old' ? context.strings.old : undefined,
+    status: phrase([hash, group.age === 'old' && context.strings.old]),
     lines,
     isSelectable: true,
   }

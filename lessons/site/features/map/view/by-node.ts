@@ -16,6 +16,8 @@ import { podBox } from './pods.ts'
 const MAX_SYMPTOMS = 3
 /** More links from Services would hide the Pods. */
 const MAX_LINKS = 8
+/** More would push the nodes out of view. */
+const MAX_WORKLOADS = 6
 
 /** Adds the Pods to an area, and each of their symptoms once. A lost node says so itself. */
 function withPods(context: MapContext, area: Area, isInside: (pod: MapPod) => boolean): Area {
@@ -103,7 +105,8 @@ function boxesAbove(context: MapContext, card: Card, linked: ReadonlySet<string>
   const problems = podsOf(card.workload).some(({ symptom }) => symptom) ? [] : card.problems
   const box = cardBox(context, { ...card, problems })
   if (card.kind === 'Pod') return problems.length > 0 ? [{ ...box, id: `${card.id}${ID_SEPARATOR}calls` }] : []
-  const isImplied = linked.has(card.id) || (context.topic !== undefined && podsOf(card.workload).length > 0)
+  const isAboutPods = context.topic !== undefined || context.workloads.length > MAX_WORKLOADS
+  const isImplied = linked.has(card.id) || (isAboutPods && podsOf(card.workload).length > 0)
   return problems.length > 0 || hasTags || !isImplied ? [box] : []
 }
 
