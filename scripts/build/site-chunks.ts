@@ -59,6 +59,7 @@ export const PAGE_CHUNKS: readonly ChunkGroup[] = [
   group('stage', 3, [
     'lessons/site/workspace/Stage.tsx',
     'lessons/site/features/exercise/LessonExercise.tsx',
+    'lessons/shared/drawing/drawing.ts',
     'lessons/site/ui/keyboard/line-editor.ts',
     'lessons/site/features/progress/last-lesson.ts',
     'lessons/site/features/terminal/large-paste.ts',

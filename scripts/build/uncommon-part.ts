@@ -1,18 +1,19 @@
 /**
- * A plugin for the site's worker that makes a part (engine/std/part.ts) of the files that lazy/uncommon.ts lists. An
- * import of their functions gets stand-ins, which throw `MissingPart` until the part is loaded. Any other import is left
- * as it is, and loads the file with its importer.
+ * A plugin for the site's worker that makes a part (engine/std/part.ts) of the files that lazy/uncommon.ts lists. Each
+ * is split (split-module.ts). Its importers get the front, whose stand-ins throw `MissingPart` until the part with the backs is loaded.
  */
 import { readFileSync } from 'node:fs'
-import { posix, resolve, sep } from 'node:path'
-import type { Plugin } from 'vite'
+import { resolve, sep } from 'node:path'
+import { type Plugin, transformWithOxc } from 'vite'
 import { importedPath } from './imported-path.js'
+import { splitModule } from './split-module.ts'
 
 const idOf = (path: string): string => resolve(path).split(sep).join('/')
 
 const LIST = idOf('lessons/site/session/worker/lazy/uncommon.ts')
 const PARTS = JSON.stringify(idOf('engine/std/part.ts'))
-const STAND_IN = '\0stand-in:'
+const STAND_INS = '\0stand-ins'
+const BACK = '?back'
 
 /**
  * The parts and jobs that are not in the first download. They load this part first, so their code never meets a stand-in
@@ -22,71 +23,51 @@ const STAND_IN = '\0stand-in:'
 const LATER_ENTRY_POINT =
   /\/(engine\/parts|worker\/lazy)\/(?!terminal|scenes|uncommon)[\w-]+\.ts$|\/features\/(?!(terminal|inspector|map|pictures)\/queries)[\w-]+\/([\w-]*queries|service)\.ts$/
 
-const LISTED_FILE = /^import '(.+)'$/gm
-/** `export function name` and `export const name = (…) =>`, whose parameters may have a type before them. */
-const EXPORTED_FUNCTION = /^export (?:function\*? |const (?=\w+(?:: [^=\n]+)? = [<(]))(\w+)/gm
-const IMPORT = /^(?:import|export) (\{[^}]*\}|\*.*) from '(.+)'$/gm
+const LISTED_FILE = /^import '(.+)'(?: \/\/ except (.+))?$/gm
+const IMPORT = /^(import .* from )"(\..+)"/gm
 
-const matchesIn = (file: string, pattern: RegExp): readonly RegExpExecArray[] => [
-  ...readFileSync(file, 'utf8').matchAll(pattern),
-]
+const STAND_INS_CODE = `
+import { lazyFunction, lazyPart } from ${PARTS}
+const part = lazyPart('uncommon')
+export const standInsOf = (file) => (index) => lazyFunction(() => part()[file], index)`
 
 const fileOf = (specifier: string, importer: string): string => idOf(importedPath(specifier, importer))
-
-const functionsOf = (file: string): readonly string[] => matchesIn(file, EXPORTED_FUNCTION).map(([, name]) => name!)
-
-/** The values that a file imports from a module. A namespace has the name `*`. */
-const importedNames = (importer: string, specifier: string): readonly string[] =>
-  matchesIn(importer, IMPORT)
-    .filter(([, , from]) => from === specifier)
-    .flatMap(([, clause]) => clause!.replace(/[{}]/g, '').split(','))
-    .map((item) => item.trim().split(' ')[0]!)
-    .filter((name) => name !== '' && name !== 'type')
-
-function standInFor(file: string, index: number): string {
-  const standIns = functionsOf(file).map(
-    (name) => `export const ${name} = /* @__PURE__ */ lazyFunction($file, '${name}')`,
-  )
-  return [
-    `import { lazyFunction, lazyPart } from ${PARTS}`,
-    `const $part = lazyPart('uncommon')`,
-    `const $file = () => $part()[${index}]`,
-    ...standIns,
-  ].join('\n')
-}
 
 const registrationOf = (files: readonly string[]): string =>
   [
     `import { registerPart } from ${PARTS}`,
-    ...files.map((file, index) => `import * as file${index} from ${JSON.stringify(file)}`),
+    ...files.map((file, index) => `import file${index} from ${JSON.stringify(file + BACK)}`),
     `registerPart('uncommon', [${files.map((_, index) => `file${index}`).join(', ')}])`,
   ].join('\n')
 
+async function halfOf(id: string, files: readonly string[], common: readonly string[]): Promise<string> {
+  const file = id.replace(BACK, '')
+  const { code } = await transformWithOxc(readFileSync(file, 'utf8'), file)
+  const { front, back } = splitModule(code, file, common)
+  // The backs are evaluated before the part is registered, so they call each other without stand-ins.
+  if (id !== file)
+    return back.replace(IMPORT, (statement, clause, specifier) =>
+      files.includes(fileOf(specifier, file)) ? `${clause}"${specifier}${BACK}"` : statement,
+    )
+  return [
+    `import { standInsOf } from ${JSON.stringify(STAND_INS)}`,
+    `const $standIn = /* @__PURE__ */ standInsOf(${files.indexOf(file)})`,
+    front,
+  ].join('\n')
+}
+
 export function uncommonPart(): Plugin {
-  const files = matchesIn(LIST, LISTED_FILE).map(([, specifier]) => fileOf(specifier!, LIST))
-  const names = files.map((file) => posix.basename(file))
+  const lines = [...readFileSync(LIST, 'utf8').matchAll(LISTED_FILE)]
+  const files = lines.map(([, specifier]) => fileOf(specifier!, LIST))
   return {
     name: 'kubefold-uncommon-part',
     enforce: 'pre',
-    resolveId: {
-      // The filter only saves calls: nearly all imports are of other files.
-      filter: { id: new RegExp(`^[.#].*/(${names.join('|')})$`) },
-      handler(specifier, importer = '') {
-        const file = fileOf(specifier, importer)
-        if (!files.includes(file) || files.includes(importer)) return undefined
-        const imported = importedNames(importer, specifier)
-        const functions = functionsOf(file)
-        const needsOnlyFunctions = imported.length > 0 && imported.every((name) => functions.includes(name))
-        return needsOnlyFunctions ? STAND_IN + files.indexOf(file) : undefined
-      },
-    },
-    load: {
-      filter: { id: /stand-in:\d+$|\/uncommon\.ts$/ },
-      handler(id) {
-        if (!id.startsWith(STAND_IN)) return id === LIST ? registrationOf(files) : undefined
-        const index = Number(id.slice(STAND_IN.length))
-        return standInFor(files[index]!, index)
-      },
+    resolveId: { filter: { id: /stand-ins$/ }, handler: (id) => (id === STAND_INS ? id : undefined) },
+    load(id) {
+      if (id === STAND_INS) return STAND_INS_CODE
+      if (id === LIST) return registrationOf(files)
+      const line = lines[files.indexOf(id.replace(BACK, ''))]
+      return line && halfOf(id, files, line[2]?.split(', ') ?? [])
     },
     transform: {
       filter: { id: LATER_ENTRY_POINT },
