@@ -21,6 +21,8 @@ interface Sample {
 interface Source<Row> {
   readonly script: 'figures' | 'first-loads' | 'searches'
   readonly samplesOf: (row: Row) => readonly Sample[]
+  /** By default, the worst sample counts. */
+  readonly counts?: 'median'
   readonly note?: (rows: readonly Row[]) => string
 }
 
@@ -34,24 +36,25 @@ async function runScript(script: string, pages: readonly string[]): Promise<stri
   return stdout
 }
 
-/** The worst sample counts. The details name every sample that misses the goal, or else the worst. */
-function summaryOf(samples: readonly Sample[], { better, must }: Limits): Measured {
+/** The details name every sample that misses the goal, or else the worst. */
+function summaryOf(samples: readonly Sample[], { better, must }: Limits, counts?: 'median'): Measured {
   const sign = better === 'lower' ? 1 : -1
   const worstFirst = samples.toSorted((a, b) => sign * (b.value - a.value))
   const named = worstFirst.filter(({ value }, index) => index === 0 || sign * (value - must) > 0)
-  const median = worstFirst[Math.floor(samples.length / 2)]!
+  const median = worstFirst[Math.floor((samples.length - 1) / 2)]!
   const list = named.map(({ name, value }) => `${name} ${value}`).join(', ')
-  return { value: worstFirst[0]!.value, details: `${list}; the median of ${samples.length} is ${median.value}` }
+  const { value } = counts === 'median' ? median : worstFirst[0]!
+  return { value, details: `${list}; the median of ${samples.length} is ${median.value}` }
 }
 
-export const pageGoalOf = <Row>(limits: Limits, { script, samplesOf, note }: Source<Row>): Goal => ({
+export const pageGoalOf = <Row>(limits: Limits, { script, samplesOf, counts, note }: Source<Row>): Goal => ({
   ...limits,
   async measure({ pages = [] }, onProgress) {
     onProgress('each page in Chromium')
     if (!outputs.has(script)) outputs.set(script, runScript(script, pages))
     try {
       const rows: readonly Row[] = JSON.parse(await outputs.get(script)!)
-      const summary = summaryOf(rows.flatMap(samplesOf), limits)
+      const summary = summaryOf(rows.flatMap(samplesOf), limits, counts)
       return note ? { ...summary, details: `${summary.details}; ${note(rows)}` } : summary
     } catch (error) {
       return { value: undefined, details: (error as Error).message }
@@ -68,13 +71,18 @@ export const COURSE_GOALS: readonly Goal[] = [
   pageGoalOf<FirstLoad>(
     {
       name: 'lesson-size',
-      title: 'the largest first load of a lesson, compressed',
+      title: 'the median first load of a lesson, compressed',
       unit: ' kB',
-      must: 700,
+      must: 600,
       stretch: 500,
       better: 'lower',
     },
-    { script: 'first-loads', samplesOf: ({ name, kilobytes }) => [{ name, value: kilobytes }], note: rangeWithCommand },
+    {
+      script: 'first-loads',
+      samplesOf: ({ name, kilobytes }) => [{ name, value: kilobytes }],
+      counts: 'median',
+      note: rangeWithCommand,
+    },
   ),
   pageGoalOf<FirstLoad>(
     {

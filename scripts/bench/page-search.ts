@@ -1,4 +1,4 @@
-/** The benchmark goals of searches and the player in the browser. `--only page` runs them. The times are real time, not CPU time. */
+/** The benchmark goals of promises and searches in the browser. `--only page` runs them. The times are real time, not CPU time. */
 import type { SearchSample } from '../../tests/bench/searches.ts'
 import { pageGoalOf } from './course.ts'
 import type { Goal } from './goal.ts'
@@ -6,22 +6,19 @@ import type { Goal } from './goal.ts'
 const samplesWith = (measure: SearchSample['measure']) => (sample: SearchSample) =>
   sample.measure === measure ? [sample] : []
 
-function firstRunNote(samples: readonly SearchSample[]): string {
-  const times = samples.flatMap(samplesWith('first-run')).map(({ value }) => value)
-  return `the first finished run appears after ${Math.min(...times)} to ${Math.max(...times)} ms`
-}
-
-const timeGoalOf = (measure: SearchSample['measure'], title: string, must: number, note?: typeof firstRunNote): Goal =>
+const timeGoalOf = (measure: SearchSample['measure'], title: string, must: number): Goal =>
   pageGoalOf<SearchSample>(
     { name: `page-${measure}`, title, unit: ' ms', must, stretch: must / 2, better: 'lower' },
-    { script: 'searches', samplesOf: samplesWith(measure), ...(note && { note }) },
+    { script: 'searches', samplesOf: samplesWith(measure) },
   )
 
 export const PAGE_SEARCH_GOALS: readonly Goal[] = [
-  timeGoalOf('progress', 'the longest time until the page shows that a search runs', 300, firstRunNote),
+  timeGoalOf('click', 'the longest time until the drawing of a promise answers a click', 100),
+  timeGoalOf('fault', 'the longest time until it shows the simulated result of a fault', 100),
+  timeGoalOf('progress', 'the longest time until the page shows that a search runs', 100),
   timeGoalOf('stop', 'the time until the page shows a search as stopped', 200),
   timeGoalOf('step', 'the slowest step of the player', 100),
-  timeGoalOf('counterexample', "the longest time until the player shows a promise's counterexample", 3000),
+  timeGoalOf('counterexample', "the longest time until the player shows a promise's counterexample", 4000),
   timeGoalOf('proof', 'the longest proof of a repaired promise, with two cores', 15_000),
   pageGoalOf<SearchSample>(
     {

@@ -1,18 +1,17 @@
 /**
- * Measures searches and the player on the page /checks/ in Chromium, and prints JSON. Each search gets a new page, whose worker has had
- * time to warm up. The arguments select promises by a part of their path.
+ * Plays each promise in its lesson in Chromium, and runs a long search on the page /checks/. It prints the times as JSON. Before a
+ * click, it waits as a reader would, and the workers warm up. The arguments select promises by a part of their path.
  */
-import { globSync } from 'node:fs'
-import type { Page } from 'playwright-core'
-import type { CheckSource } from '../../engine/check/model/run-plan.ts'
+import type { Locator, Page } from 'playwright-core'
 import { readPromiseFolder } from '../../exercises/promises/disk.ts'
-import { repairedSource } from '../../exercises/promises/task.ts'
+import type { PromiseTask } from '../../exercises/promises/task.ts'
+import { lessonOfPromise, promiseFoldersOf } from '../../lessons/site/features/promises/catalogue.ts'
 import { sourceWith, webCheckYaml, webYaml } from '../../lessons/site/features/search/fixtures.ts'
 import { startSite } from '../browser/site.ts'
 import { openInWorkbench, SEARCH_BUTTON } from '../browser/workbench-search.ts'
 
 export interface SearchSample {
-  readonly measure: 'progress' | 'first-run' | 'stop' | 'step' | 'counterexample' | 'proof' | 'workers'
+  readonly measure: 'click' | 'fault' | 'progress' | 'stop' | 'step' | 'counterexample' | 'proof' | 'workers'
   readonly name: string
   readonly value: number
 }
@@ -20,6 +19,11 @@ export interface SearchSample {
 const WARM_UP_MILLIS = 3000
 const LIMIT_MILLIS = 180_000
 const HELD = '.search-view[data-outcome=held]'
+const GAME = '.promise-game'
+const TARGET = `${GAME} .drawing [aria-haspopup]`
+const VERDICT = `${GAME} .player-verdict`
+const BACK = `${GAME} [aria-keyshortcuts=ArrowLeft]`
+const NEXT = `${GAME} [aria-keyshortcuts=ArrowRight]`
 
 const LONG_SEARCH = sourceWith(
   webCheckYaml('runs: 1000, faults: {kinds: [NodeCrash, NodeDrain]}, expect: [{always: "pods.size() < 20"}]'),
@@ -27,8 +31,8 @@ const LONG_SEARCH = sourceWith(
 )
 
 /** Clicks, and returns for each selector the milliseconds until a frame with it has been drawn. */
-const timesAfterClick = (page: Page, button: string, ...selectors: readonly string[]): Promise<readonly number[]> =>
-  page.locator(button).evaluate(
+const timesAfterClick = (button: Locator, ...selectors: readonly string[]): Promise<readonly number[]> =>
+  button.evaluate(
     async (element: HTMLElement, { awaited, limit }) => {
       const nextFrame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))
       const start = performance.now()
@@ -48,44 +52,74 @@ const timesAfterClick = (page: Page, button: string, ...selectors: readonly stri
 
 const site = await startSite()
 
-async function openSource(source: CheckSource, cores = 2): Promise<Page> {
+const buttonIn = (page: Page, name: string): Locator => page.locator(GAME).getByRole('button', { name, exact: true })
+
+async function openPromise(folder: string, { condition }: PromiseTask): Promise<Page> {
   await site.closePages()
-  const { page } = await site.open('about:blank')
-  await openInWorkbench(page, site.address, source, cores)
+  const { page } = await site.open(`/${lessonOfPromise(folder)}/`, { width: 1366, height: 768 })
+  await page.locator('.promise').scrollIntoViewIfNeeded()
+  await page.getByRole('button', { name: 'Try to break it' }).click()
+  if (condition) for (const name of ['More', 'Attack it']) await buttonIn(page, name).click()
+  await page.locator(TARGET).first().waitFor()
   await page.waitForTimeout(WARM_UP_MILLIS)
   return page
+}
+
+async function enterSolution(page: Page, { solution }: PromiseTask): Promise<void> {
+  const editor = page.locator(`${GAME} .cm-content`)
+  await buttonIn(page, 'Repair it').click()
+  await editor.waitFor()
+  for (const [file, text] of Object.entries(solution)) {
+    await page.locator('.promise-editor').getByText(file, { exact: true }).first().click()
+    await editor.press('ControlOrMeta+a')
+    await page.keyboard.insertText(text)
+  }
+  await page.waitForTimeout(WARM_UP_MILLIS)
 }
 
 async function measurePromise(folder: string): Promise<readonly SearchSample[]> {
   const { task } = readPromiseFolder(folder)
   const { name } = task
-  const page = await openSource(repairedSource(task, {}))
-  const [progress, firstRun, found] = await timesAfterClick(
-    page,
-    SEARCH_BUTTON,
-    '.search-verdict',
-    '.search-cell',
-    '.search-view .player',
+  const page = await openPromise(folder, task)
+  const [menu] = await timesAfterClick(page.locator(TARGET).first(), '.drawing-menu')
+  // The drawing marks the target at once, and the chart gets its mark from the simulated run.
+  const [marked, simulated] = await timesAfterClick(
+    page.getByRole('menuitem').first(),
+    `${GAME} :is([data-tone=changed], .player-mark.is-fault)`,
+    `${GAME} .player-mark.is-fault`,
   )
-  const [back] = await timesAfterClick(page, '.player-buttons [aria-keyshortcuts=ArrowLeft]', '.player')
-  const [next] = await timesAfterClick(page, '.player-buttons [aria-keyshortcuts=ArrowRight]', '.player')
-  const [proof] = await timesAfterClick(await openSource(repairedSource(task, task.solution)), SEARCH_BUTTON, HELD)
+  await page.waitForTimeout(WARM_UP_MILLIS)
+  const [progress, found] = await timesAfterClick(buttonIn(page, 'Let the search try'), `${VERDICT}.is-idle`, BACK)
+  const [next] = await timesAfterClick(page.locator(NEXT), GAME)
+  const [back] = await timesAfterClick(page.locator(BACK), GAME)
+  await enterSolution(page, task)
+  const [proof] = await timesAfterClick(buttonIn(page, 'Test the repair'), `${VERDICT}.is-holds`)
   return [
+    { measure: 'click', name, value: Math.max(menu!, marked!) },
+    { measure: 'fault', name, value: simulated! },
     { measure: 'progress', name, value: progress! },
-    { measure: 'first-run', name, value: firstRun! },
     { measure: 'counterexample', name, value: found! },
     { measure: 'step', name, value: Math.max(back!, next!) },
     { measure: 'proof', name, value: proof! },
   ]
 }
 
+/** Returns the button that starts it. */
+async function openLongSearch(cores: number): Promise<Locator> {
+  await site.closePages()
+  const { page } = await site.open('about:blank')
+  await openInWorkbench(page, site.address, LONG_SEARCH, cores)
+  await page.waitForTimeout(WARM_UP_MILLIS)
+  return page.locator(SEARCH_BUTTON)
+}
+
 async function measureLongSearch(): Promise<readonly SearchSample[]> {
-  const [alone] = await timesAfterClick(await openSource(LONG_SEARCH, 1), SEARCH_BUTTON, HELD)
-  const page = await openSource(LONG_SEARCH)
-  const [shared] = await timesAfterClick(page, SEARCH_BUTTON, HELD)
-  await page.click(SEARCH_BUTTON)
-  await page.waitForTimeout(shared! / 4)
-  const [stop] = await timesAfterClick(page, '.search-stop', '.search-view[data-status=stopped]')
+  const [alone] = await timesAfterClick(await openLongSearch(1), HELD)
+  const start = await openLongSearch(2)
+  const [shared] = await timesAfterClick(start, HELD)
+  await start.click()
+  await start.page().waitForTimeout(shared! / 4)
+  const [stop] = await timesAfterClick(start.page().locator('.search-stop'), '.search-view[data-status=stopped]')
   return [
     { measure: 'workers', name: `${alone} ms against ${shared} ms:`, value: Number((alone! / shared!).toFixed(2)) },
     { measure: 'stop', name: 'two workers', value: stop! },
@@ -95,7 +129,7 @@ async function measureLongSearch(): Promise<readonly SearchSample[]> {
 try {
   const words = process.argv.slice(2)
   const samples = [...(await measureLongSearch())]
-  for (const folder of globSync('lessons/[0-9]*/*/promises/*').sort())
+  for (const folder of promiseFoldersOf('*'))
     if (words.length === 0 || words.some((word) => folder.includes(word)))
       samples.push(...(await measurePromise(folder)))
   console.log(JSON.stringify(samples))
