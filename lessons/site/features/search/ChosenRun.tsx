@@ -15,20 +15,12 @@ export interface ChosenRunProps {
   readonly choice: RunChoice | undefined
   readonly onChoose: (choice: RunChoice | undefined) => void
   readonly language: Language
-  /** The reader is to find the fix. */
-  readonly hidesCure?: boolean | undefined
   readonly onApplyFix?: ((source: CheckSource) => void) | undefined
 }
 
 export const loadPlayer = (): Promise<typeof import('../player/LivePlayer.tsx')> => import('../player/LivePlayer.tsx')
 
-function LazyPlayer({
-  check,
-  playback,
-  language,
-  onApplyFix,
-  hidesCure,
-}: ChosenRunProps & { readonly playback: ShownPlayback }) {
+function LazyPlayer({ check, playback, language, onApplyFix }: ChosenRunProps & { readonly playback: ShownPlayback }) {
   const strings = SEARCH_STRINGS[language]
   const module = useLazyModule(loadPlayer)
   // Later results repeat the first counterexample and add its cure, which must not restart the player.
@@ -38,7 +30,6 @@ function LazyPlayer({
   if (typeof module !== 'object') return <p class="search-note">{module ? strings.noPlayer : strings.loadingPlayer}</p>
   const optional = {
     ...(origin && { origin }),
-    ...(hidesCure && { hidesCure }),
     ...(run && { run }),
     ...(onApplyFix && { onApplyFix }),
   }

@@ -13,7 +13,7 @@ import { SEARCH_STRINGS, type SearchStrings } from './strings.ts'
 import { usePlayerInView } from './use-player-in-view.ts'
 import { useSearchState } from './use-search.ts'
 
-interface Props extends Pick<ChosenRunProps, 'language' | 'onApplyFix' | 'hidesCure'> {
+interface Props extends Pick<ChosenRunProps, 'language' | 'onApplyFix'> {
   readonly search: Search
   /** The files or the cluster have changed since the search began. */
   readonly isStale?: boolean | undefined
@@ -51,12 +51,6 @@ function countText({ rounds, result, isDone }: CheckProgress, isRunning: boolean
   const isInVerdict = result?.outcome === 'broken' || (result?.outcome === 'held' && result.bound?.count === total)
   return total > 0 && !isInVerdict ? strings.runCount(total) : ''
 }
-
-/** The text of a violation has its fix, and a lint often names it too. */
-const withoutCure = (result: ShownResult): ShownResult => ({
-  ...result,
-  findings: result.findings.filter(({ role }) => role === 'obstacle'),
-})
 
 interface CheckProps extends ChosenRunProps {
   readonly state: SearchState
@@ -104,8 +98,7 @@ function Runs({
 
 function CheckView({ state, onStop, ...chosen }: CheckProps): JSX.Element {
   const { check, choice, language } = chosen
-  const { source, rounds, isDone } = check
-  const result = check.result && chosen.hidesCure ? withoutCure(check.result) : check.result
+  const { source, rounds, result, isDone } = check
   const strings = SEARCH_STRINGS[language]
   const headline = useRef<HTMLParagraphElement>(null)
   const isLive = isSearching(state) && check === (state.checks.at(-1) ?? UNREAD_CHECK)
@@ -151,7 +144,7 @@ function CheckView({ state, onStop, ...chosen }: CheckProps): JSX.Element {
   )
 }
 
-export function SearchView({ search, language, isStale = false, onApplyFix, hidesCure }: Props): JSX.Element | null {
+export function SearchView({ search, language, isStale = false, onApplyFix }: Props): JSX.Element | null {
   const state = useSearchState(search)
   const { status, outcome, crash } = state
   const strings = SEARCH_STRINGS[language]
@@ -160,8 +153,7 @@ export function SearchView({ search, language, isStale = false, onApplyFix, hide
   useEffect(() => {
     if (status === 'shrinking') loadPlayer().catch(() => {})
   }, [status])
-  // A reader who is to find the fix stays with the files.
-  const view = usePlayerInView(isSearching(state) && !hidesCure)
+  const view = usePlayerInView(isSearching(state))
   if (status === 'idle') return null
   const checks = state.checks.length > 0 || status === 'done' ? state.checks : [UNREAD_CHECK]
   const open = checks.some(({ source }) => source === chosen?.source)
@@ -194,7 +186,6 @@ export function SearchView({ search, language, isStale = false, onApplyFix, hide
           key={index}
           check={check}
           state={state}
-          hidesCure={hidesCure}
           language={language}
           choice={open.source === check.source ? open.choice : undefined}
           onChoose={(choice) => setChosen(choice === undefined ? undefined : { source: check.source, choice })}
