@@ -1,11 +1,11 @@
 /** Simulates a file, unless its result is in the cache. It runs in a worker thread, in the project's root. */
-import { readFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
 import { lazy } from '../../engine/std/cache.ts'
 import { assertVersioned } from '../../lessons/site/build/cache/code-version.ts'
 import { siteCache } from '../../lessons/site/build/cache/store.ts'
 import type { Simulations } from '../../lessons/site/build/simulations/engine.ts'
+import { inputText } from '../../lessons/site/build/simulations/input.ts'
 
 const BUNDLE = 'dist/tools/site-simulations.js'
 
@@ -34,6 +34,6 @@ export const loadBundle = lazy(async (): Promise<Bundle> => {
 })
 
 export function simulate(kind: keyof Simulations, file: string): Promise<unknown> {
-  const text = readFileSync(file, 'utf8')
+  const text = inputText(file)
   return siteCache().get<unknown>([kind, text], async () => (await loadBundle()).simulations[kind](file, text))
 }

@@ -1,4 +1,5 @@
-/** Browser tests for the home page: its live cluster and its curriculum. */
+/** Browser tests for the home page: its promise and its curriculum. */
+import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { HYDRATED, type Site, seriousViolations, startSite } from './site.ts'
 
@@ -12,41 +13,52 @@ afterEach(() => site.closePages())
 
 afterAll(() => site.close())
 
-test('the cluster serves requests, replaces a Pod that a key deletes, and stops when paused or off screen', async () => {
-  const { page, complaints } = await site.open('/', { width: 390, height: 1000 })
-  const box = await page.locator('.live-controls').boundingBox()
-  await page.locator('.live-dots[data-moving]').waitFor()
-  await page.getByRole('button', { name: 'Delete a Pod' }).press('Enter')
-  await page.getByText(/^kubectl delete pod web-/).waitFor()
-  await page.getByText('so it started a third').waitFor()
-  expect(await page.locator(':focus').textContent()).toBe('Delete a Pod')
-  expect(await page.locator('.live-controls').boundingBox()).toEqual(box)
-  // The last dot is gone only if no further request is sent.
-  const lastDot = page.locator('.live-dots[data-moving]')
-  await page.getByRole('button', { name: 'Pause' }).tap()
-  await lastDot.waitFor({ state: 'detached' })
-  await page.getByRole('button', { name: 'Cut off a node' }).tap()
-  await page.locator('[data-measure=failed].is-bad').waitFor()
-  await page.locator('.module').last().scrollIntoViewIfNeeded()
-  await lastDot.waitFor({ state: 'detached' })
+const GAME = `${HYDRATED} .promise-game`
+
+const bottomOf = (page: Page): Promise<number> =>
+  page.locator('.promise-game').evaluate((game) => game.getBoundingClientRect().bottom + scrollY)
+
+test('two crashes break the promise on the first screen, and then the search does, and a link leads to its lesson', async () => {
+  const { page, complaints } = await site.open('/', { width: 1366, height: 768 })
+  const game = page.locator(GAME)
+  for (const name of [/web A/, /web B/]) {
+    await game.locator('[data-kind=Pod]').and(game.getByRole('button', { name })).click()
+    await game.getByRole('menuitem', { name: 'Crash' }).click()
+  }
+  await game.getByText('You broke it.').waitFor()
+  await game.locator('[data-kind=Client][data-tone=bad]').waitFor()
+  expect(await bottomOf(page)).toBeLessThanOrEqual(768)
+  await game.getByRole('button', { name: 'Let the search try' }).click()
+  const link = game.getByRole('link', { name: 'Learn to repair it' })
+  await link.waitFor()
+  expect(await bottomOf(page)).toBeLessThanOrEqual(768)
   expect(await seriousViolations(page)).toEqual([])
-  const { height: promiseHeight } = await page.locator('.home-promise').boundingBox()
-  expect(promiseHeight).toBeLessThan(844)
-  expect((await page.evaluate(() => document.documentElement.scrollHeight)) - promiseHeight).toBeLessThan(3750)
+  await link.click()
+  await page.locator('.promise', { hasText: 'The shop stays open during maintenance' }).waitFor()
   expect(complaints).toEqual([])
 })
 
-test.each(['reduced motion', 'Save-Data'])('with %s the engine loads only when asked', async (preference) => {
-  const { page } = await site.open('/favicon.svg')
-  if (preference === 'reduced motion') await page.emulateMedia({ reducedMotion: 'reduce' })
-  else await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }))
-  await page.goto(`${site.address}zh-cn/`)
-  await page.locator(`${HYDRATED} .live`).waitFor()
-  await page.waitForTimeout(400)
-  expect(await page.locator('.live').getAttribute('data-state')).toBe('still')
+test('on a phone the promise fits the screen, and the engine loads only when the reader turns to it', async () => {
+  const { page, complaints } = await site.open('/zh-cn/', { width: 390, height: 750 })
+  const game = page.locator(GAME)
+  expect((await game.boundingBox()).height).toBeLessThan(700)
+  await page.waitForLoadState('networkidle')
   expect(page.workers()).toEqual([])
-  await page.getByRole('button', { name: '滚动更新' }).click()
-  await page.getByText('Deployment 每次启动一个新 Pod').waitFor()
+  await game.locator('button[data-kind=Node]').first().press('Enter')
+  await game.getByRole('menuitem').press('Enter')
+  await game.locator('.player-mark.is-fault').waitFor()
+  expect(await seriousViolations(page)).toEqual([])
+  const size = await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight])
+  expect(size[0]).toBe(390)
+  expect(size[1]).toBeLessThan(3750)
+  expect(complaints).toEqual([])
+})
+
+test('the cluster of the promise is drawn while no script has loaded', async () => {
+  const { page } = await site.open('/favicon.svg')
+  await page.route('**/*.js', (route) => route.abort())
+  await page.goto(site.address)
+  expect(await page.locator('.promise-game [data-kind=Pod]:visible').count()).toBe(2)
 })
 
 test('the primary action follows the learner: the first lesson, the one being worked on, and then a review', async () => {
@@ -70,17 +82,5 @@ test('the primary action follows the learner: the first lesson, the one being wo
   await page.reload()
   await page.getByText(/^Today: \d+ tasks, about \d+ minutes\.$/).waitFor()
   expect(await action.getAttribute('href')).toBe('/review/')
-  expect(complaints).toEqual([])
-})
-
-test('a promise is broken and shrunk, and its run opens in the player', async () => {
-  const { page, complaints } = await site.open('/')
-  await page.locator('.home-promise').scrollIntoViewIfNeeded()
-  await page
-    .locator(`${HYDRATED} .search-shrinking`)
-    .getByText(/\d faults to 2/)
-    .waitFor()
-  await page.getByRole('button', { name: 'Watch it break' }).click()
-  await page.locator('.player').getByText('Two web Pods are always ready').first().waitFor()
   expect(complaints).toEqual([])
 })

@@ -1,6 +1,6 @@
 /**
- * The simulations of the site's build. Each is a pure function of a file's text; the file's path only appears in errors.
- * They are the first frames and the openings of figures, the home page's shop and search, and the gallery's Checks.
+ * The simulations of the site's build. Each is a pure function of the text at a path (input.ts).
+ * They are the first frames and the openings of figures, the home page's shop and promise, and the gallery's Checks.
  */
 import type { CheckResult } from '#engine/check/model/check-result.ts'
 import type { Figure } from '../../features/figures/file/figure.ts'
@@ -9,6 +9,7 @@ import { recordOpening } from '../../features/figures/opening/record.ts'
 import { firstFrame } from '../../features/figures/still.ts'
 import type { StillFigure } from '../../features/figures/view/LiveFigure.tsx'
 import { runGalleryCheck } from './counterexample.ts'
+import { recordPromise } from './record-promise.ts'
 import { runShowcase, type ShowcaseScene } from './showcase.ts'
 
 const figures = new Map<string, Figure>()
@@ -32,6 +33,7 @@ export const SIMULATIONS = {
   },
   opening: (file: string, text: string): string => JSON.stringify(recordOpening(sharedFigure(file, text))),
   check: (_file: string, text: string): CheckResult => runGalleryCheck(text),
+  promise: recordPromise,
   showcase: (_file: string, text: string): readonly ShowcaseScene[] => runShowcase(text),
 }
 

@@ -1,11 +1,13 @@
 /** The results of simulations, for the pages. In a build, `scripts/site-simulations/` has stored them in the cache first. */
-import { readFileSync } from 'node:fs'
 import type { CheckResult } from '#engine/check/model/check-result.ts'
 import { lazyTable } from '#engine/std/cache.ts'
 import { figureFileNamed } from '../../features/figures/catalogue.ts'
 import type { StillFigure } from '../../features/figures/view/LiveFigure.tsx'
+import { HOME_PROMISE } from '../../features/promises/catalogue.ts'
 import { siteCache } from '../cache/store.ts'
 import type { Simulations } from './engine.ts'
+import { inputText } from './input.ts'
+import type { RecordedPromise } from './record-promise.ts'
 import type { ShowcaseScene } from './showcase.ts'
 
 declare global {
@@ -17,7 +19,7 @@ type Result<Kind extends keyof Simulations> = ReturnType<Simulations[Kind]>
 
 async function resultOf<Kind extends keyof Simulations>(kind: Kind, file: string): Promise<Result<Kind>> {
   if (globalThis.simulateOnRequest) return (await globalThis.simulateOnRequest(kind, file)) as Result<Kind>
-  const result = siteCache().read<Result<Kind>>([kind, readFileSync(file, 'utf8')])
+  const result = siteCache().read<Result<Kind>>([kind, inputText(file)])
   if (result === undefined)
     throw new Error(`${file} has not been simulated, because it or the code changed during the build. Build again.`)
   return result
@@ -33,3 +35,5 @@ export const galleryResult = (name: string): Promise<CheckResult> =>
 
 export const showcaseScenes = (): Promise<readonly ShowcaseScene[]> =>
   resultOf('showcase', 'lessons/site/build/simulations/shop.yaml')
+
+export const homePromise = (): Promise<RecordedPromise> => resultOf('promise', HOME_PROMISE)

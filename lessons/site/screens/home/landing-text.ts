@@ -53,7 +53,7 @@ const EN = {
     {
       title: 'Take a shop to production',
       text: `In ${stages} stages, you move a small shop to Kubernetes and make it survive a broken release, a drained node and a lost zone.`,
-      links: { project: 'See the project' },
+      links: { project: 'See the project', checks: 'Test a promise of your own' },
     },
     {
       title: 'Find the fault',
@@ -71,12 +71,7 @@ const EN = {
       links: { 'study-paths': 'Choose a study path' },
     },
   ],
-  promise: {
-    title: 'Break a promise',
-    text: 'Throughout the course, a search attacks the promises of the shop with faults. When a run breaks one, the search removes every fault that was not needed.',
-    own: 'Test a promise of your own',
-    watch: 'Watch it break',
-  },
+  repair: 'Learn to repair it',
   featured: 'Begin with a question',
   questions: {
     'bad-release': 'What if the new version never answers?',
@@ -139,7 +134,7 @@ const ZH_CN: typeof EN = {
     {
       title: '让网店上线',
       text: `分 ${stages} 个阶段把一家小网店迁移到 Kubernetes，让它经受住发布失败、节点腾空和可用区故障。`,
-      links: { project: '查看实战项目' },
+      links: { project: '查看实战项目', checks: '检验你自己的承诺' },
     },
     {
       title: '排查故障',
@@ -157,12 +152,7 @@ const ZH_CN: typeof EN = {
       links: { 'study-paths': '选择备考路线' },
     },
   ],
-  promise: {
-    title: '打破一个承诺',
-    text: '在课程中，搜索会用故障来考验茶店的各个承诺。一旦某次运行打破了承诺，搜索就会去掉所有多余的故障。',
-    own: '检验你自己的承诺',
-    watch: '看它如何被打破',
-  },
+  repair: '学习如何修复',
   featured: '从一个问题开始',
   questions: {
     'bad-release': '如果新版本始终无法响应，会怎样？',
