@@ -1,6 +1,8 @@
 /** Reads the folder of a promise from disk. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, join, resolve, sep } from 'node:path'
+// A condition may have a regular expression, whose parser the site's build does not load by itself.
+import '../../engine/parts/extras.ts'
 import { type PromiseFolder, readPromise } from './read.ts'
 import { PROMISE_FILE } from './task.ts'
 
