@@ -12,7 +12,7 @@ buttons:
       steps: [powerOn: all]
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
-show: { rows: 2, columns: 2 }
+show: { columns: 3 }
 narration:
   - when: { podsLost: ">0", nodesNotReady: 0 }
     speed: 10

@@ -15,9 +15,7 @@ settings:
       - label: { en: Set, zh-cn: 已设置 }
         value: [{ name: PASSWORD, value: change-me }]
     restart: true
-counters:
-  - { measure: restarts, label: { en: restart count, zh-cn: 重启次数 } }
-show: { board: false, lanes: 1 }
+show: { board: false, lanes: 1, code: false }
 narration:
   - when: { database: Set }
     speed: 80

@@ -25,7 +25,7 @@ buttons:
     restart: true
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
-show: { timeline: false, pods: [open, shutdown] }
+show: { timeline: false, pods: [open, shutdown], code: false }
 narration:
   - when: { after: start }
     text:

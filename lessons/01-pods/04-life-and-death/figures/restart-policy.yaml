@@ -23,9 +23,7 @@ buttons:
 readings:
   exitCode: { name: web, path: "status.containerStatuses[0].state.terminated.exitCode" }
   lastExitCode: { name: web, path: "status.containerStatuses[0].lastState.terminated.exitCode" }
-counters:
-  - { measure: restarts, label: { en: restart count, zh-cn: 重启次数 } }
-show: { timeline: false, pods: [ip] }
+show: { timeline: false, pods: [ip, restarts], code: false }
 narration:
   - when: { after: start }
     text:

@@ -24,6 +24,7 @@ buttons:
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
 show:
+  code: false
   timeline: false
   picture:
     name: sequence

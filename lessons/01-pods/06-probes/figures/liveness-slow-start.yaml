@@ -18,9 +18,7 @@ settings:
       - { label: { en: 5 seconds, zh-cn: 5 秒 }, value: "example.com/shop:small" }
       - { label: { en: 20 seconds, zh-cn: 20 秒 }, value: "example.com/shop:large" }
     restart: true
-counters:
-  - { measure: restarts, label: { en: restart count, zh-cn: 重启次数 }, badIf: ">0" }
-show: { board: false, lanes: 1 }
+show: { board: false, lanes: 1, code: false }
 narration:
   - when: { ready: 1 }
     speed: 10

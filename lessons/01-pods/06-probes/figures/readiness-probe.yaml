@@ -24,7 +24,7 @@ buttons:
     restart: true
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
-show: { timeline: false, pods: [served, probes] }
+show: { timeline: false, pods: [served, probes], code: false }
 narration:
   - when: { pods: 1 }
     text:

@@ -20,9 +20,8 @@ settings:
       - label: { en: 300 s, zh-cn: 300 秒 }
         value: { httpGet: { port: 80 }, periodSeconds: 5, failureThreshold: 60 }
     restart: true
-counters:
-  - { measure: restarts, label: { en: restart count, zh-cn: 重启次数 }, badIf: ">0" }
 show:
+  code: false
   timeline: false
   picture:
     name: sequence

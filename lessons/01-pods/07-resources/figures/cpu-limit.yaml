@@ -14,7 +14,7 @@ settings:
     restart: true
 counters:
   - { measure: restarts, label: { en: restart count, zh-cn: 重启次数 } }
-show: { board: false, chart: [{ measure: latency, label: { en: Time (ms), zh-cn: 耗时（毫秒） }, max: 2400 }] }
+show: { board: false, chart: [{ measure: latency, label: { en: Time (ms), zh-cn: 耗时（毫秒） }, max: 2400 }], code: false }
 narration:
   - when: { limit: 1000m }
     text:

@@ -18,9 +18,7 @@ settings:
     restart: true
 readings:
   reason: { name: web, path: "status.containerStatuses[0].lastState.terminated.reason" }
-counters:
-  - { measure: restarts, label: { en: restart count, zh-cn: 重启次数 } }
-show: { timeline: false, pods: [memory] }
+show: { timeline: false, pods: [memory, restarts], code: false }
 narration:
   - when: { limit: [128Mi, 192Mi] }
     text:

@@ -11,7 +11,7 @@ settings:
     options: [100m, 250m, 400m, 500m, 800m, 1000m, 2000m]
     slider: true
     restart: true
-show: { nodes: [cpu], pending: true, columns: 4 }
+show: { nodes: [cpu], pending: true, columns: 4, code: false }
 narration:
   - when: { pending: 0 }
     text:

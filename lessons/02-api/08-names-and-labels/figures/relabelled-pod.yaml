@@ -11,7 +11,7 @@ buttons:
       steps: [kubectl label pod -l app=debug app=web --overwrite]
 readings:
   matching: { labels: { app: web }, where: { metadata.deletionTimestamp: absent } }
-show: { pods: [label:app], selector: true }
+show: { pods: [label:app], selector: true, code: false }
 narration:
   - when: { relabel: 1 }
     text:

@@ -22,6 +22,7 @@ readings:
     labels: { kubernetes.io/service-name: web }
     path: endpoints[1].targetRef.name
 show:
+  code: false
   pods: [label:team, label:env]
   selector: true
 narration:

@@ -15,6 +15,7 @@ buttons:
     label: { en: Apply the file, zh-cn: 应用文件 }
     steps: [kubectl apply -f web.yaml]
 show:
+  code: false
   picture:
     name: applied-fields
     options: { fields: "metadata.labels.sale,metadata.labels.team" }

@@ -10,7 +10,8 @@ buttons:
     steps: [kubectl delete deployment web]
     restart: true
 show:
-  picture: { name: owners, pace: 1500ms, options: { focus: collector } }
+  code: false
+  picture: { name: owners, pace: 1500ms }
 narration:
   - when: { after: start }
     text:

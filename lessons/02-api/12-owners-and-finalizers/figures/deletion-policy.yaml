@@ -17,7 +17,7 @@ buttons:
       label: { en: Create it again, zh-cn: 重新创建 }
       steps: [kubectl apply -f web.yaml]
 show:
-  picture: { name: owners, pace: 1s, options: { focus: policies } }
+  picture: { name: owners, pace: 1s }
 narration:
   - when: { after: start }
     text:

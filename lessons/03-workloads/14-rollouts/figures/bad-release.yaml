@@ -30,7 +30,7 @@ buttons:
       steps: [kubectl rollout undo deploy/web]
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
-show: { timeline: false, pods: [version], columns: 4 }
+show: { timeline: false, pods: [version], columns: 4, code: false }
 narration:
   - when: { after: start }
     text:

@@ -22,9 +22,8 @@ buttons:
     label: { en: Release version 2, zh-cn: 发布版本 2 }
     steps: [kubectl set image deploy/web web=example.com/shop:2]
     restart: true
-counters:
-  - { measure: failed, label: { en: failed, zh-cn: 失败的请求 }, badIf: ">0" }
 show:
+  code: false
   timeline: false
   picture:
     name: sequence

@@ -16,7 +16,7 @@ buttons:
     restart: true
 counters:
   - { measure: failed, label: { en: failed checkouts, zh-cn: 失败的结账 }, badIf: ">0" }
-show: { timeline: false, pods: [version, probes], columns: 6 }
+show: { timeline: false, pods: [version, probes], columns: 6, code: false }
 narration:
   - when: { after: start }
     text:

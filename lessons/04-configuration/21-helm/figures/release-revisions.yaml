@@ -36,7 +36,7 @@ narration:
   - when: { after: start }
     text: { en: Helm has saved the installation as revision 1., zh-cn: Helm 把这次安装保存为修订版本 1。 }
   - when: { after: upgrade }
-    text: { en: Helm saves revision 2 without waiting for its Pod., zh-cn: Helm 不等 Pod 就绪，就保存了修订版本 2。 }
+    text: { en: "Helm saves revision 2 without waiting for its Pod, which cannot pull this image.", zh-cn: Helm 不等 Pod 就绪，就保存了修订版本 2，而这个镜像根本拉取不到。 }
   - text: { en: "The rollback is revision 3, with the content of revision 1.", zh-cn: 回滚产生了修订版本 3，内容与修订版本 1 相同。 }
 claims:
   - says: Helm marked it deployed, although its Pod cannot even pull the image

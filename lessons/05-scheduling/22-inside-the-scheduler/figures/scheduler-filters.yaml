@@ -28,8 +28,8 @@ narration:
       zh-cn: "`node-3` 因维护而停止调度。另外两个节点通过了所有检查。"
   - when: { picture.feasible: 1 }
     text:
-      en: "`node-1` has too little memory, which leaves only `node-2`."
-      zh-cn: "`node-1` 的内存不足，只剩下 `node-2`。"
+      en: "`node-1` has just 2 GiB of memory, which leaves only `node-2`, with 4 GiB."
+      zh-cn: "`node-1` 只有 2 GiB 内存，于是只剩下有 4 GiB 的 `node-2`。"
   - text:
       en: Every node fails a check, so the Pod waits.
       zh-cn: 每个节点都有一项检查未通过，Pod 只能等待。

@@ -32,7 +32,7 @@ buttons:
     restart: true
 counters:
   - { measure: downtime, label: { en: with failing requests, zh-cn: 有请求失败的时长 }, unit: { en: s, zh-cn: 秒 }, badIf: ">0" }
-show: { timeline: false, nodes: [zone], rows: 2 }
+show: { timeline: false, nodes: [zone], columns: 2, code: false }
 narration:
   - when: { nodesLost: 0 }
     text:

@@ -18,7 +18,7 @@ settings:
     field: spec.template.spec.topologySpreadConstraints[0].whenUnsatisfiable
     options: [DoNotSchedule, ScheduleAnyway]
     restart: true
-show: { nodes: [zone, cpu], rows: 2, pending: true }
+show: { nodes: [zone, cpu], rows: 2, pending: true, code: false }
 narration:
   - when: { pending: ">0" }
     text:

@@ -24,7 +24,7 @@ settings:
     restart: true
 readings:
   others: { labels: { app: web }, where: { spec.nodeName: node-2 } }
-show: { nodes: ["label:disk", taints], colorBy: "label:app", rows: 2, columns: 1, pending: true }
+show: { nodes: ["label:disk", taints], colorBy: "label:app", columns: 2, pending: true }
 narration:
   - when: { taint: None }
     text:

@@ -19,7 +19,7 @@ buttons:
     restart: true
 readings:
   web: { labels: { app: web }, where: { status.phase: Running } }
-show: { nodes: [cpu], colorBy: "label:app", rows: 2, columns: 2, pending: true }
+show: { nodes: [cpu], colorBy: "label:app", columns: 3, pending: true }
 narration:
   - when: { add: 0 }
     text:

@@ -30,7 +30,7 @@ show:
   code: false
   only: app=web
   chart:
-    - { measure: measured, label: { en: CPU utilization, zh-cn: CPU 利用率 }, max: 220, line: target }
+    - { measure: measured, label: { en: CPU utilization (%), zh-cn: CPU 利用率（%） }, max: 220, line: target }
     - { measure: customers.p99, label: { en: Latency (ms), zh-cn: 延迟（ms） }, max: 5000 }
 narration:
   - when: { traffic: Night, pods: 1 }

@@ -27,7 +27,7 @@ show:
   board: false
   only: app=web
   chart:
-    - { measure: utilization, label: { en: CPU utilization, zh-cn: CPU 利用率 }, max: 220 }
+    - { measure: utilization, label: { en: CPU utilization (%), zh-cn: CPU 利用率（%） }, max: 220 }
     - { measure: customers.p99, label: { en: Latency (ms), zh-cn: 延迟（ms） }, max: 5000 }
   code: false
 narration:

@@ -37,7 +37,7 @@ show:
   board: false
   only: app=web
   chart:
-    - { measure: measured, label: { en: CPU utilization, zh-cn: CPU 利用率 }, max: 220, line: target }
+    - { measure: measured, label: { en: CPU utilization (%), zh-cn: CPU 利用率（%） }, max: 220, line: target }
     - { measure: pods, label: { en: Pods, zh-cn: Pod 数 }, max: 6 }
 narration:
   - when: { traffic: Sale, pods: ">=5" }

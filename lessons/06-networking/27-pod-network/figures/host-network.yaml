@@ -7,6 +7,7 @@ cluster:
 warmUp: 8s
 duration: 1s
 show:
+  code: false
   picture: { name: packet-path, live: false, pace: 875ms, options: { focus: host, from: client, to: "agent:80" } }
 settings:
   - name: hostNetwork

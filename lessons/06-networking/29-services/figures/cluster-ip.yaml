@@ -10,7 +10,7 @@ buttons:
     restart: true
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
-show: { timeline: false, pods: [ip] }
+show: { timeline: false, pods: [ip], code: false }
 narration:
   - when: { after: replace }
     text:

@@ -12,7 +12,7 @@ buttons:
     steps: [kubectl rollout restart deployment web]
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
-show: { timeline: false, pods: [ip, restarts] }
+show: { timeline: false, pods: [ip, restarts], code: false }
 narration:
   - when: { after: crash, replace: 1 }
     text:

@@ -18,6 +18,7 @@ readings:
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
 show:
+  code: false
   timeline: false
   picture:
     name: pipeline

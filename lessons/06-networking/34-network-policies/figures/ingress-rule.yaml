@@ -24,6 +24,7 @@ readings:
   peer: { resource: networkpolicies.networking.k8s.io, path: "spec.ingress[0].from[0].podSelector.matchLabels.app" }
   port: { resource: networkpolicies.networking.k8s.io, path: "spec.ingress[0].ports[0].port" }
 show:
+  code: false
   picture:
     name: pipeline
     pipeline:

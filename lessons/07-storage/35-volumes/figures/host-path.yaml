@@ -15,7 +15,7 @@ settings:
     options:
       - { label: node-1, value: { kubernetes.io/hostname: node-1 } }
       - { label: node-2, value: { kubernetes.io/hostname: node-2 } }
-show: { timeline: false, nodes: ["file:/srv/orders/order"], pods: ["file:/usr/share/nginx/html/order"] }
+show: { timeline: false, nodes: ["file:/srv/orders/order"], pods: ["file:/usr/share/nginx/html/order"], code: false }
 narration:
   - when: { client.response: order 42 }
     text:

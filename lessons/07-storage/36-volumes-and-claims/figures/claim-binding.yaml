@@ -20,7 +20,7 @@ settings:
       - { label: { en: Many nodes, zh-cn: 多个节点 }, value: [ReadWriteMany] }
     restart: true
 show:
-  picture: { name: volumes, live: false, options: { focus: binding } }
+  picture: { name: volumes, live: false }
   code: false
 narration:
   - when: { picture.volume: small }

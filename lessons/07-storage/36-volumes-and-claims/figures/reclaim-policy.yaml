@@ -26,7 +26,7 @@ buttons:
       final: true
       steps: [kubectl delete pod $POD --wait=false]
 show:
-  picture: { name: volumes, options: { subject: order, focus: reclaim } }
+  picture: { name: volumes, options: { subject: order } }
 narration:
   - when: { picture.claim: Bound }
     text:

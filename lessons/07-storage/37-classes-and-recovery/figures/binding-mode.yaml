@@ -23,7 +23,7 @@ readings:
   zone: { resource: persistentvolumes, path: "spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions[0].values[0]" }
   phase: { resource: persistentvolumeclaims, name: orders, path: status.phase }
 show:
-  events: true
+  code: false
   picture:
     name: sequence
     sequence:

@@ -16,6 +16,7 @@ readings:
   labelled: { labels: { suspect: "yes", app: web } }
   evidence: { resource: pods, labels: { suspect: "yes" } }
 show:
+  code: false
   timeline: false
   picture:
     name: pipeline

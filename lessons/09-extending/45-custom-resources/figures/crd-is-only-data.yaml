@@ -24,6 +24,7 @@ readings:
   replicaSets: { resource: replicasets.apps }
   databases: { resource: databases.data.example.com }
 show:
+  code: false
   picture:
     name: pipeline
     pipeline:

@@ -16,11 +16,6 @@ show:
 readings:
   deployments: { resource: deployments.apps }
   replicaSets: { resource: replicasets.apps }
-counters:
-  - { measure: deployments, label: Deployment }
-  - { measure: replicaSets, label: ReplicaSet, badIf: 0 }
-  - { measure: pods, label: Pod, badIf: 0 }
-  - { measure: ready, label: { en: "ready", zh-cn: "就绪" }, badIf: 0 }
 settings:
   - name: stopped
     label: { en: "Stopped", zh-cn: "已停止" }

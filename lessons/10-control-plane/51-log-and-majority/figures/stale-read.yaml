@@ -27,6 +27,7 @@ buttons:
       label: { en: Reconnect it, zh-cn: 恢复连接 }
       steps: [reconnect: all]
 show:
+  code: false
   timeline: false
   picture:
     name: pipeline

@@ -16,8 +16,6 @@ buttons:
     restart: true
 readings:
   updated: { where: { "spec.containers[0].image": "wordpress:6.9", status.phase: Running } }
-counters:
-  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
 show: { board: false, code: false, lanes: 4 }
 narration:
   - when: { after: start }

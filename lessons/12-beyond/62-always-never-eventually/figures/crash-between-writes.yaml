@@ -17,6 +17,7 @@ readings:
   jobs: { resource: jobs.batch }
   marked: { resource: configmaps, labels: { export: done } }
 counters:
+  - { measure: restarts, label: { en: restart count, zh-cn: 重启次数 } }
   - { measure: mark, label: { en: state of the request, zh-cn: 请求的状态 } }
   - { measure: jobs, label: { en: Jobs created, zh-cn: 已创建的 Job }, badIf: ">1" }
 show:

@@ -10,7 +10,7 @@ buttons:
     steps: [kubectl delete pod $POD --wait=false]
 counters:
   - { measure: fewestReady, label: { en: fewest ready, zh-cn: 最少就绪 }, badIf: "<4" }
-show: { board: false, code: false, chart: [{ measure: ready, label: { en: Ready, zh-cn: 就绪 }, max: 7, line: 4 }] }
+show: { board: false, code: false, chart: [{ measure: ready, label: { en: Ready Pods, zh-cn: 就绪的 Pod }, max: 6, line: 4 }] }
 narration:
   - when: { ready: "<4" }
     text:

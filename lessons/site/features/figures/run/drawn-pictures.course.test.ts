@@ -5,9 +5,11 @@ import { render } from 'preact-render-to-string'
 import { expect, test } from 'vitest'
 import '#engine/parts/index.ts'
 import { view as appliedFields } from '../../pictures/applied-fields/view.tsx'
+import { view as owners } from '../../pictures/owners/view.tsx'
 import type { PictureView } from '../../pictures/picture.ts'
 import type { TimelineData } from '../../pictures/timeline/data.ts'
 import { columnsOf } from '../../pictures/timeline/layout.ts'
+import { view as volumes } from '../../pictures/volumes/view.tsx'
 import { figureFileNamed } from '../catalogue.ts'
 import { playClaim } from '../claims.ts'
 import { view as sequence } from '../diagrams/sequence/view.tsx'
@@ -60,6 +62,19 @@ test('deletion-policy does not say that the owner exists beside an orphan', asyn
   const frames = await framesOf('deletion-policy', 0)
   expect(frames.findLast(({ measures }) => measures.after === 'orphan')!.measures['picture.rule']).toBeUndefined()
   expect(frames.at(-1)!.measures['picture.rule']).toBe('keep')
+})
+
+test.each([
+  ['collector', 'cascading-deletion', 'Delete what it owned'],
+  ['policies', 'deletion-policy', 'Remove the arrows, then the owner'],
+  ['binding', 'claim-binding', 'let the claim wait'],
+  ['reclaim', 'reclaim-policy', 'keep the PV and its data'],
+])('the focus %s adds its rules to %s', async (focus, name, rule) => {
+  const frame = (await framesOf(name, 0))[0]!
+  const picture = { ...frame.picture!, options: { ...frame.picture!.options, focus } }
+  const draw = (shown: Frame): string => (name.includes('deletion') ? htmlOf(owners, shown) : htmlOf(volumes, shown))
+  expect(draw(frame)).not.toContain(rule)
+  expect(draw({ ...frame, picture })).toContain(rule)
 })
 
 test('liveness-probe gives the times of the first and the last failed check, and records the restart', async () => {
