@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest'
 import {
   clickTerminal,
+  openPane,
   runCommand,
   type Site,
   seriousViolations,
@@ -28,10 +29,7 @@ async function openWith(path: string, ...commands: readonly string[]) {
   await opened.page.keyboard.insertText([...commands, 'clear', 'echo http://web/ is ready'].join('; '))
   await opened.page.keyboard.press('Enter')
   await waitForOutput(opened.page, /^http:\/\/web\/ is ready/)
-  await opened.page
-    .locator('.tabs')
-    .getByRole('button', { name: /^(Browser|浏览器)$/ })
-    .click()
+  await openPane(opened.page, path.startsWith('/zh-cn') ? '浏览器' : 'Browser')
   return {
     ...opened,
     pane: opened.page.locator('.browser-pane'),

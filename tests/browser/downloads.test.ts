@@ -1,6 +1,15 @@
 /** What a learner sees when a part of the site cannot be downloaded. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { runCommand, type Site, startCommand, startSite, waitForOutput, waitForPrompt } from './site.ts'
+import {
+  openMenu,
+  openPane,
+  runCommand,
+  type Site,
+  startCommand,
+  startSite,
+  waitForOutput,
+  waitForPrompt,
+} from './site.ts'
 
 let site: Site
 beforeAll(async () => {
@@ -31,8 +40,9 @@ test('a command whose code cannot be downloaded runs when the network returns', 
 
 test('after the site was published again, a reload keeps the work', async () => {
   const { page, context } = await playgroundWithWork()
+  await openMenu(page)
   await context.route(/\/_astro\//, (route) => route.fulfill({ status: 404 }))
-  await page.locator('.upper .tabs').getByRole('button', { name: 'Table' }).click()
+  await openPane(page, 'Table')
   await page.locator('.upper .not-loaded').waitFor()
   await startCommand(page, 'helm version')
   const notice = page.locator('.download-failed')

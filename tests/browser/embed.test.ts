@@ -61,7 +61,8 @@ async function enter(frame: Frame, line: string): Promise<void> {
 
 /** Starts over, downloads the solutions, and returns what `kubefold grade` prints for the file. */
 async function handIn(frame: Frame, name: string): Promise<string> {
-  await frame.locator('.exercise footer button.quiet-button').click()
+  await frame.getByRole('button', { name: 'More' }).click()
+  await frame.getByRole('button', { name: 'Start over' }).click()
   await frame.locator('.task.pending').waitFor()
   await frame.locator('.hand-in > summary').click()
   await frame.getByLabel('Your name').fill(name)

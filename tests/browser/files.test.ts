@@ -4,7 +4,16 @@ import { readFileSync } from 'node:fs'
 import { strToU8, unzipSync, zipSync } from 'fflate'
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { runCommand, type Site, seriousViolations, startSite, waitForOutput, waitForPrompt } from './site.ts'
+import {
+  chooseInMenu,
+  openMenu,
+  runCommand,
+  type Site,
+  seriousViolations,
+  startSite,
+  waitForOutput,
+  waitForPrompt,
+} from './site.ts'
 
 let site: Site
 
@@ -38,7 +47,7 @@ test('the files are downloaded as one folder, without the add-ons', async () => 
   const icon = Uint8Array.from([0x89, 0, 0xff, 1])
   await drop(page, 'tea.zip', zipSync({ tea: { 'a.yaml': strToU8(MANIFEST), 'icon.png': icon } }))
   await page.getByText('Added 2 files to ~/tea.').waitFor()
-  await button(page, 'Files').click()
+  await openMenu(page)
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Download as a zip').click()])
   const files = unzipSync(readFileSync(await download.path()))
   expect(files['kubefold/tea/a.yaml']).toEqual(strToU8(MANIFEST))
@@ -68,14 +77,14 @@ test('a dropped zip arrives, outlasts a reload, and is undone in one step', asyn
 test('files are chosen by keyboard in Chinese, and a link that would be too large is refused', async () => {
   const { page } = await site.open('/zh-cn/playground/')
   await waitForPrompt(page)
-  await button(page, '文件').click()
+  await openMenu(page)
   const chooser = page.waitForEvent('filechooser')
   await button(page, '添加文件或 zip').press('Enter')
   const buffer = () => Buffer.from(randomBytes(500_000).toString('base64'))
   await (await chooser).setFiles(['a.txt', 'b.txt'].map((name) => ({ name, mimeType: 'text/plain', buffer: buffer() })))
   await page.getByText('已将 2 个文件添加到').waitFor()
   expect(await seriousViolations(page)).toEqual([])
-  await page.getByRole('button', { name: '分享' }).click()
+  await chooseInMenu(page, '分享链接')
   await page.getByText('没有生成链接').waitFor()
   expect(page.url()).not.toContain('#s=')
 })

@@ -103,7 +103,6 @@ test("the map shows a lesson's topic in an empty cluster without the large parts
   const page = await context.newPage()
   await page.goto(`${host.address}scheduling/inside-the-scheduler/`)
   await waitForPrompt(page)
-  await page.locator('.upper .tabs').getByRole('button', { name: 'Map', exact: true }).click()
   await expect.poll(() => page.locator('.map-pane').textContent(), { timeout: 60_000 }).toContain('0 / 2')
   await context.close()
 })

@@ -2,6 +2,7 @@
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import {
+  openPane,
   runCommand,
   SCREENSHOT_DIR,
   type Site,
@@ -24,7 +25,7 @@ const press = (page: Page, name: string) => page.getByRole('button', { name }).c
 test('an invariant is written, broken, reloaded, attacked, repaired and saved', async () => {
   const { page, complaints } = await site.open('/playground/')
   await waitForPrompt(page)
-  await press(page, 'Invariants')
+  await openPane(page, 'Invariants')
   await press(page, 'Start two web servers')
   await page.getByText('2 web Pods are always ready').waitFor()
   await page.locator('.condition-input .cm-content').click()
@@ -40,7 +41,7 @@ test('an invariant is written, broken, reloaded, attacked, repaired and saved', 
 
   await page.reload()
   await waitForPrompt(page)
-  await press(page, 'Invariants')
+  await openPane(page, 'Invariants')
   await page.locator('.invariant[data-status=recovered]').waitFor()
   await press(page, 'Try to break it')
   await press(page, 'Try the fix')
@@ -63,7 +64,7 @@ test('in a lesson, the search starts from its scene and from what the learner ha
   await waitForPrompt(page)
   await runCommand(page, 'kubectl create deployment till --image=nginx:1.27 && kubectl rollout status deployment till')
   await waitForOutput(page, /successfully rolled out/)
-  await press(page, 'Invariants')
+  await openPane(page, 'Invariants')
   await page.locator('.condition-input .cm-content').click()
   await page.keyboard.insertText("pods.labelled('app=till').ready().size() >= 1")
   await page.keyboard.press('Enter')

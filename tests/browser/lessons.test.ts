@@ -7,6 +7,7 @@ import { linkFor } from '../../lessons/shared/share-link.ts'
 import { STRINGS } from '../../lessons/site/ui/strings.ts'
 import { LESSON_PAGES } from './lesson-pages.ts'
 import {
+  chooseInMenu,
   openWorkspace,
   runCommand,
   type Site,
@@ -49,16 +50,13 @@ async function startExercise(page: Page): Promise<void> {
 }
 
 test.each([
-  ['/control-plane/life-of-an-apply/', '.part.down'],
-  ['/troubleshooting/usage-logs-signals/', '.symptom'],
+  ['/control-plane/life-of-an-apply/', '[data-kind=Component][data-tone=bad]'],
+  ['/troubleshooting/usage-logs-signals/', '.drawing-line[data-ink=bad]'],
 ])('the exercise of %s shows the map, which has its answers, only on request', async (path, answer) => {
   const { page } = await site.open(path)
-  const tab = page.locator('.upper .tabs').getByRole('button', { name: STRINGS.en.map, exact: true })
   await waitForPrompt(page)
-  await tab.click()
   await page.locator('.stage .map').waitFor()
   await startExercise(page)
-  await tab.click()
   await page.getByText(STRINGS.en.mapRevealsAnswers).waitFor()
   expect(await page.locator('.stage .map').count()).toBe(0)
   await page.getByRole('button', { name: STRINGS.en.showMapAnyway }).press('Enter')
@@ -88,7 +86,7 @@ test('a task is met when the cluster changes later, without a command or a write
   await runCommand(page, `kubectl patch service cart -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'`)
   await page.locator('.task.met').waitFor()
   // kube-proxy waits a second between two updates, so it has not applied the second one when the command ends.
-  await page.locator('.time-bar [data-action=pause]').click()
+  await chooseInMenu(page, 'Pause')
   await runCommand(page, 'kubectl set selector service web app=web')
   await runCommand(page, 'kubectl expose deployment cart --name=cart-api --port=8080 --target-port=80')
   await page.locator('.tasks:not(.outdated)').waitFor()
@@ -108,7 +106,7 @@ test.each(['', '/zh-cn'])(
   },
 )
 
-const clusterOf = (page: Page) => page.locator('.cluster-switch [aria-pressed=true]').textContent()
+const clusterOf = (page: Page) => page.locator('.activities [aria-pressed=true]').textContent()
 
 test('a lesson and its exercise have separate clusters, sessions and links', async () => {
   const { page, complaints } = await site.open('/pods/life-and-death/')
@@ -128,7 +126,7 @@ test('a lesson and its exercise have separate clusters, sessions and links', asy
   await page.reload()
   await waitForOutput(page, /in-exercise/)
   expect(await clusterOf(page)).toBe(STRINGS.en.exerciseCluster)
-  await page.locator('.time-bar').getByRole('button', { name: STRINGS.en.startOver }).click()
+  await chooseInMenu(page, 'Start over')
   await page.getByRole('button', { name: STRINGS.en.lessonCluster }).click()
   await waitForOutput(page, /in-lesson/)
   expect(await page.evaluate(() => localStorage['kubefold.session.pods/life-and-death/exercise'])).toBeUndefined()

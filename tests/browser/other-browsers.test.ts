@@ -41,6 +41,14 @@ async function runCommand(tab: Tab, line: string, output: RegExp): Promise<void>
   await waitForOutput(tab, output)
 }
 
+async function chooseInMenu(tab: Tab, name: string): Promise<void> {
+  await tab.click('.stage-actions .more')
+  await waitForElement(tab, '.stage-menu-groups')
+  await tab.evaluate(
+    `[...document.querySelectorAll('.stage-menu button')].find((entry) => entry.textContent === '${name}').click()`,
+  )
+}
+
 /** The pixels by which the contents of the workspace's button reach beyond its right or bottom edge. */
 const CUT_OFF_LABEL = `(() => {
   const button = document.querySelector('.workspace-toggle')
@@ -58,7 +66,7 @@ async function workInLesson(tab: Tab): Promise<void> {
   await tab.evaluate(`document.querySelector('.workspace-toggle').click()`)
   await waitForElement(tab, '[data-workspace=open]')
   await runCommand(tab, 'kubectl run hello --image=nginx:1.27', /pod\/hello created/)
-  await waitForElement(tab, '.map .pod.ready')
+  await waitForElement(tab, '.map [data-kind=Pod][data-tone=normal]')
   await runCommand(tab, 'kubectl get pods', /hello +1\/1 +Running/)
   await poll(tab, CUT_OFF_LABEL).toBeLessThan(0)
 
@@ -78,10 +86,10 @@ function recordingIn(link: string): ReplayRecording {
 async function replayLink(tab: Tab): Promise<void> {
   await tab.open(host.address + FIXED_LINK.slice(1))
   await waitForOutput(tab, /pod "shop-\S+" deleted/)
-  await tab.click('[data-action=pause]:enabled')
+  await chooseInMenu(tab, 'Pause')
   await waitForElement(tab, '[data-action=play]')
   const openedLink = await tab.evaluate<string>('location.hash')
-  await tab.click('[data-action=share]')
+  await chooseInMenu(tab, 'Share a link')
   await poll(tab, 'location.hash').not.toBe(openedLink)
 
   const paused = recordingIn(await tab.evaluate('location.hash'))

@@ -4,7 +4,17 @@ import { strFromU8, unzipSync } from 'fflate'
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { filesAfter } from '../course/project-files.ts'
-import { HYDRATED, runCommand, SCREENSHOT_DIR, type Site, seriousViolations, startSite, waitForPrompt } from './site.ts'
+import {
+  chooseInMenu,
+  HYDRATED,
+  openMenu,
+  runCommand,
+  SCREENSHOT_DIR,
+  type Site,
+  seriousViolations,
+  startSite,
+  waitForPrompt,
+} from './site.ts'
 
 let site: Site
 
@@ -50,11 +60,15 @@ test('a learner fails a stage, passes it, and takes their files to a stage that 
   await page.getByText('1 of 6 trials failed.').waitFor()
   await press(page, 'Show me the run that failed')
   const replay = page.locator('.player-panel')
-  expect(await replay.locator('.player-moment[aria-current=step]').textContent()).toContain('has no ready Pod left')
+  expect(await replay.locator('.player-moment').textContent()).toContain('has no ready Pod left')
+  await replay.getByRole('button', { name: 'More' }).click()
+  await replay
+    .locator('.player-tabs')
+    .getByRole('button', { name: /customer/ })
+    .click()
   expect(await replay.locator('.shop-window').getAttribute('data-outcome')).not.toBe('shop')
-  await replay.locator('.player-moment.is-start').click()
+  await replay.getByRole('slider').press('Home')
   await replay.locator('.shop-window[data-outcome=shop]').waitFor()
-  await replay.locator('.player-moment.is-violation').click()
   await page.screenshot({ path: `${SCREENSHOT_DIR}/project-failure.png` })
   expect(await seriousViolations(page)).toEqual([])
   await press(page, 'Close')
@@ -88,9 +102,9 @@ test('an edit outlasts Start over, and one that is undone stays as a backup', as
   await waitForPrompt(page)
   await runCommand(page, 'cp shop/web.yaml shop/db.yaml')
   await listedFile(page, 'db.yaml').waitFor()
-  await press(page, 'Start over')
-  // These buttons are disabled until the new cluster has started.
-  await page.locator('.time-bar .speeds button:enabled').first().waitFor()
+  await chooseInMenu(page, 'Start over')
+  // This button is disabled until the new cluster has started.
+  await page.locator('.stage-actions button:enabled', { hasText: 'Wait' }).waitFor()
   await page.getByText('holds your files.').waitFor()
   await listedFile(page, 'db.yaml').waitFor()
   await runCommand(page, 'echo "# mine" >> shop/db.yaml')
@@ -131,8 +145,9 @@ test('a new file counts in the trials and outlasts a reload, without a press of 
   const { page } = await site.open('/project/drain/', { width: 1440, height: 900 })
   await listedFile(page, 'web.yaml').waitFor()
   await waitForPrompt(page)
-  await page.locator('.map-bar').getByRole('button', { name: 'Nodes' }).click()
-  await page.getByTitle('node-4, zone b').waitFor()
+  await (await openMenu(page)).getByLabel('Group Pods by node').check()
+  await page.keyboard.press('Escape')
+  await page.locator('.map [data-kind=Node]', { hasText: /node-4.*zone b/ }).waitFor()
   await runCommand(page, 'cp shop/web.yaml stray.yaml')
   await press(page, 'Open the editor')
   await page.locator('.cm-content[aria-label="shop/web.yaml"]').waitFor()

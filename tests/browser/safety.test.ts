@@ -2,7 +2,7 @@
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { replayLink } from '../../engine/check/specs/link.ts'
 import { presetWorld } from '../../engine/cluster/presets/presets.ts'
-import { runCommand, type Site, startCommand, startSite, waitForOutput, waitForPrompt } from './site.ts'
+import { chooseInMenu, runCommand, type Site, startCommand, startSite, waitForOutput, waitForPrompt } from './site.ts'
 import '../../engine/parts/index.ts'
 
 let site: Site
@@ -55,7 +55,7 @@ test('a live fetch asks first, and the shared link says that it contains the res
   await page.getByRole('button', { name: 'Allow once' }).click()
   await waitForOutput(page, /from the mock/)
   expect(requests).toEqual([URL])
-  await page.getByRole('button', { name: 'Share' }).click()
+  await chooseInMenu(page, 'Share a link')
   await page.getByText(`these files: ${URL}`).waitFor()
 })
 

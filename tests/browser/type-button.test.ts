@@ -1,7 +1,17 @@
 /** The buttons in a lesson's code blocks, driven by real pointer events so that an element covering one fails the test. */
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { runCommand, SCREENSHOT_DIR, type Site, startSite, terminalText, waitForOutput, waitForPrompt } from './site.ts'
+import {
+  chooseInMenu,
+  openPane,
+  runCommand,
+  SCREENSHOT_DIR,
+  type Site,
+  startSite,
+  terminalText,
+  waitForOutput,
+  waitForPrompt,
+} from './site.ts'
 
 let site: Site
 
@@ -50,7 +60,7 @@ test('a file block is saved by its button, or by the button of a command that ne
 test('the button of a wait advances the clock of a paused cluster', async () => {
   const { page } = await site.open('/networking/services/')
   await waitForPrompt(page)
-  await page.locator('.time-bar').getByRole('button', { name: 'Pause', exact: true }).click()
+  await chooseInMenu(page, 'Pause')
   await runCommand(page, 'echo paused')
   const seconds = async () => {
     const [minutes, rest] = (await page.locator('.time-bar .clock').textContent())!.split(':').map(Number)
@@ -63,15 +73,17 @@ test('the button of a wait advances the clock of a paused cluster', async () => 
   await expect.poll(seconds).toBeCloseTo(before + duration, 0)
 })
 
-test('a file block is saved into the exercise cluster, opens in Files, and is applied by one click', async () => {
+test('a file block is saved into the lesson cluster even during the exercise, opens in Files, and is applied by one click', async () => {
   const { page, complaints } = await site.open('/pods/your-first-pod/', { width: 1440 })
   await waitForPrompt(page)
-  await page.locator('.cluster-switch').getByRole('button', { name: 'Exercise cluster' }).click()
+  await page.locator('.start-exercise button').click()
+  await page.locator('.exercise footer').waitFor()
   const block = page.locator('.frame.has-title').first()
   await block.getByRole('button', { name: 'Save file' }).click()
-  await block.getByText('Saved in the exercise cluster').waitFor()
+  await block.getByText('Saved').waitFor()
+  expect(await page.locator('.activities [aria-pressed=true]').textContent()).toContain('Lesson')
   await runCommand(page, 'cd /tmp')
-  await page.getByRole('button', { name: 'Files', exact: true }).click()
+  await openPane(page, 'Files')
   await page.locator('.cm-content').waitFor()
   expect(await page.locator('.editing-bar strong').textContent()).toBe(await block.locator('.title').textContent())
   expect(await page.getByRole('button', { name: 'add-ons/' }).count()).toBe(0)
