@@ -109,7 +109,9 @@ test('the keyboard reaches every frame, markup stays text, and nothing is reques
   }
   expect(seen.join()).toContain('web Cnew · starting')
   expect(seen.at(-1)).toContain(`${moments.length} of ${moments.length}`)
-  expect(await slider().getAttribute('aria-valuenow')).toBe('100')
+  const reached = await slider().getAttribute('aria-valuetext')
+  await page.keyboard.press('End')
+  expect(await slider().getAttribute('aria-valuetext')).toBe(reached)
   expect(seen.join()).toContain(MARKUP)
   expect(await page.locator('img').count()).toBe(0)
   expect(events).toEqual([address])
@@ -134,6 +136,7 @@ test.each([
 ] as const)('it is accessible in the %s theme, and fits %d pixels', async (colorScheme, width) => {
   await page.emulateMedia({ colorScheme })
   await page.setViewportSize({ width, height: 800 })
+  await page.reload()
   expect(await seriousViolations(page)).toEqual([])
   await slider().press('End')
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width)

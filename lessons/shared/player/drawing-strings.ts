@@ -26,7 +26,7 @@ const EN = {
     deaf: 'ready, but fails',
   },
   versions: { old: 'old', new: 'new' },
-  nodes: { down: 'down', notReady: 'NotReady', cordoned: 'cordoned', absent: 'does not exist' },
+  nodes: { down: 'down', rebooted: 'rebooted', notReady: 'NotReady', cordoned: 'cordoned', absent: 'does not exist' },
   unscheduled: 'Without a node',
   faults: {
     NodeDrain: 'drained',
@@ -76,7 +76,7 @@ const ZH_CN: DrawingStrings = {
     deaf: '就绪，但请求失败',
   },
   versions: { old: '旧版', new: '新版' },
-  nodes: { down: '宕机', notReady: 'NotReady', cordoned: '不可调度', absent: '不存在' },
+  nodes: { down: '宕机', rebooted: '已重启', notReady: 'NotReady', cordoned: '不可调度', absent: '不存在' },
   unscheduled: '未调度',
   faults: {
     NodeDrain: '已腾空',

@@ -1,5 +1,5 @@
 /** The nodes of a run in one frame, with their Pods. */
-import { type NodeState, type PodState, type RunFrames, stateAt } from '#engine/check/model/run-frames.ts'
+import { type NodeState, type PodState, type RunFrames, stateAt, type Track } from '#engine/check/model/run-frames.ts'
 import { memoize } from '#engine/std/cache.ts'
 import { distinctBy } from '#engine/std/lists.ts'
 import { type Millis, seconds } from '#engine/std/time.ts'
@@ -124,20 +124,22 @@ function podBox(at: DrawnFrame, stay: Stay, node: NodeState | undefined): Box {
   }
 }
 
-function nodeStatus(at: DrawnFrame, name: string, state: NodeState | undefined): Pick<Area, 'status' | 'tone'> {
+function nodeStatus(at: DrawnFrame, track: Track<NodeState>): Pick<Area, 'status' | 'tone'> {
+  const state = stateAt(track, at.frame)
   const { nodes, faults } = DRAWING_STRINGS[at.language]
   if (!state) return { status: nodes.absent, tone: 'gone' }
   if (state.isDown) return { status: nodes.down, tone: 'bad' }
-  const fault = faultOn(at, name)
+  const fault = faultOn(at, track.label)
   const effect = fault && faults[fault]
   if (!state.isReady) return { status: effect ?? nodes.notReady, tone: 'bad' }
   if (effect || state.isCordoned) return { status: effect ?? nodes.cordoned, tone: 'changed' }
-  return { status: '' }
+  const wasDown = track.changes.some((change) => change.frame < at.frame && change.state?.isDown)
+  return { status: wasDown ? nodes.rebooted : '' }
 }
 
 export function nodeAreas(at: DrawnFrame): readonly Area[] {
   const { run, frame, language } = at
-  const { nodes, pods, parts } = run.frames
+  const { nodes, pods } = run.frames
   const all = [...podSlotsOf(run.frames)].map(([name, slots]) => ({
     name,
     slots,
@@ -149,7 +151,7 @@ export function nodeAreas(at: DrawnFrame): readonly Area[] {
       track!.changes.length > 1 ||
       run.markers.some(({ fault }) => fault?.target.split(' ').includes(name)),
   )
-  const showsAll = concerned.length === 0 ? parts.length === 0 : nodes.length <= MAX_PLAIN_NODES || pods.length === 0
+  const showsAll = nodes.length <= MAX_PLAIN_NODES || pods.length === 0
   const isDense = all.some(({ slots }) => slots.length > MAX_NAMED_PODS)
   return (showsAll ? all : concerned).map(({ name, slots, track }) => {
     const state = track && stateAt(track, frame)
@@ -163,7 +165,7 @@ export function nodeAreas(at: DrawnFrame): readonly Area[] {
       caption: state?.note?.[language],
       boxes,
       isDense,
-      ...(track && nodeStatus(at, name, state)),
+      ...(track && nodeStatus(at, track)),
     }
   })
 }

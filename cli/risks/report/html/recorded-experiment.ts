@@ -54,7 +54,9 @@ function lanesOf({ nodes }: CallGraph, tracks: readonly HealthTrack[]): readonly
   const withoutCard = tracks
     .filter(({ type, name }) => type === 'source' && !entryPoints.some(({ source }) => source === name))
     .map(({ name, changes }) => ({ label: `${name} (requests)`, card: null, changes }))
-  return [...withoutCard, ...withCard]
+  const lanes = [...withoutCard, ...withCard]
+  // The chart of a lane is also the slider of the player.
+  return lanes.length > 0 ? lanes : [{ label: 'The application', card: null, changes: [] }]
 }
 
 const healthAt = ({ changes }: Lane, time: Millis): Health => changes.findLast(({ at }) => at <= time)?.health ?? 'up'

@@ -196,8 +196,8 @@ export function failedCommandCause({ start, world, actions }: Past): RunCause | 
   if (!line) return undefined
   const error = credentialMask(storeOf(world))(line)
   const sentence = say(
-    `A command fails with ${fullCode(error)}, and the steps go on without its result.`,
-    `一条命令失败了（${fullCode(error)}），而后续步骤照常继续。`,
+    `A command fails, and the steps go on without its result. Its error is ${fullCode(error)}.`,
+    `一条命令失败了，而后续步骤照常继续。它的错误是${fullCode(error)}。`,
   )
   const cure = actions.some(({ step }) => 'fault' in step && step.fault !== 'NodeDrain')
     ? say('Repeat that command until it succeeds, and go on only then.', '重试该命令，成功之后再继续。')

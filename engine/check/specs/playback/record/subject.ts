@@ -4,8 +4,10 @@ import { isUrl } from '../../../../conditions/connections/connections.ts'
 import type { ConnectionTest } from '../../../../conditions/expression.ts'
 import { createProbes } from '../../../../conditions/questions.ts'
 import { unique } from '../../../../std/lists.ts'
-import type { RecordedRun } from '../../../model/recorded-run.ts'
+import type { PropertyTrack, RecordedRun } from '../../../model/recorded-run.ts'
 import type { PodState, RunFrames, Track } from '../../../model/run-frames.ts'
+import { measureOf } from '../../../model/run-measure.ts'
+import type { Breach } from '../../causes/words/model.ts'
 import { conditionsOf, type Expectation, trafficQueriesOf } from '../../file/check-file.ts'
 import type { CheckRun } from '../../run/check-run.ts'
 import { snapshotOf } from '../../run/monitors.ts'
@@ -27,16 +29,28 @@ interface SubjectSetting extends Pick<Story, 'breach' | 'runCause'> {
 
 const isFirst = ({ path }: Expectation): boolean => path[1] === 'expect' && Number(path[2]) === 0
 
-/** A promise that only counts Pods is still made to customers, whose request another expectation names. */
-function customersOfPromise(promise: Expectation, { check }: CheckRun): readonly Topic[] {
+/** A promise of enough Pods is made to customers, whose request another expectation names. They take the place of its number. */
+function customersOfPromise(promise: Expectation, property: PropertyTrack, { check }: CheckRun): readonly Topic[] {
   const testsOf = (expectation: Expectation): readonly ConnectionTest[] =>
     conditionsOf(expectation).flatMap(({ connectionTests }) => connectionTests)
   const request = check.expect
     .flatMap(testsOf)
     .find(({ selector, destination }) => selector === undefined && isUrl(destination))
   const hasClient = testsOf(promise).length + trafficQueriesOf(promise).length > 0
-  return request && !hasClient ? [answerTopic(createProbes()(request.destination))] : []
+  const isLowerBound = ['at least', 'above'].includes(measureOf(property)?.threshold?.type ?? '')
+  return request && isLowerBound && !hasClient ? [answerTopic(createProbes()(request.destination))] : []
 }
+
+/** Any topic of the condition says what is lacking, and a number points at the Pods whose fields it reads. */
+const untoldPartOf = (
+  { lackingKind, fields = [], ...breach }: Breach,
+  asked: readonly Topic[],
+  measures: readonly Topic[],
+): Breach => ({
+  ...breach,
+  lackingKind: asked.length > 0 ? undefined : lackingKind,
+  fields: fields.filter(({ object }) => measures.length === 0 || object.kind !== 'Pod'),
+})
 
 function topicsOf(
   expectation: Expectation,
@@ -49,12 +63,9 @@ function topicsOf(
   const traffic = frames.sources
     .filter(({ label }) => trafficQueriesOf(expectation).some(({ source }) => source === label))
     .map((track) => trafficTopic(track, run.check.traffic!.find(({ name }) => name === track.label)!))
-  const asked = [
-    ...traffic,
-    ...(isPromise && isFirst(expectation) ? customersOfPromise(expectation, run) : []),
-    ...conditionTopics(expectation, violation?.snapshot ?? snapshotOf(run)),
-    ...measureTopics(property, violation && breach),
-  ]
+  const customers = isPromise && isFirst(expectation) ? customersOfPromise(expectation, property, run) : []
+  const measures = customers.length > 0 ? customers : measureTopics(property, violation && breach)
+  const asked = [...traffic, ...conditionTopics(expectation, violation?.snapshot ?? snapshotOf(run)), ...measures]
   if (!violation) return { property, topics: asked }
   const { request } = violation.explanation
   const fromViolation = (topics: readonly Topic[]): readonly Topic[] =>
@@ -65,7 +76,7 @@ function topicsOf(
   const isToldAlready = !request && /^(Cluster)?Role|^ServiceAccount$/.test(runCause!.object?.kind ?? '')
   const topics = [
     ...(request ? [refusalTopic(request, frames.violationFrame!)] : []),
-    ...breachTopics(asked.length > 0 ? { ...breach!, lackingKind: undefined } : breach!, violation.snapshot.world),
+    ...breachTopics(untoldPartOf(breach!, asked, measures), violation.snapshot.world),
     ...asked,
     ...fromViolation(isToldAlready ? [] : causeTopics(runCause!)),
   ]
@@ -95,6 +106,26 @@ function concernedPods(
   return workloads.size === 0 && parts.length === 0 ? pods : pods.filter((pod) => workloads.has(workloadOfTrack(pod)))
 }
 
+/** Leaves out the add-ons of the cluster, unless a fault hits one. */
+function podsOfPromise({ frames, markers }: RecordedRun, { initial }: CheckRun): RunFrames['pods'] {
+  const namespaceOf = (key: string): string => (key.includes('/') ? key.split('/')[0]! : 'default')
+  const named = [...initial.applied.map(({ key }) => key), ...markers.map(({ fault }) => fault?.target ?? '')]
+  const namespaces = new Set(['default', ...named.map(namespaceOf)])
+  const atStart = frames.pods.filter(({ changes }) => changes[0]?.frame === 0)
+  const addOns = new Set(atStart.map(({ label }) => namespaceOf(label)).filter((one) => !namespaces.has(one)))
+  return frames.pods.filter(({ label }) => !addOns.has(namespaceOf(label)))
+}
+
+/** A run that is only about objects needs no nodes. */
+function concernedFrames(recorded: RecordedRun, frames: RunFrames, setting: SubjectSetting): RunFrames {
+  const pods = concernedPods(recorded, frames, setting)
+  const isAboutNodes =
+    setting.breach?.objects.some(({ kind }) => kind === 'Node') ||
+    recorded.markers.some(({ fault }) => fault) ||
+    frames.nodes.some(({ changes }) => changes.length > 1)
+  return { ...frames, pods, nodes: pods.length > 0 || frames.parts.length === 0 || isAboutNodes ? frames.nodes : [] }
+}
+
 export function withSubject(recorded: RecordedRun, setting: SubjectSetting): RecordedRun {
   const { run, worlds, isPromise } = setting
   const { expect } = run.check
@@ -104,5 +135,8 @@ export function withSubject(recorded: RecordedRun, setting: SubjectSetting): Rec
   const topics = shown.map((expectation) => topicsOf(expectation, recorded, setting))
   const snapshots = worlds.map((world) => snapshotOf({ ...run, world }))
   const frames = { ...recorded.frames, ...topicTracks(topics, snapshots) }
-  return { ...recorded, frames: isPromise ? frames : { ...frames, pods: concernedPods(recorded, frames, setting) } }
+  return {
+    ...recorded,
+    frames: isPromise ? { ...frames, pods: podsOfPromise(recorded, run) } : concernedFrames(recorded, frames, setting),
+  }
 }

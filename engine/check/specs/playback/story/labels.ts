@@ -8,6 +8,7 @@ import type { Sentence } from '../../../model/recorded-run.ts'
 import { say, timeSpan, zh } from '../../causes/words/sentences.ts'
 import type { StepAction } from '../../file/check-file.ts'
 import { imageChangeText } from '../../file/step-text.ts'
+import { claimPhrase } from '../properties/phrases.ts'
 
 const FAULT_CLAUSES: Readonly<Record<FaultKind, (target: string) => readonly [en: string, chinese: string]>> = {
   NodeCrash: (node) => [`${node} loses power`, `${node}断电`],
@@ -65,6 +66,9 @@ export function stepLabel(step: StepAction): Sentence {
   if ('fault' in step) return faultClause(step)
   if ('run' in step) return say(commandCode(step.run), commandCode(step.run))
   if ('wait' in step) {
+    const { source } = step.wait.condition
+    const claim = 'root' in source && claimPhrase(source.root)
+    if (claim) return say(`Wait until ${claim.en}`, `等待，直到${zh(claim)}`)
     const condition = commandCode(step.wait.condition.text)
     return say(`Wait for ${condition}`, `等待${condition}`)
   }

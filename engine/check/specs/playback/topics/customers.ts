@@ -49,7 +49,9 @@ export const answerTopic =
     const ifAnswered = wanted ? 'good' : wrongStatus
     const ifFailed = wanted ? 'bad' : 'idle'
     const state = {
-      caption: isUrl(destination) ? say('The customer gets', '顾客得到') : say('A client gets', '客户端得到'),
+      caption: isUrl(destination)
+        ? say('The customer gets', '顾客访问的结果')
+        : say('A client gets', '客户端连接的结果'),
       title: failure ?? say('An answer', '正常响应'),
       status: failure ? ifFailed : ifAnswered,
       text: wanted ? address : say('should get none', '不应得到响应'),

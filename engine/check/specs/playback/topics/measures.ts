@@ -23,7 +23,7 @@ const thresholdWords = ({ type, text }: Threshold): Sentence =>
 /** With more, their links would hide them. */
 const MAX_LINKED = 6
 
-/** Failed requests need none, because their client shows them. If there are too many objects, it points at them. */
+/** Failed requests need none, because their client shows them. It points at the objects that make it wrong. */
 export function measureTopics(property: PropertyTrack, breach?: Breach): readonly Topic[] {
   const measure = measureOf(property)
   if (!measure || measure.unit === 'requests' || measure.unit === 'share') return []
@@ -31,7 +31,7 @@ export function measureTopics(property: PropertyTrack, breach?: Breach): readonl
   const changes = points.filter(({ value }, index) => value !== points[index - 1]?.value)
   const ofUnrest = breach?.type === 'unrest' ? say('must settle', '应稳定下来') : undefined
   const text = threshold ? thresholdWords(threshold) : ofUnrest
-  const surplus = breach?.type === 'surplus' ? breach.objects.map(partIdFor) : []
+  const surplus = breach?.type === 'surplus' || breach?.type === 'state' ? breach.objects.map(partIdFor) : []
   // Two Pods of one name cannot be told apart by it.
   const counted = surplus.length <= Math.min(MAX_LINKED, new Set(surplus).size) ? surplus : []
   const id = `Measure ${caption.en}`

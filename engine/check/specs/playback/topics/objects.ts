@@ -42,7 +42,8 @@ function fieldWords(world: World, object: KubeObject, field: FieldPath): Sentenc
   const setting = settingText(world, object, field)
   if (!setting) return say(`${name} is not set`, `未设置${name}`)
   const short = setting.replace(/^status\.(\w+Statuses\[\d+\]\.)?/, '')
-  return untranslated(short.length > MAX_NESTED_LENGTH && /[\]}]$/.test(short) ? name : short)
+  const fits = setting !== name && (short.length <= MAX_NESTED_LENGTH || !/[\]}]$/.test(short))
+  return fits ? untranslated(short) : say(`see its field ${name}`, `见${name}字段`)
 }
 
 function objectOf(world: World, { kind, key }: MomentSubject): KubeObject | undefined {
@@ -62,7 +63,7 @@ function stateWords(world: World, subject: MomentSubject): Sentence {
 /** The object counts as wrong whenever it is as in the world `wrongIn`. The field of a Pod or a node gets a box that points at it. */
 export function objectTopic(subject: MomentSubject, wrongIn?: World, note?: Sentence): Topic {
   const { kind, key } = subject
-  const id = `${kind} ${key}`
+  const id = kind === 'Service' && subject.field?.length ? `Field of Service ${key}` : `${kind} ${key}`
   const wrong = wrongIn && stateWords(wrongIn, subject)
   const isDrawn = kind === 'Pod' || kind === 'Node'
   return ({ snapshot: { world }, wrongStatus }) => {

@@ -4,10 +4,12 @@ import { isUrl, parseDestination } from '../../../../conditions/connections/conn
 import { type Snapshot, visibleObjects } from '../../../../conditions/functions/objects.ts'
 import { selectedPods } from '../../../../diagnosis/lookup/selected-pods.ts'
 import { isPodTerminal } from '../../../../kinds/core/pod/pod-state.ts'
+import { counted } from '../../../../std/plural.ts'
 import type { Branch, CallGraph, TrafficCause, TrafficReason } from '../../../../traffic/graph.ts'
 import { type ServerLoad, serverLoads } from '../../../../traffic/statistics.ts'
+import { isReadyReplica } from '../../../deploy/monitor/workload.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
-import type { LinkState } from '../../../model/run-frames.ts'
+import type { LinkState, PartState } from '../../../model/run-frames.ts'
 import { objectsTitled } from '../../causes/words/requests.ts'
 import { say } from '../../causes/words/sentences.ts'
 import { untranslated } from '../properties/phrases.ts'
@@ -34,6 +36,14 @@ export const REASON_WORDS: Readonly<Record<TrafficReason, Sentence>> = {
   'slow-server': say('slow server', '服务器响应缓慢'),
 }
 
+/** A ready Pod is no endpoint until the proxies have learnt of it. */
+function serviceState(selected: number, ready: number, hasNoEndpoint: boolean): Pick<PartState, 'text' | 'status'> {
+  if (selected === 0) return { status: 'bad', text: say('no matching Pod', '没有匹配的Pod') }
+  if (ready === 0) return { status: 'bad', text: REASON_WORDS['no-endpoints'] }
+  if (hasNoEndpoint) return { status: 'bad', text: say('no endpoint', '没有端点') }
+  return { text: say(counted(ready, 'ready Pod'), `${ready}个就绪的Pod`) }
+}
+
 /** A Service, with an idle link to each Pod that it selects. */
 function describeService(
   { world }: Snapshot,
@@ -43,9 +53,10 @@ function describeService(
 ): Description {
   const id = partIdFor(service)
   const pods = selectedPods(world, service).filter((pod) => !isPodTerminal(pod))
-  const text = pods.length > 0 ? REASON_WORDS['no-endpoints'] : say('no matching Pod', '没有匹配的Pod')
+  const ready = pods.filter(isReadyReplica).length
+  const state = service.spec.selector && serviceState(pods.length, ready, hasNoEndpoint)
   return {
-    parts: [{ id, kind: 'Service', row, title: untranslated(id), ...(hasNoEndpoint && { status: 'bad', text }) }],
+    parts: [{ id, kind: 'Service', row, title: untranslated(id), ...state }],
     links: pods.map((pod) => ({ from: id, to: partIdFor(pod), type: 'idle' })),
   }
 }

@@ -36,14 +36,7 @@ export function topicTracks(
       }),
     ),
   )
-  const parts = tracksOf(
-    described.map((one) =>
-      one.parts.map(
-        ({ id, ...state }) =>
-          [id, { ...state, text: one.parts.find((same) => same.id === id && same.text)?.text }] as const,
-      ),
-    ),
-  )
+  const parts = tracksOf(described.map((one) => one.parts.map(({ id, ...state }) => [id, state] as const)))
   const links = tracksOf(
     described.map((one) =>
       one.links

@@ -4,7 +4,7 @@ import type { Snapshot } from '../../../../conditions/functions/objects.ts'
 import type { LinkState, PartState } from '../../../model/run-frames.ts'
 import { subjectFor } from '../../causes/words/sentences.ts'
 
-/** Of two parts with one ID, or two links with the same ends, the first counts. A later part can add the text. */
+/** Of two parts with one ID, or two links with the same ends, the first counts. */
 export interface Description {
   readonly parts: readonly (PartState & { readonly id: string })[]
   readonly links: readonly LinkState[]
