@@ -68,3 +68,11 @@ test('a setting that starts the figure over shows no failure before its change',
   const { origin, failures, lanes } = timelineAfter('memory-limit', { type: 'choose', control: 'limit', option: 0 })
   expect([failures[0]![0]!.from, lanes[0]![0]!.from]).toEqual([origin, origin])
 })
+
+test('the attempts of a Job that has given up stay in view after another input', () => {
+  let run = startFigure(loadFigure(figureFileNamed('job-backoff')).figure)
+  while (run.timeline.runs?.[4]?.outcome !== 'failed') run = applyCommand(run, { type: 'tick' })
+  run = applyCommand(run, { type: 'press', control: 'repair' })
+  while (!isFinished(run)) run = applyCommand(run, { type: 'tick' })
+  expect(run.timeline.runs!.filter(({ from }) => from >= run.timeline.from)).toHaveLength(5)
+})
