@@ -71,8 +71,10 @@ test('a setting that starts the figure over shows no failure before its change',
 
 test('the attempts of a Job that has given up stay in view after another input', () => {
   let run = startFigure(loadFigure(figureFileNamed('job-backoff')).figure)
+  const { from } = run.timeline
   while (run.timeline.runs?.[4]?.outcome !== 'failed') run = applyCommand(run, { type: 'tick' })
   run = applyCommand(run, { type: 'press', control: 'repair' })
   while (!isFinished(run)) run = applyCommand(run, { type: 'tick' })
-  expect(run.timeline.runs!.filter(({ from }) => from >= run.timeline.from)).toHaveLength(5)
+  expect(run.timeline.from).toBe(from)
+  expect(run.timeline.runs!.filter(({ to }) => to >= from)).toHaveLength(5)
 })

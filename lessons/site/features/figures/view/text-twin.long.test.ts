@@ -31,7 +31,7 @@ test('it lists the steps of the chosen design, and names the current one', () =>
 
 test('it lists the Pods of each group', () => {
   expect(twinOf(figureFileNamed('canary-share'))).toMatch(
-    /<li>v1 \(works\): (v1-\w+(, )?){4}<\/li><li>v2 \(has a bug\): no Pods<\/li>/,
+    /<li>v1 \(works\): v1 A, v1 B, v1 C, v1 D<\/li><li>v2 \(has a bug\): no Pods<\/li>/,
   )
 })
 
