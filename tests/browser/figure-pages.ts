@@ -4,10 +4,12 @@ import { figureFiles } from '../../lessons/site/features/figures/catalogue.ts'
 import { HYDRATED } from './site.ts'
 
 /** `lessons/01-pods/06-probes/figures/a.yaml` → `pods/probes/` */
-const pageOf = (file: string): string =>
-  file.replace(/^lessons\/(pages\/index\/)?|figures\/.*$/g, '').replace(/(^|\/)\d+-/g, '$1')
+const pageOf = (file: string): string => file.replace(/^lessons\/|figures\/.*$/g, '').replace(/(^|\/)\d+-/g, '$1')
 
-export const FIGURE_PAGES: readonly string[] = [...new Set(figureFiles().map(pageOf))]
+/** The figure in `lessons/pages/` is on no page. `embed.test.ts` embeds it. */
+const lessonFigures = figureFiles().filter((file) => !file.startsWith('lessons/pages/'))
+
+export const FIGURE_PAGES: readonly string[] = [...new Set(lessonFigures.map(pageOf))]
 
 /** It first unfolds the references that contain one. */
 export async function figuresOn(page: Page): Promise<readonly Locator[]> {

@@ -60,9 +60,12 @@ const wireOf = ({ points }: Route): string => `<path d="${pathOf(points)}" fill=
 /** It has only the names of things. Undefined if the frame has nothing on any node. */
 export function drawingOf(figure: Figure, frame: Frame): Drawing | undefined {
   if (!frame.pods.some(({ node }) => node) && frame.members.length + frame.components.length === 0) return undefined
-  const show = { ...figure.show, pods: [], nodes: [], objects: [], containers: 0, pending: false }
+  // The font may lack the signs in a client's label.
+  const clients = figure.clients.map((client) => ({ ...client, label: undefined }))
+  const rows = Math.max(2, figure.show.rows)
+  const show = { ...figure.show, rows, pods: [], nodes: [], objects: [], containers: 0, pending: false }
   const drawing = figureDrawing({
-    figure: { ...figure, show },
+    figure: { ...figure, clients, show },
     frame: { ...frame, nodes: frame.nodes.map((node) => ({ ...node, details: [] })) },
     strings: FIGURE_STRINGS.en,
     translate: (text) => textIn(text, 'en'),

@@ -1,6 +1,5 @@
 /** What the preview image of each page shows. */
 import { getCollection } from 'astro:content'
-import { HOME_FIGURE } from '../../features/figures/catalogue.ts'
 import type { Language } from '../../platform/language.ts'
 import { languageOf, plainId } from '../../platform/paths.ts'
 import { modulesIn } from '../curriculum.ts'
@@ -20,12 +19,13 @@ interface Page {
 
 type NamedPreview = readonly [name: string, preview: Preview]
 
+const DEFAULT_FIGURE = 'self-healing'
 const LANGUAGES: readonly Language[] = ['en', 'zh-cn']
 
-/** The first of the page's figures that has something on a node, or else the figure of the home page. */
+/** The first of the page's figures that has something on a node, or else the default figure. */
 async function drawingFor(text = ''): Promise<Drawing> {
   const names = [...text.matchAll(/<Figure name="([^"]+)"/g)].map(([, name]) => name!)
-  const figures = await Promise.all([...names, HOME_FIGURE].map(stillFigure))
+  const figures = await Promise.all([...names, DEFAULT_FIGURE].map(stillFigure))
   return figures.flatMap(({ figure, still }) => drawingOf(figure, still) ?? [])[0]!
 }
 

@@ -4,8 +4,6 @@ import { basename, dirname, join } from 'node:path'
 import { lazy } from '#engine/std/cache.ts'
 import type { Language } from '../../platform/language.ts'
 
-export const HOME_FIGURE = 'self-healing'
-
 export const figureFiles = lazy((): readonly string[] => globSync('lessons/*/*/figures/*.yaml').sort())
 
 export const figureNameOf = (file: string): string => basename(file, '.yaml')
