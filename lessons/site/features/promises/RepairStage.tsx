@@ -2,7 +2,7 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import type { PlannedFault } from '#engine/check/model/run-plan.ts'
-import { CHECK_FILE, isRepair, repairedSource } from '#exercises/promises/task.ts'
+import { isRepair, repairedSource } from '#exercises/promises/task.ts'
 import { prose } from '#shared/markup.ts'
 import { Card } from '#shared/player/card.ts'
 import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
@@ -11,7 +11,7 @@ import { FileListing } from '../player/parts.tsx'
 import type { Bound } from '../search/state.ts'
 import { Attack } from './Attack.tsx'
 import { Counterexample } from './Counterexample.tsx'
-import { filesPane, textPanes } from './panes.tsx'
+import { applicationFiles, filesPane, textPanes } from './panes.tsx'
 import type { Setting, StageProps } from './setting.ts'
 import { PROMISE_STRINGS } from './strings.ts'
 import { headingOfTrial, type Trial, useTrial } from './trial.tsx'
@@ -48,7 +48,6 @@ function Editing(props: EditingProps): JSX.Element {
   const { task, setting, work, change, trial, onTest, onEdit } = props
   const { language, source } = setting
   const strings = PROMISE_STRINGS[language]
-  const { [CHECK_FILE]: _check, ...files } = source.files
   const edit = (path: string, text: string): void => {
     const { [path]: _former, ...others } = work.files
     onEdit()
@@ -87,7 +86,7 @@ function Editing(props: EditingProps): JSX.Element {
       }
     >
       <div class="promise-editor">
-        <FilesEditor files={files} editable={task.editable} onChange={edit} onSave={test} />
+        <FilesEditor files={applicationFiles(source.files)} editable={task.editable} onChange={edit} onSave={test} />
       </div>
     </Card>
   )

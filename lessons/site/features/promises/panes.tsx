@@ -9,9 +9,12 @@ export const textPanes = (title: string, ...texts: readonly (string | undefined)
     ? [{ id: title, title, render: () => texts.map((text) => text && <p key={text}>{prose(text)}</p>) }]
     : []
 
+/** Leaves out the Check and its Config. */
+export const applicationFiles = ({ [CHECK_FILE]: _check, 'kubefold.yaml': _config, ...files }: Files): Files => files
+
 /** The Check is shown without its guards, and only to a reader who has learned CEL. */
 export function filesPane(title: string, { shownCheck }: PromiseTask, files: Files): Pane {
-  const shown = Object.entries({ ...files, [CHECK_FILE]: shownCheck })
+  const shown = Object.entries({ ...applicationFiles(files), [CHECK_FILE]: shownCheck })
   return {
     id: title,
     title,
