@@ -11,7 +11,7 @@ buttons:
       label: { en: Restore the power, zh-cn: 恢复供电 }
       steps: [powerOn: all]
 counters:
-  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
+  - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
 show: { columns: 3 }
 narration:
   - when: { podsLost: ">0", nodesNotReady: 0 }

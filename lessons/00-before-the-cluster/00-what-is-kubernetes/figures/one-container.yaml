@@ -19,7 +19,7 @@ buttons:
     steps: [crash: web]
     restart: true
 counters:
-  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
+  - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
 show: { timeline: false, pods: [restarts], code: false }
 narration:
   - when: { crash: 0 }

@@ -16,7 +16,7 @@ buttons:
       label: { en: Restore the power, zh-cn: 恢复供电 }
       steps: [powerOn: all]
 counters:
-  - { measure: downtime, label: { en: without a shop, zh-cn: 关门时间 }, unit: { en: s, zh-cn: 秒 }, badIf: ">0" }
+  - { measure: downtime, label: { en: without a shop, zh-cn: 无法营业 }, unit: { en: s, zh-cn: 秒 }, badIf: ">0" }
 show: { timeline: false }
 narration:
   - when: { after: power.undo, pods: 0 }

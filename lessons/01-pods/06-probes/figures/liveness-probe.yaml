@@ -22,7 +22,7 @@ buttons:
     steps: [kubectl exec web -- rm /usr/share/nginx/html/index.html]
     restart: true
 counters:
-  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
+  - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
 show:
   code: false
   timeline: false

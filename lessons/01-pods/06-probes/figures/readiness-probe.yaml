@@ -23,7 +23,7 @@ buttons:
     steps: [kubectl scale deployment web --replicas=2]
     restart: true
 counters:
-  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
+  - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
 show: { timeline: false, pods: [served, probes], code: false }
 narration:
   - when: { pods: 1 }

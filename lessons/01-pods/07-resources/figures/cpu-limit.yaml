@@ -13,7 +13,7 @@ settings:
     slider: true
     restart: true
 counters:
-  - { measure: restarts, label: { en: restart count, zh-cn: 重启次数 } }
+  - { measure: restarts, label: { en: restarts, zh-cn: 次重启 } }
 show: { board: false, chart: [{ measure: latency, label: { en: Time (ms), zh-cn: 耗时（毫秒） }, max: 2400 }], code: false }
 narration:
   - when: { limit: 1000m }

@@ -17,7 +17,7 @@ buttons:
       steps:
         - kubectl patch configmap backup -n test -p '{"metadata":{"finalizers":null}}'
 counters:
-  - { measure: elapsed, unit: s, label: { en: since the last command, zh-cn: 距上一条命令 } }
+  - { measure: elapsed, unit: { en: s, zh-cn: 秒 }, label: { en: since the last command, zh-cn: （自上一条命令起） } }
 show:
   picture: { name: owners, options: { namespace: test } }
 narration:

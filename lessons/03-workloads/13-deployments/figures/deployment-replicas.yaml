@@ -19,7 +19,7 @@ buttons:
     steps: [kubectl delete pod $POD]
     onPods: true
 counters:
-  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
+  - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
 show: { timeline: false, columns: 5, code: false }
 narration:
   - when: { ready: 0 }

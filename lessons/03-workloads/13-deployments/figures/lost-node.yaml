@@ -15,7 +15,7 @@ buttons:
     restart: true
     undo: { label: { en: Power it on, zh-cn: 重新开机 }, steps: [powerOn: all] }
 counters:
-  - { measure: elapsed, label: { en: since the change, zh-cn: 距上次操作 }, unit: { en: s, zh-cn: 秒 } }
+  - { measure: elapsed, label: { en: since the change, zh-cn: （自上次操作起） }, unit: { en: s, zh-cn: 秒 } }
 show: { timeline: false, columns: 2 }
 narration:
   - when: { after: start }

@@ -29,7 +29,7 @@ buttons:
       label: { en: Roll back, zh-cn: 回滚 }
       steps: [kubectl rollout undo deploy/web]
 counters:
-  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
+  - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
 show: { timeline: false, pods: [version], columns: 4, code: false }
 narration:
   - when: { after: start }

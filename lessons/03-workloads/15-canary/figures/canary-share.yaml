@@ -17,10 +17,9 @@ settings:
     options: [0, 1, 2, 3, 4]
     slider: true
 counters:
-  - { measure: customers.errors, label: { en: of checkouts fail, zh-cn: 结账失败率 }, unit: "%", badIf: ">0" }
+  - { measure: customers.errors, label: { en: of checkouts fail, zh-cn: 的结账失败 }, unit: "%", badIf: ">0" }
 show:
   timeline: false
-  pods: [version]
   columns: 4
   groups:
     - { label: { en: v1 (works), zh-cn: v1（正常） }, pods: version=v1 }

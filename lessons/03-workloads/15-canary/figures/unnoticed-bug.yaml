@@ -15,7 +15,7 @@ buttons:
     steps: [kubectl set image deploy/web web=example.com/shop:2]
     restart: true
 counters:
-  - { measure: failed, label: { en: failed checkouts, zh-cn: 失败的结账 }, badIf: ">0" }
+  - { measure: failed, label: { en: failed checkouts, zh-cn: 次结账失败 }, badIf: ">0" }
 show: { timeline: false, pods: [version, probes], columns: 6, code: false }
 narration:
   - when: { after: start }

@@ -27,7 +27,7 @@ settings:
 readings:
   desired: { resource: daemonsets.apps, name: agent, path: status.desiredNumberScheduled }
 counters:
-  - { measure: desired, label: { en: Pods wanted (DESIRED), zh-cn: 期望的 Pod 数（DESIRED） } }
+  - { measure: desired, label: { en: Pods wanted (DESIRED), zh-cn: 个期望的 Pod（DESIRED） } }
 show:
   nodes: [label:disk, taints]
   columns: 1

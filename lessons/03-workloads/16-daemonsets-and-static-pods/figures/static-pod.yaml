@@ -21,7 +21,7 @@ readings:
   copies: { name: web-node-1 }
   mirror: { name: web-node-1, path: status.phase }
 counters:
-  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
+  - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
 show:
   timeline: false
   code: false

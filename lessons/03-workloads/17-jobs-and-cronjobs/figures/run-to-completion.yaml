@@ -12,7 +12,7 @@ settings:
       - { label: Job, object: Job/invoices }
     restart: true
 counters:
-  - { measure: restarts, label: { en: unwanted repeats, zh-cn: 多余的重复执行 }, badIf: ">0" }
+  - { measure: restarts, label: { en: unwanted repeats, zh-cn: 次多余的执行 }, badIf: ">0" }
 show: { board: false, containers: 1, lanes: 1 }
 narration:
   - when: { restarts: ">0" }

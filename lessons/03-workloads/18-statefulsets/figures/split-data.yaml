@@ -5,6 +5,8 @@ warmUp: 5s
 duration: 12s
 prepare:
   - kubectl exec $POD -- sh -c 'echo order 42 > /usr/share/nginx/html/order'
+  # The error rate covers two seconds, and must not include the reads before the order was saved.
+  - sleep 2
 clients: [{ name: shop, label: { en: Shop, zh-cn: 茶店 }, service: db, path: /order, show: response, rate: 200/s }]
 settings:
   - name: replicas
@@ -29,7 +31,7 @@ narration:
       zh-cn: Service 会任选一个 Pod，但只有一个 Pod 上有这个订单。
 claims:
   - says: Most reads now fail
-    steps: [wait: 1s, expect: { failed: 0 }, choose: { replicas: 3 }, finish, expect: { failed: ">served", served: ">10", shop.errors: 61..72 }]
+    steps: [expect: { shop.errors: 0 }, wait: 1s, expect: { failed: 0 }, choose: { replicas: 3 }, finish, expect: { failed: ">served", served: ">10", shop.errors: 61..72 }]
 ---
 apiVersion: apps/v1
 kind: Deployment

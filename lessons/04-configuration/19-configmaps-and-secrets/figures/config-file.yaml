@@ -11,7 +11,7 @@ settings:
     field: data.discount
     options: [0%, 20%, 50%]
 counters:
-  - { measure: elapsed, label: { en: elapsed, zh-cn: 已过时间 }, unit: s }
+  - { measure: elapsed, label: { en: elapsed, zh-cn: （自上次操作起） }, unit: { en: s, zh-cn: 秒 } }
 show:
   picture: { name: config-values }
   code: false

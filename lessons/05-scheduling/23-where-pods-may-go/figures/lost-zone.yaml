@@ -31,7 +31,7 @@ buttons:
     steps: [powerOff: node-1, powerOff: node-2]
     restart: true
 counters:
-  - { measure: downtime, label: { en: with failing requests, zh-cn: 有请求失败的时长 }, unit: { en: s, zh-cn: 秒 }, badIf: ">0" }
+  - { measure: downtime, label: { en: with failing requests, zh-cn: 内有请求失败 }, unit: { en: s, zh-cn: 秒 }, badIf: ">0" }
 show: { timeline: false, nodes: [zone], columns: 2, code: false }
 narration:
   - when: { nodesLost: 0 }

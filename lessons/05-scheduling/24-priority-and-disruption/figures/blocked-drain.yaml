@@ -18,7 +18,7 @@ readings:
   left: { where: { spec.nodeName: node-1 } }
   allowed: { resource: poddisruptionbudgets.policy, name: web, path: status.disruptionsAllowed }
 counters:
-  - { measure: allowed, label: { en: may be evicted, zh-cn: 允许的驱逐次数 }, badIf: 0 }
+  - { measure: allowed, label: { en: may be evicted, zh-cn: 个 Pod 可被驱逐 }, badIf: 0 }
 show: { rows: 2, output: 1 }
 narration:
   - when: { drain: 0, add: 0 }

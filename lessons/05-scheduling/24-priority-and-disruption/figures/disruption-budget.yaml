@@ -24,7 +24,7 @@ settings:
     restart: true
     press: drain
 counters:
-  - { measure: recovery, label: { en: until all are ready, zh-cn: 全部就绪用时 }, unit: { en: s, zh-cn: 秒 } }
+  - { measure: recovery, label: { en: until all are ready, zh-cn: 后全部就绪 }, unit: { en: s, zh-cn: 秒 } }
 show: { board: false, chart: [{ measure: ready, label: { en: Ready Pods, zh-cn: 就绪的 Pod }, max: 3, line: minimum }] }
 narration:
   - when: { drain: 0 }

@@ -15,7 +15,7 @@ buttons:
     steps: [kubectl drain node-1 --ignore-daemonsets]
     restart: true
 counters:
-  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
+  - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
 show: { timeline: false, columns: 3 }
 narration:
   - when: { drain: 0 }

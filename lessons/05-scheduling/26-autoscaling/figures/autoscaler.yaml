@@ -24,7 +24,7 @@ readings:
     resource: horizontalpodautoscalers.autoscaling
     path: spec.metrics[0].resource.target.averageUtilization
 counters:
-  - { measure: pods, label: { en: Pod count, zh-cn: Pod 数 } }
+  - { measure: pods, label: { en: of at most 6 Pods, zh-cn: 个 Pod } }
 show:
   board: false
   code: false

@@ -22,7 +22,7 @@ settings:
     options: [1, 2, 3, 4, 5]
     slider: true
 counters:
-  - { measure: customers.errors, label: { en: errors, zh-cn: 错误率 }, unit: "%", badIf: ">0" }
+  - { measure: customers.errors, label: { en: of requests fail, zh-cn: 的请求失败 }, unit: "%", badIf: ">0" }
 show:
   board: false
   only: app=web

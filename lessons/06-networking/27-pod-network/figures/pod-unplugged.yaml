@@ -6,7 +6,7 @@ duration: 1s
 readings:
   running: { resource: pods, namespace: default, where: { status.phase: Running } }
 counters:
-  - { measure: ready, label: { en: Pods ready, zh-cn: 就绪的 Pod } }
+  - { measure: ready, label: { en: Pods ready, zh-cn: 个 Pod 就绪 } }
 show:
   picture: { name: packet-path, live: false, pace: 750ms, options: { focus: bridge, from: client, to: "web:80" } }
 buttons:

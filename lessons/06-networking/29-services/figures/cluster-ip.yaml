@@ -9,7 +9,7 @@ buttons:
     steps: [kubectl rollout restart deployment web]
     restart: true
 counters:
-  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
+  - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
 show: { timeline: false, pods: [ip], code: false }
 narration:
   - when: { after: replace }

@@ -11,7 +11,7 @@ buttons:
     label: { en: Replace the Pod, zh-cn: 替换 Pod }
     steps: [kubectl rollout restart deployment web]
 counters:
-  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
+  - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
 show: { timeline: false, pods: [ip, restarts], code: false }
 narration:
   - when: { after: crash, replace: 1 }

@@ -16,7 +16,7 @@ readings:
   firstListed: { resource: endpointslices.discovery.k8s.io, labels: { kubernetes.io/service-name: web }, path: "endpoints[targetRef.name=web-1].conditions.ready" }
   secondListed: { resource: endpointslices.discovery.k8s.io, labels: { kubernetes.io/service-name: web }, path: "endpoints[targetRef.name=web-2].conditions.ready" }
 counters:
-  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
+  - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
 show:
   code: false
   timeline: false

@@ -18,7 +18,7 @@ buttons:
     steps: [powerOff: $LEADER]
     restart: true
 counters:
-  - { measure: downtime, label: { en: without writes, zh-cn: 无法写入的时间 }, unit: { en: s, zh-cn: 秒 }, badIf: ">0" }
+  - { measure: downtime, label: { en: without writes, zh-cn: 无法写入 }, unit: { en: s, zh-cn: 秒 }, badIf: ">0" }
 show: { timeline: false, members: roles }
 narration:
   - when: { nodesLost: 0 }

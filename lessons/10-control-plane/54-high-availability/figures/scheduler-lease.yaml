@@ -11,7 +11,7 @@ buttons:
     steps: [powerOff: control-plane-1, "sleep 3; kubectl run web --image=nginx:1.27"]
     restart: true
 counters:
-  - { measure: pending, label: { en: waiting for a node, zh-cn: 没有节点的 Pod }, badIf: ">0" }
+  - { measure: pending, label: { en: waiting for a node, zh-cn: 个 Pod 在等待节点 }, badIf: ">0" }
 show:
   components: [kube-scheduler]
   workers: false

@@ -21,7 +21,7 @@ settings:
 readings:
   condition: { resource: nodes, name: node-1, path: "status.conditions[type=Ready].status" }
 counters:
-  - { measure: failed, label: { en: failed requests, zh-cn: 失败的请求 }, badIf: ">0" }
+  - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
 show:
   timeline: false
   only: app=db

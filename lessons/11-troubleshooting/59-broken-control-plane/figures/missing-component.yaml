@@ -28,7 +28,7 @@ buttons:
 readings:
   desired: { resource: deployments.apps, name: web, path: spec.replicas }
 counters:
-  - { measure: customers.failed, label: { en: failed requests of customers, zh-cn: 顾客失败的请求 }, badIf: ">0" }
+  - { measure: customers.failed, label: { en: failed requests of customers, zh-cn: 个顾客请求失败 }, badIf: ">0" }
 show:
   timeline: false
   only: app=web

@@ -9,7 +9,7 @@ buttons:
     label: { en: Delete a Pod, zh-cn: 删除一个 Pod }
     steps: [kubectl delete pod $POD --wait=false]
 counters:
-  - { measure: fewestReady, label: { en: fewest ready, zh-cn: 最少就绪 }, badIf: "<4" }
+  - { measure: fewestReady, label: { en: ready at the lowest point, zh-cn: 个 Pod 就绪（最少时） }, badIf: "<4" }
 show: { board: false, code: false, chart: [{ measure: ready, label: { en: Ready Pods, zh-cn: 就绪的 Pod }, max: 6, line: 4 }] }
 narration:
   - when: { ready: "<4" }
