@@ -10,7 +10,7 @@ spec:
     - never: pods.labelled('app=web').filter(p, !has(p.metadata.deletionGracePeriodSeconds)).size() > 2
     - stable: pods.labelled('app=web').ready().size() == 2 && answers('http://web/')
       within: 90s
-      for: 1m
+      for: 70s
     - always: pods.labelled('app=web').all(p, p.spec.containers.exists(c, c.image.matches('(^|library/)nginx(:|$)')))
   faults:
     kinds: [ContainerCrash, PodDeletion]

@@ -9,10 +9,13 @@ spec:
   expect:
     - always: pods.labelled('app=web').ready().size() >= 1
     - eventually: >-
-        !poddisruptionbudgets.exists(b, b.status.expectedPods > 0 && b.status.disruptionsAllowed == 0) &&
-        pods.all(p, poddisruptionbudgets.filter(b, p in pods.labelled(b)).size() <= 1)
+        !dyn(poddisruptionbudgets).exists(b, b.status.expectedPods > 0 && b.status.disruptionsAllowed == 0) &&
+        pods.all(p, dyn(poddisruptionbudgets).filter(b, has(b.spec.selector)).filter(b, p in pods.labelled(b)).size() <= 1)
+      # A Pod with two budgets cannot be evicted. With dyn(), this also counts as tested if there is no budget.
       within: 2m
-    - never: daemonsets.size() > 0 || (dyn(statefulsets) + dyn(replicasets)).exists(w, has(w.spec.template.spec.nodeName))
+    - never: >-
+        daemonsets.size() > 0 || (dyn(statefulsets) + dyn(replicasets)).exists(w, has(w.spec.template.spec.nodeName) ||
+        w.spec.template.spec.?tolerations.orValue([]).exists(t, !has(t.key) || t.key.endsWith('/unschedulable')))
     - never: { kind: Pod, status: { conditions: [{ type: PodScheduled, status: "False" }] } }
     - when: "!answers('web:80')"
       then: answers('web:80')

@@ -7,8 +7,8 @@ title:
 also:
   - en: No budget blocks the maintenance for good
     zh-cn: 没有哪个干扰预算会永远挡住维护
-  - en: No web server is tied to its node
-    zh-cn: 没有哪个 Web 服务器被绑死在节点上
+  - en: No web server stays on a drained node, or returns to it
+    zh-cn: 没有 Web 服务器会留在或回到被腾空的节点上
   - en: An evicted web server can start on the other node
     zh-cn: 被驱逐的 Web 服务器能在另一个节点上启动
   - en: Customers are sent only to servers that have loaded

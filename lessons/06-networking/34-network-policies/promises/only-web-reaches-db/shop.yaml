@@ -56,3 +56,14 @@ spec:
       containers:
         - name: blog
           image: registry.example/tea-shop/blog:0.9
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: customers
+spec:
+  podSelector:
+    matchExpressions: [{ key: app, operator: In, values: [web, blog] }]
+  ingress:
+    - ports:
+        - port: 80

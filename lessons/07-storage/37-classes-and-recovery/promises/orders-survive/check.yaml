@@ -17,6 +17,9 @@ spec:
     - when: nodes.exists(n, has(n.spec.unschedulable) && pods.exists(p, p.spec.?nodeName.orValue('') == n.metadata.name))
       then: "!nodes.exists(n, has(n.spec.unschedulable) && pods.exists(p, p.spec.?nodeName.orValue('') == n.metadata.name))"
       within: 90s
+    - always: >-
+        persistentvolumeclaims.all(c, !('ReadWriteMany' in c.spec.accessModes) && (c.spec.?storageClassName.orValue('') in ['disk', 'local-path'] ||
+        storageclasses.exists(s, s.metadata.name == c.spec.?storageClassName.orValue('') && s.provisioner == 'disk.csi.example.com')))
     - stable: answers('http://db:8080/')
       within: 2m
       for: 3m

@@ -1,4 +1,5 @@
-# The database keeps the orders in /var/lib/orders, and answers on port 8080.
+# The StatefulSet db, whose kind and name must stay, keeps the orders in /var/lib/orders.
+# It answers on port 8080.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

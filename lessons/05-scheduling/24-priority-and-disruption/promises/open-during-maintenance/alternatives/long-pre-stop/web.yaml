@@ -1,0 +1,20 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: web
+spec:
+  replicas: 3
+  selector:
+    matchLabels: { app: web }
+  template:
+    metadata:
+      labels: { app: web }
+    spec:
+      terminationGracePeriodSeconds: 90
+      containers:
+        - name: web
+          image: kubefold/tea-shop:1.4
+          readinessProbe:
+            httpGet: { path: /, port: 80 }
+            periodSeconds: 5
+          lifecycle: { preStop: { sleep: { seconds: 60 } } }
