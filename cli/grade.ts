@@ -158,7 +158,7 @@ export const grade: Subcommand = {
       example: 'pods/*',
       help: 'Grade only the exercises whose id matches this pattern. The id of a drill is `drill/CODE`.',
     },
-    current: { help: 'Skip the sessions that were recorded with an earlier version of their exercise.' },
+    current: { help: 'Skip the work that was done on an earlier version of its exercise or promise.' },
     csv: {
       value: 'FILE',
       completion: 'file',
