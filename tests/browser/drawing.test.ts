@@ -2,7 +2,7 @@
 import { buildSync } from 'esbuild'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { launchBrowser } from './site.ts'
+import { launchChromium } from './site.ts'
 
 /** Each action is written to the title, and removes the Pod. */
 const SCRIPT = `
@@ -26,7 +26,7 @@ draw([item('Pod')])`
 let browser: Browser
 
 beforeAll(async () => {
-  browser = await launchBrowser()
+  browser = await launchChromium()
 })
 
 afterAll(() => browser.close())
