@@ -17,8 +17,8 @@ export interface Sheet {
 const WIDE = 604
 const NARROW = 358
 
-/** The width of a figure in a window of 1366 × 650 pixels, which its first frame must fit. */
-const LOW_SCREEN = 1024
+/** The width of a figure beside the workspace in a window of 1366 × 650 pixels, which its first frame must fit. */
+const LOW_SCREEN = 572
 
 function shotsOf({ figure, played }: Sheet): readonly Shot[] {
   const first = played[0]!.frames
