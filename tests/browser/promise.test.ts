@@ -114,7 +114,9 @@ test('a promise is written, broken by the search, and repaired, and the work sur
   await page.getByText('Export or import').click()
   await page.getByLabel('Your name').fill('Ada')
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByLabel('Your name').press('Enter')])
-  expect(JSON.parse(readFileSync(await download.path(), 'utf8')).promises).toEqual([{ exercise: ID, files: solution }])
+  expect(JSON.parse(readFileSync(await download.path(), 'utf8')).promises).toEqual([
+    { exercise: ID, files: solution, version: 2 },
+  ])
   await page.goto(new URL('/', page.url()).href)
   await page.locator(`i.is-done[data-exercise="${ID}"]`).waitFor({ state: 'attached' })
   expect(complaints).toEqual([])

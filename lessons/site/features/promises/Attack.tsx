@@ -61,11 +61,11 @@ function headingOf(props: BoardProps, state: AttackState): Heading {
       verdict: { look: VERDICT_LOOKS[promise.verdict], text: verdicts[promise.verdict] },
       lead: faults.length > 0 ? strings.survived : strings.tooLate(timeText(budget.period)),
     }
-  const isAtRisk = propertyStateAt(promise, state.frame).type === 'waiting'
+  const look = propertyStateAt(promise, state.frame).type
   const isLate = faults.length < budget.max && !props.isPending
   const watching = isLate ? strings.tooLate(timeText(budget.period)) : strings.watching
   return {
-    verdict: isAtRisk ? { look: 'waiting', text: strings.atRisk } : { look: 'holds', text: strings.holding },
+    verdict: { look, text: look === 'broken' ? verdicts.broken : strings.states[look] },
     lead: state.phase === 'open' ? invitation(props, state) : watching,
   }
 }
