@@ -70,7 +70,7 @@ async function enterSolution(page: Page, { solution }: PromiseTask): Promise<voi
   await buttonIn(page, 'Repair it').click()
   await editor.waitFor()
   for (const [file, text] of Object.entries(solution)) {
-    await page.locator('.promise-editor').getByText(file, { exact: true }).first().click()
+    await page.locator('.promise-editor').getByText(file, { exact: true }).filter({ visible: true }).first().click()
     await editor.press('ControlOrMeta+a')
     await page.keyboard.insertText(text)
   }
