@@ -8,11 +8,11 @@ import type { SectionProps } from './stage-props.ts'
 import { useTabs } from './use-panes.ts'
 
 /** In a strict exam, the only tab also closes its pane. */
-export function Tabs({ isFolded, ...props }: SectionProps & { readonly isFolded: boolean }): JSX.Element {
+export function Tabs({ isFolded, ...props }: SectionProps & { readonly isFolded: boolean }): JSX.Element | null {
   const upper = useUiState((state) => state.upper)
   const tabs = useTabs(props, false)
   const closes = props.kind === 'strict-exam' && !isFolded
-  if (tabs.length === 1 && !isFolded && !closes) return <span class="only-pane">{tabs[0]!.label[props.language]}</span>
+  if (tabs.length === 1 && !isFolded && !closes) return null
   return (
     <nav class="tabs" aria-label={props.strings.views}>
       {tabs.map(({ name, label }) => (

@@ -163,14 +163,10 @@ function catchUpButton(): HTMLButtonElement {
   return newButton('catch-up', pageStrings().catchUp, pageStrings().catchUpHint, () => catchUp(to))
 }
 
-/** The section after the essay's last commands has the reader's own experiments, which need all of them. */
+/** The reader's own experiments follow the essay's last commands, and need all of them. */
 function addLastCatchUpButton(block: Element): void {
-  if (!block.matches('.sl-markdown-content > :not(:has(~ .expressive-code [data-language="console"]))')) return
-  let next = block.nextElementSibling
-  while (next && !next.matches('h2, .level-h2')) next = next.nextElementSibling
-  const isBeforeExercise = next?.matches(':has(~ h2 ~ * .exercise)')
-  if (isBeforeExercise) next!.after(catchUpButton())
-  else block.append(catchUpButton())
+  if (block.matches('.sl-markdown-content > :not(:has(~ .expressive-code [data-language="console"]))'))
+    block.append(catchUpButton())
 }
 
 export function addTypeButtons(): void {
