@@ -30,7 +30,7 @@ test('vi in the second terminal follows a vimrc from the first, and can take the
     await page.keyboard.press('Escape')
   }
   await waitForOutput(page, /^A,____b,____c_x,Te,$/m)
-  expect(await page.locator('.screen:visible').count()).toBe(2)
+  await expect.poll(() => page.locator('.screen:visible').count()).toBe(2)
   expect(complaints).toEqual([])
 })
 
