@@ -1,4 +1,5 @@
 /** Gives the frames of a Check's run the parts that its subject needs, and takes out the Pods that have no share in it. */
+import { podTemplatePathOf } from '../../../../api/pod-template.ts'
 import type { World } from '../../../../cluster/world.ts'
 import { isUrl } from '../../../../conditions/connections/connections.ts'
 import type { ConnectionTest } from '../../../../conditions/expression.ts'
@@ -96,7 +97,9 @@ function concernedPods(
   const isAboutManifest = breach?.type === 'state' && breach.cause && breach.objects.every(({ kind }) => kind !== 'Pod')
   if (isAboutManifest && parts.length > 0) return []
   const named = new Set([
-    ...moments.flatMap(({ subjects }) => subjects.map(({ key }) => key)),
+    ...moments.flatMap(({ subjects }) =>
+      subjects.filter(({ kind }) => kind === 'Pod' || podTemplatePathOf(kind)).map(({ key }) => key),
+    ),
     ...links.flatMap(({ changes }) => changes.flatMap(({ state }) => (state ? [state.from, state.to] : []))),
     ...(breach?.objects ?? []).map(({ metadata }) => metadata.name),
   ])
