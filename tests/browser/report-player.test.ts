@@ -74,7 +74,7 @@ const isAt = (type: string) => page.locator(`.player-moment.is-${type}`).isVisib
 
 test('it opens at the violation, which the page also shows without its script', async () => {
   expect(await isAt('violation')).toBe(true)
-  expect(await textOf(DRAWING)).toMatch(/Some errors.*Service web.*web [AB]old · stopping/)
+  expect(await textOf(DRAWING)).toMatch(/Some errors.*Service web.*web [AB] old · stopping/)
   const plain = await browser.newPage({ javaScriptEnabled: false })
   await plain.goto(address)
   expect(await plain.locator(DRAWING).textContent()).toBe(await textOf(DRAWING))
@@ -107,7 +107,7 @@ test('the keyboard reaches every frame, markup stays text, and nothing is reques
     seen.push(await textOf('.player'))
     await page.keyboard.press('ArrowRight')
   }
-  expect(seen.join()).toContain('web Cnew · starting')
+  expect(seen.join()).toContain('web C new · starting')
   expect(seen.at(-1)).toContain(`${moments.length} of ${moments.length}`)
   const reached = await slider().getAttribute('aria-valuetext')
   await page.keyboard.press('End')
