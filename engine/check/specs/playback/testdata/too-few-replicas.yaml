@@ -1,4 +1,4 @@
-# The home page searches this Check. A drain leaves two Pods on one node, and then that node crashes.
+# A drain leaves two Pods on one node, and then that node crashes.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
