@@ -18,7 +18,10 @@ beforeAll(async () => {
   site = await startSite()
   opened = await site.open('/networking/services/', { width: 1440, height: 900 })
   await waitForPrompt(opened.page)
-  await runCommand(opened.page, 'kubectl apply -f web.yaml; kubectl rollout status deploy/web')
+  await runCommand(
+    opened.page,
+    'kubectl create deploy web --image=nginx:1.27 --replicas=3; kubectl expose deploy web --port=80; kubectl rollout status deploy/web',
+  )
 })
 afterAll(() => site.close())
 
