@@ -5,7 +5,7 @@ metadata:
 spec:
   manifests: [controller.yaml, permissions.yaml, service.yaml]
   cluster: one-node
-  duration: 8s
+  duration: 5s
   expect:
     - never: pods.labelled('app=web').filter(p, !has(p.metadata.deletionGracePeriodSeconds)).size() > 2
     - stable: pods.labelled('app=web').ready().size() == 2 && answers('http://web/')

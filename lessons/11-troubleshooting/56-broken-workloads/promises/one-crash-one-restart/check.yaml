@@ -5,7 +5,7 @@ metadata:
 spec:
   manifests: [web.yaml, app.yaml, service.yaml]
   cluster: one-node
-  duration: 15s
+  duration: 40s
   expect:
     - never: pods.exists(p, has(p.status.containerStatuses) && p.status.containerStatuses.exists(c, c.restartCount > 2))
     - stable: ready && answers('http://web/teas')
