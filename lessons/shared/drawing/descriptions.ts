@@ -2,18 +2,18 @@
 import { type Item, isArea, type Link, type LinkType, type Part } from './model.ts'
 import type { Placement } from './routes.ts'
 
-export type DrawingLanguage = 'en' | 'zh'
+export type DrawingLanguage = 'en' | 'zh-cn'
 
 const LINK_STATES: Readonly<Record<LinkType, Readonly<Record<DrawingLanguage, string>>>> = {
-  flowing: { en: 'requests arrive', zh: '请求正常到达' },
-  failing: { en: 'requests fail', zh: '请求失败' },
-  open: { en: 'connected', zh: '已连通' },
-  idle: { en: 'no requests', zh: '没有请求' },
-  broken: { en: 'not working', zh: '不通' },
-  blocked: { en: 'blocked', zh: '被阻止' },
-  mount: { en: 'mounted', zh: '已挂载' },
-  grant: { en: 'allowed', zh: '已授权' },
-  reference: { en: 'related', zh: '相关联' },
+  flowing: { en: 'requests arrive', 'zh-cn': '请求正常到达' },
+  failing: { en: 'requests fail', 'zh-cn': '请求失败' },
+  open: { en: 'connected', 'zh-cn': '已连通' },
+  idle: { en: 'no requests', 'zh-cn': '没有请求' },
+  broken: { en: 'not working', 'zh-cn': '不通' },
+  blocked: { en: 'blocked', 'zh-cn': '被阻止' },
+  mount: { en: 'mounted', 'zh-cn': '已挂载' },
+  grant: { en: 'allowed', 'zh-cn': '已授权' },
+  reference: { en: 'related', 'zh-cn': '相关联' },
 }
 
 const joined = (texts: readonly (string | undefined)[], separator = ', '): string =>

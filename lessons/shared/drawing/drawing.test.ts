@@ -6,7 +6,7 @@ import { ClusterDrawing } from './drawing.ts'
 import type { Box } from './model.ts'
 import { podLetters } from './pod-letters.ts'
 
-function htmlOf(pods: readonly Partial<Box>[], language: 'en' | 'zh' = 'en'): string {
+function htmlOf(pods: readonly Partial<Box>[], language: 'en' | 'zh-cn' = 'en'): string {
   const boxes = pods.map((pod, index) => ({
     id: `pod ${index}`,
     kind: 'Pod',
@@ -30,7 +30,7 @@ test('screen readers get the state and the real name of a Pod, and the state of 
     'web A, crashed, web-x2k9p',
     'Service web → web A, blocked, deny-all',
   ])
-  expect(htmlOf([{}], 'zh')).toContain('web A, 被阻止')
+  expect(htmlOf([{}], 'zh-cn')).toContain('web A, 被阻止')
 })
 
 test('text stays text, and no element has a style attribute, which the reports forbid', () => {

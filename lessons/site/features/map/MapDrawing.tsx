@@ -84,7 +84,7 @@ export function MapDrawing({ context, view, pane, language }: MapDrawingProps): 
         <ClusterDrawing
           drawing={drawing}
           label={context.strings.map}
-          language={language === 'en' ? 'en' : 'zh'}
+          language={language}
           selected={selected && objectId(selected)}
           onSelect={(id) => select(objectWithId(id))}
           overlay={(layout) => context.offersHelp && <WhyMarks context={context} layout={layout} />}

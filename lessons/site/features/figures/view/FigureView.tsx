@@ -53,7 +53,7 @@ const Board = (props: PartProps): JSX.Element => (
   <ClusterDrawing
     drawing={figureDrawing(props)}
     label={props.strings.cluster}
-    language={props.language === 'en' ? 'en' : 'zh'}
+    language={props.language}
     onAction={(pod, control) => props.perform({ type: 'press', control, pod })}
     overlay={(layout) => <RequestDots {...props} layout={layout} />}
   />
