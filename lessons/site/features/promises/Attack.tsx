@@ -1,6 +1,6 @@
 /** The cluster runs, and the learner causes faults by clicking its parts. */
 import type { ComponentChildren, JSX } from 'preact'
-import { useEffect, useMemo, useRef } from 'preact/hooks'
+import { useMemo, useRef } from 'preact/hooks'
 import type { PlannedFault } from '#engine/check/model/run-plan.ts'
 import { unique } from '#engine/std/lists.ts'
 import { ClusterDrawing } from '#shared/drawing/drawing.ts'
@@ -32,7 +32,6 @@ export interface AttackProps {
   /** Replaces what the attack itself has to say. */
   readonly heading?: Heading | undefined
   readonly actions: ComponentChildren
-  readonly onBroken?: (() => void) | undefined
 }
 
 type BoardProps = AttackProps & AttackedRun & { readonly isPending: boolean }
@@ -81,7 +80,7 @@ function prepareMoves(setting: Setting, { moves, faultsAfter }: AttackState, dra
 }
 
 function Board(props: BoardProps): JSX.Element {
-  const { setting, run, offers, faults, heading, actions, onBroken } = props
+  const { setting, run, offers, faults, heading, actions } = props
   const { language, budget, showsConditions } = setting
   const strings = PROMISE_STRINGS[language]
   const play = useRef<HTMLButtonElement>(null)
@@ -91,7 +90,6 @@ function Board(props: BoardProps): JSX.Element {
   const state = useAttack({ ...props, budget, strings, isHeld })
   const { time, mode, axis, frame, phase, moves, pending, scrubber } = state
   const isBroken = phase === 'broken'
-  useEffect(() => void (isBroken && onBroken?.()), [isBroken])
   const drawing = useMemo(
     () => withMoves(withTargets(drawingOf(run, frame, language), offers[0] ?? [], strings), moves, pending),
     [run, frame, moves, pending],

@@ -15,7 +15,7 @@ interface ContestProps extends Omit<AttackProps, 'heading' | 'actions'> {
   readonly next: ComponentChildren
 }
 
-export function Contest({ turn, setTurn, next, onBroken, ...attack }: ContestProps): JSX.Element {
+export function Contest({ turn, setTurn, next, ...attack }: ContestProps): JSX.Element {
   const { setting, faults } = attack
   const strings = PROMISE_STRINGS[setting.language]
   const trial = useTrial(setting.source)
@@ -24,12 +24,10 @@ export function Contest({ turn, setTurn, next, onBroken, ...attack }: ContestPro
   const search = (): void => void (trial.isRunning || trial.counterexample || trial.start())
   useEffect(() => void (isSearch && search()), [isSearch])
   useEffect(() => void (faults.length > 0 && trial.search.warm()), [faults.length > 0])
-  useEffect(() => void (found && onBroken?.()), [found !== undefined])
   if (found) return <Counterexample setting={setting} playback={found} actions={next} />
   return (
     <Attack
       {...attack}
-      onBroken={isSearch ? undefined : onBroken}
       heading={isSearch ? headingOfTrial(trial, setting.language) : undefined}
       actions={
         <button

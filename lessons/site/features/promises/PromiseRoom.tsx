@@ -22,7 +22,7 @@ interface PromiseRoomProps {
 
 const WriteStage = lazyComponent(async () => (await import('./WriteStage.tsx')).WriteStage)
 
-function ContestStage({ task, setting, work, change, pass, goTo }: StageProps): JSX.Element {
+function ContestStage({ task, setting, work, change, goTo }: StageProps): JSX.Element {
   const strings = PROMISE_STRINGS[setting.language]
   const turn = work.stage === 'search' ? 'search' : 'attack'
   const played = useMemo(() => playableFaults(work.faults, task.budget), [work.faults])
@@ -34,7 +34,6 @@ function ContestStage({ task, setting, work, change, pass, goTo }: StageProps): 
       setTurn={goTo}
       faults={played}
       setFaults={(faults) => change({ faults })}
-      onBroken={pass}
       next={
         <button type="button" class="main" onClick={() => goTo('repair')}>
           {strings.stages.repair}
@@ -74,7 +73,6 @@ export function PromiseRoom({ task, language, onKept }: PromiseRoomProps): JSX.E
   const stages = STAGES.filter((one) => one !== 'write' || task.condition)
   const stage = stages.includes(work.stage) ? work.stage : stages[0]!
   const View = VIEWS[stage]
-  const pass = (): void => void (work.passed.includes(stage) || change({ passed: [...work.passed, stage] }))
   const goTo = (next: PromiseStage): void => change({ stage: next })
   useEffect(() => void (work.kept && onKept()), [work.kept])
   const setting: Setting = {
@@ -95,7 +93,7 @@ export function PromiseRoom({ task, language, onKept }: PromiseRoomProps): JSX.E
   }
   return (
     <Surface>
-      <View {...{ task, setting, work, change, pass, goTo }} />
+      <View {...{ task, setting, work, change, goTo }} />
     </Surface>
   )
 }

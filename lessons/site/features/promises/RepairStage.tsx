@@ -121,7 +121,7 @@ function Kept({ setting, bound, actions }: KeptProps): JSX.Element {
 }
 
 export function RepairStage(props: StageProps): JSX.Element {
-  const { task, work, change, pass } = props
+  const { task, work, change } = props
   const strings = PROMISE_STRINGS[props.setting.language]
   const source = repairedSource(task, work.files)
   const setting = { ...props.setting, source, panes: [filesPane(strings.files, task, source.files)] }
@@ -133,11 +133,7 @@ export function RepairStage(props: StageProps): JSX.Element {
     if (Object.keys(work.files).length === 0) search.clear()
     search.warm()
   }, [])
-  useEffect(() => {
-    if (verdict !== 'kept') return
-    change({ kept: work.files })
-    pass()
-  }, [verdict])
+  useEffect(() => void (verdict === 'kept' && change({ kept: work.files })), [verdict])
   const onEdit = (): void => setEditing(true)
   const onTest = (): void => {
     setEditing(false)

@@ -95,7 +95,7 @@ function Writing({
 }
 
 export function WriteStage(props: StageProps): JSX.Element {
-  const { task, setting, work, pass } = props
+  const { task, setting, work } = props
   const strings = PROMISE_STRINGS[setting.language]
   const open = task.condition!
   const solved = withCondition(repairedSource(task, task.solution), open, work.condition)
@@ -110,7 +110,6 @@ export function WriteStage(props: StageProps): JSX.Element {
   const outcome = outcomeOf(onBroken, onSolution)
   const hasFailed = onBroken.verdict === 'broken'
   useEffect(() => void (hasFailed && isTesting && !onSolution.verdict && onSolution.start()), [hasFailed])
-  useEffect(() => void (outcome === 'right' && pass()), [outcome])
   if (!isTesting || !onSolution.counterexample)
     return <Writing {...props} outcome={outcome} trial={hasFailed ? onSolution : onBroken} onTest={onTest} />
   return (

@@ -21,8 +21,6 @@ export interface StageProps {
   readonly setting: Setting
   readonly work: PromiseWork
   readonly change: (changes: Partial<PromiseWork>) => void
-  /** Marks this stage as passed. */
-  readonly pass: () => void
   readonly goTo: (stage: PromiseStage) => void
 }
 

@@ -10,7 +10,6 @@ function mergeWork(local: PromiseWork | undefined, imported: PromiseWork): Promi
   return {
     ...imported,
     ...local,
-    passed: [...new Set([...local.passed, ...imported.passed])],
     condition: local.condition || imported.condition,
     faults: local.faults.length > 0 ? local.faults : imported.faults,
     files: withDraft.files,

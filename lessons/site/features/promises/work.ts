@@ -12,8 +12,6 @@ export type PromiseStage = (typeof STAGES)[number]
 
 export interface PromiseWork {
   readonly stage: PromiseStage
-  /** The stages whose goal the learner has reached. */
-  readonly passed: readonly PromiseStage[]
   readonly condition: string
   /** The attack by hand. */
   readonly faults: readonly PlannedFault[]
@@ -32,7 +30,6 @@ export type AllWork = Readonly<Record<string, PromiseWork>>
 
 export const NO_WORK: PromiseWork = {
   stage: 'write',
-  passed: [],
   condition: '',
   faults: [],
   files: {},
@@ -43,13 +40,10 @@ export const NO_WORK: PromiseWork = {
 export const CONDITION_LENGTH = 10_000
 export const MAX_ITEMS = 100
 
-const isStage = oneOf(...STAGES)
-
 const isAmount = (value: unknown): boolean => isTime(value) && Number.isFinite(value)
 
 const isWork = shape({
-  stage: isStage,
-  passed: listOf(isStage, MAX_ITEMS),
+  stage: oneOf(...STAGES),
   condition: (text) => typeof text === 'string' && text.length <= CONDITION_LENGTH,
   faults: listOf(shape({ fault: isText, target: isText, at: isAmount, duration: isAmount }), MAX_ITEMS),
   files: isRepair,
