@@ -17,7 +17,7 @@ export interface Selection {
 export interface OfferedPromise {
   readonly name: string
   /** Once it has been shown, the game stays mounted. */
-  readonly render: (isShown: boolean) => ComponentChildren
+  readonly render: () => ComponentChildren
 }
 
 /** The UI state that the page's islands share. */

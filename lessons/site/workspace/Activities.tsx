@@ -59,13 +59,15 @@ export function PromiseSection({ strings }: Pick<SectionProps, 'strings'>): JSX.
   const section = useRef<HTMLElement>(null)
   const promise = useUiState((state) => state.promise)
   const isShown = useUiState((state) => state.isPromiseShown)
+  // A phone's reader may go back to the text while the promise stays open.
+  const isInView = useUiState((state) => state.isPromiseShown && state.pane !== 'lesson')
   useEffect(() => {
-    if (isShown) section.current?.focus({ preventScroll: true })
-  }, [isShown])
+    if (isInView) section.current?.focus({ preventScroll: true })
+  }, [isInView])
   if (isShown === undefined) return null
   return (
     <section class="stage-promise" ref={section} aria-label={strings.promise} hidden={!isShown} tabIndex={-1}>
-      {promise?.render(isShown)}
+      {promise?.render()}
     </section>
   )
 }
