@@ -17,13 +17,16 @@ const focusPane = (pane: Pane, selector: string) => (): void => {
 
 const focusTerminal = focusPane('terminal', '.screen.active textarea')
 
+/** A promise covers the cluster, which must not change unseen. */
+const unlessCovered = (action: () => void) => (): void => void (getState().isPromiseShown || action())
+
 const ALT_KEYS: Readonly<Record<string, () => void>> = {
   Digit1: focusPane('lesson', '.lesson-page :is(h1, h2)'),
   Digit2: focusPane('map', '.map-pane :is(button, [tabindex]):not([tabindex="-1"])'),
   Digit3: focusTerminal,
   Digit4: focusPane('files', '.file-list :is(button, summary)'),
-  KeyP: () => sendCommand({ type: 'setSpeed', speed: getState().frame?.speed === 0 ? 1 : 0 }),
-  KeyS: () => sendCommand({ type: 'step' }),
+  KeyP: unlessCovered(() => sendCommand({ type: 'setSpeed', speed: getState().frame?.speed === 0 ? 1 : 0 })),
+  KeyS: unlessCovered(() => sendCommand({ type: 'step' })),
 }
 
 const STRICT_ALT_KEYS: readonly string[] = ['Digit1', 'Digit3', 'Digit4']
