@@ -48,7 +48,11 @@ export const PANES: readonly PaneEntry[] = [
     label: commonLabel('table'),
     View: lazyComponent<PaneProps>(async () => (await import('./table/ClusterTables.tsx')).ClusterTables),
   },
-  { name: 'files', label: commonLabel('files'), View: lazyComponent<PaneProps>(async () => (await import('./files/FilesPane.tsx')).FilesPane) },
+  {
+    name: 'files',
+    label: commonLabel('files'),
+    View: lazyComponent<PaneProps>(async () => (await import('./files/FilesPane.tsx')).FilesPane),
+  },
   {
     name: 'log',
     label: commonLabel('log'),
