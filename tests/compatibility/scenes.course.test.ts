@@ -42,7 +42,7 @@ test('a session of version 18 still has the sample manifests, and a new one does
   const text = fixture('session-18.json')
   expect(terminalAfter(text)).toContain('pod/hello created')
   expect(terminalAfter(JSON.stringify(readShared(text)))).toContain('pod/hello created')
-  expect(terminalAfter(text.replace('"version":18', '"version":19'))).toContain('"hello.yaml" does not exist')
+  expect(terminalAfter(fixture('session-19.json'))).toContain('"hello.yaml" does not exist')
 })
 
 test('the restored samples give the same world as before, so a session still matches its last state', () => {
