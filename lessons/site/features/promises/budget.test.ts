@@ -20,6 +20,11 @@ test('a fault that comes too soon is put off, and one in the past replaces the l
   expect(roomAt(3, [fault(26)], BUDGET)).toEqual({ earlier: [], at: 3 })
 })
 
+test('a fault may start at the very end of the period', () => {
+  expect(roomAt(30, [], BUDGET)).toEqual({ earlier: [], at: 30 })
+  expect(playableFaults([fault(30)], BUDGET)).toEqual([fault(30)])
+})
+
 test('there is no room when the faults or the time are used up', () => {
   expect(roomAt(25, [fault(0), fault(10)], BUDGET)).toBeUndefined()
   expect(roomAt(27, [fault(26)], BUDGET)).toBeUndefined()

@@ -1,17 +1,17 @@
 /** The state of an attack by hand. The run of the faults so far is played, and a move adds a fault at the cursor. */
 import { useMemo, useState } from 'preact/hooks'
-import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
 import type { PlannedFault } from '#engine/check/model/run-plan.ts'
 import type { Millis } from '#engine/std/time.ts'
 import type { AttackBudget } from '#exercises/promises/task.ts'
-import { type Axis, axisOf, frameAtInstant, instantOf } from '#shared/player/axis.ts'
+import { type Axis, frameAtInstant } from '#shared/player/axis.ts'
 import { violationFrameOf } from '#shared/player/run.ts'
 import type { Scrubber } from '#shared/player/slider.ts'
 import type { AttackedRun } from '../player/attacked-run.ts'
-import { earliestAfter, roomAt } from './budget.ts'
+import { roomAt } from './budget.ts'
+import { type Clock, paceOf, SAME_TIME, timeAfterSteps } from './pace.ts'
 import type { PromiseStrings } from './strings.ts'
 import { type Move, movesOf } from './targets.ts'
-import { type Clock, type Pace, useClock } from './use-clock.ts'
+import { useClock } from './use-clock.ts'
 
 export interface AttackSetting extends AttackedRun {
   readonly budget: AttackBudget
@@ -37,37 +37,9 @@ export interface AttackState extends Clock {
   readonly togglePlay: () => void
 }
 
-/** It covers all frames of one millisecond. */
-const SAME_TIME: Millis = 0.4
-/** After a fault or a step, the controllers get this long to react before the time waits. */
-const REACTION: Millis = 1000
-const KEY_STEP: Millis = 1000
-
-function paceOf({ run, faults, budget }: AttackSetting): Pace {
-  const { period, max } = budget
-  const last = faults.at(-1)
-  const earliest = faults.length < max ? earliestAfter(last, budget) : Number.POSITIVE_INFINITY
-  const reactions = run.markers.map(({ at }) => Math.max(earliest, at + REACTION))
-  const turns = [...reactions, ...(last ? [] : [period])].filter((time) => time <= period)
-  const violation = violationFrameOf(run)
-  return {
-    axis: axisOf([run], turns),
-    stops: violation === undefined ? turns : [...turns, instantOf(run, violation)],
-    slow: [earliest, period],
-  }
-}
-
-/** One step goes to the next change, but at most a second far. */
-function timeAfterSteps({ frames: { times } }: RecordedRun, time: Millis, steps: number): Millis {
-  const now = Math.floor(time)
-  const far = now + steps * KEY_STEP
-  if (steps === 1) return Math.min(far, times.find((one) => one > now) ?? far) + SAME_TIME
-  return steps === -1 ? Math.max(far, times.findLast((one) => one < now) ?? far) + SAME_TIME : far
-}
-
 export function useAttack(setting: AttackSetting): AttackState {
   const { run, offers, budget, faults, setFaults, isPending, isHeld, strings } = setting
-  const pace = useMemo(() => paceOf(setting), [run, isPending])
+  const pace = useMemo(() => paceOf(run, faults, budget), [run, isPending])
   const { axis } = pace
   const end = axis.knots.at(-1)!
   // If nothing happens by itself, every moment is like the first.

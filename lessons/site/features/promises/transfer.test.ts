@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest'
+import { withFreshStorage } from '../../../../tests/helpers/fresh-storage.ts'
+import { TRANSFERS } from './transfer.ts'
+import { loadWork, NO_WORK, saveWork } from './work.ts'
+
+withFreshStorage()
+
+const OLD = { 'web.yaml': 'old' }
+const NEW = { 'web.yaml': 'new' }
+
+test.each([
+  ['no work', undefined, { files: OLD }, { files: OLD, repairVersion: 1 }],
+  ['no draft', { hints: 1 }, { files: OLD }, { files: OLD, repairVersion: 1, hints: 1 }],
+  ['a draft', { files: NEW }, { files: OLD }, { files: NEW, repairVersion: 2 }],
+  ['only a draft', { files: NEW }, { kept: OLD }, { files: NEW, kept: OLD, repairVersion: 1 }],
+  ['a kept repair', { kept: NEW }, { kept: OLD }, { kept: NEW, repairVersion: 2 }],
+])(
+  'after an import into a browser with %s, the repair to hand in has its own version',
+  (_, local, imported, merged) => {
+    if (local) saveWork('a', local)
+    const work = { ...NO_WORK, ...imported, format: 'kubefold promise 1' }
+    TRANSFERS[0].file.read({ a: work }).merge()
+    expect(loadWork('a')).toMatchObject(merged)
+  },
+)
