@@ -78,6 +78,29 @@ describe('the clusters of a lesson', () => {
     expect([tab.hasExerciseSession(), tab.getState().restored, tab.onOpen.mock.calls.length]).toEqual([true, false, 2])
   })
 
+  test('unsaved text in an editor prevents a switch, and the caller hears of it', async () => {
+    const tab = await newTab('open-file')
+    Object.assign(document, { documentElement: { lang: 'en' } })
+    tab.open()
+    await tab.frame({ shared: sessionOf(origin) })
+    tab.trackOpenFile({ path: 'notes', hasChanges: () => true, save: undefined })
+    expect([await tab.showCluster('exercise'), tab.currentCluster()]).toEqual([false, 'lesson'])
+    expect(await tab.showCluster('lesson')).toBe(true)
+  })
+
+  test('a promise suspends the cluster, until an action needs that again', async () => {
+    const tab = await newTab('shown-promise')
+    const observe = async () => [tab.getState().isPromiseShown, (await tab.commands('suspend')).at(-1).isSuspended]
+    tab.open()
+    await tab.frame({ shared: sessionOf(origin) })
+    tab.offerPromise({ name: 'a' })
+    tab.showPromise()
+    tab.showPane('lesson')
+    expect(await observe()).toEqual([true, true])
+    await tab.showCluster('lesson')
+    expect(await observe()).toEqual([false, false])
+  })
+
   test('a tab reopens the one that it last showed', async () => {
     const tab = await newTab()
     tab.open()

@@ -1,12 +1,17 @@
 import { expect, test } from 'vitest'
 import { STRINGS } from '../../ui/strings.ts'
-import { resolveAnswers } from './answer-command.ts'
+import { hasAnswerCommand, resolveAnswers } from './answer-command.ts'
 
 const TASKS = [
   { id: 'highest-value', answered: true },
   { id: 'repair', answered: false },
   { id: 'version', answered: true },
 ]
+
+test('only a real `answer` command counts as one', () => {
+  const inputs = ['answer', 'ls; answer 1 5', 'echo "a; answer 1 5"', 'answer=1', 'cat <<END\nanswer 1 5\nEND']
+  expect(inputs.map(hasAnswerCommand)).toEqual([true, true, false, false, false])
+})
 
 const resolve = (input: string, tasks = TASKS) => resolveAnswers(input, tasks, STRINGS.en)
 
