@@ -23,3 +23,9 @@ test.each([
     expect(loadWork('a')).toMatchObject(merged)
   },
 )
+
+test('an import does not replace the condition that the learner wrote here', () => {
+  saveWork('a', { condition: 'mine' })
+  TRANSFERS[0].file.read({ a: { ...NO_WORK, condition: 'other', format: 'kubefold promise 2' } }).merge()
+  expect(loadWork('a').condition).toBe('mine')
+})

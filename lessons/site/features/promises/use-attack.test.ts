@@ -3,7 +3,7 @@ import { renderToString } from 'preact-render-to-string'
 import { expect, test } from 'vitest'
 import { brokenRun } from '#shared/player/fixtures.ts'
 import { PROMISE_STRINGS } from './strings.ts'
-import { useAttack } from './use-attack.ts'
+import { type AttackState, useAttack } from './use-attack.ts'
 
 const BUDGET = { max: 1, period: 30_000, minInterval: 0, durations: [] }
 const OFFERS = [[{ fault: 'PodDeletion', targetType: 'Pod', targets: ['web'], duration: 0 }]]
@@ -11,7 +11,7 @@ const FAULT = { fault: 'PodDeletion', target: 'web', duration: 0, at: 0 }
 
 function firstState(changes) {
   const setting = { run: brokenRun(), offers: OFFERS, budget: BUDGET, faults: [], strings: PROMISE_STRINGS.en }
-  let state
+  let state: AttackState | undefined
   function Probe() {
     state = useAttack({ ...setting, isPending: false, ...changes })
     return null
