@@ -126,3 +126,42 @@ test('the chart of an answer has its deadline', () => {
   })
   expect(textOf({ run })).toContain('web no 5m allowed too late yes no')
 })
+
+const counts = (type, web, db) => ({
+  type,
+  values: Object.entries({ web, db }).map(([en, number]) => ({
+    label: { en },
+    text: String(number),
+    number,
+    threshold: { type: 'at least', value: 1, text: '1' },
+  })),
+})
+const withStates = (run, ...states) => ({
+  ...run,
+  properties: [{ ...run.properties[0], changes: states.map((state, frame) => ({ frame, state })) }],
+})
+
+test('the chart of a repaired run follows the number that broke before', () => {
+  const before = withStates(BROKEN, counts('holds', 5, 1), counts('broken', 5, 0))
+  expect(textOf({ run: withStates(HELD, counts('holds', 5, 2)), before })).toContain('db 2 before the change')
+})
+
+test('two different numbers are not compared in one chart', () => {
+  const before = withStates(BROKEN, counts('holds', 5, 1), counts('broken', 5, 0))
+  const run = withStates(BROKEN, counts('holds', 5, 2), counts('broken', 0, 2))
+  expect(markupOf({ run, before })).not.toContain('is-former')
+})
+
+test('the line has a gap while nothing is measured, and its height follows the number', () => {
+  const run = withStates(HELD, counts('holds', 4, 1), { type: 'idle', values: [] }, counts('holds', 2, 1))
+  const markup = markupOf({ run, frame: 1 })
+  expect(markup).toMatch(/"player-line" d="M0.00 20H[\d.]+M[\d.]+ 43H[\d.]+"/)
+  expect(markup).toContain('player-value"></b>')
+})
+
+test("the chart of a reader's expression shows its text, and each chart has its own name", () => {
+  const changes = [{ frame: 0, state: { type: 'idle', values: [{ label: PROPERTY.title, text: 'Running' }] } }]
+  const run = { ...HELD, properties: [...HELD.properties, { title: { en: '`phase`' }, isWatch: true, changes }] }
+  expect(textOf({ run })).toContain('phase Running')
+  expect(markupOf({ run })).toMatch(/aria-label="web · Time.*aria-label="phase · Time/s)
+})

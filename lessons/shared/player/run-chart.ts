@@ -7,7 +7,7 @@ import { el, prose } from '../markup.ts'
 import { useWidth } from '../use-width.ts'
 import { type Axis, frameAtInstant, framePosition, ticksOf } from './axis.ts'
 import { chartMarks } from './chart-marks.ts'
-import { percent, roughTimeText, textWidth, timeText } from './parts.ts'
+import { percent, roughTimeText, textWidth, timeText, withoutBackticks } from './parts.ts'
 import { periodsOf, violationPeriodOf } from './run.ts'
 import { type Level, type Series, seriesOf } from './series.ts'
 import { type Scrubber, sliderAttributes } from './slider.ts'
@@ -97,10 +97,11 @@ export function RunChart(props: RunChartProps): ComponentChildren {
   const { run, before, property, axis, instant, strings, hidesFuture, scrubber } = props
   const lane = useRef<HTMLDivElement>(null)
   const width = useWidth(lane, USUAL_WIDTH)
-  const series = seriesOf(property, strings)
-  const { label, points, threshold } = series
   const formerProperty = before?.properties[run.properties.indexOf(property)]
-  const former = formerProperty && seriesOf(formerProperty, strings)
+  const series = seriesOf(property, strings, formerProperty)
+  const { label, points, threshold } = series
+  const formerSeries = formerProperty && seriesOf(formerProperty, strings)
+  const former = formerSeries?.label === label ? formerSeries : undefined
   const levels = [...series.levels, ...(former?.levels ?? [])]
   const values = [...levels.map(({ value }) => value), threshold?.value ?? 0]
   const least = Math.min(...values)
@@ -110,7 +111,8 @@ export function RunChart(props: RunChartProps): ComponentChildren {
   const plot = { ...props, y, width, end: hidesFuture ? position : 100 }
   const frame = frameAtInstant(run, instant)
   const now = points.findLast((point) => point.frame <= frame)
-  const spoken = `${timeText(instant)}: ${now?.text ?? strings.states.idle}`
+  const spoken = `${timeText(instant)}: ${now?.text || strings.states.idle}`
+  const name = `${withoutBackticks(label)} · ${strings.time}`
   const role = scrubber ? sliderAttributes(scrubber, position, spoken) : { role: 'img' }
   return el(
     'div.player-chart',
@@ -122,7 +124,7 @@ export function RunChart(props: RunChartProps): ComponentChildren {
     ),
     h(
       'div',
-      { class: 'player-lane', ref: lane, title: strings.time, 'aria-label': strings.time, ...role },
+      { class: 'player-lane', ref: lane, title: strings.time, 'aria-label': name, ...role },
       h(
         'svg',
         { height: HEIGHT },
@@ -130,7 +132,7 @@ export function RunChart(props: RunChartProps): ComponentChildren {
         axes(plot, levels),
         threshold &&
           h('line', { class: 'player-threshold', x2: '100%', y1: y(threshold.value), y2: y(threshold.value) }),
-        former && line(plot, before, former, 'player-line is-former'),
+        former && line(plot, before!, former, 'player-line is-former'),
         line(plot, run, series, 'player-line'),
         h('circle', { class: 'player-thumb', cx: percent(position), cy: y(now?.value ?? least), r: 6 }),
       ),

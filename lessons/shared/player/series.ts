@@ -22,12 +22,17 @@ const STATE_VALUES = { holds: 1, waiting: 0.5, broken: 0, idle: undefined } as c
 /** The line of a count lies between the last value that is allowed and the first that is not. */
 const COUNT_OFFSETS = { 'at least': -0.5, below: -0.5, 'at most': 0.5, above: 0.5, exactly: 0 } as const
 
-function seriesOfStates({ changes, title }: PropertyTrack, { states, language }: PlayerStrings): Series {
+/** A reader's expression whose value is a text has no line, but it has that text. */
+function seriesOfStates({ changes, title, isWatch }: PropertyTrack, { states, language }: PlayerStrings): Series {
   const waits = changes.some(({ state }) => state.type === 'waiting')
   const types = ['holds', 'broken', ...(waits ? (['waiting'] as const) : [])] as const
   return {
     label: title[language],
-    points: changes.map(({ frame, state: { type } }) => ({ frame, value: STATE_VALUES[type], text: states[type] })),
+    points: changes.map(({ frame, state: { type, values } }) => ({
+      frame,
+      value: STATE_VALUES[type],
+      text: (isWatch && values[0]?.text) || states[type],
+    })),
     levels: types.map((type) => ({ value: STATE_VALUES[type], text: states[type] })),
   }
 }
@@ -60,15 +65,17 @@ function seriesOfAnswers(
   }
 }
 
-export function seriesOf(property: PropertyTrack, strings: PlayerStrings): Series {
-  const measure = measureOf(property)
+/** `former` is the same property before a change. The number that broke it then is the one to follow now. */
+export function seriesOf(property: PropertyTrack, strings: PlayerStrings, former?: PropertyTrack): Series {
+  const measure = measureOf(property, former && measureOf(former)?.label.en)
   if (!measure) return seriesOfAnswers(property, strings) ?? seriesOfStates(property, strings)
   const { label, points, threshold, unit } = measure
   const isCount = !unit && [...points, threshold].every((one) => Number.isInteger(one?.value))
+  const byFrame = new Map(points.map((point) => [point.frame, point]))
   const highest = points.toSorted((one, other) => other.value - one.value).slice(0, 1)
   return {
     label: (property.isWatch ? property.title : label)[strings.language],
-    points,
+    points: property.changes.map(({ frame }) => byFrame.get(frame) ?? { frame, value: undefined, text: '' }),
     levels: [...highest, { value: 0, text: '0' }, ...(threshold ? [threshold] : []), ...points],
     threshold: threshold && {
       value: threshold.value + (isCount ? COUNT_OFFSETS[threshold.type] : 0),
