@@ -16,6 +16,10 @@ type MarkedFault = NonNullable<Marker['fault']>
 /** The ID of a fault's target in the drawing. That of two nodes belongs to the link between them. */
 export const partIdOf = (target: string): string => target.replace(/^default\//, '')
 
+/** A node gives way to a Pod of the same name, such as a replica of a StatefulSet `node`. */
+export const nodeIdOf = ({ frames }: RecordedRun, name: string): string =>
+  frames.pods.some(({ label }) => label === name) ? `Node ${name}` : name
+
 /** A fault without a duration stays, because its effect does. The first frame precedes every fault. */
 export function faultOn({ run: { markers, frames }, frame }: DrawnFrame, id: string): MarkedFault['type'] | undefined {
   const now = frames.times[frame]!
@@ -33,7 +37,7 @@ export const partitionLinks = (at: DrawnFrame): readonly Link[] =>
   faultsOfRun(at.run)
     .filter(({ type }) => type === 'NetworkPartition')
     .map(({ target: id }) => {
-      const [from = '', to] = id.split(' ')
+      const [from = '', to] = id.split(' ').map((name) => nodeIdOf(at.run, name))
       const label = DRAWING_STRINGS[at.language].faults.NetworkPartition
       return faultOn(at, id) ? { id, from, to, type: 'blocked', tone: 'bad', label } : { id, from, to, type: 'open' }
     })

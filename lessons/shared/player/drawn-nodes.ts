@@ -5,7 +5,7 @@ import { distinctBy } from '#engine/std/lists.ts'
 import { type Millis, seconds } from '#engine/std/time.ts'
 import type { Area, Box, Tone } from '../drawing/model.ts'
 import { DRAWING_STRINGS, type DrawingStrings } from './drawing-strings.ts'
-import { type DrawnFrame, faultOn } from './drawn-faults.ts'
+import { type DrawnFrame, faultOn, nodeIdOf } from './drawn-faults.ts'
 import { podSlotsOf, type Stay, UNSCHEDULED } from './pod-slots.ts'
 import { shortNameOf } from './short-names.ts'
 
@@ -159,7 +159,7 @@ export function nodeAreas(at: DrawnFrame): readonly Area[] {
     if (name === UNSCHEDULED)
       return { id: 'Unscheduled Pods', kind: 'Area', name: DRAWING_STRINGS[language].unscheduled, boxes, isDense }
     return {
-      id: name,
+      id: nodeIdOf(run, name),
       kind: 'Node',
       name,
       caption: state?.note?.[language],

@@ -109,3 +109,13 @@ test.each([
   expect(run.frames.parts).not.toEqual([])
   expect(JSON.stringify(run)).not.toContain('918273645546')
 })
+
+test('a Pod with the name of a node is drawn beside that node', () => {
+  const [{ spec }] = web({ replicas: 2 })
+  const set = { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'node' }, spec }
+  const run = recorded(sourceOf({ expect: ONE_READY }, [set]))
+  const drawn = [...layoutOf(drawingOf(run, 0, 'en'), 640).places.values()].map(
+    ({ item }) => `${item.kind} ${item.name}`,
+  )
+  expect(drawn).toEqual(expect.arrayContaining(['Node node-1', 'Pod node-1']))
+})
