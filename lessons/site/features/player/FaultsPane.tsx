@@ -35,7 +35,7 @@ export function FaultsPane({ given: { plan, language }, live, shown: { run } }: 
       <div class="live-row">
         <button
           type="button"
-          aria-disabled={view.edits.length === 0}
+          aria-disabled={view.edits.length === 0 && !view.showsFix}
           onClick={() => change({ edits: [], showsFix: false })}
         >
           {strings.restore}
