@@ -1,8 +1,9 @@
 /** The steps and the faults below the chart of a run. */
 import { type ComponentChildren, h } from 'preact'
 import type { Marker, RecordedRun } from '#engine/check/model/recorded-run.ts'
+import { textWidth } from '../drawing/sizes.ts'
 import { type Axis, instantOfMarker } from './axis.ts'
-import { percent, textWidth, withoutBackticks } from './parts.ts'
+import { percent, withoutBackticks } from './parts.ts'
 import { withShortNames } from './short-names.ts'
 import type { PlayerStrings } from './strings.ts'
 

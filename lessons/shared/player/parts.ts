@@ -23,8 +23,3 @@ export function roughTimeText(time: Millis): string {
   const unit = time < 10_000 ? 100 : 1000
   return timeText(time < 1000 ? time : Math.round(time / unit) * unit)
 }
-
-/** An estimate for the labels of a chart, in pixels. */
-export const textWidth = (text: string): number => 6.4 * text.replace(/\p{Script=Han}/gu, '00').length
-
-export const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches

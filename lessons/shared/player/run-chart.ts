@@ -3,11 +3,12 @@ import { type ComponentChildren, h } from 'preact'
 import { useRef } from 'preact/hooks'
 import type { PropertyTrack, RecordedRun } from '#engine/check/model/recorded-run.ts'
 import type { Millis } from '#engine/std/time.ts'
+import { clamp, textWidth } from '../drawing/sizes.ts'
 import { el, prose } from '../markup.ts'
 import { useWidth } from '../use-width.ts'
 import { type Axis, frameAtInstant, framePosition, ticksOf } from './axis.ts'
 import { chartMarks } from './chart-marks.ts'
-import { percent, roughTimeText, textWidth, timeText, withoutBackticks } from './parts.ts'
+import { percent, roughTimeText, timeText, withoutBackticks } from './parts.ts'
 import { periodsOf, violationPeriodOf } from './run.ts'
 import { type Level, type Series, seriesOf } from './series.ts'
 import { type Scrubber, sliderAttributes } from './slider.ts'
@@ -67,7 +68,7 @@ function periods({ run, property, axis, end, width, strings, hidesFuture }: Plot
     const broken = length > 0 && !deadline ? strings.lasting(name, roughTimeText(length)) : name
     const text = type === 'broken' ? broken : strings.deadline(timeText(deadline!))
     const half = (50 * textWidth(text)) / width
-    const middle = Math.max(half, Math.min(100 - half, (x + to) / 2))
+    const middle = clamp((x + to) / 2, half, 100 - half)
     const hasLabel = from === violation?.from || to - x > 2 * half
     return el(
       `g.player-period.is-${type}`,

@@ -2,8 +2,8 @@
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
 import type { Millis } from '#engine/std/time.ts'
+import { prefersReducedMotion } from '../reduced-motion.ts'
 import { instantOf } from './axis.ts'
-import { prefersReducedMotion } from './parts.ts'
 import { frameAtTime, lastFrameOf, openingFrame, violationFrameOf } from './run.ts'
 
 export interface CursorProps {

@@ -27,10 +27,10 @@ function withShortName(layout: Layout, pod: Box): Box {
 /** The kind stands before the name if both fit. */
 function withFittingNames(layout: Layout, item: Item): Item {
   const { kind, caption, name } = item
-  const unnamed = { caption: undefined, fullName: `${caption ?? ''} ${item.fullName ?? name}`.trim() }
+  const withoutCaption = { caption: undefined, fullName: `${caption ?? ''} ${item.fullName ?? name}`.trim() }
   if (isArea(item)) {
-    const fits = textWidth(`${caption} `) + textWidth(name, NAME_SIZE) <= roomIn(layout, item)
-    return { ...item, ...(!fits && unnamed), boxes: item.boxes.map((box) => box && withShortName(layout, box)) }
+    const fits = textWidth(caption && `${caption} `) + textWidth(name, NAME_SIZE) <= roomIn(layout, item)
+    return { ...item, ...(!fits && withoutCaption), boxes: item.boxes.map((box) => box && withShortName(layout, box)) }
   }
   if (kind !== 'Service') return item
   const services = layout.bands[layout.places.get(item.id)!.band]!.places.filter((place) => place.item.kind === kind)
