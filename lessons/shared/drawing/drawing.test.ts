@@ -47,3 +47,17 @@ test('only what can be used is a button, and what can be selected shares one sto
 test('the letters of Pods do not run out', () => {
   expect([0, 25, 26, 27, 702].map(podLetters)).toEqual(['A', 'Z', 'AA', 'AB', 'AAA'])
 })
+
+test('an immediate action is named on its button, and other actions are behind a menu', () => {
+  const buttonOf = (isImmediate: boolean): string =>
+    htmlOf([{ actions: [{ id: 'a', label: 'Delete', isImmediate }] }]).match(/<button.*?>/)![0]
+  expect(buttonOf(true)).toContain('aria-label="Delete: web A"')
+  expect(buttonOf(true)).not.toContain('aria-haspopup')
+  expect(buttonOf(false)).toMatch(/aria-label="web A".*aria-haspopup="menu"/)
+})
+
+test('a node shows its status', () => {
+  const rows = [[{ id: 'node', kind: 'Node', name: 'node-1', status: 'down', boxes: [] }]]
+  const html = renderToString(h(ClusterDrawing, { drawing: { rows, links: [] }, label: '', language: 'en' }))
+  expect(html).toContain('drawing-status">down<')
+})

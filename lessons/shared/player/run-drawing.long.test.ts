@@ -119,3 +119,33 @@ test('a Pod with the name of a node is drawn beside that node', () => {
   )
   expect(drawn).toEqual(expect.arrayContaining(['Node node-1', 'Pod node-1']))
 })
+
+const lastWordsOf = (run) => wordsOf(run, run.frames.times.length - 1)
+
+test('a disk has its data until the fault', () => {
+  expect(wordsOf(recorded(story('lost-data')), 0)).toContain('In the container /data has the data')
+})
+
+test('a rollout marks its Pods as old and new', () => {
+  const run = recorded(after('kubectl rollout restart deploy/web', ONE_READY[0]))
+  expect(wordsOf(run, 0)).toContain('web A ready')
+  expect(run.frames.times.flatMap((_time, frame) => wordsOf(run, frame))).toContain('web A old · ready')
+  expect(lastWordsOf(run)).toContain('web B new · ready')
+})
+
+test('a Pod that fits no node is drawn apart from the nodes', () => {
+  const steps = [{ run: 'kubectl cordon node-1 node-2; kubectl scale deploy/web --replicas=2' }]
+  const run = recorded(sourceOf({ steps, expect: ONE_READY }, web()))
+  expect(lastWordsOf(run)).toEqual(expect.arrayContaining(['Without a node', 'web B Pending']))
+})
+
+test('the link to a container that hangs fails', () => {
+  const run = recorded(sourceOf({ steps: [fault('ContainerHang', 'app=web', '9s')], expect: ANSWERS }, web()))
+  expect(drawingOf(run, run.frames.violationFrame, 'en').links.map(({ type }) => type)).toEqual(['failing', 'failing'])
+})
+
+test('the field of a Pod has a box that points at the Pod', () => {
+  const run = recorded(sourceOf({ expect: [{ always: "pods.all(p, p.spec.dnsPolicy == 'None')" }] }, web()))
+  expect(run.frames.parts.map(({ changes }) => changes[0].state.kind)).toContain('Field')
+  expect(wordsOf(run)).toContain('! reference')
+})
