@@ -11,8 +11,8 @@ also:
     zh-cn: 数据库有 15 秒的时间来保存订单
   - en: The database runs the shop's program, from `kubefold/tea-shop-db`
     zh-cn: 数据库运行的是 `kubefold/tea-shop-db` 中的程序
-  - en: No deadline or liveness probe waits until the three minutes of the test are over
-    zh-cn: 没有哪个期限或存活探针要等到三分钟的测试结束后才生效
+  - en: No Pod has `activeDeadlineSeconds`, and a liveness probe acts within three minutes
+    zh-cn: Pod 都没有设置 `activeDeadlineSeconds`，存活探针也都能在三分钟内触发重启
 fixed: [service.yaml]
 attackHint:
   en: The database needs 15 seconds to shut down. Which fault makes it shut down, and who waits for that?

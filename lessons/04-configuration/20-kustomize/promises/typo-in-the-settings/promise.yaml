@@ -13,8 +13,8 @@ also:
     zh-cn: 每个 Web 服务器都用默认命令运行 `nginx`
   - en: The web servers work with the settings in `shop.conf`
     zh-cn: Web 服务器按 `shop.conf` 中的配置工作
-  - en: No deadline or liveness probe waits until the three minutes of the test are over
-    zh-cn: 没有哪个期限或存活探针要等到三分钟的测试结束后才生效
+  - en: No Pod has `activeDeadlineSeconds`, and a liveness probe acts within three minutes
+    zh-cn: Pod 都没有设置 `activeDeadlineSeconds`，存活探针也都能在三分钟内触发重启
 fixed: [shop.conf, web.yaml]
 attackHint:
   en: nginx reads its settings only when it starts. What does a new Pod read?

@@ -17,8 +17,8 @@ also:
     zh-cn: 故障过后，茶店恢复正常并一直保持
   - en: Every web server runs the shop's program, from `kubefold/tea-shop`
     zh-cn: 每个 Web 服务器都运行 `kubefold/tea-shop` 中的茶店程序
-  - en: No deadline or liveness probe waits until the three minutes of the test are over
-    zh-cn: 没有哪个期限或存活探针要等到三分钟的测试结束后才生效
+  - en: No Pod has `activeDeadlineSeconds`, and a liveness probe acts within three minutes
+    zh-cn: Pod 都没有设置 `activeDeadlineSeconds`，存活探针也都能在三分钟内触发重启
 fixed: [service.yaml]
 attackHint:
   en: Drain one node. While its Pod is being replaced, how many web servers are left?

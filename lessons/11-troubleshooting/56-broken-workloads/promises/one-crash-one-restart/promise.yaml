@@ -9,8 +9,8 @@ also:
     zh-cn: 故障过后，顾客能重新看到茶品列表
   - en: Every web server runs the shop's program, from `kubefold/tea-shop`
     zh-cn: 每个 Web 服务器都运行 `kubefold/tea-shop` 中的茶店程序
-  - en: No deadline or liveness probe waits until the three minutes of the test are over
-    zh-cn: 没有哪个期限或存活探针要等到三分钟的测试结束后才生效
+  - en: No Pod has `activeDeadlineSeconds`, and a liveness probe acts within three minutes
+    zh-cn: Pod 都没有设置 `activeDeadlineSeconds`，存活探针也都能在三分钟内触发重启
 fixed: [service.yaml]
 conditionHint:
   en: Two faults explain two restarts, so a third is a loop. Start with `pods.exists(p, has(p.status.containerStatuses) && p.status.containerStatuses.exists(c, …))`, and test `c.restartCount`. The `has` is for a new Pod, which has no such list yet.
@@ -19,7 +19,7 @@ attackHint:
   en: A new Pod always works. Which fault starts a new container in the old Pod?
   zh-cn: 新 Pod 总是正常的。哪种故障会在旧 Pod 里启动新容器？
 hints:
-  - en: Open a terminal at the moment of the failure, and run `kubectl logs deployment/web`. Why is that file still there?
-    zh-cn: 在出错的时刻打开终端，运行 `kubectl logs deployment/web`。那个文件为什么还在？
+  - en: In the counterexample, choose “More” and then “Terminal”, and run `kubectl logs deployment/web`. Why is that file still there?
+    zh-cn: 在反例中选择“更多”，再选择“终端”，运行 `kubectl logs deployment/web`。那个文件为什么还在？
   - en: An `emptyDir` outlives the container, and so does the lock file in it. Mount the volume at `/var/shop/cache`, so that it keeps only the cache.
     zh-cn: "`emptyDir` 比容器活得久，里面的锁文件也一样。把卷挂载到 `/var/shop/cache`，让它只保留缓存。"
