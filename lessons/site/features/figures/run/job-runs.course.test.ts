@@ -1,6 +1,7 @@
 /** What the timeline records of the course's Jobs, of a static Pod, and of the reader's inputs. */
 import { expect, test } from 'vitest'
 import '#engine/parts/index.ts'
+import { unique } from '#engine/std/lists.ts'
 import { DIAGRAM_NAMES } from '../../pictures/names.ts'
 import { figureFileNamed } from '../catalogue.ts'
 import { loadFigure } from '../load.ts'
@@ -67,6 +68,12 @@ test('a second input keeps the zero of the axis and the name of the first', () =
 test('a setting that starts the figure over shows no failure before its change', () => {
   const { origin, failures, lanes } = timelineAfter('memory-limit', { type: 'choose', control: 'limit', option: 0 })
   expect([failures[0]![0]!.from, lanes[0]![0]!.from]).toEqual([origin, origin])
+})
+
+test('each Pod of a rollout has a lane of its own while there are enough', () => {
+  const { lanes } = timelineAfter('rollout-pace', { type: 'press', control: 'release' })
+  const names = lanes.map((lane) => unique(lane.map(({ value }) => value.shortName)).join())
+  expect(names).toEqual([...'ABCDEFGH'].map((letter) => `web ${letter}`))
 })
 
 test('the attempts of a Job that has given up stay in view after another input', () => {

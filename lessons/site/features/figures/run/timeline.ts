@@ -42,11 +42,16 @@ function periodsOf(run: FigureRun, pod: Pod): readonly PodPeriod[] {
   }))
 }
 
-/** A Pod keeps its lane. A new Pod takes the first free one. */
-function podsByLane(pods: readonly PodPeriod[], lanes: readonly Lane[]): readonly (PodPeriod | undefined)[] {
+/** A Pod keeps its lane. A new Pod takes an unused lane, or else the first one whose Pod has gone. */
+function podsByLane(
+  pods: readonly PodPeriod[],
+  lanes: readonly Lane[],
+  capacity: number,
+): readonly (PodPeriod | undefined)[] {
   const staying = lanes.map((lane) => pods.find(({ name }) => name === lane.at(-1)?.value.name))
   const arriving = pods.filter((pod) => !staying.includes(pod))
-  return [...staying.map((pod) => pod ?? arriving.shift()), ...arriving]
+  const inUnusedLanes = arriving.splice(0, Math.max(0, capacity - lanes.length))
+  return [...staying.map((pod) => pod ?? arriving.shift()), ...inUnusedLanes, ...arriving]
 }
 
 /** Adds a span, or lengthens the last one if it has the same value and ends where the new one begins. */
@@ -82,7 +87,7 @@ export function extendTimeline(run: FigureRun, since: Millis): Timeline {
     return Number.isNaN(value) ? undefined : value
   }
   const periods = () => shownPods(figure, run.history.world).flatMap((pod) => periodsOf(run, pod))
-  const pods = figure.show.lanes > 0 ? podsByLane(periods(), timeline.lanes) : []
+  const pods = figure.show.lanes > 0 ? podsByLane(periods(), timeline.lanes, figure.show.lanes) : []
   const runs = () => extendRuns(world, timeline.runs ?? [], shownPods(figure, world), figure.show.lanes)
   return {
     from,
