@@ -140,7 +140,7 @@ function Series({
       <small class="live-scale">{max}</small>
       {level !== undefined && (
         <u style={{ bottom: percentOf(Number(level)) }}>
-          <small>{Number(level) < max && measureText(level)}</small>
+          {Number(level) > 0 && Number(level) < max && <small>{measureText(level)}</small>}
         </u>
       )}
     </Row>
