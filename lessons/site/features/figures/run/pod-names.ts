@@ -13,8 +13,11 @@ const RANDOM_SUFFIX = /-\w{5}$/
 const printsRealNames = ({ show }: Figure): boolean =>
   show.output > 0 || show.events || show.picture !== undefined || show.objects.length > 0
 
-export const seenPodsOf = ({ figure, history, seenPods }: FigureRun): readonly string[] =>
-  unique([...seenPods, ...shownPods(figure, history.world).map(shortNameOf)])
+/** Of Pods that appear together, those without a node come last, so that the fourth Pod is the one that waits. */
+export function seenPodsOf({ figure, history, seenPods }: FigureRun): readonly string[] {
+  const pods = shownPods(figure, history.world).toSorted((a, b) => Number(!a.spec.nodeName) - Number(!b.spec.nodeName))
+  return unique([...seenPods, ...pods.map(shortNameOf)])
+}
 
 export function podNameIn(run: FigureRun, pod: Pod): string {
   const name = shortNameOf(pod)

@@ -60,6 +60,11 @@ test.each([
   })
 })
 
+test('of Pods that start together, the one that waits for a node has the last letter', () => {
+  const { pods } = framesOf('scheduled-once', [], 1)[0]!
+  expect(pods.filter(({ node }) => node === '').map(({ shortName }) => shortName)).toEqual(['web D'])
+})
+
 test('a Lease names the host of its holder, without the UUID', () => {
   expect(framesOf('scheduler-lease', [], 1)[0]!.objects![0]).toMatchObject([{ text: 'control-plane-1_…' }])
 })
