@@ -54,7 +54,7 @@ const EN = {
 
 export type DrawingStrings = typeof EN
 
-const ZH_CN: DrawingStrings = {
+const ZH_CN: typeof EN = {
   pods: {
     ready: '就绪',
     'not-ready': '未就绪',
@@ -76,7 +76,7 @@ const ZH_CN: DrawingStrings = {
     deaf: '就绪，但请求失败',
   },
   versions: { old: '旧版', new: '新版' },
-  nodes: { down: '宕机', rebooted: '已重启', notReady: 'NotReady', cordoned: '不可调度', absent: '不存在' },
+  nodes: { down: '宕机', rebooted: '已重启', notReady: 'NotReady', cordoned: '已封锁', absent: '不存在' },
   unscheduled: '未调度',
   faults: {
     NodeDrain: '已腾空',
