@@ -1,7 +1,7 @@
 /** Downloads files as a zip archive that unpacks as one folder. */
 import { zipSync } from 'fflate'
 import { utf8Bytes } from '#engine/std/base64.ts'
-import { downloadBlob } from '../submission/file.ts'
+import { downloadBlob } from '../../platform/download.ts'
 
 /** A link can name a file `../x`, and on Windows, a backslash in a name would be read as a folder. */
 const containedPath = (path: string): string => path.replace(/\\|(?<=^|\/)\.\.(?=\/|$)/g, '_')

@@ -1,5 +1,7 @@
-/** A submission as a file. This module is also part of embed.js, so it has no other dependency. */
+/** A submission as a file. This module is also part of embed.js, so it imports as little as possible. */
+
 import type { Submission } from '#shared/submission.ts'
+import { downloadBlob } from '../../platform/download.ts'
 
 export interface SubmissionFile extends Pick<Submission, 'name' | 'exercises' | 'withoutSession'> {
   readonly fileName: string
@@ -22,12 +24,3 @@ export function fileOf(submission: Submission): SubmissionFile {
 
 export const downloadFile = ({ fileName, text }: Pick<SubmissionFile, 'fileName' | 'text'>): void =>
   downloadBlob(fileName, new Blob([text], { type: 'application/json' }))
-
-export function downloadBlob(fileName: string, content: Blob): void {
-  const link = document.createElement('a')
-  link.href = URL.createObjectURL(content)
-  link.download = fileName
-  link.click()
-  // The browser may first ask where to save the file.
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000)
-}
