@@ -1,4 +1,5 @@
 /** The learner edits the manifests, until the author's Check holds in every case. */
+
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import type { PlannedFault } from '#engine/check/model/run-plan.ts'
@@ -15,6 +16,7 @@ import { applicationFiles, filesPane, textPanes } from './panes.tsx'
 import type { Setting, StageProps } from './setting.ts'
 import { PROMISE_STRINGS } from './strings.ts'
 import { headingOfTrial, type Trial, useTrial } from './trial.tsx'
+import { hasOutdatedFiles } from './work.ts'
 
 const FilesEditor = lazyComponent(async () => (await import('../files/FilesEditor.tsx')).FilesEditor)
 
@@ -59,7 +61,7 @@ function Editing(props: EditingProps): JSX.Element {
   return (
     <Card
       {...setting}
-      lead={isTooLong ? strings.tooLong : strings.repairIntro(task.budget)}
+      lead={isTooLong ? strings.tooLong : hasOutdatedFiles(work) ? strings.outdated : strings.repairIntro(task.budget)}
       {...(!trial.counterexample && headingOfTrial(trial, language))}
       panes={[filesPane(strings.originals, task, task.files)]}
       tools={

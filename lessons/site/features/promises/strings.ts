@@ -114,6 +114,8 @@ const EN = {
   },
   repairIntro: (budget: AttackBudget) =>
     `Edit the files until the promise holds in every case with ${boundText(budget).en}.`,
+  outdated:
+    'This promise has changed since you edited these files. To get its current files, choose More and then Reset.',
   testRepair: 'Test the repair',
   solution: (file: string) => `Show a solution for ${file}`,
   reset: {
@@ -220,6 +222,7 @@ const ZH_CN: typeof EN = {
     right: '你的条件发现了缺陷，也接受了修复后的清单。',
   },
   repairIntro: (budget) => `修改文件，直到承诺在限定范围（${boundText(budget)['zh-cn']}）的每种情况下都成立。`,
+  outdated: '在你修改这些文件之后，这个承诺有了变化。要获取当前的文件，请依次选择“更多”和“重置”。',
   testRepair: '测试修复',
   solution: (file) => `查看 ${file} 的参考解答`,
   reset: {

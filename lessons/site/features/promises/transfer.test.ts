@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { withFreshStorage } from '../../../../tests/helpers/fresh-storage.ts'
 import { TRANSFERS } from './transfer.ts'
-import { loadWork, NO_WORK, saveWork } from './work.ts'
+import { hasOutdatedFiles, loadWork, NO_WORK, saveWork } from './work.ts'
 
 withFreshStorage()
 
@@ -28,4 +28,14 @@ test('an import does not replace the condition that the learner wrote here', () 
   saveWork('a', { condition: 'mine' })
   TRANSFERS[0].file.read({ a: { ...NO_WORK, condition: 'other', format: 'kubefold promise 2' } }).merge()
   expect(loadWork('a').condition).toBe('mine')
+})
+
+test.each([
+  ['a draft of version 1', { files: OLD, repairVersion: 1 }, true],
+  ['the kept repair of version 1', { files: OLD, kept: OLD, repairVersion: 1 }, true],
+  ['a new draft after that repair', { files: NEW, kept: OLD, repairVersion: 1 }, false],
+  ['files that were reset', { repairVersion: 1 }, false],
+  ['a current draft', { files: NEW }, false],
+])('outdated files are recognised: %s', (_, work, isOutdated) => {
+  expect(hasOutdatedFiles({ ...NO_WORK, ...work })).toBe(isOutdated)
 })

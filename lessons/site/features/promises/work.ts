@@ -1,5 +1,7 @@
 /** The learner's work on promises, in localStorage. It is exported, imported and erased with the progress. */
+
 import type { PlannedFault } from '#engine/check/model/run-plan.ts'
+import { jsonEquals } from '#engine/std/json-value.ts'
 import { type Files, isRepair, PROMISES_VERSION, promiseIdOf } from '#exercises/promises/task.ts'
 import { defineStore, fieldsOf, type Store } from '../../platform/define-store.ts'
 import { isText, isTime, listOf, oneOf, optional, shape } from '../../platform/shapes.ts'
@@ -73,6 +75,10 @@ export function saveWork(name: string, change: Partial<PromiseWork>): boolean {
   if (change.kept) saveProgress(promiseIdOf(name), { done: true })
   return workStore.at(name).save(work)
 }
+
+/** The edited files were written for an earlier version of the promise. */
+export const hasOutdatedFiles = ({ files, kept = files, repairVersion }: PromiseWork): boolean =>
+  repairVersion < PROMISES_VERSION && Object.keys(files).length > 0 && jsonEquals(files, kept)
 
 export const loadAllWork = (): AllWork =>
   Object.fromEntries(
