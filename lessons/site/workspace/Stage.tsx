@@ -122,16 +122,18 @@ function useIsFolded({ kind, folded = false }: StageProps): boolean {
   return kind === 'strict-exam' ? !showsFiles : isFolded
 }
 
+type TimelineOpener = 'reader' | 'clock'
+
 /** The timeline opens by itself when the clock leaves its normal pace, so that a paused cluster never looks broken. */
-function useTimeline(): readonly [isOpen: boolean, open: () => void, close: () => void] {
-  const [isOpen, setOpen] = useState(false)
+function useTimeline(): readonly [openedBy: TimelineOpener | undefined, open: () => void, close: () => void] {
+  const [openedBy, setOpenedBy] = useState<TimelineOpener>()
   const isUnusual = useUiState(({ frame }) => frame !== undefined && (frame.speed !== 1 || frame.isViewingPast))
-  useEffect(() => void (isUnusual && setOpen(true)), [isUnusual])
+  useEffect(() => void (isUnusual && setOpenedBy((opener) => opener ?? 'clock')), [isUnusual])
   const close = (): void => {
-    setOpen(false)
+    setOpenedBy(undefined)
     document.querySelector<HTMLElement>('.stage-actions .more')?.focus()
   }
-  return [isOpen, () => setOpen(true), close]
+  return [openedBy, () => setOpenedBy('reader'), close]
 }
 
 function Notices({ strings, language, kind, name }: SectionProps): JSX.Element {
@@ -160,7 +162,7 @@ export function Stage(props: StageProps): JSX.Element {
   const isPhone = useMediaQuery('(max-width: 56rem)') && kind !== 'embed'
   // Undefined until the help is first opened.
   const [isHelpOpen, setHelpOpen] = useState<boolean>()
-  const [hasTimeline, showTimeline, closeTimeline] = useTimeline()
+  const [timelineOpener, showTimeline, closeTimeline] = useTimeline()
   const isFolded = useIsFolded(props)
   const withMap = useMapAboveTerminal(props) && !isFolded
   const hasShop = useShopOfLesson(props.shop ?? false, props.exercise) || kind === 'project'
@@ -195,7 +197,14 @@ export function Stage(props: StageProps): JSX.Element {
         <TerminalPane strings={strings} free={kind === 'playground'} />
         {hasShop && <LazyLiveShop {...props} />}
         <div class="stage-foot">
-          {hasTimeline && <TimeBar strings={strings} strict={kind === 'strict-exam'} close={closeTimeline} />}
+          {timelineOpener && (
+            <TimeBar
+              strings={strings}
+              strict={kind === 'strict-exam'}
+              takesFocus={timelineOpener === 'reader'}
+              close={closeTimeline}
+            />
+          )}
           {!isPhone && actions}
         </div>
         <PaneBar {...section} />

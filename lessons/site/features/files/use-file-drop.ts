@@ -20,7 +20,10 @@ export function useFileDrop(onDrop: (items: DroppedItems) => void, isRefused = f
       // Otherwise the browser would leave the page for the file, or the editor would insert it.
       event.preventDefault()
       event.stopPropagation()
-      if (isRefused) return
+      if (isRefused) {
+        event.dataTransfer.dropEffect = 'none'
+        return
+      }
       clearTimeout(timer)
       timer = setTimeout(setDragging, DRAG_PAUSE_MS, false)
       setDragging(event.type !== 'drop')

@@ -90,13 +90,16 @@ interface TimeBarProps {
   readonly strings: Strings
   /** Time can only run forwards. */
   readonly strict: boolean
+  readonly takesFocus: boolean
   readonly close: () => void
 }
 
-export function TimeBar({ strings, strict, close }: TimeBarProps): JSX.Element | null {
+export function TimeBar({ strings, strict, takesFocus, close }: TimeBarProps): JSX.Element | null {
   const frame = useUiState((state) => state.frame)
   const [stepped, setStepped] = useState('')
   useEffect(() => setStepped((previous) => frame?.stepped ?? (frame?.speed === 0 ? previous : '')), [frame])
+  const bar = useRef<HTMLDivElement>(null)
+  useEffect(() => void (takesFocus && bar.current?.querySelector('input')?.focus()), [takesFocus])
   if (!frame) return null
   const resume = (): void => {
     if (frame.isViewingPast) sendCommand({ type: 'seek', at: undefined })
@@ -104,7 +107,7 @@ export function TimeBar({ strings, strict, close }: TimeBarProps): JSX.Element |
     close()
   }
   return (
-    <div class="time-bar" role="toolbar" aria-label={strings.timeLabel}>
+    <div ref={bar} class="time-bar" role="toolbar" aria-label={strings.timeLabel}>
       {frame.isViewingPast && <PastBanner strings={strings} />}
       <div class="time-row">
         {!strict && <Playback strings={strings} speed={frame.speed} />}
