@@ -92,7 +92,7 @@ test('a task is met when the cluster changes later, without a command or a write
   await page.locator('.tasks:not(.outdated)').waitFor()
   const task = page.locator('.task').nth(2)
   expect(await task.getAttribute('class')).toContain('pending')
-  await page.locator('.time-bar [data-action=play]').click()
+  await page.locator('.time-bar [aria-label=Play]').click()
   await task.and(page.locator('.met')).waitFor()
 })
 

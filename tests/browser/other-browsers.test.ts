@@ -87,7 +87,7 @@ async function replayLink(tab: Tab): Promise<void> {
   await tab.open(host.address + FIXED_LINK.slice(1))
   await waitForOutput(tab, /pod "shop-\S+" deleted/)
   await chooseInMenu(tab, 'Pause')
-  await waitForElement(tab, '[data-action=play]')
+  await waitForElement(tab, '.time-bar [aria-label=Play]')
   const openedLink = await tab.evaluate<string>('location.hash')
   await chooseInMenu(tab, 'Share a link')
   await poll(tab, 'location.hash').not.toBe(openedLink)

@@ -136,7 +136,7 @@ test.each([
 ] as const)('it is accessible in the %s theme, and fits %d pixels', async (colorScheme, width) => {
   await page.emulateMedia({ colorScheme })
   await page.setViewportSize({ width, height: 800 })
-  await page.reload()
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(width)
   expect(await seriousViolations(page)).toEqual([])
   await slider().press('End')
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width)
