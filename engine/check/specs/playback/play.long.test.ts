@@ -62,6 +62,12 @@ test('a run says in both languages why it has not tested an expectation', () => 
   })
 })
 
+test('the marker of a command shows the name of its step, if that has one', () => {
+  const steps = '[{name: close, run: kubectl scale deploy/web --replicas=0}, {run: kubectl get pods}]'
+  const { run } = playPlan(sourceOf(`steps: ${steps}, expect: [{always: ${READY}}]`), NO_FAULTS)
+  expect(run.markers.map(({ label }) => label.en)).toEqual(['`close`', '`kubectl get pods`'])
+})
+
 describe('a plan with one deletion', () => {
   const source = sourceOf(DELETIONS)
   const play = (at, fields?) => playPlan(source, deletionAt(source, at, fields))

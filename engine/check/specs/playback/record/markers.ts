@@ -1,9 +1,11 @@
 /** Puts the steps and faults of a run on its time axis, with the faults of the plan that did not happen. */
+import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { type Fault, totalDurationOf } from '../../../../search/faults/catalogue.ts'
 import { byTime } from '../../../../search/plan.ts'
 import type { Millis } from '../../../../std/time.ts'
-import type { Marker } from '../../../model/recorded-run.ts'
+import type { Marker, Sentence } from '../../../model/recorded-run.ts'
 import type { RunPlan } from '../../../model/run-plan.ts'
+import { say } from '../../causes/words/sentences.ts'
 import type { Step } from '../../file/check-file.ts'
 import type { RunListener } from '../../run/check-run.ts'
 import { stepLabel } from '../story/labels.ts'
@@ -13,6 +15,10 @@ export interface MarkerWatch extends RunListener {
   readonly list: () => readonly Marker[]
 }
 
+/** Only the first words of a command fit under the chart, so its name says more. The step's moment has the command. */
+const labelOf = (step: Step | Fault): Sentence =>
+  'run' in step && step.name ? say(code(step.name), code(step.name)) : stepLabel(step)
+
 function markerOf(step: Step | Fault, at: Millis): Marker {
   const ramp = 'traffic' in step ? step.over : 0
   const length = 'fault' in step ? totalDurationOf(step) : ramp
@@ -20,7 +26,7 @@ function markerOf(step: Step | Fault, at: Millis): Marker {
     type: 'fault' in step ? 'fault' : 'step',
     at,
     ...(length > 0 && { until: at + length }),
-    label: stepLabel(step),
+    label: labelOf(step),
     ...('fault' in step && { fault: { type: step.fault, target: step.target } }),
   }
 }
