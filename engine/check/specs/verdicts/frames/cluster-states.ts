@@ -2,6 +2,7 @@
 
 import { controllerOf, isDeleting, type KubeObject, keyFor } from '../../../../api/object.ts'
 import type { Pod } from '../../../../api/types.generated.ts'
+import { POD_TEMPLATE_HASH_LABEL, REVISION_HASH_LABEL } from '../../../../api/well-known-names.ts'
 import type { World } from '../../../../cluster/world.ts'
 import {
   allContainerStatuses,
@@ -98,7 +99,7 @@ function podStateOf(world: World, pod: Pod): PodState {
   // A script that creates Pods may end their names with a random number.
   const { name, generateName = /^.+-(?=\d{3,}$)/.exec(name)?.[0], labels = {} } = pod.metadata
   const workload = topWorkloadOf(world, pod)
-  const hash = labels['pod-template-hash'] ?? labels['controller-revision-hash']
+  const hash = labels[POD_TEMPLATE_HASH_LABEL] ?? labels[REVISION_HASH_LABEL]
   const owner = workload === pod ? generateName?.replace(/-$/, '') : workload.metadata.name
   const state = {
     type: podTypeOf(pod),
