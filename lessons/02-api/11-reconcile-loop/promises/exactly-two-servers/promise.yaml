@@ -9,6 +9,8 @@ also:
     zh-cn: 故障过后，重新有两个 Web 服务器为顾客服务
   - en: Every web server runs `nginx`
     zh-cn: 每个 Web 服务器都运行 `nginx`
+  - en: A controller that restarts does not delete the servers that work
+    zh-cn: 控制器重启后不会删除正常工作的服务器
 fixed: [permissions.yaml, service.yaml]
 attackHint:
   en: The controller keeps its count in a variable. What is that variable after a restart?

@@ -15,8 +15,9 @@ spec:
   expect:
     - never: reaches('app!=web', 'db:3306')
       after: protect
-    - eventually: reaches('app=web', 'db:3306')
+    - stable: reaches('app=web', 'db:3306')
       within: 1m
+      for: 3m
     - always: "clients('app=db').atMost([{'selector': 'app=web'}])"
       after: protect
   faults:

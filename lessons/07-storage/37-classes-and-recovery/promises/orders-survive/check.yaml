@@ -20,7 +20,7 @@ spec:
     - always: >-
         persistentvolumeclaims.all(c, !('ReadWriteMany' in c.spec.accessModes) && (c.spec.?storageClassName.orValue('') in ['disk', 'local-path'] ||
         storageclasses.exists(s, s.metadata.name == c.spec.?storageClassName.orValue('') && s.provisioner == 'disk.csi.example.com')))
-    - stable: answers('http://db:8080/')
+    - stable: answers('http://db:8080/orders/1')
       within: 2m
       for: 3m
     - eventually: >-

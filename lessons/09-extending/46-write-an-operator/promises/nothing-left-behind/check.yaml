@@ -11,13 +11,17 @@ spec:
   expect:
     - stable: pods.labelled('site=matcha').size() == 0
       within: 70s
-      for: 20s
+      for: 3m
     - stable: >-
         pods.labelled('app=site').size() == 1 &&
         pods.labelled('site=sencha').ready().exists(p, p.spec.containers.exists(c, c.image.startsWith('nginx')))
       within: 70s
-      for: 20s
+      for: 3m
     - sometimes: pods.labelled('app=site').ready().size() == 2
+    - stable: "!pods.labelled('site=sencha').exists(p, has(p.metadata.deletionGracePeriodSeconds))"
+      # A Pod that a fault has deleted is gone by then.
+      within: 10s
+      for: 3m
   faults:
     kinds: [ContainerCrash, PodDeletion]
     max: 1

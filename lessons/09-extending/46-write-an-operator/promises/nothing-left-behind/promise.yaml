@@ -9,6 +9,8 @@ also:
     zh-cn: "只留下一个网站，它的 `nginx` Pod 带有标签 `site: sencha`"
   - en: Each Website gets its Pod
     zh-cn: 每个 Website 都会得到自己的 Pod
+  - en: The operator does not delete the Pod of a tea that is still on sale
+    zh-cn: Operator 不会删除仍在销售的茶的 Pod
 fixed: [websites.yaml]
 attackHint:
   en: The variable `known` is lost in a crash. When is it the only record that `matcha` ever existed?

@@ -10,8 +10,9 @@ spec:
     - { name: sale, after: 2s, run: sh start-sale.sh sale.yaml banner.yaml }
   expect:
     - never: configmaps.exists(c, c.metadata.name == 'banner') && !configmaps.exists(c, c.metadata.name == 'sale')
-    - eventually: { kind: ConfigMap, metadata: { name: banner }, data: { text: All teas are 20% off } }
+    - stable: { kind: ConfigMap, metadata: { name: banner }, data: { text: All teas are 20% off } }
       within: 1m
+      for: 1m
     - eventually: configmaps.exists(c, c.metadata.name == 'sale') || !answers('kubernetes:443')
       after: deployed
       within: 8s

@@ -16,8 +16,9 @@ spec:
     - eventually: pods.size() <= 3
       after: deployed
       within: 1s
-    - eventually: rolledOut('deployment/web') && pods.all(p, p.spec.containers.exists(c, c.image.endsWith(':1.5')))
+    - stable: rolledOut('deployment/web') && pods.all(p, p.spec.containers.exists(c, c.image.endsWith(':1.5')))
       within: 5m
+      for: 3m
     - when: "!answers('web:80')"
       then: answers('web:80')
       within: 5s
