@@ -45,6 +45,7 @@ type OwnCauseType =
   | 'dns-outage'
   | 'slow-network'
   | 'slow-dependency'
+  | 'slow-server'
   // Delays
   | 'slow-failover'
   | 'slow-start'
@@ -90,6 +91,8 @@ export interface RunCause {
   /** The run only suggests it. */
   readonly isLikely?: boolean
   readonly sentence: Sentence
+  /** What `object` does, in a few words for the drawing. Without it, the drawing shows the value of `field`. */
+  readonly effect?: Sentence | undefined
   /** Neither this advice nor the remedies below have been tried. */
   readonly cure?: Sentence | undefined
   /** It selects remedies of the catalogue. */

@@ -59,6 +59,8 @@ export interface LinkState extends Pick<PartState, 'text' | 'status'> {
   readonly to: string
   /** Its requests fail on the way, and not in the server. */
   readonly isUnreachable?: true
+  /** The server at its end makes the requests too slow. */
+  readonly isSlow?: true
   readonly type: 'flowing' | 'failing' | 'idle' | 'broken' | 'blocked' | 'mount' | 'grant' | 'reference'
 }
 

@@ -6,7 +6,7 @@ import { type Attributes, type Canvas, described, placed, sign, stretched } from
 import { describeItem } from './descriptions.ts'
 import { type Area, type Box, type Item, isArea, isDisk, type Line, type Part, type Tone } from './model.ts'
 import type { Place } from './routes.ts'
-import { clamp, GAP, textWidth } from './sizes.ts'
+import { clamp, GAP, statusWidth, textWidth } from './sizes.ts'
 
 const COLOURS = 6
 const MIN_WIDTH_FOR_TEXT = 28
@@ -116,8 +116,9 @@ export const areaGround = ({ layout }: Canvas, place: Place): ComponentChildren 
   h('rect', { class: 'drawing-ground', rx: 10, ...paintOf(place.item), ...placed(layout, place) })
 
 /** Text becomes smaller before it is cut off. */
-function textSizeClasses({ item: { name, status, lines = [] }, width }: Place): string {
-  const widest = Math.max(textWidth(status), ...lines.map(({ text, wraps }) => (wraps ? 0 : textWidth(text))))
+function textSizeClasses({ item, width }: Place): string {
+  const { name, lines = [] } = item
+  const widest = Math.max(statusWidth(item), ...lines.map(({ text, wraps }) => (wraps ? 0 : textWidth(text))))
   const hasSmallName = width < Math.max(MIN_WIDTH_FOR_LARGE_TEXT, textWidth(name, 14) + GAP)
   const classes = [
     hasSmallName && ' has-small-name',

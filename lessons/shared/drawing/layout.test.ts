@@ -120,3 +120,10 @@ test('a link to something that is not drawn is left out, and one without an end 
   expect(routes.map((route) => route.link.to)).toEqual([undefined])
   expect(routes[0]!.points.at(-1)!.y).toBeLessThan(height)
 })
+
+test('a box grows for a status that is bold or long', () => {
+  const widthOf = (status, tone) =>
+    layoutOf({ rows: [[{ id: 'a', kind: 'Job', name: 'a', status, tone }]], links: [] }, 800).places.get('a').width
+  expect(widthOf('2 of 4 Pods updated', 'bad')).toBeGreaterThan(widthOf('2 of 4 Pods updated', 'normal') + 15)
+  expect(widthOf('persistentVolumeClaimRetentionPolicy: Delete')).toBeGreaterThan(300)
+})

@@ -18,10 +18,12 @@ const PADDING = 14
 const TILE = 24
 const MAX_TILE_COLUMNS = 12
 const MAX_COLUMNS = 4
-const WIDTHS = { least: 84, usual: 128, most: 240, withContainers: 480 }
+const WIDTHS = { least: 84, usual: 128, wrapped: 240, most: 360, withContainers: 480 }
 const NAME_SIZE = 14.5
 const SMALL_SIZE = 12
 const ICON = 20
+/** Bold text is this much wider. */
+const BOLD = 1.15
 
 export const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(most, value))
 
@@ -32,6 +34,11 @@ function characterWidth(character: string): number {
 }
 
 export const textWidth = (text = '', size = SMALL_SIZE): number => size * sum([...text].map(characterWidth))
+
+export const boldWidth = (text = ''): number => BOLD * textWidth(text)
+
+/** The status of what fails is bold. */
+export const statusWidth = ({ status, tone }: Item): number => (tone === 'bad' ? boldWidth : textWidth)(status)
 
 function rowsOfText({ text, wraps }: Line, width: number): number {
   if (!wraps) return 1
@@ -56,11 +63,12 @@ function boxHeight(box: Box, width: number): number {
 }
 
 function widthOfTexts(item: Item): number {
-  const { caption, name, status, lines = [] } = item
+  const { caption, name, lines = [] } = item
   const title = textWidth(name, NAME_SIZE) + (item.kind === 'Pod' ? 0 : ICON)
   const heading = isArea(item) ? textWidth(caption) + title : Math.max(textWidth(caption) + ICON, title)
-  const widest = Math.max(heading, textWidth(status), ...lines.map(({ text }) => textWidth(text)))
-  return clamp(widest + (item.kind === 'Service' ? 3 : 2) * GAP, WIDTHS.usual, WIDTHS.most)
+  const margin = (item.kind === 'Service' ? 3 : 2) * GAP
+  const ofLines = lines.map(({ text, wraps }) => Math.min(textWidth(text), wraps ? WIDTHS.wrapped - margin : Infinity))
+  return clamp(Math.max(heading, statusWidth(item), ...ofLines) + margin, WIDTHS.usual, WIDTHS.most)
 }
 
 function cellWidth({ boxes, grid, isDense }: Area): number {

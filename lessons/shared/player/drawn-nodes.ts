@@ -1,6 +1,7 @@
 /** The nodes of a run in one frame, with their Pods. */
 import { type NodeState, type PodState, type RunFrames, stateAt, type Track } from '#engine/check/model/run-frames.ts'
 import { memoize } from '#engine/std/cache.ts'
+import { groupBy } from '#engine/std/group-by.ts'
 import { distinctBy } from '#engine/std/lists.ts'
 import { type Millis, seconds } from '#engine/std/time.ts'
 import type { Area, Box, Tone } from '../drawing/model.ts'
@@ -75,6 +76,7 @@ function lookOf(
   const links = run.frames.links.map((link) => stateAt(link, frame))
   const failing = links.find((link) => link?.to === pod.label && link.type === 'failing')
   if (failing) return failing.isUnreachable ? 'unreachable' : 'deaf'
+  if (links.some((link) => link?.to === pod.label && link.isSlow)) return 'slow'
   return state.restarts > 0 ? 'restarted' : 'ready'
 }
 
@@ -137,6 +139,16 @@ function nodeStatus(at: DrawnFrame, track: Track<NodeState>): Pick<Area, 'status
   return { status: wasDown ? nodes.rebooted : '' }
 }
 
+/** It is no node, so it has only an outline, and only while a Pod waits in it. */
+const unscheduledArea = ({ language }: DrawnFrame, boxes: Area['boxes']): Area => ({
+  id: 'Unscheduled Pods',
+  kind: 'Area',
+  name: DRAWING_STRINGS[language].unscheduled,
+  tone: 'idle',
+  emphasis: boxes.some(Boolean) ? undefined : 'hidden',
+  boxes,
+})
+
 export function nodeAreas(at: DrawnFrame): readonly Area[] {
   const { run, frame, language } = at
   const { nodes, pods } = run.frames
@@ -153,11 +165,11 @@ export function nodeAreas(at: DrawnFrame): readonly Area[] {
   )
   const showsAll = nodes.length <= MAX_PLAIN_NODES || pods.length === 0
   const isDense = all.some(({ slots }) => slots.length > MAX_NAMED_PODS)
-  return (showsAll ? all : concerned).map(({ name, slots, track }) => {
+  const byZone = groupBy(showsAll ? all : concerned, ({ track }) => track?.changes[0]?.state?.note?.en ?? '')
+  return [...byZone.values()].flat().map(({ name, slots, track }) => {
     const state = track && stateAt(track, frame)
     const boxes = slots.map((slot) => shownStay(at, slot)).map((stay) => stay && podBox(at, stay, state))
-    if (name === UNSCHEDULED)
-      return { id: 'Unscheduled Pods', kind: 'Area', name: DRAWING_STRINGS[language].unscheduled, boxes, isDense }
+    if (name === UNSCHEDULED) return { ...unscheduledArea(at, boxes), isDense }
     return {
       id: nodeIdOf(run, name),
       kind: 'Node',

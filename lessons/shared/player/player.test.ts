@@ -165,3 +165,19 @@ test("the chart of a reader's expression shows its text, and each chart has its 
   expect(textOf({ run })).toContain('phase Running')
   expect(markupOf({ run })).toMatch(/aria-label="web · Time.*aria-label="phase · Time/s)
 })
+
+test('the line has the colour of a violation only while that lasts', () => {
+  expect(markupOf({}).match(/player-stretch is-broken" d="([^"]*)"/)[1]).toMatch(/^M[\d.]+ \d+H[\d.]+$/)
+  expect(markupOf({ run: HELD })).not.toMatch(/player-stretch is-broken" d="M/)
+})
+
+test('the label of a mark is shortened only where it would meet another', () => {
+  const en = 'kubectl set image deploy/search search=search:2.0'
+  const labelsAt = (...times) => {
+    const markers = times.map((at) => ({ type: 'step', at, label: { en } }))
+    const markup = markupOf({ run: { ...BROKEN, markers } })
+    return [...markup.matchAll(/<text[^>]*>(kubectl[^<]*)/g)].map(([, text]) => text === en)
+  }
+  expect(labelsAt(0, 10)).toEqual([true, true])
+  expect(labelsAt(0, 10, 300_000)).toEqual([false, true, false])
+})

@@ -42,13 +42,20 @@ const LEVEL_GAP = 13
 const TICK_GAP = 48
 const USUAL_WIDTH = 560
 
-function line({ axis, y, end }: Plot, run: RecordedRun, { points }: Series, name: string): ComponentChildren {
+/** `shows` selects the points, by their index. */
+function line(
+  { axis, y, end }: Plot,
+  run: RecordedRun,
+  { points }: Series,
+  name: string,
+  shows = (_index: number): boolean => true,
+): ComponentChildren {
   const last = Math.min(end, 100 - axis.positionOf(axis.knots.at(-1)!) + axis.positionOf(run.frames.times.at(-1)! + 1))
   const steps = points.map(({ frame, value }, index) => {
     const from = frame === 0 ? 0 : framePosition(axis, run, frame)
     const to = Math.min(last, points[index + 1] ? framePosition(axis, run, points[index + 1]!.frame) : last)
-    if (value === undefined || from > last) return ''
-    return `${points[index - 1]?.value === undefined ? 'M' : 'L'}${from.toFixed(2)} ${y(value)}H${to.toFixed(2)}`
+    if (value === undefined || from > last || !shows(index)) return ''
+    return `${points[index - 1]?.value === undefined || !shows(index - 1) ? 'M' : 'L'}${from.toFixed(2)} ${y(value)}H${to.toFixed(2)}`
   })
   const stretched = { viewBox: `0 0 100 ${HEIGHT}`, preserveAspectRatio: 'none' }
   return h('svg', stretched, h('path', { class: name, d: steps.join('') }))
@@ -135,6 +142,16 @@ export function RunChart(props: RunChartProps): ComponentChildren {
           h('line', { class: 'player-threshold', x2: '100%', y1: y(threshold.value), y2: y(threshold.value) }),
         former && line(plot, before!, former, 'player-line is-former'),
         line(plot, run, series, 'player-line'),
+        !property.isWatch &&
+          ['waiting', 'broken'].map((type) =>
+            line(
+              plot,
+              run,
+              series,
+              `player-stretch is-${type}`,
+              (index) => property.changes[index]!.state.type === type,
+            ),
+          ),
         h('circle', { class: 'player-thumb', cx: percent(position), cy: y(now?.value ?? least), r: 6 }),
       ),
       !property.isWatch && chartMarks(run, axis, width, strings),

@@ -38,14 +38,26 @@ test.each([
   [['! flowing port 80 is open'], story('open-connection')],
   [['! API server accepted, but must be refused'], story('not-refused')],
   [['! Deployment web replicas: 1'], story('static-rule')],
-  [['! Deployment web 0 of 1 Pods updated', 'ResourceQuota small hard.pods: "1"'], story('quota')],
+  [['! Deployment web 0 of 1 Pods updated', '! ResourceQuota small hard.pods: "1"', '! reference'], story('quota')],
   [
-    ['! blocked port 80 is blocked'],
+    ['! blocked port 80 is blocked', '! NetworkPolicy deny blocks ingress to port 80/TCP', '! reference'],
     sourceOf({ expect: [{ always: "reaches('app=ui', 'web:80')" }] }, [...web(), ...UI, DENY]),
   ],
   [
-    ['RoleBinding a ClusterRole edit', '! grant can get', '! In namespace default secrets must be denied'],
+    ['! RoleBinding a ClusterRole edit', '! grant can get', '! In namespace default secrets must be denied'],
     after('kubectl create rolebinding a --clusterrole=edit --user=ann', { never: "can('user:ann', 'get', 'secrets')" }),
+  ],
+  [
+    ['! grant in Group system:authenticated'],
+    after('kubectl create rolebinding a --clusterrole=edit --group=system:authenticated', {
+      never: "can('user:ann', 'get', 'secrets')",
+    }),
+  ],
+  [
+    ['! matching Pods with app=web 2 must be at most 1'],
+    after('kubectl scale deploy/web --replicas=2', {
+      never: "pods.labelled('app=web').filter(p, has(p.spec)).size() > 1",
+    }),
   ],
   [
     ['! Service web does not exist'],
@@ -137,6 +149,7 @@ test('a Pod that fits no node is drawn apart from the nodes', () => {
   const steps = [{ run: 'kubectl cordon node-1 node-2; kubectl scale deploy/web --replicas=2' }]
   const run = recorded(sourceOf({ steps, expect: ONE_READY }, web()))
   expect(lastWordsOf(run)).toEqual(expect.arrayContaining(['Without a node', 'web B Pending']))
+  expect(wordsOf(run, 0)).not.toContain('Without a node')
 })
 
 test('the link to a container that hangs fails', () => {
@@ -148,4 +161,31 @@ test('the field of a Pod has a box that points at the Pod', () => {
   const run = recorded(sourceOf({ expect: [{ always: "pods.all(p, p.spec.dnsPolicy == 'None')" }] }, web()))
   expect(run.frames.parts.map(({ changes }) => changes[0].state.kind)).toContain('Field')
   expect(wordsOf(run)).toContain('! reference')
+})
+
+test('a latency that is too high marks the client and the slow server, which is the cause', () => {
+  const spec = {
+    images: [
+      { match: 'registry.example/ui', paths: { '/': { calls: ['http://web/'] } } },
+      { match: 'registry.example/web', request: { latency: '20ms' } },
+    ],
+    traffic: [{ name: 'users', url: 'http://ui/', rate: '5/s' }],
+    steps: [{ after: '15s', image: 'registry.example/web', request: { latency: '1s' } }],
+    expect: [{ always: "latency('users', 0.95, '10s') < duration('400ms')" }],
+  }
+  const run = recorded(sourceOf(spec, [...web(), ...UI]))
+  expect(wordsOf(run)).toEqual(
+    expect.arrayContaining(['! Requests of users Slow answers 5 requests/s', '! web A ready, but slow', 'ui A ready']),
+  )
+  expect(wordsOf(run, 0)).toContain('web A ready')
+  expect(run.cause.en).toMatch(/^Deployment `web` takes too long/)
+  expect(JSON.stringify(run.moments)).toContain('The p95 latency')
+})
+
+test('the nodes of a zone are neighbours', () => {
+  const run = recorded(
+    sourceOf({ cluster: undefined, nodes: [{ count: 4, zones: ['a', 'b'] }], expect: ONE_READY }, web()),
+  )
+  const nodes = itemsOf(drawingOf(run, 0, 'en')).filter(({ kind }) => kind === 'Node')
+  expect(nodes.map(({ caption }) => caption)).toEqual(['zone a', 'zone a', 'zone b', 'zone b'])
 })

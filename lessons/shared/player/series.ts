@@ -10,7 +10,7 @@ export interface Level {
 
 export interface Series {
   readonly label: string
-  /** Each applies until the next. A point without a value is a gap. */
+  /** One for each change of the property. Each applies until the next. A point without a value is a gap. */
   readonly points: readonly { readonly frame: number; readonly value: number | undefined; readonly text: string }[]
   /** The values that the axis may name, with the most important first. */
   readonly levels: readonly Level[]

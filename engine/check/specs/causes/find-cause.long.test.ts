@@ -485,3 +485,50 @@ test('replicas that an autoscaler has written are blamed on its range', () => {
     /^autoscaler-range HorizontalPodAutoscaler scaler/,
   )
 })
+
+test.each([
+  [{}, 'it has no `readinessProbe`'],
+  [{ readinessProbe: { exec: { command: ['true'] } } }, 'its `readinessProbe` does not test port 80'],
+])('a modelled server that is still loading blames the probes %j, and not the port', (probes, reason) => {
+  const objects = web({ container: { image: 'kubefold/tea-shop:1.4', ...probes } })
+  const { cause } = recordingOf(always("answers('web:80')"), objects)
+  expect(cause.sentence.en).toContain(`still starting, because ${reason}`)
+})
+
+test('a server that never listens is not said to be starting', () => {
+  const objects = web({ container: { image: 'busybox:1.36', command: ['sleep', 'infinity'] } })
+  expect(recordingOf(always("answers('web:80')"), objects).cause.sentence.en).not.toContain('still starting')
+})
+
+test.each([
+  [{ failurePolicy: 'Ignore' }, 'webhooks.0.failurePolicy'],
+  [{ objectSelector: { matchLabels: { app: 'other' } } }, 'webhooks.0'],
+])('a Pod that a webhook with %j has not checked blames that webhook', (fields, field) => {
+  const webhook = {
+    name: 'guard.example.com',
+    rules: [{ apiGroups: [''], apiVersions: ['v1'], resources: ['pods'], operations: ['CREATE'] }],
+    clientConfig: { service: { namespace: 'default', name: 'api', port: 80 } },
+    admissionReviewVersions: ['v1'],
+    sideEffects: 'None',
+    ...fields,
+  }
+  const kind = 'ValidatingWebhookConfiguration'
+  const guard = object('admissionregistration.k8s.io/v1', kind, 'guard', { webhooks: [webhook] })
+  const spec = never(
+    "pods.labelled('app=api').ready().size() == 0 && pods.labelled('app=web').exists(p, p.status.phase == 'Pending')",
+    fault('PodDeletion', 'app=api'),
+    { after: '5s', ...fault('PodDeletion') },
+  )
+  const images = [{ match: 'registry.example/api', startup: '20s' }]
+  expect(causeOf({ ...spec, images }, [...web(), ...app('api', { container: PROBED }), guard])).toBe(
+    `request-not-guarded ${kind} guard ${field}`,
+  )
+})
+
+test('a script that deletes a Pod gets the blame for its loss', () => {
+  const command = ['sh', '-c', 'sleep 20; kubectl delete pods -l app=web; sleep infinity']
+  const [cleaner] = app('cleaner', { pod: { serviceAccountName: 'ci' }, container: { image: 'alpine/k8s:1.36.3' } })
+  cleaner.spec.template.spec.containers[0].command = command
+  const objects = [...web(), cleaner, ACCOUNT, binding('edit')]
+  expect(causeOf({ duration: '1m', ...always(IS_UP) }, objects)).toBe('object-deleted Deployment cleaner')
+})

@@ -111,6 +111,7 @@ export function watchPast(initial: Snapshot): PastWatch {
       return {
         start: initial.world,
         world,
+        end: run?.world ?? world,
         images: run?.images ?? { rules: [] },
         actions: actions.filter(hasHappened),
         edits: edits.filter(hasHappened),

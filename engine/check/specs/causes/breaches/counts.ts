@@ -16,7 +16,7 @@ import { callOf, candidatesOf, type DecidingPart, satisfyingValue, searchOf } fr
 const isSizeCall = (node: Node): node is Call => node.kind === 'call' && node.name === 'size'
 
 /** The calls and filters through which a list is derived, and last the list from which it starts. */
-function derivationOf(node: Node): readonly Node[] {
+export function derivationOf(node: Node): readonly Node[] {
   const inner = node.kind === 'walk' ? node.range : node.kind === 'call' && node.target
   return inner ? [node, ...derivationOf(inner)] : [node]
 }

@@ -23,7 +23,7 @@ import type { RunCause } from '../../../model/run-cause.ts'
 import { distinctEdits, fieldOf, setTo } from '../words/causes.ts'
 import { kindAndName, objectList, paragraph, say, subjectAt, subjectFor, zh } from '../words/sentences.ts'
 
-interface Grant {
+export interface Grant {
   readonly binding: BindingObject
   /** The role in which the rule is written. The role of the binding may only aggregate it. */
   readonly role: ClusterRole

@@ -24,12 +24,13 @@ import {
   overloadedNodeCause,
   registryCause,
   replicaCountCause,
+  skippedWebhookCause,
   slowStartCause,
   unevenPlacementCause,
   webhookDeadlockCause,
 } from './obstacles.ts'
 import { lateSchedulingCause, localTrafficCause, strandedPodCause } from './placement.ts'
-import { changedPortCause } from './ports.ts'
+import { changedPortCause, latePortCause } from './ports.ts'
 import { dependentProbeCause, hastyRolloutCause, neededServerCause, untestedReleaseCause } from './probes.ts'
 import {
   failedCommandCause,
@@ -38,6 +39,7 @@ import {
   killedAtShutdownCause,
   leftoverCause,
   ownControllerCause,
+  scriptDeletionCause,
   skippedCommandCause,
 } from './programs.ts'
 import {
@@ -47,7 +49,7 @@ import {
   unreadyEndpointCause,
 } from './safeguards.ts'
 import { surplusCause } from './surplus.ts'
-import { diagnosedTrafficCause, slowProbeCause, trafficCause } from './traffic.ts'
+import { diagnosedTrafficCause, slowProbeCause, slowServerCause, trafficCause } from './traffic.ts'
 import { autoscaledCause, loweredReplicasCause, unrestCause } from './unrest.ts'
 import { waitCause } from './waits.ts'
 
@@ -92,13 +94,15 @@ const violatingState: Group = ({ past, breach, hasDeadline }) => {
 }
 
 /** Each needs a particular sequence of events, of which the later groups would see only the end, such as a missing Pod. */
-const chainReactions: Group = ({ past }) =>
+const chainReactions: Group = ({ past, breach }) =>
   overloadedNodeCause(past) ??
   preemptionCause(past) ??
   registryCause(past) ??
   exhaustedJobCause(past) ??
   replacedJobCause(past) ??
   webhookDeadlockCause(past) ??
+  skippedWebhookCause(past, breach) ??
+  scriptDeletionCause(past, breach) ??
   likely(leftoverCause(past))
 
 /** What explains only one type of violation. */
@@ -163,7 +167,8 @@ const losses: Group = ({ past, breach, involved, hasDeadline }) =>
   breach.cause
 
 /** These are also true of many runs that pass. */
-const circumstances: Group = ({ past, breach, hasDeadline }) =>
+const circumstances: Group = ({ past, breach, hasDeadline, spread }) =>
+  (breach.type === 'requests' ? slowServerCause(past, spread) : undefined) ??
   heldBackCause(past) ??
   replicaCountCause(past, breach) ??
   likely(
@@ -195,7 +200,7 @@ export function causeOfRun(run: BrokenRun): RunCause {
   const ofPods = hasDeadline || breach.type === 'state' ? [obstacles, losses] : [losses, obstacles]
   for (const group of [violatingState, chainReactions, ofSymptom, misjudgedHealth, ...ofPods, circumstances]) {
     const cause = group(run)
-    if (cause) return cause
+    if (cause) return (cause.type === 'pod-port-closed' && latePortCause(past)) || cause
   }
   return UNKNOWN
 }

@@ -469,7 +469,7 @@ function withSlowFailover(outage: Outage, cause: RunCause | undefined): RunCause
     ? slow
     : {
         ...cause,
-        sentence: paragraph(slow.sentence, cause.sentence),
+        sentence: paragraph(cause.sentence, slow.sentence),
         cure: paragraph(cause.cure, slow.cure),
         edits: [...(cause.edits ?? []), ...(slow.edits ?? [])],
       }

@@ -8,6 +8,7 @@ import { NAMESPACE_NAME_LABEL, POD_TEMPLATE_HASH_LABEL } from '../../../../api/w
 import { storeOf, type World } from '../../../../cluster/world.ts'
 import { reportsReady, statusCondition } from '../../../../conditions/functions/objects.ts'
 import { clusterNodes } from '../../../../diagnosis/lookup/cluster-state.ts'
+import { selectedPods } from '../../../../diagnosis/lookup/selected-pods.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { budgetsOf } from '../../../../diagnosis/outages/evictions.ts'
 import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
@@ -191,6 +192,36 @@ export function webhookDeadlockCause(past: Past): RunCause | undefined {
       exemption,
     )
     return { ...cause, sentence: paragraph(cause.sentence, deadlock), edits: [[edit]] }
+  }
+  return undefined
+}
+
+/** The condition is about the server of a webhook, and about a Pod that was admitted while that server was away. */
+export function skippedWebhookCause({ writes, workloads }: Past, { objects }: Breach): RunCause | undefined {
+  const created = writes.findLast(({ object, detail }) => object.kind === 'Pod' && detail.type === 'created')
+  if (!created || !objects.some(({ metadata }) => metadata.uid === created.object.metadata.uid)) return undefined
+  const { world, object: pod } = created
+  for (const { configuration, index, webhook } of configuredWebhooks(storeOf(world))) {
+    const { namespace, name = '' } = webhook.clientConfig.service ?? {}
+    const service = getObject(storeOf(world), 'services', keyFor(namespace, name)) as Service | undefined
+    const servers = service ? selectedPods(world, service) : []
+    const isConcerned = podsOfWorkloads(world, workloads).some((one) => servers.includes(one))
+    if (
+      !isConcerned ||
+      servers.some((one) => reportsReady(one) && isPodActive(one)) ||
+      servers.some((one) => keyOf(one) === keyOf(pod))
+    )
+      continue
+    const isIgnored = webhook.failurePolicy === 'Ignore'
+    const [hook, admitted] = [webhook.name, pod.metadata.name].map(code)
+    const field = ['webhooks', index, ...(isIgnored ? ['failurePolicy'] : [])]
+    const cause = causeFrom('request-not-guarded', { object: configuration, field }, [
+      `${admitted} was created without the approval of the webhook ${hook}, ${isIgnored ? 'which is down and has `failurePolicy: Ignore`' : 'whose rules, selectors or conditions leave it out'}.`,
+      'Let the webhook match the creation of these Pods, with `failurePolicy: Fail`.',
+      `${admitted}未经Webhook ${hook}批准就被创建了，因为${isIgnored ? '该Webhook不可用，且设置了`failurePolicy: Ignore`' : '该Webhook的规则、选择算符或条件没有包含它'}。`,
+      '让该Webhook匹配这些Pod的创建请求，并设置`failurePolicy: Fail`。',
+    ])
+    return { ...cause, effect: say('does not check the new Pod', '没有检查新的Pod') }
   }
   return undefined
 }

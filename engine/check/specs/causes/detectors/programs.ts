@@ -116,21 +116,40 @@ export function injectedRestartCause(past: Past, { objects: [pod], fields }: Bre
   ])
 }
 
+const runsKubectl = (pod: Pod): boolean =>
+  isPodActive(pod) &&
+  pod.spec.containers.some(({ command = [], args = [] }) =>
+    [...command, ...args].some((text) => text.includes('kubectl ')),
+  )
+
+/** The latest Pod to go was one that the condition is about, and a script in the cluster has deleted it. */
+export function scriptDeletionCause({ writes }: Past, { type, objects }: Breach): RunCause | undefined {
+  const deletion = writes.findLast(({ detail }) => detail.type === 'pod-terminated')
+  if (!deletion || type === 'surplus') return undefined
+  const { world, actor, object } = deletion
+  const script = allPods(world).find((pod) => pod.metadata.name === actor && runsKubectl(pod))
+  if (!script || !objects.some(({ metadata }) => metadata.uid === object.metadata.uid)) return undefined
+  return causeFrom('object-deleted', fieldOf(topWorkloadOf(world, script)), [
+    `The script in ${code(actor)} deletes ${kindAndName(object)}.`,
+    'Let the script delete only what should no longer exist.',
+    `${code(actor)}中的脚本删除了${kindAndName(object)}。`,
+    '让脚本只删除不应再存在的对象。',
+  ])
+}
+
 /** A Pod whose script runs kubectl looks after objects that no built-in controller owns. */
 export function ownControllerCause(
   { start, writes, actions, workloads }: Past,
   { type, objects }: Breach,
 ): RunCause | undefined {
-  const runsKubectl = ({ command = [], args = [] }: Container): boolean =>
-    [...command, ...args].some((text) => text.includes('kubectl '))
-  const controller = allPods(start).find((pod) => isPodActive(pod) && pod.spec.containers.some(runsKubectl))
+  const controller = allPods(start).find(runsKubectl)
   if (!controller || workloads.some(({ kind }) => kind !== 'Pod') || objects.some((object) => controllerOf(object)))
     return undefined
   const name = code(controller.metadata.name)
   const wasHit = actions.some(({ step }) => 'fault' in step && step.target === keyOf(controller))
   const who = wasHit
-    ? say(`${name}, which lost its memory when it restarted,`, `${name}重启后丢失了内存中的状态，`)
-    : say(name, name)
+    ? say(`${name}, which lost its memory when it restarted,`, `${name}中的脚本重启后丢失了内存中的状态，`)
+    : say(name, `${name}中的脚本`)
   const compare = say(
     'In every round, let the controller list what exists, and compare that with what should exist, instead of relying on its memory or on events.',
     '让控制器每一轮都列出实际存在的对象并与期望状态比较，而不是依赖内存或事件。',
@@ -138,18 +157,15 @@ export function ownControllerCause(
   const about = { type: 'controller-loses-track', ...fieldOf(topWorkloadOf(start, controller)) } as const
   if (type === 'shortage')
     return {
-      sentence: say(
-        `The controller ${who.en} does not create what is missing.`,
-        `控制器${zh(who)}没有补上缺少的对象。`,
-      ),
+      sentence: say(`The script in ${who.en} does not create what is missing.`, `${zh(who)}没有补上缺少的对象。`),
       cure: compare,
       ...about,
     }
   if (writes.some(({ detail, actor }) => detail.type === 'created' && actor === controller.metadata.name))
     return {
       sentence: say(
-        `The controller ${who.en} creates more, although enough exist.`,
-        `控制器${zh(who)}在对象已经足够时又创建了新的。`,
+        `The script in ${who.en} creates more, although enough exist.`,
+        `${zh(who)}在对象已经足够时又创建了新的。`,
       ),
       cure: compare,
       ...about,
@@ -157,8 +173,8 @@ export function ownControllerCause(
   if (objects.length === 0 || !wasHit) return undefined
   return {
     sentence: say(
-      `The controller ${who.en} does not clean up ${objectList(objects).en}. Without an owner reference, Kubernetes does not either.`,
-      `控制器${zh(who)}没有清理${zh(objectList(objects))}。没有属主引用，Kubernetes也不会清理。`,
+      `The script in ${who.en} does not clean up ${objectList(objects).en}. Without an owner reference, Kubernetes does not either.`,
+      `${zh(who)}没有清理${zh(objectList(objects))}。没有属主引用，Kubernetes也不会清理。`,
     ),
     cure: say(
       'Set `ownerReferences` on what the controller creates, so that the garbage collector deletes it with its owner.',

@@ -64,6 +64,20 @@ function slowDependencyCause({ world }: Past, stage: RequestStage | undefined): 
   ])
 }
 
+/** Nothing in the cluster delays the requests, but one server needs that long for each. */
+export function slowServerCause({ start, world }: Past, spread: Spread | undefined): RunCause | undefined {
+  const { reason, subject = '' } = worstStageOf(spread, world.now - start.now)?.cause ?? {}
+  if (reason !== 'slow-server') return undefined
+  const [workload] = objectsTitled(world, [subject])
+  const server = titleCode(subject)
+  return causeFrom('slow-server', workload && fieldOf(workload), [
+    `${server} takes too long for each request, so more replicas would not help.`,
+    `Make ${server} faster, or let its callers do without it after a short timeout.`,
+    `${server}处理每个请求的时间太长，增加副本也无济于事。`,
+    `加快${server}的处理速度，或让调用方在较短的超时后不再依赖它。`,
+  ])
+}
+
 /** The run may show more about a cause than the diagnosis of its traffic does. */
 function incidentCause(past: Past, found: IncidentCause): RunCause | undefined {
   const { world } = past

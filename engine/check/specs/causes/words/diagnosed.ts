@@ -8,9 +8,10 @@ import type { ObjectReference, Subject } from '../../../../diagnosis/model/subje
 import { diagnosisPart } from '../../../../diagnosis/part.ts'
 import type { Proposal } from '../../../../diagnosis/remedies/proposal.ts'
 import { jsonEquals } from '../../../../std/json-value.ts'
+import type { Sentence } from '../../../model/recorded-run.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { fieldOf, setTo } from './causes.ts'
-import { paragraph, say } from './sentences.ts'
+import { NO_WORDS, paragraph, say, zh } from './sentences.ts'
 
 const isEdit = (step: Proposal[number]): step is Edit => ['set', 'add', 'delete'].includes(step.type)
 
@@ -29,6 +30,14 @@ const longerDeadlines = ({ cause, object, field }: Link): readonly (readonly Edi
     ? DEADLINE_FACTORS.map((factor) => [setTo({ object, field }, cause.seconds * factor)])
     : []
 
+/** The rules of a policy are too long to be drawn. */
+function effectOf({ cause }: Link): Sentence | undefined {
+  if (!('policy' in cause && 'direction' in cause)) return undefined
+  const port = 'port' in cause ? say(` to port ${cause.port}`, `发往端口${cause.port}的`) : NO_WORDS
+  const direction = cause.direction === 'Egress' ? '出站' : '入站'
+  return say(`blocks ${cause.direction.toLowerCase()}${port.en}`, `阻止${zh(port)}${direction}流量`)
+}
+
 export function causeOfChain(world: World, chain: Chain): RunCause {
   const english = diagnosisPart().answerOf(chain, 'en')
   const chinese = diagnosisPart().answerOf(chain, 'zh-cn')
@@ -38,6 +47,7 @@ export function causeOfChain(world: World, chain: Chain): RunCause {
     object,
     field,
     sentence: say(english.cause, chinese.cause),
+    effect: effectOf(rootOf(chain)),
     cure: english.fix && chinese.fix ? say(english.fix, chinese.fix) : undefined,
     edits: [...editsFor(world, chain), ...longerDeadlines(rootOf(chain))],
   }

@@ -77,6 +77,8 @@ export interface StepEdit {
 export interface Past {
   readonly start: World
   readonly world: World
+  /** The cluster at the end of the run, which goes on after its violation. */
+  readonly end: World
   readonly images: Pick<ImageSettings, 'rules'>
   /** The top-level owners of the Pods concerned. A Pod without one stands for itself. */
   readonly workloads: readonly KubeObject[]

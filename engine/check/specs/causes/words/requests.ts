@@ -87,6 +87,8 @@ export function stageSentence({ cause, load }: RequestStage): Sentence {
   )
 }
 
+export const percentileName = ({ quantile = 0 }: TrafficQuery): string => `p${Number((100 * quantile).toPrecision(6))}`
+
 export function measurementSentence(snapshot: Snapshot, query: TrafficQuery): Sentence {
   const measured = measure(snapshot, query)
   const source = code(query.source)
@@ -108,8 +110,8 @@ export function measurementSentence(snapshot: Snapshot, query: TrafficQuery): Se
     }
     case 'latency':
       return say(
-        `Slow requests from ${source} now take ${latencyText(value)}.`,
-        `来自${source}的慢请求耗时已达${latencyText(value)}。`,
+        `The ${percentileName(query)} latency of ${source} is now ${latencyText(value)}.`,
+        `${source}的${percentileName(query)}延迟已达${latencyText(value)}。`,
       )
     case 'throughput':
       return say(

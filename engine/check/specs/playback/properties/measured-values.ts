@@ -11,12 +11,13 @@ import { formatDuration, parseDuration } from '../../../../std/duration.ts'
 import { groupBy } from '../../../../std/group-by.ts'
 import { pluralOfKind } from '../../../model/check-result.ts'
 import type { MeasuredValue, Sentence, Threshold } from '../../../model/recorded-run.ts'
-import { listedKind } from '../../causes/breaches/counts.ts'
+import { derivationOf, listedKind } from '../../causes/breaches/counts.ts'
 import { type ExplanationScope, scopesOf } from '../../explain/explain.ts'
 import {
   asCode,
   claimPhrase,
   countedList,
+  listPhrase,
   phrase,
   precisePercentText,
   quantityPhrase,
@@ -69,12 +70,13 @@ function numberAt(node: Node, scope: ExplanationScope): number | undefined {
 /** Tells the objects of a filtered list by the most telling name in it. */
 function countLabel(kind: string, list: Node): Sentence {
   const names = allNodes(list).flatMap((node) => ('name' in node ? node.name : []))
-  const plural = pluralOfKind(kind)
+  const selected = listPhrase(derivationOf(list).findLast((node) => isCallOf(node, 'labelled')))
+  const { en: plural, 'zh-cn': chinese } = selected ?? phrase(pluralOfKind(kind), kind)
   if (names.includes('nodeName') && names.includes('_==_'))
-    return phrase(`matching ${plural} on the node`, `节点上匹配的 ${kind}`)
-  if (isCallOf(list, 'ready')) return phrase(`matching ${plural} that are ready`, `匹配且就绪的 ${kind}`)
+    return phrase(`matching ${plural} on the node`, `节点上匹配的 ${chinese}`)
+  if (isCallOf(list, 'ready')) return phrase(`matching ${plural} that are ready`, `匹配且就绪的 ${chinese}`)
   if (names.includes('runningPods')) return phrase('matching Pods that run', '匹配且在运行的 Pod')
-  return phrase(`matching ${plural}`, `匹配的 ${kind}`)
+  return phrase(`matching ${plural}`, `匹配的 ${chinese}`)
 }
 
 /** Names a number without CEL: by what it counts, or else by the fields that it reads. */

@@ -13,6 +13,7 @@ import { formatDuration } from '../../../../std/duration.ts'
 import type { Millis } from '../../../../std/time.ts'
 import { pluralOfKind } from '../../../model/check-result.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
+import { percentileName } from '../../causes/words/requests.ts'
 
 /** A space separates Chinese from Latin text. A part may begin or end with either, so the spaces within Chinese are removed here. */
 export const phrase = (en: string, chinese: string): Sentence => ({
@@ -50,10 +51,11 @@ export function listPhrase(node: Node | undefined, isSingular = false): Sentence
 export const trafficQueryAt = (node: Node): TrafficQuery | undefined =>
   node.kind === 'call' && isTrafficMetric(node.name) ? (trafficCallsIn(node)[0] as TrafficQuery) : undefined
 
-function metricPhrase({ metric, source, window = 0, quantile = 0 }: TrafficQuery): Sentence {
+function metricPhrase(query: TrafficQuery): Sentence {
+  const { metric, source, window = 0 } = query
   const name = asCode(source)
   const time = roundDuration(window)
-  const percentile = `p${Number((100 * quantile).toPrecision(6))}`
+  const percentile = percentileName(query)
   switch (metric) {
     case 'failedRequests':
       return phrase(`failed requests of ${name}`, `${name} 的失败请求数`)

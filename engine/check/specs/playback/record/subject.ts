@@ -61,9 +61,10 @@ function topicsOf(
   const { run, breach, runCause, isPromise } = setting
   const property = properties[run.check.expect.indexOf(expectation)]!
   const violation = run.violation?.monitor.expectation === expectation ? run.violation : undefined
+  const isAboutLatency = measureOf(property)?.unit === 'millis'
   const traffic = frames.sources
     .filter(({ label }) => trafficQueriesOf(expectation).some(({ source }) => source === label))
-    .map((track) => trafficTopic(track, run.check.traffic!.find(({ name }) => name === track.label)!))
+    .map((track) => trafficTopic(track, run.check.traffic!.find(({ name }) => name === track.label)!, isAboutLatency))
   const customers = isPromise && isFirst(expectation) ? customersOfPromise(expectation, property, run) : []
   const measures = customers.length > 0 ? customers : measureTopics(property, violation && breach)
   const asked = [...traffic, ...conditionTopics(expectation, violation?.snapshot ?? snapshotOf(run)), ...measures]
@@ -79,7 +80,7 @@ function topicsOf(
     ...(request ? [refusalTopic(request, frames.violationFrame!)] : []),
     ...breachTopics(untoldPartOf(breach!, asked, measures), violation.snapshot.world),
     ...asked,
-    ...fromViolation(isToldAlready ? [] : causeTopics(runCause!)),
+    ...fromViolation(isToldAlready ? [] : causeTopics(runCause!, violation.snapshot.world)),
   ]
   return { property, topics: isFirst(expectation) ? topics : fromViolation(topics) }
 }

@@ -1,19 +1,18 @@
 /** Describes a grant from a subject to a resource, and a request that the API server should have refused. */
 
-import type { Attributes } from '../../../../apiserver/rbac.ts'
+import type { Attributes, BindingObject } from '../../../../apiserver/rbac.ts'
 import { policyOf } from '../../../../cluster/rbac-policy.ts'
-import type { World } from '../../../../cluster/world.ts'
 import { type AccessQuery, attributesOf, isAuthorized } from '../../../../conditions/functions/access.ts'
 import { grantedVariantsOf } from '../../../../conditions/functions/banned-access.ts'
+import type { Sentence } from '../../../model/recorded-run.ts'
 import type { PartState } from '../../../model/run-frames.ts'
-import { grantsOf } from '../../causes/breaches/grants.ts'
+import { type Grant, grantsOf } from '../../causes/breaches/grants.ts'
 import { say, subjectAt } from '../../causes/words/sentences.ts'
 import type { UnrefusedRequest } from '../../explain/explanation.ts'
 import { untranslated } from '../properties/phrases.ts'
 import type { Topic } from './topic.ts'
 
-function grantPart(world: World, attributes: Attributes, isGranted: boolean): PartState {
-  const binding = grantsOf(world, attributes)[0]?.binding
+function grantPart(binding: BindingObject | undefined, isGranted: boolean): PartState {
   const place = { kind: 'Role', row: 'middle' } as const
   if (!isGranted) return { ...place, title: say('No role grants it', '没有角色授予此权限'), status: 'gone' }
   if (!binding) return { ...place, title: say('Allowed without a role', '无需角色即可访问') }
@@ -23,6 +22,13 @@ function grantPart(world: World, attributes: Attributes, isGranted: boolean): Pa
     caption: untranslated(`${kind} ${metadata.name}`),
     title: untranslated(`${roleRef.kind} ${roleRef.name}`),
   }
+}
+
+/** The binding may name a group to which the subject belongs. */
+function groupWords(grant: Grant | undefined, query: AccessQuery): Sentence | undefined {
+  if (!grant) return undefined
+  const { kind, name } = grant.binding.subjects![grant.subject]!
+  return kind === 'Group' && name !== query.subject.name ? say(`in Group ${name}`, `属于组${name}`) : undefined
 }
 
 const resourcePart = ({ resource, subresource, path, name, namespace }: Attributes, wanted: boolean): PartState => ({
@@ -49,16 +55,23 @@ export function accessTopic(query: AccessQuery, wanted: boolean): Topic {
     const isGranted = isAuthorized(world, access)
     const attributes = attributesOf(policyOf(world), access)
     const { verb } = attributes
+    const [found] = grantsOf(world, attributes)
     const status = isGranted === wanted ? 'good' : wrongStatus
     const text = isGranted ? say(`can ${verb}`, `可以${verb}`) : say(`cannot ${verb}`, `不能${verb}`)
     return {
       parts: [
         { id: subject, kind, row: 'top', caption: untranslated(kind), title: untranslated(key) },
-        { id: grant, ...grantPart(world, attributes, isGranted) },
+        { id: grant, status: wanted ? undefined : wrongStatus, ...grantPart(found?.binding, isGranted) },
         { id: target, ...resourcePart(attributes, wanted), status },
       ],
       links: [
-        { from: subject, to: grant, type: isGranted ? 'grant' : 'idle', status },
+        {
+          from: subject,
+          to: grant,
+          type: isGranted ? 'grant' : 'idle',
+          status,
+          text: groupWords(found, query),
+        },
         { from: grant, to: target, type: isGranted ? 'grant' : 'blocked', text, status },
       ],
     }

@@ -27,7 +27,7 @@ import { accessTopic } from './access.ts'
 import { listedConnectionTopic, reachTopic } from './connections.ts'
 import { answerTopic } from './customers.ts'
 import { diskTopic } from './disks.ts'
-import { lackTopic, objectTopic } from './objects.ts'
+import { culpritTopic, lackTopic, objectTopic } from './objects.ts'
 import { partIdFor, type Topic } from './topic.ts'
 
 /** Of one expectation, and of the objects that violate it. */
@@ -129,9 +129,11 @@ export function breachTopics(breach: Breach, world: World): readonly Topic[] {
 }
 
 /** What a cause blames beside the workloads, such as a quota or a policy. */
-export function causeTopics({ object, field = [], subjects = [] }: RunCause): readonly Topic[] {
-  return [...subjects, ...(object ? [subjectOfField({ object, field })] : [])]
-    .filter(({ kind }) => !podTemplatePathOf(kind) && kind !== 'Pod' && kind !== 'Node')
-    .slice(0, MAX_TOPICS)
-    .map((subject) => objectTopic(subject))
+export function causeTopics({ object, field = [], subjects = [], effect }: RunCause, world: World): readonly Topic[] {
+  const isBeside = ({ kind }: MomentSubject): boolean => !podTemplatePathOf(kind) && kind !== 'Pod' && kind !== 'Node'
+  const blamed = object ? [subjectOfField({ object, field })] : []
+  return [
+    ...blamed.filter(isBeside).map((subject) => culpritTopic(subject, world, effect)),
+    ...subjects.filter(isBeside).map((subject) => objectTopic(subject)),
+  ].slice(0, MAX_TOPICS)
 }

@@ -59,10 +59,15 @@ export const answerTopic =
     return withCustomer(`Client ${destination}`, state, failure !== undefined, route)
   }
 
-function trafficWords({ rate, errorRate, failure, latency }: SourceState): Pick<PartState, 'title' | 'text'> {
+function trafficWords(
+  { rate, errorRate, failure, latency }: SourceState,
+  isLate: boolean,
+): Pick<PartState, 'title' | 'text'> {
   if (!latency) return { title: say('No requests', '没有请求') }
   const amount = say(`${amountText(rate)} requests/s`, `每秒${amountText(rate)}个请求`)
   const time = latencyText(latency.p99)
+  // The box of the measurement has the percentile that the condition asks for.
+  if (!failure && isLate) return { title: say('Slow answers', '响应缓慢'), text: amount }
   if (!failure) return { title: say(`Answers in ${time}`, `${time}内得到响应`), text: amount }
   const reason = REASON_WORDS[failure as TrafficReason]
   return {
@@ -71,17 +76,27 @@ function trafficWords({ rate, errorRate, failure, latency }: SourceState): Pick<
   }
 }
 
+/** A server counts as slow if it takes at least this share of a latency that is too high. */
+const SLOW_SHARE = 1 / 3
+
 /** `url` is where the source sends its requests. */
 export const trafficTopic =
-  (track: Track<SourceState>, { url, from }: { readonly url: string; readonly from?: string }): Topic =>
-  ({ snapshot, frame }) => {
+  (
+    track: Track<SourceState>,
+    { url, from }: { readonly url: string; readonly from?: string },
+    isAboutLatency: boolean,
+  ): Topic =>
+  ({ snapshot, frame, wrongStatus }) => {
     const { world } = snapshot
     const { label: name } = track
     const source = { ...testSourceOf(url, from), name }
     const graph = world.traffic?.graph.sources[name] ? world.traffic.graph : testGraphOf(world, source)
-    const route = describeRoute(snapshot, graph, source, serviceOf(world, url, undefined))
     const state = stateAt(track, frame)!
+    const isLate = isAboutLatency && wrongStatus === 'bad'
+    const slowFrom =
+      (isLate || state.failure === 'slow-server') && state.latency ? state.latency.p99 * SLOW_SHARE : undefined
+    const route = describeRoute(snapshot, graph, source, serviceOf(world, url, undefined), slowFrom)
     const fails = state.failure !== undefined
-    const words = { caption: say(`Requests of ${name}`, `${name}的请求`), ...trafficWords(state) }
-    return withCustomer(`Traffic ${name}`, { ...words, status: fails ? 'bad' : 'good' }, fails, route)
+    const words = { caption: say(`Requests of ${name}`, `${name}的请求`), ...trafficWords(state, isLate) }
+    return withCustomer(`Traffic ${name}`, { ...words, status: fails || isLate ? 'bad' : 'good' }, fails, route)
   }

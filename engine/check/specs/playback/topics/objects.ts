@@ -80,6 +80,17 @@ export function objectTopic(subject: MomentSubject, wrongIn?: World, note?: Sent
   }
 }
 
+/** The object that a cause blames. While it is as in the world `wrongIn`, it says its `effect`, and points at what it breaks. */
+export function culpritTopic(subject: MomentSubject, wrongIn: World, effect: Sentence | undefined): Topic {
+  const topic = objectTopic(subject, wrongIn)
+  return (at) => {
+    const { parts, links } = topic(at)
+    const part = parts[0]!
+    if (part.status !== 'bad' && part.status !== 'warning') return { parts, links }
+    return { parts: [{ ...part, text: effect ?? part.text }], links, culprit: part.id }
+  }
+}
+
 /** An object of this kind is required, and none fits. `owner` is the ID of the part that needs it. */
 export const lackTopic =
   (kind: string, owner: string | undefined): Topic =>

@@ -5,7 +5,8 @@ import { type Snapshot, visibleObjects } from '../../../../conditions/functions/
 import { selectedPods } from '../../../../diagnosis/lookup/selected-pods.ts'
 import { isPodTerminal } from '../../../../kinds/core/pod/pod-state.ts'
 import { counted } from '../../../../std/plural.ts'
-import type { Branch, CallGraph, TrafficCause, TrafficReason } from '../../../../traffic/graph.ts'
+import type { Millis } from '../../../../std/time.ts'
+import type { Branch, CallGraph, Handler, TrafficCause, TrafficReason } from '../../../../traffic/graph.ts'
 import { type ServerLoad, serverLoads } from '../../../../traffic/statistics.ts'
 import { isReadyReplica } from '../../../deploy/monitor/workload.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
@@ -74,6 +75,8 @@ interface RouteWalk {
   /** A mere connection makes no calls, and succeeds with a container that hangs. */
   readonly sendsRequests: boolean
   readonly pods: ReadonlyMap<string | undefined, Pod>
+  /** A server is marked as slow if its own work on a request takes this long. */
+  readonly slowFrom: Millis
   /** The handlers whose calls have been followed. */
   readonly followed: Set<string | undefined>
 }
@@ -103,10 +106,11 @@ function linkFor(from: string, to: string, reason: TrafficReason | undefined): L
 }
 
 /** A route only says where new connections go. With traffic, a server may get no requests, or more than it can serve. */
-function withLoad({ loads }: RouteWalk, server: string | undefined, link: LinkState): LinkState {
+function withLoad({ loads, slowFrom }: RouteWalk, handler: Handler | undefined, link: LinkState): LinkState {
   if (loads.length === 0 || link.type !== 'flowing') return link
-  const load = loads.find((one) => one.server === server)
+  const load = loads.find((one) => one.server === handler?.server)
   if (!load) return { ...link, type: 'idle' }
+  if (handler!.latency + handler!.cpu >= slowFrom) return { ...link, status: 'bad', isSlow: true }
   return load.rate > load.capacity ? { ...link, status: 'bad' } : link
 }
 
@@ -127,7 +131,7 @@ function describeBranch(walk: RouteWalk, branch: Branch, caller: string | undefi
   const reason = branch.failure?.reason ?? (sendsRequests ? ofServer : undefined)
   const id = partIdFor(service)
   const { parts, links } = describeService(snapshot, service, caller ? 'bottom' : 'middle', reason === 'no-endpoints')
-  const toPod = pod && reason !== 'denied' ? [withLoad(walk, handler?.server, linkFor(id, partIdFor(pod), reason))] : []
+  const toPod = pod && reason !== 'denied' ? [withLoad(walk, handler, linkFor(id, partIdFor(pod), reason))] : []
   const fromCaller = caller ? [linkFor(caller, id, reason)] : []
   return joinDescriptions([{ parts, links: [...fromCaller, ...toPod, ...links] }, ...further])
 }
@@ -138,12 +142,13 @@ export function describeRoute(
   graph: CallGraph,
   { name, url }: { readonly name: string; readonly url: string },
   entry: Service | undefined,
+  slowFrom: Millis = Number.POSITIVE_INFINITY,
 ): Description {
   const visible = visibleObjects(snapshot, 'pods') as readonly Pod[]
   const pods = new Map(visible.map((pod) => [pod.metadata.uid, pod]))
   const { traffic } = snapshot.world
   const loads = traffic?.graph === graph ? serverLoads(traffic) : []
-  const walk: RouteWalk = { snapshot, graph, loads, pods, sendsRequests: isUrl(url), followed: new Set() }
+  const walk: RouteWalk = { snapshot, graph, loads, pods, slowFrom, sendsRequests: isUrl(url), followed: new Set() }
   const branches = graph.routes[graph.sources[name] ?? ''] ?? []
   const { parts, links } = joinDescriptions(branches.map((branch) => describeBranch(walk, branch, undefined, entry)))
   if (parts.length === 0) return entry ? describeService(snapshot, entry, 'middle') : describeHost(url)

@@ -4,7 +4,7 @@ import { unique } from '../../../../std/lists.ts'
 import type { PropertyTrack } from '../../../model/recorded-run.ts'
 import { FRAME_LIMITS, type RunFrames, stateAt, type Track } from '../../../model/run-frames.ts'
 import { trackOf } from '../../verdicts/frames/run-frames.ts'
-import { joinDescriptions, type Topic } from './topic.ts'
+import { type Description, joinDescriptions, type Topic } from './topic.ts'
 
 export interface PropertyTopics {
   readonly property: PropertyTrack
@@ -23,19 +23,28 @@ function tracksOf<State>(entriesByFrame: readonly (readonly (readonly [string, S
   )
 }
 
+/** The culprit points at the first part that is as wrong as it is. */
+function withCulpritLink({ parts, links, culprit: from }: Description): Description {
+  const status = parts.find(({ id }) => id === from)?.status
+  const to = status && parts.find((part) => part.id !== from && part.status === status)?.id
+  return { parts, links: from && to ? [...links, { from, to, type: 'reference', status }] : links }
+}
+
 /** There is one snapshot for each frame. */
 export function topicTracks(
   all: readonly PropertyTopics[],
   snapshots: readonly Snapshot[],
 ): Pick<RunFrames, 'parts' | 'links'> {
-  const described = snapshots.map((snapshot, frame) =>
-    joinDescriptions(
-      all.flatMap(({ property, topics }) => {
-        const wrongStatus = WRONG_STATUSES[stateAt({ label: '', ...property }, frame)?.type ?? 'idle']
-        return topics.map((topic) => topic({ snapshot, frame, wrongStatus }))
-      }),
-    ),
-  )
+  const described = snapshots
+    .map((snapshot, frame) =>
+      joinDescriptions(
+        all.flatMap(({ property, topics }) => {
+          const wrongStatus = WRONG_STATUSES[stateAt({ label: '', ...property }, frame)?.type ?? 'idle']
+          return topics.map((topic) => topic({ snapshot, frame, wrongStatus }))
+        }),
+      ),
+    )
+    .map(withCulpritLink)
   const parts = tracksOf(described.map((one) => one.parts.map(({ id, ...state }) => [id, state] as const)))
   const links = tracksOf(
     described.map((one) =>

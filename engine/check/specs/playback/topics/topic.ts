@@ -8,6 +8,8 @@ import { subjectFor } from '../../causes/words/sentences.ts'
 export interface Description {
   readonly parts: readonly (PartState & { readonly id: string })[]
   readonly links: readonly LinkState[]
+  /** The ID of the part that causes the violation. */
+  readonly culprit?: string | undefined
 }
 
 export interface TopicFrame {
@@ -22,6 +24,7 @@ export type Topic = (at: TopicFrame) => Description
 export const joinDescriptions = (all: readonly Description[]): Description => ({
   parts: all.flatMap(({ parts }) => parts),
   links: all.flatMap(({ links }) => links),
+  culprit: all.find(({ culprit }) => culprit)?.culprit,
 })
 
 /** A Pod or a node has the label of its track as its ID. */
