@@ -532,3 +532,9 @@ test('a script that deletes a Pod gets the blame for its loss', () => {
   const objects = [...web(), cleaner, ACCOUNT, binding('edit')]
   expect(causeOf({ duration: '1m', ...always(IS_UP) }, objects)).toBe('object-deleted Deployment cleaner')
 })
+
+test('the cause of Pods that are pinned to a lost node begins with their nodeSelector', () => {
+  const objects = web({ replicas: 2, pod: { nodeSelector: { 'kubernetes.io/hostname': 'node-1' } } })
+  const steps = [fault('NodeCrash', 'node-1', '10m'), { wait: `!(${IS_UP})` }, { wait: IS_UP, within: '2m' }]
+  expect(recordingOf({ steps }, objects).cause.sentence.en).toMatch(/^[^.]*`nodeSelector`.* Kubernetes waits/)
+})

@@ -465,11 +465,13 @@ function withSlowFailover(outage: Outage, cause: RunCause | undefined): RunCause
   if (endless) return { ...cause, ...endless }
   const slow = slowFailoverCause(outage)
   if (!cause || !slow) return cause
+  // A replacement that may run nowhere else gains nothing from a shorter wait.
+  const isPinned = cause.field?.some((key) => ['nodeSelector', 'nodeAffinity', 'nodeName'].includes(String(key)))
   return outage.needed === 0
     ? slow
     : {
         ...cause,
-        sentence: paragraph(cause.sentence, slow.sentence),
+        sentence: isPinned ? paragraph(cause.sentence, slow.sentence) : paragraph(slow.sentence, cause.sentence),
         cure: paragraph(cause.cure, slow.cure),
         edits: [...(cause.edits ?? []), ...(slow.edits ?? [])],
       }

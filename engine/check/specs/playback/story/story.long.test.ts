@@ -94,7 +94,7 @@ test('more replicas are not shown as the cure of a missing key', () => {
 
 test.each([
   ['NodeDrain', /stays Pending/],
-  ['NodeCrash', /^[^.]*`nodeSelector`.* Kubernetes waits 5 minutes/],
+  ['NodeCrash', /^Kubernetes waits 5 minutes/],
 ])('a %s that ends just before a deadline explains the slow recovery', (kind, cause) => {
   // biome-ignore lint/suspicious/noThenProperty: It is a field of a Check.
   const recovers = { when: "!answers('web:80')", then: "answers('web:80')", within: '90s' }
