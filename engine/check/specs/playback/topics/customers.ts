@@ -84,7 +84,7 @@ export const trafficTopic =
   (
     track: Track<SourceState>,
     { url, from }: { readonly url: string; readonly from?: string },
-    isAboutLatency: boolean,
+    isAboutLatency = false,
   ): Topic =>
   ({ snapshot, frame, wrongStatus }) => {
     const { world } = snapshot
