@@ -39,6 +39,16 @@ test("the learner's condition stays one string", () => {
   expect(JSON.parse(files['check.yaml']).spec.expect).toEqual([{ always: text }])
 })
 
+test("the learner's condition is watched for as long as a guard prolongs the run", () => {
+  const guards = '    - { stable: ready, within: 1m, for: 3m }\n    - never: pods.size() > 9\n'
+  const { task } = read({ ...WRITE, 'check.yaml': FILES['check.yaml'] + guards })
+  const { files } = withCondition(repairedSource(task, {}), task.condition, 'ready')
+  expect(JSON.parse(files['check.yaml']).spec.expect).toEqual([
+    { always: 'ready' },
+    { stable: 'true', within: '1m', for: '3m' },
+  ])
+})
+
 test('the learner sees no guard in the Check, and no Check in the mode words', () => {
   const { shownCheck } = read({ 'check.yaml': `${FILES['check.yaml']}    - never: pods.size() > 9\n` }).task
   expect(shownCheck).toContain('always:')

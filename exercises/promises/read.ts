@@ -88,7 +88,9 @@ function openConditionOf(written: unknown): OpenCondition | undefined {
   const keyword = 'always' in first ? 'always' : 'never'
   const answer = first[keyword]
   if (typeof answer !== 'string') return undefined
-  return { keyword, answer, check: { ...check, spec: { ...check.spec, expect: [first] } } }
+  // A `stable` guard prolongs each run. The learner's condition must be watched for as long as the author's is.
+  const waits = check.spec.expect!.flatMap((guard) => ('stable' in guard ? { ...guard, stable: 'true' } : []))
+  return { keyword, answer, check: { ...check, spec: { ...check.spec, expect: [first, ...waits] } } }
 }
 
 function checkWithoutGuards(written: unknown): string {

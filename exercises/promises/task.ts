@@ -30,7 +30,7 @@ export interface AttackBudget {
 export interface OpenCondition {
   readonly keyword: 'always' | 'never'
   readonly answer: string
-  /** The Check as data, with only that expectation. */
+  /** The Check as data. Of its guards, only the waiting is left, so no other expectation can break. */
   readonly check: { readonly spec: { readonly expect: readonly object[] } }
 }
 
@@ -88,9 +88,10 @@ export const repairedSource = (task: PromiseTask, repair: Files): CheckSource =>
   titles: [task.title, ...task.also],
 })
 
-/** The source in which the learner's condition is the only expectation. */
+/** The source in which the learner's condition is the only expectation that can break. */
 export function withCondition(source: CheckSource, { keyword, check }: OpenCondition, condition: string): CheckSource {
-  const spec = { ...check.spec, expect: [{ ...check.spec.expect[0], [keyword]: condition }] }
+  const [first, ...waits] = check.spec.expect
+  const spec = { ...check.spec, expect: [{ ...first, [keyword]: condition }, ...waits] }
   return { path: source.path, files: { ...source.files, [CHECK_FILE]: JSON.stringify({ ...check, spec }, null, 2) } }
 }
 
