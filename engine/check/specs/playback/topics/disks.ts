@@ -1,5 +1,8 @@
 /** Describes where each replica of a workload keeps a directory, and whether its data is still there. */
+import type { PersistentVolume } from '../../../../api/types.generated.ts'
+import type { World } from '../../../../cluster/world.ts'
 import { type ReplicaData, replicaDataOf, storageOf } from '../../../../conditions/functions/lost-data.ts'
+import { getObject } from '../../../../etcd/store.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
 import type { LinkState } from '../../../model/run-frames.ts'
 import { podsOfWorkloads } from '../../causes/words/pods.ts'
@@ -12,6 +15,15 @@ function mediumWords({ storage, pod: { spec } }: ReplicaData): Sentence {
   if (storage.medium === 'hostPath') return say(`hostPath on ${spec.nodeName}`, `${spec.nodeName}上的hostPath`)
   if (storage.medium === 'claim') return untranslated(`PVC ${storage.claim.metadata.name}`)
   return untranslated(storage.medium === 'emptyDir' ? 'emptyDir' : storage.mount.name)
+}
+
+/** Under the caption "hostPath on node-1", the path is the node's, and not the container's. */
+function hostPathOf({ server }: World, { storage, pod }: ReplicaData): string | undefined {
+  if (storage.medium !== 'hostPath') return undefined
+  const bound = getObject(server.store, 'persistentvolumes', storage.claim?.spec?.volumeName ?? '')
+  const source =
+    (bound as PersistentVolume | undefined)?.spec ?? pod.spec.volumes?.find(({ name }) => name === storage.mount.name)
+  return source?.hostPath?.path
 }
 
 function dataWords({ isLost, isLeftBehind, storage }: ReplicaData): Sentence {
@@ -39,7 +51,8 @@ export const diskTopic =
           used.claim.metadata.uid === storage.claim.metadata.uid
         return isLost || hasSameClaim
       })
-      const words = { caption: mediumWords(replica), title: untranslated(directory), text: dataWords(replica) }
+      const title = untranslated(hostPathOf(world, replica) ?? directory)
+      const words = { caption: mediumWords(replica), title, text: dataWords(replica) }
       return {
         parts: [{ id, kind: 'Volume', row: 'bottom', ...words, status: isLost ? 'bad' : 'good' }],
         links: [pod, ...users].map(
