@@ -115,6 +115,15 @@ test.each([
   [[RUN, 20_000, 'kubectl exec web -- touch /mine', 1000, APPEND, APPEND], { type: 'repeated', undoneBefore: [] }],
 ])('after %j, the slip is %j', (lines, slip) => expect(progress(after(...lines))).toMatchObject({ slip }))
 
+test('a slip about an unsaved file ends when that file is saved', () => {
+  const own: LessonStep[] = [steps[3], { type: 'command', command: 'cat notes.txt', output: 'tea\n' }]
+  const slipOf = ({ history }) => progressOf(inputsOf(history), history.world.now, { steps: own, attention: {} }).slip
+  const failed = after('cat notes.txt')
+  expect(slipOf(failed)).toMatchObject({ type: 'skipped', missing: 0 })
+  const saved = applyAction(failed, { type: 'file/saved', terminal: 'main', path: pathOf('notes.txt'), text: 'tea\n' })
+  expect(slipOf(saved)).toBeUndefined()
+})
+
 test('catching up works beside an ssh session and a watch, keeps files, replays, and is one step for Undo', () => {
   const busy = enter(after('echo mine > mine.txt', 'ssh node-1'), ['kubectl get pods -w'], 'second')
   const before = applyAction(busy, { type: 'file/saved', terminal: 'main', path: pathOf('notes.txt'), text: 'edited' })

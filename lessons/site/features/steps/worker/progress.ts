@@ -57,6 +57,8 @@ export function progressOf(inputs: readonly Input[], now: number, { steps, atten
       continue
     }
     if (input.type === 'save') walk.saved.push(input)
+    if (input.type === 'save' && last.slip?.type === 'skipped' && isSameFile(steps[last.slip.missing]!, input))
+      last = {}
     if (input.type === 'save' && steps.some((step) => isSameFile(step, input))) continue
     const text = input.type === 'save' ? input.name : ''
     walk.deviations.push({ type: input.type === 'save' ? 'file' : 'fault', text, action, words: [] })
