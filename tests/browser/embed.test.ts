@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type Serving, serveSite } from '../../cli/course/site-server.ts'
 import { scaffold } from '../../cli/exercise/scaffold.ts'
 import { hostSite } from './hosting.ts'
-import { launchBrowser, SCREENSHOT_DIR } from './site.ts'
+import { confirmStartOver, launchBrowser, SCREENSHOT_DIR } from './site.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'kubefold-teacher-'))
 let browser: Browser
@@ -63,6 +63,7 @@ async function enter(frame: Frame, line: string): Promise<void> {
 async function handIn(frame: Frame, name: string): Promise<string> {
   await frame.getByRole('button', { name: 'More' }).click()
   await frame.getByRole('button', { name: 'Start over' }).click()
+  await confirmStartOver(frame)
   await frame.locator('.task.pending').waitFor()
   await frame.locator('.hand-in > summary').click()
   await frame.getByLabel('Your name').fill(name)

@@ -8,9 +8,11 @@ import { STRINGS } from '../../lessons/site/ui/strings.ts'
 import { LESSON_PAGES } from './lesson-pages.ts'
 import {
   chooseInMenu,
+  confirmStartOver,
   openWorkspace,
   runCommand,
   type Site,
+  startOver,
   startSite,
   terminalText,
   typeInto,
@@ -126,7 +128,7 @@ test('a lesson and its exercise have separate clusters, sessions and links', asy
   await page.reload()
   await waitForOutput(page, /in-exercise/)
   expect(await clusterOf(page)).toBe(STRINGS.en.exerciseCluster)
-  await chooseInMenu(page, 'Start over')
+  await startOver(page)
   await page.getByRole('button', { name: STRINGS.en.lessonCluster }).click()
   await waitForOutput(page, /in-lesson/)
   expect(await page.evaluate(() => localStorage['kubefold.session.pods/life-and-death/exercise'])).toBeUndefined()
@@ -147,6 +149,7 @@ test('a session of an earlier scene goes on with its tasks, until the user start
     .locator('.notice', { hasText: STRINGS.en.outdated })
     .getByRole('button', { name: STRINGS.en.startOver })
     .click()
+  await confirmStartOver(page)
   await page.getByRole('button', { name: STRINGS.en.startExercise }).waitFor()
   await waitForPrompt(page)
   expect(await terminalText(page)).not.toContain('hello-too')

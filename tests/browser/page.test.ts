@@ -10,6 +10,7 @@ import {
   runCommand,
   type Site,
   startCommand,
+  startOver,
   startSite,
   terminalText,
   waitForOutput,
@@ -176,6 +177,9 @@ test('the session persists across a reload', async () => {
   await page.reload()
   await waitForOutput(page, /pod\/solo created/)
   await chooseInMenu(page, 'Start over')
+  await page.getByRole('button', { name: 'Cancel' }).click()
+  await page.locator('.map [data-kind=Pod]').waitFor()
+  await startOver(page)
   await expect.poll(() => page.locator('.map [data-kind=Pod]').count()).toBe(0)
 })
 

@@ -5,13 +5,13 @@ import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { filesAfter } from '../course/project-files.ts'
 import {
-  chooseInMenu,
   HYDRATED,
   openMenu,
   runCommand,
   SCREENSHOT_DIR,
   type Site,
   seriousViolations,
+  startOver,
   startSite,
   waitForPrompt,
 } from './site.ts'
@@ -102,7 +102,7 @@ test('an edit outlasts Start over, and one that is undone stays as a backup', as
   await waitForPrompt(page)
   await runCommand(page, 'cp shop/web.yaml shop/db.yaml')
   await listedFile(page, 'db.yaml').waitFor()
-  await chooseInMenu(page, 'Start over')
+  await startOver(page)
   // This button is disabled until the new cluster has started.
   await page.locator('.stage-actions button:enabled', { hasText: 'Wait' }).waitFor()
   await page.getByText('holds your files.').waitFor()

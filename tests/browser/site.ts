@@ -143,9 +143,17 @@ export async function openMenu(page: Page): Promise<Locator> {
   return menu
 }
 
-/** Chooses an entry such as `Rewind`, `Run until idle` or `Start over`. */
+/** Chooses an entry such as `Rewind` or `Run until idle`. */
 export async function chooseInMenu(page: Page, name: string): Promise<void> {
   await (await openMenu(page)).getByRole('button', { name, exact: true }).click()
+}
+
+export const confirmStartOver = (page: Pick<Page, 'getByRole'>): Promise<void> =>
+  page.getByRole('button', { name: 'Discard and start over' }).click()
+
+export async function startOver(page: Page): Promise<void> {
+  await chooseInMenu(page, 'Start over')
+  await confirmStartOver(page)
 }
 
 /** Opens a pane by its tab, or from the menu if it has none. */

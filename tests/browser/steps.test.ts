@@ -1,10 +1,10 @@
 /** The page follows a reader who skips and repeats the steps of an essay. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import {
-  chooseInMenu,
   runCommand,
   type Site,
   seriousViolations,
+  startOver,
   startSite,
   terminalText,
   waitForOutput,
@@ -48,7 +48,7 @@ test('a skipped step is named, catching up is one step for Undo even after a rel
 
   await page.reload()
   await step('shop/web-service.yaml', 'done').waitFor()
-  await chooseInMenu(page, 'Start over')
+  await startOver(page)
   await step('kubectl run web', 'open').waitFor()
 
   await waitForPrompt(page)

@@ -18,7 +18,7 @@ export function ConfirmButton({ label, question, help, no, yes, onConfirm }: Con
   }
   return (
     <>
-      <button type="button" onClick={() => dialog.current?.showModal()}>
+      <button type="button" aria-haspopup="dialog" onClick={() => dialog.current?.showModal()}>
         {label}
       </button>
       <dialog ref={dialog} class="help exam-end" aria-label={question}>

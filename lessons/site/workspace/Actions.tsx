@@ -26,9 +26,9 @@ function Clock({ label }: { readonly label: string }): JSX.Element {
   )
 }
 
-/** It runs before the entry's own action, which may move the focus. */
+/** It runs before the entry's own action, which may move the focus. An entry's dialog is inside the menu, and would be hidden with it. */
 function closeOnChoice({ target, currentTarget }: JSX.TargetedMouseEvent<HTMLElement>): void {
-  if ((target as Element).closest('button')) currentTarget.hidePopover()
+  if ((target as Element).closest('button:not([aria-haspopup=dialog])')) currentTarget.hidePopover()
 }
 
 export function Actions(props: MenuProps): JSX.Element {

@@ -6,7 +6,6 @@ import { sendCommand, sessionQueries } from '../session/cluster-worker.ts'
 import { isAssessment } from '../session/page-kind.ts'
 import { foldUpperPane, showPane } from '../session/panes.ts'
 import { copyLink } from '../session/share.ts'
-import { startOver } from '../session/stage.ts'
 import { notify } from '../session/state.ts'
 import { showSecondTerminal } from '../session/terminals.ts'
 import { useUiState } from '../session/use-ui-state.ts'
@@ -14,6 +13,7 @@ import { activityButton, useActivities } from './Activities.tsx'
 import styles from './menu.css?inline'
 import { MENU_STRINGS } from './menu-strings.ts'
 import { PresetSelect } from './PresetSelect.tsx'
+import { StartOver } from './StartOver.tsx'
 import type { SectionProps } from './stage-props.ts'
 import { useOfferedPanes } from './use-panes.ts'
 
@@ -92,7 +92,7 @@ function Work({ kind, language, strings, origin, isPhone }: MenuProps): JSX.Elem
         <Entry label={texts.share} title={texts.shareHint} disabled={!isRunning} onClick={share} />
       )}
       <ImportButtons />
-      <Entry label={strings.startOver} onClick={() => startOver()} />
+      <StartOver label={strings.startOver} />
       {kind === 'playground' && isPhone && <PresetSelect strings={strings} preset={origin.preset} />}
     </Group>
   )

@@ -2,11 +2,14 @@
 import type { LoadError } from '../session/messages.ts'
 import { lastSession } from '../session/recording.ts'
 import { copyLink } from '../session/share.ts'
-import { keepThisSession, loadSavedSession, reopenWithoutLast, retryDownload, startOver } from '../session/stage.ts'
+import { keepThisSession, loadSavedSession, reopenWithoutLast, retryDownload } from '../session/stage.ts'
 import { dismissNotice, getState, notify } from '../session/state.ts'
 import { useUiState } from '../session/use-ui-state.ts'
+import { lazyComponent } from '../ui/lazy-component.tsx'
 import { ReloadButton } from '../ui/NotLoaded.tsx'
 import type { StringKey, Strings } from '../ui/strings.ts'
+
+const StartOver = lazyComponent(async () => (await import('./StartOver.tsx')).StartOver)
 
 const LOAD_ERROR_MESSAGES: Readonly<Record<LoadError, StringKey>> = {
   cut: 'linkCut',
@@ -41,9 +44,7 @@ export function SessionNotice({ strings }: { readonly strings: Strings }) {
         <button type="button" onClick={reopenWithoutLast}>
           {strings.goOn}
         </button>
-        <button type="button" onClick={() => startOver()}>
-          {strings.startOver}
-        </button>
+        <StartOver label={strings.startOver} />
       </div>
     )
   const howRestored = isResumed ? strings.resumed : restored ? strings.restored : undefined
@@ -53,11 +54,7 @@ export function SessionNotice({ strings }: { readonly strings: Strings }) {
   return (
     <div class="notice" role="status">
       <p>{message}</p>
-      {isOutdated && (
-        <button type="button" onClick={() => startOver()}>
-          {strings.startOver}
-        </button>
-      )}
+      {isOutdated && <StartOver label={strings.startOver} />}
       <button type="button" onClick={dismissNotice}>
         {strings.dismiss}
       </button>

@@ -14,6 +14,12 @@ const EN = {
   yourWork: 'Your work',
   share: 'Share a link',
   shareHint: 'Copy a link that replays this session',
+  startOver: {
+    question: 'Start over?',
+    help: 'This discards what you have done in this cluster, and the files that you have saved in its terminal. You cannot undo it.',
+    no: 'Cancel',
+    yes: 'Discard and start over',
+  },
 }
 
 const ZH_CN: typeof EN = {
@@ -30,6 +36,12 @@ const ZH_CN: typeof EN = {
   yourWork: '你的工作',
   share: '分享链接',
   shareHint: '复制可重放当前会话的链接',
+  startOver: {
+    question: '要重新开始吗？',
+    help: '这会丢弃你在这个集群中的操作，以及保存在它的终端里的文件，而且无法撤销。',
+    no: '取消',
+    yes: '丢弃并重新开始',
+  },
 }
 
 export const MENU_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const
