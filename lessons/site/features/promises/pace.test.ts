@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { brokenRun } from '#shared/player/fixtures.ts'
-import { paceOf, tickFrom, timeAfterSteps } from './pace.ts'
+import { openingTimeOf, paceOf, tickFrom, timeAfterSteps } from './pace.ts'
 
 const BUDGET = { max: 2, period: 400_000, minInterval: 5000 }
 const FAULT = { at: 300_000, duration: 0 }
@@ -42,4 +42,15 @@ test.each([
   [300_000, 10, 310_000],
 ])('from %i, %i steps lead to %i: one goes to the next change, but at most a second far', (time, steps, expected) => {
   expect(Math.floor(timeAfterSteps(brokenRun(), time, steps))).toBe(expected)
+})
+
+test.each([
+  ['after its set-up step', ['idle', 'holds'], [0], 1200],
+  ['at once if it is judged', ['holds'], [0], 0],
+  ['before a later step', ['idle', 'holds'], [0, 500], 0],
+  ['before it is broken', ['idle', 'broken'], [0], 0],
+])('a promise opens %s', (_when, types, steps, expected) => {
+  const changes = types.map((type, frame) => ({ frame, state: { type } }))
+  const run = { frames: { times: [0, 1200] }, properties: [{ changes }], markers: steps.map((at) => ({ at })) }
+  expect(Math.floor(openingTimeOf(run, BUDGET))).toBe(expected)
 })

@@ -41,6 +41,15 @@ export function paceOf(run: RecordedRun, faults: readonly PlannedFault[], budget
   }
 }
 
+/** An attack opens when the steps at time 0 have set the cluster up, so that the promise is judged and holds. */
+export function openingTimeOf(run: RecordedRun, { period }: AttackBudget): Millis {
+  const judged = run.properties[0]!.changes.find(({ state }) => state.type !== 'idle')
+  if (judged?.state.type !== 'holds' || judged.frame === 0) return 0
+  const time = run.frames.times[judged.frame]!
+  const skipsStep = run.markers.some(({ at }) => at > 0 && at <= time)
+  return skipsStep || time >= period ? 0 : time + SAME_TIME
+}
+
 /** One step goes to the next change, but at most a second far. */
 export function timeAfterSteps({ frames: { times } }: RecordedRun, time: Millis, steps: number): Millis {
   const now = Math.floor(time)

@@ -8,7 +8,7 @@ import { violationFrameOf } from '#shared/player/run.ts'
 import type { Scrubber } from '#shared/player/slider.ts'
 import type { AttackedRun } from '../player/attacked-run.ts'
 import { roomAt } from './budget.ts'
-import { type Clock, paceOf, SAME_TIME, timeAfterSteps } from './pace.ts'
+import { type Clock, openingTimeOf, paceOf, SAME_TIME, timeAfterSteps } from './pace.ts'
 import type { PromiseStrings } from './strings.ts'
 import { type Move, movesOf } from './targets.ts'
 import { useClock } from './use-clock.ts'
@@ -44,7 +44,8 @@ export function useAttack(setting: AttackSetting): AttackState {
   const end = axis.knots.at(-1)!
   // If nothing happens by itself, every moment is like the first.
   const isSteady = run.markers.length === 0 && violationFrameOf(run) === undefined
-  const first: Clock = { time: 0, mode: isSteady || faults.length > 0 ? 'playing' : 'waiting' }
+  const first: Clock =
+    isSteady || faults.length > 0 ? { time: 0, mode: 'playing' } : { time: openingTimeOf(run, budget), mode: 'waiting' }
   const [{ time, mode }, setClock] = useClock(isPending || isSteady ? undefined : pace, first, isHeld)
   const [latest, setLatest] = useState<Move>()
   const frame = frameAtInstant(run, time)
