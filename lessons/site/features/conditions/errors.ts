@@ -16,6 +16,8 @@ const EN = {
   atColumn: (column: number) => `Column ${column}: `,
   invalid: (reason: string) => `${reason}.`,
   suggest: (name: string) => ` Did you mean \`${name}\`?`,
+  unknownName:
+    " A condition starts from a list of objects, and reads the fields of each, as in `pods.exists(p, p.status.phase == 'Failed')`.",
   list: 'This is a list, but a condition must be true or false. Count it, as in `.size() >= 1`.',
   value: (type: string) =>
     `This has the type \`${type}\`, but a condition must be true or false. Add a comparison, such as \`>= 1\`.`,
@@ -28,6 +30,8 @@ const ZH_CN: typeof EN = {
   atColumn: (column) => `第 ${column} 列：`,
   invalid: (reason) => `条件无效（${reason}）。`,
   suggest: (name) => `你是想写 \`${name}\` 吗？`,
+  unknownName:
+    "条件要从一个对象列表写起，再读取其中每个对象的字段，例如 `pods.exists(p, p.status.phase == 'Failed')`。",
   list: '这是一个列表，而条件的值必须是真或假。请统计个数，例如加上 `.size() >= 1`。',
   value: (type) => `它的类型是 \`${type}\`，而条件的值必须是真或假。请加上比较，例如 \`>= 1\`。`,
   unmatched: (name) => `集群中没有与 \`${name}\` 匹配的对象。`,
@@ -42,7 +46,8 @@ export function conditionErrorOf(mistake: ConditionMistake, language: Language):
     const { column, compilerError, suggestion, advice } = mistake
     const place = column === undefined ? '' : words.atColumn(column)
     const reason = advice.type === 'syntax' ? words.syntax : words.invalid(compilerError)
-    return { message: place + reason + (suggestion ? words.suggest(suggestion) : ''), column }
+    const help = advice.type === 'unknown-variable' && advice.hasLists ? words.unknownName : ''
+    return { message: place + reason + (suggestion ? words.suggest(suggestion) : help), column }
   }
   if (mistake.type === 'wrong-result-type' && mistake.expected === 'bool')
     return { message: mistake.actual.startsWith('list') ? words.list : words.value(mistake.actual) }
