@@ -3,6 +3,8 @@
  * describe a simulated test.
  */
 
+import type { ServedKind } from '#engine/api/schema.ts'
+import { allServed } from '#engine/api/schema-table.ts'
 import { kindsIn } from '#engine/apiserver/resources.ts'
 import { storeOf, type World } from '#engine/cluster/world.ts'
 import { manifestMistakes } from '#engine/diagnosis/manifests/mistakes.ts'
@@ -50,19 +52,27 @@ const OBJECT_HEADER = /^(?:apiVersion|kind|metadata) *:/im
 /** Only a manifest can have these. In any other YAML file, such as a patch or the values of a chart, they are no mistakes. */
 const HEADER_MISTAKES: readonly Mistake['type'][] = ['not-an-object', 'missing-header', 'unknown-kind']
 
-function mistakesIn(world: World, { path, text }: EditedFile): readonly MistakeAt[] {
+function mistakesIn(kinds: readonly ServedKind[], { path, text }: EditedFile): readonly MistakeAt[] {
   const isManifest = !TOOL_FILE.test(path) && OBJECT_HEADER.test(text)
-  if (isManifest) return manifestMistakes(text, kindsIn(storeOf(world)))
+  if (isManifest) return manifestMistakes(text, kinds)
   return manifestMistakes(text, []).filter(({ mistake }) => !HEADER_MISTAKES.includes(mistake.type))
 }
+
+function explain({ line, mistake }: MistakeAt, language: Language): FileProblem {
+  const { statement, fix } = mistakeWording(mistake, line, language)
+  return { line, message: [statement, fix].join(language === 'en' ? ' ' : '') }
+}
+
+/** For a file that belongs to no cluster. An unknown kind is no mistake, because another file or an add-on may define it. */
+export const problemsWithoutCluster = (file: EditedFile, language: Language): readonly FileProblem[] =>
+  mistakesIn(allServed(), file)
+    .filter(({ mistake }) => mistake.type !== 'unknown-kind')
+    .map((one) => explain(one, language))
 
 export function problemsOf(world: World, file: EditedFile, language: Language): readonly FileProblem[] {
   const isHelmTemplate = /(?:^|\/)templates\//.test(file.path) && file.text.includes('{{')
   if (isHelmTemplate) return []
   if (file.withholdsHelp) return splitYaml(file.text).flatMap(decoderProblems)
-  const mistakes = mistakesIn(world, file).map(({ line, mistake }) => {
-    const { statement, fix } = mistakeWording(mistake, line, language)
-    return { line, message: [statement, fix].join(language === 'en' ? ' ' : '') }
-  })
+  const mistakes = mistakesIn(kindsIn(storeOf(world)), file).map((one) => explain(one, language))
   return [...mistakes, ...splitYaml(file.text).flatMap(checkProblems)]
 }

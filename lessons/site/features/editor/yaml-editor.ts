@@ -9,7 +9,7 @@ import {
   syntaxHighlighting,
 } from '@codemirror/language'
 import { type Diagnostic, linter, lintGutter, lintKeymap } from '@codemirror/lint'
-import { Compartment, EditorState, type Extension } from '@codemirror/state'
+import { Compartment, EditorState, type Extension, type Line } from '@codemirror/state'
 import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 import { watchTheme } from '../../platform/theme.ts'
@@ -34,6 +34,8 @@ export interface YamlEditor {
   readonly setKeys: (keys: Extension | undefined) => void
   /** Types raw terminal input. */
   readonly type: (data: string) => void
+  /** Puts the cursor on a line, and scrolls it into view. */
+  readonly showLine: (line: number) => void
   readonly focus: () => void
   readonly dispose: () => void
 }
@@ -73,9 +75,11 @@ function withCode(message: string): HTMLElement {
   return element
 }
 
+const nearestLine = ({ doc }: EditorState, line: number): Line => doc.line(Math.min(Math.max(1, line), doc.lines))
+
 function diagnosticsOf(state: EditorState, problems: readonly FileProblem[]): Diagnostic[] {
   return problems.map(({ line, message }) => {
-    const { from, to, text } = state.doc.line(Math.min(Math.max(1, line), state.doc.lines))
+    const { from, to, text } = nearestLine(state, line)
     const indent = text.length - text.trimStart().length
     return { from: Math.min(from + indent, to), to, severity: 'error', message, renderMessage: () => withCode(message) }
   })
@@ -126,6 +130,10 @@ export function openYamlEditor(parent: HTMLElement, text: string, host: YamlEdit
     insert: (typed) => view.dispatch(view.state.replaceSelection(typed)),
     setKeys: (next) => view.dispatch({ effects: keys.reconfigure(next ?? STANDARD_MODE) }),
     type: (data) => replayInput(view, data),
+    showLine: (line) => {
+      const { from } = nearestLine(view.state, line)
+      view.dispatch({ selection: { anchor: from }, effects: EditorView.scrollIntoView(from, { y: 'center' }) })
+    },
     focus: () => view.focus(),
     dispose: () => {
       stop()

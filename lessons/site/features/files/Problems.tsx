@@ -7,7 +7,8 @@ import { fileStrings } from './strings.ts'
 export function Problems({ problems }: { readonly problems: readonly FileProblem[] }): JSX.Element {
   if (problems.length === 0) return <p class="quiet">{fileStrings().noProblems}</p>
   return (
-    <ul class="problems">
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a list that scrolls must be reachable by keyboard
+    <ul class="problems" tabIndex={0}>
       {problems.map(({ line, message: label }) => (
         <li key={`${line} ${label}`}>
           <b>{fileStrings().atLine.replace('{line}', String(line))}</b> <InlineCode text={label} />

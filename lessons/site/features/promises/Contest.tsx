@@ -24,19 +24,20 @@ export function Contest({ turn, setTurn, next, ...attack }: ContestProps): JSX.E
   const search = (): void => void (trial.isRunning || trial.counterexample || trial.start())
   useEffect(() => void (isSearch && search()), [isSearch])
   useEffect(() => void (faults.length > 0 && trial.search.warm()), [faults.length > 0])
+  const isRunning = isSearch && trial.isRunning
+  const stop = (): void => {
+    trial.search.stop()
+    setTurn('attack')
+  }
+  const start = isSearch ? search : (): void => setTurn('search')
   if (found) return <Counterexample setting={setting} playback={found} actions={next} />
   return (
     <Attack
       {...attack}
       heading={isSearch ? headingOfTrial(trial, setting.language) : undefined}
       actions={
-        <button
-          type="button"
-          class="main"
-          aria-disabled={isSearch && trial.isRunning}
-          onClick={isSearch ? search : () => setTurn('search')}
-        >
-          {strings.stages.search}
+        <button type="button" class="main" onClick={isRunning ? stop : start}>
+          {isRunning ? strings.stop : strings.stages.search}
         </button>
       }
     />

@@ -47,7 +47,7 @@ const VIEWS = { write: WriteStage, attack: ContestStage, search: ContestStage, r
 
 /** The stages that More leads to. The main button leads to the next one. */
 const DETOURS: Readonly<Record<PromiseStage, readonly PromiseStage[]>> = {
-  write: ['attack'],
+  write: [],
   attack: ['write', 'repair'],
   search: ['attack'],
   repair: ['attack'],

@@ -12,33 +12,23 @@ import { FileListing } from '../player/parts.tsx'
 import type { Bound } from '../search/state.ts'
 import { Attack } from './Attack.tsx'
 import { Counterexample } from './Counterexample.tsx'
+import { hintsOfCard } from './hints.tsx'
 import { applicationFiles, filesPane, textPanes } from './panes.tsx'
 import type { Setting, StageProps } from './setting.ts'
 import { PROMISE_STRINGS } from './strings.ts'
-import { headingOfTrial, type Trial, useTrial } from './trial.tsx'
+import { findingText, headingOfTrial, obstacleOf, type Trial, useTrial } from './trial.tsx'
 import { hasOutdatedFiles } from './work.ts'
 
 const FilesEditor = lazyComponent(async () => (await import('../files/FilesEditor.tsx')).FilesEditor)
 
-const reveal = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' })
-
-/** The solution follows the last hint. */
-const Hints = ({ task, setting: { language }, work }: StageProps): JSX.Element => (
-  <div class="promise-hints" aria-live="polite" tabIndex={work.hints > 0 ? 0 : -1}>
-    {task.hints.slice(0, work.hints).map((hint) => (
-      <p key={hint.en} ref={reveal}>
-        {prose(hint[language])}
-      </p>
-    ))}
-    {work.hints >= task.hints.length && (
-      <div ref={reveal}>
-        {Object.entries(task.solution).map(([name, text]) => (
-          <FileListing key={name} title={PROMISE_STRINGS[language].solution(name)} text={text} />
-        ))}
-      </div>
-    )}
-  </div>
-)
+/** The solution comes with the last hint. */
+function hintsOf({ task: { hints, solution }, setting: { language } }: StageProps): readonly ComponentChildren[] {
+  const listings = Object.entries(solution).map(([name, text]) => (
+    <FileListing key={name} title={PROMISE_STRINGS[language].solution(name)} text={text} />
+  ))
+  const texts = hints.map((hint) => prose(hint[language]))
+  return [...texts.slice(0, -1), [texts.at(-1), listings]]
+}
 
 interface EditingProps extends StageProps {
   readonly trial: Trial
@@ -57,12 +47,16 @@ function Editing(props: EditingProps): JSX.Element {
   }
   const isTooLong = !isRepair(work.files)
   const test = (): void => void (trial.isRunning || isTooLong || onTest())
-  const hintsLeft = Math.max(0, task.hints.length - work.hints)
+  const files = applicationFiles(source.files)
+  const obstacle = obstacleOf(trial)
+  const cited = obstacle && obstacle.file in files ? { ...obstacle, message: findingText(obstacle) } : undefined
+  const intro = hasOutdatedFiles(work) ? strings.outdated : prose(strings.repairIntro(task.budget))
   return (
     <Card
       {...setting}
-      lead={isTooLong ? strings.tooLong : hasOutdatedFiles(work) ? strings.outdated : strings.repairIntro(task.budget)}
+      lead={isTooLong ? strings.tooLong : intro}
       {...(!trial.counterexample && headingOfTrial(trial, language))}
+      {...(cited && { lead: strings.undecidedAt(`${cited.file}:${cited.line}`) })}
       panes={[filesPane(strings.originals, task, task.files)]}
       tools={
         <>
@@ -70,25 +64,20 @@ function Editing(props: EditingProps): JSX.Element {
           <ConfirmButton {...strings.reset} onConfirm={() => change({ files: {} })} />
         </>
       }
-      chart={<Hints {...props} />}
-      controls={
+      {...hintsOfCard(hintsOf(props), work.hints, (hints) => change({ hints }), strings)}
+      actions={
         <button
           type="button"
-          aria-disabled={hintsLeft === 0}
-          onClick={() => hintsLeft > 0 && change({ hints: work.hints + 1 })}
+          class="main"
+          aria-disabled={isTooLong}
+          onClick={trial.isRunning ? trial.search.stop : test}
         >
-          {strings.hint}
-        </button>
-      }
-      status={strings.hintsLeft(hintsLeft)}
-      actions={
-        <button type="button" class="main" aria-disabled={trial.isRunning || isTooLong} onClick={test}>
-          {strings.testRepair}
+          {trial.isRunning ? strings.stop : strings.testRepair}
         </button>
       }
     >
       <div class="promise-editor">
-        <FilesEditor files={applicationFiles(source.files)} editable={task.editable} onChange={edit} onSave={test} />
+        <FilesEditor {...{ files, cited }} editable={task.editable} onChange={edit} onSave={test} />
       </div>
     </Card>
   )

@@ -12,7 +12,11 @@ export function Surface({ children, ...attributes }: JSX.HTMLAttributes<HTMLDivE
       focused = root.contains(target as Element) ? (target as Element) : undefined
     }
     const observer = new MutationObserver(() => {
-      if (focused?.isConnected === false) root.querySelector<HTMLElement>('.player')?.focus({ preventScroll: true })
+      if (focused?.isConnected !== false) return
+      // A counterexample plays by itself, so the next thing to do is its main button.
+      const next =
+        root.querySelector<HTMLElement>('.live-player .player-actions .main') ?? root.querySelector('.player')
+      next?.focus({ preventScroll: true })
     })
     observer.observe(root, { childList: true, subtree: true })
     document.addEventListener('focusin', remember)

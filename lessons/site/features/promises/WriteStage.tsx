@@ -3,16 +3,18 @@ import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { repairedSource, withCondition } from '#exercises/promises/task.ts'
 import { ClusterDrawing } from '#shared/drawing/drawing.ts'
+import { prose } from '#shared/markup.ts'
 import { Card } from '#shared/player/card.ts'
 import { drawingOf } from '#shared/player/run-drawing.ts'
 import { ConditionInput } from '../conditions/ConditionInput.tsx'
 import type { ConditionError } from '../conditions/errors.ts'
 import { useAnswer } from '../player/connection.ts'
 import { Counterexample } from './Counterexample.tsx'
-import { filesPane, textPanes } from './panes.tsx'
+import { hintsOfCard } from './hints.tsx'
+import { filesPane } from './panes.tsx'
 import { SEED, type StageProps } from './setting.ts'
 import { PROMISE_STRINGS, type PromiseStrings } from './strings.ts'
-import { headingOfTrial, type Trial, useTrial } from './trial.tsx'
+import { headingOfTrial, progressOf, type Trial, useTrial } from './trial.tsx'
 import { CONDITION_LENGTH } from './work.ts'
 
 function outcomeOf(onBroken: Trial, onSolution: Trial): keyof PromiseStrings['written'] | undefined {
@@ -30,16 +32,8 @@ interface WritingProps extends StageProps {
   readonly onTest: (condition: string) => void
 }
 
-function Writing({
-  task,
-  setting,
-  work: { condition },
-  change,
-  goTo,
-  outcome,
-  trial,
-  onTest,
-}: WritingProps): JSX.Element {
+function Writing({ task, setting, work, change, goTo, outcome, trial, onTest }: WritingProps): JSX.Element {
+  const { condition } = work
   const { language, source, connection } = setting
   const strings = PROMISE_STRINGS[language]
   const { keyword, answer } = task.condition!
@@ -53,27 +47,36 @@ function Writing({
     setRead('message' in result ? { text, error: result } : undefined)
     if (!('message' in result)) onTest(text)
   }
+  const [shownHints, showHints] = useState(0)
+  const hints = [task.conditionHint?.[language] ?? [], strings.answer(answer)].flat().map((hint) => prose(hint))
   const isRight = outcome === 'right'
   const isEmpty = condition.trim() === ''
+  const attack = (): void => goTo('attack')
+  const test = (): void => void (isEmpty || submit(condition))
+  const [label, act] = isRight ? [strings.stages.attack, attack] : [strings.testCondition, test]
   return (
     <Card
       {...setting}
-      lead={outcome ? strings.written[outcome] : strings.writeIntro[keyword]}
+      lead={outcome ? [strings.written[outcome], progressOf(trial, language)] : strings.writeIntro[keyword]}
       {...(outcome === 'inconclusive' && headingOfTrial(trial, language))}
-      panes={[
-        ...textPanes(strings.hint, task.conditionHint?.[language]),
-        filesPane(strings.files, { ...task, shownCheck: undefined }, task.files),
-        ...textPanes(strings.answer, `\`${answer}\``),
-      ]}
+      panes={[filesPane(strings.files, { ...task, shownCheck: undefined }, task.files)]}
+      {...hintsOfCard(hints, shownHints, showHints, strings)}
       actions={
-        <button
-          type="button"
-          class="main"
-          aria-disabled={isEmpty}
-          onClick={() => (isRight ? goTo('attack') : isEmpty || submit(condition))}
-        >
-          {isRight ? strings.stages.attack : strings.testCondition}
-        </button>
+        <>
+          {!isRight && (
+            <button type="button" onClick={attack}>
+              {strings.skip}
+            </button>
+          )}
+          <button
+            type="button"
+            class="main"
+            aria-disabled={isEmpty}
+            onClick={trial.isRunning ? trial.search.stop : act}
+          >
+            {trial.isRunning ? strings.stop : label}
+          </button>
+        </>
       }
     >
       <div class="promise-condition">
@@ -105,18 +108,23 @@ export function WriteStage(props: StageProps): JSX.Element {
   const onTest = (text: string): void => {
     setTesting(true)
     onSolution.search.clear()
-    onBroken.search.start(withCondition(setting.source, open, text))
+    onBroken.search.start(withCondition(setting.source, open, text), { stopsAtFirstViolation: true })
   }
   const outcome = outcomeOf(onBroken, onSolution)
   const hasFailed = onBroken.verdict === 'broken'
   useEffect(() => void (hasFailed && isTesting && !onSolution.verdict && onSolution.start()), [hasFailed])
+  const plan = onSolution.counterexample?.plan
+  const isUnevaluable = useAnswer(async () => {
+    const track = plan && (await setting.connection.about({ source: solved, plan })('condition', work.condition, 'en'))
+    return track && 'changes' in track && track.changes.some(({ state }) => state.type === 'idle')
+  }, [plan]).value
   if (!isTesting || !onSolution.counterexample)
     return <Writing {...props} outcome={outcome} trial={hasFailed ? onSolution : onBroken} onTest={onTest} />
   return (
     <Counterexample
       setting={{ ...setting, source: solved, panes: [] }}
       playback={onSolution.counterexample}
-      note={strings.written.tooStrict}
+      note={isUnevaluable ? strings.unevaluable : strings.written.tooStrict}
       actions={
         <button type="button" class="main" onClick={() => setTesting(false)}>
           {strings.stages.write}

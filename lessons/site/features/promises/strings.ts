@@ -80,9 +80,12 @@ const EN = {
   searching: 'Searching',
   trying: 'The search has the same faults as you. It tries one target and moment after another.',
   shrinking: 'The search has broken the promise, and is looking for a simpler way to do it.',
-  runsSoFar: (count: number) => `${counted(count, 'run')} so far`,
+  runsSoFar: (count: number, planned: number) =>
+    planned > count ? `${count} of about ${planned} runs` : `${counted(count, 'run')} so far`,
+  stop: 'Stop the search',
   noVerdict: 'No verdict',
   undecided: 'The promise could not be tested, for this reason:',
+  undecidedAt: (place: string) => `The promise could not be tested, because of the problem at ${place}.`,
   crashed: 'The search failed. If this computer is offline or short of memory, fix that and try again.',
   kept: 'Promise kept',
   scope: (count: number, budget: AttackBudget) =>
@@ -103,7 +106,10 @@ const EN = {
       'Write a condition that is true only when the promise is broken. We test it twice: it must catch the flaw in these manifests, and accept a repaired version.',
   },
   testCondition: 'Test the condition',
-  answer: 'Answer',
+  skip: 'Skip',
+  answer: (condition: string) => `One answer is \`${condition}\`.`,
+  unevaluable:
+    'The condition could not be evaluated, which counts as broken. Test an optional field with has() before you read it.',
   written: {
     onBroken: 'Test 1 of 2: does it catch the flaw?',
     onSolution: 'It fails on the flawed manifests. Test 2 of 2: does it accept the repaired ones?',
@@ -113,7 +119,7 @@ const EN = {
     right: 'Your condition catches the flaw, and accepts the repaired manifests.',
   },
   repairIntro: (budget: AttackBudget) =>
-    `Edit the files until the promise holds in every case with ${boundText(budget).en}.`,
+    `Edit the files until the promise holds in every case with ${boundText(budget).en}. To add an object, write it below a line with \`---\`.`,
   outdated:
     'This promise has changed since you edited these files. To get its current files, choose More and then Reset.',
   testRepair: 'Test the repair',
@@ -192,9 +198,11 @@ const ZH_CN: typeof EN = {
   searching: '正在搜索',
   trying: '搜索能用的故障和你一样。它会逐一尝试各个目标和时刻。',
   shrinking: '搜索已经打破了承诺，正在寻找更简单的做法。',
-  runsSoFar: (count) => `已运行 ${count} 次`,
+  runsSoFar: (count, planned) => (planned > count ? `已运行 ${count} 次，共约 ${planned} 次` : `已运行 ${count} 次`),
+  stop: '停止搜索',
   noVerdict: '没有结论',
   undecided: '无法测试这个承诺，原因如下：',
+  undecidedAt: (place) => `${place} 处有问题，因此无法测试这个承诺。`,
   crashed: '搜索失败。如果这台计算机已离线或内存不足，请解决后重试。',
   kept: '承诺守住了',
   scope: (count, budget) =>
@@ -212,7 +220,9 @@ const ZH_CN: typeof EN = {
     never: '写一个条件：只有承诺被打破时，它才为真。我们会测试两次：它必须能发现这些清单的缺陷，并且接受修复后的版本。',
   },
   testCondition: '测试条件',
-  answer: '参考答案',
+  skip: '跳过',
+  answer: (condition) => `参考答案：\`${condition}\``,
+  unevaluable: '条件无法求值，这也算作被打破。读取可选字段之前，请先用 has() 检测它。',
   written: {
     onBroken: '测试 1/2：它能发现缺陷吗？',
     onSolution: '它拒绝了有缺陷的清单。测试 2/2：它接受修复后的清单吗？',
@@ -221,7 +231,8 @@ const ZH_CN: typeof EN = {
     inconclusive: '搜索无法判定你的条件。',
     right: '你的条件发现了缺陷，也接受了修复后的清单。',
   },
-  repairIntro: (budget) => `修改文件，直到承诺在限定范围（${boundText(budget)['zh-cn']}）的每种情况下都成立。`,
+  repairIntro: (budget) =>
+    `修改文件，直到承诺在限定范围（${boundText(budget)['zh-cn']}）的每种情况下都成立。要添加对象，先加一行 \`---\`，再写在它下面。`,
   outdated: '在你修改这些文件之后，这个承诺有了变化。要获取当前的文件，请依次选择“更多”和“重置”。',
   testRepair: '测试修复',
   solution: (file) => `查看 ${file} 的参考解答`,

@@ -1,10 +1,11 @@
 /** A search for a case that breaks a promise. */
+import type { JSX } from 'preact'
 import type { CheckSource } from '#engine/check/model/run-plan.ts'
 import type { PromiseVerdict } from '#exercises/promises/task.ts'
 import type { CardProps } from '#shared/player/card.ts'
 import type { Language } from '../../platform/language.ts'
 import type { Search } from '../search/create-search.ts'
-import { isSearching, type ShownPlayback, type ShownResult } from '../search/state.ts'
+import { isSearching, type ShownFinding, type ShownPlayback, type ShownResult } from '../search/state.ts'
 import { useSearch } from '../search/use-search.ts'
 import { PROMISE_STRINGS } from './strings.ts'
 
@@ -42,23 +43,34 @@ export function useTrial(source: CheckSource, key?: string): Trial {
   }
 }
 
+export function progressOf({ search: { state }, isRunning }: Trial, language: Language): JSX.Element {
+  const { count = 0, planned = 0 } = state.checks[0]?.rounds[0] ?? {}
+  // A screen reader would announce every number.
+  return (
+    <small aria-hidden="true">{isRunning && count > 1 && PROMISE_STRINGS[language].runsSoFar(count, planned)}</small>
+  )
+}
+
+/** The finding that has kept the search from a verdict. */
+export const obstacleOf = ({ verdict, result }: Trial): ShownFinding | undefined =>
+  verdict === 'inconclusive' ? result?.findings.find(({ role }) => role !== 'advice') : undefined
+
+export const findingText = ({ headline, fix = '' }: ShownFinding): string =>
+  `${headline.replace(/[^.?]$/, '$&.')} ${fix}`.trim()
+
 /** What a card says about a search that has nothing to play. */
-export function headingOfTrial(
-  { search: { state }, isRunning, verdict, result }: Trial,
-  language: Language,
-): Pick<CardProps, 'verdict' | 'lead'> | undefined {
+export function headingOfTrial(trial: Trial, language: Language): Pick<CardProps, 'verdict' | 'lead'> | undefined {
+  const { isRunning, verdict, result } = trial
+  const { state } = trial.search
   const strings = PROMISE_STRINGS[language]
   if (isRunning) {
-    const count = state.checks[0]?.rounds[0]?.count ?? 0
-    // A screen reader would announce every number.
-    const progress = <small aria-hidden="true">{count > 1 && strings.runsSoFar(count)}</small>
     const doing = state.status === 'shrinking' ? strings.shrinking : strings.trying
-    return { verdict: { look: 'idle', text: strings.searching }, lead: [doing, progress] }
+    return { verdict: { look: 'idle', text: strings.searching }, lead: [doing, progressOf(trial, language)] }
   }
   if (!verdict || verdict === 'kept') return undefined
-  const finding = result?.findings.find(({ role }) => role !== 'advice')
+  const finding = obstacleOf(trial)
   const reason = finding
-    ? `${finding.file}:${finding.line}: ${finding.headline} ${finding.fix ?? ''}`
+    ? `${finding.file}:${finding.line}: ${findingText(finding)}`
     : (state.crash ?? result?.expectations.find((one) => one.verdict !== 'held')?.reason)
   const details = <small lang="en">{reason}</small>
   return {

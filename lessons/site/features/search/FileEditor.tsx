@@ -1,6 +1,7 @@
 /** An editor for a Check or its manifests, which shows mistakes on their lines. Give it a `key` for each file. */
 import type { JSX } from 'preact'
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
+import { pageLanguage } from '../../platform/language.ts'
 import type { FileProblem } from '../editor/problems.ts'
 import { openYamlEditor, type YamlEditor } from '../editor/yaml-editor.ts'
 import { problemsIn } from './problems.ts'
@@ -13,6 +14,8 @@ interface FileEditorProps {
   /** Ctrl-S */
   readonly onSave: () => void
   readonly isReadOnly?: boolean
+  /** The editor scrolls to this line, and puts the cursor there. */
+  readonly citedLine?: number | undefined
   readonly onProblems?: (problems: readonly FileProblem[]) => void
 }
 
@@ -24,7 +27,7 @@ const isManifestPath = (path: string): boolean =>
 const asInEditor = (text: string): string => text.replace(/\r\n?/g, '\n')
 
 export function FileEditor(props: FileEditorProps): JSX.Element {
-  const { path, text } = props
+  const { path, text, citedLine } = props
   const element = useRef<HTMLDivElement>(null)
   const editor = useRef<YamlEditor>()
   const latest = useRef(props)
@@ -35,7 +38,7 @@ export function FileEditor(props: FileEditorProps): JSX.Element {
       save: () => latest.current.onSave(),
       changed: (edited) => edited !== asInEditor(latest.current.text) && latest.current.onChange(edited),
       problems: async (edited) => {
-        const found = isManifestPath(path) ? await problemsIn(edited) : []
+        const found = isManifestPath(path) ? await problemsIn(edited, pageLanguage()) : []
         latest.current.onProblems?.(found)
         return found
       },
@@ -43,6 +46,7 @@ export function FileEditor(props: FileEditorProps): JSX.Element {
     editor.current.setReadOnly(props.isReadOnly ?? false)
     return editor.current.dispose
   }, [])
+  useEffect(() => void (citedLine && editor.current!.showLine(citedLine)), [citedLine])
   useLayoutEffect(() => {
     if (editor.current?.text() !== asInEditor(text)) editor.current?.setText(text)
   }, [text])

@@ -2,16 +2,17 @@
 import { readManifests } from '#engine/check/load/files/read-manifests.ts'
 import { isCheck } from '#engine/check/model/kinds.ts'
 import { readCheckFile } from '#engine/check/specs/file/read-check.ts'
+import type { Language } from '../../platform/language.ts'
 import { pageEvents } from '../../platform/worker-server.ts'
 import { hostFor } from '../../session/worker/check-host.ts'
-import type { FileProblem } from '../editor/problems.ts'
+import { type FileProblem, problemsWithoutCluster } from '../editor/problems.ts'
 import type { SearchEvents } from './protocol.ts'
 import { searchServer } from './worker/serve.ts'
 
 export const handle = searchServer(pageEvents<SearchEvents>().respond, hostFor)
 
 /** The mistakes in the text of an editor. */
-export function problemsIn(text: string): readonly FileProblem[] {
+export function problemsIn(text: string, language: Language): readonly FileProblem[] {
   const { manifests, findings } = readManifests(text, 'check.yaml')
   const checkProblems = manifests
     .filter(({ object }) => isCheck(object))
@@ -22,5 +23,7 @@ export function problemsIn(text: string): readonly FileProblem[] {
         message: `${message}. ${fix}`.trim(),
       }))
     })
-  return [...findings.map(({ place, message }) => ({ line: place.line, message })), ...checkProblems]
+  const explained = problemsWithoutCluster({ path: 'check.yaml', text }, language)
+  const unreadable = findings.map(({ place, message }) => ({ line: place.line, message }))
+  return [...(explained.length > 0 ? explained : unreadable), ...checkProblems]
 }
