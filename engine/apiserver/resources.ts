@@ -18,7 +18,7 @@ import type { KubeObject, ResourceName } from '../api/object.ts'
 import type { ServedKind } from '../api/schema.ts'
 import { allServed, resourceNameOf } from '../api/schema-table.ts'
 import type { CustomResourceDefinition } from '../api/types.generated.ts'
-import { getObject, listObjects, type Store } from '../etcd/store.ts'
+import { getObject, lenientStore, listObjects, type Store } from '../etcd/store.ts'
 import { strategyFor } from '../kinds/index.ts'
 import { partialStrategyOf } from '../kinds/partial-strategies.ts'
 import { lazy } from '../std/cache.ts'
@@ -118,7 +118,7 @@ export function withConversion(resource: Resource, { definition, convert }: Webh
 
 /** All served kinds and versions, as listed by discovery. */
 export function kindsIn(store: Store): readonly ServedKind[] {
-  const definitions = listObjects(store, CRD_RESOURCE) as readonly CustomResourceDefinition[]
+  const definitions = listObjects(lenientStore(store), CRD_RESOURCE) as readonly CustomResourceDefinition[]
   return definitions.length === 0 ? allServed() : [...allServed(), ...discovered(definitions)]
 }
 

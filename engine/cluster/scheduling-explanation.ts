@@ -5,6 +5,7 @@
 
 import type { Pod } from '../api/types.generated.ts'
 import { viewOf } from '../client/view.ts'
+import { lenientStore } from '../etcd/store.ts'
 import { uncachedAlgorithm } from '../scheduler/algorithm.ts'
 import { forgetPod, removePod } from '../scheduler/cache/snapshot.ts'
 import { runFilterPlugins, runPreFilterPlugins, runScorePlugins, sumScores } from '../scheduler/framework.ts'
@@ -47,14 +48,14 @@ function schedulerWithout({ scheduler }: World, { spec }: Pod, key: string): Wor
   return { ...scheduler, snapshot: spec.nodeName ? removePod(snapshot, key, spec.nodeName) : snapshot }
 }
 
-/** Undefined if the Pod's `schedulerName` matches no scheduler profile. */
+/** Undefined if the Pod's `schedulerName` matches no scheduler profile. In an observed world, it rests on what has been read. */
 export function explainPodScheduling(world: World, pod: Pod): SchedulingExplanation | undefined {
   const key = `${pod.metadata.namespace}/${pod.metadata.name}`
   const slice = schedulerWithout(world, pod, key)
   const profile = profileOf(slice, pod)
   if (!profile) return undefined
   const cluster = uncachedAlgorithm.cluster(
-    cycleStateOf(slice, profile, viewOf(storeOf(world), simulationContextOf(world))),
+    cycleStateOf(slice, profile, viewOf(lenientStore(storeOf(world)), simulationContextOf(world))),
   )
   const podInfo = podInfoOf(withoutNodeName(pod), key)
   const nameAt = (slot: number): string => cluster.nodes[slot]!.nodeInfo.name

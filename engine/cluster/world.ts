@@ -162,6 +162,8 @@ export interface World {
   readonly assumedWebhooks?: AssumedWebhooks
   /** Set if the host application serves the cluster. It is a function so that saving drops it. */
   readonly hostKeys?: () => HostKeys
+  /** In a world that was observed, the ends of the logs that were read, by `NAMESPACE/POD/CONTAINER`. */
+  readonly observedLogs?: Readonly<Record<string, string>> | undefined
 }
 
 export const NO_FAULTS: Faults = {
@@ -184,6 +186,9 @@ export const simulationContextOf = (world: World): SimulationContext => ({
 })
 
 export const storeOf = (world: World): Store => world.server.store
+
+/** It was read from a real cluster (`observed/world.ts`). It has no machines, and its time stands still. */
+export const isObserved = (world: World): boolean => storeOf(world).coverage !== undefined
 
 export const allPods = (world: World): readonly Pod[] => listObjects(storeOf(world), 'pods') as readonly Pod[]
 

@@ -8,10 +8,11 @@
  * changes).
  */
 
-import { type Key, type KubeObject, keyOf, type ResourceName } from '../api/object.ts'
+import { type Key, type KubeObject, keyOf, nameOf as nameInKey, namespaceOf, type ResourceName } from '../api/object.ts'
 import type { StoredObject } from '../api/resource-types.ts'
 import type { CompactEvent } from '../kinds/core/event/compact.ts'
 import { cacheSlot, memoize } from '../std/cache.ts'
+import { getOwn } from '../std/own.ts'
 import {
   deleteSorted,
   emptySorted,
@@ -31,6 +32,7 @@ import {
 } from '../std/sorted.ts'
 import { type Subtrees, subtreesBetween, visitDifferences } from '../std/sorted-differences.ts'
 import { type ChangeLog, EMPTY_LOG, latestChanges, logSize, withChange } from './change-log.ts'
+import { type Coverage, requireAnswered } from './coverage.ts'
 import { type CompactEventChange, EMPTY_EVENT_STORE, EVENTS, type EventStore, putCompactEvent } from './event-store.ts'
 import { eventAt, expandEvent, involvedObjectOf, visitEvents, withEvent } from './event-store-reader.ts'
 
@@ -68,6 +70,8 @@ export interface Store {
    * a bracket belong to deleted-namespaces.ts and allocation-round.ts in apiserver/.
    */
   readonly deletionCounts: Sorted<number>
+  /** Only a store that was read from a real cluster has one. Such a store is never written to. */
+  readonly coverage?: Coverage
 }
 
 export interface IndexRule {
@@ -93,10 +97,16 @@ export const emptyStore = (): Store => ({
 export const collectionOf = (store: Store, resource: ResourceName): Collection =>
   getNamed(store.collections, resource) ?? EMPTY_COLLECTION
 
-export const getObject = <R extends ResourceName>(store: Store, resource: R, key: Key): StoredObject<R> | undefined =>
-  (resource === EVENTS ? eventAt(store.events, key) : getSorted(collectionOf(store, resource).objects, key)) as
-    | StoredObject<R>
-    | undefined
+/** For a caller that only wants to know what has been seen, and concludes nothing from an absence. */
+export const lenientStore = (store: Store): Store =>
+  store.coverage ? { ...store, coverage: { ...store.coverage, isLenient: true } } : store
+
+export function getObject<R extends ResourceName>(store: Store, resource: R, key: Key): StoredObject<R> | undefined {
+  const found = resource === EVENTS ? eventAt(store.events, key) : getSorted(collectionOf(store, resource).objects, key)
+  // No object has an empty name, which callers pass for a field that is not set.
+  if (found || !store.coverage || nameInKey(key) === '') return found as StoredObject<R> | undefined
+  return requireAnswered(store.coverage, { resource, namespace: namespaceOf(key), name: nameInKey(key) })
+}
 
 /** `'/'` is the character before `'0'`: the keys of a namespace are those from `ns/` to `ns0`. */
 const namespaceRange = (namespace: string): readonly [Key, Key] => [`${namespace}/`, `${namespace}0`]
@@ -115,14 +125,17 @@ export function objectsBetween(store: Store, resource: ResourceName, from?: Key,
   return objects
 }
 
-export const listObjects = <R extends ResourceName>(
+export function listObjects<R extends ResourceName>(
   store: Store,
   resource: R,
   namespace?: string,
-): readonly StoredObject<R>[] =>
-  (namespace
+): readonly StoredObject<R>[] {
+  if (store.coverage) requireAnswered(store.coverage, { resource, namespace })
+  const objects = namespace
     ? objectsBetween(store, resource, ...namespaceRange(namespace))
-    : objectsBetween(store, resource)) as readonly StoredObject<R>[]
+    : objectsBetween(store, resource)
+  return objects as readonly StoredObject<R>[]
+}
 
 export interface Page {
   readonly objects: readonly KubeObject[]
@@ -138,6 +151,7 @@ export function pageOfObjects(
   limit: number,
   keep: (object: KubeObject) => boolean,
 ): Page {
+  if (store.coverage) requireAnswered(store.coverage, { resource, namespace: range.namespace })
   const [start, end] = range.namespace ? namespaceRange(range.namespace) : [undefined, undefined]
   const objects: KubeObject[] = []
   let next: Key | undefined
@@ -150,7 +164,11 @@ export function pageOfObjects(
   return { objects, next }
 }
 
+/** The value of an index is the uid of an owner, or starts with a namespace, or else may be found in the whole cluster. */
 export function keysByIndex(store: Store, resource: ResourceName, index: string, value: string): readonly Key[] {
+  const { coverage } = store
+  if (coverage)
+    requireAnswered(coverage, { resource, namespace: getOwn(coverage.namespaceByUid, value) ?? namespaceOf(value) })
   const entries = collectionOf(store, resource).indexes[index]
   const keys = entries && getSorted(entries, value)
   return keys ? keysOf(keys) : []

@@ -1,0 +1,48 @@
+/**
+ * What was read of a real cluster. A store with a coverage answers a lookup in one of three ways: with the object, with its absence, or by
+ * throwing `Unread`. So no logic can mistake what was not read for what does not exist, and code that can do without a lookup has to say so.
+ */
+
+import type { ResourceName } from '../api/object.ts'
+
+/** A list, or with `name` one object. Without `namespace`, it is about the whole cluster. */
+export interface Lookup {
+  readonly resource: ResourceName
+  readonly namespace?: string | undefined
+  readonly name?: string | undefined
+}
+
+export interface Coverage {
+  /** The lists that were read to their end, and the objects that were not found, by `lookupKey`. */
+  readonly answered: Readonly<Record<string, true>>
+  /** An owner and its dependents share a namespace, so this tells which list holds the dependents. */
+  readonly namespaceByUid: Readonly<Record<string, string>>
+  /** Every lookup is answered from what was seen. */
+  readonly isLenient?: true
+}
+
+export interface Unread extends Error {
+  readonly lookup: Lookup
+}
+
+export const isUnread = (thrown: unknown): thrown is Unread => thrown instanceof Error && 'lookup' in thrown
+
+export const lookupKey = ({ resource, namespace = '', name = '' }: Lookup): string => `${resource} ${namespace}/${name}`
+
+export const isAnswered = ({ answered, isLenient }: Coverage, { resource, namespace, name }: Lookup): boolean =>
+  isLenient ??
+  [{ resource }, { resource, namespace }, { resource, namespace, name }].some((one) => answered[lookupKey(one)])
+
+export function requireAnswered(coverage: Coverage, lookup: Lookup): undefined {
+  if (!isAnswered(coverage, lookup)) throw Object.assign(new Error(`${lookupKey(lookup)} was not read`), { lookup })
+}
+
+/** Undefined if `read` needs something that was not read. */
+export function ifRead<Result>(read: () => Result): Result | undefined {
+  try {
+    return read()
+  } catch (thrown) {
+    if (isUnread(thrown)) return undefined
+    throw thrown
+  }
+}
