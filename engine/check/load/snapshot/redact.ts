@@ -40,7 +40,7 @@ const COPY_ANNOTATION = /(applied|original|last-handled)[\w-]*$/
 /** Any other annotation of a Secret may repeat one of its values. */
 const OWNER_ANNOTATION = /^(meta\.helm\.sh|helm\.sh|argocd\.argoproj\.io|kustomize\.toolkit\.fluxcd\.io)\//
 
-function safeAnnotations(object: JsonObject): JsonObject {
+export function safeAnnotations(object: JsonObject): JsonObject {
   const kept = Object.entries(jsonMapAt(object, 'metadata', 'annotations')).filter(
     ([key]) => !COPY_ANNOTATION.test(key),
   )

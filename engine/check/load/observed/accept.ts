@@ -1,0 +1,91 @@
+/** Turns what a cluster or a dump has sent into an object that the engine can rely on. */
+import { decode } from '../../../api/decode.ts'
+import type { KubeObject, ResourceName } from '../../../api/object.ts'
+import { podTemplatePathOf } from '../../../api/pod-template.ts'
+import { kindOfObject, resourceNameOf, splitGroupVersion } from '../../../api/schema-table.ts'
+import type { EventsV1Event } from '../../../api/types.generated.ts'
+import type { ObservedObject } from '../../../cluster/observed/observation.ts'
+import { EVENTS } from '../../../etcd/event-store.ts'
+import { toCoreEvent } from '../../../kinds/events/event/convert.ts'
+import {
+  isList,
+  isMap,
+  type JsonObject,
+  jsonAtPath,
+  jsonListAt,
+  jsonMapAt,
+  jsonTextAt,
+} from '../../../std/json-value.ts'
+
+/** The API server's own guess for a kind that it does not know. */
+const guessedPlural = (kind: string): string =>
+  kind
+    .toLowerCase()
+    .replace(/(?<=[^aeiou])y$/, 'ie')
+    .replace(/s$/, 'se')
+    .concat('s')
+
+export function resourceOfKind(apiVersion: string, kind: string): ResourceName {
+  const served = kindOfObject(apiVersion, kind)
+  if (served) return kind === 'Event' ? EVENTS : resourceNameOf(served)
+  const [, group] = splitGroupVersion(apiVersion)
+  return group ? `${guessedPlural(kind)}.${group}` : guessedPlural(kind)
+}
+
+/** The fields that every stored object of a kind has, and that are read without a check. */
+const REQUIRED_FIELDS: ReadonlyMap<string, readonly string[]> = new Map<string, readonly string[]>([
+  ['Event', ['involvedObject']],
+  ['HorizontalPodAutoscaler', ['spec', 'scaleTargetRef']],
+  ['CustomResourceDefinition', ['spec', 'names']],
+  ...['Service', 'Ingress', 'NetworkPolicy', 'VolumeAttachment'].map((kind) => [kind, ['spec']] as const),
+])
+
+function missingField(object: JsonObject, kind: string): string | undefined {
+  const template = podTemplatePathOf(kind)
+  const path = template ? [...template, 'spec', 'containers'] : REQUIRED_FIELDS.get(kind)
+  const value = path && jsonAtPath(object, ...path)
+  return path && !isMap(value) && !isList(value) ? path.join('.') : undefined
+}
+
+/** `managedFields` is often half of an object, and only tells who has set a finalizer. */
+function withoutUnusedManagers(sent: JsonObject): JsonObject {
+  const { managedFields, ...metadata } = jsonMapAt(sent, 'metadata')
+  return managedFields && !metadata.deletionTimestamp ? { ...sent, metadata } : sent
+}
+
+/** Only the metadata of an unknown kind has a known type. */
+function decoded(sent: JsonObject, apiVersion: string, kind: string): JsonObject | string {
+  const served = kindOfObject(apiVersion, kind)
+  const { type } = served ?? kindOfObject('v1', 'Namespace')!
+  const { object, error } = decode(served ? sent : { metadata: sent.metadata }, type, 'Ignore')
+  if (error) return 'has a field of the wrong type'
+  if (!served) return { ...sent, ...object, apiVersion, kind } as JsonObject
+  const typed = apiVersion === 'events.k8s.io/v1' ? toCoreEvent(object as unknown as EventsV1Event) : object
+  const missing = missingField(typed as JsonObject, kind)
+  return missing ? `has no ${missing}` : ({ apiVersion, kind, ...typed } as JsonObject)
+}
+
+/**
+ * Returns what is wrong with the object, if it cannot be used. That text quotes none of its values.
+ * @param resource By default, it is derived from the kind.
+ */
+export function acceptObject(sent: JsonObject, resource?: ResourceName): ObservedObject | string {
+  const apiVersion = jsonTextAt(sent, 'apiVersion')
+  const kind = jsonTextAt(sent, 'kind')
+  const name = jsonTextAt(sent, 'metadata', 'name')
+  if (!apiVersion || !kind || !name) return 'an object lacks its apiVersion, its kind or its name'
+  const object = decoded(withoutUnusedManagers(sent), apiVersion, kind)
+  if (typeof object === 'string') return `${kind} "${name}" ${object}`
+  const metadata = jsonMapAt(object, 'metadata')
+  // Tools that anonymise a dump may remove it.
+  const uid = metadata.uid ?? `${kind} ${metadata.namespace} ${name}`
+  const complete = metadata.uid ? object : { ...object, metadata: { ...metadata, uid } }
+  return { resource: resource ?? resourceOfKind(apiVersion, kind), object: complete as unknown as KubeObject }
+}
+
+/** The items of a list from the API server have no kind of their own. */
+export function itemsOf(list: JsonObject): readonly JsonObject[] {
+  const kind = jsonTextAt(list, 'kind').replace(/List$/, '')
+  const items = jsonListAt(list, 'items').map((item) => jsonMapAt(item))
+  return kind ? items.map((item) => ({ apiVersion: list.apiVersion ?? '', kind, ...item })) : items
+}

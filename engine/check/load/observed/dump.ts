@@ -1,0 +1,119 @@
+/**
+ * Reads a dump: the output of `kubectl get -o json` or `-o yaml`, or the files of `kubectl cluster-info dump`.
+ *
+ * A dump does not say which command wrote it. A list is taken to have all objects of a kind in a namespace if it has one of them, and says
+ * nothing about other kinds and namespaces.
+ */
+import { kindOfObject } from '../../../api/schema-table.ts'
+import { logKey, type Observation, type ObservedObject } from '../../../cluster/observed/observation.ts'
+import { type Lookup, lookupKey } from '../../../etcd/coverage.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonTextAt } from '../../../std/json-value.ts'
+import { distinctBy } from '../../../std/lists.ts'
+import { parseYaml, splitYaml, YAML_LIMIT } from '../../../std/yaml.ts'
+import { acceptObject, itemsOf, resourceOfKind } from './accept.ts'
+import { logEnd } from './logs.ts'
+import { withoutSecrets } from './masked.ts'
+
+export interface DumpFile {
+  /** With `/` between its folders. */
+  readonly path: string
+  readonly text: string
+}
+
+/** The most bytes that the files of a dump may have together. */
+export const MAX_DUMP_BYTES: number = 256 * 2 ** 20
+
+export const isObjectFile = (path: string): boolean => /\.(json|ya?ml)$/i.test(path)
+
+export const isLogFile = (path: string): boolean => /(^|\/)logs\.txt$/.test(path)
+
+/** The dump cannot be used. The message names the file and the fix, and quotes nothing from it. */
+export class DumpError extends Error {}
+
+const WRITE_AGAIN = 'Write the dump again, for example with `kubectl get all,events -A -o json`'
+
+/** The output of several commands may follow one another in a file. */
+function jsonDocuments({ path, text }: DumpFile): readonly JsonValue[] {
+  return text.split(/(?<=\n\})\s*\n(?=\{)/).map((part) => {
+    try {
+      return JSON.parse(part) as JsonValue
+    } catch {
+      throw new DumpError(`${path} is not valid JSON, and may have been cut off. ${WRITE_AGAIN}`)
+    }
+  })
+}
+
+function yamlDocuments({ path, text }: DumpFile): readonly JsonValue[] {
+  if (text.length > YAML_LIMIT)
+    throw new DumpError(`${path} has more than ${YAML_LIMIT} characters of YAML. Write it with \`-o json\` instead`)
+  return splitYaml(text).map((part) => {
+    const parsed = parseYaml(part.text)
+    if (!parsed.ok)
+      throw new DumpError(`${path} is not valid YAML, in the document at line ${part.firstLine}. ${WRITE_AGAIN}`)
+    return parsed.value
+  })
+}
+
+const isKubernetesDocument = (value: JsonValue): value is JsonObject =>
+  isMap(value) && typeof value.kind === 'string' && typeof value.apiVersion === 'string'
+
+const isObjectList = (document: JsonObject): boolean =>
+  String(document.kind).endsWith('List') && (isList(document.items) || document.items === null)
+
+/** `kubectl cluster-info dump` also writes empty lists, into a folder with the name of their namespace. */
+function emptyListLookups(list: JsonObject, path: string): readonly Lookup[] {
+  const apiVersion = String(list.apiVersion)
+  const kind = String(list.kind).replace(/List$/, '')
+  const served = kindOfObject(apiVersion, kind)
+  const [file = '', namespace] = path.split('/').toReversed()
+  const isNamedForKind = file.replace(/-|\.\w+$/g, '') === served?.plural
+  if (!isNamedForKind || (served.namespaced && namespace === undefined)) return []
+  return [{ resource: resourceOfKind(apiVersion, kind), namespace: served.namespaced ? namespace : undefined }]
+}
+
+function readDocument(document: JsonObject, path: string): Pick<Observation, 'objects' | 'answered'> {
+  const objects = (isObjectList(document) ? itemsOf(document) : [document]).map((item): ObservedObject => {
+    const accepted = acceptObject(item)
+    if (typeof accepted === 'string') throw new DumpError(`${path}: ${accepted}. ${WRITE_AGAIN}`)
+    return accepted
+  })
+  if (!isObjectList(document) || jsonTextAt(document, 'metadata', 'continue')) return { objects, answered: [] }
+  if (objects.length === 0) return { objects, answered: emptyListLookups(document, path) }
+  const lists = objects.map(({ resource, object }) => ({ resource, namespace: object.metadata.namespace }))
+  return { objects, answered: distinctBy(lists, lookupKey) }
+}
+
+const LOG_SECTION = /^==== START logs for container (\S+) of pod (\S+)\/(\S+) ====\r?\n(.*?)==== END logs /gms
+
+const logsIn = ({ text }: DumpFile): readonly (readonly [string, string])[] =>
+  Array.from(text.matchAll(LOG_SECTION), ([, container, namespace, pod, log]) => [
+    logKey(namespace, pod!, container!),
+    logEnd(log!),
+  ])
+
+const isFromCluster = ({ object }: ObservedObject): boolean =>
+  'status' in object || object.metadata.resourceVersion !== undefined
+
+/**
+ * Throws a `DumpError`.
+ * @param files The logs among them are read too.
+ */
+export function observationOfDump(files: readonly DumpFile[]): Observation {
+  const read = files
+    .filter(({ path }) => !isLogFile(path))
+    .flatMap((file) =>
+      (/^\s*[{[]/.test(file.text) ? jsonDocuments(file) : yamlDocuments(file))
+        .filter(isKubernetesDocument)
+        .map((document) => readDocument(document, file.path)),
+    )
+  const objects = read.flatMap((one) => one.objects)
+  const subject = files.length === 1 ? files[0]!.path : 'the dump'
+  if (objects.length === 0) throw new DumpError(`${subject} has no Kubernetes objects. ${WRITE_AGAIN}`)
+  if (!objects.some(isFromCluster))
+    throw new DumpError(
+      `${subject} has manifests without a status, and is no dump. Use \`kubefold check\` for manifests`,
+    )
+  const logFiles = files.filter(({ path }) => isLogFile(path))
+  const logs = logFiles.length > 0 ? Object.fromEntries(logFiles.flatMap(logsIn)) : undefined
+  return withoutSecrets({ objects, answered: read.flatMap((one) => one.answered), logs })
+}

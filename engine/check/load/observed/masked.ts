@@ -1,0 +1,74 @@
+/** Removes the values of Secrets from an observation: from the Secrets themselves, and wherever a message, a log or a setting repeats one. */
+import type { KubeObject } from '../../../api/object.ts'
+import type { Observation, ObservedObject } from '../../../cluster/observed/observation.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonMapAt } from '../../../std/json-value.ts'
+import { MASK } from '../../model/secrets.ts'
+import { mapCredentials, maskCredentials, withoutUrlCredentials } from '../secrets/credentials.ts'
+import { secretDataIn } from '../secrets/secret-data.ts'
+import { secretsOf } from '../secrets/secrets.ts'
+import { liveManifestOf } from '../snapshot/live-objects.ts'
+import { safeAnnotations } from '../snapshot/redact.ts'
+
+type Mask = (text: string) => string
+
+const maskLines: Mask = (text) => maskCredentials(text.split('\n')).join('\n')
+
+/** What Kubernetes reports, and what only programs read. The cluster matches other fields with each other, so a mask would break them. */
+const FREE_TEXT: ReadonlySet<string> = new Set(['message', 'annotations', 'data', 'args', 'command', 'value'])
+
+/** A cause may quote a command line. */
+function withoutCredentials(words: JsonValue): JsonValue {
+  if (!isList(words) || !words.some((word) => /pass|pwd|secret|token|credential|key/i.test(String(word)))) return words
+  const { args } = mapCredentials({ args: words }, false, () => MASK)
+  return (args as readonly JsonValue[]).map((word) => (typeof word === 'string' ? maskLines(word) : word))
+}
+
+/** It copies only what it changes, because a dump may be large. */
+function withMask(value: JsonValue, mask: Mask, isFree: boolean): JsonValue {
+  if (typeof value === 'string') return isFree ? mask(value) : value
+  if (isList(value)) {
+    const items = value.map((item) => withMask(item, mask, isFree))
+    return items.some((item, index) => item !== value[index]) ? items : value
+  }
+  if (!isMap(value)) return value
+  let masked = value
+  for (const key in value) {
+    const written = key === 'command' || key === 'args' ? withoutCredentials(value[key]!) : value[key]!
+    const inner = withMask(written, mask, isFree || FREE_TEXT.has(key))
+    if (inner !== value[key]) masked = { ...masked, [key]: inner }
+  }
+  return masked
+}
+
+function withoutValues({ data, stringData, ...secret }: JsonObject): JsonObject {
+  const keys = Object.keys({ ...jsonMapAt(data), ...jsonMapAt(stringData) })
+  const metadata = { ...jsonMapAt(secret, 'metadata'), annotations: safeAnnotations(secret) }
+  return { ...secret, metadata, data: Object.fromEntries(keys.map((key) => [key, MASK])) }
+}
+
+const asJson = ({ object }: ObservedObject): JsonObject => object as unknown as JsonObject
+
+const isSecret = ({ resource }: ObservedObject): boolean => resource === 'secrets'
+
+function maskOf(objects: readonly ObservedObject[]): Mask {
+  const entries = objects.filter(isSecret).flatMap((secret) => secretDataIn(asJson(secret)))
+  if (entries.length === 0) return (text) => (text.includes('://') ? withoutUrlCredentials(text) : text)
+  // The names in these are public, even if a Secret repeats one.
+  const named = objects.filter(({ resource, object }) => resource !== 'events' && !object.metadata.ownerReferences)
+  const { mask } = secretsOf({ manifests: named.map(asJson).map(liveManifestOf), entries: () => entries })
+  const masked = new Map<string, string>()
+  return (text) => masked.get(text) ?? masked.set(text, mask(text)).get(text)!
+}
+
+export function withoutSecrets(observation: Observation): Observation {
+  const mask = maskOf(observation.objects)
+  const objects = observation.objects.map((one) => {
+    const object = isSecret(one) ? withoutValues(asJson(one)) : withMask(asJson(one), mask, false)
+    return { ...one, object: object as unknown as KubeObject }
+  })
+  // A program may also print a credential that is in no Secret, or in one that was not read.
+  const maskLog = (log: string): string => maskLines(mask(log))
+  const logs =
+    observation.logs && Object.fromEntries(Object.entries(observation.logs).map(([key, log]) => [key, maskLog(log)]))
+  return { ...observation, objects, logs }
+}
