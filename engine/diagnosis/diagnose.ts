@@ -12,16 +12,18 @@
  * - `commands/`, `manifests/`: a line that failed; the text of a manifest.
  * - `gaps/`: what kubefold does not model. A chain that reaches a stand-in, a model's own notice or an absent controller ends there, and
  *   blames no field.
+ * - `observed/`: what differs in a world that was read from a real cluster, which has no machines and may lack objects.
  * - `lookup/`, `reports/`, `addresses/`: shared lookups; parsers of status messages; the addresses in a workload's settings.
  */
 
-import type { World } from '../cluster/world.ts'
+import { isObserved, type World } from '../cluster/world.ts'
 import { commandChains } from './commands/command.ts'
 import { historyChains } from './history/history.ts'
 import { manifestChains } from './manifests/manifest.ts'
 import type { Chain, Inquiry } from './model/chain.ts'
 import type { Subject } from './model/subject.ts'
 import { objectChains } from './objects.ts'
+import { soundChains } from './observed/sound-chains.ts'
 import { rbacChains } from './refusals/rbac.ts'
 import { refusalChains } from './refusals/refusal.ts'
 import { requestChains } from './requests/request.ts'
@@ -67,7 +69,8 @@ export function inquiryInto(world: World, subject: Subject, onFollow?: (subject:
         // A subject that leads back to itself finds this entry.
         followed.set(key, [])
         onFollow?.(next)
-        followed.set(key, chainsOf(inquiry, next))
+        const chains = (): readonly Chain[] => chainsOf(inquiry, next)
+        followed.set(key, isObserved(world) ? soundChains(world, next, chains) : chains())
       }
       return followed.get(key)!
     },

@@ -1,6 +1,7 @@
 /** Passes an object to the area that diagnoses its resource. */
 
 import { isDeleting, type KubeObject, keyFor, type ResourceName } from '../api/object.ts'
+import { isObserved } from '../cluster/world.ts'
 import { getObject } from '../etcd/store.ts'
 import { jsonAtPath } from '../std/json-value.ts'
 import { terminatingChains } from './deletion/terminating.ts'
@@ -10,6 +11,8 @@ import { getShows } from './model/evidence.ts'
 import { WORKLOAD_RESOURCES } from './model/pod-owner.ts'
 import type { ObjectReference, ObjectSubject } from './model/subject.ts'
 import { nodeChains } from './nodes/node.ts'
+import { observedNodeChains } from './observed/nodes.ts'
+import { observedIngressChains } from './observed/routes.ts'
 import { gatewayChains, httpRouteChains } from './requests/gateways.ts'
 import { ingressChains } from './requests/ingresses.ts'
 import { networkPolicyChains } from './requests/policies/in-cluster.ts'
@@ -29,6 +32,15 @@ const DIAGNOSES = new Map<ResourceName, (inquiry: Inquiry, object: never) => rea
   ['httproutes.gateway.networking.k8s.io', httpRouteChains],
   ['nodes', nodeChains],
   ['persistentvolumeclaims', claimChains],
+])
+
+/** The usual ones ask a machine, or a simulated controller. Gateways and routes report their faults in their own conditions. */
+const OBSERVED_DIAGNOSES: typeof DIAGNOSES = new Map([
+  ...DIAGNOSES,
+  ['nodes', observedNodeChains],
+  ['ingresses.networking.k8s.io', observedIngressChains],
+  ['gateways.gateway.networking.k8s.io', () => []],
+  ['httproutes.gateway.networking.k8s.io', () => []],
 ])
 
 /** By convention, an object of any kind is unhealthy if one of these conditions is False. */
@@ -52,10 +64,15 @@ export function objectChains(inquiry: Inquiry, { object: reference }: ObjectSubj
   const object = getObject(inquiry.world.server.store, resource, keyFor(namespace, name))
   if (!object) return []
   if (isDeleting(object)) return terminatingChains(inquiry, resource, object)
-  const diagnosis = DIAGNOSES.get(resource) as ObjectDiagnosis | undefined
+  const diagnosis = (isObserved(inquiry.world) ? OBSERVED_DIAGNOSES : DIAGNOSES).get(resource) as
+    | ObjectDiagnosis
+    | undefined
   const own = diagnosis ? diagnosis(inquiry, object) : conditionChains(reference, object)
   // A cluster may hold such objects on purpose, so a survey leaves them to the observations.
-  const gap = inquiry.asked.type === 'cluster' ? undefined : inertObjectGap(inquiry.world, object, reference)
+  const gap =
+    inquiry.asked.type === 'cluster' || isObserved(inquiry.world)
+      ? undefined
+      : inertObjectGap(inquiry.world, object, reference)
   const chains = gap ? withDistinctRoots([[gap], ...own]) : own
   const mayHidePods = chains.length === 0 && WORKLOAD_RESOURCES.has(reference.kind)
   return mayHidePods ? failingPodChains(inquiry, allPodsOf(inquiry.world, object)) : chains

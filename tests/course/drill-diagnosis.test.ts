@@ -2,7 +2,9 @@
  * Drills are the ground truth of the diagnosis: its first chain must name the cause that is fixed first.
  * `DIAGNOSIS_SEED` is the first seed of the sample, and `DIAGNOSIS_RUNS` its size.
  */
+
 import { expect, test } from 'vitest'
+import { expectSoundDumps } from '../diagnosis/dumps.ts'
 import '../../engine/parts/index.ts'
 import { run } from '../../engine/cluster/run.ts'
 import { diagnose } from '../../engine/diagnosis/diagnose.ts'
@@ -63,13 +65,14 @@ test('every cause has an expected root, or a reason why it has none', () =>
   expect(CAUSES.map(({ id }) => id).filter((id) => !hasExpectedRoot(id))).toEqual(Object.keys(UNKNOWABLE)))
 
 test.each(CAUSES.filter(({ id }) => hasExpectedRoot(id)))(
-  '$id is named, and nothing remains after its fix',
+  '$id is named, nothing remains after its fix, and no partial dump misleads',
   (cause) => {
     const plan = choosePlan({ seed: FIRST_SEED, level: 1, application: applicationsOf(cause)[0] }, [cause])
     const { world } = buildWorld(plan)
     const root = firstRoot(world)
     expect(isInjectedRoot(plan, root), `${plan.code}: ${root && describeRoot(root)}`).toBe(true)
     expect(faultsBesideOddities(plan, fixedWorld(plan, world)), plan.code).toEqual([])
+    expectSoundDumps(world, FIRST_SEED, 2 * RUNS)
   },
 )
 

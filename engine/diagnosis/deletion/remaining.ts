@@ -2,7 +2,7 @@
 
 import { isDeleting, type KubeObject, type ResourceName } from '../../api/object.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
-import { listObjects } from '../../etcd/store.ts'
+import { lenientStore, listObjects } from '../../etcd/store.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 import { type Chain, followObject, type Inquiry, isFault, type Link } from '../model/chain.ts'
 import { referenceTo } from '../model/subject.ts'
@@ -18,7 +18,7 @@ const MAX_FOLLOWED = 20
 /** The objects of every resource, in one namespace or in the whole cluster. */
 export const storedObjects = (world: World, namespace: string | undefined): readonly Remaining[] =>
   sortedKeys(storeOf(world).collections).flatMap((resource) =>
-    listObjects(storeOf(world), resource, namespace).map((stored) => ({ resource, stored })),
+    listObjects(lenientStore(storeOf(world)), resource, namespace).map((stored) => ({ resource, stored })),
   )
 
 /** Continues `link` with the reasons why the objects remain. Those that are stuck come first. */

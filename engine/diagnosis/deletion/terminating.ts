@@ -2,17 +2,17 @@
 
 import type { KubeObject, ResourceName } from '../../api/object.ts'
 import type { APIService, Namespace, Pod } from '../../api/types.generated.ts'
-import { storeOf } from '../../cluster/world.ts'
+import { isObserved, storeOf } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { conditionOf } from '../../kinds/core/pod/pod-state.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { seconds } from '../../std/time.ts'
 import { fieldShows, timeSince } from '../lookup/recorded-events.ts'
-import { type Chain, followObject, type Inquiry, isFault, type Link } from '../model/chain.ts'
+import { type Chain, followObject, type Inquiry, isFault, type Link, rootOf } from '../model/chain.ts'
 import { describeShows, getShows } from '../model/evidence.ts'
 import { type ObjectReference, referenceTo } from '../model/subject.ts'
 import { stoppedComponentChains } from '../nodes/control-plane.ts'
-import { machineLinks } from '../nodes/machine.ts'
+import { machineLinks, nodeReference } from '../nodes/machine.ts'
 import { finalizerChains, finalizerLink } from './finalizers.ts'
 import { remainingChains, storedObjects } from './remaining.ts'
 
@@ -21,14 +21,21 @@ const API_SERVICES = 'apiservices.apiregistration.k8s.io'
 /** The time that controllers and the kubelet get to finish a deletion that nothing holds. */
 const CLEANUP_TIME = seconds(60)
 
+const silentNodeLinks = (inquiry: Inquiry, node: string): readonly Link[] =>
+  followObject(inquiry, nodeReference(node))
+    .map(rootOf)
+    .filter(({ cause }) => cause.type === 'node-stopped-reporting')
+
 /** The kubelet sets the grace period to 0 when the containers have stopped. */
-function kubeletChains({ world }: Inquiry, { metadata, spec }: Pod, object: ObjectReference): readonly Chain[] {
-  const machine = getSorted(world.machines, spec.nodeName ?? '')
-  if (!machine || !metadata.deletionGracePeriodSeconds) return []
-  const [fault] = machineLinks(world, machine)
+function kubeletChains(inquiry: Inquiry, { metadata, spec }: Pod, object: ObjectReference): readonly Chain[] {
+  const { world } = inquiry
+  const { nodeName: node = '' } = spec
+  const machine = getSorted(world.machines, node)
+  if (!(isObserved(world) ? node : machine) || !metadata.deletionGracePeriodSeconds) return []
+  const [fault] = machine ? machineLinks(world, machine) : silentNodeLinks(inquiry, node)
   if (fault) {
-    const evidence = [getShows(object, ['-o', 'wide'], machine.name)]
-    return [[{ cause: { type: 'pod-awaits-kubelet', node: machine.name }, object, evidence }, fault]]
+    const evidence = [getShows(object, ['-o', 'wide'], node)]
+    return [[{ cause: { type: 'pod-awaits-kubelet', node }, object, evidence }, fault]]
   }
   // The deletionTimestamp of a Pod is the end of its grace period.
   const secondsLeft = Math.ceil(-timeSince(world, metadata.deletionTimestamp) / 1000)
@@ -55,8 +62,9 @@ function apiServiceChain(inquiry: Inquiry, apiService: APIService): Chain {
 
 function namespaceChains(inquiry: Inquiry, namespace: Namespace, object: ObjectReference): readonly Chain[] {
   const failsDiscovery = conditionOf(namespace, 'NamespaceDeletionDiscoveryFailure')?.status === 'True'
-  const unavailable = (listObjects(storeOf(inquiry.world), API_SERVICES) as readonly APIService[]).filter(
-    (one) => failsDiscovery && one.spec?.service && conditionOf(one, 'Available')?.status === 'False',
+  const apiServices = failsDiscovery ? listObjects(storeOf(inquiry.world), API_SERVICES) : []
+  const unavailable = (apiServices as readonly APIService[]).filter(
+    (one) => one.spec?.service && conditionOf(one, 'Available')?.status === 'False',
   )
   const isReported = conditionOf(namespace, 'NamespaceContentRemaining')?.status === 'True'
   const evidence = isReported ? [describeShows(object, 'Some resources are remaining')] : []

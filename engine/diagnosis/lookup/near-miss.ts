@@ -3,7 +3,7 @@
 import { controllerOf } from '../../api/object.ts'
 import { HELM_RELEASE_NAME_ANNOTATION } from '../../api/well-known-names.ts'
 import { kindsIn } from '../../apiserver/resources.ts'
-import { listObjects, type Store } from '../../etcd/store.ts'
+import { lenientStore, listObjects, type Store } from '../../etcd/store.ts'
 import { isByName } from '../../links/edge.ts'
 import { isConfusable, nearMissOfName, unusedCounterpart } from '../../links/names/intended-object.ts'
 import { differingStage } from '../../links/names/near-misses.ts'
@@ -31,11 +31,8 @@ const isReferenced = (store: Store, { kind, namespace, name }: ObjectReference):
     .some(({ target }) => target.kind === kind && target.name === name)
 
 /** @param keys Those that are read from a ConfigMap or a Secret. */
-export function nearMissOf(
-  store: Store,
-  target: ObjectReference,
-  keys: readonly string[] = [],
-): NearObject | undefined {
+export function nearMissOf(read: Store, target: ObjectReference, keys: readonly string[] = []): NearObject | undefined {
+  const store = lenientStore(read)
   const missing = { ...target, namespace: target.namespace ?? '', keys }
   const everywhere = listObjects(store, target.resource).map((object) => ({
     name: object.metadata.name,

@@ -4,17 +4,25 @@ import type { KubeObject } from '../../api/object.ts'
 import type { FieldPath } from '../../api/pod-template.ts'
 import type { Event } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
-import { listObjects } from '../../etcd/store.ts'
+import { lenientStore, listObjects, type Store } from '../../etcd/store.ts'
+import { lazyTable, memoize } from '../../std/cache.ts'
 import { instantOf, type Millis } from '../../std/time.ts'
 import type { Evidence } from '../model/chain.ts'
 import { getShows, inNamespace, kubectlShows } from '../model/evidence.ts'
 import type { ObjectReference } from '../model/subject.ts'
 
+/** Events expire, so nothing is concluded from their absence, and it does not matter here whether they were read. */
+const eventsByNamespace = memoize((store: Store) =>
+  lazyTable((namespace: string): readonly Event[] =>
+    (listObjects(lenientStore(store), 'events', namespace) as readonly Event[]).toSorted(
+      (one, other) => Number(one.metadata.resourceVersion) - Number(other.metadata.resourceVersion),
+    ),
+  ),
+)
+
 /** Oldest first. */
 export const eventsIn = (world: World, namespace: string | undefined): readonly Event[] =>
-  (listObjects(storeOf(world), 'events', namespace ?? 'default') as readonly Event[]).toSorted(
-    (one, other) => Number(one.metadata.resourceVersion) - Number(other.metadata.resourceVersion),
-  )
+  eventsByNamespace(storeOf(world))(namespace ?? 'default')
 
 export const latestEventOf = (world: World, { metadata }: KubeObject, reason: string): Event | undefined =>
   eventsIn(world, metadata.namespace).findLast(

@@ -8,6 +8,7 @@ import type { HistoryCause } from './causes/history.ts'
 import type { ManifestCause } from './causes/manifests.ts'
 import type { ControlPlaneCause, NodeCause } from './causes/nodes.ts'
 import type { ObservationCause } from './causes/observations.ts'
+import type { RealClusterCause } from './causes/real-clusters.ts'
 import type { RefusalCause } from './causes/refusals.ts'
 import type { RequestCause } from './causes/requests.ts'
 import type { SchedulingCause } from './causes/scheduling.ts'
@@ -22,6 +23,7 @@ export interface UnknownCause {
 export type Cause =
   | UnknownCause
   | GapCause
+  | RealClusterCause
   | CommandCause
   | SchedulingCause
   | StorageCause
@@ -40,6 +42,7 @@ const TRANSIENT_CAUSES: readonly Cause['type'][] = [
   ...TRANSIENT_WORKLOAD_CAUSES,
   'awaiting-scheduler',
   'awaiting-preemption',
+  'awaiting-new-node',
   'claim-being-bound',
   'load-balancer-provisioning',
   'service-rules-updating',

@@ -48,9 +48,12 @@ export const explainedBy = (symptom: Link, chains: readonly Chain[]): readonly C
 /** False for a chain that ends in something that is only starting or ending. */
 export const isFault = (chain: Chain): boolean => !isTransient(rootOf(chain).cause)
 
+/** False if the chain only says that something was not read from a real cluster. */
+export const isRead = (chain: Chain): boolean => rootOf(chain).cause.type !== 'unread'
+
 /** The replicas of a workload usually fail for the same reason. */
 export const withDistinctRoots = (chains: readonly Chain[]): readonly Chain[] =>
   distinctBy(chains, (chain) => {
     const { cause, object, field } = rootOf(chain)
-    return JSON.stringify([cause.type, object, field])
+    return JSON.stringify([cause.type, object, field, 'lookup' in cause && cause.lookup])
   })

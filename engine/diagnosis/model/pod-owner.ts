@@ -4,7 +4,7 @@ import { type KubeObject, keyFor, type ResourceName } from '../../api/object.ts'
 import { type FieldPath, podTemplatePathOf } from '../../api/pod-template.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
-import { getObject } from '../../etcd/store.ts'
+import { getObject, lenientStore } from '../../etcd/store.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
 import { type ObjectReference, referenceTo } from './subject.ts'
 
@@ -22,10 +22,12 @@ export const WORKLOAD_RESOURCES: ReadonlyMap<string, ResourceName> = new Map([
 /** A Pod, its ReplicaSet and its Deployment. The limit also ends a cycle of owner references. */
 const MAX_OWNERS = 2
 
+/** If the owner was not read from a real cluster, a cause is placed in the object itself. */
 export function controllingWorkload(world: World, { metadata }: KubeObject): KubeObject | undefined {
   const owner = metadata.ownerReferences?.find(({ controller }) => controller)
   const resource = owner && WORKLOAD_RESOURCES.get(owner.kind)
-  const found = resource && getObject(world.server.store, resource, keyFor(metadata.namespace, owner.name))
+  const found =
+    resource && getObject(lenientStore(world.server.store), resource, keyFor(metadata.namespace, owner.name))
   return found && found.metadata.uid === owner?.uid ? found : undefined
 }
 

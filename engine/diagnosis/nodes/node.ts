@@ -79,14 +79,16 @@ function diskLinks(world: World, machine: Machine): readonly Link[] {
   ]
 }
 
-const pressureChains = (world: World, node: Node, machine: Machine): readonly Chain[] =>
+export const pressureLinks = (node: Node): readonly Link[] =>
   PRESSURE_CONDITIONS.filter((type) => conditionOf(node, type)?.status === 'True').map((condition) => {
-    const shown = fieldShows(
-      nodeReference(machine.name),
-      `.status.conditions[?(@.type=="${condition}")].status`,
-      'True',
-    )
-    const pressure = nodeLink(machine.name, { type: 'node-under-pressure', condition }, shown)
+    const { name } = node.metadata
+    const shown = fieldShows(nodeReference(name), `.status.conditions[?(@.type=="${condition}")].status`, 'True')
+    return nodeLink(name, { type: 'node-under-pressure', condition }, shown)
+  })
+
+const pressureChains = (world: World, node: Node, machine: Machine): readonly Chain[] =>
+  pressureLinks(node).map((pressure) => {
+    const condition = 'condition' in pressure.cause && pressure.cause.condition
     if (condition === 'MemoryPressure') return [pressure, ...largestPodLinks(world, machine, 'memory')]
     return [pressure, ...(condition === 'DiskPressure' ? diskLinks(world, machine) : [])]
   })

@@ -24,6 +24,8 @@ function english(problem: QuestionError): string {
       return `the cluster has no namespace ${code(problem.word)}.${didYouMean(problem.similar)}`
     case 'from-without-address':
       return 'a sender needs a URL or HOST:PORT, such as `http://web`.'
+    case 'needs-simulation':
+      return 'the objects of a real cluster do not answer this question. Ask about an object, such as `service/web` or `pod/web`.'
     case 'event-without-pod':
       return 'only a Pod has a history. Name one, as in `pod/web restarted`.'
     case 'not-found': {
@@ -56,6 +58,8 @@ function chinese(problem: QuestionError): string {
       return `集群中没有命名空间 ${code(problem.word)}。${didYouMeanInChinese(problem.similar)}`
     case 'from-without-address':
       return '指定发送方时，还需要 URL 或 HOST:PORT，例如 `http://web`。'
+    case 'needs-simulation':
+      return '真实集群的对象无法回答这个问题。请询问某个对象，例如 `service/web` 或 `pod/web`。'
     case 'event-without-pod':
       return '只能询问 Pod 的历史。请指定一个 Pod，例如 `pod/web restarted`。'
     case 'not-found': {

@@ -126,7 +126,7 @@ const URL_PATTERN = /^[a-z]+:\/\//i
 const HOST_AND_PORT = /^[\w.-]+:\d+(\/.*)?$/
 
 /** `HOST:PORT` alone is a connection, and with a path an HTTP request. */
-function urlOf(word: string): string | undefined {
+export function urlOf(word: string): string | undefined {
   if (URL_PATTERN.test(word)) return word
   const match = HOST_AND_PORT.exec(word)
   return match ? `${match[1] ? 'http' : 'tcp'}://${word}` : undefined

@@ -11,6 +11,8 @@ export interface Question {
   readonly from?: string
   /** The path of a manifest. */
   readonly file?: string
+  /** Only an observed world needs it. Without a subject, every namespace is examined anyway. */
+  readonly isInAllNamespaces?: true
   readonly wantsFix?: true
   readonly wantsUsage?: true
 }
@@ -32,7 +34,7 @@ export type QuestionError =
       readonly word: string
       readonly similar?: string | undefined
     }
-  | { readonly error: 'from-without-address' | 'event-without-pod' }
+  | { readonly error: 'from-without-address' | 'event-without-pod' | 'needs-simulation' }
   | {
       readonly error: 'not-found'
       readonly name: string
@@ -65,9 +67,8 @@ const SWITCHES: Readonly<Record<string, Partial<Question>>> = {
   '--fix': { wantsFix: true },
   '--help': { wantsUsage: true },
   '-h': { wantsUsage: true },
-  // Without a subject, every namespace is examined anyway.
-  '-A': {},
-  '--all-namespaces': {},
+  '-A': { isInAllNamespaces: true },
+  '--all-namespaces': { isInAllNamespaces: true },
 }
 
 export function parseQuestion(args: readonly string[]): Question | QuestionError {

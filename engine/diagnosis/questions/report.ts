@@ -28,14 +28,14 @@ const MAX_FURTHER = 8
 const SCREEN_ROWS = 24
 
 /** The last step is the cause, which has its own paragraph. */
-function chainText({ steps }: Answer, { language, width }: Layout): string {
+export function chainText({ steps }: Answer, { language, width }: Layout): string {
   if (steps.length < 2) return ''
   const rows = steps.slice(0, -1).map(({ statement }, index) => wrapText(statement, width, `  ${index + 1}. `))
   return `${REPORT_TEXTS[language].chain}\n${rows.join('')}`
 }
 
 /** A command is never wrapped, so that it can be copied. */
-function evidenceText({ steps }: Answer, { language, width }: Layout): string {
+export function evidenceText({ steps }: Answer, { language, width }: Layout): string {
   const { evidence, lookFor } = REPORT_TEXTS[language]
   const rowsByCommand = new Map<string, Set<string>>()
   for (const { command, shows } of steps.flatMap((step) => step.evidence)) {
@@ -63,12 +63,16 @@ function fixText(chain: Chain, { language, width, remedyOf }: Layout, indent = '
   return wrapText(summary, width, indent + texts.fix) + commands.map(({ line }) => `${indent}  ${line}\n`).join('')
 }
 
-function adviceText(chain: Chain, { lesson, fix }: Answer, layout: Layout, listsOthers: boolean): string {
+export function lessonText({ lesson }: Answer, { language, width }: Layout): string {
+  const title = getOwn(LESSON_TITLES, lesson)?.[language === 'en' ? 0 : 1]
+  return wrapText(title ? `${title} (${lesson})` : lesson, width, REPORT_TEXTS[language].lesson)
+}
+
+function adviceText(chain: Chain, answer: Answer, layout: Layout, listsOthers: boolean): string {
   const { language, width, remedyOf, askForFix } = layout
   const texts = REPORT_TEXTS[language]
-  const title = getOwn(LESSON_TITLES, lesson)?.[language === 'en' ? 0 : 1]
-  const lessonRow = wrapText(title ? `${title} (${lesson})` : lesson, width, texts.lesson)
-  if (!remedyOf) return lessonRow + (fix === undefined ? '' : wrapText(askForFix ?? texts.askForFix, width))
+  const lessonRow = lessonText(answer, layout)
+  if (!remedyOf) return lessonRow + (answer.fix === undefined ? '' : wrapText(askForFix ?? texts.askForFix, width))
   // The other causes have fixes of their own.
   return lessonRow + (fixText(chain, layout) || (listsOthers ? '' : wrapText(texts.noFix, width)))
 }
@@ -77,7 +81,7 @@ function adviceText(chain: Chain, { lesson, fix }: Answer, layout: Layout, lists
  * A cause that several objects share is stated once, and the others follow it with their own fixes.
  * @param stated The chain that the answer has begun with.
  */
-function listText(heading: string, chains: readonly Chain[], layout: Layout, stated?: Chain): string {
+export function listText(heading: string, chains: readonly Chain[], layout: Layout, stated?: Chain): string {
   const { language, width } = layout
   const texts = REPORT_TEXTS[language]
   const byCause = groupBy(stated ? [stated, ...chains] : chains, (chain) => answerOf(chain, language).cause)
@@ -96,7 +100,7 @@ function listText(heading: string, chains: readonly Chain[], layout: Layout, sta
   return rows.length === 0 ? '' : `${heading}\n${rows.join('')}${rest}`
 }
 
-const joinSections = (sections: readonly string[]): string => sections.filter(Boolean).join('\n')
+export const joinSections = (sections: readonly string[]): string => sections.filter(Boolean).join('\n')
 
 /** The beginning of a long answer scrolls out of view, so there the cause follows the evidence. */
 function answerText([first, ...further]: readonly Chain[], layout: Layout, command = '', appendix = ''): string {

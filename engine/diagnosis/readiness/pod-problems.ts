@@ -3,7 +3,7 @@
 import type { KubeObject } from '../../api/object.ts'
 import type { ContainerState, ContainerStatus, Event, Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
-import { listObjects } from '../../etcd/store.ts'
+import { lenientStore, listObjects } from '../../etcd/store.ts'
 import { conditionOf } from '../../kinds/core/pod/pod-state.ts'
 import { readContainerLog } from '../../node/log.ts'
 import { memoize } from '../../std/cache.ts'
@@ -56,7 +56,9 @@ const verbatimEvidence = (reported: string): Evidence => ({ line: reported, repo
 
 export const warningEventsByUid = memoize((world: World) =>
   groupBy(
-    (listObjects(world.server.store, 'events') as readonly Event[]).filter(({ type }) => type === 'Warning'),
+    (listObjects(lenientStore(world.server.store), 'events') as readonly Event[]).filter(
+      ({ type }) => type === 'Warning',
+    ),
     ({ involvedObject }) => involvedObject.uid ?? '',
   ),
 )
@@ -81,7 +83,7 @@ function stateEvidence({ waiting, terminated }: ContainerState): Evidence | unde
 }
 
 /** Every container waits for these reasons while it starts. */
-const STARTING_REASONS = ['ContainerCreating', 'PodInitializing']
+export const STARTING_REASONS: readonly string[] = ['ContainerCreating', 'PodInitializing']
 
 const hasCompleted = ({ terminated }: ContainerState): boolean => terminated?.exitCode === 0
 

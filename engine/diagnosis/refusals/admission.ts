@@ -2,7 +2,7 @@
 
 import { POD_SECURITY_ENFORCE_LABEL } from '../../api/well-known-names.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
-import { getObject, listObjects, type Store } from '../../etcd/store.ts'
+import { getObject, lenientStore, listObjects, type Store } from '../../etcd/store.ts'
 import { getOwn } from '../../std/own.ts'
 import { addQuantities, compareQuantities, parseQuantity } from '../../std/quantity.ts'
 import { similarName } from '../../std/similar-name.ts'
@@ -27,7 +27,7 @@ export function podSecurityLink(
   const store = storeOf(world)
   const { level, checks, remedies, isWarning } = refusal
   const namespace = namespaceOfRefusal(subject)
-  const labels = getObject(store, 'namespaces', namespace)?.metadata.labels ?? {}
+  const labels = getObject(lenientStore(store), 'namespaces', namespace)?.metadata.labels ?? {}
   const enforced = labels[POD_SECURITY_ENFORCE_LABEL]
   // Without a label, the level comes from the configuration of the API server.
   if (!isWarning && enforced !== undefined && enforced !== level) return undefined

@@ -4,7 +4,8 @@ import type { KubeObject } from '../../api/object.ts'
 import type { ValidatingWebhook } from '../../api/types.generated.ts'
 import { SERVICE_NAME_LABEL } from '../../api/well-known-names.ts'
 import { storeOf } from '../../cluster/world.ts'
-import { getObject, listObjects, type Store } from '../../etcd/store.ts'
+import { getObject, lenientStore, listObjects, type Store } from '../../etcd/store.ts'
+import { orUnread } from '../lookup/observed.ts'
 import type { Chain, Inquiry } from '../model/chain.ts'
 import { getShows, kubectlShows } from '../model/evidence.ts'
 import { type ObjectReference, referenceTo } from '../model/subject.ts'
@@ -71,7 +72,8 @@ export function missingBackendChain(
 
 /** The webhooks with `failurePolicy: Fail` and no backend. Each of them refuses every request that it matches. */
 export const failClosedWebhookChains = (inquiry: Inquiry): readonly Chain[] =>
-  configuredWebhooks(storeOf(inquiry.world))
+  configuredWebhooks(lenientStore(storeOf(inquiry.world)))
     .filter(({ webhook }) => webhook.failurePolicy !== 'Ignore' && (webhook.rules ?? []).length > 0)
-    .map((configured) => missingBackendChain(inquiry, configured))
-    .filter((chain) => chain !== undefined)
+    .flatMap((configured) =>
+      orUnread(() => [missingBackendChain(inquiry, configured)].filter((chain) => chain !== undefined)),
+    )

@@ -5,10 +5,11 @@ import { type Labels, matchesLabels, selectorOfLabels } from '../../api/selector
 import type { EndpointSlice, Pod, Service } from '../../api/types.generated.ts'
 import { POD_NAME_LABEL } from '../../api/well-known-names.ts'
 import { workloadOf } from '../../cluster/traffic/workload.ts'
-import { storeOf, type World } from '../../cluster/world.ts'
-import { objectsByIndex } from '../../etcd/store.ts'
+import { isObserved, storeOf, type World } from '../../cluster/world.ts'
+import { lenientStore, objectsByIndex } from '../../etcd/store.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
 import { distinctBy } from '../../std/lists.ts'
+import { lenientWorld, requireRead } from '../lookup/observed.ts'
 import { selectedPods } from '../lookup/selected-pods.ts'
 import type { Chain, Inquiry, Link } from '../model/chain.ts'
 import { explainedBy, followObject, withDistinctRoots } from '../model/chain.ts'
@@ -25,7 +26,7 @@ export const hasSelector = ({ spec }: Service): boolean => Object.keys(spec.sele
 
 export const slicesOf = (world: World, service: Service): readonly EndpointSlice[] =>
   objectsByIndex(
-    storeOf(world),
+    lenientStore(storeOf(world)),
     'endpointslices.discovery.k8s.io',
     'service',
     keyOf(service),
@@ -66,7 +67,9 @@ function selectorLink(world: World, service: Service): Link {
       evidence: [selectorShown(service), labelsShown(pod)],
     }
   }
-  const elsewhere = activePods(world).find(({ metadata }) => matchesLabels(selectorOfLabels(selector), metadata.labels))
+  const elsewhere = activePods(lenientWorld(world)).find(({ metadata }) =>
+    matchesLabels(selectorOfLabels(selector), metadata.labels),
+  )
   const list = ['get', 'pods', '-l', labelsText(selector), ...inNamespace(namespace)]
   const [firstLabel] = labelsText(selector).split(',')
   const hasEndedPods = objectsByIndex(storeOf(world), 'pods', 'label', `${namespace}/${firstLabel}`).length
@@ -122,6 +125,16 @@ function scaledToZeroLink(service: Service, workload: KubeObject): Link {
   }
 }
 
+/** A dump rarely has every kind of workload. A workload that was seen, or Pods with nearly these labels, settle what was meant without them. */
+function meantWorkloads(world: World, service: Service): readonly KubeObject[] {
+  const seen = workloadsBehind(lenientWorld(world), service)
+  if (seen.length > 0 || !isObserved(world)) return seen
+  const { name, namespace } = service.metadata
+  return labelNearMiss(service.spec.selector ?? {}, activePods(world, namespace), name)
+    ? []
+    : workloadsBehind(world, service)
+}
+
 /** Following every replica of a large workload would repeat one cause. */
 export const oneOfEachWorkload = (pods: readonly Pod[]): readonly Pod[] => distinctBy(pods, workloadOf)
 
@@ -132,7 +145,7 @@ export function whyNoEndpoints(inquiry: Inquiry, service: Service): readonly Cha
   const symptom = noEndpointsLink(world, service)
   const pods = selectedPods(world, service)
   const backends =
-    pods.length > 0 ? oneOfEachWorkload(pods).map(podReference) : workloadsBehind(world, service).map(workloadReference)
+    pods.length > 0 ? oneOfEachWorkload(pods).map(podReference) : meantWorkloads(world, service).map(workloadReference)
   if (backends.length === 0) return [[symptom, selectorLink(world, service)]]
   return explainedBy(symptom, withDistinctRoots(backends.flatMap((backend) => followObject(inquiry, backend))))
 }
@@ -142,6 +155,8 @@ export function whyNoEndpointAnswers(inquiry: Inquiry, service: Service): readon
   const { world } = inquiry
   const object = serviceReference(service)
   // The endpoints of a Service without a selector are managed by a person or by another controller.
+  if (!hasSelector(service))
+    requireRead(world, { resource: 'endpointslices.discovery.k8s.io', namespace: object.namespace })
   if (!hasSelector(service) && slicesOf(world, service).some(({ endpoints }) => endpoints?.length)) return []
   if (!hasSelector(service))
     return only({
@@ -151,7 +166,7 @@ export function whyNoEndpointAnswers(inquiry: Inquiry, service: Service): readon
       evidence: [getShows(object, ['-o', 'wide'], '<none>')],
     })
   return orElse(whyNoEndpoints(inquiry, service), () => {
-    const idle = workloadsBehind(world, service).find((workload) => specOf(workload).replicas === 0)
+    const idle = meantWorkloads(world, service).find((workload) => specOf(workload).replicas === 0)
     return explainedBy(
       noEndpointsLink(world, service),
       idle ? only(scaledToZeroLink(service, idle)) : unknownIn(object),

@@ -2,11 +2,12 @@
 
 import { keyOf } from '../../api/object.ts'
 import type { Pod, Service, ServicePort } from '../../api/types.generated.ts'
-import type { World } from '../../cluster/world.ts'
+import { isObserved, type World } from '../../cluster/world.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { declaredPorts } from '../../links/pod-ports.ts'
 import { isStandIn } from '../../node/runtime/process.ts'
 import { sortedValues } from '../../std/sorted.ts'
+import { eventShows, latestEventOf, secondsSince } from '../lookup/recorded-events.ts'
 import { selectedPods } from '../lookup/selected-pods.ts'
 import type { Chain, Inquiry } from '../model/chain.ts'
 import { rootOf, withDistinctRoots } from '../model/chain.ts'
@@ -46,10 +47,22 @@ export function whyServicePortFails(inquiry: Inquiry, service: Service, port: Se
   return pods.length > 0 ? closedPortChains(inquiry, service, port, pods) : whyNoEndpointAnswers(inquiry, service)
 }
 
+/** The time that a real provider gets for a load balancer. */
+const PROVISIONING_SECONDS = 300
+
 export function loadBalancerChains({ world }: Inquiry, service: Service): readonly Chain[] {
   if (service.spec.type !== 'LoadBalancer' || service.status?.loadBalancer?.ingress?.length) return []
   const object = serviceReference(service)
-  const isOrdered = world.cloud && sortedValues(world.cloud.balancers).some((one) => one.service === keyOf(service))
+  const refusal = latestEventOf(world, service, 'SyncLoadBalancerFailed')
+  if (refusal && isObserved(world))
+    return only({
+      cause: { type: 'reported', reason: refusal.reason!, message: refusal.message ?? '' },
+      object,
+      evidence: [eventShows(refusal)],
+    })
+  const isOrdered = isObserved(world)
+    ? secondsSince(world, service.metadata.creationTimestamp) < PROVISIONING_SECONDS
+    : world.cloud && sortedValues(world.cloud.balancers).some((one) => one.service === keyOf(service))
   return only({
     cause: { type: isOrdered ? 'load-balancer-provisioning' : 'load-balancer-pending', service: object.name },
     object,

@@ -1,8 +1,8 @@
 /** Compares the resource requests of a Pod with the room on the nodes that are too full for it. */
 
 import type { LimitRange, Node } from '../../api/types.generated.ts'
-import { storeOf } from '../../cluster/world.ts'
-import { listObjects } from '../../etcd/store.ts'
+import { isObserved, storeOf } from '../../cluster/world.ts'
+import { lenientStore, listObjects } from '../../etcd/store.ts'
 import { LIMIT_RANGER } from '../../kinds/core/pod/pod-state.ts'
 import { nodeStateAt } from '../../scheduler/cache/node-list.ts'
 import { podRequests } from '../../scheduler/pod-requests.ts'
@@ -43,7 +43,7 @@ function largestRequest({ pod }: RejectedPod, resource: string) {
 /** The name of the LimitRange that has given the Pod a default request. */
 function defaultingRange({ world, pod }: RejectedPod, resource: string): string | undefined {
   if (!pod.metadata.annotations?.[LIMIT_RANGER]?.includes(resource)) return undefined
-  const ranges: readonly LimitRange[] = listObjects(storeOf(world), 'limitranges', pod.metadata.namespace)
+  const ranges: readonly LimitRange[] = listObjects(lenientStore(storeOf(world)), 'limitranges', pod.metadata.namespace)
   return ranges.find(({ spec }) => spec?.limits?.some(({ defaultRequest }) => getOwn(defaultRequest, resource)))
     ?.metadata.name
 }
@@ -66,6 +66,7 @@ export function resourceLink(rejected: RejectedPod, full: readonly Node[]): Link
     const largest = Math.max(...rooms.map(({ total }) => total))
     if (
       resource.includes('/') &&
+      !isObserved(world) &&
       !listObjects(storeOf(world), 'nodes').some(({ status }) => getOwn(status?.capacity, resource))
     )
       return controllerGap('device-plugin', resource, workloadReference(topWorkloadOf(world, pod)))

@@ -5,7 +5,7 @@ import type { Node, Pod, PodAffinityTerm } from '../../api/types.generated.ts'
 import { explainPodScheduling } from '../../cluster/scheduling-explanation.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { type Deployment, maxUnavailable } from '../../controllers/deployment/deployment.ts'
-import { listObjects } from '../../etcd/store.ts'
+import { lenientStore, listObjects } from '../../etcd/store.ts'
 import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { getOwn } from '../../std/own.ts'
 import { podSpecField } from '../lookup/pod-origin.ts'
@@ -100,7 +100,7 @@ const antiAffinityOf = ({ spec }: Pod): readonly PodAffinityTerm[] => spec.affin
 
 export function podAffinityLink(rejected: RejectedPod, refusing: readonly Node[]): Link | undefined {
   const { world, pod, nodes } = rejected
-  const placed = (listObjects(storeOf(world), 'pods') as readonly Pod[]).filter(
+  const placed = (listObjects(lenientStore(storeOf(world)), 'pods') as readonly Pod[]).filter(
     (other) => other.spec.nodeName && !isPodTerminal(other),
   )
   const labelsByNode = new Map(nodes.map(({ metadata }) => [metadata.name, metadata.labels]))

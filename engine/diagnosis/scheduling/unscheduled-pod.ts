@@ -3,8 +3,7 @@
 import { isDeleting } from '../../api/object.ts'
 import type { Node, Pod, Toleration } from '../../api/types.generated.ts'
 import { explainPodScheduling, type NodeResult } from '../../cluster/scheduling-explanation.ts'
-import { storeOf, type World } from '../../cluster/world.ts'
-import { listObjects } from '../../etcd/store.ts'
+import { isObserved, type World } from '../../cluster/world.ts'
 import { conditionOf, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { nodeInfoOf } from '../../scheduler/cache/node-info.ts'
 import { nodeStateAt } from '../../scheduler/cache/node-list.ts'
@@ -13,6 +12,7 @@ import { similarName } from '../../std/similar-name.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { minutes } from '../../std/time.ts'
 import { controllerGap } from '../gaps/controllers.ts'
+import { clusterNodes } from '../lookup/cluster-state.ts'
 import { podSpecField } from '../lookup/pod-origin.ts'
 import { fieldShows, timeSince } from '../lookup/recorded-events.ts'
 import { type Chain, type Inquiry, isFault, type Link } from '../model/chain.ts'
@@ -23,6 +23,7 @@ import { stoppedComponentChains } from '../nodes/control-plane.ts'
 import { podClaimChains } from '../storage/pod-volumes.ts'
 import { filterLinks } from './filters.ts'
 import { nodeLabelLink } from './node-labels.ts'
+import { repeatsVerdict, unjudgedPodChains } from './real-scheduler.ts'
 import { CONDITION_TAINTS, nodeStateChains } from './taints.ts'
 import { unreachableVolumeLink, volumeReaches } from './volume-topology.ts'
 
@@ -82,7 +83,7 @@ const isSchedulerBehind = ({ scheduler: { snapshot } }: World, nodes: readonly N
     return cached !== undefined && nodeInfoOf(node, cached) !== cached
   })
 
-function obstacleChains(inquiry: Inquiry, pod: Pod, nodes: readonly Node[]): readonly Chain[] {
+function obstacleChains(inquiry: Inquiry, pod: Pod): readonly Chain[] {
   const { world } = inquiry
   const object = referenceTo('pods', pod)
   const gates = (pod.spec.schedulingGates ?? []).map(({ name }) => name)
@@ -90,8 +91,11 @@ function obstacleChains(inquiry: Inquiry, pod: Pod, nodes: readonly Node[]): rea
     const evidence = [fieldShows(object, '.spec.schedulingGates', gates[0]!)]
     return [[{ cause: { type: 'scheduling-gate', gates }, object, field: ['spec', 'schedulingGates'], evidence }]]
   }
+  const unjudged = isObserved(world) ? unjudgedPodChains(world, pod) : undefined
+  if (unjudged) return unjudged
   const explanation = explainPodScheduling(world, pod)
   if (!explanation) {
+    if (isObserved(world)) return []
     const scheduler = pod.spec.schedulerName ?? ''
     const evidence = [fieldShows(object, '.spec.schedulerName', scheduler)]
     if (!'default-scheduler'.startsWith(scheduler) && !similarName(scheduler, ['default-scheduler']))
@@ -101,6 +105,7 @@ function obstacleChains(inquiry: Inquiry, pod: Pod, nodes: readonly Node[]): rea
   }
   const stopped = stoppedComponentChains(inquiry, 'kube-scheduler')
   if (stopped.length > 0) return stopped
+  const nodes = clusterNodes(world)
   if (nodes.length === 0)
     return [[{ cause: { type: 'no-nodes' }, evidence: [kubectlShows(['get', 'nodes'], 'No resources found')] }]]
   const claims = podClaimChains(inquiry, pod)
@@ -110,6 +115,7 @@ function obstacleChains(inquiry: Inquiry, pod: Pod, nodes: readonly Node[]): rea
   if (claims.length > 0 && (fits || explanation.rejection)) return claims
   const node = pod.status?.nominatedNodeName
   if (node) return [[{ cause: { type: 'awaiting-preemption', node }, object, evidence: [] }]]
+  if (isObserved(world) && !repeatsVerdict(world, pod, explanation)) return []
   const rejections = fits ? [] : rejectionChains(inquiry, pod, nodes)
   if (rejections.length > 0 || (!fits && !isSchedulerBehind(world, nodes))) return rejections
   // A Pod that no node accepted may have waited for any length of time before one did.
@@ -121,16 +127,16 @@ function obstacleChains(inquiry: Inquiry, pod: Pod, nodes: readonly Node[]): rea
 /** None if the Pod is bound to a node that exists, has finished, or is being deleted. */
 export function unscheduledPodChains(inquiry: Inquiry, pod: Pod): readonly Chain[] {
   if (isPodTerminal(pod) || isDeleting(pod)) return []
-  const nodes = listObjects(storeOf(inquiry.world), 'nodes') as readonly Node[]
   const { nodeName } = pod.spec
   if (nodeName) {
     // A Pod that has started was on a node that has been deleted since. Its spec is not at fault.
-    const isKnown = pod.status?.startTime !== undefined || nodes.some(({ metadata }) => metadata.name === nodeName)
-    const wasScheduled = conditionOf(pod, 'PodScheduled') !== undefined
-    return isKnown || wasScheduled ? [] : [[unknownNodeLink(inquiry.world, pod, nodeName, nodes)]]
+    if (pod.status?.startTime !== undefined || conditionOf(pod, 'PodScheduled')) return []
+    const nodes = clusterNodes(inquiry.world)
+    const exists = nodes.some(({ metadata }) => metadata.name === nodeName)
+    return exists ? [] : [[unknownNodeLink(inquiry.world, pod, nodeName, nodes)]]
   }
   const symptom = symptomOf(pod)
-  const chains = obstacleChains(inquiry, pod, nodes)
+  const chains = obstacleChains(inquiry, pod)
   if (chains.length > 0) return chains.map((chain) => [symptom, ...chain])
   return [[symptom, { cause: { type: 'unknown' }, object: referenceTo('pods', pod), evidence: symptom.evidence }]]
 }

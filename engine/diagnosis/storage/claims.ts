@@ -3,7 +3,7 @@
 import { isDeleting } from '../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../api/types.generated.ts'
 import { NO_PROVISIONER, SELECTED_NODE_ANNOTATION } from '../../api/well-known-names.ts'
-import { storeOf, type World } from '../../cluster/world.ts'
+import { isObserved, storeOf, type World } from '../../cluster/world.ts'
 import { DISK_DRIVER } from '../../controllers/csi/disks.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { similarName } from '../../std/similar-name.ts'
@@ -11,7 +11,7 @@ import { seconds } from '../../std/time.ts'
 import { controllerGap } from '../gaps/controllers.ts'
 import { podSpecField } from '../lookup/pod-origin.ts'
 import { eventShows, fieldShows, latestEventOf, timeSince } from '../lookup/recorded-events.ts'
-import { type Chain, followObject, type Inquiry, type Link } from '../model/chain.ts'
+import { type Chain, followObject, type Inquiry, isRead, type Link } from '../model/chain.ts'
 import { getShows, kubectlShows } from '../model/evidence.ts'
 import { type ObjectReference, referenceTo } from '../model/subject.ts'
 import { stoppedComponentChains } from '../nodes/control-plane.ts'
@@ -62,10 +62,10 @@ function provisioningLink(world: World, claim: PersistentVolumeClaim, storageCla
   if (!request || isTaken) return beingBound(claim)
   const object = referenceTo(CLASSES, storageClass)
   const evidence = [eventShows(request), getShows(object, [], provisioner)]
-  const isModelled = MODELLED_PROVISIONERS.includes(provisioner)
-  if (!isModelled && !similarName(provisioner, MODELLED_PROVISIONERS))
+  const canRespond = isObserved(world) || MODELLED_PROVISIONERS.includes(provisioner)
+  if (!canRespond && !similarName(provisioner, MODELLED_PROVISIONERS))
     return controllerGap('provisioner', provisioner, referenceOf(claim), ...evidence)
-  if (isModelled && waited < PROVISIONING_TIME) return beingBound(claim)
+  if (canRespond && waited < PROVISIONING_TIME) return beingBound(claim)
   return {
     cause: { type: 'provisioner-silent', provisioner },
     object,
@@ -114,11 +114,12 @@ const unscheduledConsumerLinks = (world: World, claim: PersistentVolumeClaim): r
 
 /** Empty while the claim waits for its first consumer, as it should. */
 function obstacleLinks(world: World, claim: PersistentVolumeClaim): readonly Link[] {
-  const volumes = listObjects(storeOf(world), 'persistentvolumes') as readonly PersistentVolume[]
+  const allVolumes = (): readonly PersistentVolume[] => listObjects(storeOf(world), 'persistentvolumes')
   const classes = listObjects(storeOf(world), CLASSES) as readonly StorageClass[]
   const orBeingBound = (links: readonly Link[]): readonly Link[] => (links.length > 0 ? links : [beingBound(claim)])
   const volumeName = claim.spec?.volumeName
   if (volumeName) {
+    const volumes = allVolumes()
     const named = volumes.filter(({ metadata }) => metadata.name === volumeName)
     return orBeingBound(closestVolumeLinks(claim, named) ?? [missingVolumeLink(claim, volumeName, volumes)])
   }
@@ -131,6 +132,7 @@ function obstacleLinks(world: World, claim: PersistentVolumeClaim): readonly Lin
   if (isDelayed && !podsUsingClaim(world, claim).some((pod: Pod) => !pod.spec.nodeName))
     return unscheduledConsumerLinks(world, claim)
 
+  const volumes = allVolumes()
   const ofClass = volumes.filter((volume) => classNameOf(volume) === classNameOf(claim))
   const closest = closestVolumeLinks(claim, ofClass)
   if (closest) return isDelayed ? closest : orBeingBound(closest)
@@ -145,7 +147,7 @@ function continued(inquiry: Inquiry, link: Link): Chain {
   const { cause } = link
   if (cause.type === 'claim-being-bound') return stoppedComponentChains(inquiry, 'kube-controller-manager')[0] ?? [link]
   if (cause.type !== 'provisioner-silent' || cause.provisioner !== 'rancher.io/local-path') return [link]
-  return [link, ...(followObject(inquiry, LOCAL_PATH_PROVISIONER)[0] ?? [])]
+  return [link, ...(followObject(inquiry, LOCAL_PATH_PROVISIONER).find(isRead) ?? [])]
 }
 
 export function claimChains(inquiry: Inquiry, claim: PersistentVolumeClaim): readonly Chain[] {

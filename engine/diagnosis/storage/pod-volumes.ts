@@ -2,7 +2,7 @@
 
 import { isDeleting, keyFor } from '../../api/object.ts'
 import type { PersistentVolumeClaim, Pod, VolumeAttachment } from '../../api/types.generated.ts'
-import { storeOf, type World } from '../../cluster/world.ts'
+import { isObserved, storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
 import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
@@ -87,14 +87,15 @@ export function exclusiveClaimLink(world: World, pod: Pod): Link | undefined {
 
 function attachmentChain(inquiry: Inquiry, pod: Pod, claim: PersistentVolumeClaim): Chain | undefined {
   const { world } = inquiry
+  const refusal = latestEventOf(world, pod, 'FailedAttachVolume')
+  if (!refusal) return undefined
   const volume = claim.spec?.volumeName ?? ''
   const attachments = (listObjects(storeOf(world), ATTACHMENTS) as readonly VolumeAttachment[]).filter(
     ({ spec }) => spec.source.persistentVolumeName === volume,
   )
   const isAttachedHere = attachments.some(({ spec }) => spec.nodeName === pod.spec.nodeName)
   const node = attachments[0]?.spec.nodeName
-  const refusal = latestEventOf(world, pod, 'FailedAttachVolume')
-  if (isAttachedHere || !node || !refusal) return undefined
+  if (isAttachedHere || !node) return undefined
   const link: Link = {
     cause: { type: 'volume-attached-elsewhere', claim: claim.metadata.name, node },
     object: referenceTo(CLAIMS, claim),
@@ -112,7 +113,7 @@ export function podVolumeChains(inquiry: Inquiry, pod: Pod): readonly Chain[] {
   const { world } = inquiry
   const machine = getSorted(world.machines, pod.spec.nodeName ?? '')
   const step = machine && recordIn(machine, pod.metadata.uid)?.worker.step
-  if (step?.kind !== 'mounting') return []
+  if (step?.kind !== 'mounting' && !isObserved(world)) return []
   const claims = podClaimChains(inquiry, pod)
   if (claims.length > 0) return claims
   const used = claimsOfPod(world, pod)
@@ -121,7 +122,7 @@ export function podVolumeChains(inquiry: Inquiry, pod: Pod): readonly Chain[] {
     return chain ? [chain] : []
   })
   if (attachments.length > 0) return attachments
-  const awaited = used.find(({ index }) => pod.spec.volumes![index]!.name === step.volume)
+  const awaited = used.find(({ index }) => step?.kind === 'mounting' && pod.spec.volumes![index]!.name === step.volume)
   const failure = latestEventOf(world, pod, 'FailedMount')
   if (!awaited?.claim || !failure) return []
   const cause = { type: 'claim-mount-failed', claim: awaited.name, message: failure.message ?? '' } as const

@@ -2,10 +2,11 @@
 
 import type { KubeObject, ResourceName } from '../../api/object.ts'
 import { podTemplatePathOf } from '../../api/pod-template.ts'
-import type { PodSpec, Service } from '../../api/types.generated.ts'
+import { matchesSelector } from '../../api/selector.ts'
+import type { PodDisruptionBudget, PodSpec, Service } from '../../api/types.generated.ts'
 import { MIRROR_POD_ANNOTATION } from '../../api/well-known-names.ts'
-import type { World } from '../../cluster/world.ts'
-import { listObjects } from '../../etcd/store.ts'
+import { isObserved, type World } from '../../cluster/world.ts'
+import { getObject, listObjects } from '../../etcd/store.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
 import { sortedKeys } from '../../std/sorted.ts'
@@ -70,10 +71,23 @@ function positionOf(world: World, graph: CallGraph, resource: ResourceName, obje
 const isControlPlanePod = ({ metadata }: KubeObject): boolean =>
   metadata.annotations?.[MIRROR_POD_ANNOTATION] !== undefined && metadata.labels?.tier === 'control-plane'
 
+/** On a real cluster, the faults of a policy may be deliberate, and those of a budget show only when one of its Pods is to be drained. */
+function isOnlyRisk(world: World, resource: ResourceName, object: KubeObject): boolean {
+  if (resource !== 'poddisruptionbudgets.policy') return resource === 'networkpolicies.networking.k8s.io'
+  const { store } = world.server
+  return !listObjects(store, 'pods', object.metadata.namespace).some(
+    ({ metadata, spec }) =>
+      getObject(store, 'nodes', spec.nodeName ?? '')?.spec?.unschedulable &&
+      matchesSelector((object as PodDisruptionBudget).spec?.selector, metadata.labels),
+  )
+}
+
 /** A workload answers for its Pods, unless they do not go away. Nodes and the control plane are asked as a whole. */
 function isSubject(world: World, resource: ResourceName, object: KubeObject): boolean {
   if (world.controlPlane && isControlPlanePod(object)) return false
   if (object.metadata.deletionTimestamp) return true
+  if (isObserved(world) && resource === 'apiservices.apiregistration.k8s.io') return true
+  if (isObserved(world) && isOnlyRisk(world, resource, object)) return false
   const stage = STAGE_OF_RESOURCE.get(resource)
   return stage === 'pod-creation' ? topWorkloadOf(world, object) === object : stage !== undefined
 }

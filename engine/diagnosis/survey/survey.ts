@@ -1,8 +1,10 @@
 /** Everything that is wrong in a cluster: each root cause once, beginning with those that cause or hide others. */
 
+import { isObserved } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { distinctBy } from '../../std/lists.ts'
+import { lenientWorld } from '../lookup/observed.ts'
 import { isTransient } from '../model/cause.ts'
 import { type Chain, type Inquiry, isFault, rootOf } from '../model/chain.ts'
 import type { ClusterSubject } from '../model/subject.ts'
@@ -20,7 +22,14 @@ const clusterWide = (chains: readonly Chain[], stage: Stage): readonly Finding[]
 /** The arguments of a cause may name the Pod in which it was seen, so they count only where there is no field. */
 function rootKey(chain: Chain): string {
   const { cause, object, field } = rootOf(chain)
-  return JSON.stringify([cause.type, object?.resource, object?.namespace, object?.name, object ? field : cause])
+  return JSON.stringify([
+    cause.type,
+    object?.resource,
+    object?.namespace,
+    object?.name,
+    object ? field : cause,
+    'lookup' in cause && cause.lookup,
+  ])
 }
 
 /** Lower comes first. What passes by itself and what is not understood follow the faults that can be fixed. */
@@ -41,17 +50,21 @@ const eachRootOnce = (findings: readonly Finding[]): readonly Chain[] =>
     same.map(({ chain }) => chain).reduce((longest, chain) => (chain.length > longest.length ? chain : longest)),
   )
 
-function surveyedChains(inquiry: Inquiry, { namespace, skipsReadyPrograms }: ClusterSubject): readonly Chain[] {
-  const { world } = inquiry
-  const infrastructure = clusterWide(infrastructureChains(inquiry), 'infrastructure')
+function surveyedChains(strict: Inquiry, { namespace, skipsReadyPrograms }: ClusterSubject): readonly Chain[] {
+  // The survey only lists and ranks the subjects. `follow` still knows what was not read.
+  const world = lenientWorld(strict.world)
+  const inquiry = { ...strict, world }
+  // A real cluster is shared, so a question about a namespace leaves out what does not affect it.
+  const isLocal = isObserved(world) && namespace !== undefined
+  const infrastructure = isLocal ? [] : clusterWide(infrastructureChains(inquiry), 'infrastructure')
   // The objects are then as they were when it stopped, and no command could show them.
   if (!isApiServerUp(world)) return eachRootOnce(infrastructure)
   const graph = callGraphOf(world, namespace)
   const chains = eachRootOnce([
     ...infrastructure,
-    ...clusterWide(failClosedWebhookChains(inquiry), 'pod-creation'),
+    ...clusterWide(isLocal ? [] : failClosedWebhookChains(strict), 'pod-creation'),
     ...objectFindings(inquiry, graph, namespace),
-    ...(skipsReadyPrograms ? [] : programFindings(inquiry, graph)),
+    ...(skipsReadyPrograms || isObserved(world) ? [] : programFindings(inquiry, graph)),
     ...writeServiceFindings(world, graph, namespace),
   ])
   return chains.length > 0 ? chains : failingPodChains(inquiry, listObjects(world.server.store, 'pods', namespace))

@@ -3,6 +3,7 @@
 import type { WhyCall, WhyResult } from '../../cluster/terminal/help-commands.ts'
 import { type AskedQuestion, helpWidthOf } from '../../cluster/terminal/help-state.ts'
 import { transcriptOf } from '../../cluster/terminal/typed-lines.ts'
+import { isObserved } from '../../cluster/world.ts'
 import { resolveCommand } from '../../kubectl/kubectl.ts'
 import { jsonEquals } from '../../std/json-value.ts'
 import { sortedEntries } from '../../std/sorted.ts'
@@ -13,6 +14,8 @@ import { unappliedManifests } from '../observations/unapplied.ts'
 import { questionErrorText } from '../questions/error-texts.ts'
 import type { Findings } from '../questions/findings.ts'
 import { investigate } from '../questions/investigate.ts'
+import { investigateObserved } from '../questions/observed.ts'
+import { observedText } from '../questions/observed-report.ts'
 import { isQuestionError, parseQuestion, type QuestionError } from '../questions/question.ts'
 import { type Layout, reportText } from '../questions/report.ts'
 import { REPORT_TEXTS } from '../questions/report-texts.ts'
@@ -103,6 +106,15 @@ export function runWhy(call: WhyCall): WhyResult {
   const typed = parseQuestion(call.args)
   if (isQuestionError(typed)) return failure(typed)
   if (typed.wantsUsage) return { out: REPORT_TEXTS[language].usage }
+  if (isObserved(call.world)) {
+    const namespace =
+      typed.namespace ??
+      (typed.words.length > 0 && !typed.isInAllNamespaces ? currentNamespace(call.world, call.terminal) : undefined)
+    const observed = investigateObserved(call.world, typed, namespace)
+    return isQuestionError(observed)
+      ? failure(observed)
+      : { out: observedText(call.world, observed, { language, width }) }
+  }
   const question = chooseQuestion(call)
   const findings = findingsFor(call, question)
   if (isQuestionError(findings)) return failure(findings)

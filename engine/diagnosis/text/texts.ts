@@ -14,6 +14,7 @@ import { HISTORY_TEXTS } from './history.ts'
 import { MANIFEST_TEXTS } from './manifests.ts'
 import { NODE_TEXTS } from './nodes.ts'
 import { OBSERVATION_TEXTS } from './observations.ts'
+import { REAL_CLUSTER_TEXTS } from './real-clusters.ts'
 import { REQUEST_TEXTS } from './requests.ts'
 import { SCHEDULING_TEXTS } from './scheduling.ts'
 import { STORAGE_TEXTS } from './storage.ts'
@@ -37,6 +38,7 @@ export const CAUSE_TEXTS: CauseTexts<Cause> = {
   ...COMMAND_TEXTS,
   ...OBSERVATION_TEXTS,
   ...GAP_TEXTS,
+  ...REAL_CLUSTER_TEXTS,
   unknown: {
     lesson: 'troubleshooting/broken-workloads',
     en: (_, { object }) => ({ statement: `kubefold does not know the cause${object ? ` in ${named(object)}` : ''}.` }),

@@ -3,12 +3,13 @@
 import { type KubeObject, keyFor } from '../../api/object.ts'
 import { type LabelSelector, matchesSelector } from '../../api/selector.ts'
 import type { HorizontalPodAutoscaler, Pod } from '../../api/types.generated.ts'
-import type { World } from '../../cluster/world.ts'
+import { isObserved, type World } from '../../cluster/world.ts'
 import { containerWithoutRequest } from '../../controllers/podautoscaler/replica-calculator.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { conditionOf } from '../../kinds/core/pod/pod-state.ts'
 import { jsonAtPath, jsonTextAt } from '../../std/json-value.ts'
 import { nearMissOf } from '../lookup/near-miss.ts'
+import { orUnread } from '../lookup/observed.ts'
 import { fieldShows, secondsSince } from '../lookup/recorded-events.ts'
 import { type Chain, explainedBy, followObject, type Inquiry, type Link } from '../model/chain.ts'
 import { describeShows, kubectlShows } from '../model/evidence.ts'
@@ -112,6 +113,10 @@ const SECONDS_UNTIL_METRICS = 120
 
 export function autoscalerChains(inquiry: Inquiry, autoscaler: HorizontalPodAutoscaler): readonly Chain[] {
   const { world } = inquiry
+  const failing = ['AbleToScale', 'ScalingActive']
+    .map((type) => conditionOf(autoscaler, type))
+    .find((condition) => condition?.status === 'False')
+  if (isObserved(world) && (!failing || failing.reason === 'ScalingDisabled')) return []
   const { store } = world.server
   const { namespace } = autoscaler.metadata
   const workload = referenceTo('horizontalpodautoscalers.autoscaling', autoscaler)
@@ -136,13 +141,10 @@ export function autoscalerChains(inquiry: Inquiry, autoscaler: HorizontalPodAuto
   const ofConfiguration = [
     ...(withoutRequest ? [[withoutRequest]] : []),
     ...(target ? foreignPodChains(world, autoscaler, workload, target) : []),
-    ...metricsApiChains(inquiry, autoscaler, workload),
+    ...orUnread(() => metricsApiChains(inquiry, autoscaler, workload)),
   ]
   if (ofConfiguration.length > 0) return ofConfiguration
 
-  const failing = ['AbleToScale', 'ScalingActive']
-    .map((type) => conditionOf(autoscaler, type))
-    .find((condition) => condition?.status === 'False')
   // A target with no replicas turns autoscaling off on purpose.
   if (!failing || failing.reason === 'ScalingDisabled') return []
   const cause = { type: 'autoscaler-inactive', workload, message: failing.message ?? '' } as const

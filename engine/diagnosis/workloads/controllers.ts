@@ -2,10 +2,15 @@
 
 import type { KubeObject } from '../../api/object.ts'
 import { labelPairsText, matchesSelector } from '../../api/selector.ts'
-import type { DaemonSet, Deployment, Pod, ReplicaSet, StatefulSet } from '../../api/types.generated.ts'
+import type { DaemonSet, Deployment, Node, Pod, ReplicaSet, StatefulSet } from '../../api/types.generated.ts'
+import { isObserved, type World } from '../../cluster/world.ts'
 import { revisionOf } from '../../controllers/deployment/deployment.ts'
+import { ifRead } from '../../etcd/coverage.ts'
 import { listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { conditionOf, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
+import { clusterNodes } from '../lookup/cluster-state.ts'
+import { lenientWorld } from '../lookup/observed.ts'
+import { secondsSince } from '../lookup/recorded-events.ts'
 import type { ControllerCause } from '../model/causes/workloads.ts'
 import {
   type Chain,
@@ -21,6 +26,7 @@ import { topWorkloadOf, workloadReference } from '../model/pod-owner.ts'
 import { stoppedComponentChains } from '../nodes/control-plane.ts'
 import { isPodReady, statusesOf } from '../readiness/pod-problems.ts'
 import { podsOf } from '../readiness/readiness.ts'
+import { RESPONSE_SECONDS, silentComponent } from '../scheduling/real-scheduler.ts'
 import { evictingTaintChains } from '../scheduling/taints.ts'
 import { peerChains } from './peers.ts'
 import { warningsOf } from './pods/pod-container.ts'
@@ -76,6 +82,13 @@ interface Replicas {
   readonly isRollingOut: boolean
 }
 
+/** No controller of a real cluster has ever written the status of the workload. */
+const isIgnored = (world: World, workload: KubeObject): boolean =>
+  isObserved(world) &&
+  workload.metadata.generation !== undefined &&
+  !(workload as ReplicaSet).status?.observedGeneration &&
+  secondsSince(world, workload.metadata.creationTimestamp) > RESPONSE_SECONDS
+
 function replicaChains(
   inquiry: Inquiry,
   { workload: object, creator, ready, desired, isRollingOut }: Replicas,
@@ -93,10 +106,16 @@ function replicaChains(
       inquiry,
       podsOf(inquiry.world, object).filter((pod) => pod.metadata.deletionTimestamp || isPodTerminal(pod)),
     )
-  const faults = [...refused, ...ofPods, ...(isShort ? evictingTaintChains(inquiry.world, object) : [])].filter(isFault)
+  const faults = [
+    ...refused,
+    ...ofPods,
+    ...(isShort ? evictingTaintChains(lenientWorld(inquiry.world), object) : []),
+  ].filter(isFault)
   if (faults.length === 0 && !isShort) return []
+  const silent = (): readonly Chain[] =>
+    isIgnored(inquiry.world, object) ? [silentComponent('kube-controller-manager')] : []
   const stopped = faults.length > 0 ? [] : stoppedComponentChains(inquiry, 'kube-controller-manager')
-  const causes = [faults, stopped, ofPods].find((chains) => chains.length > 0) ?? leftovers()
+  const causes = [faults, stopped, silent(), ofPods].find((chains) => chains.length > 0) ?? leftovers()
   const wasRefused = active.length < desired && conditionOf(creator as ReplicaSet, 'ReplicaFailure') !== undefined
   if (causes.length === 0)
     return [[workloadLink({ type: wasRefused ? 'workload-awaits-retry' : 'workload-progressing', workload })]]
@@ -162,14 +181,16 @@ export function statefulSetChains(inquiry: Inquiry, set: StatefulSet): readonly 
   const chains = replicaChains(inquiry, { workload: set, creator: set, ready, desired, isRollingOut })
   const taken = ready < desired ? takenNameChains(inquiry, set) : []
   if (taken.length > 0) return [...taken, ...chains.filter(isFault)]
-  return [...chains, ...peerChains(inquiry.world, set, chains)]
+  return [...chains, ...(ifRead(() => peerChains(inquiry.world, set, chains)) ?? [])]
 }
 
 export function daemonSetChains(inquiry: Inquiry, set: DaemonSet): readonly Chain[] {
   const { numberReady: ready = 0, desiredNumberScheduled: desired = 0 } = set.status ?? {}
   const matchLabels = set.spec?.template.spec?.nodeSelector
-  const nodes = listObjects(inquiry.world.server.store, 'nodes')
-  if (!matchLabels || nodes.some(({ metadata }) => matchesSelector({ matchLabels }, metadata.labels)))
+  // A real cluster often has DaemonSets for kinds of nodes that it may get later.
+  const isDeliberate = isObserved(inquiry.world) && (desired > 0 || inquiry.asked.type === 'cluster')
+  const isSelected = (node: Node): boolean => matchesSelector({ matchLabels: matchLabels! }, node.metadata.labels)
+  if (!matchLabels || isDeliberate || clusterNodes(inquiry.world).some(isSelected))
     return replicaChains(inquiry, { workload: set, creator: set, ready, desired, isRollingOut: false })
   const selector = labelPairsText(matchLabels)
   const link = workloadLink(

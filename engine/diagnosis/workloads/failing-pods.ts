@@ -3,13 +3,14 @@
 import { isDeleting, type KubeObject } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
-import { objectsByIndex } from '../../etcd/store.ts'
+import { lenientStore, objectsByIndex } from '../../etcd/store.ts'
 import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { type Chain, type Inquiry, isFault } from '../model/chain.ts'
 import { chainsOfPods } from './controllers.ts'
 
 /** The Pods of every revision and of every run. */
-export function allPodsOf({ server: { store } }: World, workload: KubeObject): readonly Pod[] {
+export function allPodsOf(world: World, workload: KubeObject): readonly Pod[] {
+  const store = lenientStore(world.server.store)
   const ownedBy = (owner: KubeObject, resource: string): readonly KubeObject[] =>
     objectsByIndex(store, resource, 'owner', owner.metadata.uid)
   const owners = [workload, ...ownedBy(workload, 'replicasets.apps'), ...ownedBy(workload, 'jobs.batch')]

@@ -3,8 +3,9 @@
 import type { KubeObject } from '../../api/object.ts'
 import { podTemplatePathOf } from '../../api/pod-template.ts'
 import type { CronJob, Job, Pod, PodSpec } from '../../api/types.generated.ts'
-import type { World } from '../../cluster/world.ts'
+import { isObserved, type World } from '../../cluster/world.ts'
 import { nextTime } from '../../controllers/cronjob/next-time.ts'
+import { ifRead } from '../../etcd/coverage.ts'
 import { objectsByIndex } from '../../etcd/store.ts'
 import { unstoppedHelperOf } from '../../images/products/helper-daemons.ts'
 import { conditionOf, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
@@ -90,7 +91,8 @@ function endlessContainerLink(world: World, job: Job, pod: Pod): Link | undefine
 }
 
 /** The stand-in for a proxy exits at once, so the Job completes only here. */
-function endlessSidecarChains(owner: KubeObject): readonly Chain[] {
+function endlessSidecarChains(world: World, owner: KubeObject): readonly Chain[] {
+  if (isObserved(world)) return []
   const workload = workloadReference(owner)
   const specPath = [...podTemplatePathOf(workload.kind)!, 'spec']
   const spec = jsonAtPath(owner, ...specPath) as unknown as PodSpec
@@ -116,7 +118,7 @@ function failedJobChains(inquiry: Inquiry, job: Job, reason: string, failedPods:
 function ownChainsOfJob(inquiry: Inquiry, job: Job): readonly Chain[] {
   const { world } = inquiry
   const isTrue = (type: string): boolean => conditionOf(job, type)?.status === 'True'
-  if (isTrue('Complete') || isTrue('SuccessCriteriaMet')) return endlessSidecarChains(topWorkloadOf(world, job))
+  if (isTrue('Complete') || isTrue('SuccessCriteriaMet')) return endlessSidecarChains(world, topWorkloadOf(world, job))
   if (job.spec?.suspend || job.spec?.parallelism === 0) return []
   const pods = newestFirst(world, podsOf(world, job))
   const failedPods = pods.filter(({ status, metadata }) => status?.phase === 'Failed' && !metadata.deletionTimestamp)
@@ -139,7 +141,7 @@ function ownChainsOfJob(inquiry: Inquiry, job: Job): readonly Chain[] {
 
 export function jobChains(inquiry: Inquiry, job: Job): readonly Chain[] {
   const chains = ownChainsOfJob(inquiry, job)
-  return isAwaitedPreHook(inquiry.world, job) ? chains.map(withHookOrder) : chains
+  return ifRead(() => isAwaitedPreHook(inquiry.world, job)) ? chains.map(withHookOrder) : chains
 }
 
 /** The controller starts a run within this time. */
@@ -182,7 +184,7 @@ export function cronJobChains(inquiry: Inquiry, cronJob: CronJob): readonly Chai
     warning &&
     (!latest || secondsSince(world, warning.lastTimestamp) < secondsSince(world, latest.metadata.creationTimestamp))
   if (isCurrent && warning.reason !== 'MissSchedule') return creationChains(inquiry, cronJob)
-  if (!isCurrent && !hasMissedRun(world, cronJob)) return endlessSidecarChains(cronJob)
+  if (!isCurrent && !hasMissedRun(world, cronJob)) return endlessSidecarChains(world, cronJob)
   const cause = { type: 'cron-job-misses-deadline', workload, seconds: spec?.startingDeadlineSeconds ?? 0 } as const
   return [
     [

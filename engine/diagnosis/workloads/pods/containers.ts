@@ -5,6 +5,7 @@ import { programChains } from '../../applications/container.ts'
 import { programOf } from '../../applications/program.ts'
 import { awaitedRestartLink } from '../../applications/repairs.ts'
 import { killThatEnded } from '../../lookup/container-kills.ts'
+import { requireRead } from '../../lookup/observed.ts'
 import { secondsSince } from '../../lookup/recorded-events.ts'
 import { type Chain, type Inquiry, type Link, rootOf } from '../../model/chain.ts'
 import { fieldInWorkload } from '../../model/pod-owner.ts'
@@ -213,6 +214,10 @@ function runningHookLink(subject: PodContainer): Link | undefined {
 
 function stoppingChain(inquiry: Inquiry, subject: PodContainer): Chain | undefined {
   const { pod, container, status } = subject
+  // Only Events tell whether the kubelet has ended the container.
+  const mayBeKilled = container.livenessProbe ?? container.startupProbe ?? container.lifecycle?.postStart
+  if (mayBeKilled && lastTerminationOf(status)?.reason !== 'OOMKilled')
+    requireRead(subject.world, { resource: 'events', namespace: pod.metadata.namespace })
   const probe = restartingProbe(subject)
   // The first restart is still to come.
   const fault = faultOf(subject, { ...status, restartCount: Math.max(status.restartCount, 1) }, probe)

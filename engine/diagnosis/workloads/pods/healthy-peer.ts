@@ -4,6 +4,7 @@ import type { Container, Pod } from '../../../api/types.generated.ts'
 import { REVISION_HASH_LABEL } from '../../../api/well-known-names.ts'
 import { secondsAllowedBy } from '../../../kinds/core/pod/lifecycle.ts'
 import { stringifyJson } from '../../../std/int64.ts'
+import { lenientWorld } from '../../lookup/observed.ts'
 import { secondsSince } from '../../lookup/recorded-events.ts'
 import type { Cause } from '../../model/cause.ts'
 import { type Chain, rootOf } from '../../model/chain.ts'
@@ -51,7 +52,7 @@ function passesProbes(peer: PodContainer): boolean {
 
 function healthyPeerOf({ world, pod, container }: PodContainer): Pod | undefined {
   const controller = controllingWorkload(world, pod)
-  return (controller ? podsOf(world, controller) : [])
+  return (controller ? podsOf(lenientWorld(world), controller) : [])
     .filter((other) => other.metadata.uid !== pod.metadata.uid && revisionOf(other) === revisionOf(pod))
     .filter((other) => isPodReady(other) && !other.metadata.deletionTimestamp)
     .find((other) =>

@@ -2,7 +2,7 @@
 
 import { allContainers } from '../../../api/pod-template.ts'
 import type { Pod } from '../../../api/types.generated.ts'
-import { listObjects } from '../../../etcd/store.ts'
+import { lenientStore, listObjects } from '../../../etcd/store.ts'
 import { coreImages } from '../../../images/registry/core-images.ts'
 import type { RegistryImage } from '../../../images/registry/image-content.ts'
 import { type ImageReference, isInvalidReference, parseImage } from '../../../images/registry/image-reference.ts'
@@ -39,7 +39,7 @@ export const PULL_REASONS: readonly string[] = [
 
 /** The images from which containers of the cluster have been created, so they exist. */
 function imagesInUse({ world }: PodContainer): readonly ImageReference[] {
-  const pods = listObjects(world.server.store, 'pods') as readonly Pod[]
+  const pods = listObjects(lenientStore(world.server.store), 'pods') as readonly Pod[]
   const images = pods.flatMap((pod) => {
     const running = statusesOf(pod).filter(({ state }) => state?.running)
     return allContainers(pod).flatMap(

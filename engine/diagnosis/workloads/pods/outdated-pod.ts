@@ -4,6 +4,7 @@ import type { KubeObject } from '../../../api/object.ts'
 import { podTemplatePathOf } from '../../../api/pod-template.ts'
 import type { Pod } from '../../../api/types.generated.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'
+import { lenientStore } from '../../../etcd/store.ts'
 import { jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import { isOfOldRevision } from '../../history/disruption.ts'
 import { fieldShows } from '../../lookup/recorded-events.ts'
@@ -36,7 +37,7 @@ function isChangedSince(world: World, pod: Pod, workload: KubeObject, { object, 
   const inPod = jsonAtPath(pod, ...path)
   if (KINDS_WITHOUT_REVISIONS.includes(workload.kind))
     return (workload.metadata.generation ?? 1) > 1 && !isPartOf(current, inPod)
-  return isOfOldRevision(storeOf(world), pod) && !jsonEquals(current, inPod)
+  return isOfOldRevision(lenientStore(storeOf(world)), pod) && !jsonEquals(current, inPod)
 }
 
 /** A StatefulSet's rolling update waits for the faulty Pod to become ready, and so never replaces it. */

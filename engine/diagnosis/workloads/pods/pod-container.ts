@@ -3,7 +3,8 @@
 import type { KubeObject } from '../../../api/object.ts'
 import { containersOf, type FieldPath } from '../../../api/pod-template.ts'
 import type { Container, ContainerStatus, Event, Pod } from '../../../api/types.generated.ts'
-import type { World } from '../../../cluster/world.ts'
+import { logKey } from '../../../cluster/observed/observation.ts'
+import { isObserved, type World } from '../../../cluster/world.ts'
 import { listObjects } from '../../../etcd/store.ts'
 import type { RegistryImage } from '../../../images/registry/image-content.ts'
 import { uidOnMachine } from '../../../kinds/core/pod/pod-state.ts'
@@ -14,15 +15,17 @@ import { latestContainer } from '../../../node/runtime/cri.ts'
 import { imageOf } from '../../../node/runtime/image-store.ts'
 import { textOfBase64 } from '../../../std/base64.ts'
 import { unique } from '../../../std/lists.ts'
+import { getOwn } from '../../../std/own.ts'
 import { getSorted } from '../../../std/sorted.ts'
 import { containerLogEvidence } from '../../lookup/container-log.ts'
 import { fieldShows, secondsSince } from '../../lookup/recorded-events.ts'
 import { repeatsSecretValue } from '../../lookup/secret-values.ts'
 import type { Cause } from '../../model/cause.ts'
 import type { Evidence, Link } from '../../model/chain.ts'
-import { describeShows } from '../../model/evidence.ts'
+import { describeShows, inNamespace, kubectlShows } from '../../model/evidence.ts'
 import { fieldInWorkload, workloadReference } from '../../model/pod-owner.ts'
 import { statusesOf, warningEventsByUid } from '../../readiness/pod-problems.ts'
+import { tellingLine } from '../../reports/log-lines.ts'
 
 export interface PodContainer {
   readonly world: World
@@ -101,6 +104,8 @@ export function waitingMessageShows({ world, pod, path, status }: PodContainer, 
 
 /** Whether text that a container wrote repeats the value of a Secret in its namespace. */
 export function revealsSecret({ world, pod }: PodContainer, text: string): boolean {
+  // An observation is masked when it is read.
+  if (isObserved(world)) return false
   const secrets = listObjects(world.server.store, 'secrets', pod.metadata.namespace)
   const values = (secrets as readonly { readonly data?: Readonly<Record<string, string>> }[]).flatMap(({ data = {} }) =>
     Object.values(data).map((value) => textOfBase64(value)),
@@ -108,12 +113,31 @@ export function revealsSecret({ world, pod }: PodContainer, text: string): boole
   return repeatsSecretValue(text, values)
 }
 
-/** The last line of the log of the container's current or last run, and the command that shows it. */
-export function lastLogLine(subject: PodContainer): {
+interface LogLine {
   readonly line: string | undefined
   readonly evidence: readonly Evidence[]
-} {
+}
+
+/** The lines of the log that was read from a real cluster, newest first. */
+export const observedLogOf = ({ world, pod, container }: PodContainer): readonly string[] =>
+  (getOwn(world.observedLogs, logKey(pod.metadata.namespace, pod.metadata.name, container.name)) ?? '')
+    .split('\n')
+    .map((line) => line.trim())
+    .filter(Boolean)
+    .reverse()
+
+function observedLogLine(subject: PodContainer): LogLine {
+  const line = tellingLine(observedLogOf(subject))
+  const { name, namespace } = subject.pod.metadata
+  const run = subject.status.state?.running && subject.status.lastState?.terminated ? ['--previous'] : []
+  const command = ['logs', name, '-c', subject.container.name, ...inNamespace(namespace), ...run]
+  return { line, evidence: line ? [kubectlShows(command, line)] : [] }
+}
+
+/** The last line of the log of the container's current or last run, and the command that shows it. */
+export function lastLogLine(subject: PodContainer): LogLine {
   const { world, pod, container } = subject
+  if (isObserved(world)) return observedLogLine(subject)
   const machine = machineOf(world, pod)
   const log = machine && readContainerLog(machine, uidOnMachine(pod), container.name, { tailLines: 3 })
   const line = log && 'text' in log ? log.text.trim().split('\n').at(-1)?.trim() : undefined

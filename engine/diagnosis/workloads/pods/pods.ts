@@ -2,13 +2,14 @@
 
 import { allContainers } from '../../../api/pod-template.ts'
 import type { Node, Pod } from '../../../api/types.generated.ts'
-import type { World } from '../../../cluster/world.ts'
+import { isObserved, type World } from '../../../cluster/world.ts'
+import { ifRead } from '../../../etcd/coverage.ts'
 import { getObject } from '../../../etcd/store.ts'
 import { conditionOf } from '../../../kinds/core/pod/pod-state.ts'
 import { withComponentGap } from '../../gaps/controllers.ts'
 import { withProgramGap } from '../../gaps/programs.ts'
 import { secondsSince } from '../../lookup/recorded-events.ts'
-import { type Chain, explainedBy, followObject, type Inquiry, rootOf } from '../../model/chain.ts'
+import { type Chain, explainedBy, followObject, type Inquiry, isRead, rootOf } from '../../model/chain.ts'
 import { fieldInWorkload, workloadReference } from '../../model/pod-owner.ts'
 import { nodeReference } from '../../nodes/machine.ts'
 import { evictionMessageOf, isPodReady } from '../../readiness/pod-problems.ts'
@@ -78,7 +79,7 @@ function evictionChains(inquiry: Inquiry, pod: Pod, node: string): readonly Chai
   const chains = inquiry.follow({ type: 'history', pod: workloadReference(pod), question: 'removed' })
   const symptoms = symptomsIn(evictionMessageOf(pod) ?? '')
   const isPressure = symptoms.has('memory-pressure') || symptoms.has('disk-pressure')
-  const [ofNode = []] = isPressure ? followObject(inquiry, nodeReference(node)) : []
+  const [ofNode = []] = isPressure ? followObject(inquiry, nodeReference(node)).filter(isRead) : []
   const field = symptoms.has('empty-dir-limit') ? ['spec', 'volumes'] : ['spec', 'containers', 0, 'resources']
   return chains.map((chain) => {
     const root = rootOf(chain)
@@ -128,6 +129,19 @@ function closedGateChains(world: World, pod: Pod): readonly Chain[] {
   ]
 }
 
+/** Before Kubernetes 1.29, Pods lack this condition. */
+const hasSandbox = (pod: Pod): boolean =>
+  (conditionOf(pod, 'PodReadyToStartContainers')?.status ?? (pod.status?.podIP && 'True')) === 'True'
+
+/** If the node was not read, it is suspected only of a Pod that is not ready although its containers are. */
+function isOnUnreadyNode(world: World, pod: Pod): boolean {
+  const isUnready = (): boolean => {
+    const node = getObject(world.server.store, 'nodes', pod.spec.nodeName!) as Node | undefined
+    return !node || conditionOf(node, 'Ready')?.status !== 'True'
+  }
+  return ifRead(isUnready) ?? (conditionOf(pod, 'ContainersReady')?.status === 'True' && !pod.spec.readinessGates)
+}
+
 function faultChains(inquiry: Inquiry, pod: Pod): readonly Chain[] {
   const { world } = inquiry
   const { nodeName } = pod.spec
@@ -135,21 +149,19 @@ function faultChains(inquiry: Inquiry, pod: Pod): readonly Chain[] {
   if (!nodeName || unscheduled.length > 0) return unscheduled
   if (evictionMessageOf(pod) !== undefined || (pod.status?.phase === 'Failed' && pod.status.reason))
     return endedByKubeletChains(inquiry, pod, nodeName)
-  const node = getObject(world.server.store, 'nodes', nodeName) as Node | undefined
-  const isNodeDown = !node || conditionOf(node, 'Ready')?.status !== 'True'
   const ofNode =
-    isNodeDown && !isPodReady(pod) && pod.status?.phase !== 'Failed' ? nodeChains(inquiry, pod, nodeName) : []
+    !isPodReady(pod) && pod.status?.phase !== 'Failed' && isOnUnreadyNode(world, pod)
+      ? nodeChains(inquiry, pod, nodeName)
+      : []
   if (ofNode.length > 0) return ofNode
   const ofContainers = containerChains(inquiry, pod)
   if (ofContainers.length > 0 || isPodReady(pod)) return ofContainers
-  const hasSandbox = conditionOf(pod, 'PodReadyToStartContainers')?.status === 'True'
-  return hasSandbox ? closedGateChains(world, pod) : setupChains(inquiry, pod, nodeName)
+  return hasSandbox(pod) ? closedGateChains(world, pod) : setupChains(inquiry, pod, nodeName)
 }
 
 /** For a Pod without a fault: the kubelet's last attempt lacked a ConfigMap, a Secret or a key, which therefore exists by now. */
 function awaitsRetry(world: World, pod: Pod): boolean {
-  const hasSandbox = conditionOf(pod, 'PodReadyToStartContainers')?.status === 'True'
-  const reports = hasSandbox
+  const reports = hasSandbox(pod)
     ? podContainersOf(world, pod).map(({ status }) => status.state?.waiting)
     : warningsOf(world, pod).slice(0, 1)
   return (
@@ -166,7 +178,7 @@ export function podChains(inquiry: Inquiry, pod: Pod): readonly Chain[] {
   const { name, creationTimestamp } = pod.metadata
   if (pod.status?.phase === 'Succeeded' && isPodReady(pod)) return []
   const chains = faultChains(inquiry, pod).map((chain) =>
-    withComponentGap(chain, machineOf(inquiry.world, pod)?.notices),
+    isObserved(world) ? chain : withComponentGap(chain, machineOf(inquiry.world, pod)?.notices),
   )
   if (chains.length > 0 || isPodReady(pod)) return chains.map((chain) => withOutdatedPod(world, pod, chain))
   const containers = podContainersOf(world, pod)

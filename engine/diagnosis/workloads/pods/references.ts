@@ -4,7 +4,7 @@ import { type KubeObject, keyFor } from '../../../api/object.ts'
 import type { FieldPath } from '../../../api/pod-template.ts'
 import type { Container, Pod, Volume } from '../../../api/types.generated.ts'
 import type { World } from '../../../cluster/world.ts'
-import { getObject, listObjects } from '../../../etcd/store.ts'
+import { getObject, lenientStore, listObjects } from '../../../etcd/store.ts'
 import type { NameEdge } from '../../../links/edge.ts'
 import { dataKeysOf, type MissingPart, resolveEdge } from '../../../links/resolve.ts'
 import { readNameEdges } from '../../../links/row.ts'
@@ -46,7 +46,7 @@ function missingObject(
   kind: DataKind,
   { target: { name }, path, keys = [] }: NameEdge,
 ): MissingReference {
-  const { store } = world.server
+  const store = lenientStore(world.server.store)
   const resource = RESOURCES[kind]
   const existing = listObjects(store, resource, namespace)
     .map(({ metadata }) => metadata.name)

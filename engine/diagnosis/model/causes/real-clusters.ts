@@ -1,0 +1,19 @@
+/** The causes that only an observed world has, because less is known of it than of a simulated one. */
+
+import type { Lookup } from '../../../etcd/coverage.ts'
+
+export type RealClusterCause =
+  /** It is not known whether anything is wrong. */
+  | { readonly type: 'unread'; readonly lookup: Lookup }
+  /** Something is wrong, and the diagnosis knows no more than the cluster says. `lookup` might have told more. */
+  | {
+      readonly type: 'reported'
+      readonly reason: string
+      readonly message: string
+      readonly lookup?: Lookup | undefined
+    }
+  | { readonly type: 'node-stopped-reporting' }
+  | { readonly type: 'component-silent'; readonly component: 'kube-scheduler' | 'kube-controller-manager' }
+  | { readonly type: 'awaiting-new-node' }
+  /** A program may listen on a port that it does not declare, so this is only a suspicion. */
+  | { readonly type: 'service-port-not-declared'; readonly port: number; readonly declared: readonly number[] }

@@ -1,0 +1,166 @@
+/** Answers a question about an observed world, and says what the answer would still need. */
+
+import { isDeleting, type KubeObject, type ResourceName } from '../../api/object.ts'
+import type { ServedKind } from '../../api/schema.ts'
+import { servedKind } from '../../api/schema-table.ts'
+import type { Pod } from '../../api/types.generated.ts'
+import { CRD_RESOURCE } from '../../apiserver/resources.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
+import { ifRead, isAnswered, type Lookup, lookupKey } from '../../etcd/coverage.ts'
+import { getObject, listObjects } from '../../etcd/store.ts'
+import { distinctBy } from '../../std/lists.ts'
+import { similarName } from '../../std/similar-name.ts'
+import { inquiryInto } from '../diagnose.ts'
+import { lenientWorld } from '../lookup/observed.ts'
+import { type Chain, followObject, isFault, isRead, rootOf, withDistinctRoots } from '../model/chain.ts'
+import { WORKLOAD_RESOURCES } from '../model/pod-owner.ts'
+import type { ObjectReference, Subject } from '../model/subject.ts'
+import { remarksOn } from '../observed/remarks.ts'
+import { storedObject } from '../refusals/sender.ts'
+import { chainsOfPods } from '../workloads/controllers.ts'
+import { podsOfWorkloads } from './all-clear.ts'
+import { findKind, findObjects, objectsOf, resourceOf } from './find-objects.ts'
+import { urlOf } from './investigate.ts'
+import { isQuestionError, type Question, type QuestionError } from './question.ts'
+
+export interface ObservedFindings {
+  /** The worst comes first, and each root cause is there once. */
+  readonly problems: readonly Chain[]
+  /** What is only starting or ending. */
+  readonly inProgress: readonly Chain[]
+  /** Failures that are over, and suspicions. */
+  readonly remarks: readonly Chain[]
+  /** Without these, a problem may have been missed, or a cause may be unknown. */
+  readonly unread: readonly Lookup[]
+  /** The number of objects that were asked about. */
+  readonly examined: number
+}
+
+export type ObservedVerdict = 'problem' | 'unknown' | 'no-problem'
+
+export const verdictOf = ({ problems, unread }: ObservedFindings): ObservedVerdict =>
+  problems.length > 0 ? 'problem' : unread.length > 0 ? 'unknown' : 'no-problem'
+
+const SURVEYED: readonly ResourceName[] = [
+  ...[...WORKLOAD_RESOURCES.values()].filter((resource) => resource !== 'replicationcontrollers'),
+  'services',
+  'ingresses.networking.k8s.io',
+  'persistentvolumeclaims',
+  'horizontalpodautoscalers.autoscaling',
+  'poddisruptionbudgets.policy',
+  'events',
+]
+
+const SURVEYED_IN_CLUSTER: readonly ResourceName[] = [
+  'nodes',
+  'namespaces',
+  'apiservices.apiregistration.k8s.io',
+  'mutatingwebhookconfigurations.admissionregistration.k8s.io',
+  'validatingwebhookconfigurations.admissionregistration.k8s.io',
+]
+
+/** The lists in which a survey of a namespace, or of the whole cluster, looks for problems. */
+export const surveyedLists = (namespace: string | undefined): readonly Lookup[] =>
+  [...SURVEYED, ...(namespace ? [] : SURVEYED_IN_CLUSTER)].map((resource) => ({ resource, namespace }))
+
+/** The objects that a question names among those that were read, and the lookups that could find others. */
+interface Asked {
+  readonly objects: readonly ObjectReference[]
+  readonly needed: readonly Lookup[]
+  readonly notFound?: QuestionError
+}
+
+const isIn =
+  (namespace: string | undefined) =>
+  (object: ObjectReference): boolean =>
+    namespace === undefined || (object.namespace ?? namespace) === namespace
+
+function askedByName(seen: World, kind: ServedKind | undefined, name: string, namespace: string | undefined): Asked {
+  const objects = objectsOf(seen, kind).filter((object) => object.name === name && isIn(namespace)(object))
+  if (objects.length > 0) return { objects, needed: [] }
+  const scope = kind?.namespaced === false ? { name } : namespace ? { namespace, name } : {}
+  const notFound = findObjects(seen, kind, name, namespace ?? '') as QuestionError
+  return { objects, needed: kind ? [{ resource: resourceOf(kind), ...scope }] : surveyedLists(namespace), notFound }
+}
+
+function askedBy(seen: World, [first = '', second]: readonly string[], namespace: string | undefined): Asked {
+  const [kindWord = '', name] = second === undefined ? first.split(/\/(.*)/s) : [first, second]
+  const kind = findKind(seen, kindWord)
+  const definitions = [{ resource: CRD_RESOURCE }]
+  if (name)
+    return isQuestionError(kind)
+      ? { objects: [], needed: definitions, notFound: kind }
+      : askedByName(seen, kind, name, namespace)
+  const named = askedByName(seen, undefined, kindWord, namespace)
+  if (!named.notFound) return named
+  if (isQuestionError(kind)) return { ...named, needed: [...named.needed, ...definitions] }
+  const list = { resource: resourceOf(kind), namespace: kind.namespaced ? namespace : undefined }
+  return { objects: objectsOf(seen, kind).filter(isIn(namespace)), needed: [list] }
+}
+
+function surveyed(seen: World, namespace: string | undefined): Asked {
+  const needed = surveyedLists(namespace)
+  const kinds = needed.filter(({ resource }) => resource !== 'events').map(({ resource }) => servedKind(resource))
+  return { objects: kinds.flatMap((kind) => objectsOf(seen, kind)).filter(isIn(namespace)), needed }
+}
+
+const MAX_REMARKS = 20
+
+const podsAmong = (seen: World, objects: readonly ObjectReference[]): readonly Pod[] => [
+  ...(objects.filter(({ resource }) => resource === 'pods').map((pod) => storedObject(storeOf(seen), pod)) as Pod[]),
+  ...podsOfWorkloads(seen, objects),
+]
+
+function remarksAbout(world: World, subject: Subject, { objects }: Asked): readonly Chain[] {
+  const seen = lenientWorld(world)
+  const pods = [...new Set(podsAmong(seen, objects))]
+  const services = objects.filter(({ resource }) => resource === 'services')
+  const failed = pods.filter((pod) => pod.status?.phase === 'Failed' && !isDeleting(pod))
+  const all: readonly KubeObject[] = [...services.map((service) => storedObject(storeOf(seen), service)!), ...pods]
+  return withDistinctRoots([
+    ...chainsOfPods(inquiryInto(world, subject), failed).filter(isRead),
+    ...all.flatMap((object) => remarksOn(seen, object)),
+  ]).slice(0, MAX_REMARKS)
+}
+
+function findingsAbout(world: World, asked: Asked, survey: Subject | undefined): ObservedFindings {
+  const { objects, needed } = asked
+  const chains = survey
+    ? inquiryInto(world, survey).follow(survey)
+    : withDistinctRoots(
+        objects.flatMap((object) => followObject(inquiryInto(world, { type: 'object', object }), object)),
+      )
+  const problems = chains.filter(isRead).filter(isFault)
+  // Only Events tell of a probe that fails.
+  const events = survey ? [] : objects.flatMap(({ namespace }) => (namespace ? { resource: 'events', namespace } : []))
+  const missed = chains.map(rootOf).flatMap(({ cause }) => ('lookup' in cause && cause.lookup) || [])
+  const { coverage } = storeOf(world)
+  const remarks = withDistinctRoots([...problems, ...remarksAbout(world, survey ?? { type: 'cluster' }, asked)])
+  return {
+    problems,
+    inProgress: chains.filter((chain) => !isFault(chain)),
+    remarks: remarks.filter((chain) => !problems.includes(chain)),
+    unread: distinctBy([...needed, ...events, ...missed], lookupKey).filter((lookup) => !isAnswered(coverage!, lookup)),
+    examined: objects.length,
+  }
+}
+
+/** @param namespace Without it, all namespaces. */
+export function investigateObserved(
+  world: World,
+  question: Question,
+  namespace: string | undefined,
+): ObservedFindings | QuestionError {
+  const { words, event, from, file } = question
+  if (event || from !== undefined || file !== undefined || urlOf(words[0] ?? '')) return { error: 'needs-simulation' }
+  const seen = lenientWorld(world)
+  if (namespace !== undefined && ifRead(() => !getObject(storeOf(world), 'namespaces', namespace))) {
+    const names = listObjects(storeOf(seen), 'namespaces').map(({ metadata }) => metadata.name)
+    return { error: 'unknown-namespace', word: namespace, similar: similarName(namespace, names) }
+  }
+  if (words.length === 0)
+    return findingsAbout(world, surveyed(seen, namespace), { type: 'cluster', ...(namespace && { namespace }) })
+  const asked = askedBy(seen, words, namespace)
+  const findings = findingsAbout(world, asked, undefined)
+  return asked.notFound && findings.unread.length === 0 ? asked.notFound : findings
+}

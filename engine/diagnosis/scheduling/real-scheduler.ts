@@ -1,0 +1,59 @@
+/** Holds the diagnosis of a Pod without a node to what a real cluster's scheduler has said. That scheduler may have other plugins and more Pods. */
+
+import type { Pod } from '../../api/types.generated.ts'
+import type { SchedulingExplanation } from '../../cluster/scheduling-explanation.ts'
+import type { World } from '../../cluster/world.ts'
+import { conditionOf } from '../../kinds/core/pod/pod-state.ts'
+import { requireRead } from '../lookup/observed.ts'
+import { podSpecField } from '../lookup/pod-origin.ts'
+import { eventShows, fieldShows, latestEventOf, secondsSince } from '../lookup/recorded-events.ts'
+import type { Chain } from '../model/chain.ts'
+import { kubectlShows } from '../model/evidence.ts'
+import { referenceTo } from '../model/subject.ts'
+import { parseSchedulerMessage, symptomsIn } from '../reports/symptoms.ts'
+
+/** A component that works responds to a new object within this time. */
+export const RESPONSE_SECONDS = 60
+
+export const silentComponent = (component: 'kube-scheduler' | 'kube-controller-manager'): Chain => [
+  {
+    cause: { type: 'component-silent', component },
+    evidence: [kubectlShows(['get', 'lease', component, '-n', 'kube-system', '-o', 'yaml'], 'renewTime')],
+  },
+]
+
+/** Cluster Autoscaler and Karpenter record these when they order a node for a Pod. */
+const SCALE_UP_REASONS = ['TriggeredScaleUp', 'Nominated']
+
+const SCALE_UP_SECONDS = 600
+
+/** For a Pod that no scheduler has rejected, or for which a node is on its way. Undefined for any other. */
+export function unjudgedPodChains(world: World, pod: Pod): readonly Chain[] | undefined {
+  const object = referenceTo('pods', pod)
+  const age = secondsSince(world, pod.metadata.creationTimestamp)
+  const [scaleUp] = SCALE_UP_REASONS.flatMap((reason) => latestEventOf(world, pod, reason) ?? [])
+  if (scaleUp && age < SCALE_UP_SECONDS)
+    return [[{ cause: { type: 'awaiting-new-node' }, object, evidence: [eventShows(scaleUp)] }]]
+  if (conditionOf(pod, 'PodScheduled')) return undefined
+  if (age < RESPONSE_SECONDS) return [[{ cause: { type: 'awaiting-scheduler' }, object, evidence: [] }]]
+  const { schedulerName: scheduler = 'default-scheduler' } = pod.spec
+  if (scheduler === 'default-scheduler') return [silentComponent('kube-scheduler')]
+  const evidence = [fieldShows(object, '.spec.schedulerName', scheduler)]
+  const place = podSpecField(world, pod, 'schedulerName')
+  return [[{ cause: { type: 'unknown-scheduler-name', scheduler }, ...place, evidence }]]
+}
+
+const shortagesIn = (text: string): readonly string[] => text.match(/Insufficient [\w./-]*\w/g) ?? []
+
+/** Whether kubefold's filters reject every node too, and give each reason that the real scheduler gave. If not, Pods may be missing. */
+export function repeatsVerdict(world: World, pod: Pod, { nodes }: SchedulingExplanation): boolean {
+  const { aboutNodes, nodeSymptoms } = parseSchedulerMessage(conditionOf(pod, 'PodScheduled')?.message ?? '')
+  const reasons = nodes.flatMap(({ rejection }) => rejection?.reasons ?? [])
+  const own = symptomsIn(...reasons)
+  const isRepeated =
+    nodes.every(({ rejection }) => rejection) &&
+    [...nodeSymptoms].every((symptom) => own.has(symptom)) &&
+    shortagesIn(aboutNodes).every((shortage) => reasons.includes(shortage))
+  if (!isRepeated) requireRead(world, { resource: 'pods' })
+  return isRepeated
+}

@@ -1,0 +1,77 @@
+/** The texts for what is known only from the objects of a real cluster. */
+
+import type { Lookup } from '../../etcd/coverage.ts'
+import type { RealClusterCause } from '../model/causes/real-clusters.ts'
+import { type CauseTexts, code, fullCode, type Language, named } from './cause-text.ts'
+import { listEn, listZh, placeOf } from './places.ts'
+
+/** A message often has its cause at the end, so it gets more room than other text from the cluster. */
+const MAX_MESSAGE_LENGTH = 700
+
+function quoted(reason: string, message: string): string {
+  const text = [reason, message.trim()].filter(Boolean).join(': ').replace(/\s+/g, ' ')
+  const half = MAX_MESSAGE_LENGTH / 2
+  return fullCode(text.length > MAX_MESSAGE_LENGTH ? `${text.slice(0, half)} … ${text.slice(-half)}` : text)
+}
+
+/** `` `secrets/db` in the namespace `shop` `` */
+export function lookupText({ resource, namespace, name }: Lookup, language: Language): string {
+  const what = code([resource.split('.')[0], name].filter(Boolean).join('/'))
+  if (!namespace) return what
+  return language === 'en' ? `${what} in the namespace ${code(namespace)}` : `命名空间 ${code(namespace)} 中的 ${what}`
+}
+
+export const REAL_CLUSTER_TEXTS: CauseTexts<RealClusterCause> = {
+  unread: {
+    lesson: 'troubleshooting/broken-workloads',
+    en: ({ lookup }) => ({ statement: `The answer depends on ${lookupText(lookup, 'en')}, which was not read.` }),
+    'zh-cn': ({ lookup }) => ({ statement: `答案取决于尚未读取的内容：${lookupText(lookup, 'zh-cn')}。` }),
+  },
+  reported: {
+    lesson: 'troubleshooting/broken-workloads',
+    en: ({ reason, message }, { object }) => ({
+      statement: `${object ? named(object) : 'The cluster'} reports ${quoted(reason, message)}.`,
+    }),
+    'zh-cn': ({ reason, message }, { object }) => ({
+      statement: `${object ? `${named(object)} ` : '集群'}报告：${quoted(reason, message)}。`,
+    }),
+  },
+  'node-stopped-reporting': {
+    lesson: 'troubleshooting/broken-nodes',
+    en: (_, { object }) => ({
+      statement: `The kubelet of ${named(object!)} has stopped reporting to the API server.`,
+      fix: 'Check that the machine runs and reaches the API server. On the machine, run `systemctl status kubelet` and `journalctl -u kubelet`.',
+    }),
+    'zh-cn': (_, { object }) => ({
+      statement: `${named(object!)} 的 kubelet 已停止向 API 服务器报告状态。`,
+      fix: '请确认机器正在运行，并且能访问 API 服务器。在机器上运行 `systemctl status kubelet` 和 `journalctl -u kubelet`。',
+    }),
+  },
+  'component-silent': {
+    lesson: 'troubleshooting/broken-control-plane',
+    en: ({ component }) => ({
+      statement: `${code(component)} has not responded to a new object for more than a minute.`,
+      fix: 'Check that it runs and holds its Lease in the namespace `kube-system`, and read its log. On a managed cluster, ask the provider.',
+    }),
+    'zh-cn': ({ component }) => ({
+      statement: `${code(component)} 超过一分钟没有处理新的对象。`,
+      fix: '请确认它正在运行并持有命名空间 `kube-system` 中的 Lease，然后查看它的日志。如果是托管集群，请联系提供商。',
+    }),
+  },
+  'service-port-not-declared': {
+    lesson: 'networking/services',
+    en: ({ port, declared }, link) => ({
+      statement: `${named(link.object!)} sends requests to port ${code(port)} of its Pods, which declare only ${listEn(declared)}.`,
+      fix: `If the program does not listen on that port, correct ${placeOf(link)}.`,
+    }),
+    'zh-cn': ({ port, declared }, link) => ({
+      statement: `${named(link.object!)} 把请求发往 Pod 的端口 ${code(port)}，但这些 Pod 只声明了 ${listZh(declared)}。`,
+      fix: `如果程序没有监听该端口，请修正 ${placeOf(link)}。`,
+    }),
+  },
+  'awaiting-new-node': {
+    lesson: 'troubleshooting/broken-workloads',
+    en: (_, { object }) => ({ statement: `${named(object!)} waits for a node that the autoscaler is adding.` }),
+    'zh-cn': (_, { object }) => ({ statement: `${named(object!)} 正在等待自动扩缩器添加的节点。` }),
+  },
+}
