@@ -34,6 +34,9 @@ export const GROUPS: CommandGroups = {
     ],
     render: ['Print the objects that check would deploy, as YAML.', async () => (await import('./render.ts')).render],
   },
+  'Find out why a real cluster fails': {
+    why: ['Follow each failure in a cluster, or in a dump, to its cause.', async () => (await import('./why.ts')).why],
+  },
   'Run those checks in CI': {
     fetch: [
       'Download remote charts and bases, so that check can run offline.',

@@ -50,7 +50,12 @@ const variableName = (env: NodeJS.ProcessEnv, name: string): string =>
 
 const entriesOf = (list = ''): readonly string[] => list.split(delimiter).filter(Boolean)
 
-export function findKubectl(checkedPaths: readonly string[], env: NodeJS.ProcessEnv = process.env): KubectlProgram {
+/** @param otherwise What the user can do without kubectl. */
+export function findKubectl(
+  checkedPaths: readonly string[],
+  env: NodeJS.ProcessEnv = process.env,
+  otherwise = 'use a snapshot with --snapshot',
+): KubectlProgram {
   const roots = untrustedRootsOf(checkedPaths)
   const isTrusted = (path: string): boolean =>
     isAbsolute(path) &&
@@ -65,7 +70,7 @@ export function findKubectl(checkedPaths: readonly string[], env: NodeJS.Process
     const cause = found[0]
       ? `"${found[0]}" is in the checked folder, in node_modules or on a relative PATH, so it is not run`
       : 'there is none on the PATH'
-    throw new UsageError(`--context needs kubectl, and ${cause}. Install kubectl, or use a snapshot with --snapshot`)
+    throw new UsageError(`--context needs kubectl, and ${cause}. Install kubectl, or ${otherwise}`)
   }
   const configName = variableName(env, 'KUBECONFIG')
   const configs = entriesOf(env[configName]).map((file) => resolve(file))

@@ -20,6 +20,8 @@ export interface ClusterClient {
   readonly namespace: string
   readonly version: string
   readonly get: (path: string) => Promise<Answer>
+  /** For an answer that is not JSON, such as a log. Undefined if the request fails. */
+  readonly getText?: (path: string) => Promise<string | undefined>
   /** What kubectl has said so far about the requests whose answer was `failed`, twice in a row. */
   readonly failureCauses?: ReadonlySet<string>
 }
@@ -174,5 +176,16 @@ export async function connect(
     if (lastAnswer === 'failed') failureCauses.add(failureText(repeated))
     return lastAnswer
   }
-  return { namespace: config.stdout.trim() || 'default', version, get, failureCauses }
+  const getText = (path: string): Promise<string | undefined> =>
+    attempt(path).then(({ isOk, stdout }) => (isOk ? stdout : undefined))
+  return { namespace: config.stdout.trim() || 'default', version, get, getText, failureCauses }
+}
+
+export async function currentContext(program: KubectlProgram): Promise<string> {
+  const options = { timeoutMs: CLIENT_LIMITS.requestMs, maxBytes: CLIENT_LIMITS.answerBytes }
+  const outcome = await run(program, ['config', 'current-context'], options)
+  if (outcome.isOk) return outcome.stdout.trim()
+  throw new UsageError(
+    `kubectl has no current context: ${failureText(outcome)}. Name one with --context, or a dump with --dump`,
+  )
 }

@@ -1,4 +1,4 @@
-/** Implements `--context`: reads what the checked manifests need from the user's cluster, and shows the progress. */
+/** Implements `--context`: reads what the checked manifests need from the user's cluster. */
 import { checkedPaths } from '../../engine/check/load/files/read-gate.ts'
 import type { LoadFacts } from '../../engine/check/load/snapshot/settings.ts'
 import { type ClusterSnapshot, clusterNameOf } from '../../engine/check/model/cluster-snapshot.ts'
@@ -6,37 +6,24 @@ import type { FileTree } from '../../engine/check/model/file-tree.ts'
 import type { RunOptions } from '../../engine/check/options.ts'
 import { snapshotNeeds } from '../../engine/check/run.ts'
 import { counted } from '../../engine/std/plural.ts'
-import { UsageError } from '../command.ts'
-import { errorText, printable } from '../printable.ts'
-import { startTimedProgress } from '../progress.ts'
+import { printable } from '../printable.ts'
 import { findKubectl } from './find-kubectl.ts'
-import { connect } from './kubectl.ts'
+import { withContext } from './open-context.ts'
 import { takeSnapshot } from './take-snapshot.ts'
-
-const MAX_SHOWN_CAUSES = 3
 
 /** `context` must come from the command line, and never from a file. */
 export async function readContext(context: string, files: FileTree, options: RunOptions): Promise<ClusterSnapshot> {
-  if (context === '') throw new UsageError('--context is empty. `kubectl config get-contexts` lists the contexts')
   const program = findKubectl(checkedPaths(files, { paths: options.paths, configFile: options.config.file }))
-  const connected = await connect(program, context)
-  const progress = startTimedProgress()
-  const cluster = printable(clusterNameOf({ context }))
-  let requests = 0
   let pods = 0
-  progress.update(() => `reading ${cluster}: ${counted(requests, 'request')}, ${counted(pods, 'Pod')}`)
-  const get: typeof connected.get = (path) => connected.get(path).finally(() => requests++)
   const onPods = (count: number): void => {
     pods += count
   }
-  try {
-    const needsOf = (facts: LoadFacts) => snapshotNeeds(files, options, facts)
-    return await takeSnapshot({ context, client: { ...connected, get }, needsOf, onPods })
-  } finally {
-    progress.end()
-    for (const cause of [...(connected.failureCauses ?? [])].slice(0, MAX_SHOWN_CAUSES))
-      console.error(errorText(`A request to ${cluster} failed: ${cause}.`))
-  }
+  const needsOf = (facts: LoadFacts) => snapshotNeeds(files, options, facts)
+  return withContext(program, {
+    context,
+    read: (client) => takeSnapshot({ context, client, needsOf, onPods }),
+    detail: () => `, ${counted(pods, 'Pod')}`,
+  })
 }
 
 /** `Read the cluster of context "prod" (v1.36.3): 3 nodes and 41 objects.` */

@@ -190,6 +190,7 @@ const COMMAND_LAYERS = [
   'base',
   'fetch',
   'cluster',
+  'why',
   'check',
   'init',
   'render',

@@ -1,0 +1,110 @@
+/** Asks a question of a real cluster: reads some lists, asks, reads what the answer lacks, and asks again. */
+import type { Pod } from '../../engine/api/types.generated.ts'
+import { LOG_BYTES, LOG_LINES, logEnd } from '../../engine/check/load/observed/logs.ts'
+import { withoutSecrets } from '../../engine/check/load/observed/masked.ts'
+import type { ReadFailure } from '../../engine/check/model/cluster-snapshot.ts'
+import { logKey } from '../../engine/cluster/observed/observation.ts'
+import { observedWorld } from '../../engine/cluster/observed/world.ts'
+import type { World } from '../../engine/cluster/world.ts'
+import { isPodReady, statusesOf } from '../../engine/diagnosis/readiness/pod-problems.ts'
+import type { Lookup } from '../../engine/etcd/coverage.ts'
+import { isByName } from '../../engine/links/edge.ts'
+import { edgesFrom } from '../../engine/links/table.ts'
+import { groupBy } from '../../engine/std/group-by.ts'
+import { unixTimestamp } from '../../engine/std/time.ts'
+import type { ClusterClient } from './kubectl.ts'
+import { type Observer, observerOf } from './observer.ts'
+import { isNamespaceName, isObjectName } from './resources.ts'
+
+export interface Inquest<Answer> {
+  /** These are read together, so that they show nearly the same moment. */
+  readonly first: readonly Lookup[]
+  readonly ask: (world: World) => Answer
+  readonly unreadIn: (answer: Answer) => readonly Lookup[]
+  /** Only the Pods of this namespace are examined. */
+  readonly namespace?: string | undefined
+  readonly readsLogs?: boolean
+}
+
+export interface Observed<Answer> {
+  readonly world: World
+  readonly answer: Answer
+  readonly failureOf: (lookup: Lookup) => ReadFailure | undefined
+}
+
+/** A chain of causes leads through few kinds. */
+const MAX_ROUNDS = 8
+
+/** The replicas of a workload nearly always fail alike. */
+const LOGS_PER_OWNER = 20
+const MAX_LOGS = 200
+
+const isTroubled = (pod: Pod): boolean =>
+  !isPodReady(pod) || statusesOf(pod).some(({ restartCount }) => restartCount > 0)
+
+const troubledPods = ({ objects }: Observer, namespace: string | undefined): readonly Pod[] =>
+  objects
+    .flatMap(({ resource, object }) => (resource === 'pods' ? (object as Pod) : []))
+    .filter((pod) => isTroubled(pod) && pod.metadata.namespace === (namespace ?? pod.metadata.namespace))
+
+/** A message or a log may repeat a value of the Pod's Secrets, which can be masked only if it is known. */
+const secretsOf = (pod: Pod): readonly Lookup[] =>
+  edgesFrom(pod)
+    .filter(isByName)
+    .filter(({ target }) => target.kind === 'Secret')
+    .map(({ target }) => ({ resource: 'secrets', namespace: pod.metadata.namespace, name: target.name }))
+
+const SCHEDULER_LISTS: readonly Lookup[] = [
+  'pods',
+  'persistentvolumes',
+  'storageclasses.storage.k8s.io',
+  'namespaces',
+].map((resource) => ({ resource }))
+
+/** What no answer asks for, because it can do without. */
+const lookupsAround = (pods: readonly Pod[]): readonly Lookup[] => [
+  ...pods
+    .filter((pod) => !isPodReady(pod) || statusesOf(pod).some(({ lastState }) => lastState?.terminated))
+    .flatMap(secretsOf),
+  ...(pods.some(({ spec }) => !spec.nodeName) ? SCHEDULER_LISTS : []),
+]
+
+async function readLogs({ getText }: ClusterClient, pods: readonly Pod[]): Promise<Record<string, string>> {
+  const byOwner = groupBy(pods, ({ metadata }) => metadata.ownerReferences?.[0]?.uid ?? metadata.uid)
+  const runs = Array.from({ length: LOGS_PER_OWNER }, (_, index) =>
+    [...byOwner.values()].flatMap((same) => same[index] ?? []),
+  )
+    .flat()
+    .filter(({ metadata }) => isNamespaceName(metadata.namespace ?? '') && isObjectName(metadata.name))
+    .flatMap((pod) => statusesOf(pod).map((status) => ({ ...pod.metadata, status })))
+    .filter(({ status: { ready, state, lastState } }) => lastState?.terminated || (!ready && !state?.waiting))
+  const logs = runs.slice(0, MAX_LOGS).map(async ({ namespace, name, status }) => {
+    const query = new URLSearchParams({
+      container: status.name,
+      tailLines: String(LOG_LINES),
+      limitBytes: String(LOG_BYTES),
+      previous: String(Boolean(status.state?.running && status.lastState?.terminated)),
+    })
+    const text = await getText?.(`/api/v1/namespaces/${namespace}/pods/${encodeURIComponent(name)}/log?${query}`)
+    return text === undefined ? [] : [[logKey(namespace, name, status.name), logEnd(text)] as const]
+  })
+  return Object.fromEntries((await Promise.all(logs)).flat())
+}
+
+export async function observe<Answer>(client: ClusterClient, inquest: Inquest<Answer>): Promise<Observed<Answer>> {
+  const { first, ask, unreadIn, namespace, readsLogs } = inquest
+  const observer = observerOf(client)
+  const readAt = unixTimestamp(Date.now())
+  const read = (lookups: readonly Lookup[]): Promise<unknown> => Promise.all(lookups.map(observer.read))
+  await read(first)
+  const troubled = troubledPods(observer, namespace)
+  const [logs] = await Promise.all([readsLogs ? readLogs(client, troubled) : undefined, read(lookupsAround(troubled))])
+  for (let round = 1; ; round++) {
+    const { objects, answered, hasTried, failureOf } = observer
+    const world = observedWorld(withoutSecrets({ objects, answered, readAt, logs }))
+    const answer = ask(world)
+    const wanted = unreadIn(answer).filter((lookup) => !hasTried(lookup))
+    if (wanted.length === 0 || round === MAX_ROUNDS) return { world, answer, failureOf }
+    await read(wanted)
+  }
+}

@@ -1,0 +1,36 @@
+/** The output of `kubefold why --format json`. docs/why.md describes it. */
+import type { ReadFailure } from '../../engine/check/model/cluster-snapshot.ts'
+import type { World } from '../../engine/cluster/world.ts'
+import { type Chain, rootOf } from '../../engine/diagnosis/model/chain.ts'
+import { type ObservedFindings, verdictOf } from '../../engine/diagnosis/questions/observed.ts'
+import { answerOf } from '../../engine/diagnosis/text/answer.ts'
+import type { Lookup } from '../../engine/etcd/coverage.ts'
+import { timestamp } from '../../engine/std/time.ts'
+
+function entryOf(chain: Chain): object {
+  const { cause, object, field } = rootOf(chain)
+  const { cause: statement, fix: suggestion, lesson, steps } = answerOf(chain, 'en')
+  return {
+    cause: cause.type,
+    object,
+    field,
+    statement,
+    suggestion,
+    lesson,
+    chain: steps.map((step, index) => ({ object: chain[index]!.object, ...step })),
+  }
+}
+
+export const findingsJson = (
+  world: World,
+  findings: ObservedFindings,
+  failureOf: (lookup: Lookup) => ReadFailure | undefined,
+): object => ({
+  verdict: verdictOf(findings),
+  observedAt: timestamp(world.now),
+  examined: findings.examined,
+  problems: findings.problems.map(entryOf),
+  inProgress: findings.inProgress.map(entryOf),
+  remarks: findings.remarks.map(entryOf),
+  unread: findings.unread.map((lookup) => ({ ...lookup, failure: failureOf(lookup) })),
+})
