@@ -157,7 +157,7 @@ function validatePositionals({ flags, maxPositionals = 0 }: Syntax, positionals:
 const optionOf = (name: string, flag: Flag) =>
   flag.value
     ? { type: 'string' as const, multiple: flag.isRepeatable ?? false, ...(flag.short && { short: flag.short }) }
-    : { type: 'boolean' as const, ...(name === 'help' && { short: 'h' }) }
+    : { type: 'boolean' as const, ...(flag.short && { short: flag.short }), ...(name === 'help' && { short: 'h' }) }
 
 export function parseFlags(command: Syntax, argv: readonly string[]): ParsedArgs {
   const flags = flagsOf(command)
