@@ -15,6 +15,7 @@ import { COMMAND_GOALS } from './command.ts'
 import { COUNTEREXAMPLE_GOAL } from './counterexample.ts'
 import { COURSE_GOALS } from './course.ts'
 import { DRILL_GOAL } from './drill.ts'
+import { DUMP_GOALS } from './dump.ts'
 import { ENGINE_GOALS } from './engine.ts'
 import { EXHAUSTIVE_GOALS } from './exhaustive.ts'
 import { FAULT_POINTS_GOAL } from './fault-points.ts'
@@ -60,6 +61,7 @@ const GOALS: readonly Goal[] = [
   COUNTEREXAMPLE_GOAL,
   DRILL_GOAL,
   WHY_GOAL,
+  ...DUMP_GOALS,
   OPERATOR_GOAL,
   FAULT_POINTS_GOAL,
   JOBS_GOAL,

@@ -1,0 +1,100 @@
+/** The benchmark goals of `kubefold why` on a large dump. */
+import { execFileSync } from 'node:child_process'
+import { resourceNameOf } from '../../engine/api/schema-table.ts'
+import { kindsIn } from '../../engine/apiserver/resources.ts'
+import { storeOf } from '../../engine/cluster/world.ts'
+import { listObjects } from '../../engine/etcd/store.ts'
+import { cluster } from '../../engine/index.ts'
+import { lazy } from '../../engine/std/cache.ts'
+import { unique } from '../../engine/std/lists.ts'
+import { type Command, compare, inputFile, installedCommand } from './check.ts'
+import type { Goal } from './goal.ts'
+
+const WORKLOADS = 10
+const REPLICAS = 5
+const PODS = 5000
+
+/** The objects of one namespace, with their Events and a Secret. One workload in ten crashes. */
+const namespaceItems = lazy((): readonly object[] => {
+  const simulated = cluster({ nodes: 3 })
+  simulated.run('kubectl create namespace team-0 && kubectl config set-context --current --namespace=team-0')
+  simulated.run('kubectl create secret generic db --from-literal=password=correct-horse-battery')
+  for (let index = 0; index < WORKLOADS; index++) {
+    const program = index === 0 ? "--image=busybox -- sh -c 'exit 1'" : '--image=nginx'
+    simulated.run(`kubectl create deployment app-${index} --port=80 --replicas=${REPLICAS} ${program}`)
+    simulated.run(`kubectl set env deployment/app-${index} --from=secret/db && kubectl expose deployment app-${index}`)
+  }
+  simulated.run('sleep 120')
+  const store = storeOf(simulated.world())
+  const objects = unique(kindsIn(store).map(resourceNameOf)).flatMap((resource) =>
+    listObjects(store, resource, 'team-0'),
+  )
+  // kubectl leaves them out.
+  return objects.map((object) => ({ ...object, metadata: { ...object.metadata, managedFields: undefined } }))
+})
+
+function dumpFile(pods: number): string {
+  const template = JSON.stringify(namespaceItems())
+  const items = Array.from({ length: pods / (WORKLOADS * REPLICAS) }, (_item, copy): readonly object[] =>
+    JSON.parse(template.replaceAll('team-0', `team-${copy}`).replaceAll('"uid":"', `"uid":"${copy}-`)),
+  )
+  return inputFile(
+    `dump-${pods}.json`,
+    JSON.stringify({ apiVersion: 'v1', kind: 'List', items: items.flat() }, null, 4),
+  )
+}
+
+const why = (pods: number): Command => ({
+  name: `why on ${pods} Pods`,
+  argv: [process.execPath, installedCommand(), 'why', '--dump', dumpFile(pods)],
+})
+
+const PARSE = 'JSON.parse(require("fs").readFileSync(process.argv[1], "utf8"))'
+
+const REPORT_MEMORY =
+  'data:text/javascript,process.on("exit",()=>{console.log(process.resourceUsage().maxRSS);process.exitCode=0})'
+
+export const DUMP_GOALS: readonly Goal[] = [
+  {
+    ...{
+      name: 'dump',
+      title: 'why on a dump of 5,000 Pods against parsing it',
+      unit: 'x',
+      better: 'lower',
+      must: 10,
+      stretch: 5,
+    },
+    async measure({ rounds }, onProgress) {
+      const command = why(PODS)
+      const parse = { name: 'parsing', argv: [process.execPath, '-e', PARSE, command.argv.at(-1)!] }
+      return compare(command, parse, rounds, onProgress)
+    },
+  },
+  {
+    ...{
+      name: 'dump-growth',
+      title: 'why on 5,000 Pods against 500',
+      unit: 'x',
+      better: 'lower',
+      must: 12,
+      stretch: 10,
+    },
+    measure: async ({ rounds }, onProgress) => compare(why(PODS), why(PODS / 10), rounds, onProgress),
+  },
+  {
+    ...{
+      name: 'dump-memory',
+      title: 'the peak memory of why on 5,000 Pods',
+      unit: ' MB',
+      better: 'lower',
+      must: 1000,
+      stretch: 500,
+    },
+    async measure() {
+      const output = execFileSync(process.execPath, ['--import', REPORT_MEMORY, ...why(PODS).argv.slice(1)], {
+        encoding: 'utf8',
+      })
+      return { value: (Number(output.trim().split('\n').at(-1)) * 1024) / 1e6, details: 'the resident set' }
+    },
+  },
+]
