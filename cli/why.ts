@@ -98,7 +98,7 @@ async function run(args: ParsedArgs): Promise<number> {
   const { columns } = process.stdout
   const width = helpWidthOf(columns ? { width: columns } : {})
   if (args.text('format') === 'json') console.log(jsonText(findingsJson(world, answer, failureOf)))
-  else process.stdout.write(observedText(world, answer, { language: 'en', width, reasonOf }))
+  else console.log(observedText(world, answer, { language: 'en', width, reasonOf }).trimEnd())
   return EXIT_CODES[verdictOf(answer)]
 }
 

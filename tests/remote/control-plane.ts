@@ -44,7 +44,8 @@ const kubeconfigOf = (port: number, certFile: string): string =>
     'current-context': 'admin',
   })
 
-export async function startControlPlane(home: string): Promise<ControlPlane> {
+/** @param serverFlags Further flags of kube-apiserver, which runs in `home`. */
+export async function startControlPlane(home: string, serverFlags: readonly string[] = []): Promise<ControlPlane> {
   const [clientPort, peerPort, apiPort] = await freePorts(3)
   const { certFile, keyFile } = createCertificate(home, 'localhost')
   const tokens = USERS.map((name) => `${name}-token,${name},${name},${name === 'admin' ? 'system:masters' : 'users'}\n`)
@@ -81,6 +82,7 @@ export async function startControlPlane(home: string): Promise<ControlPlane> {
       ...['--authorization-mode=RBAC', '--disable-admission-plugins=TaintNodesByCondition'],
       ...['--service-account-issuer=test', `--service-account-key-file=${keyFile}`],
       `--service-account-signing-key-file=${keyFile}`,
+      ...serverFlags,
     )
     await vi.waitFor(() => kubectl('get', '--raw=/readyz'), { timeout: 90_000, interval: 500 })
     await start(

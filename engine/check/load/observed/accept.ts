@@ -59,7 +59,7 @@ function decoded(sent: JsonObject, apiVersion: string, kind: string): JsonObject
   const { type } = served ?? kindOfObject('v1', 'Namespace')!
   const { object, error } = decode(served ? sent : { metadata: sent.metadata }, type, 'Ignore')
   if (error) return 'has a field of the wrong type'
-  if (!served) return { ...sent, ...object, apiVersion, kind } as JsonObject
+  if (!served) return { ...sent, metadata: object.metadata as JsonObject }
   const typed = apiVersion === 'events.k8s.io/v1' ? toCoreEvent(object as unknown as EventsV1Event) : object
   const missing = missingField(typed as JsonObject, kind)
   return missing ? `has no ${missing}` : ({ apiVersion, kind, ...typed } as JsonObject)

@@ -4,9 +4,11 @@
  * A dump does not say which command wrote it. A list is taken to have all objects of a kind in a namespace if it has one of them, and says
  * nothing about other kinds and namespaces.
  */
+
 import { kindOfObject } from '../../../api/schema-table.ts'
 import { logKey, type Observation, type ObservedObject } from '../../../cluster/observed/observation.ts'
 import { type Lookup, lookupKey } from '../../../etcd/coverage.ts'
+import type { Limit } from '../../../std/budget.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonTextAt } from '../../../std/json-value.ts'
 import { distinctBy } from '../../../std/lists.ts'
 import { parseYaml, splitYaml, YAML_LIMIT } from '../../../std/yaml.ts'
@@ -20,8 +22,9 @@ export interface DumpFile {
   readonly text: string
 }
 
-/** The most bytes that the files of a dump may have together. */
-export const MAX_DUMP_BYTES: number = 256 * 2 ** 20
+const DUMP_SIZE: Limit = { what: 'bytes in the files of a dump of a cluster', max: 268_435_456 }
+
+export const MAX_DUMP_BYTES: number = DUMP_SIZE.max
 
 export const isObjectFile = (path: string): boolean => /\.(json|ya?ml)$/i.test(path)
 

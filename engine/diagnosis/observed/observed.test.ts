@@ -1,0 +1,210 @@
+/** What the diagnosis says about the objects of a real cluster, apart from the containers of Pods. */
+import { expect, test } from 'vitest'
+import '../../parts/index.ts'
+import { ask, objectsOf, wholeWorld, worldOfDump } from '../../../tests/diagnosis/dumps.ts'
+import { cluster } from '../../index.ts'
+import { rootOf } from '../model/chain.ts'
+import { answerOf } from '../text/answer.ts'
+
+const NOW = Date.parse('2026-06-01T12:00:00Z')
+const ago = (seconds) => new Date(NOW - seconds * 1000).toISOString().replace('.000', '')
+
+const object = (apiVersion, kind, name, age, body, metadata = {}) => ({
+  apiVersion,
+  kind,
+  metadata: { name, namespace: 'shop', uid: name, resourceVersion: '1', creationTimestamp: ago(age), ...metadata },
+  ...body,
+})
+
+const CONTAINERS = [{ name: 'web', image: 'web:1', ports: [{ containerPort: 8080 }] }]
+const condition = (type, status, age, reason?, message?) => ({
+  type,
+  status,
+  lastTransitionTime: ago(age),
+  reason,
+  message,
+})
+
+const node = (age, ...conditions) =>
+  object(
+    'v1',
+    'Node',
+    'a',
+    age,
+    { status: { allocatable: { cpu: '2', pods: '110' }, conditions } },
+    { namespace: undefined },
+  )
+const pod = (age, spec, status, metadata?) =>
+  object(
+    'v1',
+    'Pod',
+    'web',
+    age,
+    { spec: { containers: CONTAINERS, ...spec }, status },
+    { labels: { app: 'web' }, ...metadata },
+  )
+const rejected = (message, spec = {}) =>
+  pod(100, spec, { phase: 'Pending', conditions: [condition('PodScheduled', 'False', 100, 'Unschedulable', message)] })
+const service = (age, spec, status?) =>
+  object('v1', 'Service', 'api', age, { spec: { ports: [{ port: 80, targetPort: 80 }], ...spec }, status })
+const ingress = (age, spec, status?, metadata?) =>
+  object('networking.k8s.io/v1', 'Ingress', 'door', age, { spec, status }, metadata)
+const event = (uid, type, reason, message) =>
+  object('v1', 'Event', reason, 0, { involvedObject: { uid, name: uid }, type, reason, message })
+const workload = (kind, age, status, podSpec = {}) =>
+  object(
+    'apps/v1',
+    kind,
+    'shop',
+    age,
+    { spec: { template: { spec: { containers: CONTAINERS, ...podSpec } } }, status },
+    { generation: 1 },
+  )
+
+const READY_NODE = node(9000, condition('Ready', 'True', 9000))
+const SILENT_NODE = node(
+  9000,
+  condition('Ready', 'Unknown', 60, 'NodeStatusUnknown', 'Kubelet stopped posting node status.'),
+)
+const READY_POD = pod(900, { nodeName: 'a' }, { phase: 'Running', conditions: [condition('Ready', 'True', 900)] })
+const NO_CNI = 'container runtime network not ready: NetworkReady=false message:cni plugin not initialized'
+const SERVED = { loadBalancer: { ingress: [{ ip: '192.0.2.1' }] } }
+const CLASS = object('networking.k8s.io/v1', 'IngressClass', 'nginx', 9000, { spec: {} }, { namespace: undefined })
+const OTHER_SECRET = object('v1', 'Secret', 'other', 9000, {})
+const BUDGET = object('policy/v1', 'PodDisruptionBudget', 'budget', 900, {
+  spec: { minAvailable: 1, selector: { matchLabels: { app: 'web' } } },
+  status: { disruptionsAllowed: 0, currentHealthy: 1, desiredHealthy: 1, expectedPods: 1 },
+})
+const CLOCK = event('nothing', 'Normal', 'Now', '')
+
+const typesOf = (chains) => chains.map((chain) => rootOf(chain).cause.type)
+
+test.each([
+  ['a silent node', [SILENT_NODE], ['node-stopped-reporting']],
+  [
+    'a node without a network',
+    [node(900, condition('Ready', 'False', 900, 'KubeletNotReady', NO_CNI))],
+    ['no-network-add-on'],
+  ],
+  ['a new node', [node(30, condition('Ready', 'False', 30, 'KubeletNotReady', NO_CNI))], []],
+  [
+    'a new node that was ready',
+    [node(100, condition('Ready', 'False', 10, 'KubeletNotReady', 'PLEG is not healthy'))],
+    ['reported'],
+  ],
+  [
+    'pressure',
+    [node(900, condition('Ready', 'True', 900), condition('DiskPressure', 'True', 9))],
+    ['node-under-pressure'],
+  ],
+  [
+    'a Pod that a silent node holds',
+    [SILENT_NODE, pod(900, { nodeName: 'a' }, {}, { deletionTimestamp: ago(300), deletionGracePeriodSeconds: 30 })],
+    ['node-stopped-reporting'],
+  ],
+  ['a Pod that no scheduler has seen', [pod(100, {}, { phase: 'Pending' })], ['component-silent']],
+  ['a new Pod', [pod(5, {}, { phase: 'Pending' })], []],
+  ['another scheduler', [pod(100, { schedulerName: 'other' }, { phase: 'Pending' })], ['unknown-scheduler-name']],
+  [
+    'a selector that the filters confirm',
+    [
+      READY_NODE,
+      rejected("0/1 nodes are available: 1 node(s) didn't match Pod's node affinity/selector.", {
+        nodeSelector: { disk: 'ssd' },
+      }),
+    ],
+    ['no-node-with-label'],
+  ],
+  [
+    'a shortage that the Pods of the dump do not show',
+    [READY_NODE, rejected('0/1 nodes are available: 1 Insufficient cpu.')],
+    ['reported'],
+  ],
+  ['a rejection without nodes in the dump', [rejected('0/3 nodes are available: 3 Insufficient cpu.')], ['reported']],
+  [
+    'a node on its way',
+    [
+      rejected('0/3 nodes are available: 3 Insufficient cpu.'),
+      event('web', 'Normal', 'TriggeredScaleUp', 'pod triggered scale-up'),
+    ],
+    [],
+  ],
+  ['a load balancer that is late', [service(900, { type: 'LoadBalancer' })], ['load-balancer-pending']],
+  ['a new load balancer', [service(60, { type: 'LoadBalancer' })], []],
+  [
+    'a refused load balancer',
+    [service(60, { type: 'LoadBalancer' }), event('api', 'Warning', 'SyncLoadBalancerFailed', 'no subnet')],
+    ['reported'],
+  ],
+  ['a Service whose Pods were not read', [service(900, { selector: { app: 'web' } })], []],
+  ['an unknown class', [CLASS, ingress(900, { ingressClassName: 'ngnix' })], ['route-class-unknown']],
+  ['an Ingress that is served without a class', [CLASS, ingress(900, {}, SERVED)], []],
+  [
+    'a missing certificate',
+    [OTHER_SECRET, ingress(900, { tls: [{ secretName: 'tls' }] }, SERVED)],
+    ['route-certificate-missing'],
+  ],
+  [
+    'a certificate that is being issued',
+    [
+      OTHER_SECRET,
+      ingress(30, { tls: [{ secretName: 'tls' }] }, SERVED, { annotations: { 'cert-manager.io/issuer': 'a' } }),
+    ],
+    [],
+  ],
+  [
+    'a rollout past its deadline, without Pods',
+    [
+      workload('Deployment', 900, {
+        observedGeneration: 1,
+        conditions: [condition('Progressing', 'False', 9, 'ProgressDeadlineExceeded', 'timed out')],
+      }),
+    ],
+    ['reported'],
+  ],
+  [
+    'a workload that no controller has seen',
+    [READY_POD, workload('StatefulSet', 900, { replicas: 0 })],
+    ['component-silent'],
+  ],
+  [
+    'a DaemonSet for other nodes',
+    [READY_NODE, READY_POD, workload('DaemonSet', 900, { observedGeneration: 1 }, { nodeSelector: { os: 'windows' } })],
+    [],
+  ],
+  ['a tight budget', [READY_NODE, READY_POD, BUDGET], []],
+  [
+    'a tight budget during a drain',
+    [{ ...READY_NODE, spec: { unschedulable: true } }, READY_POD, BUDGET],
+    ['budget-allows-no-disruption'],
+  ],
+])('%s', (_, objects, problems) => {
+  const findings = ask(worldOfDump([...objects, CLOCK]))
+  expect(typesOf(findings.problems)).toEqual(problems)
+  for (const chain of [...findings.problems, ...findings.inProgress])
+    for (const language of ['en', 'zh-cn']) expect(answerOf(chain, language).cause).not.toMatch(/undefined|kubefold/)
+})
+
+test('a target port that no Pod declares is a remark, and no problem', () => {
+  const { problems, remarks } = ask(worldOfDump([READY_POD, service(900, { selector: { app: 'web' } })]))
+  expect([typesOf(problems), typesOf(remarks)]).toEqual([[], ['service-port-not-declared']])
+})
+
+test('no moment of a healthy rollout raises an alarm, whether all is read or only the Pods', () => {
+  const simulated = cluster({ nodes: 2 })
+  simulated.run(
+    'kubectl create deployment web --image=nginx:1.27 --replicas=3 && kubectl expose deployment web --port=80',
+  )
+  const seen = []
+  for (let step = 0; step < 24; step++) {
+    if (step === 12) simulated.run('kubectl set image deployment/web nginx=nginx:1.28')
+    const world = simulated.world()
+    const pods = objectsOf(world).filter(({ kind }) => kind === 'Pod')
+    for (const { problems, inProgress } of [ask(wholeWorld(world)), ask(worldOfDump(pods))]) {
+      expect(problems).toEqual([])
+      seen.push(...typesOf(inProgress))
+    }
+    simulated.run('sleep 0.5')
+  }
+  expect(seen).toContain('pod-starting')
+})
