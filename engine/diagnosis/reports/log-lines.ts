@@ -6,6 +6,14 @@ const STACK_FRAME = /^(?:at |File "|\.\.\. \d+ |goroutine \d|\S+\.go:\d|[\w./*()
 const FAILURE =
   /error|exception|fatal|panic|emerg|denied|refused|forbidden|not found|no such|invalid|missing|required|cannot|can't|unable|fail/i
 
+export const isStackFrame = (line: string): boolean => STACK_FRAME.test(line)
+
+export const isFailureLine = (line: string): boolean => FAILURE.test(line)
+
+/** The level of a line stands near its start. klog writes it as the first letter. */
+export const isMinorLine = (line: string): boolean =>
+  /\b(?:debug|info|notice|warn|warning)\b|^[IW]\d{4} /i.test(line.slice(0, 100))
+
 /** @param log Newest first. */
 export const tellingLine = (log: readonly string[]): string | undefined =>
   log.find((line) => FAILURE.test(line) && !STACK_FRAME.test(line)) ?? log[0]

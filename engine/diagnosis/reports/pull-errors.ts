@@ -1,0 +1,69 @@
+/**
+ * Reads why a real node could not pull an image.
+ *
+ * Parses text from: containerd, CRI-O and cri-dockerd, and the answers of registries that they pass on.
+ */
+
+/** The first match counts. The kubelet lists one error for each set of credentials, so an answer about the image beats a refusal. */
+const PULL_ERRORS = [
+  ['short-name', /short name mode is enforcing|did not resolve to an alias|short-name resolution enforced/],
+  ['no-platform', /no match for platform|no matching manifest for|no image found in (?:manifest list|image index)/],
+  ['schema-1', /schema 1 images? |no longer supported since containerd|manifest version 2, schema 1|prettyjws not/i],
+  ['disk-full', /no space left on device/],
+  ['rate-limit', /429 Too Many Requests|toomanyrequests: |pull rate limit/i],
+  ['plain-http', /server gave HTTP response to HTTPS client/],
+  ['certificate', /x509: (?:certificate|cannot validate)[a-z ]{0,40}/],
+  ['no-repository', /name unknown|repository not found|repository name not known/i],
+  ['no-manifest', /manifest unknown|manifest for \S{1,400} not found|was deleted or has expired/],
+  ['no-reference', /(?<!from remote|sha256:[\da-f]{64}): not found/],
+  ['unknown-host', /: no such host/],
+  ['dns', /server misbehaving|Temporary failure in name resolution|: Try again|:53: (?:read|i\/o|dial|write)/],
+  ['refused', /connection refused/],
+  ['timeout', /i\/o timeout|TLS handshake timeout|Client\.Timeout|timed out|no route to host|network is unreachable/],
+  ['registry-down', /\b50[0234] (?:Internal Server Error|Bad Gateway|Service Unavailable|Gateway Time-?out)/],
+  ['no-credentials', /no basic auth credentials/],
+  ['rejected', /incorrect username or password|invalid username\/password|authorization token has expired/],
+  ['denied', /pull access denied|requested access to the resource is denied/],
+  ['unauthorized', /401 Unauthorized|\bunauthorized: |: unauthorized\b|authentication required|not include a token/],
+  ['forbidden', /403 \(?Forbidden|\bdenied: |: denied\b/],
+] as const
+
+export type PullErrorType = (typeof PULL_ERRORS)[number][0]
+
+export interface PullError {
+  readonly type: PullErrorType
+  /** The words of the message that show it. */
+  readonly text: string
+  /** Undefined if the message does not tell whether the runtime has sent credentials. */
+  readonly hasSentCredentials: boolean | undefined
+}
+
+const MAX_MESSAGE_LENGTH = 8000
+
+/** CRI-O puts the errors of mirrors in brackets, before that of the registry itself. */
+const withoutMirrors = (message: string): string =>
+  message.includes('Mirrors also failed') ? message.slice(message.lastIndexOf(']): ') + 1) : message
+
+/** containerd asks for an OAuth token only if it has credentials. */
+function hasSentCredentials(message: string): boolean | undefined {
+  if (message.includes('fetch oauth token')) return true
+  return message.includes('fetch anonymous token') ? false : undefined
+}
+
+export function parsePullError(whole: string): PullError | undefined {
+  const message = withoutMirrors(whole.slice(0, MAX_MESSAGE_LENGTH))
+  for (const [type, pattern] of PULL_ERRORS) {
+    // containerd also says "not found" of a layer, a snapshot or a program.
+    if (type === 'no-reference' && !message.includes('failed to resolve')) continue
+    const text = pattern.exec(message)?.[0]
+    if (text) return { type, text: text.replace(/^: /, '').trim(), hasSentCredentials: hasSentCredentials(message) }
+  }
+  return undefined
+}
+
+/** An older kubelet says no more than this between two attempts. */
+export const isBareBackOff = (message: string): boolean => /^(?:Back-off pulling image "[^"]*")?$/.test(message)
+
+/** Tells the Event that has the runtime's error from those that only name the state, such as `Error: ErrImagePull`. */
+export const isPullFailureOf = (image: string, message: string): boolean =>
+  message.includes(`Failed to pull image "${image}"`)
