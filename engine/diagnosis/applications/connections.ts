@@ -15,7 +15,15 @@ import type { Complaint } from './complaints.ts'
 import { credentialCause, variableBeside } from './credentials.ts'
 import { dataDirectoryCause } from './data-directory.ts'
 import { allDestinationsOf, type Destination, destinationsOf, serviceOfHost } from './destinations.ts'
-import { containerField, logShows, type Program, podReference, podSpecShows, recentLog } from './program.ts'
+import {
+  type ContainerInPod,
+  containerField,
+  logShows,
+  type Program,
+  podReference,
+  podSpecShows,
+  recentLog,
+} from './program.ts'
 import { independentServersCause, replicaSelectedCause } from './replicas.ts'
 import { databasesBehind, redisStateOf, sqlStateOf } from './servers.ts'
 import { isSecret, revealsOwnSecret, type Setting, variableSettings } from './settings.ts'
@@ -52,14 +60,23 @@ function unknownHostCause(program: Program, { host, setting }: Connection, { cau
 
 /** A Pod is one host: its containers reach one another at `localhost`, and nothing else is there. */
 function ownPodCause(program: Program, { host, port, setting }: Connection, { cause }: Link): Link | undefined {
-  const { world, pod, container } = program
+  const { pod, container } = program
   const place = { ...(setting?.place ?? containerField(program)), evidence: [] }
   if (
     cause.type === 'name-of-no-service' &&
     pod.spec.containers.some(({ name }) => name === host && name !== container.name)
   )
     return { cause: { type: 'app-host-is-container', container: container.name, host }, ...place }
-  if (!isLoopback(host) || cause.type !== 'pod-port-closed' || port === undefined) return undefined
+  return isLoopback(host) && cause.type === 'pod-port-closed' ? localhostCause(program, port, place) : undefined
+}
+
+/** For a connection to `localhost` that was refused. */
+export function localhostCause(
+  { world, pod, container }: ContainerInPod,
+  port: number | undefined,
+  place: Setting['place'],
+): Link | undefined {
+  if (port === undefined) return undefined
   const service = listObjects(world.server.store, 'services', pod.metadata.namespace).find(
     (one) =>
       one.spec.ports?.some((other) => other.port === port) &&
@@ -71,6 +88,7 @@ function ownPodCause(program: Program, { host, port, setting }: Connection, { ca
   return {
     cause: { type: 'app-localhost-is-own-pod', container: container.name, service: service.metadata.name, port },
     ...place,
+    evidence: [],
   }
 }
 

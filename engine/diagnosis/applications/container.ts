@@ -11,12 +11,21 @@ import { dataDirectoryCause } from './data-directory.ts'
 import { configCause, fileCause, tokenCause } from './files.ts'
 import { missingObjectChains } from './missing-objects.ts'
 import { quotedMistake } from './miswritten-values.ts'
-import { commandLineOf, containerField, logShows, type Program, podReference, programOf, recentLog } from './program.ts'
+import {
+  type ContainerInPod,
+  commandLineOf,
+  containerField,
+  logShows,
+  type Program,
+  podReference,
+  programOf,
+  recentLog,
+} from './program.ts'
 import { missingVariableCause, overriddenVariableCause, serviceLinkCause } from './variables.ts'
 
 const alone = (link: Link | undefined): readonly Chain[] => (link ? [[link]] : [])
 
-function refusalChains({ follow }: Inquiry, program: Program, message: string, words: string): readonly Chain[] {
+function refusalChains({ follow }: Inquiry, program: ContainerInPod, message: string, words: string): readonly Chain[] {
   const from = podReference(program)
   const symptom: Link = {
     cause: { type: 'app-api-request-refused', container: program.container.name },
@@ -26,13 +35,15 @@ function refusalChains({ follow }: Inquiry, program: Program, message: string, w
   return follow({ type: 'refusal', message, from }).map((chain) => [symptom, ...chain])
 }
 
-function complaintChains(inquiry: Inquiry, program: Program, complaint: Complaint): readonly Chain[] {
+/** For the complaints that need no knowledge of the process. */
+export function plainComplaintChains(
+  inquiry: Inquiry,
+  program: ContainerInPod,
+  complaint: Complaint,
+): readonly Chain[] {
   switch (complaint.type) {
     case 'forbidden':
       return refusalChains(inquiry, program, complaint.message, complaint.words)
-    case 'object':
-      // A controller that works also asks for objects that do not exist yet.
-      return program.isReady ? [] : missingObjectChains(inquiry, program, complaint)
     case 'no-token':
       return alone(tokenCause(program, complaint))
     case 'kubelet-certificate': {
@@ -48,13 +59,23 @@ function complaintChains(inquiry: Inquiry, program: Program, complaint: Complain
       const cause = { type: 'app-data-of-other-version', container, image } as const
       return alone({ cause, ...containerField(program, 'image'), evidence: logShows(program, complaint.words) })
     }
+    default:
+      return []
+  }
+}
+
+function complaintChains(inquiry: Inquiry, program: Program, complaint: Complaint): readonly Chain[] {
+  switch (complaint.type) {
+    case 'object':
+      // A controller that works also asks for objects that do not exist yet.
+      return program.isReady ? [] : missingObjectChains(inquiry, program, complaint)
     case 'file':
       // A web server logs each file that a client asks for in vain.
       return program.isReady && complaint.problem !== 'read-only' ? [] : alone(fileCause(program, complaint))
     case 'variable':
       return program.hasFailed ? alone(missingVariableCause(program, complaint)) : []
     default:
-      return []
+      return plainComplaintChains(inquiry, program, complaint)
   }
 }
 

@@ -10,8 +10,9 @@ import type { Link } from '../model/chain.ts'
 import { describeShows, getShows } from '../model/evidence.ts'
 import { fieldInWorkload } from '../model/pod-owner.ts'
 import { referenceTo } from '../model/subject.ts'
-import { type Complaint, parseConfigError } from './complaints.ts'
+import { type Complaint, type FileProblem, parseConfigError } from './complaints.ts'
 import {
+  type ContainerInPod,
   commandLineOf,
   containerField,
   logShows,
@@ -33,14 +34,20 @@ import { rootOwnedVolume, unwritableMountPath } from './volume-owner.ts'
 
 type FileComplaint = Extract<Complaint, { type: 'file' }>
 
-const mountLink = (program: Program, { index }: MountedVolume, field: string, shows: string, cause: Link['cause']) => ({
+const mountLink = (
+  program: ContainerInPod,
+  { index }: MountedVolume,
+  field: string,
+  shows: string,
+  cause: Link['cause'],
+) => ({
   cause,
   ...containerField(program, 'volumeMounts', index, field),
   evidence: [podSpecShows(program, shows)],
 })
 
 /** The kubelet mounts an empty directory for a subPath that the volume lacks. */
-function subPathNotAKey(program: Program, mounted: MountedVolume | undefined): Link | undefined {
+function subPathNotAKey(program: ContainerInPod, mounted: MountedVolume | undefined): Link | undefined {
   const subPath = mounted?.mount.subPath
   if (!mounted?.source || !subPath) return undefined
   const keys = [...mounted.keys.keys()]
@@ -55,13 +62,18 @@ function subPathNotAKey(program: Program, mounted: MountedVolume | undefined): L
 export const unknownSubPaths = (program: Program): readonly Link[] =>
   mountedVolumes(program).flatMap((mounted) => subPathNotAKey(program, mounted) ?? [])
 
-function directoryCause(program: Program, path: string, mounted: MountedVolume | undefined): Link | undefined {
+export function unknownSubPathAt(program: ContainerInPod, mountPath: string): Link | undefined {
+  const mounted = mountedVolumes(program).find(({ mount }) => mount.mountPath === mountPath)
+  return mounted?.source && 'binaryData' in mounted.source.object ? undefined : subPathNotAKey(program, mounted)
+}
+
+function directoryCause(program: ContainerInPod, path: string, mounted: MountedVolume | undefined): Link | undefined {
   if (!mounted?.source || mounted.path !== path || mounted.mount.subPath) return undefined
   const cause = { type: 'app-volume-in-place-of-file', container: program.container.name, path } as const
   return mountLink(program, mounted, 'mountPath', `mountPath: ${path}`, cause)
 }
 
-function readOnlyCause(program: Program, path: string, mounted: MountedVolume | undefined): Link | undefined {
+function readOnlyCause(program: ContainerInPod, path: string, mounted: MountedVolume | undefined): Link | undefined {
   const container = program.container.name
   if (!mounted) {
     if (!program.container.securityContext?.readOnlyRootFilesystem) return undefined
@@ -86,7 +98,11 @@ function isMeantFor({ source, keys, mount, volume, path: mountPath }: MountedVol
   return isMisspelling(mountPath, directory) || directory.split('/').includes(mount.name)
 }
 
-export function missingFileCause(program: Program, path: string, mounted: MountedVolume | undefined): Link | undefined {
+export function missingFileCause(
+  program: ContainerInPod,
+  path: string,
+  mounted: MountedVolume | undefined,
+): Link | undefined {
   const container = program.container.name
   if (fileSettings(program).some(({ name }) => name === path)) return undefined
   const meant = mountedVolumes(program).find((other) => other.index !== mounted?.index && isMeantFor(other, path))
@@ -164,6 +180,18 @@ function mountInCommand(program: Program): string | undefined {
 const comesFromSecret = (program: Program, path: string): boolean =>
   variableSettings(program).some((setting) => isSecret(setting) && setting.text.includes(path))
 
+/** The causes that follow from the mounts alone. */
+export function mountCause(
+  program: ContainerInPod,
+  problem: Exclude<FileProblem, 'denied'>,
+  path: string,
+  mounted: MountedVolume | undefined,
+): Link | undefined {
+  if (problem === 'read-only') return readOnlyCause(program, path, mounted)
+  const otherCause = problem === 'missing' ? missingFileCause : directoryCause
+  return subPathNotAKey(program, mounted) ?? otherCause(program, path, mounted)
+}
+
 export function fileCause(program: Program, { path: logged, problem, words }: FileComplaint): Link | undefined {
   const path =
     logged ??
@@ -174,21 +202,18 @@ export function fileCause(program: Program, { path: logged, problem, words }: Fi
         : undefined)
   if (path === undefined || comesFromSecret(program, path)) return undefined
   const mounted = volumeAt(mountedVolumes(program), path)
-  const causes = {
-    'is-directory': () => subPathNotAKey(program, mounted) ?? directoryCause(program, path, mounted),
-    'read-only': () => readOnlyCause(program, path, mounted),
-    missing: () =>
-      interpreterCause(program, path) ?? subPathNotAKey(program, mounted) ?? missingFileCause(program, path, mounted),
-    denied: () => permissionCause(program, path, mounted, words),
-  }
-  const link = causes[problem]()
+  const interpreter = problem === 'missing' ? interpreterCause(program, path) : undefined
+  const link =
+    problem === 'denied'
+      ? permissionCause(program, path, mounted, words)
+      : (interpreter ?? mountCause(program, problem, path, mounted))
   return link && { ...link, evidence: [...logShows(program, words), ...link.evidence] }
 }
 
 const TOKEN_DIRECTORY = '/var/run/secrets/kubernetes.io/serviceaccount'
 const NO_AUTOMOUNT = 'automountServiceAccountToken: false'
 
-export function tokenCause(program: Program, { words }: Complaint): Link | undefined {
+export function tokenCause(program: ContainerInPod, { words }: Complaint): Link | undefined {
   const { world, pod, container } = program
   if (volumeAt(mountedVolumes(program), TOKEN_DIRECTORY)) return undefined
   const cause = { type: 'app-token-not-mounted', container: container.name } as const

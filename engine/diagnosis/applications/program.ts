@@ -6,7 +6,7 @@ import type { Container, Pod } from '../../api/types.generated.ts'
 import { ROUTES } from '../../cluster/api-endpoint.ts'
 import { machineEnvironment } from '../../cluster/effects.ts'
 import { newClusterContext } from '../../cluster/routes.ts'
-import type { World } from '../../cluster/world.ts'
+import { isObserved, type World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
 import type { FileTree } from '../../images/file-tree.ts'
 import type { ImageContent } from '../../images/registry/image-content.ts'
@@ -24,16 +24,20 @@ import type { Process } from '../../node/runtime/process.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { containerLogEvidence } from '../lookup/container-log.ts'
 import type { Evidence, Link } from '../model/chain.ts'
-import { getShows } from '../model/evidence.ts'
+import { getShows, inNamespace, kubectlShows } from '../model/evidence.ts'
 import { fieldInWorkload } from '../model/pod-owner.ts'
 import { type ObjectReference, referenceTo } from '../model/subject.ts'
 
-export interface Program {
+/** What the objects alone tell. No more is known of a container in a real cluster. */
+export interface ContainerInPod {
   readonly world: World
   readonly pod: Pod
   readonly container: Container
   /** The path of the container in the Pod. */
   readonly path: FieldPath
+}
+
+export interface Program extends ContainerInPod {
   readonly machine: Machine
   readonly record: PodRecord
   /** The latest instance of the container, or the one before it if that failed and the latest is not ready yet. */
@@ -77,7 +81,7 @@ export const runningPrograms = (world: World, pod: Pod): readonly Program[] =>
 export const awaitsRestart = ({ pod, container, hasFailed }: Program): boolean =>
   hasFailed && pod.status?.phase !== 'Failed' && (container.restartPolicy ?? pod.spec.restartPolicy) !== 'Never'
 
-export const podReference = ({ pod }: Program): ObjectReference => ({ ...referenceTo('pods', pod), kind: 'Pod' })
+export const podReference = ({ pod }: ContainerInPod): ObjectReference => ({ ...referenceTo('pods', pod), kind: 'Pod' })
 
 export const commandLineOf = ({ container }: Program): string =>
   [...(container.command ?? []), ...(container.args ?? [])].join(' ')
@@ -92,16 +96,20 @@ export const recentLog = ({ record, instance }: Program): readonly string[] =>
   logOfContainer(record, instance.id, { tailLines: LOG_LINES }).trimEnd().split('\n').reverse()
 
 /** @param shows It must not contain the value of a Secret, so it is a part of a message and never a whole line. */
-export const logShows = ({ world, pod, container }: Program, shows: string): readonly Evidence[] =>
-  containerLogEvidence(world, pod, container.name, shows)
+export const logShows = ({ world, pod, container }: ContainerInPod, shows: string): readonly Evidence[] =>
+  isObserved(world)
+    ? [kubectlShows(['logs', pod.metadata.name, '-c', container.name, ...inNamespace(pod.metadata.namespace)], shows)]
+    : containerLogEvidence(world, pod, container.name, shows)
 
 /** The Pod is asked, because the template of its workload may have changed since. */
-export const podSpecShows = (program: Program, shows: string): Evidence =>
+export const podSpecShows = (program: ContainerInPod, shows: string): Evidence =>
   getShows(podReference(program), ['-o', 'yaml'], shows)
 
 /** A field of the container, in the template of its workload. */
-export const containerField = ({ world, pod, path }: Program, ...field: FieldPath): Pick<Link, 'object' | 'field'> =>
-  fieldInWorkload(world, pod, [...path, ...field])
+export const containerField = (
+  { world, pod, path }: ContainerInPod,
+  ...field: FieldPath
+): Pick<Link, 'object' | 'field'> => fieldInWorkload(world, pod, [...path, ...field])
 
 /** The variables that the container's `env` and `envFrom` gave it when it started. */
 export const variablesOf = ({ mainProcess }: Program): ReadonlyMap<string, string> =>
@@ -115,7 +123,7 @@ export function filesOf(program: Program, container = program.container): FileTr
 }
 
 export const objectBeside = <Resource extends 'configmaps' | 'secrets' | 'serviceaccounts'>(
-  { world, pod }: Program,
+  { world, pod }: ContainerInPod,
   resource: Resource,
   name: string,
 ) => getObject(world.server.store, resource, keyFor(pod.metadata.namespace, name))

@@ -9,7 +9,7 @@ import { isWithin } from '../../std/paths.ts'
 import { repeatsSecretValue } from '../lookup/secret-values.ts'
 import type { Link } from '../model/chain.ts'
 import { type ObjectReference, referenceTo } from '../model/subject.ts'
-import { containerField, objectBeside, type Program, variablesOf } from './program.ts'
+import { type ContainerInPod, containerField, objectBeside, type Program, variablesOf } from './program.ts'
 
 /** A ConfigMap or a Secret. */
 export interface DataSource {
@@ -20,7 +20,7 @@ export interface DataSource {
   readonly data: Readonly<Record<string, string>>
 }
 
-export function dataSource(program: Program, source: ConfigSource | undefined): DataSource | undefined {
+export function dataSource(program: ContainerInPod, source: ConfigSource | undefined): DataSource | undefined {
   if (!source) return undefined
   const isSecret = source.kind === 'Secret'
   const resource = isSecret ? 'secrets' : 'configmaps'
@@ -49,7 +49,7 @@ const fromKey = (name: string, text: string, source: DataSource, key: string): S
 })
 
 /** What `envFrom` gives the variable now, whether or not `env` overrides it. */
-export function inheritedVariable(program: Program, name: string): Setting | undefined {
+export function inheritedVariable(program: ContainerInPod, name: string): Setting | undefined {
   for (const item of (program.container.envFrom ?? []).toReversed()) {
     const { prefix = '' } = item
     const source = name.startsWith(prefix) ? dataSource(program, sourceOfEnvFrom(item)) : undefined
@@ -60,7 +60,7 @@ export function inheritedVariable(program: Program, name: string): Setting | und
   return undefined
 }
 
-function variableSetting(program: Program, name: string, text: string): Setting | undefined {
+function variableSetting(program: ContainerInPod, name: string, text: string): Setting | undefined {
   const { env = [] } = program.container
   const index = env.findLastIndex((variable) => variable.name === name)
   if (index < 0) {
@@ -78,6 +78,23 @@ function variableSetting(program: Program, name: string, text: string): Setting 
 export const variableSettings = (program: Program): readonly Setting[] =>
   [...variablesOf(program)].flatMap(([name, text]) => variableSetting(program, name, text) ?? [])
 
+/** The variables as the Pod and its ConfigMaps have them now, without those from Secrets. */
+export function writtenVariables(program: ContainerInPod): readonly Setting[] {
+  const { env = [], envFrom = [] } = program.container
+  const own = env.flatMap((variable) => {
+    const setting = variableSetting(program, variable.name, variable.value ?? '')
+    const { source, key = '' } = setting?.origin ?? {}
+    return setting ? { ...setting, text: source ? (getOwn(source.data, key) ?? '') : setting.text } : []
+  })
+  const inherited = envFrom.flatMap((item) => {
+    const source = dataSource(program, sourceOfEnvFrom(item))
+    return source
+      ? Object.entries(source.data).map(([key, text]) => fromKey((item.prefix ?? '') + key, text, source, key))
+      : []
+  })
+  return [...own, ...inherited].filter((setting) => !isSecret(setting))
+}
+
 export const isSecret = ({ origin }: Setting): boolean => origin?.source.isSecret === true
 
 export interface MountedVolume {
@@ -92,7 +109,7 @@ export interface MountedVolume {
   readonly keys: ReadonlyMap<string, string>
 }
 
-export const mountedVolumes = (program: Program): readonly MountedVolume[] =>
+export const mountedVolumes = (program: ContainerInPod): readonly MountedVolume[] =>
   (program.container.volumeMounts ?? []).map((mount, index) => {
     const volume = program.pod.spec.volumes?.find(({ name }) => name === mount.name)
     const { configMap, secret } = volume ?? {}
@@ -107,7 +124,7 @@ export const volumeAt = (volumes: readonly MountedVolume[], path: string): Mount
   volumes.filter((volume) => isWithin(path, volume.path)).sort((one, other) => other.path.length - one.path.length)[0]
 
 /** The files that come from ConfigMaps and Secrets, with the text that these have now. */
-export const fileSettings = (program: Program): readonly Setting[] =>
+export const fileSettings = (program: ContainerInPod): readonly Setting[] =>
   mountedVolumes(program).flatMap(({ mount: { subPath }, path, source, keys }) =>
     [...keys].flatMap(([file, key]) => {
       const text = source && getOwn(source.data, key)

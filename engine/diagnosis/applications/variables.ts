@@ -6,17 +6,27 @@ import type { Link } from '../model/chain.ts'
 import { describeShows, inNamespace, kubectlShows } from '../model/evidence.ts'
 import { fieldInWorkload } from '../model/pod-owner.ts'
 import type { Complaint } from './complaints.ts'
-import { containerField, logShows, type Program, podReference, variablesOf } from './program.ts'
+import { type ContainerInPod, containerField, logShows, type Program, podReference, variablesOf } from './program.ts'
 import { inheritedVariable, isSecret, type Setting, variableSettings } from './settings.ts'
 
 export function missingVariableCause(
   program: Program,
-  { name, words }: Extract<Complaint, { type: 'variable' }>,
+  complaint: Extract<Complaint, { type: 'variable' }>,
 ): Link | undefined {
+  const { name } = complaint
   const variables = variablesOf(program)
   if (variables.get(name) ?? inheritedVariable(program, name)?.text) return undefined
   const names = [...variables.keys()].filter((other) => other !== name)
   const similar = names.find((other) => other.toUpperCase() === name) ?? similarName(name, names)
+  return missingVariableLink(program, complaint, similar)
+}
+
+/** @param similar The variable that is set instead. */
+export function missingVariableLink(
+  program: ContainerInPod,
+  { name, words }: Extract<Complaint, { type: 'variable' }>,
+  similar: string | undefined,
+): Link {
   return {
     cause: {
       type: 'app-variable-missing',
