@@ -1,13 +1,19 @@
 /** What an object of a real cluster says about its own failure, in its status and its Events. */
 
 import { isDeleting, type KubeObject, type ResourceName } from '../../api/object.ts'
-import type { ContainerStatus, Event, Pod } from '../../api/types.generated.ts'
+import type { Event, Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { conditionOf } from '../../kinds/core/pod/pod-state.ts'
 import { jsonListAt, jsonTextAt } from '../../std/json-value.ts'
+import { killThatEnded } from '../lookup/container-kills.ts'
 import { latestEventOf, secondsSince } from '../lookup/recorded-events.ts'
-import { isPodReady, lastTerminationOf, STARTING_REASONS, statusesOf } from '../readiness/pod-problems.ts'
-import { warningsOf } from '../workloads/pods/pod-container.ts'
+import { isPodReady, lastTerminationOf, STARTING_REASONS } from '../readiness/pod-problems.ts'
+import { isCacheDelay } from '../reports/setup-errors.ts'
+import { waitingMessageOf } from '../workloads/pods/observed/pulls.ts'
+import { lastingSetupFailures, mayPass } from '../workloads/pods/observed/setup.ts'
+import { isStoppedSidecar } from '../workloads/pods/observed/starts.ts'
+import { type PodContainer, podContainersOf, SETUP_FAILURES, warningsOf } from '../workloads/pods/pod-container.ts'
+import { tellingProbeWarning } from '../workloads/pods/probes.ts'
 
 export interface OwnReport {
   readonly reason: string
@@ -22,21 +28,28 @@ const reportOf = (source: unknown): OwnReport => ({
   message: jsonTextAt(source, 'message'),
 })
 
-function containerFailure(status: ContainerStatus): OwnReport | undefined {
+function containerFailure(subject: PodContainer): OwnReport | undefined {
+  const { world, pod, status } = subject
   const { waiting, terminated } = status.state ?? {}
-  const { reason = '', message = '' } = waiting ?? {}
+  const reason = waiting?.reason ?? ''
+  const message = waitingMessageOf(subject)
+  if (isStoppedSidecar(subject) || (isCacheDelay(message) && mayPass(world, pod, message))) return undefined
   const ended = reason === 'CrashLoopBackOff' || terminated?.exitCode ? lastTerminationOf(status) : undefined
   if (!ended) return waiting && !['', ...STARTING_REASONS].includes(reason) ? { reason, message } : undefined
+  // The exit code of a container that the kubelet has stopped says less than the probe's error.
+  const kill = killThatEnded(world, pod, status.name, ended)?.reason
+  const probe = kill && kill !== 'change' && tellingProbeWarning(subject, kill)
+  if (probe) return reportOf(probe)
   const end = `container ${status.name} ended with ${ended.reason ?? 'Error'} and exit code ${ended.exitCode}`
   return { reason, message: ended.message ? `${end}: ${ended.message}` : end }
 }
 
-function podFailure(pod: Pod): OwnReport | undefined {
+function podFailure(world: World, pod: Pod): OwnReport | undefined {
   if (isPodReady(pod)) return undefined
   const scheduled = conditionOf(pod, 'PodScheduled')
   if (scheduled?.status === 'False') return reportOf(scheduled)
   if (pod.status?.phase === 'Failed' && pod.status.reason) return reportOf(pod.status)
-  return statusesOf(pod).map(containerFailure).find(Boolean)
+  return podContainersOf(world, pod).map(containerFailure).find(Boolean)
 }
 
 /** The status with which each type of condition tells of a failure at once. */
@@ -93,21 +106,34 @@ function claimFailure(world: World, claim: KubeObject): OwnReport | undefined {
 
 /** Undefined if the object is healthy, or may only be starting. */
 export function failureOf(world: World, resource: ResourceName, object: KubeObject): OwnReport | undefined {
-  if (resource === 'pods') return isDeleting(object) ? undefined : podFailure(object as Pod)
+  if (resource === 'pods') return isDeleting(object) ? undefined : podFailure(world, object as Pod)
   return resource === 'persistentvolumeclaims' ? claimFailure(world, object) : conditionFailure(world, object)
 }
 
+/** These keep no Pod from running. */
+const HARMLESS: readonly unknown[] = ['DNSConfigForming', 'FailedToRetrieveImagePullSecret', 'MissingClusterDNS']
+
+/** The Warnings that may explain a failure, the most telling first. */
+const tellingWarningsOf = (world: World, object: KubeObject): readonly Event[] => [
+  ...(object.kind === 'Pod' ? lastingSetupFailures(world, object as Pod) : []),
+  ...warningsOf(world, object).filter(
+    ({ reason = '' }) => !HARMLESS.includes(reason) && !SETUP_FAILURES.includes(reason),
+  ),
+]
+
 /** The kubelet also records these for a Pod that is only starting or ending. */
-const isRoutine = ({ reason }: Event): boolean => reason === 'Unhealthy' || reason === 'FailedScheduling'
+const isRoutine = ({ reason, message = '' }: Event): boolean =>
+  reason === 'Unhealthy' || reason === 'FailedScheduling' || (reason === 'Failed' && isCacheDelay(message))
 
 /** The latest Warning of a Pod that is not ready. */
 export function podWarningOf(world: World, pod: Pod): OwnReport | undefined {
-  const event = isPodReady(pod) || isDeleting(pod) ? undefined : warningsOf(world, pod).find((one) => !isRoutine(one))
+  const event =
+    isPodReady(pod) || isDeleting(pod) ? undefined : tellingWarningsOf(world, pod).find((one) => !isRoutine(one))
   return event && reportOf(event)
 }
 
 /** For an object that is known to be unhealthy: anything that it says. */
 export function lastWordsOf(world: World, object: KubeObject): OwnReport | undefined {
-  const source = warningsOf(world, object)[0] ?? lateConditionsOf(object).find((one) => reportOf(one).message)
+  const source = tellingWarningsOf(world, object)[0] ?? lateConditionsOf(object).find((one) => reportOf(one).message)
   return source === undefined ? undefined : reportOf(source)
 }

@@ -85,7 +85,7 @@ const hasMemoryLimit = ({ name }: Container, { pods }: Observation): boolean =>
   )
 
 /** The field that decides what the container runs. */
-const programField = (container: Container): string =>
+export const programField = (container: Container): string =>
   (['command', 'args'] as const).find((field) => container[field]) ?? 'image'
 
 /** The path of the result starts at the container. */

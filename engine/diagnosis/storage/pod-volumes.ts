@@ -10,7 +10,7 @@ import { recordIn } from '../../node/kubelet/compact-pod.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { nearMissOf } from '../lookup/near-miss.ts'
 import { podSpecField } from '../lookup/pod-origin.ts'
-import { eventShows, latestEventOf } from '../lookup/recorded-events.ts'
+import { eventShows, latestEventOf, secondsSince } from '../lookup/recorded-events.ts'
 import { type Chain, followObject, type Inquiry, type Link } from '../model/chain.ts'
 import { describeShows, getShows, inNamespace, kubectlShows } from '../model/evidence.ts'
 import { referenceTo } from '../model/subject.ts'
@@ -85,6 +85,9 @@ export function exclusiveClaimLink(world: World, pod: Pod): Link | undefined {
   return undefined
 }
 
+/** A real volume stays attached for a while after its last Pod is gone. */
+const DETACH_SECONDS = 60
+
 function attachmentChain(inquiry: Inquiry, pod: Pod, claim: PersistentVolumeClaim): Chain | undefined {
   const { world } = inquiry
   const refusal = latestEventOf(world, pod, 'FailedAttachVolume')
@@ -96,6 +99,8 @@ function attachmentChain(inquiry: Inquiry, pod: Pod, claim: PersistentVolumeClai
   const isAttachedHere = attachments.some(({ spec }) => spec.nodeName === pod.spec.nodeName)
   const node = attachments[0]?.spec.nodeName
   if (isAttachedHere || !node) return undefined
+  const isDetaching = isObserved(world) && otherUsers(world, claim, pod).length === 0
+  if (isDetaching && secondsSince(world, refusal.firstTimestamp) < DETACH_SECONDS) return undefined
   const link: Link = {
     cause: { type: 'volume-attached-elsewhere', claim: claim.metadata.name, node },
     object: referenceTo(CLAIMS, claim),

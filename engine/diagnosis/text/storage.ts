@@ -1,9 +1,50 @@
 /** The words for claims that are not bound, and for volumes that do not reach a Pod. */
 
-import type { StorageCause } from '../model/causes/storage.ts'
-import { type CauseTexts, code, fullCode, named } from './cause-text.ts'
+import type { MountProblem, StorageCause } from '../model/causes/storage.ts'
+import { type CauseTexts, code, fullCode, type Language, named } from './cause-text.ts'
 import { nearEn, nearZh } from './near-object.ts'
-import { didYouMean, didYouMeanZh, listEn, listZh, placeOf, recreateEn, recreateZh } from './places.ts'
+import {
+  changeEn,
+  changeZh,
+  didYouMean,
+  didYouMeanZh,
+  listEn,
+  listZh,
+  placeOf,
+  recreateEn,
+  recreateZh,
+} from './places.ts'
+
+const MOUNT_FIXES: Readonly<Record<MountProblem, Record<Language, string>>> = {
+  'host-path-type': {
+    en: 'Correct the `path` or the `type`, or create the path on the node. With the type `DirectoryOrCreate`, the kubelet creates a missing directory.',
+    'zh-cn': '请更正 `path` 或 `type`，或在节点上创建该路径。类型为 `DirectoryOrCreate` 时，kubelet 会创建缺少的目录。',
+  },
+  'local-path-missing': {
+    en: 'Create the directory on the node, or replace the PersistentVolume with one whose path and node affinity are right.',
+    'zh-cn': '请在节点上创建该目录，或换用路径和节点亲和性都正确的 PersistentVolume。',
+  },
+  'helper-missing': {
+    en: 'Install the mount helper for this type of file system on each node. For NFS, it is in the package `nfs-common` or `nfs-utils`.',
+    'zh-cn': '请在每个节点上安装这种文件系统的挂载辅助程序。NFS 的辅助程序在软件包 `nfs-common` 或 `nfs-utils` 中。',
+  },
+  'nfs-access-denied': {
+    en: 'Check the path, and let the NFS server export it to the addresses of the nodes.',
+    'zh-cn': '请检查路径，并让 NFS 服务器把它导出给各节点的地址。',
+  },
+  'nfs-path-missing': {
+    en: 'Correct the path, or create and export it on the NFS server.',
+    'zh-cn': '请更正路径，或在 NFS 服务器上创建并导出它。',
+  },
+  'nfs-unreachable': {
+    en: 'Check the address of the NFS server, and that the node reaches its port 2049. A node cannot resolve the name of a Service.',
+    'zh-cn': '请检查 NFS 服务器的地址，并确认节点能访问它的 2049 端口。节点无法解析 Service 的名称。',
+  },
+  'csi-driver-missing': {
+    en: 'Check the name of the CSI driver, install the driver, and make sure that the Pod of its DaemonSet runs on this node.',
+    'zh-cn': '请检查 CSI 驱动的名称，安装该驱动，并确认其 DaemonSet 的 Pod 正在此节点上运行。',
+  },
+}
 
 export const STORAGE_TEXTS: CauseTexts<StorageCause> = {
   'claim-not-bound': {
@@ -174,6 +215,17 @@ export const STORAGE_TEXTS: CauseTexts<StorageCause> = {
     'zh-cn': ({ claim, node }) => ({
       statement: `申领 ${code(claim)} 的卷只能挂接到一个节点，而它已挂接到 ${code(node)}。`,
       fix: '让共用该申领的 Pod 运行在同一节点上，或为每个 Pod 提供单独的申领。对于单副本的 Deployment，使用 `Recreate` 策略。',
+    }),
+  },
+  'volume-mount-fails': {
+    lesson: 'storage/volumes',
+    en: ({ volume, node, problem, text }, link) => ({
+      statement: `The kubelet of node ${code(node)} cannot mount the volume ${code(volume)}: ${code(text)}.`,
+      fix: problem === 'host-path-type' ? changeEn(MOUNT_FIXES[problem].en, link) : MOUNT_FIXES[problem].en,
+    }),
+    'zh-cn': ({ volume, node, problem, text }, link) => ({
+      statement: `节点 ${code(node)} 的 kubelet 无法挂载卷 ${code(volume)}：${code(text)}。`,
+      fix: problem === 'host-path-type' ? changeZh(MOUNT_FIXES[problem]['zh-cn'], link) : MOUNT_FIXES[problem]['zh-cn'],
     }),
   },
   'claim-mount-failed': {

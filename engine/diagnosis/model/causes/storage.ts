@@ -4,6 +4,15 @@ import type { NearObject } from '../near-object.ts'
 
 export type VolumeProperty = 'storageClassName' | 'capacity' | 'accessModes' | 'volumeMode' | 'labels'
 
+export type MountProblem =
+  | 'host-path-type'
+  | 'local-path-missing'
+  | 'helper-missing'
+  | 'nfs-access-denied'
+  | 'nfs-path-missing'
+  | 'nfs-unreachable'
+  | 'csi-driver-missing'
+
 export type StorageCause =
   | { readonly type: 'claim-not-bound' }
   | { readonly type: 'claim-being-bound' }
@@ -36,4 +45,12 @@ export type StorageCause =
   | { readonly type: 'claim-consumer-skips-scheduler'; readonly claim: string; readonly node: string }
   | { readonly type: 'claim-used-by-one-pod'; readonly claim: string; readonly pod: string }
   | { readonly type: 'volume-attached-elsewhere'; readonly claim: string; readonly node: string }
+  /** `text` is the part of a real kubelet's message that shows the problem. */
+  | {
+      readonly type: 'volume-mount-fails'
+      readonly volume: string
+      readonly node: string
+      readonly problem: MountProblem
+      readonly text: string
+    }
   | { readonly type: 'claim-mount-failed'; readonly claim: string; readonly message: string }

@@ -1,12 +1,49 @@
 /** The causes that lie in Pods, in their containers and in the controllers that run them. */
 
+import type { Lookup } from '../../../etcd/coverage.ts'
 import type { MountObstacle } from '../../../node/kubelet/kuberuntime/mount-points.ts'
 import type { NearObject } from '../near-object.ts'
 import type { ObjectReference } from '../subject.ts'
 
 interface OfImage {
   readonly image: string
+  /** What was not read from a real cluster, and might lead further. */
+  readonly lookup?: Lookup
 }
+
+export type PullProblem =
+  | 'rate-limit'
+  | 'certificate'
+  | 'plain-http'
+  | 'unknown-host'
+  | 'dns'
+  | 'refused'
+  | 'timeout'
+  | 'disk-full'
+  | 'schema-1'
+  | 'short-name'
+
+/** These are concluded from the words of a real container runtime. */
+export type ObservedImageCause = OfImage &
+  (
+    | { readonly type: 'image-not-in-registry'; readonly registry: string; readonly lacksRepository: boolean }
+    /** Most registries answer alike for a repository that is private and for one that does not exist. */
+    | {
+        readonly type: 'image-access-denied'
+        readonly registry: string
+        readonly pullSecrets: readonly string[]
+        /** The runtime is known to have sent no credentials. */
+        readonly isAnonymous: boolean
+      }
+    | { readonly type: 'image-pull-secret-wrong-type'; readonly secretType: string }
+    | {
+        readonly type: 'image-pull-fails'
+        readonly registry: string
+        readonly node: string
+        readonly problem: PullProblem
+        readonly text: string
+      }
+  )
 
 export type ImageCause = OfImage &
   (
@@ -101,6 +138,12 @@ export type ContainerCause = OfContainer &
         readonly logLine: string | undefined
         /** `command` starts the image's server without its entrypoint script. */
         readonly skipsEntrypoint?: boolean
+        /** Other lines follow `logLine`. */
+        readonly isEarlierLine?: boolean
+        /** The telling line of the termination message. */
+        readonly message?: string
+        /** What was not read from a real cluster, and might explain the log. */
+        readonly lookup?: Lookup
       }
     | { readonly type: 'container-exceeds-memory-limit' | 'container-memory-limit-too-small'; readonly limit: string }
     | { readonly type: 'container-killed-for-node-memory'; readonly node: string }
@@ -173,6 +216,36 @@ export type PodCause = OfPod &
     | { readonly type: 'pod-kept-by-pause'; readonly owner: ObjectReference }
   )
 
+export type SandboxProblem = 'no-addresses' | 'runtime-handler' | 'network-plugin'
+
+/** The causes in Pods of a real cluster, of whose programs only the kubelet's reports are known. */
+export type ObservedPodCause =
+  | (OfContainer & {
+      readonly type: 'container-exec-format' | 'container-interpreter-missing'
+      readonly image: string
+      readonly node: string
+      readonly line: string
+    })
+  | (OfContainer & {
+      readonly type: 'probe-cannot-connect'
+      readonly probe: ProbeField
+      readonly port: number
+      /** The ports that the container declares, if the probe's is not among them. */
+      readonly otherPorts: readonly number[]
+      /** The kubelet does not say why a gRPC connection has failed. */
+      readonly isGrpc: boolean
+      /** How long the probe lets a start take. */
+      readonly seconds: number
+    })
+  | (OfContainer & { readonly type: 'probe-lacks-grpc-health'; readonly probe: ProbeField })
+  | (OfContainer & { readonly type: 'probe-not-serving'; readonly probe: ProbeField })
+  | (OfPod & {
+      readonly type: 'pod-sandbox-fails'
+      readonly node: string
+      readonly problem: SandboxProblem
+      readonly message: string
+    })
+
 interface OfWorkload {
   readonly workload: ObjectReference
 }
@@ -221,7 +294,15 @@ export type ControllerCause = OfWorkload &
     | { readonly type: 'budget-used-up'; readonly healthy: number; readonly required: number }
   )
 
-export type WorkloadCause = ImageCause | ReferenceCause | ContainerCause | ProbeCause | PodCause | ControllerCause
+export type WorkloadCause =
+  | ImageCause
+  | ObservedImageCause
+  | ObservedPodCause
+  | ReferenceCause
+  | ContainerCause
+  | ProbeCause
+  | PodCause
+  | ControllerCause
 
 /** These pass by themselves. */
 export const TRANSIENT_WORKLOAD_CAUSES: readonly WorkloadCause['type'][] = [

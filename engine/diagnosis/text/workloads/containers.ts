@@ -220,12 +220,12 @@ export const CONTAINER_TEXTS: CauseTexts<ContainerCause> = {
   },
   'container-crashes': {
     lesson: 'troubleshooting/broken-workloads',
-    en: ({ container, exitCode, logLine, skipsEntrypoint }) => ({
-      statement: `The program in container ${code(container)} fails with exit code ${exitCode}.${logLine ? ` Its log ends with ${code(logLine)}.` : ''}`,
+    en: ({ container, exitCode, logLine, isEarlierLine, message, skipsEntrypoint }) => ({
+      statement: `The program in container ${code(container)} fails with exit code ${exitCode}.${logLine ? ` Its log ${isEarlierLine ? 'has the line' : 'ends with'} ${code(logLine)}.` : ''}${message ? ` Its termination message has ${code(message)}.` : ''}`,
       fix: `Check the command, the environment variables and the configuration files of the container.${skipsEntrypoint ? ` Its \`command\` replaces the entrypoint script of the image, which prepares the start of the server. To keep that script, write the command line in \`args\` instead.` : ''}`,
     }),
-    'zh-cn': ({ container, exitCode, logLine, skipsEntrypoint }) => ({
-      statement: `容器 ${code(container)} 中的程序以退出码 ${exitCode} 失败。${logLine ? `日志的最后一行是 ${code(logLine)}。` : ''}`,
+    'zh-cn': ({ container, exitCode, logLine, isEarlierLine, message, skipsEntrypoint }) => ({
+      statement: `容器 ${code(container)} 中的程序以退出码 ${exitCode} 失败。${logLine ? `日志${isEarlierLine ? '中有一行' : '的最后一行'}是 ${code(logLine)}。` : ''}${message ? `它的终止消息中有 ${code(message)}。` : ''}`,
       fix: `请检查容器的命令、环境变量和配置文件。${skipsEntrypoint ? `它的 \`command\` 替换了镜像中负责启动准备工作的入口脚本。要保留该脚本，请把命令行写在 \`args\` 中。` : ''}`,
     }),
   },

@@ -4,7 +4,7 @@ import type { ProbeCause, ProbeField } from '../../model/causes/workloads.ts'
 import { type CauseTexts, code } from '../cause-text.ts'
 import { changeEn, changeZh, listEn, listZh } from '../places.ts'
 
-const PROBES: Readonly<Record<ProbeField, { readonly en: string; readonly zh: string }>> = {
+export const PROBES: Readonly<Record<ProbeField, { readonly en: string; readonly zh: string }>> = {
   startupProbe: { en: 'startup probe', zh: '启动探针' },
   livenessProbe: { en: 'liveness probe', zh: '存活探针' },
   readinessProbe: { en: 'readiness probe', zh: '就绪探针' },

@@ -1,13 +1,16 @@
 /** Follows the fault of one container to its root cause. It tells a fault from a start that takes time, and from a failure that is over. */
 
+import type { FieldPath } from '../../../api/pod-template.ts'
 import type { ContainerStatus } from '../../../api/types.generated.ts'
+import { isObserved } from '../../../cluster/world.ts'
 import { programChains } from '../../applications/container.ts'
+import { observedLogChains } from '../../applications/observed-log.ts'
 import { programOf } from '../../applications/program.ts'
 import { awaitedRestartLink } from '../../applications/repairs.ts'
 import { killThatEnded } from '../../lookup/container-kills.ts'
-import { requireRead } from '../../lookup/observed.ts'
+import { orUnread, requireRead } from '../../lookup/observed.ts'
 import { secondsSince } from '../../lookup/recorded-events.ts'
-import { type Chain, type Inquiry, type Link, rootOf } from '../../model/chain.ts'
+import { type Chain, type Inquiry, isRead, type Link, rootOf } from '../../model/chain.ts'
 import { fieldInWorkload } from '../../model/pod-owner.ts'
 import {
   type ContainerFault,
@@ -19,9 +22,13 @@ import {
 import { loopbackListenersOf } from '../../readiness/loopback-listeners.ts'
 import { lastTerminationOf } from '../../readiness/pod-problems.ts'
 import { type KillReason, parseNonNumericUser } from '../../reports/container-failures.ts'
+import { isCacheDelay } from '../../reports/setup-errors.ts'
 import { containerConfigErrorReason, symptomsIn } from '../../reports/symptoms.ts'
 import { crashLink, misquotedScriptLink, nothingToDoLink, startErrorLink } from './exits.ts'
 import { imageChain, PULL_REASONS } from './images.ts'
+import { hasHopelessLivenessProbe, isLastingFailure } from './observed/probe-patience.ts'
+import { mayPass } from './observed/setup.ts'
+import { failedStartChain, isStoppedSidecar, runtimeErrorChain } from './observed/starts.ts'
 import {
   containerLink,
   containerWarnings,
@@ -31,21 +38,41 @@ import {
   type PodContainer,
   podDescriptionShows,
   podLink,
+  START_SECONDS,
   secondsRunning,
   waitingMessageShows,
 } from './pod-container.ts'
 import { mayPassLater, PROBE_FIELDS, probeLink, probeWarnings, restartingProbe } from './probes.ts'
 import { environmentReferences, firstMissingReference } from './references.ts'
 
-/** For so long, a container that shows no fault counts as starting. */
-const START_SECONDS = 60
-
 /** After a run of this length the kubelet resets its back-off. */
 const STABLE_RUN_SECONDS = 600
 
 /** What the program complains of, if the cause of that is known. */
-const complaintOf = (inquiry: Inquiry, { pod, container }: PodContainer): Chain | undefined =>
-  programChains(inquiry, pod, container.name).find((chain) => rootOf(chain).cause.type !== 'unknown')
+function complaintOf(inquiry: Inquiry, subject: PodContainer): Chain | undefined {
+  const { world, pod, container, status } = subject
+  if (!isObserved(world))
+    return programChains(inquiry, pod, container.name).find((chain) => rootOf(chain).cause.type !== 'unknown')
+  // What a new program waits for may have been created together with it.
+  if (status.restartCount === 0 && secondsRunning(subject) < START_SECONDS) return undefined
+  return orUnread(() => observedLogChains(inquiry, subject, false)).find(isRead)
+}
+
+/** The crash stays in the chain, so the reader sees the line of the log on which the rest of it depends. */
+function observedCrashChain(inquiry: Inquiry, subject: PodContainer, crash: Link): Chain {
+  const [chain = []] = orUnread(() => observedLogChains(inquiry, subject, true))
+  const cause = chain.at(-1)?.cause
+  if (cause?.type !== 'unread' || crash.cause.type !== 'container-crashes') return [crash, ...chain]
+  return [{ ...crash, cause: { ...crash.cause, lookup: cause.lookup } }]
+}
+
+function crashChain(inquiry: Inquiry, subject: PodContainer, exitCode: number, path: FieldPath): Chain {
+  if (lastTerminationOf(subject.status)?.reason === 'StartError') return [startErrorLink(subject, path)]
+  const misquoted = misquotedScriptLink(subject, path)
+  if (misquoted) return [misquoted]
+  if (isObserved(subject.world)) return observedCrashChain(inquiry, subject, crashLink(subject, exitCode, path))
+  return complaintOf(inquiry, subject) ?? [crashLink(subject, exitCode, path), ...repairOf(inquiry, subject)]
+}
 
 function repairOf(inquiry: Inquiry, { world, pod, container }: PodContainer): Chain {
   const program = programOf(world, pod, container.name)
@@ -101,7 +128,9 @@ const probeSymptom = ({ pod, container }: PodContainer, type: ProbeFaultType): L
 /** A program with a complaint fails even a probe that is right. No complaint explains a probe of another port. */
 function probeChain(inquiry: Inquiry, subject: PodContainer, type: ProbeFaultType): Chain {
   const link = probeLink(subject, type) ?? podLink(subject.pod, { type: 'unknown' }, [])
-  const isMisdirected = link.cause.type === 'probe-wrong-port' || link.cause.type === 'probe-port-name-unknown'
+  const isMisdirected = isObserved(subject.world)
+    ? !mayPassLater(link) || ('otherPorts' in link.cause && link.cause.otherPorts.length > 0)
+    : link.cause.type === 'probe-wrong-port' || link.cause.type === 'probe-port-name-unknown'
   const complaint = isMisdirected ? undefined : complaintOf(inquiry, subject)
   return [probeSymptom(subject, type), ...(complaint ?? [link])]
 }
@@ -163,11 +192,7 @@ function faultChain(
       return [probeSymptom(subject, type), containerLink(subject, cause, path, [podDescriptionShows(pod, 'Unhealthy')])]
     }
     case 'crash':
-      if (lastTerminationOf(status)?.reason === 'StartError') return [startErrorLink(subject, path)]
-      return (
-        oneLink(misquotedScriptLink(subject, path)) ??
-        complaintOf(inquiry, subject) ?? [crashLink(subject, fault.exitCode, path), ...repairOf(inquiry, subject)]
-      )
+      return crashChain(inquiry, subject, fault.exitCode, path)
     case 'keeps-exiting':
       return [misquotedScriptLink(subject, path) ?? nothingToDoLink(subject, path)]
     default:
@@ -223,7 +248,8 @@ function stoppingChain(inquiry: Inquiry, subject: PodContainer): Chain | undefin
   const fault = faultOf(subject, { ...status, restartCount: Math.max(status.restartCount, 1) }, probe)
   const beforeProgram =
     lowMemoryLimitLink(subject, [lastTerminationOf(status)?.message ?? '']) ?? failedHookLink(subject)
-  const cause = oneLink(beforeProgram) ?? (fault && faultChain(inquiry, subject, fault, probe))
+  const failedStart = isObserved(subject.world) ? failedStartChain(subject) : undefined
+  const cause = oneLink(beforeProgram) ?? failedStart ?? (fault && faultChain(inquiry, subject, fault, probe))
   const restarts = status.restartCount
   const symptom = {
     type: 'container-keeps-stopping',
@@ -241,7 +267,12 @@ function notCreatedChain(inquiry: Inquiry, subject: PodContainer, reason: string
     { type: 'container-not-created', container: container.name, pod: pod.metadata.name, reason },
     [podDescriptionShows(pod, reason)],
   )
-  const references = environmentReferences(container)
+  if (isObserved(world) && isCacheDelay(message))
+    return mayPass(world, pod, message) ? undefined : [symptom, podLink(pod, { type: 'unknown' }, [])]
+  // The kubelet has resolved the variables before it checks the user, or calls the runtime.
+  if (isObserved(world) && reason === 'CreateContainerError') return [symptom, ...runtimeErrorChain(subject, message)]
+  const references =
+    isObserved(world) && symptomsIn(message).has('runs-as-root') ? [] : environmentReferences(container)
   const missing = firstMissingReference(world, pod.metadata.namespace ?? '', references)
   if (missing) return [symptom, containerLink(subject, missing.cause, missing.field, missing.evidence)]
   const fault = faultOf(subject, { ...status, lastState: {} }, undefined)
@@ -289,6 +320,7 @@ function unreadyChain(inquiry: Inquiry, subject: PodContainer): Chain | undefine
   const fault = faultOf(subject, { ...status, lastState: {}, restartCount: isStartingUp ? 1 : 0 }, type)
   if (!fault) return undefined
   const chain = faultChain(inquiry, subject, fault, type)
+  if (isObserved(subject.world)) return isLastingFailure(subject, type, rootOf(chain)) ? chain : undefined
   // The program has begun to listen since the last probe.
   const { cause } = rootOf(chain)
   if (cause.type === 'probe-finds-no-listener' && listeningPorts(subject).includes(cause.port)) return undefined
@@ -300,6 +332,10 @@ function unreadyChain(inquiry: Inquiry, subject: PodContainer): Chain | undefine
 /** A liveness probe that is failing in a way that time does not cure, before it has restarted the container. */
 function comingRestartChain(inquiry: Inquiry, subject: PodContainer): Chain | undefined {
   const { world, container } = subject
+  if (isObserved(world))
+    return hasHopelessLivenessProbe(subject, probeLink(subject, 'liveness-probe'))
+      ? probeChain(inquiry, subject, 'liveness-probe')
+      : undefined
   const [latest] = probeWarnings(subject, 'liveness-probe')
   const isFailing = latest && secondsSince(world, latest.lastTimestamp) <= (container.livenessProbe?.periodSeconds ?? 0)
   const link = isFailing && probeLink(subject, 'liveness-probe')
@@ -317,6 +353,7 @@ export function containerChain(inquiry: Inquiry, subject: PodContainer): Chain |
   const mayFinish = isInitStep(subject) || (container.restartPolicy ?? pod.spec.restartPolicy) !== 'Always'
   const isPodFinished = pod.status?.phase === 'Failed'
   if (terminated?.exitCode === 0 && (mayFinish || isPodFinished)) return undefined
+  if (isObserved(subject.world) && isStoppedSidecar(subject)) return undefined
   if (isStopping(subject)) return stoppingChain(inquiry, subject)
   if (!running) return oneLink(runningHookLink(subject))
   if (isInitStep(subject)) return runningInitChain(inquiry, subject)

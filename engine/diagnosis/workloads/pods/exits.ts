@@ -2,6 +2,7 @@
 
 import type { FieldPath } from '../../../api/pod-template.ts'
 import type { Container } from '../../../api/types.generated.ts'
+import { isObserved } from '../../../cluster/world.ts'
 import { baseName } from '../../../images/file-tree.ts'
 import { installedCommands } from '../../../images/registry/image-files.ts'
 import { isInvalidReference, parseImage } from '../../../images/registry/image-reference.ts'
@@ -17,16 +18,19 @@ import type { Link } from '../../model/chain.ts'
 import { fieldInWorkload, workloadReference } from '../../model/pod-owner.ts'
 import { lastTerminationOf } from '../../readiness/pod-problems.ts'
 import { type ExecFailure, parseExecFailure, parsePortsInUse } from '../../reports/container-failures.ts'
+import { tellingLine } from '../../reports/log-lines.ts'
 import {
   containerLink,
   imageContentOf,
   lastLogLine,
   listeningPorts,
   machineOf,
+  observedLogOf,
   type PodContainer,
   podContainersOf,
   podDescriptionShows,
   revealsSecret,
+  terminationMessageOf,
 } from './pod-container.ts'
 
 export const commandLineOf = ({ command = [], args = [] }: Container): readonly string[] => [...command, ...args]
@@ -39,7 +43,7 @@ function commandsInImage({ world, pod, container }: PodContainer): readonly stri
   return [...(content.executables ?? []).map(({ path }) => path.split('/').at(-1)!), ...installedCommands(content)]
 }
 
-function execCause(subject: PodContainer, { type, executable }: ExecFailure): ContainerCause {
+export function execCause(subject: PodContainer, { type, executable }: ExecFailure): ContainerCause {
   const { name: container, image = '' } = subject.container
   if (type === 'not-modelled') return { type: 'container-command-not-modelled', container, executable }
   if (type === 'not-executable') return { type: 'container-command-not-executable', container, executable }
@@ -117,6 +121,17 @@ function nodePortCause({ world, pod, container }: PodContainer, port: number): C
   return { type: 'container-port-taken-on-node', container: container.name, port, node: machine.name, holder }
 }
 
+function observedCrashDetails(
+  subject: PodContainer,
+  logLine: string | undefined,
+): { readonly isEarlierLine?: boolean; readonly message?: string } {
+  const message = tellingLine(terminationMessageOf(subject))
+  return {
+    ...(logLine !== observedLogOf(subject)[0] && { isEarlierLine: true }),
+    ...(message && message !== logLine && { message }),
+  }
+}
+
 export function crashLink(subject: PodContainer, exitCode: number, field: FieldPath): Link {
   const { line: logLine, evidence } = lastLogLine(subject)
   const container = subject.container.name
@@ -135,6 +150,7 @@ export function crashLink(subject: PodContainer, exitCode: number, field: FieldP
     exitCode,
     logLine,
     ...(skipsEntrypoint(subject) && { skipsEntrypoint: true }),
+    ...(isObserved(subject.world) && observedCrashDetails(subject, logLine)),
   } as const
   return containerLink(subject, cause, field, [exitCodeShows(subject, exitCode), ...evidence])
 }

@@ -2,6 +2,7 @@
 
 import { allContainers } from '../../../api/pod-template.ts'
 import type { Pod } from '../../../api/types.generated.ts'
+import { isObserved } from '../../../cluster/world.ts'
 import { lenientStore, listObjects } from '../../../etcd/store.ts'
 import { coreImages } from '../../../images/registry/core-images.ts'
 import type { RegistryImage } from '../../../images/registry/image-content.ts'
@@ -17,6 +18,7 @@ import type { Chain, Link } from '../../model/chain.ts'
 import { fieldInWorkload } from '../../model/pod-owner.ts'
 import { statusesOf } from '../../readiness/pod-problems.ts'
 import { type PullFailure, parsePullFailure } from '../../reports/container-failures.ts'
+import { observedPullChain } from './observed/pulls.ts'
 import {
   containerLink,
   machineOf,
@@ -35,6 +37,8 @@ export const PULL_REASONS: readonly string[] = [
   'ImagePullBackOff',
   'InvalidImageName',
   'ErrImageNeverPull',
+  'ImageInspectError',
+  'RegistryUnavailable',
 ]
 
 /** The images from which containers of the cluster have been created, so they exist. */
@@ -178,5 +182,8 @@ export function imageChain(subject: PodContainer): Chain {
   const symptom = podLink(pod, { type: 'image-not-pulled', image, pod: pod.metadata.name, reason }, [
     podDescriptionShows(pod, reason),
   ])
-  return [symptom, pullRoot(subject, image)]
+  const reference = parseImage(image)
+  if (!isObserved(subject.world) || reason === 'ErrImageNeverPull') return [symptom, pullRoot(subject, image)]
+  if (!isInvalidReference(reference)) return [symptom, ...observedPullChain(subject, image, reference)]
+  return [symptom, reason === 'InvalidImageName' ? pullRoot(subject, image) : podLink(pod, { type: 'unknown' }, [])]
 }

@@ -24,7 +24,7 @@ import type { Cause } from '../../model/cause.ts'
 import type { Evidence, Link } from '../../model/chain.ts'
 import { describeShows, inNamespace, kubectlShows } from '../../model/evidence.ts'
 import { fieldInWorkload, workloadReference } from '../../model/pod-owner.ts'
-import { statusesOf, warningEventsByUid } from '../../readiness/pod-problems.ts'
+import { lastTerminationOf, statusesOf, warningEventsByUid } from '../../readiness/pod-problems.ts'
 import { tellingLine } from '../../reports/log-lines.ts'
 
 export interface PodContainer {
@@ -47,6 +47,9 @@ export const podContainersOf = (world: World, pod: Pod): readonly PodContainer[]
 export const isInitStep = ({ path, container }: PodContainer): boolean =>
   path[1] === 'initContainers' && container.restartPolicy !== 'Always'
 
+/** For so long, a container that shows no fault counts as starting. */
+export const START_SECONDS = 60
+
 export const secondsRunning = ({ world, status }: PodContainer): number =>
   secondsSince(world, status.state?.running?.startedAt)
 
@@ -55,6 +58,13 @@ export const warningsOf = (world: World, { metadata }: KubeObject): readonly Eve
   (warningEventsByUid(world).get(metadata.uid) ?? []).toSorted(
     (first, second) => Number(second.metadata.resourceVersion) - Number(first.metadata.resourceVersion),
   )
+
+export const SETUP_FAILURES: readonly string[] = [
+  'FailedMount',
+  'FailedAttachVolume',
+  'FailedCreatePodSandBox',
+  'NetworkNotReady',
+]
 
 export const containerWarnings = ({ world, pod, container }: PodContainer): readonly Event[] =>
   warningsOf(world, pod).filter(({ involvedObject }) => involvedObject.fieldPath === fieldPathOf(pod, container.name))
@@ -118,13 +128,29 @@ interface LogLine {
   readonly evidence: readonly Evidence[]
 }
 
-/** The lines of the log that was read from a real cluster, newest first. */
-export const observedLogOf = ({ world, pod, container }: PodContainer): readonly string[] =>
-  (getOwn(world.observedLogs, logKey(pod.metadata.namespace, pod.metadata.name, container.name)) ?? '')
+/** The limit bounds the time that patterns take. */
+const MAX_LINE_LENGTH = 1000
+
+const newestLinesFirst = (text: string | undefined): readonly string[] =>
+  (text ?? '')
     .split('\n')
-    .map((line) => line.trim())
+    .map((line) => line.trim().slice(0, MAX_LINE_LENGTH))
     .filter(Boolean)
     .reverse()
+
+/** The lines of the log that was read from a real cluster, newest first. */
+export const observedLogOf = ({ world, pod, container }: PodContainer): readonly string[] =>
+  newestLinesFirst(getOwn(world.observedLogs, logKey(pod.metadata.namespace, pod.metadata.name, container.name)))
+
+/** Newest first. */
+export const terminationMessageOf = ({ status }: PodContainer): readonly string[] =>
+  newestLinesFirst(lastTerminationOf(status)?.message)
+
+/** The log of a real container, or else its termination message, which may be the end of its log. */
+export function observedOutputOf(subject: PodContainer): readonly string[] {
+  const log = observedLogOf(subject)
+  return log.length > 0 ? log : terminationMessageOf(subject)
+}
 
 function observedLogLine(subject: PodContainer): LogLine {
   const line = tellingLine(observedLogOf(subject))

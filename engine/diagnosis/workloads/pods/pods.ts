@@ -8,8 +8,17 @@ import { getObject } from '../../../etcd/store.ts'
 import { conditionOf } from '../../../kinds/core/pod/pod-state.ts'
 import { withComponentGap } from '../../gaps/controllers.ts'
 import { withProgramGap } from '../../gaps/programs.ts'
+import { orUnread } from '../../lookup/observed.ts'
 import { secondsSince } from '../../lookup/recorded-events.ts'
-import { type Chain, explainedBy, followObject, type Inquiry, isRead, rootOf } from '../../model/chain.ts'
+import {
+  type Chain,
+  explainedBy,
+  followObject,
+  type Inquiry,
+  isRead,
+  rootOf,
+  withDistinctRoots,
+} from '../../model/chain.ts'
 import { fieldInWorkload, workloadReference } from '../../model/pod-owner.ts'
 import { nodeReference } from '../../nodes/machine.ts'
 import { evictionMessageOf, isPodReady } from '../../readiness/pod-problems.ts'
@@ -18,8 +27,17 @@ import { unscheduledPodChains } from '../../scheduling/unscheduled-pod.ts'
 import { podVolumeChains } from '../../storage/pod-volumes.ts'
 import { containerChain, lowMemoryLimitLink } from './containers.ts'
 import { withHealthyPeer } from './healthy-peer.ts'
+import { isAboutVolumeData, lastingSetupFailures, mountLink, sandboxLink } from './observed/setup.ts'
 import { withOutdatedPod } from './outdated-pod.ts'
-import { isInitStep, machineOf, podContainersOf, podDescriptionShows, podLink, warningsOf } from './pod-container.ts'
+import {
+  isInitStep,
+  machineOf,
+  podContainersOf,
+  podDescriptionShows,
+  podLink,
+  SETUP_FAILURES,
+  warningsOf,
+} from './pod-container.ts'
 import { firstMissingReference, volumeReferences } from './references.ts'
 
 const phaseShows = (pod: Pod) => podDescriptionShows(pod, `Status: ${pod.status?.phase ?? 'Pending'}`)
@@ -47,11 +65,33 @@ function volumeChains(inquiry: Inquiry, pod: Pod): readonly Chain[] {
   return explainedBy(symptom, [...ofReferences, ...podVolumeChains(inquiry, pod)])
 }
 
-const SETUP_FAILURES = ['FailedMount', 'FailedAttachVolume', 'FailedCreatePodSandBox', 'NetworkNotReady']
+/** Only the Events of a real Pod tell how far its set-up has come. */
+function observedSetupChains(inquiry: Inquiry, pod: Pod, node: string): readonly Chain[] {
+  const { world } = inquiry
+  const { name } = pod.metadata
+  const failures = lastingSetupFailures(world, pod).filter((event) => !isAboutVolumeData(pod, event))
+  const waits = podLink(pod, { type: 'pod-waits-for-volumes', pod: name }, [phaseShows(pod)])
+  const mounts = failures.flatMap((event) => mountLink(world, pod, event) ?? []).map((link) => [waits, link])
+  const ofVolumes = [...orUnread(() => volumeChains(inquiry, pod)), ...withDistinctRoots(mounts)]
+  if (ofVolumes.length > 0) return ofVolumes
+  const [first] = podContainersOf(world, pod)
+  const lowLimit =
+    first &&
+    lowMemoryLimitLink(
+      first,
+      warningsOf(world, pod).map(({ message = '' }) => message),
+    )
+  if (lowLimit) return [[lowLimit]]
+  const [failure] = failures
+  const ofNode = failure || isOverdue(world, pod) ? nodeChains(inquiry, pod, node) : []
+  if (ofNode.length > 0 || !failure) return ofNode
+  return [[podLink(pod, { type: 'pod-not-ready', pod: name }, [phaseShows(pod)]), sandboxLink(world, pod, failure)]]
+}
 
 /** For a Pod that has a node and no sandbox. */
 function setupChains(inquiry: Inquiry, pod: Pod, node: string): readonly Chain[] {
   const { world } = inquiry
+  if (isObserved(world)) return observedSetupChains(inquiry, pod, node)
   const ofVolumes = volumeChains(inquiry, pod)
   if (ofVolumes.length > 0) return ofVolumes
   const failures = warningsOf(world, pod).filter(({ reason = '' }) => SETUP_FAILURES.includes(reason))
@@ -103,7 +143,7 @@ function endedByKubeletChains(inquiry: Inquiry, pod: Pod, node: string): readonl
 function containerChains(inquiry: Inquiry, pod: Pod): readonly Chain[] {
   return podContainersOf(inquiry.world, pod).flatMap((subject) => {
     const found = containerChain(inquiry, subject)
-    const chain = found && withHealthyPeer(subject, withProgramGap(subject, found))
+    const chain = found && withHealthyPeer(subject, isObserved(inquiry.world) ? found : withProgramGap(subject, found))
     if (!chain || !isInitStep(subject)) return chain ? [chain] : []
     const cause = {
       type: 'init-container-unfinished',

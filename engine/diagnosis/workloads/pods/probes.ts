@@ -2,14 +2,22 @@
 
 import type { FieldPath } from '../../../api/pod-template.ts'
 import type { Event } from '../../../api/types.generated.ts'
+import { isObserved } from '../../../cluster/world.ts'
 import { secondsAllowedBy } from '../../../kinds/core/pod/lifecycle.ts'
 import { portNumber } from '../../../node/kubelet/kuberuntime/container-ports.ts'
 import { isCertainlyRefusedLogin } from '../../applications/complaints.ts'
 import { killsOf } from '../../lookup/container-kills.ts'
-import type { ProbeCause, ProbeField } from '../../model/causes/workloads.ts'
+import type { ObservedPodCause, ProbeCause, ProbeField } from '../../model/causes/workloads.ts'
 import type { Link } from '../../model/chain.ts'
 import type { ProbeFaultType } from '../../readiness/container-fault.ts'
 import { parseExecFailure, parseProbeFailure } from '../../reports/container-failures.ts'
+import {
+  isProbeOfStoppedContainer,
+  parseProbeError,
+  parseRuntimeExecFailure,
+  probeOutputIn,
+  withoutMergeNote,
+} from '../../reports/runtime-errors.ts'
 import { symptomsIn } from '../../reports/symptoms.ts'
 import {
   containerLink,
@@ -31,8 +39,20 @@ export const PROBE_FIELDS: Readonly<Record<ProbeFaultType, ProbeField>> = {
 /** The Events about failures of one probe, the latest first. */
 export const probeWarnings = (subject: PodContainer, type: ProbeFaultType): readonly Event[] =>
   containerWarnings(subject).filter(
-    ({ reason, message = '' }) => reason === 'Unhealthy' && symptomsIn(message).has(type),
+    ({ reason, message = '' }) =>
+      reason === 'Unhealthy' &&
+      symptomsIn(message).has(type) &&
+      !(isObserved(subject.world) && isProbeOfStoppedContainer(message)),
   )
+
+export const failureCountOf = ({ count, series }: Event): number => series?.count ?? count ?? 1
+
+/** A real program refuses connections for a moment after each restart, so the commonest failure explains restarts better than the latest. */
+export function tellingProbeWarning(subject: PodContainer, type: ProbeFaultType): Event | undefined {
+  const events = probeWarnings(subject, type)
+  if (!isObserved(subject.world) || type === 'readiness-probe') return events[0]
+  return events.toSorted((one, other) => failureCountOf(other) - failureCountOf(one))[0]
+}
 
 /** The probe for which the kubelet has last restarted the container. The kubelet drops Events in a long series of restarts. */
 export function restartingProbe({ world, pod, container }: PodContainer): ProbeFaultType | undefined {
@@ -41,7 +61,7 @@ export function restartingProbe({ world, pod, container }: PodContainer): ProbeF
 }
 
 interface ProbeFinding {
-  readonly cause: ProbeCause
+  readonly cause: ProbeCause | ObservedPodCause
   /** It starts at the probe. */
   readonly field: FieldPath
   readonly shows: string
@@ -55,14 +75,17 @@ function commandFinding(
 ): ProbeFinding {
   const container = subject.container.name
   const field = ['exec', 'command']
-  const notStarted = parseExecFailure(message, machineOf(subject.world, subject.pod)?.notices)
+  const isReal = isObserved(subject.world)
+  const notStarted = isReal
+    ? parseRuntimeExecFailure(message, command[0])
+    : parseExecFailure(message, machineOf(subject.world, subject.pod)?.notices)
   if (notStarted?.type === 'not-found')
     return {
       cause: { type: 'probe-command-not-found', container, probe, executable: notStarted.executable },
       field,
       shows: notStarted.text,
     }
-  const printed = parseProbeFailure(message).text.trim().split('\n').at(-1)
+  const printed = (isReal ? probeOutputIn(message) : parseProbeFailure(message).text).trim().split('\n').at(-1)
   const output = printed && !revealsSecret(subject, printed) ? printed : undefined
   const cause = { type: 'probe-command-fails', container, probe, command: command.join(' '), output } as const
   const isLoginRefused = isCertainlyRefusedLogin(printed ?? '')
@@ -127,11 +150,39 @@ function probeFinding(subject: PodContainer, probe: ProbeField, message: string)
   }
 }
 
+/** The ports on which a real program listens are not known, so this says only what the kubelet has seen. */
+function observedFinding(subject: PodContainer, probe: ProbeField, message: string): ProbeFinding | undefined {
+  const { container } = subject
+  const settings = container[probe]
+  if (!settings) return undefined
+  const about = { container: container.name, probe }
+  const { exec, grpc, httpGet, tcpSocket, timeoutSeconds = 1 } = settings
+  const { type, text: shows = '' } = parseProbeError(exec ? 'exec' : grpc ? 'grpc' : 'network', message) ?? {}
+  if (type === 'timeout')
+    return { cause: { ...about, type: 'probe-times-out', seconds: timeoutSeconds }, field: ['timeoutSeconds'], shows }
+  if (exec) return commandFinding(subject, probe, exec.command ?? [], message)
+  const handler = httpGet ? 'httpGet' : grpc ? 'grpc' : 'tcpSocket'
+  const port = portNumber(container, settings[handler]?.port ?? '')
+  const isAnswer = ['status', 'lacks-tls'].includes(parseProbeFailure(message).type)
+  if (port === undefined || isAnswer) return probeFinding(subject, probe, message)
+  if (type === 'serves-tls')
+    return { cause: { ...about, type: 'probe-wrong-scheme', port, served: 'HTTPS' }, field: [handler, 'scheme'], shows }
+  if (type === 'no-health-service')
+    return { cause: { ...about, type: 'probe-lacks-grpc-health' }, field: [handler], shows }
+  if (type === 'not-serving') return { cause: { ...about, type: 'probe-not-serving' }, field: [handler], shows }
+  if ((type !== 'refused' && type !== 'no-connection') || httpGet?.host || tcpSocket?.host) return undefined
+  const declared = (container.ports ?? []).map(({ containerPort }) => containerPort)
+  const details = { port, otherPorts: declared.includes(port) ? [] : declared, seconds: secondsAllowedBy(settings) }
+  const cause = { ...about, ...details, type: 'probe-cannot-connect', isGrpc: grpc !== undefined } as const
+  return { cause, field: [handler, 'port'], shows }
+}
+
 /** Undefined if the Events do not show why the probe fails. */
 export function probeLink(subject: PodContainer, type: ProbeFaultType): Link | undefined {
   const probe = PROBE_FIELDS[type]
-  const [latest] = probeWarnings(subject, type)
-  const finding = latest && probeFinding(subject, probe, latest.message ?? '')
+  const event = tellingProbeWarning(subject, type)
+  const find = isObserved(subject.world) ? observedFinding : probeFinding
+  const finding = event && find(subject, probe, withoutMergeNote(event.message ?? ''))
   return (
     finding &&
     containerLink(subject, finding.cause, [probe, ...finding.field], [podDescriptionShows(subject.pod, finding.shows)])
@@ -141,7 +192,12 @@ export function probeLink(subject: PodContainer, type: ProbeFaultType): Link | u
 /** Whether a program that is still starting would make the probe fail in this way too. */
 export function mayPassLater({ cause }: Link): boolean {
   if (cause.type === 'probe-gets-error-status') return cause.status >= 500
-  return ['probe-finds-no-listener', 'probe-ends-slow-start', 'probe-command-fails', 'probe-times-out'].includes(
-    cause.type,
-  )
+  return [
+    'probe-cannot-connect',
+    'probe-not-serving',
+    'probe-finds-no-listener',
+    'probe-ends-slow-start',
+    'probe-command-fails',
+    'probe-times-out',
+  ].includes(cause.type)
 }

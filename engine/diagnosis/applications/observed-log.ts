@@ -1,0 +1,79 @@
+/** Follows the complaints in the log of a real container, as far as the cluster's objects can confirm them. */
+
+import { lenientWorld } from '../lookup/observed.ts'
+import type { Chain, Inquiry, Link } from '../model/chain.ts'
+import { isFailureLine, isMinorLine, isStackFrame } from '../reports/log-lines.ts'
+import { observedOutputOf, type PodContainer } from '../workloads/pods/pod-container.ts'
+import { type Complaint, parseComplaint } from './complaints.ts'
+import { plainComplaintChains } from './container.ts'
+import { mountCause } from './files.ts'
+import { loggedConnectionChains, parseUnknownHost } from './observed-connections.ts'
+import { containerField, logShows } from './program.ts'
+import { inheritedVariable, mountedVolumes, volumeAt } from './settings.ts'
+import { missingVariableLink } from './variables.ts'
+
+type FileComplaint = Extract<Complaint, { type: 'file' }>
+
+/** A real program also logs failures that it survives, so only its last ones count. */
+const LAST_FAILURES = 3
+
+/** The lines have been trimmed, and MySQL indents its list of variables. */
+const complaintIn = (line: string): Complaint | undefined =>
+  parseUnknownHost(line) ?? parseComplaint(line.startsWith('- ') ? ` ${line}` : line)
+
+const simplified = (name: string): string => name.toUpperCase().replace(/[-_.]/g, '')
+
+function variableLink(subject: PodContainer, complaint: Extract<Complaint, { type: 'variable' }>): Link | undefined {
+  const { env = [] } = subject.container
+  const own = env.findLast(({ name }) => name === complaint.name)
+  if (own ? own.value || own.valueFrom : inheritedVariable(subject, complaint.name)) return undefined
+  // A looser match would take `DB_PORT` for a misspelt `DB_HOST`.
+  const similar = env.find(({ name }) => name !== complaint.name && simplified(name) === simplified(complaint.name))
+  return missingVariableLink(subject, complaint, similar?.name)
+}
+
+/** The user of the image is not known, and neither are the owners of files. */
+function permissionLink(subject: PodContainer, path: string): Link | undefined {
+  const { container, pod } = subject
+  const uid = container.securityContext?.runAsUser ?? pod.spec.securityContext?.runAsUser
+  if (!uid) return undefined
+  const cause = { type: 'app-file-permission', container: container.name, path, uid: Number(uid) } as const
+  return { cause, ...containerField(subject, 'securityContext'), evidence: [] }
+}
+
+function fileLink(subject: PodContainer, { path, problem, words }: FileComplaint, line: string): Link | undefined {
+  if (path === undefined || /^\/(?:proc|sys|dev)\//.test(path)) return undefined
+  // No cause about a mount rests on the absence of its ConfigMap or Secret.
+  const seen = { ...subject, world: lenientWorld(subject.world) }
+  const mounted = volumeAt(mountedVolumes(seen), path)
+  if (mounted?.source && 'binaryData' in mounted.source.object) return undefined
+  const isAboutCommand = /^exec\b/.test(line) || line.startsWith(path) || mounted?.source !== undefined
+  const link =
+    problem === 'denied' ? !isAboutCommand && permissionLink(subject, path) : mountCause(seen, problem, path, mounted)
+  return link ? { ...link, evidence: [...logShows(subject, words), ...link.evidence] } : undefined
+}
+
+function chainsOfLine(inquiry: Inquiry, subject: PodContainer, line: string, hasFailed: boolean): readonly Chain[] {
+  const complaint = complaintIn(line)
+  if (complaint?.type === 'connection') return loggedConnectionChains(inquiry, subject, complaint, line)
+  if (!complaint || (complaint.type !== 'forbidden' && isMinorLine(line))) return []
+  if (complaint.type !== 'file' && complaint.type !== 'variable')
+    return plainComplaintChains(inquiry, subject, complaint)
+  if (!hasFailed) return []
+  const link = complaint.type === 'file' ? fileLink(subject, complaint, line) : variableLink(subject, complaint)
+  return link ? [[link]] : []
+}
+
+/** @param hasFailed The program has ended by itself, with an error. */
+export function observedLogChains(inquiry: Inquiry, subject: PodContainer, hasFailed: boolean): readonly Chain[] {
+  const failures = observedOutputOf(subject).filter(
+    (line) => !isStackFrame(line) && (isFailureLine(line) || complaintIn(line)),
+  )
+  // A warning does not explain an exit after an error.
+  const candidates = failures.slice(0, LAST_FAILURES).filter((line, index) => index === 0 || !isMinorLine(line))
+  for (const line of candidates) {
+    const chains = chainsOfLine(inquiry, subject, line, hasFailed)
+    if (chains.length > 0) return chains
+  }
+  return []
+}

@@ -1,0 +1,363 @@
+import { describe, expect, test } from 'vitest'
+import { ask, dumpText } from '../../../../../tests/diagnosis/dumps.ts'
+import { observationOfDump } from '../../../../check/load/observed/dump.ts'
+import { logKey } from '../../../../cluster/observed/observation.ts'
+import { observedWorld } from '../../../../cluster/observed/world.ts'
+import { rootOf } from '../../../model/chain.ts'
+import { wordingOf } from '../../../text/texts.ts'
+
+const ago = (seconds) => new Date(Date.UTC(2026, 0, 1, 12) - seconds * 1000).toISOString().replace('.000', '')
+const IMAGE = 'registry.example/shop/web:2'
+const object = (kind, name, rest = {}, apiVersion = 'v1') => ({
+  apiVersion,
+  kind,
+  metadata: { name, namespace: 'shop', uid: name },
+  ...rest,
+})
+const NODE = {
+  apiVersion: 'v1',
+  kind: 'Node',
+  metadata: { name: 'node-1' },
+  status: { conditions: [{ type: 'Ready', status: 'True' }] },
+}
+const LISTS = [
+  'events',
+  'secrets',
+  'configmaps',
+  'services',
+  'persistentvolumeclaims',
+  'serviceaccounts',
+  'pods',
+].concat(
+  ['roles', 'rolebindings', 'clusterroles', 'clusterrolebindings'].map((name) => `${name}.rbac.authorization.k8s.io`),
+  ['deployments', 'statefulsets', 'daemonsets', 'replicasets'].map((name) => `${name}.apps`),
+  ['jobs.batch', 'cronjobs.batch', 'replicationcontrollers'],
+)
+
+function podOf({ container, spec, status, age = 300, hasSandbox = true }) {
+  const ready = status.ready ? 'True' : 'False'
+  return {
+    ...object('Pod', 'web'),
+    metadata: { name: 'web', namespace: 'shop', uid: 'web', creationTimestamp: ago(age) },
+    spec: {
+      nodeName: 'node-1',
+      restartPolicy: 'Always',
+      containers: [{ name: 'web', image: IMAGE, ...container }],
+      ...spec,
+    },
+    status: {
+      phase: status.state.running || status.lastState ? 'Running' : 'Pending',
+      startTime: ago(age),
+      ...(hasSandbox && { podIP: '10.0.0.5' }),
+      conditions: ['Ready', 'ContainersReady'].map((type) => ({ type, status: ready })),
+      containerStatuses: [{ name: 'web', ready: false, restartCount: 0, ...status }],
+    },
+  }
+}
+
+/** Oldest first. */
+const eventsOf = (events) =>
+  events.map(([reason, message, count = 5], index) => ({
+    ...object('Event', `event-${index}`),
+    metadata: { name: `event-${index}`, namespace: 'shop', resourceVersion: String(index + 1) },
+    involvedObject: { kind: 'Pod', name: 'web', namespace: 'shop', uid: 'web', fieldPath: 'spec.containers{web}' },
+    type: ['Killing', 'Pulling'].includes(reason) ? 'Normal' : 'Warning',
+    ...{ reason, message, count, firstTimestamp: ago(50), lastTimestamp: ago(5) },
+  }))
+
+/** The root of the only problem, with its words. It also checks that each link has a text in both languages. */
+function diagnosed(given) {
+  const { events = [], others = [], log, unread = [] } = given
+  const text = dumpText([podOf(given), NODE, ...eventsOf(events), ...others])
+  const world = observedWorld({
+    ...observationOfDump([{ path: 'dump.json', text }]),
+    answered: LISTS.filter((resource) => !unread.includes(resource)).map((resource) => ({ resource })),
+    readAt: ago(0),
+    logs: log && { [logKey('shop', 'web', 'web')]: log },
+  })
+  const { problems } = ask(world, ['pod/web'], 'shop')
+  expect(problems.length).toBeLessThan(2)
+  for (const link of problems.flat()) {
+    expect(JSON.stringify([wordingOf(link, 'en'), wordingOf(link, 'zh-cn')])).not.toMatch(/undefined|simulat/)
+    expect(wordingOf(link, 'zh-cn').statement).toMatch(/\p{sc=Han}/u)
+  }
+  if (problems.length === 0) return undefined
+  const root = rootOf(problems[0])
+  return { ...root.cause, field: root.field?.join('.'), ...wordingOf(root, 'en') }
+}
+
+const waiting = (reason, message = undefined) => ({ state: { waiting: { reason, message } } })
+const running = (seconds) => ({ state: { running: { startedAt: ago(seconds) } }, started: true })
+const crashed = (terminated = {}) => ({
+  ...waiting('CrashLoopBackOff'),
+  restartCount: 4,
+  lastState: { terminated: { exitCode: 1, reason: 'Error', startedAt: ago(40), finishedAt: ago(4), ...terminated } },
+})
+
+describe('pulls', () => {
+  const RESOLVE = `failed to pull and unpack image "${IMAGE}": failed to resolve reference "${IMAGE}": `
+  const HEAD = `${RESOLVE}failed to do request: Head "https://registry.example/v2/shop/web/manifests/2": `
+  const TOKEN = (kind) => `${RESOLVE}failed to authorize: failed to fetch ${kind} token: unexpected status: `
+  const DENIED = `${RESOLVE}pull access denied, repository does not exist or may require authorization: `
+  const pull = (message, rest = {}) => diagnosed({ status: waiting('ErrImagePull', message), ...rest })
+  const withSecret = (type) => ({
+    spec: { imagePullSecrets: [{ name: 'login' }] },
+    others: type ? [object('Secret', 'login', { type })] : [],
+  })
+
+  test.each([
+    [`${RESOLVE}${IMAGE}: not found`, 'image-not-in-registry'],
+    [`[${RESOLVE}${IMAGE}: not found, ${TOKEN('anonymous')}401 Unauthorized]`, 'image-not-in-registry'],
+    ['reading manifest 2 in registry.example/shop/web: manifest unknown', 'image-not-in-registry'],
+    [`${DENIED}server message: insufficient_scope: authorization failed`, 'image-access-denied'],
+    [`${DENIED}authorization failed: no basic auth credentials`, 'image-needs-credentials'],
+    [`${TOKEN('anonymous')}403 Forbidden`, 'image-access-denied'],
+    [`${TOKEN('oauth')}401 Unauthorized`, 'image-access-denied'],
+    [
+      '(Mirrors also failed: [mirror.example/web:2: manifest unknown]): web:2: unauthorized: access denied',
+      'image-access-denied',
+    ],
+    [`${RESOLVE}unexpected status: 503 Service Unavailable`, 'image-registry-down'],
+    ['no match for platform in manifest: not found', 'image-for-other-platform'],
+    [`${RESOLVE}unexpected status: 429 Too Many Requests`, 'rate-limit'],
+    [`${HEAD}tls: failed to verify certificate: x509: certificate signed by unknown authority`, 'certificate'],
+    [`${HEAD}http: server gave HTTP response to HTTPS client`, 'plain-http'],
+    [`${HEAD}dial tcp: lookup registry.example on 10.0.0.2:53: no such host`, 'unknown-host'],
+    [`${HEAD}dial tcp: lookup registry.example on 10.0.0.2:53: read udp 10.0.0.3:4000: i/o timeout`, 'dns'],
+    [`${HEAD}dial tcp 10.0.0.9:443: i/o timeout`, 'timeout'],
+    [`${HEAD}dial tcp 10.0.0.9:443: connect: connection refused`, 'refused'],
+    ['failed to extract layer: write /var/lib/containerd/x: no space left on device', 'disk-full'],
+    ['media type "x" is no longer supported since containerd v2.1', 'schema-1'],
+    ['short name mode is enforcing, but image name web:2 returns ambiguous list', 'short-name'],
+    ['failed to copy: could not fetch content descriptor from remote: not found', 'reported'],
+  ])('%s', (message, expected) => {
+    const root = pull(message)
+    expect(root.problem ?? root.type).toBe(expected)
+  })
+
+  test('the message decides, and not the images that kubefold knows', () => {
+    const on = (image, message) => pull(message, { container: { image } })
+    expect(on('someone/web:2', `${RESOLVE}web:2: not found`).type).toBe('image-tag-not-found')
+    expect(on('ngnix', DENIED)).toMatchObject({ type: 'image-not-found', field: 'spec.containers.0.image' })
+  })
+
+  test.each([
+    [undefined, 'referenced-object-missing'],
+    ['Opaque', 'image-pull-secret-wrong-type'],
+    ['kubernetes.io/dockerconfigjson', 'image-credentials-rejected'],
+  ])('a pull Secret of the type %s', (type, expected) =>
+    expect(pull(`${TOKEN('oauth')}401 Unauthorized`, withSecret(type)).type).toBe(expected),
+  )
+
+  test('a pull Secret that was not read is not called missing', () =>
+    expect(pull(DENIED, { ...withSecret(undefined), unread: ['secrets'] })).toMatchObject({
+      type: 'image-access-denied',
+      lookup: { resource: 'secrets' },
+    }))
+
+  test.each([
+    ['429 Too Many Requests', { problem: 'rate-limit' }],
+    ['something new', { type: 'reported', message: expect.stringContaining('something new') }],
+  ])('during a back-off, the Event tells of %s', (error, expected) => {
+    const events = [
+      ['Failed', `Failed to pull image "${IMAGE}": ${error}`],
+      ['Failed', 'Error: ImagePullBackOff'],
+    ]
+    expect(
+      diagnosed({ status: waiting('ImagePullBackOff', `Back-off pulling image "${IMAGE}"`), events }),
+    ).toMatchObject(expected)
+  })
+})
+
+describe('probes', () => {
+  const HTTP = { httpGet: { path: '/ready', port: 8080 } }
+  const EXEC = { exec: { command: ['check'] } }
+  const GRPC = { grpc: { port: 8080 } }
+  const GET = 'Get "http://10.0.0.5:8080/ready": '
+  const REFUSED = `${GET}dial tcp 10.0.0.5:8080: connect: connection refused`
+  const NOT_FOUND = 'HTTP probe failed with statuscode: 404'
+  const probed = (probe, output, seconds = 200, count = 5) =>
+    diagnosed({
+      container: { readinessProbe: probe, ports: [{ containerPort: 80 }] },
+      status: running(seconds),
+      events: [['Unhealthy', `Readiness probe failed: ${output}`, count]],
+    })
+
+  test.each([
+    [HTTP, REFUSED, 'probe-cannot-connect'],
+    [HTTP, NOT_FOUND, 'probe-path-not-found'],
+    [HTTP, `${GET}net/http: request canceled (Client.Timeout exceeded while awaiting headers)`, 'probe-times-out'],
+    [HTTP, `${GET}malformed HTTP response "\\x15\\x03\\x01"`, 'probe-wrong-scheme'],
+    [HTTP, `${GET}EOF`, 'reported'],
+    [EXEC, 'command "check" timed out', 'probe-times-out'],
+    [EXEC, 'command timed out: "check" timed out after 1s', 'probe-times-out'],
+    [EXEC, 'dial tcp 10.0.0.7:5432: i/o timeout', 'probe-command-fails'],
+    [EXEC, 'executable file `check` not found in $PATH', 'probe-command-not-found'],
+    [
+      GRPC,
+      'timeout: failed to connect service "10.0.0.5:8080" within 1s: context deadline exceeded',
+      'probe-cannot-connect',
+    ],
+    [GRPC, 'timeout: health rpc did not complete within 1s', 'probe-times-out'],
+    [GRPC, 'service unhealthy (responded with "NOT_SERVING")', 'probe-not-serving'],
+    [
+      GRPC,
+      'error: health rpc probe failed: rpc error: code = NotFound desc = unknown service',
+      'probe-lacks-grpc-health',
+    ],
+  ])('%j: %s', (probe, output, expected) => expect(probed(probe, output).type).toBe(expected))
+
+  test('a refusal names the declared ports', () =>
+    expect(probed(HTTP, REFUSED).statement).toContain('declares only port `80`'))
+
+  test.each([REFUSED, NOT_FOUND, `${GET}EOF`])('one failure at the start is no alarm: %s', (output) =>
+    expect(probed(HTTP, output, 25, 1)).toBeUndefined(),
+  )
+
+  test('one failure of a ready container is no alarm', () => {
+    const events = [['Unhealthy', `Liveness probe failed: ${NOT_FOUND}`, 1]]
+    const container = { livenessProbe: { ...HTTP, periodSeconds: 10 } }
+    expect(diagnosed({ container, status: { ...running(200), ready: true }, events })).toBeUndefined()
+  })
+
+  test.each([
+    [NOT_FOUND, { type: 'probe-path-not-found' }],
+    [`${GET}EOF`, { type: 'reported', message: expect.stringContaining('EOF') }],
+  ])('the commonest failure explains restarts: %s', (output, expected) => {
+    const events = [
+      ['Unhealthy', `Liveness probe failed: ${output}`, 9],
+      ['Killing', 'Container web failed liveness probe, will be restarted'],
+      ['Unhealthy', `Liveness probe failed: ${REFUSED}`, 2],
+    ]
+    expect(diagnosed({ container: { livenessProbe: HTTP }, status: crashed({ exitCode: 137 }), events })).toMatchObject(
+      expected,
+    )
+  })
+})
+
+describe('starts and exits', () => {
+  const startError = (message) => crashed({ reason: 'StartError', exitCode: 128, message })
+  const notCreated = (message) => waiting('CreateContainerError', `container create failed: ${message}`)
+
+  test.each([
+    [
+      startError('error during container init: exec: "serve": executable file not found in $PATH'),
+      'container-command-not-found',
+    ],
+    [notCreated('msg="runc create failed: exec: \\"/serve\\": permission denied"'), 'container-command-not-executable'],
+    [
+      notCreated('executable file `serve` not found in $PATH: No such file or directory'),
+      'container-command-not-found',
+    ],
+    [notCreated('open executable: Permission denied'), 'container-command-not-executable'],
+    [notCreated('context deadline exceeded'), 'reported'],
+    [startError('something new'), 'reported'],
+    [crashed({ message: 'exec /serve: exec format error\n' }), 'container-exec-format'],
+    [crashed({ message: 'exec /serve: no such file or directory\n' }), 'container-interpreter-missing'],
+    [crashed({ reason: 'OOMKilled', exitCode: 137 }), 'container-exceeds-memory-limit'],
+    [crashed({ reason: 'Completed', exitCode: 0 }), 'container-has-nothing-to-do'],
+    [
+      waiting('CreateContainerConfigError', 'container has runAsNonRoot and image will run as root'),
+      'container-runs-as-root',
+    ],
+  ])('%j', (status, expected) => {
+    const container = { command: ['serve'], resources: { limits: { memory: '64Mi' } } }
+    expect(diagnosed({ container, status }).type).toBe(expected)
+  })
+
+  test('the termination message is quoted', () =>
+    expect(diagnosed({ status: crashed({ message: 'bad licence' }) }).statement).toContain('`bad licence`'))
+
+  test('a subPath that is no key', () =>
+    expect(
+      diagnosed({
+        container: { volumeMounts: [{ name: 'conf', mountPath: '/etc/web.conf', subPath: 'web.cnf' }] },
+        spec: { volumes: [{ name: 'conf', configMap: { name: 'conf' } }] },
+        others: [object('ConfigMap', 'conf', { data: { 'web.conf': '' } })],
+        status: startError('error mounting "/var/lib/x" to rootfs at "/etc/web.conf": mount: not a directory: unknown'),
+      }).type,
+    ).toBe('app-sub-path-not-a-key'))
+})
+
+describe('set-up', () => {
+  const MOUNT = 'MountVolume.SetUp failed for volume "data" : '
+  const CACHE = ['FailedMount', `${MOUNT}failed to sync configmap cache: timed out waiting for the condition`]
+  const NETWORK = [
+    'FailedCreatePodSandBox',
+    'failed to setup network for sandbox "1": plugin type="bridge" failed (add)',
+  ]
+  const setUp = (events, rest = {}) =>
+    diagnosed({
+      container: { volumeMounts: [{ name: 'data', mountPath: '/data' }] },
+      spec: { volumes: [{ name: 'data', hostPath: { path: '/data', type: 'Directory' } }] },
+      ...{ status: waiting('ContainerCreating'), hasSandbox: false, events, ...rest },
+    })
+
+  test.each([
+    ['FailedMount', `${MOUNT}hostPath type check failed: /data is not a directory`, 'host-path-type'],
+    [
+      'FailedMount',
+      `${MOUNT}mount failed: exit status 32\nOutput: mount.nfs: access denied by server`,
+      'nfs-access-denied',
+    ],
+    [
+      'FailedMount',
+      `${MOUNT}driver name disk.example not found in the list of registered CSI drivers`,
+      'csi-driver-missing',
+    ],
+    ['FailedCreatePodSandBox', `${NETWORK[1]}: no IP addresses available in range set`, 'no-addresses'],
+    ['FailedCreatePodSandBox', 'no runtime for "other" is configured', 'runtime-handler'],
+    [...NETWORK, 'network-plugin'],
+  ])('%s: %s', (reason, message, expected) => expect(setUp([[reason, message]]).problem).toBe(expected))
+
+  test('the quoted Event is the one with a reason', () => {
+    const events = [
+      ['FailedAttachVolume', 'the disk is gone'],
+      ['FailedMount', 'Unable to attach or mount volumes: timed out'],
+    ]
+    expect(setUp(events)).toMatchObject({ type: 'reported', message: 'the disk is gone' })
+  })
+
+  test('a passing failure is no alarm', () => {
+    expect(setUp([CACHE, NETWORK], { age: 20 })).toBeUndefined()
+    expect(setUp([NETWORK, ['Pulling', 'Pulling image']])).toBeUndefined()
+    const spec = { volumes: [{ name: 'data', configMap: { name: 'conf' } }] }
+    expect(setUp([CACHE], { age: 20, spec, unread: ['configmaps'] })).toBeUndefined()
+    const status = waiting('CreateContainerConfigError', 'failed to sync secret cache: timed out')
+    expect(diagnosed({ status, age: 20 })).toBeUndefined()
+  })
+})
+
+describe('logs', () => {
+  const container = {
+    env: [{ name: 'DB', value: 'postgres://dbb:5432' }],
+    securityContext: { readOnlyRootFilesystem: true },
+  }
+  const others = [object('Service', 'db', { spec: { selector: { app: 'db' }, ports: [{ port: 5432 }] } })]
+  const logged = (log, rest = {}) => diagnosed({ container, status: crashed(), others, log, ...rest })
+
+  test.each([
+    [
+      'E0101 failed to list: pods is forbidden: User "system:serviceaccount:shop:default" cannot list resource "pods" in API group "" in the namespace "shop"',
+      'rbac-no-binding',
+    ],
+    ['dial tcp: lookup dbb on 10.96.0.10:53: no such host', 'app-unknown-host'],
+    ['java.net.UnknownHostException: dbb\n  at java.base/Socket.connect(Socket.java:1)', 'app-unknown-host'],
+    ['Error: getaddrinfo ENOTFOUND api.example', 'container-crashes'],
+    ['Error: connect ECONNREFUSED db:5432', 'service-selects-nothing'],
+    ['Error: connect ECONNREFUSED 127.0.0.1:5432', 'app-localhost-is-own-pod'],
+    ['[emerg] mkdir() "/var/cache/web" failed (30: Read-only file system)', 'app-read-only-root'],
+    ['info: can not modify /etc/web.conf (read-only file system?)\n[emerg] unknown directive', 'container-crashes'],
+    ["KeyError: 'API_URL'", 'app-variable-missing'],
+    ["KeyError: 'DB'", 'container-crashes'],
+  ])('%s', (log, expected) => expect(logged(log).type).toBe(expected))
+
+  test('an unknown host leads to its variable', () =>
+    expect(logged('getaddrinfo ENOTFOUND dbb').field).toBe('spec.containers.0.env.0'))
+
+  test('no host is called unknown if the Services were not read', () =>
+    expect(logged('getaddrinfo ENOTFOUND dbb', { unread: ['services'] })).toMatchObject({
+      type: 'container-crashes',
+      lookup: { resource: 'services' },
+    }))
+})

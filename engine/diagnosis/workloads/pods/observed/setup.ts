@@ -1,0 +1,104 @@
+/** Which failures in the set-up of a real Pod still hold it, and what they mean. */
+
+import type { Event, Pod } from '../../../../api/types.generated.ts'
+import type { World } from '../../../../cluster/world.ts'
+import { conditionOf } from '../../../../kinds/core/pod/pod-state.ts'
+import { eventShows, latestEventOf, secondsSince } from '../../../lookup/recorded-events.ts'
+import type { MountProblem } from '../../../model/causes/storage.ts'
+import type { Link } from '../../../model/chain.ts'
+import { fieldInWorkload } from '../../../model/pod-owner.ts'
+import {
+  isCacheDelay,
+  isMountTimeout,
+  parseFailedVolume,
+  parseMountError,
+  parseSandboxError,
+} from '../../../reports/setup-errors.ts'
+import { symptomsIn } from '../../../reports/symptoms.ts'
+import { podDescriptionShows, podLink, SETUP_FAILURES, warningsOf } from '../pod-container.ts'
+
+/** For so long, the kubelet's next attempt is expected to succeed. */
+const RETRY_SECONDS = 60
+const CACHE_DELAY_SECONDS = 180
+
+const secondsOnNode = (world: World, pod: Pod): number =>
+  secondsSince(world, conditionOf(pod, 'PodScheduled')?.lastTransitionTime ?? pod.metadata.creationTimestamp)
+
+/** A driver that is missing may be starting on a new node, and a server may be starting too. */
+const PASSING_PROBLEMS: readonly MountProblem[] = ['csi-driver-missing', 'nfs-unreachable']
+
+function needsChange(message: string): boolean {
+  const mount = parseMountError(message)
+  if (mount) return !PASSING_PROBLEMS.includes(mount.problem)
+  return symptomsIn(message).has('missing-reference') || parseSandboxError(message)?.problem === 'runtime-handler'
+}
+
+/** Whether a healthy Pod of this age may show this error. */
+export const mayPass = (world: World, pod: Pod, message: string): boolean =>
+  !needsChange(message) && secondsOnNode(world, pod) < (isCacheDelay(message) ? CACHE_DELAY_SECONDS : RETRY_SECONDS)
+
+/** The kubelet turns to the images only after it has mounted the volumes and created the sandbox. */
+const AFTER_SETUP = ['Pulling', 'Pulled']
+
+function isOver(world: World, pod: Pod, { reason, metadata }: Event): boolean {
+  const successes = [...AFTER_SETUP, ...(reason === 'FailedAttachVolume' ? ['SuccessfulAttachVolume'] : [])]
+  return successes.some(
+    (success) =>
+      Number(latestEventOf(world, pod, success)?.metadata.resourceVersion) > Number(metadata.resourceVersion),
+  )
+}
+
+const isVague = ({ message = '' }: Event): boolean => isMountTimeout(message) || isCacheDelay(message)
+
+/** The latest comes first, but one without a reason comes last. */
+export const lastingSetupFailures = (world: World, pod: Pod): readonly Event[] =>
+  warningsOf(world, pod)
+    .filter(({ reason = '' }) => SETUP_FAILURES.includes(reason))
+    .filter((event) => !isOver(world, pod, event) && !mayPass(world, pod, event.message ?? ''))
+    .toSorted((one, other) => Number(isVague(one)) - Number(isVague(other)))
+
+/** A message about the ConfigMap or Secret of a volume, whose state the objects show better. */
+export function isAboutVolumeData(pod: Pod, { message = '' }: Event): boolean {
+  const failed = parseFailedVolume(message)
+  const { configMap, secret, projected } = pod.spec.volumes?.find(({ name }) => name === failed) ?? {}
+  return Boolean(configMap ?? secret ?? projected) && symptomsIn(message).has('missing-reference')
+}
+
+const SOURCE_FIELDS: Readonly<Record<MountProblem, readonly string[]>> = {
+  'host-path-type': ['hostPath'],
+  'local-path-missing': ['local', 'path'],
+  'helper-missing': [],
+  'nfs-access-denied': ['nfs'],
+  'nfs-path-missing': ['nfs', 'path'],
+  'nfs-unreachable': ['nfs', 'server'],
+  'csi-driver-missing': ['csi', 'driver'],
+}
+
+export function mountLink(world: World, pod: Pod, { message = '' }: Event): Link | undefined {
+  const error = parseMountError(message)
+  const volume = parseFailedVolume(message)
+  if (!error || volume === undefined) return undefined
+  const index = (pod.spec.volumes ?? []).findIndex(({ name }) => name === volume)
+  // A CSI driver may mount NFS too.
+  const isThroughDriver = message.includes('rpc error') && error.problem !== 'csi-driver-missing'
+  const field = isThroughDriver ? ['csi'] : SOURCE_FIELDS[error.problem]
+  const place =
+    index >= 0
+      ? fieldInWorkload(world, pod, ['spec', 'volumes', index, ...field])
+      : { object: { resource: 'persistentvolumes', kind: 'PersistentVolume', name: volume }, field: ['spec', ...field] }
+  const cause = { type: 'volume-mount-fails', volume, node: pod.spec.nodeName ?? '', ...error } as const
+  return { cause, ...place, evidence: [podDescriptionShows(pod, error.text)] }
+}
+
+/** The cause is unknown unless the Event is about the sandbox, in words that are recognised. */
+export function sandboxLink(world: World, pod: Pod, event: Event): Link {
+  const { message = '' } = event
+  const error = parseSandboxError(message)
+  if (!error) return podLink(pod, { type: 'unknown' }, [])
+  const { problem } = error
+  const about = { pod: pod.metadata.name, node: pod.spec.nodeName ?? '' }
+  const link = podLink(pod, { type: 'pod-sandbox-fails', ...about, problem, message }, [eventShows(event)])
+  return problem === 'runtime-handler'
+    ? { ...link, ...fieldInWorkload(world, pod, ['spec', 'runtimeClassName']) }
+    : link
+}
