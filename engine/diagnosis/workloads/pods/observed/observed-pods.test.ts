@@ -352,6 +352,13 @@ describe('logs', () => {
     ["KeyError: 'DB'", 'container-crashes'],
   ])('%s', (log, expected) => expect(logged(log).type).toBe(expected))
 
+  test('a variable from a Secret is not missing, although its value is masked', () => {
+    const secret = object('Secret', 'keys', { data: { API_KEY: btoa('correct-horse') } })
+    const given = { container: { envFrom: [{ secretRef: { name: 'keys' } }] }, others: [secret] }
+    expect(logged("KeyError: 'API_KEY'", given).type).toBe('container-crashes')
+    expect(logged("KeyError: 'API_URL'", given).type).toBe('app-variable-missing')
+  })
+
   test('an unknown host leads to its variable', () =>
     expect(logged('getaddrinfo ENOTFOUND dbb').field).toBe('spec.containers.0.env.0'))
 

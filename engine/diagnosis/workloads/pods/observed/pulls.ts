@@ -1,7 +1,7 @@
 /** Why a real node cannot pull an image. Only the runtime's message decides, because kubefold does not know what a real registry holds. */
 
 import { keyFor } from '../../../../api/object.ts'
-import { DOCKER_CONFIG_SECRET_TYPE } from '../../../../api/well-known-names.ts'
+import { DOCKER_CONFIG_SECRET_TYPE, DOCKERCFG_SECRET_TYPE } from '../../../../api/well-known-names.ts'
 import { storeOf } from '../../../../cluster/world.ts'
 import { getObject } from '../../../../etcd/store.ts'
 import type { ImageReference } from '../../../../images/registry/image-reference.ts'
@@ -26,7 +26,7 @@ export function waitingMessageOf(subject: PodContainer): string {
   return containerWarnings(subject).find((event) => isPullFailureOf(image, event.message ?? ''))?.message ?? message
 }
 
-const PULL_SECRET_TYPES: readonly unknown[] = [DOCKER_CONFIG_SECRET_TYPE, 'kubernetes.io/dockercfg']
+const PULL_SECRET_TYPES: readonly unknown[] = [DOCKER_CONFIG_SECRET_TYPE, DOCKERCFG_SECRET_TYPE]
 
 const pullSecretsOf = ({ pod }: PodContainer): readonly string[] =>
   (pod.spec.imagePullSecrets ?? []).flatMap(({ name }) => name || [])
