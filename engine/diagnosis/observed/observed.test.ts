@@ -75,6 +75,18 @@ const BUDGET = object('policy/v1', 'PodDisruptionBudget', 'budget', 900, {
   spec: { minAvailable: 1, selector: { matchLabels: { app: 'web' } } },
   status: { disruptionsAllowed: 0, currentHealthy: 1, desiredHealthy: 1, expectedPods: 1 },
 })
+const initializing = (age, script) =>
+  pod(
+    age,
+    { nodeName: 'a', initContainers: [{ name: 'init', image: 'a:1', command: ['sh', '-c', script] }] },
+    {
+      phase: 'Pending',
+      podIP: '10.0.0.1',
+      initContainerStatuses: [
+        { name: 'init', ready: false, restartCount: 0, state: { running: { startedAt: ago(age) } } },
+      ],
+    },
+  )
 const CLOCK = event('nothing', 'Normal', 'Now', '')
 
 const typesOf = (chains) => chains.map((chain) => rootOf(chain).cause.type)
@@ -103,6 +115,9 @@ test.each([
     ['node-stopped-reporting'],
   ],
   ['a Pod that no scheduler has seen', [pod(100, {}, { phase: 'Pending' })], ['component-silent']],
+  ['a migration', [initializing(200, 'migrate up')], []],
+  ['a migration without end', [initializing(700, 'migrate up')], ['init-container-keeps-running']],
+  ['a wait without end', [initializing(200, 'until nc db 1; do sleep 1; done')], ['init-container-keeps-running']],
   ['a new Pod', [pod(5, {}, { phase: 'Pending' })], []],
   ['another scheduler', [pod(100, { schedulerName: 'other' }, { phase: 'Pending' })], ['unknown-scheduler-name']],
   [

@@ -24,7 +24,7 @@ import { lastTerminationOf } from '../../readiness/pod-problems.ts'
 import { type KillReason, parseNonNumericUser } from '../../reports/container-failures.ts'
 import { isCacheDelay } from '../../reports/setup-errors.ts'
 import { containerConfigErrorReason, symptomsIn } from '../../reports/symptoms.ts'
-import { crashLink, misquotedScriptLink, nothingToDoLink, startErrorLink } from './exits.ts'
+import { commandLineOf, crashLink, misquotedScriptLink, nothingToDoLink, startErrorLink } from './exits.ts'
 import { imageChain, PULL_REASONS } from './images.ts'
 import { hasHopelessLivenessProbe, isLastingFailure } from './observed/probe-patience.ts'
 import { mayPass } from './observed/setup.ts'
@@ -44,6 +44,9 @@ import {
 } from './pod-container.ts'
 import { mayPassLater, PROBE_FIELDS, probeLink, probeWarnings, restartingProbe } from './probes.ts'
 import { environmentReferences, firstMissingReference } from './references.ts'
+
+/** On a real cluster, an init container that does not wait in a loop may work for this long. */
+const MIGRATION_SECONDS = 600
 
 /** After a run of this length the kubelet resets its back-off. */
 const STABLE_RUN_SECONDS = 600
@@ -292,7 +295,8 @@ function runningInitChain(inquiry: Inquiry, subject: PodContainer): Chain | unde
   const complaint = complaintOf(inquiry, subject)
   if (complaint) return complaint
   const seconds = secondsRunning(subject)
-  if (seconds < START_SECONDS) return undefined
+  const isWaiting = /\b(?:until|while)\b/.test(commandLineOf(subject.container).join(' '))
+  if (seconds < (isObserved(subject.world) && !isWaiting ? MIGRATION_SECONDS : START_SECONDS)) return undefined
   const [port] = listeningPorts(subject)
   const { line: logLine, evidence } = lastLogLine(subject)
   const cause =
