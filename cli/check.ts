@@ -449,7 +449,18 @@ async function mutate(args: ParsedArgs): Promise<number> {
   return runMutate(args, options, poolOptions(args, options))
 }
 
+async function audit(args: ParsedArgs): Promise<number> {
+  const { requireAuditable, runAudit } = await import('./check/audit.ts')
+  requireAuditable(args)
+  // A wrong level or file extension fails before the cluster is read.
+  failOnOf(args)
+  reportFilesOf(args)
+  const options = await withFetched(args, await optionsToCheck(args))
+  return print(await outputOf(await runAudit(args, options), options, args, args), args)
+}
+
 async function run(args: ParsedArgs): Promise<number> {
+  if (args.isSet('audit')) return audit(args)
   if (args.isSet('mutate')) return mutate(args)
   requireOneCluster(args)
   // A wrong level fails before the checker runs.

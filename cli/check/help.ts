@@ -27,6 +27,7 @@ export const CHECK_HELP: CommandHelp = {
       'Check that your cluster would admit the manifests, and has room for them.',
       'kubefold check deploy/ --context prod',
     ],
+    ['Judge your Checks on the objects that your cluster has now.', 'kubefold check checks/ --audit --context prod'],
     [
       'Download remote charts first, and look up each image in its registry.',
       'kubefold check . --fetch --fetch-images',
@@ -48,7 +49,7 @@ export const CHECK_HELP: CommandHelp = {
       'environment',
       'watch',
     ],
-    'compare with an older revision or a real cluster': ['base', 'render-all', 'context', 'snapshot'],
+    'compare with an older revision or a real cluster': ['base', 'render-all', 'context', 'snapshot', 'audit'],
     ...INPUT_TASKS,
     'control the simulation': ['nodes', 'timeout', 'seed', 'no-cache'],
     'find and write fixes': ['find-fixes', 'fix', 'no-find-fixes', 'skip-remedy', 'allow-dirty'],

@@ -107,6 +107,7 @@ function instruction({ command, addedPaths, addedFlags, omittedFlags }: NextStep
 }
 
 export function nextStepOf(report: Report, args: ParsedArgs, input: CheckedInput): string | undefined {
+  if (report.audited) return undefined
   const isPiped = input.readsPipe || args.positionals.includes('-')
   let step: NextStep
   if (!report.fixSearch && hasFixableFailure(report)) step = isPiped ? FIND_FIXES : fixStep(report, args, input)

@@ -70,7 +70,7 @@ export function fakeClient(cluster: FakeCluster, requests: string[] = []): Clust
 /** The text of a file, or its objects. */
 type Files = Readonly<Record<string, string | readonly JsonObject[]>>
 
-const treeOf = (files: Files) =>
+export const treeOf = (files: Files) =>
   memoryFiles(
     Object.fromEntries(
       Object.entries(files).map(([path, content]) => [
@@ -80,7 +80,7 @@ const treeOf = (files: Files) =>
     ),
   )
 
-const OPTIONS: RunOptions = {
+export const OPTIONS: RunOptions = {
   paths: ['.'],
   config: DEFAULT_CONFIG,
   seed: 1,

@@ -256,7 +256,7 @@ function assumptionErrorsOf({ applications, checks }: CheckedRevision): readonly
   return [...new Map(errors.map((error) => [placeAndMessage(error), error])).values()]
 }
 
-function emptyReport(options: RunOptions): Report {
+export function emptyReport(options: RunOptions): Report {
   const { config, nodeCount, snapshot } = options
   const base = options.base ?? (snapshot && baseOfSnapshot(snapshot))
   const liveSources = [options.base, snapshot && baseOfSnapshot(snapshot)].flatMap((one) =>

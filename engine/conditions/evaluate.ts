@@ -2,6 +2,7 @@
 
 import type { ServedKind } from '../api/schema.ts'
 import { resourceNameOf } from '../api/schema-table.ts'
+import { isObserved } from '../cluster/world.ts'
 import { collectionOf } from '../etcd/store.ts'
 import { evaluate } from '../lang/cel/interpreter.ts'
 import type { Node } from '../lang/cel/parser.ts'
@@ -182,7 +183,7 @@ function storeInputsOf(
   return ({ world }) => resources.map((resource) => collectionOf(world.server.store, resource))
 }
 
-/** A condition is evaluated after every simulation event, and most events change nothing that it reads. */
+/** A condition is evaluated after every simulation event, and most events change nothing that it reads. In an observed world, the result also depends on what was read, so it is not kept. */
 export function cachedEvaluator(
   expression: Expression,
   usage: ExpressionUsage,
@@ -204,6 +205,7 @@ export function cachedEvaluator(
     // With optimizations off, a probe does all its work and returns a new object, so asking it is in vain.
     if (
       cached &&
+      !isObserved(snapshot.world) &&
       isSameList(cached.inputs, inputs) &&
       cached.dependencies.every((isSame) => optimizationsEnabled() && isSame(snapshot))
     )

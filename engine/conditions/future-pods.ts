@@ -7,7 +7,7 @@ import type { KubeObject, ResourceName } from '../api/object.ts'
 import type { Pod, StatefulSet } from '../api/types.generated.ts'
 import { MASTERS } from '../apiserver/rbac.ts'
 import { answerHttpWithWebhooks } from '../cluster/api-endpoint.ts'
-import { allPods, type World } from '../cluster/world.ts'
+import { allPods, isObserved, type World } from '../cluster/world.ts'
 import { topWorkloadOf, WORKLOAD_RESOURCES } from '../diagnosis/model/pod-owner.ts'
 import { workloadsIn } from '../diagnosis/requests/pods.ts'
 import { nextPodOf } from '../diagnosis/requests/policies/in-cluster.ts'
@@ -73,6 +73,8 @@ export const READ_FOR_FUTURE_PODS: readonly ResourceName[] = [
 /** A workload that had Pods at the start was stopped on purpose, and its Pods have been judged. */
 export function futurePodsIn(snapshot: Snapshot): readonly Pod[] {
   const { world, start = world } = snapshot
+  // What the admission of a real cluster would make of a Pod is not known.
+  if (isObserved(world)) return []
   const idle = workloadsIn(world).filter((workload) => isIdle(workload) && isVisible(snapshot, workload))
   if (idle.length === 0) return []
   const withPods = new Set(

@@ -19,6 +19,8 @@ export interface Coverage {
   readonly namespaceByUid: Readonly<Record<string, string>>
   /** Every lookup is answered from what was seen. */
   readonly isLenient?: true
+  /** The lists of the whole cluster that are answered from what was seen. Other lookups of these resources are not. */
+  readonly partialLists?: readonly ResourceName[]
 }
 
 export interface Unread extends Error {
@@ -29,9 +31,11 @@ export const isUnread = (thrown: unknown): thrown is Unread => thrown instanceof
 
 export const lookupKey = ({ resource, namespace = '', name = '' }: Lookup): string => `${resource} ${namespace}/${name}`
 
-export const isAnswered = ({ answered, isLenient }: Coverage, { resource, namespace, name }: Lookup): boolean =>
-  isLenient ??
-  [{ resource }, { resource, namespace }, { resource, namespace, name }].some((one) => answered[lookupKey(one)])
+export function isAnswered({ answered, isLenient, partialLists }: Coverage, lookup: Lookup): boolean {
+  const { resource, namespace, name } = lookup
+  if (isLenient || (!namespace && !name && partialLists?.includes(resource))) return true
+  return [{ resource }, { resource, namespace }, lookup].some((one) => answered[lookupKey(one)])
+}
 
 export function requireAnswered(coverage: Coverage, lookup: Lookup): undefined {
   if (!isAnswered(coverage, lookup)) throw Object.assign(new Error(`${lookupKey(lookup)} was not read`), { lookup })

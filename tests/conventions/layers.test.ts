@@ -63,6 +63,7 @@ const CHECKER_LAYERS = [
   'risks',
   'fixes/search',
   'run.ts',
+  'audit.ts',
   'init.ts',
   'mutate.ts',
   'render.ts',

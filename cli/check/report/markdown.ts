@@ -10,6 +10,7 @@ import { scenarioCoverageLines } from '../../../engine/check/findings/scenarios/
 import {
   type CheckResult,
   type ExpectationResult,
+  runCountText,
   verdictDetailLines,
 } from '../../../engine/check/model/check-result.ts'
 import { type Finding, placeText } from '../../../engine/check/model/finding.ts'
@@ -202,7 +203,7 @@ function limitItems({ limit }: CheckResult): readonly string[] {
 
 const checkSection = (check: CheckResult): readonly string[] =>
   section(
-    `Check ${check.name}: ${counted(check.runs, 'run')}`,
+    `Check ${check.name}: ${runCountText(check)}`,
     check.expectations.map(expectationItem),
     [
       ...stepLines(check),

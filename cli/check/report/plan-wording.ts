@@ -80,7 +80,8 @@ function summaryGroupOf(change: ChangeResult): (typeof SUMMARY_GROUPS)[number] {
 const baseNameText = (name: string): string => (name === '-' ? 'standard input' : name)
 
 /** What the verdicts of Checks do not cover, although the command line may suggest it. */
-export function checkScopeText({ base, checks, liveSources }: Report): string {
+export function checkScopeText({ base, checks, liveSources, audited }: Report): string {
+  if (audited) return `Audited ${audited} at one moment. Nothing was simulated, so steps and faults were not run.`
   if (!base || checks.length === 0) return ''
   const limit = liveSources
     ? `use the objects of ${liveSources.map(baseNameText).join(' or ')}`

@@ -227,6 +227,7 @@ export function scopeText(report: Report): string {
   const { checks, seed, isStatic } = report
   const applications = report.applications.filter(({ change }) => change?.status !== 'unchanged')
   const input = inputText(report, applications)
+  if (report.audited) return `${input}.`
   if (isStatic) return `${input}, without simulating (--static).`
   const { objects, workloads, workloadsSimulated } = coverageOf(report)
   const readiness = unreadyWorkloadsText(applications) ?? readinessText(applications)

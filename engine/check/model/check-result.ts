@@ -132,6 +132,8 @@ export interface CheckResult {
   readonly name: string
   readonly place: Place
   readonly runs: number
+  /** `--audit`: it was judged on the objects of a real cluster, without a run. */
+  readonly isAudited?: true
   readonly expectations: readonly ExpectationResult[]
   readonly findings: readonly Finding[]
   readonly accepted?: readonly AcceptedFinding[]
@@ -166,13 +168,16 @@ export type CheckOutcome = Omit<CheckResult, 'name' | 'place'>
 
 const VERDICTS: readonly Verdict[] = ['held', 'broken', 'not reached', 'undecided']
 
+export const runCountText = ({ runs, isAudited }: CheckResult): string => (isAudited ? 'audited' : counted(runs, 'run'))
+
 /** `Check web: 2 held, 1 not reached; 50 runs` */
-export function summarizeCheck({ name, runs, expectations }: CheckResult): string {
+export function summarizeCheck(check: CheckResult): string {
+  const { name, expectations } = check
   const counts = VERDICTS.flatMap((verdict) => {
     const count = expectations.filter((expectation) => expectation.verdict === verdict).length
     return count > 0 ? [`${count} ${verdict}`] : []
   })
-  return `Check ${name}: ${counts.join(', ') || 'invalid'}; ${counted(runs, 'run')}`
+  return `Check ${name}: ${counts.join(', ') || 'invalid'}; ${runCountText(check)}`
 }
 
 /** `held for zone a, zone c` and `broken for zone b` */

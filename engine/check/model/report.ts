@@ -111,6 +111,8 @@ export interface Report {
   readonly base?: BaseInfo
   /** The names of the real cluster and of the dump that were read. A Check starts without their objects. */
   readonly liveSources?: readonly string[]
+  /** `--audit`: the cluster or the dump on which the Checks were judged, as a sentence names it. */
+  readonly audited?: string
   /** No changed file is an input, so nothing was loaded, and the report lists nothing. */
   readonly touchesNoInput?: true
   /** The number of unchanged applications that `--base` did not render. Their old findings and skipped files are missing. */

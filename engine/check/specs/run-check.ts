@@ -56,7 +56,7 @@ const isError = ({ severity }: Finding): boolean => severity === 'error'
 
 export const preventsRun = (finding: Finding): boolean => isError(finding) || finding.isInconclusive === true
 
-function checkNameOf({ object }: Manifest): string {
+export function checkNameOf({ object }: Manifest): string {
   const { name } = writtenMetadata(object)
   return typeof name === 'string' ? name : '(unnamed)'
 }
@@ -306,14 +306,23 @@ export function runValidCheck(check: CheckFile, givenOptions: CheckOptions): Che
   }
 }
 
-export function runCheck(options: CheckOptions): CheckResult {
-  const { object, place } = options.manifest
-  const name = checkNameOf(options.manifest)
-  const locate = locatorFor(options.manifest)
-  const { check, errors, warnings } = readCheckFile(object)
+/** `check` is undefined if the Check is invalid. */
+export function readCheck(manifest: Manifest): {
+  readonly check: CheckFile | undefined
+  readonly findings: readonly Finding[]
+} {
+  const locate = locatorFor(manifest)
+  const { check, errors, warnings } = readCheckFile(manifest.object)
   const findings = [errors, warnings].flatMap((problems) =>
     inOrderOfLines(problems.map(({ path, cause }) => createFinding(invalidCheckRule, locate(path), cause))),
   )
+  return { check, findings }
+}
+
+export function runCheck(options: CheckOptions): CheckResult {
+  const { place } = options.manifest
+  const name = checkNameOf(options.manifest)
+  const { check, findings } = readCheck(options.manifest)
   const outcome = check ? runValidCheck(check, options) : { ...NOT_RUN, expectations: [], findings: [] }
   return { name, place, ...outcome, findings: [...findings, ...outcome.findings] }
 }

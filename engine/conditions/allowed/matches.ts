@@ -37,7 +37,8 @@ export function createAllowListMatcher(): (context: EvaluationContext, list: All
     const classes = 'subject' in list ? [] : podClassesIn(snapshot, list.selection)
     const key = [JSON.stringify(list), ...classes.map((podClass) => podClass.key)].join()
     const resources = 'subject' in list ? AUTHORIZATION_INPUTS : POLICY_INPUTS
-    const inputs = resources.map((resource) => collectionOf(storeOf(snapshot.world), resource))
+    const store = storeOf(snapshot.world)
+    const inputs = [store.coverage, ...resources.map((resource) => collectionOf(store, resource))]
     const cached = known.get(key)
     const outcome = cached && isSameList(cached.inputs, inputs) ? cached.outcome : outcomeOf(snapshot, list)
     known.set(key, { inputs, outcome })

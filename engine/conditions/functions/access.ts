@@ -10,6 +10,7 @@ import {
   type BindingObject,
   CLUSTER_ROLE_BINDINGS,
   CLUSTER_ROLES,
+  grantsFor,
   ROLE_BINDINGS,
   ROLES,
   type Subject,
@@ -170,5 +171,8 @@ export const bindingsIn = (store: Store): readonly BindingObject[] =>
 
 export function isAuthorized(world: World, access: AccessQuery): boolean {
   const store = policyOf(world)
-  return isAllowed(store, attributesOf(store, access))
+  const attributes = attributesOf(store, access)
+  // The authorizer may answer from its cache, and would then not notice a binding or a role that was not read.
+  if (store.coverage) grantsFor(store, attributes.user, attributes.namespace)
+  return isAllowed(store, attributes)
 }

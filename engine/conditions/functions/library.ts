@@ -9,6 +9,7 @@ import type { KubeObject } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import { allServed, resourceNameOf, servedKind } from '../../api/schema-table.ts'
 import type { Pod } from '../../api/types.generated.ts'
+import { isObserved } from '../../cluster/world.ts'
 import { type Functions, type FunctionTable, functionsOf } from '../../lang/cel/functions.ts'
 import {
   errorValue,
@@ -114,6 +115,7 @@ function isAllReady(context: EvaluationContext): boolean {
 
 /** In the simulation, only add-ons and scripts that call kubectl write the status of a custom resource. */
 export function unwrittenStatusOf(view: ClusterView, resource: string): UnknownInput | undefined {
+  if (isObserved(view.world)) return undefined
   const withoutStatus = !servedKind(resource) && visibleObjects(view, resource).find((object) => !('status' in object))
   const mayRunKubectl = (pod: KubeObject): boolean => JSON.stringify((pod as Pod).spec).includes('kubectl')
   if (!withoutStatus || visibleObjects(view, 'pods').some(mayRunKubectl)) return undefined

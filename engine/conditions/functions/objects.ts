@@ -7,7 +7,7 @@ import { isDeleting, type KubeObject, keyOf, type ResourceName } from '../../api
 import { kindOfObject, resourceNameOf } from '../../api/schema-table.ts'
 import type { ContainerStatus, DaemonSet, Deployment, Pod, StatefulSet } from '../../api/types.generated.ts'
 import { BOOTSTRAPPING_LABEL } from '../../api/well-known-names.ts'
-import type { World } from '../../cluster/world.ts'
+import { isObserved, type World } from '../../cluster/world.ts'
 import { controllingWorkload } from '../../diagnosis/model/pod-owner.ts'
 import {
   deploymentReadiness,
@@ -140,6 +140,7 @@ export function shortTitle({ kind, metadata: { namespace = 'default', name } }: 
 export interface StatusCondition {
   readonly type: string
   readonly status: string
+  readonly reason?: string
   readonly message?: string
 }
 
@@ -174,12 +175,23 @@ function withoutOldReplicas(deployment: Deployment): Deployment {
   return { ...deployment, status: { ...deployment.status, availableReplicas: available } }
 }
 
+/** The readiness of these kinds otherwise depends on what the simulation provides. */
+function observedReadiness(object: KubeObject): Readiness | undefined {
+  if (object.kind === 'NetworkPolicy') return { status: 'unjudged', message: 'no object shows whether it is enforced' }
+  if (object.kind !== 'HorizontalPodAutoscaler') return undefined
+  const conditions = ['AbleToScale', 'ScalingActive'].map((type) => statusCondition(object, type))
+  if (!conditions[0]) return objectNotReady({ type: 'autoscaler-not-reconciled' }, false)
+  const failing = conditions.find((one) => one?.status === 'False' && one.reason !== 'ScalingDisabled')
+  return failing ? objectNotReady({ type: 'failing-condition', text: failing.message ?? '' }) : { status: 'ready' }
+}
+
 export function objectReadiness(world: World, object: KubeObject): Readiness {
   if (object.kind === 'Deployment' && object.apiVersion === 'apps/v1')
     return deploymentReadiness(world, withoutOldReplicas(object as Deployment))
   if (hasShutDown(object)) return objectNotReady({ type: 'ready-condition', status: 'False' })
   const served = kindOfObject(object.apiVersion, object.kind)
-  return served ? readinessIn(world, resourceNameOf(served), keyOf(object)) : customReadiness(object)
+  if (!served) return customReadiness(object)
+  return (isObserved(world) && observedReadiness(object)) || readinessIn(world, resourceNameOf(served), keyOf(object))
 }
 
 export const objectAt = (world: World, { resource, key }: StoredObjectRef): KubeObject | undefined =>

@@ -3,6 +3,7 @@
 import { splitGroupVersion } from '../../api/schema-table.ts'
 import type { CustomResourceDefinition } from '../../api/types.generated.ts'
 import { CRD_RESOURCE } from '../../apiserver/resources.ts'
+import { lenientWorld } from '../../diagnosis/lookup/observed.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { closestName } from '../../std/did-you-mean.ts'
 import type { JsonObject } from '../../std/json-value.ts'
@@ -25,7 +26,9 @@ export function definitionOf(
   { apiVersion, kind }: CustomKindName,
 ): CustomResourceDefinition | undefined {
   const [, group] = splitGroupVersion(apiVersion)
-  return definitionsIn(view).find(({ spec }) => spec.group === group && spec.names.kind === kind)
+  const defines = ({ spec }: CustomResourceDefinition): boolean => spec.group === group && spec.names.kind === kind
+  // In an observed world, only the absence of a definition needs the whole list.
+  return definitionsIn({ world: lenientWorld(view.world) }).find(defines) ?? definitionsIn(view).find(defines)
 }
 
 function mismatchWithDefinition(

@@ -8,6 +8,7 @@ import type { KubeObject } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import { allServed, joinGroupVersion, resourceNameOf, splitGroupVersion } from '../../api/schema-table.ts'
 import { CRD_RESOURCE } from '../../apiserver/resources.ts'
+import { isObserved } from '../../cluster/world.ts'
 import { EVENTS } from '../../etcd/event-store.ts'
 import { collectionOf, listObjects } from '../../etcd/store.ts'
 import { closestName } from '../../std/did-you-mean.ts'
@@ -88,8 +89,10 @@ const resourceOf = (partial: PartialObject, snapshot: Snapshot): string | undefi
 function objectsOfKind(partial: PartialObject, snapshot: Snapshot): readonly KubeObject[] {
   const resource = resourceOf(partial, snapshot)
   if (resource === undefined) return []
-  const stored = partial.identity.namespace
-    ? listObjects(snapshot.world.server.store, resource)
+  const { namespace } = partial.identity
+  // Of a real cluster, perhaps only that namespace can be read.
+  const stored = namespace
+    ? listObjects(snapshot.world.server.store, resource, isObserved(snapshot.world) ? String(namespace) : undefined)
     : visibleObjects(snapshot, resource)
   return partial.bansPodSpecs ? [...stored, ...futurePodsIn(snapshot)] : stored
 }
@@ -138,7 +141,7 @@ function cachedEvaluator(partial: PartialObject): CelCondition['evaluate'] {
       ? [resourceNameOf(served), ...(partial.bansPodSpecs ? READ_FOR_FUTURE_PODS : [])]
       : [CRD_RESOURCE, 'pods', resourceOf(partial, snapshot) ?? 'pods']
     const inputs = resources.map((resource) => (resource === EVENTS ? store.events : collectionOf(store, resource)))
-    if (cached && isSameList(cached.inputs, inputs)) return cached.value
+    if (cached && !isObserved(snapshot.world) && isSameList(cached.inputs, inputs)) return cached.value
     const holds = matchingObjects(partial, snapshot).length > 0
     const unmodelled = unmodelledDependencyOf(partial, snapshot)
     cached = { inputs, value: { mustHold: holds, mayHold: holds, ...(unmodelled && { unmodelled }) } }

@@ -68,6 +68,17 @@ export interface CheckBrokenCause {
   readonly reproduction: RunReproduction
 }
 
+/** With `--audit`, the objects of a real cluster violate an expectation. */
+export interface AuditViolationCause
+  extends Pick<CheckBrokenCause, 'expectationName' | 'expectationText' | 'purpose' | 'mismatch'> {
+  readonly type: 'violated-in-cluster'
+  /** Why the condition has the wrong value. */
+  readonly observed: string
+  readonly violations: readonly LocatedViolation[]
+  /** The namespaces that were read, if others may exist. */
+  readonly scope: string | undefined
+}
+
 function violationLengthLine({ type, view, duration, hasEnded }: ViolationLength): string {
   const time = formatDuration(duration)
   if (type === 'missed-deadline')
@@ -113,7 +124,11 @@ function causeLine({ type, isLikely, place, sentence }: LocatedCause): string {
 export const rootCauseOfRun = ({ type, object, field }: RunCause): NamedCause =>
   namedCause(type, object && `${object.kind} ${keyFor(object.namespace, object.name)}`, field)
 
-function remarkLines({ purpose, mismatch, ineffectiveStep }: CheckBrokenCause): readonly string[] {
+function remarkLines({
+  purpose,
+  mismatch,
+  ineffectiveStep,
+}: Partial<Pick<CheckBrokenCause, 'purpose' | 'mismatch' | 'ineffectiveStep'>>): readonly string[] {
   const lines: string[] = []
   if (purpose) lines.push(`Because: ${purpose}`)
   if (mismatch) lines.push(`Note: ${describeMismatch(mismatch).message}.`)
@@ -162,13 +177,33 @@ function describeBrokenCheck(cause: CheckBrokenCause): FindingText {
   }
 }
 
-export const checkBrokenRule: Rule<CheckBrokenCause | GeneratedObjectCause> = {
+/** A real cluster may have thousands. The JSON report lists all of them. */
+const MAX_AUDIT_VIOLATIONS = 20
+
+function describeAuditViolation(cause: AuditViolationCause): FindingText {
+  const { violations, observed, scope } = cause
+  const hidden = violations.length - MAX_AUDIT_VIOLATIONS
+  const details = [...remarkLines(cause)]
+  if (violations.length === 0) details.push(`Observed: ${observed}`)
+  details.push(...violationLines(violations).slice(0, MAX_AUDIT_VIOLATIONS + 1))
+  if (hidden > 0) details.push(`  and ${hidden} more, which --json lists`)
+  if (scope) details.push(`Note: ${scope}.`)
+  return checkProblemText(
+    `${expectationTitle(cause.expectationName)} is broken in the cluster: ${cause.expectationText}`,
+    'Correct the objects in the cluster, or change the expectation.',
+    details,
+  )
+}
+
+export const checkBrokenRule: Rule<CheckBrokenCause | GeneratedObjectCause | AuditViolationCause> = {
   name: 'check-broken',
   severity: 'error',
   description: 'An expectation of a Check does not hold.',
-  why: 'A Check states what must hold while kubefold runs its steps and injects faults. In at least one simulated run, it did not hold. The finding shows that run, called the counterexample, with its steps, its faults and a timeline.',
+  why: 'A Check states what must hold while kubefold runs its steps and injects faults. In at least one simulated run, it did not hold. The finding shows that run, called the counterexample, with its steps, its faults and a timeline. With --audit, the objects of a real cluster violate the expectation, and the finding names them.',
   fix: 'Read the timeline to see what went wrong, and correct the manifests. If that behaviour is acceptable, change the expectation.',
   requires: ['check-file'],
-  describe: (cause) =>
-    cause.type === 'generated-object' ? describeGeneratedObject(cause) : describeBrokenCheck(cause),
+  describe(cause) {
+    if (cause.type === 'violated-in-cluster') return describeAuditViolation(cause)
+    return cause.type === 'generated-object' ? describeGeneratedObject(cause) : describeBrokenCheck(cause)
+  },
 }

@@ -13,6 +13,8 @@ import { snapshotSchema } from './schema.ts'
  */
 const SNAPSHOT_FORMAT = 2
 
+const MAX_EXAMINED_BYTES = 32 * 2 ** 20
+
 const HEADER = { apiVersion: 'kubefold/v1', kind: 'Snapshot', format: SNAPSHOT_FORMAT }
 
 function fieldText(value: unknown): string {
@@ -57,6 +59,12 @@ const SNAPSHOT_FILE: Query<{ readonly files: FileTree }, string, ClusterSnapshot
   subjectOf: (path) => path,
   compute: ({ files }, path) =>
     isFile(files, path) ? readSnapshot(fileText(files, path)) : `there is no such file. ${WRITE_AGAIN}`,
+}
+
+/** Tells a snapshot from a dump by its header. A large file is not read, because a dump may be too large to open. */
+export function isSnapshotFile(files: FileTree, path: string): boolean {
+  const isReadable = isFile(files, path) && files.stat(path)!.size <= MAX_EXAMINED_BYTES
+  return isReadable && /^\s*\{\s*"apiVersion":\s*"kubefold\/\w+",\s*"kind":\s*"Snapshot"/.test(fileText(files, path))
 }
 
 export function loadSnapshot(files: FileTree, path: string): ClusterSnapshot {

@@ -65,7 +65,6 @@ export function locatedCause(cause: RunCause, world: World, manifests: readonly 
 const byPlace = ({ place: one }: LocatedViolation, { place: other }: LocatedViolation): number =>
   compareText(one?.file ?? '', other?.file ?? '') || (one?.line ?? 0) - (other?.line ?? 0)
 
-/** The replicas of a workload count once. */
 export function locatedViolationsOf(
   { monitor: { expectation }, snapshot, explanation }: NonNullable<CheckRun['violation']>,
   manifests: readonly Manifest[],
@@ -73,10 +72,19 @@ export function locatedViolationsOf(
   const condition = expectation.is === 'steady' ? undefined : conditionsOf(expectation).at(-1)
   if (!condition) return []
   const violators = violatorsOf(condition, snapshot, expectation.is !== 'never', explanation.lateItems)
+  return locatedViolators(violators, snapshot.world, manifests)
+}
+
+/** The replicas of a workload count once. */
+export function locatedViolators(
+  violators: readonly Violator[],
+  world: World,
+  manifests: readonly Manifest[],
+): readonly LocatedViolation[] {
   const violations = new Map<string, LocatedViolation>()
   for (const violator of violators) {
     const { message } = violator
-    const { object, path } = inWorkload(snapshot.world, violator)
+    const { object, path } = inWorkload(world, violator)
     const title = shortTitle(object)
     // The message about a replica may have its name.
     const key = `${title} ${path} ${object === violator.object ? message : ''}`

@@ -1,0 +1,243 @@
+/** `--audit`, from Checks and a cluster or a dump to the verdicts. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, describe, expect, test } from 'vitest'
+import { loadAudit } from '../../engine/check/audit.ts'
+import { snapshotText } from '../../engine/check/load/snapshot/file.ts'
+import { allFindings } from '../../engine/check/report/results/findings.ts'
+import '../../engine/parts/index.ts'
+import { dumpText, worldOfDump } from '../../tests/diagnosis/dumps.ts'
+import { runCommand } from '../../tests/helpers/run-command.ts'
+import { check } from '../check.ts'
+import { auditCluster } from './audit-cluster.ts'
+import { deploymentOf, fakeClient, OPTIONS, objectOf, snapshotFor, treeOf } from './fixtures.ts'
+
+const checkOf = (expectations, spec = {}) => ({
+  apiVersion: 'kubefold/v1',
+  kind: 'Check',
+  metadata: { name: 'rules' },
+  spec: { expect: expectations, ...spec },
+})
+
+const podOf = (id, container = {}, isReady = true) =>
+  objectOf(
+    'Pod',
+    id,
+    {
+      spec: { nodeName: 'a', containers: [{ name: 'main', image: 'app:1', ...container }] },
+      status: { phase: 'Running', conditions: [{ type: 'Ready', status: isReady ? 'True' : 'False' }] },
+    },
+    { labels: { app: 'web' } },
+  )
+
+const running = (id, available) => ({
+  ...deploymentOf(id),
+  status: { replicas: 1, updatedReplicas: 1, availableReplicas: available },
+})
+
+const NAMESPACES = ['shop', 'billing'].map((name) => objectOf('Namespace', name))
+const PINNED = { always: "pods.all(p, p.spec.containers.all(c, !c.image.endsWith(':latest')))" }
+const GOOD = podOf('shop/good')
+const LATEST = podOf('billing/bad', { image: 'app:latest' })
+
+const onCluster = (documents, objects, cluster = {}, requests = []) =>
+  auditCluster(
+    fakeClient({ objects: [...NAMESPACES, ...objects], ...cluster }, requests),
+    'prod',
+    treeOf({ 'rules.yaml': documents }),
+    OPTIONS,
+  )
+
+function onDump(documents, objects) {
+  const { judge, report } = loadAudit(treeOf({ 'rules.yaml': documents }), OPTIONS)
+  return report(judge(worldOfDump(objects)), { name: 'the dump' })
+}
+
+function resultsOf(report) {
+  expect(allFindings(report).filter(({ rule }) => !rule.startsWith('check-'))).toEqual([])
+  return report.checks[0].expectations
+}
+
+const live = async (expectation, objects, cluster = {}) =>
+  resultsOf(await onCluster([checkOf([expectation])], objects, cluster))[0]
+const dumped = (expectation, objects) => resultsOf(onDump([checkOf([expectation])], objects))[0]
+const undecided = (reason) => ({ verdict: 'undecided', reason: expect.stringContaining(reason) })
+
+describe('on a cluster', () => {
+  test('it reads only what the conditions need, and names each violator', async () => {
+    const requests = []
+    const report = await onCluster([checkOf([PINNED])], [GOOD, LATEST], {}, requests)
+    expect(resultsOf(report)).toMatchObject([{ verdict: 'broken', violations: [{ title: 'Pod billing/bad' }] }])
+    expect(requests).toEqual(['/api/v1/pods?limit=500'])
+    expect(await live(PINNED, [GOOD])).toEqual({ says: expect.any(String), verdict: 'held', reason: undefined })
+  })
+
+  test('a name that matches nothing is no pass', async () => {
+    expect(await live({ always: "pods.labelled('app=wbe').all(p, ready(p))" }, [GOOD])).toMatchObject({
+      verdict: 'not reached',
+    })
+    expect(await live(PINNED, [])).toMatchObject({ verdict: 'not reached' })
+  })
+
+  test.each([
+    [{ sometimes: 'pods.size() == 1' }, { verdict: 'held' }],
+    [{ sometimes: 'pods.size() == 2' }, undecided('false now')],
+    [{ eventually: 'pods.size() == 1' }, { verdict: 'held' }],
+    [{ eventually: 'pods.size() == 2' }, undecided('false now')],
+    [{ stable: 'pods.size() == 1' }, undecided('period of time')],
+    [{ when: 'pods.size() == 1', then: 'pods.size() == 1' }, undecided('period of time')],
+    [{ steady: 'pods.size()' }, undecided('period of time')],
+    [{ always: "answers('web.shop:80')" }, undecided('answers()')],
+    [{ never: "reaches('app=web', 'web.shop:80')" }, undecided('reaches()')],
+    [{ always: 'runningPods().size() == 0' }, undecided('runningPods()')],
+    [{ never: "lostData('deployment/web', 'main', '/data')" }, undecided('lostData()')],
+    [{ always: 'pods.all(p, !has(p.metadata.managedFields))' }, undecided('managedFields')],
+    [{ never: { kind: 'Pod', metadata: { namespace: 'shop' }, status: { phase: 'Running' } } }, { verdict: 'broken' }],
+    [{ always: 'secrets.size() == 0' }, undecided('never requests')],
+  ])('%j', async (expectation, result) => expect(await live(expectation, [GOOD])).toMatchObject(result))
+
+  test('what follows a step or a fault is undecided', async () => {
+    const steps = [{ name: 'scale', run: 'kubectl get pods' }]
+    const expectations = [PINNED, { ...PINNED, after: 'scale' }, { eventually: 'pods.size() == 1' }]
+    const results = resultsOf(await onCluster([checkOf(expectations, { steps })], [GOOD]))
+    expect(results).toMatchObject([{ verdict: 'held' }, undecided('steps'), undecided('steps')])
+  })
+
+  test('a denied list is undecided, also where CEL would absorb an error', async () => {
+    const expectation = { always: "objects('services').size() == 0 || pods.size() == 1" }
+    expect(await live(expectation, [GOOD], { denied: /services/ })).toMatchObject(undecided('no permission'))
+  })
+
+  test('with the rights to one namespace, a pass names it', async () => {
+    const cluster = { namespace: 'shop', denied: /v1\/pods/ }
+    const reason = 'this covers only pods in the namespace shop'
+    expect(await live(PINNED, [GOOD, LATEST], cluster)).toMatchObject({ verdict: 'held', reason })
+  })
+
+  test('`ready` is about the objects of the manifests', async () => {
+    const documents = [checkOf([{ always: 'ready' }]), deploymentOf('web')]
+    const judged = async (objects) => resultsOf(await onCluster(documents, objects, { namespace: 'shop' }))[0]
+    expect(await judged([running('shop/web', 1), running('shop/other', 0)])).toMatchObject({ verdict: 'held' })
+    expect(await judged([running('shop/web', 0)])).toMatchObject({ violations: [{ title: 'Deployment shop/web' }] })
+    expect(await judged([])).toMatchObject({ verdict: 'broken' })
+  })
+
+  test('a custom resource is read through its definition', async () => {
+    const names = { kind: 'Cactus', plural: 'cacti' }
+    const versions = [{ name: 'v1', served: true, storage: true }]
+    const spec = { group: 'example.com', names, scope: 'Namespaced', versions }
+    const cactus = { apiVersion: 'example.com/v1', ...objectOf('Cactus', 'shop/c', { spec: { size: 3 } }) }
+    const objects = [objectOf('CustomResourceDefinition', 'cacti.example.com', { spec }), cactus]
+    const expectation = { always: "objects('cacti.example.com').all(c, c.spec.size < 3)" }
+    expect(await live(expectation, objects)).toMatchObject({ violations: [{ title: 'Cactus shop/c' }] })
+  })
+})
+
+describe('RBAC', () => {
+  const ban = { never: "can('serviceaccount:shop/web', 'get', 'secrets')" }
+  const account = objectOf('ServiceAccount', 'shop/web', {}, { resourceVersion: '1' })
+  const role = objectOf('Role', 'shop/reader', { rules: [{ apiGroups: [''], resources: ['secrets'], verbs: ['get'] }] })
+  const binding = objectOf('RoleBinding', 'shop/reader', {
+    roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'reader' },
+    subjects: [{ kind: 'ServiceAccount', name: 'web', namespace: 'shop' }],
+  })
+
+  test('is decided from the roles and bindings', async () => {
+    expect(await live(ban, [account, role])).toMatchObject({ verdict: 'held' })
+    expect(await live(ban, [account, role, binding])).toMatchObject({
+      violations: [{ title: 'RoleBinding shop/reader' }],
+    })
+  })
+
+  test('a grant that is seen counts, but its absence needs all bindings', async () => {
+    expect(dumped(ban, [account, role, binding])).toMatchObject({ verdict: 'broken' })
+    expect(dumped(ban, [account, binding])).toMatchObject({ verdict: 'undecided' })
+    const report = await onCluster([checkOf([ban, ban])], [account, role], { denied: /clusterrolebindings/ })
+    expect(resultsOf(report)).toMatchObject([undecided('no permission'), undecided('no permission')])
+  })
+})
+
+describe('on a dump', () => {
+  test('a violation counts, and a pass names its namespaces', () => {
+    expect(dumped(PINNED, [GOOD, LATEST])).toMatchObject({ verdict: 'broken' })
+    expect(dumped(PINNED, [GOOD])).toMatchObject({
+      verdict: 'held',
+      reason: 'this covers only pods in the namespace shop',
+    })
+  })
+
+  test('a kind that it lacks is no pass, and hides no violation', () => {
+    const expectation = { forEach: 'workload', always: 'ready(object)' }
+    expect(dumped(expectation, [running('shop/web', 1)])).toMatchObject(undecided('statefulsets'))
+    expect(dumped(expectation, [running('shop/web', 0)])).toMatchObject({ verdict: 'broken' })
+  })
+
+  test('an absence counts only in a namespace where the dump shows the kind', () => {
+    const expectation = { always: 'deployments.all(d, services.exists(s, s.metadata.name == d.metadata.name))' }
+    const service = (id) => objectOf('Service', id, { spec: {} })
+    expect(dumped(expectation, [running('shop/web', 1), service('shop/db')])).toMatchObject({ verdict: 'broken' })
+    expect(dumped(expectation, [running('shop/web', 1), service('billing/db')])).toMatchObject(
+      undecided('services in the namespace shop'),
+    )
+  })
+
+  test('a shortage counts only if the dump has what is selected', () => {
+    const atLeastTwo = (app) => ({ always: `pods.labelled('app=${app}').ready().size() >= 2` })
+    expect(dumped(atLeastTwo('web'), [GOOD, podOf('shop/down', {}, false)])).toMatchObject({ verdict: 'broken' })
+    expect(dumped(atLeastTwo('db'), [GOOD])).toMatchObject({ verdict: 'undecided' })
+  })
+
+  const secret = objectOf('Secret', 'shop/login', { data: { password: btoa('correct-horse-battery') } })
+  const leaking = podOf('shop/web', {
+    env: [{ name: 'A', value: 'correct-horse-battery' }],
+    args: ['correct-horse-battery'],
+  })
+
+  test.each([
+    ["secrets.all(s, s.data.password != 'YQ==')", 'undecided'],
+    ["secrets.all(s, s.data['password'] == 'YQ==')", 'undecided'],
+    ['secrets.all(s, s.data.all(key, s.data[key].size() > 8))', 'undecided'],
+    ["secrets.all(s, s.?data.orValue({}) != {'password': 'YQ=='})", 'undecided'],
+    ["secrets.all(s, 'password' in s.data && has(s.data.password))", 'held'],
+    ["pods.all(p, p.spec.containers.all(c, c.env.all(e, e.value != 'x')))", 'undecided'],
+    ["pods.all(p, p.spec.containers.all(c, c.env.all(e, e.name != 'B')))", 'held'],
+    ['pods.all(p, p.spec.containers.all(c, c.env.all(e, !has(e.value))))', 'broken'],
+    ["pods.all(p, p.spec.containers.all(c, !('x' in c.args)))", 'undecided'],
+    ["pods.all(p, p.spec.containers.all(c, c.args.all(a, a != 'x')))", 'undecided'],
+  ])('with masked values, %s is %s', (always, verdict) =>
+    expect(dumped({ always }, [secret, leaking])).toMatchObject({ verdict }),
+  )
+})
+
+describe('the command', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'kubefold-audit-'))
+  afterAll(() => rmSync(folder, { recursive: true }))
+  function file(name, text) {
+    writeFileSync(join(folder, name), text)
+    return join(folder, name)
+  }
+  const rules = file('rules.yaml', JSON.stringify(checkOf([PINNED])))
+  const dump = file('dump.json', dumpText([GOOD, LATEST]))
+
+  test('names the violators, and says what was not run', async () => {
+    const { code, text } = await runCommand(check, rules, '--audit', '--snapshot', dump)
+    expect(code).toBe(1)
+    expect(text).toContain('Pod billing/bad')
+    expect(text).toContain('steps and faults were not run')
+  })
+
+  test.each([
+    [[], '--audit needs a cluster'],
+    [['--snapshot', dump, '--runs', '3'], '--audit cannot be combined with --runs'],
+    [['--snapshot', dump, '--context', 'prod'], 'both describe the cluster'],
+  ])('refuses %j', (flags, message) => expect(runCommand(check, rules, '--audit', ...flags)).rejects.toThrow(message))
+
+  test('refuses a snapshot, and an input without a Check', async () => {
+    const manifests = [deploymentOf('web')]
+    const snapshot = file('cluster.json', snapshotText(await snapshotFor({ 'a.yaml': manifests }, { objects: [] }), ''))
+    await expect(runCommand(check, rules, '--audit', '--snapshot', snapshot)).rejects.toThrow('has no status')
+    const app = file('app.yaml', JSON.stringify(manifests[0]))
+    await expect(runCommand(check, app, '--audit', '--snapshot', dump)).rejects.toThrow('there is none')
+  })
+})

@@ -1,0 +1,117 @@
+/** Judges one expectation on an observed world, with the evaluator that the runs of a Check use. */
+import type { World } from '../../../cluster/world.ts'
+import type { ConditionValue } from '../../../conditions/evaluate.ts'
+import type { Snapshot } from '../../../conditions/functions/objects.ts'
+import { describeMismatch, type NameMismatch } from '../../../conditions/problems/name-mismatch.ts'
+import { untriedWaysOf } from '../../../conditions/scope.ts'
+import { lenientWorld } from '../../../diagnosis/lookup/observed.ts'
+import type { Lookup } from '../../../etcd/coverage.ts'
+import { COST_LIMIT_EXCEEDED } from '../../../lang/cel/meter.ts'
+import type { AuditGap } from '../../findings/checks/audit-gap.ts'
+import type { AuditViolationCause } from '../../findings/checks/check-broken.ts'
+import type { Manifest } from '../../model/manifest.ts'
+import { explainCondition } from '../explain/explain.ts'
+import { isSatisfied } from '../run/satisfaction.ts'
+import { locatedViolators } from '../verdicts/located-violations.ts'
+import { appliedIn } from './applied.ts'
+import type { MomentExpectation } from './decidable.ts'
+import { maskedReadsOf } from './masked-values.ts'
+import { lookupsOf, namespacesRead, readPartially, scopeText } from './partial-lists.ts'
+import { certainViolators, type Evaluated, maskedGap } from './violation.ts'
+
+export type Outcome =
+  /** Each remark says what the verdict does not mean. */
+  | { readonly verdict: 'held'; readonly remarks: readonly string[] }
+  | { readonly verdict: 'broken'; readonly cause: AuditViolationCause }
+  | { readonly verdict: 'not reached'; readonly mismatch: NameMismatch }
+  | { readonly verdict: 'undecided'; readonly gap: AuditGap }
+
+export interface Judgement {
+  readonly outcome: Outcome
+  /** Reading these may change or complete the outcome. */
+  readonly unread: readonly Lookup[]
+}
+
+export const undecided = (gap: AuditGap): Outcome => ({ verdict: 'undecided', gap })
+
+const unreadOutcome = (lookups: readonly Lookup[]): Outcome => undecided({ type: 'unread', lookups })
+
+function gapOfValue({ error = '', unmodelled }: ConditionValue): AuditGap | undefined {
+  if (error === COST_LIMIT_EXCEEDED || error.startsWith('operation cancelled')) return { type: 'too-costly' }
+  if (!unmodelled) return undefined
+  return unmodelled.type === 'readiness'
+    ? { type: 'unknown-readiness', object: unmodelled.object }
+    : { type: 'too-costly' }
+}
+
+function judgeWrongValue(expectation: MomentExpectation, wrong: Evaluated): Outcome {
+  if (expectation.is !== 'always' && expectation.is !== 'never') return undecided({ type: 'not-true-now' })
+  const { condition, expected, world, seen, partial } = wrong
+  const violators = certainViolators(wrong)
+  if ('type' in violators) return undecided(violators)
+  const unmatched = violators.length > 0 ? undefined : condition.references.find(({ matches }) => !matches(seen))
+  const cause: AuditViolationCause = {
+    type: 'violated-in-cluster',
+    expectationName: expectation.name,
+    expectationText: expectation.text,
+    purpose: expectation.because,
+    mismatch: unmatched?.mismatchIn(seen),
+    observed: explainCondition(condition, seen, expected).message,
+    violations: locatedViolators(violators, seen.world, []),
+    scope: scopeText(world, partial),
+  }
+  return { verdict: 'broken', cause }
+}
+
+/** The expected value counts only if the condition could have had another, and each of its names matches something. */
+function judgeRightValue({ condition, world, seen, partial, masked }: Evaluated): Judgement {
+  const unseen = partial.filter((resource) => namespacesRead(world, resource).length === 0)
+  if (unseen.length > 0) return { outcome: unreadOutcome(unseen.map((resource) => ({ resource }))), unread: [] }
+  if (masked[0]) return { outcome: undecided(maskedGap(masked[0])), unread: [] }
+  const readings = condition.references.map((reference) => ({
+    reference,
+    ...readPartially(world, (partly) => reference.matches({ ...seen, world: partly })),
+  }))
+  const unread = readings.flatMap(lookupsOf)
+  const unmatched = readings.find((reading) => !('result' in reading && reading.result))
+  if (unmatched) {
+    const lookups = lookupsOf(unmatched)
+    const mismatch = unmatched.reference.mismatchIn(seen)
+    const isUnread = 'unread' in unmatched || unmatched.partial.some((one) => namespacesRead(world, one).length === 0)
+    return { outcome: isUnread ? unreadOutcome(lookups) : { verdict: 'not reached', mismatch }, unread }
+  }
+  const optional = (condition.optionalReferences ?? []).filter(({ matches }) => !matches(seen))
+  const ways = [
+    ...untriedWaysOf(condition, seen),
+    ...optional.map((one) => describeMismatch(one.mismatchIn(seen)).message),
+  ]
+  const remarks = [scopeText(world, partial) ?? [], ways.map((way) => `but ${way}`)].flat()
+  return { outcome: { verdict: 'held', remarks }, unread }
+}
+
+/** @param manifests Those that the variable `ready` covers. */
+export function judgeAtMoment(expectation: MomentExpectation, world: World, manifests: readonly Manifest[]): Judgement {
+  const { condition } = expectation
+  const reading = readPartially(world, (partly) => {
+    const applied = condition.readsReady ? appliedIn(partly, manifests) : []
+    const snapshot: Snapshot = { world: partly, applied, objectWithUnknownReadiness: undefined }
+    return { snapshot, value: condition.evaluate(snapshot) }
+  })
+  const unread = lookupsOf(reading)
+  if ('unread' in reading) return { outcome: unreadOutcome([reading.unread]), unread }
+  const { snapshot, value } = reading.result
+  const gap = gapOfValue(value)
+  if (gap) return { outcome: undecided(gap), unread }
+  const seen = { ...snapshot, world: lenientWorld(world) }
+  const evaluated: Evaluated = {
+    condition,
+    expected: expectation.is !== 'never',
+    world,
+    seen,
+    partial: reading.partial,
+    masked: maskedReadsOf(condition, seen),
+  }
+  if (!isSatisfied(expectation, value)) return { outcome: judgeWrongValue(expectation, evaluated), unread }
+  const judged = judgeRightValue(evaluated)
+  return { outcome: judged.outcome, unread: [...unread, ...judged.unread] }
+}

@@ -1,0 +1,59 @@
+/**
+ * A dump, or an account with the rights to one namespace, shows a kind only in some namespaces. A condition lists a kind in the whole cluster,
+ * so it is evaluated on what was seen. This file records for which kinds that happened, so that the verdict can allow for it.
+ */
+import type { ResourceName } from '../../../api/object.ts'
+import { ROLE_BINDINGS } from '../../../apiserver/rbac.ts'
+import { storeOf, type World } from '../../../cluster/world.ts'
+import { isUnread, type Lookup } from '../../../etcd/coverage.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import { joinWords } from '../../../std/sentences.ts'
+import { joinNames } from '../../findings/wording.ts'
+
+export type PartialReading<Result> = {
+  /** The resources whose list of the whole cluster was needed, and not read. */
+  readonly partial: readonly ResourceName[]
+} & ({ readonly result: Result } | { readonly unread: Lookup })
+
+function withPartialLists(world: World, partialLists: readonly ResourceName[]): World {
+  const store = storeOf(world)
+  return { ...world, server: { ...world.server, store: { ...store, coverage: { ...store.coverage!, partialLists } } } }
+}
+
+/** Any other lookup that is unread, such as that of one object, ends the reading. */
+export function readPartially<Result>(world: World, read: (world: World) => Result): PartialReading<Result> {
+  let partial: readonly ResourceName[] = []
+  for (;;)
+    try {
+      return { partial, result: read(withPartialLists(world, partial)) }
+    } catch (thrown) {
+      if (!isUnread(thrown)) throw thrown
+      const { lookup } = thrown
+      if (lookup.namespace || lookup.name) return { partial, unread: lookup }
+      partial = [...partial, lookup.resource]
+    }
+}
+
+export const lookupsOf = (reading: PartialReading<unknown>): readonly Lookup[] => [
+  ...reading.partial.map((resource) => ({ resource })),
+  ...('unread' in reading ? [reading.unread] : []),
+]
+
+/** The namespaces in which all objects of a resource were read. The lists of a condition leave out kube-system, but `can` does not. */
+export const namespacesRead = (world: World, resource: ResourceName): readonly string[] =>
+  Object.keys(storeOf(world).coverage!.answered)
+    .filter((key) => key.startsWith(`${resource} `) && key.endsWith('/'))
+    .map((key) => key.slice(resource.length + 1, -1))
+    .filter((namespace) => namespace !== 'kube-system' || resource === ROLE_BINDINGS)
+    .toSorted()
+
+/** `this covers only pods in the namespaces billing and shop`. Undefined if everything was read. */
+export function scopeText(world: World, partial: readonly ResourceName[]): string | undefined {
+  const seen = partial.filter((resource) => namespacesRead(world, resource).length > 0)
+  const parts = [...groupBy(seen, (resource) => namespacesRead(world, resource).join())].map(([, resources]) => {
+    const namespaces = namespacesRead(world, resources[0]!)
+    const noun = namespaces.length === 1 ? 'namespace' : 'namespaces'
+    return `${joinNames(resources)} in the ${noun} ${joinWords(namespaces, 'and')}`
+  })
+  return parts.length > 0 ? `this covers only ${parts.join(', and ')}` : undefined
+}

@@ -1,0 +1,99 @@
+/** Decides whether a condition with the wrong value shows a violation, or has that value only because something was not read or is masked. */
+import type { KubeObject, ResourceName } from '../../../api/object.ts'
+import { storeOf, type World } from '../../../cluster/world.ts'
+import type { CelCondition } from '../../../conditions/expression.ts'
+import { AUTHORIZATION_INPUTS } from '../../../conditions/functions/access.ts'
+import { objectAt, readinessAt, type Snapshot, shortTitle } from '../../../conditions/functions/objects.ts'
+import { isAnswered, type Lookup } from '../../../etcd/coverage.ts'
+import type { AuditGap } from '../../findings/checks/audit-gap.ts'
+import type { Violator } from '../explain/call-violators.ts'
+import { violatorsOf } from '../explain/violators.ts'
+import { consultedResources, resourcesListedIn } from './listed-resources.ts'
+import type { MaskedRead } from './masked-values.ts'
+
+/** A condition that was evaluated, and what its value may rest on. */
+export interface Evaluated {
+  readonly condition: CelCondition
+  readonly expected: boolean
+  readonly world: World
+  /** The same world, in which every lookup is answered from what was seen. */
+  readonly seen: Snapshot
+  readonly partial: readonly ResourceName[]
+  readonly masked: readonly MaskedRead[]
+}
+
+export const maskedGap = ({ object, field }: MaskedRead): AuditGap => ({
+  type: 'masked-value',
+  object: shortTitle(object),
+  field,
+})
+
+/** The partly read lists in which a further object could clear this violator. */
+function listsBehind(
+  { condition: { source }, expected, partial }: Evaluated,
+  object: KubeObject,
+): readonly ResourceName[] {
+  if (!('root' in source)) return []
+  const consulted = consultedResources(source.root, expected)
+  // A further binding takes no permission away.
+  const harmless = [
+    ...resourcesListedIn(source.root),
+    ...(object.kind.endsWith('RoleBinding') ? AUTHORIZATION_INPUTS : []),
+  ]
+  return partial.filter((resource) => consulted.includes(resource) || !harmless.includes(resource))
+}
+
+/** What belongs to an object is taken to be in its namespace. */
+function unreadAround(
+  world: World,
+  { kind, metadata }: KubeObject,
+  resources: readonly ResourceName[],
+): readonly Lookup[] {
+  const namespace = kind === 'Namespace' ? metadata.name : metadata.namespace
+  return resources
+    .map((resource) => ({ resource, namespace }))
+    .filter((one) => !isAnswered(storeOf(world).coverage!, one))
+}
+
+/** The variable `ready` has no list that would name them. */
+function unreadyObjects({ world, applied }: Snapshot): readonly Violator[] {
+  return applied.flatMap((ref) => {
+    const object = objectAt(world, ref)
+    const readiness = readinessAt(world, ref)
+    return object && readiness.status === 'not ready' ? { object, path: [], message: readiness.message } : []
+  })
+}
+
+/** Without a violator, something is lacking, as in "at least two Pods are ready". That counts only where the selected objects were read. */
+function gapOfShortage(wrong: Evaluated): AuditGap | undefined {
+  const { condition, world, seen, partial, masked } = wrong
+  if (masked[0]) return maskedGap(masked[0])
+  const selections =
+    'root' in condition.source
+      ? condition.references.flatMap((one) => one.involvedObjects ?? [])
+      : [condition.involvedObjects]
+  const selected = selections.map((select) => select(seen))
+  const lookups =
+    selected.length > 0 && selected.every(({ length }) => length > 0)
+      ? selected.flat().flatMap((object) => unreadAround(world, object, partial))
+      : partial.map((resource) => ({ resource }))
+  return lookups.length > 0 ? { type: 'unread', lookups } : undefined
+}
+
+/** The violators that are certain, of which there may be none if something is lacking. Otherwise, why the violation is not certain. */
+export function certainViolators(wrong: Evaluated): readonly Violator[] | AuditGap {
+  const { condition, expected, world, seen, masked } = wrong
+  const { source } = condition
+  const violators = violatorsOf(condition, seen, expected)
+  if (violators.length === 0) {
+    const isOnlyReady = 'root' in source && source.root.kind === 'name' && expected
+    return gapOfShortage(wrong) ?? (isOnlyReady ? unreadyObjects(seen) : [])
+  }
+  const comparesObjects = 'root' in source && consultedResources(source.root, expected).length > 0
+  const maskedObjects = new Set(masked.map(({ object }) => object))
+  const unmasked = violators.filter(({ object }) => !maskedObjects.has(object))
+  if (masked[0] && (comparesObjects || unmasked.length === 0)) return maskedGap(masked[0])
+  const unreadFor = ({ object }: Violator): readonly Lookup[] => unreadAround(world, object, listsBehind(wrong, object))
+  const certain = unmasked.filter((violator) => unreadFor(violator).length === 0)
+  return certain.length > 0 ? certain : { type: 'unread', lookups: unmasked.flatMap(unreadFor) }
+}
