@@ -211,8 +211,8 @@ export async function withFetched(args: ParsedArgs, options: Options): Promise<O
 async function withContext(args: ParsedArgs, options: Options): Promise<Options> {
   const context = args.text('context')
   if (context === undefined) return options
-  const { readContext, snapshotSummary } = await import('./cluster/read-context.ts')
-  const snapshot = await readContext(context, options.files, options)
+  const { readContext, snapshotSummary, takeSnapshotWithHealth } = await import('./cluster/read-context.ts')
+  const snapshot = await readContext(context, options.files, options, takeSnapshotWithHealth)
   console.error(snapshotSummary(snapshot))
   return { ...options, snapshot }
 }

@@ -86,7 +86,7 @@ describe('on a cluster', () => {
     [{ eventually: 'pods.size() == 1' }, { verdict: 'held' }],
     [{ eventually: 'pods.size() == 2' }, undecided('false now')],
     [{ stable: 'pods.size() == 1' }, undecided('period of time')],
-    [{ when: 'pods.size() == 1', then: 'pods.size() == 1' }, undecided('period of time')],
+    [JSON.parse('{"when": "pods.size() == 1", "then": "pods.size() == 1"}'), undecided('period of time')],
     [{ steady: 'pods.size()' }, undecided('period of time')],
     [{ always: "answers('web.shop:80')" }, undecided('answers()')],
     [{ never: "reaches('app=web', 'web.shop:80')" }, undecided('reaches()')],

@@ -99,8 +99,9 @@ export const snapshotFor = (
   cluster: FakeCluster,
   requests?: string[],
   options: Partial<RunOptions> = {},
+  take: typeof takeSnapshot = takeSnapshot,
 ) =>
-  takeSnapshot({
+  take({
     context: 'prod',
     client: fakeClient(cluster, requests),
     needsOf: (facts) => snapshotNeeds(treeOf(files), { ...OPTIONS, ...options }, facts),

@@ -1,18 +1,57 @@
 /** Implements `--context`: reads what the checked manifests need from the user's cluster. */
+
 import { checkedPaths } from '../../engine/check/load/files/read-gate.ts'
+import { objectsWithHealth } from '../../engine/check/load/snapshot/health.ts'
 import type { LoadFacts } from '../../engine/check/load/snapshot/settings.ts'
+import type { ObjectName } from '../../engine/check/model/cluster-listing.ts'
 import { type ClusterSnapshot, clusterNameOf } from '../../engine/check/model/cluster-snapshot.ts'
 import type { FileTree } from '../../engine/check/model/file-tree.ts'
 import type { RunOptions } from '../../engine/check/options.ts'
 import { snapshotNeeds } from '../../engine/check/run.ts'
+import { jsonTextAt } from '../../engine/std/json-value.ts'
 import { counted } from '../../engine/std/plural.ts'
 import { printable } from '../printable.ts'
 import { findKubectl } from './find-kubectl.ts'
+import type { ClusterClient } from './kubectl.ts'
 import { withContext } from './open-context.ts'
-import { takeSnapshot } from './take-snapshot.ts'
+import { readHealth } from './read-health.ts'
+import { type SnapshotRequest, takeSnapshot } from './take-snapshot.ts'
+
+/** The snapshot and the diagnosis list the same kinds in a namespace. A list of the whole cluster may be too large to keep. */
+function withSharedAnswers(client: ClusterClient): ClusterClient {
+  const answers = new Map<string, ReturnType<ClusterClient['get']>>()
+  const isShared = (path: string): boolean => path.includes('/namespaces/') && !path.includes('fieldSelector')
+  const get: ClusterClient['get'] = async (path) => {
+    if (!isShared(path)) return client.get(path)
+    if (!answers.has(path)) answers.set(path, client.get(path))
+    const answer = await answers.get(path)!
+    // A list starts again if one of its pages fails, and must then get a new token.
+    if (typeof answer === 'object' && jsonTextAt(answer, 'metadata', 'continue')) answers.delete(path)
+    return answer
+  }
+  return { ...client, get }
+}
+
+export async function takeSnapshotWithHealth(request: SnapshotRequest): Promise<ClusterSnapshot> {
+  const client = withSharedAnswers(request.client)
+  let defined: readonly ObjectName[] = []
+  const needsOf: SnapshotRequest['needsOf'] = (facts) => {
+    const needs = request.needsOf(facts)
+    defined = needs.objects.filter(({ apiVersion }) => apiVersion !== undefined)
+    return needs
+  }
+  const snapshot = await takeSnapshot({ ...request, client, needsOf })
+  const objects = objectsWithHealth(snapshot, defined)
+  return objects.length > 0 ? { ...snapshot, health: await readHealth(client, objects) } : snapshot
+}
 
 /** `context` must come from the command line, and never from a file. */
-export async function readContext(context: string, files: FileTree, options: RunOptions): Promise<ClusterSnapshot> {
+export async function readContext(
+  context: string,
+  files: FileTree,
+  options: RunOptions,
+  take: typeof takeSnapshot = takeSnapshot,
+): Promise<ClusterSnapshot> {
   const program = findKubectl(checkedPaths(files, { paths: options.paths, configFile: options.config.file }))
   let pods = 0
   const onPods = (count: number): void => {
@@ -21,7 +60,7 @@ export async function readContext(context: string, files: FileTree, options: Run
   const needsOf = (facts: LoadFacts) => snapshotNeeds(files, options, facts)
   return withContext(program, {
     context,
-    read: (client) => takeSnapshot({ context, client, needsOf, onPods }),
+    read: (client) => take({ context, client, needsOf, onPods }),
     detail: () => `, ${counted(pods, 'Pod')}`,
   })
 }

@@ -24,6 +24,7 @@ import { loadRevision, type Revision } from './load/revision.ts'
 import { NO_SECRETS } from './load/secrets/secrets.ts'
 import { baseOfSnapshot } from './load/snapshot/base.ts'
 import { loadSnapshot } from './load/snapshot/file.ts'
+import { liveHealthOf } from './load/snapshot/health.ts'
 import { type SnapshotNeeds, snapshotNeedsOf } from './load/snapshot/needs.ts'
 import { ofOneCluster } from './load/snapshot/revision.ts'
 import { installationIn, type LoadFacts, versionOfSnapshot } from './load/snapshot/settings.ts'
@@ -282,12 +283,19 @@ export function emptyReport(options: RunOptions): Report {
   }
 }
 
-function assembleReport({ revision, secrets }: LoadedInput, checked: CheckedRevision, options: RunOptions): Report {
+function assembleReport(
+  { revision, change, secrets }: LoadedInput,
+  checked: CheckedRevision,
+  options: RunOptions,
+): Report {
   const { files, sources } = revision
   const { skipped, uncheckedValues } = unusedByChecks(revision, checkFlagsOf(revision, options, secrets, IN_ORDER))
   const notRendered = revision.applications.filter(({ outline }) => outline).length
+  const deployed = change?.after.applications.flatMap(({ liveCluster, manifests }) => (liveCluster ? manifests : []))
+  const liveHealth = options.snapshot && liveHealthOf(options.snapshot, deployed ?? [])
   return {
     ...emptyReport(options),
+    ...(liveHealth && { liveHealth }),
     ...(notRendered > 0 && { notRendered }),
     ...(!options.snapshot && !knownPresenceIn(revision.environment).isClosed && { isClusterUnknown: true }),
     files: sources.fileCount,

@@ -1,4 +1,4 @@
-/** A snapshot of every released format keeps its facts. That of format 1 was taken from a v1.36.3 control plane, and that of format 2 from v1.34.3. */
+/** A snapshot of every released format keeps its facts. That of format 1 was taken from a v1.36.3 control plane, and that of format 2 from v1.34.3. That of format 3 is from `kubefold serve`. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { check } from '../../engine/index.ts'
@@ -33,13 +33,20 @@ test('a snapshot of format 2', () => {
   expect(findings).toContain('namespace leaving is being terminated')
 })
 
+test('a snapshot of format 3 has the finalizers, which an older one takes from the manifests', () => {
+  const changesWith = (snapshot: string) => JSON.stringify(checkWith(snapshot, 'snapshot-3-input.yaml').applications)
+  const snapshot = fixture('snapshot-3.json')
+  expect(changesWith(snapshot)).toContain('example.com/new')
+  expect(changesWith(snapshot.replace('"format": 3', '"format": 2'))).not.toContain('example.com/new')
+})
+
 test('format 1 does not show who has an address, which is a gap', () => {
   const coverage = JSON.stringify(checkWith(SNAPSHOT, 'snapshot-2-input.yaml').coverage.leftOut)
   for (const list of ['the Service list"', 'the Pod list"']) expect(coverage).toContain(list)
 })
 
 test.each([
-  ['"format": 1', '"format": 3', 'a newer kubefold wrote it'],
+  ['"format": 1', '"format": 4', 'a newer kubefold wrote it'],
   ['"kubefold/v1"', '"kubefold/v2"', 'a newer kubefold wrote it'],
   ['"kind": "Snapshot"', '"kind": "List"', 'it is not a JSON document of the kind Snapshot'],
   ['"acceptsPods":true', '"acceptsPods":1', 'the field "nodes[0].acceptsPods" is not valid'],

@@ -113,8 +113,22 @@ function comparisonText({ base, applications, checks, notRendered }: Report): st
   return counts.length > 0 ? `Compared with ${name}: ${counts.join(', ')}.${partial}` : `Compared with ${name}.`
 }
 
+/** The simulation starts from working objects, whatever their state in the cluster is. */
+function liveHealthText({ liveHealth }: Report): string {
+  if (!liveHealth) return ''
+  if (liveHealth === 'ignored') return 'A snapshot has no status, so the health of the live objects is ignored.'
+  const { problems, unread } = liveHealth
+  return [
+    problems > 0 && `The live objects have ${counted(problems, 'problem')} now, which the simulation may not show.`,
+    unread.length > 0 &&
+      `The health of the live objects is not fully known, because kubefold could not read ${unread.join(', ')}.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
+
 export const baseText = (report: Report): string =>
-  [comparisonText(report), checkScopeText(report)].filter(Boolean).join(' ')
+  [comparisonText(report), liveHealthText(report), checkScopeText(report)].filter(Boolean).join(' ')
 
 const ACTIONS: Readonly<Record<ObjectChange['action'], string>> = {
   create: 'to create',

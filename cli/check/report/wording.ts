@@ -221,16 +221,30 @@ function inputText(report: Report, applications: readonly ApplicationResult[]): 
   return `Checked ${whatFrom}${counted(files, 'file')}${where}`
 }
 
+/** If the live objects are failing, "ready" must not pass for their state. */
+function simulatedReadinessText(
+  { liveHealth }: Report,
+  applications: readonly ApplicationResult[],
+): string | undefined {
+  const readiness = unreadyWorkloadsText(applications) ?? readinessText(applications)
+  const isFailingLive = typeof liveHealth === 'object' && liveHealth.problems > 0
+  return readiness && isFailingLive ? `${readiness} in the simulation` : readiness
+}
+
 /** `Checked 12 objects from 5 files, and simulated 2 workloads on 3 nodes: ready after 23s (seed 1).` Unchanged applications do not count. */
 export function scopeText(report: Report): string {
   if (report.touchesNoInput) return 'The change touches no input, so nothing was checked.'
-  const { checks, seed, isStatic } = report
+  const { isStatic } = report
   const applications = report.applications.filter(({ change }) => change?.status !== 'unchanged')
   const input = inputText(report, applications)
   if (report.audited) return `${input}.`
-  if (isStatic) return `${input}, without simulating (--static).`
+  return isStatic ? `${input}, without simulating (--static).` : simulationText(report, applications, input)
+}
+
+function simulationText(report: Report, applications: readonly ApplicationResult[], input: string): string {
+  const { checks, seed } = report
   const { objects, workloads, workloadsSimulated } = coverageOf(report)
-  const readiness = unreadyWorkloadsText(applications) ?? readinessText(applications)
+  const readiness = simulatedReadinessText(report, applications)
   const result = readiness ? `: ${readiness} (seed ${seed})` : ` (seed ${seed})`
   if (workloadsSimulated === 0) {
     const sentence = readiness || checks.length > 0 ? `${input}${result}.` : `${input}.`

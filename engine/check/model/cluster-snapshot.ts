@@ -69,6 +69,22 @@ export interface UnreadItem extends Omit<ObjectName, 'name'> {
   readonly failure: ReadFailure
 }
 
+/** Why an object does not work in the cluster, in the sentences of the diagnosis. */
+export interface LiveFailure {
+  readonly object: ObjectName
+  readonly rootCause: string
+  /** What leads from the object to the root cause. */
+  readonly symptoms: readonly string[]
+  readonly fix: string | undefined
+}
+
+export interface LiveHealth {
+  /** Each root cause is there once. */
+  readonly failures: readonly LiveFailure[]
+  /** The resources, such as `events`, without which a failure may have been missed. */
+  readonly unread: readonly string[]
+}
+
 export interface ClusterSnapshot extends Omit<ClusterListing, 'source'> {
   /** The name of the context in the kubeconfig. */
   readonly context: string
@@ -89,6 +105,10 @@ export interface ClusterSnapshot extends Omit<ClusterListing, 'source'> {
   /** The objects whose contents matter. Each value of a Secret, and each credential, is replaced by a mask. */
   readonly objects: readonly JsonObject[]
   readonly unread: readonly UnreadItem[]
+  /** It was read from a file of format 1 or 2, whose objects have lost their finalizers. */
+  readonly lacksFinalizers?: true
+  /** The state of the objects that the manifests define. It is soon outdated, so no file has it. */
+  readonly health?: LiveHealth
 }
 
 export const clusterNameOf = ({ context }: Pick<ClusterSnapshot, 'context'>): string =>

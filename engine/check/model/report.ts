@@ -111,6 +111,8 @@ export interface Report {
   readonly base?: BaseInfo
   /** The names of the real cluster and of the dump that were read. A Check starts without their objects. */
   readonly liveSources?: readonly string[]
+  /** What is known about the health of the live objects that the manifests define. `ignored`: a snapshot file does not have it. */
+  readonly liveHealth?: 'ignored' | { readonly problems: number; readonly unread: readonly string[] } | undefined
   /** `--audit`: the cluster or the dump on which the Checks were judged, as a sentence names it. */
   readonly audited?: string
   /** No changed file is an input, so nothing was loaded, and the report lists nothing. */

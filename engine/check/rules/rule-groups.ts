@@ -20,6 +20,7 @@ import { checkTimeBudgetRule } from '../findings/checks/check-time-budget.ts'
 import { invalidCheckRule } from '../findings/checks/invalid-check.ts'
 import { assumptionRule } from '../findings/cluster/assumption.ts'
 import { clusterNotReadRule } from '../findings/cluster/cluster-not-read.ts'
+import { failingInClusterRule } from '../findings/cluster/failing-in-cluster.ts'
 import { hookFailedRule } from '../findings/cluster/hook-failed.ts'
 import { imageNotCheckedRule } from '../findings/cluster/image-not-checked.ts'
 import { imagePlatformRule } from '../findings/cluster/image-platform.ts'
@@ -241,6 +242,7 @@ export const RULE_GROUPS: readonly RuleGroup[] = [
       imagePortRule,
       imageNotCheckedRule,
       tooLargeRule,
+      failingInClusterRule,
       clusterNotReadRule,
       assumptionRule,
     ],

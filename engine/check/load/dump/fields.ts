@@ -30,6 +30,8 @@ type Masks = readonly (JsonValue | undefined)[]
 
 function keepItems(live: readonly JsonValue[], masks: Masks, field: string): readonly JsonValue[] {
   const lists = masks.filter(isList)
+  // An apply leaves the finalizers of others alone.
+  if (field === 'finalizers') return live.filter((item) => lists.some((list) => list.includes(item)))
   const key = MERGE_KEYS.get(field)?.find((one) => live.every((item) => jsonAtPath(item, one) !== undefined))
   if (key !== undefined)
     return live.flatMap((item) => {
@@ -58,9 +60,11 @@ function keepFields(live: JsonValue, masks: Masks, field = ''): JsonValue {
   return Object.fromEntries(keys.map((key) => [key, keepFields(getOwn(live, key)!, inner(key), key)]))
 }
 
-/** `FieldsV1` as a mask. `k:{"name":"web"}` is an item of a list. */
+/** `FieldsV1` as a mask. `k:{"name":"web"}` is an item of a list, and `v:"example.com/keep"` one of a set. */
 function maskOfFields(fields: JsonValue | undefined, live: JsonValue | undefined): JsonValue {
   const entries = Object.entries(isMap(fields) ? fields : {}).filter(([key]) => /^[fk]:/.test(key))
+  const members = Object.keys(isMap(fields) ? fields : {}).filter((key) => key.startsWith('v:'))
+  if (members.length > 0) return members.map((key) => (parsePlainJson(key.slice(2)) ?? null) as JsonValue)
   if (entries.length === 0) return live ?? null
   if (!isList(live))
     return Object.fromEntries(

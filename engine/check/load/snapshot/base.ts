@@ -1,4 +1,5 @@
 /** Turns a snapshot into the base of a change: the live versions of the objects that the applications define. */
+import { type JsonObject, jsonAtPath, withJsonAtPath } from '../../../std/json-value.ts'
 import type { DumpBase } from '../../model/base.ts'
 import { type ClusterSnapshot, clusterNameOf } from '../../model/cluster-snapshot.ts'
 import type { Manifest } from '../../model/manifest.ts'
@@ -13,11 +14,23 @@ export const baseOfSnapshot = (snapshot: ClusterSnapshot): DumpBase => ({
   dump: [],
 })
 
+/** The finalizers that an old snapshot has lost are taken to be those of the manifest. */
+function withFinalizers(
+  live: JsonObject,
+  next: JsonObject | undefined,
+  { lacksFinalizers }: ClusterSnapshot,
+): JsonObject {
+  const path = ['metadata', 'finalizers']
+  const finalizers = jsonAtPath(next, ...path)
+  return lacksFinalizers && finalizers ? (withJsonAtPath(live, path, finalizers) as JsonObject) : live
+}
+
 export const liveSourceOf = (snapshot: ClusterSnapshot): LiveSource => ({
   objects: liveObjectsOf(snapshot),
   releases: [],
   wouldShow: (manifest) => knowledgeIn(snapshot)(objectNameOf(manifest)) === 'read',
-  withValues: (live: Manifest, next) => withObject(live, withValuesFilledIn(live.object, next?.object)),
+  withValues: (live: Manifest, next) =>
+    withObject(live, withFinalizers(withValuesFilledIn(live.object, next?.object), next?.object, snapshot)),
   whenNotShown: 'These objects were not read from the cluster, and were assumed to exist unchanged.',
   whenFieldsUnknown:
     'The cluster does not record which fields of these objects were applied, so kubefold guessed which ones it set itself.',

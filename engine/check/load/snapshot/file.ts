@@ -10,8 +10,9 @@ import { snapshotSchema } from './schema.ts'
 /**
  * Format 2 adds the host ports of nodes, the addresses of Services, the phase of a terminating Namespace and the managers of updated fields.
  * A file of format 1 is read as one in which the ports and addresses were not asked for. The other two are simply absent from it.
+ * Format 3 adds the finalizers of objects.
  */
-const SNAPSHOT_FORMAT = 2
+const SNAPSHOT_FORMAT = 3
 
 const MAX_EXAMINED_BYTES = 32 * 2 ** 20
 
@@ -47,9 +48,10 @@ function readSnapshot(text: string): ClusterSnapshot | string {
   const { apiVersion, format } = value
   if (apiVersion !== HEADER.apiVersion || (typeof format === 'number' && format > SNAPSHOT_FORMAT))
     return `a newer kubefold wrote it, and this one reads up to format ${SNAPSHOT_FORMAT} of ${HEADER.apiVersion}. Upgrade kubefold, or take the snapshot again with this version`
-  if (format !== 1 && format !== SNAPSHOT_FORMAT) return `the field "format" is not valid. ${WRITE_AGAIN}`
+  if (format !== 1 && format !== 2 && format !== SNAPSHOT_FORMAT)
+    return `the field "format" is not valid. ${WRITE_AGAIN}`
   const result = snapshotSchema.safeParse(value)
-  if (result.success) return result.data
+  if (result.success) return format === SNAPSHOT_FORMAT ? result.data : { ...result.data, lacksFinalizers: true }
   const path = result.error.issues[0]!.path.map((step) => (typeof step === 'number' ? step : String(step)))
   return `the field "${pathText(path)}" is not valid. ${WRITE_AGAIN}`
 }

@@ -13,6 +13,7 @@ import {
   jsonAtPath,
   jsonListAt,
   jsonMapAt,
+  withJsonAtPath,
 } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
 import { annotationText } from '../../model/metadata.ts'
@@ -32,6 +33,13 @@ function shapeOf(value: JsonValue, isMergeKey = false, isItem = false): JsonValu
   if (isList(value)) return value.map((item) => shapeOf(item, false, true))
   if (isMap(value)) return mapValues(value, (inner, key) => shapeOf(inner, isItem && MERGE_KEY.test(key)))
   return isMergeKey || value === null ? value : true
+}
+
+/** Finalizers are merged by their names, so those are kept. */
+function appliedShapeOf(applied: JsonObject): JsonValue {
+  const path = ['metadata', 'finalizers']
+  const finalizers = jsonAtPath(applied, ...path)
+  return isList(finalizers) ? withJsonAtPath(shapeOf(applied), path, finalizers)! : shapeOf(applied)
 }
 
 /** Annotations in which a tool keeps a copy of the object, as kapp and Rancher do. */
@@ -88,12 +96,12 @@ function statusForAdmission({ kind, status }: JsonObject): JsonObject {
 /** Of the status, only what admission reads is kept. What a tool applied is reduced to the names of its fields. */
 export function redacted(live: JsonObject, isCustom: boolean): JsonObject {
   const { status: _status, metadata: _metadata, ...body } = live
-  const { name, namespace, labels, ownerReferences } = jsonMapAt(live, 'metadata')
+  const { name, namespace, labels, ownerReferences, finalizers } = jsonMapAt(live, 'metadata')
   const safe = withoutCredentials({ ...body, metadata: { annotations: safeAnnotations(live) } }, isCustom)
   const applied = parsePlainJson(annotationText(live, LAST_APPLIED_ANNOTATION) ?? 'null')
   const annotations = {
     ...jsonMapAt(safe, 'metadata', 'annotations'),
-    ...(isMap(applied) && { [LAST_APPLIED_ANNOTATION]: JSON.stringify(shapeOf(applied)) }),
+    ...(isMap(applied) && { [LAST_APPLIED_ANNOTATION]: JSON.stringify(appliedShapeOf(applied)) }),
   }
   const managedFields = fieldManagersOf(live)
   const metadata = {
@@ -102,6 +110,7 @@ export function redacted(live: JsonObject, isCustom: boolean): JsonObject {
     ...(labels && { labels }),
     ...(Object.keys(annotations).length > 0 && { annotations }),
     ...(ownerReferences && { ownerReferences }),
+    ...(finalizers && { finalizers }),
     ...(managedFields.length > 0 && { managedFields }),
   }
   return { ...safe, metadata, ...(!isCustom && statusForAdmission(live)) }
@@ -161,9 +170,24 @@ function secretValue(key: string, next: JsonObject | undefined): JsonValue {
 const binaryValue = (value: JsonValue): JsonValue =>
   value === MADE_UP_VALUE || String(value).includes(MASK) ? base64OfText(MADE_UP_VALUE) : value
 
+/**
+ * The annotations that were dropped are taken from `next`. An object without a manifest loses its finalizers, because their controllers do
+ * not run in the simulation.
+ */
+function withMetadataOf(live: JsonObject, next: JsonObject | undefined): JsonObject {
+  const { finalizers: _, ...metadata } = jsonMapAt(live, 'metadata')
+  if (!next) return { ...live, metadata }
+  const dropped = Object.entries(jsonMapAt(next, 'metadata', 'annotations')).filter(([key]) =>
+    COPY_ANNOTATION.test(key),
+  )
+  if (dropped.length === 0) return live
+  const annotations = { ...Object.fromEntries(dropped), ...jsonMapAt(metadata, 'annotations') }
+  return withJsonAtPath(live, ['metadata', 'annotations'], annotations) as JsonObject
+}
+
 /** Each masked value becomes the one in `next`, the manifest of the same object, so that it counts as unchanged. Any other is made up. */
 export function withValuesFilledIn(live: JsonObject, next: JsonObject | undefined): JsonObject {
-  const object = filled(live, next) as JsonObject
+  const object = withMetadataOf(filled(live, next) as JsonObject, next)
   if (live.kind === 'ConfigMap' && isMap(object.binaryData))
     return { ...object, binaryData: mapValues(object.binaryData, binaryValue) }
   if (!isSecretObject(live) || !isMap(live.data)) return object

@@ -1,4 +1,5 @@
 /** Adds the facts of a snapshot to a loaded revision. */
+
 import { uniqueSorted } from '../../../std/lists.ts'
 import type { Application } from '../../model/application.ts'
 import type { ClusterSnapshot } from '../../model/cluster-snapshot.ts'
@@ -7,6 +8,7 @@ import { withPreferredCrds } from '../crds/sources.ts'
 import { selectEnvironment } from '../environments.ts'
 import type { Revision } from '../revision.ts'
 import { snapshotGaps } from './gaps.ts'
+import { liveFailureFindings } from './health.ts'
 import { withLiveClusters } from './surroundings.ts'
 
 /**
@@ -35,7 +37,11 @@ export function withSnapshot(revision: Revision, snapshot: ClusterSnapshot, chos
   return {
     ...revision,
     applications: revision.applications.map((application) => replacements.get(application) ?? application),
-    findings: [...revision.findings, ...snapshotGaps(snapshot, manifests, config.version)],
+    findings: [
+      ...revision.findings,
+      ...snapshotGaps(snapshot, manifests, config.version),
+      ...liveFailureFindings(snapshot, manifests),
+    ],
     schemasOf: (application) =>
       withPreferredCrds(indexCrds(application.liveCluster?.admissionObjects ?? []), revision.schemasOf(application)),
   }

@@ -6,14 +6,14 @@
 import { podTemplatePathOf } from '../../../api/pod-template.ts'
 import { ACCOUNT_TOKEN_SECRET_TYPE } from '../../../api/well-known-names.ts'
 import { groupBy } from '../../../std/group-by.ts'
-import { jsonAtPath, jsonMapAt, withoutKey } from '../../../std/json-value.ts'
+import { jsonAtPath, jsonListAt, jsonMapAt, withoutKey } from '../../../std/json-value.ts'
 import { distinctBy, unique } from '../../../std/lists.ts'
 import { type Application, leavesInputUnread } from '../../model/application.ts'
 import type { ClusterListing, ObjectName } from '../../model/cluster-listing.ts'
 import { type ClusterSnapshot, clusterNameOf } from '../../model/cluster-snapshot.ts'
 import { isDeployed } from '../../model/deployment-evidence.ts'
 import { withGuesses } from '../../model/guess.ts'
-import { isBuiltIn, kindOf, nameOf, objectIdOf, titleOf } from '../../model/identity.ts'
+import { isBuiltIn, kindOf, nameOf, namespaceOf, objectIdOf, titleOf } from '../../model/identity.ts'
 import { indexManifests, type ManifestIndex } from '../../model/inventory.ts'
 import { isCrd } from '../../model/kinds.ts'
 import type { LiveCluster } from '../../model/live-cluster.ts'
@@ -69,7 +69,14 @@ function asDeployed(live: Manifest, { definitions }: SharedFacts): Manifest {
   return isBuiltIn(live, 'Namespace') ? namespaceAfterApply(live, next) : next
 }
 
-/** A claim is bound in the real cluster, also if its class provisions nothing or is gone. A token is not issued again. */
+/** Whether a live claim has no volume, and no class that could provide one. */
+function lacksStorage(claim: Manifest, snapshot: ClusterSnapshot): boolean {
+  const { volumeName, storageClassName } = jsonMapAt(claim.object, 'spec')
+  if (volumeName || storageClassName === '' || knowledgeIn(snapshot)({ kind: 'StorageClass' }) !== 'read') return false
+  return !liveObjectsOf(snapshot).some((one) => kindOf(one) === 'StorageClass' && nameOf(one) === storageClassName)
+}
+
+/** A claim that is bound in the real cluster works, also if its class provisions nothing or is gone. A token is not issued again. */
 function asProvided(manifest: Manifest, snapshot: ClusterSnapshot): Manifest {
   const { object } = manifest
   if (object.type === ACCOUNT_TOKEN_SECRET_TYPE) return withObject(manifest, withoutKey(object, 'type'))
@@ -78,7 +85,10 @@ function asProvided(manifest: Manifest, snapshot: ClusterSnapshot): Manifest {
   const hasClass = liveObjectsOf(snapshot).some(
     (one) => kindOf(one) === 'StorageClass' && nameOf(one) === jsonAtPath(spec, 'storageClassName'),
   )
-  return withObject(manifest, { ...object, spec: hasClass ? spec : withoutKey(spec, 'storageClassName') })
+  return withObject(manifest, {
+    ...object,
+    spec: hasClass || lacksStorage(manifest, snapshot) ? spec : withoutKey(spec, 'storageClassName'),
+  })
 }
 
 /** The Pods of others count only with their requests, and the other kinds are installed separately or not at all. */
@@ -116,14 +126,30 @@ function admissionObjectsOf(
     )
 }
 
-/** Claims that exist stay bound, even if their class is gone or no longer the default. */
+/** The live claims that a manifest defines, or that were made from its templates. */
+function liveClaimsOf(owner: Manifest, snapshot: ClusterSnapshot): readonly Manifest[] {
+  const prefixes = jsonListAt(owner.object, 'spec', 'volumeClaimTemplates').map(
+    (template) => `${jsonAtPath(template, 'metadata', 'name')}-${nameOf(owner)}-`,
+  )
+  const isOwn = (name = ''): boolean =>
+    isBuiltIn(owner, 'PersistentVolumeClaim') ? name === nameOf(owner) : prefixes.includes(name.replace(/\d+$/, ''))
+  return liveObjectsOf(snapshot).filter(
+    (one) => isBuiltIn(one, 'PersistentVolumeClaim') && namespaceOf(one) === namespaceOf(owner) && isOwn(nameOf(one)),
+  )
+}
+
+/** Claims that are bound stay so, even if their class is gone or no longer the default. */
 function withoutClassesIfBound(
   listing: ClusterListing,
   manifests: readonly Manifest[],
   own: readonly Manifest[],
+  snapshot: ClusterSnapshot,
 ): ClusterListing {
   const findLive = sameObjectFinder(own)
-  if (!claimsOf(indexManifests(manifests)).every(({ owner }) => findLive(owner.manifest))) return listing
+  const owners = claimsOf(indexManifests(manifests)).map(({ owner }) => owner.manifest)
+  const hasStorage = (owner: Manifest): boolean =>
+    findLive(owner) !== undefined && !liveClaimsOf(owner, snapshot).some((claim) => lacksStorage(claim, snapshot))
+  if (!owners.every(hasStorage)) return listing
   const isOtherKind = ({ kind }: { readonly kind: string }): boolean => kind !== 'StorageClass'
   return {
     ...listing,
@@ -174,7 +200,7 @@ function withLiveCluster(application: Application, shared: SharedFacts): Applica
   }
   const liveCluster: LiveCluster = {
     existing,
-    listing: withoutClassesIfBound(listing, manifests, [...own]),
+    listing: withoutClassesIfBound(listing, manifests, [...own], snapshot),
     nodes: chosen?.nodes ?? [],
     admissionObjects: withCreationExempt(admissionObjectsOf(application, isInSimulation, shared), [...own]),
     quotaUsage: quotaUsageOfOthers(snapshot, namespacesOf(manifests), simulated, replaced),

@@ -258,6 +258,7 @@ export function reportJson(report: Report, exit: number) {
     }),
     ...(report.base && { base: report.base }),
     ...(report.liveSources && report.checks.length > 0 && { notUsedByChecks: report.liveSources }),
+    ...(report.liveHealth && { liveHealth: report.liveHealth }),
     ...(report.audited && { audited: report.audited }),
     ...(report.notRendered && { notRendered: report.notRendered }),
     readyAfterSeconds: inSeconds(readyAfterOf(report)),

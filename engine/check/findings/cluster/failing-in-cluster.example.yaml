@@ -1,0 +1,2 @@
+# No example: This finding needs a real cluster in which an object is failing.
+# Tested in: cli/cluster/live-state.test.ts
