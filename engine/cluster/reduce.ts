@@ -14,7 +14,7 @@ import type { Fact } from './fact.ts'
 import { isFaultFact, onFault } from './faults/faults.ts'
 import { changedNetworks } from './network-changes.ts'
 import { dispatchWatchEvents } from './watch-dispatch.ts'
-import { type World, withoutExpired } from './world.ts'
+import { isObserved, type World, withoutExpired } from './world.ts'
 
 const network = lazyPart<typeof import('./network-part.ts')>('network')
 const controlPlane = lazyPart<typeof import('./control-plane/control-plane.ts')>('control-plane')
@@ -81,6 +81,8 @@ function applyFact(world: World, fact: Exclude<Fact, { type: 'webhook/answered' 
 }
 
 export function reduce(before: World, fact: Fact): World {
+  // Nothing runs in an observed world but the user's terminals.
+  if (isObserved(before) && !('terminal' in fact)) return before
   const world = withoutExpired(before)
   if (fact.type === 'webhook/answered') return network().resumeAfterWebhooks(network().ROUTES, world, fact, reduce)
   const applied = applyFact(world, fact)

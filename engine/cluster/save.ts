@@ -9,7 +9,7 @@ import { checksumOf, isNode, type Node } from './hash.ts'
 import { withAddedControllers } from './migrations/added-controllers.ts'
 import { toFormat6 } from './migrations/format-6/migrate.ts'
 import { toFormat12 } from './migrations/format-12.ts'
-import type { World } from './world.ts'
+import { isObserved, type World } from './world.ts'
 
 export const FORMAT = 'kubefold world 19'
 
@@ -97,6 +97,7 @@ export function collect(root: Node, numbers: NodeNumbers = new Map(), first = 0)
  * @example writeFileSync('cluster.json', saveWorld(world()))
  */
 export function saveWorld(world: World): string {
+  if (isObserved(world)) throw new Error('This is a dump of a real cluster, and cannot be saved as a simulated one.')
   const nodes = collect(world)
   return JSON.stringify({ format: FORMAT, checksum: checksumOf(JSON.stringify(nodes)), nodes } satisfies Saved)
 }

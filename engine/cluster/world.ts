@@ -164,6 +164,8 @@ export interface World {
   readonly hostKeys?: () => HostKeys
   /** In a world that was observed, the ends of the logs that were read, by `NAMESPACE/POD/CONTAINER`. */
   readonly observedLogs?: Readonly<Record<string, string>> | undefined
+  /** The moment of an observed world that has a terminal. `now` is then only the clock of the shell. */
+  readonly observedAt?: Millis
 }
 
 export const NO_FAULTS: Faults = {
@@ -190,6 +192,10 @@ export const storeOf = (world: World): Store => world.server.store
 /** It was read from a real cluster (`observed/world.ts`). It has no machines, and its time stands still. */
 export const isObserved = (world: World): boolean => storeOf(world).coverage !== undefined
 
+/** For whatever computes an age or a duration from the objects. */
+export const atObservedMoment = (world: World): World =>
+  world.observedAt === undefined ? world : { ...world, now: world.observedAt }
+
 export const allPods = (world: World): readonly Pod[] => listObjects(storeOf(world), 'pods') as readonly Pod[]
 
 /** Its keys, such as `zone/a`, only look like those of namespaced objects. */
@@ -210,7 +216,7 @@ function withoutSavedStates(
 /** Deletes the Events whose time to live has passed, and what remains of namespaces that were deleted long ago. */
 export function withoutExpired(world: World): World {
   let next = world
-  while (nextCheckOf(storeOf(next)) <= world.now) {
+  while (nextCheckOf(storeOf(next)) <= world.now && !isObserved(world)) {
     const [store, until] = expire(storeOf(next), world.now)
     const [server, forgotten] = forgetDeletedNamespaces({ ...next.server, store }, nextCheckOf(storeOf(next)), until)
     next = { ...next, server, controllers: withoutSavedStates(next, forgotten) }

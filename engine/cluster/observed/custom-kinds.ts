@@ -25,6 +25,9 @@ function definitionOf({ resource, object: { apiVersion = '', kind = '', metadata
   return { resource: CRD_RESOURCE, object: object as KubeObject }
 }
 
+/** The cluster's own definitions have a UUID. */
+export const isInferredDefinition = ({ metadata }: KubeObject): boolean => metadata.uid === metadata.name
+
 export function missingDefinitions(objects: readonly ObservedObject[]): readonly ObservedObject[] {
   const defined = new Set(
     objects.flatMap(({ resource, object }) => (resource === CRD_RESOURCE ? object.metadata.name : [])),

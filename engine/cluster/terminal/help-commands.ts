@@ -7,7 +7,7 @@ import { type Command, type CommandResult, simpleCommand } from '../../shell/com
 import { withoutNotices } from '../../std/notice.ts'
 import { lazyPart } from '../../std/part.ts'
 import { wrapText } from '../../std/wrap-text.ts'
-import type { World } from '../world.ts'
+import { atObservedMoment, type World } from '../world.ts'
 import { type AskedQuestion, type EndedLine, type HelpCounts, type HelpRequests, helpWidthOf } from './help-state.ts'
 import { helpText, helpTextsOf } from './help-texts.ts'
 import type { Terminal } from './terminal.ts'
@@ -64,7 +64,7 @@ export type HelpCall = Pick<WhyCall, 'terminal' | 'args' | 'lastLine' | 'remote'
 function why(ctx: HelpContext, call: HelpCall): CommandResult {
   const { question, ...result } = diagnosis().runWhy({
     ...call,
-    world: ctx.world,
+    world: atObservedMoment(ctx.world),
     previous: ctx.helpRequests?.question,
   })
   if (question) countUse(ctx, 'why', question)

@@ -51,7 +51,7 @@ export interface Terminal extends HelpSettings {
 
 export const HOME = '/home/learner'
 
-const KUBECONFIG = `apiVersion: v1
+export const KUBECONFIG = `apiVersion: v1
 kind: Config
 clusters:
 - cluster:

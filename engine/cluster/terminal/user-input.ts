@@ -28,7 +28,7 @@ import { isReplayingWith } from '../earlier-session.ts'
 import type { ExternalCommand } from '../external-client.ts'
 import type { UserFact } from '../fact.ts'
 import { withFetchedResponse } from '../internet.ts'
-import { scheduleFact, simulationContextOf, terminalOf, type World, withTerminal } from '../world.ts'
+import { isObserved, scheduleFact, simulationContextOf, terminalOf, type World, withTerminal } from '../world.ts'
 import { serveApiRequest } from './api-requests.ts'
 import { type ClientEvent, loggedClient } from './client-log.ts'
 import { type HelpContext, helpCommands } from './help-commands.ts'
@@ -48,6 +48,9 @@ const externalClient = lazyPart<
 const archives = lazyPart<typeof import('../../images/tar-command.ts')>('extras')
 const podman = lazyPart<typeof import('./podman-command.ts')>('extras')
 const clusterTools = lazyPart<typeof import('./cluster-tools/cluster-tools.ts')>('extras')
+const observed = lazyPart<
+  typeof import('../observed/terminal/commands.ts') & typeof import('../observed/terminal/output.ts')
+>('diagnosis')
 
 const CLUSTER_TOOL = /^(?:k3[ds]|kind|minikube|microk8s(?:\.\w+)?)$/
 
@@ -108,7 +111,10 @@ function hostFor(ctx: TerminalContext, terminal: Terminal, tree: FileTree, onEmp
     k: kubectl,
     ...workstationCommands(terminal, ctx.world),
   }
-  const commands = { ...known, ...helpCommands(ctx, terminal, known) }
+  const simulated = { ...known, ...helpCommands(ctx, terminal, known) }
+  const commands: typeof known = isObserved(ctx.world)
+    ? observed().observedCommands(ctx.world, terminal, simulated)
+    : simulated
   const { draw } = simulationContextOf(ctx.world)
   const files = toShellFiles(tree, () => OWNER)
   const now = () => ctx.world.now
@@ -133,7 +139,9 @@ function hostFor(ctx: TerminalContext, terminal: Terminal, tree: FileTree, onEmp
     ignoresShebang: () => isReplayingWith(ctx.world, 'lenient-scripts'),
     waitsForMissingFile: () => isReplayingWith(ctx.world, 'waiting-tail'),
     sockets: (isBash) =>
-      !isBash || isReplayingWith(ctx.world, 'no-dev-tcp') ? undefined : externalClient().externalSockets(ctx),
+      !isBash || isObserved(ctx.world) || isReplayingWith(ctx.world, 'no-dev-tcp')
+        ? undefined
+        : externalClient().externalSockets(ctx),
     interactive: true,
     columns: terminal.columns,
     rows: terminal.rows,
@@ -163,7 +171,10 @@ function resumeShell(world: World, name: string, terminal: Terminal, input: Shel
   const onFailure = terminal.failedCommands && ((failure: FailedCommand): void => void failures.push(failure))
   let { emptySelections = 0 } = terminal
   const host = hostFor(ctx, terminal, tree, () => void emptySelections++)
-  const [[shell, output], notices] = collectNotices(() => resume(terminal.shell, input, { ...host, onFailure }))
+  const [[shell, output], raised] = collectNotices(() => resume(terminal.shell, input, { ...host, onFailure }))
+  const [printed, notices] = isObserved(world)
+    ? observed().printableOutput(terminal, output.printed, raised)
+    : [output.printed, raised]
   const log = terminal.failedCommands && { failedCommands: failures.reduce(withFailure, terminal.failedCommands) }
   const next = withShellOutput(
     {
@@ -177,7 +188,7 @@ function resumeShell(world: World, name: string, terminal: Terminal, input: Shel
       lastStart: ctx.lastStart,
     },
     world.now,
-    output.printed,
+    printed,
     notices,
   )
   return runTypeAhead(wakeLater(ctx.world, name, next, output), name)
