@@ -6,16 +6,18 @@
 import { remarkTexts } from '#shared/files/report.ts'
 import { type NoteReader, noteReader } from '#shared/notes/notes.ts'
 import { withInternet } from '../engine/cluster/internet.ts'
+import { worldForTerminal } from '../engine/cluster/observed/terminal/world.ts'
 import { withoutSamples } from '../engine/cluster/presets/home-files.ts'
 import { previewImport, withImportedFiles } from '../engine/cluster/terminal/imported-files.ts'
-import type { World } from '../engine/cluster/world.ts'
+import { isObserved, type World } from '../engine/cluster/world.ts'
 import { utf8Bytes } from '../engine/std/base64.ts'
 import { counted } from '../engine/std/plural.ts'
+import { readDump } from './cluster/read-dump.ts'
 import type { Flag, ParsedArgs, Subcommand } from './command.ts'
 import { EXIT, UsageError } from './command.ts'
 import { loadInstalledDescriptions } from './descriptions.ts'
 import { readStandardInput } from './disk/files.ts'
-import { newGuard } from './guard.ts'
+import { type Guard, newGuard } from './guard.ts'
 import { liveWorld } from './live-world.ts'
 import { readFolder } from './read-folder.ts'
 import { type HostCommands, onlyHelpSettings } from './shell/host-commands.ts'
@@ -46,7 +48,9 @@ export const scriptText = (path = '-'): string =>
   path === '-' ? decodeInput(readStandardInput()!, 'the script on standard input') : readTextFile(path, 'the script')
 
 const notesFor = (args: ParsedArgs, world: World): NoteReader | undefined =>
-  args.isSet('no-notes') ? undefined : noteReader(world, args.text('lang') === 'zh-cn' ? 'zh-cn' : 'en')
+  args.isSet('no-notes') || isObserved(world)
+    ? undefined
+    : noteReader(world, args.text('lang') === 'zh-cn' ? 'zh-cn' : 'en')
 
 const LANGUAGES = ['en', 'zh-cn']
 
@@ -56,15 +60,36 @@ function hostCommandsOf(args: ParsedArgs): HostCommands {
   return onlyHelpSettings(language === 'zh-cn' ? { language } : {})
 }
 
-/** The preset's world, with the files of `--files` in its home directory. */
-function initialWorld(args: ParsedArgs): World {
+function requireValidDumpFlags({ given, text, positionals }: ParsedArgs): void {
+  const dump = text('dump')
+  const simulated = ['preset', 'seed', 'speed'].find((name) => given.includes(name))
+  if (dump === undefined && given.includes('logs'))
+    throw new UsageError('--logs reads the logs of a dump. Add --dump PATH, or remove --logs')
+  if (dump !== undefined && simulated)
+    throw new UsageError(`--dump cannot be combined with --${simulated}, because nothing is simulated in a dump`)
+  if (dump === '-' && (positionals[0] ?? '-') === '-')
+    throw new UsageError('--dump - needs a SCRIPT file, because the shell reads its commands from standard input too')
+}
+
+/** A shell on a dump fetches no URL. */
+async function clusterOf(args: ParsedArgs): Promise<World> {
+  const dump = args.text('dump')
+  if (dump === undefined) return withInternet(createWorld(args))
+  return worldForTerminal(await readDump(dump, args.isSet('logs')))
+}
+
+/** No link can replay a session on a dump. */
+const guardFor = (args: ParsedArgs): Guard => newGuard(args.text('dump') === undefined ? presetOf(args) : undefined)
+
+/** The world of the preset or the dump, with the files of `--files` in its home directory. */
+async function initialWorld(args: ParsedArgs): Promise<World> {
   const path = args.text('files')
   const imported = path === undefined ? undefined : readFolder(path)
   if (typeof imported === 'string') throw new UsageError(`cannot read --files "${path}". ${imported}`)
-  const preset = withInternet(createWorld(args))
-  if (!imported) return preset
+  const cluster = await clusterOf(args)
+  if (!imported) return cluster
   // The user's folder takes the place of the samples, so that `ls` and `*.yaml` show what they do on the user's computer.
-  const world = withoutSamples(preset)
+  const world = withoutSamples(cluster)
   const { files, remarks } = imported
   const language = args.text('lang') === 'zh-cn' ? 'zh-cn' : 'en'
   for (const text of remarkTexts(remarks, language, previewImport(world, TERMINAL, files)))
@@ -73,11 +98,12 @@ function initialWorld(args: ParsedArgs): World {
 }
 
 async function openTerminal(args: ParsedArgs, speed: number, commands: HostCommands): Promise<number> {
-  const world = initialWorld(args)
-  process.stdout.write(
-    `Simulated cluster with ${counted(world.machines.size, 'node')} (preset ${presetOf(args)}). Try \`kubectl get nodes\`, \`why\` or \`help\`. Press Ctrl-D to exit.\n`,
-  )
-  const live = liveWorld(world, speed, newGuard(presetOf(args)))
+  const world = await initialWorld(args)
+  const greeting = isObserved(world)
+    ? 'Dump of a cluster, read-only. Try `kubectl get pods -A`'
+    : `Simulated cluster with ${counted(world.machines.size, 'node')} (preset ${presetOf(args)}). Try \`kubectl get nodes\``
+  process.stdout.write(`${greeting}, \`why\` or \`help\`. Press Ctrl-D to exit.\n`)
+  const live = liveWorld(world, speed, guardFor(args))
   try {
     return await runInteractive(live, commands, notesFor(args, world))
   } finally {
@@ -86,14 +112,15 @@ async function openTerminal(args: ParsedArgs, speed: number, commands: HostComma
 }
 
 async function run(args: ParsedArgs): Promise<number> {
+  requireValidDumpFlags(args)
   loadInstalledDescriptions()
   const speed = speedOf(args)
   const commands = hostCommandsOf(args)
   const [path] = args.positionals
   if (path === undefined && process.stdin.isTTY) return openTerminal(args, speed, commands)
   const steps = readScript(scriptText(path))
-  const guard = newGuard(presetOf(args))
-  const world = initialWorld(args)
+  const guard = guardFor(args)
+  const world = await initialWorld(args)
   const readNotes = notesFor(args, world)
   const writeNotes = (current: World, isAtLineStart: boolean): void => {
     const notes = readNotes?.(current, TERMINAL)
@@ -125,6 +152,7 @@ export const shell: Subcommand = {
     ['Try kubectl on a cluster with three nodes.', 'kubefold shell'],
     ['Work on a copy of the files in the current folder.', 'kubefold shell --files .'],
     ['Run a script on a cluster with one node.', 'kubefold shell demo.sh --preset one-node'],
+    ['Explore a dump of a real cluster with kubectl and why.', 'kubefold shell --dump cluster.json'],
   ],
   commonFlags: ['files', 'preset', 'speed', 'lang'],
   pages: ['course.md'],
@@ -137,6 +165,13 @@ export const shell: Subcommand = {
       example: 'deploy',
       help: 'Copy a folder or a zip archive into the home directory. The shell works on the copy, and never changes the originals.',
     },
+    dump: {
+      value: 'PATH',
+      completion: 'file',
+      example: 'cluster.json',
+      help: 'Open a dump of a real cluster, read-only, instead of a simulated cluster. It is the output of `kubectl get -o json` or `-o yaml`, or a folder of `kubectl cluster-info dump`.',
+    },
+    logs: { help: 'Also read the end of each log in the folder of --dump.' },
     lang: {
       value: 'LANG',
       default: 'en',
