@@ -98,7 +98,7 @@ export function switchCluster(cluster: ClusterName): void {
 }
 
 /** Returns false if an editor such as `vi` has unsaved text, which is not in the session. */
-async function saveBeforeLeaving(): Promise<boolean> {
+export async function saveBeforeLeaving(): Promise<boolean> {
   const unsaved = saveOpenFile()
   if (unsaved !== undefined) notify(STRINGS[pageLanguage()].saveBeforeLeaving.replace('{name}', () => unsaved))
   // A cluster that has halted has nothing more to save, and its notice says so.

@@ -5,6 +5,7 @@
 
 import type { Fact } from '#engine/cluster/fact.ts'
 import type { ReplayRecording, Unreadable } from '#engine/cluster/history.ts'
+import type { Observation } from '#engine/cluster/observed/observation.ts'
 import type { EndedLine, HelpCounts, HelpSettings } from '#engine/cluster/terminal/help-state.ts'
 import type { PendingSearch } from '#engine/cluster/terminal/hosted-search.ts'
 import type { SourceStatus } from '#engine/cluster/terminal/traffic-command.ts'
@@ -25,6 +26,8 @@ export interface StageOrigin {
   readonly parts?: readonly string[]
   /** The scene that `preset` names. Without it, the worker fetches the scene. */
   readonly exercise?: LoadedExercise
+  /** A dump, which takes the place of the preset. */
+  readonly observation?: Observation
   /** Files for the home directory, which are applied in order before the user starts. */
   readonly manifests?: readonly (readonly [name: string, text: string])[]
 }

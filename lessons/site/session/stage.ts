@@ -101,7 +101,7 @@ const EVENTS: ClusterEvents = {
 /** The command that has opened the running cluster. */
 let firstCommand: WorkerCommand
 
-function restart(first: WorkerCommand): void {
+export function restart(first: WorkerCommand): void {
   firstCommand = first
   startClusterWorker(EVENTS)
   print('main', [], true)
@@ -125,6 +125,8 @@ export function retryDownload(): void {
   if (frame) sendCommand({ type: 'setSpeed', speed: frame.speed })
   for (const command of unapplied) sendCommand(command)
 }
+
+export const runningStage = (): Stage | undefined => stage
 
 export const runningOrigin = (): StageOrigin | undefined => stage?.origin
 

@@ -20,6 +20,12 @@ export interface OfferedPromise {
   readonly render: () => ComponentChildren
 }
 
+export interface OpenDump {
+  readonly name: string
+  /** Returns to the page's own cluster. */
+  readonly close: () => void
+}
+
 /** The UI state that the page's islands share. */
 export interface UiState {
   readonly frame: Frame | undefined
@@ -57,6 +63,8 @@ export interface UiState {
   readonly isFromLink: boolean
   /** The preset of the running cluster. */
   readonly preset: string | undefined
+  /** Set while a dump of a real cluster runs in place of the page's own. It has no session. */
+  readonly dump: OpenDump | undefined
   readonly opening: boolean
   /** `pane` is the only pane on a narrow screen. `upper` is the one above the terminal on a wide screen. */
   readonly pane: Pane
@@ -96,6 +104,7 @@ export const INITIAL_STATE: UiState = {
   hasConflict: false,
   isFromLink: false,
   preset: undefined,
+  dump: undefined,
   opening: true,
   pane: 'lesson',
   upper: 'map',

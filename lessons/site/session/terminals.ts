@@ -27,9 +27,9 @@ const suggestions = emitter<[command: string, shouldRun: boolean]>()
 
 export const onCommandSuggested = suggestions.on
 
-/** Puts a command at the prompt of the active terminal. */
+/** Puts a command at the prompt of the active terminal. It may quote a dump, so it loses its control characters. */
 export function suggestCommand(command: string, { shouldRun = false } = {}): void {
-  suggestions.emit(command, shouldRun)
+  suggestions.emit(command.replace(/[^\P{Cc}\t\n]/gu, ''), shouldRun)
   showPane('terminal')
 }
 

@@ -19,6 +19,8 @@ export function useUiState<T>(selector: (state: UiState) => T): T {
   return value
 }
 
+export const useIsDump = (): boolean => useUiState((state) => state.dump !== undefined)
+
 export const withoutSystem = (scene: Scene): Scene => ({
   ...scene,
   pods: scene.pods.filter((pod) => !isSystem(pod)),

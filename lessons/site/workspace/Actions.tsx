@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks'
 import { clockText } from '../features/time/clock-text.ts'
 import { sendCommand } from '../session/cluster-worker.ts'
 import { INITIAL_STATE } from '../session/state.ts'
-import { useUiState } from '../session/use-ui-state.ts'
+import { useIsDump, useUiState } from '../session/use-ui-state.ts'
 import { ICONS } from '../ui/icons.tsx'
 import { lazyComponent } from '../ui/lazy-component.tsx'
 import type { MenuProps } from './Menu.tsx'
@@ -26,20 +26,11 @@ function Clock({ label }: { readonly label: string }): JSX.Element {
   )
 }
 
-/** It runs before the entry's own action, which may move the focus. An entry's dialog is inside the menu, and would be hidden with it. */
-function closeOnChoice({ target, currentTarget }: JSX.TargetedMouseEvent<HTMLElement>): void {
-  if ((target as Element).closest('button:not([aria-haspopup=dialog])')) currentTarget.hidePopover()
-}
-
-export function Actions(props: MenuProps): JSX.Element {
-  const { strings, kind } = props
+function TimeControls({ strings, kind }: MenuProps): JSX.Element {
   const canUndo = useUiState(({ frame }) => frame?.undoable)
   const canWait = useUiState(({ frame }) => frame?.isViewingPast === false)
-  const isHydrated = useUiState((state) => state !== INITIAL_STATE)
-  const [needsMenu, setNeedsMenu] = useState(false)
-  const loadMenu = (): void => setNeedsMenu(true)
   return (
-    <div class="stage-actions">
+    <>
       {kind !== 'strict-exam' && (
         <button
           type="button"
@@ -56,6 +47,24 @@ export function Actions(props: MenuProps): JSX.Element {
         {strings.waitButton}
       </button>
       <Clock label={strings.timeLabel} />
+    </>
+  )
+}
+
+/** It runs before the entry's own action, which may move the focus. An entry's dialog is inside the menu, and would be hidden with it. */
+function closeOnChoice({ target, currentTarget }: JSX.TargetedMouseEvent<HTMLElement>): void {
+  if ((target as Element).closest('button:not([aria-haspopup=dialog])')) currentTarget.hidePopover()
+}
+
+export function Actions(props: MenuProps): JSX.Element {
+  const { strings } = props
+  const isDump = useIsDump()
+  const isHydrated = useUiState((state) => state !== INITIAL_STATE)
+  const [needsMenu, setNeedsMenu] = useState(false)
+  const loadMenu = (): void => setNeedsMenu(true)
+  return (
+    <div class="stage-actions">
+      {!isDump && <TimeControls {...props} />}
       <button
         type="button"
         class="more"

@@ -8,7 +8,7 @@ import { foldUpperPane, showPane } from '../session/panes.ts'
 import { copyLink } from '../session/share.ts'
 import { notify } from '../session/state.ts'
 import { showSecondTerminal } from '../session/terminals.ts'
-import { useUiState } from '../session/use-ui-state.ts'
+import { useIsDump, useUiState } from '../session/use-ui-state.ts'
 import { activityButton, useActivities } from './Activities.tsx'
 import styles from './menu.css?inline'
 import { MENU_STRINGS } from './menu-strings.ts'
@@ -100,6 +100,7 @@ function Work({ kind, language, strings, origin, isPhone }: MenuProps): JSX.Elem
 
 export function Menu(props: MenuProps): JSX.Element {
   const activities = useActivities(props)
+  const isDump = useIsDump()
   const isStrict = props.kind === 'strict-exam'
   return (
     <div class="stage-menu-groups">
@@ -113,8 +114,8 @@ export function Menu(props: MenuProps): JSX.Element {
           <MapOptions {...props} />
         </Group>
       )}
-      <Time {...props} />
-      {!isStrict && <Work {...props} />}
+      {!isDump && <Time {...props} />}
+      {!isStrict && !isDump && <Work {...props} />}
     </div>
   )
 }

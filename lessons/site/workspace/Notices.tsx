@@ -4,7 +4,7 @@ import { lastSession } from '../session/recording.ts'
 import { copyLink } from '../session/share.ts'
 import { keepThisSession, loadSavedSession, reopenWithoutLast, retryDownload } from '../session/stage.ts'
 import { dismissNotice, getState, notify } from '../session/state.ts'
-import { useUiState } from '../session/use-ui-state.ts'
+import { useIsDump, useUiState } from '../session/use-ui-state.ts'
 import { lazyComponent } from '../ui/lazy-component.tsx'
 import { ReloadButton } from '../ui/NotLoaded.tsx'
 import type { StringKey, Strings } from '../ui/strings.ts'
@@ -32,7 +32,9 @@ export function SessionNotice({ strings }: { readonly strings: Strings }) {
   const isResumed = useUiState((state) => state.isResumed)
   const isOutdated = useUiState((state) => state.isOutdated)
   const crashed = useUiState((state) => state.crashed)
-  if (crashed !== undefined)
+  const isDump = useIsDump()
+  // A dump has no session to replay, so only the error is shown.
+  if (crashed !== undefined && !isDump)
     return (
       <div class="notice crashed" role="alert">
         <p>
@@ -49,7 +51,10 @@ export function SessionNotice({ strings }: { readonly strings: Strings }) {
     )
   const howRestored = isResumed ? strings.resumed : restored ? strings.restored : undefined
   const aboutSession = isOutdated ? strings.outdated : howRestored
-  const message = notice ?? (loadError ? strings[LOAD_ERROR_MESSAGES[loadError]] : aboutSession)
+  const message =
+    (crashed && `${strings.crashed} ${crashed}`) ??
+    notice ??
+    (loadError ? strings[LOAD_ERROR_MESSAGES[loadError]] : aboutSession)
   if (message === undefined) return null
   return (
     <div class="notice" role="status">
@@ -78,13 +83,16 @@ export function ConflictNotice({ strings }: { readonly strings: Strings }) {
 }
 
 export function DownloadNotice({ strings }: { readonly strings: Strings }) {
+  const isDump = useIsDump()
   if (!useUiState((state) => state.hasDownloadFailed)) return null
   return (
     <div class="notice warning download-failed" role="alert">
       <p>{strings.downloadFailed}</p>
-      <button type="button" onClick={retryDownload}>
-        {strings.tryAgain}
-      </button>
+      {!isDump && (
+        <button type="button" onClick={retryDownload}>
+          {strings.tryAgain}
+        </button>
+      )}
       <ReloadButton />
     </div>
   )

@@ -28,7 +28,7 @@ import { showPane, showUpperPane } from '../session/panes.ts'
 import { StorageNotice } from '../session/StorageNotice.tsx'
 import { useIsPromiseShown } from '../session/shown-promise.ts'
 import { dismissNotice, getState, notify } from '../session/state.ts'
-import { useUiState } from '../session/use-ui-state.ts'
+import { useIsDump, useUiState } from '../session/use-ui-state.ts'
 import { OffersWhy } from '../session/why.ts'
 import { lazyComponent } from '../ui/lazy-component.tsx'
 import { Splitter } from '../ui/Splitter.tsx'
@@ -61,6 +61,8 @@ const TimeBar = lazyComponent(async () => (await import('../features/time/TimeBa
 const FileOfferNotice = lazyComponent(
   async () => (await import('../features/files/FileOfferNotice.tsx')).FileOfferNotice,
 )
+const DumpOffer = lazyComponent(async () => (await import('../features/dump/DumpOffer.tsx')).DumpOffer)
+const DumpHead = lazyComponent(async () => (await import('../features/dump/DumpHead.tsx')).DumpHead)
 
 function FileOffer({ strings }: { readonly strings: Strings }) {
   const hasOffer = useUiState((state) => state.fileOffer !== undefined)
@@ -112,7 +114,8 @@ function useSession(props: StageProps, showsShop: boolean): void {
     if (free && getState().pane === 'lesson') showPane('terminal')
     return closeClusters
   }, [])
-  useEffect(() => offerBrowser(kind !== 'strict-exam'), [kind])
+  const isDump = useIsDump()
+  useEffect(() => offerBrowser(kind !== 'strict-exam' && !isDump), [kind, isDump])
 }
 
 function useIsFolded({ kind, folded = false }: StageProps): boolean {
@@ -145,7 +148,11 @@ function Notices({ strings, language, kind, name }: SectionProps): JSX.Element {
         <DownloadNotice strings={strings} />
         <LazyStepNotice language={language} />
         <FileOffer strings={strings} />
-        <FileDrop strings={strings} isRefused={kind === 'strict-exam' || isPromiseShown} />
+        <FileDrop
+          strings={strings}
+          isRefused={kind === 'strict-exam' || isPromiseShown}
+          Notice={kind === 'playground' ? DumpOffer : undefined}
+        />
         <FetchNotice strings={strings} />
         <LazyTerminalSearch language={language} name={name} />
         {!isAssessment(kind) && <ConflictNotice strings={strings} />}
@@ -163,6 +170,7 @@ export function Stage(props: StageProps): JSX.Element {
   // Undefined until the help is first opened.
   const [isHelpOpen, setHelpOpen] = useState<boolean>()
   const [timelineOpener, showTimeline, closeTimeline] = useTimeline()
+  const dump = useUiState((state) => state.dump)
   const isFolded = useIsFolded(props)
   const withMap = useMapAboveTerminal(props) && !isFolded
   const hasShop = useShopOfLesson(props.shop ?? false, props.exercise) || kind === 'project'
@@ -185,8 +193,11 @@ export function Stage(props: StageProps): JSX.Element {
         <div class="notices">
           <div class="stage-head">
             {kind === 'lesson' && <ActivitySwitch {...section} />}
+            {dump && <DumpHead dump={dump} language={language} />}
             {isPhone ? actions : <Tabs {...section} />}
-            {kind === 'playground' && !isPhone && <PresetSelect strings={strings} preset={props.origin.preset} />}
+            {kind === 'playground' && !isPhone && !dump && (
+              <PresetSelect strings={strings} preset={props.origin.preset} />
+            )}
           </div>
           <Notices {...section} />
         </div>
@@ -197,7 +208,7 @@ export function Stage(props: StageProps): JSX.Element {
         <TerminalPane strings={strings} free={kind === 'playground'} />
         {hasShop && <LazyLiveShop {...props} />}
         <div class="stage-foot">
-          {timelineOpener && (
+          {timelineOpener && !dump && (
             <TimeBar
               strings={strings}
               strict={kind === 'strict-exam'}

@@ -30,6 +30,7 @@ const ALT_KEYS: Readonly<Record<string, () => void>> = {
 }
 
 const STRICT_ALT_KEYS: readonly string[] = ['Digit1', 'Digit3', 'Digit4']
+const DUMP_ALT_KEYS: readonly string[] = ['Digit1', 'Digit2', 'Digit3']
 
 const isTyping = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement && (target.isContentEditable || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName))
@@ -39,7 +40,8 @@ export function useShortcuts(help: () => void, strict: boolean): void {
     const onKey = (event: KeyboardEvent) => {
       const handler = event.altKey && !event.ctrlKey && !event.metaKey ? ALT_KEYS[event.code] : undefined
       if (handler) event.preventDefault()
-      if (!strict || STRICT_ALT_KEYS.includes(event.code)) handler?.()
+      const offered = strict ? STRICT_ALT_KEYS : getState().dump && DUMP_ALT_KEYS
+      if (!offered || offered.includes(event.code)) handler?.()
       if (event.key === '?' && !isTyping(event.target)) help()
     }
     addEventListener('keydown', onKey, { capture: true })

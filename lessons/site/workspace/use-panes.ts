@@ -10,7 +10,9 @@ import type { StageProps } from './stage-props.ts'
 export function useOfferedPanes(kind: PageKind): readonly PaneEntry[] {
   // A text, because a new list would render the workspace again for each frame.
   const applicable = useUiState((state) =>
-    PANES.flatMap(({ name, applies }) => ((applies?.(state) ?? true) ? name : [])).join(' '),
+    PANES.flatMap(({ name, applies }) => ((state.dump ? name === 'map' : (applies?.(state) ?? true)) ? name : [])).join(
+      ' ',
+    ),
   ).split(' ')
   if (kind === 'strict-exam') return PANES.filter(({ name }) => name === 'files')
   return PANES.filter(

@@ -1,5 +1,6 @@
 /** Accepts files that are dropped anywhere on a page with a workspace. The code that reads them is loaded on demand. */
 
+import type { ComponentType } from 'preact'
 import { showCluster } from '../../session/clusters.ts'
 import { setDroppedFiles } from '../../session/state.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
@@ -10,7 +11,14 @@ import { useFileDrop } from './use-file-drop.ts'
 const DropHint = lazyComponent<object>(async () => (await import('./DropHint.tsx')).DropHint)
 const ImportNotice = lazyComponent(async () => (await import('./ImportNotice.tsx')).ImportNotice)
 
-export function FileDrop({ strings, isRefused }: { readonly strings: Strings; readonly isRefused: boolean }) {
+interface FileDropProps {
+  readonly strings: Strings
+  readonly isRefused: boolean
+  /** Handles the files. By default, they are imported. */
+  readonly Notice?: ComponentType<{ readonly strings: Strings }> | undefined
+}
+
+export function FileDrop({ strings, isRefused, Notice = ImportNotice }: FileDropProps) {
   const isDragging = useFileDrop(
     (items) => void showCluster().then((isShown) => isShown && setDroppedFiles(items)),
     isRefused,
@@ -19,7 +27,7 @@ export function FileDrop({ strings, isRefused }: { readonly strings: Strings; re
   return (
     <>
       {isDragging && <DropHint />}
-      {hasFiles && <ImportNotice strings={strings} />}
+      {hasFiles && <Notice strings={strings} />}
     </>
   )
 }

@@ -6,7 +6,7 @@ import type { Language } from '../../platform/language.ts'
 export interface ChosenFile {
   readonly path: string
   /** Absent if the browser could not open it, or if it is a folder that is left out. */
-  readonly file?: File | undefined
+  readonly file?: Blob | undefined
 }
 
 export interface FileChoice {
@@ -19,7 +19,7 @@ export interface FileChoice {
 /** Only workers have it. */
 declare const FileReaderSync: new () => { readonly readAsArrayBuffer: (file: Blob) => ArrayBuffer }
 
-const sourceOf = ({ path, file }: ChosenFile): SourceFile => ({
+export const sourceOf = ({ path, file }: ChosenFile): SourceFile => ({
   path,
   size: file?.size ?? 0,
   read: () => new Uint8Array(new FileReaderSync().readAsArrayBuffer(file!)),

@@ -4,7 +4,7 @@ import { sendCommand } from '../../session/cluster-worker.ts'
 import { isEarlyLesson } from '../../session/early-lesson.ts'
 import { type Selection, select } from '../../session/state.ts'
 import { suggestCommand } from '../../session/terminals.ts'
-import { useUiState } from '../../session/use-ui-state.ts'
+import { useIsDump, useUiState } from '../../session/use-ui-state.ts'
 import { WhyButton } from '../../session/WhyButton.tsx'
 import { backendsText } from '../../ui/cluster/backend-text.ts'
 import { KindIcon } from '../../ui/cluster/KindIcon.tsx'
@@ -53,6 +53,8 @@ const COMMANDS: Readonly<Record<string, readonly string[]>> = {
   persistentvolumeclaims: ['kubectl describe pvc $'],
 }
 
+const worksInDump = (command: string): boolean => /^kubectl (get|describe) (?!.*--watch)/.test(command)
+
 function SuggestedCommands({
   resource,
   key_,
@@ -62,9 +64,11 @@ function SuggestedCommands({
   readonly key_: string
   readonly strings: Strings
 }) {
+  const isDump = useIsDump()
+  const patterns = (COMMANDS[resource] ?? []).filter((pattern) => !isDump || worksInDump(pattern))
   return (
     <ul class="proposals" aria-label={strings.typeIt}>
-      {(COMMANDS[resource] ?? []).map((pattern) => {
+      {patterns.map((pattern) => {
         const command = pattern.replace('$', nameIn(key_)).replace(/ -- |$/, `${flagsFor(key_)}$&`)
         return (
           <li key={pattern}>
@@ -110,6 +114,7 @@ function PodSummary({ pod, strings }: { readonly pod: PodView; readonly strings:
 }
 
 function NodeSummary({ node, strings }: { readonly node: NodeView; readonly strings: Strings }) {
+  const isDump = useIsDump()
   const command = `${node.powered ? 'poweroff' : 'poweron'} ${node.name}`
   return (
     <dl>
@@ -119,16 +124,18 @@ function NodeSummary({ node, strings }: { readonly node: NodeView; readonly stri
       <dd>{node.address}</dd>
       {node.taints.length > 0 && <dt>Taints</dt>}
       {node.taints.length > 0 && <dd>{node.taints.join(', ')}</dd>}
-      <dd class="wide">
-        <button
-          type="button"
-          class={node.powered ? 'danger' : ''}
-          title={command}
-          onClick={() => sendCommand({ type: 'enter', lines: [command] })}
-        >
-          {node.powered ? strings.killNode : strings.bootNode}
-        </button>
-      </dd>
+      {!isDump && (
+        <dd class="wide">
+          <button
+            type="button"
+            class={node.powered ? 'danger' : ''}
+            title={command}
+            onClick={() => sendCommand({ type: 'enter', lines: [command] })}
+          >
+            {node.powered ? strings.killNode : strings.bootNode}
+          </button>
+        </dd>
+      )}
     </dl>
   )
 }
@@ -151,13 +158,17 @@ const replicaSetFields = (
   ...(isEarlyLesson() ? [] : [[strings.revision, revision || strings.none] as const]),
 ]
 
-const serviceFields = ({ type, address, ports, endpoints }: ServiceView, strings: Strings): Fields => [
+const serviceFields = (
+  { type, address, ports, endpoints, hasUnreadEndpoints }: ServiceView,
+  strings: Strings,
+): Fields => [
   [strings.type, type],
   [strings.address, address],
   [strings.ports, ports],
   [
     strings.endpoints,
-    endpoints.map(({ pod, ready }) => nameIn(pod) + (ready ? '' : ` (${strings.notReady})`)).join(', ') || strings.none,
+    endpoints.map(({ pod, ready }) => nameIn(pod) + (ready ? '' : ` (${strings.notReady})`)).join(', ') ||
+      (hasUnreadEndpoints ? inspectorStrings().notInDump : strings.none),
   ],
 ]
 
@@ -216,7 +227,8 @@ function eventsOf(pod: PodView | undefined): readonly PodEvent[] {
 function Questions({ selected, strings }: { readonly selected: Selection; readonly strings: Strings }) {
   const { resource, key } = selected
   const pod = useUiState((state) => state.scene)?.pods.find((view) => view.key === key)
-  const events = resource === 'pods' ? eventsOf(pod) : []
+  const isDump = useIsDump()
+  const events = resource === 'pods' && !isDump ? eventsOf(pod) : []
   return (
     <p class="why-questions">
       {(resource !== 'pods' || pod) && (
@@ -256,6 +268,7 @@ export function Inspector({ strings }: { readonly strings: Strings }) {
   const selected = useUiState((state) => state.selected)
   const [chosenTab, setChosenTab] = useState<Tab>('summary')
   const element = useFocusWhileOpen(selected)
+  const isDump = useIsDump()
   if (!selected) return null
   const { resource, key } = selected
   const kind = KINDS[resource] ?? resource
@@ -276,7 +289,7 @@ export function Inspector({ strings }: { readonly strings: Strings }) {
         <div class="inspector-name">
           <KindIcon kind={kind} /> <span class="kind">{kind}</span> <strong>{nameIn(key)}</strong>
         </div>
-        {url && (
+        {url && !isDump && (
           <button type="button" class="open-in-browser" onClick={() => openInBrowser(url)}>
             {words.openInBrowser}
           </button>

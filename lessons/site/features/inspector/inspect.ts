@@ -4,7 +4,7 @@ import { controllerOf, type KubeObject } from '#engine/api/object.ts'
 import type { Pod } from '#engine/api/types.generated.ts'
 import { act } from '#engine/cluster/run.ts'
 import { newTerminal } from '#engine/cluster/terminal/terminal.ts'
-import { terminalOf, type World, withTerminal } from '#engine/cluster/world.ts'
+import { isObserved, terminalOf, type World, withTerminal } from '#engine/cluster/world.ts'
 import { objectsBetween } from '#engine/etcd/store.ts'
 import type { JsonValue } from '#engine/std/json-value.ts'
 import { sortedValues } from '#engine/std/sorted.ts'
@@ -54,7 +54,11 @@ function runKubectl(world: World, command: string): Inspection {
   const printed = sortedValues(terminalOf(after, TERMINAL).printed)
   const textOf = (wanted: string): string =>
     printed.flatMap(({ stream, text }) => (stream === wanted ? text : [])).join('')
-  return { command, output: textOf('stdout'), errors: textOf('stderr') }
+  const output = textOf('stdout')
+  const errors = textOf('stderr')
+  // The warning says what a dump may lack, which a description would show as `<none>`.
+  const showsWarning = isObserved(world) && output !== '' && command.startsWith('kubectl describe')
+  return { command, output: showsWarning ? errors + output : output, errors }
 }
 
 /** The flag is there for `default` too, because the learner's context may have another namespace. */
@@ -94,7 +98,8 @@ function logsOf(world: World, object: KubeObject, choice: LogChoice): Inspection
   const container = containers.find((name) => name === choice.container) ?? (pod && defaultContainer(pod))
   const names = pods.map(({ metadata }) => metadata.name!)
   const logs = { pods: names, hasAllPods, containers, pod: pod?.metadata.name, container, previous: choice.previous }
-  if (pods.length === 0) return { command: '', output: '', errors: '', logs }
+  // A dump may lack the Pods, and kubectl says so.
+  if (pods.length === 0 && !isObserved(world)) return { command: '', output: '', errors: '', logs }
   const words = [
     `kubectl logs ${pod?.metadata.name ?? referenceTo(object)}${namespaceFlag(object)}`,
     !pod && '--all-pods --prefix --ignore-errors',

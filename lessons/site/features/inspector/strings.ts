@@ -8,6 +8,7 @@ const EN = {
   sameCommand: 'In the terminal:',
   noEvents: 'This object has no Events. The cluster keeps an Event for one hour.',
   noPods: 'This workload has no Pods, so there is no log. Its Events may say why.',
+  notInDump: 'not in the dump',
   emptyLog: 'The log is empty.',
   removedLog:
     'This container has exited and has not restarted yet, so its log is still the current one. Clear this option to read it.',
@@ -24,6 +25,7 @@ const ZH_CN: typeof EN = {
   sameCommand: '对应的命令：',
   noEvents: '该对象没有事件（Event）。集群只保留最近一小时的事件。',
   noPods: '该工作负载没有 Pod，因此没有日志。可以在它的事件中查找原因。',
+  notInDump: '不在转储中',
   emptyLog: '日志为空。',
   removedLog: '这个容器已经退出，但还没有重启，所以它的日志仍是当前日志。取消勾选此选项即可查看。',
   container: '容器',

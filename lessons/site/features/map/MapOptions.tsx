@@ -2,7 +2,7 @@
 import type { JSX } from 'preact'
 import { useContext } from 'preact/hooks'
 import { showSystem } from '../../session/state.ts'
-import { useUiState } from '../../session/use-ui-state.ts'
+import { useIsDump, useUiState } from '../../session/use-ui-state.ts'
 import { OffersWhy } from '../../session/why.ts'
 import type { MapProps } from './MapPane.tsx'
 import { MAP_STRINGS } from './strings.ts'
@@ -13,7 +13,8 @@ export function MapOptions({ language, ...settings }: MapProps): JSX.Element {
   const strings = MAP_STRINGS[language]
   const { view, topic } = useSubject(settings)
   const showsSystem = useUiState((state) => state.system)
-  const offersTopics = useContext(OffersWhy)
+  const isDump = useIsDump()
+  const offersTopics = useContext(OffersWhy) && !isDump
   const switchView = (): void => chooseSubject({ view: view === 'nodes' ? 'applications' : 'nodes' })
   const chooseTopic = (name: string): void => chooseSubject({ topic: TOPICS.find((known) => known === name) })
   return (

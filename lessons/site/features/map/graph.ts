@@ -252,7 +252,9 @@ function wiresOf(inputs: Inputs): readonly Wire[] {
     workloadsBehind(inputs, service).map((workload): Wire => {
       const ends = { from: serviceId(service.key), to: objectId(workload) }
       const pods = new Set(podsOf(workload).map(({ key }) => key))
-      const isReady = service.endpoints.some(({ pod, ready }) => ready && pods.has(pod))
+      const isReady = service.hasUnreadEndpoints
+        ? workload.ready > 0
+        : service.endpoints.some(({ pod, ready }) => ready && pods.has(pod))
       const isClosed = between(inputs, ends.from, ends.to) !== undefined || service.isUnhealthy
       return { ...ends, type: 'endpoints', state: isReady ? (isClosed ? 'failing' : 'ready') : 'unready' }
     }),

@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { isStopped } from '../../platform/failures.ts'
 import { queriesOf } from '../../session/cluster-worker.ts'
 import { getState, subscribe } from '../../session/state.ts'
-import { useScene, useUiState } from '../../session/use-ui-state.ts'
+import { useIsDump, useScene, useUiState } from '../../session/use-ui-state.ts'
 import type { Scene } from '../../ui/cluster/scene.ts'
 import { type MapConnections, type MapObjects, objectId } from './model.ts'
 import type { Topic } from './topics.ts'
@@ -11,6 +11,8 @@ import type { Topic } from './topics.ts'
 const mapConnectionQueries = queriesOf<typeof import('./connection-queries.ts')>('map/connection-queries')
 
 const mapQueries = queriesOf<typeof import('./queries.ts')>('map/queries')
+
+const dumpQueries = queriesOf<typeof import('./dump-queries.ts')>('map/dump-queries')
 
 /** The use of CPU and the age of a Pod change without a write. */
 const CLUSTER_MILLIS = 2000
@@ -70,8 +72,11 @@ export function useMapObjects(isVisible: boolean, topic: Topic | undefined): Map
   const whole = useUiState((state) => state.scene)
   const isTroubled = whole?.members !== undefined || whole?.pods.some(({ isUnhealthy }) => isUnhealthy) === true
   const hasTraffic = useUiState((state) => Boolean(state.frame?.traffic?.length))
-  const isNeeded = visible !== undefined && (isTroubled || hasTraffic || topic !== undefined || hasContent(visible))
-  const answer = useAnswer(() => mapQueries.objects(topic), isNeeded && isVisible, 60, topic)
+  const isDump = useIsDump()
+  const isNeeded =
+    visible !== undefined && (isDump || isTroubled || hasTraffic || topic !== undefined || hasContent(visible))
+  const ask = (): Promise<MapObjects> => (getState().dump ? dumpQueries.objects() : mapQueries.objects(topic))
+  const answer = useAnswer(ask, isNeeded && isVisible, 60, topic)
   const empty = useMemo(
     () => visible && { scene: visible, workloads: [], nodes: [], failingComponents: [], senders: [] },
     [visible],
@@ -97,7 +102,14 @@ export function useConnections(objects: MapObjects | undefined, isWanted: boolea
   const hasServices = (useScene()?.services.length ?? 0) > 0
   // No other topic changes the answer, and asking again would take the wires away for a moment.
   const topic = objects?.details?.topic === 'policies' ? 'policies' : undefined
-  const answer = useAnswer(() => mapConnectionQueries.connections(topic), isWanted && hasServices, 1000, topic)
+  // Only a simulation can try a connection.
+  const isDump = useIsDump()
+  const answer = useAnswer(
+    () => mapConnectionQueries.connections(topic),
+    isWanted && hasServices && !isDump,
+    1000,
+    topic,
+  )
   const last = useRef(NO_CONNECTIONS)
   return useMemo(() => {
     const isKnown = typeof answer === 'object' && objects !== undefined

@@ -16,7 +16,7 @@ import {
   printNote,
   suggestCommand,
 } from '../../session/terminals.ts'
-import { useUiState } from '../../session/use-ui-state.ts'
+import { useIsDump, useUiState } from '../../session/use-ui-state.ts'
 import { WhyButton } from '../../session/WhyButton.tsx'
 import { OffersWhy } from '../../session/why.ts'
 import type { Scene } from '../../ui/cluster/scene.ts'
@@ -233,7 +233,9 @@ const STARTER_COMMANDS = [
 
 /** Suggested first commands, shown until the user has done something. */
 function Starters({ strings }: { readonly strings: Strings }) {
-  const isUntouched = useUiState(({ frame }) => frame !== undefined && !frame.undoable && !frame.redoable)
+  const isUntouched = useUiState(
+    ({ frame, dump }) => frame !== undefined && !dump && !frame.undoable && !frame.redoable,
+  )
   if (!isUntouched) return null
   return (
     <p class="starters">
@@ -254,7 +256,8 @@ function FailedLine({ strings, names }: { readonly strings: Strings; readonly na
     second: useUiState(({ frame }) => frame?.second.hasFailed),
   }
   const offersWhy = useContext(OffersWhy)
-  const terminal = offersWhy ? names.find((name) => failed[name]) : undefined
+  const isDump = useIsDump()
+  const terminal = offersWhy && !isDump ? names.find((name) => failed[name]) : undefined
   const place = names.length > 1 ? `${strings.terminal} ${terminal === 'main' ? 1 : 2} · ` : ''
   return (
     <div class="failed-line" aria-live="polite">

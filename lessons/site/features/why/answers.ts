@@ -58,7 +58,7 @@ function findingsFor(world: World, question: WhyQuestion): Findings | undefined 
   return object && findingsAbout(world, { type: 'named', objects: [object] }, [object])
 }
 
-function pageAnswer(chain: Chain, language: Language): PageAnswer {
+export function pageAnswer(chain: Chain, language: Language): PageAnswer {
   const answer = answerOf(chain, language)
   return { ...answer, lessonTitle: getOwn(LESSON_TITLES, answer.lesson)?.[language === 'en' ? 0 : 1] ?? answer.lesson }
 }

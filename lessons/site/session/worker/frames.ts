@@ -8,7 +8,7 @@ import { networkPart } from '#engine/cluster/lazy-routes.ts'
 import { pendingSearchesOf } from '#engine/cluster/terminal/hosted-search.ts'
 import type { PrintedText, Terminal } from '#engine/cluster/terminal/terminal.ts'
 import { hasLastLineFailed, promptOf } from '#engine/cluster/terminal/terminal.ts'
-import type { World } from '#engine/cluster/world.ts'
+import { isObserved, type World } from '#engine/cluster/world.ts'
 import { editorIn } from '#engine/shell/commands/editors.ts'
 import { isIdle } from '#engine/shell/state.ts'
 import { lazyPart } from '#engine/std/part.ts'
@@ -75,6 +75,10 @@ const isSameOutput = (one: PrintedText | undefined, other: PrintedText | undefin
 
 export const chineseOutput = lazyPart<typeof import('../chinese/terminal.ts')>('chinese')
 
+export const dumps = lazyPart<
+  typeof import('#engine/cluster/observed/terminal/world.ts') & typeof import('../../ui/cluster/observed-scene.ts')
+>('dump')
+
 /** The new output. Returns all of it if the output already sent was undone. */
 function printedSince(terminal: Terminal, sent: SentOutput, { helpSettings }: Session): Frame['printed'] {
   const { printed } = terminal
@@ -109,7 +113,7 @@ function baseFrame(
   sent: SentState,
 ): Omit<Frame, keyof TerminalFrame | 'second'> {
   return {
-    now: viewedWorld.now,
+    now: viewedWorld.observedAt ?? viewedWorld.now,
     start: startTimeOf(history),
     end: history.world.now,
     isViewingPast: viewedTime !== undefined,
@@ -140,6 +144,8 @@ export function frameOf(session: Session, sent: SentState, includeScene = true):
   const [secondFrame, second] = terminalFrame(terminalIn(viewedWorld, 'second'), sent.second, session)
   const { faults, controlPlane } = viewedWorld
   const isSceneCurrent = store === sent.store && faults === sent.faults && controlPlane === sent.controlPlane
+  // The page gets no recording of a dump, so it has nothing to save or to put into a link.
+  const isDump = isObserved(viewedWorld)
   const sendsScene = includeScene && !isSceneCurrent
   const frame: Frame = {
     ...baseFrame(session, sent),
@@ -147,10 +153,12 @@ export function frameOf(session: Session, sent: SentState, includeScene = true):
     ...(session.catchUp ? { catchUp: 'running' } : lastJump(session) && { catchUp: 'ended' }),
     second: { ...secondFrame, isUsed: second.number > 0 },
     ...(sendsScene && {
-      scene: sceneOf(viewedWorld, activityOf(viewedWorld, sent.from, session.helpSettings?.language)),
+      scene: isDump
+        ? dumps().observedScene(viewedWorld)
+        : sceneOf(viewedWorld, activityOf(viewedWorld, sent.from, session.helpSettings?.language)),
     }),
     ...(stepped !== undefined && { stepped }),
-    ...(history.actions !== sent.actions && { shared: sharedFrom(history) }),
+    ...(history.actions !== sent.actions && !isDump && { shared: sharedFrom(history) }),
   }
   const sceneInputs = sendsScene ? { store, faults, controlPlane } : {}
   return [frame, { ...sent, ...sceneInputs, main, second, editingIn: frame.editingIn, actions: history.actions }]

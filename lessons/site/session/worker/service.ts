@@ -16,7 +16,7 @@ import { loadPart, withParts } from '../../platform/parts.ts'
 import { pageEvents } from '../../platform/worker-server.ts'
 import type { ClusterEvents, StageOrigin, WorkerCommand } from '../messages.ts'
 import { fetchExercise, registerExercise } from './exercise-store.ts'
-import { chineseOutput, frameOf, initialSentState, progressOf, type SentState } from './frames.ts'
+import { chineseOutput, dumps, frameOf, initialSentState, progressOf, type SentState } from './frames.ts'
 import { pathOf, terminalOfFile } from './home.ts'
 import { initialWorldFor, initialWorldOf } from './initial-world.ts'
 import { answerFetchRequest, fetchIfAllowed, forgetDenials } from './internet.ts'
@@ -100,8 +100,8 @@ function online(now: Session): Session {
   return history.world.isOnline ? now : { ...now, history: { ...history, world: withInternet(history.world) } }
 }
 
-function begin({ preset, seed, manifests }: StageOrigin): void {
-  const world = initialWorldOf(preset, seed, manifests)
+function begin({ preset, seed, manifests, observation }: StageOrigin): void {
+  const world = observation ? dumps().worldForTerminal(observation) : initialWorldOf(preset, seed, manifests)
   if (world) startSession(beginSession(preset, seed, withInternet(world)), world)
   else page.refused('no-such-cluster')
 }

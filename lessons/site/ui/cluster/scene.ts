@@ -18,7 +18,7 @@ import { CONTROL_PLANE_NODE_ROLE, REVISION_ANNOTATION, ZONE_LABEL } from '#engin
 import { viewOf } from '#engine/client/view.ts'
 import { SHARED_INFORMERS } from '#engine/cluster/watch-dispatch.ts'
 import { simulationContextOf, type World } from '#engine/cluster/world.ts'
-import { getObject, listObjects, objectsByIndex, type Store } from '#engine/etcd/store.ts'
+import { getObject, lenientStore, listObjects, objectsByIndex, type Store } from '#engine/etcd/store.ts'
 import { podStatusText } from '#engine/kinds/core/pod/table.ts'
 import { memoize } from '#engine/std/cache.ts'
 import { hasSorted, sortedEntries, sortedKeys } from '#engine/std/sorted.ts'
@@ -114,6 +114,8 @@ export interface ServiceView extends Health {
   readonly ports: string
   /** The backing Pods, by key. */
   readonly endpoints: readonly { readonly pod: string; readonly ready: boolean }[]
+  /** A dump lacks its EndpointSlices or its Pods. */
+  readonly hasUnreadEndpoints?: true
 }
 
 export interface ClaimView extends Health {
@@ -390,4 +392,4 @@ export function sceneOf(world: World, activityLog: readonly ActivityEntry[]): Sc
 }
 
 export const objectAt = (world: World, resource: string, key: string): KubeObject | undefined =>
-  getObject(world.server.store, resource, key)
+  getObject(lenientStore(world.server.store), resource, key)

@@ -135,9 +135,14 @@ export function drawingByNode(unsorted: MapContext): Drawing {
   const linked = new Set(shown.flatMap(({ wire }) => [wire.from, wire.to]))
   const clients = clientsOf(context)
   const tray: Area = { id: 'unscheduled', kind: 'Area', name: strings.unscheduled, tone: 'idle', boxes: [] }
-  const waiting = withPods(context, tray, (pod) => nodes.every(({ name }) => name !== pod.node))
+  const { unreadNodes = [] } = objects
+  const nodeNames = [...nodes.map(({ name }) => name), ...unreadNodes]
+  const waiting = withPods(context, tray, (pod) => !nodeNames.includes(pod.node))
   const machines: readonly Item[] = [
     ...nodes.map((node) => nodeArea(context, node)),
+    ...unreadNodes.map((name) =>
+      withPods(context, { id: `machine ${name}`, kind: 'Area', name, boxes: [] }, (pod) => pod.node === name),
+    ),
     ...(objects.unjoined ?? []).map((machine) => machineArea(context, machine)),
     ...(waiting.boxes.length > 0 ? [waiting] : []),
   ]

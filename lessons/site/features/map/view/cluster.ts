@@ -17,10 +17,10 @@ function componentBoxes({ objects, strings }: MapContext): readonly Box[] {
   }))
 }
 
-/** The topic of components draws them on their nodes instead, if they run on nodes. */
+/** The topic of components draws them on their nodes instead, if they run on nodes. A dump does not tell how they are. */
 function drawsControlPlane({ objects, topic, showsControlPlane, showsSystem }: MapContext): boolean {
   const isOnNodes = topic === 'components' && objects.scene.members !== undefined
-  return (showsControlPlane || showsSystem) && !isOnNodes && !objects.isUninitialized
+  return (showsControlPlane || showsSystem) && !isOnNodes && !objects.isUninitialized && !objects.unreadNodes
 }
 
 export function controlPlaneRow(context: MapContext): readonly Area[] {

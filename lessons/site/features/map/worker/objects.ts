@@ -153,8 +153,7 @@ const unjoinedMachines = ({ machines, faults }: World, { nodes }: Scene): readon
       runsKubelet: Boolean(kubelet.running || kubelet.disconnected),
     }))
 
-export function mapObjectsOf(world: World, topic?: Topic): MapObjects {
-  const scene = sceneOf(world, [])
+export function mapObjectsOf(world: World, topic?: Topic, scene: Scene = sceneOf(world, [])): MapObjects {
   const workloads = workloadsOf(world, scene)
   return {
     scene,

@@ -1,0 +1,78 @@
+import { strToU8, zipSync } from 'fflate'
+import { expect, test, vi } from 'vitest'
+import { worldForTerminal } from '#engine/cluster/observed/terminal/world.ts'
+import '#engine/parts/index.ts'
+import { SAMPLE_OBJECTS, sampleDump } from '../../../../tests/helpers/sample-dump.ts'
+import { inspect } from '../inspector/inspect.ts'
+import { graphOf } from '../map/graph.ts'
+import { MAP_STRINGS } from '../map/strings.ts'
+import { observedMapObjects } from '../map/worker/observed.ts'
+import { answerObserved } from '../why/observed-answers.ts'
+import { MAX_DUMP_MIB } from './limit.ts'
+import { findDump, readDump } from './read-dump.ts'
+
+const readSizes: number[] = []
+
+/** Only a browser's workers can read a Blob synchronously. */
+vi.stubGlobal(
+  'FileReaderSync',
+  class {
+    readAsArrayBuffer({ bytes }) {
+      readSizes.push(bytes.length)
+      return bytes
+    }
+  },
+)
+
+const blobOf = (bytes) => ({ bytes, size: bytes.length, slice: (from, to) => blobOf(bytes.subarray(from, to)) })
+
+const chosen = (path, text) => [{ path, file: blobOf(typeof text === 'string' ? strToU8(text) : text) }]
+
+const worldOf = (items) => worldForTerminal(readDump(chosen('cluster.json', sampleDump(items))))
+
+test('a dump is recognised in a file and in an archive, and a manifest is none', () => {
+  expect(findDump(chosen('a.json', sampleDump()))).toEqual({ name: 'a.json', isTooLarge: false, hasLogs: false })
+  expect(findDump(chosen('prod.zip', zipSync({ 'a.json': strToU8(sampleDump()) })))?.name).toBe('prod')
+  expect(findDump(chosen('a.yaml', 'apiVersion: v1\nkind: Pod\nstatus:\n  phase: Running\n'))).toBeDefined()
+  expect(findDump(chosen('a.yaml', 'apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nstatus: {}\n'))).toBeUndefined()
+})
+
+test('of a dump that is too large, only the beginning is read', () => {
+  const large = chosen('a.json', sampleDump().padEnd(MAX_DUMP_MIB * 2 ** 20 + 1))
+  readSizes.length = 0
+  expect(findDump(large)?.isTooLarge).toBe(true)
+  expect(readDump(large)).toContain('larger than')
+  expect(readSizes).toEqual([65_536])
+})
+
+const INGRESS = {
+  apiVersion: 'networking.k8s.io/v1',
+  kind: 'Ingress',
+  metadata: { name: 'entry', namespace: 'shop', resourceVersion: '1' },
+  spec: { defaultBackend: { service: { name: 'gone', port: { number: 80 } } } },
+}
+
+function problemsOnMap(items) {
+  const connections = { connections: [], isolated: [], complaints: [] }
+  const { cards } = graphOf(observedMapObjects(worldOf(items)), connections, MAP_STRINGS.en)
+  return cards.filter(({ problems }) => problems.length > 0).map(({ name }) => name)
+}
+
+test('the map calls an object missing only if its list is in the dump', () => {
+  expect(problemsOnMap(SAMPLE_OBJECTS)).toEqual(['till-0'])
+  expect(problemsOnMap([INGRESS])).toEqual([])
+  expect(problemsOnMap([INGRESS, ...SAMPLE_OBJECTS])).toEqual(['entry', 'till-0'])
+  expect(observedMapObjects(worldOf(SAMPLE_OBJECTS))).toMatchObject({ unreadNodes: ['worker-a'], unjoined: [] })
+})
+
+test('the inspector and "Why?" say what the dump lacks', () => {
+  const world = worldOf(SAMPLE_OBJECTS)
+  const pod = { resource: 'pods', key: 'shop/till-0' }
+  const deployment = { resource: 'deployments.apps', key: 'shop/ledger' }
+  expect(inspect(world, { ...pod, as: 'describe' })?.output).toMatch(/^Warning: .* may lack events/)
+  expect(inspect(world, { ...pod, as: 'events' })?.errors).toContain('the dump does not list the events')
+  expect(inspect(world, { ...deployment, as: 'logs' })?.errors).toContain('this dump has no logs')
+  expect(inspect(world, { resource: 'nodes', key: 'worker-a', as: 'yaml' })).toBeUndefined()
+  expect(answerObserved(world, { type: 'object', ...pod }, 'en').hasProblem).toBe(true)
+  expect(answerObserved(world, { type: 'object', ...deployment }, 'en').headline).toContain('What was not read')
+})
