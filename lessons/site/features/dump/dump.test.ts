@@ -4,8 +4,9 @@ import { worldForTerminal } from '#engine/cluster/observed/terminal/world.ts'
 import '#engine/parts/index.ts'
 import { SAMPLE_OBJECTS, sampleDump } from '../../../../tests/helpers/sample-dump.ts'
 import { inspect } from '../inspector/inspect.ts'
-import { graphOf } from '../map/graph.ts'
 import { MAP_STRINGS } from '../map/strings.ts'
+import { mapContextOf } from '../map/view/context.ts'
+import { noteOf } from '../map/view/note.ts'
 import { observedMapObjects } from '../map/worker/observed.ts'
 import { answerObserved } from '../why/observed-answers.ts'
 import { MAX_DUMP_MIB } from './limit.ts'
@@ -52,11 +53,20 @@ const INGRESS = {
   spec: { defaultBackend: { service: { name: 'gone', port: { number: 80 } } } },
 }
 
-function problemsOnMap(items) {
-  const connections = { connections: [], isolated: [], complaints: [] }
-  const { cards } = graphOf(observedMapObjects(worldOf(items)), connections, MAP_STRINGS.en)
-  return cards.filter(({ problems }) => problems.length > 0).map(({ name }) => name)
-}
+const mapOf = (items) =>
+  mapContextOf({
+    objects: observedMapObjects(worldOf(items)),
+    connections: { connections: [], isolated: [], complaints: [] },
+    strings: MAP_STRINGS.en,
+    offersHelp: true,
+  })
+
+const problemsOnMap = (items) => mapOf(items).cards.flatMap(({ name, problems }) => (problems.length > 0 ? name : []))
+
+test('the map does not take a dump without nodes for a cluster without nodes', () => {
+  expect(noteOf(mapOf(SAMPLE_OBJECTS))).toBe('Namespace shop')
+  expect(noteOf(mapOf([{ apiVersion: 'v1', kind: 'ConfigMap', metadata: INGRESS.metadata }]))).toContain('The dump')
+})
 
 test('the map calls an object missing only if its list is in the dump', () => {
   expect(problemsOnMap(SAMPLE_OBJECTS)).toEqual(['till-0'])

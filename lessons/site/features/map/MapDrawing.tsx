@@ -9,6 +9,7 @@ import type { MapView } from './MapPane.tsx'
 import { objectId, podsOf } from './model.ts'
 import type { MapContext } from './view/context.ts'
 import { type FittedDrawing, fittedDrawing, type Room } from './view/fit.ts'
+import { noteOf } from './view/note.ts'
 import { objectWithId, WhyMarks } from './WhyMarks.tsx'
 import '../../../shared/drawing/drawing.css'
 import './map.css'
@@ -22,12 +23,6 @@ interface MapDrawingProps {
   readonly view: MapView
   readonly pane: Room
   readonly language: Language
-}
-
-function noteOf({ objects, cards, topic, namespaces: [main = 'default'], strings }: MapContext): string | undefined {
-  if (objects.scene.nodes.length === 0) return objects.isUninitialized ? strings.noControlPlane : strings.noNodes
-  if (cards.length === 0) return topic ? undefined : strings.noWorkloads
-  return main === 'default' ? undefined : `${strings.namespace} ${main}`
 }
 
 /** While Pods start or end, the drawing does not go back to more detail, which it might have to give up again at once. */

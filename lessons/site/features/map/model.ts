@@ -135,7 +135,7 @@ export interface MapObjects {
   readonly workloads: readonly Workload[]
   readonly nodes: readonly NodeDetails[]
   readonly unjoined?: readonly UnjoinedMachine[]
-  /** The nodes that the Pods of a dump name, and that are not in it. */
+  /** Set only for a dump: the nodes that its Pods name, and that are not in it. */
   readonly unreadNodes?: readonly string[]
   /** No control plane has been created yet, so none of its components has failed. */
   readonly isUninitialized?: boolean

@@ -86,6 +86,8 @@ function drawnWires(context: MapContext, wire: Wire): readonly DrawnWire[] {
   const card = context.cards.find(({ id }) => id === wire.to)
   if (wire.type !== 'endpoints' || card?.type !== 'workload')
     return [{ ...wire, links: [linkOf(fromOnlyUser(context, wire))] }]
+  const from = context.cards.find(({ id }) => id === wire.from)
+  if (from?.type === 'service' && from.service?.hasUnreadEndpoints) return [{ ...wire, links: [linkOf(wire)] }]
   const owned = ownedGroups(context, card).map(({ owner, pods }) => ({ to: objectId(owner!), pods }))
   return (owned.length > 0 ? owned : [{ to: wire.to, pods: podsOf(card.workload) }]).map(({ to, pods }) => {
     const toPods = endpointLinks(context, wire, pods)
