@@ -20,12 +20,13 @@ import type { ClientFact } from '../client/component.ts'
 import type { ApiRequest, Change } from '../client/controller.ts'
 import { LEASE_NAMESPACE, LEASES } from '../kinds/core/node/node.ts'
 import { isPodTerminal } from '../kinds/core/pod/pod-state.ts'
+import { jsonEquals } from '../std/json-value.ts'
+import { lazyPart } from '../std/part.ts'
 import { sortedKeys, visitSorted } from '../std/sorted.ts'
 import { type Millis, microTimestamp, seconds, timestamp } from '../std/time.ts'
 import { LEASE_SECONDS, leaseRenewTime } from './heartbeat.ts'
 import { withUpdatedPod } from './kubelet/allocation/resize.ts'
 import { readManifests, withStaticPods } from './kubelet/config/static-pods.ts'
-import { syncExtendedResources } from './kubelet/lifecycle/extended-resources.ts'
 import { type Rejections, readmissionFailures, rejectRunningPod } from './kubelet/lifecycle/readmission.ts'
 import { handlePodAddition } from './kubelet/pod-handlers.ts'
 import {
@@ -275,13 +276,32 @@ function recordReboot(ctx: NodeContext): void {
   recordEvent(ctx, nodeReference(ctx), 'Warning', 'Rebooted', message)
 }
 
+const editedStatus = lazyPart<typeof import('./kubelet/status/edited-node-status.ts')>('host')
+
+/** The kubelet leaves these alone after it has started, so a change is another client's edit. */
+const STABLE_FIELDS = ['capacity', 'allocatable', 'addresses', 'daemonEndpoints', 'nodeInfo'] as const
+
+const conditionIn = ({ conditions }: NodeStatus, name: string): string | undefined =>
+  conditions?.find(({ type }) => type === name)?.status
+
+/** `Unknown` comes from the node controller, and is corrected when the kubelet reconnects. */
+function undoStatusEdits(ctx: NodeContext, { status: old = {} }: Node, node: Node): void {
+  const { status = {} } = node
+  if (old === status || !ctx.machine.kubelet.running) return
+  // A kubelet that was restarted on its host may have missed an edit.
+  if (ctx.machine.services || STABLE_FIELDS.some((field) => !jsonEquals(old[field], status[field])))
+    editedStatus().correctNodeStatus(ctx, node)
+  for (const own of nodeConditions(ctx.machine, ctx.env.now))
+    if (![own.status, conditionIn(old, own.type), 'Unknown'].includes(conditionIn(status, own.type)))
+      scheduleNodeStatusUpdate(ctx)
+}
+
 /** Handles a Node update. Once the Pod CIDR is assigned, Flannel starts and the Node becomes Ready. */
-export function onNodeChange(ctx: NodeContext, { after: node }: Change): void {
+export function onNodeChange(ctx: NodeContext, { before, after: node }: Change): void {
   if (!node) return
   syncNodeUid(ctx, node)
-  const { spec, status } = node as Node
-  const hasNewResources = Object.keys(status?.capacity ?? {}).length > Object.keys(status?.allocatable ?? {}).length
-  if (hasNewResources) syncExtendedResources(ctx, node)
+  const { spec } = node as Node
+  if (before) undoStatusEdits(ctx, before as Node, node as Node)
   const podCidr = spec?.podCIDR
   const { network, kubelet, bare } = ctx.machine
   if (podCidr === undefined || network.podCidr === podCidr || !kubelet.running || bare) return

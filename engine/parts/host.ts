@@ -5,7 +5,8 @@
 
 import * as componentEndpoints from '../cluster/component-endpoints/index.ts'
 import * as host from '../node/host/host.ts'
+import * as editedNodeStatus from '../node/kubelet/status/edited-node-status.ts'
 import * as tools from '../node/programs/tools/index.ts'
 import { registerLazyPart } from '../std/part.ts'
 
-registerLazyPart('host', () => [host, tools, componentEndpoints])
+registerLazyPart('host', () => [host, tools, componentEndpoints, editedNodeStatus])

@@ -215,7 +215,11 @@ const ON_CONTROL_PLANE: readonly Row[] = [
   ['unchecked-etcd-client-key', [done(backUp('ca.crt'))], 'done'],
   [
     'upgrades-without-drain',
-    [`kubectl patch node node-1 --subresource=status -p '{"status":{"nodeInfo":{"kubeletVersion":"v1.37.0"}}}'`],
+    [
+      // A running kubelet would report its real version again.
+      'ssh node-1 systemctl stop kubelet',
+      `kubectl patch node node-1 --subresource=status -p '{"status":{"nodeInfo":{"kubeletVersion":"v1.37.0"}}}'`,
+    ],
     'accepted',
     (world, initial) =>
       checkDrains(world, initial, { drained: { resource: 'nodes', name: 'node-1' } })?.says ?? 'accepted',
