@@ -2,10 +2,10 @@
  * kubectl's verbose logging. From `-v=6`, each request is logged with its response status and latency.
  *
  * Upstream: staging/src/k8s.io/client-go/transport/round_trippers.go, tools/clientcmd/loader.go
- * Left out: messages below level 6, except certificate rotation; the headers, bodies and timing details of level 7 and
- * above.
+ * Left out: messages below level 6, except certificate rotation.
  */
 import { klogLine } from '../std/klog.ts'
+import { lazyPart } from '../std/part.ts'
 import type { HttpRequest, HttpResponse } from './client.ts'
 import { configFiles } from './kubeconfig.ts'
 import { encodeQuery } from './query.ts'
@@ -13,6 +13,8 @@ import type { Session } from './session.ts'
 
 /** An arbitrary process ID for klog lines. */
 export const KUBECTL_PID = 4711
+
+const details = lazyPart<typeof import('./request-details.ts')>('extras')
 
 const REQUEST_LEVEL = 6
 const CERTIFICATE_LEVEL = 3
@@ -48,7 +50,8 @@ function startupLog({ client, flags }: Session, { credentials }: HttpRequest, wr
 type Write = (level: number, where: string, text: string) => string
 
 /** The log lines for a request at the current verbosity. */
-export function formatRequestLog(session: Session, request: HttpRequest, { code }: HttpResponse): string {
+export function formatRequestLog(session: Session, request: HttpRequest, response: HttpResponse): string {
+  const { code } = response
   const { client, flags, isConnected, state } = session
   const write: Write = (level, where, text) =>
     flags.number('v') < level ? '' : klogLine('I', client.nowUnix, where, text, KUBECTL_PID)
@@ -57,8 +60,13 @@ export function formatRequestLog(session: Session, request: HttpRequest, { code 
   state.hasLoggedStartup = true
   const { method, server, path, query = {} } = request
   const status = code === 0 ? '' : `${code} ${STATUS_TEXTS[code] ?? ''}`.trimEnd()
-  const latency = 1 + Math.floor(client.draw('request', method, path, client.now) * 9)
+  const milliseconds = code === 0 ? 0 : 1 + Math.floor(client.draw('request', method, path, client.now) * 9)
   const url = `${server}${path}${encodeQuery(query)}`
-  const message = `"Response" verb="${method}" url="${url}" status="${status}" milliseconds=${code === 0 ? 0 : latency}`
-  return first + write(REQUEST_LEVEL, 'round_trippers.go:632', message)
+  const level = flags.number('v')
+  const message = `"Response" verb="${method}" url="${url}" status="${status}" milliseconds=${milliseconds}`
+  const entries =
+    level > REQUEST_LEVEL
+      ? details().detailedRequestLog({ request, response, url, status, milliseconds }, level)
+      : [['round_trippers.go:632', message] as const]
+  return first + entries.map(([where, text]) => write(REQUEST_LEVEL, where, text)).join('')
 }

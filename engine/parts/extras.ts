@@ -30,6 +30,7 @@ import * as resourceSlices from '../kinds/resource/resource-slice.ts'
 import * as deviceValidation from '../kinds/resource/validate.ts'
 import * as kubectlCommands from '../kubectl/commands/index.ts'
 import * as kustomize from '../kubectl/kustomize/build.ts'
+import { detailedRequestLog } from '../kubectl/request-details.ts'
 import * as templates from '../lang/go-template/template.ts'
 import * as regexCompiler from '../lang/regexp/compile.ts'
 import * as re2 from '../lang/regexp/re2.ts'
@@ -64,6 +65,7 @@ registerLazyPart('extras', () => [
   webhooks,
   {
     tar,
+    detailedRequestLog,
     apiClientOn,
     processSearch,
     sendOverNetwork,

@@ -26,6 +26,7 @@ const GENERAL: Patterns = {
 }
 
 const KUBERNETES: Patterns = {
+  'some response headers, connection timings and protobuf in this log': '这份日志中的部分响应头、连接耗时和 protobuf',
   'the contents of /statusz and /flagz': '/statusz 和 /flagz 的内容',
   'proxying to node port {}, only to the kubelet': '到节点端口{}的代理，只能代理到 kubelet',
   'an extension API server behind an ExternalName Service': 'ExternalName Service 背后的扩展 API 服务器',
