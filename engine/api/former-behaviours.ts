@@ -195,6 +195,8 @@ export const CORRECTED_IN = {
   'ignored-missing-cacert': 17,
   /** The home directory of a lesson, an exercise or a drill has the playground's sample manifests. */
   'samples-in-scenes': 19,
+  /** Redis accepts writes, and exits at SIGTERM, although it cannot save. */
+  'redis-ignores-failed-saves': 19,
 } as const
 
 export type FormerBehaviour = keyof typeof CORRECTED_IN

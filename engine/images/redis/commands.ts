@@ -13,7 +13,7 @@ import { isInt64 } from '../../std/int64.ts'
 import { raiseIgnored, raiseRefusal } from '../../std/notice.ts'
 import { getOwn, hasOwn } from '../../std/own.ts'
 import { EPOCH, type Millis } from '../../std/time.ts'
-import { isRealSetting, matchSettings, type Settings, valueProblem, withSetting } from './settings.ts'
+import { isRealSetting, matchSettings, type Settings, settingValue, valueProblem, withSetting } from './settings.ts'
 import { inQuotes, splitWords } from './words.ts'
 
 export interface RedisState {
@@ -25,6 +25,14 @@ export interface RedisState {
   readonly isLinkUp?: boolean
   /** That of the image. Absent in a server that an earlier version of kubefold started. */
   readonly version?: string
+  /** When the server last wrote a snapshot, or started. Absent in a server that an earlier version of kubefold started. */
+  readonly savedAt?: Millis
+  /** The number of writes since then. */
+  readonly changes?: number
+  /** When a background save last failed. Absent once a save has succeeded. */
+  readonly saveFailedAt?: Millis
+  /** Why the last write to the append-only file failed. */
+  readonly appendError?: string
 }
 
 export type Reply =
@@ -141,6 +149,12 @@ function timeToLive(state: RedisState, [key = '']: readonly string[], now: Milli
 
 const SET_OPTIONS = /^((NX|XX|GET|KEEPTTL|(EX|PX)(AT)? \d+)( |$))*$/
 
+/** From Redis 7 on, a client cannot move the files, unless the server was started with permission for that. */
+const isProtected = ({ settings, version = REDIS_VERSION }: RedisState, name: string): boolean =>
+  /^(?:dir|dbfilename)$/i.test(name) &&
+  Number.parseInt(version, 10) >= 7 &&
+  settingValue(settings, 'enable-protected-configs') === 'no'
+
 function configure(state: RedisState, [subcommand = '', name = '', value, ...more]: readonly string[]): CommandResult {
   if (more.length > 0) return [state, error(raiseRefusal('ERR kubefold does not model CONFIG with several settings'))]
   if (/^get$/i.test(subcommand)) return [state, { kind: 'list', items: matchSettings(state.settings, name) }]
@@ -152,7 +166,7 @@ function configure(state: RedisState, [subcommand = '', name = '', value, ...mor
     return [state, error(`ERR Unknown option or number of arguments for CONFIG SET - '${name}'`)]
   if (/^(?:bind|daemonize|port|replicaof|slaveof)$/i.test(name))
     return [state, error(raiseRefusal(`ERR kubefold does not model changing ${name} while the server runs`))]
-  const problem = valueProblem(name.toLowerCase(), value)
+  const problem = isProtected(state, name) ? "can't set protected config" : valueProblem(name.toLowerCase(), value)
   if (problem) return [state, error(`ERR CONFIG SET failed (possibly related to argument '${name}') - ${problem}`)]
   return [{ ...state, settings: withSetting(state.settings, name, value) }, OK]
 }
@@ -196,7 +210,12 @@ function info(state: RedisState, [wanted = 'default']: readonly string[]): Comma
   const replica = ['role:slave', `master_link_status:${state.isLinkUp ? 'up' : 'down'}`]
   const sections = [
     ['Server', `redis_version:${state.version ?? REDIS_VERSION}`, 'redis_mode:standalone'],
-    ['Persistence', 'loading:0'],
+    [
+      'Persistence',
+      'loading:0',
+      `rdb_last_bgsave_status:${state.saveFailedAt === undefined ? 'ok' : 'err'}`,
+      `aof_last_write_status:${state.appendError === undefined ? 'ok' : 'err'}`,
+    ],
     ['Replication', ...(state.isLinkUp === undefined ? ['role:master'] : replica)],
   ].filter(([title]) => ['default', 'all', 'everything', title!.toLowerCase()].includes(wanted.toLowerCase()))
   if (sections.length === 0)

@@ -1,8 +1,4 @@
-/**
- * Redis's snapshot and append-only file. Both hold the keys as JSON.
- *
- * Left out: periodic snapshots. With save points, the server writes one only when it shuts down.
- */
+/** Redis's snapshot and append-only file. Both hold the keys as JSON. */
 import { absolutePath } from '../../shell/command.ts'
 import { tryObject } from '../../std/foreign-data.ts'
 import { reasonOf, serverFiles } from '../entrypoint.ts'

@@ -35,6 +35,7 @@ import {
   writeAppendOnlyFile,
   writeSnapshot,
 } from './persistence.ts'
+import { diskError, hasSavePoints, save, saveIfDue, syncAppendOnlyFile } from './saving.ts'
 import { ignoredSettingsWarning, type Settings, settingValue } from './settings.ts'
 import { splitWords } from './words.ts'
 
@@ -79,7 +80,7 @@ function start(host: ProgramHost): Step {
   const notSwitched = runEntrypoint(host)
   const settings = notSwitched || loadSettings(host)
   if (typeof settings === 'string') return [emptyState, { stderr: settings, exit: 1 }]
-  const state = { values: {}, ...loadKeyspace(host, settings), settings, version }
+  const state = { values: {}, ...loadKeyspace(host, settings), settings, version, savedAt: host.now() }
   const unwritable = isAppendOnly(settings) && writeAppendOnlyFile(host, state)
   if (unwritable) return [emptyState, { stderr: unwritable, exit: 1 }]
   const port = Number(settingValue(settings, 'port'))
@@ -147,6 +148,30 @@ function syncWithMaster(state: RedisState, host: ProgramHost): RedisState {
 const replyTo = (error: string | undefined): Reply =>
   error ? { kind: 'error', text: error } : { kind: 'status', text: 'OK' }
 
+const AOF_REFUSED =
+  "ERR CONFIG SET failed (possibly related to argument 'appendonly') - Unable to turn on AOF. Check server logs."
+
+function execute(state: RedisState, words: readonly string[], host: ProgramHost): readonly [RedisState, Reply, string] {
+  const name = words[0]?.toUpperCase() ?? ''
+  const isWrite = isWriteCommand(name)
+  const refusal =
+    (isWrite || name === 'PING') && !host.isReplayingWith('redis-ignores-failed-saves') && diskError(state)
+  if (refusal) return [state, replyTo(refusal), '']
+  if (state.isLinkUp !== undefined && isWrite)
+    return [state, replyTo("READONLY You can't write against a read only replica."), '']
+  if (name === 'BGSAVE' || name === 'SAVE') {
+    // Clients get no reason for a failure; the log has it.
+    const [saved, log] = save(state, host, name === 'BGSAVE')
+    if (name === 'BGSAVE') return [saved, { kind: 'status', text: 'Background saving started' }, log]
+    return [saved, replyTo(log === SNAPSHOT_SAVED ? undefined : 'ERR'), log]
+  }
+  const [next, reply] = executeWords(state, words, host.now())
+  if (next === state) return [state, reply, '']
+  const [synced, failure] = syncAppendOnlyFile(isWrite ? { ...next, changes: (next.changes ?? 0) + 1 } : next, host)
+  if (failure && !isAppendOnly(state.settings)) return [state, replyTo(AOF_REFUSED), failure]
+  return [synced, reply, failure || ignoredSettingsWarning(next.settings, state.settings)]
+}
+
 function serve(before: RedisState, request: HttpRequest, host: ProgramHost): Step {
   const [words, format] = commandOf(request)
   const name = words[0]?.toUpperCase() ?? ''
@@ -158,27 +183,19 @@ function serve(before: RedisState, request: HttpRequest, host: ProgramHost): Ste
   const denied = accessError(before.settings, request, host)
   if (denied) return [before, respond(replyTo(denied))]
   if (request.path === SYNC_PATH) return [before, { response: textResponse(encodeKeyspace(before)) }]
-  const state = syncWithMaster(before, host)
-  if (state.isLinkUp !== undefined && isWriteCommand(name))
-    return [state, respond(replyTo("READONLY You can't write against a read only replica."))]
-  if (name === 'BGSAVE')
-    return [state, respond({ kind: 'status', text: 'Background saving started' }, writeSnapshot(host, state))]
-  if (name === 'SAVE') {
-    // Clients get no reason for a failure; the log has it.
-    const log = writeSnapshot(host, state)
-    return [state, respond(replyTo(log === SNAPSHOT_SAVED ? undefined : 'ERR'), log)]
-  }
-  const [next, reply] = executeWords(state, words, host.now())
-  const notWritten = next !== before && isAppendOnly(next.settings) && writeAppendOnlyFile(host, next)
-  return [next, respond(reply, notWritten || ignoredSettingsWarning(next.settings, state.settings))]
+  const [saved, savingLog] = saveIfDue(syncWithMaster(before, host), host)
+  const [state] = saved.appendError ? syncAppendOnlyFile(saved, host) : [saved]
+  const [next, reply, log] = execute(state, words, host)
+  return [next, respond(reply, savingLog + log)]
 }
 
+/** A server that cannot write its last snapshot keeps running, until it is killed. */
 function shutDown(state: RedisState, host: ProgramHost): ProgramOutput {
-  const saves = settingValue(state.settings, 'save') !== '' && !host.isReplayingWith('lenient-redis')
-  return {
-    stdout: `1:signal-handler Received SIGTERM scheduling shutdown...\n${saves ? writeSnapshot(host, state) : ''}`,
-    exit: 0,
-  }
+  const log = hasSavePoints(state) && !host.isReplayingWith('lenient-redis') ? writeSnapshot(host, state) : ''
+  const stdout = `1:signal-handler Received SIGTERM scheduling shutdown...\n${log}`
+  return log === '' || log === SNAPSHOT_SAVED || host.isReplayingWith('redis-ignores-failed-saves')
+    ? { stdout, exit: 0 }
+    : { stdout: `${stdout}1:M # Error trying to save the DB, can't exit.\n` }
 }
 
 function step(saved: RedisState | undefined, input: ProgramInput, host: ProgramHost): Step {

@@ -21,7 +21,7 @@ export const settingValue = (settings: Settings, name: keyof typeof realSettings
   getOwn(settings, name) ?? realSettings[name]
 
 const MODELLED =
-  /^(?:appendonly|bind|daemonize|dbfilename|dir|masterauth|port|protected-mode|replicaof|requirepass|save)$/
+  /^(?:appendonly|bind|daemonize|dbfilename|dir|masterauth|port|protected-mode|replicaof|requirepass|save|stop-writes-on-bgsave-error)$/
 
 /** A line of the log that names the settings that have changed and have no effect, or ''. */
 export function ignoredSettingsWarning(settings: Settings, before: Settings = {}): string {
@@ -37,7 +37,7 @@ const POLICIES =
   'volatile-lru, volatile-lfu, volatile-random, volatile-ttl, allkeys-lru, allkeys-lfu, allkeys-random, noeviction'
 
 const isBoolean = (name: string): boolean =>
-  ['appendonly', 'cluster-enabled', 'daemonize', 'protected-mode'].includes(name)
+  ['appendonly', 'cluster-enabled', 'daemonize', 'protected-mode', 'stop-writes-on-bgsave-error'].includes(name)
 
 export function valueProblem(name: string, value: string): string | undefined {
   if (isBoolean(name) && !/^(?:yes|no)$/i.test(value)) return "argument must be 'yes' or 'no'"
