@@ -4,13 +4,13 @@
  * Upstream: OpenSSL 3.0
  * Left out: ciphers, TLS connections and other subcommands; the modulus, serial number and signature in `-text` output.
  */
-import { raiseRefusal } from '../../../std/notice.ts'
+import { raiseIgnored, raiseRefusal } from '../../../std/notice.ts'
 import { bufferedCommand, type Command, type CommandHost, type CommandResult } from '../../command.ts'
 import { convertKey, digest, generateKey, random } from './keys.ts'
 import { fail, hasOption } from './options.ts'
 import { isCreating, request } from './request.ts'
 import { wellFormedSubject } from './subject.ts'
-import { verify, x509 } from './x509.ts'
+import { isSigning, verify, x509 } from './x509.ts'
 
 const COMMANDS: Readonly<Record<string, (input: string, host: CommandHost) => CommandResult>> = {
   dgst: digest,
@@ -35,8 +35,21 @@ const READS_STDIN: Readonly<Record<string, (host: CommandHost) => boolean>> = {
   x509: (host) => !hasOption(host, '-in'),
 }
 
+const OTHER_KEY =
+  /^(?:genrsa.* (?!2048)\d+(?!\S)|ecparam )|-(?:newkey|algorithm) (?!rsa(?::2048)?(?!\S))|rsa_keygen_bits:(?!2048)/i
+
+/** Whatever the options say, `-text` shows an RSA key of 2048 bits and a signature with SHA-256. */
+function noteOtherAlgorithms(host: CommandHost): void {
+  if (OTHER_KEY.test(host.argv.slice(1).join(' ')))
+    raiseIgnored('openssl: kubefold does not model the type and the size of keys')
+  const digestOption = host.argv.find((arg) => /^-(?:md5|sha1|sha512)$/.test(arg))
+  if (digestOption && (isCreating(host) || isSigning(host)))
+    raiseIgnored(`openssl: kubefold does not model the option ${digestOption}; ignored`)
+}
+
 const runSubcommand = (input: string, host: CommandHost): CommandResult => {
   const [, name = ''] = host.argv
+  noteOtherAlgorithms(host)
   return Object.hasOwn(COMMANDS, name)
     ? COMMANDS[name]!(input, host)
     : fail(raiseRefusal(`openssl: kubefold models only ${Object.keys(COMMANDS).join(', ')}`))

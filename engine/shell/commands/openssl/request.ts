@@ -1,6 +1,7 @@
 /** `openssl req`: creates a CSR, creates a self-signed certificate with `-x509`, or prints a CSR. */
 import { certificateRequestText, certificateText, readCertificateRequest } from '../../../std/certificate.ts'
 import type { CommandHost, CommandResult } from '../../command.ts'
+import { withExtensions } from './extensions.ts'
 import { decodePem, isKey, newKey, readKey } from './keys.ts'
 import { fail, hasOption, isFailure, optionValue, readOptionFile, writeFile, writeOutput } from './options.ts'
 import { isIdentity, parseIdentity } from './subject.ts'
@@ -30,10 +31,12 @@ function create(host: CommandHost): CommandResult {
   if (!isIdentity(identity)) return identity
   const keyResult = keyFor(host)
   if (!('key' in keyResult)) return keyResult
-  const spec = { ...identity, key: keyResult.key }
+  const { subject, extensions } = identity
+  const spec = { subject, names: [], key: keyResult.key }
+  const days = Number(optionValue(host, '-days') ?? DEFAULT_DAYS)
   const text = hasOption(host, '-x509')
-    ? certificateText({ ...spec, from: host.now(), days: Number(optionValue(host, '-days') ?? DEFAULT_DAYS) })
-    : certificateRequestText(spec)
+    ? withExtensions(certificateText({ ...spec, from: host.now(), days }), 'CERTIFICATE', extensions)
+    : withExtensions(certificateRequestText(spec), 'CERTIFICATE REQUEST', extensions)
   return { ...(keyResult.err && { err: keyResult.err }), ...writeOutput(host, text) }
 }
 
@@ -43,7 +46,7 @@ function show(input: string, host: CommandHost): CommandResult {
   const csr = readCertificateRequest(text)
   if (!csr) return fail(`Unable to load X509 request`)
   const details = [
-    hasOption(host, '-text') ? formatCertificateRequest(csr) : '',
+    hasOption(host, '-text') ? formatCertificateRequest(csr, text) : '',
     hasOption(host, '-subject') ? `subject=${formatSubject(csr.subject)}\n` : '',
   ].join('')
   const verified = hasOption(host, '-verify') ? { err: 'Certificate request self-signature verify OK\n' } : {}

@@ -1,22 +1,24 @@
 /**
- * Parses a certificate's subject and subject alternative names from `-subj /O=dev/CN=dana`, `-addext
+ * Parses a certificate's subject and extensions from `-subj /O=dev/CN=dana`, `-addext
  * subjectAltName=DNS:shop` or a `-config` file.
  */
 
 import type { Subject } from '../../../std/certificate.ts'
-import { raiseRefusal } from '../../../std/notice.ts'
+import { raiseIgnored, raiseRefusal } from '../../../std/notice.ts'
 import type { CommandHost, CommandResult } from '../../command.ts'
+import { parseExtensions, sectionExtensions } from './extension-settings.ts'
+import type { Extension } from './extensions.ts'
 import { fail, hasOption, isFailure, optionValue, readOptionFile } from './options.ts'
 
 export interface RequestedIdentity {
   readonly subject: Subject
-  readonly names: readonly string[]
+  readonly extensions: readonly Extension[]
 }
 
-type Section = Readonly<Record<string, string>>
+export type Sections = Readonly<Record<string, Readonly<Record<string, string>>>>
 
 /** Parses an OpenSSL configuration file. Entries before the first section go into the section ''. */
-export function parseConfig(text: string): Readonly<Record<string, Section>> {
+export function parseConfig(text: string): Sections {
   const sections: Record<string, Record<string, string>> = { '': {} }
   let current = sections['']!
   for (const line of text.split('\n').map((raw) => raw.replace(/#.*/, '').trim())) {
@@ -26,12 +28,6 @@ export function parseConfig(text: string): Readonly<Record<string, Section>> {
     else if (name !== undefined) current[name] = value
   }
   return sections
-}
-
-/** Parses `DNS:shop,IP:10.0.0.1`, or `@section` with one name per entry. */
-export function alternativeNames(text: string, sections: Readonly<Record<string, Section>> = {}): readonly string[] {
-  if (text.startsWith('@')) return Object.values(sections[text.slice(1)] ?? {})
-  return [...text.matchAll(/(?:DNS|IP|IP Address):([^,\s]+)/g)].map(([, name]) => name!)
 }
 
 const SHORT_NAMES: Readonly<Record<string, string>> = {
@@ -51,10 +47,18 @@ const attributeOf = (name: string): string => {
 
 const SUPPORTED_ATTRIBUTES = /^(C|ST|L|O|OU|CN)$/
 
+function isSupported(attribute: string): boolean {
+  if (SUPPORTED_ATTRIBUTES.test(attribute)) return true
+  // Settings such as `commonName_max` belong to the prompts.
+  if (!attribute.includes('_'))
+    raiseIgnored(`openssl: kubefold does not model the subject attribute ${attribute}; ignored`)
+  return false
+}
+
 const subjectOf = (pairs: Subject): Subject =>
   pairs
     .map(([name, value, isJoined = false]) => [attributeOf(name.trim()), value.trim(), isJoined] as const)
-    .filter(([name]) => SUPPORTED_ATTRIBUTES.test(name))
+    .filter(([name]) => isSupported(name))
 
 /** `/` separates attributes, `+` joins them, and a backslash escapes either. */
 const ATTRIBUTE = /([/+])([^=/+]+)=((?:\\.|[^\\/+])*)/gs
@@ -79,8 +83,18 @@ const parseSubjOption = (text: string): Subject =>
     ),
   )
 
-/** The `req` settings that name an extensions section. */
-const EXTENSIONS = ['req_extensions', 'x509_extensions']
+/** A certificate gets the section that `x509_extensions` names, and a CSR that of `req_extensions`. */
+function requestedExtensions(host: CommandHost, sections: Sections): readonly Extension[] | string {
+  const isSelfSigned = hasOption(host, '-x509')
+  const section = sections.req?.[isSelfSigned ? 'x509_extensions' : 'req_extensions']
+  const configured = section === undefined ? [] : sectionExtensions(sections, section, isSelfSigned)
+  if (typeof configured === 'string') return configured
+  const lines = host.argv.filter((_, at) => host.argv[at - 1] === '-addext')
+  const added = parseExtensions(Object.entries(parseConfig(lines.join('\n'))['']!), sections, isSelfSigned)
+  return typeof added === 'string'
+    ? `Error checking extensions defined using -addext\n${added}`
+    : [...configured, ...added]
+}
 
 export function parseIdentity(host: CommandHost): RequestedIdentity | CommandResult {
   const text = hasOption(host, '-config') ? readOptionFile(host, '-config', 'configuration') : ''
@@ -97,11 +111,8 @@ export function parseIdentity(host: CommandHost): RequestedIdentity | CommandRes
     return fail(
       raiseRefusal('openssl: kubefold does not prompt for a subject: pass -subj /O=GROUP/CN=NAME or a -config file'),
     )
-  const configured = EXTENSIONS.flatMap((name) => sections[req[name] ?? '']?.subjectAltName ?? [])
-  const [added = ''] = host.argv.flatMap(
-    (arg, at) => (host.argv[at - 1] === '-addext' && /^subjectAltName\s*=\s*(.*)/s.exec(arg)?.[1]) || [],
-  )
-  return { subject, names: alternativeNames(configured[0] ?? added, sections) }
+  const extensions = requestedExtensions(host, sections)
+  return typeof extensions === 'string' ? fail(extensions) : { subject, extensions }
 }
 
 export const isIdentity = (value: RequestedIdentity | CommandResult): value is RequestedIdentity => 'subject' in value

@@ -10,16 +10,17 @@ import {
 } from '../../../std/certificate.ts'
 import { sha256 } from '../../../std/digests.ts'
 import { raiseIgnored } from '../../../std/notice.ts'
-import { getOwn } from '../../../std/own.ts'
 import { instantOf, seconds } from '../../../std/time.ts'
 import type { CommandHost, CommandResult } from '../../command.ts'
+import { sectionExtensions } from './extension-settings.ts'
+import { type Extension, formatExtension, withExtensions } from './extensions.ts'
 import { colonHex, decodePem, fingerprint, isKey, readKey } from './keys.ts'
 import { fail, hasOption, isFailure, optionValue, readOptionFile, writeFile, writeOutput } from './options.ts'
-import { alternativeNames, parseConfig } from './subject.ts'
+import { parseConfig } from './subject.ts'
 import {
   certificateDate,
+  certificateExtensions,
   formatCertificate,
-  formatExtensions,
   formatIssuer,
   formatSubject,
   isSelfSigned,
@@ -29,11 +30,11 @@ const serialOf = (text: string): string => sha256(text).slice(0, 40).toUpperCase
 
 const sha256Of = (text: string): string => `sha256 Fingerprint=${colonHex(sha256(decodePem(text)))}\n`
 
-function extensionText(certificate: Certificate, name: string): string {
-  const text = getOwn(formatExtensions(certificate), name)
-  if (!text && name !== 'subjectAltName')
+function extensionText(certificate: Certificate, text: string, name: string): string {
+  const extension = certificateExtensions(certificate, text).find((one) => one.name === name)
+  if (!extension && name !== 'subjectAltName')
     raiseIgnored(`openssl: kubefold does not model the extension ${name} of this certificate`)
-  return text ?? ''
+  return extension ? formatExtension(extension) : ''
 }
 
 /** The output of each display option. They are printed in command-line order. */
@@ -49,10 +50,10 @@ const DISPLAY_OPTIONS: Readonly<Record<string, (certificate: Certificate, text: 
     '-fingerprint': (_found, text, host) =>
       hasOption(host, '-sha256') ? sha256Of(text) : `SHA1 Fingerprint=${fingerprint(text)}\n`,
     '-pubkey': (_found, text) => pemText('PUBLIC KEY', publicKeyIn(text)),
-    '-ext': (found, _text, host) =>
+    '-ext': (found, text, host) =>
       (optionValue(host, '-ext') ?? '')
         .split(',')
-        .map((name) => extensionText(found, name))
+        .map((name) => extensionText(found, text, name))
         .join(''),
   }
 
@@ -77,16 +78,18 @@ function show(input: string, host: CommandHost): CommandResult {
 
 const DEFAULT_DAYS = 30
 
-/** Subject alternative names come only from `-extfile`; those in the CSR are not copied. */
-function namesFor(host: CommandHost): readonly string[] | CommandResult {
+/** Extensions come only from `-extfile`; those in the CSR are not copied. */
+function extensionsFor(host: CommandHost): readonly Extension[] | CommandResult {
   if (!hasOption(host, '-extfile')) return []
   const text = readOptionFile(host, '-extfile', 'extensions')
   if (isFailure(text)) return text
   const sections = parseConfig(text)
-  return alternativeNames(sections[optionValue(host, '-extensions') ?? '']?.subjectAltName ?? '', sections)
+  const name = optionValue(host, '-extensions') ?? sections['']!.extensions ?? ''
+  const extensions = sectionExtensions(sections, name, !hasOption(host, '-CA'))
+  return typeof extensions === 'string' ? fail(extensions) : extensions
 }
 
-const isList = (value: readonly string[] | CommandResult): value is readonly string[] => Array.isArray(value)
+const isList = (value: readonly Extension[] | CommandResult): value is readonly Extension[] => Array.isArray(value)
 
 function sign(input: string, host: CommandHost): CommandResult {
   const text = hasOption(host, '-in') ? readOptionFile(host, '-in', 'certificate request') : input
@@ -97,17 +100,18 @@ function sign(input: string, host: CommandHost): CommandResult {
   if (isFailure(authority)) return authority
   const key = readKey(host, hasOption(host, '-CA') ? '-CAkey' : hasOption(host, '-signkey') ? '-signkey' : '-key')
   if (!isKey(key)) return key
-  const names = namesFor(host)
-  if (!isList(names)) return names
+  const extensions = extensionsFor(host)
+  if (!isList(extensions)) return extensions
   const issuer = readCertificate(authority)?.commonName
   const days = Number(optionValue(host, '-days') ?? DEFAULT_DAYS)
-  const signed = certificateText({
+  const plain = certificateText({
     ...csr,
-    names,
+    names: [],
     from: host.now(),
     days,
     ...(issuer !== undefined && { issuer }),
   })
+  const signed = withExtensions(plain, 'CERTIFICATE', extensions)
   if (hasOption(host, '-CAcreateserial'))
     writeFile(host, optionValue(host, '-CA')!.replace(/\.\w+$/, '.srl'), `${serialOf(signed)}\n`)
   return {
@@ -121,6 +125,19 @@ export const isSigning = (host: CommandHost): boolean => hasOption(host, '-req')
 export const x509 = (input: string, host: CommandHost): CommandResult =>
   isSigning(host) ? sign(input, host) : show(input, host)
 
+function verificationError(certificate: Certificate, bundle: string, host: CommandHost): string | undefined {
+  const issuer = bundle
+    .split(/(?=-----BEGIN )/)
+    .map(readCertificate)
+    .find((trusted) => trusted?.commonName === certificate.issuer)
+  if (!issuer)
+    return isSelfSigned(certificate)
+      ? 'error 18 at 0 depth lookup: self-signed certificate'
+      : 'error 20 at 0 depth lookup: unable to get local issuer certificate'
+  const hasExpired = (instantOf(certificate.until) ?? 0) < host.now()
+  return hasExpired ? 'error 10 at 0 depth lookup: certificate has expired' : undefined
+}
+
 /** `verify -CAfile CA CERTIFICATE` */
 export function verify(host: CommandHost): CommandResult {
   const name = host.argv.at(-1) ?? ''
@@ -130,10 +147,7 @@ export function verify(host: CommandHost): CommandResult {
   if (isFailure(authority)) return authority
   const certificate = readCertificate(text)
   if (!certificate) return fail(`Could not read certificate from ${name}`, 2)
-  const trusted = readCertificate(authority)
-  if (trusted?.commonName === certificate.issuer) return { out: `${name}: OK\n` }
-  const reason = isSelfSigned(certificate)
-    ? 'error 18 at 0 depth lookup: self-signed certificate'
-    : 'error 20 at 0 depth lookup: unable to get local issuer certificate'
+  const reason = verificationError(certificate, authority, host)
+  if (!reason) return { out: `${name}: OK\n` }
   return fail(`${formatSubject(certificate.subject)}\n${reason}\nerror ${name}: verification failed`, 2)
 }
