@@ -38,6 +38,7 @@ const WITH_VALUE: Readonly<Record<string, string | null>> = {
   cookie: 'b',
   'cookie-jar': 'c',
   data: 'd',
+  'data-binary': null,
   'data-raw': null,
   header: 'H',
   interface: null,
@@ -96,6 +97,8 @@ interface Options {
   /** Each `-o` or `-O` applies to one URL, in order. `-O` has no path. */
   readonly outputs: readonly { readonly path?: string }[]
   readonly problem?: string
+  /** The files of `-d @FILE` that could not be read. */
+  readonly unreadFiles: readonly string[]
 }
 
 /** Expands short options: `-sSo /dev/null` becomes `--silent --show-error --output /dev/null`. */
@@ -118,12 +121,26 @@ const unknownOption = (option: string): string =>
 
 const ignoredText = (what: string): string => `curl: kubefold does not model ${what}; ignored`
 
-function parseOptions(argv: readonly string[]): Options {
+/** `@FILE` stands for the file's content, which `-d` sends without line breaks. Undefined if the file cannot be read. */
+function dataOf(option: string, value: string, { files, directory }: CommandHost): string | undefined {
+  if (option === 'data-raw' || !value.startsWith('@')) return value
+  if (value === '@-') {
+    raiseIgnored(ignoredText('the @ of -d @-'))
+    return value
+  }
+  const text = files.read(absolutePath(directory, value.slice(1)))
+  if (typeof text !== 'string') return undefined
+  return option === 'data' ? text.replace(/[\r\n]/g, '') : text
+}
+
+function parseOptions(command: CommandHost): Options {
+  const { argv } = command
   const values = new Map<string, string>()
   const headers: string[] = []
   const urls: string[] = []
   const outputs: { path?: string }[] = []
-  const read = { values, headers, urls, outputs }
+  const unreadFiles: string[] = []
+  const read = { values, headers, urls, outputs, unreadFiles }
   for (let at = 1; at < argv.length; at++) {
     const [first = '', ...more] = expandShortOptions(argv[at]!)
     if (!first.startsWith('--')) {
@@ -137,10 +154,10 @@ function parseOptions(argv: readonly string[]): Options {
       else if (hasOwn(WITH_VALUE, name)) {
         const value = more[index] ?? argv[++at]
         if (value === undefined) return { ...read, problem: `option ${argv[at - 1]}: requires parameter` }
-        if (name === 'data' && value.startsWith('@')) raiseIgnored(ignoredText('the @ of -d @FILE'))
+        const data = name.startsWith('data') ? dataOf(name, value, command) : null
+        if (data === undefined) unreadFiles.push(value.slice(1))
         if (name === 'header') headers.push(value)
-        else if (name.startsWith('data'))
-          values.set('data', values.has('data') ? `${values.get('data')}&${value}` : value)
+        else if (data !== null) values.set('data', (values.has('data') ? `${values.get('data')}&` : '') + (data ?? ''))
         else if (name === 'url') urls.push(value)
         else if (name === 'output') outputs.push({ path: value })
         else values.set(name, value)
@@ -160,7 +177,7 @@ function buildRequest(
   const user = values.get('user')
   const cookie = cookieHeader(values.get('cookie'), url, command)
   const body = values.get('data') ?? ''
-  const defaultMethod = values.has('head') ? 'HEAD' : body ? 'POST' : 'GET'
+  const defaultMethod = values.has('head') ? 'HEAD' : values.has('data') ? 'POST' : 'GET'
   const defaultHeaders = [
     ...(user ? [['Authorization', `Basic ${base64OfText(user)}`] as const] : []),
     ['User-Agent', values.get('user-agent') ?? 'curl/7.88.1'],
@@ -390,7 +407,7 @@ function raiseIgnoredOptions({ values, urls }: Options, hasFailed: boolean): voi
 }
 
 export const curl: (host: Caller) => Command = networkCommand((host, command) => {
-  const options = parseOptions(command.argv)
+  const options = parseOptions(command)
   if (options.problem) return { err: `curl: ${options.problem}\n${HELP}`, code: 2 }
   const scheme = options.urls.map((text) => /^(?!https?:)(\w+):\/\//.exec(text)?.[1]).find(Boolean)
   if (scheme)
@@ -403,7 +420,11 @@ export const curl: (host: Caller) => Command = networkCommand((host, command) =>
     const outputs = options.outputs.slice(index)
     return url ? transfer({ ...options, outputs }, url, host, command, MAX_REDIRECTS) : USAGE
   })
-  return results.length > 0 ? results.reduce(joinResults) : USAGE
+  const result = results.length > 0 ? results.reduce(joinResults) : USAGE
+  const warnings = (options.values.has('silent') ? [] : options.unreadFiles).map(
+    (file) => `Warning: Couldn't read data from file "${file}", this makes an empty POST.\n`,
+  )
+  return warnings.length > 0 ? { ...result, err: warnings.join('') + (result.err ?? '') } : result
 })
 
 /** curl goes on after a transfer that fails, and exits with the code of the last one. */

@@ -18,7 +18,7 @@ import { classNameOf } from '../controllers/ingress/ingress-class.ts'
 import { memoize } from '../std/cache.ts'
 import type { HttpRequest } from '../std/http.ts'
 import { planGateway, planListener } from './gateway.ts'
-import { type DataPlane, exchangeOf, planIngress } from './ingress/data-plane.ts'
+import { type AppliedIngress, appliedIngress, type DataPlane, exchangeOf, planIngress } from './ingress/data-plane.ts'
 import { hostOf } from './ingress/redirects.ts'
 import { GENERIC_DATA_PLANE } from './ingress-controller.ts'
 import { NGINX_DATA_PLANE } from './ingress-nginx.ts'
@@ -41,6 +41,16 @@ export function planOfProcess(
   return plane && port === (request.isSecure ? 443 : 80)
     ? planIngress(exchangeOf(plane, view, argv, request))
     : undefined
+}
+
+/** Undefined unless the process is an Ingress controller that routes the request. */
+export function ingressOfProcess(
+  view: View,
+  { program, argv }: { readonly program: string; readonly argv: readonly string[] },
+  request: HttpRequest,
+): AppliedIngress | undefined {
+  const plane = DATA_PLANES[program]
+  return plane && appliedIngress(exchangeOf(plane, view, argv, request))
 }
 
 /** The load balancers of AWS and Google Cloud write a prefix as `/api/*`. */

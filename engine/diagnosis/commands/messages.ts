@@ -208,7 +208,7 @@ export const warningsIn = (output: string): readonly string[] =>
 
 /** An error page or a status line, which curl prints without failing. */
 export const hasHttpError = (output: string): boolean =>
-  /<title>[45]\d\d |^(?:< | {2})?HTTP\/[\d.]+ [45]\d\d\b|^404 page not found|^default backend - 404|^no healthy upstream|^Client sent an HTTP request to an HTTPS server|^(?:40[134]|50[0234])(?:$|: )/m.test(
+  /<title>[45]\d\d |^(?:< | {2})?HTTP\/[\d.]+ [45]\d\d\b|^404 page not found|^default backend - 404|^no healthy upstream|^Client sent an HTTP request to an HTTPS server|^(?:40[134]|413|50[0234])(?:$|: )|^(?:status|code|http_code|HTTP)[=: ]+(?:40[134]|413|50[0234])$/m.test(
     output,
   )
 

@@ -1,6 +1,7 @@
 /** Finds the request that curl, wget, nc or a DNS tool has sent, and who sent it. */
 
 import { getObject, listObjects } from '../../etcd/store.ts'
+import { byteLength } from '../../std/byte-length.ts'
 import type { Chain } from '../model/chain.ts'
 import { type ObjectReference, referenceTo } from '../model/subject.ts'
 import { isAboutClosedPort } from '../requests/ports.ts'
@@ -93,6 +94,16 @@ function withResolvedAddress(words: readonly string[]): readonly string[] {
     .map((word) => word.replace(authority, () => `//${address}:${port}`))
 }
 
+/** The size of the file in `--data-binary @FILE`, or in `-d @FILE`, which drops its line breaks. */
+function uploadedBytes({ kubectl, subject }: Attempt, args: readonly string[]): number | undefined {
+  const at = args.findIndex(
+    (arg, index) => arg.startsWith('@') && /^(?:-\w*d|--data|--data-binary)$/.test(args[index - 1] ?? ''),
+  )
+  const text = at < 0 || kubectl ? undefined : subject.readFile(args[at]!.slice(1))
+  if (text === undefined) return undefined
+  return byteLength(args[at - 1] === '--data-binary' ? text : text.replace(/[\r\n]/g, ''))
+}
+
 export function networkClientChains(attempt: Attempt): readonly Chain[] {
   const words = clientOf(attempt)
   if (!words) return []
@@ -111,6 +122,7 @@ export function networkClientChains(attempt: Attempt): readonly Chain[] {
   const hostHeader = args.map((arg) => /^(?:--header=|-H)?host: *(.+)/i.exec(arg)?.[1]).findLast((host) => host)
   if (hostHeader && !isLiteral(hostHeader)) return []
   const { inquiry, namespace } = attempt
+  const bodyBytes = uploadedBytes(attempt, args)
   const follow = (url: string): readonly Chain[] =>
     inquiry
       .follow({
@@ -120,6 +132,7 @@ export function networkClientChains(attempt: Attempt): readonly Chain[] {
         senderLabels: labelsOfRun(attempt),
         ...(from && { from }),
         ...(hostHeader && { hostHeader }),
+        ...(bodyBytes && { bodyBytes }),
       })
       .filter(isExplained)
   const followName = (anyPort = 80): readonly Chain[] =>

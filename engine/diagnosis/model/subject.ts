@@ -49,6 +49,8 @@ export interface RequestSubject {
   readonly url: string
   /** The `Host` header, if it is not the host of the URL. */
   readonly hostHeader?: string
+  /** The size of the file that the request uploads. */
+  readonly bodyBytes?: number
   /** Where the name of a Service is looked up if no Pod sends the request. By default, `default`. */
   readonly namespace?: string
   /** The Pod or the node that sends it. By default, the user's workstation. */

@@ -24,7 +24,7 @@ import { onlyInClusterLink, whyFailsFromWorkstation } from './workstation.ts'
 const MAX_PORT = 65535
 
 /** As for curl, a URL without a scheme is HTTP. Undefined for text that is no URL. */
-function destinationOf({ url, hostHeader }: RequestSubject): Destination | undefined {
+function destinationOf({ url, hostHeader, bodyBytes }: RequestSubject): Destination | undefined {
   const isConnection = url.startsWith('tcp://')
   const withScheme = url.includes('://') ? url : `http://${url}`
   const destination = destinationOfUrl(isConnection ? url.slice('tcp://'.length) : withScheme)
@@ -32,8 +32,12 @@ function destinationOf({ url, hostHeader }: RequestSubject): Destination | undef
   if (port < 1 || port > MAX_PORT || !/^[\w.-]+$/.test(host)) return undefined
   if (/^[\d.]+$/.test(host) && !(isAddress(host) && host.split('.').every((part) => Number(part) < 256)))
     return undefined
-  if (hostHeader === undefined || !message.request) return destination
-  return { host, port, message: messageOf({ ...message.request, headers: [['Host', hostHeader]] }) }
+  if (!message.request) return destination
+  const headers = [
+    ...(hostHeader === undefined ? message.request.headers : [['Host', hostHeader] as const]),
+    ...(bodyBytes ? [['Content-Length', String(bodyBytes)] as const] : []),
+  ]
+  return { host, port, message: messageOf({ ...message.request, headers }) }
 }
 
 /** A node reaches cluster IPs and Pod IPs, but it does not ask the cluster DNS. */

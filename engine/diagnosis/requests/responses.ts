@@ -36,6 +36,7 @@ import { fieldInWorkload } from '../model/pod-owner.ts'
 import { portOfBackend, routedLink, routerOf, serviceOfBackend } from './backends.ts'
 import { only, orElse, unknownIn, yamlShows } from './chains.ts'
 import { type Connections, connectFromPod } from './connections.ts'
+import { ingressRefusalLink } from './ingress-refusals.ts'
 import { whyReplyStalls } from './lost-packets.ts'
 import { podReference, recordOf, storedVersionOf } from './pods.ts'
 import { foreignPodLink, isOtherApplication, whyPodPortIsClosed } from './ports.ts'
@@ -243,6 +244,15 @@ function forwardedOutcome(
   }
 }
 
+/** Other clients may be let in, so only a request that the user asks about has this chain. */
+function withRefusal({ inquiry }: Walk, { instance }: Listener, request: HttpRequest, outcome: Outcome): Outcome {
+  if (inquiry.asked.type !== 'request' && inquiry.asked.type !== 'command') return outcome
+  const { reply, chains } = outcome
+  const applied = programsPart().ingressOfProcess(currentView(inquiry.world), instance, request)
+  const link = applied && ingressRefusalLink(inquiry, applied, request, isFetchFailure(reply) ? undefined : reply.code)
+  return link ? { reply, chains: [[link], ...chains] } : outcome
+}
+
 function proxyOutcome(walk: Walk, listener: Listener, port: number, request: HttpRequest, plan: ProxyPlan): Outcome {
   const pod = podOf(walk, listener)
   const routers = (listener.instance.program === 'gateway' ? gatewayRouters : ingressRouters)(walk.inquiry)
@@ -251,7 +261,7 @@ function proxyOutcome(walk: Walk, listener: Listener, port: number, request: Htt
   if (isForwarding(plan)) {
     const used = plan.backends.filter(({ share }) => share > 0)
     const outcomes = used.map((one) => forwardedOutcome(walk, pod, path, one, ruleFor(routers, host, path, one)))
-    return merged(outcomes, tlsChains(walk.inquiry, routers, request))
+    return withRefusal(walk, listener, request, merged(outcomes, tlsChains(walk.inquiry, routers, request)))
   }
   if (plan.code < 400) return statusOf(plan.code, tlsChains(walk.inquiry, routers, request))
   if (plan.code === 404)

@@ -20,9 +20,13 @@ export interface Rejection {
   readonly headers?: HttpResponse['headers']
 }
 
+/** The bytes of a size such as `8m`. */
+export const bytesOfSize = (size: string): number =>
+  Number.parseInt(size, 10) * 1024 ** ('kmg'.indexOf(size.at(-1)!.toLowerCase()) + 1)
+
 export function checkBodySize(settings: Settings, { body }: HttpRequest): Rejection | undefined {
   const size = settings('proxy-body-size') ?? '0'
-  const limit = Number.parseInt(size, 10) * 1024 ** ('kmg'.indexOf(size.at(-1)!.toLowerCase()) + 1)
+  const limit = bytesOfSize(size)
   if (limit === 0 || utf8Bytes(body).length <= limit) return undefined
   return { code: 413, explanation: `the request body is larger than proxy-body-size (${size})` }
 }

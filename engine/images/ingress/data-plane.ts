@@ -150,6 +150,17 @@ function decide(exchange: Exchange): Decision | Rejection {
   return { route, settings, backend, canary }
 }
 
+export interface AppliedIngress {
+  readonly ingress: Ingress
+  readonly settings: Settings
+}
+
+/** Undefined if no rule matches the request, or if the controller redirects it. */
+export function appliedIngress(exchange: Exchange): AppliedIngress | undefined {
+  const decision = withinMatchLimit(() => decide(exchange))
+  return 'code' in decision ? undefined : { ingress: decision.route.ingress, settings: decision.settings }
+}
+
 /** Plans for clients that have an allowed address and a valid password. */
 export function planIngress(exchange: Exchange): ProxyPlan {
   const decision = withinMatchLimit(() => decide(exchange))

@@ -71,7 +71,7 @@ import { standInServer } from './stand-in/server.ts'
 
 export { knownNodesOf, nextEndpointSync } from '../../controllers/ingress/backends.ts'
 export { formatAccessLogLine } from '../../images/access-log.ts'
-export { planAssumedGateway, planAssumedIngress, planOfProcess } from '../../images/proxy-planners.ts'
+export { ingressOfProcess, planAssumedGateway, planAssumedIngress, planOfProcess } from '../../images/proxy-planners.ts'
 export { resolveImage } from '../../images/registry/resolve-image.ts'
 export { standInFor } from '../../images/stand-in/choice.ts'
 export { withStartupMemory } from './memory-limit.ts'

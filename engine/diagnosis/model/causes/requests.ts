@@ -126,6 +126,10 @@ export type RoutingCause =
   | Of<'route-path-unknown', Router & { path: string; paths: readonly string[] }>
   | Of<'route-path-not-served', Router & { path: string; sent: string; served: string }>
   | Of<'route-wrong-backend-protocol', Router & { served: 'HTTP' | 'HTTPS' }>
+  | Of<'ingress-body-too-large', { name: string; limit: string; bytes: number | undefined }>
+  | Of<'ingress-source-refused', { name: string; ranges: readonly string[] }>
+  | Of<'ingress-password-required', { name: string; secret: string }>
+  | Of<'ingress-auth-secret-unusable', { name: string; error: string }>
   | Of<'route-parent-missing', { route: string; gateway: string; namespace: string; gateways: readonly string[] }>
   | Of<'route-listener-unknown', { route: string; gateway: string; listeners: readonly string[] }>
   | Of<'route-namespace-not-allowed', { route: string; gateway: string; namespace: string }>

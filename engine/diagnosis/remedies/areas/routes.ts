@@ -43,6 +43,10 @@ export const ROUTE_PROPOSERS: Proposers = {
     return setToEach(problem, [number && kind === 'Ingress' ? { number } : number])
   },
   'route-wrong-backend-protocol': (problem) => setToEach(problem, [problem.cause.served]),
+  'ingress-body-too-large': (problem) => {
+    const { bytes } = problem.cause
+    return setToEach(problem, [bytes && `${Math.ceil(bytes / 1024 ** 2)}m`])
+  },
   'route-class-unknown': (problem) => {
     const { className = '', classes } = problem.cause
     return setToEach(problem, [similarName(className, classes), onlyOne(classes)])

@@ -1,6 +1,7 @@
 /** The texts of the causes in Ingresses, Gateways and routes. */
 
 import { BACKEND_PROTOCOL_ANNOTATION } from '../../../api/well-known-names.ts'
+import { ANNOTATION_PREFIX } from '../../../controllers/ingress/settings.ts'
 import type { RoutingCause } from '../../model/causes/requests.ts'
 import { type CauseTexts, code } from '../cause-text.ts'
 import { nearEn, nearZh } from '../near-object.ts'
@@ -138,6 +139,50 @@ export const ROUTING_TEXTS: CauseTexts<RoutingCause> = {
         kind === 'Ingress'
           ? `请把注解 ${code(BACKEND_PROTOCOL_ANNOTATION)} 设为 ${code(served)}。`
           : '请把请求发往提供明文 HTTP 的端口。在真实集群中，也可以添加 BackendTLSPolicy。',
+    }),
+  },
+  'ingress-body-too-large': {
+    lesson: 'networking/ingress',
+    en: ({ name, limit }) => ({
+      statement: `The Ingress controller answers with 413, because the request's body is larger than the \`proxy-body-size\` of Ingress ${code(name)}, which is ${code(limit)}.`,
+      fix: `Set the annotation \`${ANNOTATION_PREFIX}proxy-body-size\` to a larger size.`,
+    }),
+    'zh-cn': ({ name, limit }) => ({
+      statement: `请求体超过了 Ingress ${code(name)} 的 \`proxy-body-size\`（${code(limit)}），因此 Ingress 控制器返回 413。`,
+      fix: `请把注解 \`${ANNOTATION_PREFIX}proxy-body-size\` 设为更大的值。`,
+    }),
+  },
+  'ingress-source-refused': {
+    lesson: 'networking/ingress',
+    en: ({ name, ranges }) => ({
+      statement: `The Ingress controller answers with 403, because Ingress ${code(name)} does not admit the client's address: ${listEn(ranges)}.`,
+      fix: "If this client should have access, change the ranges. The controller sees a node's address in place of the client's, unless its Service has `externalTrafficPolicy: Local`.",
+    }),
+    'zh-cn': ({ name, ranges }) => ({
+      statement: `Ingress ${code(name)} 不允许这个客户端的地址访问，因此 Ingress 控制器返回 403：${listZh(ranges)}。`,
+      fix: '如果这个客户端应当能够访问，请修改地址范围。除非控制器的 Service 设置了 `externalTrafficPolicy: Local`，否则控制器看到的是节点的地址，而不是客户端的地址。',
+    }),
+  },
+  'ingress-password-required': {
+    lesson: 'networking/ingress',
+    en: ({ name, secret }) => ({
+      statement: `The Ingress controller answers with 401, because Ingress ${code(name)} requires a user name and a password from Secret ${code(secret)}.`,
+      fix: 'Send them with `curl -u USER:PASSWORD`. The Secret must have the hash of the password, as `htpasswd` writes it.',
+    }),
+    'zh-cn': ({ name, secret }) => ({
+      statement: `Ingress ${code(name)} 要求提供 Secret ${code(secret)} 中的用户名和密码，因此 Ingress 控制器返回 401。`,
+      fix: '请用 `curl -u USER:PASSWORD` 发送它们。Secret 中必须是密码的哈希值，格式与 `htpasswd` 的输出相同。',
+    }),
+  },
+  'ingress-auth-secret-unusable': {
+    lesson: 'networking/ingress',
+    en: ({ name, error }) => ({
+      statement: `The Ingress controller answers with 503, because it cannot read the passwords for Ingress ${code(name)}: ${code(error)}.`,
+      fix: `Set the annotation \`${ANNOTATION_PREFIX}auth-secret\` to a Secret in the same namespace that has an htpasswd file under the key \`auth\`.`,
+    }),
+    'zh-cn': ({ name, error }) => ({
+      statement: `Ingress 控制器无法读取 Ingress ${code(name)} 的密码，因此返回 503：${code(error)}。`,
+      fix: `请让注解 \`${ANNOTATION_PREFIX}auth-secret\` 指向同一命名空间中的 Secret，其键 \`auth\` 的值应当是 htpasswd 文件。`,
     }),
   },
   'route-path-not-served': {

@@ -223,7 +223,7 @@ const NODE_TOOLS: Patterns = {
 }
 
 const SHELL_TOOLS: Patterns = {
-  'the @ of -d @FILE': '"-d @FILE" 中的 @',
+  'the @ of -d @-': '"-d @-" 中的 @',
   '{} of --write-out, and leaves it empty': '--write-out 的{}，因此将它留空',
   'the protocol {}, only http and https': '协议{}，只支持 http 和 https',
   'data on /dev/tcp other than HTTP; it was not sent': '/dev/tcp 上 HTTP 以外的数据，因此没有发送',
