@@ -2,11 +2,11 @@
  * Parses and validates a KubeSchedulerConfiguration file, with the errors that make kube-scheduler exit.
  *
  * Upstream: cmd/kube-scheduler/app/options, pkg/scheduler/apis/config/validation
- * Left out: most validation of `pluginConfig` beyond its types; checking that the kubeconfig points to this cluster.
+ * Left out: most validation of `pluginConfig` beyond its types.
  */
 
 import { typeErrorIn, withZeroValues } from '../std/go-struct.ts'
-import { isMap, type JsonObject, type JsonValue, jsonAtPath } from '../std/json-value.ts'
+import { isMap, type JsonObject, type JsonValue, jsonAtPath, jsonTextAt } from '../std/json-value.ts'
 import { getOwn } from '../std/own.ts'
 import { parseYaml } from '../std/yaml.ts'
 import type { ParseResult } from './apiserver-config.ts'
@@ -154,4 +154,9 @@ export function parseSchedulerConfig(text: string): ParseResult<JsonObject> {
   if (errors.length > 0) return { problem: aggregate(errors) }
   const problem = hasKubeconfig(tree) ? missingPlugin(profiles) : NO_KUBECONFIG
   return problem === undefined ? { found: tree } : { problem }
+}
+
+export function kubeconfigPathIn(text: string): string {
+  const parsed = parseYaml(text)
+  return parsed.ok ? jsonTextAt(parsed.value, 'clientConnection', 'kubeconfig') : ''
 }

@@ -36,11 +36,14 @@ export const flagIn = (pod: Pod | undefined, name: string): string | undefined =
 
 const flagOf = (machine: Machine, name: string): string | undefined => flagIn(serverOn(machine), name)
 
+/** Reads a path in a component's container. */
+export const readComponentFile = (machine: Machine, component: Component, path: string): string | undefined =>
+  fileOn(machine, hostPathOf(podOf(machine, component)!, path) ?? path)?.text
+
 /** Reads the file that a component's flag refers to. */
 export function readFlagFile(machine: Machine, flag: string, component: Component = SERVER): string | undefined {
-  const pod = podOf(machine, component)
-  const path = flagIn(pod, flag)
-  return path === undefined ? undefined : fileOn(machine, hostPathOf(pod!, path) ?? path)?.text
+  const path = flagIn(podOf(machine, component), flag)
+  return path === undefined ? undefined : readComponentFile(machine, component, path)
 }
 
 function encryptionOn(machine: Machine): readonly Encryption[] {

@@ -9,6 +9,7 @@
  */
 import { failure, type Status } from '../../api/status.ts'
 import { parseConnection } from '../../node/host/api-client.ts'
+import { isKubeconfigFault } from '../../node/host/client-config.ts'
 import { fileOn } from '../../node/host/files.ts'
 import { withOutput } from '../../node/log.ts'
 import type { Machine } from '../../node/machine-state.ts'
@@ -18,8 +19,8 @@ import { emptySorted, getSorted, setSorted, sortedKeys } from '../../std/sorted.
 import { EPOCH, type Millis } from '../../std/time.ts'
 import { machineOf, type World, withMachine } from '../world.ts'
 import { podOf, readFlagFile } from './apiserver-options.ts'
+import { kubeconfigFault, kubeconfigOfComponent } from './component-kubeconfig.ts'
 import { controlPlaneOf, endpointMachineOf, instanceIdOf, withControlPlane } from './connectivity.ts'
-import { leaseDialError } from './kubeconfig-server.ts'
 import type { Component, ElectedComponent } from './state.ts'
 
 /** The expiry of the certificate that a component's flag names. */
@@ -29,6 +30,12 @@ export const flagExpiry = (machine: Machine, flag: string, component: Component 
 /** The expiry of the client certificate in a kubeconfig. */
 export const kubeconfigExpiry = (machine: Machine, text = ''): Millis =>
   expiryOf(parseConnection(text, (path) => fileOn(machine, path)?.text ?? '').certificate ?? '')
+
+/** The expiry of the client certificate that the current context of a component's kubeconfig selects. */
+export function componentExpiry(machine: Machine, component: ElectedComponent): Millis {
+  const config = kubeconfigOfComponent(machine, component)?.config
+  return config && !isKubeconfigFault(config) ? expiryOf(config.certificate) : NEVER
+}
 
 /** The machine whose API server gets a request. A load balancer checks only that the port is open. */
 function serverOf(world: World, name: string | undefined): Machine | undefined {
@@ -68,22 +75,29 @@ export function loadedExpiry(world: World, machine: string, component: ElectedCo
 export const canAuthenticate = (world: World, machine: string, component: ElectedComponent): boolean =>
   world.now <= loadedExpiry(world, machine, component)
 
+function failureLine(component: ElectedComponent, error: string, at: Millis): string {
+  const err = `err=${JSON.stringify(error)}`
+  if (error.includes('pods/binding'))
+    return klogLine('E', at, 'schedule_one.go:1079', `"Error scheduling pod; retrying" ${err}`)
+  return error.startsWith('failed to list')
+    ? klogLine('E', at, 'reflector.go:227', `"Failed to watch" ${err}`)
+    : klogLine('E', at, 'leaderelection.go:461', `"Error retrieving lease lock" ${err} lock="kube-system/${component}"`)
+}
+
 /**
- * Loads a component's kubeconfig from the machine's files in the state `asOf`. Logs a failure to get the Lease if the
- * server's address is wrong or the certificate has expired.
+ * Loads a component's kubeconfig from the machine's files in the state `asOf`. Logs the failure of its first request
+ * if the kubeconfig is wrong or the certificate has expired.
  */
 export function loadCredentials(world: World, name: string, component: ElectedComponent, asOf = world): World {
   const machine = machineOf(world, name)
   const files = machineOf(asOf, name)
-  const kubeconfig = readFlagFile(files, 'kubeconfig', component) ?? ''
-  const dialError = leaseDialError(world, parseConnection(kubeconfig, () => '').server, component)
-  // Credentials that reach no server count as just expired.
-  const expiry = dialError ? world.now - 1 : kubeconfigExpiry(files, kubeconfig)
+  const fault = kubeconfigFault(world, files, component)
+  // Credentials that do not work count as just expired.
+  const expiry = fault ? world.now - 1 : componentExpiry(files, component)
   const { credentials = emptySorted<Millis>() } = controlPlaneOf(world)
   const loaded = withControlPlane(world, { credentials: setSorted(credentials, keyOf(name, component), expiry) })
   const pod = podOf(machine, component)
   if (!pod || world.now <= expiry) return loaded
-  const message = `"Error retrieving lease lock" err=${JSON.stringify(dialError ?? 'Unauthorized')} lock="kube-system/${component}"`
-  const line = klogLine('E', EPOCH + world.now, 'leaderelection.go:461', message)
+  const line = failureLine(component, fault?.error ?? 'Unauthorized', EPOCH + world.now)
   return withMachine(loaded, name, withOutput(machine, pod.metadata.uid, component, line, world.now))
 }

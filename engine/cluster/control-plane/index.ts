@@ -11,7 +11,8 @@ export {
   serverStateFor,
   unavailableResponse,
 } from './apiserver-availability.ts'
-export { canAuthenticate, flagExpiry, kubeconfigExpiry, servingCertificateError } from './certificates.ts'
+export { canAuthenticate, componentExpiry, flagExpiry, servingCertificateError } from './certificates.ts'
+export { kubeconfigFault, kubeconfigOfComponent } from './component-kubeconfig.ts'
 export { hasQuorumAt, healthFor, healthOf, instanceIdOf } from './connectivity.ts'
 export { etcdRefusal } from './etcd-bootstrap.ts'
 export { etcdDataOn } from './etcd-data-files.ts'

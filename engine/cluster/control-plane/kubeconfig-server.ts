@@ -18,11 +18,13 @@ function dialFailure(world: World, host: string, port: number): 'refused' | 'unr
   return hasServer && port === SERVER_PORT ? undefined : 'refused'
 }
 
+export const leaseRequest = (server: string, component: ElectedComponent): string =>
+  `Get "${server}/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/${component}?timeout=5s"`
+
 /** The error of the component's request for its Lease, if no API server has that address. */
 export function leaseDialError(world: World, server: string, component: ElectedComponent): string | undefined {
   const url = parseUrl(server)
   const failure = url && dialFailure(world, url.host, url.port)
   if (!url || !failure) return undefined
-  const path = `/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/${component}?timeout=5s`
-  return `Get "${server}${path}": dial tcp ${url.host}:${url.port}: ${GO_DIAL_ERRORS[failure]}`
+  return `${leaseRequest(server, component)}: dial tcp ${url.host}:${url.port}: ${GO_DIAL_ERRORS[failure]}`
 }

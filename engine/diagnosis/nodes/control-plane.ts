@@ -2,11 +2,12 @@
 
 import type { Component, ElectedComponent } from '../../cluster/control-plane/state.ts'
 import { machineOf, type World } from '../../cluster/world.ts'
+import { isKubeconfigFault } from '../../node/host/client-config.ts'
 import type { Machine } from '../../node/machine-state.ts'
 import { lazyPart } from '../../std/part.ts'
-import { getSorted, hasSorted, sortedKeys } from '../../std/sorted.ts'
+import { hasSorted, sortedKeys } from '../../std/sorted.ts'
 import type { Chain, Evidence, Inquiry, Link } from '../model/chain.ts'
-import { machineLinks, nodeLink, sshShows } from './machine.ts'
+import { kubeconfigLink, machineLinks, nodeLink, sshShows } from './machine.ts'
 import { componentFlag, staticPodLink } from './static-pod.ts'
 
 const controlPlane = lazyPart<typeof import('../../cluster/control-plane/index.ts')>('control-plane')
@@ -49,10 +50,13 @@ function credentialLinks(world: World, machine: Machine, component: Component): 
     const flag = CERTIFICATE_FLAGS.find((name) => controlPlane().flagExpiry(machine, name) < world.now)
     return flag ? [expiredLink(node, componentFlag(machine, component, flag) ?? '')] : []
   }
-  if (!isRunningOn(world, machine, component) || controlPlane().canAuthenticate(world, node, component)) return []
-  const file = componentFlag(machine, component, 'kubeconfig') ?? ''
-  if (controlPlane().kubeconfigExpiry(machine, getSorted(machine.files, file)?.text) < world.now)
-    return [expiredLink(node, file)]
+  const { path: file = '', config } = controlPlane().kubeconfigOfComponent(machine, component) ?? {}
+  if (!isRunningOn(world, machine, component))
+    return config && isKubeconfigFault(config) ? [kubeconfigLink(node, component, file, config)] : []
+  if (controlPlane().canAuthenticate(world, node, component)) return []
+  if (controlPlane().componentExpiry(machine, component) < world.now) return [expiredLink(node, file)]
+  const fault = controlPlane().kubeconfigFault(world, machine, component)
+  if (fault && fault.mistake !== 'wrong-server') return [kubeconfigLink(node, component, file, fault)]
   const cause = { type: 'component-kubeconfig-unusable', component, node, file } as const
   return [nodeLink(node, cause, sshShows(node, ['grep', 'server:', file], 'server:'))]
 }

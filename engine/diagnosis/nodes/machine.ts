@@ -3,6 +3,9 @@
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
 import { conditionOf } from '../../kinds/core/pod/pod-state.ts'
+import type { KubeconfigFault } from '../../node/host/client-config.ts'
+import { KUBECONFIG } from '../../node/host/files.ts'
+import { kubeletKubeconfigFault } from '../../node/host/kubelet-kubeconfig.ts'
 import type { Service } from '../../node/host/services-state.ts'
 import type { Machine } from '../../node/machine-state.ts'
 import { shellWord } from '../../std/shell-word.ts'
@@ -44,6 +47,19 @@ function serviceLink(node: string, service: string, state: Service | undefined):
   const error = state?.problem
   if (error === undefined) return undefined
   return nodeLink(node, { type: 'node-service-failing', node, service, error }, journalShows(node, service, error))
+}
+
+export const kubeconfigLink = (node: string, program: string, file: string, fault: KubeconfigFault): Link =>
+  nodeLink(node, { type: 'kubeconfig-mistake', program, node, file, ...fault })
+
+/** A kubelet that cannot use its kubeconfig complains of the missing bootstrap kubeconfig, which is not the cause. */
+function kubeletLink(machine: Machine): Link | undefined {
+  const unit = machine.services?.kubelet
+  const link = serviceLink(machine.name, 'kubelet', unit)
+  const fault = unit?.shouldRun && unit.problem?.includes('bootstrap kubeconfig') && kubeletKubeconfigFault(machine)
+  return link && fault
+    ? { ...kubeconfigLink(machine.name, 'kubelet', KUBECONFIG, fault), evidence: link.evidence }
+    : link
 }
 
 const RUNTIME_UNITS = {
@@ -91,7 +107,7 @@ export function machineLinks(world: World, machine: Machine): readonly Link[] {
   const runtime = runtimeLink(machine)
   // A kubelet exits at startup if the runtime is down, which is no fault of its own.
   const isConsequence = runtime !== undefined && services?.kubelet.shouldRun === true
-  const ofKubelet = isConsequence ? undefined : serviceLink(name, 'kubelet', services?.kubelet)
+  const ofKubelet = isConsequence ? undefined : kubeletLink(machine)
   const links = [runtime ?? [], ofKubelet ?? connectionLink(world, machine) ?? []].flat()
   const hasCrashed =
     !kubelet.running && kubelet.stoppedAt !== null && kubelet.stoppedAt >= (services?.kubelet.since ?? 0)

@@ -1,8 +1,31 @@
 /** The words for faults of the control plane. */
 
+import type { KubeconfigMistake } from '../../node/host/client-config.ts'
 import type { ControlPlaneCause } from '../model/causes/nodes.ts'
 import { type CauseTexts, code, fullCode, named } from './cause-text.ts'
 import { restartDelayEn, restartDelayZh } from './places.ts'
+
+const KUBECONFIG_MISTAKES_EN: Readonly<Record<KubeconfigMistake, string>> = {
+  invalid: 'cannot be loaded',
+  'no-context': 'has no `current-context` that names one of its contexts',
+  'no-cluster': 'has no cluster with a `server` for its current context',
+  'no-credentials': 'has no user with a client certificate for its current context',
+  'rejected-credentials': 'has credentials that the API server does not accept',
+  'other-user': 'has the credentials of a user who lacks the permissions of this component',
+  'untrusted-server': "does not have the CA that signed the API server's certificate",
+  'wrong-server': 'has the wrong `server`',
+}
+
+const KUBECONFIG_MISTAKES_ZH: typeof KUBECONFIG_MISTAKES_EN = {
+  invalid: '无法加载',
+  'no-context': '的 `current-context` 没有指向其中的任何上下文',
+  'no-cluster': '的当前上下文没有对应的、带 `server` 的集群',
+  'no-credentials': '的当前上下文没有对应的、带客户端证书的用户',
+  'rejected-credentials': '中的凭据不被 API 服务器接受',
+  'other-user': '中的凭据属于另一个用户，该用户没有这个组件所需的权限',
+  'untrusted-server': '中没有签发 API 服务器证书的 CA',
+  'wrong-server': '中的 `server` 不正确',
+}
 
 export const CONTROL_PLANE_TEXTS: CauseTexts<ControlPlaneCause> = {
   'component-down': {
@@ -100,6 +123,17 @@ export const CONTROL_PLANE_TEXTS: CauseTexts<ControlPlaneCause> = {
     'zh-cn': ({ node, path, servers, listening }) => ({
       statement: `${code(node)} 上的 API 服务器到 ${code(servers)} 连接 etcd，但 etcd 在 ${code(listening)} 为客户端提供服务。`,
       fix: `在 ${code(node)} 的 ${code(path)} 中把 \`--etcd-servers\` 设为 ${code(listening.split(',')[0]!)}。`,
+    }),
+  },
+  'kubeconfig-mistake': {
+    lesson: 'troubleshooting/broken-control-plane',
+    en: ({ program, node, file, mistake, error }) => ({
+      statement: `The kubeconfig ${code(file)} of ${code(program)} on ${code(node)} ${KUBECONFIG_MISTAKES_EN[mistake]}: ${code(error)}.`,
+      fix: `Correct the file, or have \`kubeadm kubeconfig user\` print a new one on a control plane node. Then restart ${code(program)}, which reads the file only at startup.`,
+    }),
+    'zh-cn': ({ program, node, file, mistake, error }) => ({
+      statement: `${code(node)} 上 ${code(program)} 的 kubeconfig ${code(file)} ${KUBECONFIG_MISTAKES_ZH[mistake]}：${code(error)}。`,
+      fix: `改正这个文件，或在控制平面节点上用 \`kubeadm kubeconfig user\` 生成一份新的。然后重启 ${code(program)}，它只在启动时读取该文件。`,
     }),
   },
   'component-kubeconfig-unusable': {

@@ -103,8 +103,8 @@ const registrationEntries = ({ name }: Machine): readonly KlogEntry[] => [
 ]
 
 const registrationFailure = (name: string, cause: string): readonly KlogEntry[] => {
-  const address = /dial tcp (\S+):/.exec(cause)?.[1] ?? ''
-  const problem = `Post "https://${address}/api/v1/nodes": ${cause}`
+  const address = /dial tcp (\S+):/.exec(cause)?.[1]
+  const problem = address === undefined ? cause : `Post "https://${address}/api/v1/nodes": ${cause}`
   return [
     [
       1100,

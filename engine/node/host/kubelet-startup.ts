@@ -17,6 +17,7 @@ import { hasSocketAt, runtimeAt } from './cri-sockets.ts'
 import { BOOTSTRAP_KUBECONFIG, fileOn, KUBECONFIG, KUBELET_CONFIG } from './files.ts'
 import { ACCESS_FIELD_TYPES, accessValidationError, buildAuthError } from './kubelet-access-settings.ts'
 import { commandLineError } from './kubelet-command-line.ts'
+import { needsBootstrap } from './kubelet-kubeconfig.ts'
 import { resourceSettingsError } from './resource-settings.ts'
 
 const textOf = (machine: Machine, path: string): string | undefined => {
@@ -109,7 +110,7 @@ export const criConnectionError = (machine: Machine, endpoint: string): string =
     : runtimeConnectionError(endpoint)
 
 function runError(machine: Machine, config: JsonObject): string | undefined {
-  if (textOf(machine, KUBECONFIG) === undefined && textOf(machine, BOOTSTRAP_KUBECONFIG) === undefined)
+  if (needsBootstrap(machine) && textOf(machine, BOOTSTRAP_KUBECONFIG) === undefined)
     return `unable to load bootstrap kubeconfig: stat ${BOOTSTRAP_KUBECONFIG}: ${MISSING}`
   const authError = buildAuthError(machine, config)
   if (authError) return authError

@@ -15,7 +15,7 @@ export interface Service {
   readonly since: Millis
   /** The error that makes the service exit at startup. systemd restarts it every ten seconds. */
   readonly problem?: string
-  /** The dial error of a running kubelet that cannot reach the API server. */
+  /** The error of a running kubelet that cannot reach the API server, or that the API server rejects. */
   readonly dialError?: string
   /** The name of the CertificateSigningRequest that a bootstrapping kubelet is waiting for. */
   readonly pendingCsr?: string

@@ -24,7 +24,8 @@ import { expiredCertificateError, withRotatedCertificate } from './certificate-r
 import { recordUnmodelledCniSettings } from './cni-settings.ts'
 import { containerdConfigError, containerdSettings } from './containerd-config.ts'
 import { isRuntimeUp } from './cri-sockets.ts'
-import { CNI_CONF_DIR, fileOn, filesBelow, KUBECONFIG } from './files.ts'
+import { CNI_CONF_DIR, fileOn, filesBelow } from './files.ts'
+import { needsBootstrap, registrationError } from './kubelet-kubeconfig.ts'
 import { withKubeletSettings } from './kubelet-settings.ts'
 import { apiServerDialError, configuredRuntime, kubeletConfigOn, kubeletStartupError } from './kubelet-startup.ts'
 import { nodeLabelsError } from './node-labels.ts'
@@ -74,11 +75,11 @@ export function prepareKubeletStart(ctx: NodeContext): boolean {
     if (problem !== kubelet.problem) updateUnit(ctx, 'kubelet', { problem }, 'failing')
     return false
   }
-  if (!fileOn(ctx.machine, KUBECONFIG)) {
+  if (needsBootstrap(ctx.machine)) {
     requestClientCertificate(ctx, kubelet)
     return false
   }
-  const dialError = apiServerDialError(ctx.machine)
+  const dialError = apiServerDialError(ctx.machine) ?? registrationError(ctx)
   updateUnit(ctx, 'kubelet', dialError ? { dialError } : {}, kubelet.pendingCsr === undefined ? 'started' : undefined)
   ctx.machine = { ...switchRuntime(ctx.machine, configuredRuntime(ctx.machine)!, ctx.env), runtimeUp: true }
   updateKubelet(ctx, {
@@ -98,7 +99,7 @@ function requestClientCertificate(ctx: NodeContext, { pendingCsr }: Service): vo
   const name = bootstrap(ctx, pendingCsr)
   if (pendingCsr === undefined) updateUnit(ctx, 'kubelet', { pendingCsr: name }, 'started')
   else if (name !== pendingCsr) updateUnit(ctx, 'kubelet', { pendingCsr: name })
-  const goesOn = fileOn(ctx.machine, KUBECONFIG) && !ctx.env.cluster!().isReplayingWith('unsynchronized-join')
+  const goesOn = !needsBootstrap(ctx.machine) && !ctx.env.cluster!().isReplayingWith('unsynchronized-join')
   scheduleAfter(ctx, goesOn ? 0 : seconds(1), { type: 'kubelet/started' })
 }
 

@@ -10,10 +10,11 @@
 import { validateConfigFile } from '../../images/apiserver-config.ts'
 import { healthCheckResponse, isHealthCheck } from '../../images/grpc-health.ts'
 import type { ProgramOutput } from '../../images/program.ts'
-import { parseSchedulerConfig } from '../../images/scheduler-config.ts'
+import { kubeconfigPathIn, parseSchedulerConfig } from '../../images/scheduler-config.ts'
 import { httpServer, isProbe, textResponse } from '../../images/web-server.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { type Millis, microTimestamp, seconds } from '../../std/time.ts'
+import { isKubeconfigFault, loadClientConfig, NO_CONFIGURATION } from '../host/client-config.ts'
 import { admissionConfigExit } from './admission-startup.ts'
 import { commandFailed, flagOf, health } from './component-process.ts'
 import { etcdConnectionErrors } from './etcd-connection.ts'
@@ -150,14 +151,34 @@ function checkConfigFiles(host: NodeHost): string | undefined {
   return undefined
 }
 
+const SERVICE_ACCOUNT_TOKEN = '/var/run/secrets/kubernetes.io/serviceaccount/token'
+
+/** Without a kubeconfig, a component uses its Pod's ServiceAccount, which a static Pod does not have. */
+function checkKubeconfig(host: NodeHost, path = flagOf(host, 'kubeconfig')): string | undefined {
+  const read = (file: string) => {
+    const text = host.files().read(file)
+    return typeof text === 'string' ? text : undefined
+  }
+  if (!path) {
+    const hasOtherSource =
+      read(SERVICE_ACCOUNT_TOKEN) || host.argv.some((word) => /^--(?:kubeconfig$|master)/.test(word))
+    return hasOtherSource ? undefined : commandFailed(host, NO_CONFIGURATION)
+  }
+  const text = read(path)
+  if (text === undefined) return commandFailed(host, `stat ${path}: no such file or directory`)
+  const config = loadClientConfig(path, text, read)
+  return isKubeconfigFault(config) ? commandFailed(host, config.error) : undefined
+}
+
 /** With `--config`, the scheduler ignores `--kubeconfig`. */
 function checkSchedulerConfig(host: NodeHost): string | undefined {
   const path = flagOf(host, 'config')
-  if (path === undefined) return checkFiles(SCHEDULER)(host)
+  if (path === undefined) return checkFiles(SCHEDULER)(host) ?? checkKubeconfig(host)
   const text = host.files().read(path)
   if (typeof text !== 'string') return commandFailed(host, `open ${path}: no such file or directory`)
   const read = parseSchedulerConfig(text)
-  return 'problem' in read ? commandFailed(host, read.problem) : checkFiles(SCHEDULER.slice(1))(host)
+  if ('problem' in read) return commandFailed(host, read.problem)
+  return checkFiles(SCHEDULER.slice(1))(host) ?? checkKubeconfig(host, kubeconfigPathIn(text))
 }
 
 const server = componentProgram(
@@ -195,7 +216,11 @@ export const CONTROL_PLANE: Readonly<Record<string, NodeProgram<string>>> = {
     (host) => checkEtcdFiles(host) ?? refusedEtcdExit(host),
   ),
   'kube-apiserver': apiServer,
-  'kube-controller-manager': componentProgram([10_257], health, checkFiles(CONTROLLER_MANAGER)),
+  'kube-controller-manager': componentProgram(
+    [10_257],
+    health,
+    (host) => checkFiles(CONTROLLER_MANAGER)(host) ?? checkKubeconfig(host),
+  ),
   'kube-scheduler': componentProgram([10_259], health, checkSchedulerConfig),
   'kube-proxy': kubeProxy,
 }

@@ -1,5 +1,7 @@
 /** What is wrong with a node, its machine, or a component of the control plane. */
 
+import type { KubeconfigFault } from '../../../node/host/client-config.ts'
+
 interface OnNode {
   readonly node: string
 }
@@ -44,6 +46,8 @@ export type ControlPlaneCause =
   | (InManifest & { readonly type: 'component-file-missing'; readonly flag: string; readonly file: string })
   | (InManifest & { readonly type: 'component-fails'; readonly error: string })
   | (InManifest & { readonly type: 'wrong-etcd-address'; readonly servers: string; readonly listening: string })
+  | (OnNode &
+      KubeconfigFault & { readonly type: 'kubeconfig-mistake'; readonly program: string; readonly file: string })
   | (OfComponent & { readonly type: 'component-kubeconfig-unusable'; readonly file: string })
   | (OnNode & { readonly type: 'control-plane-certificate-expired'; readonly file: string })
   | { readonly type: 'etcd-without-quorum'; readonly running: number; readonly members: number }
