@@ -424,7 +424,7 @@ export const curl: (host: Caller) => Command = networkCommand((host, command) =>
   const warnings = (options.values.has('silent') ? [] : options.unreadFiles).map(
     (file) => `Warning: Couldn't read data from file "${file}", this makes an empty POST.\n`,
   )
-  return warnings.length > 0 ? { ...result, err: warnings.join('') + (result.err ?? '') } : result
+  return warnings.length > 0 ? { ...result, first: warnings.join('') + (result.first ?? '') } : result
 })
 
 /** curl goes on after a transfer that fails, and exits with the code of the last one. */
