@@ -11,7 +11,7 @@ import { toFormat6 } from './migrations/format-6/migrate.ts'
 import { toFormat12 } from './migrations/format-12.ts'
 import { isObserved, type World } from './world.ts'
 
-export const FORMAT = 'kubefold world 19'
+export const FORMAT = 'kubefold world 20'
 
 /** For each format that can be loaded, the migration of its worlds to the current one. */
 const MIGRATIONS: ReadonlyMap<string, (world: unknown) => unknown> = new Map([
@@ -55,6 +55,8 @@ const MIGRATIONS: ReadonlyMap<string, (world: unknown) => unknown> = new Map([
   ['kubefold world 17', (world: unknown): unknown => world],
   // Format 19 added the optional `showsShop` of a terminal.
   ['kubefold world 18', (world: unknown): unknown => world],
+  // Format 20 added optional fields to Redis and to the kubelet. Their absence means that no save has failed, and that the kubeconfig works.
+  ['kubefold world 19', (world: unknown): unknown => world],
   [FORMAT, (world: unknown): unknown => world],
 ])
 

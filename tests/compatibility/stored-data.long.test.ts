@@ -291,3 +291,12 @@ test.each([
   expect(fromSession).toBe(fromWorld)
   expect(fromWorld).toMatch(/web-\S+ +1\/1 +Running/)
 })
+
+test('a Redis of format 19 keeps its data, takes writes and saves', () => {
+  const { advance, run } = clusterFrom(loadWorld(gunzipSync(fixture('world-19-redis.json.gz')).toString()) as World)
+  advance(minutes(5))
+  const replies = ['get tea', 'set tea sencha', 'save'].map(
+    (line) => run(`kubectl exec cache -- redis-cli ${line}`).out,
+  )
+  expect(replies).toEqual(['jasmine\n', 'OK\n', 'OK\n'])
+})
