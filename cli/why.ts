@@ -105,20 +105,17 @@ async function run(args: ParsedArgs): Promise<number> {
 export const why: Subcommand = {
   name: 'why',
   usage: '[OBJECT] [flags]',
-  summary:
-    'Explains what is failing in a real cluster. It follows each symptom to the field that you can change, and lists the worst problem first.',
+  summary: 'Follows each failure in a real cluster to the field that you can change.',
   details: [
     'OBJECT is written as for kubectl, such as `deployment/web`, `pod web-0` or `pods`. Without it, the command examines the whole namespace.',
     'The command reads the cluster with your kubectl, and changes nothing. If kubefold is installed globally, `kubectl why` runs it too.',
   ],
   examples: [
     ['Find what is failing in the current context and namespace.', 'kubefold why'],
-    [
-      'Explain one Deployment, and read the logs of its failing containers.',
-      'kubefold why deployment/web -n shop --logs',
-    ],
+    ['Explain one Deployment, with the logs of its failing containers.', 'kubefold why deployment/web -n shop --logs'],
     ['Examine a dump, without access to the cluster.', 'kubefold why --dump cluster.json'],
   ],
+  commonFlags: ['context', 'dump', 'namespace', 'all-namespaces', 'logs'],
   exitCodes: {
     0: 'No problem was found, and everything that the answer needs was read.',
     1: 'Something is failing.',
@@ -126,7 +123,7 @@ export const why: Subcommand = {
     3: BUG,
     4: 'No problem was found, but something could not be read, or is not in the dump.',
   },
-  pages: ['why.md'],
+  pages: ['diagnose.md'],
   flags: {
     context: {
       value: 'NAME',

@@ -1,4 +1,4 @@
-/** The output of `kubefold why --format json`. docs/why.md describes it. */
+/** The output of `kubefold why --format json`. docs/diagnose.md describes it. */
 import type { ReadFailure } from '../../engine/check/model/cluster-snapshot.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import { type Chain, rootOf } from '../../engine/diagnosis/model/chain.ts'
