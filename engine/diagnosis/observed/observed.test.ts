@@ -81,6 +81,7 @@ const initializing = (age, script) =>
     { nodeName: 'a', initContainers: [{ name: 'init', image: 'a:1', command: ['sh', '-c', script] }] },
     {
       phase: 'Pending',
+      startTime: ago(age),
       podIP: '10.0.0.1',
       initContainerStatuses: [
         { name: 'init', ready: false, restartCount: 0, state: { running: { startedAt: ago(age) } } },
