@@ -148,7 +148,7 @@ export function ownControllerCause(
   const name = code(controller.metadata.name)
   const wasHit = actions.some(({ step }) => 'fault' in step && step.target === keyOf(controller))
   const who = wasHit
-    ? say(`${name}, which lost its memory when it restarted,`, `${name}中的脚本重启后丢失了内存中的状态，`)
+    ? say(`${name}, which lost its memory when it started again,`, `${name}中的脚本重新启动后丢失了内存中的状态，`)
     : say(name, `${name}中的脚本`)
   const compare = say(
     'In every round, let the controller list what exists, and compare that with what should exist, instead of relying on its memory or on events.',
@@ -161,7 +161,9 @@ export function ownControllerCause(
       cure: compare,
       ...about,
     }
-  if (writes.some(({ detail, actor }) => detail.type === 'created' && actor === controller.metadata.name))
+  const { generateName = controller.metadata.name } = controller.metadata
+  // The script goes on in the Pod that replaces a deleted one.
+  if (writes.some(({ detail, actor }) => detail.type === 'created' && actor?.startsWith(generateName)))
     return {
       sentence: say(
         `The script in ${who.en} creates more, although enough exist.`,
