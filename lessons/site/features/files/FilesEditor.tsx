@@ -37,7 +37,11 @@ export function FilesEditor({ files, editable, cited, onChange, onSave }: FilesE
       <div class="editing">
         <div class="editing-bar">
           <strong>{path}</strong>
-          {isReadOnly && <span class="quiet">{fileStrings().readOnly}</span>}
+          {isReadOnly ? (
+            <span class="quiet">{fileStrings().readOnly}</span>
+          ) : (
+            <span class="quiet leave-editor">{fileStrings().leaveEditor}</span>
+          )}
         </div>
         <FileEditor
           key={path}

@@ -101,9 +101,9 @@ const EN = {
   hint: 'Hint',
   writeIntro: {
     always:
-      'Write a condition that is true whenever the promise is kept. We test it twice: it must catch the flaw in these manifests, and accept a repaired version.',
+      'Write a condition that is true whenever the promise is kept. We test it twice: it must catch the flaw in the manifests under More, and accept a repaired version.',
     never:
-      'Write a condition that is true only when the promise is broken. We test it twice: it must catch the flaw in these manifests, and accept a repaired version.',
+      'Write a condition that is true only when the promise is broken. We test it twice: it must catch the flaw in the manifests under More, and accept a repaired version.',
   },
   testCondition: 'Test the condition',
   skip: 'Skip',
@@ -112,7 +112,7 @@ const EN = {
     'The condition could not be evaluated, which counts as broken. Test an optional field with has() before you read it.',
   written: {
     onBroken: 'Test 1 of 2: does it catch the flaw?',
-    onSolution: 'It fails on the flawed manifests. Test 2 of 2: does it accept the repaired ones?',
+    onSolution: 'It has caught the flaw. Test 2 of 2: does it accept the repaired manifests?',
     tooWeak: 'Too weak. These manifests break the promise, but your condition noticed nothing.',
     tooStrict: 'Too strict. It also rejects manifests that keep the promise.',
     inconclusive: 'The search could not decide your condition.',
@@ -216,8 +216,10 @@ const ZH_CN: typeof EN = {
   hintsLeft: (count) => `还剩 ${count} 条提示`,
   hint: '提示',
   writeIntro: {
-    always: '写一个条件：只要承诺成立，它就为真。我们会测试两次：它必须能发现这些清单的缺陷，并且接受修复后的版本。',
-    never: '写一个条件：只有承诺被打破时，它才为真。我们会测试两次：它必须能发现这些清单的缺陷，并且接受修复后的版本。',
+    always:
+      '写一个条件：只要承诺成立，它就为真。我们会测试两次：它必须能发现“更多”中那些清单的缺陷，并且接受修复后的版本。',
+    never:
+      '写一个条件：只有承诺被打破时，它才为真。我们会测试两次：它必须能发现“更多”中那些清单的缺陷，并且接受修复后的版本。',
   },
   testCondition: '测试条件',
   skip: '跳过',
@@ -225,7 +227,7 @@ const ZH_CN: typeof EN = {
   unevaluable: '条件无法求值，这也算作被打破。读取可选字段之前，请先用 has() 检测它。',
   written: {
     onBroken: '测试 1/2：它能发现缺陷吗？',
-    onSolution: '它拒绝了有缺陷的清单。测试 2/2：它接受修复后的清单吗？',
+    onSolution: '它发现了缺陷。测试 2/2：它接受修复后的清单吗？',
     tooWeak: '太宽松了。这些清单会打破承诺，你的条件却没有发现。',
     tooStrict: '太严格了。它连能守住承诺的清单也拒绝了。',
     inconclusive: '搜索无法判定你的条件。',
