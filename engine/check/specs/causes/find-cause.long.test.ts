@@ -538,3 +538,22 @@ test('the cause of Pods that are pinned to a lost node begins with their nodeSel
   const steps = [fault('NodeCrash', 'node-1', '10m'), { wait: `!(${IS_UP})` }, { wait: IS_UP, within: '2m' }]
   expect(recordingOf({ steps }, objects).cause.sentence.en).toMatch(/^[^.]*`nodeSelector`.* Kubernetes waits/)
 })
+
+test.each(['ContainerCrash', 'PodDeletion'])(
+  'a script that forgets its Pods after a %s is blamed for creating more',
+  (kind) => {
+    const script = 'kubectl run extra-$RANDOM --labels=app=extra --image=nginx:1.27; sleep 3600'
+    const container = { image: 'alpine/k8s:1.36.3', command: ['sh', '-c', script] }
+    const [controller] = web({
+      replicas: 1,
+      container,
+      pod: { serviceAccountName: 'ci', terminationGracePeriodSeconds: 1 },
+    })
+    const { cause } = recordingOf(never("pods.labelled('app=extra').size() > 1", fault(kind)), [
+      controller,
+      ACCOUNT,
+      binding('edit'),
+    ])
+    expect(cause.sentence.en).toContain('creates more, although enough exist')
+  },
+)
