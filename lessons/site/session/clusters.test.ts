@@ -1,7 +1,8 @@
 /** Tests clusters.ts together with stage.ts below it and follow-reader.ts above it, as a lesson's page uses them. */
-import { withFreshStorage } from '../../../tests/helpers/fresh-storage.ts'
+
 import { describe, expect, test, vi } from 'vitest'
 import { messagesDelivered, stubWorkers } from '../../../tests/helpers/fake-worker.ts'
+import { withFreshStorage } from '../../../tests/helpers/fresh-storage.ts'
 import { stubClock } from '../../../tests/helpers/manual-clock.ts'
 import { memoryStorage } from '../../../tests/helpers/memory-storage.ts'
 import { importCopies } from '../../../tests/helpers/module-copies.ts'
