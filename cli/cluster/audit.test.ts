@@ -188,6 +188,15 @@ describe('on a dump', () => {
     expect(dumped(atLeastTwo('db'), [GOOD])).toMatchObject({ verdict: 'undecided' })
   })
 
+  test.each([
+    "pods.labelled('app=web').filter(p, p.metadata.namespace == 'NAME').size() >= 2",
+    "pods.all(p, pods.exists(q, q.metadata.namespace in ['NAME'] && q.metadata.name == 'db'))",
+  ])('an absence in a namespace that %s names counts only if the dump has it', (condition) => {
+    const inNamespace = (name) => dumped({ always: condition.replace('NAME', name) }, [GOOD])
+    expect(inNamespace('shop')).toMatchObject({ verdict: 'broken' })
+    expect(inNamespace('billing')).toMatchObject(undecided('pods in the namespace billing'))
+  })
+
   const secret = objectOf('Secret', 'shop/login', { data: { password: btoa('correct-horse-battery') } })
   const leaking = podOf('shop/web', {
     env: [{ name: 'A', value: 'correct-horse-battery' }],

@@ -4,7 +4,10 @@ import { storeOf, type World } from '../../../cluster/world.ts'
 import type { CelCondition } from '../../../conditions/expression.ts'
 import { AUTHORIZATION_INPUTS } from '../../../conditions/functions/access.ts'
 import { objectAt, readinessAt, type Snapshot, shortTitle } from '../../../conditions/functions/objects.ts'
+import { allNodes, isCallOf, stringLiteral } from '../../../conditions/functions/syntax.ts'
 import { isAnswered, type Lookup } from '../../../etcd/coverage.ts'
+import type { Node } from '../../../lang/cel/parser.ts'
+import { childrenOf } from '../../../lang/cel/tree.ts'
 import type { AuditGap } from '../../findings/checks/audit-gap.ts'
 import type { Violator } from '../explain/call-violators.ts'
 import { violatorsOf } from '../explain/violators.ts'
@@ -43,15 +46,24 @@ function listsBehind(
   return partial.filter((resource) => consulted.includes(resource) || !harmless.includes(resource))
 }
 
-/** What belongs to an object is taken to be in its namespace. */
+/** The namespaces that a condition selects by name, as in `p.metadata.namespace == 'shop'`. */
+function namespacesNamedIn({ source }: CelCondition): readonly string[] {
+  const isNamespace = (node: Node): boolean => node.kind === 'field' && node.name === 'namespace'
+  return ('root' in source ? allNodes(source.root) : [])
+    .filter((node) => isCallOf(node, '_==_', '@in') && childrenOf(node).some(isNamespace))
+    .flatMap(allNodes)
+    .flatMap((node) => stringLiteral(node) ?? [])
+}
+
+/** What belongs to an object is taken to be in its namespace, or in one that the condition names. */
 function unreadAround(
-  world: World,
+  { condition, world }: Evaluated,
   { kind, metadata }: KubeObject,
   resources: readonly ResourceName[],
 ): readonly Lookup[] {
-  const namespace = kind === 'Namespace' ? metadata.name : metadata.namespace
+  const namespaces = [kind === 'Namespace' ? metadata.name : metadata.namespace, ...namespacesNamedIn(condition)]
   return resources
-    .map((resource) => ({ resource, namespace }))
+    .flatMap((resource) => namespaces.map((namespace) => ({ resource, namespace })))
     .filter((one) => !isAnswered(storeOf(world).coverage!, one))
 }
 
@@ -66,7 +78,7 @@ function unreadyObjects({ world, applied }: Snapshot): readonly Violator[] {
 
 /** Without a violator, something is lacking, as in "at least two Pods are ready". That counts only where the selected objects were read. */
 function gapOfShortage(wrong: Evaluated): AuditGap | undefined {
-  const { condition, world, seen, partial, masked } = wrong
+  const { condition, seen, partial, masked } = wrong
   if (masked[0]) return maskedGap(masked[0])
   const selections =
     'root' in condition.source
@@ -75,14 +87,14 @@ function gapOfShortage(wrong: Evaluated): AuditGap | undefined {
   const selected = selections.map((select) => select(seen))
   const lookups =
     selected.length > 0 && selected.every(({ length }) => length > 0)
-      ? selected.flat().flatMap((object) => unreadAround(world, object, partial))
+      ? selected.flat().flatMap((object) => unreadAround(wrong, object, partial))
       : partial.map((resource) => ({ resource }))
   return lookups.length > 0 ? { type: 'unread', lookups } : undefined
 }
 
 /** The violators that are certain, of which there may be none if something is lacking. Otherwise, why the violation is not certain. */
 export function certainViolators(wrong: Evaluated): readonly Violator[] | AuditGap {
-  const { condition, expected, world, seen, masked } = wrong
+  const { condition, expected, seen, masked } = wrong
   const { source } = condition
   const violators = violatorsOf(condition, seen, expected)
   if (violators.length === 0) {
@@ -93,7 +105,7 @@ export function certainViolators(wrong: Evaluated): readonly Violator[] | AuditG
   const maskedObjects = new Set(masked.map(({ object }) => object))
   const unmasked = violators.filter(({ object }) => !maskedObjects.has(object))
   if (masked[0] && (comparesObjects || unmasked.length === 0)) return maskedGap(masked[0])
-  const unreadFor = ({ object }: Violator): readonly Lookup[] => unreadAround(world, object, listsBehind(wrong, object))
+  const unreadFor = ({ object }: Violator): readonly Lookup[] => unreadAround(wrong, object, listsBehind(wrong, object))
   const certain = unmasked.filter((violator) => unreadFor(violator).length === 0)
   return certain.length > 0 ? certain : { type: 'unread', lookups: unmasked.flatMap(unreadFor) }
 }
