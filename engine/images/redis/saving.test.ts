@@ -43,3 +43,12 @@ test('Redis does not exit at SIGTERM while it cannot save', () => {
   const { it } = redisWith(OTHER_USER)
   expect(it.run('kubectl delete pod redis --wait=false; sleep 10; kubectl logs redis').out).toContain("can't exit")
 })
+
+test("a replica writes its master's keys to its own append-only file", () => {
+  const { it, send } = redisWith({})
+  send('set tea sencha')
+  const master = it.list('pods', 'default')[0].status.podIP
+  it.run(`kubectl run replica --image=redis:7-alpine -- --appendonly yes --replicaof ${master} 6379; sleep 20`)
+  expect(it.run('kubectl exec replica -- redis-cli get tea').out).toBe('sencha\n')
+  expect(it.run('kubectl exec replica -- cat /data/appendonlydir/appendonly.aof.1.incr.aof').out).toContain('sencha')
+})

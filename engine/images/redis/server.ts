@@ -184,7 +184,7 @@ function serve(before: RedisState, request: HttpRequest, host: ProgramHost): Ste
   if (denied) return [before, respond(replyTo(denied))]
   if (request.path === SYNC_PATH) return [before, { response: textResponse(encodeKeyspace(before)) }]
   const [saved, savingLog] = saveIfDue(syncWithMaster(before, host), host)
-  const [state] = saved.appendError ? syncAppendOnlyFile(saved, host) : [saved]
+  const [state] = saved.appendError || saved.isLinkUp ? syncAppendOnlyFile(saved, host) : [saved]
   const [next, reply, log] = execute(state, words, host)
   return [next, respond(reply, savingLog + log)]
 }
