@@ -82,7 +82,7 @@ export const MODELLED_OPTIONS: Readonly<Record<string, ModelledOptions>> = {
   'openssl pkey': CONVERT_KEY,
   'openssl rand': openssl(/^-(out|hex|base64)$/),
   'openssl req': openssl(
-    /^-(md5|sha(1|256|512)|in|out|new|newkey|pkeyopt|x509|key|keyout|nodes|noenc|batch|days|subj|addext|config|text|subject|verify|noout)$/,
+    /^-(md5|sha(1|256|512)|in|out|new|newkey|pkeyopt|x509|key|keyout|nodes|noenc|batch|days|subj|addext|config|extensions|reqexts|text|subject|verify|noout)$/,
   ),
   'openssl rsa': CONVERT_KEY,
   'openssl verify': openssl(/^-(CAfile)$/),

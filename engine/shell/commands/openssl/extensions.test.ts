@@ -35,6 +35,16 @@ test('a CSR gets every -addext', () => {
 })
 
 test.each([
+  ['-x509 -extensions names', 'x509'],
+  ['-new -reqexts names', 'req'],
+])('req %s takes that section of the configuration', (options, reader) => {
+  const it = base.fork()
+  it.run("printf '[names]\\nsubjectAltName=DNS:shop\\n' > conf")
+  const line = `openssl req ${options} -config conf -key u.key -subj /CN=a | openssl ${reader} -noout -text`
+  expect(it.run(line)).toMatchObject({ out: expect.stringContaining('DNS:shop'), err: '' })
+})
+
+test.each([
   ['foo=bar', ''],
   ['keyUsage=everything', ''],
   ['subjectAltName=shop', ''],
@@ -47,6 +57,7 @@ test.each([
   ['-subj /CN=a -key u.key -addext nameConstraints=permitted', 'the extension nameConstraints'],
   ['-subj /CN=a/emailAddress=a@b.example -key u.key', 'the subject attribute emailAddress'],
   ['-subj /CN=a -newkey rsa:4096 -nodes', 'the size of keys'],
+  ['-subj /CN=a -key u.key -extensions v3_ca', 'the option -extensions'],
   ['-subj /CN=a -key u.key -sha512', 'the option -sha512'],
 ])('%s raises a notice', (options, subject) => {
   expect(JSON.stringify(base.fork().run(`openssl req -x509 ${options} -out a.crt`))).toContain(subject)

@@ -83,10 +83,19 @@ const parseSubjOption = (text: string): Subject =>
     ),
   )
 
-/** A certificate gets the section that `x509_extensions` names, and a CSR that of `req_extensions`. */
+/** `-extensions` and `-reqexts` mean the same. Without `-config`, they name a section of the system's file, which does not exist here. */
+function sectionOption(host: CommandHost): string | undefined {
+  const option = ['-extensions', '-reqexts'].find((one) => hasOption(host, one))
+  if (!option) return undefined
+  if (hasOption(host, '-config')) return optionValue(host, option)
+  raiseIgnored(`openssl: kubefold does not model the option ${option}; ignored`)
+  return undefined
+}
+
+/** By default, a certificate gets the section that `x509_extensions` names, and a CSR that of `req_extensions`. */
 function requestedExtensions(host: CommandHost, sections: Sections): readonly Extension[] | string {
   const isSelfSigned = hasOption(host, '-x509')
-  const section = sections.req?.[isSelfSigned ? 'x509_extensions' : 'req_extensions']
+  const section = sectionOption(host) ?? sections.req?.[isSelfSigned ? 'x509_extensions' : 'req_extensions']
   const configured = section === undefined ? [] : sectionExtensions(sections, section, isSelfSigned)
   if (typeof configured === 'string') return configured
   const lines = host.argv.filter((_, at) => host.argv[at - 1] === '-addext')
