@@ -54,9 +54,7 @@ export function ingressRefusalLink(
       ? [{ type: 'ingress-auth-secret-unusable', name: ingress.metadata.name, error: credentials }, 'auth-secret']
       : undefined
   const got = (status: number): boolean =>
-    asked.type === 'command' &&
-    status !== backendStatus &&
-    new RegExp(`(?<![\\w.])${status}(?![\\w.])`).test(asked.output)
+    asked.type === 'command' && status !== backendStatus && asked.output.split(/[^\w.]+/).includes(String(status))
   const refusal = confirmedRefusal(applied, request, got) ?? unusable
   if (!refusal) return undefined
   const annotation = ANNOTATION_PREFIX + refusal[1]
