@@ -22,8 +22,9 @@ const pastTimesIn = (object: KubeObject): readonly string[] => [
 
 /** The time of reading, or the latest time that the objects mention if that is later, as it is if the user's clock is slow. */
 export function momentOf({ objects, readAt = '' }: Observation): Millis {
-  // The API server writes all times in UTC, so their texts sort as they do.
-  let latest = readAt
-  for (const { object } of objects) for (const time of pastTimesIn(object)) if (time > latest) latest = time
-  return instantOf(latest) ?? 0
+  let latest = instantOf(readAt) ?? -Infinity
+  // The controller of a custom resource may write its times in any format and time zone.
+  for (const { object } of objects)
+    for (const time of pastTimesIn(object)) if (time) latest = Math.max(latest, instantOf(time) ?? latest)
+  return Number.isFinite(latest) ? latest : 0
 }

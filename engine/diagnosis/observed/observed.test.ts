@@ -224,3 +224,14 @@ test('no moment of a healthy rollout raises an alarm, whether all is read or onl
   }
   expect(seen).toContain('pod-starting')
 })
+
+test.each(['Mon, 01 Jun 2026 12:00:00 GMT', '2026-06-01T19:00:00+09:00'])(
+  'the time %s in a custom resource does not set the clock back',
+  (lastTransitionTime) => {
+    const custom = object('example.com/v1', 'Backup', 'daily', 900, {
+      status: { conditions: [{ lastTransitionTime }] },
+    })
+    const { problems } = ask(worldOfDump([service(900, { type: 'LoadBalancer' }), custom, CLOCK]))
+    expect(typesOf(problems)).toEqual(['load-balancer-pending'])
+  },
+)
