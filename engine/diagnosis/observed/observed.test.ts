@@ -235,3 +235,19 @@ test.each(['Mon, 01 Jun 2026 12:00:00 GMT', '2026-06-01T19:00:00+09:00'])(
     expect(typesOf(problems)).toEqual(['load-balancer-pending'])
   },
 )
+
+test('replicas that report the same failure share one entry', () => {
+  const replica = (name, owner, message) => {
+    const one = rejected(message)
+    const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: owner, uid: owner, controller: true }]
+    return { ...one, metadata: { ...one.metadata, name, uid: name, ownerReferences } }
+  }
+  const pods = [
+    replica('a', 'web', 'no room'),
+    replica('b', 'web', 'no room'),
+    replica('c', 'web', 'no zone'),
+    replica('d', 'api', 'no room'),
+  ]
+  const { problems } = ask(worldOfDump([...pods, CLOCK]))
+  expect(problems.map((chain) => rootOf(chain).object.name).sort()).toEqual(['a', 'c', 'd'])
+})

@@ -1,6 +1,6 @@
 /** Answers a question about an observed world, and says what the answer would still need. */
 
-import { isDeleting, type KubeObject, type ResourceName } from '../../api/object.ts'
+import { controllerOf, isDeleting, type KubeObject, type ResourceName } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import { servedKind } from '../../api/schema-table.ts'
 import type { Pod } from '../../api/types.generated.ts'
@@ -123,6 +123,15 @@ function remarksAbout(world: World, subject: Subject, { objects }: Asked): reado
   ]).slice(0, MAX_REMARKS)
 }
 
+/** A quoted report names no field of a workload, so its place is the Pod, and differs between replicas. */
+const withOneReportOfReplicas = (world: World, chains: readonly Chain[]): readonly Chain[] =>
+  distinctBy(chains, (chain) => {
+    const { cause, object } = rootOf(chain)
+    const pod = cause.type === 'reported' && object?.resource === 'pods' && storedObject(storeOf(world), object)
+    const owner = pod && controllerOf(pod)
+    return owner ? JSON.stringify([owner.uid, cause]) : chain
+  })
+
 function findingsAbout(world: World, asked: Asked, survey: Subject | undefined): ObservedFindings {
   const { objects, needed } = asked
   const chains = survey
@@ -137,7 +146,7 @@ function findingsAbout(world: World, asked: Asked, survey: Subject | undefined):
   const { coverage } = storeOf(world)
   const remarks = withDistinctRoots([...problems, ...remarksAbout(world, survey ?? { type: 'cluster' }, asked)])
   return {
-    problems,
+    problems: withOneReportOfReplicas(world, problems),
     inProgress: chains.filter((chain) => !isFault(chain)),
     remarks: remarks.filter((chain) => !problems.includes(chain)),
     unread: distinctBy([...needed, ...events, ...missed], lookupKey).filter((lookup) => !isAnswered(coverage!, lookup)),
