@@ -127,3 +127,13 @@ test.each([
 ])('%s is a usage error', async (words, message) => {
   await expect(runCommand(why, ...words, '--dump', DUMP)).rejects.toThrow(message)
 })
+
+test('a termination message is masked like a log', async () => {
+  const terminated = { exitCode: 3, reason: 'Error', message: 'fatal: no login with password=abcdef123' }
+  const state = { waiting: { reason: 'CrashLoopBackOff' } }
+  const containerStatuses = [{ ...pod.status.containerStatuses[0], state, lastState: { terminated } }]
+  const path = write('message.json', dumpText([{ ...pod, status: { ...pod.status, containerStatuses } }]))
+  const answer = JSON.stringify(await jsonOf('--dump', path))
+  expect(answer).toContain('no login with password=***')
+  expect(answer).not.toContain('abcdef123')
+})

@@ -23,6 +23,12 @@ function withoutCredentials(words: JsonValue): JsonValue {
   return (args as readonly JsonValue[]).map((word) => (typeof word === 'string' ? maskLines(word) : word))
 }
 
+/** A termination message is often the end of the log, and is read without `--logs`. */
+function withMaskedMessage(terminated: JsonValue): JsonValue {
+  if (!isMap(terminated) || typeof terminated.message !== 'string') return terminated
+  return { ...terminated, message: maskLines(terminated.message) }
+}
+
 /** It copies only what it changes, because a dump may be large. */
 function withMask(value: JsonValue, mask: Mask, isFree: boolean): JsonValue {
   if (typeof value === 'string') return isFree ? mask(value) : value
@@ -34,7 +40,8 @@ function withMask(value: JsonValue, mask: Mask, isFree: boolean): JsonValue {
   let masked = value
   for (const key in value) {
     const written = key === 'command' || key === 'args' ? withoutCredentials(value[key]!) : value[key]!
-    const inner = withMask(written, mask, isFree || FREE_TEXT.has(key))
+    const safe = withMask(written, mask, isFree || FREE_TEXT.has(key))
+    const inner = key === 'terminated' ? withMaskedMessage(safe) : safe
     if (inner !== value[key]) masked = { ...masked, [key]: inner }
   }
   return masked
