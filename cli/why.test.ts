@@ -120,6 +120,7 @@ test('a dump beyond the limit is refused by its size', async () => {
 test.each([
   [['deployment/wbe', '-n', 'default'], /no Deployment .*`wbe`.*`web`/],
   [['-n', 'defualt'], /no namespace `defualt`\. Did you mean `default`/],
+  [['-n', 'Shop'], /"Shop" is not a valid name/],
   [['http://web'], /do not answer this question/],
   [['--context', 'prod'], /--dump cannot be combined with --context/],
   [['-n', 'a', '-A'], /cannot be combined/],
@@ -136,4 +137,13 @@ test('a termination message is masked like a log', async () => {
   const answer = JSON.stringify(await jsonOf('--dump', path))
   expect(answer).toContain('no login with password=***')
   expect(answer).not.toContain('abcdef123')
+})
+
+test('text from the cluster cannot act on a terminal or a CI runner', async () => {
+  const conditions = [{ type: 'Failed', status: 'True', reason: 'Broken', message: '##[error]forged' }]
+  const metadata = { name: 'daily', namespace: 'default' }
+  const backup = { apiVersion: 'example.com/v1', kind: 'Backup\u001b[2J', metadata, status: { conditions } }
+  const { text } = await runCommand(why, 'daily', '--dump', write('control.json', dumpText([backup])))
+  expect(text).toContain('forged')
+  expect(text).not.toMatch(/##\[|\p{Cc}\[2J/u)
 })

@@ -24,9 +24,10 @@ import { type ClusterClient, currentContext } from './cluster/kubectl.ts'
 import { type Observed, observe } from './cluster/observe.ts'
 import { withContext } from './cluster/open-context.ts'
 import { readDump } from './cluster/read-dump.ts'
+import { isNamespaceName } from './cluster/resources.ts'
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
 import { BUG } from './help/shared.ts'
-import { jsonText } from './printable.ts'
+import { errorText, jsonText } from './printable.ts'
 import { findingsJson } from './why/json.ts'
 
 type Outcome = Observed<ObservedFindings | QuestionError>
@@ -78,7 +79,9 @@ function requireValidFlags({ given, text }: ParsedArgs): void {
   ] as const)
     if (given.includes(one) && given.includes(other))
       throw new UsageError(`--${one} cannot be combined with --${other}. Remove one of the two`)
-  if (text('namespace') === '') throw new UsageError('--namespace is empty. Name a namespace, or use -A for all')
+  const namespace = text('namespace')
+  if (namespace !== undefined && !isNamespaceName(namespace))
+    throw new UsageError(`--namespace "${namespace}" is not a valid name. Name a namespace, or use -A for all`)
   if (!FORMATS.includes(text('format')!)) throw new UsageError(`--format must be text or json, not "${text('format')}"`)
 }
 
@@ -98,7 +101,7 @@ async function run(args: ParsedArgs): Promise<number> {
   const { columns } = process.stdout
   const width = helpWidthOf(columns ? { width: columns } : {})
   if (args.text('format') === 'json') console.log(jsonText(findingsJson(world, answer, failureOf)))
-  else console.log(observedText(world, answer, { language: 'en', width, reasonOf }).trimEnd())
+  else console.log(errorText(observedText(world, answer, { language: 'en', width, reasonOf }).trimEnd()))
   return EXIT_CODES[verdictOf(answer)]
 }
 
