@@ -105,6 +105,11 @@ test.each([
     dumpText([{ ...pod, status: { containerStatuses: 'none' } }]),
     /type\.json: Pod ".*" has a field of the wrong type/,
   ],
+  [
+    'deep.json',
+    `{"apiVersion":"example.com/v1","kind":"Tree","metadata":{"name":"a"},"status":${'['.repeat(9000)}${']'.repeat(9000)}}`,
+    /Tree "a" is nested too deeply/,
+  ],
   ['spec.json', dumpText([{ ...pod, spec: undefined }]), /has no spec\.containers/],
 ])('%s is refused with its cause', async (name, text, message) => {
   await expect(runCommand(why, '--dump', write(name, text))).rejects.toThrow(message)
@@ -146,4 +151,11 @@ test('text from the cluster cannot act on a terminal or a CI runner', async () =
   const { text } = await runCommand(why, 'daily', '--dump', write('control.json', dumpText([backup])))
   expect(text).toContain('forged')
   expect(text).not.toMatch(/##\[|\p{Cc}\[2J/u)
+})
+
+test('a log whose sections never end is read in one pass', async () => {
+  write('endless/pods.json', dumpText([pod]))
+  const start = `==== START logs for container busybox of pod default/${pod.metadata.name} ====\n`
+  write('endless/logs.txt', `${start.repeat(100_000)}fatal: cut off`)
+  expect(JSON.stringify(await jsonOf('--dump', join(home, 'endless'), '--logs'))).toContain('fatal: cut off')
 })

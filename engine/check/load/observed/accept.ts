@@ -7,6 +7,7 @@ import type { EventsV1Event } from '../../../api/types.generated.ts'
 import type { ObservedObject } from '../../../cluster/observed/observation.ts'
 import { EVENTS } from '../../../etcd/event-store.ts'
 import { toCoreEvent } from '../../../kinds/events/event/convert.ts'
+import { DOCUMENT_DEPTH } from '../../../std/json.ts'
 import {
   isList,
   isMap,
@@ -53,9 +54,16 @@ function withoutUnusedManagers(sent: JsonObject): JsonObject {
   return managedFields && !metadata.deletionTimestamp ? { ...sent, metadata } : sent
 }
 
+/** The API server allows a custom resource more levels than recursive code has room for. */
+const isTooDeep = (value: unknown, levelsLeft = DOCUMENT_DEPTH.max): boolean =>
+  typeof value === 'object' &&
+  value !== null &&
+  (levelsLeft === 0 || Object.values(value).some((inner) => isTooDeep(inner, levelsLeft - 1)))
+
 /** Only the metadata of an unknown kind has a known type. */
 function decoded(sent: JsonObject, apiVersion: string, kind: string): JsonObject | string {
   const served = kindOfObject(apiVersion, kind)
+  if (!served && isTooDeep(sent)) return 'is nested too deeply'
   const { type } = served ?? kindOfObject('v1', 'Namespace')!
   const { object, error } = decode(served ? sent : { metadata: sent.metadata }, type, 'Ignore')
   if (error) return 'has a field of the wrong type'

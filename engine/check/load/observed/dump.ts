@@ -86,7 +86,9 @@ function readDocument(document: JsonObject, path: string): Pick<Observation, 'ob
   return { objects, answered: distinctBy(lists, lookupKey) }
 }
 
-const LOG_SECTION = /^==== START logs for container (\S+) of pod (\S+)\/(\S+) ====\r?\n(.*?)==== END logs /gms
+/** A section also ends with the file, so that no text is searched twice. */
+const LOG_SECTION =
+  /^==== START logs for container (\S+) of pod ([^\s/]+)\/(\S+) ====\r?\n(.*?)(?:==== END logs |(?!.))/gms
 
 const logsIn = ({ text }: DumpFile): readonly (readonly [string, string])[] =>
   Array.from(text.matchAll(LOG_SECTION), ([, container, namespace, pod, log]) => [
