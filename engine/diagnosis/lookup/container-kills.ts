@@ -6,7 +6,7 @@ import { gracePeriodOf } from '../../kinds/core/pod/lifecycle.ts'
 import { fieldPathOf } from '../../node/kubelet/kuberuntime/container-kind.ts'
 import { instantOf, type Millis, seconds } from '../../std/time.ts'
 import { type KillReason, parseKillReason } from '../reports/container-failures.ts'
-import { eventsIn } from './recorded-events.ts'
+import { eventsOfObject } from './recorded-events.ts'
 
 export interface ContainerKill {
   readonly reason: KillReason
@@ -15,8 +15,8 @@ export interface ContainerKill {
 
 /** Oldest first. */
 export const killsOf = (world: World, pod: Pod, container: string): readonly ContainerKill[] =>
-  eventsIn(world, pod.metadata.namespace)
-    .filter(({ reason, involvedObject }) => reason === 'Killing' && involvedObject.uid === pod.metadata.uid)
+  eventsOfObject(world, pod)
+    .filter(({ reason }) => reason === 'Killing')
     .filter(({ involvedObject }) => involvedObject.fieldPath === fieldPathOf(pod, container))
     .flatMap((event) => {
       const reason = parseKillReason(event.message ?? '')

@@ -6,6 +6,7 @@ import type { Event } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { lenientStore, listObjects, type Store } from '../../etcd/store.ts'
 import { lazyTable, memoize } from '../../std/cache.ts'
+import { groupBy } from '../../std/group-by.ts'
 import { instantOf, type Millis } from '../../std/time.ts'
 import type { Evidence } from '../model/chain.ts'
 import { getShows, inNamespace, kubectlShows } from '../model/evidence.ts'
@@ -24,10 +25,14 @@ const eventsByNamespace = memoize((store: Store) =>
 export const eventsIn = (world: World, namespace: string | undefined): readonly Event[] =>
   eventsByNamespace(storeOf(world))(namespace ?? 'default')
 
-export const latestEventOf = (world: World, { metadata }: KubeObject, reason: string): Event | undefined =>
-  eventsIn(world, metadata.namespace).findLast(
-    (event) => event.reason === reason && event.involvedObject.uid === metadata.uid,
-  )
+const byObjectUid = memoize((events: readonly Event[]) => groupBy(events, ({ involvedObject }) => involvedObject.uid))
+
+/** Oldest first. */
+export const eventsOfObject = (world: World, { metadata }: KubeObject): readonly Event[] =>
+  byObjectUid(eventsIn(world, metadata.namespace)).get(metadata.uid) ?? []
+
+export const latestEventOf = (world: World, object: KubeObject, reason: string): Event | undefined =>
+  eventsOfObject(world, object).findLast((event) => event.reason === reason)
 
 /** It works after the object is gone, which `kubectl describe` does not. */
 export function eventShows({ involvedObject, metadata, message = '' }: Event): Evidence {
