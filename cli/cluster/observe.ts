@@ -16,7 +16,7 @@ import type { ClusterClient } from './kubectl.ts'
 import { type Observer, observerOf } from './observer.ts'
 import { isNamespaceName, isObjectName } from './resources.ts'
 
-export interface Inquest<Answer> {
+export interface ClusterQuestion<Answer> {
   /** These are read together, so that they show nearly the same moment. */
   readonly first: readonly Lookup[]
   readonly ask: (world: World) => Answer
@@ -91,8 +91,11 @@ async function readLogs({ getText }: ClusterClient, pods: readonly Pod[]): Promi
   return Object.fromEntries((await Promise.all(logs)).flat())
 }
 
-export async function observe<Answer>(client: ClusterClient, inquest: Inquest<Answer>): Promise<Observed<Answer>> {
-  const { first, ask, unreadIn, namespace, readsLogs } = inquest
+export async function observe<Answer>(
+  client: ClusterClient,
+  question: ClusterQuestion<Answer>,
+): Promise<Observed<Answer>> {
+  const { first, ask, unreadIn, namespace, readsLogs } = question
   const observer = observerOf(client)
   const readAt = unixTimestamp(Date.now())
   const read = (lookups: readonly Lookup[]): Promise<unknown> => Promise.all(lookups.map(observer.read))

@@ -56,14 +56,12 @@ const REPORT_MEMORY =
 
 export const DUMP_GOALS: readonly Goal[] = [
   {
-    ...{
-      name: 'dump',
-      title: 'why on a dump of 5,000 Pods against parsing it',
-      unit: 'x',
-      better: 'lower',
-      must: 10,
-      stretch: 5,
-    },
+    name: 'dump',
+    title: 'why on a dump of 5,000 Pods against parsing it',
+    unit: 'x',
+    better: 'lower',
+    must: 10,
+    stretch: 5,
     async measure({ rounds }, onProgress) {
       const command = why(PODS)
       const parse = { name: 'parsing', argv: [process.execPath, '-e', PARSE, command.argv.at(-1)!] }
@@ -71,25 +69,21 @@ export const DUMP_GOALS: readonly Goal[] = [
     },
   },
   {
-    ...{
-      name: 'dump-growth',
-      title: 'why on 5,000 Pods against 500',
-      unit: 'x',
-      better: 'lower',
-      must: 12,
-      stretch: 10,
-    },
+    name: 'dump-growth',
+    title: 'why on 5,000 Pods against 500',
+    unit: 'x',
+    better: 'lower',
+    must: 12,
+    stretch: 10,
     measure: async ({ rounds }, onProgress) => compare(why(PODS), why(PODS / 10), rounds, onProgress),
   },
   {
-    ...{
-      name: 'dump-memory',
-      title: 'the peak memory of why on 5,000 Pods',
-      unit: ' MB',
-      better: 'lower',
-      must: 1000,
-      stretch: 500,
-    },
+    name: 'dump-memory',
+    title: 'the peak memory of why on 5,000 Pods',
+    unit: ' MB',
+    better: 'lower',
+    must: 1000,
+    stretch: 500,
     async measure() {
       const output = execFileSync(process.execPath, ['--import', REPORT_MEMORY, ...why(PODS).argv.slice(1)], {
         encoding: 'utf8',
