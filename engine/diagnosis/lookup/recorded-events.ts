@@ -25,7 +25,9 @@ const eventsByNamespace = memoize((store: Store) =>
 export const eventsIn = (world: World, namespace: string | undefined): readonly Event[] =>
   eventsByNamespace(storeOf(world))(namespace ?? 'default')
 
-const byObjectUid = memoize((events: readonly Event[]) => groupBy(events, ({ involvedObject }) => involvedObject.uid))
+const byObjectUid = memoize((events: readonly Event[]) =>
+  groupBy(events, ({ involvedObject }) => involvedObject.uid ?? ''),
+)
 
 /** Oldest first. */
 export const eventsOfObject = (world: World, { metadata }: KubeObject): readonly Event[] =>

@@ -29,6 +29,12 @@ function withMaskedMessage(terminated: JsonValue): JsonValue {
   return { ...terminated, message: maskLines(terminated.message) }
 }
 
+function maskedField(key: string, value: JsonValue, mask: Mask, isFree: boolean): JsonValue {
+  const written = key === 'command' || key === 'args' ? withoutCredentials(value) : value
+  const masked = withMask(written, mask, isFree || FREE_TEXT.has(key))
+  return key === 'terminated' ? withMaskedMessage(masked) : masked
+}
+
 /** It copies only what it changes, because a dump may be large. */
 function withMask(value: JsonValue, mask: Mask, isFree: boolean): JsonValue {
   if (typeof value === 'string') return isFree ? mask(value) : value
@@ -39,9 +45,7 @@ function withMask(value: JsonValue, mask: Mask, isFree: boolean): JsonValue {
   if (!isMap(value)) return value
   let masked = value
   for (const key in value) {
-    const written = key === 'command' || key === 'args' ? withoutCredentials(value[key]!) : value[key]!
-    const safe = withMask(written, mask, isFree || FREE_TEXT.has(key))
-    const inner = key === 'terminated' ? withMaskedMessage(safe) : safe
+    const inner = maskedField(key, value[key]!, mask, isFree)
     if (inner !== value[key]) masked = { ...masked, [key]: inner }
   }
   return masked
