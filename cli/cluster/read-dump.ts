@@ -2,8 +2,8 @@
 import { createReadStream, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, join, relative, resolve, sep } from 'node:path'
 import {
-  DumpError,
   type DumpFile,
+  isDumpError,
   isLogFile,
   isObjectFile,
   MAX_DUMP_BYTES,
@@ -67,7 +67,7 @@ export async function readDump(path: string, readsLogs = false): Promise<Observa
   try {
     return observationOfDump(await readFiles(path, readsLogs))
   } catch (error) {
-    if (error instanceof DumpError) throw new UsageError(error.message)
+    if (isDumpError(error)) throw new UsageError(error.message)
     if (!(error instanceof Error && 'syscall' in error)) throw error
     throw new UsageError(`cannot read the dump "${path}": ${causeOfReadError(error)}`)
   }

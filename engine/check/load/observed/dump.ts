@@ -31,7 +31,14 @@ export const isObjectFile = (path: string): boolean => /\.(json|ya?ml)$/i.test(p
 export const isLogFile = (path: string): boolean => /(^|\/)logs\.txt$/.test(path)
 
 /** The dump cannot be used. The message names the file and the fix, and quotes nothing from it. */
-export class DumpError extends Error {}
+interface DumpError extends Error {
+  readonly isAboutDump: true
+}
+
+export const dumpError = (message: string): DumpError =>
+  Object.assign(new Error(message), { isAboutDump: true } as const)
+
+export const isDumpError = (thrown: unknown): thrown is DumpError => thrown instanceof Error && 'isAboutDump' in thrown
 
 const WRITE_AGAIN = 'Write the dump again, for example with `kubectl get all,events -A -o json`'
 
@@ -41,18 +48,18 @@ function jsonDocuments({ path, text }: DumpFile): readonly JsonValue[] {
     try {
       return JSON.parse(part) as JsonValue
     } catch {
-      throw new DumpError(`${path} is not valid JSON, and may have been cut off. ${WRITE_AGAIN}`)
+      throw dumpError(`${path} is not valid JSON, and may have been cut off. ${WRITE_AGAIN}`)
     }
   })
 }
 
 function yamlDocuments({ path, text }: DumpFile): readonly JsonValue[] {
   if (text.length > YAML_LIMIT)
-    throw new DumpError(`${path} has more than ${YAML_LIMIT} characters of YAML. Write it with \`-o json\` instead`)
+    throw dumpError(`${path} has more than ${YAML_LIMIT} characters of YAML. Write it with \`-o json\` instead`)
   return splitYaml(text).map((part) => {
     const parsed = parseYaml(part.text)
     if (!parsed.ok)
-      throw new DumpError(`${path} is not valid YAML, in the document at line ${part.firstLine}. ${WRITE_AGAIN}`)
+      throw dumpError(`${path} is not valid YAML, in the document at line ${part.firstLine}. ${WRITE_AGAIN}`)
     return parsed.value
   })
 }
@@ -77,7 +84,7 @@ function emptyListLookups(list: JsonObject, path: string): readonly Lookup[] {
 function readDocument(document: JsonObject, path: string): Pick<Observation, 'objects' | 'answered'> {
   const objects = (isObjectList(document) ? itemsOf(document) : [document]).map((item): ObservedObject => {
     const accepted = acceptObject(item)
-    if (typeof accepted === 'string') throw new DumpError(`${path}: ${accepted}. ${WRITE_AGAIN}`)
+    if (typeof accepted === 'string') throw dumpError(`${path}: ${accepted}. ${WRITE_AGAIN}`)
     return accepted
   })
   if (!isObjectList(document) || jsonTextAt(document, 'metadata', 'continue')) return { objects, answered: [] }
@@ -113,11 +120,9 @@ export function observationOfDump(files: readonly DumpFile[]): Observation {
     )
   const objects = read.flatMap((one) => one.objects)
   const subject = files.length === 1 ? files[0]!.path : 'the dump'
-  if (objects.length === 0) throw new DumpError(`${subject} has no Kubernetes objects. ${WRITE_AGAIN}`)
+  if (objects.length === 0) throw dumpError(`${subject} has no Kubernetes objects. ${WRITE_AGAIN}`)
   if (!objects.some(isFromCluster))
-    throw new DumpError(
-      `${subject} has manifests without a status, and is no dump. Use \`kubefold check\` for manifests`,
-    )
+    throw dumpError(`${subject} has manifests without a status, and is no dump. Use \`kubefold check\` for manifests`)
   const logFiles = files.filter(({ path }) => isLogFile(path))
   const logs = logFiles.length > 0 ? Object.fromEntries(logFiles.flatMap(logsIn)) : undefined
   return withoutSecrets({ objects, answered: read.flatMap((one) => one.answered), logs })

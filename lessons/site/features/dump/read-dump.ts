@@ -1,6 +1,6 @@
 /** Recognises a dump among the files that the user has dropped or chosen, and reads it. It runs in a worker. */
 import { decodeText } from '#engine/check/load/files/text.ts'
-import { DumpError, isLogFile, isObjectFile, observationOfDump } from '#engine/check/load/observed/dump.ts'
+import { dumpError, isDumpError, isLogFile, isObjectFile, observationOfDump } from '#engine/check/load/observed/dump.ts'
 import type { Observation } from '#engine/cluster/observed/observation.ts'
 import { sum } from '#engine/std/lists.ts'
 import { IMPORT_LIMITS, ignoredPartOf } from '#shared/files/limits.ts'
@@ -84,7 +84,7 @@ export function findDump(chosen: readonly ChosenFile[]): FoundDump | undefined {
 function textOf({ path, read }: Source): string {
   // A program may have written anything to its log.
   const text = isLogFile(path) ? new TextDecoder().decode(read()) : decodeText(read())
-  if (text === undefined) throw new DumpError(`${path} is not a text file`)
+  if (text === undefined) throw dumpError(`${path} is not a text file`)
   return text
 }
 
@@ -95,7 +95,7 @@ export function readDump(chosen: readonly ChosenFile[]): Observation | string {
   try {
     return observationOfDump([...objects, ...logs].map((source) => ({ path: source.path, text: textOf(source) })))
   } catch (error) {
-    if (error instanceof DumpError) return error.message
+    if (isDumpError(error)) return error.message
     throw error
   }
 }
