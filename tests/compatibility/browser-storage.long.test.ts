@@ -139,9 +139,14 @@ test.each([1, 2, 3, 4])('a file of exported progress of version %i', (version) =
   for (const area of ['localStorage', 'sessionStorage']) vi.stubGlobal(area, memoryStorage())
   const text = readFileSync(new URL(`./testdata/progress-${version}.json`, import.meta.url), 'utf8')
   const file = JSON.parse(text)
+  const promises = Object.entries(file.promises ?? {}).map(([name, work]) => [
+    name,
+    { ...work, format: 'kubefold promise 2', repairVersion: 1 },
+  ])
   expect(importAllProgress(text)).toBe(true)
   expect(JSON.parse(exportAllProgress())).toMatchObject({
     ...file,
+    ...(file.promises && { promises: Object.fromEntries(promises) }),
     format: 'kubefold progress 4',
     practice: { ...file.practice, format: 'kubefold practice 2' },
   })
