@@ -1,5 +1,8 @@
 /** What the diagnosis says about the objects of a real cluster, apart from the containers of Pods. */
+
 import { expect, test } from 'vitest'
+import { storeOf } from '../../cluster/world.ts'
+import { listObjects } from '../../etcd/store.ts'
 import '../../parts/index.ts'
 import { ask, objectsOf, wholeWorld, worldOfDump } from '../../../tests/diagnosis/dumps.ts'
 import { cluster } from '../../index.ts'
@@ -250,4 +253,17 @@ test('replicas that report the same failure share one entry', () => {
   ]
   const { problems } = ask(worldOfDump([...pods, CLOCK]))
   expect(problems.map((chain) => rootOf(chain).object.name).sort()).toEqual(['a', 'c', 'd'])
+})
+
+test('a built-in kind in a removed version counts as not read', () => {
+  const old = { ...ingress(900, {}), apiVersion: 'networking.k8s.io/v1beta1' }
+  const { examined, unread } = ask(worldOfDump([old, CLOCK]), ['ingresses'], 'shop')
+  expect([examined, unread]).toEqual([0, [{ resource: 'ingresses.networking.k8s.io', namespace: 'shop' }]])
+})
+
+test('a credential in the output of a probe is masked', () => {
+  const world = worldOfDump([event('web', 'Warning', 'Unhealthy', 'Readiness probe failed: bad password=hunter2x')])
+  expect(listObjects(storeOf(world), 'events', 'shop')).toMatchObject([
+    { message: 'Readiness probe failed: bad password=***' },
+  ])
 })

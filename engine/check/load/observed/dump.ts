@@ -5,7 +5,7 @@
  * nothing about other kinds and namespaces.
  */
 
-import { kindOfObject } from '../../../api/schema-table.ts'
+import { kindOfObject, servedKind } from '../../../api/schema-table.ts'
 import { logKey, type Observation, type ObservedObject } from '../../../cluster/observed/observation.ts'
 import { type Lookup, lookupKey } from '../../../etcd/coverage.ts'
 import type { Limit } from '../../../std/budget.ts'
@@ -81,14 +81,22 @@ function emptyListLookups(list: JsonObject, path: string): readonly Lookup[] {
   return [{ resource: resourceOfKind(apiVersion, kind), namespace: served.namespaced ? namespace : undefined }]
 }
 
+/** A built-in kind in a version that has been removed has other fields, so it counts as not read. */
+function hasKnownVersion(object: JsonObject): boolean {
+  const apiVersion = jsonTextAt(object, 'apiVersion')
+  const kind = jsonTextAt(object, 'kind')
+  return kindOfObject(apiVersion, kind) !== undefined || !servedKind(resourceOfKind(apiVersion, kind))
+}
+
 function readDocument(document: JsonObject, path: string): Pick<Observation, 'objects' | 'answered'> {
-  const objects = (isObjectList(document) ? itemsOf(document) : [document]).map((item): ObservedObject => {
+  const items = isObjectList(document) ? itemsOf(document) : [document]
+  const objects = items.filter(hasKnownVersion).map((item): ObservedObject => {
     const accepted = acceptObject(item)
     if (typeof accepted === 'string') throw dumpError(`${path}: ${accepted}. ${WRITE_AGAIN}`)
     return accepted
   })
   if (!isObjectList(document) || jsonTextAt(document, 'metadata', 'continue')) return { objects, answered: [] }
-  if (objects.length === 0) return { objects, answered: emptyListLookups(document, path) }
+  if (items.length === 0) return { objects, answered: emptyListLookups(document, path) }
   const lists = objects.map(({ resource, object }) => ({ resource, namespace: object.metadata.namespace }))
   return { objects, answered: distinctBy(lists, lookupKey) }
 }

@@ -23,10 +23,10 @@ function withoutCredentials(words: JsonValue): JsonValue {
   return (args as readonly JsonValue[]).map((word) => (typeof word === 'string' ? maskLines(word) : word))
 }
 
-/** A termination message is often the end of the log, and is read without `--logs`. */
-function withMaskedMessage(terminated: JsonValue): JsonValue {
-  if (!isMap(terminated) || typeof terminated.message !== 'string') return terminated
-  return { ...terminated, message: maskLines(terminated.message) }
+/** A termination message and the Event of a probe hold what a program has printed, and are read without `--logs`. */
+function withMaskedMessage(report: JsonValue): JsonValue {
+  if (!isMap(report) || typeof report.message !== 'string') return report
+  return { ...report, message: maskLines(report.message) }
 }
 
 function maskedField(key: string, value: JsonValue, mask: Mask, isFree: boolean): JsonValue {
@@ -75,7 +75,8 @@ export function withoutSecrets(observation: Observation): Observation {
   const mask = maskOf(observation.objects)
   const objects = observation.objects.map((one) => {
     const object = isSecret(one) ? withoutValues(asJson(one)) : withMask(asJson(one), mask, false)
-    return { ...one, object: object as unknown as KubeObject }
+    const masked = asJson(one).reason === 'Unhealthy' ? withMaskedMessage(object) : object
+    return { ...one, object: masked as unknown as KubeObject }
   })
   // A program may also print a credential that is in no Secret, or in one that was not read.
   const maskLog = (log: string): string => maskLines(mask(log))
