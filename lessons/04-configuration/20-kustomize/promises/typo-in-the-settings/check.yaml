@@ -26,11 +26,8 @@ spec:
       within: 1m
     - always: >-
         pods.labelled('app=web').all(p, p.spec.containers.all(c, c.image.startsWith('nginx:') && !has(c.command) && !has(c.args)))
-    # A condition cannot decode a Secret, but the correction is the third version of the settings.
     - when: answers('http://web/sale')
-      then: >-
-        configmaps.exists(c, c.data[?'shop.conf'].orValue('').contains('/sale')) ||
-        secrets.filter(s, s.data[?'shop.conf'].hasValue()).size() >= 3
+      then: configmaps.exists(c, c.data[?'shop.conf'].orValue('').contains('/sale'))
       within: 1s
     - eventually: >-
         pods.all(p, !has(p.spec.activeDeadlineSeconds) && p.spec.containers.all(c, !has(c.livenessProbe) ||
