@@ -94,6 +94,9 @@ function keyError(user: string, certificate: string, key: string): string | unde
   return `invalid configuration: client-key-data or client-key must be specified for ${user} to use the clientCert authentication method.`
 }
 
+/** In older saved worlds, this stands for the cluster's CA in the kubeconfig of a worker. */
+const FORMER_AUTHORITY = '-----BEGIN CERTIFICATE-----\nthe cluster\n-----END CERTIFICATE-----\n'
+
 function clientConfigOf(
   cluster: Entry,
   user: Entry | undefined,
@@ -106,7 +109,7 @@ function clientConfigOf(
   if (typeof certificate !== 'string') return certificate
   const key = pemOf(user, 'client-key', path, read)
   if (typeof key !== 'string') return key
-  if (authority && !readCertificate(authority))
+  if (authority && authority !== FORMER_AUTHORITY && !readCertificate(authority))
     return invalid('unable to load root certificates: no valid certificate authority data seen')
   const error = keyError(user?.name ?? '', certificate, key)
   if (error) return invalid(error)
@@ -144,7 +147,7 @@ export function handshakeFault(config: ClientConfig, request: string, ownAuthori
   const isTrusted = config.authority
     .split(/(?=-----BEGIN )/)
     .some((pem) => issuers.includes(readCertificate(pem)?.commonName ?? ''))
-  if (isTrusted || config.skipsTlsVerify) return undefined
+  if (isTrusted || config.authority === FORMER_AUTHORITY || config.skipsTlsVerify) return undefined
   const error = `${request}: tls: failed to verify certificate: x509: certificate signed by unknown authority`
   return { mistake: 'untrusted-server', error }
 }
