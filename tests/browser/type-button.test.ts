@@ -63,7 +63,7 @@ test('the button of a wait advances the clock of a paused cluster', async () => 
   await chooseInMenu(page, 'Pause')
   await runCommand(page, 'echo paused')
   const seconds = async () => {
-    const [minutes, rest] = (await page.locator('.time-bar .clock').textContent())!.split(':').map(Number)
+    const [minutes, rest] = (await page.locator('.stage-actions .clock').textContent())!.split(':').map(Number)
     return minutes! * 60 + rest!
   }
   const before = await seconds()

@@ -72,9 +72,11 @@ afterAll(async () => {
 })
 
 test('it names the causes in a cluster with a dead aggregated API, and a dump gives the same', async () => {
-  const causes = ['quota-exceeded', 'request-does-not-fit']
-  expect(await causesFor('--context=reader', '-A', '--logs')).toMatchObject({ code: 1, causes, unread: [] })
-  const kinds = 'nodes,deployments,replicasets,pods,events,resourcequotas,secrets'
+  const causes = ['quota-exceeded', 'reported', 'request-does-not-fit']
+  const live = await causesFor('--context=reader', '-A', '--logs')
+  expect(live).toMatchObject({ code: 1, causes, unread: [] })
+  expect(live.text).toContain('APIService `v1.dead.example.com` reports `ServiceNotFound')
+  const kinds = 'apiservices,nodes,deployments,replicasets,pods,events,resourcequotas,secrets'
   writeFiles(home, { 'dump.yaml': await cluster.kubectl('get', kinds, '--all-namespaces', '--output=yaml') })
   expect(await causesFor('--dump', join(home, 'dump.yaml'))).toMatchObject({ code: 1, causes })
 })
