@@ -71,14 +71,18 @@ afterAll(async () => {
   rmSync(home, { recursive: true })
 })
 
-test('it names the causes in a cluster with a dead aggregated API, and a dump gives the same', async () => {
+test('it names the causes in a cluster with a dead aggregated API, and in a dump of it', async () => {
   const causes = ['quota-exceeded', 'reported', 'request-does-not-fit']
   const live = await causesFor('--context=reader', '-A', '--logs')
   expect(live).toMatchObject({ code: 1, causes, unread: [] })
   expect(live.text).toContain('APIService `v1.dead.example.com` reports `ServiceNotFound')
   const kinds = 'apiservices,nodes,deployments,replicasets,pods,events,resourcequotas,secrets'
   writeFiles(home, { 'dump.yaml': await cluster.kubectl('get', kinds, '--all-namespaces', '--output=yaml') })
-  expect(await causesFor('--dump', join(home, 'dump.yaml'))).toMatchObject({ code: 1, causes })
+  // A dump cannot show that the namespace with the quota has no Pods, so the Deployment's own report is quoted.
+  const dumped = await causesFor('--dump', join(home, 'dump.yaml'))
+  expect(dumped).toMatchObject({ code: 1, causes: ['reported', 'reported', 'request-does-not-fit'] })
+  expect(dumped.text).toContain('exceeded quota: q')
+  expect(dumped.unread).toContainEqual({ resource: 'pods', namespace: 'full' })
 })
 
 test('with the rights to one namespace, it quotes the scheduler, and says what was denied', async () => {
