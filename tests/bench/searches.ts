@@ -59,7 +59,7 @@ async function openPromise(folder: string, { condition }: PromiseTask): Promise<
   const { page } = await site.open(`/${lessonOfPromise(folder)}/`, { width: 1366, height: 768 })
   await page.locator('.promise').scrollIntoViewIfNeeded()
   await page.getByRole('button', { name: 'Try to break it' }).click()
-  if (condition) for (const name of ['More', 'Attack it']) await buttonIn(page, name).click()
+  if (condition) await buttonIn(page, 'Skip').click()
   await page.locator(TARGET).first().waitFor()
   await page.waitForTimeout(WARM_UP_MILLIS)
   return page
