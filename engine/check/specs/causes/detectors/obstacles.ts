@@ -213,7 +213,8 @@ export function skippedWebhookCause({ writes, workloads }: Past, { objects }: Br
     )
       continue
     const isIgnored = webhook.failurePolicy === 'Ignore'
-    const [hook, admitted] = [webhook.name, pod.metadata.name].map(code)
+    const hook = code(webhook.name)
+    const admitted = code(pod.metadata.name)
     const field = ['webhooks', index, ...(isIgnored ? ['failurePolicy'] : [])]
     const cause = causeFrom('request-not-guarded', { object: configuration, field }, [
       `${admitted} was created without the approval of the webhook ${hook}, ${isIgnored ? 'which is down and has `failurePolicy: Ignore`' : 'whose rules, selectors or conditions leave it out'}.`,
