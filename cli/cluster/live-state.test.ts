@@ -61,7 +61,7 @@ describe('a workload that is failing in the cluster', () => {
     expect((await check([deploymentOf('shop/api')], live)).liveHealth).toBeUndefined()
   })
 
-  test('is not passed over in silence if its Pods cannot be read', async () => {
+  test('is reported as incomplete if its Pods cannot be read', async () => {
     expect(textOf(await check([web], live, { denied: /pods/ }))).toMatch(/not fully known, because .*pods/)
   })
 

@@ -124,7 +124,7 @@ test('a promise is written, broken by the search, and repaired, and the work sur
   expect(complaints).toEqual([])
 })
 
-test('a learner who is stuck on a condition gets hints, hears of a missing has(), and can stop a search and skip', async () => {
+test('a learner who is stuck on a condition gets hints, is told about a missing has(), and can stop a search and skip', async () => {
   const { complaints, game, press, shows, overflow } = await openPromise('/troubleshooting/broken-workloads/', LAPTOP)
   await press('Hint')
   await press('Hint')

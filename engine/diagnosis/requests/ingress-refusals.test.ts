@@ -25,7 +25,7 @@ test.each([
   [['allowlist-source-range=192.0.2.0/24'], '192.0.2.0/24'],
   [['denylist-source-range=0.0.0.0/0'], 'denylist-source-range'],
   [['auth-type=basic', 'auth-secret=users'], 'requires a user name'],
-  [['auth-type=basic', 'auth-secret=nobody'], 'Secret default/nobody does not exist'],
+  [['auth-type=basic', 'auth-secret=missing'], 'Secret default/missing does not exist'],
 ])('why explains the refusal with %j', (annotations, words) => {
   expect(answerAfter(annotations, 'curl -s localhost/')).toContain(words)
 })

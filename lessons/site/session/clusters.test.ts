@@ -80,7 +80,7 @@ describe('the clusters of a lesson', () => {
     expect([tab.hasExerciseSession(), tab.getState().restored, tab.onOpen.mock.calls.length]).toEqual([true, false, 2])
   })
 
-  test('unsaved text in an editor prevents a switch, and the caller hears of it', async () => {
+  test('unsaved text in an editor prevents a switch, and the caller is told', async () => {
     const tab = await newTab('open-file')
     Object.assign(document, { documentElement: { lang: 'en' } })
     tab.open()

@@ -1,5 +1,5 @@
 /**
- * Finds the values that a condition may read, and that an observed world lacks because they were masked. It goes by the names of the fields
+ * Finds the values that a condition may read, and that an observed world lacks because they were masked. It compares the names of the fields
  * whose values the condition uses, so it may find more than is read. Whether a field or a key exists is always known.
  */
 import type { KubeObject } from '../../../api/object.ts'

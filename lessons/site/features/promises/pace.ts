@@ -1,4 +1,4 @@
-/** How the time of an attack moves. It waits wherever the learner has something to decide or to read, so nobody has to be quick. */
+/** How the time of an attack moves. It waits wherever the learner has something to decide or to read, so the learner need not be quick. */
 import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
 import type { PlannedFault } from '#engine/check/model/run-plan.ts'
 import type { Millis } from '#engine/std/time.ts'
