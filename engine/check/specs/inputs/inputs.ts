@@ -7,6 +7,7 @@ import type { CheckInputCause } from '../../findings/checks/invalid-check-input.
 import { readManifests } from '../../load/files/read-manifests.ts'
 import type { Application } from '../../model/application.ts'
 import type { Assumption } from '../../model/assumption.ts'
+import type { BuiltProgram } from '../../model/built-program.ts'
 import type { SourceConfig } from '../../model/config.ts'
 import type { Finding } from '../../model/finding.ts'
 import { isCheck } from '../../model/kinds.ts'
@@ -43,7 +44,8 @@ export interface LoadedInputs extends CheckInputs, LoadedManifests {
   readonly fromCharts?: readonly Manifest[]
   /** Those charts, with the values files of the steps. */
   readonly chartsOfSteps?: readonly Application[]
-
+  /** What the repository's Dockerfiles state about the images of the manifests. */
+  readonly builtPrograms?: readonly BuiltProgram[]
   readonly problems?: readonly StepFileProblem[]
 }
 

@@ -1,0 +1,13 @@
+/**
+ * What a Dockerfile in the repository states about the program in an image. For example, with `CMD ./migrate && ./server`, the shell is PID 1, and
+ * the server never gets SIGTERM.
+ */
+
+export interface BuiltProgram {
+  /** As written in the container, without its tag or digest: `registry.example/shop/web`. */
+  readonly image: string
+  /** The Dockerfile that builds the image. */
+  readonly file: string
+  /** Set only if it is certain that the program goes on until SIGKILL, in every container that runs the image. */
+  readonly onSigterm?: 'ignore'
+}
