@@ -3,6 +3,15 @@
  * the server never gets SIGTERM.
  */
 
+/** A Dockerfile that a Compose file or the pipeline builds under a name. */
+export interface ImageBuild {
+  /** Without its tag. A `*` stands for a variable whose value is not known. */
+  readonly image: string
+  readonly file: string
+  /** The stage that is built. By default, the last one. */
+  readonly target?: string | undefined
+}
+
 export interface BuiltProgram {
   /** As written in the container, without its tag or digest: `registry.example/shop/web`. */
   readonly image: string

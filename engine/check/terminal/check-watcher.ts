@@ -31,7 +31,9 @@ export function sourceOfCheck(files: FileTree, manifest: Manifest, documents: re
   }
   read(manifest.place.file)
   const { check } = readCheckFile(manifest.object)
-  if (check) inputsFor(check, inputSource({ ...files, read }, manifest, documents))
+  // The search for Dockerfiles reads scripts that the Check does not need.
+  const inputs = check && inputsFor(check, inputSource({ ...files, read, unrecorded: files }, manifest, documents))
+  for (const { file, onSigterm } of inputs?.builtPrograms ?? []) if (onSigterm) read(file)
   const root = [...texts.keys()].every((path) => isBelow(path, HOME)) ? HOME : ''
   const relative = (path: string): string => path.slice(root.length + 1)
   const name = nameOf(manifest)

@@ -49,6 +49,12 @@ testRule('dockerfile-mismatch', [
   ['runAsUser', built('FROM node\nUSER node', { securityContext: { runAsNonRoot: true, runAsUser: 1000 } })],
   ['the Dockerfile of another image', built('FROM node\nUSER node', NON_ROOT, 'api')],
   ['another port', built('FROM node\nEXPOSE 3000/tcp', serving(8080)), 'unconfirmed warning port at ports'],
+  [
+    'another port for ASP.NET Core, deep in the repository',
+    built('FROM dotnet/aspnet\nENV ASPNETCORE_URLS=http://+:7101', serving(8080), 'code/backend/web'),
+    'unconfirmed warning port at ports',
+  ],
+  ['the default port of ASP.NET Core', built('FROM dotnet/aspnet\nEXPOSE 80', serving(8080))],
   ['a range of ports', built('FROM node\nEXPOSE 8000-8100', serving(8080))],
   ['a server with a port of its own', built('FROM nginx\nEXPOSE 3000', serving(80))],
   ['a port with a stand-in', built('FROM node\nEXPOSE 3000', { ports: [{ containerPort: '$PORT' }] })],

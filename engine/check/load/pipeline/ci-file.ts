@@ -13,6 +13,7 @@ import { actionCommands } from './ci-actions.ts'
 import { atNode, entriesOf, isScalar, itemsOf, nodeAt, readDocuments, scalarAt, scalarsAt } from './ci-nodes.ts'
 import { defineVariables, fieldValue, matrixShells, withExpressions } from './ci-variables.ts'
 import { mayAffectDeployment } from './commands.ts'
+import { mayRecordBuild, readBuildAction } from './image-builds.ts'
 import { inNewJob, mayHaveChangedAll, noteUnknownStep } from './jobs.ts'
 import {
   type Call,
@@ -56,6 +57,7 @@ function readCode(call: Call, { lines }: Walk, node: YamlNode): void {
     call.file.includes('/.github/') &&
     mayHaveChangedAll(call) &&
     !mayAffectDeployment(node.text) &&
+    !mayRecordBuild(call.reading, node.text) &&
     !/GITHUB_(?:ENV|OUTPUT)|^[ \t]*["']?\$/m.test(node.text)
   )
     return
@@ -72,7 +74,11 @@ function takeSettings({ written }: Reading, file: string, prefix: string): reado
 }
 
 /** Takes over what a step has written to `$GITHUB_ENV` and `$GITHUB_OUTPUT`. A variable that it may set in several ways is unknown. */
-function collectExports({ reading }: Call, { exported }: Walk, step: YamlNode): void {
+function collectExports(call: Call, { exported }: Walk, step: YamlNode): void {
+  const { reading } = call
+  // This action adds tags to the names of images, for a later step that builds them.
+  if (reading.builds && scalarAt(step, 'uses')?.startsWith('docker/metadata-action'))
+    exported.set(`steps.${scalarAt(step, 'id')}.outputs.tags`, fieldValue(call, scalarAt(step, 'with', 'images') ?? ''))
   const isConditional = nodeAt(step, 'if') !== undefined
   const settings = [
     ...takeSettings(reading, GITHUB_ENV, ''),
@@ -113,6 +119,7 @@ function readAction(call: Call, action: string, step: YamlNode, inputs: YamlNode
     ] as const
   })
   const at = doubting(atNode(call, step), KNOWN_BY_INPUTS)
+  readBuildAction(at, action, new Map(values))
   for (const command of actionCommands(action, new Map(values)))
     if (typeof command === 'string') call.reading.readers.script(at, command)
     else call.reading.readers.command({ ...at, words: command })

@@ -6,6 +6,7 @@ import { baseName } from '../../model/paths.ts'
 import { apply } from './apply.ts'
 import { flagValue, flagValues, parseArguments } from './arguments.ts'
 import { readHelm } from './helm.ts'
+import { mayRecordBuild, readBuildCommand } from './image-builds.ts'
 import { mayHaveChangedAll } from './jobs.ts'
 import { readKubectl } from './kubectl.ts'
 import { readKustomize } from './kustomize.ts'
@@ -114,8 +115,8 @@ const MAX_FRUITLESS_CALLS = 2
 /** A script that is not read may change any file, so a short one is read even if it deploys nothing. */
 const SHORT_SCRIPT_LENGTH = 8000
 
-const resultCountOf = ({ commands, createdObjects, remoteInstalls, edited }: Reading): number =>
-  commands.length + createdObjects.length + remoteInstalls.length + edited.size
+const resultCountOf = ({ commands, createdObjects, remoteInstalls, edited, builds = [] }: Reading): number =>
+  commands.length + createdObjects.length + remoteInstalls.length + edited.size + builds.length
 
 /** Undefined if the word names no shell script of the repository that is worth reading. */
 function readCalledScript(call: Call, [path = '', ...parameters]: readonly string[]): readonly Output[] | undefined {
@@ -125,7 +126,8 @@ function readCalledScript(call: Call, [path = '', ...parameters]: readonly strin
   if (file === undefined || !isShellScript(file, text)) return undefined
   const fruitless = reading.fruitlessCalls.get(file) ?? 0
   const mayBeHarmless = text.length <= SHORT_SCRIPT_LENGTH && !mayHaveChangedAll(call)
-  if (!mayBeHarmless && (fruitless >= MAX_FRUITLESS_CALLS || !mayAffectDeployment(text))) return undefined
+  const mayMatter = mayAffectDeployment(text) || mayRecordBuild(reading, text)
+  if (!mayBeHarmless && (fruitless >= MAX_FRUITLESS_CALLS || !mayMatter)) return undefined
   const before = resultCountOf(reading)
   const shell = copyOf(call.shell)
   shell.variables.set('0', file).set('BASH_SOURCE', file).set('@', parameters.join(ELEMENT_SEPARATOR))
@@ -174,6 +176,7 @@ function readProgram(call: Call): readonly Output[] {
   const { words, reading } = call
   spend(reading.repository.budget, words.length / 4)
   const program = baseName(withDefaults(words[0]!))
+  readBuildCommand(call)
   const known = toolOf(words[0]!) ?? PROGRAMS.get(program)
   if (known) return known(call)
   if (program === 'gke-deploy') return readGkeDeploy(call)

@@ -5,6 +5,7 @@ import { unique } from '../../../std/lists.ts'
 import { baseName, join, parentOf } from '../../model/paths.ts'
 import { flagValue, parseArguments } from './arguments.ts'
 import { mayAffectDeployment } from './commands.ts'
+import { mayRecordBuild } from './image-builds.ts'
 import { inNewJob, mayHaveChangedAll, noteUnknownStep } from './jobs.ts'
 import {
   expandMake,
@@ -180,7 +181,7 @@ function exportVariables(makefile: Makefile, scope: MakeScope, { variables }: Sh
 function readRecipe(call: Call, makefile: Makefile, scope: MakeScope, { recipe }: Rule): void {
   const isOneShell = makefile.rules.some(({ targets }) => targets[0] === '.ONESHELL')
   const lines = recipe.map(({ text }) => expandMake(scope, text).replace(/(?<!\\\n)^[ \t]*[@+-]+/gm, ''))
-  const mayDeploy = lines.some(mayAffectDeployment)
+  const mayDeploy = lines.some((line) => mayAffectDeployment(line) || mayRecordBuild(call.reading, line))
   const shell = copyOf(call.shell)
   if (mayDeploy && /envsubst|\.sh\b|\$\{?[A-Z]/.test(lines.join('\n'))) exportVariables(makefile, scope, shell)
   for (const [at, { file, line, text, isConditional }] of recipe.entries()) {

@@ -5,7 +5,7 @@ import { type FolderContents, type VisitedFolder, walkFolder } from '../discover
 import { gitignoreIn, type IgnoreRules, matches } from '../files/exclusions.ts'
 import { CI_FOLDER, fileTypesIn, type PipelineFileType } from './file-types.ts'
 
-interface FoundPipelineFile {
+export interface FoundPipelineFile {
   readonly path: string
   readonly type: PipelineFileType
 }

@@ -96,7 +96,7 @@ function withEdits({ repository, edited, commands }: Reading): readonly SourceCo
 export function readPipelineFile(
   repository: Repository,
   file: PipelineFile,
-  { isSkipped, fruitlessCalls }: Pick<Reading, 'fruitlessCalls'> & { readonly isSkipped: boolean },
+  { isSkipped, fruitlessCalls, builds }: Pick<Reading, 'fruitlessCalls' | 'builds'> & { readonly isSkipped: boolean },
 ): Reading {
   const reading: Reading = {
     repository: { ...repository, budget: newBudget(FILE_STEPS) },
@@ -105,6 +105,7 @@ export function readPipelineFile(
     calledByMake: new Set(),
     createdObjects: [],
     remoteInstalls: [],
+    builds,
     written: new Map(),
     edited: new Map(),
     functions: new Map(),

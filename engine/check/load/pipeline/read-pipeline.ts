@@ -25,6 +25,7 @@ import { isLimitError, type Limit, newBudget } from '../../../std/budget.ts'
 import { lazy } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { distinctBy, unique } from '../../../std/lists.ts'
+import type { ImageBuild } from '../../model/built-program.ts'
 import { DEFAULT_CONFIG } from '../../model/config.ts'
 import { type FileTree, isFolder } from '../../model/file-tree.ts'
 import { baseName, clean, parentOf } from '../../model/paths.ts'
@@ -35,8 +36,13 @@ import { MANIFEST_NAME } from '../discovery/walk.ts'
 import type { SourceOptions } from '../files/discovery-context.ts'
 import { mentionsTool } from './commands.ts'
 import { distinctCommands } from './distinct-commands.ts'
-
-import { type FoundPipelineFiles, findPipelineFiles, repositoryRootOf } from './pipeline-files.ts'
+import { mentionsBuild } from './image-builds.ts'
+import {
+  type FoundPipelineFile,
+  type FoundPipelineFiles,
+  findPipelineFiles,
+  repositoryRootOf,
+} from './pipeline-files.ts'
 import { type PipelineFile, readPipelineFile } from './read-file.ts'
 import type { Reading } from './reading.ts'
 import { CHECKOUT, checkoutPath, type Repository, textAt } from './repository.ts'
@@ -65,13 +71,17 @@ const namesTool = ({ type, text }: PipelineFile): boolean =>
 
 const MAX_CALLED_NAMES = 200
 
-/** The files that name a tool, and those that may call one of them with arguments or variables. */
-function filesToRead(repository: Repository, { pipelineFiles }: FoundPipelineFiles): readonly PipelineFile[] {
+/** The files that are wanted, and those that may call one of them with arguments or variables. */
+function filesToRead(
+  repository: Repository,
+  pipelineFiles: readonly FoundPipelineFile[],
+  isWanted: (file: PipelineFile) => boolean,
+): readonly PipelineFile[] {
   const all = pipelineFiles.map((found): PipelineFile => {
     const path = checkoutPath(repository.files, repository.root, found.path)
     return { path, type: found.type, text: textAt(repository, path) }
   })
-  const direct = new Set(all.filter(namesTool))
+  const direct = new Set(all.filter(isWanted))
   const callOf = ({ path, type }: PipelineFile): string => {
     if (type === 'make') return path.endsWith('.mk') ? 'include ' : 'make '
     return baseName(/\/action\.ya?ml$/.test(path) ? parentOf(path) : path)
@@ -87,11 +97,15 @@ function filesToRead(repository: Repository, { pipelineFiles }: FoundPipelineFil
   )
 }
 
-function readFiles(repository: Repository, files: readonly PipelineFile[]): readonly Reading[] {
+function readFiles(repository: Repository, files: readonly PipelineFile[], builds?: ImageBuild[]): readonly Reading[] {
   let steps = 0
   const fruitlessCalls = new Map<string, number>()
   const readings = files.map((file) => {
-    const reading = readPipelineFile(repository, file, { fruitlessCalls, isSkipped: steps > PIPELINE_STEPS.max })
+    const reading = readPipelineFile(repository, file, {
+      fruitlessCalls,
+      builds,
+      isSkipped: steps > PIPELINE_STEPS.max,
+    })
     steps += reading.repository.budget.spent
     return reading
   })
@@ -125,7 +139,7 @@ function computePipeline({ files }: { readonly files: FileTree }, { folders, opt
   const parts = [...groupBy(folders, (folder) => repositoryRootOf(files, folder))].map(([root, inRoot]) => {
     const found = findPipelineFiles(files, root, inRoot, (folder) => excludesOf(context, folder))
     const repository = repositoryOf(files, root, found)
-    const readings = readFiles(repository, filesToRead(repository, found))
+    const readings = readFiles(repository, filesToRead(repository, found.pipelineFiles, namesTool))
     return { readings, templates: templatesOf(repository, found) }
   })
   const readings = parts.flatMap((part) => part.readings)
@@ -152,4 +166,17 @@ export function readPipeline(
 ): Pipeline {
   const folders = roots.map((path) => clean(files.normalize(path))).filter((path) => isFolder(files, path))
   return ask(files.queries, PIPELINE, { files }, { folders, options: { config, exclude } })
+}
+
+/** The images that these pipeline files of the repository at `root` build. */
+export function readImageBuilds(
+  files: FileTree,
+  root: string,
+  found: readonly FoundPipelineFile[],
+): readonly ImageBuild[] {
+  const repository: Repository = { files, root, sources: () => [], charts: [], budget: newBudget(PIPELINE_STEPS) }
+  const builds: ImageBuild[] = []
+  const mayBuild = ({ type, text }: PipelineFile): boolean => type === 'skaffold' || mentionsBuild(text)
+  readFiles(repository, filesToRead(repository, found, mayBuild), builds)
+  return builds
 }

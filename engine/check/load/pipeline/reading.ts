@@ -2,6 +2,7 @@
 
 import type { Stack } from '../../../shell/limits.ts'
 import type { Node } from '../../../shell/syntax.ts'
+import type { ImageBuild } from '../../model/built-program.ts'
 import type { Doubt, Reach } from '../../model/doubt.ts'
 import type { Place } from '../../model/finding.ts'
 import type { CreatedObject, RemoteInstall, SourceCommand } from '../../model/pipeline.ts'
@@ -93,6 +94,8 @@ export interface Reading {
   readonly calledByMake: Set<number>
   readonly createdObjects: CreatedObject[]
   readonly remoteInstalls: RemoteInstall[]
+  /** Set if the file is read for the images that it builds. */
+  readonly builds?: ImageBuild[] | undefined
   /** What commands have written: by the absolute path of a file, or by the unknown that stands for the output of `$(…)`. */
   readonly written: Map<string, readonly Output[]>
   /** The paths that a program edits in place, with what it can change in each. */

@@ -2,6 +2,7 @@
 import type { YamlNode } from '../../../std/yaml/node.ts'
 import { atNode, entriesOf, isScalar, itemsOf, nodeAt, readDocuments, scalarAt, scalarsAt } from './ci-nodes.ts'
 import { readHelm } from './helm.ts'
+import { readSkaffoldArtifacts } from './image-builds.ts'
 import { readKubectl } from './kubectl.ts'
 import { type Call, doubting, namedAs, REPLACES_IMAGES } from './reading.ts'
 import { expandGlob } from './repository.ts'
@@ -53,6 +54,7 @@ function readPatch(call: Call, patch: YamlNode, namespace: string | undefined): 
 }
 
 function readConfiguration(call: Call, node: YamlNode, inherited: string | undefined): string | undefined {
+  readSkaffoldArtifacts(call, node)
   const manifests = nodeAt(node, 'manifests')
   const deploy = nodeAt(node, 'deploy')
   const namespace = ['kubectl', 'kustomize'].map((tool) => scalarAt(deploy, tool, 'defaultNamespace')).find(Boolean)

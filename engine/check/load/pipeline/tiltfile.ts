@@ -5,6 +5,7 @@ import { sum } from '../../../std/lists.ts'
 import { apply } from './apply.ts'
 import { objectOutput, recordObjects } from './created-objects.ts'
 import { readHelm } from './helm.ts'
+import { recordBuild } from './image-builds.ts'
 import { readKustomize } from './kustomize.ts'
 import { contentsOf } from './outputs.ts'
 import { type Call, copyOf, namedAs, newUnknown, type Output } from './reading.ts'
@@ -60,6 +61,15 @@ const CREATED_KINDS: readonly (readonly [name: RegExp, kind: string])[] = [
   [/^namespace_(?:create|yaml)$/, 'Namespace'],
 ]
 
+function readDockerBuild(call: Call, given: CallArguments): void {
+  const images = given.get('ref') ?? given.get('0') ?? []
+  const contexts = given.get('context') ?? given.get('1') ?? []
+  const dockerfiles = given.get('dockerfile') ?? []
+  // In a loop, each argument has several values, and it is not known which belong together.
+  if (contexts.length !== 1 || dockerfiles.length > 1 || given.has('dockerfile_contents')) return
+  recordBuild(call, { images, context: contexts[0], dockerfile: dockerfiles[0], target: given.get('target')?.[0] })
+}
+
 function evaluateCall(call: Call, name: string, given: CallArguments): Value {
   const first = given.get('0') ?? given.get('name') ?? []
   const [, kind] = CREATED_KINDS.find(([pattern]) => pattern.test(name)) ?? []
@@ -87,6 +97,10 @@ function evaluateCall(call: Call, name: string, given: CallArguments): Value {
       const code = name === 'local' ? first : (given.get('cmd') ?? given.get('apply_cmd') ?? given.get('1') ?? [])
       return stored(call, call.reading.readers.script({ ...call, shell: copyOf(call.shell) }, code.join(' ')))
     }
+    case 'docker_build':
+    case 'docker_build_with_restart':
+      readDockerBuild(call, given)
+      return stored(call, [])
     case 'listdir':
       return first.map((folder) => `${folder}/**/*`)
     case 'os.path.join':

@@ -2,6 +2,7 @@
  * Loads the manifests and files of a Check from a file tree: the disk, or the home directory of a simulated terminal.
  */
 import { loadApplications } from '../../load/discovery/discover.ts'
+import { builtProgramFinder } from '../../load/dockerfiles/built-programs.ts'
 import type { SourceOptions } from '../../load/files/discovery-context.ts'
 import { isChart } from '../../load/files/source-folders.ts'
 import { prepare } from '../../load/prepare/prepare.ts'
@@ -63,5 +64,5 @@ export function inputSource(
       releases: applications.filter(({ delivery }) => delivery?.release),
     }
   }
-  return { own, load, find: stepFiles(files, checkPath) }
+  return { own, load, find: stepFiles(files, checkPath), describe: builtProgramFinder(files, checkPath) }
 }

@@ -115,15 +115,19 @@ export interface InputSource {
   readonly load: (sources: readonly SourceConfig[]) => LoadedManifests
   /** Reads the files that the commands of the Check's steps name. */
   readonly find: (check: CheckFile) => StepFiles
+  /** Reads the Dockerfiles that build the images of these manifests. */
+  readonly describe?: (manifests: readonly Manifest[]) => readonly BuiltProgram[]
 }
 
-export function inputsFor(check: CheckFile, { own, load, find }: InputSource): LoadedInputs {
+export function inputsFor(check: CheckFile, { own, load, find, describe }: InputSource): LoadedInputs {
   const { files, charts, problems } = find(check)
   const loaded = check.manifests.length > 0 ? load(check.manifests) : own
   // The steps themselves report what is wrong with these charts.
   const ofSteps = charts.length > 0 ? load(charts) : undefined
+  const builtPrograms = describe?.([...loaded.manifests, ...(ofSteps?.manifests ?? [])]) ?? []
   return {
     ...loaded,
+    ...(builtPrograms.length > 0 && { builtPrograms }),
     files,
     fromCharts: ofSteps?.manifests ?? [],
     chartsOfSteps: ofSteps?.applications ?? [],

@@ -152,10 +152,11 @@ function reproduces(source: CheckSource, { plan, at }: Counterexample, { control
 
 /** Whether the Check and its manifests are all that a run depends on. Without a `version`, the `target` only adds hints to findings. */
 const isPlain = (
-  { releases = [], files }: LoadedInputs,
+  { releases = [], files, builtPrograms = [] }: LoadedInputs,
   { config: { target: _, ...config }, ...environment }: Environment,
 ): boolean =>
   releases.length + Object.keys(files).length + environment.existing.length === 0 &&
+  !builtPrograms.some(({ onSigterm }) => onSigterm) &&
   !environment.imageFacts &&
   !environment.listing &&
   isSameData(config, DEFAULT_ENVIRONMENT.config)

@@ -1,0 +1,151 @@
+/**
+ * Finds the Dockerfile that builds an image. For `registry.example/shop/web:1`, it is the one that the pipeline builds under the name `web`, or else
+ * the one that a Compose file builds so, or else one such as `code/web/Dockerfile` or `web.Dockerfile`. If several fit equally well, there is none.
+ */
+import { allContainers } from '../../../api/pod-template.ts'
+import { withoutTagAndDigest } from '../../../images/registry/image-reference.ts'
+import { OFFICIAL_NAMES } from '../../../images/registry/official-names.ts'
+import { lazy, memoizeByString } from '../../../std/cache.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import { distinctBy, unique } from '../../../std/lists.ts'
+import { matchesWildcard } from '../../../std/wildcard.ts'
+import type { ImageBuild } from '../../model/built-program.ts'
+import { type FileTree, isFolder } from '../../model/file-tree.ts'
+import { baseName, join, parentOf } from '../../model/paths.ts'
+import type { Workload } from '../../model/workload.ts'
+import { fileText } from '../files/text.ts'
+import { readImageBuilds } from '../pipeline/read-pipeline.ts'
+import { DOCKERFILE_NAME, findBuildFiles } from './build-files.ts'
+import { composeBuildsIn } from './compose-builds.ts'
+import { FOR_DEVELOPMENT, finalStageOf, type Stage } from './final-stage.ts'
+
+export interface FoundDockerfile {
+  readonly file: string
+  readonly text: string
+  readonly stage: Stage
+}
+
+/** What is known about the builds of one repository. */
+interface Builds {
+  readonly ofPipeline: readonly ImageBuild[]
+  readonly ofCompose: readonly ImageBuild[]
+  /** Each Dockerfile, under the name that its path suggests. */
+  readonly ofPaths: readonly ImageBuild[]
+  /** The names of the repository itself, as `comparable` spells them. */
+  readonly projects: readonly string[]
+}
+
+/** `Basket.API` and `basket-api` are the same name. */
+const comparable = (name: string): string => name.toLowerCase().replace(/\.git$|[^a-z\d*]/g, '')
+
+const nameOfImage = (image: string): string => comparable(baseName(image))
+
+/** The root of the git work tree, or else the working directory. Undefined for a path outside both. */
+function repositoryRootOf(files: FileTree, folder: string): string | undefined {
+  if (files.stat(join(folder, '.git'))) return folder
+  const parent = parentOf(folder)
+  if (folder === '.') return folder
+  return parent === folder || baseName(folder) === '..' ? undefined : repositoryRootOf(files, parent)
+}
+
+/** `Dockerfile.prod` is another Dockerfile for the program of its folder. */
+const VARIANT = /^(?:prod(?:uction)?|release|staging|k8s|kubernetes|ci|alpine|slim|distroless|multistage)$/i
+
+/** `web/docker/Dockerfile` belongs to `web`. */
+const PACKAGING_FOLDER = /^(?:\.?docker|build|container|deploy|src)$/i
+
+/** A Dockerfile in the root has the names of the repository. */
+function namesOfDockerfile(file: string, root: string, projects: readonly string[]): readonly string[] {
+  const [, prefix, suffix] = DOCKERFILE_NAME.exec(baseName(file))!
+  const own = prefix ?? suffix
+  if (own !== undefined && !VARIANT.test(own)) return [own]
+  const parent = parentOf(file)
+  const folder = parent !== root && PACKAGING_FOLDER.test(baseName(parent)) ? parentOf(parent) : parent
+  return folder === root ? projects : [baseName(folder)]
+}
+
+const isForCluster = ({ file, target = '' }: ImageBuild): boolean =>
+  !FOR_DEVELOPMENT.test(baseName(file)) && !FOR_DEVELOPMENT.test(target)
+
+/** Each service of a large repository may have a Compose file for its own tests. */
+const MAX_COMPOSE_FILES = 100
+
+function buildsIn(files: FileTree, root: string): Builds {
+  const { dockerfiles, composeFiles, pipelineFiles } = findBuildFiles(files, root)
+  if (dockerfiles.length === 0) return { ofPipeline: [], ofCompose: [], ofPaths: [], projects: [] }
+  const projects = (files.gitRemotes?.(root) ?? []).map((url) => comparable(baseName(url)))
+  // A Compose file may name any path, such as one in another checkout.
+  const listed = new Set(dockerfiles)
+  return {
+    ofPipeline: readImageBuilds(files, root, pipelineFiles).filter(isForCluster),
+    ofCompose: composeFiles
+      .slice(0, MAX_COMPOSE_FILES)
+      .flatMap((path) => composeBuildsIn(files, path))
+      .filter((build) => listed.has(build.file) && isForCluster(build)),
+    ofPaths: dockerfiles
+      .flatMap((file) => namesOfDockerfile(file, root, projects).map((image) => ({ image, file })))
+      .filter(isForCluster),
+    projects,
+  }
+}
+
+/**
+ * The builds that fit an image best. Those with its full name come first. The last part of the name is enough if no other image has it, and if the
+ * build does not name another registry or owner.
+ */
+function buildsOfImage(builds: Builds, image: string, hasNamesake: boolean): readonly ImageBuild[] {
+  const { ofPipeline, ofCompose, ofPaths, projects } = builds
+  const name = nameOfImage(image)
+  const hasFullName = (build: ImageBuild): boolean =>
+    build.image.includes('/') && nameOfImage(build.image) === name && matchesWildcard(image, build.image)
+  const named = (list: readonly ImageBuild[], wanted: string): readonly ImageBuild[] =>
+    list.filter((build) => !hasNamesake && nameOfImage(build.image) === wanted && !/^[^*]+\//.test(build.image))
+  // The repository `shop` may call the image of its folder `web` `shop-web`.
+  const part = projects.find((project) => name.startsWith(project))
+  const names = part === undefined ? [name] : [name, name.slice(part.length)]
+  const candidates = [
+    ...[ofPipeline, ofCompose].map((list) =>
+      list.filter((build) => hasFullName(build) && !(hasNamesake && build.image.includes('*'))),
+    ),
+    ...names.flatMap((wanted) => [ofPipeline, ofCompose, ofPaths].map((list) => named(list, wanted))),
+  ]
+  return distinctBy(candidates.find(({ length }) => length > 0) ?? [], ({ file, target }) => `${file} ${target}`)
+}
+
+const MAX_DOCKERFILE_BYTES = 128 * 1024
+
+function readDockerfile(files: FileTree, image: string, { file, target }: ImageBuild): FoundDockerfile | undefined {
+  const text = (files.stat(file)?.size ?? 0) > MAX_DOCKERFILE_BYTES ? '' : fileText(files, file, 'scan')
+  const stage = finalStageOf(text, target)
+  // A Dockerfile that starts from the image does not build it.
+  return stage && withoutTagAndDigest(stage.base) !== image ? { file, text, stage } : undefined
+}
+
+/** A folder such as `nginx` or `redis` builds on the image of that name. */
+const mayBeOwnImage = (image: string): boolean =>
+  /^\w[\w.-]*$/.test(baseName(image)) && !OFFICIAL_NAMES.includes(baseName(image))
+
+type DockerfileOfImage = (image: string) => FoundDockerfile | undefined
+
+/**
+ * Returns a function that serves the workloads which were loaded from one path. It searches a repository once, and only when it is asked for an image
+ * that may be built there.
+ */
+export function dockerfileFinder(given: FileTree): (path: string, workloads: readonly Workload[]) => DockerfileOfImage {
+  const files = given.unrecorded ?? given
+  const buildsOfRoot = memoizeByString((root) => buildsIn(files, root))
+  return (path, workloads) => {
+    const root = files.stat(path) && repositoryRootOf(files, isFolder(files, path) ? path : parentOf(path))
+    const imagesByName = lazy(() => {
+      const images = workloads.flatMap(allContainers).map(({ image = '' }) => withoutTagAndDigest(image))
+      return groupBy(unique(images), nameOfImage)
+    })
+    return (written) => {
+      const image = withoutTagAndDigest(written)
+      if (!root || !mayBeOwnImage(image)) return undefined
+      const hasNamesake = (imagesByName().get(nameOfImage(image))?.length ?? 0) > 1
+      const builds = buildsOfImage(buildsOfRoot(root), image, hasNamesake)
+      return builds.length === 1 ? readDockerfile(files, image, builds[0]!) : undefined
+    }
+  }
+}
