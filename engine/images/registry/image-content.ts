@@ -64,13 +64,29 @@ export interface RegistryImage extends ImageContent {
 }
 
 /**
+ * The configuration files that a wrapper entrypoint takes as the first argument of its server, by the server's program. The stand-in on
+ * port 5000 is the image `registry`.
+ *
+ * Upstream: docker-entrypoint.sh of github.com/docker-library/redis and github.com/distribution/distribution-library-image
+ */
+const CONFIGURATION_FILES: ReadonlyMap<string, RegExp> = new Map([
+  ['redis', /\.conf$/],
+  ['stand-in 5000', /\.ya?ml$/],
+])
+
+/** Whether a wrapper entrypoint passes this first argument to its server, and does not execute it. */
+export const isServerArgument = ({ executables = [] }: ImageContent, first: string): boolean =>
+  first.startsWith('-') || CONFIGURATION_FILES.get(executables[0]?.program ?? '')?.test(first) === true
+
+/**
  * The command line that an image runs for the given arguments. A wrapper entrypoint is skipped if they name another
  * program.
  */
 export function resolveCommandLine(content: ImageContent, args: readonly string[]): readonly string[] {
   const { entrypoint = [], executables = [], handsOver } = content
   const [first = '-'] = args
-  const isOtherProgram = !first.startsWith('-') && !executables.some(({ path }) => path.endsWith(`/${first}`))
+  const isOtherProgram =
+    !isServerArgument(content, first) && !executables.some(({ path }) => path.endsWith(`/${first}`))
   return handsOver && isOtherProgram ? args : [...entrypoint, ...args]
 }
 

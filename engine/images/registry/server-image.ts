@@ -2,7 +2,7 @@
 
 import type { Container } from '../../api/types.generated.ts'
 import { baseName } from '../file-tree.ts'
-import type { RegistryImage } from './image-content.ts'
+import { isServerArgument, type RegistryImage } from './image-content.ts'
 import { isInvalidReference, parseImage } from './image-reference.ts'
 import type { ImageSettings } from './image-settings.ts'
 import { resolveImage } from './resolve-image.ts'
@@ -18,6 +18,8 @@ export function serverImageOf({ image = '', command = [], args = [] }: Container
   if (!('image' in resolved) || !resolved.image.handsOver) return undefined
   const { entrypoint = [], command: defaultCommand = [] } = resolved.image
   const [first = '-'] = [...command, ...args]
-  const runsServer = first.startsWith('-') || [...entrypoint, ...defaultCommand].map(baseName).includes(baseName(first))
+  const runsServer =
+    isServerArgument(resolved.image, first) ||
+    [...entrypoint, ...defaultCommand].map(baseName).includes(baseName(first))
   return runsServer ? resolved.image : undefined
 }

@@ -6,7 +6,7 @@
 import type { Container } from '../../../api/types.generated.ts'
 import { OS_LABEL } from '../../../api/well-known-names.ts'
 import { type FileTree, normalizePath } from '../../../images/file-tree.ts'
-import { type ImageContent, resolveCommandLine } from '../../../images/registry/image-content.ts'
+import { type ImageContent, isServerArgument, resolveCommandLine } from '../../../images/registry/image-content.ts'
 import { installedCommands } from '../../../images/registry/image-files.ts'
 import { runsPlausibleImages, type StandIn } from '../../../images/registry/image-settings.ts'
 import { commandRuleFor, involvesRule } from '../../../images/stand-in/command-results.ts'
@@ -184,7 +184,7 @@ export function argumentsOf(context: ContainerContext): readonly string[] {
   const tool = args && toolEntrypoint(context, args)
   if (tool) return [tool, ...args]
   if (args && hasStressEntrypoint(context)) return [...content.command!, ...args]
-  if (args && content.handsOver && !args[0]?.startsWith('-')) return args
+  if (args && content.handsOver && !isServerArgument(content, args[0] ?? '')) return args
   if (args && asksStandInForShell(context, args)) return args
   return [...(content.entrypoint ?? []), ...(args ?? content.command ?? [])]
 }
