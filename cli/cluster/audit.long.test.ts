@@ -73,6 +73,19 @@ describe('on a cluster', () => {
     expect(await live(PINNED, [GOOD])).toEqual({ says: expect.any(String), verdict: 'held', reason: undefined })
   })
 
+  test('an object is not blamed for lacking an optional field', async () => {
+    const check = checkOf([{ never: 'pods.exists(p, p.spec.hostNetwork == true)' }])
+    const [unevaluated] = allFindings(await onCluster([check], [GOOD]))
+    expect(unevaluated).toMatchObject({
+      message: expect.stringContaining('cannot be evaluated'),
+      fix: expect.stringContaining('has()'),
+    })
+    const onHost = { ...LATEST, spec: { ...LATEST.spec, hostNetwork: true } }
+    const report = await onCluster([check], [GOOD, onHost])
+    expect(resultsOf(report)).toMatchObject([{ verdict: 'broken', violations: [{ title: 'Pod billing/bad' }] }])
+    expect(allFindings(report)[0].fix).toContain('Correct the objects')
+  })
+
   test('a name that matches nothing is no pass', async () => {
     expect(await live({ always: "pods.labelled('app=wbe').all(p, ready(p))" }, [GOOD])).toMatchObject({
       verdict: 'not reached',

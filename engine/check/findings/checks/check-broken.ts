@@ -14,7 +14,7 @@ import type { RunCause } from '../../model/run-cause.ts'
 import type { TrafficResult } from '../../model/run-metrics.ts'
 import { durationText } from '../../model/simulated-time.ts'
 import type { FindingText, Rule } from '../rule.ts'
-import { expectationTitle, type RunReproduction, reproductionLines } from './check-wording.ts'
+import { expectationTitle, OPTIONAL_FIELD_HINT, type RunReproduction, reproductionLines } from './check-wording.ts'
 import { type Spread, spreadLines } from './failure-spread.ts'
 import { describeGeneratedObject, type GeneratedObjectCause } from './generated-objects.ts'
 import { describeStepCause, type StepCause } from './step-cause.ts'
@@ -77,6 +77,8 @@ export interface AuditViolationCause
   readonly violations: readonly LocatedViolation[]
   /** The namespaces that were read, if others may exist. */
   readonly scope: string | undefined
+  /** Set if the condition has no value, so that no object is known to violate it. */
+  readonly evaluationError?: 'missing-field' | 'other'
 }
 
 function violationLengthLine({ type, view, duration, hasEnded }: ViolationLength): string {
@@ -180,6 +182,8 @@ function describeBrokenCheck(cause: CheckBrokenCause): FindingText {
 /** A real cluster may have thousands. The JSON report lists all of them. */
 const MAX_AUDIT_VIOLATIONS = 20
 
+const EVALUATION_FIXES = { 'missing-field': OPTIONAL_FIELD_HINT, other: 'Correct the condition.' } as const
+
 function describeAuditViolation(cause: AuditViolationCause): FindingText {
   const { violations, observed, scope } = cause
   const hidden = violations.length - MAX_AUDIT_VIOLATIONS
@@ -188,9 +192,13 @@ function describeAuditViolation(cause: AuditViolationCause): FindingText {
   details.push(...violationLines(violations).slice(0, MAX_AUDIT_VIOLATIONS + 1))
   if (hidden > 0) details.push(`  and ${hidden} more, which --json lists`)
   if (scope) details.push(`Note: ${scope}.`)
+  const { evaluationError } = cause
+  const state = evaluationError ? 'cannot be evaluated' : 'is broken'
   return checkProblemText(
-    `${expectationTitle(cause.expectationName)} is broken in the cluster: ${cause.expectationText}`,
-    'Correct the objects in the cluster, or change the expectation.',
+    `${expectationTitle(cause.expectationName)} ${state} in the cluster: ${cause.expectationText}`,
+    evaluationError
+      ? EVALUATION_FIXES[evaluationError]
+      : 'Correct the objects in the cluster, or change the expectation.',
     details,
   )
 }

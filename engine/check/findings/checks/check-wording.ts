@@ -92,3 +92,6 @@ export const TERMINATING_PODS_CAVEAT =
   "but only thanks to terminating Pods, which are still Ready: a Deployment's status.readyReplicas leaves them out"
 
 export const TIMED_OUT_CAVEAT = 'it timed out in at least one run, which mayFail allows'
+
+export const OPTIONAL_FIELD_HINT =
+  'Kubernetes omits empty fields. Test the field with has(), or write `x.?field.orValue(0)`.'

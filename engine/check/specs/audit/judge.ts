@@ -1,6 +1,7 @@
 /** Judges one expectation on an observed world, with the evaluator that the runs of a Check use. */
 import type { World } from '../../../cluster/world.ts'
 import type { ConditionValue } from '../../../conditions/evaluate.ts'
+import { isMissingKeyError } from '../../../conditions/functions/cel-errors.ts'
 import type { Snapshot } from '../../../conditions/functions/objects.ts'
 import { describeMismatch, type NameMismatch } from '../../../conditions/problems/name-mismatch.ts'
 import { untriedWaysOf } from '../../../conditions/scope.ts'
@@ -44,11 +45,15 @@ function gapOfValue({ error = '', unmodelled }: ConditionValue): AuditGap | unde
     : { type: 'too-costly' }
 }
 
-function judgeWrongValue(expectation: MomentExpectation, wrong: Evaluated): Outcome {
+function judgeWrongValue(expectation: MomentExpectation, wrong: Evaluated, error: string | undefined): Outcome {
   if (expectation.is !== 'always' && expectation.is !== 'never') return undecided({ type: 'not-true-now' })
   const { condition, expected, world, seen, partial } = wrong
-  const violators = certainViolators(wrong)
-  if ('type' in violators) return undecided(violators)
+  const found = certainViolators(wrong)
+  if ('type' in found) return undecided(found)
+  // An object that merely lacks an optional field is not listed among those that are known to violate the condition.
+  const evaluated = found.filter(({ isUnevaluated }) => !isUnevaluated)
+  const violators = evaluated.length > 0 ? evaluated : found
+  const hasNoValue = error !== undefined && evaluated.length === 0
   const unmatched = violators.length > 0 ? undefined : condition.references.find(({ matches }) => !matches(seen))
   const cause: AuditViolationCause = {
     type: 'violated-in-cluster',
@@ -59,6 +64,7 @@ function judgeWrongValue(expectation: MomentExpectation, wrong: Evaluated): Outc
     observed: explainCondition(condition, seen, expected).message,
     violations: locatedViolators(violators, seen.world, []),
     scope: scopeText(world, partial),
+    ...(hasNoValue && { evaluationError: isMissingKeyError(error) ? 'missing-field' : 'other' }),
   }
   return { verdict: 'broken', cause }
 }
@@ -111,7 +117,7 @@ export function judgeAtMoment(expectation: MomentExpectation, world: World, mani
     partial: reading.partial,
     masked: maskedReadsOf(condition, seen),
   }
-  if (!isSatisfied(expectation, value)) return { outcome: judgeWrongValue(expectation, evaluated), unread }
+  if (!isSatisfied(expectation, value)) return { outcome: judgeWrongValue(expectation, evaluated, value.error), unread }
   const judged = judgeRightValue(evaluated)
   return { outcome: judged.outcome, unread: [...unread, ...judged.unread] }
 }

@@ -27,6 +27,8 @@ export interface Violator {
   /** The field that decides, as far as it is known. */
   readonly path: FieldPath
   readonly message: string
+  /** The condition has no value for this object, as when it lacks an optional field. */
+  readonly isUnevaluated?: true
 }
 
 /** The last rule that lets the connection pass, which is on the side of the server if that has one. */

@@ -37,6 +37,7 @@ import type { Readiness } from '../../../diagnosis/readiness/readiness.ts'
 import { type Activation, evaluate } from '../../../lang/cel/interpreter.ts'
 import type { Call, Comprehension, Node } from '../../../lang/cel/parser.ts'
 import { isErrorValue, isList, isMap, jsonOfValue, type Value } from '../../../lang/cel/values.ts'
+import { OPTIONAL_FIELD_HINT } from '../../findings/checks/check-wording.ts'
 import { explainCan } from './explain-access.ts'
 import { allowListViolation } from './explain-allow-list.ts'
 import { measurementText } from './explain-measurement.ts'
@@ -190,8 +191,6 @@ export function* scopesOf(
     yield { names, functions: celEnvironment.functions, snapshot, celEnvironment, mask, itemsOf }
   }
 }
-
-const OPTIONAL_FIELD_HINT = 'Kubernetes omits empty fields. Test the field with has(), or write `x.?field.orValue(0)`.'
 
 export function explainError(error: string, mask: Mask): ViolationExplanation {
   const message = `the condition cannot be evaluated: ${mask(error)}`

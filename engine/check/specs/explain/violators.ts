@@ -131,7 +131,8 @@ function violatorsOfNode(search: Search, node: Node, actual: boolean): readonly 
   const { message } = isErrorValue(value)
     ? explainError(value.errorMessage, scope.mask)
     : explainNode(node, scope, actual)
-  return blame(search, node, message)
+  const blamed = blame(search, node, message)
+  return isErrorValue(value) ? blamed.map((one) => ({ ...one, isUnevaluated: true })) : blamed
 }
 
 /** An object may occur several times, once for each reading of the condition. */
