@@ -157,6 +157,10 @@ function explainedSource(
 const runsAllTheTime = ({ manifest, replicas, spec }: Workload): boolean =>
   replicas > 0 && kindOf(manifest) !== 'CronJob' && (spec.restartPolicy ?? 'Always') === 'Always'
 
+/** A Deployment that is created paused has no Pods until someone resumes it. */
+const startsPods = (workload: Workload): boolean =>
+  runsAllTheTime(workload) && jsonAtPath(workload.manifest.object, 'spec', 'paused') !== true
+
 interface MissingTarget extends Pick<AbsenceEvidence, 'hasSlip' | 'hasNearMiss' | 'change'> {
   readonly path: readonly string[]
   /** For a selector, the kind is Pod and the name is empty. */
@@ -230,7 +234,7 @@ function planService(setup: ClusterSetup, service: DecodedManifest<Service>, opt
   const { manifest, namespace, name } = service
   const selector = serviceSelectorOf(service)
   const backends = backendsOf(setup, service)
-  if (!selector || backends.some(runsAllTheTime)) return
+  if (!selector || backends.some(startsPods)) return
   setup.withUnknownReadiness.add(manifest)
   if (backends.length > 0 || unservedIn(setup, namespace).some((one) => hasPodLabels(one, selector))) return
   const endpoints = { kind: 'Endpoints', namespace, name }
