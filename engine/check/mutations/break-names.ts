@@ -1,9 +1,18 @@
 /** Breaking mutations after which a name of an object or a key resolves to nothing. */
+import { unique } from '../../std/lists.ts'
 import { getOwn } from '../../std/own.ts'
 import { type Address, addressMutation } from './addresses.ts'
-import { dataFields, type Entry, fieldAt, findEntry, siblingField } from './entries.ts'
+import { dataFields, type Entry, type Field, fieldAt, findEntry, siblingField } from './entries.ts'
 import { keyFields, type Link } from './links.ts'
-import { createMutation, type Mutation, moveField, removeField, type TargetType, valueMutation } from './mutation.ts'
+import {
+  createMutation,
+  type Mutation,
+  moveField,
+  removeField,
+  setField,
+  type TargetType,
+  valueMutation,
+} from './mutation.ts'
 import { dependentEntries, type Original } from './original.ts'
 
 const TARGET_TYPES: Readonly<Record<string, TargetType>> = {
@@ -22,19 +31,24 @@ const targetTypeOf = ({ kind }: Entry): TargetType => getOwn(TARGET_TYPES, kind)
 const wrongNamespace = ({ kind, namespace, name }: Entry, { entries, otherName }: Original): string =>
   namespace === 'default' || findEntry(entries, kind, 'default', name) ? otherName(namespace) : 'default'
 
+/** A dependent without a namespace would follow the target under `kubectl apply --namespace`, so it is made to name the one that it is in. */
+function namespaceMutation(original: Original, target: Entry, dependents: readonly Entry[]): Mutation {
+  const namespaceField = (entry: Entry): Field => fieldAt(entry, 'metadata', 'namespace')
+  const moved = valueMutation('changed-namespace', namespaceField(target), wrongNamespace(target, original), dependents)
+  const unplaced = unique(dependents).filter((one) => one !== target && one.namespace && !namespaceField(one).value)
+  return { ...moved, edits: [...moved.edits, ...unplaced.map((one) => setField(namespaceField(one), one.namespace))] }
+}
+
 function targetMutations(original: Original, target: Entry): readonly Mutation[] {
   const dependents = dependentEntries(original, target)
   if (dependents.length === 0) return []
   const type = targetTypeOf(target)
   const name = fieldAt(target, 'metadata', 'name')
-  const namespace = siblingField(name, 'namespace')
   return [
     valueMutation(`mistyped-${type}`, name, original.typo(target.name), dependents),
     valueMutation(`renamed-${type}`, name, original.otherName(target.name), dependents),
     createMutation(`deleted-${type}`, fieldAt(target), 'is deleted', [removeField(fieldAt(target))], dependents),
-    ...(target.namespace
-      ? [valueMutation('changed-namespace', namespace, wrongNamespace(target, original), dependents)]
-      : []),
+    ...(target.namespace ? [namespaceMutation(original, target, dependents)] : []),
   ]
 }
 
