@@ -172,14 +172,14 @@ function chartInOwnNamespace([application, ...others]: readonly Application[]): 
 export function initialConfig(files: FileTree, options: RunOptions, path: string): InitialConfig {
   const { draft, applications, indexes } = firstDraft(files, options)
   let best = bestVariantOf(files, options, path, draft)
-  const source = best.errors.length > 0 && chartInOwnNamespace(applications)
+  const source = possibleErrorsOf(best).length > 0 && chartInOwnNamespace(applications)
   if (source) {
     const config = { ...options.config, sources: [{ ...source, values: [], set: [] }] }
     const moved = bestVariantOf(files, options, path, {
       ...firstDraft(files, { ...options, config }).draft,
       source: { ...source, chart: asInConfig(path, source.chart) },
     })
-    if (moved.errors.length < best.errors.length) best = moved
+    if (possibleErrorsOf(moved).length < possibleErrorsOf(best).length) best = moved
   }
   best = withConfirmation(files, options, path, best)
   const nodes = best.errors.length > 0 ? largerNodesFor(indexes) : []

@@ -72,7 +72,7 @@ test('a question has its reason, its answers and its findings, and the last line
         Reason: a flag is not understood (deploy.sh:3:1).
         Answer in kubefold.yaml: confirm: [web]
         Or run: kubefold check web
-        2 findings await the answer, and may be errors:
+        2 findings await the answer, and may be errors.
     a.yaml:1:1: warning: it is wrong [invalid-manifest]
     b.yaml:1:1: warning: it is wrong [invalid-manifest]
 

@@ -29,7 +29,7 @@ function awaitingLine({ findings }: OpenQuestion, listed: readonly Finding[]): s
   const elsewhere = awaiting.length - listed.length
   const sentence = `${awaitingText(awaiting, 'the answer')}, and may be ${awaiting.length === 1 ? 'an error' : 'errors'}`
   if (listed.length === 0) return `${sentence}. See the other questions.`
-  return elsewhere > 0 ? `${sentence}. These are among them:` : `${sentence}:`
+  return elsewhere > 0 ? `${sentence}. These are among them:` : `${sentence}.`
 }
 
 /**

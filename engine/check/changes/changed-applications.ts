@@ -3,18 +3,22 @@
 import { lazy } from '../../std/cache.ts'
 import type { ApplicationOptions } from '../deploy/cluster/installation.ts'
 import { selectEnvironment } from '../load/environments.ts'
+import { applicationIn, isImplausibleMove } from '../load/prepare/other-namespaces.ts'
 import type { Revision } from '../load/revision.ts'
 import type { Application } from '../model/application.ts'
 import type { ChangeResult } from '../model/change-result.ts'
 import { environmentOf } from '../model/environment.ts'
 import type { Executor } from '../model/executor.ts'
 import type { Finding } from '../model/finding.ts'
+import { kindOf, nameOf } from '../model/identity.ts'
 import type { ApplicationResult } from '../model/report.ts'
 import { checkApplication } from '../plain-check/application.ts'
 import { assumptionError, mapApplications } from '../plain-check/applications.ts'
 import { otherApplicationsFinder } from '../plain-check/other-applications.ts'
 import { storedResult } from '../plain-check/stored-result.ts'
 import { downgradeIfCausedBy } from '../rules/guesses/guessed-findings.ts'
+import { type CheckWithValues, doubtsByOtherValues, withDoubtsOfValues } from '../rules/guesses/other-values.ts'
+import { environmentWith, variablesOf } from '../rules/guesses/variables.ts'
 import { renderRejections } from '../rules/upgrade/rejections.ts'
 import { checkChange } from './check-change.ts'
 import { isSuspendedApplication, withHeldBackChanges, withPrunedFluxObjects } from './flux-plans.ts'
@@ -132,6 +136,45 @@ function checkUpgradeOrInstall(
   }
 }
 
+const definesNamespace = (application: Application | undefined, name: string | undefined): boolean =>
+  application?.manifests.some((one) => kindOf(one) === 'Namespace' && nameOf(one) === name) === true
+
+/**
+ * Each first installation has had its other values tried. The errors of the upgrade need both revisions with the same values: a claim that
+ * gains `namespace: shop` loses no data if the base was installed into `shop`.
+ */
+function checkWithOtherValues(
+  pair: PairWithOptions,
+  others: readonly ApplicationPair[],
+  { inBase }: RevisionComparison,
+): CheckedPair {
+  const check = (versions: PairWithOptions): CheckedPair =>
+    checkUpgradeOrInstall({ ...versions, before: versions.before && inBase(versions.before) }, others)
+  const checked = check(pair)
+  const { before, after, options } = pair
+  if (!before || !after) return checked
+  const checkWithValues: CheckWithValues = (values) => {
+    const { namespace } = values
+    const moved = { before: applicationIn(before, namespace), after: applicationIn(after, namespace) }
+    // The base cannot have been in a namespace that the change creates.
+    const isNew = definesNamespace(after, namespace) && !definesNamespace(before, namespace)
+    if (isNew || isImplausibleMove(after, moved.after, namespace)) return undefined
+    const withValues = (side: ApplicationOptions): ApplicationOptions => ({
+      ...side,
+      environment: environmentWith(side.environment, values),
+    })
+    return check({
+      ...pair,
+      ...moved,
+      options: { before: withValues(options.before), after: withValues(options.after) },
+    }).result
+  }
+  const { result } = checked
+  const doubts = doubtsByOtherValues(result, () => variablesOf([before, after], options.after), checkWithValues)
+  const findings = result.findings.map((finding) => withDoubtsOfValues(finding, doubts.get(finding)))
+  return { ...checked, result: { ...result, findings } }
+}
+
 /** Lists the guess that a removed application is deleted, and lowers the errors of that deletion. */
 function withRemovalGuess(
   result: ApplicationResult,
@@ -168,7 +211,7 @@ function checkPair(
   const { after, environment } = versions
   const before = versions.before && comparison.inBase(versions.before)
   const others = affected.filter((one) => one !== pair && one.environment === environment)
-  const checked = checkUpgradeOrInstall({ ...versions, before }, others)
+  const checked = checkWithOtherValues(versions, others, comparison)
   const { baseFindings } = checked
   const planned = withPrunedFluxObjects(withHeldBackChanges(checked.result, pair), pair, affected)
   const result = withRemovalGuess(planned, versions, comparison)

@@ -45,6 +45,10 @@ export interface Application {
   readonly environment?: string | undefined
   /** The namespace that `--namespace`, the Config or a deploy command gives it. */
   readonly installNamespace?: string | undefined
+  /** Nothing states where its objects without a namespace go. They are in `default`, or in an `installNamespace` that is a guess. */
+  readonly isNamespaceGuessed?: true
+  /** For such a chart: renders it for another namespace. */
+  readonly renderIn?: (namespace: string) => Pick<Application, 'manifests' | 'delivery' | 'release'>
   /** The Flux or Argo CD object that deploys it. */
   readonly deployedBy?: Manifest | undefined
   /** How it is installed and upgraded. By default, with `kubectl apply`. */

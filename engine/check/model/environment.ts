@@ -32,6 +32,8 @@ export interface Environment {
   /** `--fetch-images` */
   readonly imageFacts?: ImageFacts | undefined
   readonly controllers?: CheckControllers | undefined
+  /** Made-up storage is bound before a Pod is placed. It is set only to test whether an error rests on the opposite. */
+  readonly bindsClaimsAtOnce?: true
 }
 
 /** The environment of one application. An object of `cluster.existing` takes the place of the live one. */

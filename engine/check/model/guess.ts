@@ -22,8 +22,8 @@ export interface Guess {
   readonly isLatent?: boolean
   /** The objects of the other reading may have other names and namespaces, so errors are compared by their place. */
   readonly renamesObjects?: boolean
-  /** Whether a wrong guess could lead to the finding. */
-  readonly mayCause: (finding: Finding) => boolean
+  /** Whether a wrong guess could lead to the finding. A guess without it is only listed, and `rules/guesses/variables.ts` varies it. */
+  readonly mayCause?: ((finding: Finding) => boolean) | undefined
   /**
    * The applications that take the place of this one if the guess is wrong. An error that one of them has too does not rest on the guess.
    * It is called only for errors, so it may be slow.
@@ -65,7 +65,10 @@ export function withoutGuessesProvenByBase(
   const uses = base.flatMap(({ guesses = [], findings }) =>
     guesses
       .filter(({ isConfirmedByBase }) => isConfirmedByBase)
-      .map(({ assumption, mayCause }) => ({ subject: assumption.subject, isDoubtful: findings.some(mayCause) })),
+      .map(({ assumption, mayCause }) => ({
+        subject: assumption.subject,
+        isDoubtful: findings.some((one) => mayCause?.(one)),
+      })),
   )
   const confirmed = new Set(uses.map(({ subject }) => subject))
   for (const { subject, isDoubtful } of uses) if (isDoubtful) confirmed.delete(subject)

@@ -4,6 +4,7 @@ import type { ApplicationOptions, ResultWithInstallation } from '../deploy/clust
 import { tooLargeRule } from '../findings/cluster/too-large.ts'
 import { createFinding } from '../findings/rule.ts'
 import { downgradeBlankValueError } from '../load/helm/chart-defaults.ts'
+import { applicationIn, isImplausibleMove } from '../load/prepare/other-namespaces.ts'
 import { judgesEncryptedValue } from '../load/prepare/stand-in-guesses.ts'
 import { type Application, leavesInputUnread } from '../model/application.ts'
 import { standInFieldsOf } from '../model/assumption.ts'
@@ -15,6 +16,8 @@ import type { ApplicationResult } from '../model/report.ts'
 import { chartFindings } from '../rules/charts/chart-findings.ts'
 import { embeddedFindings } from '../rules/embedded/embedded-findings.ts'
 import { byChecking, downgradeIfGuessed } from '../rules/guesses/guessed-findings.ts'
+import { doubtsByOtherValues, withDoubtsOfValues } from '../rules/guesses/other-values.ts'
+import { environmentWith, variablesOf } from '../rules/guesses/variables.ts'
 import { type InstallOutcome, validateOrSimulate } from './first-install.ts'
 
 /** The most Pods that one application is simulated with. */
@@ -88,6 +91,17 @@ export function checkAndInstallApplication(
       checkAsGuessed({ ...other, environment, deployedBy, ...(builtImages && { builtImages }) }, optionsForOtherReading)
         .findings,
   )
+  const doubts = doubtsByOtherValues(
+    outcome,
+    () => variablesOf([application], options),
+    (values) => {
+      const moved = applicationIn(application, values.namespace)
+      if (isImplausibleMove(application, moved, values.namespace)) return undefined
+      return checkAsGuessed(moved, { ...options, environment: environmentWith(options.environment, values) })
+    },
+  )
+  const graded = (finding: Finding): Finding =>
+    withDoubtsOfValues(downgradeIfGuessed(application, finding, occursInOtherReading), doubts.get(finding))
   const result = {
     ...outcome,
     name,
@@ -95,7 +109,7 @@ export function checkAndInstallApplication(
     path,
     ...(environment !== undefined && { environment }),
     ...(deployedBy && { deployedBy: titleOf(deployedBy) }),
-    findings: outcome.findings.map((one) => downgradeIfGuessed(application, one, occursInOtherReading)),
+    findings: outcome.findings.map(graded),
     assumptions: [...application.assumptions, ...outcome.assumptions],
   }
   return { result, installation }

@@ -26,6 +26,7 @@ import { limitOfCheck, variesNumber, withLimit } from './check-limit.ts'
 import type { CheckOptions } from './check-options.ts'
 import { MAX_RUNS } from './file/max-runs.ts'
 import { readCheckFile } from './file/read-check.ts'
+import { withoutFailureByGuess } from './guessed-values.ts'
 import { type CheckSecrets, secretsOfCheck } from './inputs/check-secrets.ts'
 import { inputSource } from './inputs/input-source.ts'
 import { type InputSource, inputsFor, type LoadedInputs } from './inputs/inputs.ts'
@@ -250,7 +251,9 @@ function runFoundCheck(
       onProgress?.(`${subject}: ${progress}…`)
     },
   })
-  return { result, inputs }
+  const { stopAfter, isExhaustive } = scheduling
+  const alone = { ...options, scheduling: { stopAfter, isExhaustive } }
+  return { result: inputs ? withoutFailureByGuess(result, alone, inputs) : result, inputs }
 }
 
 /** The files that are not below any of `paths` once symbolic links are resolved. */

@@ -1,4 +1,8 @@
-/** Replaces kubefold's model of an image with a stand-in if the model fails for a reason that may not apply to the real image. */
+/**
+ * Replaces kubefold's model of an image with a stand-in if the model fails for a reason that may not apply to the real image.
+ *
+ * Parses text from: the logs of containers.
+ */
 
 import type { Container, Pod } from '../../../api/types.generated.ts'
 import type { World } from '../../../cluster/world.ts'
@@ -39,6 +43,22 @@ function failedOnPlaceholder(world: World, pod: Pod, lacked: readonly string[]):
     }))
 }
 
+/** A database needs the password of its administrator only to initialize an empty volume. A claim that exists already may hold its data. */
+function failedOnEmptyClaim(world: World, pod: Pod, madeUpClaims: readonly string[]): readonly UntrustedImage[] {
+  const isMadeUpVolume = (volumeName: string): boolean => {
+    const claim = pod.spec.volumes?.find(({ name }) => name === volumeName)?.persistentVolumeClaim
+    return madeUpClaims.includes(`PersistentVolumeClaim ${pod.metadata.namespace}/${claim?.claimName}`)
+  }
+  return failingContainersOf(world, pod)
+    .filter(({ output }) => output.includes('Database is uninitialized'))
+    .filter(({ container }) => container.volumeMounts?.some(({ name }) => isMadeUpVolume(name)))
+    .map(({ container: { image = '', name } }) => ({
+      image,
+      reason: 'it has no password for a new database, but its claim is not in the input and may hold one already',
+      rule: { match: image, container: name },
+    }))
+}
+
 /** A failure has a `world` of its own if its Pods no longer exist in the final one, as with a failed Job. */
 export function imageFallbacksFor(
   { failures, world }: { readonly failures: readonly PodFailure[]; readonly world: World },
@@ -47,11 +67,14 @@ export function imageFallbacksFor(
 ): readonly ImageFallback[] {
   const usingPlaceholders = new Set([...setup.usingPlaceholders].map(titleOf))
   const lacked = new Map([...setup.lacking].map(([manifest, titles]) => [titleOf(manifest), titles]))
-  const madeUp = setup.placeholders.filter((one) => isMadeUp(one) && kindOf(one) === 'ConfigMap').map(titleOf)
+  const madeUpOfKind = (kind: string): readonly string[] =>
+    setup.placeholders.filter((one) => isMadeUp(one) && kindOf(one) === kind).map(titleOf)
+  const madeUp = madeUpOfKind('ConfigMap')
   const lackedBy = (title: string): readonly string[] => [...(lacked.get(title) ?? []), ...madeUp]
   const fallbacks = failures.flatMap(({ manifest, explanation: { pods }, world: earlier }) =>
     [
       ...untrustedImages(earlier ?? world, pods),
+      ...pods.flatMap((pod) => failedOnEmptyClaim(earlier ?? world, pod, madeUpOfKind('PersistentVolumeClaim'))),
       ...(usingPlaceholders.has(titleOf(manifest))
         ? pods.flatMap((pod) => failedOnPlaceholder(earlier ?? world, pod, lackedBy(titleOf(manifest))))
         : []),

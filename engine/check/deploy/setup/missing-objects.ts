@@ -4,9 +4,9 @@
  * time for a manifest, as by an operator.
  */
 
-import type { StatefulSet } from '../../../api/types.generated.ts'
+import type { LimitRange, StatefulSet } from '../../../api/types.generated.ts'
 import { groupBy } from '../../../std/group-by.ts'
-import type { JsonObject } from '../../../std/json-value.ts'
+import { type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
 import { type IntendedObject, missingObjectRule } from '../../findings/cluster/missing-object.ts'
 import { createFinding } from '../../findings/rule.ts'
@@ -55,8 +55,20 @@ import { hasVolumesOfClass, standInClass } from './storage.ts'
 export const isAlwaysPresent = ({ kind, name }: { readonly kind: string; readonly name: string }): boolean =>
   getOwn<readonly string[]>(ALWAYS_PRESENT, kind)?.includes(name) === true
 
-function placeholderObjectFor(references: readonly Reference[]): JsonObject {
-  const { kind, name, namespace } = references[0]!
+/** The smallest size that the LimitRanges of the namespace are known to allow. */
+function claimSizeIn({ knownObjects }: ClusterSetup, namespace: string): string {
+  const limit = knownObjects
+    .allInNamespace<LimitRange>('LimitRange', namespace)
+    .flatMap(({ object }) => object.spec?.limits ?? [])
+    .find(({ type }) => type === 'PersistentVolumeClaim')
+  return String(limit?.min?.storage ?? limit?.max?.storage ?? '1Gi')
+}
+
+/** A placeholder suits its user. For example, admission refuses a Pod whose `priority` is not the value of its PriorityClass. */
+function placeholderObjectFor(setup: ClusterSetup, references: readonly Reference[]): JsonObject {
+  const { kind, name, namespace, from, path } = references[0]!
+  const podField = (field: string): JsonValue | undefined =>
+    jsonAtPath(from.object, ...path.slice(0, -1).map(String), field)
   const object = { apiVersion: 'v1', kind, metadata: { name, ...(namespace && { namespace }) } }
   switch (kind) {
     case 'ConfigMap':
@@ -65,11 +77,19 @@ function placeholderObjectFor(references: readonly Reference[]): JsonObject {
     case 'IngressClass':
       return { ...object, apiVersion: 'networking.k8s.io/v1', spec: { controller: 'kubefold.example/assumed' } }
     case 'PersistentVolumeClaim':
-      return { ...object, spec: { accessModes: ['ReadWriteMany'], resources: { requests: { storage: '1Gi' } } } }
-    case 'PriorityClass':
-      return { ...object, apiVersion: 'scheduling.k8s.io/v1', value: 0 }
-    case 'RuntimeClass':
-      return { ...object, apiVersion: 'node.k8s.io/v1', handler: 'runc' }
+      return {
+        ...object,
+        spec: { accessModes: ['ReadWriteMany'], resources: { requests: { storage: claimSizeIn(setup, namespace) } } },
+      }
+    case 'PriorityClass': {
+      const preemptionPolicy = podField('preemptionPolicy')
+      const value = podField('priority') ?? 0
+      return { ...object, apiVersion: 'scheduling.k8s.io/v1', value, ...(preemptionPolicy && { preemptionPolicy }) }
+    }
+    case 'RuntimeClass': {
+      const podFixed = podField('overhead')
+      return { ...object, apiVersion: 'node.k8s.io/v1', handler: 'runc', ...(podFixed && { overhead: { podFixed } }) }
+    }
     case 'StorageClass':
       return standInClass(name)
     default:
@@ -240,7 +260,7 @@ function reportMissingObject(
 function addPlaceholderFor(setup: ClusterSetup, references: readonly Reference[], first: Reference): void {
   for (const { from, podsStartWithoutIt } of references)
     if (!podsStartWithoutIt && DATA_RESOURCES[first.kind]) setup.usingPlaceholders.add(from)
-  addPlaceholder(setup, placeholderObjectFor(references), first.from, first.path)
+  addPlaceholder(setup, placeholderObjectFor(setup, references), first.from, first.path)
 }
 
 /** A StatefulSet creates the claim `TEMPLATE-NAME-ORDINAL` for each of its replicas. */

@@ -25,7 +25,7 @@ import { planLiveCluster } from './live-cluster.ts'
 import { planMissingObjects } from './missing-objects.ts'
 import { planSelectors } from './selectors.ts'
 import { sharedObjects } from './shared-objects.ts'
-import { planStandInDriver, planStorage } from './storage.ts'
+import { bindMadeUpStorageAtOnce, planStandInDriver, planStorage } from './storage.ts'
 import { planWebhooks } from './webhooks.ts'
 
 export interface PlanOptions extends MissingObjectOptions, Pick<KnownPresence, 'createdByPipeline'> {
@@ -123,6 +123,7 @@ export function planCluster(
   planWebhooks(setup, isPreset)
   if (isPreset && !options.replacesProvisioners) planStandInDriver(setup)
   else planStorage(setup, options)
+  if (environment.bindsClaimsAtOnce) bindMadeUpStorageAtOnce(setup)
   if (!isPreset) planExternalComponents(setup)
   if (environment.liveCluster) planLiveCluster(setup, environment.liveCluster)
   return setup

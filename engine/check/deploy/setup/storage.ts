@@ -29,12 +29,12 @@ import {
 } from '../../load/absence/presence.ts'
 import { referencesByNameOf } from '../../load/references/edges.ts'
 import type { ClusterSetup } from '../../model/cluster-setup.ts'
-import { hasPathPrefix, locationIn, nameOf, pathText, titleOf } from '../../model/identity.ts'
+import { hasPathPrefix, kindOf, locationIn, nameOf, pathText, titleOf } from '../../model/identity.ts'
 import { indexManifests, type ManifestIndex } from '../../model/inventory.ts'
 import type { ObjectQueries } from '../../model/object-queries.ts'
 import { type Claim, claimsOf } from '../../model/references.ts'
 import { type AbsenceOptions, mayBeInUnreadInput, slipIn } from './absence.ts'
-import { addAssumption, addLack, addPlaceholder, overrideStoredObject } from './planning.ts'
+import { addAssumption, addLack, addPlaceholder, isMadeUp, overrideStoredObject } from './planning.ts'
 import { findStorageClass, type VolumeScope, volumeScopeOf } from './storage-classes.ts'
 import { moveToStandInDriver } from './volume-limits.ts'
 
@@ -239,4 +239,18 @@ export function planStorage(setup: ClusterSetup, options: AbsenceOptions): void 
     first.path,
   )
   if (peers) copyScopesOfPeers(setup, peers)
+}
+
+/** Makes the made-up classes bind without waiting for a Pod. A made-up claim gets one of them, whatever the default class of the input is. */
+export function bindMadeUpStorageAtOnce({ placeholders }: ClusterSetup): void {
+  const hasStandInClass = placeholders.some((one) => nameOf(one) === DEFAULT_CLASS)
+  for (const [index, placeholder] of placeholders.entries()) {
+    if (!isMadeUp(placeholder)) continue
+    const set = (path: readonly string[], value: string): void => {
+      placeholders[index] = { ...placeholder, object: withJsonAtPath(placeholder.object, path, value) as JsonObject }
+    }
+    if (kindOf(placeholder) === 'StorageClass') set(['volumeBindingMode'], 'Immediate')
+    if (kindOf(placeholder) === 'PersistentVolumeClaim' && hasStandInClass)
+      set(['spec', 'storageClassName'], DEFAULT_CLASS)
+  }
 }

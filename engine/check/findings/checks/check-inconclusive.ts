@@ -4,6 +4,7 @@ import { describeMismatch, type NameMismatch } from '../../../conditions/problem
 import { type CheckProblemText, checkProblemText } from '../../../conditions/problems/problem-text.ts'
 import type { Limit } from '../../../std/budget.ts'
 import { counted } from '../../../std/plural.ts'
+import type { Question } from '../../model/doubt.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { joinNames } from '../wording.ts'
 import { expectationTitle, onlyInSomeRunsLines, type RunReproduction } from './check-wording.ts'
@@ -34,6 +35,8 @@ export type IncompleteRunsCause =
   | { readonly type: 'untried-values'; readonly untried: readonly string[] }
   | { readonly type: 'unused-exit-code'; readonly match: string }
   | { readonly type: 'unused-nodes'; readonly preset: string }
+  /** The Check fails with a value that kubefold chose, and not with another. `subject` is such as `the namespace of web.yaml`. */
+  | { readonly type: 'rests-on-guess'; readonly subject: string; readonly question: Question }
   | { readonly type: 'fault-without-targets'; readonly kind: string; readonly targetType: string }
 
 /** Why the runs are no evidence for an expectation. */
@@ -66,6 +69,18 @@ function describeUntried(untried: readonly UntriedTargets[], fix: string): Check
   return checkProblemText(`no run injected ${untriedText(untried[0]!)}`, fix, details.slice(1))
 }
 
+const describeGuess = (subject: string, { command, config }: Question): CheckProblemText =>
+  checkProblemText(
+    `the result depends on ${subject}, which kubefold had to guess`,
+    command ? `State it: ${command}` : `State it in kubefold.yaml: ${config}`,
+  )
+
+const describeUnusedExitCode = (match: string): CheckProblemText =>
+  checkProblemText(
+    `no container failed with the exitCode of the image rule "${match}"`,
+    'The rule must be the first that matches a container of a Job, or an init container. Correct "match" or "container", or start the Job in a step.',
+  )
+
 /** The text without the name of the expectation. Its message is also the reason of the expectation's verdict. */
 export function inconclusiveReason(cause: InconclusiveCause): CheckProblemText {
   switch (cause.type) {
@@ -93,15 +108,14 @@ export function inconclusiveReason(cause: InconclusiveCause): CheckProblemText {
         'Allow more time, or merge the results of all shards.',
       )
     case 'unused-exit-code':
-      return checkProblemText(
-        `no container failed with the exitCode of the image rule "${cause.match}"`,
-        'The rule must be the first that matches a container of a Job, or an init container. Correct "match" or "container", or start the Job in a step.',
-      )
+      return describeUnusedExitCode(cause.match)
     case 'unused-nodes':
       return checkProblemText(
         `spec.nodes has no effect, because the cluster "${cause.preset}" keeps its own nodes`,
         'Remove spec.nodes or spec.cluster. Traffic reaches a LoadBalancer Service in any cluster.',
       )
+    case 'rests-on-guess':
+      return describeGuess(cause.subject, cause.question)
     case 'not-modelled':
       return cause.dependency
     case 'unmatched-name':

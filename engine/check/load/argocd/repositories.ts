@@ -173,7 +173,7 @@ function limitedTo(scope: RenderScope, field: 'repository' | 'revision', value: 
     return cause?.type === 'not-in-argo-source' && cause[field] !== value
   }
   const addGuess = (guess: Guess): void =>
-    scope.addGuess({ ...guess, mayCause: (finding) => !isInOtherSource(finding) && guess.mayCause(finding) })
+    scope.addGuess({ ...guess, mayCause: (finding) => !isInOtherSource(finding) && guess.mayCause?.(finding) === true })
   return { ...scope, addGuess }
 }
 

@@ -258,14 +258,14 @@ test('the namespace of a chart that Helmfile installs is a guess', () => {
   const service =
     '{apiVersion: v1, kind: Service, metadata: {name: web, namespace: shop}, spec: {selector: {app: web}, ports: [{port: 80}]}}'
   const files = chart('web', `${deployment('web')}---\n${service}`)
-  const severities = (all) =>
-    run(all, { static: false }).findings.flatMap(({ ruleName, severity }) =>
+  const severities = (all, options) =>
+    run(all, { static: false, ...options }).findings.flatMap(({ ruleName, severity }) =>
       ruleName === 'no-endpoints' ? severity : [],
     )
-  expect([severities(files), severities({ ...files, 'helmfile.yaml': 'releases: []' })]).toEqual([
-    ['error'],
-    ['warning'],
-  ])
+  expect([
+    severities(files, { namespace: 'default' }),
+    severities({ ...files, 'helmfile.yaml': 'releases: []' }),
+  ]).toEqual([['error'], ['warning']])
 })
 
 test('such a chart is rendered in the namespace that its workloads name', () => {

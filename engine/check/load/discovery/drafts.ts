@@ -81,12 +81,33 @@ type PreparedDrafts = Record<'applications' | 'emptyCharts', readonly Applicatio
 
 type PlaceholderReplacer = (draft: UnpreparedApplication) => UnpreparedApplication
 
+/** Flux applies the folders of its cluster as they are written, and a real cluster (`installed`) shows where an application runs. */
+function namespaceGuessOf(
+  context: DiscoveryContext,
+  draft: UnpreparedApplication,
+  withPlaceholdersReplaced: PlaceholderReplacer,
+): Pick<Application, 'isNamespaceGuessed' | 'renderIn'> {
+  const { path, rendered, environment } = draft
+  const isStated = draft.namespace !== undefined && !draft.isNamespaceGuessed
+  if (isStated || environment !== undefined || context.options.installed) return {}
+  if (!rendered) return { isNamespaceGuessed: true }
+  const renderIn: Application['renderIn'] = (namespace) => {
+    const loaded = loadChart(context.files, path, { ...rendered.helmOptions, namespace })
+    const moved = { ...unpreparedApplicationOf(context, 'helm', path, loaded), namespace }
+    const { evidence, isEditedByPipeline } = draft
+    const alike = { ...moved, evidence, ...(isEditedByPipeline && { isEditedByPipeline }) }
+    return prepareApplication(context, alike, withPlaceholdersReplaced).applications[0] ?? { manifests: [] }
+  }
+  return { isNamespaceGuessed: true, renderIn }
+}
+
 /** Prepares a draft, and gives it the tool that deploys it. One with neither objects nor findings is skipped. */
 function prepareApplication(
-  { config }: DiscoveryContext,
+  context: DiscoveryContext,
   original: UnpreparedApplication,
   withPlaceholdersReplaced: PlaceholderReplacer,
 ): PreparedDrafts {
+  const { config } = context
   const { namespace, variables, rendered, needsValues, repeatableBuild, ...draft } = original
   const prepareDraft = (loaded: SourceLoadResult, { keepsAllHooks = false } = {}): ReturnType<typeof prepare> =>
     prepare(withPlaceholdersReplaced({ ...original, ...loaded }), {
@@ -114,6 +135,7 @@ function prepareApplication(
     ...(namespace && { installNamespace: namespace }),
     ...(delivery && { delivery }),
     ...(release && { release }),
+    ...namespaceGuessOf(context, original, withPlaceholdersReplaced),
   }
   if (!draft.outline && loaded.manifests.length + loaded.findings.length === 0)
     return {
@@ -230,7 +252,8 @@ function withNamespaceGuess(
   if (draft.blankValues !== 'any' || draft.namespace !== undefined) return draft
   const guessesAnother = isForHelmfile(files, draft.path) && !options.keepsFormerNames
   const namespace = guessesAnother ? likelyNamespace(draft.manifests) : undefined
-  const placed = namespace === undefined ? draft : { ...renderIn(namespace), namespace }
+  const placed =
+    namespace === undefined ? draft : { ...renderIn(namespace), namespace, isNamespaceGuessed: true as const }
   return withGuesses(placed, [namespaceGuess(draft.path, namespace)])
 }
 

@@ -4,19 +4,13 @@
  * That applies to a chart with a Helmfile beside it or beside its parent folder, and to a chart without a
  * `values.yaml`. The guess is `default`, unless all workloads of a Helmfile's chart name one namespace.
  */
-import { type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
-import type { Finding } from '../../model/finding.ts'
 import type { Guess } from '../../model/guess.ts'
 import { indexManifests } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { writtenMetadata } from '../../model/metadata.ts'
 import { join } from '../../model/paths.ts'
 import { startOf } from '../files/positions.ts'
-
-/** The causes of missing objects and of Services without Pods name their near miss in `intended`. */
-const isInOtherNamespace = ({ cause }: Finding): boolean =>
-  jsonAtPath(cause as unknown as JsonValue, 'intended', 'type') === 'other-namespace'
 
 /** The namespace that the chart's workloads name, if that is one. Its other objects are most likely installed beside them. */
 export function likelyNamespace(manifests: readonly Manifest[]): string | undefined {
@@ -32,5 +26,4 @@ export const namespaceGuess = (chart: string, namespace = 'default'): Guess => (
     message: `assumed to be "${namespace}"; list the chart with its namespace under "sources" in kubefold.yaml`,
     place: startOf(join(chart, 'Chart.yaml')),
   },
-  mayCause: isInOtherNamespace,
 })

@@ -78,7 +78,7 @@ function selectHooks(manifests: readonly Manifest[], { skipped }: PreparationNot
 }
 
 /** The scope of a custom resource comes from its CRD, if that is in the input, and otherwise from the naming convention. */
-function namespaceSetter(
+export function namespaceSetter(
   manifests: readonly Manifest[],
   namespace: string | undefined,
 ): (object: JsonObject) => JsonObject {

@@ -3,6 +3,7 @@
  * A failure gets only the doubts that could make it false.
  */
 
+import { isDanglingReference } from '../../findings/cluster/lack.ts'
 import { fileText } from '../../load/files/text.ts'
 import type { Application } from '../../model/application.ts'
 import { type DeploymentEvidence, evidenceText, isDeployed } from '../../model/deployment-evidence.ts'
@@ -16,7 +17,7 @@ import { coverageGapOf } from '../results/coverage.ts'
 import { beyondRepairTest } from './beyond-repair.ts'
 import type { Confirmations } from './confirmations.ts'
 import { isConfirmedGuess, isGuess } from './confirmed-guesses.ts'
-import { isDanglingReference, reachTest } from './doubt-reach.ts'
+import { reachTest } from './doubt-reach.ts'
 
 export interface DoubtInput {
   readonly files: FileTree

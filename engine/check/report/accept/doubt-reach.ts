@@ -2,8 +2,7 @@
 
 import { getOrCompute, lazy, memoizeByString } from '../../../std/cache.ts'
 import { jsonMapAt, withoutKey } from '../../../std/json-value.ts'
-import { isAboutLack } from '../../findings/cluster/lack.ts'
-import { noEndpointsRule } from '../../findings/cluster/no-endpoints.ts'
+import { isDanglingReference } from '../../findings/cluster/lack.ts'
 import { notReadyRule } from '../../findings/cluster/not-ready.ts'
 import { invalidManifestRule } from '../../findings/manifests/invalid-manifest.ts'
 import { invalidYamlRule } from '../../findings/manifests/invalid-yaml.ts'
@@ -19,9 +18,6 @@ import type { Manifest } from '../../model/manifest.ts'
 import { writtenMetadata } from '../../model/metadata.ts'
 import { hasWords, mayBeLeftOut, mayChangeKey, mayRepairSyntax, reachesText } from './text-reach.ts'
 import { type Changes, changesByUnknowns, type Field } from './unknown-values.ts'
-
-export const isDanglingReference = (finding: Finding): boolean =>
-  isAboutLack(finding) || finding.rule === noEndpointsRule.name || finding.rule.startsWith('missing-')
 
 /** Such a finding follows from the manifests, whatever their programs do, and it does not make `kubectl apply` fail. */
 const isAboutLink = (finding: Finding): boolean => isDanglingReference(finding) || finding.isLint === true

@@ -72,7 +72,7 @@ export function downgradeIfGuessed(application: Application, finding: Finding, o
   const guesses = [...(application.guesses ?? []), ...standInGuesses(application)]
   // The error does not rest on a guess whose other reading has the error too, or does not build at all.
   const isCause = ({ mayCause, otherReading, renamesObjects }: Guess): boolean =>
-    mayCause(finding) &&
+    mayCause?.(finding) === true &&
     !otherReading?.(finding).some((other) => failsToBuild(other) || occursIn(other, finding, renamesObjects))
   const bySubject = new Map(guesses.filter(isCause).map((guess) => [guess.assumption.subject, guess]))
   const doubts = [...bySubject.values()].map(doubtOf)

@@ -1,0 +1,118 @@
+/**
+ * Finds the namespaces into which an application may be installed if nothing states one, and moves the application there.
+ *
+ * An object without a namespace goes wherever kubectl or Helm is pointed. If the Service beside it says `namespace: shop`, or a container
+ * calls `db.shop.svc`, that may well be `shop`.
+ */
+import { dnsLabel } from '../../../api/validate/formats.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import { isMisspelling } from '../../../std/similar-name.ts'
+import type { Application } from '../../model/application.ts'
+import type { Environment } from '../../model/environment.ts'
+import { kindOf, nameOf } from '../../model/identity.ts'
+import { indexManifests } from '../../model/inventory.ts'
+import type { Manifest } from '../../model/manifest.ts'
+import { referencesOf } from '../../model/references.ts'
+import { writtenNamespace } from '../files/links.ts'
+import { withObject } from '../files/positions.ts'
+import { type ClusterQueries, namespaceOrEmptyOf } from '../references/cluster-queries.ts'
+import { namespaceSetter } from './prepare.ts'
+import { scalarFieldsIn } from './stand-in-guesses.ts'
+
+/** What is known besides the application. */
+export interface NamespaceContext {
+  readonly environment: Environment
+  readonly neighbours?: ClusterQueries | undefined
+}
+
+type Installed = Pick<Application, 'manifests' | 'installNamespace'>
+
+/** Each one costs a simulation. */
+const MAX_NAMESPACES = 4
+
+export const guessedNamespaceOf = ({ installNamespace }: Installed): string => installNamespace ?? 'default'
+
+/** `metadata.namespace`, the namespace of a subject or a backend, and the label by which a NetworkPolicy selects one. */
+const NAMESPACE_KEY = /^(?:namespace|kubernetes\.io\/metadata\.name)$/
+
+/** `db.shop`, also within `postgres://db-0.db.shop.svc:5432`. */
+const ADDRESS = /(?<![\w-])([a-z][a-z\d-]{0,62})(?=\.([a-z\d-]{1,63})(?:\.svc\b|(?![\w.-])))/g
+
+/** Each mention of a namespace in the objects. An address counts only if it begins with the name of one of their Services. */
+function mentionedNamespaces(manifests: readonly Manifest[]): readonly string[] {
+  const services = new Set(manifests.filter((one) => kindOf(one) === 'Service').map(nameOf))
+  const inAddresses = (text: string): readonly string[] =>
+    [...text.matchAll(ADDRESS)].flatMap(([, service, namespace]) => (services.has(service) ? namespace! : []))
+  return manifests.flatMap((manifest) => {
+    if (kindOf(manifest) === 'Namespace') return nameOf(manifest) ?? []
+    if (kindOf(manifest) === 'CustomResourceDefinition') return []
+    return scalarFieldsIn(manifest.object).flatMap(({ path, text }) =>
+      NAMESPACE_KEY.test(path.at(-1) ?? '') ? text : inAddresses(text),
+    )
+  })
+}
+
+/** The namespaces in which the cluster or another application has an object that the manifests refer to. */
+function namespacesOfTargets(manifests: readonly Manifest[], context: NamespaceContext): readonly string[] {
+  const { environment, neighbours } = context
+  return referencesOf(indexManifests(manifests)).flatMap(({ kind, name }) => [
+    ...[...(neighbours?.withName(name) ?? []), ...environment.existing]
+      .filter((one) => kindOf(one) === kind && nameOf(one) === name)
+      .map(namespaceOrEmptyOf),
+    ...(environment.config.assumed ?? []).flatMap((one) =>
+      one.kind === kind && one.name === name ? (one.namespace ?? []) : [],
+    ),
+  ])
+}
+
+/** The most often named come first. One that looks like a misspelling of an earlier one, or of the guess, is taken for a mistake. */
+export function otherNamespacesOf(installed: Installed, context: NamespaceContext): readonly string[] {
+  const { manifests } = installed
+  const guessed = guessedNamespaceOf(installed)
+  if (!manifests.some((manifest) => namespaceOrEmptyOf(manifest) === guessed)) return []
+  const mentions = [...mentionedNamespaces(manifests), ...namespacesOfTargets(manifests, context)]
+  const ranked = [...groupBy(mentions, (name) => name)]
+    .filter(([name]) => name !== guessed && dnsLabel(name).length === 0)
+    .toSorted(([, one], [, other]) => other.length - one.length)
+  const isMistyped = (name: string, count: number): boolean =>
+    isMisspelling(name, guessed) || ranked.some(([other, { length }]) => length > count && isMisspelling(name, other))
+  return ranked
+    .slice(0, 2 * MAX_NAMESPACES)
+    .flatMap(([name, { length }]) => (isMistyped(name, length) ? [] : name))
+    .slice(0, MAX_NAMESPACES)
+}
+
+/** Puts the objects that name no namespace into this one. */
+export function manifestsIn(manifests: readonly Manifest[], namespace: string): readonly Manifest[] {
+  const inNamespace = namespaceSetter(manifests, namespace)
+  return manifests.map((manifest) => withObject(manifest, inNamespace(manifest.object)))
+}
+
+/** The application as `--namespace` would load it. One whose namespace is stated stays as it is. */
+export function applicationIn(application: Application, namespace: string | undefined): Application {
+  if (namespace === undefined || !application.isNamespaceGuessed) return application
+  const { isNamespaceGuessed: _, renderIn, copiedFromOthers = [], createdByPipeline, ...rest } = application
+  const rendered = renderIn?.(namespace)
+  const manifests = rendered ? [...copiedFromOthers, ...rendered.manifests] : application.manifests
+  const guessed = guessedNamespaceOf(application)
+  return {
+    ...rest,
+    manifests: manifestsIn(manifests, namespace),
+    installNamespace: namespace,
+    delivery: rendered?.delivery,
+    release: rendered?.release,
+    createdByPipeline: createdByPipeline?.map((one) => (one.namespace === guessed ? { ...one, namespace } : one)),
+  }
+}
+
+/**
+ * Whether the files speak against a move, because more objects name the guessed namespace itself than the new one. A chart that does not
+ * render there has no objects, and so no errors, which proves nothing either.
+ */
+export function isImplausibleMove(from: Installed, moved: Installed, namespace: string | undefined): boolean {
+  if (namespace === undefined) return false
+  const countIn = ({ manifests }: Installed, name: string): number =>
+    manifests.filter(({ object }) => writtenNamespace(object) === name).length
+  const hasLostObjects = moved.manifests.length === 0 && from.manifests.length > 0
+  return hasLostObjects || countIn(moved, guessedNamespaceOf(from)) > countIn(from, namespace)
+}

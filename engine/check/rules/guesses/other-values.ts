@@ -1,0 +1,101 @@
+/**
+ * Tests whether an error rests on a value that kubefold had to choose, by checking again with the other plausible values.
+ *
+ * Suppose that a Deployment names no namespace, and its Service names `shop`. kubefold puts the Deployment into `default`, where the
+ * Service does not find it. With `shop` in place of `default` everything works, so the error becomes a warning that asks for the namespace.
+ *
+ * One choice of values must explain the errors, and must break nothing else. If a second Service of that Deployment names `store`, no
+ * namespace suits both, and one error stays. `variables.ts` lists what is varied.
+ */
+
+import { isDanglingReference } from '../../findings/cluster/lack.ts'
+import { objectNotInInput } from '../../findings/cluster/missing-object.ts'
+import type { Assumption } from '../../model/assumption.ts'
+import type { Doubt } from '../../model/doubt.ts'
+import { type Finding, placeText } from '../../model/finding.ts'
+import { withDoubts } from '../../model/grade.ts'
+import type { OtherValue, OtherValues, Variable } from './variables.ts'
+
+interface Outcome {
+  readonly findings: readonly Finding[]
+  readonly assumptions: readonly Assumption[]
+}
+
+/** Returns undefined if the values are not plausible after all. */
+export type CheckWithValues = (values: OtherValues) => Outcome | undefined
+
+const isError = ({ severity }: Finding): boolean => severity === 'error'
+
+const isNamespaceTitle = (title: string): boolean => title.startsWith('Namespace ')
+
+/** Objects have other titles in another namespace, so problems are compared by their place. A missing Namespace is reported at its first use. */
+function siteOf(finding: Finding): string {
+  const missing = objectNotInInput(finding)
+  return missing !== undefined && isNamespaceTitle(missing) ? missing : placeText(finding.place)
+}
+
+/**
+ * Where something fails, or refers to an object that is not there. The latter counts because a move to another namespace also takes away
+ * the evidence for an error, such as the Secret whose name a Pod has misspelt.
+ */
+function problemSites({ findings, assumptions }: Outcome): ReadonlySet<string> {
+  const isLink = (finding: Finding): boolean =>
+    isDanglingReference(finding) && !isNamespaceTitle(objectNotInInput(finding) ?? '')
+  const isAssumedTarget = ({ type, subject }: Assumption): boolean =>
+    (type === 'assumed-to-exist' || type === 'target-assumed-to-exist') && !isNamespaceTitle(subject)
+  return new Set([
+    ...findings.filter((finding) => isError(finding) || isLink(finding)).map(siteOf),
+    ...assumptions.filter(isAssumedTarget).map(({ place }) => placeText(place)),
+  ])
+}
+
+/** The errors that the other outcome lacks. There are none if it has a problem of its own. */
+function curedErrors(outcome: Outcome, other: Outcome): readonly Finding[] {
+  const known = new Set([...problemSites(outcome), ...outcome.findings.map(siteOf)])
+  const remaining = problemSites(other)
+  if ([...remaining].some((site) => !known.has(site))) return []
+  return outcome.findings.filter((finding) => isError(finding) && !remaining.has(siteOf(finding)))
+}
+
+/** Every choice of at most one other value for each variable, with the smallest choices first. */
+function choicesOf(variables: readonly Variable[]): readonly (readonly OtherValue[])[] {
+  const choices: (readonly OtherValue[])[] = [[]]
+  for (const values of variables)
+    choices.push(...choices.flatMap((choice) => values.map((value) => [...choice, value])))
+  return choices.slice(1).toSorted((one, other) => one.length - other.length)
+}
+
+interface Trial {
+  readonly choice: readonly OtherValue[]
+  readonly cured: readonly Finding[]
+}
+
+/** Gives the doubts of each error that rests on a chosen value. `variablesOf` is called only if there is an error. */
+export function doubtsByOtherValues(
+  outcome: Outcome,
+  variablesOf: () => readonly Variable[],
+  check: CheckWithValues,
+): ReadonlyMap<Finding, readonly Doubt[]> {
+  const errorCount = outcome.findings.filter(isError).length
+  const trials: Trial[] = []
+  for (const choice of errorCount > 0 ? choicesOf(variablesOf()) : []) {
+    const other = check(Object.assign({}, ...choice.map(({ values }) => values)))
+    const cured = other ? curedErrors(outcome, other) : []
+    trials.push({ choice, cured })
+    if (cured.length === errorCount) break
+  }
+  const [best] = trials.toSorted((one, other) => other.cured.length - one.cured.length)
+  if (!best) return new Map()
+  // An error is asked only about the values that it needs.
+  const partsOfBest = trials.filter(({ choice }) => choice.every((value) => best.choice.includes(value)))
+  const doubtsOf = (error: Finding): readonly Doubt[] =>
+    partsOfBest.find(({ cured }) => cured.includes(error))!.choice.map(({ doubt }) => doubt)
+  return new Map(best.cured.map((error) => [error, doubtsOf(error)]))
+}
+
+/** A wait that ends with the other values is no longer undecided. */
+export function withDoubtsOfValues(finding: Finding, doubts: readonly Doubt[] | undefined): Finding {
+  if (!doubts) return finding
+  const { isInconclusive: _, ...decided } = finding
+  return withDoubts(decided, doubts)
+}

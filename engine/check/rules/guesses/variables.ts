@@ -1,0 +1,79 @@
+/**
+ * Lists the values that kubefold has to choose because the input does not state them, and the other values that are plausible.
+ * `other-values.ts` tries those before an error is reported.
+ *
+ * - The namespace of the objects that name none is `default`. It may also be one that the files name, such as `shop`.
+ * - A made-up StorageClass binds a volume when the scheduler places a Pod. The real claim may be bound already.
+ *
+ * What else is made up needs no variable. Inferred nodes and placeholders are made to suit the Pods that use them, and a program that
+ * fails on made-up data is replaced by a stand-in.
+ */
+import { pathArgument } from '../../../std/shell-word.ts'
+import { WHAT_EXISTS, withEvidence } from '../../findings/doubts.ts'
+import { guessedNamespaceOf, type NamespaceContext, otherNamespacesOf } from '../../load/prepare/other-namespaces.ts'
+import type { Application } from '../../model/application.ts'
+import type { Doubt } from '../../model/doubt.ts'
+import type { Environment } from '../../model/environment.ts'
+import { indexManifests } from '../../model/inventory.ts'
+import type { Manifest } from '../../model/manifest.ts'
+
+/** What differs from kubefold's own choices. */
+export interface OtherValues {
+  readonly namespace?: string
+  readonly bindsClaimsAtOnce?: true
+}
+
+export interface OtherValue {
+  readonly values: OtherValues
+  /** For an error that does not occur with this value. It names the fact that decides. */
+  readonly doubt: Doubt
+}
+
+/** The other values of one variable, with the most likely first. */
+export type Variable = readonly OtherValue[]
+
+/** What is installed: an application, or the manifests of a Check. */
+export type Installed = Pick<Application, 'path' | 'manifests' | 'installNamespace' | 'isNamespaceGuessed'>
+
+function namespaceValue(installed: Installed, namespace: string): OtherValue {
+  const { path } = installed
+  const subject = `the namespace of ${path === '.' ? 'this folder' : path}`
+  const doubt: Doubt = {
+    about: 'content',
+    reason: `kubefold put the objects that name no namespace into "${guessedNamespaceOf(installed)}", and this does not occur if they go into "${namespace}"`,
+    question: {
+      text: `What is ${subject}?`,
+      command: `kubefold check ${pathArgument(path)} --namespace NAMESPACE`,
+    },
+    guessedSubject: subject,
+  }
+  return { values: { namespace }, doubt: withEvidence(doubt) }
+}
+
+const BOUND_CLAIMS: OtherValue = {
+  values: { bindsClaimsAtOnce: true },
+  doubt: {
+    about: 'surroundings',
+    reason:
+      'kubefold made up the storage, and this does not occur if the claim is bound already or its class binds at once',
+    question: WHAT_EXISTS,
+    guessedSubject: 'the binding of claims',
+  },
+}
+
+/** For a Pod that the scheduler places, it makes no difference when its claim is bound. */
+const bypassesScheduler = (manifests: readonly Manifest[]): boolean =>
+  indexManifests(manifests).workloads.some(({ spec }) => spec.nodeName)
+
+/** @param sides One application, or its revisions before and after a change. They are installed with the same values. */
+export function variablesOf(sides: readonly Installed[], context: NamespaceContext): readonly Variable[] {
+  const guessed = sides.findLast(({ isNamespaceGuessed }) => isNamespaceGuessed)
+  const manifests = sides.flatMap((side) => side.manifests)
+  return [
+    guessed ? otherNamespacesOf({ ...guessed, manifests }, context).map((name) => namespaceValue(guessed, name)) : [],
+    bypassesScheduler(manifests) ? [BOUND_CLAIMS] : [],
+  ]
+}
+
+export const environmentWith = (environment: Environment, { bindsClaimsAtOnce }: OtherValues): Environment =>
+  bindsClaimsAtOnce ? { ...environment, bindsClaimsAtOnce } : environment
