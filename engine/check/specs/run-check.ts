@@ -49,6 +49,7 @@ import { withWaitingTime } from './search/waiting-time.ts'
 import { searchEachValue } from './search-each-value.ts'
 import { prepareTraffic } from './traffic/prepare.ts'
 import { unusableInputFindings } from './unusable-inputs.ts'
+import { requireUsedRules } from './used-rules.ts'
 import { checkCoverageOf } from './verdicts/fault-coverage.ts'
 import { judgeSearch, type VerdictContext, type Verdicts, verdictOf } from './verdicts/verdicts.ts'
 
@@ -163,6 +164,9 @@ function judgeAndRecord(
   return withPlayback(verdicts, (run) => withTriedCure(run, advised, manifests))
 }
 
+const hasSeries = ({ traffic }: CheckFile, environment: Environment): boolean =>
+  traffic !== undefined || hasAutoscaledPool(environment)
+
 function searchAndJudge(
   check: CheckFile,
   inputs: LoadedInputs,
@@ -179,7 +183,7 @@ function searchAndJudge(
   )
   const initialState = (runSeed: number) =>
     isReadyToRun(deployWith(runSeed), options) ? withGuesses(initialStateOf(deployWith(runSeed))) : undefined
-  const recordsSeries = !isVerdictsOnly && (check.traffic !== undefined || hasAutoscaledPool(environment))
+  const recordsSeries = !isVerdictsOnly && hasSeries(check, environment)
   const manifests = manifestsOfRuns(check, inputs, options)
   const routes = watchRoutes(check, deployed.world, manifests)
   const result = search({
@@ -198,9 +202,11 @@ function searchAndJudge(
     },
     onCallGraph: (world) => {
       routes.observe(world)
-      traffic?.assumptions.observe(world)
+      traffic?.observe(world)
     },
   })
+  const laterErrors = traffic?.laterErrors()
+  if (laterErrors?.length) return { ...NOT_RUN, ...undecidedVerdicts(check, 'the Check is invalid', laterErrors) }
   if (result.finalWorld && !result.failure) routes.finish(result.finalWorld)
   // The seed, if any, with which the manifests did not become ready, so that no run could start.
   const { unreadySeed } = result
@@ -245,10 +251,12 @@ function deployAndSearch(check: CheckFile, inputs: LoadedInputs, options: CheckO
   const run = (one: CheckFile, itsOptions: CheckOptions) => judgeEveryExpectation(one, itsOptions, searchOnce)
   const { generated, ...monitored } = check
   const isReady = isReadyToRun(deployed, options)
-  const outcome =
+  const manifests = manifestsOfRuns(check, inputs, options)
+  const outcome = requireUsedRules(check, { deployed, manifests, options, locate }, (watching) =>
     isReady && check.steps.some(({ forEach }) => forEach)
-      ? searchEachValue({ check: monitored, deployed, options, run, locate })
-      : run(monitored, options)
+      ? searchEachValue({ check: monitored, deployed, options: watching, run, locate })
+      : run(monitored, watching),
+  )
   if (!generated) return outcome
   return withGeneratedVerdicts(
     outcome,

@@ -55,7 +55,7 @@ export const appliesTo = (
 const TRAIT_FIELDS: readonly string[] = ['keepsData', 'needsQuorum', 'mustBeSingle', 'user']
 
 /** A rule with nothing but `match` asks for a stand-in, and one that only states traits does not. */
-function onlyStatesTraits(rule: ImageRule): boolean {
+export function onlyStatesTraits(rule: ImageRule): boolean {
   const fields = Object.keys(rule).filter((field) => field !== 'match' && field !== 'container')
   return fields.length > 0 && fields.every((field) => TRAIT_FIELDS.includes(field))
 }

@@ -3,8 +3,10 @@
 import { describeMismatch, type NameMismatch } from '../../../conditions/problems/name-mismatch.ts'
 import { type CheckProblemText, checkProblemText } from '../../../conditions/problems/problem-text.ts'
 import type { Limit } from '../../../std/budget.ts'
+import { suggestionFix } from '../../../std/did-you-mean.ts'
 import { counted } from '../../../std/plural.ts'
 import type { Question } from '../../model/doubt.ts'
+import type { UnusedRule } from '../config/invalid-traffic.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { joinNames } from '../wording.ts'
 import { expectationTitle, onlyInSomeRunsLines, type RunReproduction } from './check-wording.ts'
@@ -33,11 +35,25 @@ export type IncompleteRunsCause =
   | { readonly type: 'missed-targets'; readonly untried: readonly UntriedTargets[] }
   | { readonly type: 'unfinished-search'; readonly limit?: Limit }
   | { readonly type: 'untried-values'; readonly untried: readonly string[] }
+  | { readonly type: 'unused-image-rule'; readonly match: string; readonly unused: UnusedRule }
   | { readonly type: 'unused-exit-code'; readonly match: string }
   | { readonly type: 'unused-nodes'; readonly preset: string }
   /** The Check fails with a value that kubefold chose, and not with another. `subject` is such as `the namespace of web.yaml`. */
   | { readonly type: 'rests-on-guess'; readonly subject: string; readonly question: Question }
   | { readonly type: 'fault-without-targets'; readonly kind: string; readonly targetType: string }
+
+function unusedRuleText(match: string, unused: UnusedRule): CheckProblemText {
+  if (unused.type === 'shadowed-rule')
+    return checkProblemText(
+      `the image rule "${match}" never applies, because "${unused.earlierMatch}" matches first`,
+      'Move it above that rule, or merge the two.',
+    )
+  const subject = unused.container === undefined ? 'image' : `image of a container named "${unused.container}"`
+  return checkProblemText(
+    `the image rule "${match}" matches no ${subject}, so what it states was not simulated`,
+    suggestionFix(unused.suggestion) ?? 'Name an image of the manifests or of a step, or remove the rule.',
+  )
+}
 
 /** Why the runs are no evidence for an expectation. */
 export type EvidenceGap =
@@ -107,6 +123,8 @@ export function inconclusiveReason(cause: InconclusiveCause): CheckProblemText {
         `no run tried ${joinNames(cause.untried)}`,
         'Allow more time, or merge the results of all shards.',
       )
+    case 'unused-image-rule':
+      return unusedRuleText(cause.match, cause.unused)
     case 'unused-exit-code':
       return describeUnusedExitCode(cause.match)
     case 'unused-nodes':

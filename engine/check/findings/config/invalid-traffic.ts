@@ -4,6 +4,16 @@ import { suggestionFix } from '../../../std/did-you-mean.ts'
 import type { FindingText } from '../rule.ts'
 import { dottedFieldPath } from './invalid-field.ts'
 
+/** Why an image rule applies to no container. */
+export type UnusedRule =
+  | {
+      readonly type: 'unmatched-rule'
+      readonly match: string
+      readonly container: string | undefined
+      readonly suggestion: string | undefined
+    }
+  | { readonly type: 'shadowed-rule'; readonly earlierMatch: string }
+
 /** `match` names an image rule, and `service` is a title: `Service web`. `namespace` is that of a client Pod. */
 export type TrafficMistake = {
   readonly suggestion?: string | undefined
@@ -20,8 +30,7 @@ export type TrafficMistake = {
   | { readonly type: 'unused-changed-path' | 'overridden-request'; readonly match: string }
   | { readonly type: 'call-cycle'; readonly urls: readonly string[] }
   | { readonly type: 'long-call-chain'; readonly length: number; readonly limit: number }
-  | { readonly type: 'unmatched-rule'; readonly match: string; readonly container: string | undefined }
-  | { readonly type: 'shadowed-rule'; readonly earlierMatch: string }
+  | UnusedRule
 )
 
 export interface MisusedTrafficField {

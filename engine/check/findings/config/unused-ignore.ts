@@ -1,4 +1,5 @@
 /** The rule `unused-ignore`. */
+import { suggestionFix } from '../../../std/did-you-mean.ts'
 import { unique } from '../../../std/lists.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
@@ -12,6 +13,7 @@ export type UnusedIgnoreCause =
     }
   | { readonly type: 'unused-entry'; readonly field: string }
   | { readonly type: 'unused-annotation'; readonly key: string }
+  | { readonly type: 'unmatched-image-rule'; readonly match: string; readonly suggestion: string | undefined }
   | { readonly type: 'shadowed-image-rule'; readonly field: string; readonly earlierMatches: readonly string[] }
 
 function describeUnusedIgnore(cause: UnusedIgnoreCause): FindingText {
@@ -31,6 +33,13 @@ function describeUnusedIgnore(cause: UnusedIgnoreCause): FindingText {
         message: `${cause.field} has no effect on ${unique(cause.earlierMatches).join(', ')}, because only the first rule that matches an image applies`,
         fix: 'Add its settings to the earlier rule for each of these images.',
       }
+    case 'unmatched-image-rule':
+      return {
+        severity: 'note',
+        message: `the image rule "${cause.match}" matches no image of the checked files, so it has no effect on them`,
+        fix:
+          suggestionFix(cause.suggestion) ?? 'Remove it, or write the image as its container does, with the registry.',
+      }
     case 'unused-annotation':
       return { severity: 'note', message: `annotation "${cause.key}" matches no finding`, fix: 'Remove it.' }
   }
@@ -40,8 +49,8 @@ export const unusedIgnoreRule: Rule<UnusedIgnoreCause> = {
   name: 'unused-ignore',
   severity: 'warning',
   description:
-    'An entry under "ignore" or "severity" in kubefold.yaml, or an ignore.kubefold annotation, matches no finding, or an earlier image rule hides a later one.',
-  why: 'The entry or annotation is misspelt or no longer needed, and it could hide a real problem later. An unused annotation is reported only as a note.',
+    'An entry under "ignore" or "severity" in kubefold.yaml, or an ignore.kubefold annotation, matches no finding, or an image rule matches no image or is hidden by an earlier one.',
+  why: 'The entry or annotation is misspelt or no longer needed, and it could hide a real problem later. An unused annotation and a rule without an image are reported only as notes.',
   fix: 'Remove it, or correct its rule, object or path.',
   describe: describeUnusedIgnore,
 }

@@ -47,6 +47,7 @@ import {
   unusedEntry,
 } from './ignores.ts'
 import { type BaseFindings, findingsAlsoInBase, knownFindings } from './known-findings.ts'
+import { unusedImageRules } from './unused-image-rules.ts'
 
 export interface AcceptInput {
   readonly files: FileTree
@@ -188,6 +189,7 @@ function unusedIgnores(report: Report, input: AcceptInput, runScope: RunScope, u
     ...shadowedRules.map(({ place, ...rule }) =>
       createFinding(unusedIgnoreRule, { place }, { type: 'shadowed-image-rule', ...rule }),
     ),
+    ...unusedImageRules(input, checksWholeRepository && runScope.hasExamined(unusedIgnoreRule.name, undefined)),
     // An annotation in a fetched (`<remote>`) file is not reported, because the user cannot remove it.
     ...annotations
       .filter(

@@ -69,10 +69,11 @@ export function applicationContainers(
       rule: ruleOfImage(rules, spec.image ?? '', spec.name),
     })),
   )
-  return distinctBy(containers, ({ workload, spec }) =>
-    JSON.stringify([workload, spec.name, spec.image, probedPathsOf(spec)]),
-  )
+  return distinctContainers(containers)
 }
+
+export const distinctContainers = (containers: readonly ApplicationContainer[]): readonly ApplicationContainer[] =>
+  distinctBy(containers, ({ workload, spec }) => JSON.stringify([workload, spec.name, spec.image, probedPathsOf(spec)]))
 
 const withoutQuery = (path: string): string => path.split('?', 1)[0]!
 

@@ -211,3 +211,9 @@ export function pathsInSteps(check: Pick<CheckFile, 'steps'>): readonly NamedPat
   const shell: ShellState = { folders: new Set(['.']), written: new Set(), mayHaveFiles: false }
   return commandsOf(check).flatMap((step) => pathsOfStep(step, shell).map((argument) => ({ ...argument, step })))
 }
+
+/** The commands of all steps, as one text. */
+export const scriptOf = (check: CheckFile): string =>
+  commandsOf(check)
+    .map(({ run }) => run)
+    .join('\n')

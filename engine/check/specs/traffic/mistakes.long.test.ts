@@ -105,9 +105,25 @@ test.each([
     images: '[{match: "acme/web:2", concurrency: 1}]',
     steps: '[{run: "kubectl set image deploy/web main=acme/web:2"}]',
   },
-  { images: '[{match: acme/other, startup: 1s}]' },
 ])('%j is valid', (fields) => {
   expect(runTrafficCheck({ ...VALID, ...fields }, MANIFESTS)).toMatchObject({ text: '', verdicts: ['held'] })
+})
+
+const RELEASE = '[{run: "kubectl set image deploy/web main=acme/web:2 && kubectl rollout status deploy/web"}]'
+const nextRule = (paths: string) => `[{match: "acme/web:2", paths: ${paths}}]`
+
+test.each([
+  ['{/orders: {status: 500}, /ready: {}}', 'unknown-path'],
+  ['{/: {}, /redy: {status: 500}}', 'unused-path'],
+  ['{/: {calls: ["http://crat/"]}}', 'unknown-host'],
+  ['{/: {calls: ["http://web/"]}}', 'call-cycle'],
+  ['{/: {calls: ["http://cart/"]}, /ready: {}}', undefined],
+])('an image with the paths %s that a step brings in has the mistake %s', (paths, type) => {
+  const { findings } = runTrafficCheck(
+    { ...VALID, images: nextRule(paths), steps: RELEASE, duration: '40s' },
+    MANIFESTS,
+  )
+  expect(findings.map(({ cause }) => cause.mistake.type)).toEqual(type ? [type] : [])
 })
 
 const commandSteps = (...commands: readonly string[]) =>

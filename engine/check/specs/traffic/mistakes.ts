@@ -18,12 +18,8 @@ import { describesServer, pathKeyFor } from '../../../traffic/paths.ts'
 import type { RequestCost, TrafficSource } from '../../../traffic/settings.ts'
 import type { MisusedTrafficField, TrafficMistake } from '../../findings/config/invalid-traffic.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import {
-  type ApplicationContainer,
-  probedPathsOf,
-  requestedPathOf,
-  ruleOfImage,
-} from '../../rules/images/application-containers.ts'
+import { type ApplicationContainer, probedPathsOf, requestedPathOf } from '../../rules/images/application-containers.ts'
+import { isSpareDefault, mayAssembleImages, possibleImagesIn, whyUnused } from '../../rules/images/unused-rules.ts'
 import {
   type CalledPath,
   type CallScope,
@@ -33,7 +29,7 @@ import {
   writtenCallsOf,
 } from '../../rules/images/written-calls.ts'
 import type { CheckFile, ImageChange } from '../file/check-file.ts'
-import { commandsOf } from '../inputs/step-paths.ts'
+import { commandsOf, scriptOf } from '../inputs/step-paths.ts'
 import { hostMistake } from './hosts.ts'
 import { handlersBehind, pathKeyOfHandler, usedHandlers } from './used-handlers.ts'
 
@@ -93,6 +89,12 @@ function firstHandlersOf(graph: CallGraph, source: string): readonly string[] {
   return handlersBehind(graph, routes, isProxy).filter((id) => !isProxy(id))
 }
 
+/** A running container has a copy of its rule once a step has changed it. */
+export const writtenRuleOf = ({ rules }: TrafficSetup, rule: ImageRule): ImageRule | undefined =>
+  rules.includes(rule)
+    ? rule
+    : rules.find(({ match, container }) => match === rule.match && container === rule.container)
+
 function unknownPathOfSource(
   setup: TrafficSetup,
   graph: CallGraph,
@@ -100,7 +102,7 @@ function unknownPathOfSource(
 ): TrafficMistake | undefined {
   const unlisted = firstHandlersOf(graph, name).filter((id) => pathKeyOfHandler(id) === '')
   return usedHandlers(setup.world, graph, unlisted)
-    .map(({ rule }) => unknownPath(callScopeOf(setup), rule, url))
+    .map(({ rule }) => unknownPath(callScopeOf(setup), writtenRuleOf(setup, rule), url))
     .find(Boolean)
 }
 
@@ -135,38 +137,17 @@ const unknownPathBehindProxy = (scope: Required<CallScope>, url: string): Traffi
     .map(({ callee, pathKey }) => (pathKey === '' ? unknownPath(scope, callee.rule, url) : undefined))
     .find(Boolean)
 
-/** Any word of a command may be an image, as in `kubectl set image deploy/web web=acme/web:2`. */
 function unmatchedRule({ check, containers, rules }: TrafficSetup, rule: ImageRule): TrafficMistake | undefined {
-  const script = commandsOf(check)
-    .map(({ run }) => run)
-    .join('\n')
-  const uses = [
-    ...containers.map(({ spec }) => ({ image: spec.image ?? '', name: spec.name })),
-    ...script.split(/[\s='",;{}\\]+/).map((image) => ({ image, name: rule.container })),
-  ]
-  const applied = uses
-    .filter(({ image, name }) => ruleOfImage([rule], image, name))
-    .map(({ image, name }) => ruleOfImage(rules, image, name)!)
-  if (applied.includes(rule)) return undefined
-  if (applied[0]) return { type: 'shadowed-rule', earlierMatch: applied[0].match }
-  // These can put an image together from parts, as `helm upgrade --set tag=2` does.
-  if (/\$|\b(helm|kustomize|sed|yq)\b| -k /.test(script) || (script !== '' && check.controllers)) return undefined
-  const images = containers.map(({ spec: { image = '' } }) =>
-    rule.match.endsWith(':*') ? image.replace(/:[^/]*$/, ':*') : image,
-  )
-  const suggestion = rule.container === undefined ? closestName(rule.match, images) : undefined
-  return { type: 'unmatched-rule', match: rule.match, container: rule.container, suggestion }
+  const script = scriptOf(check)
+  const specs = containers.map(({ spec }) => spec)
+  const mistake = whyUnused(rule, rules, specs, possibleImagesIn(script))
+  const mayMatchLater = mayAssembleImages(script) || (script !== '' && check.controllers)
+  return mistake?.type === 'unmatched-rule' && mayMatchLater ? undefined : mistake
 }
 
-/**
- * A rule that applies to no container. One with `*` may come after specific rules that happen to cover every container,
- * so it counts as shadowed only if they also match a made-up image that it matches.
- */
 function uselessRule(setup: TrafficSetup, rule: ImageRule): TrafficMistake | undefined {
   const mistake = unmatchedRule(setup, rule)
-  if (mistake?.type !== 'shadowed-rule' || !rule.match.includes('*')) return mistake
-  const earlier = setup.rules.slice(0, setup.rules.indexOf(rule))
-  return ruleOfImage(earlier, rule.match.replaceAll('*', 'other'), rule.container) ? mistake : undefined
+  return mistake?.type === 'shadowed-rule' && isSpareDefault(rule, setup.rules) ? undefined : mistake
 }
 
 /** Every path that can be requested has its own value for each of these costs. */

@@ -17,6 +17,8 @@ export interface UsedHandler {
   /** The container that accepts the requests. */
   readonly listener: Listener
   readonly rule: ImageRule
+  /** As `pathKeyOfHandler` gives it. */
+  readonly pathKey: string | undefined
   /** The entry of the handler's path in `rule.paths`, with `rule.request` for the fields that the entry leaves out. */
   readonly settings: PathSettings
 }
@@ -57,8 +59,9 @@ export function usedHandlers(
     const listener = listeners.get(handler.server)
     if (!listener) return []
     const rule = currentRuleOf(listener)
-    const settings = { ...rule.request, ...getOwn(rule.paths, pathKeyOfHandler(id) ?? '') }
-    return { handler, server: graph.servers[handler.server]!, listener, rule, settings }
+    const pathKey = pathKeyOfHandler(id)
+    const settings = { ...rule.request, ...getOwn(rule.paths, pathKey ?? '') }
+    return { handler, server: graph.servers[handler.server]!, listener, rule, pathKey, settings }
   })
 }
 

@@ -1,0 +1,72 @@
+/**
+ * Finds the image rules that apply to no container, and the image that was probably meant. For example, the rule `shop/web` does not match
+ * `registry.example/shop/web:1.5`, because it lacks the registry.
+ */
+import { withoutTagAndDigest } from '../../../images/registry/image-reference.ts'
+import { matchesGlob } from '../../../images/registry/image-rules.ts'
+import type { ImageRule } from '../../../images/registry/image-settings.ts'
+import { closestName } from '../../../std/did-you-mean.ts'
+import { unique } from '../../../std/lists.ts'
+import type { UnusedRule } from '../../findings/config/invalid-traffic.ts'
+import { baseName } from '../../model/paths.ts'
+import { ruleOfImage } from './application-containers.ts'
+
+/** An image, and the container that runs it. Without a name, that may be any container. */
+export interface ImageUse {
+  readonly image?: string | undefined
+  readonly name?: string | undefined
+}
+
+/** Any word of a command may be an image, as in `kubectl set image deploy/web web=acme/web:2`. */
+export const possibleImagesIn = (script: string): readonly ImageUse[] =>
+  unique(script.split(/[\s='",;{}[\]\\]+/)).map((image) => ({ image }))
+
+/** The words that are unlikely to be anything but an image. `web` and `deployment/web` are not among them. */
+export const taggedImagesIn = (script: string): readonly ImageUse[] =>
+  possibleImagesIn(script).filter(({ image = '' }) => /:\w|\.\w+\/./.test(image))
+
+/** These can put an image together from parts, as `helm upgrade --set tag=2` does. */
+export const mayAssembleImages = (script: string): boolean => /\$|\b(helm|kustomize|sed|yq)\b| -k /.test(script)
+
+/** The image that differs from a pattern only in its registry, its path or its tag. */
+export function namesakeOf(match: string, images: readonly string[]): string | undefined {
+  const repository = withoutTagAndDigest(match)
+  const tag = match.slice(repository.length)
+  const found = images.find((image) => matchesGlob(baseName(repository), baseName(withoutTagAndDigest(image))))
+  if (found === undefined || baseName(repository) === '*') return undefined
+  return withoutTagAndDigest(found) === repository ? found : withoutTagAndDigest(found) + tag
+}
+
+/** The `match` that was probably meant. */
+export function suggestedMatch(match: string, images: readonly string[]): string | undefined {
+  const tag = match.slice(withoutTagAndDigest(match).length)
+  const spelled = images.map((image) => (tag === '' || tag === ':*' ? withoutTagAndDigest(image) + tag : image))
+  const suggestion = namesakeOf(match, images) ?? closestName(match, spelled)
+  return suggestion === match ? undefined : suggestion
+}
+
+/**
+ * Why one of `rules` applies to none of these containers. Undefined if it does apply.
+ * @param mentioned Images that may be used too, but are never suggested.
+ */
+export function whyUnused(
+  rule: ImageRule,
+  rules: readonly ImageRule[],
+  containers: readonly ImageUse[],
+  mentioned: readonly ImageUse[],
+): UnusedRule | undefined {
+  const applied = [...containers, ...mentioned]
+    .filter(({ image = '', name = rule.container }) => ruleOfImage([rule], image, name))
+    .map(({ image = '', name = rule.container }) => ruleOfImage(rules, image, name)!)
+  if (applied.includes(rule)) return undefined
+  if (applied[0]) return { type: 'shadowed-rule', earlierMatch: applied[0].match }
+  const images = containers.map(({ image = '' }) => image)
+  const isImageFound = images.some((image) => ruleOfImage([rule], image, rule.container))
+  const suggestion = isImageFound ? undefined : suggestedMatch(rule.match, images)
+  return { type: 'unmatched-rule', match: rule.match, container: rule.container, suggestion }
+}
+
+/** A rule with `*` may follow specific rules that happen to cover every container. It is a default unless they also match a made-up image. */
+export const isSpareDefault = (rule: ImageRule, rules: readonly ImageRule[]): boolean =>
+  rule.match.includes('*') &&
+  !ruleOfImage(rules.slice(0, rules.indexOf(rule)), rule.match.replaceAll('*', 'other'), rule.container)

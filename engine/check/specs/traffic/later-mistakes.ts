@@ -1,0 +1,37 @@
+/**
+ * Finds the mistakes in the rules of images that steps bring in. Which requests such an image gets is known only once they reach it, so this follows
+ * the first run. For example, a rule for `web:bad` that lists only `/` would let the bad release answer `/orders` with 200.
+ */
+import type { World } from '../../../cluster/world.ts'
+import type { MisusedTrafficField } from '../../findings/config/invalid-traffic.ts'
+import { applicationContainers, distinctContainers } from '../../rules/images/application-containers.ts'
+import { type TrafficSetup, trafficMistakes, writtenRuleOf } from './mistakes.ts'
+import { usedHandlers } from './used-handlers.ts'
+
+export interface LaterMistakes {
+  /** Takes a world whose call graph has changed. */
+  readonly observe: (world: World) => void
+  readonly list: () => readonly MisusedTrafficField[]
+}
+
+/** The mistakes that show only in the routes to the new containers. */
+const isAboutPaths = ({ mistake }: MisusedTrafficField): boolean =>
+  ['unknown-path', 'call-cycle', 'long-call-chain'].includes(mistake.type)
+
+export function watchLaterMistakes(setup: TrafficSetup): LaterMistakes {
+  const found: MisusedTrafficField[] = []
+  let { containers } = setup
+  const examined = new Set<string>()
+  const observe = (world: World): void => {
+    if (found.length > 0 || !setup.rules.some(({ paths }) => paths)) return
+    const before = examined.size
+    for (const { server, rule, pathKey } of usedHandlers(world, world.traffic!.graph))
+      if (writtenRuleOf(setup, rule)?.paths) examined.add(`${server.workload} ${rule.match} ${pathKey}`)
+    if (examined.size === before) return
+    containers = distinctContainers([...containers, ...applicationContainers(world, [], setup.rules)])
+    // A step may delete a Service on purpose, so the other mistakes are sought in the cluster as it was at the start.
+    found.push(...trafficMistakes({ ...setup, containers }))
+    if (found.length === 0) found.push(...trafficMistakes({ ...setup, containers, world }).filter(isAboutPaths))
+  }
+  return { observe, list: () => found }
+}

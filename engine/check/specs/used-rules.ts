@@ -1,0 +1,118 @@
+/**
+ * Makes sure that each image rule of a Check, and each rule that one of its steps changes, applies to a container. If `{match: shop/web, startup: 30s}`
+ * matches no image, no slow start is simulated, and the Check has not tested what it says. Any other rule of the Config also serves other Checks.
+ */
+import { allContainers } from '../../api/pod-template.ts'
+import { allPods, storeOf, type World } from '../../cluster/world.ts'
+import { collectionOf } from '../../etcd/store.ts'
+import { onlyStatesTraits } from '../../images/registry/image-rules.ts'
+import type { ImageRule } from '../../images/registry/image-settings.ts'
+import { distinctBy } from '../../std/lists.ts'
+import type { DeployedCluster } from '../deploy/cluster/deploy.ts'
+import { checkInconclusiveRule, inconclusiveReason } from '../findings/checks/check-inconclusive.ts'
+import type { UnusedRule } from '../findings/config/invalid-traffic.ts'
+import { createFinding } from '../findings/rule.ts'
+import type { CheckOutcome, ExpectationResult } from '../model/check-result.ts'
+import type { Manifest } from '../model/manifest.ts'
+import { applicationContainers } from '../rules/images/application-containers.ts'
+import {
+  type ImageUse,
+  isSpareDefault,
+  mayAssembleImages,
+  taggedImagesIn,
+  whyUnused,
+} from '../rules/images/unused-rules.ts'
+import type { CheckOptions } from './check-options.ts'
+import type { CheckFile } from './file/check-file.ts'
+import type { LocateInCheck } from './file/locate.ts'
+import { scriptOf } from './inputs/step-paths.ts'
+
+/** A field of the Check that needs one of these rules to apply. */
+interface RuleUse {
+  readonly field: readonly string[]
+  readonly rules: readonly ImageRule[]
+  readonly isStep: boolean
+}
+
+function ruleUsesOf({ images = [], steps }: CheckFile, rules: readonly ImageRule[]): readonly RuleUse[] {
+  const own = images.flatMap((rule, index) =>
+    // `failing-rules.ts` asks more of a rule with an exit code.
+    rule.exitCode ? [] : { field: ['spec', 'images', String(index), 'match'], rules: [rule], isStep: false },
+  )
+  const ofSteps = steps.flatMap((step) => {
+    if (!('image' in step) || !step.path) return []
+    return { field: [...step.path, 'image'], rules: rules.filter(({ match }) => match === step.image), isStep: true }
+  })
+  return [...own, ...ofSteps]
+}
+
+interface RuleContext {
+  readonly deployed: DeployedCluster
+  /** Those of the Check, and those that its steps apply. */
+  readonly manifests: readonly Manifest[]
+  readonly options: CheckOptions
+  readonly locate: LocateInCheck
+}
+
+/** Calls `search` with options that follow its first run, in which a step or a controller may start further images. */
+export function requireUsedRules(
+  check: CheckFile,
+  { deployed, manifests, options, locate }: RuleContext,
+  search: (options: CheckOptions) => CheckOutcome,
+): CheckOutcome {
+  const rules = options.environment?.config.images ?? []
+  const uses = ruleUsesOf(check, rules)
+  if (uses.length === 0) return search(options)
+  const containers: ImageUse[] = applicationContainers(deployed.world, manifests, rules).map(({ spec }) => spec)
+  const script = scriptOf(check)
+  const mentioned = taggedImagesIn(script)
+  const problemOf = ({ rules: needed, isStep }: RuleUse): UnusedRule | undefined => {
+    const problems = needed.map((rule) => {
+      const problem = whyUnused(rule, rules, containers, mentioned)
+      const isHarmless = !isStep && (onlyStatesTraits(rule) || isSpareDefault(rule, rules))
+      return problem?.type === 'shadowed-rule' && isHarmless ? undefined : problem
+    })
+    return problems.includes(undefined) ? undefined : problems[0]
+  }
+  if (!uses.some(problemOf)) return search(options)
+
+  const started = new Map<string, ImageUse>()
+  let observedPods: unknown
+  const observe = (world: World): void => {
+    const pods = collectionOf(storeOf(world), 'pods')
+    if (pods === observedPods) return
+    observedPods = pods
+    for (const { image, name } of allPods(world).flatMap(allContainers))
+      started.set(`${image} ${name}`, { image, name })
+  }
+  const outcome = search({
+    ...options,
+    onFirstRunState(world) {
+      observe(world)
+      options.onFirstRunState?.(world)
+    },
+  })
+  containers.push(...started.values())
+  // A violation may end the run before the container starts.
+  const isBroken = outcome.expectations.some(({ verdict }) => verdict === 'broken')
+  const mayStartLater = isBroken && (mayAssembleImages(script) || check.controllers)
+  if (outcome.runs === 0 || mayStartLater) return outcome
+  const unused = uses.flatMap((use) => {
+    const problem = problemOf(use)
+    return problem
+      ? { use, cause: { type: 'unused-image-rule', match: use.rules[0]!.match, unused: problem } as const }
+      : []
+  })
+  if (!unused[0]) return outcome
+  const { message: reason } = inconclusiveReason(unused[0].cause)
+  const findings = distinctBy(unused, ({ use }) => use.rules[0]).map(({ use, cause }) =>
+    createFinding(checkInconclusiveRule, locate(use.field), cause),
+  )
+  return {
+    ...outcome,
+    expectations: outcome.expectations.map(
+      (one): ExpectationResult => (one.verdict === 'held' ? { ...one, verdict: 'undecided', reason } : one),
+    ),
+    findings: [...findings, ...outcome.findings],
+  }
+}
