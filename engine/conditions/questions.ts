@@ -25,8 +25,10 @@ import {
   isUrl,
   parseDestination,
 } from './connections/connections.ts'
+import { unusualControllersOnRoute } from './connections/guarded-backends.ts'
 import type { OpenPaths } from './connections/open-paths.ts'
 import { backendFailureIn, isTurnedAway } from './connections/refusals.ts'
+import { testSourceOf } from './connections/requests.ts'
 import { type AccessQuery, isAuthorized } from './functions/access.ts'
 import { unknownRoleFor } from './functions/assumed-values.ts'
 import { grantedVariantsOf, isForAnyNamespace } from './functions/banned-access.ts'
@@ -139,6 +141,8 @@ export function isAnswered(context: EvaluationContext, probe: Probe): boolean {
   const results = dependOn(context, (snapshot) => test(snapshot.world))
   const { successes, failures } = results
   context.unmodelled ??= unenforcedPolicy(world)
+  if (successes > 0 && isUrl(destination))
+    context.unmodelled ??= unusualControllersOnRoute(world, testSourceOf(destination, clients?.selector))[0]
   if (successes > 0) context.borrowedPort ??= borrowedPortOf(world, destination, clients)
   else noteFailingServer(context, probe, backendFailureIn(results)?.subject)
   const mayHaveOtherWay = findOpenPaths && successes === 0 && !isTurnedAway(world, destination, results)

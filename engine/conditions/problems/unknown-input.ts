@@ -10,6 +10,15 @@ export interface BorrowedPort {
   readonly declared: readonly number[]
 }
 
+/** The policies of a workload admit the controller of an Ingress or an HTTPRoute only if it is in an unusual place, which `peer` describes. */
+export interface UnusualController {
+  readonly type: 'unusual-controller'
+  readonly proxy: string
+  readonly workload: string
+  readonly policies: readonly string[]
+  readonly peer: string
+}
+
 /** `object` is a title: `Certificate shop/web`. */
 export type UnknownInput =
   /** `readinessMessage` is the message of the object's `Readiness`. */
@@ -22,6 +31,7 @@ export type UnknownInput =
   | { readonly type: 'too-many-clients'; readonly selector: string }
   | { readonly type: 'too-many-rules' }
   | BorrowedPort
+  | UnusualController
   | { readonly type: 'failing-server'; readonly destination: string; readonly server: string }
   | { readonly type: 'external-host'; readonly destination: string }
 
@@ -71,6 +81,11 @@ export function describeUnknownInput(input: UnknownInput): CheckProblemText {
       return checkProblemText(
         `${input.service} forwards to port ${input.port}, but ${input.workload} declares only port ${input.declared.join(', ')}, so the real program may not answer where its stand-in does`,
         `Correct the targetPort of the Service. If the program does listen on ${input.port}, add that containerPort, or list its ports under "listens" in an image rule.`,
+      )
+    case 'unusual-controller':
+      return checkProblemText(
+        `the controller of ${input.proxy} gets past ${input.policies.join(', ')} to ${input.workload} only if it ${input.peer}, which the manifests do not show`,
+        "Admit the controller's namespace with a namespaceSelector. If the policy does match it, add the controller and its Namespace to `cluster.existing` in kubefold.yaml.",
       )
     case 'failing-server':
       return checkProblemText(

@@ -66,7 +66,16 @@ function matchesPeer(
 }
 
 /** A named port refers to a container port of the target Pod. */
-function matchesPort({ protocol, port, endPort }: NetworkPolicyPort, { packet, target }: NewConnection): boolean {
+export function matchesPort(
+  { protocol, port, endPort }: NetworkPolicyPort,
+  {
+    packet,
+    target,
+  }: {
+    readonly packet: Pick<Packet, 'protocol' | 'destinationPort'>
+    readonly target: { readonly pod: Pod } | undefined
+  },
+): boolean {
   const { destinationPort } = packet
   if ((protocol ?? 'TCP').toLowerCase() !== packet.protocol) return false
   if (port === undefined) return true

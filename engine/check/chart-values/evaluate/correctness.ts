@@ -21,6 +21,7 @@ const ADVISORY_LINTS: ReadonlySet<string> = new Set([
   'password-in-configmap',
   'webhook-deadlock',
   'blocked-dns',
+  'blocked-ingress-controller',
   'wrong-certificate',
   'all-permissions',
   'cluster-wide-exec',

@@ -1,7 +1,11 @@
 /** The wording for the settings on the route of a request that the simulation leaves out. It quotes no value, which may be secret. */
 
 import { type CheckProblemText, checkProblemText } from '../../../conditions/problems/problem-text.ts'
-import { type BorrowedPort, describeUnknownInput } from '../../../conditions/problems/unknown-input.ts'
+import {
+  type BorrowedPort,
+  describeUnknownInput,
+  type UnusualController,
+} from '../../../conditions/problems/unknown-input.ts'
 
 /** `object` is a title: `Ingress shop/web`. */
 export type UnmodelledSetting =
@@ -14,6 +18,7 @@ export type UnmodelledSetting =
   | { readonly type: 'directive'; readonly object: string; readonly name: string; readonly at: string }
   | { readonly type: 'kept-address'; readonly object: string; readonly service: string; readonly isHeadless: boolean }
   | BorrowedPort
+  | UnusualController
   | { readonly type: 'object'; readonly object: string }
   | { readonly type: 'endpoint-delay'; readonly source: string; readonly overriddenBy?: string }
 
@@ -53,6 +58,7 @@ function describeSetting(setting: UnmodelledSetting): CheckProblemText {
           : 'Update the Service instead of replacing it, or give it a fixed "clusterIP".',
       )
     case 'borrowed-port':
+    case 'unusual-controller':
       return describeUnknownInput(setting)
     case 'object':
       return checkProblemText(`${setting.object} may apply to the requests, and is not modelled`, WITHOUT_IT)

@@ -43,6 +43,7 @@ const AUTHORING_RULES: ReadonlySet<string> = new Set([
 const NETWORK_POLICY_RULES: ReadonlySet<string> = new Set([
   'blocked-connection',
   'blocked-dns',
+  'blocked-ingress-controller',
   'blocked-port',
   'blocked-webhook',
   'policy-selects-no-pods',

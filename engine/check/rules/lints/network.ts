@@ -4,6 +4,7 @@ import { flowYaml } from '../../../std/flow-yaml.ts'
 import { duplicateRoutes, uncoveredHosts } from './ingresses.ts'
 import type { Lints } from './input/lint.ts'
 import { blockedDns, unknownPeers } from './input/network-policies.ts'
+import { blockedControllers } from './references/blocked-controllers.ts'
 import { missingBackends } from './references/checks.ts'
 import { blockedPorts, unknownPolicyPorts } from './references/policy-ports.ts'
 import { emptySelector } from './references/selectors.ts'
@@ -116,6 +117,15 @@ export const NETWORK: Lints = {
     fix: "Add a rule for the Pod's port to spec.ingress of the NetworkPolicy, with the sender in `from`.",
     field: 'spec',
     check: blockedPorts,
+  },
+  'blocked-ingress-controller': {
+    subject: 'Manifest',
+    description:
+      'NetworkPolicies allow the port to which an Ingress or a route sends traffic, but not from the namespace and the Pods in which its controller usually runs.',
+    why: 'The connections of the controller are dropped, so it answers requests with 504 after a timeout.',
+    fix: "Add a peer with a namespaceSelector for the controller's namespace. A podSelector alone selects only Pods of the policy's own namespace.",
+    field: 'spec',
+    check: (_, context) => blockedControllers(context),
   },
   'blocked-dns': {
     formerName: 'forbidden-names',

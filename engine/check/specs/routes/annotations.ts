@@ -3,9 +3,12 @@
  * answered. Any other annotation of an object on a route is doubted, because some controller may act on it.
  */
 import type { KubeObject } from '../../../api/object.ts'
+import type { Ingress } from '../../../api/types.generated.ts'
 import { objectTitle } from '../../../cluster/traffic/graph/entries.ts'
+import { classNameOf } from '../../../controllers/ingress/ingress-class.ts'
 import { ANNOTATION_PREFIX, ANNOTATIONS, type Format } from '../../../controllers/ingress/settings.ts'
 import { INGRESS_ANNOTATION } from '../../../controllers/ingress/warnings.ts'
+import { nginxAnnotation, rowOf, unreadAnnotationsOf } from '../../../links/ingress/annotations.ts'
 import { getOwn } from '../../../std/own.ts'
 import type { UnmodelledSetting } from '../../findings/checks/unmodelled-setting.ts'
 import { DEPENDS_ON_CLIENT } from '../traffic/unmodelled-routing.ts'
@@ -76,11 +79,24 @@ function isUnderstood(key: string, value: string): boolean {
   return !key.includes('/') || isDescriptiveKey(key)
 }
 
+/** The annotations for ingress-nginx that it does not act on, which its lints report: misspelt, without their partner, or not on an Ingress. */
+function hasNoEffect(object: KubeObject, key: string): boolean {
+  if (object.kind !== 'Ingress') return key.startsWith(ANNOTATION_PREFIX)
+  const ingress = object as Ingress
+  if (!key.startsWith(ANNOTATION_PREFIX))
+    return unreadAnnotationsOf(ingress, /nginx/.test((ingress.spec && classNameOf(ingress)) ?? '')).some(
+      (mistake) => mistake.type === 'wrong-annotation-prefix' && mistake.key === key,
+    )
+  const name = key.slice(ANNOTATION_PREFIX.length)
+  const row = rowOf(name)
+  // With `auth-type` but no `auth-secret`, ingress-nginx answers every request with 503.
+  return !row || (row.needs !== undefined && name !== 'auth-type' && nginxAnnotation(ingress, row.needs) === undefined)
+}
+
 export function unmodelledAnnotationsOf(object: KubeObject, reader: Reader): readonly UnmodelledSetting[] {
   return Object.entries(object.metadata.annotations ?? {})
-    .filter(
-      ([key, value]) => !isUnderstood(key, value) && !(object.kind === 'Service' && isForOtherReader(key, reader)),
-    )
+    .filter(([key, value]) => !isUnderstood(key, value) && !hasNoEffect(object, key))
+    .filter(([key]) => !(object.kind === 'Service' && isForOtherReader(key, reader)))
     .map(([name]) => ({
       type: POD_TARGETS.test(name) ? 'pod-targets' : 'annotation',
       object: objectTitle(object),

@@ -14,6 +14,7 @@ import { currentView } from '../../../cluster/traffic/graph/entries.ts'
 import type { Hop } from '../../../cluster/traffic/graph/hop.ts'
 import { serviceNamed } from '../../../cluster/traffic/routes/host-names.ts'
 import type { World } from '../../../cluster/world.ts'
+import { unusualControllersOnRoute } from '../../../conditions/connections/guarded-backends.ts'
 import { isForwarding } from '../../../images/proxy-plan.ts'
 import { distinctBy, unique } from '../../../std/lists.ts'
 import type { TrafficSource } from '../../../traffic/settings.ts'
@@ -131,6 +132,7 @@ export function unmodelledSettingsOnRoute(
   const settings: readonly UnmodelledSetting[] = [
     ...ignoredDelay,
     ...proxies.flatMap(({ unmodelled }) => unmodelled),
+    ...unusualControllersOnRoute(world, source),
     ...hops.flatMap(unmodelledBackendsAt),
     ...services.flatMap(({ service, reader }) => [
       ...unmodelledAnnotationsOf(service, reader),

@@ -60,6 +60,7 @@ const ROUTING_RESOURCES = [
   'endpointslices.discovery.k8s.io',
   'configmaps',
   'namespaces',
+  'networkpolicies.networking.k8s.io',
   INGRESSES,
   ROUTES,
   GATEWAYS,

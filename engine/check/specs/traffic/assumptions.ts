@@ -2,7 +2,7 @@
  * Lists what the traffic of a Check used and the user did not supply. An assumed proxy takes the place of an Ingress or Gateway controller
  * that the simulated cluster does not run.
  *
- * That proxy applies weights, canaries, rewrites, redirects and timeouts, and NetworkPolicies do not stop it. It
+ * That proxy applies weights, canaries, rewrites, redirects and timeouts, and obeys NetworkPolicies. It
  * retries as ingress-nginx does if the name of the Ingress's class contains `nginx`, and otherwise never.
  */
 
@@ -11,6 +11,7 @@ import { destinationOfUrl } from '../../../cluster/traffic/graph/destination.ts'
 import { entryOf, publishedEntryOf } from '../../../cluster/traffic/graph/entries.ts'
 import { isOutsideName, namesApiServer, serviceNamed } from '../../../cluster/traffic/routes/host-names.ts'
 import type { World } from '../../../cluster/world.ts'
+import { guardsOnRoute } from '../../../conditions/connections/guarded-backends.ts'
 import { isStandIn } from '../../../node/runtime/process.ts'
 import { formatDuration } from '../../../std/duration.ts'
 import { groupBy } from '../../../std/group-by.ts'
@@ -129,6 +130,16 @@ const ASSUMED_PROXY =
 
 const ASSUMED_BACKEND = 'These backends and targets of redirects are not modelled, and answer at once, at any rate.'
 
+const admissionAssumptions = (world: World, source: TrafficSource): readonly Assumed[] =>
+  guardsOnRoute(world, source).flatMap(({ proxy, policies, admission }) =>
+    admission.admits === 'usual'
+      ? {
+          subject: proxy,
+          message: `The controller of these ${admission.peer}, which ${joinWords(policies, 'or')} admits.`,
+        }
+      : [],
+  )
+
 export interface TrafficAssumptions {
   /** Takes a world whose call graph has changed, so that the servers which steps add are listed too. */
   readonly observe: (world: World) => void
@@ -149,6 +160,7 @@ export function collectTrafficAssumptions(
   if (setup.check.traffic) add(routingAssumptions(manifests))
   add(sourceAssumptions(setup))
   add((setup.check.traffic ?? []).flatMap((source) => endpointDelayAssumptions(setup.world, source)))
+  add((setup.check.traffic ?? []).flatMap((source) => admissionAssumptions(setup.world, source)))
   add(setup.containers.flatMap((container) => probeAssumptions(setup.world, container)))
   if (guesses) add(capacityAssumptions(setup.world, guesses))
   const observe = (world: World): void => {

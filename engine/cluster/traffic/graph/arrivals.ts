@@ -18,8 +18,10 @@ import { connectionsOf } from '../routes/connections.ts'
 import { serviceNamed } from '../routes/host-names.ts'
 import { storedPodOf } from '../routes/inputs.ts'
 import { workloadOf } from '../workload.ts'
+import type { GraphBuilder } from './builder.ts'
 import { type AssumedProxy, currentView, type Entry, objectTitle, type ProxyWorkload } from './entries.ts'
 import { type Caller, expandedRecord, listenerIn, runningMachines } from './listeners.ts'
+import { guardOf, type PodEndpoint } from './proxy-policies.ts'
 
 type Connections = readonly ConnectionShare[]
 
@@ -41,7 +43,7 @@ export function connectionAtNode(
   return { share: 1, delay: 0, pod, reached: { machine: node, pod, port, remote: '', local: `${address}:${port}` } }
 }
 
-/** A connection from outside straight to a Pod, which NetworkPolicies are assumed to allow. */
+/** A connection from outside straight to a Pod, before any NetworkPolicy is applied. */
 function directConnection(world: World, server: UpstreamServer, owner: string): ConnectionShare {
   const { pod, node } = server
   if (pod === undefined || node === undefined) return { share: 1, delay: 0, isExternal: true }
@@ -70,10 +72,39 @@ function connectionsFromNodes(world: World, host: string, port: number): Connect
   return mixEvenly(clients.map(({ name }) => connectionsOf(world, { type: 'node', machine: name }, host, port)))
 }
 
-export const connectionsOfAssumedProxy = (world: World, server: UpstreamServer, owner: string): Connections =>
-  server.isClusterIp || server.address.includes('.svc')
-    ? connectionsFromNodes(world, server.address, server.port)
-    : [directConnection(world, server, owner)]
+/** A proxy that sends to a cluster IP reaches the same Pods as a node does, but the policies that keep a node out need not apply to it. */
+function endpointBehind(world: World, { pod, sent }: ConnectionShare): PodEndpoint | undefined {
+  const node = runningMachines(world).find(({ pods }) => pod !== undefined && hasSorted(pods, pod))?.name
+  if (pod === undefined || node === undefined || !sent) return undefined
+  return { node, pod, address: sent.packet.destination, port: sent.packet.destinationPort }
+}
+
+export function connectionsOfAssumedProxy(
+  { world, onHop }: GraphBuilder,
+  proxy: AssumedProxy,
+  server: UpstreamServer,
+  owner: string,
+): Connections {
+  const guarded = (endpoint: PodEndpoint | undefined, otherwise: ConnectionShare): ConnectionShare => {
+    const guard = endpoint && guardOf(world, proxy, endpoint)
+    if (!guard) return otherwise
+    onHop?.({ type: 'guard', guard })
+    const { share } = otherwise
+    if (guard.admission.admits === 'none')
+      return {
+        share,
+        delay: CONNECT_TIMEOUT,
+        pod: endpoint.pod,
+        failure: { reason: 'denied', subject: guard.workload },
+      }
+    return otherwise.failure?.reason === 'denied' ? { ...directConnection(world, endpoint, owner), share } : otherwise
+  }
+  const { address, port, pod, node } = server
+  if (server.isClusterIp || address.includes('.svc'))
+    return connectionsFromNodes(world, address, port).map((one) => guarded(endpointBehind(world, one), one))
+  const endpoint = pod === undefined || node === undefined ? undefined : { address, port, pod, node }
+  return [guarded(endpoint, directConnection(world, server, owner))]
+}
 
 const hostOfService = ({ metadata }: Service): string => `${metadata.name}.${metadata.namespace}.svc`
 

@@ -56,7 +56,7 @@ function routeToAssumedProxy(builder: GraphBuilder, proxy: AssumedProxy, { host,
         : programsPart().planAssumedGateway(view, proxy.routes, port, request)
     builder.onHop?.({ type: 'proxy', api: 'ingresses' in proxy ? 'ingress' : 'gateway', request, plan })
     return proxyHandler(builder, plainHandler(serverId, 0), request, plan, (endpoint, sent, service) =>
-      connectionsOfAssumedProxy(builder.world, endpoint, service).map((connection) =>
+      connectionsOfAssumedProxy(builder, proxy, endpoint, service).map((connection) =>
         branchOf(builder, connection, withUnknownScheme(sent)),
       ),
     )

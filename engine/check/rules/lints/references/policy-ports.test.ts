@@ -25,6 +25,12 @@ const PUBLISHED = [SERVER, SERVICE, ingress()]
 const egressTo = (to, ...ports) =>
   policy({ podSelector: selecting('client'), egress: [{ to, ports: ports.map((port) => ({ port })) }] })
 const WEB = { podSelector: selecting('web') }
+const admitting = (...from) => policy({ ingress: [{ from }] })
+const inNamespace = (name) => ({ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } } })
+const ROUTE = route({
+  parentRefs: [{ name: 'edge', namespace: 'infra' }],
+  rules: [{ backendRefs: [{ name: 'web', port: 80 }] }],
+})
 const TWO_PORTS = deployment({ main: { ports: [{ containerPort: 8080 }, { containerPort: 9090 }] } })
 
 test.each([
@@ -223,4 +229,24 @@ test.each([
   ],
 ])('blocked-port resolves the target port %s', (_title, input) => {
   expect(lint('blocked-port', input)).toEqual([])
+})
+
+test.each([
+  [
+    [admitting(inNamespace('monitoring')), ...PUBLISHED],
+    'runs in a namespace with kubernetes.io/metadata.name=monitoring',
+  ],
+  [[admitting({ podSelector: {} }), SERVER, SERVICE, ROUTE], 'runs in the namespace "default"'],
+])('blocked-ingress-controller says what the controller must do (row %#)', (input, condition) => {
+  expect(lint('blocked-ingress-controller', input)[0]).toBe(
+    `NetworkPolicy default/web lets its controller reach Deployment default/web only if the controller ${condition}`,
+  )
+})
+
+test.each([
+  ['the usual controller', [admitting(inNamespace('monitoring'), inNamespace('ingress-nginx')), ...PUBLISHED]],
+  ['the namespace of the Gateway', [admitting(inNamespace('infra')), SERVER, SERVICE, ROUTE]],
+  ['a port that is blocked for all', [allowing({ port: 1 }), ...PUBLISHED]],
+])('blocked-ingress-controller does not report %s', (_title, input) => {
+  expect(lint('blocked-ingress-controller', input)).toEqual([])
 })

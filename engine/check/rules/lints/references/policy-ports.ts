@@ -1,6 +1,6 @@
 /**
  * Compares the ports in NetworkPolicies with those of their Pods, and with those to which the input sends traffic. A policy sees the port
- * of the Pod, after the Service has translated it. Peers are not compared: where a Gateway or Prometheus runs is rarely in the input.
+ * of the Pod, after the Service has translated it. Peers are left to `blocked-controllers.ts`.
  */
 import { matchesSelector } from '../../../../api/selector.ts'
 import type { ContainerPort, NetworkPolicy, NetworkPolicyPort, Service } from '../../../../api/types.generated.ts'
@@ -40,7 +40,10 @@ function portOn(
   return declared ?? (typeof target === 'number' ? { containerPort: target, protocol } : undefined)
 }
 
-function ruleAllowsPort({ protocol = 'TCP', port, endPort }: NetworkPolicyPort, podPort: ContainerPort): boolean {
+export function ruleAllowsPort(
+  { protocol = 'TCP', port, endPort }: NetworkPolicyPort,
+  podPort: ContainerPort,
+): boolean {
   if (protocol !== (podPort.protocol ?? 'TCP')) return false
   if (typeof port === 'number') return port <= podPort.containerPort && podPort.containerPort <= (endPort ?? port)
   return port === undefined || port === podPort.name
@@ -49,7 +52,7 @@ function ruleAllowsPort({ protocol = 'TCP', port, endPort }: NetworkPolicyPort, 
 const restrictsIngress = ({ spec }: NetworkPolicy): boolean =>
   !spec?.policyTypes?.length || spec.policyTypes.includes('Ingress')
 
-function ingressPoliciesOf(
+export function ingressPoliciesOf(
   lintInput: LintInput,
   { namespace, labels }: Workload,
 ): readonly DecodedManifest<NetworkPolicy>[] {
@@ -67,14 +70,14 @@ const isPortAllowed = (policies: readonly DecodedManifest<NetworkPolicy>[], port
     ),
   )
 
-interface Traffic {
+export interface Traffic {
   readonly path: FieldPath
   readonly workload: Workload
   readonly port: ContainerPort
 }
 
 /** The Pod ports to which a route, an Ingress, a webhook or a Prometheus monitor sends traffic. */
-function trafficFrom(lintInput: LintInput, source: Manifest): readonly Traffic[] {
+export function trafficFrom(lintInput: LintInput, source: Manifest): readonly Traffic[] {
   const { inCluster } = lookupsOf(lintInput)
   const trafficToPods = (
     path: FieldPath,
@@ -112,24 +115,28 @@ function trafficFrom(lintInput: LintInput, source: Manifest): readonly Traffic[]
   return [...requests, ...scrapes]
 }
 
+/** The policies that are known to isolate a workload. None if something that is not understood may open it again. */
+export function isolatingPoliciesOf(
+  lintInput: LintInput,
+  workload: Workload,
+): readonly DecodedManifest<NetworkPolicy>[] {
+  const { namespace, spec } = workload
+  const { inCluster } = lookupsOf(lintInput)
+  // A policy that only may be in the cluster can allow a connection, but is no evidence that it is blocked.
+  const isolating = ingressPoliciesOf(lintInput, workload).filter(({ manifest, kind, name }) =>
+    inCluster.find({ kind, namespace, name }).includes(manifest),
+  )
+  if (isolating.length === 0 || spec.hostNetwork || mayHaveUnreadObjects(lintInput, namespace)) return []
+  return hasThirdPartyPolicies(clusterInventoriesOf(lintInput), namespace) ? [] : isolating
+}
+
 /** Reports the traffic from `source` to a port that no NetworkPolicy of the receiving Pods allows. */
 export function blockedPorts(source: Manifest, { lintInput }: LintContext): LintResult {
-  const { inCluster } = lookupsOf(lintInput)
   return trafficFrom(lintInput, source).flatMap(({ path, workload, port }): readonly LintProblem[] => {
-    const { namespace, manifest, spec } = workload
+    const { manifest } = workload
     const policies = ingressPoliciesOf(lintInput, workload)
-    if (
-      policies.length === 0 ||
-      spec.hostNetwork ||
-      isPortAllowed(policies, port) ||
-      mayHaveUnreadObjects(lintInput, namespace)
-    )
-      return []
-    // A policy that only may be in the cluster can allow the port, but is no evidence that it is blocked.
-    const isolating = policies.filter(({ manifest, kind, name }) =>
-      inCluster.find({ kind, namespace, name }).includes(manifest),
-    )
-    if (isolating.length === 0 || hasThirdPartyPolicies(clusterInventoriesOf(lintInput), namespace)) return []
+    const isolating = isPortAllowed(policies, port) ? [] : isolatingPoliciesOf(lintInput, workload)
+    if (isolating.length === 0) return []
     // The lint blocked-webhook reports this.
     if (kindOf(source).endsWith('WebhookConfiguration') && admitsOnlyPods(policies.map(({ object }) => object)))
       return []
