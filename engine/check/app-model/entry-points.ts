@@ -20,7 +20,7 @@ import type { Member } from './members.ts'
 import { type Application, membersAt } from './named-calls.ts'
 import { requestPathOf } from './request-paths.ts'
 import { answersUsers, failureOf, serversOf, unmodelledSettingsOf, workloadAt } from './route-tests.ts'
-import { unservedNote } from './unserved.ts'
+import { blockedProxyNote, unservedNote } from './unserved.ts'
 
 /** Its `world` has the model's rules. */
 export interface DescribedApplication extends Application {
@@ -132,7 +132,10 @@ function exposedEntries(application: DescribedApplication, firsts: readonly Memb
     const [preferred] = candidates
     const direct = candidates.flatMap((one) => one.direct ?? [])
     const chosen = [...candidates, ...direct].find(({ source }) => answersUsers(world, source))
-    if (preferred && !chosen) notes.push(unservedNote(world, (direct[0] ?? preferred).source, preferred.entry.name))
+    const blocked = preferred && blockedProxyNote(world, preferred.source, preferred.entry.name)
+    if (blocked) notes.push(blocked)
+    else if (preferred && !chosen)
+      notes.push(unservedNote(world, (direct[0] ?? preferred).source, preferred.entry.name))
     if (chosen && direct.includes(chosen))
       notes.push(`The traffic of ${chosen.entry.name} goes to the Service behind it, because its own URL fails.`)
     return chosen && withModelledRoute(application, chosen, notes)

@@ -3,6 +3,7 @@
 import { destinationOfUrl } from '../../cluster/traffic/graph/destination.ts'
 import { serviceNamed } from '../../cluster/traffic/routes/host-names.ts'
 import type { World } from '../../cluster/world.ts'
+import { blockingGuardOf } from '../../conditions/connections/guarded-backends.ts'
 import { clusterNodes } from '../../diagnosis/lookup/cluster-state.ts'
 import { isFault } from '../../diagnosis/model/chain.ts'
 import { referenceTo } from '../../diagnosis/model/subject.ts'
@@ -33,6 +34,15 @@ export function overloadNote(world: World, source: TrafficSource, start: Millis)
   const [commonest] = summarize(world.traffic!, source.name, start, world.now).causes
   const note = unservedNote(world, source, source.url, commonest?.cause)
   return `${note} Check its resources, or correct traffic and request.cpu in kubefold.yaml.`
+}
+
+/** Undefined unless NetworkPolicies drop the connections of the source's assumed proxy. */
+export function blockedProxyNote(world: World, source: TrafficSource, name: string): string | undefined {
+  const guard = blockingGuardOf(world, source)
+  return (
+    guard &&
+    `Requests to ${name} fail, because ${guard.policies[0]} keeps the controller of ${guard.proxy} from ${guard.workload}, unless both run in one namespace.`
+  )
 }
 
 export function unservedNote(

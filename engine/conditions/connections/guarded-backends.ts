@@ -21,3 +21,7 @@ export const unusualControllersOnRoute = (world: World, source: TrafficSource): 
   guardsOnRoute(world, source).flatMap(({ admission, ...guard }) =>
     admission.admits === 'unusual' ? { type: 'unusual-controller', ...guard, peer: admission.peer } : [],
   )
+
+/** The first workload on the route whose policies admit no controller at all. */
+export const blockingGuardOf = (world: World, source: TrafficSource): GuardedBackend | undefined =>
+  guardsOnRoute(world, source).find(({ admission }) => admission.admits === 'none')

@@ -1,6 +1,6 @@
 /** Checks whose requests reach Pods with NetworkPolicies through an assumed proxy. */
 import { expect, test } from 'vitest'
-import { runTrafficCheck, serverYaml, shopTraffic } from '../traffic/fixtures.ts'
+import { alwaysYaml, runTrafficCheck, serverYaml, shopTraffic } from '../traffic/fixtures.ts'
 import { HOST, ingress, NGINX, NO_FAILURE, yaml } from './fixtures.ts'
 import '../../../parts/index.ts'
 
@@ -50,4 +50,10 @@ test('a policy that admits only an unusual controller leaves them undecided, and
   const { verdicts, text } = run(INGRESS + policy(from('monitoring')))
   expect(verdicts).toEqual(['undecided', 'undecided', 'undecided'])
   expect(text).toContain('only if it runs in a namespace with kubernetes.io/metadata.name=monitoring')
+})
+
+test.each([NO_FAILURE, `answers('${HOST}')`])('the policy is the cause if %s is broken', (condition) => {
+  const fields = { duration: '40s', traffic: shopTraffic('5/s', 'timeout: 1s', HOST), expect: alwaysYaml(condition) }
+  const manifests = serverYaml('web', { replicas: 1 }) + INGRESS + policy({ from: [{ podSelector: {} }] })
+  expect(runTrafficCheck(fields, manifests).text).toContain('so the controller of Ingress `shop` cannot connect')
 })

@@ -21,7 +21,7 @@ const GATEWAY_GROUP = 'gateway.networking.k8s.io'
 /** Undefined for any other object, and for the route of a service mesh, whose parent is a Service. */
 function controllerOf({ lintInput, manifest, object }: LintContext): ControllerClass | undefined {
   if (kindOf(manifest) === 'Ingress' && groupOf(manifest) === 'networking.k8s.io')
-    return object.spec ? classOfIngress(currentView(lintInput.world), object as Ingress) : undefined
+    return 'spec' in object ? classOfIngress(currentView(lintInput.world), object as Ingress) : undefined
   const parent = groupOf(manifest) === GATEWAY_GROUP && jsonAtPath(manifest.object, 'spec', 'parentRefs', 0)
   if (!parent || (jsonTextAt(parent, 'kind') || 'Gateway') !== 'Gateway') return undefined
   const namespace = jsonTextAt(parent, 'namespace') || namespaceOf(manifest)

@@ -70,7 +70,7 @@ const isPortAllowed = (policies: readonly DecodedManifest<NetworkPolicy>[], port
     ),
   )
 
-export interface Traffic {
+interface Traffic {
   readonly path: FieldPath
   readonly workload: Workload
   readonly port: ContainerPort

@@ -10,6 +10,7 @@ import {
 } from '../../../../conditions/connections/connections.ts'
 import type { OpenPath } from '../../../../conditions/connections/open-paths.ts'
 import type { PossibleClient } from '../../../../conditions/connections/possible-clients.ts'
+import { testSourceOf } from '../../../../conditions/connections/requests.ts'
 import type { Selection } from '../../../../conditions/selection.ts'
 import { type Chain, rootOf } from '../../../../diagnosis/model/chain.ts'
 import { referenceTo } from '../../../../diagnosis/model/subject.ts'
@@ -27,6 +28,7 @@ import { causeOfChain, diagnosedCause, lastingChains } from '../words/diagnosed.
 import type { Breach } from '../words/model.ts'
 import { objectsTitled, requestCauseSentence } from '../words/requests.ts'
 import { kindAndName, NO_WORDS, paragraph, say, subjectFor, zh } from '../words/sentences.ts'
+import { blockedProxyCause } from './blocked-proxy.ts'
 import { openPathCause, peersOutside } from './open-connections.ts'
 
 export function clientWords({ pod, object, newNamespaceLabels }: PossibleClient): Sentence {
@@ -128,7 +130,10 @@ function failureBreach(world: World, destination: string, results: ConnectionRes
   const chains = packet
     ? whyDenied(world, { packet, source, target: serverAt(world, packet.destination, service), dialedPort })
     : requestChains(world, destination, failure, service)
-  const denial = denialCause(world, chains)
+  const ofProxy = isUrl(destination)
+    ? blockedProxyCause(world, [testSourceOf(destination, failure.client || undefined)])
+    : undefined
+  const denial = ofProxy ?? denialCause(world, chains)
   if (denial) return { ...about, type: 'rule', cause: denial }
   const cause = (service && diagnosedCause(world, [service])) ?? (chains[0] && causeOfChain(world, chains[0]))
   // No fault makes a name or a port wrong, but one may have stopped a Pod, or deleted those of a selector.

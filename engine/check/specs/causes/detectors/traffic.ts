@@ -8,6 +8,7 @@ import type { Millis } from '../../../../std/time.ts'
 import type { Spread } from '../../../findings/checks/failure-spread.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { workloadOfObject } from '../../run/pod-workload.ts'
+import { blockedProxyCause } from '../breaches/blocked-proxy.ts'
 import { denialCause } from '../breaches/connections.ts'
 import { causeFrom, containerField, fieldOf, likely, setTo } from '../words/causes.ts'
 import { causeOfChain, lastingChains } from '../words/diagnosed.ts'
@@ -91,6 +92,8 @@ function incidentCause(past: Past, found: IncidentCause): RunCause | undefined {
 }
 
 export function diagnosedTrafficCause({ world }: Past): RunCause | undefined {
+  const blocked = blockedProxyCause(world, world.traffic?.sources.map(({ source }) => source) ?? [])
+  if (blocked) return blocked
   const chains = lastingChains(world, { type: 'traffic' })
   return denialCause(world, chains) ?? (chains[0] && causeOfChain(world, chains[0]))
 }

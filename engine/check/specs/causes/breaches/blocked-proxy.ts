@@ -1,0 +1,24 @@
+/**
+ * Names the NetworkPolicy that drops the connections of an assumed Ingress or Gateway controller. The diagnosis cannot, because it follows a request
+ * only through the controllers that run. There is no edit, since the namespace to admit is not known.
+ */
+import type { World } from '../../../../cluster/world.ts'
+import { blockingGuardOf } from '../../../../conditions/connections/guarded-backends.ts'
+import { titleCode } from '../../../../diagnosis/outages/text/texts.ts'
+import type { TrafficSource } from '../../../../traffic/settings.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
+import { causeFrom, fieldOf } from '../words/causes.ts'
+import { objectsTitled } from '../words/requests.ts'
+
+export function blockedProxyCause(world: World, sources: readonly TrafficSource[]): RunCause | undefined {
+  const guard = sources.map((source) => blockingGuardOf(world, source)).find(Boolean)
+  if (!guard) return undefined
+  const [policy, proxy, server] = [guard.policies[0]!, guard.proxy, guard.workload].map(titleCode)
+  const [stored] = objectsTitled(world, guard.policies)
+  return causeFrom('policy-blocks-connection', stored && fieldOf(stored, 'spec', 'ingress'), [
+    `${policy} isolates ${server}, and no rule admits another namespace to its port, so the controller of ${proxy} cannot connect.`,
+    "Add a rule for the Pod's port, with a `namespaceSelector` for the controller's namespace.",
+    `${policy}隔离了${server}，且没有规则允许其他命名空间访问其端口，因此${proxy}的控制器无法连接。`,
+    '为Pod的端口添加一条规则，并用`namespaceSelector`选择控制器所在的命名空间。',
+  ])
+}
