@@ -167,6 +167,10 @@ function judgeAndRecord(
 const hasSeries = ({ traffic }: CheckFile, environment: Environment): boolean =>
   traffic !== undefined || hasAutoscaledPool(environment)
 
+/** If the Check did not start, its verdicts have the errors, possibly from another seed. */
+const findingsOfDeployment = (deployed: DeployedCluster, verdicts: Verdicts, hasStarted: boolean): readonly Finding[] =>
+  deployed.findings.filter((finding) => (hasStarted || !isError(finding)) && !verdicts.findings.includes(finding))
+
 function searchAndJudge(
   check: CheckFile,
   inputs: LoadedInputs,
@@ -216,10 +220,7 @@ function searchAndJudge(
       ? judgeAndRecord({ ...context, initial: initialStateOf(deployed) }, inputs, options, initialState)
       : notStarted(check, deployWith(unreadySeed), unreadySeed === seed ? undefined : unreadySeed, locate)
   const verdicts = withUnusedNodes(judged, check, locate)
-  // If the Check did not start, its verdicts have the errors, possibly from another seed.
-  const fromDeployment = deployed.findings.filter(
-    (finding) => (unreadySeed === undefined || !isError(finding)) && !verdicts.findings.includes(finding),
-  )
+  const fromDeployment = findingsOfDeployment(deployed, verdicts, unreadySeed === undefined)
   const lintFindings = isVerdictsOnly ? [] : lintFindingsOf(deployed, inputs, environment, [lints, check.lints])
   const addedNamespaces = result.faultCoverage && initialStateOf(deployed).added?.namespaces
   const faultCoverage = checkCoverageOf(check, result, addedNamespaces)

@@ -42,7 +42,7 @@ export type IncompleteRunsCause =
   | { readonly type: 'rests-on-guess'; readonly subject: string; readonly question: Question }
   | { readonly type: 'fault-without-targets'; readonly kind: string; readonly targetType: string }
 
-function unusedRuleText(match: string, unused: UnusedRule): CheckProblemText {
+function describeUnusedRule(match: string, unused: UnusedRule): CheckProblemText {
   if (unused.type === 'shadowed-rule')
     return checkProblemText(
       `the image rule "${match}" never applies, because "${unused.earlierMatch}" matches first`,
@@ -97,6 +97,12 @@ const describeUnusedExitCode = (match: string): CheckProblemText =>
     'The rule must be the first that matches a container of a Job, or an init container. Correct "match" or "container", or start the Job in a step.',
   )
 
+const describeUnusedNodes = (preset: string): CheckProblemText =>
+  checkProblemText(
+    `spec.nodes has no effect, because the cluster "${preset}" keeps its own nodes`,
+    'Remove spec.nodes or spec.cluster. Traffic reaches a LoadBalancer Service in any cluster.',
+  )
+
 /** The text without the name of the expectation. Its message is also the reason of the expectation's verdict. */
 export function inconclusiveReason(cause: InconclusiveCause): CheckProblemText {
   switch (cause.type) {
@@ -124,14 +130,11 @@ export function inconclusiveReason(cause: InconclusiveCause): CheckProblemText {
         'Allow more time, or merge the results of all shards.',
       )
     case 'unused-image-rule':
-      return unusedRuleText(cause.match, cause.unused)
+      return describeUnusedRule(cause.match, cause.unused)
     case 'unused-exit-code':
       return describeUnusedExitCode(cause.match)
     case 'unused-nodes':
-      return checkProblemText(
-        `spec.nodes has no effect, because the cluster "${cause.preset}" keeps its own nodes`,
-        'Remove spec.nodes or spec.cluster. Traffic reaches a LoadBalancer Service in any cluster.',
-      )
+      return describeUnusedNodes(cause.preset)
     case 'rests-on-guess':
       return describeGuess(cause.subject, cause.question)
     case 'not-modelled':
