@@ -7,5 +7,8 @@ export default defineConfig({
     testTimeout: 120_000,
     hookTimeout: 120_000,
     maxWorkers: 2,
+    // Importing the engine once for each worker, without Vite, takes a fraction of the time.
+    isolate: false,
+    experimental: { viteModuleRunner: false, nodeLoader: false },
   },
 })
