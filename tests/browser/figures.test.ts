@@ -1,7 +1,8 @@
 /** Browser tests for the figures of the lessons. tests/course/figures.test.ts checks what each one shows. */
 import type { Locator } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { controlsOf, FIGURE_PAGES, figuresOn, moveControl, visitFigure } from './figure-pages.ts'
+import { sharedTab } from './shared-tab.ts'
 import { runCommand, type Site, seriousViolations, startSite, waitForOutput, waitForPrompt } from './site.ts'
 
 let site: Site
@@ -23,21 +24,25 @@ async function expectTextTwin(figure: Locator): Promise<void> {
   else expect(await figure.locator('.live-twin').textContent()).toMatch(/node-1|control-plane/)
 }
 
-test.each(FIGURE_PAGES)('the figures of /%s fit a phone, and work by keyboard', async (path) => {
-  const theme = FIGURE_PAGES.indexOf(path) % 2 === 0 ? 'light' : 'dark'
-  const { page, complaints } = await site.open(path, { width: 390, height: 844, theme })
-  const figures = await figuresOn(page)
-  expect(figures).not.toEqual([])
-  for (const figure of figures) {
-    await visitFigure(figure)
-    for (const control of await controlsOf(figure)) await moveControl(control)
-    await expectTextTwin(figure)
-    expect(await figure.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0)
-  }
-  await page.evaluate(() => scrollTo(0, document.body.scrollHeight))
-  expect(await seriousViolations(page)).toEqual([])
-  expect(await page.locator('.live [role=alert]').allTextContents()).toEqual([])
-  expect(complaints).toEqual([])
+describe('on a phone', () => {
+  const visit = sharedTab({ width: 390, height: 844 })
+
+  test.each(FIGURE_PAGES)('the figures of /%s fit a phone, and work by keyboard', async (path) => {
+    const theme = FIGURE_PAGES.indexOf(path) % 2 === 0 ? 'light' : 'dark'
+    const { page, complaints } = await visit(path, theme)
+    const figures = await figuresOn(page)
+    expect(figures).not.toEqual([])
+    for (const figure of figures) {
+      await visitFigure(figure)
+      for (const control of await controlsOf(figure)) await moveControl(control)
+      await expectTextTwin(figure)
+      expect(await figure.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0)
+    }
+    await page.evaluate(() => scrollTo(0, document.body.scrollHeight))
+    expect(await seriousViolations(page)).toEqual([])
+    expect(await page.locator('.live [role=alert]').allTextContents()).toEqual([])
+    expect(complaints).toEqual([])
+  })
 })
 
 test('the first frame of every figure fits a screen of 1366 × 650 in both languages, also beside the workspace', async () => {

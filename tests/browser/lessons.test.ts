@@ -2,10 +2,11 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { linkFor } from '../../lessons/shared/share-link.ts'
 import { STRINGS } from '../../lessons/site/ui/strings.ts'
 import { LESSON_PAGES } from './lesson-pages.ts'
+import { sharedTab } from './shared-tab.ts'
 import {
   chooseInMenu,
   confirmStartOver,
@@ -35,12 +36,16 @@ const moduleOf = (file: string | undefined): string | undefined => file?.split('
 /** The first lesson of each module. The transcripts of all lessons are tested without a browser. */
 const FIRST_LESSONS = LESSON_PAGES.filter((path, index, all) => moduleOf(path) !== moduleOf(all[index - 1]))
 
-test.each(FIRST_LESSONS)('the cluster of %s starts and has a Ready node', async (path) => {
-  const { page, complaints } = await site.open(`/${path}`, {})
-  await waitForPrompt(page)
-  await runCommand(page, 'kubectl get nodes')
-  await waitForOutput(page, /node-1 +Ready/)
-  expect(complaints).toEqual([])
+describe('the first lesson of each module', () => {
+  const visit = sharedTab()
+
+  test.each(FIRST_LESSONS)('the cluster of %s starts and has a Ready node', async (path) => {
+    const { page, complaints } = await visit(path)
+    await waitForPrompt(page)
+    await runCommand(page, 'kubectl get nodes')
+    await waitForOutput(page, /node-1 +Ready/)
+    expect(complaints).toEqual([])
+  })
 })
 
 async function startExercise(page: Page): Promise<void> {

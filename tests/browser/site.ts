@@ -2,7 +2,15 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { fileURLToPath } from 'node:url'
-import { type Browser, type BrowserContext, chromium, type Locator, type Page } from 'playwright-core'
+import {
+  type Browser,
+  type BrowserContext,
+  type BrowserContextOptions,
+  chromium,
+  type LaunchOptions,
+  type Locator,
+  type Page,
+} from 'playwright-core'
 import { type Serving, serveSite } from '../../cli/course/site-server.ts'
 
 export const SITE = fileURLToPath(new URL('../../dist/site', import.meta.url))
@@ -26,6 +34,9 @@ const ARGS = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
+  // Fewer processes exchange fewer messages for each frame and each request.
+  '--in-process-gpu',
+  '--enable-features=NetworkServiceInProcess2',
 ]
 
 export interface OpenedPage {
@@ -50,7 +61,7 @@ export interface Site {
   readonly close: () => Promise<void>
 }
 
-function collectErrors(page: Page, address: string): string[] {
+export function collectErrors(page: Page, address: string): string[] {
   const errors: string[] = []
   page.on('console', (message) => message.type() === 'error' && errors.push(message.text()))
   page.on('pageerror', (error) => errors.push(error.message))
@@ -64,29 +75,53 @@ function collectErrors(page: Page, address: string): string[] {
 /** Generous, so that a slow machine does not fail the tests. */
 const TIMEOUT_MS = 60_000
 
-async function open(browser: Browser, serving: Serving, path: string, options: PageOptions): Promise<OpenedPage> {
-  const { width = 1280, height = 800, theme = 'dark', locale = 'en-US' } = options
-  const context = await browser.newContext({
-    viewport: { width, height },
-    colorScheme: theme,
-    locale,
-    // Otherwise every test would download the whole course for offline use.
-    serviceWorkers: 'block',
-    hasTouch: width < 500,
-    permissions: ['clipboard-read', 'clipboard-write'],
-  })
+export const contextOptions = ({
+  width = 1280,
+  height = 800,
+  theme = 'dark',
+  locale = 'en-US',
+}: PageOptions): BrowserContextOptions => ({
+  viewport: { width, height },
+  colorScheme: theme,
+  locale,
+  // Otherwise every test would download the whole course for offline use.
+  serviceWorkers: 'block',
+  hasTouch: width < 500,
+  permissions: ['clipboard-read', 'clipboard-write'],
+})
+
+/** While the terminal's cursor blinks, Chromium prepares 60 frames a second, even if nothing else moves. */
+function stopCursorBlinking(): void {
+  const sheet = new CSSStyleSheet()
+  sheet.replaceSync('.xterm-cursor { animation: none !important }')
+  document.adoptedStyleSheets.push(sheet)
+}
+
+export async function prepareContext(context: BrowserContext): Promise<void> {
   context.setDefaultTimeout(TIMEOUT_MS)
+  await context.addInitScript(stopCursorBlinking)
+}
+
+export const urlOf = ({ address }: Serving, path: string): string => new URL(path.replace(/^\//, ''), address).href
+
+async function open(browser: Browser, serving: Serving, path: string, options: PageOptions): Promise<OpenedPage> {
+  const context = await browser.newContext(contextOptions(options))
+  await prepareContext(context)
   const page = await context.newPage()
   const errors = collectErrors(page, serving.address)
-  await page.goto(new URL(path.replace(/^\//, ''), serving.address).href)
+  await page.goto(urlOf(serving, path))
   return { page, complaints: errors, context }
 }
 
-export function launchChromium(): Promise<Browser> {
+export function launchOptions(): LaunchOptions {
   const executablePath = BROWSERS.find((path) => path !== '' && existsSync(path))
   if (!executablePath) throw new Error('no Chromium found: install it, or set CHROMIUM to its path')
+  return { executablePath, headless: true, args: ARGS }
+}
+
+export function launchChromium(): Promise<Browser> {
   mkdirSync(SCREENSHOT_DIR, { recursive: true })
-  return chromium.launch({ executablePath, headless: true, args: ARGS })
+  return chromium.launch(launchOptions())
 }
 
 /** For tests that host the complete site, with its link previews. */
@@ -96,10 +131,14 @@ export function launchBrowser(): Promise<Browser> {
   return launchChromium()
 }
 
-export async function startSite(): Promise<Site> {
+export function serveBuiltSite(): Promise<Serving> {
   if (!existsSync(`${SITE}/index.html`)) throw new Error('dist/site is missing: run npm run build -- course')
+  return serveSite(SITE, 4500)
+}
+
+export async function startSite(): Promise<Site> {
+  const serving = await serveBuiltSite()
   const browser = await launchChromium()
-  const serving = await serveSite(SITE, 4500)
   return {
     address: serving.address,
     open: (path, options = {}) => open(browser, serving, path, options),
@@ -129,10 +168,12 @@ export async function openWorkspace(page: Page): Promise<void> {
 /** Opens the workspace if it is closed, and waits for its prompt. */
 export async function waitForPrompt(page: Page): Promise<void> {
   await openWorkspace(page)
-  await page.waitForFunction(() => {
+  const hasPrompt = (): boolean => {
     const { kubefoldTerminal } = globalThis as { kubefoldTerminal?: { text: () => string } }
     return kubefoldTerminal?.text().trimEnd().endsWith('$') ?? false
-  })
+  }
+  // Without an interval, Playwright asks for an animation frame before each attempt.
+  await page.waitForFunction(hasPrompt, undefined, { polling: 30 })
 }
 
 /** Opens the workspace's menu, and returns it. On a phone, the page's text must not cover the workspace. */
