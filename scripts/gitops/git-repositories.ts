@@ -6,10 +6,13 @@ import { CASE_REPOSITORY, type GitCommit, type GitOpsCase, gitUrl } from './case
 
 const DATE = '2026-01-05T09:00:00Z'
 
+/** The repositories last for one case, so git need not flush them to the disk, or start its maintenance after a commit. */
+const SHORT_LIVED = ['-c', 'core.fsync=none', '-c', 'maintenance.auto=false']
+
 function git(folder: string, ...args: readonly string[]): string {
   const env = { PATH: process.env.PATH, GIT_CONFIG_NOSYSTEM: '1', GIT_AUTHOR_DATE: DATE, GIT_COMMITTER_DATE: DATE }
   const author = ['-c', 'user.name=test', '-c', 'user.email=test@example.com']
-  return execFileSync('git', [...author, ...args], { cwd: folder, env, encoding: 'utf8' }).trim()
+  return execFileSync('git', [...author, ...SHORT_LIVED, ...args], { cwd: folder, env, encoding: 'utf8' }).trim()
 }
 
 export const workTreeOf = (root: string, repository: string): string => join(root, `${repository}.git`)
@@ -28,7 +31,7 @@ export function addCommit(root: string, repository: string, { files, tag, branch
   const folder = workTreeOf(root, repository)
   if (!existsSync(folder)) {
     mkdirSync(folder, { recursive: true })
-    git(folder, 'init', '--quiet', '--initial-branch=main')
+    git(folder, 'init', '--quiet', '--initial-branch=main', '--template=')
     git(folder, 'remote', 'add', 'origin', gitUrl(repository))
   }
   if (branch) git(folder, 'switch', '--quiet', '--create', branch)
