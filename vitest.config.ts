@@ -4,30 +4,33 @@ import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { globWithSlashes } from './tests/helpers/glob.ts'
 import { ALL_FILES, ISOLATED, OWN_ENGINE, suiteOf, TRANSFORMED } from './tests/helpers/suites.ts'
+import { V8_FLAGS } from './tests/helpers/v8-flags.ts'
 
 const fromRoot = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
 /** These files take the longest. A fresh clone has no record of that, and one that started last would leave the other cores idle. */
 const LONGEST_FILES =
-  /(transcripts|cache-operator|seeded-bugs|outlines|pages|soundness|replay|recordings)\.long|course\/(1[0-5]-|drill-|figures|project)/
+  /(transcripts|cache-operator|seeded-bugs|outlines|pages|soundness|replay|recordings|run-check)\.long|course\/(1[0-5]-|drill-|figures|grading-cases|project)/
 
+/**
+ * A worker ends when the next file belongs to another project, and its successor loads and compiles the engine again. So the files of a
+ * project stay together. Those that have a worker to themselves come first, because some of them take long.
+ */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification): number => (LONGEST_FILES.test(moduleId) ? 0 : 1)
-    return (await super.sort(files)).sort((one, other) => rank(one) - rank(other))
+    const sharesWorker = ({ project }: TestSpecification): number => (project.config.isolate ? 0 : 1)
+    const isShort = ({ moduleId }: TestSpecification): number => (LONGEST_FILES.test(moduleId) ? 0 : 1)
+    return (await super.sort(files)).sort(
+      (one, other) =>
+        sharesWorker(one) - sharesWorker(other) ||
+        one.project.name.localeCompare(other.project.name) ||
+        isShort(one) - isShort(other),
+    )
   }
 }
 
 /** The other suites have configurations of their own. */
 const SUITES = ['quick', 'long', 'course']
-
-/** A simulation makes many short-lived objects, and the other workers leave no core free for the collector's threads. */
-const GARBAGE_COLLECTION = [
-  '--min-semi-space-size=128',
-  '--max-semi-space-size=128',
-  '--initial-old-space-size=1024',
-  '--single-threaded-gc',
-]
 
 /** Node loads the engine, also where Vite loads the test. */
 const server = { deps: { external: [/\/engine\/.*\.ts$/] } }
@@ -35,7 +38,7 @@ const server = { deps: { external: [/\/engine\/.*\.ts$/] } }
 const LOADERS = {
   // Node's own loader is faster, and so is the code that it loads: Vite turns each use of an import into a getter's call.
   shared: { isolate: false, experimental: { viteModuleRunner: false, nodeLoader: false } },
-  transformed: { isolate: false, server },
+  transformed: { isolate: false, server, setupFiles: ['./tests/helpers/reset-modules.ts'] },
   isolated: { server },
   'own engine': { experimental: { viteModuleRunner: false } },
 }
@@ -61,7 +64,7 @@ export default defineConfig({
   resolve: { alias: [{ find: /^kubefold$/, replacement: fromRoot('engine/index.ts') }] },
   test: {
     projects: projects(),
-    setupFiles: ['./tests/helpers/load-esbuild.ts'],
+    setupFiles: ['./tests/helpers/load-esbuild.ts', './tests/helpers/keep-v8-flags.ts'],
     env: {
       // Tests must not see what the developer has fetched.
       KUBEFOLD_CACHE: fromRoot('dist/empty-cache'),
@@ -72,7 +75,7 @@ export default defineConfig({
     hookTimeout: 180_000,
     // By default, vitest leaves one core free, which is half of a small machine.
     maxWorkers: availableParallelism(),
-    execArgv: GARBAGE_COLLECTION,
+    execArgv: V8_FLAGS,
     // Transforming the engine takes longer than most test files do.
     fsModuleCache: true,
     sequence: { sequencer: LongestFirst },

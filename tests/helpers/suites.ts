@@ -13,35 +13,38 @@ export const OWN_ENGINE = [
   'tests/world/parts.long.test.ts',
 ]
 
-/** These replace other modules or globals. All other files share their modules, because importing the engine takes longer than most of them do. */
+/** These replace other modules. All other files share the engine, because importing the engine takes longer than most of them do. */
 export const ISOLATED = [
   'cli/parallel/large-input.long.test.ts',
   'cli/merge.long.test.ts',
   'cli/parallel/pool.long.test.ts',
-  'lessons/site/base-path.long.test.ts',
-  'lessons/site/features/drills/progress.long.test.ts',
   'lessons/site/features/map/exam-topic.long.test.ts',
-  'lessons/site/features/progress/moved-tasks.long.test.ts',
-  'lessons/site/features/practice/practice.long.test.ts',
-  'lessons/site/features/project/stored-files.long.test.ts',
-  'lessons/site/features/submission/collect.long.test.ts',
   'lessons/site/session/worker/stored-states.long.test.ts',
-  'tests/compatibility/browser-storage.long.test.ts',
-  'tests/compatibility/promise-submission.long.test.ts',
-  'tests/compatibility/stores.long.test.ts',
 ]
 
-/** These use `import.meta.glob`, or import JSX or the package by its name, which only Vite resolves. */
+/**
+ * Vite loads these, and gives each its own copy of every module outside the engine. Some need that because they replace a global that a
+ * module reads. The others use `import.meta.glob`, or import JSX or the package by its name, which only Vite resolves.
+ */
 export const TRANSFORMED = [
   'cli/explore/module.long.test.ts',
   'exercises/versions.course.test.ts',
   'lessons/gallery/gallery.course.test.ts',
+  'lessons/site/base-path.long.test.ts',
+  'lessons/site/features/drills/progress.long.test.ts',
+  'lessons/site/features/figures/diagrams/pipeline-and-store.long.test.ts',
   'lessons/site/features/figures/run/drawn-pictures.course.test.ts',
   'lessons/site/features/figures/view/text-twin.long.test.ts',
+  'lessons/site/features/practice/practice.long.test.ts',
+  'lessons/site/features/progress/moved-tasks.long.test.ts',
+  'lessons/site/features/project/stored-files.long.test.ts',
+  'lessons/site/features/submission/collect.long.test.ts',
   'lessons/site/session/stage.long.test.ts',
-  'lessons/site/features/figures/diagrams/pipeline-and-store.long.test.ts',
   'lessons/site/workspace/control-names.test.ts',
+  'tests/compatibility/browser-storage.long.test.ts',
+  'tests/compatibility/promise-submission.long.test.ts',
   'tests/compatibility/scenes.course.test.ts',
+  'tests/compatibility/stores.long.test.ts',
   'tests/compatibility/submission.course.test.ts',
   'tests/library-reference/library-docs.long.test.ts',
 ]

@@ -2,6 +2,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
+import { V8_FLAGS } from '../helpers/v8-flags.ts'
 import type { Job, Result } from './parts.ts'
 
 interface Reply {
@@ -11,9 +12,6 @@ interface Reply {
 
 /** The slowest parts start first, so that the processes finish at about the same time. */
 const SLOWEST_FIRST = ['objects', 'controllers', 'kubectl', 'node', 'scheduler', 'api', 'network']
-
-/** Replays allocate many short-lived objects, so a large young generation saves time in the garbage collector. */
-const NODE_FLAGS = ['--max-semi-space-size=64']
 
 const runIn = (worker: ChildProcess, job: Job): Promise<Reply> =>
   new Promise((resolve, reject) => {
@@ -32,7 +30,7 @@ export async function runJobs(jobs: readonly Job[]): Promise<readonly Result[]> 
   const queue = jobs.toSorted((one, other) => SLOWEST_FIRST.indexOf(one.part) - SLOWEST_FIRST.indexOf(other.part))
   const replies = new Map<Job, Reply>()
   const workers = Array.from({ length: Math.min(availableParallelism(), jobs.length) }, () =>
-    fork(join(import.meta.dirname, 'worker.ts'), { execArgv: [...NODE_FLAGS, ...process.execArgv] }),
+    fork(join(import.meta.dirname, 'worker.ts'), { execArgv: [...V8_FLAGS, ...process.execArgv] }),
   )
   async function work(worker: ChildProcess): Promise<void> {
     for (let job = queue.shift(); job; job = queue.shift()) {
