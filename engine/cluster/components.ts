@@ -24,6 +24,7 @@ import { LAZY_ROUTES } from './lazy-routes.ts'
 import { requestsKubelet } from './node-annotation.ts'
 import { newClusterContext } from './routes.ts'
 import { sendAs } from './send.ts'
+import { steeringHooks } from './steered-scheduler.ts'
 import {
   machineOf,
   sharedInformerOf,
@@ -45,7 +46,10 @@ export function onSchedulerFact(world: World, fact: SchedulerFact | ClientFact):
   if (world.scheduler.configuration) return configuredSchedulerModule().onConfiguredScheduler(world, fact)
   const at = simulationContextOf(world)
   const view = viewOf(sharedInformerOf(world, 'kube-scheduler').seen, at)
-  const result = scheduler(world.scheduler, fact, { now: at.now, draw: at.draw, view })
+  const { steering } = world.scheduler
+  const context = { now: at.now, draw: at.draw, view }
+  const steered = steering && { ...context, hooks: steeringHooks(world, steering) }
+  const result = scheduler(world.scheduler, fact, steered ?? context)
   return applyEffects(LAZY_ROUTES, { ...world, scheduler: result[0] }, 'kube-scheduler', result[1])
 }
 

@@ -23,9 +23,19 @@ export interface Eviction {
   readonly node: string
 }
 
+/** Sends the Pods of some workloads to the first of `nodes` that may take them. See `cluster/steered-scheduler.ts`. */
+export interface Steering {
+  /** Their titles, such as `Deployment default/web`. */
+  readonly workloads: readonly string[]
+  readonly nodes: readonly string[]
+  /** The preferences that a Pod states itself come first. */
+  readonly followsPreferences: boolean
+}
+
 export interface Scheduler {
   /** Absent if the scheduler uses the defaults. */
   readonly configuration?: Configuration
+  readonly steering?: Steering
   readonly snapshot: Snapshot
   readonly services: Services
   readonly queue: Queue

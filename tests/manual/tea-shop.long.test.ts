@@ -129,14 +129,14 @@ spec:
   expect:
   - always: pods.labelled('app=web').ready().size() >= 1`
 
-test('a web server stays ready when the node of the other one crashes', { timeout: 300_000 }, async () => {
+test('only chance keeps a web server ready when the node of the other one crashes', { timeout: 300_000 }, async () => {
   const steps = [
     COPY,
     file('save', 'crash.yaml', NODE_CRASH),
-    run(
-      'kubefold check crash.yaml',
-      "Check crash: 1 held; 4 runs.\n  ✓ held: always pods.labelled('app=web').ready().size() >= 1",
-    ),
+    {
+      ...run('kubefold check crash.yaml', 'Check crash: 1 undecided; 4 runs.', 'spread over nodes only by chance'),
+      exitCode: 4,
+    },
   ]
   expect(await failuresOf(steps)).toEqual([])
 })

@@ -461,9 +461,11 @@ describe('counterexamples', () => {
   })
 })
 
-test('three healthy replicas survive every kind of fault', () => {
+test('three healthy replicas on different nodes survive every kind of fault', () => {
+  const constraint = `{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor, labelSelector: {matchLabels: {app: web}}}`
+  const spread = WEB.replace('spec: {containers', `spec: {topologySpreadConstraints: [${constraint}], containers`)
   const expectations = `expect: [{always: "pods.labelled('app=web').ready().size() >= 1"}, {eventually: ready}, {stable: "answers('web:80')"}]`
-  expect(check(`faults: {}, ${expectations}`)).toMatchObject({ text: '', verdicts: ['held', 'held', 'held'] })
+  expect(check(`faults: {}, ${expectations}`, spread)).toMatchObject({ text: '', verdicts: ['held', 'held', 'held'] })
 })
 
 test('the search and its counterexample are the same without optimisations', () => {

@@ -19,6 +19,7 @@ import {
   type EndedBeforeFaults,
   type UntestedJobs,
 } from './untested-jobs.ts'
+import { describeUntestedSteps, type UntestedSteps } from './untested-steps.ts'
 
 /** The targets that a kind of fault did not hit. `wasInjected`: it hit others. */
 export interface UntriedTargets {
@@ -63,6 +64,7 @@ export type EvidenceGap =
       readonly dependency: CheckProblemText
     }
   | { readonly type: 'unmatched-name'; readonly mismatch: NameMismatch }
+  | { readonly type: 'untested-steps'; readonly steps: UntestedSteps }
   | UntestedJobs
   | EndedBeforeFaults
   | { readonly type: 'never-true'; readonly form: 'when' | 'sometimes'; readonly runs: number }
@@ -144,6 +146,8 @@ export function inconclusiveReason(cause: InconclusiveCause): CheckProblemText {
     case 'cronjob-not-due':
     case 'job-not-ended':
       return describeUntestedJobs(cause)
+    case 'untested-steps':
+      return describeUntestedSteps(cause.steps)
     case 'ended-before-faults':
       return describeEndedBeforeFaults(cause)
     case 'generation-gap':

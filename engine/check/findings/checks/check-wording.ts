@@ -63,33 +63,8 @@ export function sparedSingletonCaveat([first, ...others]: readonly string[]): st
 export const installationCaveat = (at: Millis): string =>
   `but only once the manifests were ready: it was violated ${formatDuration(at)} into the first installation. Add "after: installStart" to judge that too`
 
-export type UntestedSteps =
-  | { readonly type: 'false-at-end' | 'untouched-pods' }
-  | { readonly type: 'true-before'; readonly step: string }
-  | { readonly type: 'unfinished-rollout' | 'uncovered-workload' | 'unready-workload'; readonly workload: string }
-
-export function untestedStepsCaveat(gap: UntestedSteps): string {
-  switch (gap.type) {
-    case 'false-at-end':
-      return 'but it was false again at the end of the run: "stable" with a longer "for" requires it to last'
-    case 'true-before':
-      return `but it was also true before the step "${gap.step}", so it does not show that the step worked`
-    case 'uncovered-workload':
-      return `but ${gap.workload} was not ready at the end: "ready" leaves out what a step creates, and rolledOut() does not`
-    case 'unfinished-rollout':
-      return `but ${gap.workload} still had its old Pods at the end of the run, so its rollout did not finish`
-    case 'unready-workload':
-      return `but ${gap.workload} was not ready at the end of the run`
-    case 'untouched-pods':
-      return 'but the steps did not replace or restart any of the Pods that it is about'
-  }
-}
-
 export const assumedSuccessCaveat = (image: string): string =>
   `but the programs of ${image} were assumed to succeed at once: describe them in an image rule with "startup" or "exitCode"`
-
-export const TERMINATING_PODS_CAVEAT =
-  "but only thanks to terminating Pods, which are still Ready: a Deployment's status.readyReplicas leaves them out"
 
 export const TIMED_OUT_CAVEAT = 'it timed out in at least one run, which mayFail allows'
 

@@ -4,6 +4,7 @@ import { type CheckProblemText, checkProblemText } from '../../../conditions/pro
 import { suggestionFix } from '../../../std/did-you-mean.ts'
 import { formatDuration } from '../../../std/duration.ts'
 import type { Millis } from '../../../std/time.ts'
+import { describeUnmodelled, type ProgramGap } from './unmodelled.ts'
 
 interface CommandTranscript {
   readonly script: string
@@ -35,7 +36,9 @@ export type StepCause =
   | MissingFaultTarget
   | { readonly type: 'upgrade-unfinished'; readonly failure: string; readonly isEvictionRefused: boolean }
   | (StepTranscript & { readonly type: 'command-failed'; readonly exitCode: number })
-  | (StepTranscript & { readonly type: 'command-not-modelled' | 'selector-matched-nothing' })
+  | (StepTranscript & { readonly type: 'selector-matched-nothing' })
+  /** `gap` is set if it is not the script that needs it, but a container for which the script waits. */
+  | (StepTranscript & { readonly type: 'command-not-modelled'; readonly gap?: ProgramGap })
   | (StepTranscript & { readonly type: 'failed-without-refusal' | 'command-mistaken' })
   | (StepTranscript & UnrelatedRefusal)
   | (StepTranscript & {
@@ -70,7 +73,7 @@ function transcriptLines({ script, output }: CommandTranscript): readonly string
   return [`$ ${first}`, ...continued.map((line) => `> ${line}`), ...[...new Set(output)].slice(-MAX_OUTPUT_LINES)]
 }
 
-const checkStepTitle = ({ stepName, stepNumber }: StepTranscript): string =>
+export const checkStepTitle = ({ stepName, stepNumber }: Pick<StepTranscript, 'stepName' | 'stepNumber'>): string =>
   stepName === undefined ? `step ${stepNumber}` : `step "${stepName}"`
 
 export const toleratedFailureText = (step: StepTranscript, error: string): string =>
@@ -145,8 +148,11 @@ export function describeStepCause(cause: StepCause): CheckProblemText {
         `${checkStepTitle(cause)} was refused only because kubectl reads the object first: RBAC allows its user to ${cause.verb} ${cause.resource}`,
         'Remove that permission, because another client can use it without the read.',
       )
-    case 'command-not-modelled':
+    case 'command-not-modelled': {
+      const gap = cause.gap && describeUnmodelled(cause.gap)
+      if (gap) return text(`${checkStepTitle(cause)} failed after ${gap.message}`, gap.fix!)
       return text(`${checkStepTitle(cause)} uses something that is not modelled`, 'Rewrite the step without it.')
+    }
     case 'selector-matched-nothing':
       return text(
         `the selector of ${checkStepTitle(cause)} matched nothing`,

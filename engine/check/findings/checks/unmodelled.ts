@@ -3,6 +3,15 @@
 import { type CheckProblemText, checkProblemText } from '../../../conditions/problems/problem-text.ts'
 import { describeUnknownInput, type UnknownInput } from '../../../conditions/problems/unknown-input.ts'
 import { type Limit, limitMessage } from '../../../std/budget.ts'
+import { formatDuration } from '../../../std/duration.ts'
+import type { Millis } from '../../../std/time.ts'
+
+/** A container, probe or hook of the workload needed something that kubefold lacks. `notice` says what. */
+export interface ProgramGap {
+  readonly type: 'unmodelled-program'
+  readonly workload: string
+  readonly notice: string
+}
 
 /** `object` is a title: `Certificate shop/web`. */
 export type UnmodelledDependency =
@@ -11,6 +20,12 @@ export type UnmodelledDependency =
   | { readonly type: 'endless-run'; readonly limit: Limit }
   /** `judge` is a policy engine, or the name of a webhook. */
   | { readonly type: 'external-admission'; readonly judge: string }
+  | ProgramGap
+  | { readonly type: 'terminating-pods' }
+  | { readonly type: 'spared-pod'; readonly workload: string }
+  | { readonly type: 'uncovered-state'; readonly omission: string }
+  | { readonly type: 'duration-ends-early' | 'met-too-early'; readonly workload: string }
+  | { readonly type: 'lasting-old-pods'; readonly workload: string; readonly wait: Millis }
   | TrafficDependency
   | UnknownInput
 
@@ -45,6 +60,41 @@ export function describeUnmodelled(dependency: UnmodelledDependency): CheckProbl
         `two Pods used the ReadWriteOnce claim ${dependency.claim} at once, which worked only because the assumed StorageClass keeps them on one node`,
         'Let one Pod use the claim at a time, as with one replica and `strategy: {type: Recreate}`. Or add your default StorageClass to the manifests. If its volumes are local to a node, `addOns: [local-path-storage]` says so.',
         ['With a cloud disk, a second Pod on another node cannot attach the volume (Multi-Attach error).'],
+      )
+    case 'unmodelled-program':
+      return checkProblemText(
+        `a command of ${dependency.workload} could not run, because ${dependency.notice}`,
+        'Give its image a rule under "images", so that a stand-in takes the place of the program.',
+      )
+    case 'duration-ends-early':
+      return checkProblemText(
+        `the "duration" ended while old Pods of ${dependency.workload} were still running, and it was violated before they had all stopped`,
+        'Remove "duration", so that the run waits for them and shows the violation.',
+      )
+    case 'met-too-early':
+      return checkProblemText(
+        `it was true while old Pods of ${dependency.workload} were still running, and false once they had stopped`,
+        'Use "always", so that the run waits for them and shows the failed requests.',
+      )
+    case 'lasting-old-pods':
+      return checkProblemText(
+        `old Pods of ${dependency.workload} were still running after the run had waited ${formatDuration(dependency.wait)} for them, so their end was not tested`,
+        'Lower terminationGracePeriodSeconds, or let the program exit after SIGTERM.',
+      )
+    case 'terminating-pods':
+      return checkProblemText(
+        'it was true only thanks to terminating Pods, which are still Ready although no Service sends them requests',
+        "Leave out the Pods that have a metadata.deletionTimestamp, as a Deployment's status.readyReplicas does.",
+      )
+    case 'spared-pod':
+      return checkProblemText(
+        `the autoscaler removed a node, and spared the only Pod of ${dependency.workload} only by chance`,
+        'Add a second replica with a PodDisruptionBudget, or the annotation `cluster-autoscaler.kubernetes.io/safe-to-evict: "false"`.',
+      )
+    case 'uncovered-state':
+      return checkProblemText(
+        `no run had ${dependency.omission}, for which it would fail`,
+        'Add a step that brings this about, or leave it out of the condition.',
       )
     case 'endless-run':
       return checkProblemText(

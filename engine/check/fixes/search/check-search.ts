@@ -137,7 +137,10 @@ function judgeOf({ before, seed: firstSeed, simulate, whyUntested, onBest }: Che
     counterexample = result.counterexample ?? counterexample
     const problems = problemsOfCheck(result)
     const added: readonly Problem[] = isBroken(result) ? [] : newProblems(problems, known)
-    if (added[0]) obstacles.add(`the remedies bring a new problem: ${problemText(added[0])}`)
+    // If the remedies take away the effect of a step, that says more than the inconclusive verdict which follows from it.
+    const lostEffect =
+      added[0] && result.findings.some(({ isInconclusive }) => isInconclusive) && whyUntested?.(changesOf(set))
+    if (added[0]) obstacles.add(lostEffect || `the remedies bring a new problem: ${problemText(added[0])}`)
     return added.length === 0 && !problems.some(({ isFailure }) => isFailure) ? result : undefined
   }
   const judge = (set: RemedySet): CheckResult | undefined => {

@@ -15,7 +15,7 @@ import { combineListeners } from '../run/listeners.ts'
 import { workloadOfPod } from '../run/pod-workload.ts'
 import { awaitEffectOfFaults, runOnce } from '../run/run.ts'
 import { worldDuringRun } from '../run/world-at.ts'
-import { luckyPlacementOf } from '../verdicts/evidence/lucky-placement.ts'
+import { tryOtherPlacements } from '../verdicts/evidence/placement-trials.ts'
 import type { TrialRun } from './fair-trial.ts'
 import { watchEffects } from './step-effects.ts'
 
@@ -111,7 +111,11 @@ function replaySteps(setting: ReplaySetting, failed: CheckRun, steps: readonly S
   if (run.violation || run.injected.length < failed.injected.length) return { type: 'unknown', effects }
   const { expectation } = failed.violation!.monitor
   // The same run fails if the scheduler puts the replicas together, and nothing keeps it from that.
-  if (check.lostDomain && luckyPlacementOf(run, expectation)?.isDecisive) return { type: 'failed', effects }
+  if (
+    check.forEachDomain &&
+    tryOtherPlacements({ ...run, check: { ...check, faults: undefined } }, true).get(expectation)?.isDecisive
+  )
+    return { type: 'failed', effects }
   const violated = check.expect.indexOf(expectation)
   const hasHeld = verdicts.judge(run, check.alreadyBroken ?? [])[violated]?.verdict === 'held'
   return { type: hasHeld ? 'passed' : 'unknown', effects }

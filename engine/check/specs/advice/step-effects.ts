@@ -32,12 +32,16 @@ const disruptionsOf = (world: World, names: readonly string[]): readonly StepEff
     .filter((pod) => names.includes(keyOf(pod)) || names.includes(pod.spec.nodeName ?? ''))
     .map((pod) => ({ type: 'disrupts', object: workloadOfPod(world, pod) }))
 
-const repelsPods = ({ before, after }: LoggedChange): boolean =>
+export const repelsPods = ({ before, after }: LoggedChange): boolean =>
   after === undefined ||
   (jsonAtPath(after, 'spec', 'unschedulable') === true && !jsonAtPath(before, 'spec', 'unschedulable')) ||
   jsonListAt(after, 'spec', 'taints').length > jsonListAt(before, 'spec', 'taints').length
 
-const contentOf = ({ metadata, ...content }: KubeObject): object => ({
+/** Helm writes the record of a release even if the release changes nothing. */
+export const isReleaseRecord = ({ before, after }: LoggedChange): boolean =>
+  (after ?? before)!.metadata.labels?.owner === 'helm'
+
+export const contentOf = ({ metadata, ...content }: KubeObject): object => ({
   ...withoutKey(jsonMapAt(content), 'status'),
   labels: metadata.labels,
   annotations: withoutKey(jsonMapAt(metadata, 'annotations'), LAST_APPLIED_ANNOTATION),
@@ -59,8 +63,7 @@ function effectsOfWrite(write: LoggedChange, step: number, world: World, start: 
   const { resource, key, before, after } = write
   if (resource === 'nodes') return repelsPods(write) ? disruptionsOf(world, [key]) : []
   if (resource === 'pods' && before) return disruptionsOf(world, [key])
-  // Helm writes the record of a release even if the release changes nothing.
-  if ((after ?? before)!.metadata.labels?.owner === 'helm') return []
+  if (isReleaseRecord(write)) return []
   if (!before || !after) return [{ type: after ? 'creates' : 'deletes', object: (after ?? before)!.kind, step }]
   const types = typesOfUpdate(before, after, getObject(start.server.store, resource, key))
   return types.map((type) => ({ type, object: workloadOfObject(world, after), step }))

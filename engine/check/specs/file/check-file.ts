@@ -180,8 +180,8 @@ export interface CheckFile {
   readonly waitingTime?: Millis
   /** The titles of the values that the steps with `forEach` have been given. */
   readonly values?: readonly string[]
-  /** What a fault with `forEach` takes away, once its step has a value. */
-  readonly lostDomain?: 'zone' | 'node' | undefined
+  /** Set if the steps have been given a zone or a node, and each of the others gets its turn too. */
+  readonly forEachDomain?: 'zone' | 'node' | undefined
   /** The expectations that have their counterexample, and which the runs no longer judge. */
   readonly alreadyBroken?: readonly Expectation[]
 }
@@ -230,9 +230,6 @@ export function conditionsOf(expectation: Property): readonly CelCondition[] {
   if (!('condition' in expectation)) return []
   return expectation.is === 'when' ? [expectation.condition, expectation.consequence] : [expectation.condition]
 }
-
-/** They take all Pods of a node away at once. A drain does not, if a PodDisruptionBudget forbids it. */
-export const NODE_LOSSES: readonly FaultKind[] = ['NodeCrash', 'NodeIsolation', 'NetworkPartition', 'SpotReclaim']
 
 /** Whether a step or the search may inject this kind of fault. */
 export const injectsFault = ({ steps, faults }: CheckFile, kind: FaultKind): boolean =>

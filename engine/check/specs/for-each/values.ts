@@ -17,7 +17,6 @@ import { shellWord } from '../../../std/shell-word.ts'
 import type { DeployedCluster } from '../../deploy/cluster/deploy.ts'
 import { isBuiltIn } from '../../model/identity.ts'
 import type { CheckFile, ForEachSubject, Step, StepFault } from '../file/check-file.ts'
-import { NODE_LOSSES } from '../file/check-file.ts'
 import { podsOfTitledWorkload } from '../run/step-faults.ts'
 
 export interface StepValue {
@@ -83,15 +82,13 @@ function stepWithValue({ forEach: _, ...step }: Step, { variables, targetOf }: S
   return 'run' in step ? { ...step, run: `export ${assignments.join(' ')}; ${step.run}` } : step
 }
 
-const lostDomainOf = ({ steps }: CheckFile): CheckFile['lostDomain'] =>
-  (['zone', 'node'] as const).find((domain) =>
-    steps.some((step) => step.forEach === domain && 'fault' in step && NODE_LOSSES.includes(step.fault)),
-  )
+const forEachDomainOf = ({ steps }: CheckFile): CheckFile['forEachDomain'] =>
+  (['zone', 'node'] as const).find((domain) => steps.some((step) => step.forEach === domain))
 
 export const checkWithValues = (check: CheckFile, values: readonly StepValue[]): CheckFile => ({
   ...check,
   values: values.map(({ title }) => title),
-  lostDomain: lostDomainOf(check),
+  forEachDomain: forEachDomainOf(check),
   steps: check.steps.map((step) => {
     const value = values.find(({ subject }) => subject === step.forEach)
     return value ? stepWithValue(step, value) : step

@@ -9,7 +9,7 @@ import type { Fault } from '../../../search/faults/catalogue.ts'
 import type { Timed } from '../../../search/plan.ts'
 import type { Run } from '../../../search/runner.ts'
 import type { Millis } from '../../../std/time.ts'
-import type { UnmodelledDependency } from '../../findings/checks/unmodelled.ts'
+import type { ProgramGap, UnmodelledDependency } from '../../findings/checks/unmodelled.ts'
 import type { ToleratedFailure } from '../../model/check-result.ts'
 import type { ViolationExplanation } from '../explain/explanation.ts'
 import type { CheckFile, CommandStep, Step, WaitStep } from '../file/check-file.ts'
@@ -17,6 +17,7 @@ import type { CapacityGuesses } from '../traffic/guessed-overload.ts'
 import type { ExpectationMonitor } from './expectations.ts'
 import type { Disturbance } from './freshness.ts'
 import type { OverloadEvent, OverloadEvents } from './overload.ts'
+import type { PerformedStep } from './performed-steps.ts'
 import type { Races } from './races.ts'
 import type { StepProblem } from './step-problem.ts'
 import type { UnknownEffects } from './unknown-effects.ts'
@@ -95,6 +96,8 @@ export interface CheckRun extends Run {
   readonly actions: UserAction[]
   /** The faults and start-up times of the search that took effect, with their targets. */
   readonly injected: Step[]
+  /** The Check's own steps that have begun, apart from its waits. */
+  performed: readonly PerformedStep[]
   readonly problems: StepProblem[]
   toleratedFailures?: readonly ToleratedFailure[]
   /** Commands run one after another. */
@@ -126,6 +129,8 @@ export interface CheckRun extends Run {
   /** The first overload of a server that rests on a guess. */
   guessedOverload?: UnmodelledDependency | undefined
   unknownEffects: UnknownEffects
+  /** The containers that have failed at a command which kubefold does not model, one for each workload. */
+  programGaps?: readonly ProgramGap[]
   /** By the title of a workload, a ReadWriteOnce claim that its Pods could share only thanks to the assumed storage. */
   sharedClaims?: ReadonlyMap<string, string>
   /** Set if the Check has traffic. */

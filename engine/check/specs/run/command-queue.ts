@@ -25,12 +25,25 @@ import {
 import { beginDisturbance, recordStepStart, restartReaction } from './disturbances.ts'
 import { finishOptionalStep, finishRefusedStep } from './failing-step.ts'
 import { startExpectationsAt } from './monitors.ts'
+import { recordOutput, recordPerformedStep } from './performed-steps.ts'
+import { programGapBehindScript } from './program-gaps.ts'
 import { withoutScriptLog, withScriptLog } from './script-log.ts'
+import type { StepProblem } from './step-problem.ts'
 
 /** Records the fact for the link that replays the run. */
 export function performAction(run: CheckRun, fact: Fact): void {
   run.actions.push({ at: run.world.now, factCount: run.world.factCount, fact })
   perform(run, fact)
+}
+
+/** A command may fail only because an earlier step, or a container that it waits for, needed something that is not modelled. */
+export function addProblem(run: CheckRun, problem: StepProblem): void {
+  const { kind, path, cause } = problem
+  const hasFailed = kind === 'failed' && cause.type === 'command-failed'
+  const gap = hasFailed && programGapBehindScript(run, cause.script)
+  const followsGap = hasFailed && run.problems.some((earlier) => earlier.cause.type === 'command-not-modelled')
+  if (gap) run.problems.push({ kind: 'unmodelled', path, cause: { ...cause, type: 'command-not-modelled', gap } })
+  else run.problems.push(followsGap ? { ...problem, kind: 'unmodelled' } : problem)
 }
 
 function finishCommand(run: CheckRun, step: CommandStep, outputStart: number): void {
@@ -46,7 +59,8 @@ function finishCommand(run: CheckRun, step: CommandStep, outputStart: number): v
     hasEmptySelection,
     noticesSince(run.world, outputStart),
   )
-  if (problem) run.problems.push(problem)
+  recordOutput(run, output)
+  if (problem) addProblem(run, problem)
   else if (step.refusal) finishRefusedStep(run, step, step.refusal, output)
   else if (step.mayFail) finishOptionalStep(run, step, output)
   if (expectsFailure(step)) run.world = withoutScriptLog(run.world)
@@ -68,6 +82,7 @@ export function runCommands(run: CheckRun): void {
     if (!next) return
     if (next.step) {
       recordStepStart(run, next.step)
+      recordPerformedStep(run, next.step)
       beginDisturbance(run)
       run.listener.onStep?.(next.step, run.world.now)
     }

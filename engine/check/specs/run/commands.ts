@@ -19,6 +19,7 @@ import { isRunning } from '../../../shell/interpreter/tasks.ts'
 import { parseScript } from '../../../shell/parse.ts'
 import { MAIN_TASK } from '../../../shell/state.ts'
 import { isRefusal, type Notice } from '../../../std/notice.ts'
+import { similarName } from '../../../std/similar-name.ts'
 import { lastKey, sortedEntries } from '../../../std/sorted.ts'
 import { type Millis, minutes } from '../../../std/time.ts'
 import type { StepCause, StepTranscript } from '../../findings/checks/step-cause.ts'
@@ -80,12 +81,18 @@ const failedCommand = (step: CommandStep, exitCode: number, output: readonly str
   cause: { type: 'command-failed', exitCode, ...transcriptOfStep(step, output) },
 })
 
-/** The first step with a background job that failed. */
-export function failedJob(steps: readonly Step[], output: readonly string[]): StepProblem | undefined {
+/** The first step with a background job that failed. `output` and `notices` are those of the whole run. */
+export function failedJob(
+  steps: readonly Step[],
+  output: readonly string[],
+  notices: readonly Notice[] = [],
+): StepProblem | undefined {
   const job = firstFailedJob(output)
   if (!job) return undefined
   const step = steps.find((candidate) => job.label.endsWith(stepId(candidate)))
-  return step && 'run' in step ? failedCommand(step, job.exitCode, job.outputBefore) : undefined
+  return step && 'run' in step
+    ? finishedCommandProblem(step, job.exitCode, job.outputBefore, false, notices)
+    : undefined
 }
 
 /**
@@ -118,6 +125,16 @@ export function selectedNothing({ run }: CommandStep, output: readonly string[],
   return reportsNoResources(output) ? hasCountRisen || isIgnored : hasCountRisen && !OPTIONAL_SELECTION.test(run)
 }
 
+export const COMMAND_NOT_FOUND = 127
+
+const COMMON_COMMANDS = ['kubectl', 'helm', 'kustomize', 'sleep', 'echo', 'curl', 'grep', 'test']
+
+/** The user's machine may have any program, such as `pg_dump`. A slip such as `kubctl` is a mistake in the Check. */
+function lacksProgram(output: readonly string[]): boolean {
+  const name = /([^\s:]+): command not found/.exec(output.join('\n'))?.[1]
+  return name !== undefined && !similarName(name, COMMON_COMMANDS)
+}
+
 /** The problem of a step whose script has just ended. */
 export function finishedCommandProblem(
   step: CommandStep,
@@ -128,8 +145,10 @@ export function finishedCommandProblem(
 ): StepProblem | undefined {
   const { path } = step
   const transcript = transcriptOfStep(step, output)
-  if (notices.some(isRefusal)) {
-    const kind = exitCode === 0 || expectsFailure(step) ? 'skipped' : 'unmodelled'
+  if (notices.some(isRefusal) || (exitCode === COMMAND_NOT_FOUND && lacksProgram(output))) {
+    // A pipe also hides the exit code, but its author still needs what the command does.
+    const isTolerated = expectsFailure(step) || (exitCode === 0 && step.run.includes('||'))
+    const kind = isTolerated ? 'skipped' : 'unmodelled'
     return { kind, path, cause: { type: 'command-not-modelled', ...transcript } }
   }
   if (step.mayFail) return undefined

@@ -48,8 +48,8 @@ export interface ExpectationMonitor extends Monitor {
   provisionalItems?: readonly string[]
   /** Set only in the run whose objects the verdict counts. */
   sightings?: Sightings
-  /** Set only in that run too. */
-  neededTerminatingPods?: boolean
+  /** The value of its condition in the last state that it saw. */
+  lastValue?: ConditionValue
   /** The first thing that a condition depended on and that is not simulated. */
   unmodelled?: UnmodelledDependency
   /** The first guess that a condition rested on. Unlike `unmodelled`, it excuses no violation. */
@@ -90,10 +90,11 @@ function evaluateMonitored(monitor: ExpectationMonitor, condition: CelCondition,
   const evaluation = condition.evaluate(snapshot)
   if (evaluation.unmodelled) monitor.unmodelled ??= evaluation.unmodelled
   if (evaluation.unconfirmed) monitor.unconfirmed ??= evaluation.unconfirmed
-  if (monitor.sightings && monitor.sightings.lastValues.get(condition) !== evaluation) {
+  if (monitor.sightings && monitor.sightings.lastValues.get(condition) !== evaluation)
     addSightings(monitor.sightings, condition, evaluation, snapshot)
-    monitor.neededTerminatingPods ||= needsTerminatingPods(monitor.expectation, snapshot)
-  }
+  if (!monitor.unconfirmed && monitor.lastValue !== evaluation && needsTerminatingPods(monitor.expectation, snapshot))
+    monitor.unconfirmed = { type: 'terminating-pods' }
+  monitor.lastValue = evaluation
   return evaluation
 }
 

@@ -16,6 +16,7 @@ import { type ExpectationMonitor, observeExpectation } from './expectations.ts'
 import { provisionalFor } from './freshness.ts'
 import { nextMeasurementOf, withMeasuredPeriod } from './measured-period.ts'
 import { observeClients } from './missing-clients.ts'
+import { programGapBehind } from './program-gaps.ts'
 
 export const snapshotOf = ({ world, initial, trafficPeriod, stepStarts }: CheckRun): Snapshot => ({
   world,
@@ -47,7 +48,8 @@ export function observeAll(run: CheckRun, isSettled = false): void {
     const explanation = observeExpectation(monitor, withMeasuredPeriod(snapshot, monitor), isSettled, run.disturbance)
     if (!explanation) continue
     const guess = run.check.traffic && (run.guessedOverload ?? guessedReplicasIn(snapshot, monitor.expectation))
-    if (guess) monitor.unmodelled ??= guess
+    const doubt = guess ?? programGapBehind(run, monitor.expectation, snapshot)
+    if (doubt) monitor.unmodelled ??= doubt
     // Such a violation proves nothing, and the other expectations need the rest of the run.
     if (monitor.unmodelled) {
       monitor.isAbandoned = true

@@ -12,24 +12,32 @@ import type { Snapshot } from '../../../conditions/functions/objects.ts'
 import type { NameReference } from '../../../conditions/name-reference.ts'
 import { injectionFacts, recoveryFacts } from '../../../search/faults/catalogue.ts'
 import { byTime } from '../../../search/plan.ts'
-import { hasOutdatedStatus } from '../../../search/reaction.ts'
+import { hasOutdatedStatus, REACTION_TIME } from '../../../search/reaction.ts'
 import { advance, type Observer } from '../../../search/runner.ts'
 import { nextDue } from '../../../std/agenda.ts'
 import { memoizeWithDependency } from '../../../std/cache.ts'
 import type { Millis } from '../../../std/time.ts'
-import { type CheckFile, conditionsOf, durationOf, START_POINTS, type Step } from '../file/check-file.ts'
+import {
+  type CheckFile,
+  conditionsOf,
+  durationOf,
+  type Expectation,
+  START_POINTS,
+  type Step,
+} from '../file/check-file.ts'
 import { guessedOverloadIn } from '../traffic/guessed-overload.ts'
 import { awaitCurrentJobs, awaitJobs, awaitsFirstJob } from './await-jobs.ts'
 import type { CheckRun, GeneratedStep, InitialState, RunListener, Scheduled } from './check-run.ts'
 import type { Checkpoints } from './checkpoints.ts'
-import { awaitCommands, performAction, performOrQueue, runCommands } from './command-queue.ts'
-import { failedJob, outputEnd, outputSince } from './commands.ts'
+import { addProblem, awaitCommands, performAction, performOrQueue, runCommands } from './command-queue.ts'
+import { failedJob, noticesSince, outputEnd, outputSince } from './commands.ts'
 import { followReactions, restartReaction } from './disturbances.ts'
 import { type ExpectationMonitor, monitorOf } from './expectations.ts'
 import { advanceSkippingIdleLoops } from './idle-loops.ts'
 import { INSTALLATION_OBSERVER, judgesInstallation, stateBeforeInstall, withOnlyInstallation } from './installation.ts'
 import { effectOfFaultsEnd, judgedUntil } from './last-step.ts'
 import { countWakeUp } from './loop-limit.ts'
+import { withMeasuredPeriod } from './measured-period.ts'
 import { reportMissingClients } from './missing-clients.ts'
 import {
   measureLastRequests,
@@ -41,8 +49,12 @@ import {
   startExpectationsAt,
 } from './monitors.ts'
 import { awaitAutoscaler, awaitNodeUpgrade } from './node-changes.ts'
+import { countsAllFailures, dependsOnOldPods, MAX_WAIT_FOR_OLD_PODS, workloadWithOldPods } from './old-pods.ts'
 import { nextOverloadTime, takeOverloadEvent, trackOverload } from './overload.ts'
+import { recordWrites } from './performed-steps.ts'
+import { observeProgramGaps, reportProgramGaps } from './program-gaps.ts'
 import { copyOfRaces, newRaces, observeRaces } from './races.ts'
+import { satisfiesExpectation } from './satisfaction.ts'
 import { followSchedule, takeNextItem } from './schedule.ts'
 import { observeSharedClaims, reportSharedClaims } from './shared-claims.ts'
 import { observeUnknownEffects, reportUnknownEffects } from './unknown-effects.ts'
@@ -53,6 +65,8 @@ function onFact(run: CheckRun, before: World, fact: Fact): void {
   run.listener.onFact?.(before, world, fact)
   if (check.overload && world.machines !== before.machines) trackOverload(run.overloads, check.overload, world)
   if (world.traffic !== before.traffic) measureTraffic(run)
+  if ('terminal' in fact) recordWrites(run, before)
+  observeProgramGaps(run, before)
   if (run.races) observeRaces(run.races, before, world, fact)
   const guesses = run.initial.capacityGuesses
   if (guesses && world.traffic?.servers !== before.traffic?.servers)
@@ -168,6 +182,7 @@ function newCheckRun(
     monitors: firstMonitorsOf(check, initial),
     actions: [],
     injected: [],
+    performed: [],
     problems: [],
     queue: [],
     overloads: new Map(),
@@ -287,6 +302,56 @@ function awaitReactions(run: CheckRun): void {
   else run.worldAfterReaction = copy.world
 }
 
+/** Returns the workload whose old Pods have not stopped within the longest wait. */
+function advancePastOldPods(run: CheckRun): string | undefined {
+  advance(run, (run.worldAfterReaction ?? run.world).now)
+  const limit = run.world.now + MAX_WAIT_FOR_OLD_PODS
+  let workload: string | undefined
+  do {
+    workload = workloadWithOldPods(run, run.world)
+    // After the last Pod has stopped, this is the time in which its requests fail.
+    advance(run, run.world.now + REACTION_TIME)
+  } while (workload && !run.isStopped && run.world.now < limit)
+  awaitDeadlines(run)
+  return workload
+}
+
+/**
+ * Goes on until the Pods that are being replaced or deleted have stopped. As in `awaitReactions`, a copy goes first. A violation
+ * after the end of a `duration` does not break an expectation, but keeps it from holding.
+ */
+function awaitOldPods(run: CheckRun): void {
+  const { check } = run
+  const isAffected = ({ expectation, isAbandoned }: ExpectationMonitor): boolean =>
+    !isAbandoned && dependsOnOldPods(check, expectation)
+  if (run.isStopped || !run.monitors.some(isAffected)) return
+  const workload = workloadWithOldPods(run, run.worldAfterReaction ?? run.world)
+  if (!workload) return
+  const violated: Expectation[] = []
+  const copy = copyOfRun({
+    ...run,
+    listener: { onViolationAndGoOn: ({ monitor }) => violated.push(monitor.expectation) },
+  })
+  const remaining = advancePastOldPods(copy)
+  if (violated.length > 0 && check.duration === undefined) {
+    advancePastOldPods(run)
+    return
+  }
+  run.worldAfterReaction = copy.world
+  run.monitors.forEach((monitor, index) => {
+    if (!isAffected(monitor)) return
+    const { unmodelled } = copy.monitors[index]!
+    const { expectation } = monitor
+    const lastState = withMeasuredPeriod(snapshotOf(copy), monitor)
+    if (unmodelled) monitor.unconfirmed ??= unmodelled
+    else if (violated.includes(expectation)) monitor.unconfirmed ??= { type: 'duration-ends-early', workload }
+    else if (countsAllFailures(expectation) && !satisfiesExpectation(expectation, lastState))
+      monitor.unconfirmed ??= { type: 'met-too-early', workload }
+    else if (remaining)
+      monitor.unconfirmed ??= { type: 'lasting-old-pods', workload: remaining, wait: MAX_WAIT_FOR_OLD_PODS }
+  })
+}
+
 /**
  * Runs the Check's steps and the added ones. It stops at the first violation. With `checkpoints`, the listener misses
  * the part that is shared with an earlier run.
@@ -318,11 +383,14 @@ export function runOnce(
   awaitJobs(run, postponed)
   awaitDeadlines(run)
   awaitReactions(run)
+  awaitOldPods(run)
+  if (!run.isStopped) reportProgramGaps(run, snapshotOf(run))
   if (!run.isStopped) reportMissingClients(run.monitors, run.world)
   if (!run.isStopped) reportUnknownEffects(run.monitors, run.unknownEffects)
   if (!run.isStopped) reportSharedClaims(run)
-  const job = failedJob(check.steps, outputSince(run.world, outputEnd(initial.world)))
-  if (job) run.problems.push(job)
+  const outputStart = outputEnd(initial.world)
+  const job = failedJob(check.steps, outputSince(run.world, outputStart), noticesSince(run.world, outputStart))
+  if (job) addProblem(run, job)
   return run
 }
 

@@ -21,6 +21,7 @@ import { beginDisturbance, recordStepStart, restartReaction } from './disturbanc
 import { withImageChange } from './image-change.ts'
 import { missingFaultTarget } from './missing-target.ts'
 import { startExpectationsAt } from './monitors.ts'
+import { recordPerformedStep } from './performed-steps.ts'
 import { faultsOfStep } from './step-faults.ts'
 import { holdBackSteps } from './wait.ts'
 
@@ -40,6 +41,7 @@ function injectFault(run: CheckRun, { pick, ...step }: Extract<GeneratedStep, Fa
   if (faults.length === 0) {
     if (step.path && !step.mayFail)
       run.problems.push({ kind: 'no target', path: step.path, cause: missingFaultTarget(run.world, step) })
+    recordPerformedStep(run, step)
     return startExpectationsAt(run, step.name)
   }
   const isGenerated = step.path === undefined
@@ -52,6 +54,7 @@ function injectFault(run: CheckRun, { pick, ...step }: Extract<GeneratedStep, Fa
       postponeGeneratedFaults(run, fault.duration - step.duration)
     }
     if (fault === faults[0]) beginDisturbance(run)
+    recordPerformedStep(run, fault)
     run.listener.onStep?.(fault, run.world.now)
     // The step ends with the repair of its last target.
     const name = fault === faults.at(-1) ? step.name : undefined
@@ -63,6 +66,7 @@ function injectFault(run: CheckRun, { pick, ...step }: Extract<GeneratedStep, Fa
 function changeRate(run: CheckRun, step: Step & RateChange): void {
   const { traffic: name, rate, over } = step
   beginDisturbance(run)
+  recordPerformedStep(run, step)
   run.listener.onStep?.(step, run.world.now)
   run.schedule = byTime([...run.schedule, { at: step.at + over, endOfRamp: step.name }])
   performAction(run, { type: 'traffic/rateChanged', name, rate, over })
@@ -72,6 +76,7 @@ function changeImage(run: CheckRun, step: Step & ImageChange): void {
   run.images = withImageChange(run.images, step)
   if (step.path) beginDisturbance(run)
   else run.injected.push(step)
+  recordPerformedStep(run, step)
   run.listener.onStep?.(step, run.world.now)
   performAction(run, { type: 'images/configured', settings: run.images })
   startExpectationsAt(run, step.name)

@@ -6,7 +6,7 @@ import type { AnsweredRequest } from '../../../cluster/terminal/client-log.ts'
 import { terminalOf, type World, withTerminal } from '../../../cluster/world.ts'
 import { emptySorted, sortedValues } from '../../../std/sorted.ts'
 import { reportsUnreadableInput } from './command-output.ts'
-import { TERMINAL } from './commands.ts'
+import { COMMAND_NOT_FOUND, TERMINAL } from './commands.ts'
 
 /** One invocation of kubectl or helm. */
 export interface ClientCall {
@@ -58,8 +58,6 @@ export function scriptLogOf(world: World): ScriptLog {
   const failures = failedCommands ? sortedValues(failedCommands) : []
   return { calls, failureCodes: failures.filter(({ hasFallback }) => !hasFallback).map(({ code }) => code) }
 }
-
-const COMMAND_NOT_FOUND = 127
 
 /** Only a missing namespace makes the creation of an object fail with 404. */
 const lacksNamespace = ({ method, path, code }: AnsweredRequest): boolean =>

@@ -32,7 +32,7 @@ function asUnready(pod: Pod): Pod {
 }
 
 /** Whether it is an invariant on the readiness of Pods that is satisfied even if these are not ready. */
-export function holdsIfUnready(expectation: Expectation, snapshot: Snapshot, pods: readonly Pod[]): boolean {
+function holdsIfUnready(expectation: Expectation, snapshot: Snapshot, pods: readonly Pod[]): boolean {
   if (!isAboutReadyPods(expectation)) return false
   const { source } = expectation.condition
   const unready = pods.map(asUnready)
@@ -41,9 +41,9 @@ export function holdsIfUnready(expectation: Expectation, snapshot: Snapshot, pod
   )
 }
 
-/** The expectation must be satisfied in this state. */
+/** The expectation must be satisfied in this state. One that speaks of `deletionTimestamp` knows about terminating Pods. */
 export function needsTerminatingPods(expectation: Expectation, snapshot: Snapshot): boolean {
-  if (!isAboutReadyPods(expectation)) return false
+  if (!isAboutReadyPods(expectation) || expectation.text.includes('deletionTimestamp')) return false
   const terminating = allPods(snapshot.world).filter((pod) => isDeleting(pod) && isPodReady(pod))
   return terminating.length > 0 && !holdsIfUnready(expectation, snapshot, terminating)
 }

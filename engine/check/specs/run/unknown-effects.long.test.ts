@@ -104,7 +104,10 @@ test.each([
     steps: `[{fault: NodeCrash, target: ${node}, duration: 3m}]`,
     expect: alwaysYaml("errorRate('shop', '1m') < 0.9"),
   }
-  const manifests = serverYaml('web', { pod: 'nodeSelector: {kubernetes.io/hostname: node-1}' })
+  const apart = '{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}'
+  const manifests = serverYaml('web', {
+    pod: `affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [${apart}]}}`,
+  })
   expect(runTrafficCheck(fields, manifests).verdicts).toEqual([verdict])
 })
 

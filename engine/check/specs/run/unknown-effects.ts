@@ -34,6 +34,11 @@ export const testsApplication = (expectation: Expectation): boolean =>
       readsReady || readsStatus || view === 'requests' || connectionTests.length + trafficQueries.length > 0,
   )
 
+/** Unlike `testsApplication`, it includes a condition that counts Pods or reads their data. */
+export const dependsOnRunningPods = (expectation: Expectation): boolean =>
+  testsApplication(expectation) ||
+  conditionsOf(expectation).some(({ readsCounts, view }) => readsCounts || view !== 'api')
+
 /** For the end of a run without a violation, because a violation stands without those effects. */
 export function reportUnknownEffects(monitors: readonly ExpectationMonitor[], { first }: UnknownEffects): void {
   if (!first) return

@@ -204,7 +204,12 @@ function incompleteRunsOf(context: VerdictContext): readonly IncompleteRuns[] {
   return found
 }
 
-const MISSING_SITUATIONS: readonly UntestedCause['type'][] = ['never-true', 'never-measured', 'never-evaluated']
+const MISSING_SITUATIONS: readonly UntestedCause['type'][] = [
+  'never-true',
+  'never-measured',
+  'never-evaluated',
+  'untested-steps',
+]
 
 interface JudgedExpectation {
   readonly verdict: ExpectationResult

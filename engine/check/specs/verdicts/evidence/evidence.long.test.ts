@@ -40,11 +40,14 @@ test.each([
     'forEach: node',
     `when: "!answers('web:80')", then: "answers('web:80')", within: 70s`,
     '',
-    /^held but.*only by chance/,
+    /^undecided.*only by chance/,
   ],
   ['forEach: node', SURVIVES, required('podAntiAffinity', 'web'), /^held$/],
   ['forEach: node', 'always: runningPods().size() <= 2', '', /^held$/],
-  ['target: app=web', SURVIVES, '', /^held but.*only by chance/],
+  ['target: app=web', SURVIVES, '', /^undecided.*only by chance/],
+  ['target: app=web', SURVIVES, PREFERRED, /^held but.*only by a preference/],
+  ['target: node-1', 'eventually: ready', '', /^held$/],
+  ['target: node-1', `stable: "answers('web:80')", after: deployed, within: 1s, for: 5s`, '', /^held$/],
 ])('after a crash with {%s}, {%s} with {%s} is %s', (target, expectation, pod, verdict) => {
   const fields = { steps: `[{fault: NodeCrash, duration: 90s, ${target}}]`, expect: `[{${expectation}}]` }
   expect(verdictText(fields, serverYaml('web', { pod }))).toMatch(verdict)
@@ -65,11 +68,11 @@ const ANSWERS = `"answers('web:80')"`
 test.each([
   ['kubectl set image deploy/web main=ngnix', `always: ${ANSWERS}`, /^held but Deployment web still had its old Pods/],
   ['kubectl set image deploy/web main=acme/web:2', 'eventually: ready, after: change', /^held$/],
-  ['kubectl create configmap a', 'eventually: rolledOut()', /^held but the steps did not replace/],
+  ['kubectl create configmap a', 'eventually: rolledOut()', /^not reached.*no Pod was replaced/],
   [
     'kubectl create quota a --hard=pods=0; kubectl delete pods --all',
     'eventually: "pods.all(p, ready(p))"',
-    /^held but Deployment web was not ready/,
+    /^not reached Deployment web had no Pods/,
   ],
   [
     'kubectl create job a --image=acme/a:1',
@@ -93,9 +96,15 @@ test.each([
   ['kubectl create quota a --hard=pods=0; kubectl delete pods --all', 'eventually: "!ready"', /^held$/],
   ['kubectl get nodes', `eventually: "${APART}"`, /^undecided/],
   ['kubectl drain node-1 --ignore-daemonsets', `eventually: "${APART}"`, /^undecided/],
-  ['kubectl create configmap a', `eventually: ${ANSWERS}, after: change`, /^held but it was also true before/],
+  ['kubectl create configmap a', `eventually: ${ANSWERS}, after: change`, /^not reached/],
+  [
+    'kubectl create service clusterip a --tcp=80',
+    `eventually: ${ANSWERS}, after: change`,
+    /^held but it was also true before/,
+  ],
   ['kubectl delete deploy/web', 'eventually: ready, after: deployed', /^held but it was false again/],
-  ['kubectl create deploy canary --image=ngnix', 'eventually: ready', /^held but Deployment canary was not ready/],
+  ['kubectl create deploy canary --image=ngnix', 'eventually: ready', /^not reached Deployment canary was not ready/],
+  ['kubectl create deploy canary --image=ngnix', 'always: ready', /^held but Deployment canary was not ready/],
   [
     'kubectl drain node-1 --ignore-daemonsets; kubectl uncordon node-1',
     `eventually: "pods.all(p, p.spec.nodeName != 'node-1')"`,
@@ -175,18 +184,11 @@ test.each([
     cronJob('acme/a:1'),
   ],
   [
-    eachContainer("c.image.startsWith('acme/')"),
-    'a future Pod of CronJob report',
-    cronJob('other/a:1'),
-    cronJob('acme/a:1'),
-  ],
-  [
     "clients('app=web').atMost([])",
     'IPv6',
     admitting("{from: [{ipBlock: {cidr: '::/0'}}]}"),
     admitting('').replace('ingress: []', "egress: [{to: [{ipBlock: {cidr: '::/0'}}]}]"),
   ],
-  ['deployments.all(d, d.spec.replicas >= 2)', 'an autoscaler', autoscaled(1), autoscaled(2)],
   ["!lostData('deploy/web', 'main', '/data')", 'an emptyDir', database('emptyDir: {}'), database(CLAIM)],
   ["!lostData('deploy/web', 'main', '/data')", 'in /tmp/db', database(CLAIM, '/tmp'), database(CLAIM)],
   ["!can('serviceaccount:default/web', 'get', 'secrets')", 'no Pod uses', runningWith('default'), runningWith('web')],
@@ -194,6 +196,20 @@ test.each([
   const fields = { expect: alwaysYaml(condition) }
   expect(verdictText(fields, open)).toMatch(/^held but/)
   expect(verdictText(fields, open)).toContain(words)
+  expect(verdictText(fields, closed)).toBe('held')
+})
+
+test.each([
+  [
+    eachContainer("c.image.startsWith('acme/')"),
+    'a future Pod of CronJob report',
+    cronJob('other/a:1'),
+    cronJob('acme/a:1'),
+  ],
+  ['deployments.all(d, d.spec.replicas >= 2)', 'an autoscaler', autoscaled(1), autoscaled(2)],
+])('always %s is undecided if no run had %s, for which it would fail', (condition, words, open, closed) => {
+  const fields = { expect: alwaysYaml(condition) }
+  expect(verdictText(fields, open)).toMatch(new RegExp(`^undecided.*${words}`))
   expect(verdictText(fields, closed)).toBe('held')
 })
 
@@ -219,7 +235,7 @@ test('a last wait says that a partition has kept old Pods', () => {
 })
 
 test.each([
-  ['kubectl delete pods --all', /^held but only thanks to terminating Pods/],
+  ['kubectl delete pods --all', /^undecided.*only thanks to terminating Pods/],
   ['kubectl rollout restart deploy/web', /^held$/],
 ])('with a preStop hook and %j, two ready Pods are %s', (run, verdict) => {
   const byCondition = "filter(p, p.status.?conditions.orValue([]).exists(c, c.type == 'Ready' && c.status == 'True'))"

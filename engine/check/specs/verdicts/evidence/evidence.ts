@@ -21,13 +21,13 @@ import {
   connectionOnlyCaveat,
   installationCaveat,
   sparedSingletonCaveat,
-  TERMINATING_PODS_CAVEAT,
   TIMED_OUT_CAVEAT,
-  untestedStepsCaveat,
 } from '../../../findings/checks/check-wording.ts'
 import { describeLuckyPlacement } from '../../../findings/checks/lucky-placement.ts'
+import { describeUnmodelled, type UnmodelledDependency } from '../../../findings/checks/unmodelled.ts'
 import { describeUnmodelledSettings } from '../../../findings/checks/unmodelled-setting.ts'
 import { describeUntestedJobs } from '../../../findings/checks/untested-jobs.ts'
+import { stepScopeCaveat } from '../../../findings/checks/untested-steps.ts'
 import { type CheckFile, conditionsOf, type Expectation, trafficQueriesOf } from '../../file/check-file.ts'
 import type { RouteWatch } from '../../routes/watch-routes.ts'
 import type { InitialState } from '../../run/check-run.ts'
@@ -37,12 +37,12 @@ import { latencyCaveat } from '../../traffic/caveats.ts'
 import { assumedSuccessOf } from './assumed-success.ts'
 import { endedBeforeFaults } from './finished-jobs.ts'
 import { luckyPlacementOf } from './lucky-placement.ts'
-import { omissionsOf } from './omissions.ts'
-import { sparedSingletonsOf } from './spared-singletons.ts'
+import { type Omission, omissionsOf } from './omissions.ts'
+import { luckySingletonOf, sparedSingletonsOf } from './spared-singletons.ts'
 import { violationTimeInInstallation } from './unjudged-installation.ts'
 import { leavesUnreached, untestedJobsOf } from './untested-jobs.ts'
 import { untestedStatusOf } from './untested-status.ts'
-import { awaitsMissingFault, untestedStepsOf } from './untested-steps.ts'
+import { awaitsMissingFault, stepScopeOf, untestedStepsOf } from './untested-steps.ts'
 
 export interface FinishedSearch {
   readonly check: CheckFile
@@ -91,8 +91,39 @@ function stalenessOf(search: FinishedSearch, expectation: Expectation): Evidence
   return endedBeforeFaults(search.check, search.initial, search.result, expectation)
 }
 
-function untriedWaysAround({ initial, result }: FinishedSearch, expectation: Expectation): readonly string[] {
-  const final = { ...initial, world: result.finalWorld ?? initial.world }
+const finalStateOf = ({ initial, result }: FinishedSearch): InitialState => ({
+  ...initial,
+  world: result.finalWorld ?? initial.world,
+})
+
+function untestedStepsGapOf(
+  { result: { firstRun } }: FinishedSearch,
+  expectation: Expectation,
+): EvidenceGap | undefined {
+  const steps = firstRun && untestedStepsOf(firstRun, expectation)
+  return steps && { type: 'untested-steps', steps }
+}
+
+/** Finds an expectation that was true for another reason than the one that it claims. */
+function otherReasonOf(
+  { result }: FinishedSearch,
+  expectation: Expectation,
+  omissions: readonly Omission[],
+): UnmodelledDependency | undefined {
+  const { firstRun } = result
+  const untested = omissions.find(({ isUntested }) => isUntested)
+  if (untested) return { type: 'uncovered-state', omission: untested.text }
+  const workload = firstRun && !result.injected.has('NodeDrain') && luckySingletonOf(firstRun, expectation)
+  return workload ? { type: 'spared-pod', workload } : undefined
+}
+
+function untriedWaysAround(
+  search: FinishedSearch,
+  expectation: Expectation,
+  omissions: readonly Omission[],
+): readonly string[] {
+  const { initial, result } = search
+  const final = finalStateOf(search)
   const { deniedAccess = [], createOnlyPolicy } = (result.firstRun && monitorIn(result.firstRun, expectation)) ?? {}
   const missingNamespaces = deniedAccess.flatMap(({ namespace }) =>
     namespace && !getObject(final.world.server.store, 'namespaces', namespace) ? namespace : [],
@@ -103,7 +134,7 @@ function untriedWaysAround({ initial, result }: FinishedSearch, expectation: Exp
   return unique([
     ...conditionsOf(expectation).flatMap((condition) => untriedWaysOf(condition, final)),
     ...deniedAccess.flatMap((access) => untriedWaysOfAccess(access, final)),
-    ...omissionsOf(expectation, final),
+    ...omissions.map(({ text }) => `it does not cover ${text}, for which it would fail`),
     ...(createOnlyPolicy
       ? [`the policy ${createOnlyPolicy} ignores updates, and none was tried: "generate" tries them`]
       : []),
@@ -112,44 +143,47 @@ function untriedWaysAround({ initial, result }: FinishedSearch, expectation: Exp
   ])
 }
 
-function scopeOf(search: FinishedSearch, expectation: Expectation): readonly string[] {
+function scopeOf(search: FinishedSearch, expectation: Expectation, omissions: readonly Omission[]): readonly string[] {
   const { check, initial, result } = search
   const { firstRun, finalWorld = initial.world } = result
   const misleading = result.misleadingReadiness.get(expectation)
   const status = untestedStatusOf(expectation, unique([initial.world, finalWorld]))
   const jobs = untestedJobsOf(search, expectation)
-  const steps = firstRun && untestedStepsOf(firstRun, expectation)
+  const steps = firstRun && stepScopeOf(firstRun, expectation)
   const jobImage = firstRun && assumedSuccessOf(firstRun, expectation)
   const violatedAt = search.isVerdictsOnly ? undefined : violationTimeInInstallation(check, initial, expectation)
   const spared = result.injected.has('NodeDrain') ? [] : sparedSingletonsOf(expectation, initial, finalWorld)
   const remarks = [
     result.timedOut.has(expectation) && TIMED_OUT_CAVEAT,
     misleading && apiViewCaveat(misleading),
-    firstRun && monitorIn(firstRun, expectation)?.neededTerminatingPods && TERMINATING_PODS_CAVEAT,
     status && connectionOnlyCaveat(status),
     jobs && `but ${describeUntestedJobs(jobs).message}`,
     jobImage && assumedSuccessCaveat(jobImage),
-    steps && untestedStepsCaveat(steps),
+    steps && stepScopeCaveat(steps),
     violatedAt !== undefined && installationCaveat(violatedAt),
     latencyCaveat(check, expectation, result.traffic),
     spared.length > 0 && sparedSingletonCaveat(spared),
-    ...untriedWaysAround(search, expectation).map((way) => `but ${way}`),
+    ...untriedWaysAround(search, expectation, omissions).map((way) => `but ${way}`),
   ]
   return remarks.filter((remark) => typeof remark === 'string')
 }
 
 export function evidenceFor(search: FinishedSearch, expectation: Expectation): Evidence {
-  const { result, routes } = search
+  const { check, result, routes } = search
+  const unusable = restingOn(result.unmodelled.get(expectation)) ?? missingSubjectOf(search, expectation)
+  if (unusable) return { gap: unusable }
+  // Luck may also be why a situation did not occur, as when no Pod was in the zone that crashed.
+  const luck = result.firstRun && luckyPlacementOf(result.firstRun, expectation)
   const gap =
-    restingOn(result.unmodelled.get(expectation)) ??
-    missingSubjectOf(search, expectation) ??
+    restingOn(luck?.isDecisive ? describeLuckyPlacement(luck) : undefined) ??
     missingSituationOf(search, expectation) ??
     stalenessOf(search, expectation) ??
-    restingOn(describeUnmodelledSettings(routes?.settingsOf(expectation) ?? []))
+    restingOn(describeUnmodelledSettings(routes?.settingsOf(expectation) ?? [])) ??
+    untestedStepsGapOf(search, expectation)
   if (gap) return { gap }
-  const luck = result.firstRun && luckyPlacementOf(result.firstRun, expectation)
-  if (!luck) return { remarks: scopeOf(search, expectation) }
-  const dependency = describeLuckyPlacement(luck)
-  if (luck.isDecisive) return { gap: { type: 'not-modelled', dependency } }
-  return { remarks: [...scopeOf(search, expectation), `but ${dependency.message}`] }
+  const omissions = omissionsOf(check, expectation, finalStateOf(search))
+  const otherReason = otherReasonOf(search, expectation, omissions)
+  if (otherReason) return { gap: { type: 'not-modelled', dependency: describeUnmodelled(otherReason) } }
+  const remarks = scopeOf(search, expectation, omissions)
+  return { remarks: luck ? [...remarks, `but ${describeLuckyPlacement(luck).message}`] : remarks }
 }

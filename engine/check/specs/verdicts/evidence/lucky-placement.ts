@@ -2,42 +2,28 @@
  * Finds an expectation that held thanks to where the scheduler happened to put the Pods, by trying other placements
  * that their specs allow.
  *
- * This is done if a condition reads where Pods run, or if an `always` or a `never` must survive the loss of each zone
- * or node.
+ * A condition that reads where Pods run is evaluated here with the Pods on other nodes. If steps or faults hit nodes,
+ * `placement-trials.ts` repeats the whole run.
  */
 
 import type { Pod } from '../../../../api/types.generated.ts'
 import { HOSTNAME_LABEL } from '../../../../api/well-known-names.ts'
 import type { World } from '../../../../cluster/world.ts'
-import { isBanOnConnections } from '../../../../conditions/connections/connection-bans.ts'
 import { compileCondition } from '../../../../conditions/expression.ts'
 import { allWorkloads, type Snapshot } from '../../../../conditions/functions/objects.ts'
 import { nodeLabelsOf, workerNodes } from '../../../../search/faults/targets.ts'
-import { groupBy } from '../../../../std/group-by.ts'
+import { memoize } from '../../../../std/cache.ts'
 import { jsonAtPath, jsonEquals } from '../../../../std/json-value.ts'
 import { distinctBy, unique } from '../../../../std/lists.ts'
-import { type Millis, minutes } from '../../../../std/time.ts'
 import type { LuckyPlacement } from '../../../findings/checks/lucky-placement.ts'
-import {
-  type CheckFile,
-  conditionsOf,
-  type Expectation,
-  injectsFault,
-  NODE_LOSSES,
-  START_POINTS,
-} from '../../file/check-file.ts'
+import { type CheckFile, type Expectation, START_POINTS } from '../../file/check-file.ts'
 import type { CheckRun } from '../../run/check-run.ts'
 import { snapshotOf } from '../../run/monitors.ts'
 import { workloadOfPod } from '../../run/pod-workload.ts'
-import { runOnce } from '../../run/run.ts'
 import { requiredConditionOf, type StateExpectation, satisfiesExpectation } from '../../run/satisfaction.ts'
 import { withStoredObjects } from '../../run/stored-objects.ts'
-import { holdsIfUnready } from '../../run/terminating-pods.ts'
-import { podsOfWorkloadsIn } from './involved-pods.ts'
-import { isPlacedByScheduler, placedNear, zoneOfNode } from './other-placements.ts'
-
-const movablePodsOf = (expectation: Expectation, state: Snapshot, final: World): readonly Pod[] =>
-  podsOfWorkloadsIn(expectation, state, final).filter((pod) => isPlacedByScheduler(state.world, pod))
+import { movablePodsOf, placedOn, zoneOfNode } from './other-placements.ts'
+import { tryOtherPlacements, untriedCrowdingOf } from './placement-trials.ts'
 
 /** Nodes that differ only in their names are alike, unless `text` names them. */
 const distinctNodesOf = (world: World, text = ''): readonly string[] =>
@@ -92,13 +78,17 @@ function luckInCondition(run: CheckRun, expectation: Expectation): LuckyPlacemen
   const pods = movablePodsOf(expectation, state, run.world)
   const workloads = unique(pods.map((pod) => workloadOfPod(world, pod)))
   const nodes = workerNodes(world)
+  const near = (node: string): readonly string[] => [
+    node,
+    ...nodes.filter((other) => zoneOfNode(world, other) === zoneOfNode(world, node)),
+  ]
   const targets = [
-    ...distinctNodesOf(world, text).map((node) => () => node),
-    (pod: Pod) => nodes[workloads.indexOf(workloadOfPod(world, pod)) % nodes.length]!,
+    ...distinctNodesOf(world, text).map((node) => () => near(node)),
+    (pod: Pod) => near(nodes[workloads.indexOf(workloadOfPod(world, pod)) % nodes.length]!),
   ]
   for (const isByChance of [true, false]) {
     const placed = targets
-      .map((targetOf) => placedNear(world, pods, targetOf, isByChance))
+      .map((targetOf) => placedOn(world, pods, targetOf, isByChance))
       .find((other) => other && !satisfiesExpectation(claim, withStoredObjects(state, other)))
     if (placed)
       return {
@@ -112,63 +102,12 @@ function luckInCondition(run: CheckRun, expectation: Expectation): LuckyPlacemen
   return undefined
 }
 
-/** After this time, Kubernetes replaces the Pods of a lost node wherever they were. */
-const EVICTION_TIME: Millis = minutes(5)
+const trialsOf = memoize((run: CheckRun) => tryOtherPlacements(run, false))
 
-function needsSurvivors(expectation: Expectation): boolean {
-  const conditions = conditionsOf(expectation)
-  const isImmediate =
-    expectation.is === 'when' ? expectation.within <= EVICTION_TIME : ['always', 'never'].includes(expectation.is)
-  return (
-    isImmediate &&
-    !conditions.every(isBanOnConnections) &&
-    conditions.some(({ readsStatus, view }) => readsStatus || view !== 'api')
-  )
+/** `run` has no generated fault. A `wait` on where Pods run only describes the situation in which the test goes on. */
+export const luckyPlacementOf = (run: CheckRun, expectation: Expectation): LuckyPlacement | undefined => {
+  const inCondition = expectation.appliesFrom === START_POINTS.wait ? undefined : luckInCondition(run, expectation)
+  return inCondition?.isDecisive
+    ? inCondition
+    : (trialsOf(run).get(expectation) ?? inCondition ?? untriedCrowdingOf(run, expectation))
 }
-
-/** Repeats the run, but its faults take away the nodes of these Pods, as if they shared one node or zone. */
-function breaksWithout({ check, initial }: CheckRun, expectation: Expectation, pods: readonly Pod[]): boolean {
-  const nodes = unique(pods.map(({ spec }) => spec.nodeName!))
-  const steps = check.steps.flatMap((step) =>
-    'fault' in step && NODE_LOSSES.includes(step.fault) ? nodes.map((target) => ({ ...step, target })) : [step],
-  )
-  const alreadyBroken = check.expect.filter((other) => other !== expectation && other.appliesFrom !== START_POINTS.wait)
-  return runOnce({ ...check, steps, alreadyBroken }, initial, []).violation?.monitor.expectation === expectation
-}
-
-/** For an expectation that survived the loss of a node or a zone, although more replicas of a workload could have been there. */
-function luckInLoss(run: CheckRun, expectation: Expectation): LuckyPlacement | undefined {
-  const { check, initial } = run
-  const { world } = initial
-  if (!NODE_LOSSES.some((kind) => injectsFault(check, kind)) || !needsSurvivors(expectation)) return undefined
-  const domain = check.lostDomain ?? 'node'
-  const domainOf = ({ spec }: Pod): string => (domain === 'zone' && zoneOfNode(world, spec.nodeName!)) || spec.nodeName!
-  const mostTogether = (pods: readonly Pod[] = []): number =>
-    Math.max(0, ...[...groupBy(pods, domainOf).values()].map(({ length }) => length))
-  // `breaksWithout` takes away more nodes than the real loss would, so it cannot judge a recovery.
-  const canDecide = check.lostDomain !== undefined && expectation.is !== 'when'
-  let remark: LuckyPlacement | undefined
-  for (const [workload, pods] of groupBy(movablePodsOf(expectation, initial, run.world), (pod) =>
-    workloadOfPod(world, pod),
-  )) {
-    const mostPossible = (followsPreferences: boolean): number =>
-      Math.max(
-        ...distinctNodesOf(world).map((node) => mostTogether(placedNear(world, pods, () => node, followsPreferences))),
-      )
-    if (pods.length < 2 || holdsIfUnready(expectation, initial, pods) || mostPossible(false) <= mostTogether(pods))
-      continue
-    const together = mostPossible(true)
-    const isByChance = together > mostTogether(pods)
-    const luck = { type: 'shared-domain', workload, domain, isByChance } as const
-    if (!isByChance || !canDecide) remark ??= { ...luck, isDecisive: false }
-    else if (breaksWithout(run, expectation, [...groupBy(pods, domainOf).values()].flat().slice(0, together)))
-      return { ...luck, isDecisive: true }
-  }
-  return remark
-}
-
-/** `run` has no generated fault. A `wait` only describes the situation in which the test goes on. */
-export const luckyPlacementOf = (run: CheckRun, expectation: Expectation): LuckyPlacement | undefined =>
-  expectation.appliesFrom === START_POINTS.wait
-    ? undefined
-    : (luckInCondition(run, expectation) ?? luckInLoss(run, expectation))

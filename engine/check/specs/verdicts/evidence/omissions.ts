@@ -17,7 +17,7 @@ import { futurePodsIn, futurePodTitle, isFuturePod } from '../../../../condition
 import { withoutTagAndDigest } from '../../../../images/registry/image-reference.ts'
 import { type JsonValue, jsonEquals, jsonMapAt, withJsonAtPath } from '../../../../std/json-value.ts'
 import { distinctBy } from '../../../../std/lists.ts'
-import type { Expectation } from '../../file/check-file.ts'
+import type { CheckFile, Expectation } from '../../file/check-file.ts'
 import { satisfiesExpectation } from '../../run/satisfaction.ts'
 import { withStoredObjects } from '../../run/stored-objects.ts'
 
@@ -31,6 +31,8 @@ interface OmissionRule {
   ) => readonly (readonly [original: KubeObject, widened: KubeObject])[]
   /** Completes "it does not cover …". */
   readonly omission: (title: string) => string
+  /** The condition, as it is written, would see these objects in a state that the runs did not reach. */
+  readonly isUntestedIn?: (check: CheckFile) => boolean
 }
 
 const workloadsAndJobsIn = (state: Snapshot): readonly KubeObject[] => [
@@ -154,26 +156,35 @@ const OMISSION_RULES: readonly OmissionRule[] = [
     words: [/\bpods\b/, OF_ANY_CONTAINER, WITHOUT_PROBES, without(/status|ready|size\(\) [=<]/)],
     objectsIn: (state) => futurePodsIn(state).map((pod) => [pod, pod]),
     omission: (title) => title,
+    isUntestedIn: () => true,
   },
   {
     words: [/spec\W+replicas/],
     objectsIn: atAutoscalerBounds,
     omission: (title) => `the numbers of replicas that an autoscaler may give ${title} under another load`,
+    // A Check with traffic says which load it is about.
+    isUntestedIn: ({ traffic }) => !traffic,
   },
 ]
 
-/** Clauses that can follow "but". */
-export function omissionsOf(expectation: Expectation, state: Snapshot): readonly string[] {
+export interface Omission {
+  /** What the expectation would fail for, such as `the init containers of Deployment web`. */
+  readonly text: string
+  /** It is not the condition that leaves this out, but the runs. */
+  readonly isUntested: boolean
+}
+
+export function omissionsOf(check: CheckFile, expectation: Expectation, state: Snapshot): readonly Omission[] {
   if (expectation.is !== 'always' && expectation.is !== 'never') return []
   const rules = OMISSION_RULES.filter(({ words }) => words.every((word) => word.test(expectation.text)))
   if (rules.length === 0 || !satisfiesExpectation(expectation, state)) return []
   const violates = (objects: readonly KubeObject[]): boolean =>
     !satisfiesExpectation(expectation, withStoredObjects(state, objects))
-  return rules.flatMap(({ objectsIn, omission }) => {
+  return rules.flatMap(({ objectsIn, omission, isUntestedIn }) => {
     const [original] = firstViolation(objectsIn(state, violates), violates) ?? []
-    return original
-      ? `it does not cover ${omission(isFuturePod(original) ? futurePodTitle(original) : shortTitle(original))}, for which it would fail`
-      : []
+    if (!original) return []
+    const title = isFuturePod(original) ? futurePodTitle(original) : shortTitle(original)
+    return { text: omission(title), isUntested: isUntestedIn?.(check) ?? false }
   })
 }
 

@@ -1,16 +1,20 @@
 /** Finds the workloads whose only Pod the node autoscaler may evict, but did not. Which nodes it removes is partly chance. */
 
+import { keyOf } from '../../../../api/object.ts'
 import type { Pod } from '../../../../api/types.generated.ts'
 import { needsEviction } from '../../../../cluster/evict-pods.ts'
 import { blocksScaleDown, SYSTEM_POD_TIMEOUT } from '../../../../cluster/node-pools/drainability.ts'
 import { allPods, type World } from '../../../../cluster/world.ts'
 import type { Snapshot } from '../../../../conditions/functions/objects.ts'
 import { isPodActive } from '../../../../kinds/core/pod/pod-state.ts'
+import { workerNodes } from '../../../../search/faults/targets.ts'
 import { groupBy } from '../../../../std/group-by.ts'
 import { getSorted } from '../../../../std/sorted.ts'
-import type { Expectation } from '../../file/check-file.ts'
+import { type Expectation, lastStepEndOf, START_POINTS } from '../../file/check-file.ts'
+import type { CheckRun } from '../../run/check-run.ts'
+import { podsInvolvedIn } from '../../run/involved-pods.ts'
 import { workloadOfPod } from '../../run/pod-workload.ts'
-import { podsInvolvedIn } from './involved-pods.ts'
+import { runOnce } from '../../run/run.ts'
 
 /** A Pod in kube-system keeps its node only for a time, which is longer than most runs. */
 function mayBeEvicted(world: World, pod: Pod): boolean {
@@ -29,4 +33,17 @@ export function sparedSingletonsOf(expectation: Expectation, initial: Snapshot, 
   return [...workloads].flatMap(([workload, [pod, ...others]]) =>
     others.length === 0 && original.has(pod!.metadata.uid) && mayBeEvicted(final, pod!) ? workload : [],
   )
+}
+
+/** If the autoscaler has removed a node, it might have chosen that of such a Pod. Returns a workload whose eviction is a violation. */
+export function luckySingletonOf(run: CheckRun, expectation: Expectation): string | undefined {
+  const { check, initial, world } = run
+  const remaining = workerNodes(world)
+  if (workerNodes(initial.world).every((node) => remaining.includes(node))) return undefined
+  const alreadyBroken = check.expect.filter((other) => other !== expectation && other.appliesFrom !== START_POINTS.wait)
+  return sparedSingletonsOf(expectation, initial, world).find((workload) => {
+    const target = keyOf(allPods(world).find((pod) => isPodActive(pod) && workloadOfPod(world, pod) === workload)!)
+    const eviction = { at: lastStepEndOf(check), fault: 'PodDeletion', target, duration: 0 } as const
+    return runOnce({ ...check, alreadyBroken }, initial, [eviction]).violation?.monitor.expectation === expectation
+  })
 }

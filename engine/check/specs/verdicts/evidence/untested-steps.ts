@@ -1,18 +1,27 @@
-/** Finds what a verdict does not say about the steps of its Check, because they did not take their full effect on what it reads. */
+/**
+ * Finds steps that did not take their full effect on what an expectation reads. If that leaves it untested, as when a paused Deployment
+ * keeps all of its old Pods, it is a gap. Otherwise it is the scope of the verdict, as when a bad release is stuck and harms nobody.
+ */
 
 import type { KubeObject } from '../../../../api/object.ts'
-import type { DaemonSet, Deployment } from '../../../../api/types.generated.ts'
+import type { DaemonSet, Deployment, Pod } from '../../../../api/types.generated.ts'
+import type { World } from '../../../../cluster/world.ts'
 import { isBanOnConnections } from '../../../../conditions/connections/connection-bans.ts'
 import { allWorkloads, objectReadiness, shortTitle } from '../../../../conditions/functions/objects.ts'
 import { hasDuration } from '../../../../search/faults/catalogue.ts'
+import { activePodsOf } from '../../../../search/faults/targets.ts'
+import { jsonAtPath, jsonEquals } from '../../../../std/json-value.ts'
 import { isSameList } from '../../../../std/lists.ts'
-import type { UntestedSteps } from '../../../findings/checks/check-wording.ts'
+import type { StepScope, UntestedSteps } from '../../../findings/checks/untested-steps.ts'
 import { conditionsOf, type Expectation, START_POINTS } from '../../file/check-file.ts'
 import type { CheckRun } from '../../run/check-run.ts'
+import { podsOfWorkloadsIn } from '../../run/involved-pods.ts'
 import { monitorIn, snapshotOf } from '../../run/monitors.ts'
+import type { PerformedStep } from '../../run/performed-steps.ts'
 import { workloadOfObject, workloadOfPod } from '../../run/pod-workload.ts'
 import { satisfiesExpectation } from '../../run/satisfaction.ts'
-import { podsOfWorkloadsIn } from './involved-pods.ts'
+import { changesMadeBy, changesTemplate } from './disturbed-objects.ts'
+import { idleStepOf } from './idle-steps.ts'
 
 /** An `eventually` that waits for the last fault of a Check without faults is met before any step. */
 export const awaitsMissingFault = (
@@ -35,7 +44,7 @@ function uncoveredWorkloadOf(run: CheckRun, expectation: Expectation): string | 
     .find((title) => !original.has(title))
 }
 
-function gapOfEventually(run: CheckRun, expectation: Expectation): UntestedSteps | undefined {
+function scopeOfEventually(run: CheckRun, expectation: Expectation): StepScope | undefined {
   if (expectation.is !== 'eventually' || !satisfiesExpectation(expectation, run.initial)) return undefined
   if (!satisfiesExpectation(expectation, snapshotOf(run))) return { type: 'false-at-end' }
   const { hasBeenFalse } = monitorIn(run, expectation)!
@@ -55,19 +64,21 @@ function hasOldPods(workload: KubeObject): boolean {
 /** The steps that are meant to reach Pods. Others may well be about Services or policies. */
 const DISRUPTS_PODS = /\b(drain|upgrade|restart|set (image|env))\b/
 
-/** Compares the workloads that the expectation is about at the start and at the end. A `duration` may be meant to end in a rollout. */
-function gapOfPods(run: CheckRun, expectation: Expectation): UntestedSteps | undefined {
-  const { check, initial, world } = run
+/** The workloads whose status or Pods the expectation reads, in their last state. */
+function workloadsReadBy(run: CheckRun, expectation: Expectation): readonly KubeObject[] {
+  const { initial, world } = run
   const conditions = conditionsOf(expectation)
-  if (
-    conditions.every(isBanOnConnections) ||
-    !conditions.some(({ readsStatus, view }) => readsStatus || view !== 'api')
-  )
-    return undefined
-  const before = podsOfWorkloadsIn(expectation, initial, world)
-  if (before.length === 0 || check.duration !== undefined) return undefined
-  const titles = new Set(before.map((pod) => workloadOfPod(initial.world, pod)))
-  const workloads = allWorkloads(snapshotOf(run)).filter((workload) => titles.has(workloadOfObject(world, workload)))
+  const readsPods = conditions.some(({ readsStatus, view }) => readsStatus || view !== 'api')
+  if (!readsPods || conditions.every(isBanOnConnections)) return []
+  const titles = new Set(podsOfWorkloadsIn(expectation, initial, world).map((pod) => workloadOfPod(initial.world, pod)))
+  return allWorkloads(snapshotOf(run)).filter((workload) => titles.has(workloadOfObject(world, workload)))
+}
+
+/** Compares the workloads that the expectation is about at the start and at the end. A `duration` may be meant to end in a rollout. */
+function scopeOfPods(run: CheckRun, expectation: Expectation): StepScope | undefined {
+  const { check, initial, world } = run
+  const workloads = workloadsReadBy(run, expectation)
+  if (workloads.length === 0 || check.duration !== undefined) return undefined
   const unfinished = workloads.find(hasOldPods)
   if (unfinished) return { type: 'unfinished-rollout', workload: shortTitle(unfinished) }
   // A run may end with the repair of a fault, and before the recovery.
@@ -84,19 +95,100 @@ function gapOfPods(run: CheckRun, expectation: Expectation): UntestedSteps | und
         ? DISRUPTS_PODS.test(step.run) && !step.refusal
         : 'fault' in step && ['NodeDrain', 'NodeCrash'].includes(step.fault),
     )
+  const before = podsOfWorkloadsIn(expectation, initial, world)
   const after = podsOfWorkloadsIn(expectation, snapshotOf(run), world)
   const isOnlyTest = !check.faults && !check.values
   return expectsDisruption && isOnlyTest && isSameList(before, after) ? { type: 'untouched-pods' } : undefined
 }
 
-/** `run` has no generated fault. Its end says nothing about a `wait` that other steps follow. */
-export function untestedStepsOf(run: CheckRun, expectation: Expectation): UntestedSteps | undefined {
-  const last = run.check.steps.at(-1)
+/** The end of a run says nothing about a `wait` that other steps follow. */
+function isJudgedAtEnd({ check: { steps } }: CheckRun, expectation: Expectation): boolean {
+  const last = steps.at(-1)
   const isFollowed =
     expectation.appliesFrom === START_POINTS.wait && !(last && 'wait' in last && last.wait === expectation)
-  if (isFollowed || run.check.steps.every((step) => 'wait' in step)) return undefined
-  const reacted = { ...run, world: run.worldAfterReaction ?? run.world }
+  return !isFollowed && !steps.every((step) => 'wait' in step)
+}
+
+const afterReaction = (run: CheckRun): CheckRun => ({ ...run, world: run.worldAfterReaction ?? run.world })
+
+/** `run` has no generated fault. */
+export function stepScopeOf(run: CheckRun, expectation: Expectation): StepScope | undefined {
+  if (!isJudgedAtEnd(run, expectation)) return undefined
+  const reacted = afterReaction(run)
   const uncovered = uncoveredWorkloadOf(reacted, expectation)
   if (uncovered) return { type: 'uncovered-workload', workload: uncovered }
-  return gapOfPods(reacted, expectation) ?? gapOfEventually(run, expectation)
+  return scopeOfPods(reacted, expectation) ?? scopeOfEventually(run, expectation)
+}
+
+/** What decides whether a Pod is admitted and finds a node. A step that changes it may well test a release that cannot start. */
+function demandsOf(workload: KubeObject | undefined): unknown {
+  const {
+    containers = [],
+    initContainers: _init,
+    ...rest
+  } = (workload as Deployment | undefined)?.spec?.template.spec ?? {}
+  return [rest, containers.map(({ resources, securityContext }) => [resources, securityContext])]
+}
+
+/** Such a Check knows that its rollout is held back. */
+const EXPECTS_STUCK_ROLLOUT =
+  /!\s*rolledOut|never rolledOut|updated(?:Replicas|Number)|Progress|Pending|Unschedulable|FailedCreate|paused/
+
+/** A step that changes one of these may be what holds a rollout back, on purpose. */
+const OBSTACLE_RESOURCES = /^(?:nodes|namespaces|resourcequotas|limitranges|persistentvolume)|admission/
+
+const bringsObstacle = (performed: PerformedStep): boolean =>
+  'fault' in performed.step || changesMadeBy(performed).some(({ resource }) => OBSTACLE_RESOURCES.test(resource))
+
+function activePodsOfWorkload(world: World, workload: KubeObject): readonly Pod[] {
+  const title = workloadOfObject(world, workload)
+  return activePodsOf(world).filter((pod) => workloadOfPod(world, pod) === title)
+}
+
+/** A rollout that has neither stopped a Pod nor tried to start one, for a reason that the steps did not bring themselves. */
+function unstartedRolloutOf(run: CheckRun, expectation: Expectation): KubeObject | undefined {
+  const { check, initial, world, performed } = run
+  if (!performed.some(({ writes }) => writes.some(changesTemplate)) || performed.some(bringsObstacle)) return undefined
+  if (check.expect.some(({ text }) => EXPECTS_STUCK_ROLLOUT.test(text))) return undefined
+  const placedPodsOf = (state: World, workload: KubeObject): readonly string[] =>
+    activePodsOfWorkload(state, workload).flatMap(({ metadata, spec }) => (spec.nodeName ? metadata.uid : []))
+  return workloadsReadBy(run, expectation)
+    .filter(hasOldPods)
+    .find((workload) => {
+      const original = allWorkloads(initial).find(({ metadata }) => metadata.uid === workload.metadata.uid)
+      return (
+        jsonEquals(demandsOf(original), demandsOf(workload)) &&
+        isSameList(placedPodsOf(initial.world, workload), placedPodsOf(world, workload))
+      )
+    })
+}
+
+/** Finds an `eventually` that was true throughout, only because it does not see the workload that has failed. */
+function overlookedWorkloadOf(run: CheckRun, expectation: Expectation): UntestedSteps | undefined {
+  if (expectation.is !== 'eventually' || monitorIn(run, expectation)?.hasBeenFalse) return undefined
+  const scope = stepScopeOf(run, expectation)
+  if (scope?.type !== 'uncovered-workload' && scope?.type !== 'unready-workload') return undefined
+  const { workload } = scope
+  const object = allWorkloads(snapshotOf(run)).find((one) => shortTitle(one) === workload)!
+  const pods = activePodsOfWorkload(run.world, object)
+  if (scope.type === 'unready-workload')
+    return pods.length === 0 ? { type: 'workload-without-pods', workload } : undefined
+  // The Check may be about a neighbour that asks for more than the cluster or a quota has room for.
+  const isPlaced =
+    pods.length > 0 &&
+    pods.length >= Number(jsonAtPath(object, 'spec', 'replicas') ?? 0) &&
+    pods.every(({ spec }) => spec.nodeName)
+  const isWatched = run.check.expect.some(({ text }) => text.includes(object.metadata.name))
+  return isPlaced && !isWatched ? { type: 'uncovered-workload', workload } : undefined
+}
+
+/** `run` has no generated fault. */
+export function untestedStepsOf(run: CheckRun, expectation: Expectation): UntestedSteps | undefined {
+  const idle = idleStepOf(run, expectation)
+  if (idle || !isJudgedAtEnd(run, expectation)) return idle
+  const reacted = afterReaction(run)
+  const unstarted = unstartedRolloutOf(reacted, expectation)
+  return unstarted
+    ? { type: 'unstarted-rollout', workload: shortTitle(unstarted) }
+    : overlookedWorkloadOf(reacted, expectation)
 }

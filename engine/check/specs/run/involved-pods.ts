@@ -1,0 +1,67 @@
+/** Finds the Pods that an expectation is about. */
+import type { KubeObject } from '../../../api/object.ts'
+import type { ConfigMap, Pod, Secret, Service } from '../../../api/types.generated.ts'
+import { imageSettingsOf } from '../../../cluster/configure-images.ts'
+import { allPods, type World } from '../../../cluster/world.ts'
+import { type Snapshot, visibleObjects } from '../../../conditions/functions/objects.ts'
+import { objectsSeenBy } from '../../../conditions/seen-objects.ts'
+import { selectedPods } from '../../../diagnosis/lookup/selected-pods.ts'
+import { activePodsOf } from '../../../search/faults/targets.ts'
+import { textOfBase64 } from '../../../std/base64.ts'
+import { unique } from '../../../std/lists.ts'
+import { serverLoads } from '../../../traffic/statistics.ts'
+import { conditionsOf, type Expectation, trafficQueriesOf } from '../file/check-file.ts'
+import { relatedTo } from '../verdicts/timeline/timeline.ts'
+import { workloadOfObject, workloadOfPod } from './pod-workload.ts'
+
+/** The Pods that its conditions name, and those that serve requests if it measures traffic. */
+export function podsInvolvedIn(expectation: Expectation, initial: Snapshot, { traffic }: World): readonly Pod[] {
+  const pods = allPods(initial.world)
+  const involved = conditionsOf(expectation).flatMap((condition) => condition.involvedObjects(initial))
+  const isRelated = relatedTo(involved, [...pods, ...visibleObjects(initial, 'replicasets.apps')])
+  const loads = traffic && trafficQueriesOf(expectation).length > 0 ? serverLoads(traffic) : []
+  const serving = new Set(loads.map(({ workload }) => workload))
+  return pods.filter((pod) => isRelated(pod) || serving.has(workloadOfPod(initial.world, pod)))
+}
+
+/** All active Pods of the workloads that it is about. `final` is the end of a run. */
+export function podsOfWorkloadsIn(expectation: Expectation, state: Snapshot, final: World): readonly Pod[] {
+  const { world } = state
+  const named = podsInvolvedIn(expectation, state, final)
+  const objects = named.length > 0 ? named : conditionsOf(expectation).flatMap((one) => objectsSeenBy(one, state))
+  const workloads = new Set(objects.map((object) => workloadOfObject(world, object)))
+  return activePodsOf(world).filter((pod) => workloads.has(workloadOfPod(world, pod)))
+}
+
+/** The text in which the Pods may name a Service that they call. */
+function settingsOf(state: Snapshot, pods: readonly Pod[]): string {
+  const specs = JSON.stringify(pods.map(({ spec }) => [spec.containers, spec.initContainers, spec.volumes]))
+  const isUsed = ({ metadata }: KubeObject): boolean => specs.includes(JSON.stringify(metadata.name))
+  const configMaps = (visibleObjects(state, 'configmaps') as readonly ConfigMap[]).filter(isUsed)
+  const secrets = (visibleObjects(state, 'secrets') as readonly Secret[]).filter(isUsed)
+  return JSON.stringify([
+    specs,
+    configMaps.map(({ data }) => data),
+    secrets.flatMap(({ data = {} }) => Object.values(data).map(textOfBase64)),
+    imageSettingsOf(state.world)?.rules.map(({ match: _match, ...facts }) => facts),
+  ])
+}
+
+/** The Pods behind the Services that these Pods name, in their own settings or in an image rule. */
+function backendsOf(state: Snapshot, pods: readonly Pod[]): readonly Pod[] {
+  if (pods.length === 0) return []
+  const words = new Set(settingsOf(state, pods).split(/[^a-z0-9-]+/))
+  return (visibleObjects(state, 'services') as readonly Service[])
+    .filter(({ metadata }) => words.has(metadata.name))
+    .flatMap((service) => selectedPods(state.world, service))
+}
+
+/** The titles of the workloads that the expectations are about, and of those which these call. `final` is the end of a run. */
+export function workloadsBehind(
+  expectations: readonly Expectation[],
+  state: Snapshot,
+  final: World,
+): ReadonlySet<string> {
+  const own = unique(expectations.flatMap((expectation) => podsOfWorkloadsIn(expectation, state, final)))
+  return new Set([...own, ...backendsOf(state, own)].map((pod) => workloadOfPod(state.world, pod)))
+}

@@ -1,0 +1,39 @@
+/**
+ * Records what the steps of a Check did in a run, so that a verdict can tell whether they tested anything. For example,
+ * `kubectl set image` with the tag that the Deployment already has is recorded without a write.
+ */
+import type { World } from '../../../cluster/world.ts'
+import { type LoggedChange, objectChangesSince } from '../../../etcd/store.ts'
+import type { Step } from '../file/check-file.ts'
+import type { CheckRun } from './check-run.ts'
+
+export interface PerformedStep {
+  /** A fault is recorded once for each of its targets, with the full name of that target. One without any is recorded as written. */
+  readonly step: Step
+  /** The state in which the step began. */
+  readonly before: World
+  /** What the terminal wrote to the API server between the start of this command and that of the next. */
+  readonly writes: readonly LoggedChange[]
+  /** The lines that the command printed, once it has ended. */
+  readonly output: readonly string[]
+}
+
+/** The steps that the search generates are left out. */
+export function recordPerformedStep(run: CheckRun, step: Step): void {
+  if (step.path) run.performed = [...run.performed, { step, before: run.world, writes: [], output: [] }]
+}
+
+function updateLastCommand(run: CheckRun, update: (command: PerformedStep) => PerformedStep): void {
+  const index = run.performed.findLastIndex(({ step }) => 'run' in step)
+  if (index >= 0) run.performed = run.performed.with(index, update(run.performed[index]!))
+}
+
+/** Takes a fact of the terminal, which led from `before` to the state of the run. Only runs without generated faults are read. */
+export function recordWrites(run: CheckRun, before: World): void {
+  if (run.injected.length > 0) return
+  const writes = objectChangesSince(run.world.server.store, before.server.store.revision) ?? []
+  if (writes.length > 0) updateLastCommand(run, (command) => ({ ...command, writes: [...command.writes, ...writes] }))
+}
+
+export const recordOutput = (run: CheckRun, output: readonly string[]): void =>
+  updateLastCommand(run, (command) => ({ ...command, output }))

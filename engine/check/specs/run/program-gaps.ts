@@ -1,0 +1,148 @@
+/**
+ * Keeps a Check from failing because of a command that kubefold does not model. The real program might have succeeded, so a
+ * violation or a failed step that concerns its workload proves nothing.
+ *
+ * For example, the model of the image postgres lacks `pg_dump`. A Job that runs it fails here, and
+ * `eventually: {kind: Job, status: {succeeded: 1}}` is then `undecided`.
+ */
+import type { KubeObject } from '../../../api/object.ts'
+import { allContainers } from '../../../api/pod-template.ts'
+import type { Container, ContainerStatus, Pod } from '../../../api/types.generated.ts'
+import { allPods, type World } from '../../../cluster/world.ts'
+import { allContainerStatuses, type Snapshot } from '../../../conditions/functions/objects.ts'
+import { objectsSeenBy } from '../../../conditions/seen-objects.ts'
+import { objectChangesSince } from '../../../etcd/store.ts'
+import { runsPlausibleImages } from '../../../images/registry/image-settings.ts'
+import { uidOnMachine } from '../../../kinds/core/pod/pod-state.ts'
+import { readContainerLog, startRefusals } from '../../../node/log.ts'
+import { distinctBy } from '../../../std/lists.ts'
+import { isRefusal, type Notice, noticeSummary } from '../../../std/notice.ts'
+import { getSorted, sortedValues } from '../../../std/sorted.ts'
+import type { ProgramGap } from '../../findings/checks/unmodelled.ts'
+import { conditionsOf, type Expectation } from '../file/check-file.ts'
+import type { CheckRun } from './check-run.ts'
+import { workloadsBehind } from './involved-pods.ts'
+import { workloadOfObject, workloadOfPod } from './pod-workload.ts'
+import { cronJobsSeenBy, jobsSeenBy } from './seen-jobs.ts'
+import { listsKind } from './seen-objects.ts'
+import { dependsOnRunningPods } from './unknown-effects.ts'
+
+const gapOf = (world: World, pod: Pod, notice: Notice): ProgramGap => ({
+  type: 'unmodelled-program',
+  workload: workloadOfPod(world, pod),
+  notice: notice.missingProgram
+    ? `kubefold does not model the program "${notice.missingProgram}"`
+    : noticeSummary(notice),
+})
+
+const hasFailed = ({ state, lastState }: ContainerStatus): boolean =>
+  Boolean((state?.terminated ?? lastState?.terminated)?.exitCode)
+
+/** It includes a script that repeats the missing command until it succeeds, in an init container or a Job. */
+function isInTrouble(pod: Pod, status: ContainerStatus): boolean {
+  const mustEnd = pod.spec.restartPolicy !== 'Always'
+  return hasFailed(status) || (status.state?.running !== undefined && (mustEnd || !status.ready))
+}
+
+/** The refusal for which a container of the Pod did not start, or after which its main process has failed or got stuck. */
+function gapInMainProcess(world: World, pod: Pod): ProgramGap | undefined {
+  const machine = getSorted(world.machines, pod.spec.nodeName ?? '')
+  if (!machine) return undefined
+  const uid = uidOnMachine(pod)
+  const raised = allContainerStatuses(pod)
+    .filter((status) => isInTrouble(pod, status))
+    .flatMap(({ name }) => {
+      const log = readContainerLog(machine, uid, name, { tailLines: 0 })
+      return ('text' in log && log.notices) || []
+    })
+  const notice = startRefusals(machine, uid)[0] ?? raised.find(isRefusal)
+  return notice && gapOf(world, pod, notice)
+}
+
+function probeAndHookCommandsOf(container: Container): readonly string[] {
+  const { readinessProbe, livenessProbe, startupProbe, lifecycle } = container
+  const handlers = [readinessProbe, livenessProbe, startupProbe, lifecycle?.postStart, lifecycle?.preStop]
+  return handlers.flatMap((handler) => handler?.exec?.command ?? [])
+}
+
+const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+
+/** A notice starts with the name of its program, as in `curl: kubefold does not model …`, or has it in quotes. */
+const programOf = ({ missingProgram, text }: Notice): string =>
+  baseName(missingProgram ?? /^([^\s:]+):/.exec(text)?.[1] ?? /"([^\s"]+)/.exec(text)?.[1] ?? '')
+
+/** A node keeps the refusals of its probes and hooks without their Pod, so they are matched by the name of the program. */
+function gapInProbeOrHook(world: World, pod: Pod, refusals: readonly Notice[]): ProgramGap | undefined {
+  const commands = allContainers(pod).flatMap(probeAndHookCommandsOf)
+  const words = commands.flatMap((command) => command.split(/[^\w./+-]+/).filter(Boolean)).map(baseName)
+  const notice = refusals.find((one) => words.includes(programOf(one)))
+  return notice && gapOf(world, pod, notice)
+}
+
+/** Takes one fact. The Pods of a failed Job may be gone by the time of a violation, so their gaps are recorded as they occur. */
+export function observeProgramGaps(run: CheckRun, before: World): void {
+  const { world } = run
+  const { revision } = before.server.store
+  if (world.server.store.revision === revision) return
+  for (const { resource, after } of objectChangesSince(world.server.store, revision) ?? []) {
+    if (resource !== 'pods' || !after || !allContainerStatuses(after as Pod).some(hasFailed)) continue
+    const gap = gapInMainProcess(world, after as Pod)
+    if (gap) run.programGaps = distinctBy([...(run.programGaps ?? []), gap], ({ workload }) => workload)
+  }
+}
+
+function programGapsIn({ world, initial, programGaps = [] }: CheckRun): readonly ProgramGap[] {
+  // Where every plausible image runs, a probe or a hook that kubefold cannot run succeeds.
+  const refusals = sortedValues(world.machines).flatMap((machine) =>
+    runsPlausibleImages(machine) ? [] : (machine.notices ?? []).filter(isRefusal),
+  )
+  const inProbesAndHooks = (refusals.length > 0 ? [world, initial.world] : []).flatMap((state) =>
+    allPods(state).flatMap((pod) => gapInProbeOrHook(state, pod, refusals) ?? []),
+  )
+  return [...programGaps, ...allPods(world).flatMap((pod) => gapInMainProcess(world, pod) ?? []), ...inProbesAndHooks]
+}
+
+const jobsBehind = (expectation: Expectation, state: Snapshot): readonly KubeObject[] => [
+  ...jobsSeenBy(expectation, state),
+  ...cronJobsSeenBy(expectation, state),
+]
+
+/** The gap that may have caused a violation of the expectation in this state. */
+export function programGapBehind(run: CheckRun, expectation: Expectation, state: Snapshot): ProgramGap | undefined {
+  if (!dependsOnRunningPods(expectation) && expectation.is !== 'converges') return undefined
+  const gaps = programGapsIn(run)
+  if (gaps.length === 0 || expectation.is === 'converges') return gaps[0]
+  const seen = [
+    ...conditionsOf(expectation).flatMap((one) => objectsSeenBy(one, state)),
+    ...jobsBehind(expectation, state),
+  ]
+  const concerned = new Set([
+    ...seen.map((object) => workloadOfObject(state.world, object)),
+    ...workloadsBehind([expectation], state, state.world),
+    ...workloadsBehind([expectation], run.initial, state.world),
+  ])
+  return gaps.find(({ workload }) => concerned.has(workload))
+}
+
+/** These wait for objects that the script does not name. */
+const WAITS_FOR_UNNAMED_OBJECTS = /\bhelm\b|\b(?:wait|rollout status)\b.*\s(?:-l|-f|--selector|--all|--filename)/
+
+/** The gap that may have made a script fail, such as one that runs `kubectl wait` for a Job. */
+export function programGapBehindScript(run: CheckRun, script: string): ProgramGap | undefined {
+  const words = script.split(/[^a-z0-9-]+/)
+  return programGapsIn(run).find(
+    ({ workload }) => WAITS_FOR_UNNAMED_OBJECTS.test(script) || words.includes(baseName(workload)),
+  )
+}
+
+/** For the end of a run without a violation. Jobs that fail at once never overlap, so what has held of them is no evidence either. */
+export function reportProgramGaps({ programGaps, monitors }: CheckRun, state: Snapshot): void {
+  if (!programGaps) return
+  for (const monitor of monitors) {
+    const { expectation } = monitor
+    if (!conditionsOf(expectation).some((one) => one.readsStatus && listsKind(one, 'Job'))) continue
+    const workloads = jobsBehind(expectation, state).map((job) => workloadOfObject(state.world, job))
+    const gap = programGaps.find(({ workload }) => workloads.includes(workload))
+    if (gap) monitor.unconfirmed ??= gap
+  }
+}

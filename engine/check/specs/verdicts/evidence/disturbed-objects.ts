@@ -1,0 +1,49 @@
+/** Reads from the record of a step what it has changed, and which nodes and Pods it has hit. For example, `kubectl drain node-1` hits node-1, which it cordons. */
+import { type KubeObject, keyOf } from '../../../../api/object.ts'
+import type { Pod } from '../../../../api/types.generated.ts'
+import type { LoggedChange } from '../../../../etcd/store.ts'
+import { targetTypeOf } from '../../../../search/faults/catalogue.ts'
+import { activePodsOf, remainingNodes, workerNodes } from '../../../../search/faults/targets.ts'
+import { jsonAtPath, jsonEquals } from '../../../../std/json-value.ts'
+import { contentOf, isReleaseRecord, repelsPods } from '../../advice/step-effects.ts'
+import type { PerformedStep } from '../../run/performed-steps.ts'
+
+function isChange(write: LoggedChange): boolean {
+  const { before, after } = write
+  if (isReleaseRecord(write)) return false
+  if (!before || !after || before.metadata.deletionTimestamp !== after.metadata.deletionTimestamp) return true
+  return !jsonEquals(contentOf(before), contentOf(after))
+}
+
+/** The writes that do more than keep the records of kubectl or Helm. */
+export const changesMadeBy = ({ writes }: PerformedStep): readonly LoggedChange[] => writes.filter(isChange)
+
+export const isSetting = ({ resource }: LoggedChange): boolean => resource === 'configmaps' || resource === 'secrets'
+
+/** The nodes that a step has given a fault, has closed to Pods, or has logged in to. */
+export function nodesHitBy({ step, before, writes }: PerformedStep): readonly string[] {
+  const named = (words: readonly string[]): readonly string[] =>
+    remainingNodes(before).filter((node) => words.includes(node))
+  if ('fault' in step)
+    return targetTypeOf(step.fault) === 'set of managed nodes' ? workerNodes(before) : named(step.target.split(' '))
+  const closed = writes.filter((write) => write.resource === 'nodes' && repelsPods(write)).map(({ key }) => key)
+  return 'run' in step && /\bssh\b/.test(step.run) ? [...closed, ...named(step.run.split(/[^\w.-]+/))] : closed
+}
+
+/** The Pods that a step has given a fault, or has deleted or changed. */
+export function podsHitBy({ step, before, writes }: PerformedStep): readonly Pod[] {
+  if ('fault' in step) return activePodsOf(before).filter((pod) => keyOf(pod) === step.target)
+  return writes.flatMap((write) => (write.resource === 'pods' && write.before ? (write.before as Pod) : []))
+}
+
+const templateOf = (object: KubeObject | undefined): unknown => jsonAtPath(object, 'spec', 'template')
+
+export const changesTemplate = ({ before, after }: LoggedChange): boolean =>
+  before !== undefined && after !== undefined && !jsonEquals(templateOf(before), templateOf(after))
+
+export const changesReplicas = ({ before, after }: LoggedChange): boolean =>
+  jsonAtPath(before, 'spec', 'replicas') !== jsonAtPath(after, 'spec', 'replicas')
+
+/** Whether a step rolls out, scales, creates or deletes a workload. */
+export const createsPods = ({ writes }: PerformedStep): boolean =>
+  writes.some((write) => changesTemplate(write) || changesReplicas(write))

@@ -1,0 +1,83 @@
+import { expect, test } from 'vitest'
+import '../../../../parts/index.ts'
+import { runTrafficCheck, serverYaml, shopTraffic } from '../../traffic/fixtures.ts'
+
+const HOOK = 'readinessProbe: {httpGet: {port: 80}}, lifecycle: {preStop: {sleep: {seconds: 5}}}'
+const SETTINGS = '---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {mode: a}}\n'
+const web = (container = 'envFrom: [{configMapRef: {name: settings}}]', pod = ''): string =>
+  serverYaml('web', { container: `${HOOK}, ${container}`, pod }) + serverYaml('other', { replicas: 1 }) + SETTINGS
+
+const NO_LOSS = { always: "failedRequests('shop') == 0" }
+const ANSWERS = { always: "answers('web:80')" }
+const SAME_TAG = 'kubectl set image deploy/web main=acme/web:1'
+const REAPPLY = 'kubectl get service web -o yaml | kubectl apply -f -'
+const NEW_MODE = "kubectl patch configmap settings -p 'data: {mode: b}'"
+
+function verdictText(steps: readonly (string | object)[], expectations: readonly object[], manifests = web()): string {
+  const { expectations: results, text } = runTrafficCheck(
+    {
+      ...(expectations.includes(NO_LOSS) && { traffic: shopTraffic('10/s') }),
+      steps: JSON.stringify(steps.map((step) => (typeof step === 'string' ? { run: step } : step))),
+      expect: JSON.stringify(expectations),
+    },
+    manifests,
+  )
+  return results[0] ? `${results[0].verdict} ${results[0].reason ?? ''}`.trim() : text
+}
+
+test.each([
+  [[SAME_TAG], [NO_LOSS], /^not reached step 1 changed nothing/],
+  [['kubectl -n default scale deploy/web --replicas=2'], [ANSWERS], /^not reached step 1 changed nothing/],
+  [["kubectl patch deploy web -p 'spec: {replicas: 2}'"], [{ eventually: 'rolledOut()' }], /^not reached/],
+  [[REAPPLY], [NO_LOSS], /^not reached step 1 changed nothing/],
+  [['kubectl set image deploy/web main=acme/web:2 --dry-run=server'], [NO_LOSS], /^not reached/],
+  [['kubectl scale deploy/web --replicas=3', SAME_TAG], [NO_LOSS], /^not reached step 2/],
+  [['kubectl annotate deploy/web version=2'], [NO_LOSS], /^not reached.*did not reach/],
+  [[NEW_MODE], [NO_LOSS], /^not reached.*ConfigMap settings, but no Pod/],
+  [['kubectl rollout restart deploy/other'], [NO_LOSS], /^not reached.*did not reach/],
+  [[{ fault: 'PodDeletion', target: 'app=other' }], [ANSWERS], /^not reached.*did not reach/],
+  [
+    ['kubectl rollout pause deploy/web', 'kubectl set image deploy/web main=acme/web:2'],
+    [NO_LOSS],
+    /^not reached the rollout/,
+  ],
+  [[{ fault: 'PodDeletion', target: 'app=wbe', mayFail: true }], [ANSWERS], /^not reached/],
+  [[{ fault: 'RegistryOutage', duration: '1m' }], [ANSWERS], /^not reached/],
+  [[{ traffic: 'shop', rate: '10/s' }], [NO_LOSS], /^not reached/],
+  [['kubectl label service/web deploy/web chart=2'], [NO_LOSS], /^not reached/],
+  [[{ traffic: 'shop', rate: '20/s' }], [NO_LOSS], /^held$/],
+  [['kubectl get pods'], [NO_LOSS], /^held$/],
+  [['kubectl scale deploy/web --replicas=2', 'kubectl rollout restart deploy/web'], [NO_LOSS], /^held$/],
+  [[SAME_TAG, 'kubectl rollout restart deploy/web'], [NO_LOSS], /^held$/],
+  [[REAPPLY, REAPPLY], [ANSWERS], /^held$/],
+  [[REAPPLY], [NO_LOSS, { always: 'deployments.all(d, d.metadata.generation == 1)' }], /^held$/],
+  [[{ run: 'kubectl delete pods --all --as=eve', refused: 'forbidden' }], [ANSWERS], /^held$/],
+  [[{ run: 'kubectl delete pods --all --as=eve', mayFail: true }], [ANSWERS], /^held$/],
+  [[SAME_TAG], [{ always: 'deployments.all(d, d.spec.replicas >= 1)' }], /^held$/],
+  [['kubectl scale deploy/other --replicas=5'], [ANSWERS], /^held$/],
+  [['kubectl rollout restart deploy/other'], [ANSWERS, { eventually: "rolledOut('deploy/other')" }], /^held/],
+  [['kubectl set resources deploy/web --requests=cpu=999'], [ANSWERS], /^held but.*old Pods/],
+])('after %j, %j is %s', (steps, expectations, verdict) => {
+  expect(verdictText(steps, expectations)).toMatch(verdict)
+})
+
+test.each([
+  ['', /^held/],
+  [', subPath: mode', /^not reached/],
+])('a changed ConfigMap that is mounted with {%s} is %s', (subPath, verdict) => {
+  const manifests = web(
+    `volumeMounts: [{name: s, mountPath: /etc/s${subPath}}]`,
+    'volumes: [{name: s, configMap: {name: settings}}]',
+  )
+  expect(verdictText([NEW_MODE], [ANSWERS], manifests)).toMatch(verdict)
+})
+
+test('a fault on a workload that the Pods name has tested them', () => {
+  const manifests = web("env: [{name: BACKEND, value: 'http://other'}]")
+  expect(verdictText([{ fault: 'PodDeletion', target: 'app=other' }], [ANSWERS], manifests)).toBe('held')
+})
+
+test('a drain tests nothing if the Pods cannot be on its node', () => {
+  const manifests = web(undefined, 'nodeSelector: {kubernetes.io/hostname: node-2}')
+  expect(verdictText(['kubectl drain node-3 --ignore-daemonsets'], [ANSWERS], manifests)).toMatch(/^not reached/)
+})

@@ -1,0 +1,75 @@
+/**
+ * Finds a Check whose steps were meant to disturb the application (`step-intent.ts`), and did not reach it (`step-reach.ts`). What held
+ * then says nothing about those steps.
+ *
+ * For example, the manifests have caught up with the tag in `kubectl set image deployment/web web=shop/web:1.5`. The step releases
+ * nothing, so no request can be lost, whatever the Pods do when they stop.
+ */
+import { isBanOnConnections } from '../../../../conditions/connections/connection-bans.ts'
+import { shortTitle } from '../../../../conditions/functions/objects.ts'
+import { memoize } from '../../../../std/cache.ts'
+import type { IdleStep } from '../../../findings/checks/untested-steps.ts'
+import { conditionsOf, type Expectation, START_POINTS } from '../../file/check-file.ts'
+import type { CheckRun } from '../../run/check-run.ts'
+import { podsOfWorkloadsIn } from '../../run/involved-pods.ts'
+import { monitorIn } from '../../run/monitors.ts'
+import type { PerformedStep } from '../../run/performed-steps.ts'
+import { satisfiesExpectation } from '../../run/satisfaction.ts'
+import { testsApplication } from '../../run/unknown-effects.ts'
+import { changesMadeBy, changesTemplate, isSetting, podsHitBy } from './disturbed-objects.ts'
+import { awaitsRollout, isMeantToDisturb, isRelease, measuresTraffic } from './step-intent.ts'
+import { mayHaveReached, subjectOf } from './step-reach.ts'
+
+/** Whether a step has made Pods stop, which is what a release that changes nothing fails to test. */
+const replacesPods = (performed: PerformedStep): boolean =>
+  performed.writes.some(changesTemplate) ||
+  podsHitBy(performed).length > 0 ||
+  ('fault' in performed.step && performed.step.fault === 'NodeDrain')
+
+const isEmptyRelease = (performed: PerformedStep): boolean =>
+  'run' in performed.step && isRelease(performed.step.run) && changesMadeBy(performed).length === 0
+
+function idleStepFrom(performed: PerformedStep): IdleStep {
+  const { step } = performed
+  const position = { stepName: step.name, stepNumber: Number(step.path!.at(-1)) + 1 }
+  const changes = changesMadeBy(performed)
+  if (!('fault' in step) && changes.length === 0) return { ...position, type: 'changed-nothing' }
+  const setting = changes.find(isSetting)
+  if (setting) return { ...position, type: 'unread-setting', object: shortTitle((setting.after ?? setting.before)!) }
+  return { ...position, type: 'missed-pods' }
+}
+
+/** A harmless step is no gap beside others that were a test. A release that releases nothing is, unless they have replaced Pods. */
+const idleStepIn = memoize((run: CheckRun): IdleStep | undefined => {
+  const { check, performed } = run
+  const meant = performed.filter((one) => isMeantToDisturb(run, one))
+  if (meant.length === 0) return undefined
+  const emptyRelease = meant.find(isEmptyRelease)
+  if (emptyRelease && !performed.some(replacesPods)) return idleStepFrom(emptyRelease)
+  if (check.faults) return undefined
+  const subject = subjectOf(run)
+  return performed.some((one) => mayHaveReached(subject, one)) ? undefined : idleStepFrom(meant[0]!)
+})
+
+/** A rule about the manifests, a ban, and a condition that had to become true first have their evidence without the steps. */
+function restsOnSteps(run: CheckRun, expectation: Expectation, { stepNumber }: IdleStep): boolean {
+  const { check, initial } = run
+  if (!('condition' in expectation) || conditionsOf(expectation).every(isBanOnConnections)) return false
+  const position = check.steps.findIndex((step) => 'wait' in step && step.wait === expectation)
+  if (position >= 0 && position < stepNumber) return false
+  if (measuresTraffic(expectation)) return true
+  const isAboutPods = testsApplication(expectation) || conditionsOf(expectation).some(({ view }) => view !== 'api')
+  if (!isAboutPods || expectation.is === 'sometimes' || expectation.is === 'when') return false
+  if (expectation.is !== 'eventually') return podsOfWorkloadsIn(expectation, initial, run.world).length > 0
+  const { appliesFrom } = expectation
+  if (appliesFrom === START_POINTS.installStart || appliesFrom === START_POINTS.deployed) return false
+  // Any write to a Deployment makes rolledOut() false until its controller has seen it.
+  const hasWaited = monitorIn(run, expectation)?.hasBeenFalse && !awaitsRollout(expectation)
+  return !hasWaited && satisfiesExpectation(expectation, initial)
+}
+
+/** `run` has no generated fault. */
+export function idleStepOf(run: CheckRun, expectation: Expectation): IdleStep | undefined {
+  const idle = idleStepIn(run)
+  return idle && restsOnSteps(run, expectation, idle) ? idle : undefined
+}

@@ -1,0 +1,239 @@
+/**
+ * Repeats the run of a Check with the Pods on other nodes that their specs allow, and reports the expectations that then break.
+ *
+ * For example, two replicas survive the crash of zone a because the scheduler happened to put one into zone b. The trial installs
+ * the manifests again with both in zone a. It judges every expectation as any run does, so their form does not matter.
+ */
+import type { Pod } from '../../../../api/types.generated.ts'
+import { ZONE_LABEL } from '../../../../api/well-known-names.ts'
+import { act, run as runUntil } from '../../../../cluster/run.ts'
+import { withSteering } from '../../../../cluster/steered-scheduler.ts'
+import type { World } from '../../../../cluster/world.ts'
+import { readinessAt, type Snapshot } from '../../../../conditions/functions/objects.ts'
+import type { Steering } from '../../../../scheduler/slice.ts'
+import { type FaultKind, targetsOf } from '../../../../search/faults/catalogue.ts'
+import { activePodsOf, workerNodes } from '../../../../search/faults/targets.ts'
+import { poll } from '../../../../search/runner.ts'
+import { getOrCompute, memoize } from '../../../../std/cache.ts'
+import { groupBy } from '../../../../std/group-by.ts'
+import { unique } from '../../../../std/lists.ts'
+import { type Millis, minutes, seconds } from '../../../../std/time.ts'
+import type { LuckyPlacement } from '../../../findings/checks/lucky-placement.ts'
+import { type CheckFile, type Expectation, START_POINTS } from '../../file/check-file.ts'
+import type { CheckRun, GeneratedStep, InitialState } from '../../run/check-run.ts'
+import { stateBeforeInstall } from '../../run/installation.ts'
+import { snapshotOf } from '../../run/monitors.ts'
+import { workloadOfPod } from '../../run/pod-workload.ts'
+import { runOnce } from '../../run/run.ts'
+import { testsApplication } from '../../run/unknown-effects.ts'
+import { plannedSteps } from '../../search/plans.ts'
+import { createsPods, nodesHitBy } from './disturbed-objects.ts'
+import { movablePodsOf, placedOn, zoneOfNode } from './other-placements.ts'
+
+/** They take the Pods of a node away together. A drain does so unless a PodDisruptionBudget forbids it. */
+const NODE_LOSSES: readonly FaultKind[] = ['NodeCrash', 'NodeIsolation', 'NetworkPartition', 'SpotReclaim', 'NodeDrain']
+
+/** Pods that share a node may take longer to start. */
+const EXTRA_INSTALL_TIME: Millis = minutes(2)
+
+/** Undefined if the manifests do not become ready, as when the crowded nodes have no room left for another Pod. */
+function installWith(initial: InitialState, steering: Steering): InitialState | undefined {
+  const { world: empty, installation } = stateBeforeInstall(initial)
+  let world = withSteering(empty, steering)
+  for (const { at, fact } of installation!.actions) world = act(at > world.now ? runUntil(world, at) : world, fact)
+  const awaited = initial.applied.filter((ref) => readinessAt(initial.world, ref).status === 'ready')
+  const isReady = (state: World): boolean => awaited.every((ref) => readinessAt(state, ref).status === 'ready')
+  const { now } = initial.world
+  world = poll(runUntil(world, now), seconds(1), now + EXTRA_INSTALL_TIME, isReady)
+  const { beforeInstall: _recorded, ...state } = initial
+  return isReady(world) ? { ...state, world } : undefined
+}
+
+/** The values of a `forEach`, and the searches after a violation, share their installations. */
+const installationsOf = memoize((_initial: InitialState) => new Map<string, InitialState | undefined>())
+
+const installedWith = (initial: InitialState, steering: Steering): InitialState | undefined =>
+  getOrCompute(installationsOf(initial), JSON.stringify(steering), () => installWith(initial, steering))
+
+/** A `wait` before the first disruption only describes the situation in which the test goes on. */
+function violatedFrom(check: CheckFile, start: InitialState, added: readonly GeneratedStep[]): readonly Expectation[] {
+  const violated: Expectation[] = []
+  const ofInstallation = check.expect.filter((one) => one.appliesFrom === START_POINTS.installStart && 'within' in one)
+  runOnce({ ...check, alreadyBroken: [...(check.alreadyBroken ?? []), ...ofInstallation] }, start, added, {
+    onViolationAndGoOn({ monitor: { expectation } }, run) {
+      const isSetUp = expectation.appliesFrom === START_POINTS.wait && run.performed.length + run.injected.length === 0
+      if (isSetUp) run.isStopped = true
+      else violated.push(expectation)
+    },
+  })
+  return violated
+}
+
+/** By the title of a workload, how many of its Pods are on the nodes. */
+type Exposure = ReadonlyMap<string, number>
+
+function exposureOf(world: World, pods: readonly Pod[], nodes: readonly string[]): Exposure {
+  const exposed = pods.filter(({ spec }) => nodes.includes(spec.nodeName ?? ''))
+  return new Map([...groupBy(exposed, (pod) => workloadOfPod(world, pod))].map(([title, own]) => [title, own.length]))
+}
+
+const covers = (tested: Exposure, other: Exposure): boolean =>
+  [...other].every(([workload, count]) => count <= (tested.get(workload) ?? 0))
+
+const greatestExposureOf = (world: World, pods: readonly Pod[], nodes: readonly string[]): Exposure =>
+  exposureOf(world, placedOn(world, pods, () => nodes, false) ?? pods, nodes)
+
+/** The nodes of each zone, or each node by itself. */
+const domainsOf = (world: World, domain: 'zone' | 'node'): readonly (readonly string[])[] => [
+  ...groupBy(workerNodes(world), (node) => (domain === 'zone' && zoneOfNode(world, node)) || node).values(),
+]
+
+/**
+ * If each of the `domains` is lost in turn, one needs no trial if another has shown as much: it really had as many Pods of each
+ * workload, or it comes earlier and can have as many.
+ */
+function needsTrial(
+  run: CheckRun,
+  pods: readonly Pod[],
+  nodes: readonly string[],
+  domains: ReturnType<typeof domainsOf>,
+): boolean {
+  const { world } = run.initial
+  const greatest = greatestExposureOf(world, pods, nodes)
+  const isSettled = !run.performed.some(createsPods)
+  if (isSettled && domains.some((other) => covers(exposureOf(world, pods, other), greatest))) return false
+  const position = domains.findIndex((other) => other.includes(nodes[0]!))
+  return !domains
+    .slice(0, Math.max(position, 0))
+    .some((other) => covers(greatestExposureOf(world, pods, other), greatest))
+}
+
+interface Trial {
+  /** The nodes that the Pods are steered to, the most favoured first. */
+  readonly nodes: readonly string[]
+  /** For each run, the faults that are added to the steps. */
+  readonly faultsOf: (start: InitialState) => readonly (readonly GeneratedStep[])[]
+}
+
+/** Crowds the Pods onto the nodes that the steps hit. */
+function trialsOfSteps(run: CheckRun, pods: readonly Pod[], isOnlyValue: boolean): readonly Trial[] {
+  const { check, initial } = run
+  const workers = workerNodes(initial.world)
+  const nodes = unique(run.performed.flatMap(nodesHitBy)).filter((node) => workers.includes(node))
+  if (nodes.length === 0) return []
+  const domains = check.forEachDomain && !isOnlyValue ? domainsOf(initial.world, check.forEachDomain) : [nodes]
+  // Steps that hit several nodes may do so one after the other, and then it matters which of them a Pod is on.
+  const isOneLoss =
+    nodes.length === 1 || (check.forEachDomain === 'zone' && domains.some(({ length }) => length === nodes.length))
+  return !isOneLoss || needsTrial(run, pods, nodes, domains) ? [{ nodes, faultsOf: () => [[]] }] : []
+}
+
+const MAX_SEARCHED_NODES = 3
+
+/** Crowds the Pods onto one node, and gives it each fault of the search that takes a node away, for as long as the Check allows. */
+function trialsOfSearch(run: CheckRun, pods: readonly Pod[]): readonly Trial[] {
+  const { check, initial } = run
+  const kinds = check.faults?.kinds.filter((kind) => NODE_LOSSES.includes(kind)) ?? []
+  if (kinds.length === 0) return []
+  const faultsOn = (node: string, { world }: InitialState): ReturnType<Trial['faultsOf']> =>
+    kinds.flatMap((fault) => {
+      const target = targetsOf(world, fault).find((names) => names.split(' ').includes(node))
+      if (target === undefined) return []
+      const planned = { delay: check.steps[0]?.at ?? 0, fault, target, duration: check.faults!.maxDuration }
+      return [plannedSteps(check, { seed: 0, faults: [planned], startups: {} })]
+    })
+  const domains = domainsOf(initial.world, 'node')
+  return domains
+    .filter((nodes) => needsTrial(run, pods, nodes, domains))
+    .slice(0, MAX_SEARCHED_NODES)
+    .map((nodes) => ({ nodes, faultsOf: (start) => faultsOn(nodes[0]!, start) }))
+}
+
+/** Names the workload whose Pods have come together the most. If none has, the luck was in which nodes they got. */
+function luckOf(
+  run: CheckRun,
+  { workloads, nodes, followsPreferences: isByChance }: Steering,
+  other: World,
+): LuckyPlacement {
+  const { check, initial } = run
+  const domain =
+    check.forEachDomain ??
+    (JSON.stringify(run.performed.map(({ step }) => step)).includes(ZONE_LABEL) ? 'zone' : 'node')
+  const mostTogether = (world: World, workload: string): number =>
+    Math.max(...domainsOf(world, domain).map((one) => exposureOf(world, activePodsOf(world), one).get(workload) ?? 0))
+  const workload = workloads.find((one) => mostTogether(other, one) > mostTogether(initial.world, one))
+  const strength = { isByChance, isDecisive: isByChance }
+  return workload
+    ? { type: 'shared-domain', workload, domain, ...strength }
+    : { type: 'other-nodes', workloads, nodes, ...strength }
+}
+
+/** The first installation ignores the preferences of the Pods. Only if that breaks something does it matter whether they prevent it. */
+function performTrial(
+  run: CheckRun,
+  workloads: readonly string[],
+  trial: Trial,
+  found: Map<Expectation, LuckyPlacement>,
+): void {
+  const { check, initial } = run
+  for (const followsPreferences of [false, true]) {
+    const steering = { workloads, nodes: trial.nodes, followsPreferences }
+    const start = installedWith(initial, steering)
+    const violated = start ? trial.faultsOf(start).flatMap((faults) => violatedFrom(check, start, faults)) : []
+    if (!start || violated.length === 0) return
+    const luck = luckOf(run, steering, start.world)
+    for (const expectation of violated) if (!found.get(expectation)?.isDecisive) found.set(expectation, luck)
+  }
+}
+
+/** The scheduler prefers a node that has the image, so a replacement often finds the files that its predecessor left in a hostPath. */
+function tryReplacementsElsewhere(run: CheckRun, pods: readonly Pod[], found: Map<Expectation, LuckyPlacement>): void {
+  const { check, initial } = run
+  const remaining = new Set(activePodsOf(run.world).map(({ metadata }) => metadata.uid))
+  const replaced = pods.filter(
+    ({ metadata, spec }) => !remaining.has(metadata.uid) && spec.volumes?.some(({ hostPath }) => hostPath),
+  )
+  if (replaced.length === 0) return
+  const workloads = unique(replaced.map((pod) => workloadOfPod(initial.world, pod)))
+  const nodes = workerNodes(initial.world).filter((node) => replaced.every(({ spec }) => spec.nodeName !== node))
+  const world = withSteering(initial.world, { workloads, nodes, followsPreferences: true })
+  const { beforeInstall: _recorded, ...state } = initial
+  for (const expectation of violatedFrom(check, { ...state, world }, []))
+    found.set(expectation, { type: 'other-nodes', workloads, nodes, isByChance: true, isDecisive: true })
+}
+
+/** A cluster of the library has no installation to repeat, so its verdicts only say that more replicas could have shared a lost node. */
+export function untriedCrowdingOf(run: CheckRun, expectation: Expectation): LuckyPlacement | undefined {
+  const { world, beforeInstall } = run.initial
+  const [node] = run.performed.filter(({ step }) => 'fault' in step && step.fault !== 'NodeDrain').flatMap(nodesHitBy)
+  if (beforeInstall || node === undefined || !testsApplication(expectation) || expectation.is === 'eventually')
+    return undefined
+  const pods = movablePodsOf(expectation, run.initial, run.world)
+  const actual = exposureOf(world, pods, [node])
+  const possible = exposureOf(world, placedOn(world, pods, () => [node], true) ?? pods, [node])
+  const [workload] = [...possible].find(([title, count]) => count > Math.max(1, actual.get(title) ?? 0)) ?? []
+  return workload ? { type: 'shared-domain', workload, domain: 'node', isByChance: true, isDecisive: false } : undefined
+}
+
+/**
+ * The expectations that another placement breaks.
+ * @param isOnlyValue The other values of a `forEach` are not tried, as in the trial of a fix.
+ */
+export function tryOtherPlacements(run: CheckRun, isOnlyValue: boolean): ReadonlyMap<Expectation, LuckyPlacement> {
+  const { check, initial } = run
+  const found = new Map<Expectation, LuckyPlacement>()
+  if (run.performed.length === 0 && !check.faults) return found
+  const podsIn = (state: Snapshot): readonly Pod[] =>
+    unique(check.expect.flatMap((expectation) => movablePodsOf(expectation, state, run.world)))
+  const pods = podsIn(initial)
+  // A step may create a workload.
+  const workloads = unique([
+    ...pods.map((pod) => workloadOfPod(initial.world, pod)),
+    ...podsIn(snapshotOf(run)).map((pod) => workloadOfPod(run.world, pod)),
+  ])
+  if (workloads.length === 0) return found
+  const trials = initial.beforeInstall ? [...trialsOfSteps(run, pods, isOnlyValue), ...trialsOfSearch(run, pods)] : []
+  for (const trial of trials) performTrial(run, workloads, trial, found)
+  tryReplacementsElsewhere(run, pods, found)
+  return found
+}

@@ -1,0 +1,74 @@
+/**
+ * Tells from the text of a step whether it is meant to disturb the application. `kubectl scale` is, and `kubectl get` is not. Nor is a
+ * command that the cluster refuses, or an `apply` that tests whether a second one leaves everything alone.
+ */
+import { visibleObjects } from '../../../../conditions/functions/objects.ts'
+import { type CheckFile, conditionsOf, type Expectation, trafficQueriesOf } from '../../file/check-file.ts'
+import type { CheckRun } from '../../run/check-run.ts'
+import type { PerformedStep } from '../../run/performed-steps.ts'
+
+/** Matches a call of the tool with one of the subcommands. Flags such as `-n shop` may come first. */
+const callOf = (tool: string, subcommands: string): RegExp =>
+  new RegExp(`\\b(?:${tool})(?: +-\\S+(?: +[^\\s-]\\S*)?){0,6} +(?:${subcommands})(?![\\w-])`)
+
+const KUBECTL = 'kubectl|k'
+const REPLACES_PODS = callOf(KUBECTL, 'set (?:image|env|resources)|rollout (?:restart|undo)')
+const CHANGES_OBJECTS = callOf(
+  KUBECTL,
+  'set|scale|patch|create|delete|label|annotate|taint|cordon|drain|autoscale|rollout resume',
+)
+const APPLIES_FILES = callOf(KUBECTL, 'apply|replace')
+const CHANGES_RELEASE = callOf('helm', 'upgrade|rollback')
+const ENTERS_CONTAINER = callOf(KUBECTL, 'exec|cp|debug|attach')
+const ACTS_ON_NODE_OR_SERVER = /\bssh\b|\bcurl\b.*\s(?:-X|-d|--data|--request)/
+
+export const isRelease = (script: string): boolean => REPLACES_PODS.test(script) || CHANGES_RELEASE.test(script)
+
+/** Whether the script may have an effect that leaves no write in the API, as `kubectl exec web -- kill 1` has. */
+export const actsOutsideApi = (script: string): boolean =>
+  ENTERS_CONTAINER.test(script) || ACTS_ON_NODE_OR_SERVER.test(script)
+
+export const awaitsRollout = (expectation: Expectation): boolean =>
+  'within' in expectation && /(?<!!)rolledOut\(/.test(conditionsOf(expectation).at(-1)?.text ?? '')
+
+export const measuresTraffic = (expectation: Expectation): boolean => trafficQueriesOf(expectation).length > 0
+
+/** Such an expectation says that something stays as it is, which is just what a step without an effect achieves. */
+const COMPARES_WITH_BEFORE =
+  /\bat\(|[gG]eneration|\buid\b|[rR]evision|resourceVersion|restartCount|replicasets|^converges|^steady/
+
+/** Whether the script names the files or the chart that were installed. */
+function repeatsInstallation({ manifests }: CheckFile, script: string): boolean {
+  const normalized = (path: string): string => path.replace(/^\.\//, '').replace(/\/$/, '')
+  const words = script.split(/[\s='"]+/).map(normalized)
+  return manifests
+    .map((source) => normalized('path' in source ? source.path : source.chart))
+    .some((path) => words.some((word) => word === path || word.startsWith(`${path}/`)))
+}
+
+/** Whether an `apply` or an upgrade that changes nothing may be the very thing that the Check asks for. */
+function testsIdempotence({ check, initial }: CheckRun, script: string): boolean {
+  if (check.expect.some(({ text }) => COMPARES_WITH_BEFORE.test(text))) return true
+  const scripts = check.steps.flatMap((step) => ('run' in step ? step.run : []))
+  const isRepeated = scripts.filter((other) => other === script).length > 1
+  const bringsValue = /\s--set\b/.test(script) && !isRepeated
+  if (bringsValue || check.expect.some(awaitsRollout) || scripts.some((one) => one.includes('rollout status')))
+    return false
+  // An apply would reset what an autoscaler has changed, if the manifests stated it.
+  if (visibleObjects(initial, 'horizontalpodautoscalers.autoscaling').length > 0) return true
+  // Requests are measured to see what a rollout does to them.
+  if (check.expect.some(measuresTraffic)) return false
+  return isRepeated || repeatsInstallation(check, script)
+}
+
+const REFUSAL = /forbidden|denied|is invalid|cannot evict/i
+
+export function isMeantToDisturb(run: CheckRun, { step, output }: PerformedStep): boolean {
+  if (!('run' in step)) return 'fault' in step || 'traffic' in step
+  if (step.refusal || output.some((line) => REFUSAL.test(line))) return false
+  // A dry run tests admission, unless the Check watches what the step does to requests.
+  if (step.run.includes('--dry-run') && !run.check.traffic) return false
+  if (REPLACES_PODS.test(step.run)) return true
+  if (APPLIES_FILES.test(step.run) || CHANGES_RELEASE.test(step.run)) return !testsIdempotence(run, step.run)
+  return CHANGES_OBJECTS.test(step.run)
+}

@@ -1,0 +1,174 @@
+/**
+ * Decides whether a step may have reached the workloads that a Check is about. For example, a changed ConfigMap does not reach Pods
+ * that read it through `envFrom`, and the deletion of a Pod does not reach a workload that never calls it.
+ *
+ * If kubefold cannot tell what a step has done, as with `kubectl exec` or a change to a NetworkPolicy, it may have.
+ */
+import type { KubeObject } from '../../../../api/object.ts'
+import type { Deployment, Pod } from '../../../../api/types.generated.ts'
+import { HOSTNAME_LABEL } from '../../../../api/well-known-names.ts'
+import { allPods, type World } from '../../../../cluster/world.ts'
+import { allContainerStatuses, isVisible, visibleObjects } from '../../../../conditions/functions/objects.ts'
+import type { LoggedChange } from '../../../../etcd/store.ts'
+import { targetTypeOf } from '../../../../search/faults/catalogue.ts'
+import { activePodsOf, workerNodes } from '../../../../search/faults/targets.ts'
+import { jsonAtPath, jsonEquals } from '../../../../std/json-value.ts'
+import { isSameList } from '../../../../std/lists.ts'
+import { rateAt } from '../../../../traffic/state.ts'
+import { contentOf } from '../../advice/step-effects.ts'
+import type { CheckRun } from '../../run/check-run.ts'
+import { workloadsBehind } from '../../run/involved-pods.ts'
+import type { PerformedStep } from '../../run/performed-steps.ts'
+import { workloadOfObject, workloadOfPod } from '../../run/pod-workload.ts'
+import {
+  changesMadeBy,
+  changesReplicas,
+  changesTemplate,
+  isSetting,
+  nodesHitBy,
+  podsHitBy,
+} from './disturbed-objects.ts'
+import { isPlacedByScheduler, placedOn } from './other-placements.ts'
+import { actsOutsideApi, awaitsRollout, measuresTraffic } from './step-intent.ts'
+
+/** What the expectations of a Check are about, taken together. One that watches a bystander has been tested by a step on another. */
+interface Subject {
+  readonly run: CheckRun
+  readonly workloads: ReadonlySet<string>
+  /** Their Pods at the start. */
+  readonly pods: readonly Pod[]
+}
+
+export function subjectOf(run: CheckRun): Subject {
+  const { check, initial } = run
+  const workloads = workloadsBehind(check.expect, initial, run.world)
+  const pods = activePodsOf(initial.world).filter((pod) => workloads.has(workloadOfPod(initial.world, pod)))
+  return { run, workloads, pods }
+}
+
+/** If no expectation names a workload, or each gets its turn, it does not matter which one a step hits. */
+const concerns = ({ run, workloads }: Subject, workload: string): boolean =>
+  workloads.size === 0 || workloads.has(workload) || run.check.values !== undefined
+
+/** Whether the step, as the Check has it, chooses its nodes by a label that several may share. */
+function selectsPool({ check }: CheckRun, { step }: PerformedStep): boolean {
+  const written = check.steps.find(({ path }) => path === step.path)!
+  if ('fault' in written) return written.target.includes('=') && !written.target.includes(HOSTNAME_LABEL)
+  return 'run' in written && /\s(?:-l|--selector)/.test(written.run) && !written.run.includes(HOSTNAME_LABEL)
+}
+
+/**
+ * Nodes without such a Pod count too if the Pods could have been there, because `placement-trials.ts` then puts them there. So does a
+ * pool that a label selects, since the Check may be about keeping the Pods out of it.
+ */
+function hitsNodeOfSubject(subject: Subject, performed: PerformedStep): boolean {
+  const { run, pods } = subject
+  const { step, before } = performed
+  const nodes = nodesHitBy(performed)
+  if (nodes.length === 0) return false
+  const isExposed = (pod: Pod): boolean => nodes.includes(pod.spec.nodeName ?? '')
+  if (activePodsOf(before).some((pod) => isExposed(pod) && concerns(subject, workloadOfPod(before, pod)))) return true
+  const hitsControlPlane = 'fault' in step && nodes.some((node) => !workerNodes(before).includes(node))
+  if (hitsControlPlane || run.check.values || selectsPool(run, performed)) return true
+  const { world, beforeInstall } = run.initial
+  const movable = pods.filter((pod) => isPlacedByScheduler(world, pod))
+  return beforeInstall !== undefined && (placedOn(world, movable, () => nodes, false) ?? []).some(isExposed)
+}
+
+const mentions = (value: unknown, name: string): boolean => JSON.stringify(value).includes(JSON.stringify(name))
+
+/** The kubelet updates the files of a volume in a running container, unless they are mounted with `subPath`. Variables never change. */
+function seesUpdatesOf({ spec }: Pod, name: string): boolean {
+  const mounts = spec.containers
+    .flatMap(({ volumeMounts = [] }) => volumeMounts)
+    .filter(({ subPath, subPathExpr }) => !subPath && !subPathExpr)
+  return (spec.volumes ?? [])
+    .filter((volume) => mounts.some((mount) => mount.name === volume.name))
+    .some(({ configMap, secret, projected }) => mentions([configMap, secret, projected], name))
+}
+
+/** A controller may read the settings of another namespace, a typed Secret, or that of an Ingress. So may one of the user's own. */
+function mayBeReadThroughApi({ run, pods }: Subject, setting: KubeObject): boolean {
+  const { namespace, name } = setting.metadata
+  return (
+    pods.every(({ metadata }) => metadata.namespace !== namespace) ||
+    (jsonAtPath(setting, 'type') ?? 'Opaque') !== 'Opaque' ||
+    mentions(visibleObjects(run.initial, 'ingresses.networking.k8s.io'), name) ||
+    run.world.userControllers !== undefined ||
+    allPods(run.initial.world).some(({ spec }) => JSON.stringify(spec.containers).includes('kubectl'))
+  )
+}
+
+/** New files in a running container are no rollout, so they do not count for a Check that waits for one. */
+function isSettingPickedUp(subject: Subject, setting: KubeObject): boolean {
+  if (mayBeReadThroughApi(subject, setting)) return true
+  const { run, pods } = subject
+  return !run.check.expect.some(awaitsRollout) && pods.some((pod) => seesUpdatesOf(pod, setting.metadata.name))
+}
+
+const resourcesOf = (workload: KubeObject): unknown =>
+  (workload as Deployment).spec?.template.spec?.containers.map(({ resources }) => resources)
+
+/** `write` updates a Deployment, a StatefulSet or a DaemonSet. */
+function workloadUpdateMayReach(subject: Subject, world: World, write: LoggedChange): boolean {
+  const { run } = subject
+  const before = write.before!
+  const after = write.after!
+  // More or larger Pods of any workload may crowd those of the subject out.
+  if (changesReplicas(write) || !jsonEquals(resourcesOf(before), resourcesOf(after))) return true
+  const isResumed = jsonAtPath(before, 'spec', 'paused') && !jsonAtPath(after, 'spec', 'paused')
+  if (!changesTemplate(write) && !isResumed) return false
+  if (!isVisible(run.initial, after) || concerns(subject, workloadOfObject(world, after))) return true
+  // Requests, rollouts and data depend only on the subject's own workloads. Whether a Pod is ready may also depend on its neighbours.
+  return !run.check.expect.some((one) => measuresTraffic(one) || awaitsRollout(one) || one.text.includes('lostData('))
+}
+
+const LONG_RUNNING_RESOURCES = ['deployments.apps', 'statefulsets.apps', 'daemonsets.apps']
+
+/** A new version of a chart relabels every object. Only the labels of these decide where Pods run and whom they reach. */
+const SELECTED_BY_LABELS = ['namespaces', 'nodes']
+
+const changesOnlyLabels = (before: KubeObject, after: KubeObject): boolean =>
+  !after.metadata.deletionTimestamp &&
+  jsonEquals({ ...contentOf(before), labels: null }, { ...contentOf(after), labels: null })
+
+/** The Pods and nodes that a write hits are judged apart from it. */
+function writeMayReach(subject: Subject, performed: PerformedStep, write: LoggedChange): boolean {
+  const { resource, key, before, after } = write
+  if (isSetting(write)) return isSettingPickedUp(subject, (after ?? before)!)
+  if (resource === 'pods') return before === undefined
+  if (resource === 'nodes' && nodesHitBy(performed).includes(key)) return false
+  if (!before || !after) return true
+  if (LONG_RUNNING_RESOURCES.includes(resource)) return workloadUpdateMayReach(subject, performed.before, write)
+  return SELECTED_BY_LABELS.includes(resource) || !changesOnlyLabels(before, after)
+}
+
+const containerRunsIn = (world: World): readonly string[] =>
+  allPods(world).flatMap((pod) =>
+    allContainerStatuses(pod).map(({ restartCount }) => `${pod.metadata.uid} ${restartCount}`),
+  )
+
+const POD_AND_NODE_TARGETS = ['Pod', 'node', 'Pod or node', 'worker node']
+
+export function mayHaveReached(subject: Subject, performed: PerformedStep): boolean {
+  const { run } = subject
+  const { step, before } = performed
+  if ('traffic' in step) {
+    const state = before.traffic?.sources.find(({ source }) => source.name === step.traffic)
+    return !state || rateAt(state, before.now) !== step.rate
+  }
+  if ('fault' in step) {
+    // Only a container that starts needs the registry.
+    if (step.fault === 'RegistryOutage') return !isSameList(containerRunsIn(before), containerRunsIn(run.world))
+    if (!POD_AND_NODE_TARGETS.includes(targetTypeOf(step.fault))) return true
+  } else if (!('run' in step) || actsOutsideApi(step.run)) return true
+  // The cluster's own Pods, such as CoreDNS, serve every application. A drain evicts them too, but is not aimed at them.
+  const isAimedAtPods = nodesHitBy(performed).length === 0
+  const isConcerned = (pod: Pod): boolean =>
+    concerns(subject, workloadOfPod(before, pod)) || (isAimedAtPods && !isVisible(run.initial, pod))
+  return (
+    podsHitBy(performed).some(isConcerned) ||
+    changesMadeBy(performed).some((write) => writeMayReach(subject, performed, write)) ||
+    hitsNodeOfSubject(subject, performed)
+  )
+}
