@@ -29,11 +29,12 @@ apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {serviceAccountName: shop-
   'job.yaml':
     'apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {restartPolicy: Never, containers: [{name: a, image: "busybox:1.36", command: ["false"]}]}',
 })
-const files = {
+const shellFilesOf = (tree) => ({
   stat: (path) => tree.stat(path) && { kind: isFolder(tree, path) ? 'directory' : 'file' },
   list: (path) => (isFolder(tree, path) ? tree.list(path) : { failure: 'Not a directory' }),
   read: (path) => new TextDecoder().decode(tree.read(path)),
-}
+})
+const files = shellFilesOf(tree)
 const run = (args: string) =>
   kubefold.run(null, { type: 'start' }, { files, directory: '/', argv: ['kubefold', ...args.split(' ')] })[1]
 
@@ -131,4 +132,15 @@ test('a doubt is a question, in the words of the installed command', () => {
 test.each(['check app', 'init', 'risks app'])('kubefold %s names a bad flag above the usage', (args) => {
   const stderr = expect.stringMatching(/^kubefold: unknown flag: --mutat\nusage: kubefold check/)
   expect(run(`${args} --mutat`)).toEqual({ exit: 2, stderr })
+})
+
+test('a command that is repeated sees each change of the files that it reads', () => {
+  const exitWith = (contents) => {
+    const host = { files: shellFilesOf(memoryFiles(contents)), directory: '/', argv: ['kubefold', 'check', 'checks'] }
+    return kubefold.run(null, { type: 'start' }, host)[1].exit
+  }
+  const held = { 'checks/a.yaml': expecting('always: "true"') }
+  const edited = { 'checks/a.yaml': expecting('always: "false"') }
+  const extended = { ...held, 'checks/b.yaml': expecting('always: "false"') }
+  expect([held, edited, held, extended, {}, held].map(exitWith)).toEqual([0, 1, 0, 1, 2, 0])
 })

@@ -15,6 +15,7 @@ import {
   isFileFailure,
   simpleCommand,
 } from '../../shell/command.ts'
+import { boundedCache, getOrCompute } from '../../std/cache.ts'
 import { faultCoverageLines } from '../findings/checks/fault-coverage-text.ts'
 import { limitFailureLines, limitLines } from '../findings/checks/limit-text.ts'
 import { heldTrafficLines } from '../findings/checks/traffic-results.ts'
@@ -27,8 +28,10 @@ import { type Finding, findingText } from '../model/finding.ts'
 import { awaitsAnswer } from '../model/grade.ts'
 import { isCheck } from '../model/kinds.ts'
 import type { Manifest } from '../model/manifest.ts'
+import type { QueryStore } from '../model/query-store.ts'
 import { mutateSources } from '../mutate.ts'
 import { checkManifests } from '../plain-check/check-manifests.ts'
+import { ask, newQueryStore, type Query } from '../queries/store.ts'
 import { assumptionText } from '../report/results/phrases.ts'
 import { awaitingText, questionLines } from '../report/results/question-wording.ts'
 import { questionsAbout } from '../report/results/questions.ts'
@@ -307,13 +310,12 @@ function runRisksVerb(files: FileTree, args: readonly string[]): CommandResult {
   return printRisks(files, options, values.on('verbose'))
 }
 
-export function runKubefold(host: Invocation, watcher?: CheckWatcher): CommandResult {
-  const [, verb, ...args] = host.argv
+function runVerb(files: FileTree, [, verb, ...args]: readonly string[], watcher?: CheckWatcher): CommandResult {
   try {
-    if (verb === 'init') return runInitVerb(terminalFiles(host), args)
-    if (verb === 'risks') return runRisksVerb(terminalFiles(host), args)
+    if (verb === 'init') return runInitVerb(files, args)
+    if (verb === 'risks') return runRisksVerb(files, args)
     if (verb !== 'check') return USAGE_RESULT
-    return withMaskedOutput(terminalFiles(host), (files) => runCheckVerb(files, args, watcher))
+    return withMaskedOutput(files, (watched) => runCheckVerb(watched, args, watcher))
   } catch (thrown) {
     const { usage } = thrown as Partial<UsageError>
     if (usage === undefined) throw thrown
@@ -321,4 +323,23 @@ export function runKubefold(host: Invocation, watcher?: CheckWatcher): CommandRe
   }
 }
 
-export const kubefold: Command = simpleCommand(runKubefold)
+export const runKubefold = (host: Invocation, watcher?: CheckWatcher): CommandResult =>
+  runVerb(terminalFiles(host), host.argv, watcher)
+
+const COMMAND_QUERY: Query<{ readonly files: FileTree }, readonly string[], CommandResult> = {
+  name: 'terminal command',
+  subjectOf: ([, verb = '']) => verb,
+  compute: ({ files }, argv) => runVerb(files, argv),
+  isShared: true,
+}
+
+const MAX_COMMAND_LINES = 32
+
+const storesByCommandLine = boundedCache<string, QueryStore>(MAX_COMMAND_LINES)
+
+/** A replay of a session enters a command again, and so does an exercise's solution with each seed. With the same files, it is not run again. */
+export const kubefold: Command = simpleCommand((host) => {
+  const line = JSON.stringify([host.directory, host.argv])
+  const store = getOrCompute(storesByCommandLine, line, () => newQueryStore({ loadsRepeatedly: false }))
+  return ask(store, COMMAND_QUERY, { files: terminalFiles(host) }, host.argv)
+})
