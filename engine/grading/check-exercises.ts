@@ -7,6 +7,7 @@ import { type FileCheckResult, runChecksWith } from '../check/specs/each.ts'
 import type { TextFile } from '../check/specs/inputs/inputs.ts'
 import { HOME } from '../cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../cluster/world.ts'
+import { boundedCache, getOrCompute } from '../std/cache.ts'
 import { isWithin } from '../std/paths.ts'
 import { sortedEntries } from '../std/sorted.ts'
 import type { Check } from './exercise.ts'
@@ -21,8 +22,15 @@ export interface CheckJob {
   readonly runs: number | undefined
 }
 
+const MAX_KNOWN_JOBS = 256
+
+/** A task that is not met is graded again several times while the cluster settles, usually with the same files. */
+const knownResults = boundedCache<string, readonly FileCheckResult[]>(MAX_KNOWN_JOBS)
+
 export const runCheckJob = ({ check, file, runs }: CheckJob): readonly FileCheckResult[] =>
-  runChecksWith(check, file, { seed: 1, ...(runs !== undefined && { runs }) })
+  getOrCompute(knownResults, JSON.stringify([check, file, runs]), () =>
+    runChecksWith(check, file, { seed: 1, ...(runs !== undefined && { runs }) }),
+  )
 
 /** The key of the feedback message, and its detail. */
 function feedbackFor(
