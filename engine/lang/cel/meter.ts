@@ -85,7 +85,8 @@ function extentOf(value: Value, level: number, seen: Map<object, Extent>): Exten
     extent.depth = Math.max(extent.depth, depth + 1)
   }
   if (extent.weight >= MIN_CACHED_WEIGHT) seen.set(value, extent)
-  if (extent.weight >= MIN_CACHED_WEIGHT && level === 0) extents.set(value, extent)
+  // A list of Pods is often new, while the Pods in it are not.
+  if (extent.weight >= MIN_CACHED_WEIGHT && level <= 1) extents.set(value, extent)
   return extent
 }
 
