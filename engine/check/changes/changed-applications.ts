@@ -3,7 +3,7 @@
 import { lazy } from '../../std/cache.ts'
 import type { ApplicationOptions } from '../deploy/cluster/installation.ts'
 import { selectEnvironment } from '../load/environments.ts'
-import { applicationIn, isImplausibleMove } from '../load/prepare/other-namespaces.ts'
+import { applicationAt, isImplausibleMove } from '../load/placement/other-placement.ts'
 import type { Revision } from '../load/revision.ts'
 import type { Application } from '../model/application.ts'
 import type { ChangeResult } from '../model/change-result.ts'
@@ -155,10 +155,10 @@ function checkWithOtherValues(
   if (!before || !after) return checked
   const checkWithValues: CheckWithValues = (values) => {
     const { namespace } = values
-    const moved = { before: applicationIn(before, namespace), after: applicationIn(after, namespace) }
+    const moved = { before: applicationAt(before, values), after: applicationAt(after, values) }
     // The base cannot have been in a namespace that the change creates.
     const isNew = definesNamespace(after, namespace) && !definesNamespace(before, namespace)
-    if (isNew || isImplausibleMove(after, moved.after, namespace)) return undefined
+    if (isNew || isImplausibleMove(after, moved.after, values)) return undefined
     const withValues = (side: ApplicationOptions): ApplicationOptions => ({
       ...side,
       environment: environmentWith(side.environment, values),

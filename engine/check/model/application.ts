@@ -31,6 +31,12 @@ interface BlankValues {
 
 export type SourceType = 'manifests' | 'kustomize' | 'helm'
 
+/** What the command that installs an application gives it besides its files. */
+export interface Placement {
+  readonly namespace?: string | undefined
+  readonly releaseName?: string | undefined
+}
+
 export interface Application {
   /** The name is unique in the application's environment. It is usually the path. */
   readonly name: string
@@ -47,8 +53,8 @@ export interface Application {
   readonly installNamespace?: string | undefined
   /** Nothing states where its objects without a namespace go. They are in `default`, or in an `installNamespace` that is a guess. */
   readonly isNamespaceGuessed?: true
-  /** For such a chart: renders it for another namespace. */
-  readonly renderIn?: (namespace: string) => Pick<Application, 'manifests' | 'delivery' | 'release'>
+  /** For a chart that no cluster is known to run: renders it with another namespace or release name. */
+  readonly renderAt?: (placement: Placement) => Pick<Application, 'manifests' | 'delivery' | 'release'>
   /** The Flux or Argo CD object that deploys it. */
   readonly deployedBy?: Manifest | undefined
   /** How it is installed and upgraded. By default, with `kubectl apply`. */

@@ -4,7 +4,7 @@ import type { ApplicationOptions, ResultWithInstallation } from '../deploy/clust
 import { tooLargeRule } from '../findings/cluster/too-large.ts'
 import { createFinding } from '../findings/rule.ts'
 import { downgradeBlankValueError } from '../load/helm/chart-defaults.ts'
-import { applicationIn, isImplausibleMove } from '../load/prepare/other-namespaces.ts'
+import { applicationAt, isImplausibleMove } from '../load/placement/other-placement.ts'
 import { judgesEncryptedValue } from '../load/prepare/stand-in-guesses.ts'
 import { type Application, leavesInputUnread } from '../model/application.ts'
 import { standInFieldsOf } from '../model/assumption.ts'
@@ -95,8 +95,8 @@ export function checkAndInstallApplication(
     outcome,
     () => variablesOf([application], options),
     (values) => {
-      const moved = applicationIn(application, values.namespace)
-      if (isImplausibleMove(application, moved, values.namespace)) return undefined
+      const moved = applicationAt(application, values)
+      if (isImplausibleMove(application, moved, values)) return undefined
       return checkAsGuessed(moved, { ...options, environment: environmentWith(options.environment, values) })
     },
   )

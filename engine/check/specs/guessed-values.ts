@@ -7,7 +7,7 @@
 import { checkInconclusiveRule, inconclusiveReason } from '../findings/checks/check-inconclusive.ts'
 import { checkNotStartedRule } from '../findings/checks/check-not-started.ts'
 import { createFinding } from '../findings/rule.ts'
-import { applicationIn, isImplausibleMove, manifestsIn } from '../load/prepare/other-namespaces.ts'
+import { applicationAt, isImplausibleMove, withDefaultNamespace } from '../load/placement/other-placement.ts'
 import type { CheckResult } from '../model/check-result.ts'
 import type { Finding } from '../model/finding.ts'
 import { type CheckWithValues, doubtsByOtherValues, withDoubtsOfValues } from '../rules/guesses/other-values.ts'
@@ -21,11 +21,11 @@ function inputsIn(inputs: LoadedInputs, namespace: string | undefined): LoadedIn
   if (namespace === undefined) return inputs
   const { manifests, releases = [] } = inputs
   const rendered = new Set(releases.flatMap((release) => release.manifests))
-  const moved = releases.map((release) => applicationIn(release, namespace))
+  const moved = releases.map((release) => applicationAt(release, { namespace }))
   const others = manifests.filter((manifest) => !rendered.has(manifest))
   return {
     ...inputs,
-    manifests: [...manifestsIn(others, namespace), ...moved.flatMap((release) => release.manifests)],
+    manifests: [...withDefaultNamespace(others, namespace), ...moved.flatMap((release) => release.manifests)],
     releases: moved,
   }
 }
@@ -42,7 +42,7 @@ function checkerWithValues(result: CheckResult, options: CheckOptions, inputs: L
   const isAboutCheck = ({ object }: Finding): boolean => object === locatorFor(options.manifest)().object
   return (values) => {
     const { namespace } = values
-    if (isImplausibleMove(inputs, inputsIn(inputs, namespace), namespace)) return undefined
+    if (isImplausibleMove(inputs, inputsIn(inputs, namespace), values)) return undefined
     const other = runCheck({
       ...options,
       inputsOf: (check) => inputsIn(options.inputsOf(check), namespace),

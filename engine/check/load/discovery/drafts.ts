@@ -81,24 +81,25 @@ type PreparedDrafts = Record<'applications' | 'emptyCharts', readonly Applicatio
 
 type PlaceholderReplacer = (draft: UnpreparedApplication) => UnpreparedApplication
 
-/** Flux applies the folders of its cluster as they are written, and a real cluster (`installed`) shows where an application runs. */
-function namespaceGuessOf(
+/** What may be varied of the namespace and the release name. Flux applies the folders of its cluster as they are written, and a real cluster (`installed`) shows where an application runs. */
+function openPlacementOf(
   context: DiscoveryContext,
   draft: UnpreparedApplication,
   withPlaceholdersReplaced: PlaceholderReplacer,
-): Pick<Application, 'isNamespaceGuessed' | 'renderIn'> {
+): Pick<Application, 'isNamespaceGuessed' | 'renderAt'> {
   const { path, rendered, environment } = draft
-  const isStated = draft.namespace !== undefined && !draft.isNamespaceGuessed
-  if (isStated || environment !== undefined || context.options.installed) return {}
-  if (!rendered) return { isNamespaceGuessed: true }
-  const renderIn: Application['renderIn'] = (namespace) => {
-    const loaded = loadChart(context.files, path, { ...rendered.helmOptions, namespace })
+  if (environment !== undefined || context.options.installed) return {}
+  const guess = draft.namespace === undefined || draft.isNamespaceGuessed ? { isNamespaceGuessed: true as const } : {}
+  if (!rendered) return guess
+  const { helmOptions } = rendered
+  const renderAt: Application['renderAt'] = ({ namespace = draft.namespace, releaseName = helmOptions.name }) => {
+    const loaded = loadChart(context.files, path, { ...helmOptions, namespace, name: releaseName })
     const moved = { ...unpreparedApplicationOf(context, 'helm', path, loaded), namespace }
     const { evidence, isEditedByPipeline } = draft
     const alike = { ...moved, evidence, ...(isEditedByPipeline && { isEditedByPipeline }) }
     return prepareApplication(context, alike, withPlaceholdersReplaced).applications[0] ?? { manifests: [] }
   }
-  return { isNamespaceGuessed: true, renderIn }
+  return { ...guess, renderAt }
 }
 
 /** Prepares a draft, and gives it the tool that deploys it. One with neither objects nor findings is skipped. */
@@ -135,7 +136,7 @@ function prepareApplication(
     ...(namespace && { installNamespace: namespace }),
     ...(delivery && { delivery }),
     ...(release && { release }),
-    ...namespaceGuessOf(context, original, withPlaceholdersReplaced),
+    ...openPlacementOf(context, original, withPlaceholdersReplaced),
   }
   if (!draft.outline && loaded.manifests.length + loaded.findings.length === 0)
     return {

@@ -166,6 +166,28 @@ describe('the namespace of objects that name none', () => {
   })
 })
 
+describe('the name of a release', () => {
+  const chartWith = (selected) => ({
+    'app/Chart.yaml': 'apiVersion: v2\nname: store\nversion: 1.0.0\n',
+    'app/values.yaml': '{}\n',
+    'app/templates/web.yaml': yaml(deployment()).replaceAll('app: web', 'app: {{ .Release.Name }}-web'),
+    'app/templates/service.yaml': yaml(service(undefined, selected)),
+  })
+
+  test('may be the one that a reference implies', async () => {
+    const expected = { exit: 0, errors: [], guesses: ['the release name of app'] }
+    expect(await outcome(chartWith('prod-web'), 'app', '--static')).toEqual(expected)
+  })
+
+  test.each([
+    ['it is stated', 'prod-web', ['--release', 'store']],
+    ['the reference has misspelt it', 'stroe-web', []],
+    ['the rest of the reference is wrong', 'store-wbe', []],
+  ])('the error stays if %s', async (_title, selected, flags) => {
+    expect(await outcome(chartWith(selected), 'app', '--static', ...flags)).toEqual(FAILS)
+  })
+})
+
 describe('made-up storage', () => {
   const pinned = withClaim({ pod: { nodeName: 'node-7' } })
   const ASKS_FOR_BINDING = { exit: 0, errors: [], guesses: ['the binding of claims'] }

@@ -3,6 +3,7 @@
  * `other-values.ts` tries those before an error is reported.
  *
  * - The namespace of the objects that name none is `default`. It may also be one that the files name, such as `shop`.
+ * - A Helm release has the name of its chart. It may also have one that a reference implies, such as `prod` for `prod-config`.
  * - A made-up StorageClass binds a volume when the scheduler places a Pod. The real claim may be bound already.
  *
  * What else is made up needs no variable. Inferred nodes and placeholders are made to suit the Pods that use them, and a program that
@@ -10,16 +11,16 @@
  */
 import { pathArgument } from '../../../std/shell-word.ts'
 import { WHAT_EXISTS, withEvidence } from '../../findings/doubts.ts'
-import { guessedNamespaceOf, type NamespaceContext, otherNamespacesOf } from '../../load/prepare/other-namespaces.ts'
-import type { Application } from '../../model/application.ts'
+import { guessedNamespaceOf, type NamespaceContext, otherNamespacesOf } from '../../load/placement/other-namespaces.ts'
+import { otherReleaseNamesOf } from '../../load/placement/other-release-names.ts'
+import type { Application, Placement } from '../../model/application.ts'
 import type { Doubt } from '../../model/doubt.ts'
 import type { Environment } from '../../model/environment.ts'
 import { indexManifests } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
 
 /** What differs from kubefold's own choices. */
-export interface OtherValues {
-  readonly namespace?: string
+export interface OtherValues extends Placement {
   readonly bindsClaimsAtOnce?: true
 }
 
@@ -33,11 +34,16 @@ export interface OtherValue {
 export type Variable = readonly OtherValue[]
 
 /** What is installed: an application, or the manifests of a Check. */
-export type Installed = Pick<Application, 'path' | 'manifests' | 'installNamespace' | 'isNamespaceGuessed'>
+export type Installed = Pick<
+  Application,
+  'path' | 'manifests' | 'installNamespace' | 'isNamespaceGuessed' | 'release' | 'renderAt'
+>
+
+const pathInSentence = (path: string): string => (path === '.' ? 'this folder' : path)
 
 function namespaceValue(installed: Installed, namespace: string): OtherValue {
   const { path } = installed
-  const subject = `the namespace of ${path === '.' ? 'this folder' : path}`
+  const subject = `the namespace of ${pathInSentence(path)}`
   const doubt: Doubt = {
     about: 'content',
     reason: `kubefold put the objects that name no namespace into "${guessedNamespaceOf(installed)}", and this does not occur if they go into "${namespace}"`,
@@ -48,6 +54,20 @@ function namespaceValue(installed: Installed, namespace: string): OtherValue {
     guessedSubject: subject,
   }
   return { values: { namespace }, doubt: withEvidence(doubt) }
+}
+
+function releaseNameValues({ path, manifests, release, renderAt }: Installed): Variable {
+  if (!renderAt || !release || release.isNamed) return []
+  const subject = `the release name of ${pathInSentence(path)}`
+  return otherReleaseNamesOf(manifests, release.name).map((releaseName) => ({
+    values: { releaseName },
+    doubt: withEvidence({
+      about: 'content',
+      reason: `kubefold named the release "${release.name}", and this does not occur if it is named "${releaseName}"`,
+      question: { text: `What is ${subject}?`, command: `kubefold check ${pathArgument(path)} --release NAME` },
+      guessedSubject: subject,
+    }),
+  }))
 }
 
 const BOUND_CLAIMS: OtherValue = {
@@ -71,6 +91,7 @@ export function variablesOf(sides: readonly Installed[], context: NamespaceConte
   const manifests = sides.flatMap((side) => side.manifests)
   return [
     guessed ? otherNamespacesOf({ ...guessed, manifests }, context).map((name) => namespaceValue(guessed, name)) : [],
+    releaseNameValues(sides.at(-1)!),
     bypassesScheduler(manifests) ? [BOUND_CLAIMS] : [],
   ]
 }

@@ -1,5 +1,5 @@
 /**
- * Finds the namespaces into which an application may be installed if nothing states one, and moves the application there.
+ * Finds the namespaces into which an application may be installed if nothing states one.
  *
  * An object without a namespace goes wherever kubectl or Helm is pointed. If the Service beside it says `namespace: shop`, or a container
  * calls `db.shop.svc`, that may well be `shop`.
@@ -13,11 +13,8 @@ import { kindOf, nameOf } from '../../model/identity.ts'
 import { indexManifests } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { referencesOf } from '../../model/references.ts'
-import { writtenNamespace } from '../files/links.ts'
-import { withObject } from '../files/positions.ts'
+import { scalarFieldsIn } from '../prepare/stand-in-guesses.ts'
 import { type ClusterQueries, namespaceOrEmptyOf } from '../references/cluster-queries.ts'
-import { namespaceSetter } from './prepare.ts'
-import { scalarFieldsIn } from './stand-in-guesses.ts'
 
 /** What is known besides the application. */
 export interface NamespaceContext {
@@ -80,39 +77,4 @@ export function otherNamespacesOf(installed: Installed, context: NamespaceContex
     .slice(0, 2 * MAX_NAMESPACES)
     .flatMap(([name, { length }]) => (isMistyped(name, length) ? [] : name))
     .slice(0, MAX_NAMESPACES)
-}
-
-/** Puts the objects that name no namespace into this one. */
-export function manifestsIn(manifests: readonly Manifest[], namespace: string): readonly Manifest[] {
-  const inNamespace = namespaceSetter(manifests, namespace)
-  return manifests.map((manifest) => withObject(manifest, inNamespace(manifest.object)))
-}
-
-/** The application as `--namespace` would load it. One whose namespace is stated stays as it is. */
-export function applicationIn(application: Application, namespace: string | undefined): Application {
-  if (namespace === undefined || !application.isNamespaceGuessed) return application
-  const { isNamespaceGuessed: _, renderIn, copiedFromOthers = [], createdByPipeline, ...rest } = application
-  const rendered = renderIn?.(namespace)
-  const manifests = rendered ? [...copiedFromOthers, ...rendered.manifests] : application.manifests
-  const guessed = guessedNamespaceOf(application)
-  return {
-    ...rest,
-    manifests: manifestsIn(manifests, namespace),
-    installNamespace: namespace,
-    delivery: rendered?.delivery,
-    release: rendered?.release,
-    createdByPipeline: createdByPipeline?.map((one) => (one.namespace === guessed ? { ...one, namespace } : one)),
-  }
-}
-
-/**
- * Whether the files speak against a move, because more objects name the guessed namespace itself than the new one. A chart that does not
- * render there has no objects, and so no errors, which proves nothing either.
- */
-export function isImplausibleMove(from: Installed, moved: Installed, namespace: string | undefined): boolean {
-  if (namespace === undefined) return false
-  const countIn = ({ manifests }: Installed, name: string): number =>
-    manifests.filter(({ object }) => writtenNamespace(object) === name).length
-  const hasLostObjects = moved.manifests.length === 0 && from.manifests.length > 0
-  return hasLostObjects || countIn(moved, guessedNamespaceOf(from)) > countIn(from, namespace)
 }

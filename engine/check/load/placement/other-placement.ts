@@ -1,0 +1,50 @@
+/** Gives an application as it would be loaded with `--namespace shop` or `--release prod`, in place of what kubefold has guessed. */
+import type { Application, Placement } from '../../model/application.ts'
+import type { Manifest } from '../../model/manifest.ts'
+import { writtenNamespace } from '../files/links.ts'
+import { withObject } from '../files/positions.ts'
+import { namespaceSetter } from '../prepare/prepare.ts'
+import { guessedNamespaceOf } from './other-namespaces.ts'
+
+type Installed = Pick<Application, 'manifests' | 'installNamespace'>
+
+/** Puts the objects that name no namespace into this one. */
+export function withDefaultNamespace(
+  manifests: readonly Manifest[],
+  namespace: string | undefined,
+): readonly Manifest[] {
+  const inNamespace = namespaceSetter(manifests, namespace)
+  return manifests.map((manifest) => withObject(manifest, inNamespace(manifest.object)))
+}
+
+/** A namespace or a release name that is stated stays as it is. The result has nothing left to vary. */
+export function applicationAt(application: Application, placement: Placement): Application {
+  const { isNamespaceGuessed, renderAt, copiedFromOthers = [], createdByPipeline, ...rest } = application
+  const namespace = isNamespaceGuessed && placement.namespace
+  const releaseName = renderAt && !application.release?.isNamed ? placement.releaseName : undefined
+  if (namespace === undefined && releaseName === undefined) return application
+  const rendered = renderAt?.({ namespace, releaseName })
+  const manifests = rendered ? [...copiedFromOthers, ...rendered.manifests] : application.manifests
+  const guessed = guessedNamespaceOf(application)
+  return {
+    ...rest,
+    manifests: withDefaultNamespace(manifests, namespace),
+    installNamespace: namespace ?? application.installNamespace,
+    delivery: rendered?.delivery,
+    release: rendered?.release,
+    createdByPipeline: createdByPipeline?.map((one) =>
+      namespace && one.namespace === guessed ? { ...one, namespace } : one,
+    ),
+  }
+}
+
+/**
+ * Whether the files speak against a move, because more objects name the guessed namespace itself than the new one. A chart that does not
+ * render there has no objects, and so no errors, which proves nothing either.
+ */
+export function isImplausibleMove(from: Installed, moved: Installed, { namespace }: Placement): boolean {
+  if (moved.manifests.length === 0 && from.manifests.length > 0) return true
+  const countIn = ({ manifests }: Installed, name: string): number =>
+    manifests.filter(({ object }) => writtenNamespace(object) === name).length
+  return namespace !== undefined && countIn(moved, guessedNamespaceOf(from)) > countIn(from, namespace)
+}
