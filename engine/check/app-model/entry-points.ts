@@ -15,11 +15,25 @@ import type { EntryPoint } from '../model/application-model.ts'
 import type { Place } from '../model/finding.ts'
 import { kindOf, nameOf, namespaceOf, titleOf } from '../model/identity.ts'
 import { isBatchWorkload, type Workload } from '../model/workload.ts'
-import { ANY_HOST, hostOf, publishedAddressesOf, type ServedPort, schemeOf, servedPortsOf, urlOf } from './addresses.ts'
-import type { Member } from './members.ts'
-import { type Application, membersAt } from './named-calls.ts'
-import { requestPathOf } from './request-paths.ts'
-import { answersUsers, failureOf, serversOf, unmodelledSettingsOf, workloadAt } from './route-tests.ts'
+import {
+  ANY_HOST,
+  hostOf,
+  publishedAddressesOf,
+  type ServedPort,
+  schemeOf,
+  servedPortsOf,
+  urlOf,
+} from '../specs/programs/calls/addresses.ts'
+import type { Member } from '../specs/programs/calls/members.ts'
+import { type Application, membersAt } from '../specs/programs/calls/named-calls.ts'
+import { requestPathOf } from '../specs/programs/calls/request-paths.ts'
+import {
+  answersUsers,
+  failureOf,
+  serversOf,
+  unmodelledSettingsOf,
+  workloadAt,
+} from '../specs/programs/calls/route-tests.ts'
 import { blockedProxyNote, unservedNote } from './unserved.ts'
 
 /** Its `world` has the model's rules. */

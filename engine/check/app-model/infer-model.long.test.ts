@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import '../../parts/index.ts'
 import { imageRule } from '../config/images-schema.ts'
 import { trafficSource } from '../config/traffic-schema.ts'
+import { writtenRule, writtenSource } from '../schema/written-settings.ts'
 import { app, modelOf, objectOf } from './fixtures.ts'
-import { writtenRule, writtenSource } from './written-settings.ts'
 
 const urlsOf = ({ setup }) => setup.traffic.map(({ url }) => url)
 const containerOf = ({ workloads }, name) => workloads.find((one) => one.name === name).containers[0]

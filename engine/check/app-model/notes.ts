@@ -3,9 +3,9 @@ import { unique } from '../../std/lists.ts'
 import { joinWords } from '../../std/sentences.ts'
 import type { TrafficSource } from '../../traffic/settings.ts'
 import { describeUnmodelledSettings } from '../findings/checks/unmodelled-setting.ts'
-import type { Member } from './members.ts'
-import type { Application, NamedCall } from './named-calls.ts'
-import { unmodelledSettingsOf } from './route-tests.ts'
+import type { Member } from '../specs/programs/calls/members.ts'
+import type { Application, NamedCall } from '../specs/programs/calls/named-calls.ts'
+import { unmodelledSettingsOf } from '../specs/programs/calls/route-tests.ts'
 
 interface LeftOutCalls {
   readonly failing: readonly NamedCall[]

@@ -12,9 +12,9 @@ import { receivedContainerOf } from '../deploy/container/received-container.ts'
 import type { DataStore, Quorum } from '../model/application-model.ts'
 import type { ManifestIndex } from '../model/inventory.ts'
 import { isBatchWorkload } from '../model/workload.ts'
+import type { Member } from '../specs/programs/calls/members.ts'
 import { dataSignOf, usualDirectoryOf } from './data-signs.ts'
 import { isOftenDisposable, keepsNothingOnDisk } from './disposable-data.ts'
-import type { Member } from './members.ts'
 
 interface Mounted {
   readonly mount: VolumeMount

@@ -13,7 +13,7 @@ import type { Millis } from '../../std/time.ts'
 import type { TrafficSource } from '../../traffic/settings.ts'
 import { summarize } from '../../traffic/statistics.ts'
 import { causeClause } from '../findings/checks/failure-spread.ts'
-import { failureOf } from './route-tests.ts'
+import { failureOf } from '../specs/programs/calls/route-tests.ts'
 
 /** Like the source, it sends from each node. A node does not ask the cluster DNS, so it gets the cluster IP. */
 function requestFailureText(world: World, { url, from }: TrafficSource): string | undefined {

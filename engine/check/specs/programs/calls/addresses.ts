@@ -1,13 +1,13 @@
 /** The addresses at which a workload can be reached: those of its Services, and of the Ingresses and HTTPRoutes before them. */
-import type { KubeObject } from '../../api/object.ts'
-import type { Ingress, Service } from '../../api/types.generated.ts'
-import { currentView, hostnamesOf } from '../../cluster/traffic/graph/entries.ts'
-import type { World } from '../../cluster/world.ts'
-import { type HttpRoute, ROUTES } from '../../controllers/gateway/objects.ts'
-import { INGRESSES } from '../../controllers/ingress/ingress-class.ts'
-import { type ServiceBackend, serviceBackendsOf } from '../../links/backends.ts'
-import { isForMetrics, servicesOf } from '../deploy/monitor/routes.ts'
-import type { Workload } from '../model/workload.ts'
+import type { KubeObject } from '../../../../api/object.ts'
+import type { Ingress, Service } from '../../../../api/types.generated.ts'
+import { currentView, hostnamesOf } from '../../../../cluster/traffic/graph/entries.ts'
+import type { World } from '../../../../cluster/world.ts'
+import { type HttpRoute, ROUTES } from '../../../../controllers/gateway/objects.ts'
+import { INGRESSES } from '../../../../controllers/ingress/ingress-class.ts'
+import { type ServiceBackend, serviceBackendsOf } from '../../../../links/backends.ts'
+import { isForMetrics, servicesOf } from '../../../deploy/monitor/routes.ts'
+import type { Workload } from '../../../model/workload.ts'
 
 /** A TCP port of a Service. */
 export interface ServedPort {

@@ -1,14 +1,14 @@
 /** The containers that the model describes: those that run for as long as their Pod does. */
-import { containersOf } from '../../api/pod-template.ts'
-import type { Pod } from '../../api/types.generated.ts'
-import { type ImageReference, isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
-import { ruleFor } from '../../images/registry/image-rules.ts'
-import type { ImageRule, ImageSettings } from '../../images/registry/image-settings.ts'
-import { resolveImage } from '../../images/registry/resolve-image.ts'
-import { standInFor } from '../../images/stand-in/choice.ts'
-import { type FieldPath, titleOf } from '../model/identity.ts'
-import type { Workload } from '../model/workload.ts'
-import type { ApplicationContainer } from '../rules/images/application-containers.ts'
+import { containersOf } from '../../../../api/pod-template.ts'
+import type { Pod } from '../../../../api/types.generated.ts'
+import { type ImageReference, isInvalidReference, parseImage } from '../../../../images/registry/image-reference.ts'
+import { ruleFor } from '../../../../images/registry/image-rules.ts'
+import type { ImageRule, ImageSettings } from '../../../../images/registry/image-settings.ts'
+import { resolveImage } from '../../../../images/registry/resolve-image.ts'
+import { standInFor } from '../../../../images/stand-in/choice.ts'
+import { type FieldPath, titleOf } from '../../../model/identity.ts'
+import type { Workload } from '../../../model/workload.ts'
+import type { ApplicationContainer } from '../../../rules/images/application-containers.ts'
 
 /** Its `rule` is the one of the user's Config. */
 export interface Member extends ApplicationContainer {

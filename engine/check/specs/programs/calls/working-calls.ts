@@ -1,8 +1,8 @@
 /** Chooses the named calls that a simulation can make: those that succeed without a fault, and form no cycle. */
 
-import { testSourceOf } from '../../conditions/connections/requests.ts'
-import { groupBy } from '../../std/group-by.ts'
-import { unique } from '../../std/lists.ts'
+import { testSourceOf } from '../../../../conditions/connections/requests.ts'
+import { groupBy } from '../../../../std/group-by.ts'
+import { unique } from '../../../../std/lists.ts'
 import { hostOf, publishedAddressesOf, servedPortsOf, urlOf } from './addresses.ts'
 import { keyOfMember, type Member } from './members.ts'
 import { type Application, membersAt, type NamedCall } from './named-calls.ts'

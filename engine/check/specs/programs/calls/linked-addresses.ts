@@ -2,13 +2,13 @@
  * Gives the calls of the graph of links the addresses that a report and a saved Check may show. An address from a Secret is replaced by
  * the name and the port that its Service has in the manifests, so only the link itself is disclosed.
  */
-import type { Service } from '../../api/types.generated.ts'
-import { ordinalIn } from '../../diagnosis/requests/meant-service.ts'
-import { calledService, type PredictedConnection } from '../deploy/calls/attempts.ts'
-import { serviceBackends } from '../deploy/calls/resolve.ts'
-import { isForMetrics } from '../deploy/monitor/routes.ts'
-import { isCredentialKey } from '../load/secrets/credentials.ts'
-import type { ManifestIndex } from '../model/inventory.ts'
+import type { Service } from '../../../../api/types.generated.ts'
+import { ordinalIn } from '../../../../diagnosis/requests/meant-service.ts'
+import { calledService, type PredictedConnection } from '../../../deploy/calls/attempts.ts'
+import { serviceBackends } from '../../../deploy/calls/resolve.ts'
+import { isForMetrics } from '../../../deploy/monitor/routes.ts'
+import { isCredentialKey } from '../../../load/secrets/credentials.ts'
+import type { ManifestIndex } from '../../../model/inventory.ts'
 import { hostOf } from './addresses.ts'
 
 interface LinkedAddress {

@@ -2,10 +2,10 @@
  * Chooses the `paths` of a container's rule, and the path that its clients request. The manifests do not say that a probe calls
  * anything, so a probe's path calls nothing. If a probe is on the users' path, the users get another.
  */
-import { probedRequestOf } from '../../node/programs/stand-in/probed-request.ts'
-import { pathKeyFor } from '../../traffic/paths.ts'
-import type { PathSettings } from '../../traffic/settings.ts'
-import { probedPathsOf } from '../rules/images/application-containers.ts'
+import { probedRequestOf } from '../../../../node/programs/stand-in/probed-request.ts'
+import { pathKeyFor } from '../../../../traffic/paths.ts'
+import type { PathSettings } from '../../../../traffic/settings.ts'
+import { probedPathsOf } from '../../../rules/images/application-containers.ts'
 import type { Member } from './members.ts'
 
 const EVERY_PATH = '/*'
