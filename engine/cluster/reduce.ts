@@ -41,7 +41,8 @@ function applyFact(world: World, fact: Exclude<Fact, { type: 'webhook/answered' 
       return controlPlane().onControlPlaneEvent(world, fact.event)
     case 'images/configured': {
       const configured = configureImages(world, fact.settings)
-      return fact.settings.rules.some(describesServer) ? network().enableTraffic(configured) : configured
+      const { rules, assumed = [] } = fact.settings
+      return [...rules, ...assumed].some(describesServer) ? network().enableTraffic(configured) : configured
     }
     case 'traffic/started':
     case 'traffic/rateChanged':

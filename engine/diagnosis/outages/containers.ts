@@ -7,6 +7,7 @@ import { getObject } from '../../etcd/store.ts'
 import { isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { ruleFor } from '../../images/registry/image-rules.ts'
 import type { ImageRule } from '../../images/registry/image-settings.ts'
+import { assumedProgramOf, completedRule } from '../../images/stand-in/assumed-programs.ts'
 import { statusOfContainer } from '../../kinds/core/pod/derived-names.ts'
 import { hasPreStop, isAlwaysPulled, preStopDoesWork, secondsAllowedBy } from '../../kinds/core/pod/lifecycle.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
@@ -25,19 +26,23 @@ interface ContainerInfo extends ContainerWithPath {
 
 type Containers = Pick<WorkloadOutage, 'workload' | 'images'>
 
+/** With the title of its workload, the rule includes what a Check assumes about the program. */
 export function ruleOfContainer(
   images: Containers['images'],
   container: ContainerWithPath['container'],
+  workload = '',
 ): ImageRule | undefined {
   const reference = parseImage(container.image ?? '')
-  return isInvalidReference(reference) ? undefined : ruleFor(images, reference, container.name)
+  const stated = isInvalidReference(reference) ? undefined : ruleFor(images, reference, container.name)
+  const assumed = assumedProgramOf(images, workload, container)
+  return assumed ? completedRule(assumed, stated) : stated
 }
 
 const containersWithRules = ({ workload, images }: Containers): readonly ContainerInfo[] =>
   appContainersFirst(workload).map(({ container, path }) => ({
     container,
     path,
-    rule: ruleOfContainer(images, container),
+    rule: ruleOfContainer(images, container, `${workload.kind} ${workload.key}`),
   }))
 
 const appContainerRules = (outage: Containers): readonly ImageRule[] =>

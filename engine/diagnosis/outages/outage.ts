@@ -22,7 +22,7 @@ export interface WorkloadOutage {
   readonly after: Moment
   /** The UIDs of all Pods that the workload has had in between. */
   readonly podUids: ReadonlySet<string>
-  readonly images: Pick<ImageSettings, 'rules'>
+  readonly images: Pick<ImageSettings, 'rules' | 'assumed'>
   /** The `spec.replicas` that the manifest itself sets. */
   readonly declaredReplicas?: number | undefined
   /** The number of nodes, if kubefold chose them because the user did not describe them. */

@@ -61,6 +61,13 @@ export interface ImageRule extends ServerSettings, StatedTraits {
   readonly defined?: { readonly commands: readonly string[] }
 }
 
+/** What a run of a Check assumes about the program in one container of a workload, as far as no rule states it. */
+export interface AssumedProgram extends Pick<ImageRule, 'startup' | 'onSigterm' | 'request' | 'paths'> {
+  /** `Deployment shop/web` */
+  readonly workload: string
+  readonly container: string
+}
+
 /** An image for one platform. */
 export interface PublishedPlatform {
   readonly os: string
@@ -94,6 +101,8 @@ export interface ImageSettings {
   readonly allowsBareNames?: true
   /** The first rule that matches applies. */
   readonly rules: readonly ImageRule[]
+  /** Set only in the runs in which a Check tries other programs than the plain stand-in. No such world is ever stored. */
+  readonly assumed?: readonly AssumedProgram[]
   /** The normalized references of further images that run the simulated kubectl, unless a rule matches them. */
   readonly kubectlImages?: readonly string[]
   /** Set by `kubefold check --fetch-images`. It takes precedence over what kubefold knows or assumes about these images. */
@@ -112,6 +121,8 @@ export const runsPlausibleImages = ({ imageSettings }: { readonly imageSettings?
 /** Marks a container that runs as the generic stand-in. */
 export interface StandIn {
   readonly rule?: ImageRule
+  /** `rule` includes these facts. */
+  readonly assumed?: AssumedProgram
   /** The image is built for another platform, so the container fails to execute this file. */
   readonly foreignExecutable?: string
 }

@@ -7,12 +7,12 @@ import type { Container, Pod } from '../../api/types.generated.ts'
 import { isInvalidReference, parseImage } from '../registry/image-reference.ts'
 import type { ImageSettings, StandIn } from '../registry/image-settings.ts'
 import { resolveImage } from '../registry/resolve-image.ts'
+import { withAssumedProgram } from './assumed-programs.ts'
 import { modelLimitOf } from './model-limits.ts'
 
 const STAND_IN_WITHOUT_RULE: StandIn = {}
 
-/** Returns the container's stand-in, or undefined if the container runs the model of its image. */
-export function standInFor(settings: ImageSettings, _pod: Pod, container: Container): StandIn | undefined {
+function statedStandIn(settings: ImageSettings, container: Container): StandIn | undefined {
   const reference = parseImage(container.image ?? '')
   if (isInvalidReference(reference)) return undefined
   const resolved = resolveImage(reference, settings, container)
@@ -22,4 +22,10 @@ export function standInFor(settings: ImageSettings, _pod: Pod, container: Contai
   const isUnsupportedByModel =
     resolved.kind === 'modelled' && settings.unknownImages === 'stand-in' && modelLimitOf(container, resolved.image)
   return resolved.kind === 'stand-in' || isUnsupportedByModel ? STAND_IN_WITHOUT_RULE : undefined
+}
+
+/** Returns the container's stand-in, or undefined if the container runs the model of its image. */
+export function standInFor(settings: ImageSettings, pod: Pod, container: Container): StandIn | undefined {
+  const standIn = statedStandIn(settings, container)
+  return standIn && withAssumedProgram(standIn, settings, pod, container)
 }

@@ -7,13 +7,14 @@ import type { ImageSettings } from '../../../images/registry/image-settings.ts'
 import { secondsAllowedBy } from '../../../kinds/core/pod/lifecycle.ts'
 import { startupTime } from '../../../node/programs/stand-in/server.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
+import { titleOf } from '../../model/identity.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
 import { isBatchWorkload, type Workload } from '../../model/workload.ts'
 
 /** It is 0 if the liveness probe kills the container first, because no wait helps then. */
-function unprobedStartupOf(container: Container, images: ImageSettings): Millis {
+function unprobedStartupOf({ manifest }: Workload, container: Container, images: ImageSettings): Millis {
   const { readinessProbe, startupProbe, livenessProbe } = container
-  const rule = readinessProbe || startupProbe ? undefined : ruleOfContainer(images, container)
+  const rule = readinessProbe || startupProbe ? undefined : ruleOfContainer(images, container, titleOf(manifest))
   const time = rule ? startupTime(rule, container) : 0
   return livenessProbe && time > seconds(secondsAllowedBy(livenessProbe)) ? 0 : time
 }
@@ -28,5 +29,6 @@ export function longestUnprobedStartup(
       .allInNamespace<Service>('Service', namespace)
       .some(({ object: { spec } }) => spec?.selector && matchesSelector({ matchLabels: spec.selector }, labels))
   const servers = workloads.filter((workload) => !isBatchWorkload(workload) && hasService(workload))
-  return Math.max(0, ...servers.flatMap(({ spec }) => spec.containers.map((one) => unprobedStartupOf(one, images))))
+  const times = servers.flatMap((server) => server.spec.containers.map((one) => unprobedStartupOf(server, one, images)))
+  return Math.max(0, ...times)
 }

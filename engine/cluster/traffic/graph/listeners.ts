@@ -1,5 +1,6 @@
 /** The processes that listen, and the servers that they are in the call graph. */
 import type { ImageRule } from '../../../images/registry/image-settings.ts'
+import { completedRule } from '../../../images/stand-in/assumed-programs.ts'
 import { recordFrom } from '../../../node/kubelet/compact-pod.ts'
 import { containerNamed } from '../../../node/kubelet/kuberuntime/container-kind.ts'
 import type { PodRecord } from '../../../node/kubelet/pod-record.ts'
@@ -71,10 +72,12 @@ const NO_RULE: ImageRule = { match: '' }
 
 /** The present version of the rule that the container started with. */
 export function currentRuleOf({ machine, container }: Listener): ImageRule {
-  const initial = container.standIn?.rule
+  const { rule: initial, assumed } = container.standIn ?? {}
   if (!initial) return NO_RULE
   const rules = machine.imageSettings?.rules
-  return rules?.find((rule) => rule.match === initial.match && rule.container === initial.container) ?? initial
+  const current = rules?.find((rule) => rule.match === initial.match && rule.container === initial.container)
+  if (!current) return initial
+  return assumed ? completedRule(assumed, current) : current
 }
 
 export const proxyOf = ({ machine, record, container }: Caller): ContainerRecord | 'down' | undefined =>

@@ -4,6 +4,7 @@ import { controllerOf, type KubeObject } from '../../../../api/object.ts'
 import type { Container, Pod, Probe } from '../../../../api/types.generated.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { ruleOfContainer } from '../../../../diagnosis/outages/containers.ts'
+import { workloadOf } from '../../../../kinds/core/pod/workload-title.ts'
 import { pathProbedBy } from '../../../../node/programs/stand-in/probed-request.ts'
 import { pathKeyFor } from '../../../../traffic/paths.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
@@ -16,10 +17,10 @@ import { knownCause } from './outages.ts'
 
 type ProbeField = 'livenessProbe' | 'readinessProbe'
 
-function addressesProbedBy(past: Past, container: Container, probe: ProbeField): readonly string[] {
+function addressesProbedBy(past: Past, pod: Pod, container: Container, probe: ProbeField): readonly string[] {
   const path = pathProbedBy(container[probe])
   if (path === undefined) return []
-  const paths = ruleOfContainer(past.images, container)?.paths ?? {}
+  const paths = ruleOfContainer(past.images, container, workloadOf(pod))?.paths ?? {}
   const calls = paths[pathKeyFor(Object.keys(paths), path)]?.calls ?? []
   return calls.filter(({ optional }) => !optional).map(({ url }) => url)
 }
@@ -58,7 +59,8 @@ export function dependentProbeCause(past: Past): RunCause | undefined {
   if (isKilled && detail.killedFor !== 'liveness') return undefined
   const probe = isKilled ? 'livenessProbe' : 'readinessProbe'
   const container = (object as Pod).spec.containers.find(
-    (one) => (!isKilled || one.name === detail.container) && addressesProbedBy(past, one, probe).length > 0,
+    (one) =>
+      (!isKilled || one.name === detail.container) && addressesProbedBy(past, object as Pod, one, probe).length > 0,
   )
   if (!container) return undefined
   const [ownPath] =
@@ -72,7 +74,7 @@ export function dependentProbeCause(past: Past): RunCause | undefined {
       type: 'probe-calls-dependency',
       probe: isKilled ? 'liveness' : 'readiness',
       container: container.name,
-      dependency: addressesProbedBy(past, container, probe)[0]!,
+      dependency: addressesProbedBy(past, object as Pod, container, probe)[0]!,
     },
     blamed,
   )
