@@ -44,6 +44,8 @@ export interface ExpectationResult {
   readonly verdict: Verdict
   /** Why the verdict is `not reached` or `undecided`, or what a verdict `held` does not mean. */
   readonly reason?: string
+  /** With `held`: all that the programs must do for that, although nothing states it. For example, `web starts within 1s`. */
+  readonly onlyIf?: readonly string[]
   /** With `held`: what it examined in the first run, which has no generated fault. */
   readonly saw?: readonly SeenCount[]
   /** With `broken`: every object that violates it in the state of the counterexample. */
@@ -146,6 +148,8 @@ export interface CheckResult {
   readonly outsideFiles?: readonly string[]
   /** Set if faults were generated and an expectation held. */
   readonly faultBounds?: FaultBounds
+  /** A sentence on the other programs than the plain stand-ins with which the expectations that held were tried. */
+  readonly triedPrograms?: string
   /** Set if a run was made. */
   readonly faultCoverage?: CheckCoverage
   readonly toleratedFailures?: readonly ToleratedFailure[]
@@ -170,12 +174,21 @@ const VERDICTS: readonly Verdict[] = ['held', 'broken', 'not reached', 'undecide
 
 export const runCountText = ({ runs, isAudited }: CheckResult): string => (isAudited ? 'audited' : counted(runs, 'run'))
 
+const CONDITIONAL = 'held only for some programs'
+
+export const onlyIfText = (conditions: readonly string[]): string => `only if ${conditions.join(', and if ')}`
+
+/** `held`, or `held only if web starts within 1s`. */
+export const verdictWithCondition = ({ verdict, onlyIf }: ExpectationResult): string =>
+  onlyIf ? `${verdict} ${onlyIfText(onlyIf)}` : verdict
+
 /** `Check web: 2 held, 1 not reached; 50 runs` */
 export function summarizeCheck(check: CheckResult): string {
   const { name, expectations } = check
-  const counts = VERDICTS.flatMap((verdict) => {
-    const count = expectations.filter((expectation) => expectation.verdict === verdict).length
-    return count > 0 ? [`${count} ${verdict}`] : []
+  const labels = expectations.map(({ verdict, onlyIf }) => (onlyIf ? CONDITIONAL : verdict))
+  const counts = [...VERDICTS, CONDITIONAL].flatMap((label) => {
+    const count = labels.filter((one) => one === label).length
+    return count > 0 ? [`${count} ${label}`] : []
   })
   return `Check ${name}: ${counts.join(', ') || 'invalid'}; ${runCountText(check)}`
 }

@@ -12,6 +12,7 @@ import { upgradeOutageRule } from '../findings/changes/upgrade-outage.ts'
 import { upgradeRejectedRule } from '../findings/changes/upgrade-rejected.ts'
 import { volumeUnreachableRule } from '../findings/changes/volume-unreachable.ts'
 import { checkBrokenRule } from '../findings/checks/check-broken.ts'
+import { checkConditionalRule } from '../findings/checks/check-conditional.ts'
 import { checkInconclusiveRule } from '../findings/checks/check-inconclusive.ts'
 import { checkNotRunRule } from '../findings/checks/check-not-run.ts'
 import { checkNotStartedRule } from '../findings/checks/check-not-started.ts'
@@ -287,6 +288,7 @@ export const RULE_GROUPS: readonly RuleGroup[] = [
       checkStepFailedRule,
       checkNotStartedRule,
       checkInconclusiveRule,
+      checkConditionalRule,
       checkNotRunRule,
       checkTimeBudgetRule,
     ],

@@ -5,6 +5,7 @@ import type { World } from '../../cluster/world.ts'
 import { lazy, memoize } from '../../std/cache.ts'
 import { type DeployedCluster, isReadyGivenMissingObjects } from '../deploy/cluster/deploy.ts'
 import { titleOf } from '../model/identity.ts'
+import type { ProgramCondition, ProgramFact } from '../model/ordinary-program.ts'
 import { changedManifestOf } from '../model/remedy.ts'
 import { type AdviceRequest, type Advised, advise } from './advice/advise.ts'
 import { inputsWithChanges } from './advice/changed-inputs.ts'
@@ -13,15 +14,21 @@ import { lastingFaultOf } from './advice/lasting-fault.ts'
 import { effectsToKeepOf, repeatRun } from './advice/original-run.ts'
 import { type ReplaySetting, replayIn } from './advice/replay.ts'
 import { type CheckOptions, DEFAULT_ENVIRONMENT } from './check-options.ts'
+import { type CheckDeployment, programsOf, startWithFacts } from './deployed-programs.ts'
 import type { CheckFile, Expectation } from './file/check-file.ts'
 import { cachedDeployBySeed, initialStateOf } from './initial-state.ts'
 import { type LoadedInputs, manifestsInSteps } from './inputs/inputs.ts'
+import { withProgramFacts } from './programs/start-with.ts'
+import { conditionOfFix } from './programs/uncured-programs.ts'
+import type { InitialState } from './run/check-run.ts'
 import type { FailedRun } from './search/result.ts'
 
 interface BrokenRun extends Pick<AdviceRequest, 'cause' | 'counterexample'> {
   readonly failure: FailedRun
   /** The cluster after the time for a recovery. */
   readonly finalWorld: World
+  /** What the run assumes about the programs. By default, they are plain stand-ins. */
+  readonly facts?: readonly ProgramFact[]
 }
 
 /** Repeats a failed run with changes to its manifests. */
@@ -29,15 +36,15 @@ function replayerFor(
   check: CheckFile,
   inputs: LoadedInputs,
   options: CheckOptions,
-  { seed, run }: FailedRun,
+  { failure: { seed, run }, facts = [], finalWorld }: BrokenRun,
 ): AdviceRequest['replay'] {
   const { environment = DEFAULT_ENVIRONMENT, manifest, skipsFixTrials } = options
   const original = lazy(() => repeatRun(run))
   const effectsToKeep = effectsToKeepOf(run, inputs.manifests, original)
-  const settingOf = (deployed: DeployedCluster, used: LoadedInputs, tried: CheckFile): ReplaySetting => ({
+  const settingOf = (initial: InitialState, used: LoadedInputs, tried: CheckFile): ReplaySetting => ({
     seed,
     check: tried,
-    initial: { ...initialStateOf(deployed), capacityGuesses: run.initial.capacityGuesses },
+    initial: { ...initial, capacityGuesses: run.initial.capacityGuesses },
     manifests: [...used.manifests, ...manifestsInSteps(tried, used, manifest.place.file), ...environment.existing],
     locate: () => ({ place: manifest.place }),
   })
@@ -49,7 +56,8 @@ function replayerFor(
     const start = options.start && advanceHistory(beforeInstall, world.now)
     if (!start) return false
     const unchanged = cachedDeployBySeed(check, inputs, { ...options, start })(seed)
-    return replayIn(settingOf(unchanged, inputs, { ...run.check, alreadyBroken }), run, []).type !== 'failed'
+    const initial = withProgramFacts(initialStateOf(unchanged), facts)
+    return replayIn(settingOf(initial, inputs, { ...run.check, alreadyBroken }), run, []).type !== 'failed'
   }
   // Such an expectation gets a finding and a fix of its own. A wait does not, and the steps after it would never run.
   const isBrokenAnyway = (other: Expectation): boolean =>
@@ -59,10 +67,19 @@ function replayerFor(
     if (!changed) return { type: 'unknown' }
     const deployWith = cachedDeployBySeed(check, changed.inputs, options)
     let { alreadyBroken = [] } = run.check
+    const changedCheck = (): CheckFile => ({ ...run.check, steps: changed.steps, alreadyBroken })
+    const changedWorkloads = changes.map(changedManifestOf).map(titleOf)
+    const deploymentOf = (deployed: DeployedCluster): CheckDeployment => ({
+      check,
+      inputs: changed.inputs,
+      options,
+      deployed,
+    })
     const replayOn = (deployed: DeployedCluster): TrialRun => {
-      if (!isReadyGivenMissingObjects(deployed)) return { type: 'failed', effects: [] }
-      const setting = settingOf(deployed, changed.inputs, { ...run.check, steps: changed.steps, alreadyBroken })
-      const { violated, ...trial } = replayIn(setting, run, changes.map(changedManifestOf).map(titleOf))
+      const initial = isReadyGivenMissingObjects(deployed) && startWithFacts(deploymentOf(deployed), facts)
+      if (!initial) return { type: 'failed', effects: [] }
+      const setting = settingOf(initial, changed.inputs, changedCheck())
+      const { violated, ...trial } = replayIn(setting, run, changedWorkloads)
       if (!violated || alreadyBroken.includes(violated) || !isBrokenAnyway(violated)) return trial
       alreadyBroken = [...alreadyBroken, violated]
       return replayOn(deployed)
@@ -75,16 +92,16 @@ function replayerFor(
     )
     if (type !== 'passed') return { type }
     if (mayPassByWaiting(deployWith(seed), alreadyBroken)) return { type: 'unknown' }
-    return { type, stepFiles: changed.stepFiles, leavesOthers: alreadyBroken.length > 0 }
+    const programCondition = (): ProgramCondition | undefined => {
+      const programs = programsOf(deploymentOf(deployWith(seed)), finalWorld)
+      return conditionOfFix(programs, { check: changedCheck(), run }, changedWorkloads)
+    }
+    return { type, stepFiles: changed.stepFiles, leavesOthers: alreadyBroken.length > 0, programCondition }
   }
 }
 
-export function adviseOnRun(
-  check: CheckFile,
-  inputs: LoadedInputs,
-  options: CheckOptions,
-  { cause, counterexample, failure, finalWorld }: BrokenRun,
-): Advised {
+export function adviseOnRun(check: CheckFile, inputs: LoadedInputs, options: CheckOptions, broken: BrokenRun): Advised {
+  const { cause, counterexample, finalWorld } = broken
   const { environment = DEFAULT_ENVIRONMENT, manifest } = options
   return advise({
     cause,
@@ -97,6 +114,6 @@ export function adviseOnRun(
       images: [...(check.images ?? []), ...environment.config.images],
       appliedInSteps: manifestsInSteps(check, inputs, manifest.place.file),
     },
-    replay: replayerFor(check, inputs, options, failure),
+    replay: replayerFor(check, inputs, options, broken),
   })
 }

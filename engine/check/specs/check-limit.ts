@@ -36,6 +36,7 @@ export function limitOfCheck(options: CheckOptions, scheduling: LimitScheduling 
         inputsOf: () => inputs,
         lints: { all: false },
         skipsFixTrials: true,
+        keepsPlainStandIns: true,
         stopsAtFirstViolation: true,
         scheduling: { executor, isExhaustive, stopAfter: isUnlimited ? undefined : stopAfter },
       },

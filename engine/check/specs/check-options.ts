@@ -46,6 +46,8 @@ export interface CheckOptions {
   readonly onFirstViolation?: (outcome: CheckOutcome) => void
   /** A violation gets its advice without the replays that try it, for callers that do not show it as a fix. */
   readonly skipsFixTrials?: boolean | undefined
+  /** The verdicts are only about the plain stand-ins, for callers that compare many runs of the same Check. */
+  readonly keepsPlainStandIns?: boolean | undefined
   /** Gets the remedies for each violation. Their secrets are not masked. */
   readonly onAdvice?: ((advised: Advised) => void) | undefined
   /** `--skip-remedy`: the advice for a violation does not use these. */

@@ -10,16 +10,19 @@ import { keyOf } from '../../api/object.ts'
 import { resourceNameOf } from '../../api/schema-table.ts'
 import type { World } from '../../cluster/world.ts'
 import { readinessAt, type StoredObjectRef } from '../../conditions/functions/objects.ts'
+import type { AssumedProgram } from '../../images/registry/image-settings.ts'
 import { lazy, memoize } from '../../std/cache.ts'
 import { type DeployedCluster, deploy } from '../deploy/cluster/deploy.ts'
 import { deployOnRunning } from '../deploy/cluster/running-cluster.ts'
 import { withWebhookFailures } from '../deploy/cluster/webhook-failures.ts'
 import type { AppliedManifest } from '../model/applied-manifest.ts'
+import type { Environment } from '../model/environment.ts'
 import { objectIdOf, titleOf } from '../model/identity.ts'
 import type { Manifest } from '../model/manifest.ts'
 import { addedObjectsOf } from './added-objects.ts'
 import { assumedStateOf } from './assumed-state.ts'
 import { localStorageAssumptions } from './assumed-storage.ts'
+import { rulesWithBuiltPrograms } from './built-program-rules.ts'
 import { type CheckOptions, DEFAULT_ENVIRONMENT } from './check-options.ts'
 import { type CheckFile, injectsFault } from './file/check-file.ts'
 import { policyEnginesIn } from './generate/generated-verdicts.ts'
@@ -73,13 +76,21 @@ export const initialStateOf = memoize((deployed: WithReleases): InitialState => 
   }
 })
 
+function withBuiltPrograms(environment: Environment, { builtPrograms }: LoadedInputs, check: CheckFile): Environment {
+  if (!builtPrograms) return environment
+  const images = rulesWithBuiltPrograms(environment.config.images, builtPrograms, check)
+  return { ...environment, config: { ...environment.config, images } }
+}
+
 /** Deploys once for each seed. A cluster that is given as `start` keeps its own. */
 export function cachedDeployBySeed(
   check: CheckFile,
   inputs: LoadedInputs,
   options: CheckOptions,
+  assumedPrograms?: readonly AssumedProgram[],
 ): (seed: number) => WithReleases {
-  const { environment = DEFAULT_ENVIRONMENT, manifest } = options
+  const { manifest } = options
+  const environment = withBuiltPrograms(options.environment ?? DEFAULT_ENVIRONMENT, inputs, check)
   const { preset, addOns, controllers } = check
   const { releases = [] } = inputs
   const deployOptions = {
@@ -88,6 +99,7 @@ export function cachedDeployBySeed(
     preset,
     removesNodes: injectsFault(check, 'NodeUpgrade') || injectsFault(check, 'SpotReclaim'),
     addOns,
+    assumedPrograms,
     hasTraffic: check.traffic !== undefined,
     startControllers: controllers && ((world: World) => environment.controllers!.start(world, controllers)),
     ...(options.timeout !== undefined && { timeout: options.timeout }),

@@ -5,6 +5,7 @@
 
 import { memoize } from '../../std/cache.ts'
 import { type DeployedCluster, isOnlyNodes, isReadyGivenMissingObjects } from '../deploy/cluster/deploy.ts'
+import { rootCauseOfRun } from '../findings/checks/check-broken.ts'
 import { checkInconclusiveRule, inconclusiveReason } from '../findings/checks/check-inconclusive.ts'
 import { checkNotStartedRule, NOT_STARTED, type NotStartedCause } from '../findings/checks/check-not-started.ts'
 import { invalidCheckRule } from '../findings/checks/invalid-check.ts'
@@ -27,7 +28,9 @@ import { withTriedCure } from './advice/tried-cure.ts'
 import { adviseOnRun } from './adviser.ts'
 import { behaviorAssumptions, faultDefaultAssumptions } from './check-assumptions.ts'
 import { type CheckOptions, DEFAULT_ENVIRONMENT, environmentOfCheck } from './check-options.ts'
+import { searchWithAllPrograms } from './conditional-verdicts.ts'
 import { controllerFailure, missingControllers, usesOnlyBundledControllers } from './controllers.ts'
+import { programsOf } from './deployed-programs.ts'
 import { requireFailingRules } from './failing-rules.ts'
 import { allExpectationsOf, type CheckFile } from './file/check-file.ts'
 import type { LocateInCheck } from './file/locate.ts'
@@ -41,6 +44,7 @@ import type { WrittenSetup } from './limit/target.ts'
 import { judgeEveryExpectation } from './other-expectations.ts'
 import { recordPlan } from './playback/record/record-plan.ts'
 import type { RunSetting } from './playback/record/run-verdicts.ts'
+import { failingProgramsOf } from './programs/spared-programs.ts'
 import { watchRoutes } from './routes/watch-routes.ts'
 import type { InitialState } from './run/check-run.ts'
 import { toleratedFailuresOf } from './search/result.ts'
@@ -137,6 +141,7 @@ function judgeAndRecord(
   inputs: LoadedInputs,
   options: CheckOptions,
   initialState: (seed: number) => InitialState | undefined,
+  deployWith: (seed: number) => DeployedCluster,
 ): Verdicts {
   const { check, locate, manifests, result } = context
   let advised: Advised | undefined
@@ -158,7 +163,12 @@ function judgeAndRecord(
     advise(cause, failure, counterexample, finalWorld) {
       advised = adviseOnRun(check, inputs, options, { cause, failure, counterexample, finalWorld })
       options.onAdvice?.(advised)
-      return advised.advice
+      if (options.skipsFixTrials) return advised.advice
+      const programs = programsOf({ check, inputs, options, deployed: deployWith(failure.seed) }, finalWorld)
+      return {
+        ...advised.advice,
+        programs: failingProgramsOf(programs, failure.run, rootCauseOfRun(cause.root).object),
+      }
     },
   })
   return withPlayback(verdicts, (run) => withTriedCure(run, advised, manifests))
@@ -217,7 +227,7 @@ function searchAndJudge(
   const context = { check, result, routes, locate, manifests, isVerdictsOnly, recordsSeries }
   const judged =
     unreadySeed === undefined
-      ? judgeAndRecord({ ...context, initial: initialStateOf(deployed) }, inputs, options, initialState)
+      ? judgeAndRecord({ ...context, initial: initialStateOf(deployed) }, inputs, options, initialState, deployWith)
       : notStarted(check, deployWith(unreadySeed), unreadySeed === seed ? undefined : unreadySeed, locate)
   const verdicts = withUnusedNodes(judged, check, locate)
   const fromDeployment = findingsOfDeployment(deployed, verdicts, unreadySeed === undefined)
@@ -253,11 +263,15 @@ function deployAndSearch(check: CheckFile, inputs: LoadedInputs, options: CheckO
   const { generated, ...monitored } = check
   const isReady = isReadyToRun(deployed, options)
   const manifests = manifestsOfRuns(check, inputs, options)
-  const outcome = requireUsedRules(check, { deployed, manifests, options, locate }, (watching) =>
-    isReady && check.steps.some(({ forEach }) => forEach)
-      ? searchEachValue({ check: monitored, deployed, options: watching, run, locate })
-      : run(monitored, watching),
-  )
+  const searchWithStandIns = (given: CheckOptions): CheckOutcome =>
+    requireUsedRules(check, { deployed, manifests, options: given, locate }, (watching) =>
+      isReady && check.steps.some(({ forEach }) => forEach)
+        ? searchEachValue({ check: monitored, deployed, options: watching, run, locate })
+        : run(monitored, watching),
+    )
+  const outcome = options.keepsPlainStandIns
+    ? searchWithStandIns(options)
+    : searchWithAllPrograms({ check: monitored, inputs, options, deployed, manifests, locate }, searchWithStandIns)
   if (!generated) return outcome
   return withGeneratedVerdicts(
     outcome,

@@ -36,8 +36,8 @@ const outcomeWithoutRuns = ({ expect }: CheckFile, reason: string): CheckOutcome
   linted: [],
 })
 
-function invalidForEach({ check, locate }: ValueSearch, { path }: Step, mistake: StepMistake): CheckOutcome {
-  const field = [...path!, 'forEach']
+function invalidForEach({ check, locate }: ValueSearch, { step, mistake }: InvalidForEach): CheckOutcome {
+  const field = [...step.path!, 'forEach']
   const finding = createFinding(invalidCheckRule, locate(field), { type: 'misused-field', field, mistake })
   return { ...outcomeWithoutRuns(check, 'the Check is invalid'), findings: [finding] }
 }
@@ -99,21 +99,44 @@ function tryCombinations(
   }))
 }
 
-export function searchEachValue(search: ValueSearch): CheckOutcome {
-  const { check, deployed, locate } = search
-  const steps = distinctBy(
-    check.steps.filter(({ forEach }) => forEach),
+const stepsWithForEach = ({ steps }: CheckFile): readonly Step[] =>
+  distinctBy(
+    steps.filter(({ forEach }) => forEach),
     ({ forEach }) => forEach!,
   )
+
+interface InvalidForEach {
+  readonly step: Step
+  readonly mistake: StepMistake
+}
+
+function combinationsOf(
+  check: CheckFile,
+  deployed: DeployedCluster,
+): readonly (readonly StepValue[])[] | InvalidForEach {
   let combinations: readonly (readonly StepValue[])[] = [[]]
-  for (const step of steps) {
+  for (const step of stepsWithForEach(check)) {
     const subject = step.forEach!
     const values = stepValuesOf(subject, check, deployed)
-    if (values.length === 0) return invalidForEach(search, step, { type: 'for-each-without-values', subject })
+    if (values.length === 0) return { step, mistake: { type: 'for-each-without-values', subject } }
     if (values.length * combinations.length > MAX_COMBINATIONS)
-      return invalidForEach(search, step, { type: 'for-each-too-many', max: MAX_COMBINATIONS })
+      return { step, mistake: { type: 'for-each-too-many', max: MAX_COMBINATIONS } }
     combinations = combinations.flatMap((others) => values.map((value) => [...others, value]))
   }
+  return combinations
+}
+
+/** The Check once for each combination of values, or else as it is. */
+export function checksForEachValue(check: CheckFile, deployed: DeployedCluster): readonly CheckFile[] {
+  const combinations = combinationsOf(check, deployed)
+  if ('mistake' in combinations) return []
+  return combinations.map((values) => (values.length > 0 ? checkWithValues(check, values) : check))
+}
+
+export function searchEachValue(search: ValueSearch): CheckOutcome {
+  const { check, deployed, locate } = search
+  const combinations = combinationsOf(check, deployed)
+  if ('mistake' in combinations) return invalidForEach(search, combinations)
   const tried = tryCombinations(search, combinations)
   if (tried.length === combinations.length) return mergeValues(check, tried, locate)
   const untried = combinations.map(combinationTitle).filter((title) => !tried.some((value) => value.title === title))
@@ -125,6 +148,9 @@ export function searchEachValue(search: ValueSearch): CheckOutcome {
     expectations: outcome.expectations.map(
       (one): ExpectationResult => (one.verdict === 'held' ? { ...one, verdict: 'undecided', reason } : one),
     ),
-    findings: [...outcome.findings, createFinding(checkInconclusiveRule, locate(steps[0]!.path), cause)],
+    findings: [
+      ...outcome.findings,
+      createFinding(checkInconclusiveRule, locate(stepsWithForEach(check)[0]!.path), cause),
+    ],
   }
 }

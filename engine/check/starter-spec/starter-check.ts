@@ -127,7 +127,14 @@ export function generateStarter(request: StarterRequest): Starter {
   const modelNotes = model.notes
   const whyCheckIsUndecided = (check: StarterCheck): string | undefined => {
     const manifest = manifestOf(request, check)
-    const options = { manifest, inputsOf: () => inputs, seed: SEED, environment, isVerdictsOnly: true }
+    const options = {
+      manifest,
+      inputsOf: () => inputs,
+      seed: SEED,
+      environment,
+      isVerdictsOnly: true,
+      keepsPlainStandIns: true,
+    }
     const runs = QUICK_RUNS + indexManifests(inputs.manifests).workloads.length
     // The whole search runs only if the quick one is undecided.
     return whyUndecided(runCheck({ ...options, runs })) && whyUndecided(runCheck(options))

@@ -61,7 +61,7 @@ const imagesSection = ({ rules, images }: StarterCheck): Lines => [
   ...section(rules, 'images: # Inferred from the manifests. Correct what is wrong.', ...rules.flatMap(ruleLines)),
   ...section(
     images,
-    '# These images are assumed to start and to exit at once. Fill in how yours behave, and remove any "# ".',
+    '# kubefold tries several behaviours for these images. To state how yours behave, fill that in, and remove any "# ".',
     ...(rules.length > 0 ? [] : ['# images:']),
     ...images.map((match) => `# - {match: ${doubleQuotedYaml(match)}, ${RULE_FIELDS}}`),
   ),

@@ -1,4 +1,5 @@
 /** Runs the Check that `verify` has made, with the search and the verdicts of every other Check. */
+
 import { checkBrokenRule } from '../../check/findings/checks/check-broken.ts'
 import { checkStepFailedRule } from '../../check/findings/checks/check-step-failed.ts'
 import { reproductionLines } from '../../check/findings/checks/check-wording.ts'
@@ -7,7 +8,13 @@ import { describeStepCause } from '../../check/findings/checks/step-cause.ts'
 import { causeUnder, type FindingText } from '../../check/findings/rule.ts'
 import type { ExpectationResult } from '../../check/model/check-result.ts'
 import type { Finding } from '../../check/model/finding.ts'
-import type { CheckFieldPath, CheckFile, Step } from '../../check/specs/file/check-file.ts'
+import {
+  allExpectationsOf,
+  type CheckFieldPath,
+  type CheckFile,
+  type Expectation,
+  type Step,
+} from '../../check/specs/file/check-file.ts'
 import { imageChangeText, rateChangeText } from '../../check/specs/file/step-text.ts'
 import { withGeneratedVerdicts } from '../../check/specs/generate/generated-verdicts.ts'
 import { watchRoutes } from '../../check/specs/routes/watch-routes.ts'
@@ -23,6 +30,7 @@ import { fail } from '../arguments.ts'
 import { faultText } from '../properties/inject.ts'
 import { runLine } from '../terminal.ts'
 import { applicationIn, NO_PLACE } from './application.ts'
+import { programRemarks } from './programs.ts'
 import { invalidOptionText } from './read.ts'
 
 /** `plan[2]` */
@@ -87,8 +95,13 @@ export function judgeExpectations(world: World, written: CheckFile): JudgedExpec
     const fix = findings.find(({ object }) => object === `expect[${index}]`)?.fix
     return fix && verdict.reason ? { ...verdict, reason: `${verdict.reason}. ${fix}` } : verdict
   }
+  const remarks = programRemarks({ check, initial, manifests, finalWorld }, monitored.expectations)
+  const withRemark = (verdict: ExpectationResult, index: number): ExpectationResult => {
+    const remark = remarks.get(allExpectationsOf(written)[index] as Expectation)
+    return remark ? { ...verdict, reason: [remark, verdict.reason].filter(Boolean).join('; ') } : verdict
+  }
   return {
-    verdicts: expectations.map(withFix),
+    verdicts: expectations.map(withFix).map(withRemark),
     finalWorld: check.steps.some((step) => 'run' in step) ? withoutErrexit(finalWorld) : finalWorld,
   }
 }

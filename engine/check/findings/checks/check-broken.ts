@@ -17,6 +17,7 @@ import type { FindingText, Rule } from '../rule.ts'
 import { expectationTitle, OPTIONAL_FIELD_HINT, type RunReproduction, reproductionLines } from './check-wording.ts'
 import { type Spread, spreadLines } from './failure-spread.ts'
 import { describeGeneratedObject, type GeneratedObjectCause } from './generated-objects.ts'
+import { failingProgramLines, sparedProgramLines } from './program-wording.ts'
 import { describeStepCause, type StepCause } from './step-cause.ts'
 import { harmLines, userImpactLines } from './traffic-results.ts'
 import { adviceText, type ViolationAdvice, withoutFixLines } from './violation-advice.ts'
@@ -139,7 +140,7 @@ function remarkLines({
 }
 
 /** Tells the run once: its moments, one measure of the harm, and the cause. */
-function briefLines(cause: CheckBrokenCause): readonly string[] {
+export function briefLines(cause: CheckBrokenCause): readonly string[] {
   const { moments, unavailability, length, violations = [], traffic = [] } = cause
   // What is wrong from the start has no course of events to tell.
   const hasEvents = moments.length > 1 || moments.some(({ at }) => at > 0)
@@ -154,6 +155,7 @@ function briefLines(cause: CheckBrokenCause): readonly string[] {
   else if (length && (hasEvents || length.hasEnded)) lines.push(violationLengthLine(length))
   if (violations.length > 1 || !cause.root.place) lines.push(...violationLines(violations))
   if (!mistakeInCheckFix(cause)) lines.push(causeLine(cause.root))
+  if (cause.advice?.programs) lines.push(...sparedProgramLines(cause.advice.programs))
   return [...lines, ...withoutFixLines(cause.advice ?? {})]
 }
 
@@ -166,6 +168,7 @@ function describeBrokenCheck(cause: CheckBrokenCause): FindingText {
   details.push(timelineHeading(cause.isInInstallation), ...cause.evidence)
   if (cause.length) details.push(violationLengthLine(cause.length))
   if (cause.unavailability) details.push(unavailabilityLine(cause.unavailability))
+  if (cause.advice?.programs) details.push(...failingProgramLines(cause.advice.programs))
   details.push(...withoutFixLines(cause.advice ?? {}), ...reproductionLines(cause.reproduction))
   const message = `${expectationTitle(cause.expectationName)} is broken: ${cause.expectationText}`
   const brief = briefLines(cause)

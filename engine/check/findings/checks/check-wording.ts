@@ -64,7 +64,7 @@ export const installationCaveat = (at: Millis): string =>
   `but only once the manifests were ready: it was violated ${formatDuration(at)} into the first installation. Add "after: installStart" to judge that too`
 
 export const assumedSuccessCaveat = (image: string): string =>
-  `but the programs of ${image} were assumed to succeed at once: describe them in an image rule with "startup" or "exitCode"`
+  `but the programs of ${image} were assumed to succeed: to test a failure, give them an image rule with "exitCode"`
 
 export const TIMED_OUT_CAVEAT = 'it timed out in at least one run, which mayFail allows'
 

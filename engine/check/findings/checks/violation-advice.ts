@@ -1,7 +1,10 @@
 /** The advice of a broken Check, after its candidates were tried, and its text. */
+
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
 import { capitalize } from '../../../std/sentences.ts'
+import type { ProgramCondition } from '../../model/ordinary-program.ts'
+import { conditionsText, type FailingPrograms } from './program-wording.ts'
 
 /** A remedy of the catalogue, or an edit that the cause calls for. */
 export interface AdvisedChange {
@@ -15,6 +18,8 @@ export interface AdvisedChange {
 export interface ViolationAdvice {
   /** The replay of the counterexample with these changes violates no expectation. */
   readonly passed?: readonly AdvisedChange[]
+  /** That replay passes only with programs that meet this condition. */
+  readonly onlyIf?: ProgramCondition | undefined
   /** The files of the objects that they change, unless one needs the user's decision. */
   readonly files?: readonly string[] | undefined
   /** That replay left out other expectations, which are broken without the changes too. */
@@ -30,6 +35,8 @@ export interface ViolationAdvice {
   /** The cause that remains although the replay passes with more replicas. Empty if it is the cause of the violation. */
   readonly hiddenCause?: string
   readonly suggestion?: string | undefined
+  /** Which programs the violation hits. A change of the program may be a fix too. */
+  readonly programs?: FailingPrograms | undefined
 }
 
 const summaryWithField = ({ summary, field }: AdvisedChange): string => (field ? `${summary} (\`${field}\`)` : summary)
@@ -45,20 +52,17 @@ const changesText = (changes: readonly AdvisedChange[], textOf = summaryWithFiel
 const caveatsOf = (changes: readonly AdvisedChange[]): readonly string[] =>
   unique(changes.flatMap(({ caveat }) => caveat ?? []))
 
-export function adviceText({
-  passed,
-  leavesOthers,
-  stepFiles = [],
-  untried = [],
-  suggestion,
-}: ViolationAdvice): string | undefined {
+/** @param unconditional Ends the sentence on the trial if the change has cured the run for every program. */
+export function adviceText(advice: ViolationAdvice, unconditional = ''): string | undefined {
+  const { passed, onlyIf, leavesOthers, stepFiles = [], untried = [], suggestion } = advice
   if (!passed) {
     const sentences = untried.length > 0 ? [changesText(untried), ...caveatsOf(untried)] : []
     return [...sentences, ...(suggestion ? [suggestion] : [])].join(' ') || undefined
   }
   const inSteps = stepFiles.length > 0 ? [`Do the same in ${stepFiles.join(', ')}, which a step applies.`] : []
   const outcome = leavesOthers ? 'this expectation holds in the same run' : 'the same run violates no expectation'
-  const result = `With ${passed.length > 1 ? 'these changes' : 'this change'}, ${outcome}.`
+  const condition = onlyIf ? `, but ${conditionsText([onlyIf])}` : unconditional
+  const result = `With ${passed.length > 1 ? 'these changes' : 'this change'}, ${outcome}${condition}.`
   return [changesText(passed), ...inSteps, result, ...caveatsOf(passed)].join(' ')
 }
 

@@ -30,14 +30,23 @@ import type { Lead } from '../../fixes/remedies/lead.ts'
 import { type Target, type TypedRemedy, titleOfTarget } from '../../fixes/remedies/remedy.ts'
 import type { Counterexample } from '../../model/check-result.ts'
 import type { RemedyName } from '../../model/fix-result.ts'
+import type { ProgramCondition } from '../../model/ordinary-program.ts'
 import { changedManifestOf, type ObjectChange } from '../../model/remedy.ts'
 import type { RunCause } from '../../model/run-cause.ts'
 import { type LeadRequest, leadsOf } from './leads.ts'
 
 /** `unknown`: the replay could not be made, or says nothing about the expectation. `untested`: the changes disable a step. */
 export type ReplayOutcome =
-  | { readonly type: 'passed'; readonly stepFiles: readonly string[]; readonly leavesOthers: boolean }
+  | {
+      readonly type: 'passed'
+      readonly stepFiles: readonly string[]
+      readonly leavesOthers: boolean
+      /** Repeats the replay with other programs, and says what the pass depends on. */
+      readonly programCondition?: () => ProgramCondition | undefined
+    }
   | { readonly type: 'failed' | 'unknown' | 'untested' }
+
+type PassedReplay = Extract<ReplayOutcome, { readonly type: 'passed' }>
 
 export interface AdviceRequest extends LeadRequest {
   readonly counterexample: Pick<Counterexample, 'pods'> | undefined
@@ -192,9 +201,10 @@ function adviceFrom(request: AdviceRequest, search: Search): Choice {
     const remedies = withoutUnneeded(passing, targets, replays)
     const hidden = causeHiddenBy(remedies, request, search)
     if (hidden) return adviceWithoutMorePods(request, search, hidden)
-    const { type: _, ...trial } = replays.outcomeOf(remedies)
+    const { type: _, programCondition, ...trial } = replays.outcomeOf(remedies) as PassedReplay
+    const onlyIf = programCondition?.()
     const files = filesToEdit(remedies, targets, request)
-    return { remedies, advice: { ...trial, passed: remedies.map(advisedChangeOf), files } }
+    return { remedies, advice: { ...trial, ...(onlyIf && { onlyIf }), passed: remedies.map(advisedChangeOf), files } }
   }
   // If the replay of an edit by itself violates nothing, a larger set has failed because of its other changes.
   const isUnrefuted = (one: TypedRemedy): boolean =>

@@ -30,6 +30,7 @@ export function runTrial(
   const { expectations, findings, runs } = runValidCheck(check, {
     ...options,
     inputsOf: () => inputs,
+    keepsPlainStandIns: true,
     scheduling: { ...options.scheduling, endsAfterRequiredFaults },
     // An error about a missing object fails the installation, unless the original gets by with such errors too.
     suppliesMissingObjects: original.findings.some(({ severity }) => severity === 'error'),

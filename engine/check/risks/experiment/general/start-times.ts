@@ -2,20 +2,26 @@
  * Assumes how long programs need to start. A stand-in otherwise starts at once, which hides a missing readiness probe and shortens every
  * outage. The times are steps of the experiment, so they need no deployment of their own, and a saved Check has them too.
  */
+
 import type { Container } from '../../../../api/types.generated.ts'
 import { secondsAllowedBy } from '../../../../kinds/core/pod/lifecycle.ts'
 import { memoize } from '../../../../std/cache.ts'
 import { groupBy } from '../../../../std/group-by.ts'
 import { type JsonObject, jsonTextAt } from '../../../../std/json-value.ts'
+import { seconds } from '../../../../std/time.ts'
 import { isServed } from '../../../fixes/remedies/related-objects.ts'
 import type { ModelContainer } from '../../../model/application-model.ts'
+import { ORDINARY_PROGRAM } from '../../../model/ordinary-program.ts'
 import { hasRollouts } from '../../../model/workload.ts'
 import type { Subject } from '../experiment.ts'
 import { remedyTargetOf } from '../suspects/fixes.ts'
 import { type SubjectWorkload, workloadsOf } from '../targets.ts'
 
-/** It exceeds the usual preStop sleep, which would otherwise bridge the start of a replacement. */
-const ASSUMED_SECONDS = 10
+/**
+ * Twice the start of an ordinary program. The usual preStop sleep is as long as that start, and would bridge it. A Check notices the last
+ * failed request, but an experiment must show an outage that is long enough to rank.
+ */
+const ASSUMED_SECONDS = (2 * ORDINARY_PROGRAM.startup) / seconds(1)
 
 /**
  * A guess must not get a container killed, so it takes at most half of the time that the probes allow.

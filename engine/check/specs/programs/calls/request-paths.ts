@@ -10,7 +10,7 @@ import type { Member } from './members.ts'
 
 const EVERY_PATH = '/*'
 
-function probedBy({ spec }: Member): readonly string[] {
+export function probePathsOf({ spec }: Member): readonly string[] {
   const commands = [spec.livenessProbe, spec.readinessProbe, spec.startupProbe].map((probe) => probe?.exec?.command)
   const requests = [...probedPathsOf(spec), ...commands.flatMap((command) => probedRequestOf(command ?? []) ?? [])]
   return requests.map(({ path }) => path.split('?', 1)[0]!)
@@ -19,7 +19,7 @@ function probedBy({ spec }: Member): readonly string[] {
 /** The keys of the user's rule that describe more than a probe. With any, the user has said what the container calls. */
 export const statedRequestPaths = (member: Member): readonly string[] =>
   Object.entries(member.rule?.paths ?? {})
-    .filter(([key, { calls = [] }]) => !probedBy(member).includes(key) || (key === '/' && calls.length > 0))
+    .filter(([key, { calls = [] }]) => !probePathsOf(member).includes(key) || (key === '/' && calls.length > 0))
     .map(([key]) => key)
 
 /** The path at or below `prefix` at which a request causes the container's calls. */
@@ -34,7 +34,7 @@ export function requestPathOf(member: Member, hasCalls: boolean, prefix = '/'): 
     .map((key) => key.replaceAll('*', '').replace(/^\/?/, '/'))
     .find((one) => one.startsWith(prefix))
   if (example) return example
-  return hasCalls && probedBy(member).includes(prefix) ? below : prefix
+  return hasCalls && probePathsOf(member).includes(prefix) ? below : prefix
 }
 
 /** `members` share one rule. Undefined if it needs no `paths`. */
@@ -46,7 +46,7 @@ export function pathsOf(
   if (!stated && calls.length === 0) return undefined
   const keys = Object.keys(stated ?? {})
   if (keys.includes(EVERY_PATH) || keys.includes('*')) return stated
-  const probes = members.flatMap(probedBy).filter((path) => pathKeyFor(keys, path) === '' && !/\s/.test(path))
+  const probes = members.flatMap(probePathsOf).filter((path) => pathKeyFor(keys, path) === '' && !/\s/.test(path))
   return {
     [EVERY_PATH]: calls.length > 0 ? { calls: calls.map((url) => ({ url })) } : {},
     ...Object.fromEntries(probes.map((path) => [path, {}])),
@@ -56,4 +56,4 @@ export function pathsOf(
 
 /** The probes' paths for which the user's rule has a key. */
 export const statedProbePaths = (member: Member): readonly string[] =>
-  probedBy(member).filter((path) => pathKeyFor(Object.keys(member.rule?.paths ?? {}), path) !== '')
+  probePathsOf(member).filter((path) => pathKeyFor(Object.keys(member.rule?.paths ?? {}), path) !== '')

@@ -1,0 +1,78 @@
+/** The rule `check-conditional`: an expectation held with the plain stand-in, but an ordinary program breaks it. */
+import { capitalize } from '../../../std/sentences.ts'
+import type { Finding } from '../../model/finding.ts'
+import type { ProgramCondition, ProgramFact } from '../../model/ordinary-program.ts'
+import type { FindingText, Rule } from '../rule.ts'
+import { briefLines, type CheckBrokenCause, rootCauseOfRun } from './check-broken.ts'
+import { expectationTitle } from './check-wording.ts'
+import { conditionsText, factsClause, statingAdvice } from './program-wording.ts'
+import { adviceText } from './violation-advice.ts'
+
+/** What happens in the run with the harmful facts. */
+export type ProgramHarm =
+  | CheckBrokenCause
+  | { readonly type: 'step-failed'; readonly message: string }
+  | { readonly type: 'never-ready' }
+
+export interface CheckConditionalCause {
+  readonly type: 'depends-on-program'
+  readonly expectationName: string | undefined
+  readonly expectationText: string
+  readonly conditions: readonly ProgramCondition[]
+  /** The facts that remain once the conditions are met. Undefined if there are further conditions. */
+  readonly harmlessFacts: readonly ProgramFact[] | undefined
+  readonly harmfulFacts: readonly ProgramFact[]
+  /** The values of `forEach` in the failed run, such as `node-2`. */
+  readonly values: readonly string[] | undefined
+  /** Undefined for a caller that needs only the verdicts. */
+  readonly harm: ProgramHarm | undefined
+}
+
+function harmLines({ harmfulFacts, values, harm }: CheckConditionalCause): readonly string[] {
+  const supposing = `If ${factsClause(harmfulFacts)}`
+  if (!harm) return [`${supposing}, the expectation is broken.`]
+  if (harm.type === 'never-ready') return [`${supposing}, the manifests never become ready.`]
+  if (harm.type === 'step-failed') return [`${supposing}, a step fails: ${harm.message}`]
+  const where = values ? ` for ${values.join(' with ')}` : ''
+  return [`${supposing}, this happens${where}:`, ...briefLines(harm)]
+}
+
+function fixOf({ conditions, harmlessFacts, harm }: CheckConditionalCause): string {
+  const ofManifests =
+    harm?.type === 'expectation-violated' &&
+    harm.advice &&
+    adviceText(harm.advice, ', whichever ordinary program you run')
+  const stating = statingAdvice(conditions, harmlessFacts ?? [])
+  return ofManifests ? `${ofManifests} Or, ${stating}` : capitalize(stating)
+}
+
+function describeConditionalVerdict(cause: CheckConditionalCause): FindingText {
+  const { expectationName, expectationText, conditions, harmlessFacts, harm } = cause
+  const details = [...harmLines(cause)]
+  if (!harmlessFacts) details.push('These are only the first conditions: the Check also fails when they are met.')
+  const violation = harm?.type === 'expectation-violated' ? harm : undefined
+  return {
+    message: `${expectationTitle(expectationName)} held ${conditionsText(conditions)}: ${expectationText}`,
+    because: details,
+    brief: details,
+    fix: fixOf(cause),
+    ...(violation && { rootCause: rootCauseOfRun(violation.root) }),
+    ...(violation?.advice?.passed && { isFixTried: true }),
+  }
+}
+
+export const checkConditionalRule: Rule<CheckConditionalCause> = {
+  name: 'check-conditional',
+  severity: 'warning',
+  description: 'An expectation of a Check holds only if a program behaves in a way that nothing states.',
+  why: 'kubefold does not run your programs. Whatever no image rule states, it tries in several ways: a program may start at once or take a few seconds, make the calls that its manifests name or not, need more or less CPU for a request, and exit or go on after SIGTERM. This expectation held for some of those programs, and not for others. With --strict or --fail-on warning, or with the severity "error" in kubefold.yaml, the result is inconclusive.',
+  fix: 'Change the manifests so that the expectation holds for every program, or state in an image rule how yours behaves.',
+  requires: ['check-file'],
+  describe: describeConditionalVerdict,
+}
+
+export const isConditionalVerdict = ({ rule }: Finding): boolean => rule === checkConditionalRule.name
+
+/** For a caller that accepts no condition. No run with the real program has failed, so the finding never becomes an error. */
+export const withoutConditionalPass = (finding: Finding): Finding =>
+  isConditionalVerdict(finding) ? { ...finding, severity: 'warning', isInconclusive: true } : finding

@@ -1,0 +1,163 @@
+/** Puts facts about programs into words, and into the fields of the image rules that state them. */
+
+import { formatDuration } from '../../../std/duration.ts'
+import { flowYaml } from '../../../std/flow-yaml.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import type { JsonObject } from '../../../std/json-value.ts'
+import { unique } from '../../../std/lists.ts'
+import { joinWords } from '../../../std/sentences.ts'
+import { TRAFFIC_DEFAULTS } from '../../../traffic/settings.ts'
+import { onlyIfText } from '../../model/check-result.ts'
+import {
+  type FactLimit,
+  ORDINARY_PROGRAM,
+  type ProgramCondition,
+  type ProgramFact,
+  type Shutdown,
+} from '../../model/ordinary-program.ts'
+
+/** `web takes 5s to start` */
+function factClause(fact: ProgramFact): string {
+  const { name, runsToCompletion } = fact.program
+  switch (fact.type) {
+    case 'startup':
+      return `${name} takes ${formatDuration(fact.time)} to ${runsToCompletion ? 'finish' : 'start'}`
+    case 'request-cpu':
+      return `a request costs ${name} ${fact.cpu}ms of CPU`
+    case 'shutdown':
+      return `${name} ${fact.onSigterm === 'drain' ? 'finishes its requests' : 'goes on'} after SIGTERM`
+    case 'call':
+      return `${name} needs ${fact.callee} for its requests`
+  }
+}
+
+export const factsClause = (facts: readonly ProgramFact[]): string => joinWords(facts.map(factClause), 'and')
+
+const harmlessTimeOf = ({ harmless }: FactLimit): number => (harmless?.type === 'startup' ? harmless.time : 0)
+
+const harmlessCpuOf = ({ harmless }: FactLimit): number =>
+  harmless?.type === 'request-cpu' ? harmless.cpu : TRAFFIC_DEFAULTS.requestCpu
+
+/** `web starts within 1s` */
+function limitClause(limit: FactLimit): string {
+  const { harmful, harmless } = limit
+  const { name, runsToCompletion } = harmful.program
+  switch (harmful.type) {
+    case 'startup': {
+      const when = harmless ? `within ${formatDuration(harmlessTimeOf(limit))}` : 'at once'
+      return `${name} ${runsToCompletion ? 'finishes' : 'starts'} ${when}`
+    }
+    case 'request-cpu':
+      return `a request costs ${name} at most ${harmlessCpuOf(limit)}ms of CPU`
+    case 'shutdown':
+      return `${name} exits ${harmless ? '' : 'at once '}on SIGTERM`
+    case 'call':
+      return `${name} does not need ${harmful.callee}`
+  }
+}
+
+/** `web does not need db or db starts at once` */
+export const conditionClause = (condition: ProgramCondition): string => condition.map(limitClause).join(' or ')
+
+export const conditionsText = (conditions: readonly ProgramCondition[]): string =>
+  onlyIfText(conditions.map(conditionClause))
+
+/** @param harmlessFacts They have the program's other calls, which a rule with `paths` must go on to list. */
+function statingFields(limit: FactLimit, harmlessFacts: readonly ProgramFact[]): JsonObject {
+  const { harmful, harmless } = limit
+  switch (harmful.type) {
+    case 'startup':
+      return { startup: formatDuration(harmlessTimeOf(limit)) }
+    case 'request-cpu':
+      return { request: { cpu: `${harmlessCpuOf(limit)}ms` } }
+    case 'shutdown':
+      return { onSigterm: harmless ? 'drain' : { exitAfter: '0s' } }
+    case 'call': {
+      const calls = harmlessFacts.flatMap((one) =>
+        one.type === 'call' && one.program === harmful.program ? one.url : [],
+      )
+      if (calls.length === 0) return { paths: { '/*': {} } }
+      return { paths: { '/*': { calls }, ...Object.fromEntries(harmful.probePaths.map((path) => [path, {}])) } }
+    }
+  }
+}
+
+/** Says how to state that each condition is met by its first fact. */
+export function statingAdvice(conditions: readonly ProgramCondition[], harmlessFacts: readonly ProgramFact[]): string {
+  const limits = conditions.map(([first]) => first!)
+  const rules = [...groupBy(limits, ({ harmful }) => JSON.stringify(harmful.program.scope)).values()].map((own) => {
+    const fields: JsonObject = Object.assign({}, ...own.map((limit) => statingFields(limit, harmlessFacts)))
+    return { program: own[0]!.harmful.program, fields }
+  })
+  const additions = rules
+    .filter(({ program }) => program.rule)
+    .map(({ program, fields }) => `add \`${flowYaml(fields).slice(1, -1)}\` to the image rule "${program.rule!.match}"`)
+  const newRules = rules
+    .filter(({ program }) => !program.rule)
+    .map(({ program, fields }) => ({ ...program.scope, ...fields }))
+  const changes = newRules.length > 0 ? [...additions, `write \`images: ${flowYaml(newRules)}\``] : additions
+  return `if ${joinWords(limits.map(limitClause), 'and')}, ${joinWords(changes, 'and')}.`
+}
+
+const MAX_NAMED_CALLS = 3
+
+/** The line below the verdicts of a Check whose programs were varied. */
+export function triedProgramsLine(facts: readonly ProgramFact[]): string {
+  const calls = unique(facts.flatMap((fact) => (fact.type === 'call' ? `${fact.program.name} → ${fact.callee}` : [])))
+  const namedCalls = calls.length > MAX_NAMED_CALLS ? `${calls.length} in all` : calls.join(', ')
+  const has = (type: ProgramFact['type']): boolean => facts.some((fact) => fact.type === type)
+  const behaviours = [
+    `take ${formatDuration(ORDINARY_PROGRAM.startup)} to start`,
+    ...(has('request-cpu') ? [`use ${ORDINARY_PROGRAM.requestCpu}ms for a request`] : []),
+    ...(has('call') ? [`make their calls (${namedCalls})`] : []),
+    ...(has('shutdown') ? ['go on after SIGTERM'] : []),
+  ]
+  return `Where no image rule says otherwise, your programs could also ${joinWords(behaviours, 'and')}.`
+}
+
+/** Which other programs than the plain stand-in fail in the run of a counterexample. */
+export interface FailingPrograms {
+  /** Those that start slowly, make their calls and use more CPU. */
+  readonly hitsSlowerPrograms: boolean
+  /** The names of the programs for which other ways to treat SIGTERM were tried. */
+  readonly withOpenShutdown: readonly string[]
+  /** The first of those ways with which the run passes. */
+  readonly sparedShutdown: Shutdown | undefined
+}
+
+const MAX_NAMED_PROGRAMS = 3
+
+const programsText = (names: readonly string[]): string =>
+  names.length > MAX_NAMED_PROGRAMS ? 'each of your programs' : joinWords(unique(names), 'or')
+
+function sparedShutdownLine(names: readonly string[], spared: Shutdown): string {
+  const subject = `This happens if ${programsText(names)}`
+  if (spared === 'drain')
+    return `${subject} exits at once on SIGTERM, but not if the program first finishes its requests (\`onSigterm: drain\`).`
+  const hit = `${subject} exits or stops listening on SIGTERM`
+  if (typeof spared === 'string' || !('drainAfter' in spared))
+    return `${hit}, but not if the program goes on until it is killed (\`onSigterm: ignore\`).`
+  const time = formatDuration(spared.drainAfter)
+  return `${hit}, but not if you let the program serve for another ${time} (\`onSigterm: {drainAfter: ${time}}\`).`
+}
+
+/** The programs that the failure spares. A reader who has one of those can state that, and one who has not can change the program. */
+export function sparedProgramLines({
+  hitsSlowerPrograms,
+  withOpenShutdown,
+  sparedShutdown,
+}: FailingPrograms): string[] {
+  const lines = sparedShutdown ? [sparedShutdownLine(withOpenShutdown, sparedShutdown)] : []
+  const slower = `programs that take ${formatDuration(ORDINARY_PROGRAM.startup)} to start, and that work more for a request`
+  return hitsSlowerPrograms
+    ? lines
+    : [...lines, `This run does not fail with ${slower}. If yours do, state that in image rules.`]
+}
+
+/** The same, or else a line that says that the failure spares none. */
+export function failingProgramLines(programs: FailingPrograms): readonly string[] {
+  const spared = sparedProgramLines(programs)
+  if (spared.length > 0) return spared
+  const shutdown = programs.withOpenShutdown.length > 0 ? ', and whatever they do on SIGTERM' : ''
+  return [`This also happens with programs that are slower than their stand-ins${shutdown}.`]
+}

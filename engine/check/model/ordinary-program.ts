@@ -1,0 +1,77 @@
+/**
+ * What a program may do if nothing describes it.
+ *
+ * The plain stand-in is a perfect program: it starts at once, calls nothing, costs almost nothing and exits at once on SIGTERM. A release
+ * without a readiness probe loses no request with such a program, and many with a real one. So whatever no image rule states is a
+ * variable. Checks, the library's `verify`, the course's promises and `kubefold risks` take its values from this table.
+ */
+import type { ImageRule } from '../../images/registry/image-settings.ts'
+import { type Millis, seconds } from '../../std/time.ts'
+import type { PathSettings } from '../../traffic/settings.ts'
+
+/** Besides this, an ordinary program may make each call that its manifests name, such as that to the host in `DATABASE_URL`. */
+export const ORDINARY_PROGRAM = {
+  /** The time until a server listens, and the time for which an init container or a Job runs. */
+  startup: seconds(5),
+  /** The milliseconds of CPU time that one request costs. */
+  requestCpu: 2,
+  /**
+   * On SIGTERM, it may exit at once, finish its requests first, or go on until SIGKILL, as a program without a signal handler does as
+   * PID 1. This is the longest of the three.
+   */
+  onSigterm: 'ignore',
+} as const
+
+export type Shutdown = NonNullable<ImageRule['onSigterm']>
+
+/** The program in one container of a workload, whichever version of the image a step releases. */
+export interface Program {
+  /** `Deployment shop/web` */
+  readonly workload: string
+  readonly container: string
+  /** What a report calls it: `web`, or `container "proxy" of web`. */
+  readonly name: string
+  /** The fields with which a new image rule selects it. */
+  readonly scope: { readonly match: string; readonly container?: string }
+  /** The user's rule for it. Only the first matching rule applies, so a further fact belongs in that one. */
+  readonly rule: ImageRule | undefined
+  /** That rule or its Dockerfile says what it does on SIGTERM. */
+  readonly hasStatedShutdown: boolean
+  /** It is an init container, or belongs to a Job. */
+  readonly runsToCompletion: boolean
+}
+
+/** One way in which a program may differ from the plain stand-in. */
+export type ProgramFact = { readonly program: Program } & (
+  | { readonly type: 'startup'; readonly time: Millis }
+  | { readonly type: 'request-cpu'; readonly cpu: Millis }
+  | { readonly type: 'shutdown'; readonly onSigterm: Shutdown }
+  | {
+      readonly type: 'call'
+      readonly url: string
+      /** What a report calls the other side: `db`. */
+      readonly callee: string
+      /** The paths that only the probes request. They call nothing. */
+      readonly probePaths: readonly string[]
+    }
+)
+
+/** The limit up to which one fact does no harm. */
+export interface FactLimit {
+  /** The value of the table, with which the run fails. */
+  readonly harmful: ProgramFact
+  /** The largest value with which the same run passes. Undefined if only the plain stand-in's does. */
+  readonly harmless: ProgramFact | undefined
+}
+
+/** Facts that break an expectation together, so that it holds if any one of them stays within its limit. Most have a single entry. */
+export type ProgramCondition = readonly FactLimit[]
+
+/** The `paths` of an image rule for a program that makes these calls for every request but those of its probes. */
+export const pathsWithCalls = (
+  urls: readonly string[],
+  probePaths: readonly string[],
+): Readonly<Record<string, PathSettings>> => ({
+  '/*': urls.length > 0 ? { calls: urls.map((url) => ({ url })) } : {},
+  ...Object.fromEntries(probePaths.map((path) => [path, {}])),
+})

@@ -1,0 +1,132 @@
+/**
+ * Completes the verdicts `held` of a Check, which so far are about the plain stand-in. If an ordinary program breaks an expectation, its
+ * verdict gets the condition `onlyIf`, and a finding tells that run and its fix.
+ *
+ * This follows the whole search and stays on the calling thread, because only then is it known which expectations have held.
+ */
+import type { World } from '../../cluster/world.ts'
+import { checkBrokenRule } from '../findings/checks/check-broken.ts'
+import { checkConditionalRule, type ProgramHarm } from '../findings/checks/check-conditional.ts'
+import { conditionClause, triedProgramsLine } from '../findings/checks/program-wording.ts'
+import { describeStepCause } from '../findings/checks/step-cause.ts'
+import { causeUnder, createFinding } from '../findings/rule.ts'
+import type { CheckOutcome } from '../model/check-result.ts'
+import type { Manifest } from '../model/manifest.ts'
+import { adviseOnRun } from './adviser.ts'
+import type { CheckOptions } from './check-options.ts'
+import { type CheckDeployment, programsOf } from './deployed-programs.ts'
+import type { LocateInCheck } from './file/locate.ts'
+import { type ProgramDependence, programDependencesOf } from './programs/dependences.ts'
+import type { ProgramFailure } from './programs/trials.ts'
+import type { CheckRun } from './run/check-run.ts'
+import { stepError } from './run/failure.ts'
+import { emptySearchResult } from './search/result.ts'
+import { checksForEachValue } from './search-each-value.ts'
+import { judgeSearch, type Verdicts } from './verdicts/verdicts.ts'
+
+interface SearchedCheck extends CheckDeployment {
+  /** Those that are deployed, and then those of the steps. */
+  readonly manifests: readonly Manifest[]
+  readonly locate: LocateInCheck
+}
+
+/** Explains the run as any other counterexample, and tries its fixes with the same programs. */
+function judgeFailedRun(searched: SearchedCheck, { facts, check }: ProgramFailure, run: CheckRun): Verdicts {
+  const { inputs, options, manifests, locate } = searched
+  return judgeSearch({
+    check,
+    initial: run.initial,
+    // The expectation has held, so each of its names has matched something.
+    result: { ...emptySearchResult(check), unmatched: new Set(), failure: { seed: options.seed, run } },
+    manifests,
+    locate,
+    isVerdictsOnly: false,
+    recordsSeries: check.traffic !== undefined,
+    advise: (cause, failure, counterexample, finalWorld) =>
+      adviseOnRun(check, inputs, options, { cause, failure, counterexample, finalWorld, facts }).advice,
+  })
+}
+
+function harmOf(searched: SearchedCheck, failure: ProgramFailure): ProgramHarm | undefined {
+  const { run } = failure
+  if (!run) return { type: 'never-ready' }
+  const error = stepError(run)
+  if (error) return { type: 'step-failed', message: describeStepCause(error.cause).message }
+  if (searched.options.isVerdictsOnly) return undefined
+  const cause = causeUnder(checkBrokenRule, judgeFailedRun(searched, failure, run).findings[0]!)
+  return cause?.type === 'expectation-violated' ? cause : undefined
+}
+
+function withConditions(outcome: CheckOutcome, searched: SearchedCheck, dependence: ProgramDependence): CheckOutcome {
+  const { expectations, failure, conditions, harmlessFacts } = dependence
+  const harm = harmOf(searched, failure)
+  const findings = expectations.map(({ name, text, path }) =>
+    createFinding(checkConditionalRule, searched.locate(path), {
+      type: 'depends-on-program',
+      expectationName: name,
+      expectationText: text,
+      conditions,
+      harmlessFacts,
+      harmfulFacts: failure.facts,
+      values: failure.check.values,
+      harm,
+    }),
+  )
+  const onlyIf = conditions.map(conditionClause)
+  return {
+    ...outcome,
+    expectations: outcome.expectations.map((one, index) =>
+      expectations.includes(searched.check.expect[index]!) ? { ...one, onlyIf } : one,
+    ),
+    findings: [...outcome.findings, ...findings],
+  }
+}
+
+/** The slower run has led to a fault at a moment that the search had not tried, and the plain stand-in fails there too. */
+function withCounterexample(
+  outcome: CheckOutcome,
+  searched: SearchedCheck,
+  dependence: ProgramDependence,
+): CheckOutcome {
+  const { failure } = dependence
+  const found = judgeFailedRun(searched, failure, failure.run!)
+  return {
+    ...outcome,
+    ...(!outcome.counterexample && found),
+    expectations: outcome.expectations.map((one, index) =>
+      dependence.expectations.includes(searched.check.expect[index]!) ? found.expectations[index]! : one,
+    ),
+    findings: [...outcome.findings, ...found.findings],
+  }
+}
+
+function withConditionalVerdicts(outcome: CheckOutcome, searched: SearchedCheck, afterSteps: World): CheckOutcome {
+  const held = searched.check.expect.filter((_expectation, index) => outcome.expectations[index]!.verdict === 'held')
+  if (held.length === 0) return outcome
+  const programs = programsOf(searched, afterSteps)
+  if (programs.unknownFacts.length === 0) return outcome
+  let result: CheckOutcome = { ...outcome, triedPrograms: triedProgramsLine(programs.unknownFacts) }
+  const checks = checksForEachValue(searched.check, searched.deployed)
+  for (const dependence of programDependencesOf(programs, checks, held)) {
+    const withDependence = dependence.conditions.length > 0 ? withConditions : withCounterexample
+    result = withDependence(result, searched, dependence)
+  }
+  return result
+}
+
+/** Calls `searchWithStandIns` with options that follow its first run, and then tries the other programs. */
+export function searchWithAllPrograms(
+  searched: SearchedCheck,
+  searchWithStandIns: (options: CheckOptions) => CheckOutcome,
+): CheckOutcome {
+  const { options, deployed } = searched
+  let afterSteps = deployed.world
+  const outcome = searchWithStandIns({
+    ...options,
+    onFirstRunState(world) {
+      afterSteps = world
+      options.onFirstRunState?.(world)
+    },
+  })
+  return withConditionalVerdicts(outcome, searched, afterSteps)
+}

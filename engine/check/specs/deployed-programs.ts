@@ -1,0 +1,66 @@
+/** Connects the search of ordinary programs (`programs/`) to the deployed manifests of a Check. */
+import type { World } from '../../cluster/world.ts'
+import { secondsAllowedBy } from '../../kinds/core/pod/lifecycle.ts'
+import { lazy } from '../../std/cache.ts'
+import { seconds } from '../../std/time.ts'
+import { type DeployedCluster, isReadyGivenMissingObjects } from '../deploy/cluster/deploy.ts'
+import { ORDINARY_PROGRAM, type ProgramFact } from '../model/ordinary-program.ts'
+import { type CheckOptions, DEFAULT_ENVIRONMENT } from './check-options.ts'
+import type { CheckFile } from './file/check-file.ts'
+import { cachedDeployBySeed, initialStateOf } from './initial-state.ts'
+import type { LoadedInputs } from './inputs/inputs.ts'
+import { assumedProgramsFrom, withProgramFacts } from './programs/start-with.ts'
+import type { Programs } from './programs/trials.ts'
+import { unknownFactsOf } from './programs/unknown-facts.ts'
+import type { InitialState } from './run/check-run.ts'
+import { judgesInstallation } from './run/installation.ts'
+import { prepareTraffic } from './traffic/prepare.ts'
+
+export interface CheckDeployment {
+  readonly check: CheckFile
+  readonly inputs: LoadedInputs
+  readonly options: CheckOptions
+  readonly deployed: DeployedCluster
+}
+
+/** Whether a probe may kill a container that starts as slowly as an ordinary program. */
+const hasImpatientProbe = ({ setup }: DeployedCluster): boolean =>
+  setup.input.workloads
+    .flatMap(({ spec }) => spec.containers)
+    .flatMap(({ startupProbe, livenessProbe }) => startupProbe ?? livenessProbe ?? [])
+    .some((probe) => seconds(secondsAllowedBy(probe)) <= ORDINARY_PROGRAM.startup)
+
+/** The manifests are installed again only if the start-up times can change the installation itself. */
+export function startWithFacts(
+  { check, inputs, options, deployed }: CheckDeployment,
+  facts: readonly ProgramFact[],
+): InitialState | undefined {
+  const startups = facts.filter(({ type }) => type === 'startup')
+  const installsAgain =
+    startups.length > 0 && !options.start && (judgesInstallation(check) || hasImpatientProbe(deployed))
+  if (!installsAgain) return withProgramFacts(initialStateOf(deployed), facts)
+  const slower = cachedDeployBySeed(
+    check,
+    inputs,
+    options,
+    assumedProgramsFrom(startups),
+  )(deployed.replayRecording.seed)
+  return isReadyGivenMissingObjects(slower) ? withProgramFacts(initialStateOf(slower), facts) : undefined
+}
+
+/** @param afterSteps A state after the steps of a run. */
+export function programsOf(deployment: CheckDeployment, afterSteps: World): Programs {
+  const { check, inputs, options, deployed } = deployment
+  const { environment = DEFAULT_ENVIRONMENT, manifest } = options
+  const initial = initialStateOf(deployed)
+  const index = deployed.setup.knownObjects
+  const withStandIns = lazy((): InitialState => {
+    const traffic = prepareTraffic(check, inputs, deployed, environment, () => ({ place: manifest.place }))
+    return { ...initial, capacityGuesses: traffic?.capacityGuesses }
+  })
+  return {
+    seed: deployed.replayRecording.seed,
+    unknownFacts: unknownFactsOf({ check, initial, index, afterSteps, rules: environment.config.images }),
+    startWith: (facts) => (facts.length === 0 ? withStandIns() : startWithFacts(deployment, facts)),
+  }
+}

@@ -1,0 +1,37 @@
+/**
+ * Finds out which ordinary programs a failure hits. The counterexample has the plain stand-in, which exits at once on SIGTERM. A release
+ * without a preStop hook, for example, also hits a program that drains, but spares one that keeps serving for a few seconds.
+ */
+import { seconds } from '../../../std/time.ts'
+import type { FailingPrograms } from '../../findings/checks/program-wording.ts'
+import type { ProgramFact, Shutdown } from '../../model/ordinary-program.ts'
+import type { CheckRun } from '../run/check-run.ts'
+import { factSetsOf, maySendSigterm, type Programs, repeatFailure } from './trials.ts'
+
+/** From the smallest change of a program to the largest. Five seconds outlast the time that a proxy needs to drop a Pod. */
+const SHUTDOWNS: readonly Shutdown[] = ['drain', { drainAfter: seconds(5) }, 'ignore']
+
+/** The programs whose shutdown no rule states. Those of the blamed workload are enough, if it has any. */
+function openShutdownsOf({ unknownFacts }: Programs, blamed: string | undefined): readonly ProgramFact[] {
+  const open = unknownFacts.filter(({ type, program }) => type === 'shutdown' && !program.hasStatedShutdown)
+  const ofBlamed = open.filter(({ program }) => program.workload === blamed)
+  return ofBlamed.length > 0 ? ofBlamed : open
+}
+
+/** @param blamed The title of the object that the cause of the failure names. */
+export function failingProgramsOf(
+  programs: Programs,
+  run: CheckRun,
+  blamed: string | undefined,
+): FailingPrograms | undefined {
+  if (programs.unknownFacts.length === 0) return undefined
+  const failsWith = (facts: readonly ProgramFact[]): boolean =>
+    repeatFailure(programs, { check: run.check, run }, facts) !== undefined
+  const open = maySendSigterm(run.check, run.injected) ? openShutdownsOf(programs, blamed) : []
+  const withShutdown = (onSigterm: Shutdown): readonly ProgramFact[] => open.map((fact) => ({ ...fact, onSigterm }))
+  return {
+    hitsSlowerPrograms: failsWith(factSetsOf(programs.unknownFacts)[0]!),
+    withOpenShutdown: open.map(({ program }) => program.name),
+    sparedShutdown: open.length > 0 ? SHUTDOWNS.find((shutdown) => !failsWith(withShutdown(shutdown))) : undefined,
+  }
+}

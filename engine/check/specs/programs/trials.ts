@@ -1,0 +1,97 @@
+/** Runs a Check with some facts about its programs assumed: either a short search, or one run that has failed before. */
+import type { FaultKind } from '../../../search/faults/catalogue.ts'
+import type { ProgramFact } from '../../model/ordinary-program.ts'
+import { retargetedSteps } from '../advice/replay.ts'
+import type { CheckFile, Step } from '../file/check-file.ts'
+import type { CheckRun, InitialState } from '../run/check-run.ts'
+import { failsUnderFaults, failureKey } from '../run/failure.ts'
+import { runOnce } from '../run/run.ts'
+import { search } from '../search/search.ts'
+import { withWaitingTime } from '../search/waiting-time.ts'
+
+/** The programs of one deployed cluster. */
+export interface Programs {
+  readonly seed: number
+  /** See `unknownFactsOf`. */
+  readonly unknownFacts: readonly ProgramFact[]
+  /** The state from which runs with these facts start. Undefined if the manifests then do not become ready. */
+  readonly startWith: (facts: readonly ProgramFact[]) => InitialState | undefined
+}
+
+export interface ProgramFailure {
+  readonly check: CheckFile
+  readonly facts: readonly ProgramFact[]
+  /** Undefined if the manifests did not become ready. */
+  readonly run: CheckRun | undefined
+}
+
+/** These faults end a container without SIGTERM, or leave it running. */
+const FAULTS_WITHOUT_SIGTERM: readonly FaultKind[] = ['NodeCrash', 'ContainerCrash', 'DnsOutage', 'RegistryOutage']
+
+const sendsNoSigterm = (step: Step): boolean => 'fault' in step && FAULTS_WITHOUT_SIGTERM.includes(step.fault)
+
+/** Without a step or a controller of the user's, nothing replaces a Pod. */
+export const maySendSigterm = (check: CheckFile, added: readonly Step[] = []): boolean =>
+  [...check.steps, ...added].some((step) => !sendsNoSigterm(step)) || check.controllers !== undefined
+
+/** The Check without the generated faults in which the shutdown of a program plays no part. Undefined if nothing is left to try. */
+function withOnlyShutdowns(check: CheckFile): CheckFile | undefined {
+  if (maySendSigterm(check)) return check
+  const kinds = check.faults?.kinds.filter((kind) => !FAULTS_WITHOUT_SIGTERM.includes(kind)) ?? []
+  return kinds.length > 0 ? { ...check, faults: { ...check.faults!, kinds } } : undefined
+}
+
+const isShutdown = ({ type }: ProgramFact): boolean => type === 'shutdown'
+
+/**
+ * The sets of facts that stand for all ordinary programs. A program that goes on after SIGTERM can cover for the slow start of its
+ * replacement, so the other facts are tried without that too. To drain lies between exiting at once and going on, so it is tried only
+ * when one of those fails.
+ */
+export const factSetsOf = (facts: readonly ProgramFact[]): readonly (readonly ProgramFact[])[] =>
+  facts.some(isShutdown) ? [facts.filter((fact) => !isShutdown(fact)), facts] : [facts]
+
+/** Makes the run without faults under one seed, and then the runs of the required faults. */
+function searchWith(programs: Programs, check: CheckFile, facts: readonly ProgramFact[]): ProgramFailure | undefined {
+  const initial = programs.startWith(facts)
+  if (!initial) return { check, facts, run: undefined }
+  const sampled: CheckFile = { ...check, faults: check.faults && { ...check.faults, search: 'random' } }
+  const { failure } = search({
+    check: withWaitingTime(sampled, initial),
+    initialState: () => initial,
+    runs: undefined,
+    seed: programs.seed,
+    hasOneSeed: true,
+    endsAtFirstFailure: true,
+    endsAfterRequiredFaults: true,
+  })
+  // A step that names a Pod may miss it only because the slower run has given it another name.
+  return failure && failsUnderFaults(failure.run) ? { check: failure.run.check, facts, run: failure.run } : undefined
+}
+
+/** The first failure of the Check with programs that have these facts. */
+export function findProgramFailure(
+  programs: Programs,
+  check: CheckFile,
+  facts: readonly ProgramFact[],
+): ProgramFailure | undefined {
+  for (const set of factSetsOf(facts)) {
+    const tried = set.some(isShutdown) ? withOnlyShutdowns(check) : check
+    const failure = tried && searchWith(programs, tried, set)
+    if (failure) return failure
+  }
+  return undefined
+}
+
+/** Makes the same run, with the same faults, for other programs. Returns it if it fails in the same way. */
+export function repeatFailure(
+  programs: Programs,
+  { check, run: failed }: Omit<ProgramFailure, 'facts'>,
+  facts: readonly ProgramFact[],
+  changedWorkloads: readonly string[] = [],
+): ProgramFailure | undefined {
+  const initial = programs.startWith(facts)
+  if (!failed || !initial) return initial ? undefined : { check, facts, run: undefined }
+  const run = runOnce(check, initial, retargetedSteps(failed, { check, initial }, failed.injected, changedWorkloads))
+  return failureKey(run) === failureKey(failed) ? { check, facts, run } : undefined
+}

@@ -1,0 +1,26 @@
+/**
+ * Finds the programs that a fix does not cure. A preStop hook lets a release pass with the plain stand-in, for example, but without a
+ * readiness probe only if the program starts at once.
+ */
+import type { ProgramCondition } from '../../model/ordinary-program.ts'
+import { conditionOf, withFewestFacts } from './shrink-facts.ts'
+import { factSetsOf, maySendSigterm, type ProgramFailure, type Programs, repeatFailure } from './trials.ts'
+
+/**
+ * Undefined if the failed run passes with every ordinary program.
+ * @param fixed The programs of the cluster with the fix.
+ * @param failure The failed run, and the Check whose steps have the fix too.
+ */
+export function conditionOfFix(
+  fixed: Programs,
+  failure: Omit<ProgramFailure, 'facts'>,
+  changedWorkloads: readonly string[],
+): ProgramCondition | undefined {
+  const sets = factSetsOf(fixed.unknownFacts).slice(0, maySendSigterm(failure.check, failure.run?.injected) ? 2 : 1)
+  for (const facts of sets.filter(({ length }) => length > 0)) {
+    const remaining = repeatFailure(fixed, failure, facts, changedWorkloads)
+    const condition = remaining && conditionOf(fixed, withFewestFacts(fixed, remaining))
+    if (condition?.length) return condition
+  }
+  return undefined
+}
