@@ -15,11 +15,11 @@ const resultOf = (verdict, findings = []) => ({
 })
 const pointingTo = (remedy) => [{ advice: {}, remedies: [], suggested: [remedy] }]
 
-/** `script` says whether the Check holds in a trial, or gives its result. Servers start at once unless `images` is empty. */
-function search(script, { before, web, ...options } = {}) {
+/** `script` says whether the Check holds in a trial, or gives its result. `conditionsOf` says what a pass needs of the programs. */
+function search(script, { before, web, conditionsOf = () => [], ...options } = {}) {
   const manifests = manifestsOf([workload(web), service()])
   const trials = []
-  const simulate = (changes, seed, only, images) => {
+  const simulate = (changes, seed, only) => {
     const [{ replicas, spec }] = indexManifests(withChanges(manifests, changes)).workloads
     const [{ lifecycle, readinessProbe }] = spec.containers
     const sleep = lifecycle?.preStop.sleep?.seconds ?? 0
@@ -29,20 +29,24 @@ function search(script, { before, web, ...options } = {}) {
       hasProbe: Boolean(readinessProbe),
       seed,
       isReplay: Boolean(only),
-      isSlow: Boolean(images),
     })
     const outcome = script(trials.at(-1))
     return typeof outcome === 'boolean' ? resultOf(outcome ? 'held' : 'broken') : outcome
+  }
+  const simulateAllPrograms = (changes) => {
+    const result = simulate(changes, 1)
+    const onlyIf = conditionsOf(trials.at(-1))
+    if (!onlyIf) return resultOf('broken')
+    return { ...result, expectations: result.expectations.map((one) => ({ ...one, onlyIf })) }
   }
   const outcome = searchCheckRemedies({
     manifests,
     seed: 1,
     settings: {},
     before: { ...resultOf('broken'), ...before },
-    images: [{ match: '*', startup: 0 }],
-    timedInSteps: [],
     advised: [],
     simulate,
+    simulateAllPrograms,
     ...options,
   })
   expect(outcome.trials).toBe(trials.length)
@@ -119,31 +123,26 @@ test('the search says when it ran out of trials, or had nothing to try', () => {
   )
 })
 
-test.each([
-  ['adds a probe', ({ isSlow, hasProbe }) => !isSlow || hasProbe, [TWO, PROBE], 'also passes'],
-  ['adds a longer sleep', ({ isSlow, sleep }) => !isSlow || sleep > 5, [TWO, sleepOf(15)], 'also passes'],
-  ['needs nothing more', () => true, [TWO], 'also passes'],
-  ['is a caveat if nothing helps', ({ isSlow }) => !isSlow, [TWO], 'passes only if'],
-  [
-    'is a caveat if the probe breaks an instant start',
-    ({ isSlow, hasProbe }) => isSlow === hasProbe,
-    [TWO],
-    'passes only if',
-  ],
-])('an assumed slow start %s', (_title, script, summaries, words) => {
-  const advised = pointingTo('replicas')
-  const outcome = search((trial) => trial.replicas > 1 && script(trial), { advised, images: [] })
-  expect(outcome).toMatchObject({ summaries, caveats: [expect.stringContaining(words)] })
-  expect(outcome.assumptions).toHaveLength(words === 'also passes' ? 1 : 0)
-})
+const STARTS = 'web starts at once'
+const CALLS = 'web does not need db'
 
 test.each([
-  [['*'], 0],
-  [['other'], 1],
-])('if steps give a start-up time to the rules %j, %d slow starts are assumed', (timedInSteps, count) => {
-  expect(search(({ replicas }) => replicas > 1, { images: [{ match: '*' }], timedInSteps }).assumptions).toHaveLength(
-    count,
-  )
+  ['adds a probe', ({ hasProbe }) => (hasProbe ? [] : [STARTS]), [TWO, PROBE], []],
+  ['adds a longer sleep', ({ sleep }) => (sleep > 5 ? [] : [STARTS]), [TWO, sleepOf(15)], []],
+  ['needs nothing more', () => [], [TWO], []],
+  ['gets a caveat if nothing helps', () => [STARTS], [TWO], [STARTS]],
+  ['removes what it can', ({ hasProbe }) => (hasProbe ? [CALLS] : [STARTS, CALLS]), [TWO, PROBE], [CALLS]],
+])('for other programs than stand-ins, a fix %s', (_title, conditionsOf, summaries, remaining) => {
+  const outcome = search(({ replicas }) => replicas > 1, { advised: pointingTo('replicas'), conditionsOf })
+  const caveats = remaining.map((clause) => `With this fix, the Check holds only if ${clause}.`)
+  expect(outcome).toMatchObject({ summaries, caveats })
+})
+
+test('a fix gets no probe that breaks the Check with the stand-in', () => {
+  const conditionsOf = ({ hasProbe }) => (hasProbe ? [] : [STARTS])
+  const script = ({ replicas, hasProbe }) => replicas > 1 && !hasProbe
+  const outcome = search(script, { advised: pointingTo('replicas'), conditionsOf })
+  expect(outcome).toMatchObject({ summaries: [TWO], caveats: [expect.stringContaining(STARTS)] })
 })
 
 test.each([

@@ -4,7 +4,6 @@
  * rank means a stronger remedy. A slow start is an assumed start-up time for a container whose real one is unknown.
  */
 
-import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { distinctBy, unique } from '../../../std/lists.ts'
 import type { CheckResult, Counterexample } from '../../model/check-result.ts'
@@ -25,10 +24,8 @@ import {
   type RemedySet,
   remediedTargets,
   type SearchOutcome,
-  type SlowStartOutcome,
   seedsFrom,
 } from './search-outcome.ts'
-import { instantStartCaveat, rulesWithSlowStarts, type SlowStart, slowStartCaveat, slowStartsOf } from './slow-start.ts'
 
 /** The input of the search for the remedies of one Check. */
 export interface CheckSearch {
@@ -39,20 +36,10 @@ export interface CheckSearch {
   readonly before: CheckResult
   /** For each violation of `before`. */
   readonly advised: readonly Advised[]
-  /** The image rules of the Check, and then those of the Config. */
-  readonly images: readonly ImageRule[]
-  /** The `match` of each rule to which a step gives a start-up time. */
-  readonly timedInSteps: readonly string[]
-  /**
-   * Runs the whole Check, or only the given counterexample. Returns a reason if the changes cannot be tested.
-   * @param images Replaces all image rules.
-   */
-  readonly simulate: (
-    changes: readonly ObjectChange[],
-    seed: number,
-    only?: Counterexample,
-    images?: readonly ImageRule[],
-  ) => CheckResult | string
+  /** Runs the whole Check with plain stand-ins, or only the given counterexample. Returns a reason if the changes cannot be tested. */
+  readonly simulate: (changes: readonly ObjectChange[], seed: number, only?: Counterexample) => CheckResult | string
+  /** Runs the whole Check, and also tries the other ordinary programs. */
+  readonly simulateAllPrograms: (changes: readonly ObjectChange[]) => CheckResult | string
   /** Says why it is no evidence that the Check holds with these changes, such as that a step has lost its effect. */
   readonly whyUntested?: (changes: readonly ObjectChange[]) => string | undefined
   readonly onBest?: ((text: string) => void) | undefined
@@ -226,45 +213,57 @@ function bestOf(
   return better ? bestOf(judge, better, catalogue, suggested) : smallest
 }
 
-/** Adds what the set needs if its servers take time to start. If nothing achieves that, the set stays, with a caveat. */
-function withSlowStart(
+interface ProgramOutcome extends Minimized {
+  /** What the programs must do for the Check to hold with the set, as the verdicts say it. */
+  readonly conditions: readonly string[]
+  readonly trials: number
+}
+
+/**
+ * Adds what the set needs with other programs than plain stand-ins, such as a readiness probe for one that takes time to start. A condition
+ * that no remedy removes stays, such as that a server does not need its only database. Undefined if those runs find a counterexample.
+ */
+function forOrdinaryPrograms(
   search: CheckSearch,
-  instant: Judge,
+  plain: Judge,
   catalogue: RemedySet,
   best: Minimized,
-  starts: readonly SlowStart[],
-): SlowStartOutcome {
-  const unchanged = { ...best, assumptions: [], caveats: [], trials: 0 }
-  if (starts.length === 0) return unchanged
-  const images = rulesWithSlowStarts(search.images, starts)
-  const slow = judgeOf({
-    ...search,
-    onBest: undefined,
-    // A set must also pass with an instant start, which tests its steps.
-    whyUntested: () => undefined,
-    simulate: (changes, seed, only) => search.simulate(changes, seed, only, images),
-  })
-  const both: Judge = { ...slow, passing: (set) => slow.passing(set) && instant.passing(set) }
+): ProgramOutcome | undefined {
+  const tried = new Map<string, readonly string[] | undefined>()
+  const conditionsOf = (set: RemedySet): readonly string[] | undefined => {
+    if (!tried.has(keyOf(set))) {
+      const result = search.simulateAllPrograms(changesOf(set))
+      const holds = typeof result !== 'string' && result.expectations.every(({ verdict }) => verdict === 'held')
+      tried.set(keyOf(set), holds ? unique(result.expectations.flatMap(({ onlyIf = [] }) => onlyIf)) : undefined)
+    }
+    return tried.get(keyOf(set))
+  }
   const additions = catalogue.filter(
     ({ workload, slot }) =>
-      starts.some((one) => one.workload === workload) && best.set.every((held) => held.slot !== slot),
+      best.set.some((held) => held.workload === workload) && best.set.every((held) => held.slot !== slot),
   )
   const probes = upToRank(additions, 0).filter(({ remedy }) => remedy === 'readiness-probe')
-  const passing = [[], probes, upToRank(additions, 0), upToRank(additions, 1)]
-    .map((added) => [...added, ...best.set])
-    .find((set) => both.passing(set))
-  if (!passing)
-    return {
-      ...unchanged,
-      caveats: [instantStartCaveat(starts, 'no remedy that was tried passes', 'the Check')],
-      trials: slow.count(),
-    }
-  return {
-    ...(passing.length === best.set.length ? best : bestOf(both, passing, catalogue, suggestedBy(search))),
-    assumptions: starts.map(({ assumption }) => assumption),
-    caveats: [slowStartCaveat(starts, 'the Check')],
-    trials: slow.count(),
+  let chosen = best.set
+  const first = conditionsOf(chosen)
+  if (!first) return undefined
+  let conditions = first
+  for (const added of [probes, upToRank(additions, 0), upToRank(additions, 1)]) {
+    if (conditions.length === 0) break
+    const set = [...added, ...best.set]
+    const remaining = conditionsOf(set)
+    if (!remaining || remaining.length >= conditions.length || !plain.passing(set)) continue
+    chosen = set
+    conditions = remaining
   }
+  const both: Judge = {
+    ...plain,
+    passing: (set) => {
+      const result = plain.passing(set)
+      return result && conditionsOf(set)?.every((one) => conditions.includes(one)) ? result : undefined
+    },
+  }
+  const minimized = chosen === best.set ? best : bestOf(both, chosen, catalogue, suggestedBy(search))
+  return { ...minimized, conditions, trials: tried.size }
 }
 
 const effectsOf = (before: CheckResult): readonly FixEffect[] =>
@@ -304,14 +303,13 @@ function outcomeWith(
   const suggested = suggestedBy(search)
   const best = bestOf(judge, passing, catalogue, suggested)
   const remedied = remediedTargets(targets, best.set)
-  const starts = remedied
-    .flatMap((target) => slowStartsOf(target, search.images))
-    .filter(({ given }) => !given || !search.timedInSteps.includes(given.match))
-  const { set, isMinimal, ...slow } = withSlowStart(search, judge, catalogue, best, starts)
+  const completed = forOrdinaryPrograms(search, judge, catalogue, best)
+  if (!completed) return undefined
+  const { set, isMinimal, conditions, trials } = completed
   const after = judge.passing(set)
   if (!after) return undefined
-  // The finding or a slow start may call for a remedy that this fix does not use.
-  const wanted: readonly Remedy['remedy'][] = starts.length > 0 ? [...suggested, 'readiness-probe'] : suggested
+  // The finding or a slower program may call for a remedy that this fix does not use.
+  const wanted: readonly Remedy['remedy'][] = conditions.length > 0 ? [...suggested, 'readiness-probe'] : suggested
   const declined = remedied.flatMap(declinedFor).filter(({ remedy }) => remedy && wanted.includes(remedy))
   return {
     remedies: catalogue.filter((remedy) => set.includes(remedy)),
@@ -319,9 +317,12 @@ function outcomeWith(
     effects: effectsOf(search.before),
     unfixed: [],
     isMinimal,
-    trials: judge.count() + slow.trials,
-    assumptions: [...after.assumptions, ...slow.assumptions],
-    caveats: [...declined.map(({ message }) => `${message}.`), ...slow.caveats],
+    trials: judge.count() + trials,
+    assumptions: after.assumptions,
+    caveats: [
+      ...declined.map(({ message }) => `${message}.`),
+      ...conditions.map((clause) => `With this fix, the Check holds only if ${clause}.`),
+    ],
   }
 }
 

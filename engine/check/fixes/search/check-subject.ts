@@ -1,6 +1,5 @@
 /** The trials of a Check. If its steps read files, a trial runs on the patched files, so that a step cannot apply the old ones again. */
 
-import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import { lazy } from '../../../std/cache.ts'
 import { type JsonValue, jsonListAt, jsonMapAt, withoutKey } from '../../../std/json-value.ts'
 import { parseYaml } from '../../../std/yaml.ts'
@@ -32,7 +31,7 @@ import { editedFilesOf } from '../patch/edited-files.ts'
 import { withEdit } from '../patch/field-edits.ts'
 import { targetsIn } from '../remedies/catalogue.ts'
 import { pathsInScope, type SubjectContext } from './application-subject.ts'
-import { type CheckSearch, searchCheckRemedies } from './check-search.ts'
+import { searchCheckRemedies } from './check-search.ts'
 import { stepTestFor } from './disabled-steps.ts'
 import { problemsOfCheck } from './problems.ts'
 import type { SearchOutcome } from './search-outcome.ts'
@@ -62,11 +61,6 @@ function withChangedSteps(manifest: Manifest, changes: readonly ObjectChange[]):
     : manifest
 }
 
-const withoutImages = (manifest: Manifest): Manifest => ({
-  ...manifest,
-  object: { ...manifest.object, spec: withoutKey(jsonMapAt(manifest.object, 'spec'), 'images') },
-})
-
 function inputsOfFound(files: FileTree, found: FoundCheck, check: CheckFile, flags: CheckFlags): LoadedInputs {
   return inputsFor(check, inputSourceOfCheck(files, found, flags))
 }
@@ -90,8 +84,8 @@ interface Trial {
   readonly seed: number
   /** Replays this counterexample instead of the whole Check. */
   readonly only?: Counterexample | undefined
-  /** Replaces the image rules of the Check and the Config. */
-  readonly images?: readonly ImageRule[] | undefined
+  /** The expectations that hold are also tried with the other ordinary programs. */
+  readonly triesAllPrograms?: boolean
   /** With it, every violation is found and gets its tried advice, as in the report. */
   readonly onAdvice?: CheckOptions['onAdvice']
 }
@@ -99,11 +93,10 @@ interface Trial {
 function runTrial(
   found: FoundCheck,
   flags: CheckFlags,
-  { inputs, changes = [], seed, only, images, onAdvice }: Trial,
+  { inputs, changes = [], seed, only, triesAllPrograms, onAdvice }: Trial,
 ): CheckResult {
   const { timeout, lints, environment, runs, stopAfter, isExhaustive } = flags
-  const config = environment?.config ?? DEFAULT_CONFIG
-  const manifest = images ? withoutImages(found.manifest) : found.manifest
+  const { manifest } = found
   return runCheck({
     manifest: withChangedSteps(only ? replayOf(manifest, only) : manifest, changes),
     inputsOf: () => inputs,
@@ -114,10 +107,10 @@ function runTrial(
     onAdvice,
     skippedRemedies: flags.skippedRemedies,
     skipsFixTrials: !onAdvice,
+    keepsPlainStandIns: !triesAllPrograms,
     stopsAtFirstViolation: !onAdvice,
     scheduling: only ? {} : { stopAfter, isExhaustive },
     ...(environment && { environment }),
-    ...(images && { environment: { existing: [], ...environment, config: { ...config, images } } }),
     ...(only ? { runs: 1, isVerdictsOnly: true } : runs !== undefined && { runs }),
   })
 }
@@ -148,10 +141,10 @@ export function checkSubjects(found: FoundCheck, flags: CheckFlags, context: Sub
     if (edited) return inputsAfter(withChangedFiles(files, edited), found, check, flags)
     return inputsWithChanges(check, inputs, found.path, changes)?.inputs
   }
-  const simulate: CheckSearch['simulate'] = (changes, trialSeed, only, images) => {
+  const simulate = (changes: readonly ObjectChange[], trial: Omit<Trial, 'inputs'>): CheckResult | string => {
     const changed = inputsWith(changes)
     return changed
-      ? run({ inputs: changed, changes, seed: trialSeed, only, images })
+      ? run({ inputs: changed, changes, ...trial })
       : 'its steps read files, and the remedies cannot be made in those'
   }
   const rules = [...(check.images ?? []), ...(environment?.config ?? DEFAULT_CONFIG).images]
@@ -169,9 +162,8 @@ export function checkSubjects(found: FoundCheck, flags: CheckFlags, context: Sub
       settings: { ...settings, appliedInSteps: inSteps() },
       before,
       advised,
-      images: rules,
-      timedInSteps: check.steps.flatMap((step) => ('image' in step && step.startup !== undefined ? step.image : [])),
-      simulate,
+      simulate: (changes, trialSeed, only) => simulate(changes, { seed: trialSeed, only }),
+      simulateAllPrograms: (changes) => simulate(changes, { seed, triesAllPrograms: true }),
       whyUntested: (changes) => testSteps(changes, inputsWith(changes)!),
     })
   }

@@ -245,14 +245,14 @@ function withSlowStart(
     ...worsenedWithAnySeed(trials, larger.set, set),
   ]
   if (problem) {
-    const caveat = instantStartCaveat(starts, `the search ended at ${problemText(problem)}`, 'kubefold.yaml')
+    const caveat = instantStartCaveat(starts, `the search ended at ${problemText(problem)}`)
     return { ...unchanged, caveats: [caveat], trials: slow.count() }
   }
   return {
     set: larger.set,
     isMinimal: isMinimal && larger.isMinimal,
     assumptions: starts.map(({ assumption }) => assumption),
-    caveats: [slowStartCaveat(starts, 'kubefold.yaml')],
+    caveats: [slowStartCaveat(starts)],
     trials: slow.count(),
   }
 }

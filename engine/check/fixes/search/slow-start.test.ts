@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { IMAGE, service, targetOf, workload } from '../remedies/fixtures.ts'
-import { rulesWithSlowStarts, slowStartsOf } from './slow-start.ts'
+import { slowStartsOf } from './slow-start.ts'
 
 const startsOf = (fields = {}, port = {}, rules = []) =>
   slowStartsOf(targetOf([workload(fields), service({ ports: [{ port: 80, ...port }] })]), rules)
@@ -35,26 +35,4 @@ test.each([
   [{ defined: {} }, []],
 ])('with the image rule %j, the assumed rules are %j', (rule, assumed) => {
   expect(startsOf({}, {}, [{ match: '*', ...rule }]).map(({ rule }) => rule)).toEqual(assumed)
-})
-
-const REPOSITORY = IMAGE.replace(':1', '')
-
-test('every version of the image is slow in a Check', () => {
-  const matches = [IMAGE, `${REPOSITORY}:*`, `${REPOSITORY}@*`]
-  expect(rulesWithSlowStarts([], startsOf())).toEqual(
-    matches.map((match) => ({ match, container: 'main', startup: 5000 })),
-  )
-})
-
-test.each([
-  [{ match: '*' }, true],
-  [{ match: `${REPOSITORY}:2` }, true],
-  [{ match: `${REPOSITORY}:2`, container: 'main' }, true],
-  [{ match: `${REPOSITORY}:2`, container: 'side' }, false],
-  [{ match: `${REPOSITORY}:2`, startup: 0 }, false],
-  [{ match: `${REPOSITORY}:2`, defined: {} }, false],
-  [{ match: `${REPOSITORY}-worker:2` }, false],
-])('the rule %j of a Check gets a slow copy: %s', (rule, isCopied) => {
-  const copies = isCopied ? [{ ...rule, container: 'main', startup: 5000 }] : []
-  expect(rulesWithSlowStarts([rule], startsOf({}, {}, [rule])).slice(0, -3)).toEqual([...copies, rule])
 })

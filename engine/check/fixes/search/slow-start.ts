@@ -1,24 +1,23 @@
 /**
- * Assumes a start-up time for servers whose real one is unknown, so that a fix is also tested with a slow start. A
+ * Assumes a start-up time for servers whose real one is unknown, so that the fix of a scenario is also tested with a slow start. A
  * stand-in, the generic program for an image without a model, otherwise starts at once. That would let a fix pass
  * without the readiness probe that it needs.
  */
 
-import { withoutTagAndDigest } from '../../../images/registry/image-reference.ts'
 import type { ImageRule } from '../../../images/registry/image-settings.ts'
+import { formatDuration } from '../../../std/duration.ts'
 import { unique } from '../../../std/lists.ts'
 import { classifyImage } from '../../load/prepare/image-class.ts'
 import type { Assumption } from '../../model/assumption.ts'
+import { ORDINARY_PROGRAM } from '../../model/ordinary-program.ts'
 import { isServed } from '../remedies/related-objects.ts'
 import { appContainersOf, type Target, titleOfTarget } from '../remedies/remedy.ts'
 
-const ASSUMED_STARTUP_SECONDS = 5
+const STARTUP = formatDuration(ORDINARY_PROGRAM.startup)
 
 export interface SlowStart {
   readonly workload: string
   readonly container: string
-  /** The user's rule for the image, which has no start-up time. */
-  readonly given: ImageRule | undefined
   readonly rule: ImageRule
   readonly assumption: Assumption
 }
@@ -40,12 +39,11 @@ export function slowStartsOf(target: Target, rules: readonly ImageRule[]): reado
       {
         workload: titleOfTarget(target),
         container: name,
-        given: own,
-        rule: { ...own, match: image, container: name, startup: ASSUMED_STARTUP_SECONDS * 1000 },
+        rule: { ...own, match: image, container: name, startup: ORDINARY_PROGRAM.startup },
         assumption: {
           topic: 'images',
           subject: image,
-          message: `was also simulated with a start-up time of ${ASSUMED_STARTUP_SECONDS}s`,
+          message: `was also simulated with a start-up time of ${STARTUP}`,
           place: workload.manifest.placeOf([...path.map(String), 'image']),
         },
       },
@@ -53,40 +51,13 @@ export function slowStartsOf(target: Target, rules: readonly ImageRule[]): reado
   })
 }
 
-const STARTUP = `${ASSUMED_STARTUP_SECONDS}s`
-
 const imagesOf = (starts: readonly SlowStart[]): string => unique(starts.map(({ rule }) => rule.match)).join(', ')
 
-const adviceFor = (file: string): string => `Give the real time with images[].startup in ${file}.`
+const ADVICE = 'Give the real time with images[].startup in kubefold.yaml.'
 
-export const slowStartCaveat = (starts: readonly SlowStart[], file: string): string =>
-  `It also passes with an assumed start-up time of ${STARTUP} for ${imagesOf(starts)}. ${adviceFor(file)}`
+export const slowStartCaveat = (starts: readonly SlowStart[]): string =>
+  `It also passes with an assumed start-up time of ${STARTUP} for ${imagesOf(starts)}. ${ADVICE}`
 
 /** @param outcome What happened with the assumed time, as a clause. */
-export const instantStartCaveat = (starts: readonly SlowStart[], outcome: string, file: string): string =>
-  `This passes only if ${imagesOf(starts)} starts at once. With a start-up time of ${STARTUP}, ${outcome}. ${adviceFor(file)}`
-
-/**
- * The given rules with the assumed times, for a Check. Its steps may deploy another tag of an image, or change a rule by its `match`.
- * So each given rule for the image gets a slow copy, and the tags without a rule are slow too.
- */
-export function rulesWithSlowStarts(given: readonly ImageRule[], starts: readonly SlowStart[]): readonly ImageRule[] {
-  const slowCopy = (rule: ImageRule, { container }: SlowStart): ImageRule => ({
-    ...rule,
-    container,
-    startup: ASSUMED_STARTUP_SECONDS * 1000,
-  })
-  const versionsOf = ({ rule }: SlowStart): readonly string[] => {
-    const repository = withoutTagAndDigest(rule.match)
-    return [rule.match, `${repository}:*`, `${repository}@*`]
-  }
-  const appliesTo = (rule: ImageRule, start: SlowStart): boolean =>
-    rule === start.given ||
-    ((rule.container ?? start.container) === start.container &&
-      versionsOf(start).some((version) => rule.match.startsWith(version.replace(/\*$/, ''))))
-  const withCopies = given.flatMap((rule) => {
-    const slowed = hasKnownStartup(rule) ? [] : starts.filter((one) => appliesTo(rule, one))
-    return [...slowed.map((start) => slowCopy(rule, start)), rule]
-  })
-  return [...withCopies, ...starts.flatMap((start) => versionsOf(start).map((match) => slowCopy({ match }, start)))]
-}
+export const instantStartCaveat = (starts: readonly SlowStart[], outcome: string): string =>
+  `This passes only if ${imagesOf(starts)} starts at once. With a start-up time of ${STARTUP}, ${outcome}. ${ADVICE}`
