@@ -11,6 +11,7 @@ import { readConfig } from './config/read.ts'
 import { type ConfigDraft, configTemplate } from './config/template.ts'
 import { requiredLabels } from './deploy/setup/node-labels.ts'
 import { placementOf } from './deploy/setup/placement.ts'
+import { checkConditionalRule } from './findings/checks/check-conditional.ts'
 import { loadRevision } from './load/revision.ts'
 import { NO_SECRETS } from './load/secrets/secrets.ts'
 import type { Application } from './model/application.ts'
@@ -57,6 +58,7 @@ function strictRulesFor(applications: readonly Application[]): readonly string[]
   const kinds = unique(applications.flatMap(({ manifests }) => manifests.map(kindOf)))
   return [
     MALFUNCTIONS,
+    checkConditionalRule.name,
     ...RULES_OF_MISSING_TARGETS,
     ...(kinds.some((kind) => /^(?:Cluster)?RoleBinding$/.test(kind)) ? ['missing-subject'] : []),
     ...(applications.some(({ type }) => type === 'kustomize') ? ['unlisted-file'] : []),

@@ -2,7 +2,7 @@
 
 import { FAIL_ON_LEVELS } from '../check/model/report.ts'
 import { requestedRules } from '../check/report/results/advice.ts'
-import { exitCodeOf } from '../check/report/results/exit-code.ts'
+import { exitCodeOf, withVerdict } from '../check/report/results/exit-code.ts'
 import { reportJson } from '../check/report/results/json.ts'
 import { checkSources } from '../check/run.ts'
 import { MAX_RUNS } from '../check/specs/file/max-runs.ts'
@@ -117,8 +117,9 @@ export function checkOn(disk: Disk | undefined, input: CheckInput, options: Chec
     writesJson: true,
     writesBaseline: options.writeBaseline ?? false,
   })
-  const exit = exitCodeOf(report, { failOn, strict, allowInconclusive, requestedRules: requestedRules(lints, config) })
-  return parseStandardJson(stringifyJson(reportJson(report, exit)))
+  const threshold = { failOn, strict, allowInconclusive, requestedRules: requestedRules(lints, config) }
+  const settled = withVerdict(report, threshold)
+  return parseStandardJson(stringifyJson(reportJson(settled, exitCodeOf(settled, threshold))))
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Runs the Check of a promise, as the page does. */
+import { verdictWithCondition } from '../../engine/check/model/check-result.ts'
 import { type Finding, headline } from '../../engine/check/model/finding.ts'
 import type { CheckSource } from '../../engine/check/model/run-plan.ts'
 import { sourceOptionsOf } from '../../engine/check/specs/playback/source.ts'
@@ -22,7 +23,7 @@ export function judgePromise(source: CheckSource): Judgement {
   if ('findings' in options) return { verdict: 'inconclusive', reasons: reasonsIn(options.findings) }
   const result = runCheck({ ...options, isVerdictsOnly: true })
   const open = result.expectations
-    .filter(({ verdict }) => verdict !== 'held')
-    .map(({ verdict, says, reason }) => `${verdict}: ${says}${reason ? ` (${reason})` : ''}`)
+    .filter(({ verdict, onlyIf }) => verdict !== 'held' || onlyIf)
+    .map((one) => `${verdictWithCondition(one)}: ${one.says}${one.reason ? ` (${one.reason})` : ''}`)
   return { verdict: promiseVerdictOf(result), reasons: [...open, ...reasonsIn(result.findings)] }
 }

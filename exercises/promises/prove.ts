@@ -11,7 +11,7 @@
  * Where possible, it tests what the application does and not which fields it has, so that unforeseen repairs pass too.
  * - Against a wrong port, path or command, use an image that kubefold models, such as those of
  *   engine/images/tea-shop.ts. A stand-in passes every probe, and ignores its command.
- * - Against an image that starts at once, guard the image.
+ * - Against an image that has no startup time in the rules, guard the image.
  * - Against a removed or broken workload, use a guard such as `stable: answers('http://web/')`, with the Service in a
  *   `fixed` file.
  * - Against a script that restarts or deletes what works in each round, use a `stable` whose `for` is longer than a

@@ -99,10 +99,10 @@ export type PromiseVerdict = 'kept' | 'broken' | 'inconclusive'
 
 type Judged = Pick<CheckResult, 'expectations' | 'findings' | 'faultCoverage'>
 
-/** A promise is kept only if each expectation was tested and held, and the search decided every case within the bound. */
+/** A promise is kept only if each expectation was tested and held for every ordinary program, and the search decided every case within the bound. */
 export function promiseVerdictOf({ expectations, findings, faultCoverage }: Judged): PromiseVerdict {
   if (expectations.some(({ verdict }) => verdict === 'broken')) return 'broken'
-  const allHeld = expectations.length > 0 && expectations.every(({ verdict }) => verdict === 'held')
+  const allHeld = expectations.length > 0 && expectations.every(({ verdict, onlyIf }) => verdict === 'held' && !onlyIf)
   const hasProblem = findings.some(({ severity, isInconclusive }) => severity === 'error' || isInconclusive)
   const cases = faultCoverage?.cases ?? []
   const isComplete = cases.every(({ decided, total, isTotalEstimated }) => decided >= total && !isTotalEstimated)

@@ -16,6 +16,7 @@ import {
   simpleCommand,
 } from '../../shell/command.ts'
 import { boundedCache, getOrCompute } from '../../std/cache.ts'
+import { withoutConditionalPass } from '../findings/checks/check-conditional.ts'
 import { faultCoverageLines } from '../findings/checks/fault-coverage-text.ts'
 import { limitFailureLines, limitLines } from '../findings/checks/limit-text.ts'
 import { heldTrafficLines } from '../findings/checks/traffic-results.ts'
@@ -136,7 +137,9 @@ function checkDocuments(
       ...limitLines(result.limit),
       ...indentedBelowFirst(limitFailureLines(result.limit)),
     ]
-    return { ...result, details, summary: summarizeCheck(result), check: result }
+    // The course teaches no pass that rests on a guess about a program.
+    const findings = result.findings.map(withoutConditionalPass)
+    return { ...result, findings, details, summary: summarizeCheck(result), check: result }
   })
 }
 

@@ -5,6 +5,7 @@
  */
 
 import { groupBy } from '../../../std/group-by.ts'
+import { isConditionalVerdict, withoutConditionalPass } from '../../findings/checks/check-conditional.ts'
 import { unusedIgnoreRule } from '../../findings/config/unused-ignore.ts'
 import { createFinding } from '../../findings/rule.ts'
 import type { DeployedSources } from '../../load/deployed/deployed-sources.ts'
@@ -101,6 +102,7 @@ function withSeverity(finding: Finding, config: Config): Finding | AcceptedFindi
   const setting = severitySettingOf(finding, config) ?? groupSettingOf(finding, config)
   if (!setting || setting.severity === 'default') return finding
   if (setting.severity === 'off') return { ...finding, acceptedBy: 'severity' }
+  if (setting.severity === 'error' && isConditionalVerdict(finding)) return withoutConditionalPass(finding)
   const { isInconclusive: _, ...rest } = finding
   const gap = coverageGapOf(finding)
   return withConfiguredSeverity({ ...rest, ...(gap && { gap }) }, setting.severity)

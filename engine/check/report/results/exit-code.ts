@@ -4,6 +4,7 @@
  * The outcome is settled here once. The exit code and every format read that value.
  */
 
+import { isConditionalVerdict, withoutConditionalPass } from '../../findings/checks/check-conditional.ts'
 import type { Finding } from '../../model/finding.ts'
 import { levelOf } from '../../model/finding-level.ts'
 import type { FailureThreshold, Outcome, Report, RunVerdict } from '../../model/report.ts'
@@ -31,17 +32,24 @@ function decide(report: Report): RunVerdict {
 /** The one value from which the exit code and every format take the outcome. */
 export const runVerdictOf = (report: Report): RunVerdict => report.verdict ?? decide(report)
 
-/** Settles the verdict. Call it when nothing more is added to the report, and before a format leaves anything out. */
-export const withVerdict = (report: Report, threshold?: FailureThreshold): Report => ({
-  ...report,
-  verdict: decide(report),
-  threshold,
-})
-
 export const failsOnAdvice = ({ strict, failOn }: FailureThreshold): boolean => strict === true || failOn === 'advice'
 
+const acceptsNoWarning = (threshold: FailureThreshold): boolean =>
+  failsOnAdvice(threshold) || threshold.failOn === 'warning'
+
+const withoutConditionalPasses = (report: Report): Report => ({
+  ...report,
+  checks: report.checks.map((check) => ({ ...check, findings: check.findings.map(withoutConditionalPass) })),
+})
+
+/** Settles the verdict. Call it when nothing more is added to the report, and before a format leaves anything out. */
+export function withVerdict(given: Report, threshold?: FailureThreshold): Report {
+  const report = threshold && acceptsNoWarning(threshold) ? withoutConditionalPasses(given) : given
+  return { ...report, verdict: decide(report), threshold }
+}
+
 export function isFailingWarning(finding: Finding, threshold: FailureThreshold): boolean {
-  if (finding.severity !== 'warning') return false
+  if (finding.severity !== 'warning' || isConditionalVerdict(finding)) return false
   const { failOn, requestedRules = [] } = threshold
   return failsOnAdvice(threshold) || (failOn === 'warning' && !countsAsAdvice(finding, requestedRules))
 }

@@ -1,8 +1,15 @@
 /** Turns the checker's results and events into what the page shows. Everything passes through here to have its secrets masked. */
+
 import { checkBrokenRule } from '#engine/check/findings/checks/check-broken.ts'
+import { withoutConditionalPass } from '#engine/check/findings/checks/check-conditional.ts'
 import { faultCoverageLines } from '#engine/check/findings/checks/fault-coverage-text.ts'
 import { heldTrafficLines } from '#engine/check/findings/checks/traffic-results.ts'
-import { type CheckOutcome, valueVerdictLines } from '#engine/check/model/check-result.ts'
+import {
+  type CheckOutcome,
+  type ExpectationResult,
+  onlyIfText,
+  valueVerdictLines,
+} from '#engine/check/model/check-result.ts'
 import { type Finding, headline, isFixUntried } from '#engine/check/model/finding.ts'
 import type { Secrets } from '#engine/check/model/secrets.ts'
 import type { ManifestsResult } from '#engine/check/plain-check/check-manifests.ts'
@@ -59,14 +66,19 @@ function boundOf({ runs, faultCoverage: coverage }: CheckOutcome): Bound {
   return { type: isComplete ? 'all-cases' : 'tried-cases', count, maxFaults, kinds }
 }
 
+function withoutCondition({ onlyIf, ...expectation }: ExpectationResult): ExpectationResult {
+  return onlyIf ? { ...expectation, verdict: 'undecided', reason: `it held ${onlyIfText(onlyIf)}` } : expectation
+}
+
 export function shownResultOf({ playbacks = [], ...unmasked }: CheckOutcome, secrets: Secrets): ShownResult {
-  const result = maskResult(unmasked, secrets)
+  // The course shows no pass that rests on a guess about a program.
+  const result = maskResult({ ...unmasked, findings: unmasked.findings.map(withoutConditionalPass) }, secrets)
   const { expectations, toleratedFailures = [] } = result
   return {
     ...resultWithoutVerdicts(result),
     outcome: outcomeOf(result),
     bound: boundOf(result),
-    expectations,
+    expectations: expectations.map(withoutCondition),
     details: [
       ...expectations.filter(({ values }) => values).map((one) => `${one.says}: ${valueVerdictLines(one).join('; ')}`),
       ...toleratedFailures.map(({ message }) => message),
