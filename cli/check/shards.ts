@@ -67,7 +67,8 @@ const hasOutdatedResults = <Result>(
 export const mergingExecutor = (shards: readonly FoundShard<RecordedBatches>[], hasTimeBudget: boolean): Executor => ({
   results(batch) {
     const hasOutdatedCandidates = batch.id >= BATCH_IDS.firstChart && shards.some((one) => one.hasOutdatedCandidates)
-    const isOutdated = hasOutdatedCandidates || hasOutdatedResults(shards, batch)
+    const hasOutdatedChecks = batch.id === BATCH_IDS.checks && shards.some((one) => one.hasOutdatedChecks)
+    const isOutdated = hasOutdatedCandidates || hasOutdatedChecks || hasOutdatedResults(shards, batch)
     return isOutdated ? recomputedResults(shards, batch, hasTimeBudget) : mergedResults(shards, batch, hasTimeBudget)
   },
 })
