@@ -11,6 +11,7 @@ import { limitFailureLines, limitLines } from '../../../engine/check/findings/ch
 import { heldTrafficLines } from '../../../engine/check/findings/checks/traffic-results.ts'
 import { scenarioCoverageLines } from '../../../engine/check/findings/scenarios/coverage-text.ts'
 import type { CheckResult, ExpectationResult } from '../../../engine/check/model/check-result.ts'
+import { verdictWithCondition } from '../../../engine/check/model/check-result.ts'
 import { type Finding, placeText } from '../../../engine/check/model/finding.ts'
 import { findingKey, levelOf } from '../../../engine/check/model/finding-level.ts'
 import type { ApplicationResult, FailureThreshold, ObjectResult, Report } from '../../../engine/check/model/report.ts'
@@ -180,9 +181,10 @@ function applicationSuite(application: ApplicationResult, failures: Failures): S
 }
 
 function expectationCase(expectation: ExpectationResult, failure: string | undefined): TestCase {
-  const { verdict, reason } = expectation
+  const { verdict, reason, onlyIf } = expectation
   const name = expectationTitle(expectation)
   if (verdict === 'broken') return { name, failure: failure ?? verdict }
+  if (onlyIf) return { name, skipped: `It ${verdictWithCondition(expectation)}.` }
   return verdict === 'held' ? { name, output: reason } : { name, skipped: `Inconclusive: ${reason ?? verdict}` }
 }
 
@@ -200,6 +202,7 @@ function checkSuite(check: CheckResult, failures: Failures): Suite {
   const output = [
     ...heldTrafficLines(check),
     ...faultCoverageLines(check),
+    ...(check.triedPrograms ? [check.triedPrograms] : []),
     ...limitLines(check.limit),
     ...limitFailureLines(check.limit),
     ...assumptions.map(assumptionText),

@@ -12,6 +12,7 @@ import {
   type ExpectationResult,
   runCountText,
   verdictDetailLines,
+  verdictWithCondition,
 } from '../../../engine/check/model/check-result.ts'
 import { type Finding, placeText } from '../../../engine/check/model/finding.ts'
 import { levelOf } from '../../../engine/check/model/finding-level.ts'
@@ -192,7 +193,7 @@ function expectationItem(expectation: ExpectationResult): string {
   const title = inline(expectationTitle(expectation))
   const reason = expectation.reason ? ` (${inline(expectation.reason)})` : ''
   const values = verdictDetailLines(expectation).map((line) => `; ${inline(line)}`)
-  return `- ${expectation.verdict}: ${title}${reason}${values.join('')}`
+  return `- ${inline(verdictWithCondition(expectation))}: ${title}${reason}${values.join('')}`
 }
 
 function limitItems({ limit }: CheckResult): readonly string[] {

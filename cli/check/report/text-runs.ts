@@ -13,6 +13,7 @@ import {
   type ExpectationResult,
   summarizeCheck,
   verdictDetailLines,
+  verdictWithCondition,
 } from '../../../engine/check/model/check-result.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
 import type { WorkloadOutcome } from '../../../engine/check/model/scenario-result.ts'
@@ -72,7 +73,7 @@ function scenarioBlock(
 
 function expectationLine(expectation: ExpectationResult, paint: Colorize): string {
   const reason = expectation.reason ? ` (${expectation.reason})` : ''
-  const text = `${expectation.verdict}: ${expectationTitle(expectation)}${reason}`
+  const text = `${verdictWithCondition(expectation)}: ${expectationTitle(expectation)}${reason}`
   const values = verdictDetailLines(expectation).map((line) => `\n      ${printable(line)}`)
   return `  ${sign(expectationLevel(expectation), paint)} ${printable(onOneLine(text))}${values.join('')}`
 }
@@ -84,19 +85,21 @@ function coverageTable(check: CheckResult, paint: Colorize): Paragraph {
   return [...table, ...omittedKindLines(check).map((line) => `  ${line}`)]
 }
 
-/** The short report does not repeat a verdict that a finding has told. */
+/** What its search left out then matters to no verdict, and its findings tell the rest. */
+const isWhollyBroken = ({ expectations, isWaived, limit }: CheckResult): boolean =>
+  !isWaived && !limit && expectations.length > 0 && expectations.every(({ verdict }) => verdict === 'broken')
+
 export function checkBlock(check: CheckResult, { paint, verbose }: FindingStyle): Paragraph {
-  const isTold = ({ verdict, values }: ExpectationResult): boolean =>
-    !verbose && !check.isWaived && verdict === 'broken' && !values
-  const isAllTold = check.expectations.length > 0 && check.expectations.every(isTold)
   const outside = check.outsideFiles ? [printable(outsideFilesText(check.outsideFiles))] : []
   const title = paint('bold', `${printable(summarizeCheck(check))}${check.isWaived ? ' (accepted)' : ''}.`)
-  if (isAllTold && !check.limit) return outside.length > 0 ? [[title, ...outside].join(' ')] : []
+  const verdicts = check.expectations.map((expectation) => expectationLine(expectation, paint))
+  if (!verbose && isWhollyBroken(check)) return [[title, ...outside].join(' '), ...verdicts]
   return [
     title,
-    ...check.expectations.filter((one) => !isTold(one)).map((expectation) => expectationLine(expectation, paint)),
+    ...verdicts,
     ...[...stepLines(check), ...heldTrafficLines(check)].map((line) => `  ${printable(line)}`),
     ...faultCoverageLines(check).map((line) => `  ${line}`),
+    ...(check.triedPrograms ? [`  ${printable(check.triedPrograms)}`] : []),
     ...(verbose ? [...coverageTable(check, paint), ...restsOnBlock(checkRestsOn(check), paint)] : []),
     ...outside.map((line) => `  ${line}`),
     ...limitLines(check.limit).map((line) => `  ${printable(onOneLine(line))}`),

@@ -178,7 +178,7 @@ const holdsPlainly = ({ expectations, outsideFiles, limit }: CheckResult): boole
   !outsideFiles &&
   !limit &&
   expectations.length > 0 &&
-  expectations.every(({ verdict, reason }) => verdict === 'held' && !reason)
+  expectations.every(({ verdict, reason, onlyIf }) => verdict === 'held' && !reason && !onlyIf)
 
 function checkLines({ checks }: Report, style: FindingStyle): Paragraph {
   const held = checks.length > MAX_TABLES ? checks.filter(holdsPlainly) : []
@@ -210,11 +210,14 @@ export function shortBlocks(
     [...errorCountLines(causes, paint), ...hiddenLines(warnings.slice(warningCount), paint)],
     ...(report.applications.length > MAX_TABLES ? [scenarioSummary(report, paint)] : scenarioBlocks(report, style)),
     timeBudgetLines(report, style),
-    checkLines(report, style),
     suggestionBlock(whole, style),
     outcomeAt(whole, exit) === 'passed' ? [] : overviewBlock(report, paint),
   ]
-  const explaining = (count: number): readonly Paragraph[] => [...causeBlocks(report, shown, count, style), ...results]
+  const explaining = (count: number): readonly Paragraph[] => [
+    checkLines(report, style),
+    ...causeBlocks(report, shown, count, style),
+    ...results,
+  ]
   let count = Math.min(objections.length, MIN_EXPLAINED) || 1
   while (count < shown.length && rowCount([...explaining(count + 1), ...ending]) <= SCREEN.rows) count++
   return explaining(count)

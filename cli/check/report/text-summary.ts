@@ -170,6 +170,12 @@ function adviceText({ findings }: AdviceLine): string {
   return fix && withFix.length <= TWO_ROWS ? withFix : `${cutToQuote(statement)} [${rule}]`
 }
 
+/** A Check answers its own question, and a finding tells any advice that bears on its verdict. The rest is only counted. */
+function withoutAdviceOfChecks(report: ReadableReport): ReadableReport {
+  const onlyChecks = report.applications.length === 0 && report.checks.length > 0
+  return onlyChecks ? { ...report, advice: [] } : report
+}
+
 /** These decide how a run unfolds. */
 const TOPICS_OF_RUNS: readonly AssumptionTopic[] = ['images', 'nodes', 'traffic']
 
@@ -212,7 +218,7 @@ export function shortSummary(report: ReadableReport, exit: number, paint: Colori
   const shortened = [
     ...ruleLines('Possibly', unconfirmedLines(report), MAX_LINES_OF_TOPIC),
     ...ruleLines('Notes', quotingLines(notesOf(report)), MAX_LINES_OF_TOPIC),
-    ...(hasFailed ? [] : adviceLines(report).slice(0, MAX_LINES_OF_TOPIC).map(adviceText)),
+    ...(hasFailed ? [] : adviceLines(withoutAdviceOfChecks(report)).slice(0, MAX_LINES_OF_TOPIC).map(adviceText)),
     assumptionsText(decisiveAssumptions(report, hasFailed)),
     report.selfContainedOffer ?? '',
     ...gapLines(report, gapsOf(rest), MAX_LINES_OF_TOPIC),
@@ -228,7 +234,7 @@ export function shortSummary(report: ReadableReport, exit: number, paint: Colori
     ...minorQuestionLines(report),
     [versionText(report), acceptedText(report)].filter(Boolean).join(' '),
   ]
-  const hasDetails = shortened.some(Boolean) || allAccepted(report).length > 0
+  const hasDetails = shortened.some(Boolean) || Boolean(report.advice?.length) || allAccepted(report).length > 0
   const hint = verboseHint(report, hasFailed ? Boolean(report.advice?.length) : hasDetails && outcome === 'passed')
   return [...lines.filter(Boolean).map(printable), ...verdictLines(report, exit, paint, hint && paint('dim', hint))]
 }

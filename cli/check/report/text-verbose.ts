@@ -117,7 +117,7 @@ export function verboseBlocks(whole: ReadableReport, style: FindingStyle): reado
     ...format(report.findings),
     ...applicationBlocks(report, format, style.paint),
     ...scenarioBlocks(report, style),
-    ...report.checks.flatMap((check) => [...format(check.findings), checkBlock(check, style)]),
+    ...report.checks.flatMap((check) => [checkBlock(check, style), ...format(check.findings)]),
     suggestionBlock(whole, style),
     ...unreachedBlocks(report, style),
     assumptionBlock(report, style),

@@ -265,8 +265,8 @@ export const expectationTitle = ({ name, says }: ExpectationResult): string => (
 export const stepLines = ({ toleratedFailures = [] }: CheckResult): readonly string[] =>
   toleratedFailures.map(({ message }) => onOneLine(message))
 
-export function expectationLevel({ verdict }: ExpectationResult): Level | 'passed' {
-  if (verdict === 'held') return 'passed'
+export function expectationLevel({ verdict, onlyIf }: ExpectationResult): Level | 'passed' {
+  if (verdict === 'held' && !onlyIf) return 'passed'
   return verdict === 'broken' ? 'error' : 'inconclusive'
 }
 

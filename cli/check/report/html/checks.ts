@@ -18,6 +18,7 @@ import {
   type ExpectationResult,
   summarizeCheck,
   verdictDetailLines,
+  verdictWithCondition,
 } from '../../../../engine/check/model/check-result.ts'
 import type { Report } from '../../../../engine/check/model/report.ts'
 import { checkRestsOn } from '../../../../engine/check/report/results/rests-on.ts'
@@ -35,7 +36,7 @@ function toneOf(expectation: ExpectationResult): Tone {
 }
 
 const expectationItem = (expectation: ExpectationResult): ComponentChildren => [
-  el('p', badge(toneOf(expectation), expectation.verdict), ' ', onOneLine(expectationTitle(expectation))),
+  el('p', badge(toneOf(expectation), verdictWithCondition(expectation)), ' ', onOneLine(expectationTitle(expectation))),
   [expectation.because, expectation.reason, ...verdictDetailLines(expectation)].map(
     (text) => text && el('p.aside', onOneLine(text)),
   ),
@@ -60,6 +61,7 @@ function checkPanel(check: CheckResult, isFew: boolean, links: FindingLinks, isC
     list(expectations.map(expectationItem)),
     heldTrafficLines(check).map((line) => el('p', line)),
     faultCoverageLines(check).map((line) => el('p', line)),
+    check.triedPrograms && el('p', check.triedPrograms),
     table(`Faults tried by Check ${check.name}`, KIND_COLUMNS, kindRows(check)),
     [...stepLines(check), ...omittedKindLines(check), ...restsOnLines(checkRestsOn(check))].map((line) =>
       el('p.aside', line),
