@@ -51,6 +51,7 @@ export function selectGoals(goals: readonly Goal[], only: string | undefined): r
     ['grade', ['grade', 'grade-jobs']],
     ['repo', withPrefix('repo-')],
     ['cliff', withPrefix('cliff-')],
+    ['programs', withPrefix('programs-')],
     ['traffic', withPrefix('traffic-')],
     ['exhaustive', withPrefix('exhaustive-')],
     ['lesson', withPrefix('lesson-')],

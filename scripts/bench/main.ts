@@ -27,6 +27,7 @@ import { JOBS_GOAL } from './jobs.ts'
 import { MUTANT_AND_RULE_GOALS } from './mutants-and-rules.ts'
 import { OPERATOR_GOAL } from './operator.ts'
 import { PAGE_SEARCH_GOALS } from './page-search.ts'
+import { PROGRAM_GOALS } from './programs.ts'
 import { RELEASE_GOALS } from './releases.ts'
 import { REPOSITORY_GOALS } from './repository.ts'
 import { RISK_GOALS } from './risks.ts'
@@ -47,6 +48,7 @@ const GOALS: readonly Goal[] = [
   ...CHECK_GOALS,
   ...MUTANT_AND_RULE_GOALS,
   ...TRAFFIC_GOALS,
+  ...PROGRAM_GOALS,
   ...EXHAUSTIVE_GOALS,
   ...RISK_GOALS,
   ...RELEASE_GOALS,
@@ -75,7 +77,7 @@ const HELP = `usage: npm run bench -- [--only GOAL,...] [--json] [--rounds N] [O
 Measures kubefold against baselines in the same run, and compares the results with these goals:
 ${GOALS.map(({ name, title }) => `  ${name.padEnd(23)}${title}`).join('\n')}
 
-  --only LIST   only these, separated by commas; grade includes grade-jobs, and repo, cliff, traffic, exhaustive, lesson, figure and page are the goals with that prefix
+  --only LIST   only these, separated by commas; grade includes grade-jobs, and repo, cliff, traffic, programs, exhaustive, lesson, figure and page are the goals with that prefix
   --json        one JSON object on standard output: {"GOAL": ratio, ...}
   --rounds N    rounds per measurement; the best counts (default 3). A round on the large cluster takes minutes
   --nodes N     nodes of the large cluster; default 5000

@@ -39,6 +39,7 @@ describe('the start', () => {
   test('the limit is the longest start that does no harm, and belongs in the existing rule', () => {
     const spec = {
       steps: [{ fault: 'PodDeletion', target: 'app=web', name: 'loss' }],
+      // biome-ignore lint/suspicious/noThenProperty: it is a field of the file format
       expect: [{ when: "!answers('web:80')", then: "answers('web:80')", within: '3500ms' }],
     }
     const noHook = server('web', {}, { replicas: 1 })
