@@ -343,6 +343,7 @@ export function reportJson(report: Report, exit: number) {
  *
  * An entry of `checks` has these fields where they apply:
  * - `accepted` means that the user has accepted its findings.
+ * - `expectations[].onlyIf` lists what the programs must do for a verdict `held`, although no image rule states it.
  * - `expectations[].restsOn` lists the assumptions on which a verdict `held` depends, by `topic`.
  * - `toleratedFailures` lists the steps with `mayFail` whose command failed.
  * - `faultBounds` has the limits of the generated faults, if there were any and an expectation held.

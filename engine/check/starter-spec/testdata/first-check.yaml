@@ -6,7 +6,7 @@ spec:
   - app.yaml
   images: # Inferred from the manifests. Correct what is wrong.
   - {match: "registry.example.com/db:*", container: main, keepsData: true}
-  # These images are assumed to start and to exit at once. Fill in how yours behave, and remove any "# ".
+  # kubefold tries several behaviours for these images. To state how yours behave, fill that in, and remove any "# ".
   # - {match: "registry.example.com/web:*", startup: 10s, onSigterm: drain, request: {latency: 20ms}}
   traffic: # Set your own paths and rates.
   - {name: web, url: "http://web/", rate: 10/s}
