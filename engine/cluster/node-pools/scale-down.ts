@@ -37,7 +37,7 @@ const MAX_REMOVALS = 10
 const GPU = 'nvidia.com/gpu'
 
 /** The requested fraction of the GPUs if the node has any, and otherwise the larger of those of CPU and memory. */
-function utilizationOf(snapshot: Snapshot, node: string): number {
+export function utilizationOf(snapshot: Snapshot, node: string): number {
   const { usage, nodeInfo } = nodeStateIn(snapshot, node)
   const { cpu, memory, others } = nodeInfo.allocatable
   if (others[GPU]) return (usage.requests.others[GPU] ?? 0) / others[GPU]

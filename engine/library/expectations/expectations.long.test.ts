@@ -156,3 +156,13 @@ test.each<[unknown, RegExp]>([
 ])('%j is rejected', (options, message) => {
   expect(() => verify(base, options as VerifyOptions)).toThrow(message)
 })
+
+test('a step that changes nothing, and a program that is not modelled, leave an expectation untested', () => {
+  const unchanged = verify(base, { expect: [{ eventually: 'rolledOut()' }], plan: [upgradeTo('nginx')] })
+  expect(unchanged.reasons['eventually rolledOut()']).toContain('step "up" changed nothing')
+  const dump = verify(base, {
+    expect: [{ name: 'dump', eventually: { kind: 'Job', status: { succeeded: 1 } }, within: '10s' }],
+    plan: [{ run: 'kubectl create job dump --image=postgres:16 -- pg_dump' }],
+  })
+  expect(dump.reasons.dump).toContain('does not model the program "pg_dump"')
+})

@@ -46,7 +46,8 @@ const idleStepIn = memoize((run: CheckRun): IdleStep | undefined => {
   if (meant.length === 0) return undefined
   const emptyRelease = meant.find(isEmptyRelease)
   if (emptyRelease && !performed.some(replacesPods)) return idleStepFrom(emptyRelease)
-  if (check.faults) return undefined
+  // Generated faults, also those in a plan of the library, are meant to hit anything.
+  if (check.faults || check.steps.some((step) => 'pick' in step)) return undefined
   const subject = subjectOf(run)
   return performed.some((one) => mayHaveReached(subject, one)) ? undefined : idleStepFrom(meant[0]!)
 })

@@ -90,3 +90,17 @@ test('a searched fault cannot be survived only thanks to the terminating Pod', (
   const manifests = serverYaml('web', { container: 'lifecycle: {preStop: {sleep: {seconds: 15}}}' })
   expect(runTrafficCheck(fields, manifests).expectations[0]!.reason).toContain('only thanks to terminating Pods')
 })
+
+test.each([
+  ['', /^undecided.*spared the only Pod/],
+  [`, annotations: {cluster-autoscaler.kubernetes.io/safe-to-evict: 'false'}`, /^held$/],
+])('the only Pod of a workload with {%s} is %s after a scale-down has removed another node', (annotations, words) => {
+  const fields = {
+    nodes: '[{count: 4, autoscale: {min: 3, max: 4}}]',
+    duration: '15m',
+    expect: alwaysYaml("answers('web:80')"),
+  }
+  const manifests = serverYaml('web', { replicas: 1 }).replace('labels: {app: web}', `$&${annotations}`)
+  const { verdict, reason = '' } = runTrafficCheck(fields, manifests).expectations[0]!
+  expect(verdict + reason).toMatch(words)
+})

@@ -19,7 +19,7 @@ import { groupBy } from '../../../../std/group-by.ts'
 import { unique } from '../../../../std/lists.ts'
 import { type Millis, minutes, seconds } from '../../../../std/time.ts'
 import type { LuckyPlacement } from '../../../findings/checks/lucky-placement.ts'
-import { type CheckFile, type Expectation, START_POINTS } from '../../file/check-file.ts'
+import { type CheckFile, type Expectation, START_POINTS, type Step } from '../../file/check-file.ts'
 import type { CheckRun, GeneratedStep, InitialState } from '../../run/check-run.ts'
 import { stateBeforeInstall } from '../../run/installation.ts'
 import { snapshotOf } from '../../run/monitors.ts'
@@ -149,6 +149,9 @@ function trialsOfSearch(run: CheckRun, pods: readonly Pod[]): readonly Trial[] {
     .map((nodes) => ({ nodes, faultsOf: (start) => faultsOn(nodes[0]!, start) }))
 }
 
+const namesZone = (step: Step): boolean =>
+  'fault' in step ? step.target.includes(ZONE_LABEL) : 'run' in step && step.run.includes(ZONE_LABEL)
+
 /** Names the workload whose Pods have come together the most. If none has, the luck was in which nodes they got. */
 function luckOf(
   run: CheckRun,
@@ -156,9 +159,7 @@ function luckOf(
   other: World,
 ): LuckyPlacement {
   const { check, initial } = run
-  const domain =
-    check.forEachDomain ??
-    (JSON.stringify(run.performed.map(({ step }) => step)).includes(ZONE_LABEL) ? 'zone' : 'node')
+  const domain = check.forEachDomain ?? (check.steps.some(namesZone) ? 'zone' : 'node')
   const mostTogether = (world: World, workload: string): number =>
     Math.max(...domainsOf(world, domain).map((one) => exposureOf(world, activePodsOf(world), one).get(workload) ?? 0))
   const workload = workloads.find((one) => mostTogether(other, one) > mostTogether(initial.world, one))

@@ -4,6 +4,7 @@ import { keyOf } from '../../../../api/object.ts'
 import type { Pod } from '../../../../api/types.generated.ts'
 import { needsEviction } from '../../../../cluster/evict-pods.ts'
 import { blocksScaleDown, SYSTEM_POD_TIMEOUT } from '../../../../cluster/node-pools/drainability.ts'
+import { utilizationOf } from '../../../../cluster/node-pools/scale-down.ts'
 import { allPods, type World } from '../../../../cluster/world.ts'
 import type { Snapshot } from '../../../../conditions/functions/objects.ts'
 import { isPodActive } from '../../../../kinds/core/pod/pod-state.ts'
@@ -21,7 +22,8 @@ function mayBeEvicted(world: World, pod: Pod): boolean {
   const { members, pools } = world.autoscaler!
   const member = getSorted(members, pod.spec.nodeName ?? '')
   if (!member || !needsEviction(pod)) return false
-  const { min, max } = pools[member.pool]!
+  const { min, max, utilizationThreshold } = pools[member.pool]!
+  if (utilizationOf(world.scheduler.snapshot, pod.spec.nodeName!) > utilizationThreshold) return false
   return min < max && !blocksScaleDown({ ...world, now: world.now + SYSTEM_POD_TIMEOUT }, pod, [])
 }
 

@@ -6,6 +6,7 @@ import { visibleObjects } from '../../../../conditions/functions/objects.ts'
 import { type CheckFile, conditionsOf, type Expectation, trafficQueriesOf } from '../../file/check-file.ts'
 import type { CheckRun } from '../../run/check-run.ts'
 import type { PerformedStep } from '../../run/performed-steps.ts'
+import { changesMadeBy } from './disturbed-objects.ts'
 
 /** Matches a call of the tool with one of the subcommands. Flags such as `-n shop` may come first. */
 const callOf = (tool: string, subcommands: string): RegExp =>
@@ -63,12 +64,20 @@ function testsIdempotence({ check, initial }: CheckRun, script: string): boolean
 
 const REFUSAL = /forbidden|denied|is invalid|cannot evict/i
 
-export function isMeantToDisturb(run: CheckRun, { step, output }: PerformedStep): boolean {
+/** A dry run tests admission, or prints a manifest for the next command. A Check with traffic watches what its steps really do. */
+const withoutDryRuns = ({ traffic }: CheckFile, script: string): string =>
+  script
+    .split(/[|;&\n]/)
+    .filter((command) => traffic || !command.includes('--dry-run'))
+    .join(';')
+
+export function isMeantToDisturb(run: CheckRun, performed: PerformedStep): boolean {
+  const { step, output } = performed
   if (!('run' in step)) return 'fault' in step || 'traffic' in step
   if (step.refusal || output.some((line) => REFUSAL.test(line))) return false
-  // A dry run tests admission, unless the Check watches what the step does to requests.
-  if (step.run.includes('--dry-run') && !run.check.traffic) return false
-  if (REPLACES_PODS.test(step.run)) return true
-  if (APPLIES_FILES.test(step.run) || CHANGES_RELEASE.test(step.run)) return !testsIdempotence(run, step.run)
-  return CHANGES_OBJECTS.test(step.run)
+  const script = withoutDryRuns(run.check, step.run)
+  if (REPLACES_PODS.test(script)) return true
+  if (APPLIES_FILES.test(script) || CHANGES_RELEASE.test(script))
+    return changesMadeBy(performed).length > 0 || !testsIdempotence(run, step.run)
+  return CHANGES_OBJECTS.test(script)
 }

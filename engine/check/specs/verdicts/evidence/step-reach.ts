@@ -57,6 +57,14 @@ function selectsPool({ check }: CheckRun, { step }: PerformedStep): boolean {
   return 'run' in written && /\s(?:-l|--selector)/.test(written.run) && !written.run.includes(HOSTNAME_LABEL)
 }
 
+/** A cordon, a taint other than NoExecute, and a drain whose `--pod-selector` matches nothing do nothing to the Pods that already run. */
+function onlyKeepsPodsAway(performed: PerformedStep): boolean {
+  const { step, writes } = performed
+  if (!('run' in step) || actsOutsideApi(step.run) || step.run.includes('NoExecute')) return false
+  if (writes.some(({ resource, after }) => resource === 'nodes' && !after)) return false
+  return !/\bdrain\b/.test(step.run) || (step.run.includes('--pod-selector') && podsHitBy(performed).length === 0)
+}
+
 /**
  * Nodes without such a Pod count too if the Pods could have been there, because `placement-trials.ts` then puts them there. So does a
  * pool that a label selects, since the Check may be about keeping the Pods out of it.
@@ -65,7 +73,7 @@ function hitsNodeOfSubject(subject: Subject, performed: PerformedStep): boolean 
   const { run, pods } = subject
   const { step, before } = performed
   const nodes = nodesHitBy(performed)
-  if (nodes.length === 0) return false
+  if (nodes.length === 0 || onlyKeepsPodsAway(performed)) return false
   const isExposed = (pod: Pod): boolean => nodes.includes(pod.spec.nodeName ?? '')
   if (activePodsOf(before).some((pod) => isExposed(pod) && concerns(subject, workloadOfPod(before, pod)))) return true
   const hitsControlPlane = 'fault' in step && nodes.some((node) => !workerNodes(before).includes(node))
@@ -115,9 +123,10 @@ function workloadUpdateMayReach(subject: Subject, world: World, write: LoggedCha
   const before = write.before!
   const after = write.after!
   // More or larger Pods of any workload may crowd those of the subject out.
-  if (changesReplicas(write) || !jsonEquals(resourcesOf(before), resourcesOf(after))) return true
+  const hasGrown = Number(jsonAtPath(after, 'spec', 'replicas')) > Number(jsonAtPath(before, 'spec', 'replicas'))
+  if (hasGrown || !jsonEquals(resourcesOf(before), resourcesOf(after))) return true
   const isResumed = jsonAtPath(before, 'spec', 'paused') && !jsonAtPath(after, 'spec', 'paused')
-  if (!changesTemplate(write) && !isResumed) return false
+  if (!changesTemplate(write) && !changesReplicas(write) && !isResumed) return false
   if (!isVisible(run.initial, after) || concerns(subject, workloadOfObject(world, after))) return true
   // Requests, rollouts and data depend only on the subject's own workloads. Whether a Pod is ready may also depend on its neighbours.
   return !run.check.expect.some((one) => measuresTraffic(one) || awaitsRollout(one) || one.text.includes('lostData('))
