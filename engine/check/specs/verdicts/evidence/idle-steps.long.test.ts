@@ -41,7 +41,7 @@ test.each([
     [NO_LOSS],
     /^not reached the rollout/,
   ],
-  [[{ fault: 'PodDeletion', target: 'app=wbe', mayFail: true }], [ANSWERS], /^not reached/],
+  [[{ fault: 'PodDeletion', target: 'app=wbe', mayFail: true }], [NO_LOSS], /^not reached/],
   [[{ fault: 'RegistryOutage', duration: '1m' }], [ANSWERS], /^not reached/],
   [[{ traffic: 'shop', rate: '10/s' }], [NO_LOSS], /^not reached/],
   [['kubectl label service/web deploy/web chart=2'], [NO_LOSS], /^not reached/],

@@ -73,6 +73,8 @@ const withoutDryRuns = ({ traffic }: CheckFile, script: string): string =>
 
 export function isMeantToDisturb(run: CheckRun, performed: PerformedStep): boolean {
   const { step, output } = performed
+  // With `mayFail`, the author allows the step to do nothing, but a test of requests or of a rollout needs it to do something.
+  if (step.mayFail && !run.check.expect.some((one) => measuresTraffic(one) || awaitsRollout(one))) return false
   if (!('run' in step)) return 'fault' in step || 'traffic' in step
   if (step.refusal || output.some((line) => REFUSAL.test(line))) return false
   const script = withoutDryRuns(run.check, step.run)

@@ -11,6 +11,7 @@ import { allPods, type World } from '../../../../cluster/world.ts'
 import { allContainerStatuses, isVisible, visibleObjects } from '../../../../conditions/functions/objects.ts'
 import type { LoggedChange } from '../../../../etcd/store.ts'
 import { targetTypeOf } from '../../../../search/faults/catalogue.ts'
+import { labelMatcher } from '../../../../search/faults/target-selector.ts'
 import { activePodsOf, workerNodes } from '../../../../search/faults/targets.ts'
 import { jsonAtPath, jsonEquals } from '../../../../std/json-value.ts'
 import { isSameList } from '../../../../std/lists.ts'
@@ -41,7 +42,14 @@ interface Subject {
 
 export function subjectOf(run: CheckRun): Subject {
   const { check, initial } = run
-  const workloads = workloadsBehind(check.expect, initial, run.world)
+  const selectors = (check.traffic ?? []).flatMap(({ from }) => (from === undefined ? [] : labelMatcher(from)))
+  const clients = activePodsOf(initial.world).filter(({ metadata }) =>
+    selectors.some((matches) => matches(metadata.labels)),
+  )
+  const workloads = new Set([
+    ...workloadsBehind(check.expect, initial, run.world),
+    ...clients.map((pod) => workloadOfPod(initial.world, pod)),
+  ])
   const pods = activePodsOf(initial.world).filter((pod) => workloads.has(workloadOfPod(initial.world, pod)))
   return { run, workloads, pods }
 }
@@ -138,7 +146,6 @@ const LONG_RUNNING_RESOURCES = ['deployments.apps', 'statefulsets.apps', 'daemon
 const SELECTED_BY_LABELS = ['namespaces', 'nodes']
 
 const changesOnlyLabels = (before: KubeObject, after: KubeObject): boolean =>
-  !after.metadata.deletionTimestamp &&
   jsonEquals({ ...contentOf(before), labels: null }, { ...contentOf(after), labels: null })
 
 /** The Pods and nodes that a write hits are judged apart from it. */
@@ -147,7 +154,7 @@ function writeMayReach(subject: Subject, performed: PerformedStep, write: Logged
   if (isSetting(write)) return isSettingPickedUp(subject, (after ?? before)!)
   if (resource === 'pods') return before === undefined
   if (resource === 'nodes' && nodesHitBy(performed).includes(key)) return false
-  if (!before || !after) return true
+  if (!before || !after || after.metadata.deletionTimestamp) return true
   if (LONG_RUNNING_RESOURCES.includes(resource)) return workloadUpdateMayReach(subject, performed.before, write)
   return SELECTED_BY_LABELS.includes(resource) || !changesOnlyLabels(before, after)
 }
