@@ -83,7 +83,7 @@ export function describeUnmodelled(dependency: UnmodelledDependency): CheckProbl
       )
     case 'terminating-pods':
       return checkProblemText(
-        'it was true only thanks to terminating Pods, which are still Ready although no Service sends them requests',
+        'it was true only thanks to terminating Pods, which are still Ready although they are about to stop',
         "Leave out the Pods that have a metadata.deletionTimestamp, as a Deployment's status.readyReplicas does.",
       )
     case 'spared-pod':

@@ -50,6 +50,8 @@ export interface ExpectationMonitor extends Monitor {
   sightings?: Sightings
   /** The value of its condition in the last state that it saw. */
   lastValue?: ConditionValue
+  /** Some expectation of its Check tests connections or measures traffic. */
+  readonly areRequestsTested?: boolean
   /** The first thing that a condition depended on and that is not simulated. */
   unmodelled?: UnmodelledDependency
   /** The first guess that a condition rested on. Unlike `unmodelled`, it excuses no violation. */
@@ -92,7 +94,8 @@ function evaluateMonitored(monitor: ExpectationMonitor, condition: CelCondition,
   if (evaluation.unconfirmed) monitor.unconfirmed ??= evaluation.unconfirmed
   if (monitor.sightings && monitor.sightings.lastValues.get(condition) !== evaluation)
     addSightings(monitor.sightings, condition, evaluation, snapshot)
-  if (!monitor.unconfirmed && monitor.lastValue !== evaluation && needsTerminatingPods(monitor.expectation, snapshot))
+  const { expectation, unconfirmed, lastValue, areRequestsTested = false } = monitor
+  if (!unconfirmed && lastValue !== evaluation && needsTerminatingPods(expectation, snapshot, areRequestsTested))
     monitor.unconfirmed = { type: 'terminating-pods' }
   monitor.lastValue = evaluation
   return evaluation

@@ -12,10 +12,10 @@ import { allWorkloads, pendingRollout } from '../../../conditions/functions/obje
 import { isPodTerminal } from '../../../kinds/core/pod/pod-state.ts'
 import { REACTION_TIME } from '../../../search/reaction.ts'
 import { hours, instantOf, type Millis, seconds } from '../../../std/time.ts'
-import { type CheckFile, conditionsOf, type Expectation, START_POINTS, type Wait } from '../file/check-file.ts'
+import { type CheckFile, type Expectation, START_POINTS, type Wait } from '../file/check-file.ts'
 import type { CheckRun } from './check-run.ts'
 import { workloadOfObject, workloadOfPod } from './pod-workload.ts'
-import { dependsOnRunningPods } from './unknown-effects.ts'
+import { dependsOnRunningPods, observesRequests } from './unknown-effects.ts'
 
 /** The longest time for which a run is prolonged for old Pods. */
 export const MAX_WAIT_FOR_OLD_PODS: Millis = hours(2)
@@ -71,6 +71,5 @@ export const countsAllFailures = (expectation: Expectation): expectation is Wait
 export function dependsOnOldPods({ duration }: CheckFile, expectation: Expectation): boolean {
   if (expectation.is === 'eventually') return countsAllFailures(expectation)
   if (expectation.is === 'sometimes') return false
-  if (duration === undefined) return dependsOnRunningPods(expectation)
-  return conditionsOf(expectation).some((one) => one.trafficQueries.length + one.connectionTests.length > 0)
+  return duration === undefined ? dependsOnRunningPods(expectation) : observesRequests(expectation)
 }

@@ -57,7 +57,7 @@ import { copyOfRaces, newRaces, observeRaces } from './races.ts'
 import { satisfiesExpectation } from './satisfaction.ts'
 import { followSchedule, takeNextItem } from './schedule.ts'
 import { observeSharedClaims, reportSharedClaims } from './shared-claims.ts'
-import { observeUnknownEffects, reportUnknownEffects } from './unknown-effects.ts'
+import { observesRequests, observeUnknownEffects, reportUnknownEffects } from './unknown-effects.ts'
 import { endWait, isWaitOver, nextPauseOfWait, openWait } from './wait.ts'
 
 function onFact(run: CheckRun, before: World, fact: Fact): void {
@@ -164,6 +164,7 @@ function firstMonitorsOf(check: CheckFile, initial: InitialState): readonly Expe
   if (installation) return copyOfRun(installation.run).monitors
   return check.expect.map((one) => ({
     ...monitorOf(one),
+    areRequestsTested: check.expect.some(observesRequests),
     ...(check.alreadyBroken?.includes(one) && { isAbandoned: true }),
   }))
 }

@@ -10,6 +10,7 @@ import { allNodes, isCallOf, stringLiteral } from '../../../conditions/functions
 import { isPodReady } from '../../../kinds/core/pod/pod-state.ts'
 import { memoize } from '../../../std/cache.ts'
 import type { Expectation } from '../file/check-file.ts'
+import { workloadOfPod } from './pod-workload.ts'
 import { isSatisfied, type StateExpectation } from './satisfaction.ts'
 import { withStoredObjects } from './stored-objects.ts'
 
@@ -41,9 +42,20 @@ function holdsIfUnready(expectation: Expectation, snapshot: Snapshot, pods: read
   )
 }
 
-/** The expectation must be satisfied in this state. One that speaks of `deletionTimestamp` knows about terminating Pods. */
-export function needsTerminatingPods(expectation: Expectation, snapshot: Snapshot): boolean {
+/**
+ * The expectation must be satisfied in this state. One that speaks of `deletionTimestamp` knows about terminating Pods.
+ * @param areRequestsTested kube-proxy falls back on terminating Pods if no other is ready, and the Check will notice if that fails.
+ */
+export function needsTerminatingPods(
+  expectation: Expectation,
+  snapshot: Snapshot,
+  areRequestsTested: boolean,
+): boolean {
   if (!isAboutReadyPods(expectation) || expectation.text.includes('deletionTimestamp')) return false
-  const terminating = allPods(snapshot.world).filter((pod) => isDeleting(pod) && isPodReady(pod))
+  const { world } = snapshot
+  const ready = allPods(world).filter(isPodReady)
+  const isLastResort = (pod: Pod): boolean =>
+    ready.every((other) => isDeleting(other) || workloadOfPod(world, other) !== workloadOfPod(world, pod))
+  const terminating = ready.filter((pod) => isDeleting(pod) && !(areRequestsTested && isLastResort(pod)))
   return terminating.length > 0 && !holdsIfUnready(expectation, snapshot, terminating)
 }

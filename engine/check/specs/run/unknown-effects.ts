@@ -34,6 +34,11 @@ export const testsApplication = (expectation: Expectation): boolean =>
       readsReady || readsStatus || view === 'requests' || connectionTests.length + trafficQueries.length > 0,
   )
 
+export const observesRequests = (expectation: Expectation): boolean =>
+  conditionsOf(expectation).some(
+    ({ trafficQueries, connectionTests }) => trafficQueries.length + connectionTests.length > 0,
+  )
+
 /** Unlike `testsApplication`, it includes a condition that counts Pods or reads their data. */
 export const dependsOnRunningPods = (expectation: Expectation): boolean =>
   testsApplication(expectation) ||

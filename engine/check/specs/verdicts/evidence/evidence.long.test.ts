@@ -282,3 +282,11 @@ test('generated objects say that they do not try a subresource', () => {
   }
   expect(verdictText(fields)).toContain('not covered: the subresource scale')
 })
+
+test('terminating Pods count if they are the last ones, and the Check tests that they answer', () => {
+  const fields = {
+    steps: '[{run: kubectl delete pods --all}]',
+    expect: alwaysYaml('pods.ready().size() >= 1', "answers('web:80')"),
+  }
+  expect(verdictText(fields, web({ container: 'lifecycle: {preStop: {sleep: {seconds: 15}}}' }))).toBe('held')
+})
