@@ -54,7 +54,9 @@ function curedErrors(outcome: Outcome, other: Outcome): readonly Finding[] {
   const known = new Set([...problemSites(outcome), ...outcome.findings.map(siteOf)])
   const remaining = problemSites(other)
   if ([...remaining].some((site) => !known.has(site))) return []
-  return outcome.findings.filter((finding) => isError(finding) && !remaining.has(siteOf(finding)))
+  const cured = outcome.findings.filter((finding) => isError(finding) && !remaining.has(siteOf(finding)))
+  // Self-contained files need not define the Namespace of their installation. That alone is no sign that the other objects go there too.
+  return cured.every((finding) => isNamespaceTitle(siteOf(finding))) ? [] : cured
 }
 
 /** Every choice of at most one other value for each variable, with the smallest choices first. */
