@@ -67,8 +67,7 @@ const hasOutdatedResults = <Result>(
 export const mergingExecutor = (shards: readonly FoundShard<RecordedBatches>[], hasTimeBudget: boolean): Executor => ({
   results(batch) {
     const hasOutdatedCandidates = batch.id >= BATCH_IDS.firstChart && shards.some((one) => one.hasOutdatedCandidates)
-    const hasOutdatedChecks = batch.id === BATCH_IDS.checks && shards.some((one) => one.hasOutdatedChecks)
-    const isOutdated = hasOutdatedCandidates || hasOutdatedChecks || hasOutdatedResults(shards, batch)
+    const isOutdated = hasOutdatedCandidates || hasOutdatedResults(shards, batch)
     return isOutdated ? recomputedResults(shards, batch, hasTimeBudget) : mergedResults(shards, batch, hasTimeBudget)
   },
 })

@@ -3,8 +3,7 @@
  * lists the format version.
  *
  * For a version before 6, the merge tries the candidates of `--search-values` again, on one thread. For one before 10,
- * it repeats the runs of a Check that have faults. For one before 22, it repeats the Checks that a shard has run as a whole.
- * For shards of `kubefold risks` from another release, it repeats all
+ * it repeats the runs of a Check that have faults. For shards of `kubefold risks` from another release, it repeats all
  * experiments. It refuses the shards if this release would read different files or plan different runs for the same
  * search. The version is in the field `kubefoldShard`.
  */
@@ -20,7 +19,7 @@ import { withScenarioGaps } from './format-3.ts'
 import { withRulesAndCauses } from './format-5.ts'
 import { withDoubtsForFlags } from './format-13.ts'
 
-export const SHARD_FORMAT = 22
+export const SHARD_FORMAT = 21
 
 /** Format 2 only adds optional fields, so format 1 is migrated in the same way. */
 function toFormat3(file: Partial<ShardFile>): Partial<ShardFile> {
@@ -119,10 +118,6 @@ const toFormat20 = withOtherExperiments(20)
 /** Format 21 tells a workload that survived an experiment from one that it could not have harmed. */
 const toFormat21 = withOtherExperiments(21)
 
-/** Format 22 adds the conditions on programs to the verdicts of whole Checks. An earlier `held` says nothing about those. */
-const toFormat22 = (file: Partial<ShardFile>): Partial<ShardFile> =>
-  file.kubefoldShard === 21 ? { ...file, kubefoldShard: 22, hasOutdatedChecks: true } : file
-
 const MIGRATIONS = [
   toFormat3,
   toFormat4,
@@ -143,7 +138,6 @@ const MIGRATIONS = [
   toFormat19,
   toFormat20,
   toFormat21,
-  toFormat22,
 ]
 
 export const SHARD_START = '{"kubefoldShard":'
@@ -163,8 +157,6 @@ export interface ShardFile<Result = unknown> {
   readonly hasOutdatedCandidates?: boolean
   /** Set by a migration: the merge must repeat the experiments of `kubefold risks`. */
   readonly hasOutdatedExperiments?: boolean
-  /** Set by a migration: the merge must repeat the Checks that a shard has run as a whole. */
-  readonly hasOutdatedChecks?: boolean
 }
 
 export const shardLine = <Result>(file: Omit<ShardFile<Result>, 'kubefoldShard' | 'kubefold'>): string =>
