@@ -60,6 +60,7 @@ export const initialStateOf = memoize((deployed: WithReleases): InitialState => 
         ...(released?.has(objectIdOf(entry.manifest)) && { isRemovable: true }),
       }),
     )
+  const { knownObjects } = deployed.setup
   const [unjudged] = manifestsWithUnknownReadiness(deployed)
   return {
     world,
@@ -68,7 +69,10 @@ export const initialStateOf = memoize((deployed: WithReleases): InitialState => 
     images,
     applied,
     intendedWorld: deployed.failedInstallation?.intendedWorld,
-    policyEngine: policyEnginesIn(deployed.setup.knownObjects.manifests).admitted,
+    policyEngine: policyEnginesIn(knownObjects.manifests).admitted,
+    hasThirdPartyPolicies: knownObjects.workloads.some(({ namespace }) =>
+      knownObjects.hasThirdPartyPolicies(namespace),
+    ),
     added: addedObjectsOf(deployed),
     objectWithUnknownReadiness: unjudged && titleOf(unjudged),
     assumesLocalStorage: localStorageAssumptions(deployed).length > 0,

@@ -33,6 +33,7 @@ type TrafficDependency =
   | { readonly type: 'partial-window' | 'empty-window' | 'no-clients' | 'lost-clients'; readonly source: string }
   /** `cpu` is in milliseconds. */
   | { readonly type: 'assumed-request-cpu' | 'assumed-autoscaler-cpu'; readonly workload: string; readonly cpu: number }
+  | { readonly type: 'third-party-policy' }
   | { readonly type: 'assumed-node-cpu'; readonly workload: string }
   | { readonly type: 'unmodelled-autoscaler'; readonly workload: string; readonly autoscaler: string }
   | {
@@ -117,6 +118,11 @@ function describeTrafficOrInput(dependency: TrafficDependency | UnknownInput): C
       return checkProblemText(
         `an expectation failed, but ${dependency.workload} is autoscaled on CPU, and the cost of a request (${dependency.cpu}ms) is a guess`,
         'Give its image a rule with `request: {cpu: …}`.',
+      )
+    case 'third-party-policy':
+      return checkProblemText(
+        'a NetworkPolicy denied requests, but a policy of Calico or Cilium may allow them, and those are not modelled',
+        'Allow the requests in a NetworkPolicy too, or check a variant of the manifests without the one that denies them.',
       )
     case 'assumed-node-cpu':
       return checkProblemText(

@@ -40,7 +40,10 @@ function callsIn({ initial: { world, images }, index, rules }: CallSource): read
     .filter(({ isTelemetry }) => !isTelemetry)
   const { calls, failing } = workingCallsOf(application, named)
   // The Pods behind any other Service are not in the files, so a call to it fails only in the simulation.
-  const blocked = failing.filter(({ callees, host }) => callees.length > 0 || isOutsideName(world, host))
+  const blocked = failing
+    .filter(({ callees, host }) => callees.length > 0 || isOutsideName(world, host))
+    // A policy of Calico or Cilium may allow the call.
+    .filter(({ from, callees }) => ![from, ...callees].some(({ namespace }) => index.hasThirdPartyPolicies(namespace)))
   return [...calls, ...blocked.map((call) => ({ ...call, url: `${call.host}:${call.port}` }))].filter(reachesListener)
 }
 

@@ -57,3 +57,9 @@ test.each([NO_FAILURE, `answers('${HOST}')`])('the policy is the cause if %s is 
   const manifests = serverYaml('web', { replicas: 1 }) + INGRESS + policy({ from: [{ podSelector: {} }] })
   expect(runTrafficCheck(fields, manifests).text).toContain('so the controller of Ingress `shop` cannot connect')
 })
+
+test('requests that a policy of Cilium may allow break nothing', () => {
+  const cilium = yaml('cilium.io/v2', 'CiliumNetworkPolicy', 'web', { spec: { endpointSelector: {} } })
+  const [ofTraffic] = run(INGRESS + policy({ from: [{ podSelector: {} }] }) + cilium).expectations
+  expect(ofTraffic).toMatchObject({ verdict: 'undecided', reason: expect.stringContaining('Calico or Cilium') })
+})

@@ -34,6 +34,8 @@ export interface InitialState extends Snapshot {
   readonly intendedWorld?: World | undefined
   /** The product, such as Kyverno, whose policies are in the cluster and are not evaluated. */
   readonly policyEngine?: string | undefined
+  /** A namespace of the application has policies of Calico or Cilium, which may allow what a NetworkPolicy denies. */
+  readonly hasThirdPartyPolicies?: boolean
   /** kubefold chose a default StorageClass whose volumes are on the disks of nodes. */
   readonly assumesLocalStorage?: boolean
   readonly capacityGuesses?: CapacityGuesses | undefined

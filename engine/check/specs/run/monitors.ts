@@ -9,8 +9,10 @@
 import type { Snapshot } from '../../../conditions/functions/objects.ts'
 import { deadlineOf } from '../../../search/monitor.ts'
 import type { Millis } from '../../../std/time.ts'
+import type { UnmodelledDependency } from '../../findings/checks/unmodelled.ts'
 import type { Expectation } from '../file/check-file.ts'
 import { guessedReplicasIn } from '../traffic/guessed-replicas.ts'
+import { uncertainDenialIn } from '../traffic/uncertain-denial.ts'
 import type { CheckRun } from './check-run.ts'
 import { type ExpectationMonitor, observeExpectation } from './expectations.ts'
 import { provisionalFor } from './freshness.ts'
@@ -35,6 +37,17 @@ export const monitorIn = ({ monitors }: CheckRun, expectation: Expectation): Exp
 const observedMonitors = ({ monitors, stopWhen }: CheckRun): readonly ExpectationMonitor[] =>
   stopWhen ? [] : monitors.filter(({ isAbandoned }) => !isAbandoned)
 
+/** A guess or a gap of kubefold's that may be why the expectation is violated. */
+function doubtAboutViolation(
+  run: CheckRun,
+  expectation: Expectation,
+  snapshot: Snapshot,
+): UnmodelledDependency | undefined {
+  const guess = run.check.traffic && (run.guessedOverload ?? guessedReplicasIn(snapshot, expectation))
+  const denial = run.initial.hasThirdPartyPolicies ? uncertainDenialIn(run.world, expectation) : undefined
+  return guess ?? denial ?? programGapBehind(run, expectation, snapshot)
+}
+
 /**
  * Evaluates the expectations, and stops the run at a violation. `isSettled`: nothing more happens at this instant, so a
  * deadline that is now has been missed.
@@ -47,8 +60,7 @@ export function observeAll(run: CheckRun, isSettled = false): void {
   for (const monitor of observedMonitors(run)) {
     const explanation = observeExpectation(monitor, withMeasuredPeriod(snapshot, monitor), isSettled, run.disturbance)
     if (!explanation) continue
-    const guess = run.check.traffic && (run.guessedOverload ?? guessedReplicasIn(snapshot, monitor.expectation))
-    const doubt = guess ?? programGapBehind(run, monitor.expectation, snapshot)
+    const doubt = doubtAboutViolation(run, monitor.expectation, snapshot)
     if (doubt) monitor.unmodelled ??= doubt
     // Such a violation proves nothing, and the other expectations need the rest of the run.
     if (monitor.unmodelled) {
