@@ -4,6 +4,7 @@
  *
  * This follows the whole search and stays on the calling thread, because only then is it known which expectations have held.
  */
+
 import type { World } from '../../cluster/world.ts'
 import { checkBrokenRule } from '../findings/checks/check-broken.ts'
 import { checkConditionalRule, type ProgramHarm } from '../findings/checks/check-conditional.ts'
@@ -16,6 +17,7 @@ import { adviseOnRun } from './adviser.ts'
 import type { CheckOptions } from './check-options.ts'
 import { type CheckDeployment, programsOf } from './deployed-programs.ts'
 import type { LocateInCheck } from './file/locate.ts'
+import { hasFailedStep } from './other-expectations.ts'
 import { type ProgramDependence, programDependencesOf } from './programs/dependences.ts'
 import type { ProgramFailure } from './programs/trials.ts'
 import type { CheckRun } from './run/check-run.ts'
@@ -31,8 +33,10 @@ interface SearchedCheck extends CheckDeployment {
 }
 
 /** Explains the run as any other counterexample, and tries its fixes with the same programs. */
-function judgeFailedRun(searched: SearchedCheck, { facts, check }: ProgramFailure, run: CheckRun): Verdicts {
-  const { inputs, options, manifests, locate } = searched
+function judgeFailedRun(searched: SearchedCheck, { facts, check, placed }: ProgramFailure, run: CheckRun): Verdicts {
+  const { inputs, manifests, locate } = searched
+  // The trial of a fix installs the manifests again, which would lose the placement and so cure the run.
+  const options = placed ? { ...searched.options, skipsFixTrials: true } : searched.options
   return judgeSearch({
     check,
     initial: run.initial,
@@ -69,6 +73,7 @@ function withConditions(outcome: CheckOutcome, searched: SearchedCheck, dependen
       harmlessFacts,
       harmfulFacts: failure.facts,
       values: failure.check.values,
+      isCrowded: failure.placed !== undefined,
       harm,
     }),
   )
@@ -102,7 +107,8 @@ function withCounterexample(
 
 function withConditionalVerdicts(outcome: CheckOutcome, searched: SearchedCheck, afterSteps: World): CheckOutcome {
   const held = searched.check.expect.filter((_expectation, index) => outcome.expectations[index]!.verdict === 'held')
-  if (held.length === 0) return outcome
+  // Every further run would end at the same step.
+  if (held.length === 0 || hasFailedStep(searched.check, outcome)) return outcome
   const programs = programsOf(searched, afterSteps)
   if (programs.unknownFacts.length === 0) return outcome
   let result: CheckOutcome = { ...outcome, triedPrograms: triedProgramsLine(programs.unknownFacts) }

@@ -46,7 +46,7 @@ const brokenIn = ({ expect }: CheckFile, { expectations }: CheckOutcome): readon
   expect.filter((_expectation, index) => expectations[index]!.verdict === 'broken')
 
 /** After a step or a wait has failed, the later steps do not run as the Check describes them. */
-const hasFailedStep = (check: CheckFile, outcome: CheckOutcome): boolean =>
+export const hasFailedStep = (check: CheckFile, outcome: CheckOutcome): boolean =>
   outcome.findings.some(({ rule }) => rule === checkStepFailedRule.name) ||
   brokenIn(check, outcome).some(({ is, appliesFrom }) => is === 'eventually' && appliesFrom === START_POINTS.wait)
 

@@ -24,12 +24,15 @@ export interface CheckConditionalCause {
   readonly harmfulFacts: readonly ProgramFact[]
   /** The values of `forEach` in the failed run, such as `node-2`. */
   readonly values: readonly string[] | undefined
+  /** The failed run also has the Pods as close together as the scheduler may put them. */
+  readonly isCrowded: boolean
   /** Undefined for a caller that needs only the verdicts. */
   readonly harm: ProgramHarm | undefined
 }
 
-function harmLines({ harmfulFacts, values, harm }: CheckConditionalCause): readonly string[] {
-  const supposing = `If ${factsClause(harmfulFacts)}`
+function harmLines({ harmfulFacts, values, isCrowded, harm }: CheckConditionalCause): readonly string[] {
+  const placement = isCrowded ? ', and the scheduler puts Pods together that nothing keeps apart' : ''
+  const supposing = `If ${factsClause(harmfulFacts)}${placement}`
   if (!harm) return [`${supposing}, the expectation is broken.`]
   if (harm.type === 'never-ready') return [`${supposing}, the manifests never become ready.`]
   if (harm.type === 'step-failed') return [`${supposing}, a step fails: ${harm.message}`]

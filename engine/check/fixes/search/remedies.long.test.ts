@@ -429,10 +429,7 @@ describe('Checks', () => {
   ])('a server without a probe gets one for %s', async (_name, step) => {
     const { names, fix } = await inCheck(`runs: 1, steps: [${step}], ${ANSWERS}`, web({ replicas: 1, container: PORT }))
     expect(names).toEqual(['readiness-probe', 'pre-stop-sleep'])
-    expect(fix.caveats).toEqual([
-      NEEDS_1_30,
-      expect.stringContaining('also passes with an assumed start-up time of 5s'),
-    ])
+    expect(fix.caveats).toEqual([NEEDS_1_30])
   })
 
   test.each([
@@ -457,7 +454,7 @@ describe('Checks', () => {
     const spec = `runs: 1, steps: [${RESTART}], expect: [{always: "answers('web:80')"}, ${noProbe}]`
     const { names, fix } = await inCheck(spec, web({ replicas: 1, container: PORT }))
     expect(names).toEqual(['pre-stop-sleep'])
-    expect(fix.caveats).toEqual([NEEDS_1_30, expect.stringContaining(`passes only if ${OWN_IMAGE} starts at once`)])
+    expect(fix.caveats).toEqual([NEEDS_1_30, 'With this fix, the Check holds only if web starts at once.'])
   })
 
   test('a fix of a file and a chart is not written, and says why', async () => {

@@ -24,9 +24,9 @@ export interface ProgramDependence {
 /** A report with more conditions would be too long to read. Their causes are usually alike. */
 const MAX_ROUNDS = 4
 
-/** A `wait` or a `refused` is always judged, because the later steps depend on it. */
 const belongsToStep = ({ path }: Expectation): boolean => path[1] === 'steps'
 
+/** A `wait` or a `refused` is always judged, because the later steps depend on it. */
 const judgingOnly = (check: CheckFile, judged: readonly Expectation[]): CheckFile => ({
   ...check,
   alreadyBroken: check.expect.filter((one) => !judged.includes(one) && !belongsToStep(one)),

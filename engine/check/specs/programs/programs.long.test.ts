@@ -108,6 +108,34 @@ describe('calls', () => {
     expect(verdicts).toEqual([['web does not need cache']])
   })
 
+  test('a callee that only chance has spread over the zones counts', () => {
+    const spread = (app) => ({
+      topologySpreadConstraints: [
+        {
+          maxSkew: 1,
+          topologyKey: 'topology.kubernetes.io/zone',
+          whenUnsatisfiable: 'DoNotSchedule',
+          labelSelector: { matchLabels: { app } },
+        },
+      ],
+    })
+    const spec = {
+      ...USERS,
+      nodes: [{ count: 2, zones: ['a', 'b'] }],
+      steps: [{ forEach: 'zone', fault: 'NodeCrash', duration: '2m' }],
+      duration: '2m',
+      // biome-ignore lint/suspicious/noThenProperty: it is a field of the file format
+      expect: [{ when: "errorRate('users', '10s') > 0.01", then: "errorRate('users', '10s') < 0.01", within: '90s' }],
+    }
+    const caller = server('web', { ...SOUND, env }, { pod: spread('web') })
+    const { verdicts, text } = checkPrograms(spec, [...caller, ...server('cache', SOUND)])
+    expect(verdicts).toEqual([['web does not need cache']])
+    expect(text).toContain('and the scheduler puts Pods together')
+    expect(checkPrograms(spec, [...caller, ...server('cache', SOUND, { pod: spread('cache') })]).verdicts).toEqual([
+      'held',
+    ])
+  })
+
   test('a call to a Service whose Pods are not in the files does not', () => {
     const elsewhere = manifest('v1', 'Service', 'cache', { spec: { ports: [{ port: 80 }] } })
     expect(checkPrograms(RELEASE, [...web(), elsewhere]).verdicts).toEqual(['held'])

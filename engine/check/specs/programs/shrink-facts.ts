@@ -13,6 +13,8 @@ import { type ProgramFailure, type Programs, repeatFailure } from './trials.ts'
 export function withFewestFacts(programs: Programs, first: ProgramFailure): ProgramFailure {
   let smallest = first
   const fails = (facts: readonly ProgramFact[]): boolean => {
+    // The search with stand-ins has judged the other placements already.
+    if (facts.length === 0 && first.placed) return false
     const failure = repeatFailure(programs, first, facts)
     smallest = failure ?? smallest
     return failure !== undefined

@@ -1,4 +1,5 @@
 /** Runs a Check with some facts about its programs assumed: either a short search, or one run that has failed before. */
+
 import type { FaultKind } from '../../../search/faults/catalogue.ts'
 import type { ProgramFact } from '../../model/ordinary-program.ts'
 import { retargetedSteps } from '../advice/replay.ts'
@@ -8,6 +9,8 @@ import { failsUnderFaults, failureKey } from '../run/failure.ts'
 import { runOnce } from '../run/run.ts'
 import { search } from '../search/search.ts'
 import { withWaitingTime } from '../search/waiting-time.ts'
+import { crowdedRunsOf } from '../verdicts/evidence/placement-trials.ts'
+import { withProgramFacts } from './start-with.ts'
 
 /** The programs of one deployed cluster. */
 export interface Programs {
@@ -23,6 +26,8 @@ export interface ProgramFailure {
   readonly facts: readonly ProgramFact[]
   /** Undefined if the manifests did not become ready. */
   readonly run: CheckRun | undefined
+  /** Set if the run needs another placement of the Pods than the seed's. The programs have no facts yet in this state. */
+  readonly placed?: InitialState | undefined
 }
 
 /** These faults end a container without SIGTERM, or leave it running. */
@@ -51,12 +56,27 @@ const isShutdown = ({ type }: ProgramFact): boolean => type === 'shutdown'
 export const factSetsOf = (facts: readonly ProgramFact[]): readonly (readonly ProgramFact[])[] =>
   facts.some(isShutdown) ? [facts.filter((fact) => !isShutdown(fact)), facts] : [facts]
 
+/** With calls, it also matters where the Pods of the callees run. The search with stand-ins has moved only those of the callers. */
+function failureIfCrowded(
+  programs: Programs,
+  passed: CheckRun,
+  facts: readonly ProgramFact[],
+): ProgramFailure | undefined {
+  if (!facts.some(({ type }) => type === 'call') || facts.some(isShutdown)) return undefined
+  const { check } = passed
+  for (const { start, faults } of crowdedRunsOf(passed, programs.startWith([])!)) {
+    const run = runOnce(check, withProgramFacts(start, facts), faults)
+    if (failsUnderFaults(run)) return { check, facts, run, placed: start }
+  }
+  return undefined
+}
+
 /** Makes the run without faults under one seed, and then the runs of the required faults. */
 function searchWith(programs: Programs, check: CheckFile, facts: readonly ProgramFact[]): ProgramFailure | undefined {
   const initial = programs.startWith(facts)
   if (!initial) return { check, facts, run: undefined }
   const sampled: CheckFile = { ...check, faults: check.faults && { ...check.faults, search: 'random' } }
-  const { failure } = search({
+  const { failure, firstRun } = search({
     check: withWaitingTime(sampled, initial),
     initialState: () => initial,
     runs: undefined,
@@ -65,8 +85,9 @@ function searchWith(programs: Programs, check: CheckFile, facts: readonly Progra
     endsAtFirstFailure: true,
     endsAfterRequiredFaults: true,
   })
+  if (!failure) return failureIfCrowded(programs, firstRun!, facts)
   // A step that names a Pod may miss it only because the slower run has given it another name.
-  return failure && failsUnderFaults(failure.run) ? { check: failure.run.check, facts, run: failure.run } : undefined
+  return failsUnderFaults(failure.run) ? { check: failure.run.check, facts, run: failure.run } : undefined
 }
 
 /** The first failure of the Check with programs that have these facts. */
@@ -86,12 +107,12 @@ export function findProgramFailure(
 /** Makes the same run, with the same faults, for other programs. Returns it if it fails in the same way. */
 export function repeatFailure(
   programs: Programs,
-  { check, run: failed }: Omit<ProgramFailure, 'facts'>,
+  { check, run: failed, placed }: Omit<ProgramFailure, 'facts'>,
   facts: readonly ProgramFact[],
   changedWorkloads: readonly string[] = [],
 ): ProgramFailure | undefined {
-  const initial = programs.startWith(facts)
+  const initial = placed ? withProgramFacts(placed, facts) : programs.startWith(facts)
   if (!failed || !initial) return initial ? undefined : { check, facts, run: undefined }
   const run = runOnce(check, initial, retargetedSteps(failed, { check, initial }, failed.injected, changedWorkloads))
-  return failureKey(run) === failureKey(failed) ? { check, facts, run } : undefined
+  return failureKey(run) === failureKey(failed) ? { check, facts, run, placed } : undefined
 }

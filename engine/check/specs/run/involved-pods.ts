@@ -56,12 +56,16 @@ function backendsOf(state: Snapshot, pods: readonly Pod[]): readonly Pod[] {
     .flatMap((service) => selectedPods(state.world, service))
 }
 
-/** The titles of the workloads that the expectations are about, and of those which these call. `final` is the end of a run. */
+/** The titles of the workloads that the expectations are about, and of those which these call, directly or not. `final` is the end of a run. */
 export function workloadsBehind(
   expectations: readonly Expectation[],
   state: Snapshot,
   final: World,
 ): ReadonlySet<string> {
-  const own = unique(expectations.flatMap((expectation) => podsOfWorkloadsIn(expectation, state, final)))
-  return new Set([...own, ...backendsOf(state, own)].map((pod) => workloadOfPod(state.world, pod)))
+  let pods = unique(expectations.flatMap((expectation) => podsOfWorkloadsIn(expectation, state, final)))
+  for (let known = 0; pods.length > known; ) {
+    known = pods.length
+    pods = unique([...pods, ...backendsOf(state, pods)])
+  }
+  return new Set(pods.map((pod) => workloadOfPod(state.world, pod)))
 }

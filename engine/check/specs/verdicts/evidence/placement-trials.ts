@@ -216,25 +216,56 @@ export function untriedCrowdingOf(run: CheckRun, expectation: Expectation): Luck
   return workload ? { type: 'shared-domain', workload, domain: 'node', isByChance: true, isDecisive: false } : undefined
 }
 
+interface MovablePods {
+  /** Those of the start. */
+  readonly pods: readonly Pod[]
+  /** Their workloads, and those that a step creates. */
+  readonly workloads: readonly string[]
+}
+
+function movablePodsIn(run: CheckRun): MovablePods {
+  const { check, initial } = run
+  if (run.performed.length === 0 && !check.faults) return { pods: [], workloads: [] }
+  const podsIn = (state: Snapshot): readonly Pod[] =>
+    unique(check.expect.flatMap((expectation) => movablePodsOf(expectation, state, run.world)))
+  const pods = podsIn(initial)
+  const workloads = unique([
+    ...pods.map((pod) => workloadOfPod(initial.world, pod)),
+    ...podsIn(snapshotOf(run)).map((pod) => workloadOfPod(run.world, pod)),
+  ])
+  return { pods, workloads }
+}
+
+const trialsOf = (run: CheckRun, pods: readonly Pod[], isOnlyValue: boolean): readonly Trial[] =>
+  run.initial.beforeInstall ? [...trialsOfSteps(run, pods, isOnlyValue), ...trialsOfSearch(run, pods)] : []
+
 /**
  * The expectations that another placement breaks.
  * @param isOnlyValue The other values of a `forEach` are not tried, as in the trial of a fix.
  */
 export function tryOtherPlacements(run: CheckRun, isOnlyValue: boolean): ReadonlyMap<Expectation, LuckyPlacement> {
-  const { check, initial } = run
   const found = new Map<Expectation, LuckyPlacement>()
-  if (run.performed.length === 0 && !check.faults) return found
-  const podsIn = (state: Snapshot): readonly Pod[] =>
-    unique(check.expect.flatMap((expectation) => movablePodsOf(expectation, state, run.world)))
-  const pods = podsIn(initial)
-  // A step may create a workload.
-  const workloads = unique([
-    ...pods.map((pod) => workloadOfPod(initial.world, pod)),
-    ...podsIn(snapshotOf(run)).map((pod) => workloadOfPod(run.world, pod)),
-  ])
+  const { pods, workloads } = movablePodsIn(run)
   if (workloads.length === 0) return found
-  const trials = initial.beforeInstall ? [...trialsOfSteps(run, pods, isOnlyValue), ...trialsOfSearch(run, pods)] : []
-  for (const trial of trials) performTrial(run, workloads, trial, found)
+  for (const trial of trialsOf(run, pods, isOnlyValue)) performTrial(run, workloads, trial, found)
   tryReplacementsElsewhere(run, pods, found)
   return found
+}
+
+export interface CrowdedRun {
+  readonly start: InitialState
+  readonly faults: readonly GeneratedStep[]
+}
+
+/**
+ * The runs in which the Pods that served the requests of `run` are as close together as the scheduler may put them.
+ * @param plain The state whose installation is repeated. The programs of `run` may have facts that it lacks.
+ */
+export function* crowdedRunsOf(run: CheckRun, plain: InitialState): Generator<CrowdedRun> {
+  const { pods, workloads } = movablePodsIn(run)
+  if (workloads.length === 0) return
+  for (const { nodes, faultsOf } of trialsOf(run, pods, false)) {
+    const start = installedWith(plain, { workloads, nodes, followsPreferences: true })
+    if (start) for (const faults of faultsOf(start)) yield { start, faults }
+  }
 }

@@ -7,7 +7,7 @@ import type { KubeObject } from '../../../../api/object.ts'
 import type { DaemonSet, Deployment, Pod } from '../../../../api/types.generated.ts'
 import type { World } from '../../../../cluster/world.ts'
 import { isBanOnConnections } from '../../../../conditions/connections/connection-bans.ts'
-import { allWorkloads, objectReadiness, shortTitle } from '../../../../conditions/functions/objects.ts'
+import { allWorkloads, objectReadiness, type Snapshot, shortTitle } from '../../../../conditions/functions/objects.ts'
 import { hasDuration } from '../../../../search/faults/catalogue.ts'
 import { activePodsOf } from '../../../../search/faults/targets.ts'
 import { jsonAtPath, jsonEquals } from '../../../../std/json-value.ts'
@@ -15,13 +15,14 @@ import { isSameList } from '../../../../std/lists.ts'
 import type { StepScope, UntestedSteps } from '../../../findings/checks/untested-steps.ts'
 import { conditionsOf, type Expectation, START_POINTS } from '../../file/check-file.ts'
 import type { CheckRun } from '../../run/check-run.ts'
-import { podsOfWorkloadsIn } from '../../run/involved-pods.ts'
+import { podsOfWorkloadsIn, workloadsBehind } from '../../run/involved-pods.ts'
 import { monitorIn, snapshotOf } from '../../run/monitors.ts'
 import type { PerformedStep } from '../../run/performed-steps.ts'
 import { workloadOfObject, workloadOfPod } from '../../run/pod-workload.ts'
 import { satisfiesExpectation } from '../../run/satisfaction.ts'
 import { changesMadeBy, changesTemplate } from './disturbed-objects.ts'
 import { idleStepOf } from './idle-steps.ts'
+import { measuresTraffic } from './step-intent.ts'
 
 /** An `eventually` that waits for the last fault of a Check without faults is met before any step. */
 export const awaitsMissingFault = (
@@ -95,10 +96,17 @@ function scopeOfPods(run: CheckRun, expectation: Expectation): StepScope | undef
         ? DISRUPTS_PODS.test(step.run) && !step.refusal
         : 'fault' in step && ['NodeDrain', 'NodeCrash'].includes(step.fault),
     )
-  const before = podsOfWorkloadsIn(expectation, initial, world)
-  const after = podsOfWorkloadsIn(expectation, snapshotOf(run), world)
   const isOnlyTest = !check.faults && !check.values
-  return expectsDisruption && isOnlyTest && isSameList(before, after) ? { type: 'untouched-pods' } : undefined
+  if (!expectsDisruption || !isOnlyTest) return undefined
+  // Requests also depend on the workloads that their servers call.
+  const sendsRequests =
+    measuresTraffic(expectation) || conditionsOf(expectation).some(({ view }) => view === 'requests')
+  const called = sendsRequests ? workloadsBehind([expectation], initial, world) : new Set()
+  const podsIn = (state: Snapshot): readonly Pod[] => [
+    ...podsOfWorkloadsIn(expectation, state, world),
+    ...activePodsOf(state.world).filter((pod) => called.has(workloadOfPod(state.world, pod))),
+  ]
+  return isSameList(podsIn(initial), podsIn(snapshotOf(run))) ? { type: 'untouched-pods' } : undefined
 }
 
 /** The end of a run says nothing about a `wait` that other steps follow. */
