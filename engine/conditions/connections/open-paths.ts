@@ -14,7 +14,7 @@ import type { NetworkPolicy, Pod } from '../../api/types.generated.ts'
 import { isAddress } from '../../cluster/network.ts'
 import { hostAddresses } from '../../cluster/traffic/routes/host-names.ts'
 import { lookUpOnce } from '../../cluster/traffic/routes/lookups.ts'
-import { workloadOf } from '../../cluster/traffic/workload.ts'
+import { workloadOf } from '../../kinds/core/pod/workload-title.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { labelsText } from '../../diagnosis/requests/pods.ts'
 import {

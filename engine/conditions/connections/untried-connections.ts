@@ -1,7 +1,7 @@
 /** Finds the connections that are open beside one that a ban forbids. */
 
 import type { Pod } from '../../api/types.generated.ts'
-import { workloadOf } from '../../cluster/traffic/workload.ts'
+import { workloadOf } from '../../kinds/core/pod/workload-title.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { hasSelector } from '../../diagnosis/requests/endpoints.ts'
 import { listeningPorts } from '../../diagnosis/requests/pods.ts'

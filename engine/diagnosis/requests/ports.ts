@@ -2,7 +2,7 @@
 
 import type { Pod, Service, ServicePort } from '../../api/types.generated.ts'
 import { serviceNamed } from '../../cluster/traffic/routes/host-names.ts'
-import { workloadOf } from '../../cluster/traffic/workload.ts'
+import { workloadOf } from '../../kinds/core/pod/workload-title.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'

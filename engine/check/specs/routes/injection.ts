@@ -5,7 +5,7 @@
  */
 import type { KubeObject } from '../../../api/object.ts'
 import type { Pod } from '../../../api/types.generated.ts'
-import { workloadOf } from '../../../cluster/traffic/workload.ts'
+import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'
 import { getObject } from '../../../etcd/store.ts'
 import { memoize } from '../../../std/cache.ts'

@@ -1,7 +1,7 @@
 /** Collects what the simulated cluster itself reports as not modelled, in Events with the reason NotModelled and in the terminal. */
 
 import type { Event, Pod } from '../../../api/types.generated.ts'
-import { workloadOf } from '../../../cluster/traffic/workload.ts'
+import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'
 import { eventsSince, getObject, listObjects } from '../../../etcd/store.ts'
 import { memoize } from '../../../std/cache.ts'

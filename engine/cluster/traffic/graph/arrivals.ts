@@ -17,7 +17,7 @@ import { allFail, type ConnectionShare, delayedBy, mixEvenly } from '../routes/c
 import { connectionsOf } from '../routes/connections.ts'
 import { serviceNamed } from '../routes/host-names.ts'
 import { storedPodOf } from '../routes/inputs.ts'
-import { workloadOf } from '../workload.ts'
+import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import type { GraphBuilder } from './builder.ts'
 import { type AssumedProxy, currentView, type Entry, objectTitle, type ProxyWorkload } from './entries.ts'
 import { type Caller, expandedRecord, listenerIn, runningMachines } from './listeners.ts'

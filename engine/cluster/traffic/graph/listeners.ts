@@ -14,7 +14,7 @@ import { getSorted, hasSorted, sortedValues } from '../../../std/sorted.ts'
 import type { Server } from '../../../traffic/graph.ts'
 import { startOfSource } from '../../../traffic/state.ts'
 import type { World } from '../../world.ts'
-import { workloadOf } from '../workload.ts'
+import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 
 export const programsPart = lazyPart<typeof import('../../../node/programs/programs.ts')>('programs')
 

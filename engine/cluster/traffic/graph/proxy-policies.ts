@@ -18,7 +18,7 @@ import { getSorted } from '../../../std/sorted.ts'
 import { isEnforcing } from '../../network-policies.ts'
 import type { World } from '../../world.ts'
 import { storedPodOf } from '../routes/inputs.ts'
-import { workloadOf } from '../workload.ts'
+import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import {
   type AssumedProxy,
   currentView,

@@ -22,7 +22,7 @@ import { destinationOfUrl } from '../graph/destination.ts'
 import { currentRuleOf, expandedRecord, type Listener, listenerAt, proxyOf } from '../graph/listeners.ts'
 import type { ConnectionShare } from '../routes/connection-share.ts'
 import { storedPodOf } from '../routes/inputs.ts'
-import { workloadOf } from '../workload.ts'
+import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import type { PodPort } from './backends.ts'
 
 export interface RequestFailure<Backend = PodPort> {

@@ -19,7 +19,7 @@ import type { TrafficPolicyField } from '../../../traffic/graph.ts'
 import { hasPolicies, machinesOf, networkOf, proxyingOn, serverAt, serviceCidrsOf } from '../../network.ts'
 import { isEnforcing } from '../../network-policies.ts'
 import { storeOf, type World } from '../../world.ts'
-import { workloadOf } from '../workload.ts'
+import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import { dependOnWholeWorld, derived, input, type Query, type Scope } from './queries.ts'
 
 export function storedPodOf(world: World, node: string, uid: string): StoredPod | undefined {

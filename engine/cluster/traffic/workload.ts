@@ -1,1 +1,0 @@
-export { workloadOf } from '../../kinds/core/pod/workload-title.ts'
