@@ -32,7 +32,7 @@ test.each([
   expect(remarks).toEqual({ [exercised[0]]: `only if ${condition}` })
 
   const { risks } = findRisks({ files: { 'app.yaml': yamlOf(objects) } })
-  const causes = risks.map(({ rootCause }) => rootCause)
+  const causes = risks.flatMap(({ instances }) => instances.map(({ rootCause }) => rootCause))
   expect(causes).toContainEqual(expect.objectContaining({ type: risk, object: `Deployment default/${restarted}` }))
 })
 

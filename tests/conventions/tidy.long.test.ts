@@ -83,6 +83,7 @@ const DYNAMIC_REGEXPS: Readonly<Record<string, string>> = {
   'engine/grading/variants.ts': 'escaped text',
   'engine/check/load/discovery/classify.ts': 'constant keys',
   'engine/check/specs/run/commands.ts': 'escaped text',
+  'engine/check/specs/verdicts/evidence/step-intent.ts': 'constant subcommands',
   'engine/helm/chart/render.ts': 'constant markers',
   'engine/images/http-clients.ts': 'constant option letters',
   'engine/node/programs/container-commands.ts': 'constant command names',

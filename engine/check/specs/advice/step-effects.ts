@@ -1,12 +1,12 @@
 /** Observes what the steps and faults of a run do to the application, in a form that can be compared between runs with other manifests. */
 import { type KubeObject, keyOf } from '../../../api/object.ts'
-import { LAST_APPLIED_ANNOTATION } from '../../../api/well-known-names.ts'
 import type { World } from '../../../cluster/world.ts'
 import { getObject, type LoggedChange, objectChangesSince } from '../../../etcd/store.ts'
 import { activePodsOf, isApplicationPod } from '../../../search/faults/targets.ts'
-import { jsonAtPath, jsonEquals, jsonListAt, jsonMapAt, withoutKey } from '../../../std/json-value.ts'
+import { jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import type { CommandStep } from '../file/check-file.ts'
 import type { CheckRun, RunListener } from '../run/check-run.ts'
+import { contentOf, isReleaseRecord, repelsPods } from '../run/logged-changes.ts'
 import { workloadOfObject, workloadOfPod } from '../run/pod-workload.ts'
 
 export interface StepEffect {
@@ -31,21 +31,6 @@ const disruptionsOf = (world: World, names: readonly string[]): readonly StepEff
     .filter(isApplicationPod)
     .filter((pod) => names.includes(keyOf(pod)) || names.includes(pod.spec.nodeName ?? ''))
     .map((pod) => ({ type: 'disrupts', object: workloadOfPod(world, pod) }))
-
-export const repelsPods = ({ before, after }: LoggedChange): boolean =>
-  after === undefined ||
-  (jsonAtPath(after, 'spec', 'unschedulable') === true && !jsonAtPath(before, 'spec', 'unschedulable')) ||
-  jsonListAt(after, 'spec', 'taints').length > jsonListAt(before, 'spec', 'taints').length
-
-/** Helm writes the record of a release even if the release changes nothing. */
-export const isReleaseRecord = ({ before, after }: LoggedChange): boolean =>
-  (after ?? before)!.metadata.labels?.owner === 'helm'
-
-export const contentOf = ({ metadata, ...content }: KubeObject): object => ({
-  ...withoutKey(jsonMapAt(content), 'status'),
-  labels: metadata.labels,
-  annotations: withoutKey(jsonMapAt(metadata, 'annotations'), LAST_APPLIED_ANNOTATION),
-})
 
 function typesOfUpdate(before: KubeObject, after: KubeObject, atStart?: KubeObject): readonly StepEffect['type'][] {
   const templateOf = (object: KubeObject | undefined): unknown => jsonAtPath(object, 'spec', 'template')

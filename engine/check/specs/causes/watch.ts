@@ -16,7 +16,7 @@ import { type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.
 import { distinctBy } from '../../../std/lists.ts'
 import type { Millis } from '../../../std/time.ts'
 import type { CheckRun, RunListener } from '../run/check-run.ts'
-import { relatedTo } from '../verdicts/timeline/timeline.ts'
+import { relatedTo } from '../run/related-objects.ts'
 import { type RecordedEntry, writeRecorder } from '../verdicts/timeline/write-entries.ts'
 import type { Past, PastAction, PastWrite, StepEdit } from './words/model.ts'
 

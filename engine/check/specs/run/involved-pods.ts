@@ -11,8 +11,8 @@ import { textOfBase64 } from '../../../std/base64.ts'
 import { unique } from '../../../std/lists.ts'
 import { serverLoads } from '../../../traffic/statistics.ts'
 import { conditionsOf, type Expectation, trafficQueriesOf } from '../file/check-file.ts'
-import { relatedTo } from '../verdicts/timeline/timeline.ts'
 import { workloadOfObject, workloadOfPod } from './pod-workload.ts'
+import { relatedTo } from './related-objects.ts'
 
 /** The Pods that its conditions name, and those that serve requests if it measures traffic. */
 export function podsInvolvedIn(expectation: Expectation, initial: Snapshot, { traffic }: World): readonly Pod[] {

@@ -5,7 +5,7 @@ import type { LoggedChange } from '../../../../etcd/store.ts'
 import { targetTypeOf } from '../../../../search/faults/catalogue.ts'
 import { activePodsOf, remainingNodes, workerNodes } from '../../../../search/faults/targets.ts'
 import { jsonAtPath, jsonEquals } from '../../../../std/json-value.ts'
-import { contentOf, isReleaseRecord, repelsPods } from '../../advice/step-effects.ts'
+import { contentOf, isReleaseRecord, repelsPods } from '../../run/logged-changes.ts'
 import type { PerformedStep } from '../../run/performed-steps.ts'
 
 function isChange(write: LoggedChange): boolean {

@@ -3,8 +3,6 @@
  * expectation. The involved objects are those that the expectation is about.
  */
 import type { KubeObject } from '../../../../api/object.ts'
-import { matchesSelector } from '../../../../api/selector.ts'
-import type { Pod, Service } from '../../../../api/types.generated.ts'
 import { decisionsMadeBy } from '../../../../cluster/node-pools/decisions.ts'
 import type { World } from '../../../../cluster/world.ts'
 import { allWorkloads, visibleObjects } from '../../../../conditions/functions/objects.ts'
@@ -17,6 +15,7 @@ import type { TimelineEntry } from '../../../model/check-result.ts'
 import type { Step } from '../../file/check-file.ts'
 import { imageChangeText, rateText } from '../../file/step-text.ts'
 import type { RunListener } from '../../run/check-run.ts'
+import { relatedTo } from '../../run/related-objects.ts'
 import { actorOf } from './actor.ts'
 import { selectedWrites } from './selection.ts'
 import { type RecordedEntry, writeRecorder } from './write-entries.ts'
@@ -62,36 +61,6 @@ export function recorder(entries: RecordedEntry[], start: Millis): RunListener {
     },
   }
 }
-
-function serviceSelectsPod(service: KubeObject, pod: KubeObject): boolean {
-  const matchLabels = service.kind === 'Service' && pod.kind === 'Pod' && (service as Service).spec.selector
-  if (!matchLabels || service.metadata.namespace !== pod.metadata.namespace) return false
-  return matchesSelector({ matchLabels }, pod.metadata.labels)
-}
-
-/**
- * Whether an object has the same top-level owner as an involved object or as a Pod behind an involved Service, or is
- * the node of such a Pod.
- */
-export function relatedTo(
-  involvedObjects: readonly KubeObject[],
-  objects: readonly KubeObject[],
-): (object: KubeObject) => boolean {
-  const byUid = new Map(objects.map((object) => [object.metadata.uid, object]))
-  const rootOf = (object: KubeObject, depth = 0): string => {
-    const owner = object.metadata.ownerReferences?.[0]?.uid
-    const parent = depth < MAX_TIMELINE_OWNER_DEPTH ? byUid.get(owner ?? '') : undefined
-    return parent ? rootOf(parent, depth + 1) : (owner ?? object.metadata.uid)
-  }
-  const backends = objects.filter((pod) => involvedObjects.some((involved) => serviceSelectsPod(involved, pod)))
-  const roots = new Set([...involvedObjects, ...backends].map((object) => rootOf(object)))
-  const nodes = objects.flatMap((pod) =>
-    pod.kind === 'Pod' && roots.has(rootOf(pod)) ? (pod as Pod).spec.nodeName : [],
-  )
-  return (object) => roots.has(rootOf(object)) || (object.kind === 'Node' && nodes.includes(object.metadata.name))
-}
-
-const MAX_TIMELINE_OWNER_DEPTH = 5
 
 const MAX_DECISIONS = 4
 

@@ -1,0 +1,34 @@
+/** Finds the objects that belong to those which an expectation is about, such as the Pods behind a Service. */
+import type { KubeObject } from '../../../api/object.ts'
+import { matchesSelector } from '../../../api/selector.ts'
+import type { Pod, Service } from '../../../api/types.generated.ts'
+
+const MAX_OWNER_DEPTH = 5
+
+function serviceSelectsPod(service: KubeObject, pod: KubeObject): boolean {
+  const matchLabels = service.kind === 'Service' && pod.kind === 'Pod' && (service as Service).spec.selector
+  if (!matchLabels || service.metadata.namespace !== pod.metadata.namespace) return false
+  return matchesSelector({ matchLabels }, pod.metadata.labels)
+}
+
+/**
+ * Whether an object has the same top-level owner as an involved object or as a Pod behind an involved Service, or is
+ * the node of such a Pod.
+ */
+export function relatedTo(
+  involvedObjects: readonly KubeObject[],
+  objects: readonly KubeObject[],
+): (object: KubeObject) => boolean {
+  const byUid = new Map(objects.map((object) => [object.metadata.uid, object]))
+  const rootOf = (object: KubeObject, depth = 0): string => {
+    const owner = object.metadata.ownerReferences?.[0]?.uid
+    const parent = depth < MAX_OWNER_DEPTH ? byUid.get(owner ?? '') : undefined
+    return parent ? rootOf(parent, depth + 1) : (owner ?? object.metadata.uid)
+  }
+  const backends = objects.filter((pod) => involvedObjects.some((involved) => serviceSelectsPod(involved, pod)))
+  const roots = new Set([...involvedObjects, ...backends].map((object) => rootOf(object)))
+  const nodes = objects.flatMap((pod) =>
+    pod.kind === 'Pod' && roots.has(rootOf(pod)) ? (pod as Pod).spec.nodeName : [],
+  )
+  return (object) => roots.has(rootOf(object)) || (object.kind === 'Node' && nodes.includes(object.metadata.name))
+}
