@@ -159,6 +159,15 @@ test.each([
   expect(limitLines(limit)[0]).toContain(`holds up to 620 requests a second. The files have ${written}/s.`)
 })
 
+test('a step that changes nothing at any value leaves every value undecided', () => {
+  const { limit } = run({
+    vary: '{object: default/deployment/web, field: spec.minReadySeconds, from: 1, to: 2}',
+    steps: '[{run: kubectl scale deployment/web --replicas=3}]',
+    expect: always('ready'),
+  })
+  expect(limit.trials.map(({ verdict }) => verdict)).toEqual(['undecided', 'undecided'])
+})
+
 test('a field that the manifest leaves out', () => {
   const vary =
     '{object: default/deployment/web, field: spec.template.spec.terminationGracePeriodSeconds, from: 1, to: 3}'

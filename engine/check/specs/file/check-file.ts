@@ -182,6 +182,8 @@ export interface CheckFile {
   readonly values?: readonly string[]
   /** Set if the steps have been given a zone or a node, and each of the others gets its turn too. */
   readonly forEachDomain?: 'zone' | 'node' | undefined
+  /** Set for a value of `vary` at which a step changes nothing, if that step does change something at another value. */
+  readonly allowsStepWithoutChange?: boolean
   /** The expectations that have their counterexample, and which the runs no longer judge. */
   readonly alreadyBroken?: readonly Expectation[]
 }

@@ -15,7 +15,7 @@ import type { LoadedInputs } from '../inputs/inputs.ts'
 import { boundaryOf, failureToShow } from './boundary.ts'
 import { resolveTarget } from './resolve-target.ts'
 import type { CheckSetup, WrittenSetup } from './target.ts'
-import { type JudgedTrial, judgeTrial, type TrialOutcome } from './trial.ts'
+import { hasStepWithoutChange, type JudgedTrial, judgeTrial, type TrialOutcome } from './trial.ts'
 import { watchValue } from './value-watch.ts'
 import { isEveryValue, sampledValues, valueBetween } from './values.ts'
 
@@ -57,6 +57,10 @@ function bisect(
   return middle ? [...bisect(range, low, middle, trialAt), middle, ...bisect(range, middle, high, trialAt)] : []
 }
 
+/** The sampled values directly below and above a value. */
+const neighboursOf = (samples: readonly number[], value: number): readonly number[] =>
+  [samples.findLast((one) => one < value), samples.find((one) => one > value)].filter((one) => one !== undefined)
+
 /** Undefined if the Check varies nothing, or something that `variationErrors` reports. */
 export function findLimit(setup: WrittenSetup, run: RunWithValue, scheduling: LimitScheduling): Limit | undefined {
   const { vary } = setup.check
@@ -69,6 +73,10 @@ export function findLimit(setup: WrittenSetup, run: RunWithValue, scheduling: Li
     wasCutShort ||= executor.isOutOfTime?.() === true
     return wasCutShort
   }
+  // A Helm value may be a secret.
+  const isSecret = mask(String(target.written), setup.inputs) !== String(target.written)
+  const written = isSecret ? undefined : target.written
+  const samples = sampledValues(vary, written)
   const judged = new Map<number, JudgedTrial>()
   const judgeAt = (value: number, ignoresTime = false): JudgedTrial => {
     if (!judged.has(value)) {
@@ -81,17 +89,20 @@ export function findLimit(setup: WrittenSetup, run: RunWithValue, scheduling: Li
         : inOrderUntil(isOutOfTime, () => {
             isCut = true
           })
-      const result = judgeTrial(value, mask(run(varied, runsExecutor, watch.observe), varied.inputs))
+      const holdsAt = (other: number): boolean =>
+        run(target.at(other), runsExecutor, () => {}).expectations.every(({ verdict }) => verdict === 'held')
+      let outcome = run(varied, runsExecutor, watch.observe)
+      // A step that sets the rate to 100/s changes nothing if that is the present rate. If the Check holds at a neighbouring value,
+      // the step works, and this value must not split the range.
+      if (hasStepWithoutChange(outcome) && neighboursOf(samples, value).some(holdsAt))
+        outcome = run({ ...varied, check: { ...varied.check, allowsStepWithoutChange: true } }, runsExecutor, () => {})
+      const result = judgeTrial(value, mask(outcome, varied.inputs))
       judged.set(value, { ...result, trial: watch.qualify(isCut ? withBudgetAsReason(result.trial) : result.trial) })
     }
     return judged.get(value)!
   }
   const trialIfTimeLeft = (value: number): LimitTrial | undefined => (isOutOfTime() ? undefined : judgeAt(value).trial)
 
-  // A Helm value may be a secret.
-  const isSecret = mask(String(target.written), setup.inputs) !== String(target.written)
-  const written = isSecret ? undefined : target.written
-  const samples = sampledValues(vary, written)
   const batch = { id, timeShares, count: samples.length, compute: (index: number) => judgeAt(samples[index]!).trial }
   const trials: LimitTrial[] = []
   let received = 0

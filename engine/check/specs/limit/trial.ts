@@ -4,9 +4,11 @@
  */
 
 import { checkBrokenRule } from '../../findings/checks/check-broken.ts'
+import { checkInconclusiveRule } from '../../findings/checks/check-inconclusive.ts'
 import { checkNotStartedRule } from '../../findings/checks/check-not-started.ts'
 import { checkStepFailedRule } from '../../findings/checks/check-step-failed.ts'
 import { invalidCheckRule } from '../../findings/checks/invalid-check.ts'
+import { causeUnder } from '../../findings/rule.ts'
 import type { CheckResult } from '../../model/check-result.ts'
 import { type Finding, headline, isBlockingError } from '../../model/finding.ts'
 import type { LimitFailure, LimitTrial, TrialVerdict } from '../../model/limit.ts'
@@ -25,6 +27,12 @@ function startErrorOf({ runs, findings }: TrialOutcome): Finding | undefined {
   const hasStarted = runs > 0 && !findings.some(({ rule }) => rule === checkNotStartedRule.name)
   return hasStarted ? undefined : findings.find((one) => isConclusiveError(one) && one.rule !== invalidCheckRule.name)
 }
+
+export const hasStepWithoutChange = ({ findings }: TrialOutcome): boolean =>
+  findings.some((finding) => {
+    const cause = causeUnder(checkInconclusiveRule, finding)
+    return cause?.type === 'untested-steps' && cause.steps.type === 'changed-nothing'
+  })
 
 export function judgeTrial(value: number, outcome: TrialOutcome): JudgedTrial {
   const { runs, expectations, findings, counterexample, playbacks: [playback] = [] } = outcome

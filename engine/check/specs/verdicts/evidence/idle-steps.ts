@@ -72,5 +72,6 @@ function restsOnSteps(run: CheckRun, expectation: Expectation, { stepNumber }: I
 /** `run` has no generated fault. */
 export function idleStepOf(run: CheckRun, expectation: Expectation): IdleStep | undefined {
   const idle = idleStepIn(run)
+  if (idle?.type === 'changed-nothing' && run.check.allowsStepWithoutChange) return undefined
   return idle && restsOnSteps(run, expectation, idle) ? idle : undefined
 }
