@@ -1,12 +1,14 @@
 /** Reads from the record of a step what it has changed, and which nodes and Pods it has hit. For example, `kubectl drain node-1` hits node-1, which it cordons. */
 import { type KubeObject, keyOf } from '../../../../api/object.ts'
 import type { Pod } from '../../../../api/types.generated.ts'
+import type { World } from '../../../../cluster/world.ts'
 import type { LoggedChange } from '../../../../etcd/store.ts'
 import { targetTypeOf } from '../../../../search/faults/catalogue.ts'
 import { activePodsOf, remainingNodes, workerNodes } from '../../../../search/faults/targets.ts'
 import { jsonAtPath, jsonEquals } from '../../../../std/json-value.ts'
 import { contentOf, isReleaseRecord, repelsPods } from '../../run/logged-changes.ts'
 import type { PerformedStep } from '../../run/performed-steps.ts'
+import { workloadOfObject, workloadOfPod } from '../../run/pod-workload.ts'
 
 function isChange(write: LoggedChange): boolean {
   const { before, after } = write
@@ -47,3 +49,18 @@ export const changesReplicas = ({ before, after }: LoggedChange): boolean =>
 /** Whether a step rolls out, scales, creates or deletes a workload. */
 export const createsPods = ({ writes }: PerformedStep): boolean =>
   writes.some((write) => changesTemplate(write) || changesReplicas(write))
+
+/** Whether a step has hit the Pods that it selects, or has stopped Pods of a workload that it names. `final` is the end of the run. */
+export function hasDisruptedItsTarget(performed: PerformedStep, final: World): boolean {
+  const { step, before } = performed
+  if (nodesHitBy(performed).length > 0) return false
+  if (podsHitBy(performed).length > 0) return true
+  const words = 'run' in step ? step.run.split(/[^\w.-]+/) : []
+  const named = changesMadeBy(performed).flatMap(({ before: object }) =>
+    object && words.includes(object.metadata.name) ? workloadOfObject(before, object) : [],
+  )
+  const remaining = new Set(activePodsOf(final).map(({ metadata }) => metadata.uid))
+  return activePodsOf(before).some(
+    (pod) => !remaining.has(pod.metadata.uid) && named.includes(workloadOfPod(before, pod)),
+  )
+}

@@ -12,6 +12,7 @@ const ANSWERS = { always: "answers('web:80')" }
 const SAME_TAG = 'kubectl set image deploy/web main=acme/web:1'
 const REAPPLY = 'kubectl get service web -o yaml | kubectl apply -f -'
 const NEW_MODE = "kubectl patch configmap settings -p 'data: {mode: b}'"
+const ISOLATED = /^held but the steps did not replace or restart any of the Pods/
 
 function verdictText(steps: readonly (string | object)[], expectations: readonly object[], manifests = web()): string {
   const { expectations: results, text } = runTrafficCheck(
@@ -34,8 +35,11 @@ test.each([
   [['kubectl scale deploy/web --replicas=3', SAME_TAG], [NO_LOSS], /^not reached step 2/],
   [['kubectl annotate deploy/web version=2'], [NO_LOSS], /^not reached.*did not reach/],
   [[NEW_MODE], [NO_LOSS], /^not reached.*ConfigMap settings, but no Pod/],
-  [['kubectl rollout restart deploy/other'], [NO_LOSS], /^not reached.*did not reach/],
-  [[{ fault: 'PodDeletion', target: 'app=other' }], [ANSWERS], /^not reached.*did not reach/],
+  [['kubectl rollout restart deploy/other'], [NO_LOSS], ISOLATED],
+  [[{ fault: 'PodDeletion', target: 'app=other' }], [ANSWERS], ISOLATED],
+  [['kubectl rollout restart deploy/other'], [NO_LOSS, { eventually: "rolledOut('deploy/web')" }], /^not reached/],
+  [[NEW_MODE, 'kubectl rollout restart deploy/other'], [NO_LOSS], /^not reached step 1/],
+  [['kubectl annotate deploy/other version=2'], [NO_LOSS], /^not reached.*did not reach/],
   [
     ['kubectl rollout pause deploy/web', 'kubectl set image deploy/web main=acme/web:2'],
     [NO_LOSS],
@@ -54,7 +58,7 @@ test.each([
     /^not reached/,
   ],
   [['kubectl create deploy a --image=nginx --dry-run=server'], [ANSWERS], /^held$/],
-  [['kubectl scale deploy/other --replicas=0'], [NO_LOSS], /^not reached/],
+  [['kubectl scale deploy/other --replicas=0'], [NO_LOSS], ISOLATED],
   [['kubectl get pods'], [NO_LOSS], /^held$/],
   [['kubectl scale deploy/web --replicas=2', 'kubectl rollout restart deploy/web'], [NO_LOSS], /^held$/],
   [[SAME_TAG, 'kubectl rollout restart deploy/web'], [NO_LOSS], /^held$/],

@@ -4,6 +4,9 @@
  *
  * For example, the manifests have caught up with the tag in `kubectl set image deployment/web web=shop/web:1.5`. The step releases
  * nothing, so no request can be lost, whatever the Pods do when they stop.
+ *
+ * A step that disrupts another workload by name, such as `kubectl scale deployment/worker --replicas=0`, is not idle. It tests that
+ * the application does not depend on that workload.
  */
 import { isBanOnConnections } from '../../../../conditions/connections/connection-bans.ts'
 import { shortTitle } from '../../../../conditions/functions/objects.ts'
@@ -16,7 +19,7 @@ import { monitorIn } from '../../run/monitors.ts'
 import type { PerformedStep } from '../../run/performed-steps.ts'
 import { satisfiesExpectation } from '../../run/satisfaction.ts'
 import { testsApplication } from '../../run/unknown-effects.ts'
-import { changesMadeBy, changesTemplate, isSetting, podsHitBy } from './disturbed-objects.ts'
+import { changesMadeBy, changesTemplate, hasDisruptedItsTarget, isSetting, podsHitBy } from './disturbed-objects.ts'
 import { awaitsRollout, isMeantToDisturb, isRelease, measuresTraffic } from './step-intent.ts'
 import { mayHaveReached, subjectOf } from './step-reach.ts'
 
@@ -39,17 +42,31 @@ function idleStepFrom(performed: PerformedStep): IdleStep {
   return { ...position, type: 'missed-pods' }
 }
 
-/** A harmless step is no gap beside others that were a test. A release that releases nothing is, unless they have replaced Pods. */
-const idleStepIn = memoize((run: CheckRun): IdleStep | undefined => {
+/** The steps that were meant to disturb the application, if no step has reached it. */
+const stepsThatMissedIn = memoize((run: CheckRun): readonly PerformedStep[] => {
   const { check, performed } = run
   const meant = performed.filter((one) => isMeantToDisturb(run, one))
-  if (meant.length === 0) return undefined
-  const emptyRelease = meant.find(isEmptyRelease)
-  if (emptyRelease && !performed.some(replacesPods)) return idleStepFrom(emptyRelease)
   // Generated faults, also those in a plan of the library, are meant to hit anything.
-  if (check.faults || check.steps.some((step) => 'pick' in step)) return undefined
+  if (meant.length === 0 || check.faults || check.steps.some((step) => 'pick' in step)) return []
   const subject = subjectOf(run)
-  return performed.some((one) => mayHaveReached(subject, one)) ? undefined : idleStepFrom(meant[0]!)
+  return performed.some((one) => mayHaveReached(subject, one)) ? [] : meant
+})
+
+/** Whether the steps have disrupted only other workloads, on purpose. A Check that waits for a rollout meant to start one. */
+export function testsIsolation(run: CheckRun): boolean {
+  const missed = stepsThatMissedIn(run)
+  if (missed.length === 0 || run.check.expect.some(awaitsRollout)) return false
+  return missed.every((one) => hasDisruptedItsTarget(one, run.world))
+}
+
+/** A harmless step is no gap beside others that were a test. A release that releases nothing is, unless they have replaced Pods. */
+const idleStepIn = memoize((run: CheckRun): IdleStep | undefined => {
+  const { performed } = run
+  const emptyRelease = performed.find((one) => isEmptyRelease(one) && isMeantToDisturb(run, one))
+  if (emptyRelease && !performed.some(replacesPods)) return idleStepFrom(emptyRelease)
+  const missed = stepsThatMissedIn(run)
+  if (missed.length === 0 || testsIsolation(run)) return undefined
+  return idleStepFrom(missed.find((one) => !hasDisruptedItsTarget(one, run.world)) ?? missed[0]!)
 })
 
 /** A rule about the manifests, a ban, and a condition that had to become true first have their evidence without the steps. */

@@ -3,7 +3,7 @@
  * command that the cluster refuses, or an `apply` that tests whether a second one leaves everything alone.
  */
 import { visibleObjects } from '../../../../conditions/functions/objects.ts'
-import { type CheckFile, conditionsOf, type Expectation, trafficQueriesOf } from '../../file/check-file.ts'
+import { type CheckFile, conditionsOf, type Expectation, type Step, trafficQueriesOf } from '../../file/check-file.ts'
 import type { CheckRun } from '../../run/check-run.ts'
 import type { PerformedStep } from '../../run/performed-steps.ts'
 import { changesMadeBy } from './disturbed-objects.ts'
@@ -24,6 +24,14 @@ const ENTERS_CONTAINER = callOf(KUBECTL, 'exec|cp|debug|attach')
 const ACTS_ON_NODE_OR_SERVER = /\bssh\b|\bcurl\b.*\s(?:-X|-d|--data|--request)/
 
 export const isRelease = (script: string): boolean => REPLACES_PODS.test(script) || CHANGES_RELEASE.test(script)
+
+const DRAINS_NODE = callOf(KUBECTL, 'drain')
+
+/** Whether the step is a release, or takes a node away. Other steps may well be about Services or policies. */
+export function isMeantToReplacePods(step: Step): boolean {
+  if ('run' in step) return !step.refusal && (isRelease(step.run) || DRAINS_NODE.test(step.run))
+  return 'fault' in step && ['NodeDrain', 'NodeCrash'].includes(step.fault)
+}
 
 /** Whether the script may have an effect that leaves no write in the API, as `kubectl exec web -- kill 1` has. */
 export const actsOutsideApi = (script: string): boolean =>

@@ -21,8 +21,8 @@ import type { PerformedStep } from '../../run/performed-steps.ts'
 import { workloadOfObject, workloadOfPod } from '../../run/pod-workload.ts'
 import { satisfiesExpectation } from '../../run/satisfaction.ts'
 import { changesMadeBy, changesTemplate } from './disturbed-objects.ts'
-import { idleStepOf } from './idle-steps.ts'
-import { measuresTraffic } from './step-intent.ts'
+import { idleStepOf, testsIsolation } from './idle-steps.ts'
+import { isMeantToReplacePods, measuresTraffic } from './step-intent.ts'
 
 /** An `eventually` that waits for the last fault of a Check without faults is met before any step. */
 export const awaitsMissingFault = (
@@ -62,9 +62,6 @@ function hasOldPods(workload: KubeObject): boolean {
   return updatedNumberScheduled < currentNumberScheduled || updatedReplicas < replicas
 }
 
-/** The steps that are meant to reach Pods. Others may well be about Services or policies. */
-const DISRUPTS_PODS = /\b(drain|upgrade|restart|set (image|env))\b/
-
 /** The workloads whose status or Pods the expectation reads, in their last state. */
 function workloadsReadBy(run: CheckRun, expectation: Expectation): readonly KubeObject[] {
   const { initial, world } = run
@@ -90,12 +87,7 @@ function scopeOfPods(run: CheckRun, expectation: Expectation): StepScope | undef
     'condition' in expectation && expectation.is !== 'steady' && satisfiesExpectation(expectation, initial)
   if (unready && claimsHealth) return { type: 'unready-workload', workload: shortTitle(unready) }
   const expectsDisruption =
-    /rolledOut|lostData/.test(expectation.text) ||
-    check.steps.some((step) =>
-      'run' in step
-        ? DISRUPTS_PODS.test(step.run) && !step.refusal
-        : 'fault' in step && ['NodeDrain', 'NodeCrash'].includes(step.fault),
-    )
+    /rolledOut|lostData/.test(expectation.text) || check.steps.some(isMeantToReplacePods) || testsIsolation(run)
   const isOnlyTest = !check.faults && !check.values
   if (!expectsDisruption || !isOnlyTest) return undefined
   // Requests also depend on the workloads that their servers call.
