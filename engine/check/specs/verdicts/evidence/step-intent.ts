@@ -5,6 +5,7 @@
 import { visibleObjects } from '../../../../conditions/functions/objects.ts'
 import { type CheckFile, conditionsOf, type Expectation, type Step, trafficQueriesOf } from '../../file/check-file.ts'
 import type { CheckRun } from '../../run/check-run.ts'
+import { reportsRefusal } from '../../run/command-output.ts'
 import type { PerformedStep } from '../../run/performed-steps.ts'
 import { changesMadeBy } from './disturbed-objects.ts'
 
@@ -70,8 +71,6 @@ function testsIdempotence({ check, initial }: CheckRun, script: string): boolean
   return isRepeated || repeatsInstallation(check, script)
 }
 
-const REFUSAL = /forbidden|denied|is invalid|cannot evict/i
-
 /** A dry run tests admission, or prints a manifest for the next command. A Check with traffic watches what its steps really do. */
 const withoutDryRuns = ({ traffic }: CheckFile, script: string): string =>
   script
@@ -84,7 +83,7 @@ export function isMeantToDisturb(run: CheckRun, performed: PerformedStep): boole
   // With `mayFail`, the author allows the step to do nothing, but a test of requests or of a rollout needs it to do something.
   if (step.mayFail && !run.check.expect.some((one) => measuresTraffic(one) || awaitsRollout(one))) return false
   if (!('run' in step)) return 'fault' in step || 'traffic' in step
-  if (step.refusal || output.some((line) => REFUSAL.test(line))) return false
+  if (step.refusal || reportsRefusal(output)) return false
   const script = withoutDryRuns(run.check, step.run)
   if (REPLACES_PODS.test(script)) return true
   if (APPLIES_FILES.test(script) || CHANGES_RELEASE.test(script))
