@@ -4,6 +4,7 @@ import type { Fact } from '../../../cluster/fact.ts'
 import { isAtPrompt } from '../../../cluster/terminal/terminal.ts'
 import { terminalOf } from '../../../cluster/world.ts'
 import { advance, perform } from '../../../search/runner.ts'
+import type { Notice } from '../../../std/notice.ts'
 import type { CommandStep } from '../file/check-file.ts'
 import type { CheckRun } from './check-run.ts'
 import {
@@ -36,14 +37,28 @@ export function performAction(run: CheckRun, fact: Fact): void {
   perform(run, fact)
 }
 
-/** A command may fail only because an earlier step, or a container that it waits for, needed something that is not modelled. */
+/**
+ * A command may fail only because an earlier step, or a container that it waits for, needed something that is not modelled.
+ * An earlier step that tolerates its own failure is no excuse, because the later ones must work without it.
+ */
 export function addProblem(run: CheckRun, problem: StepProblem): void {
   const { kind, path, cause } = problem
   const hasFailed = kind === 'failed' && cause.type === 'command-failed'
   const gap = hasFailed && programGapBehindScript(run, cause.script)
-  const followsGap = hasFailed && run.problems.some((earlier) => earlier.cause.type === 'command-not-modelled')
+  const followsGap = hasFailed && run.problems.some((earlier) => earlier.kind === 'unmodelled')
   if (gap) run.problems.push({ kind: 'unmodelled', path, cause: { ...cause, type: 'command-not-modelled', gap } })
   else run.problems.push(followsGap ? { ...problem, kind: 'unmodelled' } : problem)
+}
+
+/** The notices that a background job of the step may have raised: those since it began, except during later steps that were skipped. */
+export function noticesOfJob({ performed, problems, world }: CheckRun, { path }: CommandStep): readonly Notice[] {
+  const commands = performed.filter(({ step }) => 'run' in step)
+  const first = commands.findIndex(({ step }) => step.path === path)
+  return commands.flatMap(({ step, before }, index) => {
+    const isSkipped = problems.some((problem) => problem.kind === 'skipped' && problem.path === step.path)
+    if (index < first || (index > first && isSkipped)) return []
+    return noticesSince(commands[index + 1]?.before ?? world, outputEnd(before))
+  })
 }
 
 function finishCommand(run: CheckRun, step: CommandStep, outputStart: number): void {

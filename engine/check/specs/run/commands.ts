@@ -81,17 +81,17 @@ const failedCommand = (step: CommandStep, exitCode: number, output: readonly str
   cause: { type: 'command-failed', exitCode, ...transcriptOfStep(step, output) },
 })
 
-/** The first step with a background job that failed. `output` and `notices` are those of the whole run. */
+/** The first step with a background job that failed. `output` is that of the whole run. */
 export function failedJob(
   steps: readonly Step[],
   output: readonly string[],
-  notices: readonly Notice[] = [],
+  noticesOf: (step: CommandStep) => readonly Notice[] = () => [],
 ): StepProblem | undefined {
   const job = firstFailedJob(output)
   if (!job) return undefined
   const step = steps.find((candidate) => job.label.endsWith(stepId(candidate)))
   return step && 'run' in step
-    ? finishedCommandProblem(step, job.exitCode, job.outputBefore, false, notices)
+    ? finishedCommandProblem(step, job.exitCode, job.outputBefore, false, noticesOf(step))
     : undefined
 }
 

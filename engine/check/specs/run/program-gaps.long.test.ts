@@ -33,6 +33,9 @@ test.each([
   [[job('false')], SUCCEEDS, 'check-broken'],
   [[job('false'), WAIT], HOLDS, 'check-step-failed'],
   [[job('pg_dump'), 'kubectl get deploy/missing'], HOLDS, 'check-step-failed'],
+  [['kubectl exec deploy/db -- pg_dump || true', 'kubectl rollout restart deploy/bd'], HOLDS, 'check-step-failed'],
+  [['kubectl exec deploy/db -- pg_dump || true', 'false &'], HOLDS, 'check-step-failed'],
+  [['false &', 'sleep 1', 'kubectl exec deploy/db -- pg_dump || true'], HOLDS, 'check-step-failed'],
   [['kubctl get pods'], HOLDS, 'check-step-failed'],
   [[job('pg_dump'), 'kubectl delete pod -l app=db'], alwaysYaml("answers('db:5432')"), 'check-broken'],
 ])('after %j, %s is %s', (commands, expectations, outcome) => {

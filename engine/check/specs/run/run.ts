@@ -29,8 +29,8 @@ import { guessedOverloadIn } from '../traffic/guessed-overload.ts'
 import { awaitCurrentJobs, awaitJobs, awaitsFirstJob } from './await-jobs.ts'
 import type { CheckRun, GeneratedStep, InitialState, RunListener, Scheduled } from './check-run.ts'
 import type { Checkpoints } from './checkpoints.ts'
-import { addProblem, awaitCommands, performAction, performOrQueue, runCommands } from './command-queue.ts'
-import { failedJob, noticesSince, outputEnd, outputSince } from './commands.ts'
+import { addProblem, awaitCommands, noticesOfJob, performAction, performOrQueue, runCommands } from './command-queue.ts'
+import { failedJob, outputEnd, outputSince } from './commands.ts'
 import { followReactions, restartReaction } from './disturbances.ts'
 import { type ExpectationMonitor, monitorOf } from './expectations.ts'
 import { advanceSkippingIdleLoops } from './idle-loops.ts'
@@ -389,8 +389,7 @@ export function runOnce(
   if (!run.isStopped) reportMissingClients(run.monitors, run.world)
   if (!run.isStopped) reportUnknownEffects(run.monitors, run.unknownEffects)
   if (!run.isStopped) reportSharedClaims(run)
-  const outputStart = outputEnd(initial.world)
-  const job = failedJob(check.steps, outputSince(run.world, outputStart), noticesSince(run.world, outputStart))
+  const job = failedJob(check.steps, outputSince(run.world, outputEnd(initial.world)), (step) => noticesOfJob(run, step))
   if (job) addProblem(run, job)
   return run
 }
