@@ -1,6 +1,7 @@
 /** Finds the Pods that an expectation is about. */
 import type { KubeObject } from '../../../api/object.ts'
-import type { ConfigMap, Pod, Secret, Service } from '../../../api/types.generated.ts'
+import { allContainers } from '../../../api/pod-template.ts'
+import type { ConfigMap, Container, Pod, Secret, Service } from '../../../api/types.generated.ts'
 import { imageSettingsOf } from '../../../cluster/configure-images.ts'
 import { allPods, type World } from '../../../cluster/world.ts'
 import { type Snapshot, visibleObjects } from '../../../conditions/functions/objects.ts'
@@ -8,6 +9,7 @@ import { objectsSeenBy } from '../../../conditions/seen-objects.ts'
 import { selectedPods } from '../../../diagnosis/lookup/selected-pods.ts'
 import { activePodsOf } from '../../../search/faults/targets.ts'
 import { textOfBase64 } from '../../../std/base64.ts'
+import { isList, isObject } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
 import { serverLoads } from '../../../traffic/statistics.ts'
 import { conditionsOf, type Expectation, trafficQueriesOf } from '../file/check-file.ts'
@@ -33,18 +35,35 @@ export function podsOfWorkloadsIn(expectation: Expectation, state: Snapshot, fin
   return activePodsOf(world).filter((pod) => workloads.has(workloadOfPod(world, pod)))
 }
 
+/** The strings in a value, at any depth, without the keys of its objects. */
+function stringsIn(value: unknown): readonly string[] {
+  if (typeof value === 'string') return [value]
+  return isObject(value) || isList(value) ? Object.values(value).flatMap(stringsIn) : []
+}
+
+/** The fields of a container that may hold an address. Its image and its own name do not. */
+function addressFieldsOf(container: Container): unknown {
+  const { command, args, env = [], lifecycle, readinessProbe, livenessProbe, startupProbe } = container
+  return [command, args, env.map(({ value }) => value), lifecycle, readinessProbe, livenessProbe, startupProbe]
+}
+
 /** The text in which the Pods may name a Service that they call. */
 function settingsOf(state: Snapshot, pods: readonly Pod[]): string {
-  const specs = JSON.stringify(pods.map(({ spec }) => [spec.containers, spec.initContainers, spec.volumes]))
-  const isUsed = ({ metadata }: KubeObject): boolean => specs.includes(JSON.stringify(metadata.name))
+  const containers = pods.flatMap(allContainers)
+  const references = stringsIn([
+    containers.map(({ env = [], envFrom }) => [env.map(({ valueFrom }) => valueFrom), envFrom]),
+    pods.map(({ spec }) => spec.volumes),
+  ])
+  const isUsed = ({ metadata }: KubeObject): boolean => references.includes(metadata.name)
   const configMaps = (visibleObjects(state, 'configmaps') as readonly ConfigMap[]).filter(isUsed)
   const secrets = (visibleObjects(state, 'secrets') as readonly Secret[]).filter(isUsed)
-  return JSON.stringify([
-    specs,
+  return stringsIn([
+    containers.map(addressFieldsOf),
+    pods.map(({ spec }) => spec.volumes?.map(({ nfs }) => nfs?.server)),
     configMaps.map(({ data }) => data),
     secrets.flatMap(({ data = {} }) => Object.values(data).map(textOfBase64)),
     imageSettingsOf(state.world)?.rules.map(({ match: _match, ...facts }) => facts),
-  ])
+  ]).join('\n')
 }
 
 /** The Pods behind the Services that these Pods name, in their own settings or in an image rule. */

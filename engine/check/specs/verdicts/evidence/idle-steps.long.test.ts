@@ -90,6 +90,11 @@ test('a fault on a workload that the Pods name has tested them', () => {
   expect(verdictText([{ fault: 'PodDeletion', target: 'app=other' }], [ANSWERS], manifests)).toBe('held')
 })
 
+test.each(['acme', 'image'])('a Service named %s is not called by every Pod whose spec has that word', (name) => {
+  const manifests = web() + serverYaml(name, { replicas: 1 })
+  expect(verdictText([{ fault: 'PodDeletion', target: `app=${name}` }], [ANSWERS], manifests)).toMatch(ISOLATED)
+})
+
 test('a drain tests nothing if the Pods cannot be on its node', () => {
   const manifests = web(undefined, 'nodeSelector: {kubernetes.io/hostname: node-2}')
   expect(verdictText(['kubectl drain node-3 --ignore-daemonsets'], [ANSWERS], manifests)).toMatch(/^not reached/)
