@@ -389,7 +389,9 @@ export function runOnce(
   if (!run.isStopped) reportMissingClients(run.monitors, run.world)
   if (!run.isStopped) reportUnknownEffects(run.monitors, run.unknownEffects)
   if (!run.isStopped) reportSharedClaims(run)
-  const job = failedJob(check.steps, outputSince(run.world, outputEnd(initial.world)), (step) => noticesOfJob(run, step))
+  const job = failedJob(check.steps, outputSince(run.world, outputEnd(initial.world)), (step) =>
+    noticesOfJob(run, step),
+  )
   if (job) addProblem(run, job)
   return run
 }
