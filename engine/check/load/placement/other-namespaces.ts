@@ -29,13 +29,16 @@ const MAX_NAMESPACES = 4
 
 export const guessedNamespaceOf = ({ installNamespace }: Installed): string => installNamespace ?? 'default'
 
-/** `metadata.namespace`, the namespace of a subject or a backend, and the label by which a NetworkPolicy selects one. */
-const NAMESPACE_KEY = /^(?:namespace|kubernetes\.io\/metadata\.name)$/
+/** The label by which a NetworkPolicy selects a namespace. */
+const NAME_LABEL = 'kubernetes.io/metadata.name'
 
 /** `db.shop`, also within `postgres://db-0.db.shop.svc:5432`. */
 const ADDRESS = /(?<![\w-])([a-z][a-z\d-]{0,62})(?=\.([a-z\d-]{1,63})(?:\.svc\b|(?![\w.-])))/g
 
-/** Each mention of a namespace in the objects. An address counts only if it begins with the name of one of their Services. */
+/**
+ * Each mention of a namespace in the objects: `metadata.namespace`, the namespace of a subject or a backend, or an address that begins with
+ * the name of one of their Services.
+ */
 function mentionedNamespaces(manifests: readonly Manifest[]): readonly string[] {
   const services = new Set(manifests.filter((one) => kindOf(one) === 'Service').map(nameOf))
   const inAddresses = (text: string): readonly string[] =>
@@ -44,10 +47,22 @@ function mentionedNamespaces(manifests: readonly Manifest[]): readonly string[] 
     if (kindOf(manifest) === 'Namespace') return nameOf(manifest) ?? []
     if (kindOf(manifest) === 'CustomResourceDefinition') return []
     return scalarFieldsIn(manifest.object).flatMap(({ path, text }) =>
-      NAMESPACE_KEY.test(path.at(-1) ?? '') ? text : inAddresses(text),
+      path.at(-1) === 'namespace' ? text : inAddresses(text),
     )
   })
 }
+
+/**
+ * The namespaces that selectors name. A selector usually names a peer, such as `monitoring`, and a move into a namespace that a NetworkPolicy
+ * admits would cure every connection that it blocks. So a selector only adds weight to a namespace that something else names, and never to
+ * kube-system, which nearly every policy admits for DNS.
+ */
+const selectedNamespaces = (manifests: readonly Manifest[], named: readonly string[]): readonly string[] =>
+  manifests
+    .filter((manifest) => !['Namespace', 'CustomResourceDefinition'].includes(kindOf(manifest) ?? ''))
+    .flatMap(({ object }) => scalarFieldsIn(object))
+    .flatMap(({ path, text }) => (path.at(-1) === NAME_LABEL ? text : []))
+    .filter((name) => name !== 'kube-system' && named.includes(name))
 
 /** The namespaces in which the cluster or another application has an object that the manifests refer to. */
 function namespacesOfTargets(manifests: readonly Manifest[], context: NamespaceContext): readonly string[] {
@@ -67,7 +82,8 @@ export function otherNamespacesOf(installed: Installed, context: NamespaceContex
   const { manifests } = installed
   const guessed = guessedNamespaceOf(installed)
   if (!manifests.some((manifest) => namespaceOrEmptyOf(manifest) === guessed)) return []
-  const mentions = [...mentionedNamespaces(manifests), ...namespacesOfTargets(manifests, context)]
+  const named = [...mentionedNamespaces(manifests), ...namespacesOfTargets(manifests, context)]
+  const mentions = [...named, ...selectedNamespaces(manifests, named)]
   const ranked = [...groupBy(mentions, (name) => name)]
     .filter(([name]) => name !== guessed && dnsLabel(name).length === 0)
     .toSorted(([, one], [, other]) => other.length - one.length)
