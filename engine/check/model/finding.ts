@@ -108,6 +108,8 @@ export function headline({ object, message, isLint, rule }: Finding): string {
 /** Whether it is an error that stops its object. An object with the error of a lint is still applied, and its Pods run. */
 export const isBlockingError = ({ severity, isLint }: Finding): boolean => severity === 'error' && !isLint
 
+export const isError = ({ severity }: Finding): boolean => severity === 'error'
+
 export const placeText = ({ file, line, column }: Place): string => `${file}:${line}:${column}`
 
 /** The lines of `because` that precede the fix. */

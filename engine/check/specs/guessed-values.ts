@@ -4,14 +4,15 @@
  * If the Check fails, it is tried with the other plausible values (`rules/guesses/other-values.ts`). A failure that does not occur with
  * one of them becomes a warning, and the Check is inconclusive until the user states the fact.
  */
+import { lazy } from '../../std/cache.ts'
 import { checkInconclusiveRule, inconclusiveReason } from '../findings/checks/check-inconclusive.ts'
 import { checkNotStartedRule } from '../findings/checks/check-not-started.ts'
 import { createFinding } from '../findings/rule.ts'
 import { applicationAt, isImplausibleMove, withDefaultNamespace } from '../load/placement/other-placement.ts'
 import type { CheckResult } from '../model/check-result.ts'
-import type { Finding } from '../model/finding.ts'
+import { type Finding, isError, placeText } from '../model/finding.ts'
 import { type CheckWithValues, doubtsByOtherValues, withDoubtsOfValues } from '../rules/guesses/other-values.ts'
-import { environmentWith, type Installed, variablesOf } from '../rules/guesses/variables.ts'
+import { environmentWith, type Installed, type OtherValues, variablesOf } from '../rules/guesses/variables.ts'
 import { type CheckOptions, DEFAULT_ENVIRONMENT } from './check-options.ts'
 import type { LoadedInputs } from './inputs/inputs.ts'
 import { locatorFor, runCheck } from './run-check.ts'
@@ -34,30 +35,49 @@ const hasStarted = ({ findings }: CheckResult): boolean =>
   findings.every(({ rule }) => rule !== checkNotStartedRule.name)
 
 /**
+ * Runs the Check with other values. No time budget ends this search, so it has the Check's own `runs` in place of those of `--runs` or
+ * `--time`. It also ends after the required faults, and tries only the plain stand-ins.
+ */
+function repeatWith(values: OtherValues, options: CheckOptions, stopAfter?: number): CheckResult {
+  const { runs: _, environment = DEFAULT_ENVIRONMENT, ...rest } = options
+  return runCheck({
+    ...rest,
+    inputsOf: (check) => inputsIn(options.inputsOf(check), values.namespace),
+    environment: environmentWith(environment, values),
+    installNamespace: values.namespace ?? options.installNamespace,
+    scheduling: { stopAfter, endsAfterRequiredFaults: true },
+    keepsPlainStandIns: true,
+    skipsFixTrials: true,
+    recordsPlaybacks: false,
+  })
+}
+
+const errorPlacesOf = ({ findings }: CheckResult): readonly string[] =>
+  findings.filter(isError).map(({ place }) => placeText(place))
+
+/**
  * The steps and conditions of a Check may name its objects without a namespace, and then miss them in another one. So a Check that has
- * not started is compared only by its installation. One that has started must hold with the other values.
+ * not started is compared only by its installation. One that has started must hold with the other values. That proves something only if
+ * the same short search finds the failure with kubefold's own values.
  */
 function checkerWithValues(result: CheckResult, options: CheckOptions, inputs: LoadedInputs): CheckWithValues {
-  const { environment = DEFAULT_ENVIRONMENT, scheduling } = options
   const isAboutCheck = ({ object }: Finding): boolean => object === locatorFor(options.manifest)().object
+  const failsInShortSearch = lazy(() => {
+    const found = errorPlacesOf(repeatWith({}, options))
+    return errorPlacesOf(result).every((place) => found.includes(place))
+  })
   return (values) => {
-    const { namespace } = values
-    if (isImplausibleMove(inputs, inputsIn(inputs, namespace), values)) return undefined
-    const other = runCheck({
-      ...options,
-      inputsOf: (check) => inputsIn(options.inputsOf(check), namespace),
-      environment: environmentWith(environment, values),
-      installNamespace: namespace ?? options.installNamespace,
-      scheduling: hasStarted(result) ? { ...scheduling } : { stopAfter: 1 },
-      skipsFixTrials: true,
-      recordsPlaybacks: false,
-    })
-    if (hasStarted(result)) return other.expectations.every(({ verdict }) => verdict === 'held') ? other : undefined
+    if (isImplausibleMove(inputs, inputsIn(inputs, values.namespace), values)) return undefined
+    if (hasStarted(result)) {
+      const other = repeatWith(values, options)
+      return other.expectations.every(({ verdict }) => verdict === 'held') && failsInShortSearch() ? other : undefined
+    }
+    const other = repeatWith(values, options, 1)
     return hasStarted(other) ? { ...other, findings: other.findings.filter((one) => !isAboutCheck(one)) } : other
   }
 }
 
-/** @param options Those of the Check, without an executor, because other threads and shards know nothing of these runs. */
+/** All of its runs are made on this thread, because other threads and shards know nothing of them. */
 export function withoutFailureByGuess(result: CheckResult, options: CheckOptions, inputs: LoadedInputs): CheckResult {
   const { manifest, installNamespace, environment = DEFAULT_ENVIRONMENT } = options
   const installed: Installed = {

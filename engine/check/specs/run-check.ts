@@ -16,7 +16,7 @@ import { standInFieldsOf } from '../model/assumption.ts'
 import type { CheckOutcome, CheckResult } from '../model/check-result.ts'
 import type { LintSelection } from '../model/config.ts'
 import type { Environment } from '../model/environment.ts'
-import type { Finding } from '../model/finding.ts'
+import { type Finding, isError } from '../model/finding.ts'
 import type { Manifest } from '../model/manifest.ts'
 import { writtenMetadata } from '../model/metadata.ts'
 import type { RecordedRun } from '../model/recorded-run.ts'
@@ -56,8 +56,6 @@ import { unusableInputFindings } from './unusable-inputs.ts'
 import { requireUsedRules } from './used-rules.ts'
 import { checkCoverageOf } from './verdicts/fault-coverage.ts'
 import { judgeSearch, type VerdictContext, type Verdicts, verdictOf } from './verdicts/verdicts.ts'
-
-const isError = ({ severity }: Finding): boolean => severity === 'error'
 
 export const preventsRun = (finding: Finding): boolean => isError(finding) || finding.isInconclusive === true
 

@@ -251,9 +251,7 @@ function runFoundCheck(
       onProgress?.(`${subject}: ${progress}…`)
     },
   })
-  const { stopAfter, isExhaustive } = scheduling
-  const alone = { ...options, scheduling: { stopAfter, isExhaustive } }
-  return { result: inputs ? withoutFailureByGuess(result, alone, inputs) : result, inputs }
+  return { result: inputs ? withoutFailureByGuess(result, options, inputs) : result, inputs }
 }
 
 /** The files that are not below any of `paths` once symbolic links are resolved. */

@@ -155,6 +155,12 @@ describe('the namespace of objects that name none', () => {
       expect(await ofCheck(MIXED, { always: 'ready' }, '--namespace', 'default')).toEqual(FAILS)
     })
 
+    test('that has a time budget is repeated with only the required faults', async () => {
+      const spec = { faults: { kinds: ['PodDeletion'] }, expect: [IS_IN_SHOP] }
+      const objects = [deployment(), object('ConfigMap', 'settings', 'shop'), { ...check(), spec }]
+      expect(await outcome({ 'web.yaml': yaml(...objects) }, 'web.yaml', '--time', '1s')).toEqual(UNDECIDED)
+    })
+
     test('that is broken', async () => {
       const objects = [deployment(), object('ConfigMap', 'settings', 'shop')]
       expect(await ofCheck(objects, IS_IN_SHOP)).toEqual(UNDECIDED)

@@ -12,7 +12,7 @@ import { isDanglingReference } from '../../findings/cluster/lack.ts'
 import { objectNotInInput } from '../../findings/cluster/missing-object.ts'
 import type { Assumption } from '../../model/assumption.ts'
 import type { Doubt } from '../../model/doubt.ts'
-import { type Finding, placeText } from '../../model/finding.ts'
+import { type Finding, isError, placeText } from '../../model/finding.ts'
 import { withDoubts } from '../../model/grade.ts'
 import type { OtherValue, OtherValues, Variable } from './variables.ts'
 
@@ -23,8 +23,6 @@ interface Outcome {
 
 /** Returns undefined if the values are not plausible after all. */
 export type CheckWithValues = (values: OtherValues) => Outcome | undefined
-
-const isError = ({ severity }: Finding): boolean => severity === 'error'
 
 const isNamespaceTitle = (title: string): boolean => title.startsWith('Namespace ')
 
@@ -95,7 +93,10 @@ export function doubtsByOtherValues(
   return new Map(best.cured.map((error) => [error, doubtsOf(error)]))
 }
 
-/** A wait that ends with the other values is no longer undecided. */
+/**
+ * Adds the doubts to an error, which makes it a warning. The error may be inconclusive, such as that of a Pod which was still waiting when the
+ * simulation ended. It loses that mark, because the Pod starts with the other values, and so the cause of the wait is known.
+ */
 export function withDoubtsOfValues(finding: Finding, doubts: readonly Doubt[] | undefined): Finding {
   if (!doubts) return finding
   const { isInconclusive: _, ...decided } = finding
