@@ -4,6 +4,7 @@
  * time for a manifest, as by an operator.
  */
 
+import { compareQuantities, parseQuantity, quantityOf, quantityText } from '../../../std/quantity.ts'
 import type { LimitRange, StatefulSet } from '../../../api/types.generated.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
@@ -55,13 +56,21 @@ import { hasVolumesOfClass, standInClass } from './storage.ts'
 export const isAlwaysPresent = ({ kind, name }: { readonly kind: string; readonly name: string }): boolean =>
   getOwn<readonly string[]>(ALWAYS_PRESENT, kind)?.includes(name) === true
 
-/** The smallest size that the LimitRanges of the namespace are known to allow. */
+const PLACEHOLDER_CLAIM_SIZE = quantityOf('1Gi')
+
+/** The size nearest to the usual one that all LimitRanges of the namespace allow. A larger claim would use up a ResourceQuota. */
 function claimSizeIn({ knownObjects }: ClusterSetup, namespace: string): string {
-  const limit = knownObjects
+  const limits = knownObjects
     .allInNamespace<LimitRange>('LimitRange', namespace)
     .flatMap(({ object }) => object.spec?.limits ?? [])
-    .find(({ type }) => type === 'PersistentVolumeClaim')
-  return String(limit?.min?.storage ?? limit?.max?.storage ?? '1Gi')
+    .filter(({ type }) => type === 'PersistentVolumeClaim')
+  let size = PLACEHOLDER_CLAIM_SIZE
+  for (const { min, max } of limits) {
+    const [least, most] = [min, max].map((bound) => parseQuantity(String(bound?.storage ?? '')))
+    if (least && compareQuantities(size, least) < 0) size = least
+    if (most && compareQuantities(size, most) > 0) size = most
+  }
+  return quantityText(size)
 }
 
 /** A placeholder suits its user. For example, admission refuses a Pod whose `priority` is not the value of its PriorityClass. */

@@ -243,6 +243,17 @@ test.each([
       }),
     ],
   ],
+  [
+    'a claim under a quota',
+    [
+      withClaim(),
+      object('LimitRange', 'large', undefined, {
+        spec: { limits: [{ type: 'PersistentVolumeClaim', max: { storage: '100Gi' } }] },
+      }),
+      object('ResourceQuota', 'storage', undefined, { spec: { hard: { 'requests.storage': '100Gi' } } }),
+      object('PersistentVolumeClaim', 'own', undefined, { spec: CLAIM_SPEC }),
+    ],
+  ],
 ])('the placeholder for %s suits the manifests', async (_title, objects) => {
   expect(await ofObjects(objects)).toEqual(PASSES)
 })
