@@ -152,7 +152,7 @@ testRule('missing-object', [
   ],
   [
     'a ConfigMap in another namespace',
-    manifests(pod(READS_SETTINGS), inNamespace('kube-public', configMap())),
+    withFlags(manifests(pod(READS_SETTINGS), inNamespace('kube-public', configMap())), '--namespace', 'default'),
     'error not-in-input at name',
   ],
   [
@@ -263,7 +263,7 @@ testRule('no-endpoints', [
   ],
   [
     'Pods in another namespace',
-    manifests(inNamespace('kube-public', pod()), service()),
+    withFlags(manifests(inNamespace('kube-public', pod()), service()), '--namespace', 'default'),
     'error selector-matches-no-pod at selector',
   ],
   ['Pods that an operator of the input may create', manifests(OPERATOR, selectingApp('billing'))],
