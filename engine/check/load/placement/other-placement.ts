@@ -1,4 +1,5 @@
 /** Gives an application as it would be loaded with `--namespace shop` or `--release prod`, in place of what kubefold has guessed. */
+import type { DeliveryTool } from '../../model/delivery.ts'
 import type { Application, Placement } from '../../model/application.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { writtenNamespace } from '../files/links.ts'
@@ -17,6 +18,19 @@ export function withDefaultNamespace(
   return manifests.map((manifest) => withObject(manifest, inNamespace(manifest.object)))
 }
 
+/** A kustomization with charts is built again for each upgrade, and those objects go into the namespace too. */
+function deliveryIn(delivery: DeliveryTool, namespace: string | undefined): DeliveryTool {
+  const { render } = delivery
+  if (!render) return delivery
+  return {
+    ...delivery,
+    render(...args) {
+      const loaded = render(...args)
+      return { ...loaded, manifests: withDefaultNamespace(loaded.manifests, namespace) }
+    },
+  }
+}
+
 /** A namespace or a release name that is stated stays as it is. The result has nothing left to vary. */
 export function applicationAt(application: Application, placement: Placement): Application {
   const { isNamespaceGuessed, renderAt, copiedFromOthers = [], createdByPipeline, ...rest } = application
@@ -30,7 +44,7 @@ export function applicationAt(application: Application, placement: Placement): A
     ...rest,
     manifests: withDefaultNamespace(manifests, namespace),
     installNamespace: namespace ?? application.installNamespace,
-    delivery: rendered?.delivery,
+    delivery: rendered ? rendered.delivery : application.delivery && deliveryIn(application.delivery, namespace),
     release: rendered?.release,
     createdByPipeline: createdByPipeline?.map((one) =>
       namespace && one.namespace === guessed ? { ...one, namespace } : one,
