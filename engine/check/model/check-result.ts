@@ -148,7 +148,7 @@ export interface CheckResult {
   readonly outsideFiles?: readonly string[]
   /** Set if faults were generated and an expectation held. */
   readonly faultBounds?: FaultBounds
-  /** A sentence on the other programs than the plain stand-ins with which the expectations that held were tried. */
+  /** Says with which other programs than the plain stand-ins the expectations that held were tried, and which facts came from Dockerfiles. */
   readonly triedPrograms?: string
   /** Set if a run was made. */
   readonly faultCoverage?: CheckCoverage

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../parts/index.ts'
-import { rulesWithBuiltPrograms } from './built-program-rules.ts'
+import { programsStatedByDockerfiles, rulesWithBuiltPrograms, withDockerfileFacts } from './built-program-rules.ts'
 
 const WEB = 'registry.example/web'
 const STATED = { match: WEB, onSigterm: 'ignore' }
@@ -33,4 +33,17 @@ test('a pattern that a step changes keeps applying to the image', () => {
 test('a Dockerfile that states nothing, or has the name of a modelled image, adds no rule', () => {
   const programs = [{ image: WEB, file: 'Dockerfile' }, ...built('nginx')]
   expect(rulesWithBuiltPrograms([], programs, { steps: [] })).toEqual([])
+})
+
+test.each([
+  ['no rule', [], built(), true],
+  ['a rule that states another fact', [{ match: WEB, startup: 1 }], built(), true],
+  ['a rule that states the shutdown', [{ match: `${WEB}:2`, onSigterm: 'drain' }], built(), false],
+  ['a pattern that states the shutdown', [{ match: '*', onSigterm: 'drain' }], built(), false],
+  ['a modelled image', [], built('nginx'), false],
+])('whether the report names the Dockerfile, with %s', (_title, rules, programs, isNamed) => {
+  const stated = programsStatedByDockerfiles(rules, programs, { steps: [] })
+  expect(withDockerfileFacts({ runs: 1, triedPrograms: 'Tried.' }, stated).triedPrograms).toMatch(
+    isNamed ? /^Tried\. Taken from Dockerfile: registry\.example\/web never gets SIGTERM.*state onSigterm/ : /^Tried\.$/,
+  )
 })

@@ -26,6 +26,7 @@ import { inOrderOfLines } from '../schema/problems.ts'
 import type { Advised } from './advice/advise.ts'
 import { withTriedCure } from './advice/tried-cure.ts'
 import { adviseOnRun } from './adviser.ts'
+import { programsStatedByDockerfiles, withDockerfileFacts } from './built-program-rules.ts'
 import { behaviorAssumptions, faultDefaultAssumptions } from './check-assumptions.ts'
 import { type CheckOptions, DEFAULT_ENVIRONMENT, environmentOfCheck } from './check-options.ts'
 import { searchWithAllPrograms } from './conditional-verdicts.ts'
@@ -314,7 +315,9 @@ export function runValidCheck(check: CheckFile, givenOptions: CheckOptions): Che
   if (findings.some(preventsRun))
     return { ...NOT_RUN, ...undecidedVerdicts(check, 'its inputs could not be read', findings) }
   try {
-    const { shared, ...outcome } = deployAndSearch(check, inputs, options)
+    const searched = deployAndSearch(check, inputs, options)
+    const stated = programsStatedByDockerfiles(options.environment.config.images, inputs.builtPrograms ?? [], check)
+    const { shared, ...outcome } = withDockerfileFacts(searched, stated)
     // The browser has only the controllers that kubefold ships, so it cannot replay a run with the user's own.
     const replay = shared && usesOnlyBundledControllers(check, options.environment) && { shared }
     return { ...outcome, ...replay, findings: [...findings, ...outcome.findings] }
