@@ -82,6 +82,8 @@ function describeStalledInstallation(cause: StalledInstallation): FindingText {
   const because = [...(text.because ?? [])]
   const isGitOps = cause.deployedBy !== 'Helm'
   if (isGitOps) because.push('This affects a first installation, such as one in a new cluster.')
+  else if (cause.type === 'needs-later-object')
+    because.push(`Only a first installation fails. An upgrade works if the release already has ${cause.target}.`)
   if (cause.succeedsLater) because.push('It succeeds when it is given more time and the remaining objects are applied.')
   const isDeadlock = cause.deployedBy === 'Argo CD' && cause.type === 'needs-later-object'
   return {
