@@ -3,7 +3,7 @@
 import { lazy } from '../../std/cache.ts'
 import type { ApplicationOptions } from '../deploy/cluster/installation.ts'
 import { selectEnvironment } from '../load/environments.ts'
-import { applicationAt, isImplausibleMove } from '../load/placement/other-placement.ts'
+import { applicationAt, isImplausibleMove } from '../load/install-target/other-target.ts'
 import type { Revision } from '../load/revision.ts'
 import type { Application } from '../model/application.ts'
 import type { ChangeResult } from '../model/change-result.ts'

@@ -32,7 +32,7 @@ interface BlankValues {
 export type SourceType = 'manifests' | 'kustomize' | 'helm'
 
 /** What the command that installs an application gives it besides its files. */
-export interface Placement {
+export interface InstallTarget {
   readonly namespace?: string | undefined
   readonly releaseName?: string | undefined
 }
@@ -54,7 +54,7 @@ export interface Application {
   /** Nothing states where its objects without a namespace go. They are in `default`, or in an `installNamespace` that is a guess. */
   readonly isNamespaceGuessed?: true
   /** For a chart that no cluster is known to run: renders it with another namespace or release name. */
-  readonly renderAt?: (placement: Placement) => Pick<Application, 'manifests' | 'delivery' | 'release'>
+  readonly renderAt?: (target: InstallTarget) => Pick<Application, 'manifests' | 'delivery' | 'release'>
   /** The Flux or Argo CD object that deploys it. */
   readonly deployedBy?: Manifest | undefined
   /** How it is installed and upgraded. By default, with `kubectl apply`. */

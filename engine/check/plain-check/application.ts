@@ -4,7 +4,7 @@ import type { ApplicationOptions, ResultWithInstallation } from '../deploy/clust
 import { tooLargeRule } from '../findings/cluster/too-large.ts'
 import { createFinding } from '../findings/rule.ts'
 import { downgradeBlankValueError } from '../load/helm/chart-defaults.ts'
-import { applicationAt, isImplausibleMove } from '../load/placement/other-placement.ts'
+import { applicationAt, isImplausibleMove } from '../load/install-target/other-target.ts'
 import { judgesEncryptedValue } from '../load/prepare/stand-in-guesses.ts'
 import { type Application, leavesInputUnread } from '../model/application.ts'
 import { standInFieldsOf } from '../model/assumption.ts'

@@ -44,6 +44,8 @@ test.each([
 ])('whether the report names the Dockerfile, with %s', (_title, rules, programs, isNamed) => {
   const stated = programsStatedByDockerfiles(rules, programs, { steps: [] })
   expect(withDockerfileFacts({ runs: 1, triedPrograms: 'Tried.' }, stated).triedPrograms).toMatch(
-    isNamed ? /^Tried\. Taken from Dockerfile: registry\.example\/web never gets SIGTERM.*state onSigterm/ : /^Tried\.$/,
+    isNamed
+      ? /^Tried\. Taken from Dockerfile: registry\.example\/web never gets SIGTERM.*state onSigterm/
+      : /^Tried\.$/,
   )
 })

@@ -2,12 +2,13 @@
  * Adds what the repository's Dockerfiles state to the image rules of a Check. With `FROM debian` and `CMD ./migrate && ./server`, for
  * example, the shell stays PID 1, so the server ignores SIGTERM in every run, as if the user had written that. What the user's own rule states still wins.
  */
-import type { CheckOutcome } from '../model/check-result.ts'
+
 import { isInvalidReference, parseImage, withoutTagAndDigest } from '../../images/registry/image-reference.ts'
 import { ruleFor } from '../../images/registry/image-rules.ts'
 import type { ImageRule } from '../../images/registry/image-settings.ts'
 import { classifyImage } from '../load/prepare/image-class.ts'
 import type { BuiltProgram } from '../model/built-program.ts'
+import type { CheckOutcome } from '../model/check-result.ts'
 import type { CheckFile } from './file/check-file.ts'
 
 const isRuleOf = (image: string, rule: ImageRule): boolean => withoutTagAndDigest(rule.match) === image

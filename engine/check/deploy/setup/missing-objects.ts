@@ -4,11 +4,11 @@
  * time for a manifest, as by an operator.
  */
 
-import { compareQuantities, parseQuantity, quantityOf, quantityText } from '../../../std/quantity.ts'
 import type { LimitRange, StatefulSet } from '../../../api/types.generated.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
+import { compareQuantities, parseQuantity, quantityOf, quantityText } from '../../../std/quantity.ts'
 import { type IntendedObject, missingObjectRule } from '../../findings/cluster/missing-object.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { PLATFORM_CONFIG_MAPS } from '../../knowledge/platform-config-maps.ts'

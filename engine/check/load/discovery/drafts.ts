@@ -82,7 +82,7 @@ type PreparedDrafts = Record<'applications' | 'emptyCharts', readonly Applicatio
 type PlaceholderReplacer = (draft: UnpreparedApplication) => UnpreparedApplication
 
 /** What may be varied of the namespace and the release name. Flux applies the folders of its cluster as they are written, and a real cluster (`installed`) shows where an application runs. */
-function openPlacementOf(
+function openInstallTargetOf(
   context: DiscoveryContext,
   draft: UnpreparedApplication,
   withPlaceholdersReplaced: PlaceholderReplacer,
@@ -136,7 +136,7 @@ function prepareApplication(
     ...(namespace && { installNamespace: namespace }),
     ...(delivery && { delivery }),
     ...(release && { release }),
-    ...openPlacementOf(context, original, withPlaceholdersReplaced),
+    ...openInstallTargetOf(context, original, withPlaceholdersReplaced),
   }
   if (!draft.outline && loaded.manifests.length + loaded.findings.length === 0)
     return {

@@ -2,6 +2,7 @@
  * Finds the Dockerfile that builds an image. For `registry.example/shop/web:1`, it is the one that the pipeline builds under the name `web`, or else
  * the one that a Compose file builds so, or else one such as `code/web/Dockerfile` or `web.Dockerfile`. If several fit equally well, there is none.
  */
+
 import { allContainers } from '../../../api/pod-template.ts'
 import { withoutTagAndDigest } from '../../../images/registry/image-reference.ts'
 import { OFFICIAL_NAMES } from '../../../images/registry/official-names.ts'
@@ -11,9 +12,10 @@ import { distinctBy, unique } from '../../../std/lists.ts'
 import { matchesWildcard } from '../../../std/wildcard.ts'
 import type { ImageBuild } from '../../model/built-program.ts'
 import { type FileTree, isFolder } from '../../model/file-tree.ts'
-import { baseName, join, parentOf } from '../../model/paths.ts'
+import { baseName, parentOf } from '../../model/paths.ts'
 import type { Workload } from '../../model/workload.ts'
 import { fileText } from '../files/text.ts'
+import { workTreeRootOf } from '../files/work-tree.ts'
 import { readImageBuilds } from '../pipeline/read-pipeline.ts'
 import { DOCKERFILE_NAME, findBuildFiles } from './build-files.ts'
 import { composeBuildsIn } from './compose-builds.ts'
@@ -40,13 +42,15 @@ const comparable = (name: string): string => name.toLowerCase().replace(/\.git$|
 
 const nameOfImage = (image: string): string => comparable(baseName(image))
 
-/** The root of the git work tree, or else the working directory. Undefined for a path outside both. */
-function repositoryRootOf(files: FileTree, folder: string): string | undefined {
-  if (files.stat(join(folder, '.git'))) return folder
-  const parent = parentOf(folder)
-  if (folder === '.') return folder
-  return parent === folder || baseName(folder) === '..' ? undefined : repositoryRootOf(files, parent)
-}
+/** Where a path begins: the working directory, a folder above it, or the root of the file system. */
+const isStartOfPath = (folder: string): boolean =>
+  folder === '.' || baseName(folder) === '..' || parentOf(folder) === folder
+
+const startOfPath = (folder: string): string => (isStartOfPath(folder) ? folder : startOfPath(parentOf(folder)))
+
+/** The folder that is searched: the git work tree that the path names, or else the working directory. Undefined for a path outside both. */
+const searchedFolderOf = (files: FileTree, folder: string): string | undefined =>
+  workTreeRootOf(files, folder, isStartOfPath) ?? (startOfPath(folder) === '.' ? '.' : undefined)
 
 /** `Dockerfile.prod` is another Dockerfile for the program of its folder. */
 const VARIANT = /^(?:prod(?:uction)?|release|staging|k8s|kubernetes|ci|alpine|slim|distroless|multistage)$/i
@@ -135,7 +139,7 @@ export function dockerfileFinder(given: FileTree): (path: string, workloads: rea
   const files = given.unrecorded ?? given
   const buildsOfRoot = memoizeByString((root) => buildsIn(files, root))
   return (path, workloads) => {
-    const root = files.stat(path) && repositoryRootOf(files, isFolder(files, path) ? path : parentOf(path))
+    const root = files.stat(path) && searchedFolderOf(files, isFolder(files, path) ? path : parentOf(path))
     const imagesByName = lazy(() => {
       const images = workloads.flatMap(allContainers).map(({ image = '' }) => withoutTagAndDigest(image))
       return groupBy(unique(images), nameOfImage)

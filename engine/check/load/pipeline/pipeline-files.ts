@@ -1,8 +1,10 @@
 /** Lists the files of a repository that may belong to its pipeline, and the sources that they may name. It reads none of them. */
+
 import { type FileTree, isFile, isFolder, sortedNames } from '../../model/file-tree.ts'
-import { join, parentOf } from '../../model/paths.ts'
+import { join } from '../../model/paths.ts'
 import { type FolderContents, type VisitedFolder, walkFolder } from '../discovery/walk.ts'
 import { gitignoreIn, type IgnoreRules, matches } from '../files/exclusions.ts'
+import { workTreeRootOf } from '../files/work-tree.ts'
 import { CI_FOLDER, fileTypesIn, type PipelineFileType } from './file-types.ts'
 
 export interface FoundPipelineFile {
@@ -17,13 +19,7 @@ export interface FoundPipelineFiles extends FolderContents {
 const CI_FOLDER_DEPTH = 3
 
 /** The root of the git work tree that a folder is in, or else the folder itself. */
-export function repositoryRootOf(files: FileTree, folder: string): string {
-  for (let here = folder; files.stat(here); here = parentOf(here)) {
-    if (files.stat(join(here, '.git'))) return here
-    if (files.realPath(parentOf(here)) === files.realPath(here)) break
-  }
-  return folder
-}
+export const repositoryRootOf = (files: FileTree, folder: string): string => workTreeRootOf(files, folder) ?? folder
 
 /** The files in a folder, and in the CI folders in it. `depth` counts the levels of those. */
 function candidatesIn(files: FileTree, folder: string, depth = 0): readonly FoundPipelineFile[] {

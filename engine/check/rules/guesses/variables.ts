@@ -11,16 +11,20 @@
  */
 import { pathArgument } from '../../../std/shell-word.ts'
 import { WHAT_EXISTS, withEvidence } from '../../findings/doubts.ts'
-import { guessedNamespaceOf, type NamespaceContext, otherNamespacesOf } from '../../load/placement/other-namespaces.ts'
-import { otherReleaseNamesOf } from '../../load/placement/other-release-names.ts'
-import type { Application, Placement } from '../../model/application.ts'
+import {
+  guessedNamespaceOf,
+  type NamespaceContext,
+  otherNamespacesOf,
+} from '../../load/install-target/other-namespaces.ts'
+import { otherReleaseNamesOf } from '../../load/install-target/other-release-names.ts'
+import type { Application, InstallTarget } from '../../model/application.ts'
 import type { Doubt } from '../../model/doubt.ts'
 import type { Environment } from '../../model/environment.ts'
 import { indexManifests } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
 
 /** What differs from kubefold's own choices. */
-export interface OtherValues extends Placement {
+export interface OtherValues extends InstallTarget {
   readonly bindsClaimsAtOnce?: true
 }
 

@@ -1,6 +1,7 @@
 /** Gives an application as it would be loaded with `--namespace shop` or `--release prod`, in place of what kubefold has guessed. */
+
+import type { Application, InstallTarget } from '../../model/application.ts'
 import type { DeliveryTool } from '../../model/delivery.ts'
-import type { Application, Placement } from '../../model/application.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { writtenNamespace } from '../files/links.ts'
 import { withObject } from '../files/positions.ts'
@@ -32,10 +33,10 @@ function deliveryIn(delivery: DeliveryTool, namespace: string | undefined): Deli
 }
 
 /** A namespace or a release name that is stated stays as it is. The result has nothing left to vary. */
-export function applicationAt(application: Application, placement: Placement): Application {
+export function applicationAt(application: Application, target: InstallTarget): Application {
   const { isNamespaceGuessed, renderAt, copiedFromOthers = [], createdByPipeline, ...rest } = application
-  const namespace = isNamespaceGuessed && placement.namespace
-  const releaseName = renderAt && !application.release?.isNamed ? placement.releaseName : undefined
+  const namespace = isNamespaceGuessed && target.namespace
+  const releaseName = renderAt && !application.release?.isNamed ? target.releaseName : undefined
   if (namespace === undefined && releaseName === undefined) return application
   const rendered = renderAt?.({ namespace, releaseName })
   const manifests = rendered ? [...copiedFromOthers, ...rendered.manifests] : application.manifests
@@ -56,7 +57,7 @@ export function applicationAt(application: Application, placement: Placement): A
  * Whether the files speak against a move, because more objects name the guessed namespace itself than the new one. A chart that does not
  * render there has no objects, and so no errors, which proves nothing either.
  */
-export function isImplausibleMove(from: Installed, moved: Installed, { namespace }: Placement): boolean {
+export function isImplausibleMove(from: Installed, moved: Installed, { namespace }: InstallTarget): boolean {
   if (moved.manifests.length === 0 && from.manifests.length > 0) return true
   const countIn = ({ manifests }: Installed, name: string): number =>
     manifests.filter(({ object }) => writtenNamespace(object) === name).length

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { readManifests } from '../files/read-manifests.ts'
-import { applicationAt } from './other-placement.ts'
+import { applicationAt } from './other-target.ts'
 
 test('an application that is no chart keeps its delivery, which renders into the other namespace', () => {
   const { manifests } = readManifests('{apiVersion: v1, kind: ConfigMap, metadata: {name: web}}', 'app.yaml')
