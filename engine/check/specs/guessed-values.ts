@@ -62,10 +62,9 @@ const errorPlacesOf = ({ findings }: CheckResult): readonly string[] =>
  */
 function checkerWithValues(result: CheckResult, options: CheckOptions, inputs: LoadedInputs): CheckWithValues {
   const isAboutCheck = ({ object }: Finding): boolean => object === locatorFor(options.manifest)().object
-  const failsInShortSearch = lazy(() => {
-    const found = errorPlacesOf(repeatWith({}, options))
-    return errorPlacesOf(result).every((place) => found.includes(place))
-  })
+  const errorsOfShortSearch = lazy(() => errorPlacesOf(repeatWith({}, options)))
+  const failsInShortSearch = (): boolean =>
+    errorPlacesOf(result).every((place) => errorsOfShortSearch().includes(place))
   return (values) => {
     if (isImplausibleMove(inputs, inputsIn(inputs, values.namespace), values)) return undefined
     if (hasStarted(result)) {
