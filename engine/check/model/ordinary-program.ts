@@ -33,7 +33,7 @@ export interface Program {
   readonly name: string
   /** The fields with which a new image rule selects it. */
   readonly scope: { readonly match: string; readonly container?: string }
-  /** The user's rule for it. Only the first matching rule applies, so a further fact belongs in that one. */
+  /** The user's rule, if it matches every version of the image. Only the first matching rule applies, so a further fact belongs in that one. */
   readonly rule: ImageRule | undefined
   /** That rule or its Dockerfile says what it does on SIGTERM. */
   readonly hasStatedShutdown: boolean

@@ -17,6 +17,7 @@ import { adviseOnRun } from './adviser.ts'
 import type { CheckOptions } from './check-options.ts'
 import { type CheckDeployment, programsOf } from './deployed-programs.ts'
 import type { LocateInCheck } from './file/locate.ts'
+import { withLuckyRequests } from './lucky-requests.ts'
 import { hasFailedStep } from './other-expectations.ts'
 import { type ProgramDependence, programDependencesOf } from './programs/dependences.ts'
 import type { ProgramFailure } from './programs/trials.ts'
@@ -134,5 +135,5 @@ export function searchWithAllPrograms(
       options.onFirstRunState?.(world)
     },
   })
-  return withConditionalVerdicts(outcome, searched, afterSteps)
+  return withLuckyRequests(withConditionalVerdicts(outcome, searched, afterSteps), searched.check, searched.locate)
 }

@@ -1,4 +1,4 @@
-/** Connects the search of ordinary programs (`programs/`) to the deployed manifests of a Check. */
+/** Builds the initial state of a Check's runs for given facts about its programs, which the search in `programs/` then tries. */
 import type { World } from '../../cluster/world.ts'
 import { secondsAllowedBy } from '../../kinds/core/pod/lifecycle.ts'
 import { lazy } from '../../std/cache.ts'

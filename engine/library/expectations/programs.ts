@@ -3,6 +3,7 @@
 import { conditionsText } from '../../check/findings/checks/program-wording.ts'
 import type { ExpectationResult } from '../../check/model/check-result.ts'
 import { indexManifests } from '../../check/model/inventory.ts'
+import type { ProgramCondition } from '../../check/model/ordinary-program.ts'
 import type { CheckFile, Expectation } from '../../check/specs/file/check-file.ts'
 import { programDependencesOf } from '../../check/specs/programs/dependences.ts'
 import { withProgramFacts } from '../../check/specs/programs/start-with.ts'
@@ -15,6 +16,10 @@ interface VerifiedRun extends RunningApplication {
   readonly check: CheckFile
   readonly finalWorld: World
 }
+
+/** A failure without a condition has needed no fact, so the plain stand-in fails too. */
+const remarkFor = (conditions: readonly ProgramCondition[]): string =>
+  conditions.length > 0 ? conditionsText(conditions) : 'but it is broken if a fault comes at another moment'
 
 /** For each expectation that held only for some programs, a remark such as `only if web starts at once`. */
 export function programRemarks(
@@ -29,7 +34,7 @@ export function programRemarks(
   }
   const held = check.expect.filter((_expectation, position) => verdicts[position]!.verdict === 'held')
   const remarks = programDependencesOf(programs, [check], held).flatMap(({ expectations, conditions }) =>
-    expectations.map((expectation) => [expectation, conditionsText(conditions)] as const),
+    expectations.map((expectation) => [expectation, remarkFor(conditions)] as const),
   )
   return new Map(remarks)
 }

@@ -1,8 +1,10 @@
-/** The rule `check-conditional`: an expectation held with the plain stand-in, but an ordinary program breaks it. */
+/** The rule `check-conditional`: an expectation held with the plain stand-in, but an ordinary program or bad luck breaks it. */
+
 import { capitalize } from '../../../std/sentences.ts'
 import type { Finding } from '../../model/finding.ts'
 import type { ProgramCondition, ProgramFact } from '../../model/ordinary-program.ts'
 import type { FindingText, Rule } from '../rule.ts'
+import { type ChanceDependentVerdict, describeChance } from './chance-wording.ts'
 import { briefLines, type CheckBrokenCause, rootCauseOfRun } from './check-broken.ts'
 import { expectationTitle } from './check-wording.ts'
 import { conditionsText, factsClause, statingAdvice } from './program-wording.ts'
@@ -14,7 +16,7 @@ export type ProgramHarm =
   | { readonly type: 'step-failed'; readonly message: string }
   | { readonly type: 'never-ready' }
 
-export interface CheckConditionalCause {
+interface ProgramDependentVerdict {
   readonly type: 'depends-on-program'
   readonly expectationName: string | undefined
   readonly expectationText: string
@@ -30,7 +32,9 @@ export interface CheckConditionalCause {
   readonly harm: ProgramHarm | undefined
 }
 
-function harmLines({ harmfulFacts, values, isCrowded, harm }: CheckConditionalCause): readonly string[] {
+export type CheckConditionalCause = ProgramDependentVerdict | ChanceDependentVerdict
+
+function harmLines({ harmfulFacts, values, isCrowded, harm }: ProgramDependentVerdict): readonly string[] {
   const placement = isCrowded ? ', and the scheduler puts Pods together that nothing keeps apart' : ''
   const supposing = `If ${factsClause(harmfulFacts)}${placement}`
   if (!harm) return [`${supposing}, the expectation is broken.`]
@@ -40,7 +44,7 @@ function harmLines({ harmfulFacts, values, isCrowded, harm }: CheckConditionalCa
   return [`${supposing}, this happens${where}:`, ...briefLines(harm)]
 }
 
-function fixOf({ conditions, harmlessFacts, harm }: CheckConditionalCause): string {
+function fixOf({ conditions, harmlessFacts, harm }: ProgramDependentVerdict): string {
   const ofManifests =
     harm?.type === 'expectation-violated' &&
     harm.advice &&
@@ -49,7 +53,7 @@ function fixOf({ conditions, harmlessFacts, harm }: CheckConditionalCause): stri
   return ofManifests ? `${ofManifests} Or, ${stating}` : capitalize(stating)
 }
 
-function describeConditionalVerdict(cause: CheckConditionalCause): FindingText {
+function describeProgramDependence(cause: ProgramDependentVerdict): FindingText {
   const { expectationName, expectationText, conditions, harmlessFacts, harm } = cause
   const details = [...harmLines(cause)]
   if (!harmlessFacts) details.push('These are only the first conditions: the Check also fails when they are met.')
@@ -67,11 +71,12 @@ function describeConditionalVerdict(cause: CheckConditionalCause): FindingText {
 export const checkConditionalRule: Rule<CheckConditionalCause> = {
   name: 'check-conditional',
   severity: 'warning',
-  description: 'An expectation of a Check holds only if a program behaves in a way that nothing states.',
-  why: 'kubefold does not run your programs. Whatever no image rule states, it tries in several ways: a program may start at once or take a few seconds, make the calls that its manifests name or not, need more or less CPU for a request, and exit or go on after SIGTERM. This expectation held for some of those programs, and not for others. With --strict or --fail-on warning, or with the severity "error" in kubefold.yaml, the result is inconclusive.',
+  description:
+    'An expectation of a Check holds only if a program behaves in a way that nothing states, or only by chance.',
+  why: 'kubefold does not run your programs. Whatever no image rule states, it tries in several ways: a program may start at once or take a few seconds, make the calls that its manifests name or not, need more or less CPU for a request, and exit or go on after SIGTERM. This expectation held for some of those programs, and not for others. An expectation that allows no failed request is also conditional if a real request could lose a race that the simulated ones have won. With --strict or --fail-on warning, or with the severity "error" in kubefold.yaml, the result is inconclusive.',
   fix: 'Change the manifests so that the expectation holds for every program, or state in an image rule how yours behaves.',
   requires: ['check-file'],
-  describe: describeConditionalVerdict,
+  describe: (cause) => (cause.type === 'depends-on-chance' ? describeChance(cause) : describeProgramDependence(cause)),
 }
 
 export const isConditionalVerdict = ({ rule }: Finding): boolean => rule === checkConditionalRule.name

@@ -1,5 +1,6 @@
 /** Puts facts about programs into words, and into the fields of the image rules that state them. */
 
+import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import { formatDuration } from '../../../std/duration.ts'
 import { flowYaml } from '../../../std/flow-yaml.ts'
 import { groupBy } from '../../../std/group-by.ts'
@@ -82,6 +83,13 @@ function statingFields(limit: FactLimit, harmlessFacts: readonly ProgramFact[]):
   }
 }
 
+/** A rule may have `request` already, with other fields in it. */
+function additionText(rule: ImageRule, fields: JsonObject): string {
+  const yaml = flowYaml(fields).slice(1, -1)
+  const change = Object.keys(fields).some((name) => name in rule) ? `merge \`${yaml}\` into` : `add \`${yaml}\` to`
+  return `${change} the image rule "${rule.match}"`
+}
+
 /** Says how to state that each condition is met by its first fact. */
 export function statingAdvice(conditions: readonly ProgramCondition[], harmlessFacts: readonly ProgramFact[]): string {
   const limits = conditions.map(([first]) => first!)
@@ -91,7 +99,7 @@ export function statingAdvice(conditions: readonly ProgramCondition[], harmlessF
   })
   const additions = rules
     .filter(({ program }) => program.rule)
-    .map(({ program, fields }) => `add \`${flowYaml(fields).slice(1, -1)}\` to the image rule "${program.rule!.match}"`)
+    .map(({ program, fields }) => additionText(program.rule!, fields))
   const newRules = rules
     .filter(({ program }) => !program.rule)
     .map(({ program, fields }) => ({ ...program.scope, ...fields }))
@@ -148,7 +156,7 @@ export function sparedProgramLines({
   sparedShutdown,
 }: FailingPrograms): string[] {
   const lines = sparedShutdown ? [sparedShutdownLine(withOpenShutdown, sparedShutdown)] : []
-  const slower = `programs that take ${formatDuration(ORDINARY_PROGRAM.startup)} to start, and that work more for a request`
+  const slower = `programs that take ${formatDuration(ORDINARY_PROGRAM.startup)} to start, and that use more CPU for a request`
   return hitsSlowerPrograms
     ? lines
     : [...lines, `This run does not fail with ${slower}. If yours do, state that in image rules.`]

@@ -8,7 +8,7 @@ import type { CheckFile, Expectation } from '../file/check-file.ts'
 import { stepError } from '../run/failure.ts'
 import { limitsCount, longJobFactsOf } from './long-jobs.ts'
 import { conditionOf, withFewestFacts } from './shrink-facts.ts'
-import { findProgramFailure, type ProgramFailure, type Programs } from './trials.ts'
+import { belongsToStep, findProgramFailure, judgingOnly, type ProgramFailure, type Programs } from './trials.ts'
 
 export interface ProgramDependence {
   /** Those that the failure breaks. A failed step or installation leaves none of them tested. */
@@ -23,14 +23,6 @@ export interface ProgramDependence {
 
 /** A report with more conditions would be too long to read. Their causes are usually alike. */
 const MAX_ROUNDS = 4
-
-const belongsToStep = ({ path }: Expectation): boolean => path[1] === 'steps'
-
-/** A `wait` or a `refused` is always judged, because the later steps depend on it. */
-const judgingOnly = (check: CheckFile, judged: readonly Expectation[]): CheckFile => ({
-  ...check,
-  alreadyBroken: check.expect.filter((one) => !judged.includes(one) && !belongsToStep(one)),
-})
 
 function firstFailureAmong(
   programs: Programs,
@@ -53,7 +45,7 @@ function brokenBy({ run }: ProgramFailure, open: readonly Expectation[]): readon
 const isSameVariable = (one: ProgramFact, other: ProgramFact): boolean =>
   one.program === other.program && one.type === other.type && (one.type !== 'call' || one === other)
 
-/** Answers one condition after the other, as the user would, until the expectations hold for the programs that remain. */
+/** Limits the first harmful fact and searches again, until the expectations hold for the programs that remain. */
 function dependenceOf(
   programs: Programs,
   checks: readonly CheckFile[],

@@ -19,7 +19,7 @@ export const limitsCount = (expectation: Expectation): boolean =>
 /** Enough to find the shortest interval of a schedule such as `0 9,10 * * *`. */
 const COMPARED_SCHEDULES = 12
 
-/** The next Job is then due in the middle of the previous one's overtime. */
+/** The Job runs for one and a half intervals, so the next one is due while it still runs. */
 const INTERVALS_OF_LONG_JOB = 1.5
 
 /** Infinite if the CronJob is not due twice. */

@@ -36,6 +36,24 @@ describe('the start', () => {
     expect(checkPrograms({ ...RELEASE, steps, images }, server('web', HOOK)).verdicts).toEqual([['web starts at once']])
   })
 
+  test('a rule for one version is not offered as the place for the fact', () => {
+    const steps = [{ run: `kubectl set image deployment/web main=${WEB}:2` }]
+    const images = [{ match: imageOf('web'), startup: '0s' }]
+    const { text } = checkPrograms({ ...RELEASE, steps, images }, server('web', HOOK))
+    expect(text).toContain(`write \`images: [{match: ${WEB}, startup: "0s"}]\``)
+  })
+
+  test.each([
+    [[], 'conditional'],
+    [[{ match: WEB, startup: '20s' }], 'held'],
+  ])('with the rules %j, an order of two starts is %s', (images, verdict) => {
+    const isReady = (name) => `pods.labelled('app=${name}').ready().size() > 0`
+    const spec = { images, expect: [{ always: `!(${isReady('web')}) || ${isReady('api')}`, after: 'installStart' }] }
+    const lateProbe = { readinessProbe: { ...PROBE.readinessProbe, initialDelaySeconds: 2 } }
+    const { verdicts } = checkPrograms(spec, [...server('api', PROBE), ...server('web', lateProbe)])
+    expect(verdicts).toEqual([verdict === 'held' ? verdict : [expect.stringMatching(/^api starts /)]])
+  })
+
   test('the limit is the longest start that does no harm, and belongs in the existing rule', () => {
     const spec = {
       steps: [{ fault: 'PodDeletion', target: 'app=web', name: 'loss' }],

@@ -6,7 +6,7 @@ import { seconds } from '../../../std/time.ts'
 import type { FailingPrograms } from '../../findings/checks/program-wording.ts'
 import type { ProgramFact, Shutdown } from '../../model/ordinary-program.ts'
 import type { CheckRun } from '../run/check-run.ts'
-import { factSetsOf, maySendSigterm, type Programs, repeatFailure } from './trials.ts'
+import { factSetsOf, maySendSigterm, type Programs, remainingFailure } from './trials.ts'
 
 /** From the smallest change of a program to the largest. Five seconds outlast the time that a proxy needs to drop a Pod. */
 const SHUTDOWNS: readonly Shutdown[] = ['drain', { drainAfter: seconds(5) }, 'ignore']
@@ -26,7 +26,7 @@ export function failingProgramsOf(
 ): FailingPrograms | undefined {
   if (programs.unknownFacts.length === 0) return undefined
   const failsWith = (facts: readonly ProgramFact[]): boolean =>
-    repeatFailure(programs, { check: run.check, run }, facts) !== undefined
+    remainingFailure(programs, { check: run.check, run }, facts) !== undefined
   const open = maySendSigterm(run.check, run.injected) ? openShutdownsOf(programs, blamed) : []
   const withShutdown = (onSigterm: Shutdown): readonly ProgramFact[] => open.map((fact) => ({ ...fact, onSigterm }))
   return {

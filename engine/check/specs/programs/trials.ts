@@ -3,13 +3,14 @@
 import type { FaultKind } from '../../../search/faults/catalogue.ts'
 import type { ProgramFact } from '../../model/ordinary-program.ts'
 import { retargetedSteps } from '../advice/replay.ts'
-import type { CheckFile, Step } from '../file/check-file.ts'
+import type { CheckFile, Expectation, Step } from '../file/check-file.ts'
 import type { CheckRun, InitialState } from '../run/check-run.ts'
 import { failsUnderFaults, failureKey } from '../run/failure.ts'
 import { runOnce } from '../run/run.ts'
-import { search } from '../search/search.ts'
+import { MAX_DEFAULT_RUNS, search } from '../search/search.ts'
 import { withWaitingTime } from '../search/waiting-time.ts'
 import { crowdedRunsOf } from '../verdicts/evidence/placement-trials.ts'
+import { startOrdersOf } from './start-orders.ts'
 import { withProgramFacts } from './start-with.ts'
 
 /** The programs of one deployed cluster. */
@@ -26,7 +27,7 @@ export interface ProgramFailure {
   readonly facts: readonly ProgramFact[]
   /** Undefined if the manifests did not become ready. */
   readonly run: CheckRun | undefined
-  /** Set if the run needs another placement of the Pods than the seed's. The programs have no facts yet in this state. */
+  /** If the run needs another placement of the Pods than the seed's, the state with that placement, before the facts are applied. */
   readonly placed?: InitialState | undefined
 }
 
@@ -79,7 +80,7 @@ function searchWith(programs: Programs, check: CheckFile, facts: readonly Progra
   const { failure, firstRun } = search({
     check: withWaitingTime(sampled, initial),
     initialState: () => initial,
-    runs: undefined,
+    runs: Math.max(check.runs ?? 0, MAX_DEFAULT_RUNS),
     seed: programs.seed,
     hasOneSeed: true,
     endsAtFirstFailure: true,
@@ -96,7 +97,7 @@ export function findProgramFailure(
   check: CheckFile,
   facts: readonly ProgramFact[],
 ): ProgramFailure | undefined {
-  for (const set of factSetsOf(facts)) {
+  for (const set of [...factSetsOf(facts), ...startOrdersOf(check, programs.startWith([])!, facts)]) {
     const tried = set.some(isShutdown) ? withOnlyShutdowns(check) : check
     const failure = tried && searchWith(programs, tried, set)
     if (failure) return failure
@@ -104,15 +105,53 @@ export function findProgramFailure(
   return undefined
 }
 
-/** Makes the same run, with the same faults, for other programs. Returns it if it fails in the same way. */
+type FailedRun = Omit<ProgramFailure, 'facts'>
+
+/** Makes the same run, with the same faults, for other programs. The result has no run if the manifests do not become ready. */
+function repeatRun(
+  programs: Programs,
+  { check, run: failed, placed }: FailedRun,
+  facts: readonly ProgramFact[],
+  changedWorkloads: readonly string[],
+): ProgramFailure | undefined {
+  const initial = placed ? withProgramFacts(placed, facts) : programs.startWith(facts)
+  if (!initial) return { check, facts, run: undefined }
+  if (!failed) return undefined
+  const run = runOnce(check, initial, retargetedSteps(failed, { check, initial }, failed.injected, changedWorkloads))
+  return { check, facts, run, placed }
+}
+
+/** The same run for other programs, if it fails in the same way. Shrinking must not drift to another failure. */
 export function repeatFailure(
   programs: Programs,
-  { check, run: failed, placed }: Omit<ProgramFailure, 'facts'>,
+  failure: FailedRun,
+  facts: readonly ProgramFact[],
+): ProgramFailure | undefined {
+  const repeated = repeatRun(programs, failure, facts, [])
+  return !repeated?.run || failureKey(repeated.run) === failureKey(failure.run!) ? repeated : undefined
+}
+
+export const belongsToStep = ({ path }: Expectation): boolean => path[1] === 'steps'
+
+/** A `wait` or a `refused` is always judged, because the later steps depend on it. */
+export const judgingOnly = (check: CheckFile, judged: readonly Expectation[]): CheckFile => ({
+  ...check,
+  alreadyBroken: check.expect.filter((one) => !judged.includes(one) && !belongsToStep(one)),
+})
+
+/**
+ * The same run for other programs, unless it shows that they meet the expectation that failed. A run that ends earlier, at a failed step,
+ * does not show that.
+ */
+export function remainingFailure(
+  programs: Programs,
+  failure: FailedRun,
   facts: readonly ProgramFact[],
   changedWorkloads: readonly string[] = [],
 ): ProgramFailure | undefined {
-  const initial = placed ? withProgramFacts(placed, facts) : programs.startWith(facts)
-  if (!failed || !initial) return initial ? undefined : { check, facts, run: undefined }
-  const run = runOnce(check, initial, retargetedSteps(failed, { check, initial }, failed.injected, changedWorkloads))
-  return failureKey(run) === failureKey(failed) ? { check, facts, run, placed } : undefined
+  const key = failure.run && failureKey(failure.run)
+  const judged = failure.check.expect.filter(({ path }) => path.join('.') === key)
+  const check = judgingOnly(failure.check, judged)
+  const repeated = repeatRun(programs, { ...failure, check }, facts, changedWorkloads)
+  return !repeated?.run || failsUnderFaults(repeated.run) ? repeated : undefined
 }

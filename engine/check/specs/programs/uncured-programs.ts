@@ -4,7 +4,7 @@
  */
 import type { ProgramCondition } from '../../model/ordinary-program.ts'
 import { conditionOf, withFewestFacts } from './shrink-facts.ts'
-import { factSetsOf, maySendSigterm, type ProgramFailure, type Programs, repeatFailure } from './trials.ts'
+import { factSetsOf, maySendSigterm, type ProgramFailure, type Programs, remainingFailure } from './trials.ts'
 
 /**
  * Undefined if the failed run passes with every ordinary program.
@@ -18,7 +18,7 @@ export function conditionOfFix(
 ): ProgramCondition | undefined {
   const sets = factSetsOf(fixed.unknownFacts).slice(0, maySendSigterm(failure.check, failure.run?.injected) ? 2 : 1)
   for (const facts of sets.filter(({ length }) => length > 0)) {
-    const remaining = repeatFailure(fixed, failure, facts, changedWorkloads)
+    const remaining = remainingFailure(fixed, failure, facts, changedWorkloads)
     const condition = remaining && conditionOf(fixed, withFewestFacts(fixed, remaining))
     if (condition?.length) return condition
   }

@@ -64,6 +64,9 @@ function programOf(
   { rules, initial }: ProgramSource,
 ): Program {
   const ruleIn = (given: readonly ImageRule[]) => ruleOfImage(given, container.image ?? '', container.name)
+  const versions = all.filter((other) => other.workload === workload && other.container.name === container.name)
+  const rule = ruleIn(rules)
+  const coversVersions = versions.every((one) => ruleOfImage(rules, one.container.image ?? '', container.name) === rule)
   const match = repositoryOf(container)
   const sharesImage = all.some(({ container: other }) => repositoryOf(other) === match && other.name !== container.name)
   const owner = shortNameOf(workload)
@@ -73,7 +76,7 @@ function programOf(
     container: container.name,
     name: container === pod.containers[0] ? owner : `container "${container.name}" of ${owner}`,
     scope: { match, ...(sharesImage && { container: container.name }) },
-    rule: ruleIn(rules),
+    rule: coversVersions ? rule : undefined,
     hasStatedShutdown: ruleIn(initial.images.rules)?.onSigterm !== undefined,
     runsToCompletion: isInit ? !isSidecar(container) : /^(?:Cron)?Job /.test(workload),
   }

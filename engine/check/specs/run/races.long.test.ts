@@ -95,6 +95,22 @@ test('the report names the race whether the run has lost or won it, and keeps it
   expect(trafficResultJson(won.traffic![0]!)).toMatchObject({ failed: 0, mayFail: true })
 })
 
+const RACE = ['no request of shop loses a race with a Pod that starts or stops']
+const STATED = '[{match: acme/web, onSigterm: drain, startup: 0s}]'
+
+test.each([
+  ['', { always: "failedRequests('shop') == 0" }, RACE],
+  ['', { never: "failedRequests('shop') > 0" }, RACE],
+  ['', { always: "failedRequests('shop') < 10" }, undefined],
+  ['retries: 1', { always: "failedRequests('shop') == 0" }, undefined],
+])('with kept connections and {%s}, %j holds under the conditions %j', (fields, expectation, conditions) => {
+  const { expectations } = check(
+    { ...kept(fields), images: STATED, expect: JSON.stringify([expectation]) },
+    sleeping(5),
+  )
+  expect(expectations.map(({ verdict, onlyIf }) => [verdict, onlyIf])).toEqual([['held', conditions]])
+})
+
 test('a certain failure in one run outweighs a race in another', () => {
   const none = { name: 'shop', sent: 100, failed: 0, peakRate: 1 }
   const race = { ...none, failed: 9, mayFail: 'race' } as const

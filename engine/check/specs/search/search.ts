@@ -27,7 +27,7 @@ import { type CheckSearch, isExhaustiveSearch, type SearchTask } from './task.ts
 const MAX_SEEDS = 4
 
 /** Beyond this, the user decides whether the search is worth its time. */
-const MAX_DEFAULT_RUNS = 1000
+export const MAX_DEFAULT_RUNS = 1000
 
 function defaultRuns(requiredFaults: number): number {
   const needed = MAX_SEEDS + requiredFaults + MIN_FURTHER_RUNS

@@ -34,12 +34,17 @@ test.each([...EXAMPLES, ...globSync('lessons/gallery/*/*.yaml', { cwd: ROOT })])
   },
 )
 
+const SPREAD = `topologySpreadConstraints: [{
+  maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}
+}]`
+
 test.each([
-  [1, 'broken'],
-  [3, 'held'],
-])('with %i replicas in a dropped file, the first Check is %s', (replicas, verdict) => {
+  [1, 'broken', ''],
+  [3, 'undecided', ''],
+  [3, 'held', SPREAD],
+])('with %i replicas in a dropped file, the first Check is %s', (replicas, verdict, pod) => {
   const source = withAddedFiles(OWN_SOURCE, [
-    { path: 'shop/web.yaml', text: deployment({ replicas, image: 'nginx:1.27' }) },
+    { path: 'shop/web.yaml', text: deployment({ replicas, image: 'nginx:1.27', pod }) },
   ])
   expect(Object.keys(source.files)).toEqual(['check.yaml', 'shop/web.yaml'])
   const options = { ...sourceOptionsOf(source), isVerdictsOnly: true, scheduling: { endsAfterRequiredFaults: true } }

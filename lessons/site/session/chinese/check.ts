@@ -241,7 +241,6 @@ const PHRASES: Patterns = {
   'the same run violates no expectation': '同一次运行不再违反任何期望',
   'this expectation holds in the same run': '这条期望在同一次运行中成立',
   'no remedy passes': '没有改动能通过验证',
-  'no remedy that was tried passes': '尝试过的改动都没有通过验证',
   'the catalogue has no remedy for its workloads': '没有适用于它的工作负载的改动',
   '{} has no workload in manifests, a kustomization or a chart': '{}的清单、kustomization 或 chart 中没有工作负载',
   ...CAVEATS,

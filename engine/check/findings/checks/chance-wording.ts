@@ -1,0 +1,42 @@
+/** The wording for an expectation that allows no failed request, and that held although a real request may fail by chance. */
+import { onlyIfText } from '../../model/check-result.ts'
+import type { TrafficResult } from '../../model/run-metrics.ts'
+import type { FindingText } from '../rule.ts'
+import { expectationTitle } from './check-wording.ts'
+
+export interface ChanceDependentVerdict {
+  readonly type: 'depends-on-chance'
+  readonly expectationName: string | undefined
+  readonly expectationText: string
+  /** The name of the source of traffic. */
+  readonly source: string
+  readonly chance: NonNullable<TrafficResult['mayFail']>
+  readonly keepsConnections: boolean
+}
+
+/** Completes "only if …". */
+export const chanceClause = ({ source, chance }: ChanceDependentVerdict): string =>
+  chance === 'race'
+    ? `no request of ${source} loses a race with a Pod that starts or stops`
+    : `no kept connection of ${source} is on a Pod that does not answer`
+
+const EXPLANATIONS = {
+  connections: 'The few connections have missed the Pods that failed, but real ones can land on them.',
+  kept: 'A kept connection stays on its Pod during a preStop hook, and a request can be sent on it just as the server closes it.',
+  new: 'A real kube-proxy can take up to 1.3s to follow a change, and a Pod that stops may be handling a request.',
+} as const
+
+export function describeChance(cause: ChanceDependentVerdict): FindingText {
+  const { expectationName, expectationText, chance, keepsConnections } = cause
+  const ofRace = keepsConnections ? 'kept' : 'new'
+  const details = [EXPLANATIONS[chance === 'race' ? ofRace : chance]]
+  const retry = 'If the real client repeats a failed request, give the traffic "retries".'
+  const tolerate = 'Otherwise, allow a few failures in the expectation.'
+  const hook = keepsConnections ? '' : 'Give the container a preStop sleep of at least 2s, and a readiness probe. '
+  return {
+    message: `${expectationTitle(expectationName)} held ${onlyIfText([chanceClause(cause)])}: ${expectationText}`,
+    because: details,
+    brief: details,
+    fix: `${hook}${retry} ${tolerate}`,
+  }
+}

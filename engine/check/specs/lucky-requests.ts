@@ -1,0 +1,51 @@
+/**
+ * Makes a verdict conditional if no request failed only by luck. For example, a release with a preStop hook loses no simulated request,
+ * but a real server can close a kept connection just as a request is sent on it (`run/races.ts`).
+ */
+import { type ChanceDependentVerdict, chanceClause } from '../findings/checks/chance-wording.ts'
+import { checkConditionalRule } from '../findings/checks/check-conditional.ts'
+import { createFinding } from '../findings/rule.ts'
+import type { CheckOutcome } from '../model/check-result.ts'
+import { type CheckFile, type Expectation, trafficQueriesOf } from './file/check-file.ts'
+import type { LocateInCheck } from './file/locate.ts'
+
+/** A measure of failures that is compared with zero, as in `failedRequests('users') == 0`, or a count that must stay below one. */
+const BANS_FAILURES = {
+  always: /\b(?:failedRequests|errorRate)\([^()]*\) *[=<]= *0(?:\.0+)?(?![\d.])|\bfailedRequests\([^()]*\) *< *1(?!\d)/,
+  never:
+    /\b(?:failedRequests|errorRate)\([^()]*\) *(?:>|!=) *0(?:\.0+)?(?![\d.])|\bfailedRequests\([^()]*\) *>= *1(?!\d)/,
+} as const
+
+const allowsNoFailure = (expectation: Expectation): boolean =>
+  (expectation.is === 'always' || expectation.is === 'never') &&
+  BANS_FAILURES[expectation.is].test(expectation.condition.text)
+
+function chanceIn(outcome: CheckOutcome, check: CheckFile, position: number): ChanceDependentVerdict | undefined {
+  const expectation = check.expect[position]!
+  const { verdict, onlyIf } = outcome.expectations[position]!
+  // The fix for a condition on a program usually ends the race too, so one condition is enough.
+  if (verdict !== 'held' || onlyIf || !allowsNoFailure(expectation)) return undefined
+  const measured = trafficQueriesOf(expectation).map(({ source }) => source)
+  const { name, mayFail } = outcome.traffic?.find((one) => one.mayFail && measured.includes(one.name)) ?? {}
+  if (!name || !mayFail) return undefined
+  return {
+    type: 'depends-on-chance',
+    expectationName: expectation.name,
+    expectationText: expectation.text,
+    source: name,
+    chance: mayFail,
+    keepsConnections: check.traffic!.some((source) => source.name === name && source.keepAlive),
+  }
+}
+
+export function withLuckyRequests(outcome: CheckOutcome, check: CheckFile, locate: LocateInCheck): CheckOutcome {
+  const chances = check.expect.map((_expectation, position) => chanceIn(outcome, check, position))
+  const findings = chances.flatMap((chance, position) =>
+    chance ? createFinding(checkConditionalRule, locate(check.expect[position]!.path), chance) : [],
+  )
+  const expectations = outcome.expectations.map((one, position) => {
+    const chance = chances[position]
+    return chance ? { ...one, onlyIf: [chanceClause(chance)] } : one
+  })
+  return { ...outcome, expectations, findings: [...outcome.findings, ...findings] }
+}
