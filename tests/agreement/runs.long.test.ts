@@ -14,7 +14,7 @@ import { searchIn } from '../helpers/fix-search.ts'
 type Difference = 'no line' | 'no tried fix' | 'no verified fix' | 'other fix' | 'not written'
 
 const DIFFERENCES: Record<string, Partial<Record<Difference, string>>> = {
-  hang: { 'not written': 'A new liveness probe may kill a program that starts slowly.' },
+  hang: { 'other fix': 'The advised probe helps only a program that starts quickly, and a second replica helps all.' },
   'lost-data': { 'not written': 'The owner chooses the size of a claim, and must move the data.' },
   'open-connection': { 'not written': 'A new policy may lock out clients that the Check does not name.' },
   'not-refused': { 'not written': 'The subject may need other permissions of the binding.' },

@@ -55,9 +55,9 @@ test('after init and an answer, risks --fix makes the Check of the quick start p
     ...stepsOf(page).filter(({ kind }) => kind === 'save'),
     runFailing(
       'kubefold check checks',
+      'Check release: 1 held, 1 broken; 4 runs.',
       'expectation is broken',
       'With this change, the same run violates no expectation.',
-      'Check release: 1 held, 1 broken; 4 runs.',
     ),
     run('kubefold risks deploy --fix', 'Wrote deploy/web.yaml.\nPatched web:'),
     run('git diff', '+            preStop:', '+                seconds: 5', '-  minAvailable: 2\n+  maxUnavailable: 1'),

@@ -20,7 +20,7 @@ $ kubefold check full.yaml --verbose   # exit 1
 $ kubefold check capacity.yaml --verbose   # exit 1
     …All workers of Deployment default/web were busy… 2 Pods received 250 requests a second and could serve 200.
 $ kubefold check upgrade-nodes.yaml
-  ✓ held: always failedRequests('customers') == 0
+  ? held only if web does not need db: always failedRequests('customers') == 0
 `
 
 const page = readFileSync('docs/traffic.md', 'utf8')

@@ -2,7 +2,9 @@
  * The default text report of `kubefold check`, which aims to fit a screen. It explains the first causes (groups of findings with one
  * explanation) and lists the others. It grows beyond the screen rather than leave an error out.
  */
+
 import { stripVTControlCharacters } from 'node:util'
+import { isConditionalVerdict } from '../../../engine/check/findings/checks/check-conditional.ts'
 import { checkTimeBudgetRule } from '../../../engine/check/findings/checks/check-time-budget.ts'
 import type { CheckResult } from '../../../engine/check/model/check-result.ts'
 import { levelOf } from '../../../engine/check/model/finding-level.ts'
@@ -68,6 +70,12 @@ function inTurns(causes: readonly CauseGroup[]): readonly CauseGroup[] {
   const rank = (cause: CauseGroup): number =>
     (levelOf(cause.findings[0]!) === 'error' ? 0 : causes.length) + rankInRule.get(cause)!
   return causes.toSorted((a, b) => rank(a) - rank(b))
+}
+
+/** The condition of a verdict matters more to the reader of a Check than a warning about its manifests. */
+function conditionsFirst(warnings: readonly CauseGroup[]): readonly CauseGroup[] {
+  const rank = ({ findings }: CauseGroup): number => (isConditionalVerdict(findings[0]!) ? 0 : 1)
+  return warnings.toSorted((a, b) => rank(a) - rank(b))
 }
 
 /** Relates the number of errors in the verdict to the fewer blocks above it. */
@@ -203,7 +211,7 @@ export function shortBlocks(
   const report = withoutSuggestions(withoutUnchanged(whole))
   const causes = causesOf(withAwaitingRemoved(report))
   const objections = withRunsToldOnce(inTurns(causes.filter(isObjection)))
-  const warnings = inTurns(causes.filter(({ findings }) => levelOf(findings[0]!) === 'warning'))
+  const warnings = conditionsFirst(inTurns(causes.filter(({ findings }) => levelOf(findings[0]!) === 'warning')))
   const warningCount = failsOnWarnings(whole, exit) ? warnings.length : MAX_WARNINGS
   const shown = [...objections, ...warnings.slice(0, warningCount)]
   const results = [

@@ -30,6 +30,11 @@ describe('the start', () => {
     expect(checkPrograms({ ...RELEASE, images }, server('web', container)).verdicts).toEqual([verdict])
   })
 
+  test('the hook of an old Pod is not blamed while it still runs', () => {
+    const { findings } = checkPrograms({ ...RELEASE, images: [{ match: WEB, startup: '700ms' }] }, server('web', HOOK))
+    expect(findings).toMatchObject([{ rule: 'check-broken', rootCause: { type: 'ready-too-early' } }])
+  })
+
   test('a rule for one version leaves the next unknown', () => {
     const steps = [{ run: `kubectl set image deployment/web main=${WEB}:2` }]
     const images = [{ match: imageOf('web'), startup: '0s' }]

@@ -13,6 +13,7 @@ import { topWorkloadOf, workloadReference } from '../../../../diagnosis/model/po
 import { budgetsOf } from '../../../../diagnosis/outages/evictions.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { listObjects } from '../../../../etcd/store.ts'
+import { gracePeriodOf, preStopSleepSeconds } from '../../../../kinds/core/pod/lifecycle.ts'
 import { tolerates } from '../../../../scheduler/tolerations.ts'
 import type { FaultKind } from '../../../../search/faults/catalogue.ts'
 import { jsonListAt } from '../../../../std/json-value.ts'
@@ -330,7 +331,8 @@ export function earlyReadinessCause(past: Past): RunCause | undefined {
   if (!newest) return undefined
   return symptomCause(past, world, topWorkloadOf(world, newest), ({ port, container, rule }) => {
     const isUntested = !container.readinessProbe || (container.readinessProbe.exec && rule?.minStartup === undefined)
-    const isStarting = isUntested && ageOf(newest) < (rule?.startup ?? 0)
+    // The status has the start in whole seconds, so the Pod may be up to a second younger.
+    const isStarting = isUntested && rule?.startup && ageOf(newest) < rule.startup + seconds(1)
     return isStarting && port !== undefined ? { type: 'not-listening', port } : undefined
   })
 }
@@ -418,8 +420,15 @@ function slowFailoverCause({ workload, last, past }: Outage): RunCause | undefin
   )
 }
 
-function lastOutage(past: Past, needed: number): Outage | undefined {
-  const all = lossesIn(past)
+/** The Pod is in its preStop sleep and others serve beside it, so its loss has cost no request yet. */
+function isStillServing({ world }: Past, { pod, before }: Loss): boolean {
+  if (!isDeleting(pod)) return false
+  const sleep = Math.min(gracePeriodOf(pod), ...pod.spec.containers.map(preStopSleepSeconds))
+  const others = servingPods(world, [topWorkloadOf(before, pod)]).filter((one) => keyOf(one) !== keyOf(pod))
+  return world.now - before.now < seconds(sleep) && others.length > 0
+}
+
+function lastOutage(past: Past, needed: number, all = lossesIn(past)): Outage | undefined {
   const last = all.at(-1)
   if (!last) return undefined
   const workload = topWorkloadOf(last.before, last.pod)
@@ -443,7 +452,8 @@ export function excessLossCause(past: Past, needed: number): RunCause | undefine
 }
 
 export function lossCause(past: Past, breach: Breach, hasDeadline: boolean): RunCause | undefined {
-  const outage = lastOutage(past, breach.needed ?? Number(breach.type === 'requests'))
+  const losses = lossesIn(past).filter((loss) => breach.type !== 'requests' || !isStillServing(past, loss))
+  const outage = lastOutage(past, breach.needed ?? Number(breach.type === 'requests'), losses)
   if (!outage) return undefined
   const { last, workload } = outage
   // A rollout that is late is meant to stop its old Pods.
