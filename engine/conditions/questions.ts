@@ -25,7 +25,7 @@ import {
   isUrl,
   parseDestination,
 } from './connections/connections.ts'
-import { unusualControllersOnRoute } from './connections/guarded-backends.ts'
+import { unusualControllersOnRoute } from './connections/isolated-backends.ts'
 import type { OpenPaths } from './connections/open-paths.ts'
 import { backendFailureIn, isTurnedAway } from './connections/refusals.ts'
 import { testSourceOf } from './connections/requests.ts'

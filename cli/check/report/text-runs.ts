@@ -85,15 +85,18 @@ function coverageTable(check: CheckResult, paint: Colorize): Paragraph {
   return [...table, ...omittedKindLines(check).map((line) => `  ${line}`)]
 }
 
-/** What its search left out then matters to no verdict, and its findings tell the rest. */
-const isWhollyBroken = ({ expectations, isWaived, limit }: CheckResult): boolean =>
+/**
+ * Tells whether every expectation of a Check is broken. The report then leaves out the lines about what the search covered, because they
+ * qualify only a verdict that has held. A Check that is accepted or has a limit keeps them.
+ */
+const hasOnlyBrokenExpectations = ({ expectations, isWaived, limit }: CheckResult): boolean =>
   !isWaived && !limit && expectations.length > 0 && expectations.every(({ verdict }) => verdict === 'broken')
 
 export function checkBlock(check: CheckResult, { paint, verbose }: FindingStyle): Paragraph {
   const outside = check.outsideFiles ? [printable(outsideFilesText(check.outsideFiles))] : []
   const title = paint('bold', `${printable(summarizeCheck(check))}${check.isWaived ? ' (accepted)' : ''}.`)
   const verdicts = check.expectations.map((expectation) => expectationLine(expectation, paint))
-  if (!verbose && isWhollyBroken(check)) return [[title, ...outside].join(' '), ...verdicts]
+  if (!verbose && hasOnlyBrokenExpectations(check)) return [[title, ...outside].join(' '), ...verdicts]
   return [
     title,
     ...verdicts,

@@ -3,7 +3,7 @@
 import { destinationOfUrl } from '../../cluster/traffic/graph/destination.ts'
 import { serviceNamed } from '../../cluster/traffic/routes/host-names.ts'
 import type { World } from '../../cluster/world.ts'
-import { blockingGuardOf } from '../../conditions/connections/guarded-backends.ts'
+import { blockedBackendOf } from '../../conditions/connections/isolated-backends.ts'
 import { clusterNodes } from '../../diagnosis/lookup/cluster-state.ts'
 import { isFault } from '../../diagnosis/model/chain.ts'
 import { referenceTo } from '../../diagnosis/model/subject.ts'
@@ -38,10 +38,10 @@ export function overloadNote(world: World, source: TrafficSource, start: Millis)
 
 /** Undefined unless NetworkPolicies drop the connections of the source's assumed proxy. */
 export function blockedProxyNote(world: World, source: TrafficSource, name: string): string | undefined {
-  const guard = blockingGuardOf(world, source)
+  const backend = blockedBackendOf(world, source)
   return (
-    guard &&
-    `Requests to ${name} fail, because ${guard.policies[0]} keeps the controller of ${guard.proxy} from ${guard.workload}, unless both run in one namespace.`
+    backend &&
+    `Requests to ${name} fail, because ${backend.policies[0]} keeps the controller of ${backend.proxy} from ${backend.workload}, unless both run in one namespace.`
   )
 }
 

@@ -7,6 +7,7 @@ import { suggestionFix } from '../../../std/did-you-mean.ts'
 import { counted } from '../../../std/plural.ts'
 import type { Question } from '../../model/doubt.ts'
 import type { UnusedRule } from '../config/invalid-traffic.ts'
+import { UNMATCHED_IMAGE_RULE_FIX, unmatchedImageRuleText } from '../config/unmatched-image-rule.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { joinNames } from '../wording.ts'
 import { expectationTitle, onlyInSomeRunsLines, type RunReproduction } from './check-wording.ts'
@@ -49,10 +50,9 @@ function describeUnusedRule(match: string, unused: UnusedRule): CheckProblemText
       `the image rule "${match}" never applies, because "${unused.earlierMatch}" matches first`,
       'Move it above that rule, or merge the two.',
     )
-  const subject = unused.container === undefined ? 'image' : `image of a container named "${unused.container}"`
   return checkProblemText(
-    `the image rule "${match}" matches no ${subject}, so what it states was not simulated`,
-    suggestionFix(unused.suggestion) ?? 'Name an image of the manifests or of a step, or remove the rule.',
+    `${unmatchedImageRuleText(match, unused.container)}, so what it states was not simulated`,
+    suggestionFix(unused.suggestion) ?? UNMATCHED_IMAGE_RULE_FIX,
   )
 }
 

@@ -94,7 +94,7 @@ export function describeUnmodelled(dependency: UnmodelledDependency): CheckProbl
       )
     case 'uncovered-state':
       return checkProblemText(
-        `no run had ${dependency.omission}, for which it would fail`,
+        `the condition would be false for ${dependency.omission}, which no run included`,
         'Add a step that brings this about, or leave it out of the condition.',
       )
     case 'endless-run':

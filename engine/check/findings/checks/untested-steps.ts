@@ -40,7 +40,7 @@ export function describeUntestedSteps(gap: UntestedSteps): CheckProblemText {
       )
     case 'workload-without-pods':
       return checkProblemText(
-        `${gap.workload} had no Pods at the end of the run, so the condition was true of none`,
+        `${gap.workload} had no Pods at the end of the run, so the condition examined no Pod`,
         'Also require the Pods to exist, as rolledOut() does.',
       )
   }

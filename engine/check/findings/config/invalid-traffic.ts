@@ -3,6 +3,7 @@
 import { suggestionFix } from '../../../std/did-you-mean.ts'
 import type { FindingText } from '../rule.ts'
 import { dottedFieldPath } from './invalid-field.ts'
+import { UNMATCHED_IMAGE_RULE_FIX, unmatchedImageRuleText } from './unmatched-image-rule.ts'
 
 /** Why an image rule applies to no container. */
 export type UnusedRule =
@@ -92,13 +93,8 @@ export function describeTrafficMistake({ field, mistake }: MisusedTrafficField):
         `this call begins a chain of ${mistake.length} calls, and at most ${mistake.limit} are modelled`,
         'Replace the end of the chain with a "latency". A call through an Ingress or a Gateway counts as two.',
       )
-    case 'unmatched-rule': {
-      const container = mistake.container === undefined ? 'container' : `container named "${mistake.container}"`
-      return text(
-        `no ${container} has an image that matches "${mistake.match}"`,
-        'Name an image of the manifests or of a step, or remove the rule.',
-      )
-    }
+    case 'unmatched-rule':
+      return text(unmatchedImageRuleText(mistake.match, mistake.container), UNMATCHED_IMAGE_RULE_FIX)
     case 'shadowed-rule':
       return text(
         `the rule never applies, because "${mistake.earlierMatch}" matches first`,

@@ -1,7 +1,9 @@
 /** The rule `unused-ignore`. */
+
 import { suggestionFix } from '../../../std/did-you-mean.ts'
 import { unique } from '../../../std/lists.ts'
 import type { FindingText, Rule } from '../rule.ts'
+import { unmatchedImageRuleText } from './unmatched-image-rule.ts'
 
 export type UnusedIgnoreCause =
   /** `suggestion` is the sentence that names a similar rule. */
@@ -36,7 +38,7 @@ function describeUnusedIgnore(cause: UnusedIgnoreCause): FindingText {
     case 'unmatched-image-rule':
       return {
         severity: 'note',
-        message: `the image rule "${cause.match}" matches no image of the checked files, so it has no effect on them`,
+        message: `${unmatchedImageRuleText(cause.match)} of the checked files, so it has no effect on them`,
         fix:
           suggestionFix(cause.suggestion) ?? 'Remove it, or write the image as its container does, with the registry.',
       }

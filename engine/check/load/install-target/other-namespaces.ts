@@ -22,12 +22,12 @@ export interface NamespaceContext {
   readonly neighbours?: ClusterQueries | undefined
 }
 
-type Installed = Pick<Application, 'manifests' | 'installNamespace'>
+export type NamespacedManifests = Pick<Application, 'manifests' | 'installNamespace'>
 
 /** Each one costs a simulation. */
 const MAX_NAMESPACES = 4
 
-export const guessedNamespaceOf = ({ installNamespace }: Installed): string => installNamespace ?? 'default'
+export const guessedNamespaceOf = ({ installNamespace }: NamespacedManifests): string => installNamespace ?? 'default'
 
 /** The label by which a NetworkPolicy selects a namespace. */
 const NAME_LABEL = 'kubernetes.io/metadata.name'
@@ -78,7 +78,7 @@ function namespacesOfTargets(manifests: readonly Manifest[], context: NamespaceC
 }
 
 /** The most often named come first. One that looks like a misspelling of an earlier one, or of the guess, is taken for a mistake. */
-export function otherNamespacesOf(installed: Installed, context: NamespaceContext): readonly string[] {
+export function otherNamespacesOf(installed: NamespacedManifests, context: NamespaceContext): readonly string[] {
   const { manifests } = installed
   const guessed = guessedNamespaceOf(installed)
   if (!manifests.some((manifest) => namespaceOrEmptyOf(manifest) === guessed)) return []

@@ -6,9 +6,7 @@ import type { Manifest } from '../../model/manifest.ts'
 import { writtenNamespace } from '../files/links.ts'
 import { withObject } from '../files/positions.ts'
 import { namespaceSetter } from '../prepare/prepare.ts'
-import { guessedNamespaceOf } from './other-namespaces.ts'
-
-type Installed = Pick<Application, 'manifests' | 'installNamespace'>
+import { guessedNamespaceOf, type NamespacedManifests } from './other-namespaces.ts'
 
 /** Puts the objects that name no namespace into this one. */
 export function withDefaultNamespace(
@@ -57,9 +55,13 @@ export function applicationAt(application: Application, target: InstallTarget): 
  * Whether the files speak against a move, because more objects name the guessed namespace itself than the new one. A chart that does not
  * render there has no objects, and so no errors, which proves nothing either.
  */
-export function isImplausibleMove(from: Installed, moved: Installed, { namespace }: InstallTarget): boolean {
+export function isImplausibleMove(
+  from: NamespacedManifests,
+  moved: NamespacedManifests,
+  { namespace }: InstallTarget,
+): boolean {
   if (moved.manifests.length === 0 && from.manifests.length > 0) return true
-  const countIn = ({ manifests }: Installed, name: string): number =>
+  const countIn = ({ manifests }: NamespacedManifests, name: string): number =>
     manifests.filter(({ object }) => writtenNamespace(object) === name).length
   return namespace !== undefined && countIn(moved, guessedNamespaceOf(from)) > countIn(from, namespace)
 }

@@ -6,7 +6,7 @@ import { activePodsOf, isApplicationPod } from '../../../search/faults/targets.t
 import { jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import type { CommandStep } from '../file/check-file.ts'
 import type { CheckRun, RunListener } from '../run/check-run.ts'
-import { contentOf, isReleaseRecord, repelsPods } from '../run/logged-changes.ts'
+import { contentOf, isReleaseRecord, repelsPods, templateOf } from '../run/logged-changes.ts'
 import { workloadOfObject, workloadOfPod } from '../run/pod-workload.ts'
 
 export interface StepEffect {
@@ -33,7 +33,6 @@ const disruptionsOf = (world: World, names: readonly string[]): readonly StepEff
     .map((pod) => ({ type: 'disrupts', object: workloadOfPod(world, pod) }))
 
 function typesOfUpdate(before: KubeObject, after: KubeObject, atStart?: KubeObject): readonly StepEffect['type'][] {
-  const templateOf = (object: KubeObject | undefined): unknown => jsonAtPath(object, 'spec', 'template')
   const hasNewTemplate = !jsonEquals(templateOf(before), templateOf(after))
   // A script may roll back only if a rollout fails, which is just what a fix prevents.
   if (hasNewTemplate && jsonEquals(templateOf(after), templateOf(atStart))) return []

@@ -20,3 +20,5 @@ export const contentOf = ({ metadata, ...content }: KubeObject): object => ({
   labels: metadata.labels,
   annotations: withoutKey(jsonMapAt(metadata, 'annotations'), LAST_APPLIED_ANNOTATION),
 })
+
+export const templateOf = (object: KubeObject | undefined): unknown => jsonAtPath(object, 'spec', 'template')

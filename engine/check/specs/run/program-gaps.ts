@@ -4,6 +4,9 @@
  *
  * For example, the model of the image postgres lacks `pg_dump`. A Job that runs it fails here, and
  * `eventually: {kind: Job, status: {succeeded: 1}}` is then `undecided`.
+ *
+ * A program gap records such a command and its workload. It comes from a refusal, which is the notice that a simulated program raises when
+ * it is asked for something that is not modelled.
  */
 import type { KubeObject } from '../../../api/object.ts'
 import { allContainers } from '../../../api/pod-template.ts'
@@ -19,6 +22,7 @@ import { distinctBy } from '../../../std/lists.ts'
 import { isRefusal, type Notice, noticeSummary } from '../../../std/notice.ts'
 import { getSorted, sortedValues } from '../../../std/sorted.ts'
 import type { ProgramGap } from '../../findings/checks/unmodelled.ts'
+import { baseName } from '../../model/paths.ts'
 import { conditionsOf, type Expectation } from '../file/check-file.ts'
 import type { CheckRun } from './check-run.ts'
 import { workloadsBehind } from './involved-pods.ts'
@@ -38,13 +42,16 @@ const gapOf = (world: World, pod: Pod, notice: Notice): ProgramGap => ({
 const hasFailed = ({ state, lastState }: ContainerStatus): boolean =>
   Boolean((state?.terminated ?? lastState?.terminated)?.exitCode)
 
-/** It includes a script that repeats the missing command until it succeeds, in an init container or a Job. */
+/**
+ * Tells whether a container has failed or may be stuck. A running one may be stuck if it is not ready or is meant to end, as when the script
+ * of an init container or a Job retries the missing command for ever.
+ */
 function isInTrouble(pod: Pod, status: ContainerStatus): boolean {
   const mustEnd = pod.spec.restartPolicy !== 'Always'
   return hasFailed(status) || (status.state?.running !== undefined && (mustEnd || !status.ready))
 }
 
-/** The refusal for which a container of the Pod did not start, or after which its main process has failed or got stuck. */
+/** Finds a command that is not modelled, and that kept a container of the Pod from starting, or made it fail or get stuck. */
 function gapInMainProcess(world: World, pod: Pod): ProgramGap | undefined {
   const machine = getSorted(world.machines, pod.spec.nodeName ?? '')
   if (!machine) return undefined
@@ -65,13 +72,14 @@ function probeAndHookCommandsOf(container: Container): readonly string[] {
   return handlers.flatMap((handler) => handler?.exec?.command ?? [])
 }
 
-const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
-
-/** A notice starts with the name of its program, as in `curl: kubefold does not model …`, or has it in quotes. */
+/** Reads the name of the program from a notice. It comes first, as in `curl: kubefold does not model …`, or is in quotes. */
 const programOf = ({ missingProgram, text }: Notice): string =>
   baseName(missingProgram ?? /^([^\s:]+):/.exec(text)?.[1] ?? /"([^\s"]+)/.exec(text)?.[1] ?? '')
 
-/** A node keeps the refusals of its probes and hooks without their Pod, so they are matched by the name of the program. */
+/**
+ * Finds a command that is not modelled in the probes and lifecycle hooks of a Pod. A node does not record which Pod such a refusal came from,
+ * so it is matched by the name of the program.
+ */
 function gapInProbeOrHook(world: World, pod: Pod, refusals: readonly Notice[]): ProgramGap | undefined {
   const commands = allContainers(pod).flatMap(probeAndHookCommandsOf)
   const words = commands.flatMap((command) => command.split(/[^\w./+-]+/).filter(Boolean)).map(baseName)
@@ -79,7 +87,10 @@ function gapInProbeOrHook(world: World, pod: Pod, refusals: readonly Notice[]): 
   return notice && gapOf(world, pod, notice)
 }
 
-/** Takes one fact. The Pods of a failed Job may be gone by the time of a violation, so their gaps are recorded as they occur. */
+/**
+ * Records the gaps of the containers that have failed since `before`. It is called after each fact, because the Pods of a failed Job may be
+ * gone by the time of a violation.
+ */
 export function observeProgramGaps(run: CheckRun, before: World): void {
   const { world } = run
   const { revision } = before.server.store
@@ -107,7 +118,7 @@ const jobsBehind = (expectation: Expectation, state: Snapshot): readonly KubeObj
   ...cronJobsSeenBy(expectation, state),
 ]
 
-/** The gap that may have caused a violation of the expectation in this state. */
+/** Finds the gap that may have caused a violation of the expectation in this state. */
 export function programGapBehind(run: CheckRun, expectation: Expectation, state: Snapshot): ProgramGap | undefined {
   if (!dependsOnRunningPods(expectation) && expectation.is !== 'converges') return undefined
   const gaps = programGapsIn(run)
@@ -124,10 +135,10 @@ export function programGapBehind(run: CheckRun, expectation: Expectation, state:
   return gaps.find(({ workload }) => concerned.has(workload))
 }
 
-/** These wait for objects that the script does not name. */
+/** Matches the commands that wait for objects that the script does not name. */
 const WAITS_FOR_UNNAMED_OBJECTS = /\bhelm\b|\b(?:wait|rollout status)\b.*\s(?:-l|-f|--selector|--all|--filename)/
 
-/** The gap that may have made a script fail, such as one that runs `kubectl wait` for a Job. */
+/** Finds the gap that may have made a script fail, such as one that runs `kubectl wait` for a Job. */
 export function programGapBehindScript(run: CheckRun, script: string): ProgramGap | undefined {
   const words = script.split(/[^a-z0-9-]+/)
   return programGapsIn(run).find(
@@ -135,7 +146,10 @@ export function programGapBehindScript(run: CheckRun, script: string): ProgramGa
   )
 }
 
-/** For the end of a run without a violation. Jobs that fail at once never overlap, so what has held of them is no evidence either. */
+/**
+ * Marks the expectations about Jobs with a gap as unconfirmed, at the end of a run without a violation. For example, Jobs that fail at once
+ * never overlap, so the run does not show that the real ones never would.
+ */
 export function reportProgramGaps({ programGaps, monitors }: CheckRun, state: Snapshot): void {
   if (!programGaps) return
   for (const monitor of monitors) {

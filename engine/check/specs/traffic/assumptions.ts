@@ -11,7 +11,7 @@ import { destinationOfUrl } from '../../../cluster/traffic/graph/destination.ts'
 import { entryOf, publishedEntryOf } from '../../../cluster/traffic/graph/entries.ts'
 import { isOutsideName, namesApiServer, serviceNamed } from '../../../cluster/traffic/routes/host-names.ts'
 import type { World } from '../../../cluster/world.ts'
-import { guardsOnRoute } from '../../../conditions/connections/guarded-backends.ts'
+import { isolatedBackendsOnRoute } from '../../../conditions/connections/isolated-backends.ts'
 import { isStandIn } from '../../../node/runtime/process.ts'
 import { formatDuration } from '../../../std/duration.ts'
 import { groupBy } from '../../../std/group-by.ts'
@@ -130,12 +130,12 @@ const ASSUMED_PROXY =
 
 const ASSUMED_BACKEND = 'These backends and targets of redirects are not modelled, and answer at once, at any rate.'
 
-const admissionAssumptions = (world: World, source: TrafficSource): readonly Assumed[] =>
-  guardsOnRoute(world, source).flatMap(({ proxy, policies, admission }) =>
-    admission.admits === 'usual'
+const controllerPlaceAssumptions = (world: World, source: TrafficSource): readonly Assumed[] =>
+  isolatedBackendsOnRoute(world, source).flatMap(({ proxy, policies, decision }) =>
+    decision.admits === 'usual'
       ? {
           subject: proxy,
-          message: `The controller of these ${admission.peer}, which ${joinWords(policies, 'or')} admits.`,
+          message: `Their controller is assumed to ${decision.assumption}, which ${joinWords(policies, 'or')} admits.`,
         }
       : [],
   )
@@ -160,7 +160,7 @@ export function collectTrafficAssumptions(
   if (setup.check.traffic) add(routingAssumptions(manifests))
   add(sourceAssumptions(setup))
   add((setup.check.traffic ?? []).flatMap((source) => endpointDelayAssumptions(setup.world, source)))
-  add((setup.check.traffic ?? []).flatMap((source) => admissionAssumptions(setup.world, source)))
+  add((setup.check.traffic ?? []).flatMap((source) => controllerPlaceAssumptions(setup.world, source)))
   add(setup.containers.flatMap((container) => probeAssumptions(setup.world, container)))
   if (guesses) add(capacityAssumptions(setup.world, guesses))
   const observe = (world: World): void => {

@@ -62,11 +62,11 @@ test.each([
     calling('http://cart/', '{match: acme/cart, paths: {/: {calls: ["http://web/"]}}}'),
     /cycle: http:\S+ → http:\S+ → http/,
   ],
-  ['images', '[{match: "acme/wbe:*", concurrency: 1}]', /no container has an image.*"acme\/web:\*"/s],
+  ['images', '[{match: "acme/wbe:*", concurrency: 1}]', /matches no image.*"acme\/web:\*"/s],
   ['images', webRule('startup: 1s', '{match: "acme/web:1", concurrency: 1}'), /"acme\/web" matches first/],
   ['images', webRule('startup: 1s', '{match: "acme/web:*", concurrency: 1}'), /"acme\/web" matches first/],
-  ['images', '[{match: acme/wbe, onSigterm: drain}]', /no container has an image/],
-  ['images', '[{match: acme/wbe, onSigterm: {drainAfter: 5s}}]', /no container has an image/],
+  ['images', '[{match: acme/wbe, onSigterm: drain}]', /matches no image/],
+  ['images', '[{match: acme/wbe, onSigterm: {drainAfter: 5s}}]', /matches no image/],
   ['expect', alwaysYaml("errorRate('shop', '5s') <= 1"), /Write 0.01 for 1 %/],
 ])('%s: %s is an error at its line', (field, value, message) => {
   const { findings, text, runs } = runTrafficCheck({ ...VALID, [field]: value }, MANIFESTS)
@@ -83,7 +83,7 @@ test.each([
 })
 
 test.each([
-  ['acme/wbe', '[{match: acme/wbe}]', /no container has an image/],
+  ['acme/wbe', '[{match: acme/wbe}]', /matches no image/],
   ['acme/w*', '[{match: acme/web}, {match: acme/w*}]', /"acme\/web" matches first/],
   ['acme/cart', '[{match: acme/cart, paths: {/: {latency: 5ms}}}]', /every path .* has its own value/],
 ])('a step that changes no server of %s is an error', (image, images, message) => {

@@ -18,8 +18,8 @@ import { type LoadedInputs, manifestsInSteps } from '../inputs/inputs.ts'
 import { collectTrafficAssumptions, type TrafficAssumptions } from './assumptions.ts'
 import { unmodelledAutoscalers } from './autoscalers.ts'
 import type { CapacityGuesses } from './guessed-overload.ts'
-import { watchLaterMistakes } from './later-mistakes.ts'
 import { trafficMistakes } from './mistakes.ts'
+import { watchStepImageMistakes } from './step-image-mistakes.ts'
 
 export interface PreparedTraffic {
   readonly errors: readonly Finding[]
@@ -54,7 +54,7 @@ export function prepareTraffic(
     const place = getOwn(callPlaces, field.join(' ')) ?? location.place
     return createFinding(invalidCheckRule, { ...location, place }, { type: 'misused-traffic-field', field, mistake })
   }
-  const later = deployed.rejected.length > 0 ? undefined : watchLaterMistakes(setup)
+  const later = deployed.rejected.length > 0 ? undefined : watchStepImageMistakes(setup)
   const capacityGuesses = check.traffic && {
     areNodesAssumed: deployed.hasInferredNodes || (!describedPools(environment) && check.preset === DEFAULT_PRESET),
     autoscalers: unmodelledAutoscalers(manifests, check.addOns),

@@ -6,6 +6,7 @@ import type { View } from '../../../client/controller.ts'
 import type { UpstreamServer } from '../../../controllers/ingress/backends.ts'
 import { isNodeReady } from '../../../kinds/core/node/node.ts'
 import { isPodReady } from '../../../kinds/core/pod/pod-state.ts'
+import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import { UNREACHABLE_AFTER_MILLIS } from '../../../node/network/trace.ts'
 import { readySandbox } from '../../../node/runtime/cri.ts'
 import { getSorted, hasSorted, sortedValues } from '../../../std/sorted.ts'
@@ -17,11 +18,10 @@ import { allFail, type ConnectionShare, delayedBy, mixEvenly } from '../routes/c
 import { connectionsOf } from '../routes/connections.ts'
 import { serviceNamed } from '../routes/host-names.ts'
 import { storedPodOf } from '../routes/inputs.ts'
-import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import type { GraphBuilder } from './builder.ts'
 import { type AssumedProxy, currentView, type Entry, objectTitle, type ProxyWorkload } from './entries.ts'
 import { type Caller, expandedRecord, listenerIn, runningMachines } from './listeners.ts'
-import { guardOf, type PodEndpoint } from './proxy-policies.ts'
+import { isolatedBackendOf, type PodEndpoint } from './proxy-policies.ts'
 
 type Connections = readonly ConnectionShare[]
 
@@ -85,25 +85,25 @@ export function connectionsOfAssumedProxy(
   server: UpstreamServer,
   owner: string,
 ): Connections {
-  const guarded = (endpoint: PodEndpoint | undefined, otherwise: ConnectionShare): ConnectionShare => {
-    const guard = endpoint && guardOf(world, proxy, endpoint)
-    if (!guard) return otherwise
-    onHop?.({ type: 'guard', guard })
+  const withPolicies = (endpoint: PodEndpoint | undefined, otherwise: ConnectionShare): ConnectionShare => {
+    const backend = endpoint && isolatedBackendOf(world, proxy, endpoint)
+    if (!backend) return otherwise
+    onHop?.({ type: 'isolated-backend', backend })
     const { share } = otherwise
-    if (guard.admission.admits === 'none')
+    if (backend.decision.admits === 'none')
       return {
         share,
         delay: CONNECT_TIMEOUT,
         pod: endpoint.pod,
-        failure: { reason: 'denied', subject: guard.workload },
+        failure: { reason: 'denied', subject: backend.workload },
       }
     return otherwise.failure?.reason === 'denied' ? { ...directConnection(world, endpoint, owner), share } : otherwise
   }
   const { address, port, pod, node } = server
   if (server.isClusterIp || address.includes('.svc'))
-    return connectionsFromNodes(world, address, port).map((one) => guarded(endpointBehind(world, one), one))
+    return connectionsFromNodes(world, address, port).map((one) => withPolicies(endpointBehind(world, one), one))
   const endpoint = pod === undefined || node === undefined ? undefined : { address, port, pod, node }
-  return [guarded(endpoint, directConnection(world, server, owner))]
+  return [withPolicies(endpoint, directConnection(world, server, owner))]
 }
 
 const hostOfService = ({ metadata }: Service): string => `${metadata.name}.${metadata.namespace}.svc`

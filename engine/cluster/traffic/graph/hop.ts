@@ -4,7 +4,7 @@ import type { HttpRequest } from '../../../std/http.ts'
 import type { Destination } from './destination.ts'
 import type { Entry } from './entries.ts'
 import type { Caller, Listener } from './listeners.ts'
-import type { GuardedBackend } from './proxy-policies.ts'
+import type { IsolatedBackend } from './proxy-policies.ts'
 
 /** An Ingress controller or a Gateway applies its rules. */
 export interface ProxyHop {
@@ -24,5 +24,5 @@ export type Hop =
   /** A container receives it. */
   | { readonly type: 'server'; readonly listener: Listener; readonly port: number }
   /** An assumed proxy connects to a Pod that NetworkPolicies isolate. */
-  | { readonly type: 'guard'; readonly guard: GuardedBackend }
+  | { readonly type: 'isolated-backend'; readonly backend: IsolatedBackend }
   | ProxyHop

@@ -1,24 +1,27 @@
 /**
- * Applies NetworkPolicies to the connections of an assumed proxy. Its namespace and labels are not known, so a connection is dropped only if the
- * policies admit no controller that it may stand for. `engine/links/ingress/controller-admission.ts` decides that.
+ * Applies NetworkPolicies to the connections of an assumed proxy, which stands in for an Ingress or Gateway controller that the manifests do
+ * not include. The namespace and labels of the real controller are not known, so a connection is dropped only if the policies allow no
+ * controller at all. `engine/links/ingress/controller-access.ts` makes that decision.
+ *
+ * For example, a policy that allows only `podSelector: {}` drops the requests that an Ingress sends to its Pods.
  */
 import { keyOf } from '../../../api/object.ts'
 import type { Ingress, IngressClass, Namespace, NetworkPolicy, Pod } from '../../../api/types.generated.ts'
 import type { View } from '../../../client/controller.ts'
 import { CLASSES, servingClassOf } from '../../../controllers/ingress/ingress-class.ts'
+import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import {
-  type Admission,
   type ControllerClass,
-  controllerAdmission,
+  controllerAccess,
   type KnownCluster,
-} from '../../../links/ingress/controller-admission.ts'
+  type PolicyDecision,
+} from '../../../links/ingress/controller-access.ts'
 import { podAt } from '../../../node/network/machine-network.ts'
 import { matchesPort, selectsPod } from '../../../node/network/network-policy.ts'
 import { getSorted } from '../../../std/sorted.ts'
 import { isEnforcing } from '../../network-policies.ts'
 import type { World } from '../../world.ts'
 import { storedPodOf } from '../routes/inputs.ts'
-import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import {
   type AssumedProxy,
   currentView,
@@ -28,12 +31,15 @@ import {
   type ProxyWorkload,
 } from './entries.ts'
 
-/** What the policies of a Pod admit, on the route of an assumed proxy. The texts are titles, such as `Ingress shop/web`. */
-export interface GuardedBackend {
+/**
+ * Describes a workload behind an assumed proxy that NetworkPolicies isolate, and what they decide about the proxy's connections.
+ * The texts are titles, such as `Ingress shop/web`.
+ */
+export interface IsolatedBackend {
   readonly proxy: string
   readonly workload: string
   readonly policies: readonly string[]
-  readonly admission: Admission
+  readonly decision: PolicyDecision
 }
 
 export const knownClusterOf = (view: View): KnownCluster => ({
@@ -69,8 +75,12 @@ export interface PodEndpoint {
   readonly port: number
 }
 
-/** Undefined if no policy isolates the Pod, or if its node enforces none. */
-export function guardOf(world: World, proxy: AssumedProxy, endpoint: PodEndpoint): GuardedBackend | undefined {
+/** Applies the policies to one Pod and port. Returns undefined if no policy isolates the Pod, or if its node enforces none. */
+export function isolatedBackendOf(
+  world: World,
+  proxy: AssumedProxy,
+  endpoint: PodEndpoint,
+): IsolatedBackend | undefined {
   const stored = storedPodOf(world, endpoint.node, endpoint.pod)?.pod
   if (!stored || stored.spec.hostNetwork) return undefined
   const view = currentView(world)
@@ -89,6 +99,6 @@ export function guardOf(world: World, proxy: AssumedProxy, endpoint: PodEndpoint
     .flatMap(({ spec }) => spec.ingress ?? [])
     .filter(({ ports = [] }) => ports.length === 0 || ports.some((port) => matchesPort(port, connection)))
     .map(({ from = [] }) => from)
-  const admission = controllerAdmission(rules, namespace, classOfProxy(view, proxy), knownClusterOf(view))
-  return { proxy: proxy.title, workload: workloadOf(pod), policies: policies.map(objectTitle), admission }
+  const decision = controllerAccess(rules, namespace, classOfProxy(view, proxy), knownClusterOf(view))
+  return { proxy: proxy.title, workload: workloadOf(pod), policies: policies.map(objectTitle), decision }
 }

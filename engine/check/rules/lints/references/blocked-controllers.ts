@@ -6,7 +6,7 @@
 import type { Ingress } from '../../../../api/types.generated.ts'
 import { currentView } from '../../../../cluster/traffic/graph/entries.ts'
 import { classOfIngress, knownClusterOf } from '../../../../cluster/traffic/graph/proxy-policies.ts'
-import { type ControllerClass, controllerAdmission } from '../../../../links/ingress/controller-admission.ts'
+import { type ControllerClass, controllerAccess } from '../../../../links/ingress/controller-access.ts'
 import { jsonAtPath, jsonTextAt } from '../../../../std/json-value.ts'
 import { distinctBy } from '../../../../std/lists.ts'
 import { unseen } from '../../../findings/doubts.ts'
@@ -43,10 +43,10 @@ export function blockedControllers(context: LintContext): LintResult {
     // The lint blocked-port reports a port that no rule allows.
     if (isolating.length === 0 || rules.length === 0) return []
     const cluster = knownClusterOf(currentView(lintInput.world))
-    const admission = controllerAdmission(rules, workload.namespace, controller, cluster)
-    if (admission.admits === 'all' || admission.admits === 'usual') return []
+    const decision = controllerAccess(rules, workload.namespace, controller, cluster)
+    if (decision.admits === 'all' || decision.admits === 'usual') return []
     const policy = (isolating.find(({ object }) => object.spec?.ingress?.length) ?? isolating[0]!).manifest
-    const condition = admission.admits === 'unusual' ? admission.peer : `runs in the namespace "${workload.namespace}"`
+    const condition = decision.admits === 'unusual' ? decision.peer : `runs in the namespace "${workload.namespace}"`
     const message = `${titleOf(policy)} lets its controller reach ${titleOf(workload.manifest)} only if the controller ${condition}`
     const policyPlace = placeText(policy.placeOf(['spec', 'ingress']))
     const fix = `Add a peer with a namespaceSelector for the controller's namespace to spec.ingress of the policy (${policyPlace}).`

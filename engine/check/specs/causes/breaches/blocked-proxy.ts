@@ -3,7 +3,7 @@
  * only through the controllers that run. There is no edit, since the namespace to admit is not known.
  */
 import type { World } from '../../../../cluster/world.ts'
-import { blockingGuardOf } from '../../../../conditions/connections/guarded-backends.ts'
+import { blockedBackendOf } from '../../../../conditions/connections/isolated-backends.ts'
 import { titleCode } from '../../../../diagnosis/outages/text/texts.ts'
 import type { TrafficSource } from '../../../../traffic/settings.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
@@ -11,10 +11,10 @@ import { causeFrom, fieldOf } from '../words/causes.ts'
 import { objectsTitled } from '../words/requests.ts'
 
 export function blockedProxyCause(world: World, sources: readonly TrafficSource[]): RunCause | undefined {
-  const guard = sources.map((source) => blockingGuardOf(world, source)).find(Boolean)
-  if (!guard) return undefined
-  const [policy, proxy, server] = [guard.policies[0]!, guard.proxy, guard.workload].map(titleCode)
-  const [stored] = objectsTitled(world, guard.policies)
+  const backend = sources.map((source) => blockedBackendOf(world, source)).find(Boolean)
+  if (!backend) return undefined
+  const [policy, proxy, server] = [backend.policies[0]!, backend.proxy, backend.workload].map(titleCode)
+  const [stored] = objectsTitled(world, backend.policies)
   return causeFrom('policy-blocks-connection', stored && fieldOf(stored, 'spec', 'ingress'), [
     `${policy} isolates ${server}, and no rule admits another namespace to its port, so the controller of ${proxy} cannot connect.`,
     "Add a rule for the Pod's port, with a `namespaceSelector` for the controller's namespace.",

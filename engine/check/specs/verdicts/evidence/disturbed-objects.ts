@@ -1,12 +1,12 @@
 /** Reads from the record of a step what it has changed, and which nodes and Pods it has hit. For example, `kubectl drain node-1` hits node-1, which it cordons. */
-import { type KubeObject, keyOf } from '../../../../api/object.ts'
+import { keyOf } from '../../../../api/object.ts'
 import type { Pod } from '../../../../api/types.generated.ts'
 import type { World } from '../../../../cluster/world.ts'
 import type { LoggedChange } from '../../../../etcd/store.ts'
 import { targetTypeOf } from '../../../../search/faults/catalogue.ts'
 import { activePodsOf, remainingNodes, workerNodes } from '../../../../search/faults/targets.ts'
 import { jsonAtPath, jsonEquals } from '../../../../std/json-value.ts'
-import { contentOf, isReleaseRecord, repelsPods } from '../../run/logged-changes.ts'
+import { contentOf, isReleaseRecord, repelsPods, templateOf } from '../../run/logged-changes.ts'
 import type { PerformedStep } from '../../run/performed-steps.ts'
 import { workloadOfObject, workloadOfPod } from '../../run/pod-workload.ts'
 
@@ -37,8 +37,6 @@ export function podsHitBy({ step, before, writes }: PerformedStep): readonly Pod
   if ('fault' in step) return activePodsOf(before).filter((pod) => keyOf(pod) === step.target)
   return writes.flatMap((write) => (write.resource === 'pods' && write.before ? (write.before as Pod) : []))
 }
-
-const templateOf = (object: KubeObject | undefined): unknown => jsonAtPath(object, 'spec', 'template')
 
 export const changesTemplate = ({ before, after }: LoggedChange): boolean =>
   before !== undefined && after !== undefined && !jsonEquals(templateOf(before), templateOf(after))

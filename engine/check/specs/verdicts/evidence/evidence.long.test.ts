@@ -207,9 +207,11 @@ test.each([
     cronJob('acme/a:1'),
   ],
   ['deployments.all(d, d.spec.replicas >= 2)', 'an autoscaler', autoscaled(1), autoscaled(2)],
-])('always %s is undecided if no run had %s, for which it would fail', (condition, words, open, closed) => {
+])('always %s is undecided if it would be false for %s, which no run included', (condition, words, open, closed) => {
   const fields = { expect: alwaysYaml(condition) }
-  expect(verdictText(fields, open)).toMatch(new RegExp(`^undecided.*${words}`))
+  expect(verdictText(fields, open)).toMatch(
+    new RegExp(`^undecided.*would be false for .*${words}.*, which no run included`),
+  )
   expect(verdictText(fields, closed)).toBe('held')
 })
 

@@ -30,13 +30,16 @@ import { plannedSteps } from '../../search/plans.ts'
 import { createsPods, nodesHitBy } from './disturbed-objects.ts'
 import { movablePodsOf, placedOn, zoneOfNode } from './other-placements.ts'
 
-/** They take the Pods of a node away together. A drain does so unless a PodDisruptionBudget forbids it. */
+/** These faults take all Pods of a node away at once. A drain does so unless a PodDisruptionBudget forbids it. */
 const NODE_LOSSES: readonly FaultKind[] = ['NodeCrash', 'NodeIsolation', 'NetworkPartition', 'SpotReclaim', 'NodeDrain']
 
 /** Pods that share a node may take longer to start. */
 const EXTRA_INSTALL_TIME: Millis = minutes(2)
 
-/** Undefined if the manifests do not become ready, as when the crowded nodes have no room left for another Pod. */
+/**
+ * Installs the manifests again, with the scheduler steered to certain nodes. Returns undefined if they do not become ready, as when those
+ * nodes have no room left for another Pod.
+ */
 function installWith(initial: InitialState, steering: Steering): InitialState | undefined {
   const { world: empty, installation } = stateBeforeInstall(initial)
   let world = withSteering(empty, steering)
@@ -49,13 +52,16 @@ function installWith(initial: InitialState, steering: Steering): InitialState | 
   return isReady(world) ? { ...state, world } : undefined
 }
 
-/** The values of a `forEach`, and the searches after a violation, share their installations. */
+/** Caches the installations, which the values of a `forEach` and the searches after a violation share. */
 const installationsOf = memoize((_initial: InitialState) => new Map<string, InitialState | undefined>())
 
 const installedWith = (initial: InitialState, steering: Steering): InitialState | undefined =>
   getOrCompute(installationsOf(initial), JSON.stringify(steering), () => installWith(initial, steering))
 
-/** A `wait` before the first disruption only describes the situation in which the test goes on. */
+/**
+ * Runs the Check from `start`, and returns the expectations that break. A `wait` before the first disruption is a precondition of the test,
+ * so the run ends without a violation if it is not met.
+ */
 function violatedFrom(check: CheckFile, start: InitialState, added: readonly GeneratedStep[]): readonly Expectation[] {
   const violated: Expectation[] = []
   const ofInstallation = check.expect.filter((one) => one.appliesFrom === START_POINTS.installStart && 'within' in one)
@@ -69,7 +75,7 @@ function violatedFrom(check: CheckFile, start: InitialState, added: readonly Gen
   return violated
 }
 
-/** By the title of a workload, how many of its Pods are on the nodes. */
+/** Maps the title of each workload to the number of its Pods that are on certain nodes. */
 type Exposure = ReadonlyMap<string, number>
 
 function exposureOf(world: World, pods: readonly Pod[], nodes: readonly string[]): Exposure {
@@ -83,14 +89,15 @@ const covers = (tested: Exposure, other: Exposure): boolean =>
 const greatestExposureOf = (world: World, pods: readonly Pod[], nodes: readonly string[]): Exposure =>
   exposureOf(world, placedOn(world, pods, () => nodes, false) ?? pods, nodes)
 
-/** The nodes of each zone, or each node by itself. */
+/** Groups the worker nodes by zone, or puts each node into a group of its own. */
 const domainsOf = (world: World, domain: 'zone' | 'node'): readonly (readonly string[])[] => [
   ...groupBy(workerNodes(world), (node) => (domain === 'zone' && zoneOfNode(world, node)) || node).values(),
 ]
 
 /**
- * If each of the `domains` is lost in turn, one needs no trial if another has shown as much: it really had as many Pods of each
- * workload, or it comes earlier and can have as many.
+ * Decides whether to repeat the run with the Pods crowded onto `nodes`. The Check loses each of the `domains`, which are zones or single
+ * nodes, in turn. The trial is left out if the loss of one of them already takes at least as many Pods of each workload away. That is so
+ * if a domain had that many Pods in the original run, or if an earlier domain can hold that many in its own trial.
  */
 function needsTrial(
   run: CheckRun,
@@ -152,7 +159,10 @@ function trialsOfSearch(run: CheckRun, pods: readonly Pod[]): readonly Trial[] {
 const namesZone = (step: Step): boolean =>
   'fault' in step ? step.target.includes(ZONE_LABEL) : 'run' in step && step.run.includes(ZONE_LABEL)
 
-/** Names the workload whose Pods have come together the most. If none has, the luck was in which nodes they got. */
+/**
+ * Describes how the placement of a failed trial differs from the original one. It names a workload that now has more Pods in one zone or
+ * on one node. If there is none, it names the nodes that the Pods were steered to.
+ */
 function luckOf(
   run: CheckRun,
   { workloads, nodes, followsPreferences: isByChance }: Steering,
@@ -169,7 +179,10 @@ function luckOf(
     : { type: 'other-nodes', workloads, nodes, ...strength }
 }
 
-/** The first installation ignores the preferences of the Pods. Only if that breaks something does it matter whether they prevent it. */
+/**
+ * Runs a trial, and adds the expectations that break to `found`. It first ignores the scheduling preferences of the Pods, such as a preferred
+ * anti-affinity. If something breaks, it runs again with them, to see whether they prevent that placement.
+ */
 function performTrial(
   run: CheckRun,
   workloads: readonly string[],
@@ -187,7 +200,10 @@ function performTrial(
   }
 }
 
-/** The scheduler prefers a node that has the image, so a replacement often finds the files that its predecessor left in a hostPath. */
+/**
+ * Repeats the run with the replacements of Pods that have a hostPath volume on other nodes. The scheduler prefers a node that has the image,
+ * so a new Pod often finds the files of the old one only by luck.
+ */
 function tryReplacementsElsewhere(run: CheckRun, pods: readonly Pod[], found: Map<Expectation, LuckyPlacement>): void {
   const { check, initial } = run
   const remaining = new Set(activePodsOf(run.world).map(({ metadata }) => metadata.uid))
@@ -203,7 +219,10 @@ function tryReplacementsElsewhere(run: CheckRun, pods: readonly Pod[], found: Ma
     found.set(expectation, { type: 'other-nodes', workloads, nodes, isByChance: true, isDecisive: true })
 }
 
-/** A cluster of the library has no installation to repeat, so its verdicts only say that more replicas could have shared a lost node. */
+/**
+ * Finds a workload that could have had more replicas on a lost node, without running a trial. It serves the clusters that the library builds,
+ * which have no recorded installation to repeat.
+ */
 export function untriedCrowdingOf(run: CheckRun, expectation: Expectation): LuckyPlacement | undefined {
   const { world, beforeInstall } = run.initial
   const [node] = run.performed.filter(({ step }) => 'fault' in step && step.fault !== 'NodeDrain').flatMap(nodesHitBy)
@@ -217,7 +236,7 @@ export function untriedCrowdingOf(run: CheckRun, expectation: Expectation): Luck
 }
 
 interface MovablePods {
-  /** Those of the start. */
+  /** The Pods that could have been on other nodes at the start of the run. */
   readonly pods: readonly Pod[]
   /** Their workloads, and those that a step creates. */
   readonly workloads: readonly string[]

@@ -2,7 +2,7 @@
  * Decides whether a step may have reached the workloads that a Check is about. For example, a changed ConfigMap does not reach Pods
  * that read it through `envFrom`, and the deletion of a Pod does not reach a workload that never calls it.
  *
- * If kubefold cannot tell what a step has done, as with `kubectl exec` or a change to a NetworkPolicy, it may have.
+ * If kubefold cannot tell what a step has done, as with `kubectl exec` or a change to a NetworkPolicy, the step counts as having reached them.
  */
 import type { KubeObject } from '../../../../api/object.ts'
 import type { Deployment, Pod } from '../../../../api/types.generated.ts'
@@ -32,11 +32,14 @@ import {
 import { isPlacedByScheduler, placedOn } from './other-placements.ts'
 import { actsOutsideApi, awaitsRollout, measuresTraffic } from './step-intent.ts'
 
-/** What the expectations of a Check are about, taken together. One that watches a bystander has been tested by a step on another. */
+/**
+ * Holds the workloads that any expectation of a Check is about. They are taken together, because a Check may restart `api` and expect both
+ * that it rolls out and that `web` stays ready. The step has then tested the expectation about `web` too.
+ */
 interface Subject {
   readonly run: CheckRun
   readonly workloads: ReadonlySet<string>
-  /** Their Pods at the start. */
+  /** The Pods of these workloads at the start of the run. */
   readonly pods: readonly Pod[]
 }
 
@@ -54,18 +57,21 @@ export function subjectOf(run: CheckRun): Subject {
   return { run, workloads, pods }
 }
 
-/** If no expectation names a workload, or each gets its turn, it does not matter which one a step hits. */
+/** Tells whether the Check is about the workload. Every workload counts if no expectation names one, or if `forEach` repeats the steps. */
 const concerns = ({ run, workloads }: Subject, workload: string): boolean =>
   workloads.size === 0 || workloads.has(workload) || run.check.values !== undefined
 
-/** Whether the step, as the Check has it, chooses its nodes by a label that several may share. */
+/** Tells whether the step, as it is written in the Check, chooses its nodes by a label that several may share. */
 function selectsPool({ check }: CheckRun, { step }: PerformedStep): boolean {
   const written = check.steps.find(({ path }) => path === step.path)!
   if ('fault' in written) return written.target.includes('=') && !written.target.includes(HOSTNAME_LABEL)
   return 'run' in written && /\s(?:-l|--selector)/.test(written.run) && !written.run.includes(HOSTNAME_LABEL)
 }
 
-/** A cordon, a taint other than NoExecute, and a drain whose `--pod-selector` matches nothing do nothing to the Pods that already run. */
+/**
+ * Tells whether a step only keeps new Pods off a node, and leaves the running ones alone. That is true of a cordon, a taint other than
+ * NoExecute, and a drain whose `--pod-selector` matches nothing.
+ */
 function onlyKeepsPodsAway(performed: PerformedStep): boolean {
   const { step, writes } = performed
   if (!('run' in step) || actsOutsideApi(step.run) || step.run.includes('NoExecute')) return false
@@ -74,8 +80,9 @@ function onlyKeepsPodsAway(performed: PerformedStep): boolean {
 }
 
 /**
- * Nodes without such a Pod count too if the Pods could have been there, because `placement-trials.ts` then puts them there. So does a
- * pool that a label selects, since the Check may be about keeping the Pods out of it.
+ * Tells whether a step hits a node that runs one of the subject's Pods. A node on which they could have been scheduled counts too, because
+ * `placement-trials.ts` repeats the run with the Pods there. A pool that a label selects also counts, since the Check may be about keeping
+ * the Pods out of it.
  */
 function hitsNodeOfSubject(subject: Subject, performed: PerformedStep): boolean {
   const { run, pods } = subject
@@ -93,7 +100,10 @@ function hitsNodeOfSubject(subject: Subject, performed: PerformedStep): boolean 
 
 const mentions = (value: unknown, name: string): boolean => JSON.stringify(value).includes(JSON.stringify(name))
 
-/** The kubelet updates the files of a volume in a running container, unless they are mounted with `subPath`. Variables never change. */
+/**
+ * Tells whether a running Pod sees a change to the ConfigMap or Secret. The kubelet updates the files of a volume, unless they are mounted
+ * with `subPath`. It never updates environment variables.
+ */
 function seesUpdatesOf({ spec }: Pod, name: string): boolean {
   const mounts = spec.containers
     .flatMap(({ volumeMounts = [] }) => volumeMounts)
@@ -103,7 +113,10 @@ function seesUpdatesOf({ spec }: Pod, name: string): boolean {
     .some(({ configMap, secret, projected }) => mentions([configMap, secret, projected], name))
 }
 
-/** A controller may read the settings of another namespace, a typed Secret, or that of an Ingress. So may one of the user's own. */
+/**
+ * Tells whether a program may read the ConfigMap or Secret from the API server. That is plausible if it is in another namespace, is a Secret
+ * of a special type or is named by an Ingress, and if the user's own controllers or kubectl run in the cluster.
+ */
 function mayBeReadThroughApi({ run, pods }: Subject, setting: KubeObject): boolean {
   const { namespace, name } = setting.metadata
   return (
@@ -115,7 +128,7 @@ function mayBeReadThroughApi({ run, pods }: Subject, setting: KubeObject): boole
   )
 }
 
-/** New files in a running container are no rollout, so they do not count for a Check that waits for one. */
+/** Tells whether a changed ConfigMap or Secret takes effect. Updated files do not count if the Check waits for a rollout, as they start none. */
 function isSettingPickedUp(subject: Subject, setting: KubeObject): boolean {
   if (mayBeReadThroughApi(subject, setting)) return true
   const { run, pods } = subject
@@ -125,7 +138,7 @@ function isSettingPickedUp(subject: Subject, setting: KubeObject): boolean {
 const resourcesOf = (workload: KubeObject): unknown =>
   (workload as Deployment).spec?.template.spec?.containers.map(({ resources }) => resources)
 
-/** `write` updates a Deployment, a StatefulSet or a DaemonSet. */
+/** Tells whether an update of a Deployment, a StatefulSet or a DaemonSet may affect the subject. */
 function workloadUpdateMayReach(subject: Subject, world: World, write: LoggedChange): boolean {
   const { run } = subject
   const before = write.before!
@@ -148,7 +161,7 @@ const SELECTED_BY_LABELS = ['namespaces', 'nodes']
 const changesOnlyLabels = (before: KubeObject, after: KubeObject): boolean =>
   jsonEquals({ ...contentOf(before), labels: null }, { ...contentOf(after), labels: null })
 
-/** The Pods and nodes that a write hits are judged apart from it. */
+/** Tells whether one write may affect the subject. `mayHaveReached` judges the writes to existing Pods and to the nodes that a step hits. */
 function writeMayReach(subject: Subject, performed: PerformedStep, write: LoggedChange): boolean {
   const { resource, key, before, after } = write
   if (isSetting(write)) return isSettingPickedUp(subject, (after ?? before)!)

@@ -1,6 +1,6 @@
 /**
- * Finds the mistakes in the rules of images that steps bring in. Which requests such an image gets is known only once they reach it, so this follows
- * the first run. For example, a rule for `web:bad` that lists only `/` would let the bad release answer `/orders` with 200.
+ * Finds the mistakes in the image rules for images that a step deploys. The paths that such an image is asked for are known only once requests
+ * reach it, so this watches the first run. For example, a rule for `web:bad` that lists only `/` would let the bad release answer `/orders` with 200.
  */
 import type { World } from '../../../cluster/world.ts'
 import type { MisusedTrafficField } from '../../findings/config/invalid-traffic.ts'
@@ -8,7 +8,7 @@ import { applicationContainers, distinctContainers } from '../../rules/images/ap
 import { type TrafficSetup, trafficMistakes, writtenRuleOf } from './mistakes.ts'
 import { usedHandlers } from './used-handlers.ts'
 
-export interface LaterMistakes {
+export interface StepImageMistakes {
   /** Takes a world whose call graph has changed. */
   readonly observe: (world: World) => void
   readonly list: () => readonly MisusedTrafficField[]
@@ -18,7 +18,7 @@ export interface LaterMistakes {
 const isAboutPaths = ({ mistake }: MisusedTrafficField): boolean =>
   ['unknown-path', 'call-cycle', 'long-call-chain'].includes(mistake.type)
 
-export function watchLaterMistakes(setup: TrafficSetup): LaterMistakes {
+export function watchStepImageMistakes(setup: TrafficSetup): StepImageMistakes {
   const found: MisusedTrafficField[] = []
   let { containers } = setup
   const examined = new Set<string>()

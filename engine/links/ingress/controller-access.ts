@@ -37,21 +37,25 @@ export interface KnownCluster {
   readonly templates: readonly PodTemplate[]
 }
 
-/** The controllers that are admitted. `peer` says what a controller must do for that: `runs in a namespace with name=edge`. */
-export type Admission =
+/** Says which controllers may connect. `peer` is what must be true of such a controller, such as `runs in a namespace with name=edge`. */
+export type PolicyDecision =
   | { readonly admits: 'all' | 'none' }
-  | { readonly admits: 'usual' | 'unusual'; readonly peer: string }
+  /** `assumption` says the same as an infinitive, such as `run in a namespace with name=edge`. */
+  | { readonly admits: 'usual' | 'unusual'; readonly peer: string; readonly assumption: string }
 
-interface Question {
+/** Holds what is known about the controller, and about the Pod that it connects to. */
+interface AccessContext {
   readonly controller: ControllerClass
   readonly products: readonly ControllerProduct[]
+  /** Tells whether the name of a namespace or the value of a label is typical of this controller. */
   readonly isName: (name: string) => boolean
-  /** That of the Pod and its policies. */
+  /** The namespace of the Pod and its policies. */
   readonly namespace: string
   readonly cluster: KnownCluster
 }
 
-type Fit = 'usual' | 'unusual' | 'none'
+/** Says which controller one peer of a rule allows: one that is installed as usual, only one in an unusual place, or none. */
+type AllowedController = 'usual' | 'unusual' | 'none'
 
 /** The labels that a selector asks for, each with the values that it accepts. */
 const requirementsOf = ({ matchLabels = {}, matchExpressions = [] }: LabelSelector) => [
@@ -68,7 +72,7 @@ const CONTROLLER_KEY = /ingress|gateway/
 const RELEASE_KEY = /(?:^|\/)(?:instance|release)$/
 
 /** Whether a selector asks for a label of a controller, and for none that a controller is unlikely to have. */
-function namesController({ isName }: Question, selector: LabelSelector): boolean {
+function namesController({ isName }: AccessContext, selector: LabelSelector): boolean {
   const requirements = requirementsOf(selector)
   const others = requirements.filter(({ key, values }) => !CONTROLLER_KEY.test(key) && !values.some(isName))
   return (
@@ -77,13 +81,11 @@ function namesController({ isName }: Question, selector: LabelSelector): boolean
   )
 }
 
-const labelsOfNamespace = ({ cluster }: Question, name: string): Labels =>
+const labelsOfNamespace = ({ cluster }: AccessContext, name: string): Labels =>
   cluster.namespaces.find((labels) => labels[NAMESPACE_NAME_LABEL] === name) ?? { [NAMESPACE_NAME_LABEL]: name }
 
-const selectsNamespace = (question: Question, { namespaceSelector }: NetworkPolicyPeer, name: string): boolean =>
-  namespaceSelector
-    ? matchesSelector(namespaceSelector, labelsOfNamespace(question, name))
-    : name === question.namespace
+const selectsNamespace = (context: AccessContext, { namespaceSelector }: NetworkPolicyPeer, name: string): boolean =>
+  namespaceSelector ? matchesSelector(namespaceSelector, labelsOfNamespace(context, name)) : name === context.namespace
 
 /** The namespaces in which the controller usually runs, as far as they can be named. */
 function usualNamespacesOf({
@@ -92,7 +94,7 @@ function usualNamespacesOf({
   namespace,
   cluster,
   isName,
-}: Question): readonly string[] {
+}: AccessContext): readonly string[] {
   const mayRunBesideGateway =
     gatewayNamespace !== undefined &&
     (gatewayNamespace !== namespace || products.every(({ runsBesideGateway }) => runsBesideGateway))
@@ -105,26 +107,26 @@ function usualNamespacesOf({
   ]
 }
 
-function selectsUsualNamespace(question: Question, peer: NetworkPolicyPeer): boolean {
-  if (usualNamespacesOf(question).some((name) => selectsNamespace(question, peer, name))) return true
+function selectsUsualNamespace(context: AccessContext, peer: NetworkPolicyPeer): boolean {
+  if (usualNamespacesOf(context).some((name) => selectsNamespace(context, peer, name))) return true
   const { namespaceSelector } = peer
-  if (!namespaceSelector || !namesController(question, namespaceSelector)) return false
+  if (!namespaceSelector || !namesController(context, namespaceSelector)) return false
   // A selector such as `name: ingress-nginx` needs a label that a known Namespace of that name would have shown.
   const values = requirementsOf(namespaceSelector).flatMap((requirement) => requirement.values)
-  return !question.cluster.namespaces.some((labels) => values.includes(labels[NAMESPACE_NAME_LABEL] ?? ''))
+  return !context.cluster.namespaces.some((labels) => values.includes(labels[NAMESPACE_NAME_LABEL] ?? ''))
 }
 
-function selectsOnlyOwnNamespace({ namespace }: Question, { namespaceSelector }: NetworkPolicyPeer): boolean {
+function selectsOnlyOwnNamespace({ namespace }: AccessContext, { namespaceSelector }: NetworkPolicyPeer): boolean {
   if (!namespaceSelector) return true
   return requirementsOf(namespaceSelector).some(
     ({ key, values }) => key === NAMESPACE_NAME_LABEL && values.length === 1 && values[0] === namespace,
   )
 }
 
-function fitOfSelectors(question: Question, peer: NetworkPolicyPeer): Fit {
+function controllerAllowedBySelectors(context: AccessContext, peer: NetworkPolicyPeer): AllowedController {
   const { podSelector = {} } = peer
-  const { products, controller, namespace } = question
-  const isNamed = namesController(question, podSelector)
+  const { products, controller, namespace } = context
+  const isNamed = namesController(context, podSelector)
   const isUnspecific = requirementsOf(podSelector).every(({ values }) => values.includes('controller'))
   // A peer that names the controller shows where it runs, if that is a place in which some installations put it.
   const possibleNamespaces = [
@@ -132,12 +134,12 @@ function fitOfSelectors(question: Question, peer: NetworkPolicyPeer): Fit {
     ...(products.some((one) => one.runsBesideGateway) ? [controller.gatewayNamespace ?? []].flat() : []),
   ]
   const isUsual =
-    ((isNamed || isUnspecific) && selectsUsualNamespace(question, peer)) ||
-    (isNamed && possibleNamespaces.some((name) => selectsNamespace(question, peer, name)))
+    ((isNamed || isUnspecific) && selectsUsualNamespace(context, peer)) ||
+    (isNamed && possibleNamespaces.some((name) => selectsNamespace(context, peer, name)))
   if (isUsual && products.some(({ isOutsidePods }) => !isOutsidePods)) return 'usual'
   // Helm installs a controller in `default` unless it is told otherwise. Cilium admits its own proxy by another kind of policy.
   const mayBeBesidePod = isNamed || controller.gatewayNamespace === namespace || controller.name.includes('cilium')
-  return selectsOnlyOwnNamespace(question, peer) && !mayBeBesidePod ? 'none' : 'unusual'
+  return selectsOnlyOwnNamespace(context, peer) && !mayBeBesidePod ? 'none' : 'unusual'
 }
 
 /** A private range with room for the nodes or the Pods, and the ranges of Google's load balancers. */
@@ -148,7 +150,7 @@ const USUAL_RANGE =
 const CONTROLLER_IMAGE = /ingress|(?:^|\/)(?:traefik|kong|kong-gateway|apisix|emissary)(?:[:@]|$)/
 
 /** The controllers of the class that the manifests themselves run. */
-const knownControllersOf = ({ cluster, products }: Question): readonly PodTemplate[] =>
+const knownControllersOf = ({ cluster, products }: AccessContext): readonly PodTemplate[] =>
   cluster.templates.filter(({ spec }) =>
     spec?.containers?.some(
       ({ image = '' }) =>
@@ -157,46 +159,56 @@ const knownControllersOf = ({ cluster, products }: Question): readonly PodTempla
     ),
   )
 
-function fitOf(question: Question, peer: NetworkPolicyPeer): Fit {
+function controllerAllowedBy(context: AccessContext, peer: NetworkPolicyPeer): AllowedController {
   const { ipBlock, podSelector = {} } = peer
   if (ipBlock) {
     const isUsual = USUAL_RANGE.test(ipBlock.cidr) && !ipBlock.except?.includes('10.0.0.0/8')
     return isUsual ? 'usual' : 'unusual'
   }
-  const known = knownControllersOf(question)
+  const known = knownControllersOf(context)
   const isSelected = ({ namespace, labels }: PodTemplate): boolean =>
-    selectsNamespace(question, peer, namespace) && matchesSelector(podSelector, labels)
+    selectsNamespace(context, peer, namespace) && matchesSelector(podSelector, labels)
   if (known.some(isSelected)) return 'usual'
-  const fit = fitOfSelectors(question, peer)
-  return fit === 'usual' && known.length > 0 ? 'unusual' : fit
+  const allowed = controllerAllowedBySelectors(context, peer)
+  return allowed === 'usual' && known.length > 0 ? 'unusual' : allowed
 }
 
 const textOf = (selector: LabelSelector | undefined): string => selectorText(selectorOf(selector) ?? [])
 
-function peerText({ ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer, namespace: string): string {
-  if (ipBlock) return `sends from ${ipBlock.cidr}`
+function describePeer(
+  { ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer,
+  namespace: string,
+): { readonly peer: string; readonly assumption: string } {
+  if (ipBlock) return { peer: `sends from ${ipBlock.cidr}`, assumption: `send from ${ipBlock.cidr}` }
   const selected = textOf(namespaceSelector) ? `a namespace with ${textOf(namespaceSelector)}` : 'a Pod'
   const place = namespaceSelector ? selected : `the namespace "${namespace}"`
-  return textOf(podSelector) ? `runs in ${place} and has ${textOf(podSelector)}` : `runs in ${place}`
+  const labels = textOf(podSelector)
+  return labels
+    ? { peer: `runs in ${place} and has ${labels}`, assumption: `run in ${place} and to have ${labels}` }
+    : { peer: `runs in ${place}`, assumption: `run in ${place}` }
 }
 
-/** @param rules The `from` of each ingress rule that allows the port, in the policies that isolate the Pod. */
-export function controllerAdmission(
+/**
+ * Decides which controllers may connect to one port of a Pod.
+ *
+ * @param rules The `from` of each ingress rule that allows the port, in the policies that isolate the Pod.
+ */
+export function controllerAccess(
   rules: readonly (readonly NetworkPolicyPeer[])[],
   namespace: string,
   controller: ControllerClass,
   cluster: KnownCluster,
-): Admission {
+): PolicyDecision {
   const peers = rules.flat()
   const isOpen = peers.some(({ ipBlock }) => ipBlock?.cidr === '0.0.0.0/0' && !ipBlock.except?.length)
   if (isOpen || rules.some(({ length }) => length === 0)) return { admits: 'all' }
   const products = productsOfClass(controller.name)
   const ownWords = wordsOfName(controller.name)
   const isName = (name: string): boolean => isControllerName(name, products, ownWords)
-  const question: Question = { controller, products, isName, namespace, cluster }
+  const context: AccessContext = { controller, products, isName, namespace, cluster }
   for (const admits of ['usual', 'unusual'] as const) {
-    const peer = peers.find((one) => fitOf(question, one) === admits)
-    if (peer) return { admits, peer: peerText(peer, namespace) }
+    const peer = peers.find((one) => controllerAllowedBy(context, one) === admits)
+    if (peer) return { admits, ...describePeer(peer, namespace) }
   }
   return { admits: 'none' }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { controllerAdmission } from './controller-admission.ts'
+import { controllerAccess } from './controller-access.ts'
 
 const NAME = 'kubernetes.io/metadata.name'
 const namespace = (name: string, key = NAME) => ({ namespaceSelector: { matchLabels: { [key]: name } } })
@@ -9,7 +9,7 @@ const OWN_NAMESPACE = { podSelector: {} }
 
 function admits(controller, peer, { namespaces = [], templates = [] } = {}) {
   const cluster = { namespaces: [{ [NAME]: 'shop' }, ...namespaces], templates }
-  return controllerAdmission([[peer]], 'shop', controller, cluster).admits
+  return controllerAccess([[peer]], 'shop', controller, cluster).admits
 }
 
 test.each([
