@@ -9,6 +9,7 @@ import { recordFrom, type StoredPod, toStoredPod } from '../node/kubelet/compact
 import { containerNamed } from '../node/kubelet/kuberuntime/container-kind.ts'
 import type { Machine } from '../node/machine-state.ts'
 import type { ContainerRecord, PodRuntime } from '../node/runtime/cri.ts'
+import { unique } from '../std/lists.ts'
 import { firstSorted, sortedEntries, sortedFrom, sortedValues } from '../std/sorted.ts'
 import { type World, withMachine } from './world.ts'
 
@@ -27,7 +28,12 @@ function withAssumedPrograms(stored: StoredPod, settings: ImageSettings): Stored
     ...one,
     containers: one.containers.map((container) => completed.get(container) ?? container),
   })
-  return toStoredPod({ ...record, runtime: inRuntime(runtime), observed: inRuntime(observed) })
+  const processes = record.processes.map((instance) => {
+    const container = [...completed.values()].find(({ id, state }) => id === instance.id && state === 'running')
+    const localPorts = container?.standIn?.assumed?.localPorts
+    return localPorts ? { ...instance, ports: unique([...instance.ports, ...localPorts]) } : instance
+  })
+  return toStoredPod({ ...record, processes, runtime: inRuntime(runtime), observed: inRuntime(observed) })
 }
 
 function withSettings(machine: Machine, imageSettings: ImageSettings): Machine {

@@ -46,15 +46,31 @@ export type ProgramFact = { readonly program: Program } & (
   | { readonly type: 'startup'; readonly time: Millis }
   | { readonly type: 'request-cpu'; readonly cpu: Millis }
   | { readonly type: 'shutdown'; readonly onSigterm: Shutdown }
-  | {
+  | ({
+      /** A server makes it for each request. A program that runs to completion makes it once, and its `url` is `host:port`. */
       readonly type: 'call'
       readonly url: string
       /** What a report calls the other side: `db`. */
       readonly callee: string
       /** The paths that only the probes request. They call nothing. */
       readonly probePaths: readonly string[]
-    }
+    } & CallCircumstances)
 )
+
+export interface CallCircumstances {
+  /** For a call that the steps introduce, the configurations that name it (`engine/images/stand-in/configuration.ts`). */
+  readonly onlyIn?: readonly number[]
+  /** For any other call, the configurations from which the steps have removed it. */
+  readonly exceptIn?: readonly number[]
+  /** The other container of the Pod that serves it, if nothing declares that port. */
+  readonly sidecar?: { readonly container: string; readonly port: number }
+  /** The host outside the cluster, which is tried as one with a public address. */
+  readonly publicHost?: string
+  /** The NetworkPolicies allow it only if that host has a private address. */
+  readonly needsPrivateAddress?: boolean
+  /** The manifests show that it fails, so a program that needs it to finish changes the installation. */
+  readonly failsInstallation?: boolean
+}
 
 /** The limit up to which one fact does no harm. */
 export interface FactLimit {

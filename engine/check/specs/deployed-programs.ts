@@ -30,20 +30,21 @@ const hasImpatientProbe = ({ setup }: DeployedCluster): boolean =>
     .flatMap(({ startupProbe, livenessProbe }) => startupProbe ?? livenessProbe ?? [])
     .some((probe) => seconds(secondsAllowedBy(probe)) <= ORDINARY_PROGRAM.startup)
 
-/** The manifests are installed again only if the start-up times can change the installation itself. */
+/** The manifests are installed again only if the start-up times, or a call that fails a Job or an init container, can change the installation itself. */
 export function startWithFacts(
   { check, inputs, options, deployed }: CheckDeployment,
   facts: readonly ProgramFact[],
 ): InitialState | undefined {
   const startups = facts.filter(({ type }) => type === 'startup')
-  const installsAgain =
-    startups.length > 0 && !options.start && (judgesInstallation(check) || hasImpatientProbe(deployed))
+  const failingCalls = facts.filter((fact) => fact.type === 'call' && fact.failsInstallation)
+  const isSlower = startups.length > 0 && (judgesInstallation(check) || hasImpatientProbe(deployed))
+  const installsAgain = !options.start && (isSlower || failingCalls.length > 0)
   if (!installsAgain) return withProgramFacts(initialStateOf(deployed), facts)
   const slower = cachedDeployBySeed(
     check,
     inputs,
     options,
-    assumedProgramsFrom(startups),
+    assumedProgramsFrom([...(isSlower ? startups : []), ...failingCalls]),
   )(deployed.replayRecording.seed)
   return isReadyGivenMissingObjects(slower) ? withProgramFacts(initialStateOf(slower), facts) : undefined
 }

@@ -62,10 +62,16 @@ export interface ImageRule extends ServerSettings, StatedTraits {
 }
 
 /** What a run of a Check assumes about the program in one container of a workload, as far as no rule states it. */
-export interface AssumedProgram extends Pick<ImageRule, 'startup' | 'onSigterm' | 'request' | 'paths'> {
+export interface AssumedProgram extends Pick<ImageRule, 'startup' | 'onSigterm' | 'request' | 'paths' | 'needs'> {
   /** `Deployment shop/web` */
   readonly workload: string
   readonly container: string
+  /** If set, it applies only to a container that starts with this configuration (`configurationOf`). */
+  readonly configuration?: number
+  /** The further ports on which it listens, because another container of the Pod calls them. */
+  readonly localPorts?: readonly number[]
+  /** The hosts outside the cluster that it calls, and that are assumed to have no private address. */
+  readonly publicHosts?: readonly string[]
 }
 
 /** An image for one platform. */

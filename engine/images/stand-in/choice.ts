@@ -4,6 +4,7 @@
  * one of the user's image rules matches (`described`).
  */
 import type { Container, Pod } from '../../api/types.generated.ts'
+import type { View } from '../../client/controller.ts'
 import { isInvalidReference, parseImage } from '../registry/image-reference.ts'
 import type { ImageSettings, StandIn } from '../registry/image-settings.ts'
 import { resolveImage } from '../registry/resolve-image.ts'
@@ -25,7 +26,7 @@ function statedStandIn(settings: ImageSettings, container: Container): StandIn |
 }
 
 /** Returns the container's stand-in, or undefined if the container runs the model of its image. */
-export function standInFor(settings: ImageSettings, pod: Pod, container: Container): StandIn | undefined {
+export function standInFor(settings: ImageSettings, pod: Pod, container: Container, view?: View): StandIn | undefined {
   const standIn = statedStandIn(settings, container)
-  return standIn && withAssumedProgram(standIn, settings, pod, container)
+  return standIn && withAssumedProgram(standIn, settings, pod, container, view)
 }

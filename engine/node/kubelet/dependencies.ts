@@ -7,6 +7,7 @@
  * Upstream: pkg/kubelet/kubelet.go (Dependencies)
  */
 import type { Container, Pod } from '../../api/types.generated.ts'
+import type { View } from '../../client/controller.ts'
 import type { Program, ProgramOutput } from '../../images/program.ts'
 import type { ImageContent, RegistryImage } from '../../images/registry/image-content.ts'
 import type { ImageSettings, StandIn } from '../../images/registry/image-settings.ts'
@@ -52,7 +53,12 @@ export interface ProgramRegistry {
    * Returns the container's stand-in (a generic program that runs in place of its image), or undefined if the container
    * runs kubefold's built-in model of the image.
    */
-  readonly standInOf: (settings: ImageSettings | undefined, pod: Pod, container: Container) => StandIn | undefined
+  readonly standInOf: (
+    settings: ImageSettings | undefined,
+    pod: Pod,
+    container: Container,
+    view?: View,
+  ) => StandIn | undefined
   /** Whether a process exits with an error only because kubefold lacks a program or a file of the real image. */
   readonly failsOnlyHere: (context: ContainerInPod, instance: Process, output: ProgramOutput) => boolean
 }

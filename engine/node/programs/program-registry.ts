@@ -1,6 +1,7 @@
 /** The registry of the simulated programs that containers run, keyed by the name that image definitions use. */
 
 import type { Container, Pod } from '../../api/types.generated.ts'
+import type { View } from '../../client/controller.ts'
 import { pause } from '../../images/pause.ts'
 import type { ImageSettings, StandIn } from '../../images/registry/image-settings.ts'
 import { memoizeByString } from '../../std/cache.ts'
@@ -34,8 +35,12 @@ const getProgram = memoizeByString(createProgram)
  * Returns undefined if the container runs the built-in model of its image, which is always the case on a machine
  * without image settings.
  */
-export const standInOf = (settings: ImageSettings | undefined, pod: Pod, container: Container): StandIn | undefined =>
-  settings && lazyPrograms().standInFor(settings, pod, container)
+export const standInOf = (
+  settings: ImageSettings | undefined,
+  pod: Pod,
+  container: Container,
+  view?: View,
+): StandIn | undefined => settings && lazyPrograms().standInFor(settings, pod, container, view)
 
 export const PROGRAM_REGISTRY: ProgramRegistry = {
   get: getProgram,

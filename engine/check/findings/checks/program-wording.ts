@@ -28,7 +28,7 @@ function factClause(fact: ProgramFact): string {
     case 'shutdown':
       return `${name} ${fact.onSigterm === 'drain' ? 'finishes its requests' : 'goes on'} after SIGTERM`
     case 'call':
-      return `${name} needs ${fact.callee} for its requests`
+      return `${name} needs ${fact.callee}${fact.needsPrivateAddress ? ', at a public address,' : ''} ${runsToCompletion ? 'to finish' : 'for its requests'}`
   }
 }
 
@@ -53,7 +53,7 @@ function limitClause(limit: FactLimit): string {
     case 'shutdown':
       return `${name} exits ${harmless ? '' : 'at once '}on SIGTERM`
     case 'call':
-      return `${name} does not need ${harmful.callee}`
+      return `${name} does not need ${harmful.callee}${harmful.needsPrivateAddress ? ' or that host has a private address' : ''}`
   }
 }
 
@@ -77,6 +77,7 @@ function statingFields(limit: FactLimit, harmlessFacts: readonly ProgramFact[]):
       const calls = harmlessFacts.flatMap((one) =>
         one.type === 'call' && one.program === harmful.program ? one.url : [],
       )
+      if (harmful.program.runsToCompletion) return { needs: calls }
       if (calls.length === 0) return { paths: { '/*': {} } }
       return { paths: { '/*': { calls }, ...Object.fromEntries(harmful.probePaths.map((path) => [path, {}])) } }
     }

@@ -1,50 +1,111 @@
 /**
- * Turns the calls that the manifests name into facts that a Check can try, such as that `web` calls `db:5432` for each request.
- *
- * A call that a NetworkPolicy or a wrong port blocks is tried too, because then every request fails if the program does make it.
+ * Turns the calls that the manifests name into facts that a Check can try, such as that `web` calls `db:5432` for each request. Each Pod
+ * makes the calls of its own template, so a fact says which of the versions that the steps release make it.
  */
-import { isOutsideName } from '../../../cluster/traffic/routes/host-names.ts'
+import { configureImages } from '../../../cluster/configure-images.ts'
+import { isOutsideName, isPrivateName, serviceNamed } from '../../../cluster/traffic/routes/host-names.ts'
+import type { World } from '../../../cluster/world.ts'
 import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import { portsNamedBy } from '../../../node/programs/stand-in/ports.ts'
 import { distinctBy } from '../../../std/lists.ts'
 import { titleOf } from '../../model/identity.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
-import type { Program, ProgramFact } from '../../model/ordinary-program.ts'
+import type { CallCircumstances, Program, ProgramFact } from '../../model/ordinary-program.ts'
+import type { Workload } from '../../model/workload.ts'
 import { requestedPathOf } from '../../rules/images/application-containers.ts'
 import { type CheckFile, conditionsOf } from '../file/check-file.ts'
 import type { InitialState } from '../run/check-run.ts'
-import { membersOf } from './calls/members.ts'
-import { type NamedCall, namedCallsOf } from './calls/named-calls.ts'
-import { probePathsOf, statedRequestPaths } from './calls/request-paths.ts'
-import { type WorkingCall, workingCallsOf } from './calls/working-calls.ts'
+import { indexAfterSteps, type LaterVersion, laterVersionsOf } from './calls/later-versions.ts'
+import { initMembersOf, keyOfMember, type Member, membersOf } from './calls/members.ts'
+import type { NamedCall } from './calls/named-calls.ts'
+import { probePathsOf } from './calls/request-paths.ts'
+import { answersWorkload } from './calls/route-tests.ts'
+import { type InferredCalls, inferredCallsOf, type TriedCall } from './calls/tried-calls.ts'
 import { shortNameOf } from './short-name.ts'
 
 interface CallSource {
   readonly check: CheckFile
   readonly initial: InitialState
   readonly index: ManifestIndex
+  readonly afterSteps: World
   readonly rules: readonly ImageRule[]
 }
 
-/** A running sidecar does not begin to listen on a port only because another container now calls it. */
-const reachesListener = ({ host, port, callees: [sidecar] }: NamedCall): boolean =>
-  host !== 'localhost' || (sidecar!.rule?.listens ?? portsNamedBy(sidecar!.spec)).includes(port)
+/** Infers the calls in `world`, where `versions` take the place of their workloads in the manifests. */
+function callsIn(
+  { initial: { images }, index: written, rules }: CallSource,
+  world: World,
+  index: ManifestIndex,
+  versions: readonly LaterVersion[] = [],
+): InferredCalls {
+  const workloads = distinctBy<{ readonly workload: string; readonly owner: Workload }>(
+    [...versions, ...written.workloads.map((owner) => ({ workload: titleOf(owner.manifest), owner }))],
+    ({ workload }) => workload,
+  )
+  const allOf = (select: typeof membersOf): readonly Member[] =>
+    workloads.flatMap(({ workload, owner }) => select(owner, images, rules).map((member) => ({ ...member, workload })))
+  return inferredCallsOf({ world, index, members: allOf(membersOf) }, allOf(initMembersOf))
+}
 
-function callsIn({ initial: { world, images }, index, rules }: CallSource): readonly WorkingCall[] {
-  const workloads = distinctBy(index.workloads, ({ manifest }) => titleOf(manifest))
-  const members = workloads.flatMap((workload) => membersOf(workload, images, rules))
-  const application = { world, index, members }
-  const named = members
-    .filter((member) => statedRequestPaths(member).length === 0)
-    .flatMap((member) => namedCallsOf(application, member).calls)
-    .filter(({ isTelemetry }) => !isTelemetry)
-  const { calls, failing } = workingCallsOf(application, named)
-  // The Pods behind any other Service are not in the files, so a call to it fails only in the simulation.
-  const blocked = failing
-    .filter(({ callees, host }) => callees.length > 0 || isOutsideName(world, host))
-    // A policy of Calico or Cilium may allow the call.
-    .filter(({ from, callees }) => ![from, ...callees].some(({ namespace }) => index.hasThirdPartyPolicies(namespace)))
-  return [...calls, ...blocked.map((call) => ({ ...call, url: `${call.host}:${call.port}` }))].filter(reachesListener)
+/** The calls that the containers of one later version name. */
+interface VersionCalls extends Pick<InferredCalls, 'tried' | 'named'> {
+  readonly version: LaterVersion
+}
+
+/**
+ * A host that nothing provides may be in the real cluster, and the lints ask about it. If a step makes a workload call such a host, though,
+ * the release may well be the mistake.
+ */
+function laterCallsOf(source: CallSource, programs: readonly Program[], first: InferredCalls): readonly VersionCalls[] {
+  const { check, initial, afterSteps } = source
+  const place = source.index.manifests[0]?.place
+  if (!place || check.steps.length === 0) return []
+  const groups = laterVersionsOf(initial.world, afterSteps, new Set(programs.map(({ workload }) => workload)), place)
+  if (groups.length === 0) return []
+  const index = indexAfterSteps(source.index, afterSteps, place)
+  const isNew = ({ host }: NamedCall): boolean => !first.unresolved.some((one) => one.host === host)
+  return groups.flatMap((versions) => {
+    const { tried, named, unresolved } = callsIn(source, afterSteps, index, versions)
+    return versions.map((version) => {
+      const isOwn = ({ from }: NamedCall): boolean => from.owner === version.owner
+      const mistaken = version.replacesEarlier ? unresolved.filter(isNew) : []
+      return { version, tried: [...tried, ...mistaken].filter(isOwn), named: named.filter(isOwn) }
+    })
+  })
+}
+
+const keyOfCall = ({ from, host, port }: NamedCall): string => `${keyOfMember(from)} ${host}:${port}`
+
+function versionsOf(call: NamedCall, isDeployed: boolean, later: readonly VersionCalls[]): CallCircumstances {
+  const { workload, spec } = call.from
+  const isNamedBy = ({ named }: VersionCalls): boolean => named.some((one) => keyOfCall(one) === keyOfCall(call))
+  const configurationsOf = (chosen: readonly VersionCalls[]): readonly number[] =>
+    chosen.flatMap(({ version }) => version.configurations.get(spec.name) ?? [])
+  const own = later.filter(({ version }) => version.workload === workload)
+  if (!isDeployed) return { onlyIn: configurationsOf(own.filter(isNamedBy)) }
+  const exceptIn = configurationsOf(own.filter((one) => !isNamedBy(one)))
+  return exceptIn.length > 0 ? { exceptIn } : {}
+}
+
+function sidecarOf({ host, port, callees: [callee] }: NamedCall): CallCircumstances {
+  if (host !== 'localhost' || (callee!.rule?.listens ?? portsNamedBy(callee!.spec)).includes(port)) return {}
+  return { sidecar: { container: callee!.spec.name, port } }
+}
+
+/** A name such as `api.stripe.com` does not tell whether its address is private, so no pass may rest on an `ipBlock` of a private range. */
+function publicHostOf({ initial, afterSteps, index }: CallSource, { from, host, port }: NamedCall): CallCircumstances {
+  const { workload, namespace, spec } = from
+  const service = serviceNamed(afterSteps, namespace, host)?.service
+  const name = service ? service.spec.externalName : host
+  if (name === undefined || !isOutsideName(afterSteps, name) || isPrivateName(name)) return {}
+  if (index.allInNamespace('NetworkPolicy', namespace).length === 0) return { publicHost: host }
+  const images = { ...initial.images, assumed: [{ workload, container: spec.name, publicHosts: [host] }] }
+  const answersIn = (world: World): boolean | undefined =>
+    answersWorkload(world, workload, namespace, `${host}:${port}`)
+  const needsPrivateAddress = [initial.world, afterSteps].some(
+    (world) => answersIn(world) && !answersIn(configureImages(world, images)),
+  )
+  return { publicHost: host, needsPrivateAddress }
 }
 
 /** If users request the very path that a probe does, such as `/`, that path makes the calls too. */
@@ -53,19 +114,32 @@ function pathsOfUsers({ traffic = [], expect }: CheckFile): readonly string[] {
   return [...traffic.map(({ url }) => requestedPathOf(url)), ...(asksForUrl ? ['/'] : [])]
 }
 
-function calleeNameOf({ host, callees: [callee] }: NamedCall): string {
-  if (!callee) return host
-  return host === 'localhost' ? `its container "${callee.spec.name}"` : shortNameOf(callee.workload)
+function calleeNameOf({ from, host, port, callees: [callee] }: NamedCall, world: World): string {
+  if (callee) return host === 'localhost' ? `its container "${callee.spec.name}"` : shortNameOf(callee.workload)
+  return serviceNamed(world, from.namespace, host)?.service.spec.selector ? `${host}:${port}` : host
 }
 
 export function callFactsOf(source: CallSource, programs: readonly Program[]): readonly ProgramFact[] {
   if (programs.length === 0) return []
   const requested = pathsOfUsers(source.check)
-  return callsIn(source).flatMap((call): ProgramFact | readonly [] => {
+  const first = callsIn(source, source.initial.world, source.index)
+  const later = laterCallsOf(source, programs, first)
+  const calls: readonly TriedCall[] = distinctBy([...first.tried, ...later.flatMap(({ tried }) => tried)], keyOfCall)
+  return calls.flatMap((call): ProgramFact | readonly [] => {
     const { from, url } = call
     const program = programs.find((one) => one.workload === from.workload && one.container === from.spec.name)
     if (!program) return []
-    const probePaths = probePathsOf(from).filter((path) => !requested.includes(path))
-    return { program, type: 'call', url, callee: calleeNameOf(call), probePaths }
+    const isDeployed = first.tried.includes(call)
+    return {
+      program,
+      type: 'call',
+      url,
+      callee: calleeNameOf(call, source.afterSteps),
+      probePaths: probePathsOf(from).filter((path) => !requested.includes(path)),
+      ...versionsOf(call, isDeployed, later),
+      ...sidecarOf(call),
+      ...publicHostOf(source, call),
+      ...(isDeployed && call.preventsCompletion && { failsInstallation: true }),
+    }
   })
 }

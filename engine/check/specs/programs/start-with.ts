@@ -2,30 +2,60 @@
 import { act } from '../../../cluster/run.ts'
 import type { AssumedProgram } from '../../../images/registry/image-settings.ts'
 import { groupBy } from '../../../std/group-by.ts'
+import { unique } from '../../../std/lists.ts'
 import { type ProgramFact, pathsWithCalls } from '../../model/ordinary-program.ts'
 import type { InitialState } from '../run/check-run.ts'
 
-/** All of `facts` are about the same program. */
-function assumedProgramFrom(facts: readonly ProgramFact[]): AssumedProgram {
+type CallFact = Extract<ProgramFact, { readonly type: 'call' }>
+
+const callsAmong = (facts: readonly ProgramFact[]): readonly CallFact[] => facts.filter((fact) => fact.type === 'call')
+
+/** @param configuration Undefined for the one that was deployed, which also stands for those that the search has not seen. */
+function callFieldsOf(calls: readonly CallFact[], configuration?: number): Partial<AssumedProgram> {
+  const isMade = ({ onlyIn, exceptIn = [] }: CallFact): boolean =>
+    configuration === undefined ? !onlyIn : (onlyIn?.includes(configuration) ?? !exceptIn.includes(configuration))
+  const urls = calls.filter(isMade).map(({ url }) => url)
+  if (urls.length === 0) return {}
+  const { program, probePaths } = calls[0]!
+  return program.runsToCompletion ? { needs: urls } : { paths: pathsWithCalls(urls, probePaths) }
+}
+
+/** All of `facts` are about the same program. It has a further entry for each configuration with other calls. */
+function versionsFrom(facts: readonly ProgramFact[]): readonly AssumedProgram[] {
   const { workload, container } = facts[0]!.program
   const startup = facts.find((fact) => fact.type === 'startup')
   const cost = facts.find((fact) => fact.type === 'request-cpu')
   const shutdown = facts.find((fact) => fact.type === 'shutdown')
-  const calls = facts.filter((fact) => fact.type === 'call')
-  const urls = calls.map(({ url }) => url)
-  return {
+  const calls = callsAmong(facts)
+  const publicHosts = calls.flatMap(({ publicHost }) => publicHost ?? [])
+  const common: AssumedProgram = {
     workload,
     container,
     ...(startup && { startup: startup.time }),
     ...(cost && { request: { cpu: cost.cpu } }),
     ...(shutdown && { onSigterm: shutdown.onSigterm }),
-    ...(calls[0] && { paths: pathsWithCalls(urls, calls[0].probePaths) }),
+    ...(publicHosts.length > 0 && { publicHosts }),
   }
+  const configurations = unique(calls.flatMap(({ onlyIn, exceptIn }) => onlyIn ?? exceptIn ?? []))
+  return [
+    { ...common, ...callFieldsOf(calls) },
+    ...configurations.map((configuration) => ({ ...common, configuration, ...callFieldsOf(calls, configuration) })),
+  ]
+}
+
+/** Lets the container that serves a call on localhost listen on that port. */
+function withListener(programs: readonly AssumedProgram[], { program, sidecar }: CallFact): readonly AssumedProgram[] {
+  if (!sidecar) return programs
+  const { workload } = program
+  const { container, port } = sidecar
+  const isSidecar = (one: AssumedProgram): boolean => one.workload === workload && one.container === container
+  const all: readonly AssumedProgram[] = programs.some(isSidecar) ? programs : [...programs, { workload, container }]
+  return all.map((one) => (isSidecar(one) ? { ...one, localPorts: [...(one.localPorts ?? []), port] } : one))
 }
 
 export function assumedProgramsFrom(facts: readonly ProgramFact[]): readonly AssumedProgram[] {
   const byProgram = groupBy(facts, ({ program }) => `${program.workload} ${program.container}`)
-  return [...byProgram.values()].map(assumedProgramFrom)
+  return callsAmong(facts).reduce(withListener, [...byProgram.values()].flatMap(versionsFrom))
 }
 
 /** The running containers have started already, so a start-up time applies to those that start during the run. */

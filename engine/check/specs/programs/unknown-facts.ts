@@ -82,7 +82,7 @@ function programOf(
   }
 }
 
-/** Calls matter only if something sends requests: the traffic, or a condition such as `answers`. */
+/** The calls of a server matter only if something sends requests: the traffic, or a condition such as `answers`. */
 const sendsRequests = ({ traffic, expect }: CheckFile): boolean =>
   traffic !== undefined || expect.flatMap(conditionsOf).some(({ view }) => view === 'requests')
 
@@ -100,7 +100,7 @@ export function unknownFactsOf(source: ProgramSource): readonly ProgramFact[] {
   return [
     ...programs.map((program): ProgramFact => ({ program, type: 'startup', time: ORDINARY_PROGRAM.startup })),
     ...loaded.map((program): ProgramFact => ({ program, type: 'request-cpu', cpu: ORDINARY_PROGRAM.requestCpu })),
-    ...(sendsRequests(check) ? callFactsOf(source, servers) : []),
+    ...callFactsOf(source, sendsRequests(check) ? programs : programs.filter((one) => one.runsToCompletion)),
     ...servers.map((program): ProgramFact => ({ program, type: 'shutdown', onSigterm: ORDINARY_PROGRAM.onSigterm })),
   ]
 }

@@ -5,15 +5,16 @@
  */
 
 import { keyOf } from '../../../api/object.ts'
+import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import type { NetworkLocation } from '../../../node/network/packet.ts'
 import type { TrafficCause } from '../../../traffic/graph.ts'
+import { imageSettingsOf } from '../../configure-images.ts'
 import { networkDelayOf } from '../../faults/network-delay.ts'
 import { isAddress } from '../../network.ts'
 import type { World } from '../../world.ts'
-import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import { allFail, type Client, type ConnectionShare, delayedBy, mixEvenly, type PodClient } from './connection-share.ts'
 import { sharedRoutesToAddress } from './equivalent-clients.ts'
-import { ASSUMED_ADDRESS, hostAddresses, isOutsideName, serviceNamed } from './host-names.ts'
+import { ASSUMED_ADDRESS, hostAddresses, isOutsideName, isPrivateRange, serviceNamed } from './host-names.ts'
 import { networkPolicies, storedPodOf } from './inputs.ts'
 import { podLookups } from './lookups.ts'
 import { routesFromOutside } from './outside-routes.ts'
@@ -21,7 +22,14 @@ import { derived, input, type Query, type Scope, scopeOf } from './queries.ts'
 
 export type { Client, ConnectionShare } from './connection-share.ts'
 
-/** The address of the host is unknown, so it may be in any `ipBlock` to which a policy allows egress. */
+const isAssumedPublic = input((world, host: string): boolean =>
+  (imageSettingsOf(world)?.assumed ?? []).some(({ publicHosts }) => publicHosts?.includes(host)),
+)
+
+/**
+ * The address of the host is unknown, so it may be in any `ipBlock` to which a policy allows egress. A private range does not count
+ * while a Check tries what happens if the host is public.
+ */
 function routesToOutsideHost(
   scope: Scope,
   from: NetworkLocation,
@@ -32,7 +40,9 @@ function routesToOutsideHost(
   const allowedAddresses = networkPolicies(scope)
     .flatMap(({ spec }) => spec.egress ?? [])
     .flatMap(({ to }) => to ?? [])
-    .flatMap(({ ipBlock }) => ipBlock?.cidr.split('/', 1) ?? [])
+    .flatMap(({ ipBlock }) => ipBlock?.cidr ?? [])
+    .filter((cidr) => !(isPrivateRange(cidr) && isAssumedPublic(scope, host)))
+    .flatMap((cidr) => cidr.split('/', 1))
     .filter(isAddress)
   const address = [ASSUMED_ADDRESS, ...allowedAddresses].find((one) =>
     routesTo(one).every(({ isExternal }) => isExternal),

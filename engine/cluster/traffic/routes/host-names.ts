@@ -3,6 +3,7 @@ import { keyOf } from '../../../api/object.ts'
 import type { EndpointSlice, Service } from '../../../api/types.generated.ts'
 import { getObject, listObjects, objectsByIndex } from '../../../etcd/store.ts'
 import { type ServiceName, serviceNameIn } from '../../../links/addresses/hosts.ts'
+import { contains, parseCidr } from '../../../std/ipv4.ts'
 import { isAddress } from '../../network.ts'
 import type { World } from '../../world.ts'
 
@@ -67,6 +68,26 @@ export function hostAddresses(world: World, namespace: string, host: string): re
   if (!clusterIP) return []
   return clusterIP === 'None' ? readyEndpoints(world, named) : [clusterIP]
 }
+
+/** The ranges of RFC 1918, and the shared, loopback and link-local addresses. */
+const PRIVATE_RANGES = [
+  '10.0.0.0/8',
+  '172.16.0.0/12',
+  '192.168.0.0/16',
+  '100.64.0.0/10',
+  '127.0.0.0/8',
+  '169.254.0.0/16',
+]
+
+/** Whether no host of the internet has an address in this IPv4 range. */
+export function isPrivateRange(cidr: string): boolean {
+  if (!isAddress(cidr.split('/', 1)[0]!) || cidr.includes(':')) return false
+  const { base, length } = parseCidr(cidr)
+  return PRIVATE_RANGES.map((text) => parseCidr(text)).some((range) => length >= range.length && contains(range, base))
+}
+
+/** The internet has none of these top-level domains. */
+export const isPrivateName = (host: string): boolean => /\.(?:internal|corp|lan|local|consul)\.?$/i.test(host)
 
 const CLUSTER_NAME = /\.(svc|cluster)(\.|$)/
 

@@ -99,7 +99,7 @@ export function newContainer(
   const standIn =
     published?.type === 'foreign'
       ? { foreignExecutable: published.executable }
-      : ctx.deps.programs.standInOf(ctx.machine.imageSettings, pod, container)
+      : ctx.deps.programs.standInOf(ctx.machine.imageSettings, pod, container, ctx.env.view)
   const below = image.content.volumes && volumesBelowMounts(image.content.volumes, container)
   const hidesMount = below && below.length > 0 && !ctx.env.cluster?.().isReplayingWith('image-volumes')
   return {

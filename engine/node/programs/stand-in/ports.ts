@@ -139,5 +139,10 @@ function portsCalledLocally({ ctx, container, podRecord: { pod } }: NodeState): 
  */
 export const standInPorts = (nodeState: NodeState): readonly number[] =>
   nodeState.running.standIn?.rule?.listens ?? [
-    ...new Set([...portsNamedBy(nodeState.container), ...unclaimedPorts(nodeState), ...portsCalledLocally(nodeState)]),
+    ...new Set([
+      ...portsNamedBy(nodeState.container),
+      ...unclaimedPorts(nodeState),
+      ...portsCalledLocally(nodeState),
+      ...(nodeState.running.standIn?.assumed?.localPorts ?? []),
+    ]),
   ]

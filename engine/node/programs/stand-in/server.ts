@@ -113,9 +113,20 @@ const completed = (): ProgramOutput => ({
   exit: 0,
 })
 
+/** How long a program retries a call that a Check assumes. That is enough for a server that is starting at the same time. */
+const RETRY_TIME: Millis = seconds(30)
+
+/** A program waits without end only for the `needs` that the user has stated. */
+function hasGivenUp(host: NodeHost): boolean {
+  const nodeState = host.nodeState()
+  const { needs, startup = 0 } = ruleOf(nodeState)
+  const { standIn, startedAt } = nodeState.running
+  return needs === standIn?.assumed?.needs && host.now() >= startedAt + startup + RETRY_TIME
+}
+
 function exitIfDependenciesReachable(state: State, host: NodeHost): Step {
   const output = checkDependencies(state, host)
-  if (output.unmetNeed) return [state, output]
+  if (output.unmetNeed) return [state, hasGivenUp(host) ? { stderr: `${output.unmetNeed}\n`, exit: 1 } : output]
   const { exitCode: exit } = ruleOf(host.nodeState())
   return [state, exit ? { stderr: `exiting with code ${exit}, as the image rule says\n`, exit } : completed()]
 }

@@ -1,5 +1,5 @@
 /** The containers that the model describes: those that run for as long as their Pod does. */
-import { containersOf } from '../../../../api/pod-template.ts'
+import { type ContainerWithPath, containersOf } from '../../../../api/pod-template.ts'
 import type { Pod } from '../../../../api/types.generated.ts'
 import { type ImageReference, isInvalidReference, parseImage } from '../../../../images/registry/image-reference.ts'
 import { ruleFor } from '../../../../images/registry/image-rules.ts'
@@ -34,11 +34,32 @@ function userRuleOf(rules: readonly ImageRule[], reference: ImageReference, cont
 
 /** The regular containers come before the native sidecars. `images` are the settings with which the manifests were deployed. */
 export function membersOf(owner: Workload, images: ImageSettings, userRules: readonly ImageRule[]): readonly Member[] {
-  const { manifest, namespace, labels, spec: pod } = owner
   const all = containersOf(owner)
-  const regular = all.filter(({ container }) => pod.containers?.includes(container))
+  const regular = all.filter(({ container }) => owner.spec.containers?.includes(container))
   const sidecars = all.filter((one) => !regular.includes(one) && one.container.restartPolicy === 'Always')
-  return [...regular, ...sidecars].flatMap(({ container, path }, index) => {
+  return membersAmong([...regular, ...sidecars], owner, images, userRules)
+}
+
+/** The init containers that run to completion. They make calls, but receive none. */
+export function initMembersOf(
+  owner: Workload,
+  images: ImageSettings,
+  userRules: readonly ImageRule[],
+): readonly Member[] {
+  const finishing = containersOf(owner).filter(
+    ({ container }) => owner.spec.initContainers?.includes(container) && container.restartPolicy !== 'Always',
+  )
+  return membersAmong(finishing, owner, images, userRules).map((member) => ({ ...member, isFirst: false }))
+}
+
+function membersAmong(
+  containers: readonly ContainerWithPath[],
+  owner: Workload,
+  images: ImageSettings,
+  userRules: readonly ImageRule[],
+): readonly Member[] {
+  const { manifest, namespace, labels, spec: pod } = owner
+  return containers.flatMap(({ container, path }, index) => {
     const reference = parseImage(container.image ?? '')
     if (isInvalidReference(reference)) return []
     return {

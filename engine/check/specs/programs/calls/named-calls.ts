@@ -1,14 +1,24 @@
 /** Takes the calls of a container from the graph of links, and adds those inside its Pod and to the `auth-url` of an Ingress before it. */
 import type { Ingress } from '../../../../api/types.generated.ts'
+import { isAddress } from '../../../../cluster/network.ts'
 import { destinationOfUrl } from '../../../../cluster/traffic/graph/destination.ts'
 import { isOutsideName, serviceNamed } from '../../../../cluster/traffic/routes/host-names.ts'
 import type { World } from '../../../../cluster/world.ts'
 import { productOf } from '../../../../images/products/recognize.ts'
+import { isGuessWithoutPort } from '../../../../links/addresses/addresses.ts'
 import { serviceBackendsOf } from '../../../../links/backends.ts'
 import { portsNamedBy } from '../../../../node/programs/stand-in/ports.ts'
+import { memoize } from '../../../../std/cache.ts'
 import { groupBy } from '../../../../std/group-by.ts'
+import { isLoopback } from '../../../../std/host.ts'
 import { distinctBy } from '../../../../std/lists.ts'
-import { calledService, type PredictedConnection, predictContainerConnections } from '../../../deploy/calls/attempts.ts'
+import {
+  calledService,
+  isUsedByOtherWorkload,
+  type PredictedConnection,
+  predictConnections,
+  predictContainerConnections,
+} from '../../../deploy/calls/attempts.ts'
 import { containerConfigOf } from '../../../deploy/calls/container-config.ts'
 import { receivedContainerOf } from '../../../deploy/container/received-container.ts'
 import type { Place } from '../../../model/finding.ts'
@@ -39,6 +49,8 @@ export interface NamedCall {
   readonly bulkSource?: string | undefined
   /** It sends traces, metrics or logs, for which no request waits. */
   readonly isTelemetry?: boolean
+  /** The manifests alone show that a NetworkPolicy denies it. */
+  readonly isDenied?: boolean
 }
 
 export const membersAt = ({ world, members }: Application, from: Member, url: string): readonly Member[] =>
@@ -50,6 +62,9 @@ const TELEMETRY =
 /** The addresses in their configuration are targets that they watch or notify. */
 const SCRAPER = /^(?:prometheus|alertmanager)$/
 
+const isTelemetry = ({ call: { configValue, host } }: PredictedConnection): boolean =>
+  TELEMETRY.test(`${configValue.key} ${host}`)
+
 function callOf(application: Application, from: Member, link: PredictedConnection): readonly NamedCall[] {
   const { configValue, isGuess, isSecret, protocol } = link.call
   const address = linkedAddressOf(link, application.index)
@@ -60,8 +75,6 @@ function callOf(application: Application, from: Member, link: PredictedConnectio
   const callees = membersAt(application, from, `${host}:${port}`)
   // A workload that names its own Service advertises that address, or names its peers.
   if (callees.some(({ owner }) => owner === from.owner)) return []
-  // Each workload that loads a whole ConfigMap gets all of its addresses, and a NetworkPolicy may say which it uses.
-  if (configValue.isLoadedInBulk && link.outcome.type === 'blocked') return []
   const written = ['http', 'https'].find((scheme) => configValue.textWithoutSecrets.includes(`${scheme}://${host}`))
   const { manifest, path } = isSecret ? { manifest: from.owner.manifest, path: from.path } : configValue
   const source = configValue.isLoadedInBulk ? configValue.source : undefined
@@ -74,7 +87,8 @@ function callOf(application: Application, from: Member, link: PredictedConnectio
       callees,
       place: manifest.placeOf(path.map(String)),
       bulkSource: source && `${from.namespace}/${source.name} ${source.key}`,
-      isTelemetry: TELEMETRY.test(`${configValue.key} ${host}`),
+      isTelemetry: isTelemetry(link),
+      isDenied: link.outcome.type === 'blocked',
     },
   ]
 }
@@ -155,20 +169,48 @@ function authCalls(application: Application, from: Member): readonly NamedCall[]
     })
 }
 
-interface NamedCalls {
+/** The lookup of the host fails first, so the port of a call that has none does not matter. */
+const ANY_PORT = 80
+
+function unresolvedCallOf({ world }: Application, from: Member, link: PredictedConnection): readonly NamedCall[] {
+  const { host, port = ANY_PORT, isSecret, protocol, configValue } = link.call
+  if (isSecret || protocol === 'UDP' || isGuessWithoutPort(link.call) || isAddress(host) || isLoopback(host)) return []
+  if (calledService(link) || serviceNamed(world, from.namespace, host) || isOutsideName(world, host)) return []
+  const place = configValue.manifest.placeOf(configValue.path.map(String))
+  return [{ from, scheme: undefined, host, port, callees: [], place, isTelemetry: isTelemetry(link) }]
+}
+
+const allLinksOf = memoize((index: ManifestIndex): readonly PredictedConnection[] =>
+  index.workloads.flatMap((workload) => predictConnections(workload, [index])),
+)
+
+/** Each workload that loads a whole ConfigMap or file gets all of its addresses, and a NetworkPolicy may say which it uses. */
+const isDeniedInBulk = ({ call, outcome }: PredictedConnection): boolean =>
+  call.configValue.isLoadedInBulk === true && outcome.type === 'blocked'
+
+export interface NamedCalls {
   readonly calls: readonly NamedCall[]
+  /** The further calls that the lint `blocked-connection` reports: no other workload that loads their ConfigMap can make them. */
+  readonly deniedInBulk: readonly NamedCall[]
+  /** The further calls whose host is neither a Service nor a name outside the cluster. */
+  readonly unresolved: readonly NamedCall[]
   /** Whether the container gets an address that only a Secret has. That call is left out, because the address may not be shown. */
   readonly hasSecretAddress: boolean
 }
 
 export function namedCallsOf(application: Application, from: Member): NamedCalls {
-  if (SCRAPER.test(productOf(from.spec)?.profile.words[0] ?? '')) return { calls: [], hasSecretAddress: false }
+  if (SCRAPER.test(productOf(from.spec)?.profile.words[0] ?? ''))
+    return { calls: [], deniedInBulk: [], unresolved: [], hasSecretAddress: false }
   const placed = { container: from.spec, path: from.path }
   const links = predictContainerConnections(from.owner, placed, [application.index]).filter((one) => !isPassword(one))
-  const configured = links.flatMap((one) => callOf(application, from, one))
+  const configured = links.filter((one) => !isDeniedInBulk(one)).flatMap((one) => callOf(application, from, one))
   const remote = oncePerService(application, [...authCalls(application, from), ...configured])
   return {
     calls: distinctBy([...remote, ...localCalls(application, from)], ({ host, port }) => `${host}:${port}`),
+    deniedInBulk: links
+      .filter((one) => isDeniedInBulk(one) && !isUsedByOtherWorkload(one, allLinksOf(application.index)))
+      .flatMap((one) => callOf(application, from, one)),
+    unresolved: links.flatMap((one) => unresolvedCallOf(application, from, one)),
     hasSecretAddress: links.some((link) => link.call.isSecret && !linkedAddressOf(link, application.index)),
   }
 }

@@ -1,0 +1,94 @@
+/**
+ * Chooses the named calls that a Check tries. A call that a NetworkPolicy or a wrong port blocks is among them, because every request
+ * fails if the program does make it. A call that would fail only in the simulation, such as one to a Service whose Pods are not in the
+ * files, is not.
+ */
+import { isOutsideName, readyEndpoints, serviceNamed } from '../../../../cluster/traffic/routes/host-names.ts'
+import { dnsDenialOf } from '../../../deploy/calls/policies.ts'
+import { isBatchWorkload } from '../../../model/workload.ts'
+import type { Member } from './members.ts'
+import { type Application, type NamedCall, namedCallsOf } from './named-calls.ts'
+import { statedRequestPaths } from './request-paths.ts'
+import { type WorkingCall, workingCallsOf } from './working-calls.ts'
+
+export interface TriedCall extends WorkingCall {
+  /** Its program needs it to finish, and the manifests show that it fails. */
+  readonly preventsCompletion?: boolean
+}
+
+export interface InferredCalls {
+  readonly tried: readonly TriedCall[]
+  /** Every call that a container names, whether it is tried or not. */
+  readonly named: readonly NamedCall[]
+  /** The calls to hosts that nothing in the cluster provides. */
+  readonly unresolved: readonly TriedCall[]
+}
+
+const asConnection = (call: NamedCall): TriedCall => ({ ...call, url: `${call.host}:${call.port}` })
+
+/** A headless Service does not limit the ports of its Pods. */
+function namesMissingPort({ world }: Application, { from, host, port }: NamedCall): boolean {
+  const { selector, clusterIP, ports = [] } = serviceNamed(world, from.namespace, host)?.service.spec ?? {}
+  return selector !== undefined && (clusterIP ?? 'None') !== 'None' && !ports.some((one) => one.port === port)
+}
+
+/** A policy of Calico or Cilium may allow what a NetworkPolicy denies. */
+const mayBeAllowedElsewhere = ({ index }: Application, { from, callees }: NamedCall): boolean =>
+  [from, ...callees].some(({ namespace }) => index.hasThirdPartyPolicies(namespace))
+
+function callsForRequests(application: Application, named: readonly NamedCall[]): readonly TriedCall[] {
+  const { calls, failing } = workingCallsOf(application, named)
+  const blocked = failing
+    .filter(
+      (call) =>
+        call.callees.length > 0 || isOutsideName(application.world, call.host) || namesMissingPort(application, call),
+    )
+    .filter((call) => !mayBeAllowedElsewhere(application, call))
+  return [...calls, ...blocked.map(asConnection)]
+}
+
+/**
+ * The calls of Jobs and init containers to the Services of the cluster.
+ * @param all The calls of every container.
+ */
+function callsToFinish(
+  application: Application,
+  named: readonly NamedCall[],
+  all: readonly NamedCall[],
+): readonly TriedCall[] {
+  const { world, index } = application
+  const callers = new Set(all.map(({ from }) => from.workload))
+  return named.flatMap((call) => {
+    const { from, host, callees, bulkSource, isDenied = false } = call
+    const service = serviceNamed(world, from.namespace, host)
+    if (!service || mayBeAllowedElsewhere(application, call)) return []
+    // Workloads that share a ConfigMap of addresses do not all wait for each other, but they may for a database.
+    if (bulkSource && !isDenied && callees.some(({ workload }) => callers.has(workload))) return []
+    const isMisdirected = namesMissingPort(application, call)
+    const isServed = callees.length > 0 && readyEndpoints(world, service).length > 0
+    if (!isServed && !isMisdirected) return []
+    const preventsCompletion = isDenied || isMisdirected || dnsDenialOf(from.owner, [index]) !== undefined
+    return { ...asConnection(call), preventsCompletion }
+  })
+}
+
+/** @param initMembers See `initMembersOf`. */
+export function inferredCallsOf(application: Application, initMembers: readonly Member[]): InferredCalls {
+  const finishes = (member: Member): boolean =>
+    initMembers.includes(member) || (isBatchWorkload(member.owner) && member.spec.restartPolicy !== 'Always')
+  const isUndescribed = (member: Member): boolean =>
+    finishes(member) ? member.rule?.needs === undefined : statedRequestPaths(member).length === 0
+  const found = [...application.members, ...initMembers]
+    .filter(isUndescribed)
+    .map((member) => namedCallsOf(application, member))
+  const isAwaited = ({ isTelemetry }: NamedCall): boolean => !isTelemetry
+  const named = found.flatMap(({ calls, deniedInBulk }) => [...calls, ...deniedInBulk]).filter(isAwaited)
+  const unresolved = found.flatMap((one) => one.unresolved).filter(isAwaited)
+  const ofServers = named.filter(({ from }) => !finishes(from))
+  const ofFinishing = named.filter(({ from }) => finishes(from))
+  return {
+    tried: [...callsForRequests(application, ofServers), ...callsToFinish(application, ofFinishing, named)],
+    named: [...named, ...unresolved],
+    unresolved: unresolved.map(asConnection),
+  }
+}
