@@ -68,6 +68,8 @@ export interface AssumedProgram extends Pick<ImageRule, 'startup' | 'onSigterm' 
   readonly container: string
   /** If set, it applies only to a container that starts with this configuration (`configurationOf`). */
   readonly configuration?: number
+  /** Its HTTP probes pass although its calls fail, even on the path that users request. */
+  readonly hasShallowProbes?: true
   /** The further ports on which it listens, because another container of the Pod calls them. */
   readonly localPorts?: readonly number[]
   /** The hosts outside the cluster that it calls, and that are assumed to have no private address. */

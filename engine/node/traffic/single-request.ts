@@ -9,6 +9,7 @@ import { itemAtShare, type Outcome, type ResponseShare } from '../../traffic/out
 import { pathKeyFor } from '../../traffic/paths.ts'
 import type { PodResponse } from '../kubelet/prober/local-request.ts'
 import type { NodeContext } from '../node-context.ts'
+import { containerById } from '../runtime/cri.ts'
 import type { Process } from '../runtime/process.ts'
 
 const MIN_PROBE_TIMEOUT: Millis = seconds(1)
@@ -50,6 +51,8 @@ export function responseUnderLoad(
   const { record, response } = unloaded
   const drawn = drawResponse(ctx, server, request.path, isProbe(request))
   if (!drawn || isFetchFailure(response)) return unloaded
+  const assumed = containerById(record.runtime, server.container)?.standIn?.assumed
+  if (drawn.isFailed && assumed?.hasShallowProbes && isProbe(request)) return unloaded
   const after = Math.round(drawn.time)
   const loaded = drawn.isFailed
     ? { ...failureResponse(request, drawn.cause!), after }

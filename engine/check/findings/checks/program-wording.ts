@@ -28,7 +28,8 @@ function factClause(fact: ProgramFact): string {
     case 'shutdown':
       return `${name} ${fact.onSigterm === 'drain' ? 'finishes its requests' : 'goes on'} after SIGTERM`
     case 'call':
-      return `${name} needs ${fact.callee}${fact.needsPrivateAddress ? ', at a public address,' : ''} ${runsToCompletion ? 'to finish' : 'for its requests'}`
+      if (runsToCompletion) return `${name} needs ${fact.callee} to finish`
+      return `${name} needs ${fact.callee}${fact.needsPrivateAddress ? ', at a public address,' : ''} for its requests`
   }
 }
 
@@ -53,12 +54,17 @@ function limitClause(limit: FactLimit): string {
     case 'shutdown':
       return `${name} exits ${harmless ? '' : 'at once '}on SIGTERM`
     case 'call':
-      return `${name} does not need ${harmful.callee}${harmful.needsPrivateAddress ? ' or that host has a private address' : ''}`
+      return `${name} does not need ${harmful.callee}`
   }
 }
 
+/** No image rule can state the address of a host, so the advice leaves this alternative out. */
+const addressClauses = ({ harmful }: FactLimit): readonly string[] =>
+  harmful.type === 'call' && harmful.needsPrivateAddress ? ['that host has a private address'] : []
+
 /** `web does not need db or db starts at once` */
-export const conditionClause = (condition: ProgramCondition): string => condition.map(limitClause).join(' or ')
+export const conditionClause = (condition: ProgramCondition): string =>
+  condition.flatMap((limit) => [limitClause(limit), ...addressClauses(limit)]).join(' or ')
 
 export const conditionsText = (conditions: readonly ProgramCondition[]): string =>
   onlyIfText(conditions.map(conditionClause))

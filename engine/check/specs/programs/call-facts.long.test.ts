@@ -27,6 +27,17 @@ describe('a Pod makes the calls of its own template', () => {
     expect(verdictOf(running(setUrl(url)), objects)).toEqual(verdict)
   })
 
+  test('also if the probe requests the path of the users', () => {
+    const probed = web({ ...calling('http://cache'), readinessProbe: { httpGet: { path: '/', port: 80 } } })
+    expect(verdictOf(running(setUrl('http://cash')), [...probed, ...CACHE])).toEqual(['web does not need cash'])
+  })
+
+  test('kubectl apply releases a second version', () => {
+    const applying = (url) => running(`echo '${JSON.stringify(web(calling(url))[0])}' | kubectl apply -f -`)
+    expect(verdictOf(applying('http://cash'), objects)).toEqual(['web does not need cash'])
+    expect(verdictOf(applying('http://cache:80'), objects)).toBe('held')
+  })
+
   test('the new Pods no longer call the old address', () => {
     const spec = running(
       `${setUrl('http://store')} && kubectl rollout status deployment/web && sleep 40 && kubectl delete service cache`,

@@ -17,7 +17,10 @@ function callFieldsOf(calls: readonly CallFact[], configuration?: number): Parti
   const urls = calls.filter(isMade).map(({ url }) => url)
   if (urls.length === 0) return {}
   const { program, probePaths } = calls[0]!
-  return program.runsToCompletion ? { needs: urls } : { paths: pathsWithCalls(urls, probePaths) }
+  if (program.runsToCompletion) return { needs: urls }
+  // A probe that made a new call would stop its release before any user noticed, and nothing says that it does.
+  const hasNewCall = calls.some((call) => call.onlyIn && isMade(call))
+  return { paths: pathsWithCalls(urls, probePaths), ...(hasNewCall && { hasShallowProbes: true }) }
 }
 
 /** All of `facts` are about the same program. It has a further entry for each configuration with other calls. */
