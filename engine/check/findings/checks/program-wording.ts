@@ -52,7 +52,7 @@ function limitClause(limit: FactLimit): string {
     case 'request-cpu':
       return `a request costs ${name} at most ${harmlessCpuOf(limit)}ms of CPU`
     case 'shutdown':
-      return `${name} exits ${harmless ? '' : 'at once '}on SIGTERM`
+      return `${name} exits on SIGTERM ${harmless ? 'as soon as it has no request' : 'at once'}`
     case 'call':
       return `${name} does not need ${harmful.callee}`
   }

@@ -202,7 +202,7 @@ describe('SIGTERM', () => {
 
   test('Pods that must be gone soon are so only if the program exits', () => {
     const { verdicts, text } = checkPrograms({ ...spec, images: [{ match: WEB, startup: '0s' }] }, server('web', {}))
-    expect(verdicts).toEqual([['web exits on SIGTERM']])
+    expect(verdicts).toEqual([['web exits on SIGTERM as soon as it has no request']])
     expect(text).toContain('add `onSigterm: drain`')
   })
 
