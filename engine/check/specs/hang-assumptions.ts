@@ -1,6 +1,7 @@
 /** Lists the exec probes of stand-ins that are assumed to fail while their container hangs. */
-import { workloadOf } from '../../kinds/core/pod/workload-title.ts'
+
 import type { World } from '../../cluster/world.ts'
+import { workloadOf } from '../../kinds/core/pod/workload-title.ts'
 import { recordsIn } from '../../node/kubelet/compact-pod.ts'
 import { mayNoticeHang } from '../../node/kubelet/prober/exec-tcp-grpc.ts'
 import { type RunningContainer, runningContainers } from '../../node/runtime/usage.ts'

@@ -1,10 +1,10 @@
 /** Finds the connections that are open beside one that a ban forbids. */
 
 import type { Pod } from '../../api/types.generated.ts'
-import { workloadOf } from '../../kinds/core/pod/workload-title.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { hasSelector } from '../../diagnosis/requests/endpoints.ts'
 import { listeningPorts } from '../../diagnosis/requests/pods.ts'
+import { workloadOf } from '../../kinds/core/pod/workload-title.ts'
 import { declaredPorts } from '../../links/pod-ports.ts'
 import { unique } from '../../std/lists.ts'
 import { type Comparison, type WrongConnection, wrongConnectionOf } from '../allowed/compare-connections.ts'

@@ -11,6 +11,8 @@ export interface EarlyShutdown {
   readonly ingress: string | undefined
   /** `no-time`: terminationGracePeriodSeconds is 0. `runs-in-image`: a hook that does more than sleep, so its duration is unknown. */
   readonly preStop: 'no-time' | 'none' | 'sleep' | 'runs-in-image'
+  /** With `no-time`: a grace period that is not zero, but ends before the sleep of the hook does. */
+  readonly cutShortAfter?: Millis
   readonly image: string | undefined
   /** Whether kubefold.yaml says what the image does on SIGTERM. */
   readonly isSigtermKnown: boolean

@@ -9,7 +9,14 @@ import { ruleFor } from '../../images/registry/image-rules.ts'
 import type { ImageRule } from '../../images/registry/image-settings.ts'
 import { assumedProgramOf, completedRule } from '../../images/stand-in/assumed-programs.ts'
 import { statusOfContainer } from '../../kinds/core/pod/derived-names.ts'
-import { hasPreStop, isAlwaysPulled, preStopDoesWork, secondsAllowedBy } from '../../kinds/core/pod/lifecycle.ts'
+import {
+  gracePeriodOf,
+  hasPreStop,
+  isAlwaysPulled,
+  preStopDoesWork,
+  preStopSleepSeconds,
+  secondsAllowedBy,
+} from '../../kinds/core/pod/lifecycle.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { mayNoticeHang } from '../../node/kubelet/prober/exec-tcp-grpc.ts'
 import { unique } from '../../std/lists.ts'
@@ -82,6 +89,8 @@ export function shutdownCause(outage: WorkloadOutage, requests: LateRequests): O
   const { container, path, rule } = containerForPort(outage, port)
   const [ofSidecar] = earlySidecarCauses(outage, (server) => mayNeedSidecar && server === container)
   if (ofSidecar) return ofSidecar
+  const grace = gracePeriodOf(workload)
+  const isHookCutShort = grace > 0 && preStopSleepSeconds(container) > grace
   const shutdownAt = (preStop: EarlyShutdown['preStop'], field: FieldPath): OutageCause => ({
     cause: {
       type: 'early-shutdown',
@@ -90,11 +99,12 @@ export function shutdownCause(outage: WorkloadOutage, requests: LateRequests): O
       preStop,
       image: container.image,
       isSigtermKnown: Boolean(rule?.onSigterm),
+      ...(isHookCutShort && { cutShortAfter: seconds(grace) }),
       ...(endpointDelay !== undefined && { endpointDelay }),
     },
     ...atWorkload(workload, ...field),
   })
-  if (workload.spec.terminationGracePeriodSeconds === 0)
+  if (grace === 0 || isHookCutShort)
     return shutdownAt('no-time', [...workload.specPath, 'terminationGracePeriodSeconds'])
   if (!hasPreStop(container)) return shutdownAt('none', [...path, 'lifecycle'])
   return shutdownAt(preStopDoesWork(container) ? 'runs-in-image' : 'sleep', [...path, 'lifecycle', 'preStop'])

@@ -4,10 +4,10 @@ import { matchesSelector } from '../../api/selector.ts'
 import type { Service } from '../../api/types.generated.ts'
 import { allListeners } from '../../cluster/traffic/graph/listeners.ts'
 import { serviceNamed } from '../../cluster/traffic/routes/host-names.ts'
-import { workloadOf } from '../../kinds/core/pod/workload-title.ts'
 import { allPods, type World } from '../../cluster/world.ts'
 import { everyDirective } from '../../images/nginx/directive.ts'
 import { upstreamHostOf } from '../../images/nginx/upstream-names.ts'
+import { workloadOf } from '../../kinds/core/pod/workload-title.ts'
 import { hasLoadedConfig, loadedDirectives } from '../../node/programs/nginx/defaults.ts'
 
 export interface StaleAddress {

@@ -2,10 +2,10 @@
 
 import type { Pod, Service, ServicePort } from '../../api/types.generated.ts'
 import { serviceNamed } from '../../cluster/traffic/routes/host-names.ts'
-import { workloadOf } from '../../kinds/core/pod/workload-title.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
+import { workloadOf } from '../../kinds/core/pod/workload-title.ts'
 import { declaredPorts } from '../../links/pod-ports.ts'
 import { targetPortAmong } from '../../links/resolve.ts'
 import { closedPortGap } from '../gaps/programs.ts'

@@ -10,6 +10,7 @@ import { limitsCount, longJobFactsOf } from './long-jobs.ts'
 import { conditionOf, withFewestFacts } from './shrink-facts.ts'
 import { belongsToStep, findProgramFailure, judgingOnly, type ProgramFailure, type Programs } from './trials.ts'
 
+/** Some expectations that hold only for some programs, and the conditions on those programs. */
 export interface ProgramDependence {
   /** Those that the failure breaks. A failed step or installation leaves none of them tested. */
   readonly expectations: readonly Expectation[]

@@ -5,9 +5,9 @@
  */
 import type { KubeObject } from '../../../api/object.ts'
 import type { Pod } from '../../../api/types.generated.ts'
-import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'
 import { getObject } from '../../../etcd/store.ts'
+import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import { memoize } from '../../../std/cache.ts'
 import type { UnmodelledSetting } from '../../findings/checks/unmodelled-setting.ts'
 import { isDescriptiveKey } from './annotations.ts'

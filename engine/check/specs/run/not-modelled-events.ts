@@ -1,9 +1,9 @@
 /** Collects what the simulated cluster itself reports as not modelled, in Events with the reason NotModelled and in the terminal. */
 
 import type { Event, Pod } from '../../../api/types.generated.ts'
-import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'
 import { eventsSince, getObject, listObjects } from '../../../etcd/store.ts'
+import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import { memoize } from '../../../std/cache.ts'
 import type { Assumption } from '../../model/assumption.ts'
 import { noticesSince, outputEnd } from './commands.ts'

@@ -95,6 +95,14 @@ test('the report names the race whether the run has lost or won it, and keeps it
   expect(trafficResultJson(won.traffic![0]!)).toMatchObject({ failed: 0, mayFail: true })
 })
 
+test('a grace period that cuts the hook short is the cause, and not the hook', () => {
+  const pod = 'terminationGracePeriodSeconds: 1'
+  const container = "lifecycle: {preStop: {exec: {command: [sleep, '25']}}}"
+  const cutShort = serverYaml('web', { replicas: 3, container, pod })
+  const fields = { steps: ROLLOUT, traffic: shopTraffic('100/s', '', 'http://shop.example/') }
+  expect(check(fields, cutShort + SHOP_INGRESS).text).toContain('ends after 1s, before the `preStop` hook')
+})
+
 const RACE = ['no request of shop loses a race with a Pod that starts or stops']
 const STATED = '[{match: acme/web, onSigterm: drain, startup: 0s}]'
 

@@ -1,6 +1,7 @@
 /** The processes that listen, and the servers that they are in the call graph. */
 import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import { completedRule } from '../../../images/stand-in/assumed-programs.ts'
+import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import { recordFrom } from '../../../node/kubelet/compact-pod.ts'
 import { containerNamed } from '../../../node/kubelet/kuberuntime/container-kind.ts'
 import type { PodRecord } from '../../../node/kubelet/pod-record.ts'
@@ -14,7 +15,6 @@ import { getSorted, hasSorted, sortedValues } from '../../../std/sorted.ts'
 import type { Server } from '../../../traffic/graph.ts'
 import { startOfSource } from '../../../traffic/state.ts'
 import type { World } from '../../world.ts'
-import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 
 export const programsPart = lazyPart<typeof import('../../../node/programs/programs.ts')>('programs')
 

@@ -7,11 +7,11 @@
  * controller, the Gateway and the certificates are assumed to exist.
  */
 
+import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import { isLoopback } from '../../../std/host.ts'
 import type { Branch, Route, Server } from '../../../traffic/graph.ts'
 import { type ConnectionShare, connectionsOf } from '../routes/connections.ts'
 import { isOutsideName, namesApiServer } from '../routes/host-names.ts'
-import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import { addHandlerFor, addRequestHandler } from './add-handlers.ts'
 import { connectionsOfAssumedProxy, connectionsOfUsers } from './arrivals.ts'
 import { assumedToAnswer, failing, followedBy, isSameRoute, merged } from './branches.ts'

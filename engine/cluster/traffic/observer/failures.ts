@@ -7,6 +7,8 @@
  * Left out: the way from the client to the Pod's node. A modelled program has only to accept the connection, because
  * nothing says which of its paths users request.
  */
+
+import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import { isStandIn } from '../../../node/runtime/process.ts'
 import { isLoopback } from '../../../std/host.ts'
 import type { TrafficCause } from '../../../traffic/graph.ts'
@@ -22,7 +24,6 @@ import { destinationOfUrl } from '../graph/destination.ts'
 import { currentRuleOf, expandedRecord, type Listener, listenerAt, proxyOf } from '../graph/listeners.ts'
 import type { ConnectionShare } from '../routes/connection-share.ts'
 import { storedPodOf } from '../routes/inputs.ts'
-import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import type { PodPort } from './backends.ts'
 
 export interface RequestFailure<Backend = PodPort> {

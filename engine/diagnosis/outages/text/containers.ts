@@ -5,7 +5,7 @@ import type { EarlyShutdown } from '../causes.ts'
 import { type Naming, type OutageText, outageTexts } from './outage-text.ts'
 
 function earlyShutdownText(
-  { container, ingress, preStop }: EarlyShutdown,
+  { container, ingress, preStop, cutShortAfter }: EarlyShutdown,
   { workload, who, of, quote }: Naming,
 ): OutageText {
   // The finding of a scenario is about a Service. In other reports, the requests may have come through any proxy.
@@ -15,6 +15,13 @@ function earlyShutdownText(
     `${workload}正在终止的Pod已停止监听，而代理还不知道，仍向它发送请求。${preStop === 'none' ? '它没有`preStop`回调来度过这段时间。' : '它的`preStop`回调或宽限期太短。'}`,
     '用`preStop`休眠让Pod多服务几秒，并确保宽限期足够长。',
   ] as const
+  if (cutShortAfter)
+    return {
+      reason: `the grace period${of} ends after ${formatDuration(cutShortAfter)}, before the \`preStop\` hook of container ${quote(container)} does`,
+      result: `, so a terminating Pod stops while ${proxy} still sends it requests`,
+      fix: 'Raise `terminationGracePeriodSeconds` above the length of the hook.',
+      chinese,
+    }
   if (preStop === 'no-time')
     return {
       reason: `\`terminationGracePeriodSeconds\`${of} is 0, which leaves no time for a \`preStop\` hook`,

@@ -10,6 +10,7 @@ import {
   NAMESPACE_NAME_LABEL,
 } from '../../../api/well-known-names.ts'
 import { DNS_PORT } from '../../../cluster/traffic/routes/dns-answers.ts'
+import { ASSUMED_ADDRESS } from '../../../cluster/traffic/routes/host-names.ts'
 import { isMap, type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
 import type { PodPort, PolicyAddition } from '../../model/causes/requests.ts'
@@ -55,11 +56,14 @@ export function stableLabelsOf({ workload, pod }: Pick<PolicyEnd, 'workload' | '
   return candidates.find((labels) => !isEmpty(labels))
 }
 
+/** The real address of a host outside the cluster is not known, so only a rule for every address is sure to allow it. */
+const rangeFor = (address: string): string => (address === ASSUMED_ADDRESS ? '0.0.0.0/0' : `${address}/32`)
+
 /** The item of `from` or `to`. An end that is no Pod has only an address, and that of a client depends on the node that it passes. */
 function peerItem(denial: EndDecision): JsonObject | undefined {
   const { connection, direction, isolated } = denial
   const peer = peerOf(denial)
-  if (!peer) return direction === 'Ingress' ? undefined : { ipBlock: { cidr: `${connection.packet.destination}/32` } }
+  if (!peer) return direction === 'Ingress' ? undefined : { ipBlock: { cidr: rangeFor(connection.packet.destination) } }
   const matchLabels = stableLabelsOf(peer)
   if (!matchLabels) return undefined
   const { namespace = '' } = peer.pod.metadata

@@ -1,4 +1,7 @@
-/** The containers that the model describes: those that run for as long as their Pod does. */
+/**
+ * Lists the members of an application. A member is one container of a workload, with the user's image rule for it: for example, the
+ * container `web` of the Deployment `web`. Calls go from one member to another.
+ */
 import { type ContainerWithPath, containersOf } from '../../../../api/pod-template.ts'
 import type { Pod } from '../../../../api/types.generated.ts'
 import { type ImageReference, isInvalidReference, parseImage } from '../../../../images/registry/image-reference.ts'

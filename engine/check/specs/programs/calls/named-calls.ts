@@ -31,7 +31,7 @@ import { isPassword, linkedAddressOf } from './linked-addresses.ts'
 import type { Member } from './members.ts'
 
 export interface Application {
-  /** The cluster with the manifests deployed, and none of the model's rules. */
+  /** The cluster with the manifests deployed, without inferred image rules. */
   readonly world: World
   readonly index: ManifestIndex
   readonly members: readonly Member[]
