@@ -166,6 +166,9 @@ test('init exempts only the rule of a malfunction that the files already have', 
   const text = await outputOf(init, repository({ 'shop.yaml': shop }), '--stdout')
   expect(text.match(/\S+: default|malfunctions.*/g)).toEqual(['malfunctions: error', 'unserved-loopback-port: default'])
   expect(await reportAfterInit(shop)).toContain('unserved-loopback-port')
+  expect(await outputOf(init, repository({ 'shop.yaml': shop }))).toMatch(
+    /exempts 1 finding.*\n.*shop\.yaml:\d+.*unserved-loopback-port.*passes only because of these exemptions/s,
+  )
 })
 
 test('a Pod that requires a new node label is told where to list it', async () => {

@@ -3,6 +3,7 @@ import '../engine/parts/index.ts'
 import { dirname, join, resolve } from 'node:path'
 import { nodeLines } from '../engine/check/config/template.ts'
 import { type InitialConfig, initialConfig } from '../engine/check/init.ts'
+import { headline, placeText } from '../engine/check/model/finding.ts'
 import { outcomeOf } from '../engine/check/report/results/exit-code.ts'
 import { counted } from '../engine/std/plural.ts'
 import { shellWord } from '../engine/std/shell-word.ts'
@@ -21,13 +22,23 @@ async function configFor(folder: string, args: ParsedArgs): Promise<InitialConfi
   return initialConfig(options.files, { ...options, allowsEmpty: true }, path)
 }
 
-function resultText({ report, errors }: InitialConfig, folder: string): string {
+function resultText({ report, errors, exempted }: InitialConfig, folder: string): string {
   const command = `kubefold check ${shellWord(folder)}`
   if (errors.length > 0)
     return `With it, the check fails with ${counted(errors.length, 'error')}. To see why: ${command}`
   if (report.applications.length === 0) return 'The folder has no manifests yet.'
   if (outcomeOf(report) !== 'passed') return `With it, the check is inconclusive. To see why: ${command}`
-  return `With it, the check passes. Review and commit the file, and run in CI: ${command}`
+  const passes = exempted.length > 0 ? 'passes only because of these exemptions' : 'passes'
+  return `With it, the check ${passes}. Review and commit the file, and run in CI: ${command}`
+}
+
+function exemptionLines({ exempted }: InitialConfig): readonly string[] {
+  if (exempted.length === 0) return []
+  return [
+    `It exempts ${counted(exempted.length, 'finding')} that would otherwise fail the check:`,
+    ...exempted.map((finding) => `  ${placeText(finding.place)}: ${headline({ ...finding, isLint: true })}`),
+    'Correct what is listed, and then set each of these rules to "error" under "severity".',
+  ]
 }
 
 /** Returns the path of the file to write. A `kubefold.yaml` in a parent folder also needs `--force`, because the new file would hide it. */
@@ -54,6 +65,7 @@ async function run(args: ParsedArgs): Promise<number> {
   writeOutput(file, tried.text)
   const { expected } = tried.draft
   console.log(`Wrote ${file}. It expects ${counted(expected.length, 'object')} from your cluster.`)
+  for (const line of exemptionLines(tried)) console.log(line)
   console.log(resultText(tried, folder))
   if (tried.neededNodes.length > 0) {
     console.log('A Pod requests more than an ordinary node has. If that is intended, add this under "cluster":')

@@ -38,6 +38,8 @@ interface TriedConfig {
 export interface InitialConfig extends TriedConfig {
   /** The entries of `cluster.nodes` that remove errors. They are not in the text, because a huge request may be a mistake. */
   readonly neededNodes: readonly string[]
+  /** The warnings that would be errors, had the Config not left their rules out of its severities. */
+  readonly exempted: readonly Finding[]
 }
 
 interface FirstDraft {
@@ -127,6 +129,12 @@ function bestVariantOf(files: FileTree, options: RunOptions, path: string, draft
   return best
 }
 
+function exemptedFindingsOf({ draft, report }: TriedConfig, first: ConfigDraft): readonly Finding[] {
+  const dropped = first.strictRules.filter((rule) => !draft.strictRules.includes(rule))
+  const rules = [...dropped, ...(draft.exemptRules ?? [])]
+  return allFindings(report).filter(({ rule, severity }) => severity === 'warning' && rules.includes(rule))
+}
+
 const asInConfig = (configPath: string, path: string): string => relative(parentOf(configPath), path) || '.'
 
 /** Confirms the whole folder, or else the applications that have no error then. Otherwise a later mistake might only raise a question. */
@@ -189,5 +197,5 @@ export function initialConfig(files: FileTree, options: RunOptions, path: string
   // The inferred pools may exceed the limits of a Config.
   const isValid = nodes.length > 0 && 'config' in readConfig(configTemplate(enlarged))
   const helps = isValid && tryDraft(files, options, path, enlarged).errors.length < best.errors.length
-  return { ...best, neededNodes: helps ? nodes : [] }
+  return { ...best, neededNodes: helps ? nodes : [], exempted: exemptedFindingsOf(best, draft) }
 }
