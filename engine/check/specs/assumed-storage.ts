@@ -1,10 +1,26 @@
-/** Says whether a Check's claims get volumes on the disks of nodes only because kubefold chose the default StorageClass. */
+/** Says what kubefold has guessed about the volumes of a Check whose manifests lack their StorageClass. */
+import { DISK_DRIVER } from '../../controllers/csi/disks.ts'
+import { TOPOLOGY_KEY } from '../../controllers/csi/topology.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
 import type { DeployedCluster } from '../deploy/cluster/deploy.ts'
-import { findStorageClass } from '../deploy/setup/storage-classes.ts'
+import { findStorageClass, guessedScopeOf, type VolumeScope } from '../deploy/setup/storage-classes.ts'
 import type { Assumption } from '../model/assumption.ts'
-import { titleOf } from '../model/identity.ts'
+import { nameOf, titleOf } from '../model/identity.ts'
 import { claimsOf } from '../model/references.ts'
 
+/** The made-up classes whose volumes can be used anywhere here, with the scope that their names suggest. */
+export const guessedVolumeScopesOf = ({ setup }: DeployedCluster): ReadonlyMap<string, VolumeScope> =>
+  new Map(
+    setup.placeholders.flatMap((placeholder) => {
+      const { object } = placeholder
+      if (object.provisioner !== DISK_DRIVER || jsonAtPath(object, 'metadata', 'annotations', TOPOLOGY_KEY)) return []
+      const name = nameOf(placeholder) ?? ''
+      const scope = guessedScopeOf(name)
+      return scope ? [[name, scope] as const] : []
+    }),
+  )
+
+/** The claims that get volumes on the disks of nodes only because kubefold chose the default StorageClass. */
 export function localStorageAssumptions({ inferredAddOns, setup }: DeployedCluster): readonly Assumption[] {
   if (!inferredAddOns.includes('local-path-storage') || findStorageClass(undefined, setup.knownObjects)) return []
   return claimsOf(setup.knownObjects)

@@ -21,7 +21,7 @@ import { objectIdOf, titleOf } from '../model/identity.ts'
 import type { Manifest } from '../model/manifest.ts'
 import { addedObjectsOf } from './added-objects.ts'
 import { assumedStateOf } from './assumed-state.ts'
-import { localStorageAssumptions } from './assumed-storage.ts'
+import { guessedVolumeScopesOf, localStorageAssumptions } from './assumed-storage.ts'
 import { rulesWithBuiltPrograms } from './built-program-rules.ts'
 import { type CheckOptions, DEFAULT_ENVIRONMENT } from './check-options.ts'
 import { type CheckFile, injectsFault } from './file/check-file.ts'
@@ -76,6 +76,8 @@ export const initialStateOf = memoize((deployed: WithReleases): InitialState => 
     added: addedObjectsOf(deployed),
     objectWithUnknownReadiness: unjudged && titleOf(unjudged),
     assumesLocalStorage: localStorageAssumptions(deployed).length > 0,
+    guessedVolumeScopes: guessedVolumeScopesOf(deployed),
+    hasInferredNodes: deployed.hasInferredNodes,
     assumed: assumedStateOf(deployed.setup),
   }
 })

@@ -13,6 +13,16 @@ const STOPS_ANOTHER = /quit|shutdown/i
 
 const commandOf = ({ command = [], args = [] }: Container): string => [...command, ...args].join(' ')
 
+/** Whether the container runs such a daemon itself, and not a tool from its image, such as `cp`. */
+export function runsHelperDaemon(container: Container): boolean {
+  const name = imageNameOf(container)
+  const [first = name] = container.command ?? container.args?.filter((arg) => !arg.startsWith('-')) ?? []
+  const isDaemon = HELPER_IMAGE.test(first.replace(/.*\//, '').replaceAll('_', '-'))
+  // The argument of a database proxy is the name of an instance, such as `shop:europe-west1:orders`.
+  const runsEntrypoint = !container.command && first.includes(':')
+  return HELPER_IMAGE.test(name) && (isDaemon || runsEntrypoint) && !MAY_END.test(commandOf(container))
+}
+
 /** A regular container that runs such a daemon, if nothing in the Pod seems to stop it. */
 export function unstoppedHelperOf({ containers, shareProcessNamespace, hostPID }: PodSpec): Container | undefined {
   const helpers = containers.filter((container) => HELPER_IMAGE.test(imageNameOf(container)))

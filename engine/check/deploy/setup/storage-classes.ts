@@ -4,6 +4,7 @@ import type { StorageClass } from '../../../api/types.generated.ts'
 import { isDefaultStorageClass } from '../../../kinds/storage/storageclass/default-class.ts'
 import { memoize } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
+import { STORAGE_CLASS_NAMES } from '../../knowledge/storage-class-names.ts'
 import { VOLUME_PROVISIONERS, type VolumeProvisioner } from '../../knowledge/volume-provisioners.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
 import type { ObjectQueries } from '../../model/object-queries.ts'
@@ -39,6 +40,12 @@ export function volumeScopeOf(
   if (row && indexes.some((index) => index && usesSharedFilesystem(row, index))) return undefined
   const reachesFurther = Object.entries(parameters).some((parameter) => row?.unlessParameter?.test(parameter.join('=')))
   return reachesFurther ? undefined : row?.scope
+}
+
+/** What the name of a class that is not in the input suggests. Undefined if its volumes seem to be reachable from every node. */
+export function guessedScopeOf(className: string | undefined): VolumeScope | undefined {
+  const row = STORAGE_CLASS_NAMES.find(({ pattern }) => pattern.test(className ?? ''))
+  return row ? row.scope : 'zone'
 }
 
 const claimsByOwner = memoize((index: ManifestIndex) =>

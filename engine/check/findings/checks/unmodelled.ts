@@ -13,6 +13,38 @@ export interface ProgramGap {
   readonly notice: string
 }
 
+/** No image rule states the memory of a stand-in in the workload. `match` is the repository of its image. */
+export interface AssumedMemory {
+  readonly type: 'assumed-memory'
+  readonly workload: string
+  readonly match: string
+}
+
+/** The stand-in of the container exited. `server` is a workload that serves with the same program, and is absent for a known daemon. */
+export interface AssumedExit {
+  readonly type: 'assumed-exit'
+  readonly workload: string
+  readonly container: string
+  readonly match: string
+  readonly server: string | undefined
+}
+
+/** The Pod of a claim started outside the zone or node in which its volume was first used. `from` is the name of that. */
+export interface MovedVolume {
+  readonly type: 'moved-volume'
+  readonly claim: string
+  readonly scope: 'zone' | 'node'
+  readonly from: string
+}
+
+/** What a run left untried, so that an expectation could not have broken. */
+type UnexercisedDependency =
+  | AssumedMemory
+  | AssumedExit
+  | MovedVolume
+  | { readonly type: 'duration-ends-before-probe'; readonly workload: string }
+  | { readonly type: 'probe-never-ran'; readonly workload: string; readonly wait: Millis }
+
 /** `object` is a title: `Certificate shop/web`. */
 export type UnmodelledDependency =
   | { readonly type: 'skipped-mutation'; readonly object: string; readonly webhook: string }
@@ -26,6 +58,7 @@ export type UnmodelledDependency =
   | { readonly type: 'uncovered-state'; readonly omission: string }
   | { readonly type: 'duration-ends-early' | 'met-too-early'; readonly workload: string }
   | { readonly type: 'lasting-old-pods'; readonly workload: string; readonly wait: Millis }
+  | UnexercisedDependency
   | TrafficDependency
   | UnknownInput
 
@@ -101,6 +134,47 @@ export function describeUnmodelled(dependency: UnmodelledDependency): CheckProbl
       return checkProblemText(
         `a run was ended early, because ${limitMessage(dependency.limit)}`,
         'Let the loops in the commands of the containers sleep for longer, or shorten the Check. To send requests, use "traffic".',
+      )
+    default:
+      return describeUnexercised(dependency)
+  }
+}
+
+function describeAssumedExit({ workload, container, match, server }: AssumedExit): CheckProblemText {
+  const sign = server ? `${server} serves with the same image and command` : `${match} runs until it is stopped`
+  const fix = server
+    ? 'Give the container the command of its task.'
+    : 'Make it a sidecar container, which is an init container with `restartPolicy: Always`.'
+  return checkProblemText(
+    `container "${container}" of ${workload} was assumed to exit, although ${sign}`,
+    `${fix} Or, if it does exit, write \`images: [{match: ${match}, container: ${container}, exitCode: 0}]\` before any other rule for that image.`,
+  )
+}
+
+function describeUnexercised(dependency: UnexercisedDependency | TrafficDependency | UnknownInput): CheckProblemText {
+  switch (dependency.type) {
+    case 'assumed-memory':
+      return checkProblemText(
+        `it depends on the memory that ${dependency.workload} uses, and no image rule states that`,
+        `Measure it with \`kubectl top pod\`, and add it to the rule for the image, as in \`images: [{match: ${dependency.match}, memory: 200Mi}]\`.`,
+      )
+    case 'assumed-exit':
+      return describeAssumedExit(dependency)
+    case 'moved-volume':
+      return checkProblemText(
+        `the volume of the claim ${dependency.claim} left the ${dependency.scope} ${dependency.from} with its Pod, which worked only because its StorageClass is assumed`,
+        'Add the StorageClass to the manifests, so that its provisioner decides where the volume can be used.',
+        [`If the volume is tied to its ${dependency.scope}, as most disks are, the Pod stays Pending.`],
+      )
+    case 'duration-ends-before-probe':
+      return checkProblemText(
+        `the "duration" ended before a probe of ${dependency.workload} could act, and it was violated once the container had been killed`,
+        'Remove "duration", so that the run waits for the probe and shows the violation.',
+      )
+    case 'probe-never-ran':
+      return checkProblemText(
+        `a probe of ${dependency.workload} would not start within the ${formatDuration(dependency.wait)} that a run waits for it`,
+        'Lower its initialDelaySeconds, and use a startupProbe for a slow start.',
       )
     default:
       return describeTrafficOrInput(dependency)

@@ -13,9 +13,13 @@ import type { PersistentVolume } from '../../../api/types.generated.ts'
 import { HOSTNAME_LABEL, NO_PROVISIONER, ZONE_LABEL } from '../../../api/well-known-names.ts'
 import { allowedTopologyTerms, isShared } from '../../../controllers/csi/topology.ts'
 import { storageClassNameOf } from '../../../kinds/core/persistentvolume/storage-class.ts'
-import { findStorageClass, type VolumeScope, volumeScopeOf } from '../../deploy/setup/storage-classes.ts'
+import {
+  findStorageClass,
+  guessedScopeOf,
+  type VolumeScope,
+  volumeScopeOf,
+} from '../../deploy/setup/storage-classes.ts'
 import type { VolumeOrigin } from '../../findings/changes/volume-unreachable.ts'
-import { STORAGE_CLASS_NAMES } from '../../knowledge/storage-class-names.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
 import { type Claim, claimsOf } from '../../model/references.ts'
 import { alternativesOfTerms, type NodeAlternatives } from './excluded-locations.ts'
@@ -40,8 +44,7 @@ function tieOfDeclared(volumes: readonly PersistentVolume[]): VolumeTie | undefi
 
 function guessedTie({ className }: Claim): VolumeTie | undefined {
   if (className === '') return undefined
-  const row = STORAGE_CLASS_NAMES.find(({ pattern }) => pattern.test(className ?? ''))
-  const scope = row ? row.scope : 'zone'
+  const scope = guessedScopeOf(className)
   return scope && { scope, origin: { from: 'guess', className }, locations: alternativesOfTerms() }
 }
 

@@ -9,7 +9,7 @@ import type { Fault } from '../../../search/faults/catalogue.ts'
 import type { Timed } from '../../../search/plan.ts'
 import type { Run } from '../../../search/runner.ts'
 import type { Millis } from '../../../std/time.ts'
-import type { ProgramGap, UnmodelledDependency } from '../../findings/checks/unmodelled.ts'
+import type { MovedVolume, ProgramGap, UnmodelledDependency } from '../../findings/checks/unmodelled.ts'
 import type { ToleratedFailure } from '../../model/check-result.ts'
 import type { ViolationExplanation } from '../explain/explanation.ts'
 import type { CheckFile, CommandStep, Step, WaitStep } from '../file/check-file.ts'
@@ -38,6 +38,10 @@ export interface InitialState extends Snapshot {
   readonly hasThirdPartyPolicies?: boolean
   /** kubefold chose a default StorageClass whose volumes are on the disks of nodes. */
   readonly assumesLocalStorage?: boolean
+  /** By the name of a made-up StorageClass, what its real volumes are probably tied to. */
+  readonly guessedVolumeScopes?: ReadonlyMap<string, MovedVolume['scope']>
+  /** kubefold chose the nodes, and so their zones. */
+  readonly hasInferredNodes?: boolean
   readonly capacityGuesses?: CapacityGuesses | undefined
 }
 
@@ -135,6 +139,8 @@ export interface CheckRun extends Run {
   programGaps?: readonly ProgramGap[]
   /** By the title of a workload, a ReadWriteOnce claim that its Pods could share only thanks to the assumed storage. */
   sharedClaims?: ReadonlyMap<string, string>
+  /** By the title of a workload, a volume that could follow its Pod only thanks to a made-up StorageClass. */
+  movedVolumes?: ReadonlyMap<string, MovedVolume>
   /** Set if the Check has traffic. */
   readonly races: Races | undefined
   violation: Violation | undefined

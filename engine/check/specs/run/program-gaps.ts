@@ -113,25 +113,30 @@ function programGapsIn({ world, initial, programGaps = [] }: CheckRun): readonly
   return [...programGaps, ...allPods(world).flatMap((pod) => gapInMainProcess(world, pod) ?? []), ...inProbesAndHooks]
 }
 
-const jobsBehind = (expectation: Expectation, state: Snapshot): readonly KubeObject[] => [
+export const jobsBehind = (expectation: Expectation, state: Snapshot): readonly KubeObject[] => [
   ...jobsSeenBy(expectation, state),
   ...cronJobsSeenBy(expectation, state),
 ]
+
+/** The titles of the workloads whose objects the expectation reads, and of those which these call. */
+export function workloadsConcerning(run: CheckRun, expectation: Expectation, state: Snapshot): ReadonlySet<string> {
+  const seen = [
+    ...conditionsOf(expectation).flatMap((one) => objectsSeenBy(one, state)),
+    ...jobsBehind(expectation, state),
+  ]
+  return new Set([
+    ...seen.map((object) => workloadOfObject(state.world, object)),
+    ...workloadsBehind([expectation], state, state.world),
+    ...workloadsBehind([expectation], run.initial, state.world),
+  ])
+}
 
 /** Finds the gap that may have caused a violation of the expectation in this state. */
 export function programGapBehind(run: CheckRun, expectation: Expectation, state: Snapshot): ProgramGap | undefined {
   if (!dependsOnRunningPods(expectation) && expectation.is !== 'converges') return undefined
   const gaps = programGapsIn(run)
   if (gaps.length === 0 || expectation.is === 'converges') return gaps[0]
-  const seen = [
-    ...conditionsOf(expectation).flatMap((one) => objectsSeenBy(one, state)),
-    ...jobsBehind(expectation, state),
-  ]
-  const concerned = new Set([
-    ...seen.map((object) => workloadOfObject(state.world, object)),
-    ...workloadsBehind([expectation], state, state.world),
-    ...workloadsBehind([expectation], run.initial, state.world),
-  ])
+  const concerned = workloadsConcerning(run, expectation, state)
   return gaps.find(({ workload }) => concerned.has(workload))
 }
 

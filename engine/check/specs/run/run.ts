@@ -35,7 +35,15 @@ import { followReactions, restartReaction } from './disturbances.ts'
 import { type ExpectationMonitor, monitorOf } from './expectations.ts'
 import { advanceSkippingIdleLoops } from './idle-loops.ts'
 import { INSTALLATION_OBSERVER, judgesInstallation, stateBeforeInstall, withOnlyInstallation } from './installation.ts'
+import { workloadsBehind } from './involved-pods.ts'
 import { effectOfFaultsEnd, judgedUntil } from './last-step.ts'
+import {
+  CONTAINER_RESTART_TIME,
+  dependsOnLateProbes,
+  MAX_WAIT_FOR_PROBES,
+  pendingProbesIn,
+  wasKilledIn,
+} from './late-probes.ts'
 import { countWakeUp } from './loop-limit.ts'
 import { withMeasuredPeriod } from './measured-period.ts'
 import { reportMissingClients } from './missing-clients.ts'
@@ -48,10 +56,12 @@ import {
   snapshotOf,
   startExpectationsAt,
 } from './monitors.ts'
+import { observeMovedVolumes, reportMovedVolumes } from './moved-volumes.ts'
 import { awaitAutoscaler, awaitNodeUpgrade } from './node-changes.ts'
 import { countsAllFailures, dependsOnOldPods, MAX_WAIT_FOR_OLD_PODS, workloadWithOldPods } from './old-pods.ts'
 import { nextOverloadTime, takeOverloadEvent, trackOverload } from './overload.ts'
 import { recordWrites } from './performed-steps.ts'
+import { workloadOfPod } from './pod-workload.ts'
 import { observeProgramGaps, reportProgramGaps } from './program-gaps.ts'
 import { copyOfRaces, newRaces, observeRaces } from './races.ts'
 import { satisfiesExpectation } from './satisfaction.ts'
@@ -75,6 +85,7 @@ function onFact(run: CheckRun, before: World, fact: Fact): void {
   // without traffic keeps the verdict of earlier releases, and lists the webhook's answer as an assumption.
   if (check.traffic) run.unknownEffects = observeUnknownEffects(run.unknownEffects, before, snapshotOf(run))
   observeSharedClaims(run, before)
+  observeMovedVolumes(run, before)
   if (world.now > before.now) followReactions(run, before, world.now - 1)
   observeAll(run)
   countWakeUp(run, before, fact)
@@ -354,6 +365,44 @@ function awaitOldPods(run: CheckRun): void {
 }
 
 /**
+ * Goes on until each probe could have killed its container. As in `awaitOldPods`, a copy goes first, and a violation after the end of a
+ * `duration` only keeps the expectation from holding. A wrong probe needs no fault, so runs with generated faults do not wait.
+ */
+function awaitProbes(run: CheckRun): void {
+  const affected = run.monitors.filter((one) => !one.isAbandoned && dependsOnLateProbes(one.expectation))
+  if (run.isStopped || run.injected.length > 0 || affected.length === 0) return
+  const last = run.worldAfterReaction ?? run.world
+  const limit = last.now + MAX_WAIT_FOR_PROBES
+  const pending = pendingProbesIn(last)
+  for (const { pod } of pending.filter(({ startsAt }) => startsAt > limit)) {
+    const workload = workloadOfPod(last, pod)
+    for (const monitor of affected)
+      if (workloadsBehind([monitor.expectation], snapshotOf(run), last).has(workload))
+        monitor.unconfirmed ??= { type: 'probe-never-ran', workload, wait: MAX_WAIT_FOR_PROBES }
+  }
+  const awaited = pending.filter(({ startsAt }) => startsAt <= limit)
+  if (awaited.length === 0) return
+  const end = Math.min(limit, Math.max(...awaited.map(({ hasKilledAt }) => hasKilledAt))) + CONTAINER_RESTART_TIME
+  const violated: Expectation[] = []
+  const copy = copyOfRun({
+    ...run,
+    listener: { onViolationAndGoOn: ({ monitor }) => violated.push(monitor.expectation) },
+  })
+  advanceSkippingIdleLoops(copy, end)
+  const killed = awaited.find((probe) => wasKilledIn(copy.world, probe))
+  if (!killed) return
+  awaitDeadlines(copy)
+  const broken = affected.filter(({ expectation }) => violated.includes(expectation))
+  if (broken.length > 0 && run.check.duration === undefined) {
+    advance(run, end)
+    awaitDeadlines(run)
+    return
+  }
+  const workload = workloadOfPod(last, killed.pod)
+  for (const monitor of broken) monitor.unconfirmed ??= { type: 'duration-ends-before-probe', workload }
+}
+
+/**
  * Runs the Check's steps and the added ones. It stops at the first violation. With `checkpoints`, the listener misses
  * the part that is shared with an earlier run.
  */
@@ -385,10 +434,12 @@ export function runOnce(
   awaitDeadlines(run)
   awaitReactions(run)
   awaitOldPods(run)
+  awaitProbes(run)
   if (!run.isStopped) reportProgramGaps(run, snapshotOf(run))
   if (!run.isStopped) reportMissingClients(run.monitors, run.world)
   if (!run.isStopped) reportUnknownEffects(run.monitors, run.unknownEffects)
   if (!run.isStopped) reportSharedClaims(run)
+  if (!run.isStopped) reportMovedVolumes(run)
   const job = failedJob(check.steps, outputSince(run.world, outputEnd(initial.world)), (step) =>
     noticesOfJob(run, step),
   )

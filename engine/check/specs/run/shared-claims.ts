@@ -11,7 +11,6 @@ import { matchesSelector } from '../../../api/selector.ts'
 import type { Pod } from '../../../api/types.generated.ts'
 import { HOSTNAME_LABEL } from '../../../api/well-known-names.ts'
 import type { World } from '../../../cluster/world.ts'
-import { isBanOnConnections } from '../../../conditions/connections/connection-bans.ts'
 import { objectsSeenBy } from '../../../conditions/seen-objects.ts'
 import { collectionOf, getObject } from '../../../etcd/store.ts'
 import { activePodsOf } from '../../../search/faults/targets.ts'
@@ -20,7 +19,7 @@ import { conditionsOf, type Expectation } from '../file/check-file.ts'
 import { allowedNodesOf } from './allowed-nodes.ts'
 import type { CheckRun } from './check-run.ts'
 import { workloadOfObject, workloadOfPod } from './pod-workload.ts'
-import { testsApplication } from './unknown-effects.ts'
+import { dependsOnStartedPods } from './unknown-effects.ts'
 
 const requiresNodeOf = ({ spec }: Pod, other: Pod): boolean =>
   (spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []).some(
@@ -64,10 +63,9 @@ export function observeSharedClaims(run: CheckRun, before?: World): void {
 /** A request may reach any workload through the calls of others. */
 function claimBehind(expectation: Expectation, { initial, world, sharedClaims }: CheckRun): string | undefined {
   const conditions = conditionsOf(expectation)
-  if (conditions.every(isBanOnConnections)) return undefined
+  if (!dependsOnStartedPods(expectation)) return undefined
   if (conditions.some((one) => one.connectionTests.length + one.trafficQueries.length > 0))
     return [...sharedClaims!.values()][0]
-  if (!testsApplication(expectation) && conditions.every(({ view }) => view === 'api')) return undefined
   return conditions
     .flatMap((one) => objectsSeenBy(one, { ...initial, world }))
     .flatMap((object) => sharedClaims!.get(workloadOfObject(world, object)) ?? [])[0]

@@ -4,6 +4,7 @@
  * `maxConnections` with the connections that lost clients have abandoned.
  */
 import type { World } from '../../../cluster/world.ts'
+import { isBanOnConnections } from '../../../conditions/connections/connection-bans.ts'
 import type { ClusterView } from '../../../conditions/functions/objects.ts'
 import type { UnmodelledDependency } from '../../findings/checks/unmodelled.ts'
 import { conditionsOf, type Expectation } from '../file/check-file.ts'
@@ -43,6 +44,11 @@ export const observesRequests = (expectation: Expectation): boolean =>
 export const dependsOnRunningPods = (expectation: Expectation): boolean =>
   testsApplication(expectation) ||
   conditionsOf(expectation).some(({ readsCounts, view }) => readsCounts || view !== 'api')
+
+/** Whether it could break if a Pod did not start. That breaks neither a ban on connections nor a rule on the specs of objects. */
+export const dependsOnStartedPods = (expectation: Expectation): boolean =>
+  !conditionsOf(expectation).every(isBanOnConnections) &&
+  (testsApplication(expectation) || conditionsOf(expectation).some(({ view }) => view !== 'api'))
 
 /** For the end of a run without a violation, because a violation stands without those effects. */
 export function reportUnknownEffects(monitors: readonly ExpectationMonitor[], { first }: UnknownEffects): void {

@@ -12,10 +12,12 @@ import { cronJobsSeenBy, jobsSeenBy } from '../../run/seen-jobs.ts'
 
 const READS_OUTCOME = /succe|fail|complet|active/i
 
+export const readsOutcomeOfJobs = (expectation: Expectation): boolean =>
+  conditionsOf(expectation).some(({ readsStatus, text }) => readsStatus && READS_OUTCOME.test(text))
+
 /** Returns the image. */
 export function assumedSuccessOf(run: CheckRun, expectation: Expectation): string | undefined {
-  if (!conditionsOf(expectation).some(({ readsStatus, text }) => readsStatus && READS_OUTCOME.test(text)))
-    return undefined
+  if (!readsOutcomeOfJobs(expectation)) return undefined
   const state = snapshotOf(run)
   const undescribedImagesOf = (pod: Pod): readonly string[] =>
     pod.spec.containers.flatMap((container) => {

@@ -34,12 +34,15 @@ import type { InitialState } from '../../run/check-run.ts'
 import { monitorIn } from '../../run/monitors.ts'
 import type { SearchResult } from '../../search/result.ts'
 import { latencyCaveat } from '../../traffic/caveats.ts'
+import { assumedExitOf } from './assumed-exit.ts'
+import { assumedMemoryOf } from './assumed-memory.ts'
 import { assumedSuccessOf } from './assumed-success.ts'
 import { endedBeforeFaults } from './finished-jobs.ts'
 import { luckyPlacementOf } from './lucky-placement.ts'
 import { type Omission, omissionsOf } from './omissions.ts'
 import { luckySingletonOf, sparedSingletonsOf } from './spared-singletons.ts'
 import { violationTimeInInstallation } from './unjudged-installation.ts'
+import { unseenValueOf } from './unseen-values.ts'
 import { leavesUnreached, untestedJobsOf } from './untested-jobs.ts'
 import { untestedStatusOf } from './untested-status.ts'
 import { awaitsMissingFault, stepScopeOf, untestedStepsOf } from './untested-steps.ts'
@@ -71,7 +74,9 @@ function missingSubjectOf(search: FinishedSearch, expectation: Expectation): Evi
   const jobs = untestedJobsOf(search, expectation)
   if (jobs && leavesUnreached(jobs, expectation, search.initial)) return jobs
   const [unmatched] = unmatchedReferences(search, expectation)
-  return unmatched && { type: 'unmatched-name', mismatch: unmatched.mismatchIn(search.initial) }
+  const { firstRun } = search.result
+  const mismatch = unmatched?.mismatchIn(search.initial) ?? (firstRun && unseenValueOf(firstRun, expectation))
+  return mismatch && { type: 'unmatched-name', mismatch }
 }
 
 function missingSituationOf(
@@ -114,7 +119,8 @@ function otherReasonOf(
   const untested = omissions.find(({ isUntested }) => isUntested)
   if (untested) return { type: 'uncovered-state', omission: untested.text }
   const workload = firstRun && !result.injected.has('NodeDrain') && luckySingletonOf(firstRun, expectation)
-  return workload ? { type: 'spared-pod', workload } : undefined
+  if (workload) return { type: 'spared-pod', workload }
+  return firstRun && (assumedMemoryOf(firstRun, expectation) ?? assumedExitOf(firstRun, expectation))
 }
 
 function untriedWaysAround(

@@ -1,0 +1,124 @@
+/**
+ * Finds an expectation that is true only because a stand-in uses next to no memory unless an image rule says otherwise.
+ *
+ * For example, a stand-in is never OOMKilled under a limit of 16Mi, and a HorizontalPodAutoscaler with a memory target never adds a
+ * replica for it. With `images: [{match: acme/web, memory: 200Mi}]`, both can happen.
+ */
+import { isDeleting, type KubeObject } from '../../../../api/object.ts'
+import { allContainers } from '../../../../api/pod-template.ts'
+import { AUTOSCALERS, scaleTargetTitle } from '../../../../api/scale-target.ts'
+import type { Container, Deployment, HorizontalPodAutoscaler, Pod } from '../../../../api/types.generated.ts'
+import { imageSettingsOf } from '../../../../cluster/configure-images.ts'
+import { allPods, type World } from '../../../../cluster/world.ts'
+import { allWorkloads, type Snapshot } from '../../../../conditions/functions/objects.ts'
+import { objectsSeenBy } from '../../../../conditions/seen-objects.ts'
+import { listObjects } from '../../../../etcd/store.ts'
+import { withoutTagAndDigest } from '../../../../images/registry/image-reference.ts'
+import type { ImageRule } from '../../../../images/registry/image-settings.ts'
+import { standInOf } from '../../../../node/programs/program-registry.ts'
+import { isApplicationPod } from '../../../../search/faults/targets.ts'
+import type { AssumedMemory } from '../../../findings/checks/unmodelled.ts'
+import { conditionsOf, type Expectation } from '../../file/check-file.ts'
+import type { CheckRun } from '../../run/check-run.ts'
+import { snapshotOf } from '../../run/monitors.ts'
+import { workloadOfObject, workloadOfPod } from '../../run/pod-workload.ts'
+import { satisfiesExpectation } from '../../run/satisfaction.ts'
+import { withStoredObjects } from '../../run/stored-objects.ts'
+
+/** The reasons and the node condition with which Kubernetes reports a lack of memory. */
+const LACK_OF_MEMORY = /\b(?:OOMKill\w*|MemoryPressure|Evicted)\b/
+
+const statesMemory = ({ defined, memoryBytes, request, paths = {} }: ImageRule): boolean =>
+  defined !== undefined ||
+  memoryBytes !== undefined ||
+  [request, ...Object.values(paths)].some((cost) => cost?.memoryBytes !== undefined)
+
+function guessFor(world: World, pod: Pod, containers: readonly Container[]): AssumedMemory | undefined {
+  const unstated = containers.find((container) => {
+    const standIn = standInOf(imageSettingsOf(world), pod, container)
+    return standIn && !(standIn.rule && statesMemory(standIn.rule))
+  })
+  if (!unstated) return undefined
+  const match = withoutTagAndDigest(unstated.image ?? '')
+  return { type: 'assumed-memory', workload: workloadOfPod(world, pod), match }
+}
+
+const podsOfWorkloads = (world: World, workloads: readonly string[]): readonly Pod[] =>
+  allPods(world).filter((pod) => workloads.includes(workloadOfPod(world, pod)))
+
+function guessBehindBan(expectation: Expectation, state: Snapshot): AssumedMemory | undefined {
+  const { world } = state
+  const ban = conditionsOf(expectation).at(-1)
+  if (!ban || !LACK_OF_MEMORY.test(ban.text)) return undefined
+  const workloads = objectsSeenBy(ban, state).map((object) => workloadOfObject(world, object))
+  const named = podsOfWorkloads(world, workloads)
+  // A condition on nodes or Events is about all Pods.
+  const pods = named.length > 0 ? named : allPods(world).filter(isApplicationPod)
+  const containersOf = (pod: Pod) => (/initContainer/.test(ban.text) ? allContainers(pod) : pod.spec.containers)
+  return pods.flatMap((pod) => guessFor(world, pod, containersOf(pod)) ?? [])[0]
+}
+
+/** Enough copies of a Pod to exceed any bound that a Check is likely to state. */
+const MAX_COPIES = 1000
+
+/** The autoscaler, its target and further Pods, as they would be at `maxReplicas`. */
+function objectsAtMaximum(autoscaler: HorizontalPodAutoscaler, target: Deployment, pods: readonly Pod[]): KubeObject[] {
+  const replicas = autoscaler.spec.maxReplicas
+  const counts = { replicas, readyReplicas: replicas, availableReplicas: replicas, updatedReplicas: replicas }
+  const pod = pods[0]!
+  const { name, uid } = pod.metadata
+  const copies = Array.from({ length: Math.min(MAX_COPIES, replicas - pods.length) }, (_, index) => ({
+    ...pod,
+    metadata: { ...pod.metadata, name: `${name}-${index}`, uid: `${uid}-${index}` },
+  }))
+  return [
+    { ...autoscaler, status: { ...autoscaler.status, currentReplicas: replicas, desiredReplicas: replicas } },
+    { ...target, spec: { ...target.spec, replicas }, status: { ...target.status, ...counts } },
+    ...copies,
+  ] as KubeObject[]
+}
+
+/** A bound that also holds at `maxReplicas`, such as "at least two Pods are ready", does not depend on the memory. */
+function dependsOnScale(expectation: Expectation, state: Snapshot, atMaximum: readonly KubeObject[]): boolean {
+  if (!('condition' in expectation)) return false
+  const scaled = withStoredObjects(state, atMaximum)
+  if (expectation.is === 'steady')
+    return expectation.condition.evaluate(state).count !== expectation.condition.evaluate(scaled).count
+  return satisfiesExpectation(expectation, state) && !satisfiesExpectation(expectation, scaled)
+}
+
+function guessBehindReplicas(
+  expectation: Expectation,
+  state: Snapshot,
+  autoscaler: HorizontalPodAutoscaler,
+): AssumedMemory | undefined {
+  const { world } = state
+  const metrics = (autoscaler.spec.metrics ?? []).filter(
+    ({ resource, containerResource }) => (resource ?? containerResource)?.name === 'memory',
+  )
+  const title = scaleTargetTitle(autoscaler)
+  const target = allWorkloads(state).find((workload) => workloadOfObject(world, workload) === title)
+  const pods = podsOfWorkloads(world, [title]).filter((pod) => !isDeleting(pod))
+  const [pod] = pods
+  if (!target || !pod) return undefined
+  const measured = pod.spec.containers.filter(({ name }) =>
+    metrics.some(({ containerResource }) => (containerResource?.container ?? name) === name),
+  )
+  const guess = guessFor(world, pod, measured)
+  if (!guess) return undefined
+  return dependsOnScale(expectation, state, objectsAtMaximum(autoscaler, target as Deployment, pods))
+    ? guess
+    : undefined
+}
+
+export function assumedMemoryOf(run: CheckRun, expectation: Expectation): AssumedMemory | undefined {
+  if (expectation.is === 'sometimes') return undefined
+  const state = snapshotOf(run)
+  const autoscalers = conditionsOf(expectation).some(({ readsCounts }) => readsCounts)
+    ? (listObjects(run.world.server.store, AUTOSCALERS) as readonly HorizontalPodAutoscaler[])
+    : []
+  return (
+    guessBehindBan(expectation, state) ??
+    autoscalers.flatMap((autoscaler) => guessBehindReplicas(expectation, state, autoscaler) ?? [])[0]
+  )
+}

@@ -1,0 +1,101 @@
+/**
+ * Finds an `eventually` or a `wait` that waits for a value to go away which was never there, so that it was true before the steps.
+ *
+ * For example, `c.image != 'docker.io/acme/web:1'` is true of every container if the manifests spell the old image `acme/web:1`.
+ */
+import type { World } from '../../../../cluster/world.ts'
+import { listRequiredEmpty } from '../../../../conditions/functions/empty-list.ts'
+import { allNodes, celSource, isCallOf, stringLiteral } from '../../../../conditions/functions/syntax.ts'
+import type { NameMismatch } from '../../../../conditions/problems/name-mismatch.ts'
+import { objectsSeenBy } from '../../../../conditions/seen-objects.ts'
+import type { Call, Node } from '../../../../lang/cel/parser.ts'
+import { isMap } from '../../../../std/json-value.ts'
+import { unique } from '../../../../std/lists.ts'
+import { type Expectation, START_POINTS } from '../../file/check-file.ts'
+import type { CheckRun } from '../../run/check-run.ts'
+import { satisfiesExpectation } from '../../run/satisfaction.ts'
+
+const TEXT_TESTS: Readonly<Record<string, (text: string, value: string) => boolean>> = {
+  startsWith: (text, value) => text.startsWith(value),
+  endsWith: (text, value) => text.endsWith(value),
+  contains: (text, value) => text.includes(value),
+}
+
+/** The comparisons that must find no match for `node` to have the expected value. */
+function bansIn(node: Node, expected: boolean): readonly Call[] {
+  if (node.kind === 'walk') return ['all', 'exists'].includes(node.name) ? bansIn(node.steps[0]!, expected) : []
+  if (node.kind !== 'call') return []
+  if (node.name === '!_') return bansIn(node.args[0]!, !expected)
+  if (isCallOf(node, '_&&_', '_||_')) return node.args.flatMap((operand) => bansIn(operand, expected))
+  const empty = listRequiredEmpty(node, expected)
+  if (empty) return empty.kind === 'walk' && empty.name === 'filter' ? bansIn(empty.steps[0]!, false) : []
+  return isCallOf(node, ...(expected ? ['_!=_'] : ['_==_', '@in', ...Object.keys(TEXT_TESTS)])) ? [node] : []
+}
+
+/** Testing only a name is the way to say that something is absent, and a message need never appear. */
+const MAY_BE_ABSENT = ['name', 'namespace', 'message']
+
+/** A constant of Kubernetes, such as `Failed` or `CrashLoopBackOff`, names a state that may rightly never occur. */
+const CONSTANT = /^(?:[A-Z][A-Za-z]*|true|false|)$/
+
+interface Ban {
+  readonly field: Node
+  readonly fieldName: string
+  readonly values: readonly string[]
+  readonly matches: (text: string, value: string) => boolean
+}
+
+function banOf({ name, target, args }: Call): Ban | undefined {
+  const sides = target ? [target, ...args] : args
+  const values = sides
+    .flatMap((side) => (side.kind === 'list' ? side.items : [side]))
+    .flatMap((side) => stringLiteral(side) ?? [])
+  const field = name === '@in' ? args[0]! : sides.find(({ kind }) => kind !== 'literal')
+  const fieldName = field && allNodes(field).findLast((node) => node.kind === 'field')?.name
+  if (!field || !fieldName || MAY_BE_ABSENT.includes(fieldName)) return undefined
+  if (values.length === 0 || values.some((value) => CONSTANT.test(value))) return undefined
+  // The result of a function such as `split` is not the text of a field.
+  if (field.kind === 'call' && !isCallOf(field, 'orValue', '_[_]')) return undefined
+  return { field, fieldName, values, matches: TEXT_TESTS[name] ?? ((text, value) => text === value) }
+}
+
+/** Each text in a value, with the key under which it is. */
+function textsIn(json: unknown, key = ''): readonly (readonly [key: string, text: string])[] {
+  if (typeof json === 'string') return [[key, json]]
+  if (Array.isArray(json)) return json.flatMap((item) => textsIn(item, key))
+  return isMap(json) ? Object.entries(json).flatMap(([child, inner]) => textsIn(inner, child)) : []
+}
+
+/** The status of a container spells its image in another way than the spec, so it counts only for a condition that reads it. */
+const withoutStatus = (object: object): object => ({ ...object, status: undefined })
+
+export function unseenValueOf(run: CheckRun, expectation: Expectation): NameMismatch | undefined {
+  const { initial, performed } = run
+  const isBeforeSteps = [START_POINTS.deployed, START_POINTS.installStart].some((at) => at === expectation.appliesFrom)
+  if (expectation.is !== 'eventually' || isBeforeSteps || performed.length === 0) return undefined
+  const { condition } = expectation
+  if (!('root' in condition.source)) return undefined
+  const { root } = condition.source
+  const bans = bansIn(root, true).flatMap((call) => banOf(call) ?? [])
+  if (bans.length === 0 || !satisfiesExpectation(expectation, initial)) return undefined
+  const worlds: readonly World[] = [initial.world, ...performed.map(({ before }) => before), run.world]
+  const objects = unique([
+    ...worlds.flatMap((world) => objectsSeenBy(condition, { ...initial, world })),
+    ...performed.flatMap(({ writes }) => writes.flatMap(({ after }) => after ?? [])),
+  ])
+  const readsStatus = allNodes(root).some((node) => node.kind === 'field' && node.name === 'status')
+  const texts = textsIn(readsStatus ? objects : objects.map(withoutStatus))
+  // A step may try to set the value and be refused.
+  const words = textsIn(performed.map(({ step }) => step)).flatMap(([, text]) => text.split(/[\s='",]+/))
+  const seen = [...texts.map(([, text]) => text), ...words]
+  const unseen = bans.find(({ values, matches }) => !values.some((value) => seen.some((text) => matches(text, value))))
+  if (!unseen) return undefined
+  const usualValues = unique(texts.flatMap(([key, text]) => (key === unseen.fieldName ? text : []))).slice(0, 4)
+  return {
+    type: 'value-never-seen',
+    field: celSource(unseen.field),
+    value: unseen.values[0]!,
+    list: 'the selected objects',
+    ...(usualValues.length > 0 && { usualValues }),
+  }
+}
