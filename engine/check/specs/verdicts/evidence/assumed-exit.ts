@@ -6,9 +6,11 @@
  * which `not-working` warns too. Or a server runs the same image with the same command, as when an init container lacks its `command`.
  * An image rule with `exitCode` states that the program does exit.
  */
+import type { KubeObject } from '../../../../api/object.ts'
 import type { Container, Pod } from '../../../../api/types.generated.ts'
 import { imageSettingsOf } from '../../../../cluster/configure-images.ts'
 import { allPods, type World } from '../../../../cluster/world.ts'
+import type { Snapshot } from '../../../../conditions/functions/objects.ts'
 import { nextPodOf } from '../../../../diagnosis/requests/policies/in-cluster.ts'
 import { runsHelperDaemon, unstoppedHelperOf } from '../../../../images/products/helper-daemons.ts'
 import { withoutTagAndDigest } from '../../../../images/registry/image-reference.ts'
@@ -23,6 +25,7 @@ import type { CheckRun } from '../../run/check-run.ts'
 import { snapshotOf } from '../../run/monitors.ts'
 import { workloadOfObject, workloadOfPod } from '../../run/pod-workload.ts'
 import { jobsBehind, workloadsConcerning } from '../../run/program-gaps.ts'
+import { cronJobsSeenBy } from '../../run/seen-jobs.ts'
 import { listsKind } from '../../run/seen-objects.ts'
 import { dependsOnStartedPods } from '../../run/unknown-effects.ts'
 import { readsOutcomeOfJobs } from './assumed-success.ts'
@@ -65,13 +68,17 @@ function doubtfulExitsIn(world: World, workload: string, pod: Pod, isJob: boolea
   })
 }
 
-const countsJobs = (expectation: Expectation): boolean =>
-  conditionsOf(expectation).some((one) => one.readsCounts && listsKind(one, 'Job'))
+/** The number of Jobs depends on their end only if a CronJob creates them. */
+function jobsWhoseEndMatters(expectation: Expectation, state: Snapshot): readonly KubeObject[] {
+  if (readsOutcomeOfJobs(expectation)) return jobsBehind(expectation, state)
+  const countsJobs = conditionsOf(expectation).some((one) => one.readsCounts && listsKind(one, 'Job'))
+  return countsJobs ? cronJobsSeenBy(expectation, state) : []
+}
 
 export function assumedExitOf(run: CheckRun, expectation: Expectation): AssumedExit | undefined {
   const { world } = run
   const state = snapshotOf(run)
-  const jobs = readsOutcomeOfJobs(expectation) || countsJobs(expectation) ? jobsBehind(expectation, state) : []
+  const jobs = jobsWhoseEndMatters(expectation, state)
   const [inJob] = jobs.flatMap((job) => doubtfulExitsIn(world, workloadOfObject(world, job), nextPodOf(job), true))
   if (inJob || !dependsOnStartedPods(expectation)) return inJob
   const inServers = allPods(world)
