@@ -4,7 +4,9 @@
  * An object without a namespace goes wherever kubectl or Helm is pointed. If the Service beside it says `namespace: shop`, or a container
  * calls `db.shop.svc`, that may well be `shop`.
  */
+
 import { dnsLabel } from '../../../api/validate/formats.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../api/well-known-names.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { isMisspelling } from '../../../std/similar-name.ts'
 import type { Application } from '../../model/application.ts'
@@ -28,9 +30,6 @@ export type NamespacedManifests = Pick<Application, 'manifests' | 'installNamesp
 const MAX_NAMESPACES = 4
 
 export const guessedNamespaceOf = ({ installNamespace }: NamespacedManifests): string => installNamespace ?? 'default'
-
-/** The label by which a NetworkPolicy selects a namespace. */
-const NAME_LABEL = 'kubernetes.io/metadata.name'
 
 /** `db.shop`, also within `postgres://db-0.db.shop.svc:5432`. */
 const ADDRESS = /(?<![\w-])([a-z][a-z\d-]{0,62})(?=\.([a-z\d-]{1,63})(?:\.svc\b|(?![\w.-])))/g
@@ -61,7 +60,7 @@ const selectedNamespaces = (manifests: readonly Manifest[], named: readonly stri
   manifests
     .filter((manifest) => !['Namespace', 'CustomResourceDefinition'].includes(kindOf(manifest) ?? ''))
     .flatMap(({ object }) => scalarFieldsIn(object))
-    .flatMap(({ path, text }) => (path.at(-1) === NAME_LABEL ? text : []))
+    .flatMap(({ path, text }) => (path.at(-1) === NAMESPACE_NAME_LABEL ? text : []))
     .filter((name) => name !== 'kube-system' && named.includes(name))
 
 /** The namespaces in which the cluster or another application has an object that the manifests refer to. */
