@@ -35,6 +35,10 @@ reconcile-loop:
   - title: fixed number
     task: scale-up
     failsWith: fixed-number
+    solution: { "$(kubectl get configmap worker-pool -o jsonpath='{.data.replicas}')": '4' }
+  - title: a Deployment that ignores the ConfigMap
+    task: scale-up
+    failsWith: not-tried
     run: |
       kubectl create deployment worker --image=nginx:1.27 --replicas=4 --dry-run=client -o yaml > controller.yaml
 owners-and-finalizers:
