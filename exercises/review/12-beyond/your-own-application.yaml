@@ -47,15 +47,16 @@ tasks:
       - { output: exit=0, en: The Check passes., zh-cn: Check 通过。 }
       - { output: exit=1, en: "The Check fails, because requests are refused.", zh-cn: Check 失败，因为有请求被拒绝。 }
       - { output: exit=2, en: "The Check is invalid, because the image is unknown.", zh-cn: Check 无效，因为镜像是未知的。 }
+      - { output: exit=4, en: "The Check is inconclusive, because it holds only if the program starts at once.", zh-cn: Check 没有结论，因为只有程序立即启动时它才成立。 }
     cases:
-      - { answer: exit=0, images: "[]", what: { en: says nothing about the image, zh-cn: 没有对镜像做任何说明 } }
+      - { answer: exit=4, exit: 4, images: "[]", what: { en: says nothing about the image, zh-cn: 没有对镜像做任何说明 } }
       - answer: exit=1
         exit: 1
         images: "[{ match: registry.example/catalog, startup: 15s }]"
         what: { en: "has `startup: 15s` for the image", zh-cn: "为镜像写了 `startup: 15s`" }
     explanation:
-      en: A stand-in starts at once unless the Check says otherwise, and that hides a missing readiness probe.
-      zh-cn: 除非 Check 另有说明，替身总是立即启动，缺少就绪探针的问题就被掩盖了。
+      en: A stand-in starts at once, which would hide a missing readiness probe. Unless the Check states the time, kubefold therefore also tries a slower start, and says that the result depends on it.
+      zh-cn: 替身会立即启动，这会掩盖缺少就绪探针的问题。因此，除非 Check 写明了启动时间，kubefold 还会尝试较慢的启动，并指出结果取决于启动时间。
   registry-login:
     kind: do
     vary: { catalog: [wishlist, checkout] }
