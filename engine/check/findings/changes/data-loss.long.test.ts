@@ -49,7 +49,7 @@ test('a switch of storage is as severe as what the workload finds, and what beco
     ],
     [
       'another namespace',
-      change(old, [user(), claim()].map(inKubePublic)),
+      change(old, [user(), claim()].map(inKubePublic), { flags: ['--static', '--namespace', 'default'] }),
       'error storage-switched at claimName: data',
     ],
     [
