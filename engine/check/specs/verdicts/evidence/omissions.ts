@@ -162,8 +162,8 @@ const OMISSION_RULES: readonly OmissionRule[] = [
     words: [/spec\W+replicas/],
     objectsIn: atAutoscalerBounds,
     omission: (title) => `the numbers of replicas that an autoscaler may give ${title} under another load`,
-    // A Check with traffic says which load it is about.
-    isUntestedIn: ({ traffic }) => !traffic,
+    // A Check with traffic or steps says which load it is about, such as the CPU that a start takes.
+    isUntestedIn: ({ traffic, steps }) => !traffic && steps.length === 0,
   },
 ]
 

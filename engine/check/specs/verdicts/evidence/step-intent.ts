@@ -24,7 +24,14 @@ const CHANGES_RELEASE = callOf('helm', 'upgrade|rollback')
 const ENTERS_CONTAINER = callOf(KUBECTL, 'exec|cp|debug|attach')
 const ACTS_ON_NODE_OR_SERVER = /\bssh\b|\bcurl\b.*\s(?:-X|-d|--data|--request)/
 
-export const isRelease = (script: string): boolean => REPLACES_PODS.test(script) || CHANGES_RELEASE.test(script)
+/** What follows this in a script runs only if an earlier command has a certain result. */
+const FIRST_BRANCH = /\|\||\bthen\b/
+
+/** Whether the script releases in any case. In `grep -q ready state || kubectl rollout restart …`, the author allows it not to. */
+export function isRelease(script: string): boolean {
+  const unconditional = script.split(FIRST_BRANCH)[0]!
+  return REPLACES_PODS.test(unconditional) || CHANGES_RELEASE.test(unconditional)
+}
 
 const DRAINS_NODE = callOf(KUBECTL, 'drain')
 
