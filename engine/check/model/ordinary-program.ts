@@ -88,6 +88,6 @@ export const pathsWithCalls = (
   urls: readonly string[],
   probePaths: readonly string[],
 ): Readonly<Record<string, PathSettings>> => ({
-  '/*': urls.length > 0 ? { calls: urls.map((url) => ({ url })) } : {},
+  '/*': { calls: urls.map((url) => ({ url })) },
   ...Object.fromEntries(probePaths.map((path) => [path, {}])),
 })
