@@ -66,7 +66,8 @@ function claimSizeIn({ knownObjects }: ClusterSetup, namespace: string): string 
     .filter(({ type }) => type === 'PersistentVolumeClaim')
   let size = PLACEHOLDER_CLAIM_SIZE
   for (const { min, max } of limits) {
-    const [least, most] = [min, max].map((bound) => parseQuantity(String(bound?.storage ?? '')))
+    const least = parseQuantity(String(min?.storage ?? ''))
+    const most = parseQuantity(String(max?.storage ?? ''))
     if (least && compareQuantities(size, least) < 0) size = least
     if (most && compareQuantities(size, most) > 0) size = most
   }

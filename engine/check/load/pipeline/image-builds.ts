@@ -79,8 +79,12 @@ const linesOf = (text = ''): readonly string[] => text.split(/[\s,]+/).filter(Bo
 /** Reads GitHub's `docker/build-push-action`. The inputs are in lower case. */
 export function readBuildAction(call: Call, action: string, inputs: ReadonlyMap<string, string>): void {
   if (!action.startsWith('docker/build-push-action')) return
-  const [context, dockerfile, target] = ['context', 'file', 'target'].map((name) => inputs.get(name))
-  recordBuild(call, { images: linesOf(inputs.get('tags')), context, dockerfile, target })
+  recordBuild(call, {
+    images: linesOf(inputs.get('tags')),
+    context: inputs.get('context'),
+    dockerfile: inputs.get('file'),
+    target: inputs.get('target'),
+  })
 }
 
 /** Reads the artifacts of a Skaffold file or profile that are built from a Dockerfile. Its path is relative to the context. */
