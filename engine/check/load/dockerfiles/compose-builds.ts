@@ -12,11 +12,14 @@ import { join, parentOf } from '../../model/paths.ts'
 import { readManifests } from '../files/read-manifests.ts'
 import { fileText } from '../files/text.ts'
 
-/** `${TAG:-1}` becomes its default, and any other variable a `*`. The text of `${REGISTRY-}web` may end with a slash. */
+/**
+ * Replaces each variable with its default, or else with a wildcard: `web:${TAG:-1}` becomes `web:1`, and `web:${TAG}` becomes `web:*`. A
+ * variable with an empty default, as in `${REGISTRY-}web`, usually holds a registry, so it becomes a wildcard and a slash.
+ */
 const withDefaults = (text: string): string =>
   text.replace(/\$\{\w+(?::?-([^}]*)|[^}]*)\}|\$\w+/g, (_, fallback) => (fallback === '' ? '*/' : (fallback ?? '*')))
 
-/** A service without `image` gives its own name, which is the usual name of its image elsewhere. */
+/** Lists the builds of the file. If the service `web` has no `image`, its image is assumed to be called `web`. */
 export function composeBuildsIn(files: FileTree, path: string): readonly ImageBuild[] {
   const [document] = readManifests(fileText(files, path, 'scan'), path).manifests
   return Object.entries(jsonMapAt(document?.object, 'services')).flatMap(([name, service]) => {

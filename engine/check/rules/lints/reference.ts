@@ -71,7 +71,7 @@ reported if the address points into a namespace that Flux or Argo CD deploys fro
 example, the operator of a custom resource \`db\` may create the Service \`db-primary\`, and so may a chart or a kustomization that kubefold could not render.
 
 **The peers of a NetworkPolicy.** \`blocked-port\` and \`unknown-policy-port\` check whether a policy allows a port, but not for which clients. The Pods of those
-clients, such as a Gateway or Prometheus, are rarely in your files. For an Ingress or a route, \`blocked-ingress-controller\` therefore goes by names. It
+clients, such as a Gateway or Prometheus, are rarely in your files. For an Ingress or a route, \`blocked-ingress-controller\` therefore compares names. It
 accepts a peer whose namespace or labels are usual for the class, such as \`ingress-nginx\` or \`edge\`, and an \`ipBlock\` with a private range.
 
 **Other Ingress controllers.** The lints about ingress-nginx follow its version 1.15. They skip an Ingress whose class belongs to another controller.

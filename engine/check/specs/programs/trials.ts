@@ -1,4 +1,9 @@
-/** Runs a Check with some facts about its programs assumed: either a short search, or one run that has failed before. */
+/**
+ * Runs a Check with facts about its programs assumed, such as that `web` takes 5s to start.
+ *
+ * `findProgramFailure` searches for a run that fails with those facts. `repeatFailure` and `remainingFailure` make a failed run again with
+ * other facts, for example to see whether a start of 1s still loses requests.
+ */
 
 import type { FaultKind } from '../../../search/faults/catalogue.ts'
 import type { ProgramFact } from '../../model/ordinary-program.ts'
@@ -36,7 +41,7 @@ const FAULTS_WITHOUT_SIGTERM: readonly FaultKind[] = ['NodeCrash', 'ContainerCra
 
 const sendsNoSigterm = (step: Step): boolean => 'fault' in step && FAULTS_WITHOUT_SIGTERM.includes(step.fault)
 
-/** Without a step or a controller of the user's, nothing replaces a Pod. */
+/** Whether a Pod may be stopped gracefully: by a step such as a rollout, or by one of the user's controllers. */
 export const maySendSigterm = (check: CheckFile, added: readonly Step[] = []): boolean =>
   [...check.steps, ...added].some((step) => !sendsNoSigterm(step)) || check.controllers !== undefined
 
@@ -57,7 +62,10 @@ const isShutdown = ({ type }: ProgramFact): boolean => type === 'shutdown'
 export const factSetsOf = (facts: readonly ProgramFact[]): readonly (readonly ProgramFact[])[] =>
   facts.some(isShutdown) ? [facts.filter((fact) => !isShutdown(fact)), facts] : [facts]
 
-/** With calls, it also matters where the Pods of the callees run. The search with stand-ins has moved only those of the callers. */
+/**
+ * Repeats a passed run with the Pods as close together as their specs allow. For example, if `web` calls `db`, a drain may fail only when
+ * `db` is on the drained node. The search with stand-ins makes no calls, so it has not tried that placement.
+ */
 function failureIfCrowded(
   programs: Programs,
   passed: CheckRun,

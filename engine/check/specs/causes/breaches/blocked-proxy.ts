@@ -1,6 +1,9 @@
 /**
- * Names the NetworkPolicy that drops the connections of an assumed Ingress or Gateway controller. The diagnosis cannot, because it follows a request
- * only through the controllers that run. There is no edit, since the namespace to admit is not known.
+ * Names the NetworkPolicy that drops the connections of an Ingress or Gateway controller which is not in the user's files. For example, a
+ * policy lets only the Pods of its own namespace reach `web`, so every request through the Ingress of `web` fails.
+ *
+ * `engine/diagnosis/` cannot find this cause, because it follows a request only through controllers that run as Pods. The cause proposes no
+ * change to the manifests, because the controller's namespace is not known.
  */
 import type { World } from '../../../../cluster/world.ts'
 import { blockedBackendOf } from '../../../../conditions/connections/isolated-backends.ts'
@@ -13,7 +16,9 @@ import { objectsTitled } from '../words/requests.ts'
 export function blockedProxyCause(world: World, sources: readonly TrafficSource[]): RunCause | undefined {
   const backend = sources.map((source) => blockedBackendOf(world, source)).find(Boolean)
   if (!backend) return undefined
-  const [policy, proxy, server] = [backend.policies[0]!, backend.proxy, backend.workload].map(titleCode)
+  const policy = titleCode(backend.policies[0]!)
+  const proxy = titleCode(backend.proxy)
+  const server = titleCode(backend.workload)
   const [stored] = objectsTitled(world, backend.policies)
   return causeFrom('policy-blocks-connection', stored && fieldOf(stored, 'spec', 'ingress'), [
     `${policy} isolates ${server}, and no rule admits another namespace to its port, so the controller of ${proxy} cannot connect.`,

@@ -1,6 +1,8 @@
 /**
- * Finds steps that did not take their full effect on what an expectation reads. If that leaves it untested, as when a paused Deployment
- * keeps all of its old Pods, it is a gap. Otherwise it is the scope of the verdict, as when a bad release is stuck and harms nobody.
+ * Finds steps that did not take their full effect on what an expectation reads.
+ *
+ * If the expectation was therefore not tested, the result is inconclusive. For example, a paused Deployment keeps all of its old Pods.
+ * Otherwise the expectation holds with a remark. For example, a bad release stops halfway, and no request fails.
  */
 
 import type { KubeObject } from '../../../../api/object.ts'
