@@ -146,10 +146,6 @@ test.each([
   await page.setViewportSize({ width, height: 800 })
   expect(await page.evaluate(() => getComputedStyle(document.body).backgroundColor)).toBe(background)
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width)
-  // The boxes of a drawing fade to the colours of the new theme.
-  await expect
-    .poll(() => page.evaluate(() => document.getAnimations().some((one) => one instanceof CSSTransition)))
-    .toBe(false)
   expect(await seriousViolations(page)).toEqual([])
 })
 

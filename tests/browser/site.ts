@@ -275,9 +275,16 @@ interface Axe {
   readonly run: (options: object) => Promise<{ violations: Violation[] }>
 }
 
-/** Runs axe-core and returns the serious and critical accessibility violations. */
+/** After a change of the theme, for example, the boxes of a drawing fade to their new colours, and their text has little contrast meanwhile. */
+const finishTransitions = (page: Page): Promise<void> =>
+  page.evaluate(() => {
+    for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish()
+  })
+
+/** Runs axe-core on the page at rest, and returns the serious and critical accessibility violations. */
 export async function seriousViolations(page: Page): Promise<readonly string[]> {
   await page.evaluate(AXE)
+  await finishTransitions(page)
   // Every rule runs. Without `resultTypes`, axe also builds a selector for each element that passes.
   const { violations } = await page.evaluate(() =>
     (globalThis as unknown as { axe: Axe }).axe.run({ resultTypes: ['violations'] }),
