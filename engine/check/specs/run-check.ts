@@ -10,17 +10,12 @@ import { checkInconclusiveRule, inconclusiveReason } from '../findings/checks/ch
 import { checkNotStartedRule, NOT_STARTED, type NotStartedCause } from '../findings/checks/check-not-started.ts'
 import { invalidCheckRule } from '../findings/checks/invalid-check.ts'
 import { createFinding } from '../findings/rule.ts'
-import { knownPresenceIn } from '../load/absence/presence.ts'
-import { queriesOf } from '../load/references/cluster-queries.ts'
-import { standInFieldsOf } from '../model/assumption.ts'
 import type { CheckOutcome, CheckResult } from '../model/check-result.ts'
-import type { LintSelection } from '../model/config.ts'
 import type { Environment } from '../model/environment.ts'
 import { type Finding, isError } from '../model/finding.ts'
 import type { Manifest } from '../model/manifest.ts'
 import { writtenMetadata } from '../model/metadata.ts'
 import type { RecordedRun } from '../model/recorded-run.ts'
-import type { LintInput } from '../rules/lints/input/lint-input.ts'
 import { findLints } from '../rules/run-lints.ts'
 import { inOrderOfLines } from '../schema/problems.ts'
 import type { Advised } from './advice/advise.ts'
@@ -42,6 +37,7 @@ import { cachedDeployBySeed, initialStateOf } from './initial-state.ts'
 import { type LoadedInputs, manifestsInSteps } from './inputs/inputs.ts'
 import { variationErrors } from './limit/resolve-target.ts'
 import type { WrittenSetup } from './limit/target.ts'
+import { lintChoicesOf, lintInputOf } from './lint-input.ts'
 import { judgeEveryExpectation } from './other-expectations.ts'
 import { recordPlan } from './playback/record/record-plan.ts'
 import type { RunSetting } from './playback/record/run-verdicts.ts'
@@ -113,22 +109,6 @@ const hasAutoscaledPool = ({ config }: Environment): boolean => (config.nodes ??
 const ownRunsOf = ({ faults, runs }: CheckFile, { scheduling }: CheckOptions): number | undefined =>
   scheduling?.isExhaustive && faults && faults.search !== 'exhaustive' ? undefined : runs
 
-function lintFindingsOf(
-  deployed: DeployedCluster,
-  { assumptions = [] }: LoadedInputs,
-  environment: Environment,
-  choices: readonly LintSelection[],
-): readonly Finding[] {
-  const lintInput: LintInput = {
-    ...deployed,
-    ...knownPresenceIn(environment),
-    // They include what the steps apply later.
-    neighbours: [queriesOf(deployed.setup.knownObjects)],
-    standInFields: standInFieldsOf(assumptions),
-  }
-  return findLints(lintInput, [...choices, environment.config.lints])
-}
-
 export const manifestsOfRuns = (check: CheckFile, inputs: LoadedInputs, options: CheckOptions): readonly Manifest[] => [
   ...inputs.manifests,
   ...manifestsInSteps(check, inputs, options.manifest.place.file, locatorFor(options.manifest)),
@@ -186,7 +166,7 @@ function searchAndJudge(
   options: CheckOptions,
   deployWith: (seed: number) => DeployedCluster,
 ): CheckOutcome {
-  const { manifest, seed, onRun, lints = {}, environment = DEFAULT_ENVIRONMENT, isVerdictsOnly = false } = options
+  const { manifest, seed, onRun, environment = DEFAULT_ENVIRONMENT, isVerdictsOnly = false } = options
   const locate = locatorFor(manifest)
   const deployed = deployWith(seed)
   const traffic = prepareTraffic(check, inputs, deployed, environment, locate)
@@ -230,7 +210,8 @@ function searchAndJudge(
       : notStarted(check, deployWith(unreadySeed), unreadySeed === seed ? undefined : unreadySeed, locate)
   const verdicts = withUnusedNodes(judged, check, locate)
   const fromDeployment = findingsOfDeployment(deployed, verdicts, unreadySeed === undefined)
-  const lintFindings = isVerdictsOnly ? [] : lintFindingsOf(deployed, inputs, environment, [lints, check.lints])
+  const deployment = { check, inputs, options, deployed }
+  const lintFindings = isVerdictsOnly ? [] : findLints(lintInputOf(deployment), lintChoicesOf(deployment))
   const addedNamespaces = result.faultCoverage && initialStateOf(deployed).added?.namespaces
   const faultCoverage = checkCoverageOf(check, result, addedNamespaces)
   return {

@@ -1,0 +1,22 @@
+/** Says what the lints get to see of a Check's manifests, and which of them are turned on. */
+import { knownPresenceIn } from '../load/absence/presence.ts'
+import { queriesOf } from '../load/references/cluster-queries.ts'
+import { standInFieldsOf } from '../model/assumption.ts'
+import type { LintSelection } from '../model/config.ts'
+import type { LintInput } from '../rules/lints/input/lint-input.ts'
+import { DEFAULT_ENVIRONMENT } from './check-options.ts'
+import type { CheckDeployment } from './deployed-programs.ts'
+
+export const lintInputOf = ({ deployed, inputs, options }: CheckDeployment): LintInput => ({
+  ...deployed,
+  ...knownPresenceIn(options.environment ?? DEFAULT_ENVIRONMENT),
+  // They include what the steps apply later.
+  neighbours: [queriesOf(deployed.setup.knownObjects)],
+  standInFields: standInFieldsOf(inputs.assumptions ?? []),
+})
+
+/** The flags come first, then the Check, and then the Config. */
+export function lintChoicesOf({ check, options }: CheckDeployment): readonly LintSelection[] {
+  const { lints = {}, environment = DEFAULT_ENVIRONMENT } = options
+  return [lints, check.lints, environment.config.lints]
+}
