@@ -52,10 +52,13 @@ export type ProgramFact = { readonly program: Program } & (
       readonly url: string
       /** What a report calls the other side: `db`. */
       readonly callee: string
-      /** The paths that only the probes request. They call nothing. */
+      /** The paths that only the probes request. They call nothing, unless `isOfProbes` is set. */
       readonly probePaths: readonly string[]
+      readonly isOfProbes?: true
     } & CallCircumstances)
 )
+
+export type CallFact = Extract<ProgramFact, { readonly type: 'call' }>
 
 export interface CallCircumstances {
   /** For a call that the steps introduce, the configurations that name it (`engine/images/stand-in/configuration.ts`). */

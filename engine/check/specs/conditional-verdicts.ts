@@ -8,30 +8,24 @@
 import type { World } from '../../cluster/world.ts'
 import { checkBrokenRule } from '../findings/checks/check-broken.ts'
 import { checkConditionalRule, type ProgramHarm } from '../findings/checks/check-conditional.ts'
+import { doubtClause, type RunDoubt } from '../findings/checks/doubt-wording.ts'
 import { conditionClause, triedProgramsLine } from '../findings/checks/program-wording.ts'
 import { describeStepCause } from '../findings/checks/step-cause.ts'
 import { causeUnder, createFinding } from '../findings/rule.ts'
 import type { CheckOutcome } from '../model/check-result.ts'
-import type { Manifest } from '../model/manifest.ts'
 import { adviseOnRun } from './adviser.ts'
 import type { CheckOptions } from './check-options.ts'
-import { type CheckDeployment, programsOf } from './deployed-programs.ts'
-import type { LocateInCheck } from './file/locate.ts'
+import { programsOf, type SearchedCheck } from './deployed-programs.ts'
+import type { Expectation } from './file/check-file.ts'
 import { withLuckyRequests } from './lucky-requests.ts'
 import { hasFailedStep } from './other-expectations.ts'
-import { type ProgramDependence, programDependencesOf } from './programs/dependences.ts'
+import { type ProgramDependence, searchPrograms } from './programs/dependences.ts'
 import type { ProgramFailure } from './programs/trials.ts'
 import type { CheckRun } from './run/check-run.ts'
 import { stepError } from './run/failure.ts'
 import { emptySearchResult } from './search/result.ts'
 import { checksForEachValue } from './search-each-value.ts'
 import { judgeSearch, type Verdicts } from './verdicts/verdicts.ts'
-
-interface SearchedCheck extends CheckDeployment {
-  /** Those that are deployed, and then those of the steps. */
-  readonly manifests: readonly Manifest[]
-  readonly locate: LocateInCheck
-}
 
 /** Explains the run as any other counterexample, and tries its fixes with the same programs. */
 function judgeFailedRun(searched: SearchedCheck, { facts, check, placed }: ProgramFailure, run: CheckRun): Verdicts {
@@ -106,6 +100,27 @@ function withCounterexample(
   }
 }
 
+function withDoubt(
+  outcome: CheckOutcome,
+  searched: SearchedCheck,
+  expectation: Expectation,
+  doubt: RunDoubt,
+): CheckOutcome {
+  const index = searched.check.expect.indexOf(expectation)
+  const result = outcome.expectations[index]!
+  const finding = createFinding(checkConditionalRule, searched.locate(expectation.path), {
+    type: 'undecided-for-programs',
+    expectationName: expectation.name,
+    expectationText: expectation.text,
+    doubt,
+  })
+  return {
+    ...outcome,
+    expectations: outcome.expectations.with(index, { ...result, onlyIf: [doubtClause(doubt)] }),
+    findings: [...outcome.findings, finding],
+  }
+}
+
 function withConditionalVerdicts(outcome: CheckOutcome, searched: SearchedCheck, afterSteps: World): CheckOutcome {
   const held = searched.check.expect.filter((_expectation, index) => outcome.expectations[index]!.verdict === 'held')
   // Every further run would end at the same step.
@@ -114,10 +129,12 @@ function withConditionalVerdicts(outcome: CheckOutcome, searched: SearchedCheck,
   if (programs.unknownFacts.length === 0) return outcome
   let result: CheckOutcome = { ...outcome, triedPrograms: triedProgramsLine(programs.unknownFacts) }
   const checks = checksForEachValue(searched.check, searched.deployed)
-  for (const dependence of programDependencesOf(programs, checks, held)) {
+  const { dependences, doubts } = searchPrograms(programs, checks, held)
+  for (const dependence of dependences) {
     const withDependence = dependence.conditions.length > 0 ? withConditions : withCounterexample
     result = withDependence(result, searched, dependence)
   }
+  for (const [expectation, doubt] of doubts) result = withDoubt(result, searched, expectation, doubt)
   return result
 }
 
@@ -135,5 +152,6 @@ export function searchWithAllPrograms(
       options.onFirstRunState?.(world)
     },
   })
-  return withLuckyRequests(withConditionalVerdicts(outcome, searched, afterSteps), searched.check, searched.locate)
+  const withPrograms = withConditionalVerdicts(outcome, searched, afterSteps)
+  return withLuckyRequests(withPrograms, searched.check, searched.locate)
 }

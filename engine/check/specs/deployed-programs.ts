@@ -4,14 +4,16 @@ import { secondsAllowedBy } from '../../kinds/core/pod/lifecycle.ts'
 import { lazy } from '../../std/cache.ts'
 import { seconds } from '../../std/time.ts'
 import { type DeployedCluster, isReadyGivenMissingObjects } from '../deploy/cluster/deploy.ts'
+import type { Manifest } from '../model/manifest.ts'
 import { ORDINARY_PROGRAM, type ProgramFact } from '../model/ordinary-program.ts'
 import { type CheckOptions, DEFAULT_ENVIRONMENT } from './check-options.ts'
 import type { CheckFile } from './file/check-file.ts'
+import type { LocateInCheck } from './file/locate.ts'
 import { cachedDeployBySeed, initialStateOf } from './initial-state.ts'
 import type { LoadedInputs } from './inputs/inputs.ts'
 import { assumedProgramsFrom, withProgramFacts } from './programs/start-with.ts'
 import type { Programs } from './programs/trials.ts'
-import { unknownFactsOf } from './programs/unknown-facts.ts'
+import { probeFactsOf, unknownFactsOf } from './programs/unknown-facts.ts'
 import type { InitialState } from './run/check-run.ts'
 import { judgesInstallation } from './run/installation.ts'
 import { prepareTraffic } from './traffic/prepare.ts'
@@ -21,6 +23,12 @@ export interface CheckDeployment {
   readonly inputs: LoadedInputs
   readonly options: CheckOptions
   readonly deployed: DeployedCluster
+}
+
+export interface SearchedCheck extends CheckDeployment {
+  /** Those that are deployed, and then those of the steps. */
+  readonly manifests: readonly Manifest[]
+  readonly locate: LocateInCheck
 }
 
 /** Whether a probe may kill a container that starts as slowly as an ordinary program. */
@@ -59,9 +67,12 @@ export function programsOf(deployment: CheckDeployment, afterSteps: World): Prog
     const traffic = prepareTraffic(check, inputs, deployed, environment, () => ({ place: manifest.place }))
     return { ...initial, capacityGuesses: traffic?.capacityGuesses }
   })
+  const source = { check, initial, index, afterSteps, rules: environment.config.images }
+  const unknownFacts = unknownFactsOf(source)
   return {
     seed: deployed.replayRecording.seed,
-    unknownFacts: unknownFactsOf({ check, initial, index, afterSteps, rules: environment.config.images }),
+    unknownFacts,
+    probeFacts: () => probeFactsOf(source, unknownFacts),
     startWith: (facts) => (facts.length === 0 ? withStandIns() : startWithFacts(deployment, facts)),
   }
 }

@@ -1,4 +1,4 @@
-/** The rule `check-conditional`: an expectation held with the plain stand-in, but an ordinary program or bad luck breaks it. */
+/** The rule `check-conditional`: an expectation held with the plain stand-in, but an ordinary program, bad luck or a mistake that is not simulated may break it. */
 
 import { capitalize } from '../../../std/sentences.ts'
 import type { Finding } from '../../model/finding.ts'
@@ -7,8 +7,10 @@ import type { FindingText, Rule } from '../rule.ts'
 import { type ChanceDependentVerdict, describeChance } from './chance-wording.ts'
 import { briefLines, type CheckBrokenCause, rootCauseOfRun } from './check-broken.ts'
 import { expectationTitle } from './check-wording.ts'
+import { type DoubtedVerdict, describeDoubtedVerdict } from './doubt-wording.ts'
 import { conditionsText, factsClause, statingAdvice } from './program-wording.ts'
 import { adviceText } from './violation-advice.ts'
+import { describeWarningDependence, type WarningDependentVerdict } from './warning-wording.ts'
 
 /** What happens in the run with the harmful facts. */
 export type ProgramHarm =
@@ -32,7 +34,11 @@ interface ProgramDependentVerdict {
   readonly harm: ProgramHarm | undefined
 }
 
-export type CheckConditionalCause = ProgramDependentVerdict | ChanceDependentVerdict
+export type CheckConditionalCause =
+  | ProgramDependentVerdict
+  | DoubtedVerdict
+  | ChanceDependentVerdict
+  | WarningDependentVerdict
 
 function harmLines({ harmfulFacts, values, isCrowded, harm }: ProgramDependentVerdict): readonly string[] {
   const placement = isCrowded ? ', and the scheduler puts Pods together that nothing keeps apart' : ''
@@ -68,15 +74,28 @@ function describeProgramDependence(cause: ProgramDependentVerdict): FindingText 
   }
 }
 
+function describeConditionalVerdict(cause: CheckConditionalCause): FindingText {
+  switch (cause.type) {
+    case 'depends-on-program':
+      return describeProgramDependence(cause)
+    case 'undecided-for-programs':
+      return describeDoubtedVerdict(cause)
+    case 'depends-on-chance':
+      return describeChance(cause)
+    case 'depends-on-warning':
+      return describeWarningDependence(cause)
+  }
+}
+
 export const checkConditionalRule: Rule<CheckConditionalCause> = {
   name: 'check-conditional',
   severity: 'warning',
   description:
     'An expectation of a Check holds only if a program behaves in a way that nothing states, or only by chance.',
-  why: 'kubefold does not run your programs. Whatever no image rule states, it tries in several ways: a program may start at once or take a few seconds, make the calls that its manifests name or not, need more or less CPU for a request, and exit or go on after SIGTERM. This expectation held for some of those programs, and not for others. An expectation that allows no failed request is also conditional if a real request could lose a race that the simulated ones have won. With --strict or --fail-on warning, or with the severity "error" in kubefold.yaml, the result is inconclusive.',
+  why: 'kubefold does not run your programs. Whatever no image rule states, it tries in several ways: a program may start at once or take a few seconds, make the calls that its manifests name or not, need more or less CPU for a request, and exit or go on after SIGTERM. This expectation held for some of those programs, and not for others. An expectation that allows no failed request is also conditional if a real request could lose a race that the simulated ones have won. So is one about a workload with a warning whose effect a run cannot show, such as a command that needs a shell. With --strict or --fail-on warning, or with the severity "error" in kubefold.yaml, the result is inconclusive.',
   fix: 'Change the manifests so that the expectation holds for every program, or state in an image rule how yours behaves.',
   requires: ['check-file'],
-  describe: (cause) => (cause.type === 'depends-on-chance' ? describeChance(cause) : describeProgramDependence(cause)),
+  describe: describeConditionalVerdict,
 }
 
 export const isConditionalVerdict = ({ rule }: Finding): boolean => rule === checkConditionalRule.name

@@ -29,6 +29,7 @@ function factClause(fact: ProgramFact): string {
       return `${name} ${fact.onSigterm === 'drain' ? 'finishes its requests' : 'goes on'} after SIGTERM`
     case 'call':
       if (runsToCompletion) return `${name} needs ${fact.callee} to finish`
+      if (fact.isOfProbes) return `the probes of ${name} need ${fact.callee}`
       return `${name} needs ${fact.callee}${fact.needsPrivateAddress ? ', at a public address,' : ''} for its requests`
   }
 }
@@ -54,6 +55,7 @@ function limitClause(limit: FactLimit): string {
     case 'shutdown':
       return `${name} exits on SIGTERM ${harmless ? 'as soon as it has no request' : 'at once'}`
     case 'call':
+      if (harmful.isOfProbes) return `the probes of ${name} do not need ${harmful.callee}`
       return `${name} does not need ${harmful.callee}`
   }
 }
@@ -80,6 +82,7 @@ function statingFields(limit: FactLimit, harmlessFacts: readonly ProgramFact[]):
     case 'shutdown':
       return { onSigterm: harmless ? 'drain' : { exitAfter: '0s' } }
     case 'call': {
+      if (harmful.isOfProbes) return { paths: Object.fromEntries(harmful.probePaths.map((path) => [path, {}])) }
       const calls = harmlessFacts.flatMap((one) =>
         one.type === 'call' && one.program === harmful.program ? one.url : [],
       )

@@ -67,7 +67,7 @@ type TrafficDependency =
   /** `cpu` is in milliseconds. */
   | { readonly type: 'assumed-request-cpu' | 'assumed-autoscaler-cpu'; readonly workload: string; readonly cpu: number }
   | { readonly type: 'third-party-policy' }
-  | { readonly type: 'assumed-node-cpu'; readonly workload: string }
+  | { readonly type: 'assumed-node-cpu' | 'served-by-last-pod'; readonly workload: string }
   | { readonly type: 'unmodelled-autoscaler'; readonly workload: string; readonly autoscaler: string }
   | {
       readonly type: 'abandoned-connections'
@@ -202,6 +202,11 @@ function describeTrafficOrInput(dependency: TrafficDependency | UnknownInput): C
       return checkProblemText(
         `an expectation failed after ${dependency.workload} used up the CPU of its node, but the size of the nodes is a guess`,
         'Describe the nodes, as in `nodes: [{count: 3, cpu: 4}]`.',
+      )
+    case 'served-by-last-pod':
+      return checkProblemText(
+        `for some time only a terminating Pod of ${dependency.workload} served the requests, and a real node may need longer to pull and start the image than that Pod has left`,
+        'Keep a Pod ready throughout, as with two replicas, a PodDisruptionBudget and `maxUnavailable: 0`. Or state the time to pull and start the image as `startup` in its rule.',
       )
     case 'unmodelled-autoscaler':
       return checkProblemText(

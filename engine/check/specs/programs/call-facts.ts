@@ -10,7 +10,7 @@ import { portsNamedBy } from '../../../node/programs/stand-in/ports.ts'
 import { distinctBy } from '../../../std/lists.ts'
 import { titleOf } from '../../model/identity.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
-import type { CallCircumstances, Program, ProgramFact } from '../../model/ordinary-program.ts'
+import type { CallCircumstances, CallFact, Program } from '../../model/ordinary-program.ts'
 import type { Workload } from '../../model/workload.ts'
 import { requestedPathOf } from '../../rules/images/application-containers.ts'
 import { type CheckFile, conditionsOf } from '../file/check-file.ts'
@@ -119,13 +119,13 @@ function calleeNameOf({ from, host, port, callees: [callee] }: NamedCall, world:
   return serviceNamed(world, from.namespace, host)?.service.spec.selector ? `${host}:${port}` : host
 }
 
-export function callFactsOf(source: CallSource, programs: readonly Program[]): readonly ProgramFact[] {
+/** Each has all paths of its container's probes as `probePaths`. */
+function callsOf(source: CallSource, programs: readonly Program[]): readonly CallFact[] {
   if (programs.length === 0) return []
-  const requested = pathsOfUsers(source.check)
   const first = callsIn(source, source.initial.world, source.index)
   const later = laterCallsOf(source, programs, first)
   const calls: readonly TriedCall[] = distinctBy([...first.tried, ...later.flatMap(({ tried }) => tried)], keyOfCall)
-  return calls.flatMap((call): ProgramFact | readonly [] => {
+  return calls.flatMap((call): CallFact | readonly [] => {
     const { from, url } = call
     const program = programs.find((one) => one.workload === from.workload && one.container === from.spec.name)
     if (!program) return []
@@ -135,7 +135,7 @@ export function callFactsOf(source: CallSource, programs: readonly Program[]): r
       type: 'call',
       url,
       callee: calleeNameOf(call, source.afterSteps),
-      probePaths: probePathsOf(from).filter((path) => !requested.includes(path)),
+      probePaths: probePathsOf(from),
       ...versionsOf(call, isDeployed, later),
       ...sidecarOf(call),
       ...publicHostOf(source, call),
@@ -143,3 +143,18 @@ export function callFactsOf(source: CallSource, programs: readonly Program[]): r
     }
   })
 }
+
+/** The calls that the programs make for the requests of users, or to finish. */
+export function callFactsOf(source: CallSource, programs: readonly Program[]): readonly CallFact[] {
+  const requested = pathsOfUsers(source.check)
+  return callsOf(source, programs).map((call) => ({
+    ...call,
+    probePaths: call.probePaths.filter((path) => !requested.includes(path)),
+  }))
+}
+
+/** The same calls, as the probes of servers may make them. */
+export const probeCallFactsOf = (source: CallSource, servers: readonly Program[]): readonly CallFact[] =>
+  callsOf(source, servers)
+    .filter(({ probePaths }) => probePaths.length > 0)
+    .map((call) => ({ ...call, isOfProbes: true }))

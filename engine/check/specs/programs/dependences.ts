@@ -3,9 +3,12 @@
  * depend. For example, a release without a readiness probe loses no request only if its server starts at once.
  */
 
+import type { RunDoubt } from '../../findings/checks/doubt-wording.ts'
 import type { ProgramCondition, ProgramFact } from '../../model/ordinary-program.ts'
 import type { CheckFile, Expectation } from '../file/check-file.ts'
 import { stepError } from '../run/failure.ts'
+import { dependsOnStartedPods, observesRequests } from '../run/unknown-effects.ts'
+import { addDoubtsOf } from './doubts.ts'
 import { limitsCount, longJobFactsOf } from './long-jobs.ts'
 import { conditionOf, withFewestFacts } from './shrink-facts.ts'
 import { belongsToStep, findProgramFailure, judgingOnly, type ProgramFailure, type Programs } from './trials.ts'
@@ -20,6 +23,12 @@ export interface ProgramDependence {
   readonly conditions: readonly ProgramCondition[]
   /** The programs that remain if the first fact of each condition is within its limit. Undefined if even those fail. */
   readonly harmlessFacts: readonly ProgramFact[] | undefined
+}
+
+export interface ProgramResult {
+  readonly dependences: readonly ProgramDependence[]
+  /** The other expectations that some run could not decide. */
+  readonly doubts: ReadonlyMap<Expectation, RunDoubt>
 }
 
 /** A report with more conditions would be too long to read. Their causes are usually alike. */
@@ -84,15 +93,25 @@ function dependencesAmong(
  * @param checks The Check, once for each value of its `forEach`.
  * @param held The expectations that held with the plain stand-in.
  */
-export function programDependencesOf(
-  programs: Programs,
+export function searchPrograms(
+  given: Programs,
   checks: readonly CheckFile[],
   held: readonly Expectation[],
-): readonly ProgramDependence[] {
-  const found = dependencesAmong(programs, checks, held)
-  const counting = held.filter(
-    (one) => limitsCount(one) && !found.some(({ expectations }) => expectations.includes(one)),
-  )
-  const withLongJobs: Programs = { ...programs, unknownFacts: longJobFactsOf(programs, counting) }
-  return [...found, ...dependencesAmong(withLongJobs, checks, counting)]
+): ProgramResult {
+  const doubts = new Map<Expectation, RunDoubt>()
+  const programs: Programs = { ...given, onFinishedRun: (run) => addDoubtsOf(run, doubts) }
+  const found = [...dependencesAmong(programs, checks, held)]
+  const stillHeld = (): readonly Expectation[] =>
+    held.filter((one) => !found.some(({ expectations }) => expectations.includes(one)))
+  const tryFacts = (unknownFacts: readonly ProgramFact[], judged: readonly Expectation[]): void => {
+    found.push(...dependencesAmong({ ...programs, unknownFacts }, checks, judged))
+  }
+
+  const counting = stillHeld().filter(limitsCount)
+  tryFacts(longJobFactsOf(programs, counting), counting)
+
+  // An expectation about requests has been tried with the calls already.
+  const aboutPods = stillHeld().filter((one) => dependsOnStartedPods(one) && !observesRequests(one))
+  if (aboutPods.length > 0) tryFacts(programs.probeFacts(), aboutPods)
+  return { dependences: found, doubts: new Map([...doubts].filter(([one]) => stillHeld().includes(one))) }
 }

@@ -3,10 +3,8 @@ import { act } from '../../../cluster/run.ts'
 import type { AssumedProgram } from '../../../images/registry/image-settings.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
-import { type ProgramFact, pathsWithCalls } from '../../model/ordinary-program.ts'
+import { type CallFact, type ProgramFact, pathsWithCalls } from '../../model/ordinary-program.ts'
 import type { InitialState } from '../run/check-run.ts'
-
-type CallFact = Extract<ProgramFact, { readonly type: 'call' }>
 
 const callsAmong = (facts: readonly ProgramFact[]): readonly CallFact[] => facts.filter((fact) => fact.type === 'call')
 
@@ -16,8 +14,9 @@ function callFieldsOf(calls: readonly CallFact[], configuration?: number): Parti
     configuration === undefined ? !onlyIn : (onlyIn?.includes(configuration) ?? !exceptIn.includes(configuration))
   const urls = calls.filter(isMade).map(({ url }) => url)
   if (urls.length === 0) return {}
-  const { program, probePaths } = calls[0]!
+  const { program, probePaths, isOfProbes } = calls[0]!
   if (program.runsToCompletion) return { needs: urls }
+  if (isOfProbes) return { paths: pathsWithCalls(urls, []) }
   // A probe that made a new call would stop its release before any user noticed, and nothing says that it does.
   const hasNewCall = calls.some((call) => call.onlyIn && isMade(call))
   return { paths: pathsWithCalls(urls, probePaths), ...(hasNewCall && { hasShallowProbes: true }) }

@@ -23,6 +23,10 @@ export interface Programs {
   readonly seed: number
   /** See `unknownFactsOf`. */
   readonly unknownFacts: readonly ProgramFact[]
+  /** See `probeFactsOf`. */
+  readonly probeFacts: () => readonly ProgramFact[]
+  /** Gets each run that a search with these programs makes. */
+  readonly onFinishedRun?: (run: CheckRun) => void
   /** The state from which runs with these facts start. Undefined if the manifests then do not become ready. */
   readonly startWith: (facts: readonly ProgramFact[]) => InitialState | undefined
 }
@@ -93,6 +97,7 @@ function searchWith(programs: Programs, check: CheckFile, facts: readonly Progra
     hasOneSeed: true,
     endsAtFirstFailure: true,
     endsAfterRequiredFaults: true,
+    onFinishedRun: programs.onFinishedRun,
   })
   if (!failure) return failureIfCrowded(programs, firstRun!, facts)
   // A step that names a Pod may miss it only because the slower run has given it another name.

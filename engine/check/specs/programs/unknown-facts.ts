@@ -13,7 +13,7 @@ import type { ImageRule, ImageSettings } from '../../../images/registry/image-se
 import { standInFor } from '../../../images/stand-in/choice.ts'
 import { isSidecar } from '../../../node/kubelet/kuberuntime/container-kind.ts'
 import { isApplicationPod } from '../../../search/faults/targets.ts'
-import { distinctBy } from '../../../std/lists.ts'
+import { distinctBy, unique } from '../../../std/lists.ts'
 import { titleOf } from '../../model/identity.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
 import { ORDINARY_PROGRAM, type Program, type ProgramFact } from '../../model/ordinary-program.ts'
@@ -21,7 +21,7 @@ import { ruleOfImage } from '../../rules/images/application-containers.ts'
 import { type CheckFile, conditionsOf } from '../file/check-file.ts'
 import type { InitialState } from '../run/check-run.ts'
 import { workloadOfPod } from '../run/pod-workload.ts'
-import { callFactsOf } from './call-facts.ts'
+import { callFactsOf, probeCallFactsOf } from './call-facts.ts'
 import { shortNameOf } from './short-name.ts'
 
 export interface ProgramSource {
@@ -103,4 +103,14 @@ export function unknownFactsOf(source: ProgramSource): readonly ProgramFact[] {
     ...callFactsOf(source, sendsRequests(check) ? programs : programs.filter((one) => one.runsToCompletion)),
     ...servers.map((program): ProgramFact => ({ program, type: 'shutdown', onSigterm: ORDINARY_PROGRAM.onSigterm })),
   ]
+}
+
+/**
+ * The facts of servers whose probes make their calls, as a health check that asks the database does. Such a probe can also stop a bad
+ * release, so these facts are tried apart from the others. Empty if no server has both a call and a probe that sends a request.
+ */
+export function probeFactsOf(source: ProgramSource, unknownFacts: readonly ProgramFact[]): readonly ProgramFact[] {
+  const servers = unique(unknownFacts.map(({ program }) => program)).filter(({ runsToCompletion }) => !runsToCompletion)
+  const calls = probeCallFactsOf(source, servers)
+  return calls.length === 0 ? [] : [...unknownFacts.filter(({ type }) => type === 'startup'), ...calls]
 }

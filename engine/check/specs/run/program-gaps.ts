@@ -119,7 +119,11 @@ export const jobsBehind = (expectation: Expectation, state: Snapshot): readonly 
 ]
 
 /** The titles of the workloads whose objects the expectation reads, and of those which these call. */
-export function workloadsConcerning(run: CheckRun, expectation: Expectation, state: Snapshot): ReadonlySet<string> {
+export function workloadsConcerning(
+  run: Pick<CheckRun, 'initial'>,
+  expectation: Expectation,
+  state: Snapshot,
+): ReadonlySet<string> {
   const seen = [
     ...conditionsOf(expectation).flatMap((one) => objectsSeenBy(one, state)),
     ...jobsBehind(expectation, state),

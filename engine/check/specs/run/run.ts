@@ -36,6 +36,7 @@ import { type ExpectationMonitor, monitorOf } from './expectations.ts'
 import { advanceSkippingIdleLoops } from './idle-loops.ts'
 import { INSTALLATION_OBSERVER, judgesInstallation, stateBeforeInstall, withOnlyInstallation } from './installation.ts'
 import { workloadsBehind } from './involved-pods.ts'
+import { observeLastPods } from './last-pods.ts'
 import { effectOfFaultsEnd, judgedUntil } from './last-step.ts'
 import {
   CONTAINER_RESTART_TIME,
@@ -86,6 +87,7 @@ function onFact(run: CheckRun, before: World, fact: Fact): void {
   if (check.traffic) run.unknownEffects = observeUnknownEffects(run.unknownEffects, before, snapshotOf(run))
   observeSharedClaims(run, before)
   observeMovedVolumes(run, before)
+  observeLastPods(run, before)
   if (world.now > before.now) followReactions(run, before, world.now - 1)
   observeAll(run)
   countWakeUp(run, before, fact)

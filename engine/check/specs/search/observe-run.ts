@@ -80,6 +80,7 @@ export function observeRun(
     checkpoints,
   )
   recordRun(result, plan.seed, run)
+  task.onFinishedRun?.(run)
   for (const { expectation, sightings } of run.monitors)
     if (sightings) result.seen.set(expectation, seenCountsOf(sightings))
   if (watch && !failureKey(run)) result.series = runSeriesOf(watch, run)

@@ -50,6 +50,8 @@ export interface SearchTask extends Scheduling {
   readonly recordsSeries?: boolean
   readonly onRun?: (done: number, planned: number) => void
   readonly onSearchEvent?: ((event: SearchEvent) => void) | undefined
+  /** Gets each run that this thread makes. */
+  readonly onFinishedRun?: ((run: CheckRun) => void) | undefined
   /** Called when the call graph changes in the first run, which every thread and shard makes. */
   readonly onCallGraph?: ((world: World) => void) | undefined
   /** Gets the state at the start of the first run, and after each API write in it. */

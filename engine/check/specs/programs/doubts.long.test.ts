@@ -1,0 +1,73 @@
+import { describe, expect, test } from 'vitest'
+import '../../../parts/index.ts'
+import { checkPrograms, HOOK, NO_FAILURES, PROBE, restartOf, server, USERS } from './fixtures.ts'
+
+const WEB = 'registry.example.com/web'
+
+describe('the last Pod', () => {
+  const LONG_HOOK = { ...PROBE, lifecycle: { preStop: { sleep: { seconds: 20 } } } }
+  const DELETION = { ...USERS, ...NO_FAILURES, steps: [{ fault: 'PodDeletion', target: 'app=web' }] }
+  const single = server('web', LONG_HOOK, { replicas: 1 })
+
+  test('a pass that needs the replacement to be ready before the hook ends is conditional', () => {
+    const { verdicts, findings, text } = checkPrograms(DELETION, single)
+    expect(verdicts).toEqual([['a new Pod of Deployment default/web is ready before the last one stops']])
+    expect(findings).toMatchObject([{ rule: 'check-conditional', severity: 'warning' }])
+    expect(text).toContain('two replicas')
+  })
+
+  test.each([
+    ['a second replica', DELETION, server('web', LONG_HOOK)],
+    ['a stated start', { ...DELETION, images: [{ match: WEB, startup: '5s' }] }, single],
+    ['a release that surges', { ...DELETION, ...restartOf('web') }, single],
+  ])('it holds with %s', (_title, spec, objects) => {
+    expect(checkPrograms(spec, objects).verdicts).toEqual(['held'])
+  })
+
+  test('an expectation that measures no requests is not affected', () => {
+    const expectations = [...NO_FAILURES.expect, { eventually: 'ready' }]
+    expect(checkPrograms({ ...DELETION, expect: expectations }, single).verdicts[1]).toBe('held')
+  })
+})
+
+test('a run in which a slower program keeps a later step from running is no pass', () => {
+  const spec = {
+    duration: '40s',
+    steps: [
+      { run: 'kubectl delete pod -l app=web' },
+      { run: 'kubectl scale deployment/web --replicas=3', after: '1s' },
+    ],
+    expect: [{ always: "pods.labelled('app=web').size() < 9" }],
+  }
+  const objects = server('web', PROBE, { pod: { terminationGracePeriodSeconds: 36000 } })
+  expect(checkPrograms(spec, objects).verdicts).toEqual([['your programs behave like their plain stand-ins']])
+  const images = [{ match: WEB, onSigterm: 'drain' }]
+  expect(checkPrograms({ ...spec, images }, objects).verdicts).toEqual(['held'])
+})
+
+describe('probes that make calls', () => {
+  const env = [{ name: 'CACHE_URL', value: 'http://cache' }]
+  const NO_RESTARTS = {
+    duration: '80s',
+    steps: [{ run: 'kubectl scale deployment/cache --replicas=0' }],
+    expect: [{ always: "pods.labelled('app=web').all(p, p.status.containerStatuses.all(c, c.restartCount == 0))" }],
+  }
+  const objects = (livenessProbe) => [...server('web', { ...HOOK, env, livenessProbe }), ...server('cache', PROBE)]
+  const overHttp = objects({ httpGet: { path: '/health', port: 80 } })
+
+  test('a liveness probe may need the server that is down, and the advice settles that', () => {
+    const { verdicts, text } = checkPrograms(NO_RESTARTS, overHttp)
+    expect(verdicts).toEqual([['the probes of web do not need cache']])
+    expect(text).toContain(`images: [{match: ${WEB}, paths: {"/health": {}}}]`)
+    const images = [{ match: WEB, paths: { '/health': {} } }]
+    expect(checkPrograms({ ...NO_RESTARTS, images }, overHttp).verdicts).toEqual(['held'])
+  })
+
+  test('a probe that only connects calls nothing', () => {
+    expect(checkPrograms(NO_RESTARTS, objects({ tcpSocket: { port: 80 } })).verdicts).toEqual(['held'])
+  })
+
+  test('an outage that is shorter than the probe allows does no harm', () => {
+    expect(checkPrograms({ ...NO_RESTARTS, ...restartOf('cache') }, overHttp).verdicts).toEqual(['held'])
+  })
+})
