@@ -65,7 +65,7 @@ export interface Finding {
   readonly isInconclusive?: true
   /** Replaces `isAdvice` of its rule: true if this finding has no consequence, false if it has one. The JSON lacks it. */
   readonly isAdvice?: boolean
-  /** For the finding of a scenario, the lints that predict it. What accepts one of them accepts this too. */
+  /** For the finding of a scenario or a conditional verdict, the rules that predict it. What accepts one of them accepts this too. */
   readonly predictedBy?: readonly string[]
   /** Something was not checked. */
   readonly gap?: Gap

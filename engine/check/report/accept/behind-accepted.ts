@@ -8,7 +8,9 @@
  * simulated, so the objects that it stopped are listed as `unchecked`.
  */
 import { unique } from '../../../std/lists.ts'
+import { isConditionalVerdict } from '../../findings/checks/check-conditional.ts'
 import { checkNotStartedRule, NOT_STARTED } from '../../findings/checks/check-not-started.ts'
+import { warningClause } from '../../findings/checks/warning-wording.ts'
 import { isAboutLack } from '../../findings/cluster/lack.ts'
 import { createFinding } from '../../findings/rule.ts'
 import type { Assumption } from '../../model/assumption.ts'
@@ -96,6 +98,19 @@ function notStarted(check: CheckResult, lack: Finding): CheckResult {
   }
 }
 
+/** A verdict no longer depends on a warning that the user has accepted. */
+function withoutAcceptedWarnings(check: CheckResult): CheckResult {
+  const accepted = (check.accepted ?? [])
+    .filter(isConditionalVerdict)
+    .flatMap(({ predictedBy = [], object }) => predictedBy.map((rule) => warningClause({ rule, object })))
+  if (accepted.length === 0) return check
+  const expectations = check.expectations.map(({ onlyIf = [], ...result }) => {
+    const remaining = onlyIf.filter((clause) => !accepted.includes(clause))
+    return remaining.length > 0 ? { ...result, onlyIf: remaining } : result
+  })
+  return { ...check, expectations }
+}
+
 function settleCheck(check: CheckResult): CheckResult {
   if (check.runs === 0) return check
   const lack = check.findings.find(isLackError)
@@ -107,6 +122,6 @@ export function settleBehindAccepted(report: Report): Report {
   return {
     ...report,
     applications: report.applications.map((application) => settleApplication(application, checkFindings)),
-    checks: report.checks.map(settleCheck),
+    checks: report.checks.map(withoutAcceptedWarnings).map(settleCheck),
   }
 }

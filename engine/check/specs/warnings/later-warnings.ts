@@ -1,0 +1,51 @@
+/**
+ * Lints the objects as the steps of a Check have left them. After `kubectl set env deployment/web DB_URL='$(DB_HOTS)'`, for example, the new
+ * Pods have a mistake that no manifest has.
+ */
+import { keyFor } from '../../../api/object.ts'
+import { resourceNameOf } from '../../../api/schema-table.ts'
+import type { World } from '../../../cluster/world.ts'
+import { getObject } from '../../../etcd/store.ts'
+import { distinctBy } from '../../../std/lists.ts'
+import type { AppliedManifest } from '../../model/applied-manifest.ts'
+import type { LintSelection } from '../../model/config.ts'
+import type { Finding } from '../../model/finding.ts'
+import { builtInKindOf, nameOf, namespaceOf, titleOf } from '../../model/identity.ts'
+import type { Manifest } from '../../model/manifest.ts'
+import type { LintInput } from '../../rules/lints/input/lint-input.ts'
+import { isEnabled, LINTS } from '../../rules/lints/lints.ts'
+import { runLints } from '../../rules/run-lints.ts'
+import { UNSIMULATED_RULES } from './unsimulated-rules.ts'
+
+function asApplied(manifest: Manifest, world: World): AppliedManifest | readonly [] {
+  const served = builtInKindOf(manifest)
+  if (!served) return []
+  const key = keyFor(served.namespaced ? namespaceOf(manifest) : undefined, nameOf(manifest) ?? '')
+  const object = getObject(world.server.store, resourceNameOf(served), key)
+  return object ? { manifest, served, object } : []
+}
+
+const keyOfFinding = ({ rule, object, message }: Finding): string => `${rule} ${object} ${message}`
+
+/**
+ * The warnings that the objects have after the steps, and did not have before.
+ * @param deployed The input with which the manifests were linted.
+ * @param ofSteps The manifests that the steps apply, in order.
+ */
+export function laterWarningsOf(
+  deployed: LintInput,
+  ofSteps: readonly Manifest[],
+  afterSteps: World,
+  choices: readonly LintSelection[],
+): readonly Finding[] {
+  const lints = LINTS.filter((named) => UNSIMULATED_RULES.includes(named.name) && isEnabled(named, choices))
+  // A static lint reads the template of a workload, and not one of its Pods, which may still be an old one.
+  const before: LintInput = { ...deployed, isStatic: true }
+  const newestFirst = [...ofSteps.toReversed().flatMap((one) => asApplied(one, afterSteps)), ...deployed.applied]
+  const applied = distinctBy(newestFirst, ({ manifest }) => titleOf(manifest))
+  const manifests = distinctBy([...ofSteps.toReversed(), ...(deployed.manifests ?? [])], titleOf)
+  const later = runLints({ ...before, world: afterSteps, applied, manifests }, lints)
+  if (later.length === 0) return []
+  const earlier = new Set(runLints(before, lints).map(keyOfFinding))
+  return later.filter((finding) => !earlier.has(keyOfFinding(finding)))
+}
