@@ -5,7 +5,6 @@
  * This follows the whole search and stays on the calling thread, because only then is it known which expectations have held.
  */
 
-import type { World } from '../../cluster/world.ts'
 import { checkBrokenRule } from '../findings/checks/check-broken.ts'
 import { checkConditionalRule, type ProgramHarm } from '../findings/checks/check-conditional.ts'
 import { doubtClause, type RunDoubt } from '../findings/checks/doubt-wording.ts'
@@ -19,6 +18,7 @@ import { programsOf, type SearchedCheck } from './deployed-programs.ts'
 import type { Expectation } from './file/check-file.ts'
 import { withLuckyRequests } from './lucky-requests.ts'
 import { hasFailedStep } from './other-expectations.ts'
+import { type Stages, stagesFrom } from './programs/calls/stages.ts'
 import { type ProgramDependence, searchPrograms } from './programs/dependences.ts'
 import type { ProgramFailure } from './programs/trials.ts'
 import type { CheckRun } from './run/check-run.ts'
@@ -122,11 +122,11 @@ function withDoubt(
   }
 }
 
-function withConditionalVerdicts(outcome: CheckOutcome, searched: SearchedCheck, afterSteps: World): CheckOutcome {
+function withConditionalVerdicts(outcome: CheckOutcome, searched: SearchedCheck, stages: Stages): CheckOutcome {
   const held = searched.check.expect.filter((_expectation, index) => outcome.expectations[index]!.verdict === 'held')
   // Every further run would end at the same step.
   if (held.length === 0 || hasFailedStep(searched.check, outcome)) return outcome
-  const programs = programsOf(searched, afterSteps)
+  const programs = programsOf(searched, stages.latest(), stages.earlier())
   if (programs.unknownFacts.length === 0) return outcome
   let result: CheckOutcome = { ...outcome, triedPrograms: triedProgramsLine(programs.unknownFacts) }
   const checks = checksForEachValue(searched.check, searched.deployed)
@@ -145,14 +145,14 @@ export function searchWithAllPrograms(
   searchWithStandIns: (options: CheckOptions) => CheckOutcome,
 ): CheckOutcome {
   const { options, deployed } = searched
-  let afterSteps = deployed.world
+  const stages = stagesFrom(deployed.world)
   const outcome = searchWithStandIns({
     ...options,
     onFirstRunState(world) {
-      afterSteps = world
+      stages.observe(world)
       options.onFirstRunState?.(world)
     },
   })
-  const withPrograms = withConditionalVerdicts(outcome, searched, afterSteps)
-  return withWarnedVerdicts(withLuckyRequests(withPrograms, searched.check, searched.locate), searched, afterSteps)
+  const withPrograms = withConditionalVerdicts(outcome, searched, stages)
+  return withWarnedVerdicts(withLuckyRequests(withPrograms, searched.check, searched.locate), searched, stages.latest())
 }

@@ -58,7 +58,11 @@ export function startWithFacts(
 }
 
 /** @param afterSteps A state after the steps of a run. */
-export function programsOf(deployment: CheckDeployment, afterSteps: World): Programs {
+export function programsOf(
+  deployment: CheckDeployment,
+  afterSteps: World,
+  betweenSteps: readonly World[] = [],
+): Programs {
   const { check, inputs, options, deployed } = deployment
   const { environment = DEFAULT_ENVIRONMENT, manifest } = options
   const initial = initialStateOf(deployed)
@@ -67,7 +71,7 @@ export function programsOf(deployment: CheckDeployment, afterSteps: World): Prog
     const traffic = prepareTraffic(check, inputs, deployed, environment, () => ({ place: manifest.place }))
     return { ...initial, capacityGuesses: traffic?.capacityGuesses }
   })
-  const source = { check, initial, index, afterSteps, rules: environment.config.images }
+  const source = { check, initial, index, afterSteps, betweenSteps, rules: environment.config.images }
   const unknownFacts = unknownFactsOf(source)
   return {
     seed: deployed.replayRecording.seed,

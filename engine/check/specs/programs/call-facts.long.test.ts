@@ -38,6 +38,23 @@ describe('a Pod makes the calls of its own template', () => {
     expect(verdictOf(applying('http://cache:80'), objects)).toBe('held')
   })
 
+  test('a wrong address counts even if a later step corrects it, and no revision keeps it', () => {
+    const forgetful = server('web', { ...SOUND, ...calling('http://cache') }, { spec: { revisionHistoryLimit: 0 } })
+    const spec = running(`${setUrl('http://cash')} && kubectl rollout status deployment/web`, setUrl('http://cache'))
+    expect(verdictOf(spec, [...forgetful, ...CACHE])).toEqual(['web does not need cash'])
+  })
+
+  test('a changed Secret gives the new Pods another call', () => {
+    const settings = manifest('v1', 'Secret', 'settings', { stringData: { BACKEND_URL: 'http://cache' } })
+    const patch = `kubectl patch secret settings -p '{"stringData":{"BACKEND_URL":"http://store"}}'`
+    const configured = [...web({ envFrom: [{ secretRef: { name: 'settings' } }] }), ...CACHE, settings]
+    const spec = running(
+      `${patch} && kubectl rollout restart deployment/web`,
+      'kubectl scale deploy/store --replicas=0',
+    )
+    expect(verdictOf(spec, [...configured, ...server('store', SOUND)])).toEqual(['web does not need store'])
+  })
+
   test('the new Pods no longer call the old address', () => {
     const spec = running(
       `${setUrl('http://store')} && kubectl rollout status deployment/web && sleep 40 && kubectl delete service cache`,
@@ -138,4 +155,16 @@ test.each([
   const egress = [{ ports: [{ port: 53, protocol: 'UDP' }] }, { to: [{ ipBlock: { cidr } }], ports: [{ port: 443 }] }]
   const objects = [...web(calling(`https://${host}`)), policy('web', { policyTypes: ['Egress'], egress })]
   expect(verdictOf(RELEASE, objects)).toEqual(verdict)
+})
+
+test.each([
+  [1, 'held'],
+  [0, ['import does not need cache']],
+])('a Job whose server has %i replicas', (replicas, verdict) => {
+  const containers = [{ name: 'main', image: imageOf('import'), ...calling('http://cache') }]
+  const job = manifest('batch/v1', 'Job', 'import', {
+    spec: { template: { spec: { restartPolicy: 'Never', containers } } },
+  })
+  const spec = { expect: [{ eventually: { kind: 'Job', status: { succeeded: 1 } } }] }
+  expect(verdictOf(spec, [job, ...server('cache', SOUND, { replicas })])).toEqual(verdict)
 })

@@ -28,6 +28,7 @@ interface CallSource {
   readonly initial: InitialState
   readonly index: ManifestIndex
   readonly afterSteps: World
+  readonly betweenSteps?: readonly World[]
   readonly rules: readonly ImageRule[]
 }
 
@@ -56,16 +57,21 @@ interface VersionCalls extends Pick<InferredCalls, 'tried' | 'named'> {
  * A host that nothing provides may be in the real cluster, and the lints ask about it. If a step makes a workload call such a host, though,
  * the release may well be the mistake.
  */
-function laterCallsOf(source: CallSource, programs: readonly Program[], first: InferredCalls): readonly VersionCalls[] {
-  const { check, initial, afterSteps } = source
+function laterCallsIn(
+  world: World,
+  source: CallSource,
+  programs: readonly Program[],
+  first: InferredCalls,
+): readonly VersionCalls[] {
+  const { check, initial } = source
   const place = source.index.manifests[0]?.place
   if (!place || check.steps.length === 0) return []
-  const groups = laterVersionsOf(initial.world, afterSteps, new Set(programs.map(({ workload }) => workload)), place)
+  const groups = laterVersionsOf(initial.world, world, new Set(programs.map(({ workload }) => workload)), place)
   if (groups.length === 0) return []
-  const index = indexAfterSteps(source.index, afterSteps, place)
+  const index = indexAfterSteps(source.index, world, place)
   const isNew = ({ host }: NamedCall): boolean => !first.unresolved.some((one) => one.host === host)
   return groups.flatMap((versions) => {
-    const { tried, named, unresolved } = callsIn(source, afterSteps, index, versions)
+    const { tried, named, unresolved } = callsIn(source, world, index, versions)
     return versions.map((version) => {
       const isOwn = ({ from }: NamedCall): boolean => from.owner === version.owner
       const mistaken = version.replacesEarlier ? unresolved.filter(isNew) : []
@@ -123,7 +129,8 @@ function calleeNameOf({ from, host, port, callees: [callee] }: NamedCall, world:
 function callsOf(source: CallSource, programs: readonly Program[]): readonly CallFact[] {
   if (programs.length === 0) return []
   const first = callsIn(source, source.initial.world, source.index)
-  const later = laterCallsOf(source, programs, first)
+  const { betweenSteps = [], afterSteps } = source
+  const later = [...betweenSteps, afterSteps].flatMap((world) => laterCallsIn(world, source, programs, first))
   const calls: readonly TriedCall[] = distinctBy([...first.tried, ...later.flatMap(({ tried }) => tried)], keyOfCall)
   return calls.flatMap((call): CallFact | readonly [] => {
     const { from, url } = call
@@ -134,7 +141,7 @@ function callsOf(source: CallSource, programs: readonly Program[]): readonly Cal
       program,
       type: 'call',
       url,
-      callee: calleeNameOf(call, source.afterSteps),
+      callee: calleeNameOf(call, afterSteps),
       probePaths: probePathsOf(from),
       ...versionsOf(call, isDeployed, later),
       ...sidecarOf(call),

@@ -31,6 +31,8 @@ export interface ProgramSource {
   readonly index: ManifestIndex
   /** The cluster after the steps, which also has the workloads that a command such as `kubectl run` has created. */
   readonly afterSteps: World
+  /** The states that have a version which a later step has replaced (`calls/stages.ts`). */
+  readonly betweenSteps?: readonly World[]
   /** The user's own rules. */
   readonly rules: readonly ImageRule[]
 }

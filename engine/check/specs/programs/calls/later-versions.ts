@@ -2,8 +2,7 @@
  * Finds the Pod templates to which the steps of a Check have given a new configuration, so that their calls can be inferred as those of the
  * manifests are. After `kubectl set env deployment/web DB_HOST=db-2`, for example, the new Pods of `web` call `db-2`.
  *
- * It reads the cluster after the steps, whose ReplicaSets also have the templates in between.
- * Left out: a ConfigMap, or a template of another kind than Deployment, that a later step has changed again.
+ * It reads one state of the cluster. `stages.ts` keeps the states in which a version can be seen.
  */
 import type { KubeObject } from '../../../../api/object.ts'
 import { allContainers } from '../../../../api/pod-template.ts'
@@ -26,11 +25,12 @@ interface Template {
   /** `Deployment shop/web` */
   readonly workload: string
   readonly pod: Pod
-  /** By the name of the container. */
+  /** The hash of each container's configuration (`configurationOf`), by the name of the container. */
   readonly configurations: ReadonlyMap<string, number>
 }
 
 export interface LaterVersion extends Template {
+  /** No file has this version, so its Pod takes the place of a manifest, under the kind of its workload. */
   readonly owner: Workload
   /** The workload existed before the steps. */
   readonly replacesEarlier: boolean
@@ -60,7 +60,7 @@ const manifestOf = (object: object, place: Place): Manifest => ({
 })
 
 /**
- * Returns groups in which each workload has at most one version.
+ * Calls are inferred for a whole application at once, so this returns groups in which each workload has at most one version.
  * @param workloads The titles of those whose calls matter.
  * @param place Stands for the place of the versions, which no file has.
  */
@@ -85,10 +85,12 @@ export function laterVersionsOf(
   return Array.from({ length }, (_, position) => byWorkload.flatMap((own) => own[position] ?? []))
 }
 
-/** The manifests, with the ConfigMaps and the Services as the steps have left them. */
+/** The manifests, with the ConfigMaps, the Secrets and the Services as the steps have left them. */
 export function indexAfterSteps(index: ManifestIndex, afterSteps: World, place: Place): ManifestIndex {
   const view = currentView(afterSteps)
-  const live = [...view.list('configmaps'), ...view.list('services')].map((object) => manifestOf(object, place))
+  const live = ['configmaps', 'secrets', 'services']
+    .flatMap((resource) => view.list(resource))
+    .map((object) => manifestOf(object, place))
   const titles = new Set(live.map((manifest) => titleOf(manifest)))
   return indexManifests([...live, ...index.manifests.filter((manifest) => !titles.has(titleOf(manifest)))])
 }

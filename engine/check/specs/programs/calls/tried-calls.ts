@@ -3,7 +3,10 @@
  * fails if the program does make it. A call that would fail only in the simulation, such as one to a Service whose Pods are not in the
  * files, is not.
  */
+
+import type { Service } from '../../../../api/types.generated.ts'
 import { isOutsideName, readyEndpoints, serviceNamed } from '../../../../cluster/traffic/routes/host-names.ts'
+import { jsonAtPath } from '../../../../std/json-value.ts'
 import { dnsDenialOf } from '../../../deploy/calls/policies.ts'
 import { isBatchWorkload } from '../../../model/workload.ts'
 import type { Member } from './members.ts'
@@ -24,12 +27,21 @@ export interface InferredCalls {
   readonly unresolved: readonly TriedCall[]
 }
 
+/** A call whose protocol is unknown only opens a connection. */
 const asConnection = (call: NamedCall): TriedCall => ({ ...call, url: `${call.host}:${call.port}` })
 
 /** A headless Service does not limit the ports of its Pods. */
 function namesMissingPort({ world }: Application, { from, host, port }: NamedCall): boolean {
   const { selector, clusterIP, ports = [] } = serviceNamed(world, from.namespace, host)?.service.spec ?? {}
   return selector !== undefined && (clusterIP ?? 'None') !== 'None' && !ports.some((one) => one.port === port)
+}
+
+/** Whether the manifests have the workloads behind the Service, and give them no replica. */
+function isScaledToZero({ index }: Application, { metadata, spec }: Service): boolean {
+  const workloads = spec.selector ? index.selected(metadata.namespace!, { matchLabels: spec.selector }) : []
+  return (
+    workloads.length > 0 && workloads.every(({ manifest }) => jsonAtPath(manifest.object, 'spec', 'replicas') === 0)
+  )
 }
 
 /** A policy of Calico or Cilium may allow what a NetworkPolicy denies. */
@@ -51,7 +63,7 @@ function callsForRequests(application: Application, named: readonly NamedCall[])
  * The calls of Jobs and init containers to the Services of the cluster.
  * @param all The calls of every container.
  */
-function callsToFinish(
+function callsOfTasks(
   application: Application,
   named: readonly NamedCall[],
   all: readonly NamedCall[],
@@ -62,9 +74,10 @@ function callsToFinish(
     const { from, host, callees, bulkSource, isDenied = false } = call
     const service = serviceNamed(world, from.namespace, host)
     if (!service || mayBeAllowedElsewhere(application, call)) return []
-    // Workloads that share a ConfigMap of addresses do not all wait for each other, but they may for a database.
+    // Workloads that share a ConfigMap of addresses do not all wait for each other. A callee that itself calls nothing, though, is
+    // probably a database, for which they may wait.
     if (bulkSource && !isDenied && callees.some(({ workload }) => callers.has(workload))) return []
-    const isMisdirected = namesMissingPort(application, call)
+    const isMisdirected = namesMissingPort(application, call) || isScaledToZero(application, service.service)
     const isServed = callees.length > 0 && readyEndpoints(world, service).length > 0
     if (!isServed && !isMisdirected) return []
     const preventsCompletion = isDenied || isMisdirected || dnsDenialOf(from.owner, [index]) !== undefined
@@ -87,7 +100,7 @@ export function inferredCallsOf(application: Application, initMembers: readonly 
   const ofServers = named.filter(({ from }) => !finishes(from))
   const ofFinishing = named.filter(({ from }) => finishes(from))
   return {
-    tried: [...callsForRequests(application, ofServers), ...callsToFinish(application, ofFinishing, named)],
+    tried: [...callsForRequests(application, ofServers), ...callsOfTasks(application, ofFinishing, named)],
     named: [...named, ...unresolved],
     unresolved: unresolved.map(asConnection),
   }
