@@ -90,7 +90,7 @@ export function exclusiveClaimLink(world: World, pod: Pod): Link | undefined {
   return undefined
 }
 
-const claimKeysOf = ({ metadata, spec }: Pod): readonly string[] =>
+export const claimKeysOf = ({ metadata, spec }: Pod): readonly string[] =>
   (spec.volumes ?? [])
     .flatMap((volume) => claimNameOf(metadata.name, volume) ?? [])
     .map((name) => keyFor(metadata.namespace, name))

@@ -13,10 +13,16 @@ const STOPS_ANOTHER = /quit|shutdown/i
 
 const commandOf = ({ command = [], args = [] }: Container): string => [...command, ...args].join(' ')
 
+const isBareFlag = (arg = ''): boolean => arg.startsWith('-') && !arg.includes('=')
+
+/** The arguments that are neither a flag nor, as in `--port 5432`, its value. */
+const operandsOf = ({ args = [] }: Container): readonly string[] =>
+  args.filter((arg, index) => !arg.startsWith('-') && !isBareFlag(args[index - 1]))
+
 /** Whether the container runs such a daemon itself, and not a tool from its image, such as `cp`. */
 export function runsHelperDaemon(container: Container): boolean {
   const name = imageNameOf(container)
-  const [first = name] = container.command ?? container.args?.filter((arg) => !arg.startsWith('-')) ?? []
+  const [first = name] = container.command ?? operandsOf(container)
   const isDaemon = HELPER_IMAGE.test(first.replace(/.*\//, '').replaceAll('_', '-'))
   // The argument of a database proxy is the name of an instance, such as `shop:europe-west1:orders`.
   const runsEntrypoint = !container.command && first.includes(':')

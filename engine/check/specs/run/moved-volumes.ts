@@ -5,12 +5,14 @@
  * For example, a database has a claim of the class `gp2`, which is not in the manifests, and the only node of its zone is drained. Here the
  * Pod starts in another zone, and on Amazon EKS it stays Pending.
  */
-import { keyFor } from '../../../api/object.ts'
+
 import type { Node, Pod } from '../../../api/types.generated.ts'
 import { HOSTNAME_LABEL, ZONE_LABEL } from '../../../api/well-known-names.ts'
 import { allPods, type World } from '../../../cluster/world.ts'
 import { isShared } from '../../../controllers/csi/topology.ts'
+import { claimKeysOf } from '../../../diagnosis/storage/pod-volumes.ts'
 import { getObject, objectChangesSince } from '../../../etcd/store.ts'
+import { hasUntolerated } from '../../../scheduler/tolerations.ts'
 import { nodeLabelsOf, workerNodes } from '../../../search/faults/targets.ts'
 import type { MovedVolume } from '../../findings/checks/unmodelled.ts'
 import type { CheckRun } from './check-run.ts'
@@ -19,39 +21,32 @@ import { workloadOfPod } from './pod-workload.ts'
 import { workloadsConcerning } from './program-gaps.ts'
 import { dependsOnStartedPods } from './unknown-effects.ts'
 
-const claimsOfPod = ({ metadata, spec }: Pod): readonly string[] =>
-  (spec.volumes ?? []).flatMap(({ persistentVolumeClaim: source }) =>
-    source ? keyFor(metadata.namespace, source.claimName) : [],
-  )
-
-/** A node that is cordoned or not ready has a taint with this prefix. */
-const NODE_CONDITION_TAINT = 'node.kubernetes.io/'
-
-function acceptsPods(world: World, name: string): boolean {
+/** A node that is cordoned or not ready has a taint too. */
+function acceptsPod(world: World, name: string, { spec }: Pod): boolean {
   const node = getObject(world.server.store, 'nodes', name) as Node | undefined
   const { unschedulable, taints = [] } = node?.spec ?? {}
-  return node !== undefined && !unschedulable && !taints.some(({ key }) => key.startsWith(NODE_CONDITION_TAINT))
+  return node !== undefined && !unschedulable && !hasUntolerated(taints, spec.tolerations)
 }
 
 function moveOf({ world, initial, check }: CheckRun, pod: Pod, claim: string): MovedVolume | undefined {
   const spec = getObject(world.server.store, 'persistentvolumeclaims', claim)?.spec
   const scope = initial.guessedVolumeScopes?.get(spec?.storageClassName ?? '')
   if (!scope || isShared(spec?.accessModes)) return undefined
-  const firstNode = allPods(initial.world).find((one) => claimsOfPod(one).includes(claim))?.spec.nodeName
+  const firstNode = allPods(initial.world).find((one) => claimKeysOf(one).includes(claim))?.spec.nodeName
   const label = scope === 'zone' ? ZONE_LABEL : HOSTNAME_LABEL
   const from = firstNode && nodeLabelsOf(initial.world, firstNode)[label]
   if (!from || nodeLabelsOf(world, pod.spec.nodeName!)[label] === from) return undefined
   const nodesThere = (state: World): readonly string[] =>
     workerNodes(state).filter((node) => nodeLabelsOf(state, node)[label] === from)
   // With a real disk, the scheduler would have chosen such a node.
-  if (nodesThere(world).some((node) => acceptsPods(world, node))) return undefined
-  // The loss of one node is not that of a zone just because kubefold has made up a zone for each node.
-  const isLoneByGuess = initial.hasInferredNodes && nodesThere(initial.world).length === 1
-  if (scope === 'zone' && isLoneByGuess && check.forEachDomain !== 'zone') return undefined
+  if (nodesThere(world).some((node) => acceptsPod(world, node, pod))) return undefined
+  // If kubefold chose the nodes, each may be alone in its zone. A real zone has other nodes, unless the Check takes the whole zone away.
+  const isAloneInAssumedZone = initial.hasInferredNodes && nodesThere(initial.world).length === 1
+  if (scope === 'zone' && isAloneInAssumedZone && check.forEachDomain !== 'zone') return undefined
   return { type: 'moved-volume', claim, scope, from }
 }
 
-/** Takes one fact, and looks at the Pods that it has bound to a node. */
+/** Called after each fact. It looks at the Pods that the fact has bound to a node. */
 export function observeMovedVolumes(run: CheckRun, previous: World): void {
   const { world, initial } = run
   const { revision } = previous.server.store
@@ -59,12 +54,12 @@ export function observeMovedVolumes(run: CheckRun, previous: World): void {
   for (const { resource, before, after } of objectChangesSince(world.server.store, revision) ?? []) {
     const pod = after as Pod | undefined
     if (resource !== 'pods' || !pod?.spec.nodeName || (before as Pod | undefined)?.spec.nodeName) continue
-    const [move] = claimsOfPod(pod).flatMap((claim) => moveOf(run, pod, claim) ?? [])
+    const [move] = claimKeysOf(pod).flatMap((claim) => moveOf(run, pod, claim) ?? [])
     if (move) run.movedVolumes = new Map(run.movedVolumes).set(workloadOfPod(world, pod), move)
   }
 }
 
-/** For the end of a run, because a violation stands with any storage. */
+/** Called at the end of a run without a violation. A violation needs no doubt, because a real disk would only make it worse. */
 export function reportMovedVolumes(run: CheckRun): void {
   if (!run.movedVolumes) return
   for (const monitor of run.monitors) {

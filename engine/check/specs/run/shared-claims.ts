@@ -12,6 +12,7 @@ import type { Pod } from '../../../api/types.generated.ts'
 import { HOSTNAME_LABEL } from '../../../api/well-known-names.ts'
 import type { World } from '../../../cluster/world.ts'
 import { objectsSeenBy } from '../../../conditions/seen-objects.ts'
+import { claimKeysOf } from '../../../diagnosis/storage/pod-volumes.ts'
 import { collectionOf, getObject } from '../../../etcd/store.ts'
 import { activePodsOf } from '../../../search/faults/targets.ts'
 import { groupBy } from '../../../std/group-by.ts'
@@ -47,11 +48,9 @@ export function observeSharedClaims(run: CheckRun, before?: World): void {
   const { world, initial } = run
   if (!initial.assumesLocalStorage) return
   if (before && collectionOf(before.server.store, 'pods') === collectionOf(world.server.store, 'pods')) return
-  const uses = activePodsOf(world).flatMap((pod) =>
-    (pod.spec.volumes ?? []).flatMap(({ persistentVolumeClaim: source }) =>
-      source && pod.spec.nodeName ? { pod, claim: keyFor(pod.metadata.namespace, source.claimName) } : [],
-    ),
-  )
+  const uses = activePodsOf(world)
+    .filter(({ spec }) => spec.nodeName)
+    .flatMap((pod) => claimKeysOf(pod).map((claim) => ({ pod, claim })))
   for (const [claim, ofClaim] of groupBy(uses, (use) => use.claim)) {
     const pods = ofClaim.map(({ pod }) => pod)
     if (!isSharedByGuess(world, claim, pods)) continue

@@ -30,7 +30,10 @@ import { listsKind } from '../../run/seen-objects.ts'
 import { dependsOnStartedPods } from '../../run/unknown-effects.ts'
 import { readsOutcomeOfJobs } from './assumed-success.ts'
 
-/** A rule for this container alone describes it as a task, for example by the time that it takes. */
+/**
+ * Whether nothing says that the container exits. A rule says so with an `exitCode`, with the user's own program (`defined`), or by describing
+ * this container alone as a task, for example by the time that it takes.
+ */
 function isExitGuessed(world: World, pod: Pod, container: Container): boolean {
   const standIn = standInOf(imageSettingsOf(world), pod, container)
   const rule = standIn?.rule

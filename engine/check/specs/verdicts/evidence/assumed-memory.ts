@@ -22,7 +22,7 @@ import { conditionsOf, type Expectation } from '../../file/check-file.ts'
 import type { CheckRun } from '../../run/check-run.ts'
 import { snapshotOf } from '../../run/monitors.ts'
 import { workloadOfObject, workloadOfPod } from '../../run/pod-workload.ts'
-import { satisfiesExpectation } from '../../run/satisfaction.ts'
+import { requiredConditionOf, satisfiesExpectation } from '../../run/satisfaction.ts'
 import { withStoredObjects } from '../../run/stored-objects.ts'
 
 /** The reasons and the node condition with which Kubernetes reports a lack of memory. */
@@ -33,7 +33,8 @@ const statesMemory = ({ defined, memoryBytes, request, paths = {} }: ImageRule):
   memoryBytes !== undefined ||
   [request, ...Object.values(paths)].some((cost) => cost?.memoryBytes !== undefined)
 
-function guessFor(world: World, pod: Pod, containers: readonly Container[]): AssumedMemory | undefined {
+/** Undefined if the memory of each of these containers is stated or modelled. */
+function assumedMemoryIn(world: World, pod: Pod, containers: readonly Container[]): AssumedMemory | undefined {
   const unstated = containers.find((container) => {
     const standIn = standInOf(imageSettingsOf(world), pod, container)
     return standIn && !(standIn.rule && statesMemory(standIn.rule))
@@ -46,16 +47,18 @@ function guessFor(world: World, pod: Pod, containers: readonly Container[]): Ass
 const podsOfWorkloads = (world: World, workloads: readonly string[]): readonly Pod[] =>
   allPods(world).filter((pod) => workloads.includes(workloadOfPod(world, pod)))
 
-function guessBehindBan(expectation: Expectation, state: Snapshot): AssumedMemory | undefined {
+/** For an expectation that forbids a lack of memory. One that requires it, as a test of a limit does, is false before the steps. */
+function assumptionBehindBan(expectation: Expectation, state: Snapshot, initial: Snapshot): AssumedMemory | undefined {
+  if (expectation.is === 'converges' || expectation.is === 'steady' || expectation.is === 'refused') return undefined
   const { world } = state
-  const ban = conditionsOf(expectation).at(-1)
-  if (!ban || !LACK_OF_MEMORY.test(ban.text)) return undefined
+  const ban = requiredConditionOf(expectation)
+  if (!LACK_OF_MEMORY.test(ban.text) || !satisfiesExpectation(expectation, initial)) return undefined
   const workloads = objectsSeenBy(ban, state).map((object) => workloadOfObject(world, object))
   const named = podsOfWorkloads(world, workloads)
   // A condition on nodes or Events is about all Pods.
   const pods = named.length > 0 ? named : allPods(world).filter(isApplicationPod)
   const containersOf = (pod: Pod) => (/initContainer/.test(ban.text) ? allContainers(pod) : pod.spec.containers)
-  return pods.flatMap((pod) => guessFor(world, pod, containersOf(pod)) ?? [])[0]
+  return pods.flatMap((pod) => assumedMemoryIn(world, pod, containersOf(pod)) ?? [])[0]
 }
 
 /** Enough copies of a Pod to exceed any bound that a Check is likely to state. */
@@ -87,7 +90,7 @@ function dependsOnScale(expectation: Expectation, state: Snapshot, atMaximum: re
   return satisfiesExpectation(expectation, state) && !satisfiesExpectation(expectation, scaled)
 }
 
-function guessBehindReplicas(
+function assumptionBehindReplicas(
   expectation: Expectation,
   state: Snapshot,
   autoscaler: HorizontalPodAutoscaler,
@@ -104,10 +107,10 @@ function guessBehindReplicas(
   const measured = pod.spec.containers.filter(({ name }) =>
     metrics.some(({ containerResource }) => (containerResource?.container ?? name) === name),
   )
-  const guess = guessFor(world, pod, measured)
-  if (!guess) return undefined
+  const assumed = assumedMemoryIn(world, pod, measured)
+  if (!assumed) return undefined
   return dependsOnScale(expectation, state, objectsAtMaximum(autoscaler, target as Deployment, pods))
-    ? guess
+    ? assumed
     : undefined
 }
 
@@ -118,7 +121,7 @@ export function assumedMemoryOf(run: CheckRun, expectation: Expectation): Assume
     ? (listObjects(run.world.server.store, AUTOSCALERS) as readonly HorizontalPodAutoscaler[])
     : []
   return (
-    guessBehindBan(expectation, state) ??
-    autoscalers.flatMap((autoscaler) => guessBehindReplicas(expectation, state, autoscaler) ?? [])[0]
+    assumptionBehindBan(expectation, state, run.initial) ??
+    autoscalers.flatMap((autoscaler) => assumptionBehindReplicas(expectation, state, autoscaler) ?? [])[0]
   )
 }

@@ -48,17 +48,19 @@ export const changesReplicas = ({ before, after }: LoggedChange): boolean =>
 export const createsPods = ({ writes }: PerformedStep): boolean =>
   writes.some((write) => changesTemplate(write) || changesReplicas(write))
 
-/** Whether a step has hit the Pods that it selects, or has stopped Pods of a workload that it names. `final` is the end of the run. */
+/** Whether a step has given Pods a fault, or has taken Pods that it selects or names from their workload. `final` is the end of the run. */
 export function hasDisruptedItsTarget(performed: PerformedStep, final: World): boolean {
   const { step, before } = performed
   if (nodesHitBy(performed).length > 0) return false
-  if (podsHitBy(performed).length > 0) return true
+  const hit = podsHitBy(performed)
+  if ('fault' in step) return hit.length > 0
   const words = 'run' in step ? step.run.split(/[^\w.-]+/) : []
   const named = changesMadeBy(performed).flatMap(({ before: object }) =>
     object && words.includes(object.metadata.name) ? workloadOfObject(before, object) : [],
   )
-  const remaining = new Set(activePodsOf(final).map(({ metadata }) => metadata.uid))
-  return activePodsOf(before).some(
-    (pod) => !remaining.has(pod.metadata.uid) && named.includes(workloadOfPod(before, pod)),
+  const finalWorkloads = new Map(activePodsOf(final).map((pod) => [pod.metadata.uid, workloadOfPod(final, pod)]))
+  const hasLeft = (pod: Pod): boolean => finalWorkloads.get(pod.metadata.uid) !== workloadOfPod(before, pod)
+  return (
+    hit.some(hasLeft) || activePodsOf(before).some((pod) => hasLeft(pod) && named.includes(workloadOfPod(before, pod)))
   )
 }

@@ -37,6 +37,7 @@ import { latencyCaveat } from '../../traffic/caveats.ts'
 import { assumedExitOf } from './assumed-exit.ts'
 import { assumedMemoryOf } from './assumed-memory.ts'
 import { assumedSuccessOf } from './assumed-success.ts'
+import { changesMadeBy } from './disturbed-objects.ts'
 import { endedBeforeFaults } from './finished-jobs.ts'
 import { luckyPlacementOf } from './lucky-placement.ts'
 import { type Omission, omissionsOf } from './omissions.ts'
@@ -75,7 +76,8 @@ function missingSubjectOf(search: FinishedSearch, expectation: Expectation): Evi
   if (jobs && leavesUnreached(jobs, expectation, search.initial)) return jobs
   const [unmatched] = unmatchedReferences(search, expectation)
   const { firstRun } = search.result
-  const mismatch = unmatched?.mismatchIn(search.initial) ?? (firstRun && unseenValueOf(firstRun, expectation))
+  const unseen = firstRun && unseenValueOf(firstRun, expectation)
+  const mismatch = unmatched?.mismatchIn(search.initial) ?? (unseen?.isWholeCondition ? unseen.mismatch : undefined)
   return mismatch && { type: 'unmatched-name', mismatch }
 }
 
@@ -159,7 +161,9 @@ function scopeOf(search: FinishedSearch, expectation: Expectation, omissions: re
   const jobImage = firstRun && assumedSuccessOf(firstRun, expectation)
   const violatedAt = search.isVerdictsOnly ? undefined : violationTimeInInstallation(check, initial, expectation)
   const spared = result.injected.has('NodeDrain') ? [] : sparedSingletonsOf(expectation, initial, finalWorld)
+  const unseen = firstRun && unseenValueOf(firstRun, expectation)
   const remarks = [
+    unseen && `but ${describeMismatch(unseen.mismatch).message}`,
     result.timedOut.has(expectation) && TIMED_OUT_CAVEAT,
     misleading && apiViewCaveat(misleading),
     status && connectionOnlyCaveat(status),
@@ -174,8 +178,13 @@ function scopeOf(search: FinishedSearch, expectation: Expectation, omissions: re
   return remarks.filter((remark) => typeof remark === 'string')
 }
 
+/** A Check says which load it is about with its traffic, or with a step that does something, such as a release whose starts take CPU. */
+const statesLoad = ({ check, result: { firstRun } }: FinishedSearch): boolean =>
+  check.traffic !== undefined ||
+  (firstRun?.performed ?? []).some((performed) => !('run' in performed.step) || changesMadeBy(performed).length > 0)
+
 export function evidenceFor(search: FinishedSearch, expectation: Expectation): Evidence {
-  const { check, result, routes } = search
+  const { result, routes } = search
   const unusable = restingOn(result.unmodelled.get(expectation)) ?? missingSubjectOf(search, expectation)
   if (unusable) return { gap: unusable }
   // Luck may also be why a situation did not occur, as when no Pod was in the zone that crashed.
@@ -187,7 +196,7 @@ export function evidenceFor(search: FinishedSearch, expectation: Expectation): E
     restingOn(describeUnmodelledSettings(routes?.settingsOf(expectation) ?? [])) ??
     untestedStepsGapOf(search, expectation)
   if (gap) return { gap }
-  const omissions = omissionsOf(check, expectation, finalStateOf(search))
+  const omissions = omissionsOf(expectation, finalStateOf(search), statesLoad(search))
   const otherReason = otherReasonOf(search, expectation, omissions)
   if (otherReason) return { gap: { type: 'not-modelled', dependency: describeUnmodelled(otherReason) } }
   const remarks = scopeOf(search, expectation, omissions)

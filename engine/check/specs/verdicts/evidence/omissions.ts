@@ -17,7 +17,7 @@ import { futurePodsIn, futurePodTitle, isFuturePod } from '../../../../condition
 import { withoutTagAndDigest } from '../../../../images/registry/image-reference.ts'
 import { type JsonValue, jsonEquals, jsonMapAt, withJsonAtPath } from '../../../../std/json-value.ts'
 import { distinctBy } from '../../../../std/lists.ts'
-import type { CheckFile, Expectation } from '../../file/check-file.ts'
+import type { Expectation } from '../../file/check-file.ts'
 import { satisfiesExpectation } from '../../run/satisfaction.ts'
 import { withStoredObjects } from '../../run/stored-objects.ts'
 
@@ -32,7 +32,7 @@ interface OmissionRule {
   /** Completes "it does not cover …". */
   readonly omission: (title: string) => string
   /** The condition, as it is written, would see these objects in a state that the runs did not reach. */
-  readonly isUntestedIn?: (check: CheckFile) => boolean
+  readonly isUntested?: (statesLoad: boolean) => boolean
 }
 
 const workloadsAndJobsIn = (state: Snapshot): readonly KubeObject[] => [
@@ -156,14 +156,13 @@ const OMISSION_RULES: readonly OmissionRule[] = [
     words: [/\bpods\b/, OF_ANY_CONTAINER, WITHOUT_PROBES, without(/status|ready|size\(\) [=<]/)],
     objectsIn: (state) => futurePodsIn(state).map((pod) => [pod, pod]),
     omission: (title) => title,
-    isUntestedIn: () => true,
+    isUntested: () => true,
   },
   {
     words: [/spec\W+replicas/],
     objectsIn: atAutoscalerBounds,
     omission: (title) => `the numbers of replicas that an autoscaler may give ${title} under another load`,
-    // A Check with traffic or steps says which load it is about, such as the CPU that a start takes.
-    isUntestedIn: ({ traffic, steps }) => !traffic && steps.length === 0,
+    isUntested: (statesLoad) => !statesLoad,
   },
 ]
 
@@ -174,17 +173,18 @@ export interface Omission {
   readonly isUntested: boolean
 }
 
-export function omissionsOf(check: CheckFile, expectation: Expectation, state: Snapshot): readonly Omission[] {
+/** @param statesLoad The Check says which load it is about. */
+export function omissionsOf(expectation: Expectation, state: Snapshot, statesLoad: boolean): readonly Omission[] {
   if (expectation.is !== 'always' && expectation.is !== 'never') return []
   const rules = OMISSION_RULES.filter(({ words }) => words.every((word) => word.test(expectation.text)))
   if (rules.length === 0 || !satisfiesExpectation(expectation, state)) return []
   const violates = (objects: readonly KubeObject[]): boolean =>
     !satisfiesExpectation(expectation, withStoredObjects(state, objects))
-  return rules.flatMap(({ objectsIn, omission, isUntestedIn }) => {
+  return rules.flatMap(({ objectsIn, omission, isUntested }) => {
     const [original] = firstViolation(objectsIn(state, violates), violates) ?? []
     if (!original) return []
     const title = isFuturePod(original) ? futurePodTitle(original) : shortTitle(original)
-    return { text: omission(title), isUntested: isUntestedIn?.(check) ?? false }
+    return { text: omission(title), isUntested: isUntested?.(statesLoad) ?? false }
   })
 }
 

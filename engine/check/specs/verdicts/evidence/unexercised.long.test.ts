@@ -45,6 +45,30 @@ test.each([
   expect(outcomesOf({ images, expect: alwaysYaml(...conditions) }, manifests)).toEqual([outcome, outcome, HELD, HELD])
 })
 
+test('an expectation that requires a kill for lack of memory needs only the memory of the image that is killed', () => {
+  const isKilled = "c.?lastState.?terminated.?reason.orValue('') == 'OOMKilled'"
+  const check = {
+    images: "[{match: 'acme/web:2', memory: 200Mi}]",
+    steps: '[{run: kubectl set image deployment/web main=acme/web:2}]',
+    expect: JSON.stringify([
+      { eventually: `pods.exists(p, p.status.?containerStatuses.orValue([]).exists(c, ${isKilled}))` },
+    ]),
+  }
+  const container = 'resources: {limits: {memory: 100Mi}}, readinessProbe: {tcpSocket: {port: 80}}'
+  expect(outcomesOf(check, serverYaml('web', { replicas: 1, container }))).toEqual([HELD])
+})
+
+test.each([
+  ['kubectl get pods', /^undecided/],
+  ['kubectl rollout restart deployment/web', /^held/],
+])('with the step "%s", a bound below the maximum of an autoscaler is %s', (run, words) => {
+  const manifests =
+    serverYaml('web', { container: 'resources: {requests: {cpu: 100m}}' }) +
+    autoscalerYaml('{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 50}}}')
+  const check = { steps: JSON.stringify([{ run }]), expect: alwaysYaml('deployments.all(d, d.spec.replicas <= 4)') }
+  expect(outcomesOf(check, manifests)[0]).toMatch(words)
+})
+
 const PROXY = "name: proxy, image: 'gcr.io/cloud-sql-connectors/cloud-sql-proxy:2.11.0', args: ['shop:europe-west1:db']"
 const TASK = "{name: main, image: 'acme/migrate:1'}"
 const ASSUMED_EXIT = /^undecided container .* was assumed to exit/
@@ -52,6 +76,7 @@ const ASSUMED_EXIT = /^undecided container .* was assumed to exit/
 test.each([
   [`containers: [${TASK}, {${PROXY}}]`, ASSUMED_EXIT],
   [`containers: [${TASK}], initContainers: [{${PROXY}}]`, ASSUMED_EXIT],
+  [`containers: [${TASK}], initContainers: [{${PROXY.replace('[', "[--port, '5432', ")}}]`, ASSUMED_EXIT],
   [`containers: [${TASK}], initContainers: [{${PROXY}, restartPolicy: Always}]`, /^held/],
 ])('a Job with %s is %s', (containers, words) => {
   const job = `---
@@ -71,21 +96,32 @@ test.each([
   expect(outcomesOf(check, serverYaml('web', { replicas: 1, pod }))[0]).toMatch(words)
 })
 
-test.each([
-  ['gp2', 'zone', '[{count: 2, zones: [a, b]}]', /^undecided the volume of the claim default\/data left the zone/],
-  ['efs', 'zone', '[{count: 2, zones: [a, b]}]', /^held/],
-  ['gp2', 'node', '[{count: 4, zones: [a, b]}]', /^held/],
-])('with the assumed StorageClass %s, the drain of each %s of %s is %s', (className, domain, nodes, words) => {
-  const pod = 'volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]'
-  const claim = `---
+const serverWithClaim = (className) =>
+  `${serverYaml('web', { replicas: 1, pod: 'volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]' })}---
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {name: data}
 spec: {storageClassName: ${className}, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 `
+
+test.each([
+  ['gp2', 'zone', '[{count: 2, zones: [a, b]}]', /^undecided the volume of the claim default\/data left the zone/],
+  ['efs', 'zone', '[{count: 2, zones: [a, b]}]', /^held/],
+  ['gp2', 'node', '[{count: 4, zones: [a, b]}]', /^held/],
+])('with the assumed StorageClass %s, the drain of each %s of %s is %s', (className, domain, nodes, words) => {
   const steps = `[{forEach: ${domain}, fault: NodeDrain, duration: 2m}]`
   const check = { nodes, steps, expect: `[{when: "!answers('web:80')", then: "answers('web:80')", within: 1m}]` }
-  expect(outcomesOf(check, serverYaml('web', { replicas: 1, pod }) + claim)[0]).toMatch(words)
+  expect(outcomesOf(check, serverWithClaim(className))[0]).toMatch(words)
+})
+
+test('a taint that the Pod does not tolerate closes its zone too', () => {
+  const node = "$(kubectl get pods -o jsonpath='{.items[0].spec.nodeName}')"
+  const check = {
+    nodes: '[{count: 2, zones: [a, b]}]',
+    steps: JSON.stringify([{ run: `kubectl taint node ${node} retire=yes:NoExecute` }]),
+    expect: '[{eventually: rolledOut()}]',
+  }
+  expect(outcomesOf(check, serverWithClaim('gp2'))[0]).toMatch(/^undecided the volume/)
 })
 
 test('waiting for a value to go away tests nothing if it was never there', () => {
@@ -94,11 +130,32 @@ test('waiting for a value to go away tests nothing if it was never there', () =>
     "!pods.exists(p, p.spec.containers.exists(c, c.image.endsWith(':1.0')))",
     "pods.all(p, p.spec.containers.all(c, c.image != 'acme/web:1'))",
     "pods.all(p, p.status.phase != 'Failed')",
+    "rolledOut() && pods.all(p, p.spec.containers.all(c, !c.image.endsWith(':latest')))",
   ]
   const check = {
     steps: '[{run: kubectl set image deployment/web main=acme/web:2}]',
     expect: JSON.stringify(conditions.map((eventually) => ({ eventually }))),
   }
   const untested = expect.stringMatching(/^not reached c.image was never/)
-  expect(outcomesOf(check, serverYaml('web', { replicas: 1 }))).toEqual([untested, untested, HELD, HELD])
+  const partly = expect.stringMatching(/^held but c.image was never/)
+  expect(outcomesOf(check, serverYaml('web', { replicas: 1 }))).toEqual([untested, untested, HELD, HELD, partly])
+})
+
+test('a step that is meant to fail may have tried to set the value', () => {
+  const check = {
+    steps: JSON.stringify([
+      { run: 'kubectl rollout restart deployment/web' },
+      { run: 'kubectl get pod gone', mayFail: true },
+    ]),
+    expect: JSON.stringify([{ eventually: "pods.all(p, p.spec.containers.all(c, c.image != 'acme/web:latest'))" }]),
+  }
+  expect(outcomesOf(check, serverYaml('web', { replicas: 1 }))).toEqual([HELD])
+})
+
+test.each([
+  ['kubectl annotate pods -l app=worker note=x', /^not reached/],
+  ['kubectl delete pods -l app=worker', /^held/],
+])('as a test of isolation, "%s" is %s', (run, words) => {
+  const check = { steps: JSON.stringify([{ run }]), expect: alwaysYaml("answers('web:80')") }
+  expect(outcomesOf(check, serverYaml('web') + serverYaml('worker'))[0]).toMatch(words)
 })

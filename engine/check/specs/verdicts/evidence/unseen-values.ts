@@ -1,7 +1,8 @@
 /**
  * Finds an `eventually` or a `wait` that waits for a value to go away which was never there, so that it was true before the steps.
  *
- * For example, `c.image != 'docker.io/acme/web:1'` is true of every container if the manifests spell the old image `acme/web:1`.
+ * For example, `c.image != 'docker.io/acme/web:1'` is true of every container if the manifests spell the old image `acme/web:1`. Such a
+ * comparison, which requires that no object has a value, is called a ban here.
  */
 import type { World } from '../../../../cluster/world.ts'
 import { listRequiredEmpty } from '../../../../conditions/functions/empty-list.ts'
@@ -11,7 +12,7 @@ import { objectsSeenBy } from '../../../../conditions/seen-objects.ts'
 import type { Call, Node } from '../../../../lang/cel/parser.ts'
 import { isMap } from '../../../../std/json-value.ts'
 import { unique } from '../../../../std/lists.ts'
-import { type Expectation, START_POINTS } from '../../file/check-file.ts'
+import { type CheckFile, type Expectation, START_POINTS } from '../../file/check-file.ts'
 import type { CheckRun } from '../../run/check-run.ts'
 import { satisfiesExpectation } from '../../run/satisfaction.ts'
 
@@ -23,6 +24,7 @@ const TEXT_TESTS: Readonly<Record<string, (text: string, value: string) => boole
 
 /** The comparisons that must find no match for `node` to have the expected value. */
 function bansIn(node: Node, expected: boolean): readonly Call[] {
+  // A `walk` is a macro such as `pods.all(p, …)`, and its first step is the predicate.
   if (node.kind === 'walk') return ['all', 'exists'].includes(node.name) ? bansIn(node.steps[0]!, expected) : []
   if (node.kind !== 'call') return []
   if (node.name === '!_') return bansIn(node.args[0]!, !expected)
@@ -69,14 +71,31 @@ function textsIn(json: unknown, key = ''): readonly (readonly [key: string, text
 /** The status of a container spells its image in another way than the spec, so it counts only for a condition that reads it. */
 const withoutStatus = (object: object): object => ({ ...object, status: undefined })
 
-export function unseenValueOf(run: CheckRun, expectation: Expectation): NameMismatch | undefined {
-  const { initial, performed } = run
-  const isBeforeSteps = [START_POINTS.deployed, START_POINTS.installStart].some((at) => at === expectation.appliesFrom)
-  if (expectation.is !== 'eventually' || isBeforeSteps || performed.length === 0) return undefined
+const conjunctsOf = (node: Node): readonly Node[] =>
+  node.kind === 'call' && node.name === '_&&_' ? node.args.flatMap(conjunctsOf) : [node]
+
+/** A step that is meant to be refused may try to set the value, and no object ever gets it then. */
+const expectsRefusal = ({ expect, steps }: CheckFile): boolean =>
+  expect.some(({ is }) => is === 'refused') || steps.some((step) => 'run' in step && step.mayFail)
+
+export interface UnseenValue {
+  readonly mismatch: NameMismatch
+  /** False if another part of the condition may have been tested, as `rolledOut()` is in `rolledOut() && BAN`. */
+  readonly isWholeCondition: boolean
+}
+
+export function unseenValueOf(run: CheckRun, expectation: Expectation): UnseenValue | undefined {
+  const { initial, performed, check } = run
+  const judgesInstallation = [START_POINTS.deployed, START_POINTS.installStart].some(
+    (at) => at === expectation.appliesFrom,
+  )
+  if (expectation.is !== 'eventually' || judgesInstallation || performed.length === 0 || expectsRefusal(check))
+    return undefined
   const { condition } = expectation
   if (!('root' in condition.source)) return undefined
   const { root } = condition.source
-  const bans = bansIn(root, true).flatMap((call) => banOf(call) ?? [])
+  const bansOf = (node: Node): readonly Ban[] => bansIn(node, true).flatMap((call) => banOf(call) ?? [])
+  const bans = bansOf(root)
   if (bans.length === 0 || !satisfiesExpectation(expectation, initial)) return undefined
   const worlds: readonly World[] = [initial.world, ...performed.map(({ before }) => before), run.world]
   const objects = unique([
@@ -85,17 +104,20 @@ export function unseenValueOf(run: CheckRun, expectation: Expectation): NameMism
   ])
   const readsStatus = allNodes(root).some((node) => node.kind === 'field' && node.name === 'status')
   const texts = textsIn(readsStatus ? objects : objects.map(withoutStatus))
-  // A step may try to set the value and be refused.
+  // A script may try to set the value, and handle the refusal itself.
   const words = textsIn(performed.map(({ step }) => step)).flatMap(([, text]) => text.split(/[\s='",]+/))
   const seen = [...texts.map(([, text]) => text), ...words]
-  const unseen = bans.find(({ values, matches }) => !values.some((value) => seen.some((text) => matches(text, value))))
+  const isUnseen = ({ values, matches }: Ban): boolean =>
+    !values.some((value) => seen.some((text) => matches(text, value)))
+  const unseen = bans.find(isUnseen)
   if (!unseen) return undefined
   const usualValues = unique(texts.flatMap(([key, text]) => (key === unseen.fieldName ? text : []))).slice(0, 4)
-  return {
+  const mismatch: NameMismatch = {
     type: 'value-never-seen',
     field: celSource(unseen.field),
     value: unseen.values[0]!,
     list: 'the selected objects',
     ...(usualValues.length > 0 && { usualValues }),
   }
+  return { mismatch, isWholeCondition: conjunctsOf(root).every((part) => bansOf(part).some(isUnseen)) }
 }
