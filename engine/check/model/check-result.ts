@@ -174,7 +174,7 @@ const VERDICTS: readonly Verdict[] = ['held', 'broken', 'not reached', 'undecide
 
 export const runCountText = ({ runs, isAudited }: CheckResult): string => (isAudited ? 'audited' : counted(runs, 'run'))
 
-const CONDITIONAL = 'held only for some programs'
+const CONDITIONAL = 'held conditionally'
 
 export const onlyIfText = (conditions: readonly string[]): string => `only if ${conditions.join(', and if ')}`
 
