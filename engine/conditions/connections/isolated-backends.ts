@@ -1,6 +1,9 @@
 /**
- * Finds the requests whose result depends on where the real Ingress or Gateway controller runs. The simulation lets an assumed proxy pass if the
- * NetworkPolicies admit any controller, which proves nothing if they admit only an unusual one, such as one in the namespace `monitoring`.
+ * Finds the requests whose result depends on where the real Ingress or Gateway controller runs.
+ *
+ * If the manifests have no such controller, kubefold puts an assumed proxy in its place, which has no known namespace or labels. The proxy
+ * reaches a backend that NetworkPolicies isolate if those admit any controller. This file lists such backends, and those among them that
+ * admit only an unusual controller, such as one in the namespace `monitoring`. A request that gets through to one of the latter proves nothing.
  */
 import { hopsOf } from '../../cluster/traffic/graph/call-graph.ts'
 import type { IsolatedBackend } from '../../cluster/traffic/graph/proxy-policies.ts'

@@ -20,16 +20,17 @@ export const chanceClause = ({ source, chance }: ChanceDependentVerdict): string
     ? `no request of ${source} loses a race with a Pod that starts or stops`
     : `no kept connection of ${source} is on a Pod that does not answer`
 
-const EXPLANATIONS = {
-  connections: 'The few connections have missed the Pods that failed, but real ones can land on them.',
-  kept: 'A kept connection stays on its Pod during a preStop hook, and a request can be sent on it just as the server closes it.',
-  new: 'A real kube-proxy can take up to 1.3s to follow a change, and a Pod that stops may be handling a request.',
-} as const
+function explanationOf({ chance, keepsConnections }: ChanceDependentVerdict): string {
+  if (chance === 'connections')
+    return 'The kept connections of the simulation have missed the Pods that failed, but real ones can land on them.'
+  return keepsConnections
+    ? 'A kept connection stays on its Pod during a preStop hook, and a request can be sent on it just as the server closes it.'
+    : 'A real kube-proxy can take up to 1.3s to follow a change, and a Pod that stops may be handling a request.'
+}
 
 export function describeChance(cause: ChanceDependentVerdict): FindingText {
-  const { expectationName, expectationText, chance, keepsConnections } = cause
-  const ofRace = keepsConnections ? 'kept' : 'new'
-  const details = [EXPLANATIONS[chance === 'race' ? ofRace : chance]]
+  const { expectationName, expectationText, keepsConnections } = cause
+  const details = [explanationOf(cause)]
   const retry = 'If the real client repeats a failed request, give the traffic "retries".'
   const tolerate = 'Otherwise, allow a few failures in the expectation.'
   const hook = keepsConnections ? '' : 'Give the container a preStop sleep of at least 2s, and a readiness probe. '

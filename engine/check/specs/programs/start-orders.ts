@@ -11,10 +11,11 @@ import type { InitialState } from '../run/check-run.ts'
 import { podsInvolvedIn } from '../run/involved-pods.ts'
 import { workloadOfPod } from '../run/pod-workload.ts'
 
-/** A condition about more workloads than this, such as `ready`, is about all of them alike. */
+/** A condition that involves more workloads than this, such as `ready`, asks the same of each, and does not compare them. */
 const MAX_RELATED_WORKLOADS = 3
 
 function workloadsRelatedBy(expectation: Expectation, initial: InitialState): readonly string[] {
+  // An `eventually` asks only about the end, and traffic fails most if every program is slow.
   if (expectation.is === 'eventually' || trafficQueriesOf(expectation).length > 0) return []
   const pods = podsInvolvedIn(expectation, initial, initial.world)
   const workloads = unique(pods.map((pod) => workloadOfPod(initial.world, pod)))

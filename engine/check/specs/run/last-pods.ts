@@ -41,7 +41,7 @@ function servesWithoutReplacement(run: CheckRun, pod: Pod): boolean {
   )
 }
 
-/** Takes one fact, and looks at the EndpointSlices that it has changed. */
+/** Called after each fact. It looks at the EndpointSlices that the fact has changed. */
 export function observeLastPods(run: CheckRun, before: World): void {
   const { world, images, monitors } = run
   const { revision } = before.server.store

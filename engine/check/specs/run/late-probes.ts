@@ -28,7 +28,7 @@ export interface PendingProbe {
   /** The time of the world before which it does not run. */
   readonly startsAt: Millis
   /** The time of the world by which the container has stopped, if the probe fails from its first run on. */
-  readonly hasKilledAt: Millis
+  readonly killTime: Millis
 }
 
 function pendingProbeOf(pod: Pod, status: ContainerStatus, probe: Probe | undefined, now: Millis): PendingProbe[] {
@@ -39,8 +39,8 @@ function pendingProbeOf(pod: Pod, status: ContainerStatus, probe: Probe | undefi
   // The first run may come a whole period after the delay.
   const failsAt = startsAt + seconds(periodSeconds * (failureThreshold + 1))
   const gracePeriod = seconds(probe.terminationGracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 0)
-  const hasKilledAt = failsAt + gracePeriod
-  return hasKilledAt > now ? [{ pod, status, startsAt, hasKilledAt }] : []
+  const killTime = failsAt + gracePeriod
+  return killTime > now ? [{ pod, status, startsAt, killTime }] : []
 }
 
 export const pendingProbesIn = (world: World): readonly PendingProbe[] =>
@@ -65,6 +65,6 @@ export function wasKilledIn(world: World, { pod, status }: PendingProbe): boolea
   )
 }
 
-/** The other forms ask only about a time that ends with their own deadline. */
+/** An `eventually`, a `stable` or a `sometimes` is settled by its own deadline, so a later restart cannot break it. */
 export const dependsOnLateProbes = (expectation: Expectation): boolean =>
   ['always', 'never', 'when', 'steady'].includes(expectation.is) && dependsOnRunningPods(expectation)

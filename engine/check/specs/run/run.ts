@@ -384,7 +384,7 @@ function awaitProbes(run: CheckRun): void {
   }
   const awaited = pending.filter(({ startsAt }) => startsAt <= limit)
   if (awaited.length === 0) return
-  const end = Math.min(limit, Math.max(...awaited.map(({ hasKilledAt }) => hasKilledAt))) + CONTAINER_RESTART_TIME
+  const end = Math.min(limit, Math.max(...awaited.map(({ killTime }) => killTime))) + CONTAINER_RESTART_TIME
   const violated: Expectation[] = []
   const copy = copyOfRun({
     ...run,
