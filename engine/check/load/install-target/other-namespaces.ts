@@ -17,6 +17,8 @@ import type { Manifest } from '../../model/manifest.ts'
 import { referencesOf } from '../../model/references.ts'
 import { scalarFieldsIn } from '../prepare/stand-in-guesses.ts'
 import { type ClusterQueries, namespaceOrEmptyOf } from '../references/cluster-queries.ts'
+import { referencesByNameOf } from '../references/edges.ts'
+import { namespacesOfOwnPeers, peerNamespacesIn } from './peer-namespaces.ts'
 
 /** What is known besides the application. */
 export interface NamespaceContext {
@@ -34,34 +36,66 @@ export const guessedNamespaceOf = ({ installNamespace }: NamespacedManifests): s
 /** `db.shop`, also within `postgres://db-0.db.shop.svc:5432`. */
 const ADDRESS = /(?<![\w-])([a-z][a-z\d-]{0,62})(?=\.([a-z\d-]{1,63})(?:\.svc\b|(?![\w.-])))/g
 
+/** The objects whose fields may name a namespace. */
+const withoutDefinitions = (manifests: readonly Manifest[]): readonly Manifest[] =>
+  manifests.filter((manifest) => !['Namespace', 'CustomResourceDefinition'].includes(kindOf(manifest) ?? ''))
+
+const namesOfKind = (manifests: readonly Manifest[], kind: string): readonly string[] =>
+  manifests.filter((manifest) => kindOf(manifest) === kind).flatMap((manifest) => nameOf(manifest) ?? [])
+
+const namespacesInAddresses = (text: string, services: readonly string[]): readonly string[] =>
+  [...text.matchAll(ADDRESS)].flatMap(([, service, namespace]) => (services.includes(service!) ? namespace! : []))
+
 /**
  * Each mention of a namespace in the objects: `metadata.namespace`, the namespace of a subject or a backend, or an address that begins with
  * the name of one of their Services.
  */
 function mentionedNamespaces(manifests: readonly Manifest[]): readonly string[] {
-  const services = new Set(manifests.filter((one) => kindOf(one) === 'Service').map(nameOf))
-  const inAddresses = (text: string): readonly string[] =>
-    [...text.matchAll(ADDRESS)].flatMap(([, service, namespace]) => (services.has(service) ? namespace! : []))
+  const services = namesOfKind(manifests, 'Service')
   return manifests.flatMap((manifest) => {
     if (kindOf(manifest) === 'Namespace') return nameOf(manifest) ?? []
     if (kindOf(manifest) === 'CustomResourceDefinition') return []
     return scalarFieldsIn(manifest.object).flatMap(({ path, text }) =>
-      path.at(-1) === 'namespace' ? text : inAddresses(text),
+      path.at(-1) === 'namespace' ? text : namespacesInAddresses(text, services),
     )
   })
 }
 
 /**
- * The namespaces that selectors name. A selector usually names a peer, such as `monitoring`, and a move into a namespace that a NetworkPolicy
- * admits would cure every connection that it blocks. So a selector only adds weight to a namespace that something else names, and never to
- * kube-system, which nearly every policy admits for DNS.
+ * The namespaces that selectors name. A selector usually names a peer, such as `monitoring`. So it only adds weight to a namespace that
+ * something else names, and never to kube-system, which nearly every policy admits for DNS.
  */
 const selectedNamespaces = (manifests: readonly Manifest[], named: readonly string[]): readonly string[] =>
-  manifests
-    .filter((manifest) => !['Namespace', 'CustomResourceDefinition'].includes(kindOf(manifest) ?? ''))
+  withoutDefinitions(manifests)
     .flatMap(({ object }) => scalarFieldsIn(object))
     .flatMap(({ path, text }) => (path.at(-1) === NAMESPACE_NAME_LABEL ? text : []))
     .filter((name) => name !== 'kube-system' && named.includes(name))
+
+/**
+ * The namespaces in which the files expect the very objects that kubefold has put into the namespace `guessed`: an address, a subject or a
+ * NetworkPolicy looks for one of them there, or the files define a Namespace that would otherwise stay empty.
+ */
+function expectedNamespaces(manifests: readonly Manifest[], guessed: string): readonly string[] {
+  const placed = manifests.filter((manifest) => namespaceOrEmptyOf(manifest) === guessed)
+  const services = namesOfKind(placed, 'Service')
+  const inAddresses = withoutDefinitions(manifests)
+    .flatMap(({ object }) => scalarFieldsIn(object))
+    .flatMap(({ text }) => namespacesInAddresses(text, services))
+  const inSubjects = manifests
+    .flatMap((manifest) => referencesByNameOf(manifest, 'subject'))
+    .flatMap(({ target }) => (namesOfKind(placed, target.kind).includes(target.name) ? target.namespace : []))
+  const used = manifests.map(namespaceOrEmptyOf)
+  const empty = namesOfKind(manifests, 'Namespace').filter((name) => !used.includes(name))
+  return [...inAddresses, ...inSubjects, ...namespacesOfOwnPeers(indexManifests(manifests), guessed), ...empty]
+}
+
+/**
+ * Whether a NetworkPolicy names the namespace as that of other applications. It may well hold an object of the files too, as `monitoring`
+ * holds a dashboard, but nothing expects the rest of them there.
+ */
+export const isNamespaceOfPeers = (installed: NamespacedManifests, namespace: string): boolean =>
+  peerNamespacesIn(indexManifests(installed.manifests)).includes(namespace) &&
+  !expectedNamespaces(installed.manifests, guessedNamespaceOf(installed)).includes(namespace)
 
 /** The namespaces in which the cluster or another application has an object that the manifests refer to. */
 function namespacesOfTargets(manifests: readonly Manifest[], context: NamespaceContext): readonly string[] {
@@ -81,7 +115,11 @@ export function otherNamespacesOf(installed: NamespacedManifests, context: Names
   const { manifests } = installed
   const guessed = guessedNamespaceOf(installed)
   if (!manifests.some((manifest) => namespaceOrEmptyOf(manifest) === guessed)) return []
-  const named = [...mentionedNamespaces(manifests), ...namespacesOfTargets(manifests, context)]
+  const named = [
+    ...mentionedNamespaces(manifests),
+    ...namespacesOfTargets(manifests, context),
+    ...namespacesOfOwnPeers(indexManifests(manifests), guessed),
+  ]
   const mentions = [...named, ...selectedNamespaces(manifests, named)]
   const ranked = [...groupBy(mentions, (name) => name)]
     .filter(([name]) => name !== guessed && dnsLabel(name).length === 0)

@@ -52,8 +52,8 @@ export function applicationAt(application: Application, target: InstallTarget): 
 }
 
 /**
- * Whether the files speak against a move, because more objects name the guessed namespace itself than the new one. A chart that does not
- * render there has no objects, and so no errors, which proves nothing either.
+ * Whether the files speak against a move, because more objects name the guessed namespace itself than the new one, or because all that are
+ * in it name it, so that none moves. A chart that does not render there has no objects, and so no errors, which proves nothing either.
  */
 export function isImplausibleMove(
   from: NamespacedManifests,
@@ -63,5 +63,8 @@ export function isImplausibleMove(
   if (moved.manifests.length === 0 && from.manifests.length > 0) return true
   const countIn = ({ manifests }: NamespacedManifests, name: string): number =>
     manifests.filter(({ object }) => writtenNamespace(object) === name).length
-  return namespace !== undefined && countIn(moved, guessedNamespaceOf(from)) > countIn(from, namespace)
+  if (namespace === undefined) return false
+  const staying = countIn(moved, guessedNamespaceOf(from))
+  const arriving = countIn(moved, namespace) - countIn(from, namespace)
+  return staying > countIn(from, namespace) || (staying > 0 && arriving === 0)
 }

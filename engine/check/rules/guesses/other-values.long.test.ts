@@ -93,6 +93,52 @@ describe('the namespace of objects that name none', () => {
     expect(await ofObjects(objects, '--static')).toEqual({ ...FAILS, errors: ['missing-object'] })
   })
 
+  describe('in self-contained files', () => {
+    const errorsOf = (objects) => ofObjects(objects, '--self-contained')
+    const API = JSON.parse(JSON.stringify([deployment(), service()]).replaceAll('web', 'api'))
+    const caller = (url) => deployment({ container: { env: [{ name: 'API_URL', value: url }] } })
+    const inNamespace = (name) => ({ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } } })
+    const ofApp = (app) => ({ podSelector: { matchLabels: { app } } })
+    const admitting = (...from) =>
+      object(
+        'NetworkPolicy',
+        'api',
+        undefined,
+        { spec: { ...ofApp('api'), ingress: [{ from }] } },
+        'networking.k8s.io/v1',
+      )
+    const CALL = [caller('http://api'), ...API]
+    const MONITORING = [object('Namespace', 'monitoring'), object('ConfigMap', 'board', 'monitoring')]
+    const IN_SHOP = { matchExpressions: [{ key: 'kubernetes.io/metadata.name', operator: 'In', values: ['shop'] }] }
+
+    test.each([
+      ['the Namespace that others name is missing', [deployment(), object('ConfigMap', 'settings', 'shop')]],
+      ['a policy looks for the caller in it', [...CALL, admitting({ ...inNamespace('shop'), ...ofApp('web') })]],
+      [
+        'an expression looks for the caller in it',
+        [...CALL, admitting({ namespaceSelector: IN_SHOP, ...ofApp('web') })],
+      ],
+      ['a policy admits their empty Namespace', [...CALL, admitting(inNamespace('shop')), object('Namespace', 'shop')]],
+      ['a policy admits the namespace of their Service', [...CALL, admitting(inNamespace('shop')), service('shop')]],
+    ])('is asked for if %s', async (_title, objects) => {
+      expect(await errorsOf(objects)).toEqual(ASKS_FOR_NAMESPACE)
+    })
+
+    test.each([
+      [
+        'the policy admits the namespace of a dashboard',
+        [...CALL, admitting(inNamespace('monitoring'), ofApp('wbe')), ...MONITORING],
+      ],
+      ['the policy admits other Pods there', [...CALL, admitting({ ...inNamespace('shop'), ...ofApp('gateway') })]],
+      [
+        'the address does not resolve there',
+        [caller('http://api.default.svc'), ...API, admitting(ofApp('wbe')), ...MONITORING],
+      ],
+    ])('does not excuse a blocked connection if %s', async (_title, objects) => {
+      expect(await errorsOf(objects)).toEqual({ ...FAILS, errors: ['blocked-connection'] })
+    })
+  })
+
   test('a stated namespace is not varied', async () => {
     const files = { 'app/all.yaml': yaml(...MIXED) }
     const config = yaml({ apiVersion: 'kubefold/v1', kind: 'Config', sources: [{ path: 'app', namespace: 'default' }] })

@@ -32,29 +32,34 @@ function siteOf(finding: Finding): string {
   return missing !== undefined && isNamespaceTitle(missing) ? missing : placeText(finding.place)
 }
 
+const isBrokenLink = (finding: Finding): boolean =>
+  isDanglingReference(finding) && !isNamespaceTitle(objectNotInInput(finding) ?? '')
+
 /**
  * Where something fails, or refers to an object that is not there. The latter counts because a move to another namespace also takes away
- * the evidence for an error, such as the Secret whose name a Pod has misspelt.
+ * the evidence for an error, such as the Secret whose name a Pod has misspelt. For the same reason, a call that fails counts even as a
+ * warning.
  */
 function problemSites({ findings, assumptions }: Outcome): ReadonlySet<string> {
-  const isLink = (finding: Finding): boolean =>
-    isDanglingReference(finding) && !isNamespaceTitle(objectNotInInput(finding) ?? '')
+  const isProblem = (finding: Finding): boolean =>
+    isError(finding) || isBrokenLink(finding) || finding.cause.type === 'failed-call'
   const isAssumedTarget = ({ type, subject }: Assumption): boolean =>
     (type === 'assumed-to-exist' || type === 'target-assumed-to-exist') && !isNamespaceTitle(subject)
   return new Set([
-    ...findings.filter((finding) => isError(finding) || isLink(finding)).map(siteOf),
+    ...findings.filter(isProblem).map(siteOf),
     ...assumptions.filter(isAssumedTarget).map(({ place }) => placeText(place)),
   ])
 }
 
 /** The errors that the other outcome lacks. There are none if it has a problem of its own. */
-function curedErrors(outcome: Outcome, other: Outcome): readonly Finding[] {
+function curedErrors(outcome: Outcome, other: Outcome, choice: readonly OtherValue[]): readonly Finding[] {
   const known = new Set([...problemSites(outcome), ...outcome.findings.map(siteOf)])
   const remaining = problemSites(other)
   if ([...remaining].some((site) => !known.has(site))) return []
-  const cured = outcome.findings.filter((finding) => isError(finding) && !remaining.has(siteOf(finding)))
-  // Self-contained files need not define the Namespace of their installation. That alone is no sign that the other objects go there too.
-  return cured.every((finding) => isNamespaceTitle(siteOf(finding))) ? [] : cured
+  const cured = outcome.findings.filter((finding) => !remaining.has(siteOf(finding)))
+  // That a policy admits the Pods there is no sign that they belong there. A reference that finds its target there is one.
+  if (choice.some(({ evadesPolicy }) => evadesPolicy) && !cured.some(isBrokenLink)) return []
+  return cured.filter(isError)
 }
 
 /** Every choice of at most one other value for each variable, with the smallest choices first. */
@@ -80,7 +85,7 @@ export function doubtsByOtherValues(
   const trials: Trial[] = []
   for (const choice of errorCount > 0 ? choicesOf(variablesOf()) : []) {
     const other = check(Object.assign({}, ...choice.map(({ values }) => values)))
-    const cured = other ? curedErrors(outcome, other) : []
+    const cured = other ? curedErrors(outcome, other, choice) : []
     trials.push({ choice, cured })
     if (cured.length === errorCount) break
   }

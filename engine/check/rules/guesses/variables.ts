@@ -13,6 +13,7 @@ import { pathArgument } from '../../../std/shell-word.ts'
 import { WHAT_EXISTS, withEvidence } from '../../findings/doubts.ts'
 import {
   guessedNamespaceOf,
+  isNamespaceOfPeers,
   type NamespaceContext,
   otherNamespacesOf,
 } from '../../load/install-target/other-namespaces.ts'
@@ -32,6 +33,8 @@ export interface OtherValue {
   readonly values: OtherValues
   /** For an error that does not occur with this value. It names the fact that decides. */
   readonly doubt: Doubt
+  /** It is a namespace that a NetworkPolicy admits. A move there would let through whatever the policy blocks by mistake. */
+  readonly evadesPolicy?: boolean
 }
 
 /** The other values of one variable, with the most likely first. */
@@ -57,7 +60,7 @@ function namespaceValue(installed: Installed, namespace: string): OtherValue {
     },
     guessedSubject: subject,
   }
-  return { values: { namespace }, doubt: withEvidence(doubt) }
+  return { values: { namespace }, doubt: withEvidence(doubt), evadesPolicy: isNamespaceOfPeers(installed, namespace) }
 }
 
 function releaseNameValues({ path, manifests, release, renderAt }: Installed): Variable {
@@ -94,7 +97,11 @@ export function variablesOf(sides: readonly Installed[], context: NamespaceConte
   const guessed = sides.findLast(({ isNamespaceGuessed }) => isNamespaceGuessed)
   const manifests = sides.flatMap((side) => side.manifests)
   return [
-    guessed ? otherNamespacesOf({ ...guessed, manifests }, context).map((name) => namespaceValue(guessed, name)) : [],
+    guessed
+      ? otherNamespacesOf({ ...guessed, manifests }, context).map((name) =>
+          namespaceValue({ ...guessed, manifests }, name),
+        )
+      : [],
     releaseNameValues(sides.at(-1)!),
     bypassesScheduler(manifests) ? [BOUND_CLAIMS] : [],
   ]
