@@ -14,6 +14,9 @@ test.each([
   ['endpoint=db.shop', 'db.shop'],
   ['peers=db-0.db,db-1.db', 'db-0.db db-1.db'],
   ['addr=db', 'db'],
+  ['pg_dump --host db | restic backup --host web --stdin', 'db'],
+  ['restic -r rest:http://vault:8000 backup --host web && mysql --host db', 'vault:8000 db'],
+  ['restic backup --host web --stdin-from-command -- pg_dump --host db', 'db'],
   ['server=db.shop', 'db.shop'],
   ['server=db:81', 'db:81'],
   ['server=grpc://db:$PORT', 'db'],
@@ -46,6 +49,9 @@ test.each([
   'url=redis://me:12/3@db',
   'listen=db:80',
   'server=puma',
+  'restic backup --host web /data',
+  '/usr/bin/restic forget \\\n  --host=web \\\n  --keep-last 3',
+  'RESTIC_HOST=web',
   'db_host=db\nenable_db=off',
 ])('%j names no destination', (text) => {
   expect(addressesIn(text)).toEqual([])

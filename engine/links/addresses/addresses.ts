@@ -28,7 +28,7 @@ const SCHEMES: ReadonlyMap<string, number | undefined> = new Map(
 
 /** Keys of addresses that a program listens on, announces, accepts, bypasses or hands to a browser, and of values that are no addresses. */
 const NOT_A_TARGET =
-  /no_?proxy|origin|allow|trusted|whitelist|cors|audience|issuer|listen|bind|advertis|announce|redirect|callback|public|react_app|^vite_|(?:external|root|site).?ur[il]|virtual.?host|server_name|header|referr?er|regex|pattern|xmlns|(?:^|[_.-])(?:sans?|cn|(?:dns|common|alt).?names?|tag|user|password|version|domain)$|image$/i
+  /no_?proxy|origin|allow|trusted|whitelist|cors|audience|issuer|listen|bind|advertis|announce|redirect|callback|public|react_app|^vite_|(?:external|root|site).?ur[il]|virtual.?host|server_name|^r[eu]stic_host$|header|referr?er|regex|pattern|xmlns|(?:^|[_.-])(?:sans?|cn|(?:dns|common|alt).?names?|tag|user|password|version|domain)$|image$/i
 
 /** Endings of keys whose values are destinations: `DB_HOST`, `kafka.brokers`. */
 const TARGET_SUFFIX =

@@ -4,6 +4,7 @@
  */
 
 import type { ContainerWithPath } from '../../../api/pod-template.ts'
+import { takesHostAsLabel } from '../../../links/addresses/label-flags.ts'
 import type { Workload } from '../../model/workload.ts'
 import { flagOfWord } from '../container/commands.ts'
 import { type ReceivedContainer, receivedContainerOf } from '../container/received-container.ts'
@@ -17,12 +18,16 @@ export interface ContainerConfigValue extends ReceivedText {
   readonly key: string
 }
 
-const commandLineValues = ({ container, commands: [{ words }] }: ReceivedContainer): readonly ContainerConfigValue[] =>
-  words.map((value, index) => {
+function commandLineValues({ container, commands: [{ words }] }: ReceivedContainer): readonly ContainerConfigValue[] {
+  const hasHostLabel = takesHostAsLabel(container.command?.[0] ?? container.image ?? '')
+  return words.flatMap((value, index) => {
     const flag = flagOfWord(words, index)
+    const isOfOtherCommand = words.slice(0, index).some(({ text }) => text === '--')
+    if (hasHostLabel && flag === '--host' && !isOfOtherCommand) return []
     const subject = `${flag ? `argument ${flag}` : 'the command line'} of container "${container.name}"`
     return { ...value, subject, key: flag?.replace(/^-+/, '') ?? '' }
   })
+}
 
 /** Files that a program serves or shows, and does not read as configuration. */
 const CONTENT_FILE = /\.(?:html?|md|txt|css|svg|crt|pem|key|sql|csv)$|dashboard/i

@@ -25,6 +25,16 @@ const HTTP_ONLY = egress({ ports: [{ port: 80 }] })
 const messagesOf = (name, input) => lint(name, input).slice(0, 1)
 
 test.each([
+  [{ command: ['restic'], args: ['backup', '--host', 'web:81'] }, 0],
+  [{ image: 'restic/restic:0.18.0', args: ['backup', '--host=web:81'] }, 0],
+  [{ command: ['sh', '-c', 'restic backup --host web:81 /data'] }, 0],
+  [{ command: ['restic', 'backup', '--stdin-from-command', '--', 'dump', '--host', 'web:81'] }, 1],
+  [{ command: ['dump', '--host', 'web:81'] }, 1],
+])('--host in %j gives %i findings, because for restic it is a label', (main, count) => {
+  expect(messagesOf('unknown-service-address', [deployment({ name: 'client', main }), ...SERVER])).toHaveLength(count)
+})
+
+test.each([
   [
     'a port that the Service lacks',
     [client('web:81'), ...SERVER],
