@@ -38,6 +38,8 @@ describe('permissions', () => {
     ['held', []],
     ['held', grant('x', rule('nodes'))],
     ['held', grant('x', rule('podsecuritypolicies', { apiGroups: ['policy'], verbs: ['use'] }))],
+    ['held', grant('x', rule('nodes', { verbs: ['proxy'] }), 'ClusterRoleBinding')],
+    ['can impersonate-on:user-info:get pods', grant('x', rule('pods', { verbs: ['impersonate-on:user-info:get'] }))],
     ['can get pods in namespace "default", through RoleBinding default/x', grant('x', rule('pods'))],
     ['can * pods "web"', grant('x', rule('pods', { verbs: ['*'], resourceNames: ['web'] }))],
     ['can get * ', grant('x', rule('*'))],

@@ -57,9 +57,9 @@ function defaultRulesOf(user: User): ScopedRules {
 const withAbsolutePaths = (rule: PolicyRule): PolicyRule =>
   rule.nonResourceURLs?.includes('*') ? { ...rule, nonResourceURLs: ['/*'] } : rule
 
-/** Old roles still name resources that Kubernetes has removed, such as `podsecuritypolicies`. */
+/** Old roles still name resources that Kubernetes has removed, such as `podsecuritypolicies`, and the verb `proxy`, whose URLs are gone. */
 const authorizesRequest = ({ permission }: WrongPermission): boolean =>
-  !requestMistake(permission.verb, permission.path ?? resourceText(permission))
+  permission.verb !== 'proxy' && !requestMistake(permission.verb, permission.path ?? resourceText(permission))
 
 const countOf = ({ rules }: ScopedRules): number =>
   sum(rules.map((rule) => Object.values(rule).reduce((product, list) => product * (list?.length || 1), 1)))

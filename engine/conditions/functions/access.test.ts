@@ -35,6 +35,19 @@ test.each([
 })
 
 test.each([
+  'proxy nodes',
+  'impersonate:user-info users.authentication.k8s.io',
+  'impersonate:serviceaccount serviceaccounts.authentication.k8s.io',
+  'impersonate-on:associated-node:get pods',
+  'associated-node:patch resourceclaims/driver',
+  'request-serviceaccounts-token-audience *',
+  'unsafe-delete-ignore-read-errors secrets',
+])('"%s" is a permission that RBAC can grant', (words) => {
+  expect(accessOf(['user:a', ...words.split(' ')])).toMatchObject({ verb: words.split(' ')[0] })
+})
+
+test.each([
+  ['user:a impersonate:admin users', 'unknown-verb', 'impersonate'],
   ['alice get pods', 'invalid-subject', undefined],
   ['user:a get deploy', 'unknown-resource', 'deployments.apps'],
   ['user:a get Deployment', 'unknown-resource', 'deployments.apps'],

@@ -50,9 +50,22 @@ export function parseAccessSubject(text: string): Subject | AccessMistake {
   return { type: 'invalid-subject', subject: text }
 }
 
+const REQUEST_VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'deletecollection']
 const RESOURCE_VERBS = [
-  ...['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'deletecollection'],
-  ...['bind', 'escalate', 'impersonate', 'use', 'approve', 'sign', 'attest', '*'],
+  ...REQUEST_VERBS,
+  ...['bind', 'escalate', 'impersonate', 'use', 'approve', 'sign', 'attest', 'proxy', '*'],
+]
+/**
+ * Verbs that only one feature asks about: constrained impersonation, the claim status of DRA drivers, the audiences of tokens that a
+ * kubelet requests, and deleting an object that cannot be read. A mistake does not list them among the choices.
+ */
+const SPECIAL_VERBS = [
+  ...['user-info', 'serviceaccount', 'associated-node', 'arbitrary-node'].flatMap((mode) => [
+    `impersonate:${mode}`,
+    ...REQUEST_VERBS.map((verb) => `impersonate-on:${mode}:${verb}`),
+  ]),
+  ...['associated-node:update', 'associated-node:patch', 'arbitrary-node:update', 'arbitrary-node:patch'],
+  ...['request-serviceaccounts-token-audience', 'unsafe-delete-ignore-read-errors'],
 ]
 const PATH_VERBS = ['get', 'post', 'put', 'patch', 'delete', 'head', 'options', '*']
 
@@ -61,12 +74,19 @@ const AUTHORIZATION_ONLY_RESOURCES = [
   '*',
   'users',
   'groups',
+  'users.authentication.k8s.io',
+  'groups.authentication.k8s.io',
+  'nodes.authentication.k8s.io',
+  'serviceaccounts.authentication.k8s.io',
   'uids.authentication.k8s.io',
   'userextras.authentication.k8s.io',
   'signers.certificates.k8s.io',
 ]
-/** The subresources of `nodes` by which the kubelet authorizes requests to its own API. */
-const KUBELET_SUBRESOURCES = ['metrics', 'stats', 'log', 'checkpoint', 'configz', 'healthz', 'pods']
+/** The same for subresources. By those of `nodes`, the kubelet authorizes requests to its own API. */
+const AUTHORIZATION_ONLY_SUBRESOURCES: ReadonlyMap<string, readonly string[]> = new Map([
+  ['nodes', ['metrics', 'stats', 'log', 'checkpoint', 'configz', 'healthz', 'pods']],
+  ['resourceclaims', ['binding', 'driver']],
+])
 
 export const isBuiltInGroup = (name: string): boolean => name === '*' || allServed().some(({ group }) => group === name)
 
@@ -92,7 +112,7 @@ export function parseAccessTarget(text: string): AccessTarget | AccessMistake {
   if (!served) return unknownResource(name, resource)
   const known = [
     ...(served.subresources ?? []).map((known) => known.name),
-    ...(resource === 'nodes' ? KUBELET_SUBRESOURCES : []),
+    ...(AUTHORIZATION_ONLY_SUBRESOURCES.get(resource) ?? []),
   ]
   // Discovery does not list `finalizers`, but a role can grant it on any resource.
   if (['', 'finalizers', ...known].includes(subresource)) return { group: served.group, resource, subresource }
@@ -123,7 +143,7 @@ export function accessOf([subjectText, verb, targetText, optionsMap]: readonly (
 
 export function verbMistake(verb: string, { path }: AccessTarget): AccessMistake | undefined {
   const validVerbs = path === undefined ? RESOURCE_VERBS : PATH_VERBS
-  if (validVerbs.includes(verb)) return undefined
+  if (validVerbs.includes(verb) || (path === undefined && SPECIAL_VERBS.includes(verb))) return undefined
   return { type: 'unknown-verb', verb, validVerbs, suggestion: closestName(verb, validVerbs) }
 }
 
@@ -145,7 +165,8 @@ export const qualifiedResource = ({ group, resource }: AccessTarget): string =>
 
 export function isClusterScoped(store: Store, target: AccessTarget): boolean {
   const resource = qualifiedResource(target)
-  const isAuthorizationOnly = target.resource !== '*' && AUTHORIZATION_ONLY_RESOURCES.includes(resource)
+  const isAuthorizationOnly =
+    !['*', 'serviceaccounts'].includes(target.resource) && AUTHORIZATION_ONLY_RESOURCES.includes(resource)
   return target.path !== undefined || isAuthorizationOnly || resourceIn(store, resource)?.namespaced === false
 }
 
