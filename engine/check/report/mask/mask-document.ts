@@ -7,7 +7,7 @@
  * The result is a list of `Replacement` tuples: the source text, the text that is shown, and optionally a value that is
  * hidden only because nothing is known about it.
  */
-import { parseDocument, type Scalar } from 'yaml'
+import { parseDocument } from 'yaml'
 import { isMisspelling } from '../../../std/similar-name.ts'
 import { maskCredentials } from '../../load/secrets/credentials.ts'
 import { keysOnly } from '../../load/secrets/keys-only.ts'
@@ -86,10 +86,21 @@ const withoutSetValues = (command: string, secrets: Secrets): string =>
 const withoutUrlTokens = (text: string): string =>
   text.replace(/(?<=https?:\/\/)[\w.~%+=-]+(?=(?::(?:x-oauth-basic)?)?@)/g, MASK)
 
+/** The `==` of a comparison with a switch or with another field, as in `automountServiceAccountToken == false`. */
+const COMPARISON_WITHOUT_LITERAL = /==(?=\s*(?:true|false|null|[a-z]\w*(?:\.\??[A-Za-z]\w*)+)\s*(?:["']?$|[)&|,]))/gm
+
+/** Stands for such a `==` while credentials are masked, so that it is not read as an assignment. It is a private-use code point. */
+const COMPARISON_FILLER = '\ue001'
+
+const withoutCredentials = (text: string): string => maskCredentials(text.split('\n')).join('\n')
+
+const conditionWithoutCredentials = (text: string): string =>
+  withoutCredentials(text.replace(COMPARISON_WITHOUT_LITERAL, COMPARISON_FILLER)).replaceAll(COMPARISON_FILLER, '==')
+
 /** Shows a scalar, with the copies of secrets and the credentials in it masked. */
-function withoutCopies(node: Scalar.Parsed, source: string, { secrets }: Context): string {
-  const maskedText = (text: string): string =>
-    maskCredentials(withoutSetValues(withoutUrlTokens(secrets.mask(text)), secrets).split('\n')).join('\n')
+function withoutCopies({ node, isCondition }: SourceScalar, source: string, { secrets }: Context): string {
+  const mask = isCondition ? conditionWithoutCredentials : withoutCredentials
+  const maskedText = (text: string): string => mask(withoutSetValues(withoutUrlTokens(secrets.mask(text)), secrets))
   const value = node.source
   const masked = maskedText(value)
   if (masked === value) return maskedText(source)
@@ -153,7 +164,7 @@ function isPublic(scalar: SourceScalar, context: Context): boolean {
   if (role !== 'field' && role !== 'value') return false
   if (isPlainSetting(path.findLast((key) => !/^\d+$/.test(key)) ?? '', node.source)) return true
   if (role === 'value') return isUnderstood && secrets.isPublicValue(String(node.value))
-  return isUnderstood || isStructural(scalar, context)
+  return isUnderstood || scalar.isCondition === true || isStructural(scalar, context)
 }
 
 /**
@@ -183,7 +194,7 @@ function scalarReplacement(scalar: SourceScalar, source: string, context: Contex
   if (role === 'key' && (isUnderstood || isKeyName(node.source)))
     return [source, secrets.mask(`${quotable}:`).replace(/:$/, '')]
   if (isDependencyName(scalar, context)) return [source, source]
-  if (isPublic(scalar, context)) return [source, withoutCopies(node, quotable, context)]
+  if (isPublic(scalar, context)) return [source, withoutCopies(scalar, quotable, context)]
   if (role === 'document' && node.type === 'BLOCK_LITERAL') {
     const header = BLOCK_HEADER.exec(source)?.[0] ?? ''
     const inner = replacementsIn(source.slice(header.length), { ...context, isConfiguration: false })

@@ -189,3 +189,28 @@ test('a Config shows its image rules, but not its variables', () => {
   const config = 'kind: Config\nimages: [{match: acme/web, listens: [8080]}]\nvariables: {A: abc}'
   expect(shown('kubefold.yaml', config)).toBe(config.replace('abc', '***'))
 })
+
+const checkWith = (item) => `apiVersion: kubefold/v1\nkind: Check\nspec:\n  expect:\n  - ${item}`
+
+test.each([
+  ["never: can('user:a', 'get', 'secrets')"],
+  ['name: nobody reads the password'],
+  ['always: object.spec.automountServiceAccountToken == false'],
+  ['always: "object.spec.automountServiceAccountToken == false"'],
+  ["always: a.data.token == b.data.token && a.metadata.name == 'web'"],
+  ["always: a.data.password == 'abc'", 'always: a.data.password =***'],
+  ["always: a.token == null || a.password == 'abc.def'", 'always: a.token == null || a.password =***'],
+  ["always: a.data.password == base64.encode(b'abc')", 'always: a.data.password =***'],
+  ["always: a.data.b == 'hunter2'", "always: a.data.b == '***'"],
+  ["always: answers('http://me:abc@web/')", "always: answers('http://me:***@web/')"],
+])('the expectation %s hides only secrets, even in an invalid Check', (item, expected = item) => {
+  for (const doubtedLines of [[], [5]])
+    expect(maskSource('check.yaml', checkWith(item), SECRETS, doubtedLines).lines.at(-1)).toBe(`  - ${expected}`)
+})
+
+test.each([
+  [checkWith('alwys: abc'), '  - alwys: ***'],
+  [checkWith('always: abc').replace('Check', 'Widget'), '  - always: ***'],
+])('other text of %j is still withheld if it was not understood', (text, expected) => {
+  expect(maskSource('check.yaml', text, SECRETS, [5]).lines.at(-1)).toBe(expected)
+})

@@ -16,6 +16,8 @@ export interface SourceScalar {
   readonly node: Scalar.Parsed
   readonly role: Role
   readonly path: readonly string[]
+  /** It is a condition of a Check in CEL, or the name of an expectation. No tool copies either into an object. */
+  readonly isCondition?: boolean
 }
 
 interface Position {
@@ -110,6 +112,14 @@ const hasKnownType = (root: unknown): boolean =>
 const DESCRIPTIVE_CONFIG_PATH =
   /^(?:apiVersion|kind|images\.\d+\.(?:match|container|listens\.\d+|startup|memory|cpu)|severity\.[\w-]+|ignore\.\d+\.(?:rule|object|path)|(?:confirm|cluster\.(?:assume|nodeLabels))\.\d+)$/
 
+const CONDITION_PATH =
+  /^spec\.(?:expect\.\d+\.(?:name|forEach|always|never|sometimes|eventually|stable|when|then|steady)|steps\.\d+\.wait)$/
+
+const isCheck = (root: unknown): boolean =>
+  isMap(root) &&
+  root.get('kind') === 'Check' &&
+  String(scalarText(root.get('apiVersion', true))).startsWith('kubefold/')
+
 /**
  * The scalars of a document, in the order of the text.
  *
@@ -123,6 +133,8 @@ export function scalarsWithRoles(root: unknown, isConfiguration: boolean, secret
   return walk.scalars.map((scalar) => {
     const { node, role, path } = scalar
     if (walk.credentialAnchors.has(node.anchor ?? '')) return { ...scalar, role: 'credential' }
+    if (role === 'field' && isCheck(root) && CONDITION_PATH.test(path.join('.')))
+      return { ...scalar, isCondition: true }
     const isDescriptive = isConfig && role === 'value' && DESCRIPTIVE_CONFIG_PATH.test(path.join('.'))
     return isDescriptive ? { ...scalar, role: 'field' } : scalar
   })

@@ -19,6 +19,7 @@ test.each([
   [{ rule: 'not-ready' }, true],
   [{ rule: 'check-step-failed' }, true],
   [{ rule: 'check-not-started' }, true],
+  [{ rule: 'check-conditional' }, true],
   [{ rule: 'upgrade-outage' }, true],
   [{ rule: 'upgrade-rejected' }, false],
   [{ rule: 'no-such-rule' }, false],

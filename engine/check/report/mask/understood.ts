@@ -23,6 +23,7 @@ const RULES_AFTER_READING: ReadonlySet<string> = new Set([
   'check-step-failed',
   'check-not-started',
   'check-inconclusive',
+  'check-conditional',
   'check-time-budget',
 ])
 
