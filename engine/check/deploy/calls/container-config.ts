@@ -72,3 +72,18 @@ export function containerConfigOf(
     secretFiles: mountedConfigFiles(received, 'Secret'),
   }
 }
+
+/**
+ * Whether a variable is meant as a part of another one, and does not arrive there. If DB_HOST is defined after DB_URL, the program gets
+ * the literal `postgres://$(DB_HOST)/shop`, and so it does not call the host in DB_HOST. A command line may still use that variable.
+ */
+export function isUnexpandedPart(
+  { key, subject }: ContainerConfigValue,
+  { variables, commandLine }: ContainerConfig,
+): boolean {
+  return (
+    variables.some((variable) => variable.subject === subject) &&
+    variables.some(({ text }) => text.includes(`$(${key})`)) &&
+    !commandLine.some(({ text }) => text.includes(key))
+  )
+}

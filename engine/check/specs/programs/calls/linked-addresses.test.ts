@@ -51,3 +51,11 @@ test.each(['postgres', 'postgres:5432', 'postgres.default.svc'])(
     expect(calls).toEqual([])
   },
 )
+
+test.each([
+  [{ DB_HOST: 'db', DB_URL: 'postgres://$(DB_HOST):5432/shop' }, ['db:5432']],
+  [{ DB_URL: 'postgres://$(DB_HOST):5432/shop', DB_HOST: 'db' }, []],
+])('the variables %j make the calls %j, because the kubelet expands only earlier ones', (env, urls) => {
+  const { calls } = modelOf([...app('web', { env }), ...app('db', { port: 5432 })])
+  expect(calls.map(({ url }) => url)).toEqual(urls)
+})

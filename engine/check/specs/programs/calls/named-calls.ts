@@ -19,7 +19,7 @@ import {
   predictConnections,
   predictContainerConnections,
 } from '../../../deploy/calls/attempts.ts'
-import { containerConfigOf } from '../../../deploy/calls/container-config.ts'
+import { containerConfigOf, isUnexpandedPart } from '../../../deploy/calls/container-config.ts'
 import { receivedContainerOf } from '../../../deploy/container/received-container.ts'
 import type { Place } from '../../../model/finding.ts'
 import type { ManifestIndex } from '../../../model/inventory.ts'
@@ -202,7 +202,10 @@ export function namedCallsOf(application: Application, from: Member): NamedCalls
   if (SCRAPER.test(productOf(from.spec)?.profile.words[0] ?? ''))
     return { calls: [], deniedInBulk: [], unresolved: [], hasSecretAddress: false }
   const placed = { container: from.spec, path: from.path }
-  const links = predictContainerConnections(from.owner, placed, [application.index]).filter((one) => !isPassword(one))
+  const config = containerConfigOf(from.owner, placed, [application.index])
+  const links = predictContainerConnections(from.owner, placed, [application.index]).filter(
+    (one) => !isPassword(one) && !isUnexpandedPart(one.call.configValue, config),
+  )
   const configured = links.filter((one) => !isDeniedInBulk(one)).flatMap((one) => callOf(application, from, one))
   const remote = oncePerService(application, [...authCalls(application, from), ...configured])
   return {
