@@ -63,6 +63,8 @@ type OwnCauseType =
   | 'job-blocks-schedule'
   | 'overlapping-jobs'
   | 'finished-jobs-kept'
+  | 'frequent-schedule'
+  | 'schedule-not-due'
   // Too many Pods, in all or on one node
   | 'rollout-overlap'
   | 'replaced-while-terminating'

@@ -557,3 +557,65 @@ test.each(['ContainerCrash', 'PodDeletion'])(
     expect(cause.sentence.en).toContain('creates more, although enough exist')
   },
 )
+
+test('a replacement that its podAffinity keeps Pending is not blamed on the readiness probe', () => {
+  const term = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: 'cache' } } }
+  const pod = { affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } } }
+  const objects = [
+    ...web({ pod, container: { lifecycle: { preStop: { sleep: { seconds: 5 } } } } }),
+    ...app('cache', { pod: { nodeSelector: { 'kubernetes.io/hostname': 'node-1' } } }),
+  ]
+  const spec = { ...underLoad(''), images: SLOW, steps: [fault('NodeDrain', 'app=web', '10s')] }
+  expect(causeOf(spec, objects)).toBe('unschedulable-pod Deployment web affinity.podAffinity')
+})
+
+test.each([
+  [{ schedule: '* * * * *' }, 'frequent-schedule CronJob night spec.schedule'],
+  [{ schedule: '*/2 * * * *' }, 'frequent-schedule CronJob night spec.schedule'],
+  [
+    { schedule: '*/2 * * * *', successfulJobsHistoryLimit: 50 },
+    'finished-jobs-kept CronJob night spec.jobTemplate.spec.ttlSecondsAfterFinished',
+  ],
+])('too many Jobs of a CronJob with %j', (fields, expected) => {
+  const cronJob = object('batch/v1', 'CronJob', 'night', { spec: { ...fields, jobTemplate: { spec: JOB } } })
+  expect(causeOf({ duration: '5m', ...always('jobs.size() <= 1') }, [cronJob])).toBe(expected)
+})
+
+test('a missing Job is blamed on a schedule that was not due', () => {
+  const cronJob = object('batch/v1', 'CronJob', 'night', {
+    spec: { schedule: '5 3 * * *', jobTemplate: { spec: JOB } },
+  })
+  const spec = { duration: '5m', expect: [{ eventually: 'jobs.size() >= 1', within: '5m' }] }
+  expect(causeOf(spec, [cronJob])).toBe('schedule-not-due CronJob night spec.schedule')
+})
+
+test.each([
+  [never("can('serviceaccount:default/ci', 'get', 'secrets', {'name': 'other'})"), []],
+  [
+    always(
+      "permissions('serviceaccount:default/ci').atMost([{'verbs': ['get'], 'resources': ['secrets'], 'names': ['own']}])",
+    ),
+    [['own']],
+  ],
+])('a rule with empty resourceNames is to be narrowed, and not unbound, for %j', (spec, values) => {
+  const rules = [{ apiGroups: [''], resources: ['secrets'], verbs: ['get'], resourceNames: [] }]
+  const { field, edits } = recordingOf(spec, [ACCOUNT, role('reader', { rules }), binding('reader')]).cause
+  expect(field).toEqual(['rules', 0, 'resourceNames'])
+  expect(edits.flat().map(({ value }) => value)).toEqual(values)
+})
+
+test('a Service whose ready Pod is on another node is not said to have none', () => {
+  const objects = web({ pod: { nodeSelector: { 'kubernetes.io/hostname': 'node-2' } } })
+  objects[1].spec.internalTrafficPolicy = 'Local'
+  const recording = recordingOf(always("answers('http://web/')"), objects)
+  const story = JSON.stringify(recording)
+  expect(story).toContain("none of its ready Pods is on the client's node")
+  expect(story).not.toContain('no ready Pod')
+  expect(recording.cause.field).toEqual(['spec', 'internalTrafficPolicy'])
+})
+
+test('a selector that a step has changed is said to be so', () => {
+  const run = `kubectl patch svc web -p '{"spec":{"selector":{"app":"wbe"}}}'`
+  const { cause } = recordingOf(always("answers('http://web/')", { run }), web())
+  expect(cause.sentence.en).toContain('A step has changed that field.')
+})

@@ -19,9 +19,15 @@ import { fieldOf, type ObjectField, setTo } from '../words/causes.ts'
 import { causeOfChain, lastingChains } from '../words/diagnosed.ts'
 import type { Breach } from '../words/model.ts'
 import { say, settingText, subjectAt, zh } from '../words/sentences.ts'
-import { grantCause } from './grants.ts'
+import { grantCause, withUnnamedRule } from './grants.ts'
 
-export function accessBreach(world: World, query: AccessQuery, isGranted: boolean): Breach {
+/** @param allowedNames The objects on which an allow list permits this request. */
+export function accessBreach(
+  world: World,
+  query: AccessQuery,
+  isGranted: boolean,
+  allowedNames: readonly string[] = [],
+): Breach {
   const [variant] = isGranted && !isAuthorized(world, query) ? grantedVariantsOf(world, query) : []
   const attributes = attributesOf(policyOf(world), variant?.access ?? query)
   const { user, verb, group, subresource, namespace, name, path } = attributes
@@ -41,7 +47,13 @@ export function accessBreach(world: World, query: AccessQuery, isGranted: boolea
       `${who} is allowed to ${action} ${where.en}, and should not be.`,
       `${who}可以${zh(where)}执行${action}，而这本应被禁止。`,
     )
-    return { ...about, sentence, cause: grantCause(world, attributes, who) }
+    const cause = grantCause(world, attributes, who)
+    const isAboutNames = Boolean(query.name) || allowedNames.length > 0
+    return {
+      ...about,
+      sentence,
+      cause: cause && isAboutNames ? withUnnamedRule(world, attributes, cause, allowedNames) : cause,
+    }
   }
   const request = { user: user.name, userGroups: user.groups, verb, group, resource, namespace, name }
   const [chain] = lastingChains(world, { type: 'access', request })

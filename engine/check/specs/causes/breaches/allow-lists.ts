@@ -1,11 +1,17 @@
 /** Tells of a permission or a connection by which the cluster differs from the list of `exactly` or `atMost`. */
 
-import type { AllowList, ConnectionList } from '../../../../conditions/allowed/allow-list.ts'
+import {
+  type AllowList,
+  type ConnectionList,
+  listedTarget,
+  type PermissionList,
+} from '../../../../conditions/allowed/allow-list.ts'
 import { connectionBetween, type WrongConnection } from '../../../../conditions/allowed/compare-connections.ts'
 import { clientAt, wrongListedConnection } from '../../../../conditions/allowed/connections.ts'
 import { includesPeer, portRangeOf } from '../../../../conditions/allowed/peers.ts'
 import { accessQueryOf, wrongPermissionsOf } from '../../../../conditions/allowed/permissions.ts'
 import type { End } from '../../../../conditions/connections/ends.ts'
+import { type AccessQuery, isAccessMistake } from '../../../../conditions/functions/access.ts'
 import type { Snapshot } from '../../../../conditions/functions/objects.ts'
 import { whyDenied } from '../../../../diagnosis/requests/policies/in-cluster.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
@@ -58,11 +64,23 @@ function connectionCause(
   )
 }
 
+/** The names to which the list restricts this verb on this resource. */
+function listedNamesFor({ entries }: PermissionList, { verb, resource, subresource }: AccessQuery): readonly string[] {
+  const isSameResource = (text: string): boolean => {
+    const target = listedTarget(text)
+    return !isAccessMistake(target) && target.resource === resource && target.subresource === subresource
+  }
+  return entries
+    .filter(({ verbs, resources }) => verbs?.includes(verb) && resources?.some(isSameResource))
+    .flatMap(({ names = [] }) => names)
+}
+
 export function allowListBreach(snapshot: Snapshot, list: AllowList): Breach | undefined {
   if ('subject' in list) {
     const [wrong] = [wrongPermissionsOf(snapshot.world, list)].flat()
     if (typeof wrong !== 'object') return undefined
-    return accessBreach(snapshot.world, accessQueryOf(list.subject, wrong), wrong.binding !== undefined)
+    const query = accessQueryOf(list.subject, wrong)
+    return accessBreach(snapshot.world, query, wrong.binding !== undefined, listedNamesFor(list, query))
   }
   const wrong = wrongListedConnection(snapshot, list)
   if (typeof wrong !== 'object') return undefined

@@ -140,7 +140,7 @@ function failureBreach(world: World, destination: string, results: ConnectionRes
   const isWritten = cause?.object
     ? cause.object.kind === 'Service' && cause.field?.includes('ports')
     : cause?.cure && !service && !failure.cause
-  return { ...about, type: isWritten ? 'rule' : 'requests', cause }
+  return { ...about, type: isWritten ? 'rule' : 'requests', cause, localPolicy: failure.cause?.localPolicy }
 }
 
 export function connectionBreach(

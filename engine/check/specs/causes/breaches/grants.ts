@@ -161,3 +161,40 @@ export function grantCause(world: World, request: Attributes, who: string): RunC
     ],
   }
 }
+
+/**
+ * For a ban on only some objects of a resource, a rule without `resourceNames` is to blame. Revoking the whole grant would go too far. The
+ * API server stores an empty list as no list, so the two cannot be told apart.
+ *
+ * @param allowedNames Empty if the condition only names an object that is banned.
+ */
+export function withUnnamedRule(
+  world: World,
+  request: Attributes,
+  cause: RunCause,
+  allowedNames: readonly string[],
+): RunCause {
+  const grant = grantsOf(world, request)[0]!
+  const rule = grant.role.rules![grant.rule]!
+  if (bindingFault(grant) || rule.resourceNames?.length) return cause
+  const blamed = fieldOf(grant.role, 'rules', grant.rule, 'resourceNames')
+  const title = kindAndName(grant.role)
+  // The names would also restrict the other resources of the rule.
+  const isEditable = allowedNames.length > 0 && rule.resources?.length === 1
+  return {
+    ...cause,
+    ...blamed,
+    sentence: paragraph(
+      cause.sentence,
+      say(
+        'A rule whose `resourceNames` is missing or empty applies to objects of every name.',
+        '规则的`resourceNames`缺失或为空时，它适用于任何名称的对象。',
+      ),
+    ),
+    cure: say(
+      `In that rule of ${title}, list the objects that are needed in \`resourceNames\`. If none is needed, remove the rule.`,
+      `在${title}的这条规则中，用\`resourceNames\`列出需要的对象。如果一个也不需要，请删除该规则。`,
+    ),
+    edits: isEditable ? [[setTo(blamed, allowedNames)]] : [],
+  }
+}

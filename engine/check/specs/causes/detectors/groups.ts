@@ -15,7 +15,13 @@ import { paragraph, say } from '../words/sentences.ts'
 import { deletedObjectCause, deletedWorkloadCause, missingObjectCause } from './deletions.ts'
 import { dependencyCause, faultElsewhereCause } from './dependencies.ts'
 import { unrestartedHangCause } from './hangs.ts'
-import { blockedScheduleCause, exhaustedJobCause, replacedJobCause, startOrderCause } from './jobs.ts'
+import {
+  blockedScheduleCause,
+  exhaustedJobCause,
+  replacedJobCause,
+  startOrderCause,
+  undueScheduleCause,
+} from './jobs.ts'
 import { earlyReadinessCause, lossCause, preemptionCause } from './losses.ts'
 import { blockedScaleDownCause, isSurplusOfPoolNodes, taintedPoolCause } from './node-pools.ts'
 import {
@@ -30,7 +36,7 @@ import {
   unevenPlacementCause,
   webhookDeadlockCause,
 } from './obstacles.ts'
-import { lateSchedulingCause, localTrafficCause, strandedPodCause } from './placement.ts'
+import { lateSchedulingCause, localTrafficCause, strandedPodCause, withStrandedPod } from './placement.ts'
 import { changedPortCause, latePortCause } from './ports.ts'
 import { dependentProbeCause, hastyRolloutCause, neededServerCause, untestedReleaseCause } from './probes.ts'
 import {
@@ -68,8 +74,9 @@ type Group = (run: BrokenRun) => RunCause | undefined
 const CHANGED_BY_STEP = say('A step has changed that field.', '该字段是被一个步骤修改的。')
 
 /** The report points at the line in the manifest, which may still have the right value. */
-function withStepChange({ start, world, edits }: Past, cause: RunCause | undefined): RunCause | undefined {
-  if (cause?.type !== 'wrong-field' || !cause.object) return cause
+function withStepChange({ start, world, edits }: Past, cause: RunCause): RunCause {
+  const isSelector = cause.object?.kind === 'Service' && cause.field?.includes('selector')
+  if (!cause.object || (cause.type !== 'wrong-field' && !isSelector)) return cause
   const { object, field = [] } = cause
   const objectIn = (state: World) => storedObject(storeOf(state), object)
   const original = objectIn(start)
@@ -82,7 +89,7 @@ const writtenCause = (past: Past, breach: Breach): RunCause | undefined =>
   breach.type === 'state'
     ? (autoscaledCause(past, breach) ??
       loweredReplicasCause(past, breach) ??
-      withStepChange(past, breach.cause) ??
+      breach.cause ??
       killedAtShutdownCause(past, breach))
     : undefined
 
@@ -109,7 +116,7 @@ const chainReactions: Group = ({ past, breach }) =>
 /** What explains only one type of violation. */
 const ofSymptom: Group = ({ past, breach, spread }) => {
   if (breach.type === 'requests')
-    return foreignEndpointCause(past) ?? trafficCause(past, spread) ?? earlyReadinessCause(past)
+    return foreignEndpointCause(past) ?? withStrandedPod(past, trafficCause(past, spread) ?? earlyReadinessCause(past))
   if (breach.type === 'unrest') return likely(unrestCause(past))
   const surplus = breach.type === 'surplus' ? surplusCause(past, breach) : undefined
   if (surplus || !breach.objects.some(({ kind }) => kind === 'Node')) return surplus
@@ -181,6 +188,7 @@ const circumstances: Group = ({ past, breach, hasDeadline, spread }) =>
       failedCommandCause(past) ??
       (hasDeadline || breach.type === 'requests' ? faultElsewhereCause(past) : undefined) ??
       (hasDeadline ? skippedCommandCause(past) : undefined) ??
+      undueScheduleCause(past, breach) ??
       missingObjectCause(breach) ??
       unevenPlacementCause(past, breach) ??
       (hasDeadline ? slowStartCause(past) : newPodCause(breach)),
@@ -205,7 +213,7 @@ export function causeOfRun(run: BrokenRun): RunCause {
   const ofPods = hasDeadline || breach.type === 'state' ? [obstacles, losses] : [losses, obstacles]
   for (const group of [violatingState, chainReactions, ofSymptom, misjudgedHealth, ...ofPods, circumstances]) {
     const cause = group(run)
-    if (cause) return (cause.type === 'pod-port-closed' && latePortCause(past)) || cause
+    if (cause) return (cause.type === 'pod-port-closed' && latePortCause(past)) || withStepChange(past, cause)
   }
   return UNKNOWN
 }

@@ -114,3 +114,20 @@ export function blockedScheduleCause({ world, workloads }: Past): RunCause | und
   }
   return undefined
 }
+
+/** A Job is lacking, and no CronJob that could create it has been due since the run began. */
+export function undueScheduleCause({ start, world }: Past, { lackingKind }: Breach): RunCause | undefined {
+  if (lackingKind !== 'Job' || listObjects(storeOf(world), 'jobs.batch').length > 0) return undefined
+  const cronJobs = listObjects(storeOf(world), 'cronjobs.batch') as readonly CronJob[]
+  const wasDue = ({ spec }: CronJob): boolean =>
+    (nextTime(spec.schedule, spec.timeZone, start.now) ?? Number.POSITIVE_INFINITY) <= world.now
+  const [cronJob] = cronJobs
+  if (!cronJob || cronJobs.some(wasDue)) return undefined
+  const schedule = code(cronJob.spec.schedule)
+  return causeFrom('schedule-not-due', fieldOf(cronJob, 'spec', 'schedule'), [
+    `${kindAndName(cronJob)} has created no Job, because its schedule ${schedule} was not due during this time.`,
+    'Correct the `schedule`. If it is right, start a Job in a step, with `kubectl create job --from`.',
+    `${kindAndName(cronJob)}没有创建Job，因为它的调度计划${schedule}在这段时间内没有到期。`,
+    '修正`schedule`。如果它没有错，请在步骤中用`kubectl create job --from`启动一个Job。',
+  ])
+}

@@ -7,7 +7,7 @@ import { clusterNodes, mountedClaimsOf } from '../../../../diagnosis/lookup/clus
 import type { Edit } from '../../../../diagnosis/model/edit.ts'
 import { code, fullCode } from '../../../../diagnosis/text/cause-text.ts'
 import { conditionOf } from '../../../../kinds/core/pod/pod-state.ts'
-import { jsonAtPath } from '../../../../std/json-value.ts'
+import { jsonAtPath, jsonEquals } from '../../../../std/json-value.ts'
 import { instantOf, type Millis, seconds } from '../../../../std/time.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { fieldOf, podField, setTo } from '../words/causes.ts'
@@ -54,6 +54,19 @@ export function strandedPodCause(past: Past): RunCause | undefined {
   return { ...cause, ...podField(world, pod, ...(field ?? [])), sentence, edits }
 }
 
+/**
+ * Requests fail while a workload has no serving Pod, and its replacement finds no node. A readiness probe cannot be the cause then, even
+ * if that Pod later gets requests too early. And the traffic does not show that a `podAffinity` is what rules out the nodes.
+ */
+export function withStrandedPod(past: Past, cause: RunCause | undefined): RunCause | undefined {
+  const blamesProbe = cause?.field?.at(-1) === 'readinessProbe'
+  if (!cause?.object || (!blamesProbe && cause.type !== 'unschedulable-pod')) return cause
+  const workloads = past.workloads.filter((one) => jsonEquals(fieldOf(one).object, cause.object))
+  const stranded =
+    servingPods(past.world, workloads).length === 0 ? strandedPodCause({ ...past, workloads }) : undefined
+  return stranded && (blamesProbe || stranded.field?.at(-1) === 'podAffinity') ? stranded : cause
+}
+
 const LONG_WAIT: Millis = seconds(10)
 
 /** A Pod has a node by the deadline, but has spent most of its life waiting for one. */
@@ -68,8 +81,11 @@ export function lateSchedulingCause(past: Past): RunCause | undefined {
   return undefined
 }
 
-/** A running node has lost its last Pod of a Service that sends requests to no other node. */
-export function localTrafficCause({ start, world, workloads }: Past, { objects }: Breach): RunCause | undefined {
+/** A running node has lost its last Pod of a Service that sends requests to no other node, or has never had one. */
+export function localTrafficCause(
+  { start, world, workloads }: Past,
+  { objects, localPolicy, cause }: Breach,
+): RunCause | undefined {
   const nodes = servingPods(world, workloads).map(({ spec }) => spec.nodeName)
   const hasEmptiedNode = servingPods(start, workloads).some(
     (pod) => !nodes.includes(pod.spec.nodeName) && !isOnDownNode(world, pod),
@@ -77,7 +93,8 @@ export function localTrafficCause({ start, world, workloads }: Past, { objects }
   const service = objects.find(
     (one) => one.kind === 'Service' && (one as Service).spec.internalTrafficPolicy === 'Local',
   )
-  if (!service || nodes.length === 0 || !hasEmptiedNode) return undefined
   const policy = 'internalTrafficPolicy'
+  const isUnexplained = localPolicy === policy && !cause
+  if (!service || nodes.length === 0 || !(hasEmptiedNode || isUnexplained)) return undefined
   return knownCause(world, { type: 'local-traffic-policy', policy }, fieldOf(service, 'spec', policy))
 }

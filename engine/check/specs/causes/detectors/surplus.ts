@@ -29,6 +29,30 @@ function overlappingJobsCause({ world }: Past, { objects }: Breach): RunCause | 
   )
 }
 
+const DEFAULT_HISTORY_LIMIT = 3
+
+/** Such as `* 2 * * *`, which is due in each minute of that hour. */
+const EVERY_MINUTE = /^\*\s/
+
+/**
+ * A count of Jobs may be about how often they run, or about how many are kept. It is taken for the latter only if the CronJob keeps more
+ * than usual. No edit is tried, because removing finished Jobs would lower the count even if the schedule is wrong.
+ */
+function frequentScheduleCause({ world }: Past, { objects }: Breach): RunCause | undefined {
+  const owners = objects.filter(({ kind }) => kind === 'Job').map((job) => topWorkloadOf(world, job))
+  const cronJob = owners.find(({ kind }) => kind === 'CronJob') as CronJob | undefined
+  const count = owners.filter((owner) => owner === cronJob).length
+  if (!cronJob || count < 2) return undefined
+  const { schedule, successfulJobsHistoryLimit = DEFAULT_HISTORY_LIMIT } = cronJob.spec
+  if (successfulJobsHistoryLimit > DEFAULT_HISTORY_LIMIT && !EVERY_MINUTE.test(schedule)) return undefined
+  return causeFrom('frequent-schedule', fieldOf(cronJob, 'spec', 'schedule'), [
+    `${kindAndName(cronJob)} has created ${count} of these Jobs, one each time that its schedule ${code(schedule)} was due.`,
+    'If it should run less often, correct the `schedule`. If it should only keep fewer finished Jobs, lower `successfulJobsHistoryLimit`.',
+    `其中${count}个Job由${kindAndName(cronJob)}创建，调度计划${code(schedule)}每到期一次就创建一个。`,
+    '如果不应运行得这么频繁，请修正`schedule`。如果只是想少保留已完成的Job，请调小`successfulJobsHistoryLimit`。',
+  ])
+}
+
 const FINISHED_JOB_TTL_SECONDS = 60
 
 function finishedJobsCause({ world }: Past, { objects }: Breach): RunCause | undefined {
@@ -39,9 +63,9 @@ function finishedJobsCause({ world }: Past, { objects }: Breach): RunCause | und
     jobField(topWorkloadOf(world, job), 'ttlSecondsAfterFinished'),
     [
       'The count includes finished Jobs, which stay until a history limit or a time limit removes them.',
-      'Set `ttlSecondsAfterFinished` in the Jobs, or lower `successfulJobsHistoryLimit` in their CronJob.',
+      'Set `ttlSecondsAfterFinished` in the Jobs, or lower `successfulJobsHistoryLimit` in their CronJob. If it should run less often, correct its `schedule`.',
       '计数包含了已完成的Job，它们会一直保留，直到因历史数量上限或存活时间而被清理。',
-      '为Job设置`ttlSecondsAfterFinished`，或调小CronJob的`successfulJobsHistoryLimit`。',
+      '为Job设置`ttlSecondsAfterFinished`，或调小CronJob的`successfulJobsHistoryLimit`。如果不应运行得这么频繁，请修正它的`schedule`。',
     ],
     FINISHED_JOB_TTL_SECONDS,
   )
@@ -129,4 +153,4 @@ function repeatedCreationCause({ writes, actions }: Past, { objects }: Breach): 
 export const surplusCause = (past: Past, breach: Breach): RunCause | undefined =>
   overlappingJobsCause(past, breach) ??
   overlappingPodsCause(past, breach) ??
-  likely(repeatedCreationCause(past, breach) ?? finishedJobsCause(past, breach))
+  likely(repeatedCreationCause(past, breach) ?? frequentScheduleCause(past, breach) ?? finishedJobsCause(past, breach))

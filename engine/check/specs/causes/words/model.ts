@@ -3,6 +3,7 @@
 import type { KubeObject } from '../../../../api/object.ts'
 import type { World } from '../../../../cluster/world.ts'
 import type { ImageSettings } from '../../../../images/registry/image-settings.ts'
+import type { TrafficPolicyField } from '../../../../traffic/graph.ts'
 import type { Moment, MomentSubject, Sentence } from '../../../model/recorded-run.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import type { Step } from '../../file/check-file.ts'
@@ -45,6 +46,8 @@ export interface Breach extends Scene {
   readonly setup?: Sentence
   /** For a shortage, how many are required. */
   readonly needed?: number
+  /** The traffic policy that kept a request from the ready Pods on other nodes. */
+  readonly localPolicy?: TrafficPolicyField | undefined
   /** Something is ready, and should not be. */
   readonly isAboutReadiness?: boolean
 }

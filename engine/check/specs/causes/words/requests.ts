@@ -11,7 +11,7 @@ import type { RequestStage } from '../../../../diagnosis/outages/traffic/stages.
 import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { getObject } from '../../../../etcd/store.ts'
 import { counted } from '../../../../std/plural.ts'
-import type { TrafficCause, TrafficReason } from '../../../../traffic/graph.ts'
+import type { TrafficCause, TrafficPolicyField, TrafficReason } from '../../../../traffic/graph.ts'
 import { amountText, latencyText } from '../../../findings/checks/traffic-results.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
 import { paragraph, say, timeSpan, zh } from './sentences.ts'
@@ -71,8 +71,23 @@ export const objectsTitled = (world: World, titles: readonly string[]): readonly
     .map(referenceOfTitle)
     .flatMap(({ resource, namespace, name }) => getObject(storeOf(world), resource, keyFor(namespace, name)) ?? [])
 
-export const requestCauseSentence = ({ reason, subject, status }: TrafficCause): Sentence =>
-  say(...REQUEST_CAUSES[reason](titleCode(subject), status))
+/** The Service does have ready Pods, but on other nodes. */
+function localPolicySentence(service: string, policy: TrafficPolicyField): Sentence {
+  const setting = code(`${policy}: Local`)
+  const node =
+    policy === 'internalTrafficPolicy'
+      ? say("the client's node", '客户端所在的节点')
+      : say('a node at which the requests arrive', '请求到达的节点')
+  return say(
+    `${service} has ${setting}, and none of its ready Pods is on ${node.en}.`,
+    `${service}设置了${setting}，而它的就绪Pod都不在${zh(node)}上。`,
+  )
+}
+
+export const requestCauseSentence = ({ reason, subject, status, localPolicy }: TrafficCause): Sentence =>
+  localPolicy
+    ? localPolicySentence(titleCode(subject), localPolicy)
+    : say(...REQUEST_CAUSES[reason](titleCode(subject), status))
 
 export function stageSentence({ cause, load }: RequestStage): Sentence {
   if (!load || load.rate <= load.capacity) return requestCauseSentence(cause)
