@@ -173,3 +173,10 @@ test('an edit with which `when` is never true is suggested, and not said to fail
   expect(text).toContain('Suggestion (not tried): Remove `nodeSelector`')
   expect(text).not.toMatch(/still fails.*nodeSelector/)
 })
+
+test('a value that the manifest has already is not proposed', async () => {
+  const run = `kubectl patch service web -p '{"spec":{"selector":{"app":"wbe"}}}'`
+  const text = await textOf(filesOf({ steps: [{ run }] }, WEB))
+  expect(text).toContain('A step has changed that field.')
+  expect(text).not.toContain('Set `selector')
+})

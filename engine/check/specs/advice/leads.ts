@@ -45,6 +45,10 @@ function addsAddress(change: ObjectChange): boolean {
   return hasAddress(change.value) && !hasAddress(jsonAtPath(change.target.object, ...change.path))
 }
 
+/** The manifest has that value already, because it was a step that made the field wrong. */
+const changesNothing = (change: ObjectChange): boolean =>
+  change.type === 'set' && jsonEquals(jsonAtPath(change.target.object, ...change.path), change.value)
+
 function remedyOfEdits(changes: readonly ObjectChange[], secrets: Secrets): TypedRemedy {
   const { en } = changesSentence(changes, secrets)
   const caveat = changesCaveat(changes).en
@@ -80,7 +84,7 @@ function editLeads(request: LeadRequest, targets: readonly Target[]): readonly L
   return (cause.root.edits ?? []).flatMap((edits) => {
     const changes = edits.flatMap((edit) => changeOfEdit(edit, request) ?? [])
     if (changes.length === 0 || changes.length < edits.length) return []
-    if (changes.some(addsAddress)) return []
+    if (changes.some(addsAddress) || changes.every(changesNothing)) return []
     const ofCatalogue = changes.map((change) => catalogueLeadFor(change, targets)).find(Boolean)
     const isSkipped = settings.skipped?.some((name) => changes.map(remedyOfChange).includes(name))
     return ofCatalogue ?? (isSkipped ? [] : { edit: remedyOfEdits(changes, secrets) })
