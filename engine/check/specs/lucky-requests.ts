@@ -2,31 +2,22 @@
  * Makes a verdict conditional if no request failed only by luck. For example, a release with a preStop hook loses no simulated request,
  * but a real server can close a kept connection just as a request is sent on it (`run/races.ts`).
  */
+import { bansFailuresOf } from '../../conditions/failure-bans.ts'
 import { type ChanceDependentVerdict, chanceClause } from '../findings/checks/chance-wording.ts'
 import { checkConditionalRule } from '../findings/checks/check-conditional.ts'
 import { createFinding } from '../findings/rule.ts'
 import type { CheckOutcome } from '../model/check-result.ts'
-import { type CheckFile, type Expectation, trafficQueriesOf } from './file/check-file.ts'
+import type { CheckFile } from './file/check-file.ts'
 import type { LocateInCheck } from './file/locate.ts'
-
-/** A measure of failures that is compared with zero, as in `failedRequests('users') == 0`, or a count that must stay below one. */
-const BANS_FAILURES = {
-  always: /\b(?:failedRequests|errorRate)\([^()]*\) *[=<]= *0(?:\.0+)?(?![\d.])|\bfailedRequests\([^()]*\) *< *1(?!\d)/,
-  never:
-    /\b(?:failedRequests|errorRate)\([^()]*\) *(?:>|!=) *0(?:\.0+)?(?![\d.])|\bfailedRequests\([^()]*\) *>= *1(?!\d)/,
-} as const
-
-const allowsNoFailure = (expectation: Expectation): boolean =>
-  (expectation.is === 'always' || expectation.is === 'never') &&
-  BANS_FAILURES[expectation.is].test(expectation.condition.text)
 
 function chanceIn(outcome: CheckOutcome, check: CheckFile, position: number): ChanceDependentVerdict | undefined {
   const expectation = check.expect[position]!
   const { verdict, onlyIf } = outcome.expectations[position]!
   // The fix for a condition on a program usually ends the race too, so one condition is enough.
-  if (verdict !== 'held' || onlyIf || !allowsNoFailure(expectation)) return undefined
-  const measured = trafficQueriesOf(expectation).map(({ source }) => source)
-  const { name, mayFail } = outcome.traffic?.find((one) => one.mayFail && measured.includes(one.name)) ?? {}
+  if (verdict !== 'held' || onlyIf || (expectation.is !== 'always' && expectation.is !== 'never')) return undefined
+  const { is, condition } = expectation
+  const { name, mayFail } =
+    outcome.traffic?.find((source) => source.mayFail && bansFailuresOf(condition, is === 'always', source)) ?? {}
   if (!name || !mayFail) return undefined
   return {
     type: 'depends-on-chance',

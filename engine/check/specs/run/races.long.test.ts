@@ -109,6 +109,7 @@ const STATED = '[{match: acme/web, onSigterm: drain, startup: 0s}]'
 test.each([
   ['', { always: "failedRequests('shop') == 0" }, RACE],
   ['', { never: "failedRequests('shop') > 0" }, RACE],
+  ['', { always: "!(0 < failedRequests('shop'))" }, RACE],
   ['', { always: "failedRequests('shop') < 10" }, undefined],
   ['retries: 1', { always: "failedRequests('shop') == 0" }, undefined],
 ])('with kept connections and {%s}, %j holds under the conditions %j', (fields, expectation, conditions) => {
