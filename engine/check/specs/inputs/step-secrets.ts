@@ -4,7 +4,7 @@
  * files back to the text that the user wrote.
  */
 import { parseScript } from '../../../shell/parse.ts'
-import type { Node, Pipeline, Word } from '../../../shell/syntax.ts'
+import type { Word } from '../../../shell/syntax.ts'
 import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
 import { splitYaml } from '../../../std/yaml.ts'
 import { secretsInDocument } from '../../load/secrets/broken-input.ts'
@@ -20,34 +20,7 @@ import {
   type SecretEntry,
   withDecoded,
 } from '../../load/secrets/secret-data.ts'
-
-type SimpleCommand = Extract<Node, { readonly kind: 'simple' }>
-
-interface Command extends SimpleCommand {
-  /** The commands before it in its pipeline. */
-  readonly upstream: readonly SimpleCommand[]
-}
-
-/** Stands for a part of a word whose value is known only when the step runs. It is a private-use code point of Unicode. */
-const UNKNOWN_PART = '\ue000'
-
-const wordText = (word: Word): string => word.map((part) => (part.kind === 'text' ? part.text : UNKNOWN_PART)).join('')
-
-const isSimple = (node: Node): node is SimpleCommand => node.kind === 'simple'
-
-/** The commands of a syntax tree, also those in substitutions and in the script of `sh -c`. */
-function commandsIn(tree: unknown): readonly Command[] {
-  if (typeof tree !== 'object' || tree === null) return []
-  const piped = 'negated' in tree ? (tree as Pipeline).commands.filter(isSimple) : []
-  const own = piped.map((command, index) => ({ ...command, upstream: piped.slice(0, index) }))
-  const scripts = piped.flatMap(({ words }) =>
-    words.filter((_word, index) => wordText(words[index - 1] ?? []) === '-c'),
-  )
-  return [
-    ...own,
-    ...[...Object.values(tree), ...scripts.map((word) => parseScript(wordText(word)))].flatMap(commandsIn),
-  ]
-}
+import { type Command, commandsIn, type SimpleCommand, UNKNOWN_PART, wordText } from './script-commands.ts'
 
 const redirected = ({ redirects }: SimpleCommand, kinds: RegExp): readonly Word[] =>
   redirects.filter(({ kind }) => kinds.test(kind)).map(({ target }) => target)
