@@ -49,7 +49,7 @@ export interface PartialObject extends CustomKindName {
 
 const IDENTITY_FIELDS = ['name', 'namespace', 'labels']
 
-const keysIn = (value: JsonValue | undefined): readonly string[] => {
+export const keysIn = (value: JsonValue | undefined): readonly string[] => {
   if (isList(value)) return value.flatMap(keysIn)
   return isMap(value) ? Object.entries(value).flatMap(([key, field]) => [key, ...keysIn(field)]) : []
 }

@@ -20,15 +20,6 @@ export const reportsUnreadableInput = (output: readonly string[]): boolean =>
 export const reportsNoResources = (output: readonly string[]): boolean =>
   output.some((line) => line.startsWith('No resources found'))
 
-/** The last line of a failed `kubectl apply` begins with `for:`, and has the answer of the API server. */
-const ERROR_LINE = /^(?:[Ee]rror\b|for: |The \S+ "\S*" is invalid)/
-const QUOTED_NAME = /"[^"\s]*"/g
-const REFUSAL = /\b(?:forbidden|denied|is invalid|cannot evict)\b/i
-
-/** Whether the cluster has refused a request. The name of an object, such as `denied-hosts`, does not count. */
-export const reportsRefusal = (output: readonly string[]): boolean =>
-  output.some((line) => ERROR_LINE.test(line) && REFUSAL.test(line.replace(QUOTED_NAME, '')))
-
 export interface FailedBackgroundJob {
   /** Ends with the step, such as `step 2`. Output without a final newline may precede it. */
   readonly label: string

@@ -11,7 +11,6 @@ import {
   COMMAND_TIMEOUT,
   emptySelectionLimit,
   emptySelectionsIn,
-  expectsFailure,
   finishedCommandProblem,
   lastExitCode,
   noticesSince,
@@ -26,9 +25,9 @@ import {
 import { beginDisturbance, recordStepStart, restartReaction } from './disturbances.ts'
 import { finishOptionalStep, finishRefusedStep } from './failing-step.ts'
 import { startExpectationsAt } from './monitors.ts'
-import { recordOutput, recordPerformedStep } from './performed-steps.ts'
+import { recordCalls, recordPerformedStep } from './performed-steps.ts'
 import { programGapBehindScript } from './program-gaps.ts'
-import { withoutScriptLog, withScriptLog } from './script-log.ts'
+import { scriptLogOf, withoutScriptLog, withScriptLog } from './script-log.ts'
 import type { StepProblem } from './step-problem.ts'
 
 /** Records the fact for the link that replays the run. */
@@ -74,11 +73,11 @@ function finishCommand(run: CheckRun, step: CommandStep, outputStart: number): v
     hasEmptySelection,
     noticesSince(run.world, outputStart),
   )
-  recordOutput(run, output)
+  recordCalls(run, scriptLogOf(run.world).calls)
   if (problem) addProblem(run, problem)
   else if (step.refusal) finishRefusedStep(run, step, step.refusal, output)
   else if (step.mayFail) finishOptionalStep(run, step, output)
-  if (expectsFailure(step)) run.world = withoutScriptLog(run.world)
+  run.world = withoutScriptLog(run.world)
   run.lastCommandEnd = run.world.now
   restartReaction(run)
   startExpectationsAt(run, step.name)
@@ -101,7 +100,7 @@ export function runCommands(run: CheckRun): void {
       beginDisturbance(run)
       run.listener.onStep?.(next.step, run.world.now)
     }
-    if (next.step && expectsFailure(next.step)) run.world = withScriptLog(run.world)
+    if (next.step) run.world = withScriptLog(run.world)
     performAction(run, { type: 'line/entered', terminal: TERMINAL, line: next.line })
   }
 }

@@ -6,6 +6,7 @@ import type { World } from '../../../cluster/world.ts'
 import { type LoggedChange, objectChangesSince } from '../../../etcd/store.ts'
 import type { Step } from '../file/check-file.ts'
 import type { CheckRun } from './check-run.ts'
+import type { ClientCall } from './script-log.ts'
 
 export interface PerformedStep {
   /** A fault is recorded once for each of its targets, with the full name of that target. One without any is recorded as written. */
@@ -14,13 +15,13 @@ export interface PerformedStep {
   readonly before: World
   /** What the terminal wrote to the API server between the start of this command and that of the next. */
   readonly writes: readonly LoggedChange[]
-  /** The lines that the command printed, once it has ended. */
-  readonly output: readonly string[]
+  /** The invocations of kubectl and helm with the answers of the API server, once the command has ended. */
+  readonly calls: readonly ClientCall[]
 }
 
 /** The steps that the search generates are left out. */
 export function recordPerformedStep(run: CheckRun, step: Step): void {
-  if (step.path) run.performed = [...run.performed, { step, before: run.world, writes: [], output: [] }]
+  if (step.path) run.performed = [...run.performed, { step, before: run.world, writes: [], calls: [] }]
 }
 
 function updateLastCommand(run: CheckRun, update: (command: PerformedStep) => PerformedStep): void {
@@ -35,5 +36,5 @@ export function recordWrites(run: CheckRun, before: World): void {
   if (writes.length > 0) updateLastCommand(run, (command) => ({ ...command, writes: [...command.writes, ...writes] }))
 }
 
-export const recordOutput = (run: CheckRun, output: readonly string[]): void =>
-  updateLastCommand(run, (command) => ({ ...command, output }))
+export const recordCalls = (run: CheckRun, calls: readonly ClientCall[]): void =>
+  updateLastCommand(run, (command) => ({ ...command, calls }))

@@ -1,5 +1,5 @@
 /**
- * Follows the script of a step that may or must fail. Its exit code cannot tell a refusal by the cluster from a mistake in
+ * Follows the script of a step. Its exit code cannot tell a refusal by the cluster from a mistake in
  * the script, so the terminal logs its commands and their requests. The logs change nothing in the simulation.
  */
 import type { AnsweredRequest } from '../../../cluster/terminal/client-log.ts'

@@ -1,58 +1,84 @@
 /**
- * Tells from the text of a step whether it is meant to disturb the application. `kubectl scale` is, and `kubectl get` is not. Nor is a
- * command that the cluster refuses, or an `apply` that tests whether a second one leaves everything alone.
+ * Tells whether a step is meant to disturb the application. `kubectl scale` is, and `kubectl get` is not. Nor is a command that the API
+ * server refuses, or an `apply` that tests whether a second one leaves everything alone.
+ *
+ * Parses text from: the API server.
  */
+import type { AnsweredRequest } from '../../../../cluster/terminal/client-log.ts'
+import type { CelCondition } from '../../../../conditions/expression.ts'
 import { visibleObjects } from '../../../../conditions/functions/objects.ts'
+import { allNodes, isCallOf, stringLiteral } from '../../../../conditions/functions/syntax.ts'
+import { keysIn } from '../../../../conditions/partial/partial-object.ts'
+import { termsOf } from '../../../../conditions/terms.ts'
 import { type CheckFile, conditionsOf, type Expectation, type Step, trafficQueriesOf } from '../../file/check-file.ts'
 import type { CheckRun } from '../../run/check-run.ts'
-import { reportsRefusal } from '../../run/command-output.ts'
 import type { PerformedStep } from '../../run/performed-steps.ts'
 import { changesMadeBy } from './disturbed-objects.ts'
+import { callsOf, isAnyOf, type ToolCall, writtenCallsIn } from './tool-calls.ts'
 
-/** Matches a call of the tool with one of the subcommands. Flags such as `-n shop` may come first. */
-const callOf = (tool: string, subcommands: string): RegExp =>
-  new RegExp(`\\b(?:${tool})(?: +-\\S+(?: +[^\\s-]\\S*)?){0,6} +(?:${subcommands})(?![\\w-])`)
+const ofKubectl = (...subcommands: readonly string[]): readonly string[] => subcommands.map((one) => `kubectl ${one}`)
 
-const KUBECTL = 'kubectl|k'
-const REPLACES_PODS = callOf(KUBECTL, 'set (?:image|env|resources)|rollout (?:restart|undo)')
-const CHANGES_OBJECTS = callOf(
-  KUBECTL,
-  'set|scale|patch|create|delete|label|annotate|taint|cordon|drain|autoscale|rollout resume',
-)
-const APPLIES_FILES = callOf(KUBECTL, 'apply|replace')
-const CHANGES_RELEASE = callOf('helm', 'upgrade|rollback')
-const ENTERS_CONTAINER = callOf(KUBECTL, 'exec|cp|debug|attach')
-const ACTS_ON_NODE_OR_SERVER = /\bssh\b|\bcurl\b.*\s(?:-X|-d|--data|--request)/
+const REPLACES_PODS = ofKubectl('set image', 'set env', 'set resources', 'rollout restart', 'rollout undo')
+const CHANGES_OBJECTS = [
+  ...ofKubectl('create', 'delete', 'set', 'patch', 'label', 'annotate'),
+  ...ofKubectl('scale', 'autoscale', 'rollout resume', 'taint', 'cordon', 'drain'),
+]
+const APPLIES_FILES = ofKubectl('apply', 'replace')
+const CHANGES_RELEASE = ['helm upgrade', 'helm rollback']
+const ENTERS_CONTAINER_OR_NODE = [...ofKubectl('exec', 'cp', 'debug', 'attach'), 'ssh']
 
-/** What follows this in a script runs only if an earlier command has a certain result. */
-const FIRST_BRANCH = /\|\||\bthen\b/
+const hasCall = (calls: readonly ToolCall[], commands: readonly string[]): boolean =>
+  calls.some((call) => isAnyOf(call, commands))
+
+const hasFlag = ({ args }: ToolCall, ...flags: readonly string[]): boolean =>
+  args.some((argument) => flags.some((flag) => argument.startsWith(flag)))
 
 /** Whether the script releases in any case. In `grep -q ready state || kubectl rollout restart …`, the author allows it not to. */
 export function isRelease(script: string): boolean {
-  const unconditional = script.split(FIRST_BRANCH)[0]!
-  return REPLACES_PODS.test(unconditional) || CHANGES_RELEASE.test(unconditional)
+  const unconditional = writtenCallsIn(script).filter(({ isConditional }) => !isConditional)
+  return hasCall(unconditional, [...REPLACES_PODS, ...CHANGES_RELEASE])
 }
-
-const DRAINS_NODE = callOf(KUBECTL, 'drain')
 
 /** Whether the step is a release, or takes a node away. Other steps may well be about Services or policies. */
 export function isMeantToReplacePods(step: Step): boolean {
-  if ('run' in step) return !step.refusal && (isRelease(step.run) || DRAINS_NODE.test(step.run))
+  if ('run' in step)
+    return !step.refusal && (isRelease(step.run) || hasCall(writtenCallsIn(step.run), ['kubectl drain']))
   return 'fault' in step && ['NodeDrain', 'NodeCrash'].includes(step.fault)
 }
 
+const mayChangeServer = (call: ToolCall): boolean =>
+  isAnyOf(call, ['curl']) && hasFlag(call, '-X', '-d', '--data', '--request')
+
 /** Whether the script may have an effect that leaves no write in the API, as `kubectl exec web -- kill 1` has. */
 export const actsOutsideApi = (script: string): boolean =>
-  ENTERS_CONTAINER.test(script) || ACTS_ON_NODE_OR_SERVER.test(script)
+  writtenCallsIn(script).some((call) => isAnyOf(call, ENTERS_CONTAINER_OR_NODE) || mayChangeServer(call))
 
-export const awaitsRollout = (expectation: Expectation): boolean =>
-  'within' in expectation && /(?<!!)rolledOut\(/.test(conditionsOf(expectation).at(-1)?.text ?? '')
+export function awaitsRollout(expectation: Expectation): boolean {
+  const awaited = 'within' in expectation ? conditionsOf(expectation).at(-1)?.source : undefined
+  if (!awaited || !('root' in awaited)) return false
+  return termsOf(awaited.root, true).some(
+    ({ node, expected }) => expected && allNodes(node).some((part) => isCallOf(part, 'rolledOut')),
+  )
+}
 
 export const measuresTraffic = (expectation: Expectation): boolean => trafficQueriesOf(expectation).length > 0
 
+/** The functions, variables, fields and keys that a condition reads. */
+function namesReadBy({ source }: CelCondition): readonly string[] {
+  if (!('root' in source)) return keysIn(source.fields)
+  return allNodes(source.root).flatMap((node) => ('name' in node ? node.name : (stringLiteral(node) ?? [])))
+}
+
+/** The names by which a condition can tell that an object was written again, or that a container was restarted. */
+const SHOWS_HISTORY = /^(?:at|uid|resourceVersion|restartCount|replicasets)$|generation|revision/i
+
 /** Such an expectation says that something stays as it is, which is just what a step without an effect achieves. */
-const COMPARES_WITH_BEFORE =
-  /\bat\(|[gG]eneration|\buid\b|[rR]evision|resourceVersion|restartCount|replicasets|^converges|^steady/
+const comparesWithBefore = (expectation: Expectation): boolean =>
+  expectation.is === 'converges' ||
+  expectation.is === 'steady' ||
+  conditionsOf(expectation)
+    .flatMap(namesReadBy)
+    .some((name) => SHOWS_HISTORY.test(name))
 
 /** Whether the script names the files or the chart that were installed. */
 function repeatsInstallation({ manifests }: CheckFile, script: string): boolean {
@@ -65,12 +91,13 @@ function repeatsInstallation({ manifests }: CheckFile, script: string): boolean 
 
 /** Whether an `apply` or an upgrade that changes nothing may be the very thing that the Check asks for. */
 function testsIdempotence({ check, initial }: CheckRun, script: string): boolean {
-  if (check.expect.some(({ text }) => COMPARES_WITH_BEFORE.test(text))) return true
+  if (check.expect.some(comparesWithBefore)) return true
   const scripts = check.steps.flatMap((step) => ('run' in step ? step.run : []))
   const isRepeated = scripts.filter((other) => other === script).length > 1
-  const bringsValue = /\s--set\b/.test(script) && !isRepeated
-  if (bringsValue || check.expect.some(awaitsRollout) || scripts.some((one) => one.includes('rollout status')))
-    return false
+  const bringsValue = !isRepeated && writtenCallsIn(script).some((call) => hasFlag(call, '--set'))
+  const waitsForRollout =
+    check.expect.some(awaitsRollout) || hasCall(scripts.flatMap(writtenCallsIn), ['kubectl rollout status'])
+  if (bringsValue || waitsForRollout) return false
   // An apply would reset what an autoscaler has changed, if the manifests stated it.
   if (visibleObjects(initial, 'horizontalpodautoscalers.autoscaling').length > 0) return true
   // Requests are measured to see what a rollout does to them.
@@ -78,22 +105,29 @@ function testsIdempotence({ check, initial }: CheckRun, script: string): boolean
   return isRepeated || repeatsInstallation(check, script)
 }
 
-/** A dry run tests admission, or prints a manifest for the next command. A Check with traffic watches what its steps really do. */
-const withoutDryRuns = ({ traffic }: CheckFile, script: string): string =>
-  script
-    .split(/[|;&\n]/)
-    .filter((command) => traffic || !command.includes('--dry-run'))
-    .join(';')
+const isDryRun = (call: ToolCall): boolean => hasFlag(call, '--dry-run') && !hasFlag(call, '--dry-run=none')
+
+/** Forbidden, invalid, and an eviction that a PodDisruptionBudget does not allow. A ValidatingAdmissionPolicy may also choose 401 or 413. */
+const REFUSAL_CODES = [401, 403, 413, 422, 429]
+
+/** A webhook may deny with any code, and the default is 400. Without one, that code means a mistake in the request. */
+const isRefused = ({ code, error }: AnsweredRequest): boolean =>
+  REFUSAL_CODES.includes(code) || error.includes('denied the request')
+
+/** A client may get past a refusal, as a drain does when it repeats an eviction. Only the last answer is logged then. */
+const wasRefused = ({ calls }: PerformedStep): boolean =>
+  calls.some(({ exitCode, requests }) => exitCode !== 0 && requests.some(isRefused))
 
 export function isMeantToDisturb(run: CheckRun, performed: PerformedStep): boolean {
-  const { step, output } = performed
+  const { step } = performed
   // With `mayFail`, the author allows the step to do nothing, but a test of requests or of a rollout needs it to do something.
   if (step.mayFail && !run.check.expect.some((one) => measuresTraffic(one) || awaitsRollout(one))) return false
   if (!('run' in step)) return 'fault' in step || 'traffic' in step
-  if (step.refusal || reportsRefusal(output)) return false
-  const script = withoutDryRuns(run.check, step.run)
-  if (REPLACES_PODS.test(script)) return true
-  if (APPLIES_FILES.test(script) || CHANGES_RELEASE.test(script))
+  if (step.refusal || wasRefused(performed)) return false
+  // A dry run tests admission, or prints a manifest for the next command. A Check with traffic watches what its steps really do.
+  const calls = callsOf(performed).filter((call) => run.check.traffic || !isDryRun(call))
+  if (hasCall(calls, REPLACES_PODS)) return true
+  if (hasCall(calls, [...APPLIES_FILES, ...CHANGES_RELEASE]))
     return changesMadeBy(performed).length > 0 || !testsIdempotence(run, step.run)
-  return CHANGES_OBJECTS.test(script)
+  return hasCall(calls, CHANGES_OBJECTS)
 }
