@@ -1,6 +1,7 @@
 /** What the user has said, in kubefold.yaml and with flags, about the cluster that the manifests are meant for. */
 
 import type { World } from '../../cluster/world.ts'
+import type { AssumedProgram } from '../../images/registry/image-settings.ts'
 import type { Application } from './application.ts'
 import type { ClusterListing } from './cluster-listing.ts'
 import type { Config } from './config.ts'
@@ -32,6 +33,8 @@ export interface Environment {
   /** `--fetch-images` */
   readonly imageFacts?: ImageFacts | undefined
   readonly controllers?: CheckControllers | undefined
+  /** Facts about programs that no image rule states. They are set only to test whether a result depends on them. */
+  readonly assumedPrograms?: readonly AssumedProgram[]
   /** Made-up storage is bound before a Pod is placed. It is set only to test whether an error rests on the opposite. */
   readonly bindsClaimsAtOnce?: true
 }

@@ -101,11 +101,10 @@ export function cachedDeployBySeed(
   const { releases = [] } = inputs
   const deployOptions = {
     installNamespace: options.installNamespace,
-    environment,
+    environment: assumedPrograms ? { ...environment, assumedPrograms } : environment,
     preset,
     removesNodes: injectsFault(check, 'NodeUpgrade') || injectsFault(check, 'SpotReclaim'),
     addOns,
-    assumedPrograms,
     hasTraffic: check.traffic !== undefined,
     startControllers: controllers && ((world: World) => environment.controllers!.start(world, controllers)),
     ...(options.timeout !== undefined && { timeout: options.timeout }),

@@ -58,8 +58,6 @@ export interface DeployOptions extends PlanOptions {
   readonly addOns?: readonly string[]
   /** Requests will use CPU, so autoscalers need metrics. */
   readonly hasTraffic?: boolean
-  /** What a Check assumes about programs during this installation. */
-  readonly assumedPrograms?: ImageSettings['assumed'] | undefined
   /** Starts the user's own controllers. */
   readonly startControllers?: ((world: World) => World) | undefined
   /** Files for the home directory of the terminal, by relative path. */
@@ -251,8 +249,7 @@ function imagesOfDeployment(
 ): ImageSettings {
   const all = [...manifests, ...(options.laterManifests ?? [])]
   const settings = imageSettingsFor(options.environment, all, standIns)
-  if (options.preset === undefined) return settings
-  return { ...withJobWaits(settings, all), ...(options.assumedPrograms && { assumed: options.assumedPrograms }) }
+  return options.preset === undefined ? settings : withJobWaits(settings, all)
 }
 
 function failureFindings(

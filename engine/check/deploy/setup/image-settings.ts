@@ -42,8 +42,12 @@ export function imageSettingsFor(
   manifests: readonly Manifest[],
   standIns: readonly ImageRule[],
 ): ImageSettings {
-  const { config, imageFacts } = environment
-  const settings: ImageSettings = { unknownImages: 'stand-in', rules: [...config.images, ...standIns] }
+  const { config, imageFacts, assumedPrograms: assumed } = environment
+  const settings: ImageSettings = {
+    unknownImages: 'stand-in',
+    rules: [...config.images, ...standIns],
+    ...(assumed && { assumed }),
+  }
   if (!imageFacts) return settings
   const images = new Map<string, PublishedImage>()
   for (const { image = '' } of indexManifests(manifests).workloads.flatMap(allContainers)) {

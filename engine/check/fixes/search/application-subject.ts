@@ -1,6 +1,6 @@
 /** The trials of an application: its changed objects are deployed in a new cluster, and go through the same scenarios. */
 
-import type { ImageRule } from '../../../images/registry/image-settings.ts'
+import type { AssumedProgram } from '../../../images/registry/image-settings.ts'
 import { lazy } from '../../../std/cache.ts'
 import { isWithin } from '../../../std/paths.ts'
 import type { ApplicationOptions } from '../../deploy/cluster/installation.ts'
@@ -63,13 +63,11 @@ export function applicationSubject(
   const run = (
     changes: readonly ObjectChange[],
     trialSeed: number,
-    assumed?: readonly ImageRule[],
+    assumedPrograms?: readonly AssumedProgram[],
   ): ApplicationResult => {
     onTrial(name)
     const changed = { ...application, manifests: withChanges(manifests, changes) }
-    const environment = assumed
-      ? { ...options.environment, config: { ...config, images: [...assumed, ...config.images] } }
-      : options.environment
+    const environment = { ...options.environment, ...(assumedPrograms && { assumedPrograms }) }
     return checkApplication(changed, { ...options, environment, seed: trialSeed })
   }
   const onBest = (text: string): void => context.onBest?.(secrets.mask(`${name}: ${text}`))

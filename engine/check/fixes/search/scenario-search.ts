@@ -2,7 +2,7 @@
  * Searches for the remedies with which an application passes its scenarios. Workloads are mostly independent, so each trial tests a remedy
  * for every one of them. The set first grows by the symptoms of each trial, then loses what does harm, and then what is not needed.
  */
-import type { ImageRule } from '../../../images/registry/image-settings.ts'
+import type { AssumedProgram, ImageRule } from '../../../images/registry/image-settings.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
 import { titleOf } from '../../model/identity.ts'
@@ -32,11 +32,11 @@ export interface ScenarioSearch {
   readonly settings: RemedySettings
   /** The image rules of the Config. */
   readonly images: readonly ImageRule[]
-  /** @param assumed Image rules that take precedence over those of the Config. */
+  /** @param assumed Facts about programs, which complete the image rules of the Config. */
   readonly simulate: (
     changes: readonly ObjectChange[],
     seed: number,
-    assumed?: readonly ImageRule[],
+    assumed?: readonly AssumedProgram[],
   ) => ApplicationResult
   /** The keys of the problems that the user has accepted. They get no remedy. */
   readonly accepted: ReadonlySet<string>
@@ -227,13 +227,12 @@ function withSlowStart(
 ): SlowStartOutcome {
   const unchanged = { set, isMinimal, assumptions: [], caveats: [], trials: 0 }
   if (starts.length === 0) return unchanged
-  const rules = starts.map(({ rule }) => rule)
+  const programs = starts.map(({ program }) => program)
   const slow = trialsOf(
-    { ...search, onBest: undefined, simulate: (changes, seed) => search.simulate(changes, seed, rules) },
+    { ...search, onBest: undefined, simulate: (changes, seed) => search.simulate(changes, seed, programs) },
     catalogue,
   )
-  // Another workload may run the same image.
-  const isSlow = (title: string | undefined): boolean => starts.some(({ workload }) => workload === title)
+  const isSlow = (title: string | undefined): boolean => programs.some(({ workload }) => workload === title)
   const known = trials.seeds.flatMap((seed) => trials.problemsOf(set, seed))
   const ignored = new Set([...search.accepted, ...known.map(({ key }) => key)])
   const candidates = catalogue.filter(({ workload }) => isSlow(workload))

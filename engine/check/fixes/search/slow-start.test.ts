@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
-import { IMAGE, service, targetOf, workload } from '../remedies/fixtures.ts'
+import { service, targetOf, workload } from '../remedies/fixtures.ts'
 import { slowStartsOf } from './slow-start.ts'
 
 const startsOf = (fields = {}, port = {}, rules = []) =>
@@ -26,13 +26,13 @@ test.each([
   ['not without an image', [], { container: { image: undefined } }, {}],
   ['not if its image is modelled', [], { container: { image: 'nginx:1.27' } }, {}],
 ])('a slow start is assumed for %s', (_title, containers, fields, port) => {
-  expect(startsOf(fields, port).map(({ container }) => container)).toEqual(containers)
+  expect(startsOf(fields, port).map(({ program }) => program.container)).toEqual(containers)
 })
 
 test.each([
-  [{ listens: [80] }, [{ match: IMAGE, container: 'main', listens: [80], startup: 5000 }]],
+  [{ listens: [80] }, [{ workload: 'Deployment default/web', container: 'main', startup: 5000 }]],
   [{ startup: 0 }, []],
   [{ defined: {} }, []],
-])('with the image rule %j, the assumed rules are %j', (rule, assumed) => {
-  expect(startsOf({}, {}, [{ match: '*', ...rule }]).map(({ rule }) => rule)).toEqual(assumed)
+])('with the image rule %j, the assumed programs are %j', (rule, assumed) => {
+  expect(startsOf({}, {}, [{ match: '*', ...rule }]).map(({ program }) => program)).toEqual(assumed)
 })

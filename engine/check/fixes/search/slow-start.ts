@@ -4,10 +4,10 @@
  * without the readiness probe that it needs.
  */
 
-import type { ImageRule } from '../../../images/registry/image-settings.ts'
+import type { AssumedProgram, ImageRule } from '../../../images/registry/image-settings.ts'
 import { formatDuration } from '../../../std/duration.ts'
 import { unique } from '../../../std/lists.ts'
-import { classifyImage } from '../../load/prepare/image-class.ts'
+import { classifyImage, type ImageClass } from '../../load/prepare/image-class.ts'
 import type { Assumption } from '../../model/assumption.ts'
 import { ORDINARY_PROGRAM } from '../../model/ordinary-program.ts'
 import { isServed } from '../remedies/related-objects.ts'
@@ -16,14 +16,14 @@ import { appContainersOf, type Target, titleOfTarget } from '../remedies/remedy.
 const STARTUP = formatDuration(ORDINARY_PROGRAM.startup)
 
 export interface SlowStart {
-  readonly workload: string
-  readonly container: string
-  readonly rule: ImageRule
+  readonly program: AssumedProgram
+  readonly image: string
   readonly assumption: Assumption
 }
 
-/** The user has given the time, or the program itself. */
-const hasKnownStartup = ({ startup, defined }: ImageRule): boolean => startup !== undefined || Boolean(defined)
+/** Whether a stand-in runs the image, and the user has given neither the time nor the program itself. */
+const startsAtOnce = (known: ImageClass): boolean =>
+  known.type === 'described' ? known.rule.startup === undefined && !known.rule.defined : known.type === 'stand-in'
 
 /** One for each container that gets requests, and has neither a probe that delays them nor a known start-up time. */
 export function slowStartsOf(target: Target, rules: readonly ImageRule[]): readonly SlowStart[] {
@@ -31,15 +31,11 @@ export function slowStartsOf(target: Target, rules: readonly ImageRule[]): reado
   return appContainersOf(target).flatMap(({ container, path }): readonly SlowStart[] => {
     const { name, image, readinessProbe, startupProbe } = container
     if (!image || !isServed(target, container) || readinessProbe || startupProbe) return []
-    const known = classifyImage(image, { unknownImages: 'stand-in', rules }, container)
-    const own = known.type === 'described' ? known.rule : undefined
-    const startsAtOnce = own ? !hasKnownStartup(own) : known.type === 'stand-in'
-    if (!startsAtOnce) return []
+    if (!startsAtOnce(classifyImage(image, { unknownImages: 'stand-in', rules }, container))) return []
     return [
       {
-        workload: titleOfTarget(target),
-        container: name,
-        rule: { ...own, match: image, container: name, startup: ORDINARY_PROGRAM.startup },
+        program: { workload: titleOfTarget(target), container: name, startup: ORDINARY_PROGRAM.startup },
+        image,
         assumption: {
           topic: 'images',
           subject: image,
@@ -51,7 +47,7 @@ export function slowStartsOf(target: Target, rules: readonly ImageRule[]): reado
   })
 }
 
-const imagesOf = (starts: readonly SlowStart[]): string => unique(starts.map(({ rule }) => rule.match)).join(', ')
+const imagesOf = (starts: readonly SlowStart[]): string => unique(starts.map(({ image }) => image)).join(', ')
 
 const ADVICE = 'Give the real time with images[].startup in kubefold.yaml.'
 
