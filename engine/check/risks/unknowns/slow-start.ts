@@ -7,6 +7,8 @@
 import { secondsAllowedBy } from '../../../kinds/core/pod/lifecycle.ts'
 import { parseDuration } from '../../../std/duration.ts'
 import { jsonMapAt, jsonTextAt } from '../../../std/json-value.ts'
+import { seconds } from '../../../std/time.ts'
+import { ORDINARY_PROGRAM } from '../../model/ordinary-program.ts'
 import { setField } from '../../model/remedy.ts'
 import type { CandidateFix, Experiment, ExperimentFamily, Subject } from '../experiment/experiment.ts'
 import {
@@ -23,6 +25,8 @@ import { secondsText } from './probes.ts'
 
 /** A probe that waits longer than this was set up for a slow start. */
 const GENEROUS_SECONDS = 60
+
+const ORDINARY_SECONDS = ORDINARY_PROGRAM.startup / seconds(1)
 
 /** The seconds after which the kubelet may kill a container that does not listen yet. */
 function allowanceOf({ spec }: SubjectContainer): number {
@@ -81,7 +85,10 @@ function experimentOf(
     questionAbout(
       container,
       { clause: `${name} needs ${needs}`, text: `Can ${name} need ${needs}?`, ...question },
-      { yes: { startup: secondsText(startup) }, no: { startup: secondsText(Math.min(5, allowanceOf(container))) } },
+      {
+        yes: { startup: secondsText(startup) },
+        no: { startup: secondsText(Math.min(ORDINARY_SECONDS, allowanceOf(container))) },
+      },
     )
   const rollout = rolloutOf(container)
   const suspect = {
