@@ -7,7 +7,6 @@
  */
 import type { ImageRule } from '../../images/registry/image-settings.ts'
 import { type Millis, seconds } from '../../std/time.ts'
-import type { PathSettings } from '../../traffic/settings.ts'
 
 /** Besides this, an ordinary program may make each call that its manifests name, such as that to the host in `DATABASE_URL`. */
 export const ORDINARY_PROGRAM = {
@@ -86,11 +85,14 @@ export interface FactLimit {
 /** Facts that break an expectation together, so that it holds if any one of them stays within its limit. Most have a single entry. */
 export type ProgramCondition = readonly FactLimit[]
 
-/** The `paths` of an image rule for a program that makes these calls for every request but those of its probes. */
-export const pathsWithCalls = (
-  urls: readonly string[],
+/**
+ * The `paths` of an image rule for a program that makes these calls for every request but those of its probes.
+ * @param calls Objects with a `url` for a parsed rule, or the URLs themselves for one that the user is to write.
+ */
+export const pathsWithCalls = <Call>(
+  calls: readonly Call[],
   probePaths: readonly string[],
-): Readonly<Record<string, PathSettings>> => ({
-  '/*': { calls: urls.map((url) => ({ url })) },
+): Readonly<Record<string, { readonly calls?: readonly Call[] }>> => ({
+  '/*': calls.length > 0 ? { calls } : {},
   ...Object.fromEntries(probePaths.map((path) => [path, {}])),
 })

@@ -14,6 +14,7 @@ import {
   ORDINARY_PROGRAM,
   type ProgramCondition,
   type ProgramFact,
+  pathsWithCalls,
   type Shutdown,
 } from '../../model/ordinary-program.ts'
 
@@ -87,8 +88,7 @@ function statingFields(limit: FactLimit, harmlessFacts: readonly ProgramFact[]):
         one.type === 'call' && one.program === harmful.program ? one.url : [],
       )
       if (harmful.program.runsToCompletion) return { needs: calls }
-      if (calls.length === 0) return { paths: { '/*': {} } }
-      return { paths: { '/*': { calls }, ...Object.fromEntries(harmful.probePaths.map((path) => [path, {}])) } }
+      return { paths: pathsWithCalls(calls, calls.length > 0 ? harmful.probePaths : []) }
     }
   }
 }

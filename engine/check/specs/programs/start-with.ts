@@ -16,10 +16,11 @@ function callFieldsOf(calls: readonly CallFact[], configuration?: number): Parti
   if (urls.length === 0) return {}
   const { program, probePaths, isOfProbes } = calls[0]!
   if (program.runsToCompletion) return { needs: urls }
-  if (isOfProbes) return { paths: pathsWithCalls(urls, []) }
+  const made = urls.map((url) => ({ url }))
+  if (isOfProbes) return { paths: pathsWithCalls(made, []) }
   // A probe that made a new call would stop its release before any user noticed, and nothing says that it does.
   const hasNewCall = calls.some((call) => call.onlyIn && isMade(call))
-  return { paths: pathsWithCalls(urls, probePaths), ...(hasNewCall && { hasShallowProbes: true }) }
+  return { paths: pathsWithCalls(made, probePaths), ...(hasNewCall && { hasShallowProbes: true }) }
 }
 
 /** All of `facts` are about the same program. It has a further entry for each configuration with other calls. */

@@ -5,10 +5,9 @@
 import { probedRequestOf } from '../../../../node/programs/stand-in/probed-request.ts'
 import { pathKeyFor } from '../../../../traffic/paths.ts'
 import type { PathSettings } from '../../../../traffic/settings.ts'
+import { pathsWithCalls } from '../../../model/ordinary-program.ts'
 import { probedPathsOf } from '../../../rules/images/application-containers.ts'
 import type { Member } from './members.ts'
-
-const EVERY_PATH = '/*'
 
 export function probePathsOf({ spec }: Member): readonly string[] {
   const commands = [spec.livenessProbe, spec.readinessProbe, spec.startupProbe].map((probe) => probe?.exec?.command)
@@ -45,13 +44,10 @@ export function pathsOf(
   const stated = members[0]!.rule?.paths
   if (!stated && calls.length === 0) return undefined
   const keys = Object.keys(stated ?? {})
-  if (keys.includes(EVERY_PATH) || keys.includes('*')) return stated
+  if (keys.includes('/*') || keys.includes('*')) return stated
   const probes = members.flatMap(probePathsOf).filter((path) => pathKeyFor(keys, path) === '' && !/\s/.test(path))
-  return {
-    [EVERY_PATH]: calls.length > 0 ? { calls: calls.map((url) => ({ url })) } : {},
-    ...Object.fromEntries(probes.map((path) => [path, {}])),
-    ...stated,
-  }
+  const made = calls.map((url) => ({ url }))
+  return { ...pathsWithCalls(made, probes), ...stated }
 }
 
 /** The probes' paths for which the user's rule has a key. */
