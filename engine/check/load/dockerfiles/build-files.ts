@@ -2,17 +2,18 @@
  * Lists the Dockerfiles of a repository, and the Compose and pipeline files that may build them. It reads only .gitignore files. Source code can be far
  * larger than the manifests, so the search goes level by level, and stops after a fixed number of folders.
  */
-import { type FileTree, isFile, isFolder, sortedNames } from '../../model/file-tree.ts'
+import { type FileTree, isFolder, sortedNames } from '../../model/file-tree.ts'
 import { baseName, join } from '../../model/paths.ts'
 import { isTestData } from '../discovery/test-data.ts'
-import { gitignoreIn, type IgnoreRules, matches } from '../files/exclusions.ts'
-import { CI_FOLDER, fileTypesIn } from '../pipeline/file-types.ts'
-import type { FoundPipelineFile } from '../pipeline/pipeline-files.ts'
+import type { VisitedFolder } from '../discovery/walk.ts'
+import { gitignoreIn, matches } from '../files/exclusions.ts'
+import { fileTypesIn, type PipelineFileType } from '../pipeline/file-types.ts'
+import { type FoundPipelineFile, typedFilesIn } from '../pipeline/pipeline-files.ts'
 
 export interface BuildFiles {
-  readonly dockerfiles: string[]
-  readonly composeFiles: string[]
-  readonly pipelineFiles: FoundPipelineFile[]
+  readonly dockerfiles: readonly string[]
+  readonly composeFiles: readonly string[]
+  readonly pipelineFiles: readonly FoundPipelineFile[]
 }
 
 /** Captures NAME in `NAME.Dockerfile`, or else in `Dockerfile.NAME` and `Dockerfile-NAME`. */
@@ -30,48 +31,51 @@ const FOREIGN_FOLDER = /^(?:node_modules|vendor|third[-_]party|venv|site-package
 const SOURCE_FILE =
   /\.(?:[cm]?[jt]sx?|go|py|rb|rs|java|kt|cs|php|[ch](?:pp)?|s?css|html|md|txt|json|ya?ml|xml|png|jpe?g|svg)$/
 
+/** The CI folders, such as `.github`, are listed together with the folder that has them. */
 const isSearched = (files: FileTree, folder: string): boolean => {
   const name = baseName(folder)
-  return name.startsWith('.')
-    ? CI_FOLDER.test(name) || name === '.docker'
-    : !FOREIGN_FOLDER.test(name) && !isTestData(files, folder)
+  return name.startsWith('.') ? name === '.docker' : !FOREIGN_FOLDER.test(name) && !isTestData(files, folder)
 }
 
-interface Folder {
-  readonly path: string
-  readonly gitignores: readonly IgnoreRules[]
-}
-
-/** Adds the files of a folder to `found`, and returns its subfolders. Symbolic links to folders are not followed. */
-function visitFolder(
-  files: FileTree,
-  { path: folder, gitignores: above }: Folder,
-  found: BuildFiles,
-): readonly Folder[] {
-  const names = sortedNames(files, folder)
+/** Symbolic links to folders are not followed. */
+function subfoldersOf(files: FileTree, { path: folder, gitignores }: VisitedFolder): readonly VisitedFolder[] {
   const realFolder = files.realPath(folder)
-  const gitignores = names.includes('.gitignore') ? [...above, ...gitignoreIn(files, folder)] : above
-  const isIgnored = (name: string, isFolder: boolean): boolean => matches(gitignores, join(realFolder, name), isFolder)
-  const isCommitted = (name: string): boolean => isFile(files, join(folder, name)) && !isIgnored(name, false)
-  const typeOf = fileTypesIn(folder)
-  for (const name of names) {
-    const path = join(folder, name)
-    const type = typeOf(name)
-    if (DOCKERFILE_NAME.test(name) && isCommitted(name)) found.dockerfiles.push(path)
-    else if (COMPOSE_NAME.test(name) && isCommitted(name)) found.composeFiles.push(path)
-    else if (type && !/^(?:program|terraform)$/.test(type) && isCommitted(name))
-      found.pipelineFiles.push({ path, type })
+  return sortedNames(files, folder)
+    .filter((name) => !SOURCE_FILE.test(name) && isFolder(files, join(folder, name)))
+    .filter((name) => !matches(gitignores, join(realFolder, name), /* isFolder */ true))
+    .map((name) => join(folder, name))
+    .filter((path) => files.realPath(path) === join(realFolder, baseName(path)) && isSearched(files, path))
+    .map((path) => ({ path, gitignores: [...gitignores, ...gitignoreIn(files, path)] }))
+}
+
+function searchedFolders(files: FileTree, root: string): readonly VisitedFolder[] {
+  const folders: VisitedFolder[] = isFolder(files, root) ? [{ path: root, gitignores: gitignoreIn(files, root) }] : []
+  for (let at = 0; at < folders.length && folders.length < MAX_FOLDERS; at++)
+    for (const folder of subfoldersOf(files, folders[at]!)) folders.push(folder)
+  return folders.slice(0, MAX_FOLDERS)
+}
+
+type BuildFileType = 'dockerfile' | 'compose' | PipelineFileType
+
+function buildFileTypesIn(folder: string): (name: string) => BuildFileType | undefined {
+  const pipelineTypeOf = fileTypesIn(folder)
+  return (name) => {
+    if (DOCKERFILE_NAME.test(name)) return 'dockerfile'
+    if (COMPOSE_NAME.test(name)) return 'compose'
+    const type = pipelineTypeOf(name)
+    return type === 'program' || type === 'terraform' ? undefined : type
   }
-  return names
-    .filter((name) => !SOURCE_FILE.test(name) && isFolder(files, join(folder, name)) && !isIgnored(name, true))
-    .map((name) => ({ path: join(folder, name), gitignores }))
-    .filter(({ path }) => files.realPath(path) === join(realFolder, baseName(path)) && isSearched(files, path))
 }
 
 export function findBuildFiles(files: FileTree, root: string): BuildFiles {
-  const found: BuildFiles = { dockerfiles: [], composeFiles: [], pipelineFiles: [] }
-  const folders: Folder[] = isFolder(files, root) ? [{ path: root, gitignores: [] }] : []
-  for (let at = 0; at < Math.min(folders.length, MAX_FOLDERS); at++)
-    for (const folder of visitFolder(files, folders[at]!, found)) folders.push(folder)
-  return found
+  const found = searchedFolders(files, root).flatMap((folder) => typedFilesIn(files, folder, buildFileTypesIn))
+  const pathsOf = (wanted: BuildFileType): readonly string[] =>
+    found.filter(({ type }) => type === wanted).map(({ path }) => path)
+  return {
+    dockerfiles: pathsOf('dockerfile'),
+    composeFiles: pathsOf('compose'),
+    pipelineFiles: found.flatMap(({ path, type }) =>
+      type === 'dockerfile' || type === 'compose' ? [] : { path, type },
+    ),
+  }
 }
