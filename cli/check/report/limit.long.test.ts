@@ -28,6 +28,7 @@ const FILES = {
   'web.yaml': deployment({ replicas: 3, image: 'acme/web:1' }),
   'large.yaml': deployment({ replicas: 1, image: 'acme/web:1', container: 'resources: {requests: {cpu: 1}}' }),
   'server.yaml': serverYaml('web'),
+  'limited.yaml': serverYaml('web', { container: 'resources: {limits: {cpu: 100m}}' }),
   'hpa.yaml': autoscalerYaml(''),
   'chart/Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0\n',
   'chart/values.yaml': 'count: 3\nunused: 1\nwait: 10s\n',
@@ -112,6 +113,8 @@ test('values at which an expectation is not reached are undecided', () => {
     expect.stringContaining('the Check holds at 1 to 2.'),
     'Every value from 1 to 3 was tried.',
     expect.stringMatching(/^Undecided at 3: .*never true/),
+    expect.stringContaining('these results are for programs that start at once'),
+    'At 2 replicas, the Check also holds with every ordinary program.',
   ])
 })
 
@@ -157,6 +160,24 @@ test.each([
     expect: always("throughput('shop', '10s') < 625"),
   })
   expect(limitLines(limit)[0]).toContain(`holds up to 620 requests a second. The files have ${written}/s.`)
+})
+
+test.each([
+  ['', [expect.stringMatching(/^a request costs web at most 0\.\dms of CPU$/)]],
+  [', request: {cpu: 1ms}', undefined],
+])('with the image rule {%s}, the highest rate holds under the conditions %j', (stated, onlyIf) => {
+  const check = run({
+    vary: '{rate: shop, from: 100/s, to: 1500/s, step: 200/s}',
+    manifests: '[limited.yaml]',
+    images: `[{match: acme/web, startup: 0s${stated}}]`,
+    traffic: "[{name: shop, url: 'http://web/', rate: 10/s, timeout: 1s}]",
+    duration: '20s',
+    expect: always("errorRate('shop', '10s') < 0.01"),
+  })
+  const { trials, programTrials } = reportJson(aReport({ checks: [check] }), 0).checks[0].limit
+  const { value } = trials.findLast(({ verdict }) => verdict === 'held')
+  expect(programTrials).toEqual([{ value, verdict: 'held', onlyIf }])
+  expect(limitLines(check.limit).at(-1)).toContain(onlyIf ? 'holds only if a request costs' : 'every ordinary program')
 })
 
 test('a step that changes nothing at any value leaves every value undecided', () => {

@@ -39,8 +39,7 @@ export interface LimitTrial {
 
 /**
  * Where the Check holds, among the values that were tried. `from` and `up-to` include `value`. `not-monotonic`: the result changes more
- * than
- * once. `partly-decided`: undecided values leave no simpler statement.
+ * than once. `partly-decided`: undecided values leave no simpler statement.
  */
 export type Boundary =
   | { readonly type: 'from' | 'up-to'; readonly value: number }
@@ -56,6 +55,15 @@ export interface LimitFailure {
   readonly playback?: RecordedCounterexample
 }
 
+/**
+ * The trials of the search run the plain stand-ins. This is the result with every ordinary program, at a value where the Check only just holds.
+ * It is `undecided` if the time budget ended first.
+ */
+export interface ProgramTrial extends Pick<LimitTrial, 'value' | 'verdict' | 'reason'> {
+  /** What the programs must do for the verdict `held`, although no image rule states it. */
+  readonly onlyIf?: readonly string[]
+}
+
 /** The whole result of the search. It is only information, and affects no verdict and no exit code. */
 export interface Limit extends Variation {
   /** The value that the files have, if they have one. */
@@ -68,6 +76,8 @@ export interface Limit extends Variation {
   readonly isOutOfTime?: true
   readonly boundary: Boundary
   readonly failure?: LimitFailure
+  /** Absent if the Check holds nowhere, or if its programs make no difference because none of them is a stand-in. */
+  readonly programTrials?: readonly ProgramTrial[]
 }
 
 export const holds = ({ verdict }: LimitTrial): boolean => verdict === 'held'

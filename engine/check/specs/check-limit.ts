@@ -22,21 +22,20 @@ export function limitOfCheck(options: CheckOptions, scheduling: LimitScheduling 
   const written = check && writtenSetupOf(check, options.inputsOf(check), options)
   if (!written) return undefined
   // `onRun` is dropped, because the search for a limit reports its progress by value and not by run.
-  const { runs, scheduling: { stopAfter, isExhaustive } = {}, onRun: _, ...common } = options
+  const { runs, scheduling: { stopAfter, isExhaustive } = {}, onRun: _, onFirstRunState: _first, ...common } = options
   // `--time` lifts the limit on runs, with which the first value would take the whole budget.
   const isUnlimited = runs === MAX_RUNS
-  const run: RunWithValue = ({ check: varied, inputs, environment }, executor, onFirstRunState) =>
+  const run: RunWithValue = ({ check: varied, inputs, environment }, executor, ofTrial) =>
     runValidCheck(
       { ...varied, vary: undefined, lints: {} },
       {
         ...common,
         ...(runs !== undefined && !isUnlimited && { runs }),
         environment,
-        onFirstRunState,
+        ...ofTrial,
         inputsOf: () => inputs,
         lints: { all: false },
         skipsFixTrials: true,
-        keepsPlainStandIns: true,
         stopsAtFirstViolation: true,
         scheduling: { executor, isExhaustive, stopAfter: isUnlimited ? undefined : stopAfter },
       },

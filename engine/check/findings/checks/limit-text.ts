@@ -5,11 +5,13 @@
 import { groupBy } from '../../../std/group-by.ts'
 import { counted } from '../../../std/plural.ts'
 import { joinWords } from '../../../std/sentences.ts'
+import { onlyIfText } from '../../model/check-result.ts'
 import {
   failsToHold,
   holds,
   type Limit,
   type LimitTrial,
+  type ProgramTrial,
   type Variation,
   type VariedSubject,
 } from '../../model/limit.ts'
@@ -116,12 +118,31 @@ function replacedLines(limit: Limit): readonly string[] {
   return [`At ${values}, the value is replaced during the run, so the result covers it only until then. ${advice}`]
 }
 
-/** The boundary, the values that were tried, and why some have no plain verdict. */
+function programTrialText({ verdict, reason, onlyIf }: ProgramTrial): string {
+  if (verdict === 'undecided') return `slower programs were not judged: ${reason}`
+  if (verdict !== 'held') return `the runs with slower programs found a failure: ${reason}`
+  return onlyIf ? `the Check holds ${onlyIfText(onlyIf)}.` : 'the Check also holds with every ordinary program.'
+}
+
+const PLAIN_PROGRAMS =
+  'Where no image rule says otherwise, these results are for programs that start at once, call nothing and use almost no CPU.'
+
+function programLines(limit: Limit): readonly string[] {
+  const { programTrials } = limit
+  if (!programTrials) return []
+  const lines = [...groupBy(programTrials, programTrialText)].map(([text, alike]) => {
+    const amounts = alike.map(({ value }) => amountOf(limit, value))
+    return `At ${joinWords(amounts, 'and')}, ${text}`
+  })
+  return [PLAIN_PROGRAMS, ...lines]
+}
+
+/** The boundary, the values that were tried, why some have no plain verdict, and for which programs the boundary is true. */
 export function limitLines(limit: Limit | undefined): readonly string[] {
   if (!limit) return []
   const written = limit.written === undefined ? '' : ` The files have ${variedValueText(limit, limit.written)}.`
   const headline = `Limit of ${subjectText(limit.subject)}: the Check ${boundaryText(limit)}.${written}`
-  return [headline, triedText(limit), ...exceptionLines(limit), ...replacedLines(limit)]
+  return [headline, triedText(limit), ...exceptionLines(limit), ...replacedLines(limit), ...programLines(limit)]
 }
 
 /**

@@ -8,7 +8,7 @@ import type { Limit } from '../../model/limit.ts'
 const UNITS = { integer: 'integer', duration: 'seconds', rate: 'requestsPerSecond' } as const
 
 export function limitJson<Converted>(limit: Limit, counterexampleJson: (counterexample: Counterexample) => Converted) {
-  const { subject, unit, written, boundary, failure } = limit
+  const { subject, unit, written, boundary, failure, programTrials } = limit
   const amount = (value: number): number => (unit === 'duration' ? value / 1000 : value)
   return {
     /** The number that was varied. Its `type` is `replicas`, `value` (a Helm value), `startup`, `rate` or `field`. */
@@ -30,6 +30,8 @@ export function limitJson<Converted>(limit: Limit, counterexampleJson: (countere
     outOfTime: limit.isOutOfTime === true,
     /** Each `verdict` is `held`, `broken`, `not ready`, `step failed` or `undecided`. See `LimitTrial`. */
     trials: limit.trials.map((trial) => ({ ...trial, value: amount(trial.value) })),
+    /** The `trials` run the plain stand-ins. These repeat the values at the boundary with every ordinary program, and may have `onlyIf`. */
+    ...(programTrials && { programTrials: programTrials.map((trial) => ({ ...trial, value: amount(trial.value) })) }),
     ...(failure && {
       failure: {
         value: amount(failure.value),

@@ -1,4 +1,5 @@
 /** Reads the boundary from the results at the values that were tried, which ascend. */
+import { unique } from '../../../std/lists.ts'
 import { type Boundary, failsToHold, holds, type LimitTrial } from '../../model/limit.ts'
 
 const decidedTrials = (trials: readonly LimitTrial[]): readonly LimitTrial[] =>
@@ -31,4 +32,14 @@ export function failureToShow(trials: readonly LimitTrial[], reference: number):
   const candidates = failures.some(isAtBoundary) ? failures.filter(isAtBoundary) : failures
   const distance = ({ value }: LimitTrial): number => Math.abs(value - reference)
   return candidates.toSorted((one, other) => distance(one) - distance(other))[0]
+}
+
+/** The values at which the Check only just holds: those next to one at which it does not, or else both ends of the range. */
+export function marginalValuesOf(trials: readonly LimitTrial[]): readonly number[] {
+  const holding = trials.filter(holds)
+  const marginal = trials.filter(
+    (trial, index) => holds(trial) && !trials.slice(Math.max(0, index - 1), index + 2).every(holds),
+  )
+  const values = (marginal.length > 0 ? marginal : holding).map(({ value }) => value)
+  return unique([...values.slice(0, 1), ...values.slice(-1)])
 }

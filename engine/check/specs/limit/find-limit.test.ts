@@ -229,8 +229,8 @@ test.each([
 const limitAfter = (spec: object, worlds: readonly object[], letter = 'h') =>
   findLimit(
     setupOf(spec),
-    (_setup, _executor, onState) => {
-      worlds.forEach(onState)
+    (_setup, _executor, { onFirstRunState = () => {} }) => {
+      worlds.forEach(onFirstRunState)
       return OUTCOMES[letter]
     },
     {},

@@ -2,6 +2,8 @@
  * Finds the values of `spec.vary` at which a Check holds. The sampled values are one batch, which threads and shards divide. Where the
  * result changes between two of them, the thread that reads the results bisects, as it also shrinks a counterexample.
  *
+ * The search runs the plain stand-ins. At the boundary, the Check is then run once more with every ordinary program.
+ *
  * Replicas and fields change after Helm or kustomize has rendered the objects, so a step such as `kubectl apply` can replace the value
  * again. An undecided value counts as neither holding nor failing. `--each` and the trials of `--fix` ignore `vary`, and `--base` finds
  * the limit of the new revision only.
@@ -10,12 +12,12 @@ import type { World } from '../../../cluster/world.ts'
 import { counted } from '../../../std/plural.ts'
 import { variedValueText } from '../../findings/checks/limit-text.ts'
 import { BATCH_IDS, type Executor, IN_ORDER, inOrderUntil } from '../../model/executor.ts'
-import { failsToHold, type Limit, type LimitTrial, type Variation } from '../../model/limit.ts'
+import { failsToHold, type Limit, type LimitTrial, type ProgramTrial, type Variation } from '../../model/limit.ts'
 import type { LoadedInputs } from '../inputs/inputs.ts'
-import { boundaryOf, failureToShow } from './boundary.ts'
+import { boundaryOf, failureToShow, marginalValuesOf } from './boundary.ts'
 import { resolveTarget } from './resolve-target.ts'
 import type { CheckSetup, WrittenSetup } from './target.ts'
-import { hasStepWithoutChange, type JudgedTrial, judgeTrial, type TrialOutcome } from './trial.ts'
+import { hasStepWithoutChange, type JudgedTrial, judgeProgramTrial, judgeTrial, type TrialOutcome } from './trial.ts'
 import { watchValue } from './value-watch.ts'
 import { isEveryValue, sampledValues, valueBetween } from './values.ts'
 
@@ -33,7 +35,7 @@ export interface LimitScheduling {
 export type RunWithValue = (
   setup: CheckSetup,
   executor: Executor,
-  onFirstRunState: (world: World) => void,
+  options: { readonly onFirstRunState?: (world: World) => void; readonly keepsPlainStandIns?: true },
 ) => TrialOutcome
 
 /** What the runs left untested is then only the consequence. */
@@ -56,6 +58,30 @@ function bisect(
   const middle = value === undefined ? undefined : trialAt(value)
   return middle ? [...bisect(range, low, middle, trialAt), middle, ...bisect(range, middle, high, trialAt)] : []
 }
+
+/** The results of the samples, with those of the bisections between them. `received` counts the samples. */
+function bisectedTrials(
+  range: Variation,
+  sampled: Iterable<readonly [index: number, trial: LimitTrial]>,
+  trialAt: (value: number) => LimitTrial | undefined,
+): { readonly trials: readonly LimitTrial[]; readonly received: number } {
+  const trials: LimitTrial[] = []
+  let received = 0
+  for (const [index, trial] of sampled) {
+    // A shard has only some of the samples, and leaves the rest of the work to the merge.
+    if (index !== received) continue
+    if (received++ > 0) trials.push(...bisect(range, trials.at(-1)!, trial, trialAt))
+    trials.push(trial)
+  }
+  return { trials, received }
+}
+
+const allowingStepWithoutChange = (setup: CheckSetup): CheckSetup => ({
+  ...setup,
+  check: { ...setup.check, allowsStepWithoutChange: true },
+})
+
+const WITH_STAND_INS = { keepsPlainStandIns: true } as const
 
 /** The sampled values directly below and above a value. */
 const neighboursOf = (samples: readonly number[], value: number): readonly number[] =>
@@ -90,31 +116,32 @@ export function findLimit(setup: WrittenSetup, run: RunWithValue, scheduling: Li
             isCut = true
           })
       const holdsAt = (other: number): boolean =>
-        run(target.at(other), runsExecutor, () => {}).expectations.every(({ verdict }) => verdict === 'held')
-      let outcome = run(varied, runsExecutor, watch.observe)
+        run(target.at(other), runsExecutor, WITH_STAND_INS).expectations.every(({ verdict }) => verdict === 'held')
+      let outcome = run(varied, runsExecutor, { ...WITH_STAND_INS, onFirstRunState: watch.observe })
       // A step that sets the rate to 100/s changes nothing if that is the present rate. If the Check holds at a neighbouring value,
       // the step works, and this value must not split the range.
       if (hasStepWithoutChange(outcome) && neighboursOf(samples, value).some(holdsAt))
-        outcome = run({ ...varied, check: { ...varied.check, allowsStepWithoutChange: true } }, runsExecutor, () => {})
+        outcome = run(allowingStepWithoutChange(varied), runsExecutor, WITH_STAND_INS)
       const result = judgeTrial(value, mask(outcome, varied.inputs))
       judged.set(value, { ...result, trial: watch.qualify(isCut ? withBudgetAsReason(result.trial) : result.trial) })
     }
     return judged.get(value)!
   }
   const trialIfTimeLeft = (value: number): LimitTrial | undefined => (isOutOfTime() ? undefined : judgeAt(value).trial)
+  const programTrialAt = (value: number): ProgramTrial | undefined => {
+    if (executor.isOutOfTime?.()) return { value, verdict: 'undecided', reason: 'the time budget had ended' }
+    // The Check has held at this value, so a step without a change has been excused already.
+    const varied = allowingStepWithoutChange(target.at(value))
+    return judgeProgramTrial(value, mask(run(varied, IN_ORDER, {}), varied.inputs))
+  }
 
   const batch = { id, timeShares, count: samples.length, compute: (index: number) => judgeAt(samples[index]!).trial }
-  const trials: LimitTrial[] = []
-  let received = 0
-  for (const [index, trial] of executor.results(batch)) {
-    // A shard has only some of the samples, and leaves the rest of the work to the merge.
-    if (index !== received) continue
-    if (received++ > 0) trials.push(...bisect(vary, trials.at(-1)!, trial, trialIfTimeLeft))
-    trials.push(trial)
-  }
+  const { trials, received } = bisectedTrials(vary, executor.results(batch), trialIfTimeLeft)
   const shown = failureToShow(trials, written ?? vary.from)
   // A failure that another thread has found is repeated here, however late it is.
   const failure = shown && judgeAt(shown.value, true).failure
+  const isShard = received < samples.length && !executor.isOutOfTime?.()
+  const programTrials = isShard ? [] : marginalValuesOf(trials).flatMap((value) => programTrialAt(value) ?? [])
   const values = trials.map(({ value }) => value)
   return {
     ...vary,
@@ -124,5 +151,6 @@ export function findLimit(setup: WrittenSetup, run: RunWithValue, scheduling: Li
     ...((wasCutShort || received < samples.length) && { isOutOfTime: true }),
     boundary: boundaryOf(trials),
     ...(failure && { failure }),
+    ...(programTrials.length > 0 && { programTrials }),
   }
 }

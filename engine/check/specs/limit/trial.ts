@@ -3,6 +3,7 @@
  * that of `spec.vary`, the number that the Check tries over a range.
  */
 
+import { unique } from '../../../std/lists.ts'
 import { checkBrokenRule } from '../../findings/checks/check-broken.ts'
 import { checkInconclusiveRule } from '../../findings/checks/check-inconclusive.ts'
 import { checkNotStartedRule } from '../../findings/checks/check-not-started.ts'
@@ -11,9 +12,12 @@ import { invalidCheckRule } from '../../findings/checks/invalid-check.ts'
 import { causeUnder } from '../../findings/rule.ts'
 import type { CheckResult } from '../../model/check-result.ts'
 import { type Finding, headline, isBlockingError } from '../../model/finding.ts'
-import type { LimitFailure, LimitTrial, TrialVerdict } from '../../model/limit.ts'
+import type { LimitFailure, LimitTrial, ProgramTrial, TrialVerdict } from '../../model/limit.ts'
 
-export type TrialOutcome = Pick<CheckResult, 'runs' | 'expectations' | 'findings' | 'counterexample' | 'playbacks'>
+export type TrialOutcome = Pick<
+  CheckResult,
+  'runs' | 'expectations' | 'findings' | 'counterexample' | 'playbacks' | 'triedPrograms'
+>
 
 export interface JudgedTrial {
   readonly trial: LimitTrial
@@ -58,4 +62,13 @@ export function judgeTrial(value: number, outcome: TrialOutcome): JudgedTrial {
     runs === 0 ? findings.find(({ severity, isInconclusive }) => isInconclusive || severity === 'error') : undefined
   const reason = obstacle ? headline(obstacle) : (open.reason ?? open.verdict)
   return { trial: { value, verdict: 'undecided', reason, runs } }
+}
+
+/** Undefined if the Check held, and had no program to vary. */
+export function judgeProgramTrial(value: number, outcome: TrialOutcome): ProgramTrial | undefined {
+  const { verdict, reason } = judgeTrial(value, outcome).trial
+  if (reason !== undefined) return { value, verdict, reason }
+  const onlyIf = unique(outcome.expectations.flatMap((expectation) => expectation.onlyIf ?? []))
+  if (onlyIf.length > 0) return { value, verdict, onlyIf }
+  return outcome.triedPrograms ? { value, verdict } : undefined
 }
