@@ -101,6 +101,13 @@ test('a fault on a workload that the Pods name has tested them', () => {
   expect(verdictText([{ fault: 'PodDeletion', target: 'app=other' }], [ANSWERS], manifests)).toBe('held')
 })
 
+test('so has a fault on a workload that they name through an ExternalName Service', () => {
+  const spec = '{type: ExternalName, externalName: other.default.svc.cluster.local}'
+  const alias = `---\n{apiVersion: v1, kind: Service, metadata: {name: alias}, spec: ${spec}}\n`
+  const manifests = web("env: [{name: BACKEND, value: 'http://alias'}]") + alias
+  expect(verdictText([{ fault: 'PodDeletion', target: 'app=other' }], [ANSWERS], manifests)).toBe('held')
+})
+
 test.each(['acme', 'image'])('a Service named %s is not called by every Pod whose spec has that word', (name) => {
   const manifests = web() + serverYaml(name, { replicas: 1 })
   expect(verdictText([{ fault: 'PodDeletion', target: `app=${name}` }], [ANSWERS], manifests)).toMatch(ISOLATED)
