@@ -14,6 +14,21 @@ export function collectGarbageSooner(): () => void {
   return () => setHeapGrowth(USUAL_HEAP_GROWTH)
 }
 
+/**
+ * V8 optimizes a function once it has run often enough. By default, that is so early that a Check of one second spends up to a third of its CPU
+ * on compiling code which it hardly runs again, or which the next kind of object makes V8 discard. These thresholds are four to seven
+ * times the defaults. A long search still reaches them within seconds.
+ */
+function optimizeLater(): void {
+  // V8 prints an error for a flag that it does not know, and Node 20 measures how much a function has run in other units.
+  if (process.versions.node.startsWith('20.')) {
+    setFlagsFromString('--interrupt-budget=500000')
+    return
+  }
+  setFlagsFromString('--invocation-count-for-maglev=1500')
+  setFlagsFromString('--invocation-count-for-turbofan=20000')
+}
+
 export function tuneV8(): void {
   // The flags apply to the whole process, which includes the worker threads of --jobs.
   if (!isMainThread) return
@@ -28,4 +43,5 @@ export function tuneV8(): void {
   setFlagsFromString('--max-valid-polymorphic-map-count=24')
   // Time is spread over hundreds of functions, so more inlining slows compilation without speeding them up.
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=300')
+  optimizeLater()
 }
