@@ -170,7 +170,12 @@ function checkWithOtherValues(
     }).result
   }
   const { result } = checked
-  const doubts = doubtsByOtherValues(result, () => variablesOf([before, after], options.after), checkWithValues)
+  const doubts = doubtsByOtherValues(
+    result,
+    () => variablesOf([before, after], options.after),
+    checkWithValues,
+    options.after.environment.config,
+  )
   const findings = result.findings.map((finding) => withDoubtsOfValues(finding, doubts.get(finding)))
   return { ...checked, result: { ...result, findings } }
 }

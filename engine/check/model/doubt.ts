@@ -69,6 +69,8 @@ export interface Doubt {
   readonly question?: Question
   /** If it comes from a guess (`guess.ts`), the subject of that guess. */
   readonly guessedSubject?: string
+  /** The finding did not occur with another plausible value for that guess. The Config's `severity` cannot then make it an error. */
+  readonly isCuredByOtherValue?: boolean
   /** For a guess that may well be right, the file or chart whose entry under `confirm` says so. A report has that line instead. */
   readonly confirmedBy?: string
   /** The input has evidence for the mistake all the same, such as a near miss. Reports then show the finding in full. */

@@ -33,9 +33,15 @@ export function withOnlyDoubts(finding: Finding, remaining: readonly Doubt[]): F
 /** For a finding that does more or less harm than its rule knows. Its doubts still count. */
 export const withImpact = (finding: Finding, impact: Severity): Finding => graded(finding, impact, finding.doubts ?? [])
 
-/** The severity that the Config gives a rule overrides the doubts that a finding has so far. A suggestion stays a note. */
-export const withConfiguredSeverity = (finding: Finding, severity: Severity): Finding =>
-  isSuggestion(finding) ? finding : { ...withImpact(finding, severity), severity }
+/**
+ * The severity that the Config gives a rule overrides the doubts that a finding has so far. But a suggestion stays a note, and what occurs
+ * only with a value that kubefold chose does not become an error.
+ */
+export function withConfiguredSeverity(finding: Finding, severity: Severity): Finding {
+  if (isSuggestion(finding)) return finding
+  const regraded = withImpact(finding, severity)
+  return finding.doubts?.some(({ isCuredByOtherValue }) => isCuredByOtherValue) ? regraded : { ...regraded, severity }
+}
 
 /** A report asks neither about an intent, nor about what has no known answer and is shown in full anyway. */
 const isAsked = ({ about, question, hasEvidence }: Doubt): boolean =>

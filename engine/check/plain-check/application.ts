@@ -99,6 +99,7 @@ export function checkAndInstallApplication(
       if (isImplausibleMove(application, moved, values)) return undefined
       return checkAsGuessed(moved, { ...options, environment: environmentWith(options.environment, values) })
     },
+    options.environment.config,
   )
   const graded = (finding: Finding): Finding =>
     withDoubtsOfValues(downgradeIfGuessed(application, finding, occursInOtherReading), doubts.get(finding))

@@ -10,6 +10,7 @@ import { checkNotStartedRule } from '../findings/checks/check-not-started.ts'
 import { createFinding } from '../findings/rule.ts'
 import { applicationAt, isImplausibleMove, withDefaultNamespace } from '../load/install-target/other-target.ts'
 import type { CheckResult } from '../model/check-result.ts'
+import { DEFAULT_CONFIG } from '../model/config.ts'
 import { type Finding, isError, placeText } from '../model/finding.ts'
 import { type CheckWithValues, doubtsByOtherValues, withDoubtsOfValues } from '../rules/guesses/other-values.ts'
 import { environmentWith, type Installed, type OtherValues, variablesOf } from '../rules/guesses/variables.ts'
@@ -88,6 +89,8 @@ export function withoutFailureByGuess(result: CheckResult, options: CheckOptions
     result,
     () => variablesOf([installed], { environment }),
     checkerWithValues(result, options, inputs),
+    // Each trial repeats the Check, so it is made only for an error, whatever severity the Config gives a warning.
+    DEFAULT_CONFIG,
   )
   const [doubt] = [...doubts.values()].flat()
   if (!doubt) return result

@@ -13,7 +13,7 @@ import type { Sources } from '../../load/discovery/discover.ts'
 import { readManifests } from '../../load/files/read-manifests.ts'
 import type { Application } from '../../model/application.ts'
 import type { CheckResult } from '../../model/check-result.ts'
-import type { Config, IgnoreEntry, SeveritySetting } from '../../model/config.ts'
+import type { Config, IgnoreEntry } from '../../model/config.ts'
 import type { FileTree } from '../../model/file-tree.ts'
 import type { Finding } from '../../model/finding.ts'
 import { findingKey, levelOf } from '../../model/finding-level.ts'
@@ -22,9 +22,10 @@ import { titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { AcceptedFinding, ApplicationResult, Report } from '../../model/report.ts'
 import { isRiskRule } from '../../model/risk-rule.ts'
+import { severitySettingOf } from '../../rules/configured-severity.ts'
 import { isTurnedOffByName } from '../../rules/lints/lints.ts'
 import { canonicalRule } from '../../rules/registry.ts'
-import { isKnownRule, ruleRequires, rulesCovering } from '../../rules/rule-names.ts'
+import { isKnownRule, ruleRequires } from '../../rules/rule-names.ts'
 import { coverageGapOf } from '../results/coverage.ts'
 import { allFindings } from '../results/findings.ts'
 import type { AcceptOptions } from './accept-options.ts'
@@ -89,17 +90,9 @@ function applyDecisionToReport(report: Report, decideIn: (application?: Applicat
   }
 }
 
-const severitySettingOf = (finding: Finding, { severity = [] }: Config): SeveritySetting | undefined =>
-  rulesCovering(finding).flatMap((name) => severity.filter(({ rule }) => canonicalRule(rule) === name))[0]
-
-const groupSettingOf = (finding: Finding, { groupSeverity }: Config): SeveritySetting | undefined =>
-  levelOf(finding) === 'warning' && !finding.doubts?.length && !finding.isAdvice
-    ? groupSeverity?.find(({ rule }) => rule === finding.rule)
-    : undefined
-
 /** Applies the Config's `severity`. An inconclusive finding or a failed build then takes that severity, but still counts as a gap in the coverage. */
 function withSeverity(finding: Finding, config: Config): Finding | AcceptedFinding {
-  const setting = severitySettingOf(finding, config) ?? groupSettingOf(finding, config)
+  const setting = severitySettingOf(finding, config)
   if (!setting || setting.severity === 'default') return finding
   if (setting.severity === 'off') return { ...finding, acceptedBy: 'severity' }
   if (setting.severity === 'error' && isConditionalVerdict(finding)) return withoutConditionalPass(finding)

@@ -137,6 +137,22 @@ describe('the namespace of objects that name none', () => {
     ])('does not excuse a blocked connection if %s', async (_title, objects) => {
       expect(await errorsOf(objects)).toEqual({ ...FAILS, errors: ['blocked-connection'] })
     })
+
+    test.each([
+      ['no-endpoints', MIXED],
+      ['missing-object', [deployment(), object('ConfigMap', 'settings', 'shop')]],
+      ['unknown-service-address', [caller('http://api.shop.svc'), ...API]],
+    ])('a Config that makes %s an error does so only if the namespace is stated', async (rule, objects) => {
+      const config = {
+        apiVersion: 'kubefold/v1',
+        kind: 'Config',
+        cluster: { selfContained: true },
+        severity: { [rule]: 'error' },
+      }
+      const files = { 'app/all.yaml': yaml(...objects), 'kubefold.yaml': yaml(config) }
+      expect(await outcome(files, 'app', '--static')).toEqual(ASKS_FOR_NAMESPACE)
+      expect((await outcome(files, 'app', '--static', '--namespace', 'default')).errors).toContain(rule)
+    })
   })
 
   test('a stated namespace is not varied', async () => {

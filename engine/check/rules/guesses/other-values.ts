@@ -11,9 +11,11 @@
 import { isDanglingReference } from '../../findings/cluster/lack.ts'
 import { objectNotInInput } from '../../findings/cluster/missing-object.ts'
 import type { Assumption } from '../../model/assumption.ts'
+import type { Config } from '../../model/config.ts'
 import type { Doubt } from '../../model/doubt.ts'
 import { type Finding, isError, placeText } from '../../model/finding.ts'
 import { withDoubts } from '../../model/grade.ts'
+import { severitySettingOf } from '../configured-severity.ts'
 import type { OtherValue, OtherValues, Variable } from './variables.ts'
 
 interface Outcome {
@@ -23,6 +25,12 @@ interface Outcome {
 
 /** Returns undefined if the values are not plausible after all. */
 export type CheckWithValues = (values: OtherValues) => Outcome | undefined
+
+/** An error, or a warning that the Config will make one. */
+const failsUnder =
+  (config: Config) =>
+  (finding: Finding): boolean =>
+    isError(finding) || (finding.severity === 'warning' && severitySettingOf(finding, config)?.severity === 'error')
 
 const isNamespaceTitle = (title: string): boolean => title.startsWith('Namespace ')
 
@@ -40,9 +48,9 @@ const isBrokenLink = (finding: Finding): boolean =>
  * the evidence for an error, such as the Secret whose name a Pod has misspelt. For the same reason, a call that fails counts even as a
  * warning.
  */
-function problemSites({ findings, assumptions }: Outcome): ReadonlySet<string> {
+function problemSites({ findings, assumptions }: Outcome, config: Config): ReadonlySet<string> {
   const isProblem = (finding: Finding): boolean =>
-    isError(finding) || isBrokenLink(finding) || finding.cause.type === 'failed-call'
+    failsUnder(config)(finding) || isBrokenLink(finding) || finding.cause.type === 'failed-call'
   const isAssumedTarget = ({ type, subject }: Assumption): boolean =>
     (type === 'assumed-to-exist' || type === 'target-assumed-to-exist') && !isNamespaceTitle(subject)
   return new Set([
@@ -52,14 +60,19 @@ function problemSites({ findings, assumptions }: Outcome): ReadonlySet<string> {
 }
 
 /** The errors that the other outcome lacks. There are none if it has a problem of its own. */
-function curedErrors(outcome: Outcome, other: Outcome, choice: readonly OtherValue[]): readonly Finding[] {
-  const known = new Set([...problemSites(outcome), ...outcome.findings.map(siteOf)])
-  const remaining = problemSites(other)
+function curedErrors(
+  outcome: Outcome,
+  other: Outcome,
+  choice: readonly OtherValue[],
+  config: Config,
+): readonly Finding[] {
+  const known = new Set([...problemSites(outcome, config), ...outcome.findings.map(siteOf)])
+  const remaining = problemSites(other, config)
   if ([...remaining].some((site) => !known.has(site))) return []
   const cured = outcome.findings.filter((finding) => !remaining.has(siteOf(finding)))
   // That a policy admits the Pods there is no sign that they belong there. A reference that finds its target there is one.
   if (choice.some(({ evadesPolicy }) => evadesPolicy) && !cured.some(isBrokenLink)) return []
-  return cured.filter(isError)
+  return cured.filter(failsUnder(config))
 }
 
 /** Every choice of at most one other value for each variable, with the smallest choices first. */
@@ -80,12 +93,13 @@ export function doubtsByOtherValues(
   outcome: Outcome,
   variablesOf: () => readonly Variable[],
   check: CheckWithValues,
+  config: Config,
 ): ReadonlyMap<Finding, readonly Doubt[]> {
-  const errorCount = outcome.findings.filter(isError).length
+  const errorCount = outcome.findings.filter(failsUnder(config)).length
   const trials: Trial[] = []
   for (const choice of errorCount > 0 ? choicesOf(variablesOf()) : []) {
     const other = check(Object.assign({}, ...choice.map(({ values }) => values)))
-    const cured = other ? curedErrors(outcome, other, choice) : []
+    const cured = other ? curedErrors(outcome, other, choice, config) : []
     trials.push({ choice, cured })
     if (cured.length === errorCount) break
   }
@@ -94,7 +108,9 @@ export function doubtsByOtherValues(
   // An error is asked only about the values that it needs.
   const partsOfBest = trials.filter(({ choice }) => choice.every((value) => best.choice.includes(value)))
   const doubtsOf = (error: Finding): readonly Doubt[] =>
-    partsOfBest.find(({ cured }) => cured.includes(error))!.choice.map(({ doubt }) => doubt)
+    partsOfBest
+      .find(({ cured }) => cured.includes(error))!
+      .choice.map(({ doubt }) => ({ ...doubt, isCuredByOtherValue: true }))
   return new Map(best.cured.map((error) => [error, doubtsOf(error)]))
 }
 
