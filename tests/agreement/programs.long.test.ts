@@ -36,6 +36,21 @@ test.each([
   expect(causes).toContainEqual(expect.objectContaining({ type: risk, object: `Deployment default/${restarted}` }))
 })
 
+test('a Check and verify both say that a kept connection may lose a race', () => {
+  const objects = server('web', { ...PROBE, ...HOOK })
+  const source = { name: 'users', url: 'http://web/', rate: 50, keepAlive: true }
+  const spec = { traffic: [{ ...source, rate: '50/s' }], ...restartOf('web'), ...NO_FAILURES, runs: 1 }
+  const [condition] = check({ files: { 'check.yaml': checkText(spec, objects) } }).checks[0].expectations[0].onlyIf
+  expect(condition).toContain('loses a race')
+
+  const base = cluster({ unknownImages: 'stand-in', files: { 'app.yaml': yamlOf(objects) } })
+  base.run('kubectl apply -f app.yaml')
+  base.advance('1m')
+  base.startTraffic(source)
+  const { exercised, remarks } = verify(base, { ...NO_FAILURES, plan: restartOf('web').steps })
+  expect(remarks).toEqual({ [exercised[0]]: `only if ${condition}` })
+})
+
 test.each([
   [{}, 'passed', 0],
   [{ strict: true }, 'inconclusive', 4],

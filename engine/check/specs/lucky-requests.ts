@@ -10,7 +10,12 @@ import type { CheckOutcome } from '../model/check-result.ts'
 import type { CheckFile } from './file/check-file.ts'
 import type { LocateInCheck } from './file/locate.ts'
 
-function chanceIn(outcome: CheckOutcome, check: CheckFile, position: number): ChanceDependentVerdict | undefined {
+/** @param position That of the expectation in the Check. */
+export function chanceIn(
+  outcome: Pick<CheckOutcome, 'expectations' | 'traffic'>,
+  check: CheckFile,
+  position: number,
+): ChanceDependentVerdict | undefined {
   const expectation = check.expect[position]!
   const { verdict, onlyIf } = outcome.expectations[position]!
   // The fix for a condition on a program usually ends the race too, so one condition is enough.

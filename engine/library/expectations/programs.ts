@@ -1,15 +1,18 @@
 /** Tries the expectations of `verify` with other programs than the plain stand-ins, as a Check does. */
 
+import { chanceClause } from '../../check/findings/checks/chance-wording.ts'
 import { doubtClause } from '../../check/findings/checks/doubt-wording.ts'
 import { conditionsText } from '../../check/findings/checks/program-wording.ts'
-import { type ExpectationResult, onlyIfText } from '../../check/model/check-result.ts'
+import { onlyIfText } from '../../check/model/check-result.ts'
 import { indexManifests } from '../../check/model/inventory.ts'
 import type { ProgramCondition } from '../../check/model/ordinary-program.ts'
 import type { CheckFile, Expectation } from '../../check/specs/file/check-file.ts'
+import { chanceIn } from '../../check/specs/lucky-requests.ts'
 import { searchPrograms } from '../../check/specs/programs/dependences.ts'
 import { withProgramFacts } from '../../check/specs/programs/start-with.ts'
 import type { Programs } from '../../check/specs/programs/trials.ts'
 import { probeFactsOf, unknownFactsOf } from '../../check/specs/programs/unknown-facts.ts'
+import type { Verdicts } from '../../check/specs/verdicts/verdicts.ts'
 import type { World } from '../../cluster/world.ts'
 import type { RunningApplication } from './application.ts'
 
@@ -22,10 +25,10 @@ interface VerifiedRun extends RunningApplication {
 const remarkFor = (conditions: readonly ProgramCondition[]): string =>
   conditions.length > 0 ? conditionsText(conditions) : 'but it is broken if a fault comes at another moment'
 
-/** For each expectation that held only for some programs, a remark such as `only if web starts at once`. */
+/** For each expectation that held only for some programs or by chance, a remark such as `only if web starts at once`. */
 export function programRemarks(
   { check, initial, manifests, finalWorld }: VerifiedRun,
-  verdicts: readonly ExpectationResult[],
+  verdicts: Verdicts,
 ): ReadonlyMap<Expectation, string> {
   const index = indexManifests(manifests)
   const source = { check, initial, index, afterSteps: finalWorld, rules: initial.images.rules }
@@ -36,11 +39,16 @@ export function programRemarks(
     probeFacts: () => probeFactsOf(source, unknownFacts),
     startWith: (facts) => withProgramFacts(initial, facts),
   }
-  const held = check.expect.filter((_expectation, position) => verdicts[position]!.verdict === 'held')
+  const held = check.expect.filter((_expectation, position) => verdicts.expectations[position]!.verdict === 'held')
   const { dependences, doubts } = searchPrograms(programs, [check], held)
   const remarks = dependences.flatMap(({ expectations, conditions }) =>
     expectations.map((expectation) => [expectation, remarkFor(conditions)] as const),
   )
   const doubted = [...doubts].map(([expectation, doubt]) => [expectation, onlyIfText([doubtClause(doubt)])] as const)
-  return new Map([...remarks, ...doubted])
+  const lucky = check.expect.flatMap((expectation, position) => {
+    const chance = chanceIn(verdicts, check, position)
+    return chance ? [[expectation, onlyIfText([chanceClause(chance)])] as const] : []
+  })
+  // As in a Check, a condition on a program takes the place of one on chance.
+  return new Map([...lucky, ...remarks, ...doubted])
 }

@@ -95,7 +95,7 @@ export function judgeExpectations(world: World, written: CheckFile): JudgedExpec
     const fix = findings.find(({ object }) => object === `expect[${index}]`)?.fix
     return fix && verdict.reason ? { ...verdict, reason: `${verdict.reason}. ${fix}` } : verdict
   }
-  const remarks = programRemarks({ check, initial, manifests, finalWorld }, monitored.expectations)
+  const remarks = programRemarks({ check, initial, manifests, finalWorld }, monitored)
   const withRemark = (verdict: ExpectationResult, index: number): ExpectationResult => {
     const remark = remarks.get(allExpectationsOf(written)[index] as Expectation)
     return remark ? { ...verdict, reason: [remark, verdict.reason].filter(Boolean).join('; ') } : verdict
