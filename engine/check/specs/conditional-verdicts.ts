@@ -26,7 +26,7 @@ import { stepError } from './run/failure.ts'
 import { emptySearchResult } from './search/result.ts'
 import { checksForEachValue } from './search-each-value.ts'
 import { judgeSearch, type Verdicts } from './verdicts/verdicts.ts'
-import { withWarnedVerdicts } from './warnings/warned-verdicts.ts'
+import { withWarnedVerdicts } from './warned-verdicts.ts'
 
 /** Explains the run as any other counterexample, and tries its fixes with the same programs. */
 function judgeFailedRun(searched: SearchedCheck, { facts, check, placed }: ProgramFailure, run: CheckRun): Verdicts {

@@ -5,7 +5,6 @@
 import { configureImages } from '../../../cluster/configure-images.ts'
 import { isOutsideName, isPrivateName, serviceNamed } from '../../../cluster/traffic/routes/host-names.ts'
 import type { World } from '../../../cluster/world.ts'
-import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import { portsNamedBy } from '../../../node/programs/stand-in/ports.ts'
 import { distinctBy } from '../../../std/lists.ts'
 import { titleOf } from '../../model/identity.ts'
@@ -14,7 +13,6 @@ import type { CallCircumstances, CallFact, Program } from '../../model/ordinary-
 import type { Workload } from '../../model/workload.ts'
 import { requestedPathOf } from '../../rules/images/application-containers.ts'
 import { type CheckFile, conditionsOf } from '../file/check-file.ts'
-import type { InitialState } from '../run/check-run.ts'
 import { indexAfterSteps, type LaterVersion, laterVersionsOf } from './calls/later-versions.ts'
 import { initMembersOf, keyOfMember, type Member, membersOf } from './calls/members.ts'
 import type { NamedCall } from './calls/named-calls.ts'
@@ -22,19 +20,11 @@ import { probePathsOf } from './calls/request-paths.ts'
 import { answersWorkload } from './calls/route-tests.ts'
 import { type InferredCalls, inferredCallsOf, type TriedCall } from './calls/tried-calls.ts'
 import { shortNameOf } from './short-name.ts'
-
-interface CallSource {
-  readonly check: CheckFile
-  readonly initial: InitialState
-  readonly index: ManifestIndex
-  readonly afterSteps: World
-  readonly betweenSteps?: readonly World[]
-  readonly rules: readonly ImageRule[]
-}
+import type { ProgramSource } from './unknown-facts.ts'
 
 /** Infers the calls in `world`, where `versions` take the place of their workloads in the manifests. */
 function callsIn(
-  { initial: { images }, index: written, rules }: CallSource,
+  { initial: { images }, index: written, rules }: ProgramSource,
   world: World,
   index: ManifestIndex,
   versions: readonly LaterVersion[] = [],
@@ -59,7 +49,7 @@ interface VersionCalls extends Pick<InferredCalls, 'tried' | 'named'> {
  */
 function laterCallsIn(
   world: World,
-  source: CallSource,
+  source: ProgramSource,
   programs: readonly Program[],
   first: InferredCalls,
 ): readonly VersionCalls[] {
@@ -99,7 +89,10 @@ function sidecarOf({ host, port, callees: [callee] }: NamedCall): CallCircumstan
 }
 
 /** A name such as `api.stripe.com` does not tell whether its address is private, so no pass may rest on an `ipBlock` of a private range. */
-function publicHostOf({ initial, afterSteps, index }: CallSource, { from, host, port }: NamedCall): CallCircumstances {
+function publicHostOf(
+  { initial, afterSteps, index }: ProgramSource,
+  { from, host, port }: NamedCall,
+): CallCircumstances {
   const { workload, namespace, spec } = from
   const service = serviceNamed(afterSteps, namespace, host)?.service
   const name = service ? service.spec.externalName : host
@@ -126,7 +119,7 @@ function calleeNameOf({ from, host, port, callees: [callee] }: NamedCall, world:
 }
 
 /** Each has all paths of its container's probes as `probePaths`. */
-function callsOf(source: CallSource, programs: readonly Program[]): readonly CallFact[] {
+function callsOf(source: ProgramSource, programs: readonly Program[]): readonly CallFact[] {
   if (programs.length === 0) return []
   const first = callsIn(source, source.initial.world, source.index)
   const { betweenSteps = [], afterSteps } = source
@@ -152,7 +145,7 @@ function callsOf(source: CallSource, programs: readonly Program[]): readonly Cal
 }
 
 /** The calls that the programs make for the requests of users, or to finish. */
-export function callFactsOf(source: CallSource, programs: readonly Program[]): readonly CallFact[] {
+export function callFactsOf(source: ProgramSource, programs: readonly Program[]): readonly CallFact[] {
   const requested = pathsOfUsers(source.check)
   return callsOf(source, programs).map((call) => ({
     ...call,
@@ -161,7 +154,7 @@ export function callFactsOf(source: CallSource, programs: readonly Program[]): r
 }
 
 /** The same calls, as the probes of servers may make them. */
-export const probeCallFactsOf = (source: CallSource, servers: readonly Program[]): readonly CallFact[] =>
+export const probeCallFactsOf = (source: ProgramSource, servers: readonly Program[]): readonly CallFact[] =>
   callsOf(source, servers)
     .filter(({ probePaths }) => probePaths.length > 0)
     .map((call) => ({ ...call, isOfProbes: true }))

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import '../../../parts/index.ts'
-import { checkFiles } from '../../../../tests/helpers/check-files.ts'
-import { exitCodeOf } from '../../report/results/exit-code.ts'
-import { isKnownRule } from '../../rules/rule-names.ts'
-import { checkText, manifest } from '../exhaustive-fixtures.ts'
-import { checkPrograms, HOOK, NO_FAILURES, PROBE, restartOf, server, USERS } from '../programs/fixtures.ts'
-import { UNSIMULATED_RULES } from './unsimulated-rules.ts'
+import '../../parts/index.ts'
+import { checkFiles } from '../../../tests/helpers/check-files.ts'
+import { exitCodeOf } from '../report/results/exit-code.ts'
+import { isKnownRule } from '../rules/rule-names.ts'
+import { checkText, manifest } from './exhaustive-fixtures.ts'
+import { checkPrograms, HOOK, NO_FAILURES, PROBE, restartOf, server, USERS } from './programs/fixtures.ts'
+import { UNSIMULATED_RULES } from './warnings/unsimulated-rules.ts'
 
 const RELEASE = { ...USERS, ...restartOf('web'), ...NO_FAILURES, lints: {} }
 const SOUND = { ...PROBE, ...HOOK }

@@ -4,22 +4,22 @@
  *
  * A warning may be wrong, so the verdict is not `broken`. Whatever accepts the warning, such as an `ignore`, accepts the condition too.
  */
-import type { World } from '../../../cluster/world.ts'
-import { unique } from '../../../std/lists.ts'
-import { checkConditionalRule } from '../../findings/checks/check-conditional.ts'
-import { warningClause } from '../../findings/checks/warning-wording.ts'
-import { createFinding } from '../../findings/rule.ts'
-import type { CheckOutcome } from '../../model/check-result.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { SearchedCheck } from '../deployed-programs.ts'
-import type { Expectation } from '../file/check-file.ts'
-import { initialStateOf } from '../initial-state.ts'
-import { manifestsInSteps } from '../inputs/inputs.ts'
-import { lintChoicesOf, lintInputOf } from '../lint-input.ts'
-import { dependsOnStartedPods } from '../run/unknown-effects.ts'
-import { laterWarningsOf } from './later-warnings.ts'
-import { objectsBehind } from './objects-behind.ts'
-import { UNSIMULATED_RULES } from './unsimulated-rules.ts'
+import type { World } from '../../cluster/world.ts'
+import { unique } from '../../std/lists.ts'
+import { checkConditionalRule } from '../findings/checks/check-conditional.ts'
+import { warningClause } from '../findings/checks/warning-wording.ts'
+import { createFinding } from '../findings/rule.ts'
+import type { CheckOutcome } from '../model/check-result.ts'
+import type { Finding } from '../model/finding.ts'
+import type { SearchedCheck } from './deployed-programs.ts'
+import type { Expectation } from './file/check-file.ts'
+import { initialStateOf } from './initial-state.ts'
+import { manifestsInSteps } from './inputs/inputs.ts'
+import { lintChoicesOf, lintInputOf } from './lint-input.ts'
+import { dependsOnStartedPods } from './run/unknown-effects.ts'
+import { laterWarningsOf } from './warnings/later-warnings.ts'
+import { objectsBehind } from './warnings/objects-behind.ts'
+import { UNSIMULATED_RULES } from './warnings/unsimulated-rules.ts'
 
 function warningsAfterSteps(searched: SearchedCheck, afterSteps: World): readonly Finding[] {
   const { check, inputs, options, locate } = searched
