@@ -45,7 +45,7 @@ function servesWithoutReplacement(run: CheckRun, pod: Pod): boolean {
 export function observeLastPods(run: CheckRun, before: World): void {
   const { world, images, monitors } = run
   const { revision } = before.server.store
-  if (!images.assumed || !world.traffic || world.server.store.revision === revision) return
+  if (!world.traffic || !images.assumed || world.server.store.revision === revision) return
   const uids = (objectChangesSince(world.server.store, revision) ?? []).flatMap(({ resource, after }) =>
     resource === 'endpointslices.discovery.k8s.io' && after ? lastPodsIn(after as EndpointSlice) : [],
   )
