@@ -20,7 +20,7 @@ import { podsUsingClaim } from './pod-volumes.ts'
 import { classNameOf, closestVolumeLinks } from './volume-match.ts'
 
 const CLASSES = 'storageclasses.storage.k8s.io'
-const MODELLED_PROVISIONERS = ['rancher.io/local-path', DISK_DRIVER]
+export const MODELLED_PROVISIONERS = ['rancher.io/local-path', DISK_DRIVER]
 const PROVISIONING_TIME = seconds(45)
 const LOCAL_PATH_PROVISIONER: ObjectReference = {
   resource: 'deployments.apps',

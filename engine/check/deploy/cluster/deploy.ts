@@ -38,6 +38,7 @@ import { imageSettingsFor } from '../setup/image-settings.ts'
 import { inferNodePools } from '../setup/infer-nodes.ts'
 import { describedPools, machinesOf, nodeAssumptions } from '../setup/nodes.ts'
 import { type PlanOptions, planCluster } from '../setup/plan.ts'
+import { needsStandInDriver } from '../setup/storage-classes.ts'
 import { unmodelledAssumptions } from '../setup/unmodelled-settings.ts'
 import { unpullableImages } from '../setup/unpullable-images.ts'
 import { exceedsCapacity } from './capacity.ts'
@@ -379,11 +380,14 @@ export function deploy(manifests: readonly Manifest[], options: DeployOptions): 
   if (optimizationsEnabled() && isOnlyNodes(preset) && exceedsCapacity(manifests, empty.history.world))
     return onNodePools()
   const onPreset = deployAsDescribed(empty, manifests, options)
-  if (isReadyGivenMissingObjects(onPreset)) return onPreset
+  const claims = listObjects(onPreset.world.server.store, 'persistentvolumeclaims')
+  const areClaimsBound = claims.every(({ status }) => status?.phase === 'Bound')
+  // The manifests are ready even if the claim of a CronJob could never get its volume.
+  const lacksProvisioner = !areClaimsBound && needsStandInDriver(inventory)
+  if (isReadyGivenMissingObjects(onPreset) && !lacksProvisioner) return onPreset
   if (isOnlyNodes(preset)) return onNodePools()
   // The preset keeps its nodes, but it may lack the provisioner that a claim needs.
-  const claims = listObjects(onPreset.world.server.store, 'persistentvolumeclaims')
-  if (claims.every(({ status }) => status?.phase === 'Bound')) return onPreset
+  if (areClaimsBound) return onPreset
   const withStandIn = { ...options, replacesProvisioners: true }
   return deployAsDescribed(presetCluster(preset, inventory, withStandIn), manifests, withStandIn)
 }

@@ -33,3 +33,15 @@ test.each(['three-nodes', 'cloud', 'control-plane', 'three-control-planes'])('th
   expect(await verdictWith(`cluster: ${preset}`, APPLICATION + OWN_CLASS, 'standard')).toBe('held')
   expect(await verdictWith(`cluster: ${preset}, addOns: [local-path-storage]`, APPLICATION, 'local-path')).toBe('held')
 })
+
+test.each(['three-nodes', 'cloud'])(
+  'on the preset %s, a claim that only a CronJob uses gets its volume',
+  async (preset) => {
+    const pod = `{restartPolicy: Never, volumes: [{name: data, persistentVolumeClaim: {claimName: data}}], containers: [{name: main, image: 'acme/backup:1', volumeMounts: [{name: data, mountPath: /data}]}]}`
+    const cronJob = `{apiVersion: batch/v1, kind: CronJob, metadata: {name: backup}, spec: {schedule: '* * * * *', jobTemplate: {spec: {template: {spec: ${pod}}}}}}`
+    const claim = APPLICATION.split('---\n')[1]
+    const spec = `{cluster: ${preset}, runs: 1, expect: [{eventually: {kind: Job, status: {succeeded: 1}}}]}`
+    const check = `{apiVersion: kubefold/v1, kind: Check, metadata: {name: a}, spec: ${spec}}\n---\n${cronJob}\n---\n${claim}${OWN_CLASS}`
+    expect((await checkFiles({ 'check.yaml': check }, 'check.yaml')).checks[0].expectations[0].verdict).toBe('held')
+  },
+)

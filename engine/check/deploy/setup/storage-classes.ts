@@ -1,6 +1,8 @@
 /** Finds the StorageClasses of claims, and the scope of their volumes: the zone or node to which each is tied. */
 
 import type { StorageClass } from '../../../api/types.generated.ts'
+import { NO_PROVISIONER } from '../../../api/well-known-names.ts'
+import { MODELLED_PROVISIONERS } from '../../../diagnosis/storage/claims.ts'
 import { isDefaultStorageClass } from '../../../kinds/storage/storageclass/default-class.ts'
 import { memoize } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
@@ -21,6 +23,13 @@ export const findStorageClass = (
   indexes
     .flatMap((index) => index?.all<StorageClass>('StorageClass') ?? [])
     .find(({ name, object }) => (className === undefined ? isDefaultStorageClass(object) : name === className))?.object
+
+/** Whether a claim has a class of the input whose provisioner only the stand-in driver can replace, such as `ebs.csi.aws.com`. */
+export const needsStandInDriver = (index: ManifestIndex): boolean =>
+  claimsOf(index).some(({ className }) => {
+    const provisioner = findStorageClass(className, index)?.provisioner
+    return provisioner !== undefined && ![...MODELLED_PROVISIONERS, NO_PROVISIONER].includes(provisioner)
+  })
 
 /** Whether a ConfigMap sets the provisioner up to use a shared filesystem. */
 function usesSharedFilesystem({ unlessSetting }: VolumeProvisioner, index: ObjectQueries): boolean {
