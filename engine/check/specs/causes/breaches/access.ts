@@ -47,7 +47,7 @@ export function accessBreach(
       `${who} is allowed to ${action} ${where.en}, and should not be.`,
       `${who}可以${zh(where)}执行${action}，而这本应被禁止。`,
     )
-    const cause = grantCause(world, attributes, who)
+    const cause = grantCause(world, attributes, who, query.verb)
     const isAboutNames = Boolean(query.name) || allowedNames.length > 0
     return {
       ...about,

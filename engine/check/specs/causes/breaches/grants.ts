@@ -55,11 +55,14 @@ const READ_VERBS = ['get', 'list', 'watch']
 const ALL_VERBS = [...READ_VERBS, 'create', 'update', 'patch', 'delete', 'deletecollection']
 
 /** What is left of a rule without the request. Undefined for a wildcard, because only its author knows what it stands for. */
-function narrowedRules(rule: PolicyRule, request: Attributes): readonly PolicyRule[] | undefined {
-  if (!ruleAllows(rule, request)) return [rule]
+function narrowedRules(
+  rule: PolicyRule,
+  request: Attributes,
+  revoked: readonly string[],
+): readonly PolicyRule[] | undefined {
+  if (!revoked.some((verb) => ruleAllows(rule, { ...request, verb }))) return [rule]
   const resource = [request.resource, request.subresource].filter(Boolean).join('/')
   if (!rule.resources?.includes(resource)) return undefined
-  const revoked = request.verb === 'get' ? READ_VERBS : [request.verb]
   const verbs = (rule.verbs.includes('*') ? ALL_VERBS : rule.verbs).filter((verb) => !revoked.includes(verb))
   return [
     { ...rule, resources: rule.resources.filter((other) => other !== resource) },
@@ -72,8 +75,14 @@ const unbinding = ({ binding, subject }: Grant): Edit =>
     ? setTo(fieldOf(binding, 'subjects', subject), undefined)
     : setTo(fieldOf(binding, 'subjects'), [])
 
-function narrowing(grant: Grant, request: Attributes): Edit {
-  const rules = grant.role.rules!.map((rule) => narrowedRules(rule, request))
+function revokedVerbsOf(verb: string, bannedVerb: string): readonly string[] {
+  if (bannedVerb === '*') return unique([verb, ...ALL_VERBS])
+  return verb === 'get' || bannedVerb === 'get' ? READ_VERBS : [verb]
+}
+
+function narrowing(grant: Grant, request: Attributes, bannedVerb: string): Edit {
+  const revoked = revokedVerbsOf(request.verb, bannedVerb)
+  const rules = grant.role.rules!.map((rule) => narrowedRules(rule, request, revoked))
   return isBootstrapped(grant.role) || rules.includes(undefined)
     ? unbinding(grant)
     : setTo(fieldOf(grant.role, 'rules'), rules.flat())
@@ -134,14 +143,20 @@ function bindingFault({ binding, role, subject }: Grant): Pick<RunCause, 'object
   }
 }
 
-export function grantCause(world: World, request: Attributes, who: string): RunCause | undefined {
+/** @param bannedVerb That of the ban, which may be wider than the verb of the request that has broken it. */
+export function grantCause(
+  world: World,
+  request: Attributes,
+  who: string,
+  bannedVerb: string = request.verb,
+): RunCause | undefined {
   const grants = grantsOf(world, request)
   const [grant] = grants
   if (!grant) return undefined
   const { binding, role, rule } = grant
   const others = grants.map((one) => one.binding).filter((one) => one !== binding)
   const more = others.length > 0 && objectList(others)
-  const revocations = grants.map((one) => (bindingFault(one) ? unbinding(one) : narrowing(one, request)))
+  const revocations = grants.map((one) => (bindingFault(one) ? unbinding(one) : narrowing(one, request, bannedVerb)))
   return {
     type: 'rbac-grants-access',
     ...fieldOf(role, 'rules', rule),
