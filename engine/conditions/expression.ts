@@ -26,6 +26,7 @@ import { checkSource, syntaxMistake } from './schema/check-source.ts'
 import { compileOrCorrect } from './schema/corrections.ts'
 import { itemsOf, type Origins, traceOrigins } from './schema/origins.ts'
 import { schemaReferencesIn, schemaScopeOf } from './schema/schema-references.ts'
+import { wholeListsIn } from './seen-objects.ts'
 
 /** A call of `answers` or `reaches` whose arguments are constants, or the written items of a `forEach`. */
 export interface ConnectionTest {
@@ -159,11 +160,10 @@ function conditionOf(text: string, root: Node, { expected, forEach }: ConditionO
   const allReferences = [...nameReferencesIn(source), ...schemaReferencesIn(root, kinds)]
   const references = allReferences.filter(({ isOptional }) => !isOptional)
   const calls = (...names: readonly string[]): boolean => allNodes(root).some((node) => isCallOf(node, ...names))
-  const readsRunningPods = calls('runningPods')
   const involvedObjects = (snapshot: Snapshot): readonly KubeObject[] => {
     const named = references.flatMap((reference) => reference.involvedObjects?.(snapshot) ?? [])
     const listed = named.length > 0 ? [] : kinds.flatMap((kind) => visibleObjects(snapshot, resourceNameOf(kind)))
-    const running = readsRunningPods ? runningPods(snapshot) : []
+    const running = wholeListsIn(root).includes('runningPods') ? runningPods(snapshot) : []
     return [...named, ...listed, ...running, ...(readsReady ? unreadyObjects(snapshot) : [])]
   }
   return {

@@ -12,7 +12,7 @@ import { isVisible, objectAt, runningPods, type Snapshot, visibleObjects } from 
 import { isCallOf } from './functions/syntax.ts'
 
 /** The lists that the expression reads whole, and not only through `labelled`. */
-function wholeListsIn(node: Node): readonly string[] {
+export function wholeListsIn(node: Node): readonly string[] {
   if (node.kind === 'name' || isCallOf(node, 'runningPods')) return [(node as Call).name]
   return (node.kind === 'call' && node.name === 'labelled' ? node.args : childrenOf(node)).flatMap(wholeListsIn)
 }
