@@ -11,7 +11,9 @@ import type { Container, Deployment, HorizontalPodAutoscaler, Pod } from '../../
 import { imageSettingsOf } from '../../../../cluster/configure-images.ts'
 import { allPods, type World } from '../../../../cluster/world.ts'
 import { allWorkloads, type Snapshot } from '../../../../conditions/functions/objects.ts'
+import { celSource, isCallOf } from '../../../../conditions/functions/syntax.ts'
 import { objectsSeenBy } from '../../../../conditions/seen-objects.ts'
+import { type Term, termsOf } from '../../../../conditions/terms.ts'
 import { listObjects } from '../../../../etcd/store.ts'
 import { withoutTagAndDigest } from '../../../../images/registry/image-reference.ts'
 import type { ImageRule } from '../../../../images/registry/image-settings.ts'
@@ -22,7 +24,7 @@ import { conditionsOf, type Expectation } from '../../file/check-file.ts'
 import type { CheckRun } from '../../run/check-run.ts'
 import { snapshotOf } from '../../run/monitors.ts'
 import { workloadOfObject, workloadOfPod } from '../../run/pod-workload.ts'
-import { requiredConditionOf, satisfiesExpectation } from '../../run/satisfaction.ts'
+import { requiredConditionOf, type StateExpectation, satisfiesExpectation } from '../../run/satisfaction.ts'
 import { withStoredObjects } from '../../run/stored-objects.ts'
 
 /** The reasons and the node condition with which Kubernetes reports a lack of memory. */
@@ -47,12 +49,24 @@ function assumedMemoryIn(world: World, pod: Pod, containers: readonly Container[
 const podsOfWorkloads = (world: World, workloads: readonly string[]): readonly Pod[] =>
   allPods(world).filter((pod) => workloads.includes(workloadOfPod(world, pod)))
 
-/** For an expectation that forbids a lack of memory. One that requires it, as a test of a limit does, is false before the steps. */
-function assumptionBehindBan(expectation: Expectation, state: Snapshot, initial: Snapshot): AssumedMemory | undefined {
+/** `reason == 'OOMKilled'` requires a lack of memory if it is expected to be true, and `reason != 'OOMKilled'` if it is expected to be false. */
+const requiresMatch = ({ node, expected }: Term): boolean => isCallOf(node, expected ? '_==_' : '_!=_')
+
+/** An expectation may also require a lack of memory, as a test of a limit does. If that held, the kill has happened. */
+function bansLackOfMemory(expectation: StateExpectation): boolean {
+  const { source, text } = requiredConditionOf(expectation)
+  const expected = expectation.is !== 'never'
+  if (!('root' in source)) return !expected && LACK_OF_MEMORY.test(text)
+  return termsOf(source.root, expected).some(
+    (term) => LACK_OF_MEMORY.test(celSource(term.node)) && !requiresMatch(term),
+  )
+}
+
+function assumptionBehindBan(expectation: Expectation, state: Snapshot): AssumedMemory | undefined {
   if (expectation.is === 'converges' || expectation.is === 'steady' || expectation.is === 'refused') return undefined
   const { world } = state
   const ban = requiredConditionOf(expectation)
-  if (!LACK_OF_MEMORY.test(ban.text) || !satisfiesExpectation(expectation, initial)) return undefined
+  if (!bansLackOfMemory(expectation)) return undefined
   const workloads = objectsSeenBy(ban, state).map((object) => workloadOfObject(world, object))
   const named = podsOfWorkloads(world, workloads)
   // A condition on nodes or Events is about all Pods.
@@ -121,7 +135,7 @@ export function assumedMemoryOf(run: CheckRun, expectation: Expectation): Assume
     ? (listObjects(run.world.server.store, AUTOSCALERS) as readonly HorizontalPodAutoscaler[])
     : []
   return (
-    assumptionBehindBan(expectation, state, run.initial) ??
+    assumptionBehindBan(expectation, state) ??
     autoscalers.flatMap((autoscaler) => assumptionBehindReplicas(expectation, state, autoscaler) ?? [])[0]
   )
 }

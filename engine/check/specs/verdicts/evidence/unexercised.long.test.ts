@@ -141,15 +141,25 @@ test('waiting for a value to go away tests nothing if it was never there', () =>
   expect(outcomesOf(check, serverYaml('web', { replicas: 1 }))).toEqual([untested, untested, HELD, HELD, partly])
 })
 
-test('a step that is meant to fail may have tried to set the value', () => {
+test.each([
+  [{ run: 'kubectl create deployment web --image=acme/web:1', refused: 'already exists' }, /^held/],
+  [{ run: 'kubectl delete configmap gone', mayFail: true }, /^not reached/],
+])('a step that is meant to be refused may have tried to set the value: %j', (step, words) => {
   const check = {
-    steps: JSON.stringify([
-      { run: 'kubectl rollout restart deployment/web' },
-      { run: 'kubectl get pod gone', mayFail: true },
-    ]),
+    steps: JSON.stringify([{ run: 'kubectl rollout restart deployment/web' }, step]),
     expect: JSON.stringify([{ eventually: "pods.all(p, p.spec.containers.all(c, c.image != 'acme/web:latest'))" }]),
   }
-  expect(outcomesOf(check, serverYaml('web', { replicas: 1 }))).toEqual([HELD])
+  expect(outcomesOf(check, serverYaml('web', { replicas: 1 })).at(-1)).toMatch(words)
+})
+
+test('a ban on kills for lack of memory is undecided also beside a term that is false at first', () => {
+  const isReleased = "pods.all(p, p.spec.containers[0].image == 'acme/web:2')"
+  const stable = `${isReleased} && ${inEachStatus("c.?lastState.?terminated.?reason.orValue('') != 'OOMKilled'")}`
+  const check = {
+    steps: '[{run: kubectl set image deployment/web main=acme/web:2}]',
+    expect: JSON.stringify([{ stable }]),
+  }
+  expect(outcomesOf(check, serverYaml('web', { replicas: 1 }))[0]).toMatch(/^undecided it depends on the memory/)
 })
 
 test.each([

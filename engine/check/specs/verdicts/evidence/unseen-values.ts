@@ -6,9 +6,10 @@
  */
 import type { World } from '../../../../cluster/world.ts'
 import { listRequiredEmpty } from '../../../../conditions/functions/empty-list.ts'
-import { allNodes, celSource, isCallOf, stringLiteral } from '../../../../conditions/functions/syntax.ts'
+import { allNodes, celSource, isCallOf, operandsOf, stringLiteral } from '../../../../conditions/functions/syntax.ts'
 import type { NameMismatch } from '../../../../conditions/problems/name-mismatch.ts'
 import { objectsSeenBy } from '../../../../conditions/seen-objects.ts'
+import { termsOf } from '../../../../conditions/terms.ts'
 import type { Call, Node } from '../../../../lang/cel/parser.ts'
 import { isMap } from '../../../../std/json-value.ts'
 import { unique } from '../../../../std/lists.ts'
@@ -22,17 +23,15 @@ const TEXT_TESTS: Readonly<Record<string, (text: string, value: string) => boole
   contains: (text, value) => text.includes(value),
 }
 
-/** The comparisons that must find no match for `node` to have the expected value. */
-function bansIn(node: Node, expected: boolean): readonly Call[] {
-  // A `walk` is a macro such as `pods.all(p, …)`, and its first step is the predicate.
-  if (node.kind === 'walk') return ['all', 'exists'].includes(node.name) ? bansIn(node.steps[0]!, expected) : []
-  if (node.kind !== 'call') return []
-  if (node.name === '!_') return bansIn(node.args[0]!, !expected)
-  if (isCallOf(node, '_&&_', '_||_')) return node.args.flatMap((operand) => bansIn(operand, expected))
-  const empty = listRequiredEmpty(node, expected)
-  if (empty) return empty.kind === 'walk' && empty.name === 'filter' ? bansIn(empty.steps[0]!, false) : []
-  return isCallOf(node, ...(expected ? ['_!=_'] : ['_==_', '@in', ...Object.keys(TEXT_TESTS)])) ? [node] : []
-}
+/** The comparisons that must find no match for `root` to have the value `wanted`. */
+const bansIn = (root: Node, wanted: boolean): readonly Call[] =>
+  termsOf(root, wanted).flatMap(({ node, expected }) => {
+    if (node.kind !== 'call') return []
+    const empty = listRequiredEmpty(node, expected)
+    // The first step of `filter` is its predicate, which no item may then meet.
+    if (empty) return empty.kind === 'walk' && empty.name === 'filter' ? bansIn(empty.steps[0]!, false) : []
+    return isCallOf(node, ...(expected ? ['_!=_'] : ['_==_', '@in', ...Object.keys(TEXT_TESTS)])) ? [node] : []
+  })
 
 /** Testing only a name is the way to say that something is absent, and a message need never appear. */
 const MAY_BE_ABSENT = ['name', 'namespace', 'message']
@@ -71,12 +70,8 @@ function textsIn(json: unknown, key = ''): readonly (readonly [key: string, text
 /** The status of a container spells its image in another way than the spec, so it counts only for a condition that reads it. */
 const withoutStatus = (object: object): object => ({ ...object, status: undefined })
 
-const conjunctsOf = (node: Node): readonly Node[] =>
-  node.kind === 'call' && node.name === '_&&_' ? node.args.flatMap(conjunctsOf) : [node]
-
-/** A step that is meant to be refused may try to set the value, and no object ever gets it then. */
-const expectsRefusal = ({ expect, steps }: CheckFile): boolean =>
-  expect.some(({ is }) => is === 'refused') || steps.some((step) => 'run' in step && step.mayFail)
+/** A step that is meant to be refused may try to set the value with a file, and no object ever gets it then. */
+const expectsRefusal = ({ expect }: CheckFile): boolean => expect.some(({ is }) => is === 'refused')
 
 export interface UnseenValue {
   readonly mismatch: NameMismatch
@@ -119,5 +114,5 @@ export function unseenValueOf(run: CheckRun, expectation: Expectation): UnseenVa
     list: 'the selected objects',
     ...(usualValues.length > 0 && { usualValues }),
   }
-  return { mismatch, isWholeCondition: conjunctsOf(root).every((part) => bansOf(part).some(isUnseen)) }
+  return { mismatch, isWholeCondition: operandsOf(root, '_&&_').every((part) => bansOf(part).some(isUnseen)) }
 }
