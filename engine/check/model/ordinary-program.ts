@@ -6,12 +6,14 @@
  * variable. Checks, the library's `verify`, the course's promises and `kubefold risks` take its values from this table.
  */
 import type { ImageRule } from '../../images/registry/image-settings.ts'
-import { type Millis, seconds } from '../../std/time.ts'
+import { type Millis, minutes, seconds } from '../../std/time.ts'
 
 /** Besides this, an ordinary program may make each call that its manifests name, such as that to the host in `DATABASE_URL`. */
 export const ORDINARY_PROGRAM = {
   /** The time until a server listens, and the time for which an init container or a Job runs. */
   startup: seconds(5),
+  /** The time of a Job for an expectation that Pods wait for it. It outlasts the usual timeouts of such a wait. */
+  longJob: minutes(10),
   /** The milliseconds of CPU time that one request costs. */
   requestCpu: 2,
   /**
@@ -66,6 +68,8 @@ export interface CallCircumstances {
   readonly exceptIn?: readonly number[]
   /** The other container of the Pod that serves it, if nothing declares that port. */
   readonly sidecar?: { readonly container: string; readonly port: number }
+  /** The host, if the command of an exec probe names it. */
+  readonly probedHost?: string
   /** The host outside the cluster, which is tried as one with a public address. */
   readonly publicHost?: string
   /** The NetworkPolicies allow it only if that host has a private address. */

@@ -7,9 +7,9 @@
 
 import { checkBrokenRule } from '../findings/checks/check-broken.ts'
 import { checkConditionalRule, type ProgramHarm } from '../findings/checks/check-conditional.ts'
-import { doubtClause, type RunDoubt } from '../findings/checks/doubt-wording.ts'
 import { conditionClause, triedProgramsLine } from '../findings/checks/program-wording.ts'
 import { describeStepCause } from '../findings/checks/step-cause.ts'
+import { type UndecidedReason, undecidedClause } from '../findings/checks/undecided-wording.ts'
 import { causeUnder, createFinding } from '../findings/rule.ts'
 import type { CheckOutcome } from '../model/check-result.ts'
 import { adviseOnRun } from './adviser.ts'
@@ -18,7 +18,7 @@ import { programsOf, type SearchedCheck } from './deployed-programs.ts'
 import type { Expectation } from './file/check-file.ts'
 import { withLuckyRequests } from './lucky-requests.ts'
 import { hasFailedStep } from './other-expectations.ts'
-import { type Stages, stagesFrom } from './programs/calls/stages.ts'
+import { type ReleasedVersions, releasedVersionsFrom } from './programs/calls/released-versions.ts'
 import { type ProgramDependence, searchPrograms } from './programs/dependences.ts'
 import type { ProgramFailure } from './programs/trials.ts'
 import type { CheckRun } from './run/check-run.ts'
@@ -101,11 +101,11 @@ function withCounterexample(
   }
 }
 
-function withDoubt(
+function withUndecidedRun(
   outcome: CheckOutcome,
   searched: SearchedCheck,
   expectation: Expectation,
-  doubt: RunDoubt,
+  reason: UndecidedReason,
 ): CheckOutcome {
   const index = searched.check.expect.indexOf(expectation)
   const result = outcome.expectations[index]!
@@ -113,29 +113,33 @@ function withDoubt(
     type: 'undecided-for-programs',
     expectationName: expectation.name,
     expectationText: expectation.text,
-    doubt,
+    reason,
   })
   return {
     ...outcome,
-    expectations: outcome.expectations.with(index, { ...result, onlyIf: [doubtClause(doubt)] }),
+    expectations: outcome.expectations.with(index, { ...result, onlyIf: [undecidedClause(reason)] }),
     findings: [...outcome.findings, finding],
   }
 }
 
-function withConditionalVerdicts(outcome: CheckOutcome, searched: SearchedCheck, stages: Stages): CheckOutcome {
+function withConditionalVerdicts(
+  outcome: CheckOutcome,
+  searched: SearchedCheck,
+  versions: ReleasedVersions,
+): CheckOutcome {
   const held = searched.check.expect.filter((_expectation, index) => outcome.expectations[index]!.verdict === 'held')
   // Every further run would end at the same step.
   if (held.length === 0 || hasFailedStep(searched.check, outcome)) return outcome
-  const programs = programsOf(searched, stages.latest(), stages.earlier())
+  const programs = programsOf(searched, versions.latest(), versions.earlier())
   if (programs.unknownFacts.length === 0) return outcome
   let result: CheckOutcome = { ...outcome, triedPrograms: triedProgramsLine(programs.unknownFacts) }
   const checks = checksForEachValue(searched.check, searched.deployed)
-  const { dependences, doubts } = searchPrograms(programs, checks, held)
+  const { dependences, undecided } = searchPrograms(programs, checks, held)
   for (const dependence of dependences) {
     const withDependence = dependence.conditions.length > 0 ? withConditions : withCounterexample
     result = withDependence(result, searched, dependence)
   }
-  for (const [expectation, doubt] of doubts) result = withDoubt(result, searched, expectation, doubt)
+  for (const [expectation, reason] of undecided) result = withUndecidedRun(result, searched, expectation, reason)
   return result
 }
 
@@ -145,14 +149,14 @@ export function searchWithAllPrograms(
   searchWithStandIns: (options: CheckOptions) => CheckOutcome,
 ): CheckOutcome {
   const { options, deployed } = searched
-  const stages = stagesFrom(deployed.world)
+  const versions = releasedVersionsFrom(deployed.world)
   const outcome = searchWithStandIns({
     ...options,
     onFirstRunState(world) {
-      stages.observe(world)
+      versions.observe(world)
       options.onFirstRunState?.(world)
     },
   })
-  const withPrograms = withConditionalVerdicts(outcome, searched, stages)
-  return withWarnedVerdicts(withLuckyRequests(withPrograms, searched.check, searched.locate), searched, stages.latest())
+  const withPrograms = withConditionalVerdicts(outcome, searched, versions)
+  return withWarnedVerdicts(withLuckyRequests(withPrograms, searched.check, searched.locate), searched, versions)
 }

@@ -10,8 +10,9 @@ import type { CheckDeployment } from './deployed-programs.ts'
 export const lintInputOf = ({ deployed, inputs, options }: CheckDeployment): LintInput => ({
   ...deployed,
   ...knownPresenceIn(options.environment ?? DEFAULT_ENVIRONMENT),
-  // They include what the steps apply later.
+  // The objects that share the cluster include those that the steps apply later, so a reference to one of those is not missing.
   neighbours: [queriesOf(deployed.setup.knownObjects)],
+  // No lint may judge a value that kubefold has made up, such as that of an encrypted Secret.
   standInFields: standInFieldsOf(inputs.assumptions ?? []),
 })
 

@@ -52,7 +52,16 @@ test('a mistake that a step introduces counts, and is reported', () => {
   const steps = [{ run: "kubectl set env deployment/web 'URL=$(DB_HOTS)'" }]
   const { verdicts, text } = checkPrograms({ ...RELEASE, steps }, server('web', SOUND))
   expect(verdicts).toEqual([condition('undefined-variable', 'Deployment default/web')])
-  expect(text).toContain('after the steps, variable URL')
+  expect(text).toContain('after a step, variable URL')
+})
+
+test('it counts even if a later step undoes it', () => {
+  const steps = [
+    { run: "kubectl set env deployment/web 'URL=$(DB_HOTS)' && kubectl rollout status deployment/web" },
+    { run: 'kubectl rollout undo deployment/web' },
+  ]
+  const { verdicts } = checkPrograms({ ...RELEASE, steps }, server('web', SOUND))
+  expect(verdicts).toEqual([condition('undefined-variable', 'Deployment default/web')])
 })
 
 test.each([

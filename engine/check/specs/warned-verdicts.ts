@@ -2,7 +2,7 @@
  * Makes a verdict conditional if kubefold has warned of a mistake behind it that the runs could not show. For example, a stand-in passes
  * the preStop hook `command: ["sleep 10"]`, and so its release loses no request, but the lint `shell-syntax` knows that the real hook fails.
  *
- * A warning may be wrong, so the verdict is not `broken`. Whatever accepts the warning, such as an `ignore`, accepts the condition too.
+ * A warning may be wrong, so the verdict is not `broken`. An `ignore` for the warning accepts the condition too.
  */
 import type { World } from '../../cluster/world.ts'
 import { unique } from '../../std/lists.ts'
@@ -16,16 +16,18 @@ import type { Expectation } from './file/check-file.ts'
 import { initialStateOf } from './initial-state.ts'
 import { manifestsInSteps } from './inputs/inputs.ts'
 import { lintChoicesOf, lintInputOf } from './lint-input.ts'
+import type { ReleasedVersions } from './programs/calls/released-versions.ts'
 import { dependsOnStartedPods } from './run/unknown-effects.ts'
 import { laterWarningsOf } from './warnings/later-warnings.ts'
 import { objectsBehind } from './warnings/objects-behind.ts'
 import { UNSIMULATED_RULES } from './warnings/unsimulated-rules.ts'
 
-function warningsAfterSteps(searched: SearchedCheck, afterSteps: World): readonly Finding[] {
+/** @param states Those in which the versions that the steps release can be seen. */
+function warningsOfSteps(searched: SearchedCheck, states: readonly World[]): readonly Finding[] {
   const { check, inputs, options, locate } = searched
   if (!check.steps.some((step) => 'run' in step)) return []
   const ofSteps = manifestsInSteps(check, inputs, options.manifest.place.file, locate)
-  return laterWarningsOf(lintInputOf(searched), ofSteps, afterSteps, lintChoicesOf(searched))
+  return laterWarningsOf(lintInputOf(searched), ofSteps, states, lintChoicesOf(searched))
 }
 
 function conditionalFinding(warning: Finding, expectations: readonly Expectation[], isAfterSteps: boolean): Finding {
@@ -43,14 +45,19 @@ function conditionalFinding(warning: Finding, expectations: readonly Expectation
   return { ...finding, predictedBy: [rule] }
 }
 
-export function withWarnedVerdicts(outcome: CheckOutcome, searched: SearchedCheck, afterSteps: World): CheckOutcome {
+export function withWarnedVerdicts(
+  outcome: CheckOutcome,
+  searched: SearchedCheck,
+  versions: ReleasedVersions,
+): CheckOutcome {
+  const afterSteps = versions.latest()
   const { check, options, deployed } = searched
   const held = check.expect.filter(
     (expectation, index) => outcome.expectations[index]!.verdict === 'held' && dependsOnStartedPods(expectation),
   )
   if (held.length === 0 || options.isVerdictsOnly) return outcome
   const ofManifests = outcome.findings.filter(({ rule }) => UNSIMULATED_RULES.includes(rule))
-  const warnings = [...ofManifests, ...warningsAfterSteps(searched, afterSteps)]
+  const warnings = [...ofManifests, ...warningsOfSteps(searched, [...versions.earlier(), afterSteps])]
   if (warnings.length === 0) return outcome
 
   const initial = initialStateOf(deployed)

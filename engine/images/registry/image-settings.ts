@@ -70,6 +70,8 @@ export interface AssumedProgram extends Pick<ImageRule, 'startup' | 'onSigterm' 
   readonly configuration?: number
   /** Its HTTP probes pass although its calls fail, even on the path that users request. */
   readonly hasShallowProbes?: true
+  /** The hosts of its calls that the command of an exec probe names. That probe fails while the calls do. */
+  readonly probedHosts?: readonly string[]
   /** The further ports on which it listens, because another container of the Pod calls them. */
   readonly localPorts?: readonly number[]
   /** The hosts outside the cluster that it calls, and that are assumed to have no private address. */

@@ -1,8 +1,8 @@
 /** Tries the expectations of `verify` with other programs than the plain stand-ins, as a Check does. */
 
 import { chanceClause } from '../../check/findings/checks/chance-wording.ts'
-import { doubtClause } from '../../check/findings/checks/doubt-wording.ts'
 import { conditionsText } from '../../check/findings/checks/program-wording.ts'
+import { undecidedClause } from '../../check/findings/checks/undecided-wording.ts'
 import { onlyIfText } from '../../check/model/check-result.ts'
 import { indexManifests } from '../../check/model/inventory.ts'
 import type { ProgramCondition } from '../../check/model/ordinary-program.ts'
@@ -40,15 +40,17 @@ export function programRemarks(
     startWith: (facts) => withProgramFacts(initial, facts),
   }
   const held = check.expect.filter((_expectation, position) => verdicts.expectations[position]!.verdict === 'held')
-  const { dependences, doubts } = searchPrograms(programs, [check], held)
+  const { dependences, undecided } = searchPrograms(programs, [check], held)
   const remarks = dependences.flatMap(({ expectations, conditions }) =>
     expectations.map((expectation) => [expectation, remarkFor(conditions)] as const),
   )
-  const doubted = [...doubts].map(([expectation, doubt]) => [expectation, onlyIfText([doubtClause(doubt)])] as const)
+  const ofUndecided = [...undecided].map(
+    ([expectation, reason]) => [expectation, onlyIfText([undecidedClause(reason)])] as const,
+  )
   const lucky = check.expect.flatMap((expectation, position) => {
     const chance = chanceIn(verdicts, check, position)
     return chance ? [[expectation, onlyIfText([chanceClause(chance)])] as const] : []
   })
   // As in a Check, a condition on a program takes the place of one on chance.
-  return new Map([...lucky, ...remarks, ...doubted])
+  return new Map([...lucky, ...remarks, ...ofUndecided])
 }

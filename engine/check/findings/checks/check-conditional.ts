@@ -7,8 +7,8 @@ import type { FindingText, Rule } from '../rule.ts'
 import { type ChanceDependentVerdict, describeChance } from './chance-wording.ts'
 import { briefLines, type CheckBrokenCause, rootCauseOfRun } from './check-broken.ts'
 import { expectationTitle } from './check-wording.ts'
-import { type DoubtedVerdict, describeDoubtedVerdict } from './doubt-wording.ts'
 import { conditionsText, factsClause, statingAdvice } from './program-wording.ts'
+import { describeUndecidedForPrograms, type UndecidedForPrograms } from './undecided-wording.ts'
 import { adviceText } from './violation-advice.ts'
 import { describeWarningDependence, type WarningDependentVerdict } from './warning-wording.ts'
 
@@ -36,7 +36,7 @@ interface ProgramDependentVerdict {
 
 export type CheckConditionalCause =
   | ProgramDependentVerdict
-  | DoubtedVerdict
+  | UndecidedForPrograms
   | ChanceDependentVerdict
   | WarningDependentVerdict
 
@@ -79,7 +79,7 @@ function describeConditionalVerdict(cause: CheckConditionalCause): FindingText {
     case 'depends-on-program':
       return describeProgramDependence(cause)
     case 'undecided-for-programs':
-      return describeDoubtedVerdict(cause)
+      return describeUndecidedForPrograms(cause)
     case 'depends-on-chance':
       return describeChance(cause)
     case 'depends-on-warning':

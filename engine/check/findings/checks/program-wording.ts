@@ -83,10 +83,11 @@ function statingFields(limit: FactLimit, harmlessFacts: readonly ProgramFact[]):
     case 'shutdown':
       return { onSigterm: harmless ? 'drain' : { exitAfter: '0s' } }
     case 'call': {
-      if (harmful.isOfProbes) return { paths: Object.fromEntries(harmful.probePaths.map((path) => [path, {}])) }
       const calls = harmlessFacts.flatMap((one) =>
         one.type === 'call' && one.program === harmful.program ? one.url : [],
       )
+      // The other requests may still make the call.
+      if (harmful.isOfProbes) return { paths: pathsWithCalls([harmful.url, ...calls], harmful.probePaths) }
       if (harmful.program.runsToCompletion) return { needs: calls }
       return { paths: pathsWithCalls(calls, calls.length > 0 ? harmful.probePaths : []) }
     }

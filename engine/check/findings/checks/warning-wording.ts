@@ -29,7 +29,7 @@ export function describeWarningDependence(cause: WarningDependentVerdict): Findi
   ]
   const accept = `If it is harmless, add the rule "${warning.rule}" and this object to "ignore" in kubefold.yaml.`
   return {
-    message: `${subject} held only if this is harmless: ${isAfterSteps ? 'after the steps, ' : ''}${warning.message}`,
+    message: `${subject} held only if this is harmless: ${isAfterSteps ? 'after a step, ' : ''}${warning.message}`,
     because: details,
     brief: details,
     fix: warning.fix ? `${warning.fix} ${accept}` : accept,

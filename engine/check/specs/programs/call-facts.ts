@@ -6,6 +6,7 @@ import { configureImages } from '../../../cluster/configure-images.ts'
 import { isOutsideName, isPrivateName, serviceNamed } from '../../../cluster/traffic/routes/host-names.ts'
 import type { World } from '../../../cluster/world.ts'
 import { portsNamedBy } from '../../../node/programs/stand-in/ports.ts'
+import { namesHost, REQUEST_WITH_CALLS } from '../../../node/programs/stand-in/probed-request.ts'
 import { distinctBy } from '../../../std/lists.ts'
 import { titleOf } from '../../model/identity.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
@@ -88,6 +89,13 @@ function sidecarOf({ host, port, callees: [callee] }: NamedCall): CallCircumstan
   return { sidecar: { container: callee!.spec.name, port } }
 }
 
+function probedHostOf({ from: { spec }, host }: NamedCall): CallCircumstances {
+  const commands = [spec.livenessProbe, spec.readinessProbe, spec.startupProbe].map(
+    (probe) => probe?.exec?.command ?? [],
+  )
+  return host !== 'localhost' && commands.some((command) => namesHost(command, host)) ? { probedHost: host } : {}
+}
+
 /** A name such as `api.stripe.com` does not tell whether its address is private, so no pass may rest on an `ipBlock` of a private range. */
 function publicHostOf(
   { initial, afterSteps, index }: ProgramSource,
@@ -138,6 +146,7 @@ function callsOf(source: ProgramSource, programs: readonly Program[]): readonly 
       probePaths: probePathsOf(from),
       ...versionsOf(call, isDeployed, later),
       ...sidecarOf(call),
+      ...probedHostOf(call),
       ...publicHostOf(source, call),
       ...(isDeployed && call.preventsCompletion && { failsInstallation: true }),
     }
@@ -156,5 +165,6 @@ export function callFactsOf(source: ProgramSource, programs: readonly Program[])
 /** The same calls, as the probes of servers may make them. */
 export const probeCallFactsOf = (source: ProgramSource, servers: readonly Program[]): readonly CallFact[] =>
   callsOf(source, servers)
+    .map((call) => (call.probedHost ? { ...call, probePaths: [...call.probePaths, REQUEST_WITH_CALLS.path] } : call))
     .filter(({ probePaths }) => probePaths.length > 0)
     .map((call) => ({ ...call, isOfProbes: true }))

@@ -3,15 +3,15 @@
  * depend. For example, a release without a readiness probe loses no request only if its server starts at once.
  */
 
-import type { RunDoubt } from '../../findings/checks/doubt-wording.ts'
+import type { UndecidedReason } from '../../findings/checks/undecided-wording.ts'
 import type { ProgramCondition, ProgramFact } from '../../model/ordinary-program.ts'
 import type { CheckFile, Expectation } from '../file/check-file.ts'
 import { stepError } from '../run/failure.ts'
 import { dependsOnStartedPods, observesRequests } from '../run/unknown-effects.ts'
-import { addDoubtsOf } from './doubts.ts'
-import { limitsCount, longJobFactsOf } from './long-jobs.ts'
+import { limitsCount, longJobFactsOf, longMigrationFactsOf, ordersPodsAfterJob } from './long-jobs.ts'
 import { conditionOf, withFewestFacts } from './shrink-facts.ts'
 import { belongsToStep, findProgramFailure, judgingOnly, type ProgramFailure, type Programs } from './trials.ts'
+import { addUndecidedIn } from './undecided-runs.ts'
 
 /** Some expectations that hold only for some programs, and the conditions on those programs. */
 export interface ProgramDependence {
@@ -28,7 +28,7 @@ export interface ProgramDependence {
 export interface ProgramResult {
   readonly dependences: readonly ProgramDependence[]
   /** The other expectations that some run could not decide. */
-  readonly doubts: ReadonlyMap<Expectation, RunDoubt>
+  readonly undecided: ReadonlyMap<Expectation, UndecidedReason>
 }
 
 /** A report with more conditions would be too long to read. Their causes are usually alike. */
@@ -98,8 +98,8 @@ export function searchPrograms(
   checks: readonly CheckFile[],
   held: readonly Expectation[],
 ): ProgramResult {
-  const doubts = new Map<Expectation, RunDoubt>()
-  const programs: Programs = { ...given, onFinishedRun: (run) => addDoubtsOf(run, doubts) }
+  const undecided = new Map<Expectation, UndecidedReason>()
+  const programs: Programs = { ...given, onFinishedRun: (run) => addUndecidedIn(run, undecided) }
   const found = [...dependencesAmong(programs, checks, held)]
   const stillHeld = (): readonly Expectation[] =>
     held.filter((one) => !found.some(({ expectations }) => expectations.includes(one)))
@@ -110,8 +110,12 @@ export function searchPrograms(
   const counting = stillHeld().filter(limitsCount)
   tryFacts(longJobFactsOf(programs, counting), counting)
 
+  const ordering = stillHeld().filter(ordersPodsAfterJob)
+  const withLongMigrations: Programs = { ...given, unknownFacts: longMigrationFactsOf(given), mayStopSteps: true }
+  found.push(...dependencesAmong(withLongMigrations, checks, ordering))
+
   // An expectation about requests has been tried with the calls already.
   const aboutPods = stillHeld().filter((one) => dependsOnStartedPods(one) && !observesRequests(one))
   if (aboutPods.length > 0) tryFacts(programs.probeFacts(), aboutPods)
-  return { dependences: found, doubts: new Map([...doubts].filter(([one]) => stillHeld().includes(one))) }
+  return { dependences: found, undecided: new Map([...undecided].filter(([one]) => stillHeld().includes(one))) }
 }

@@ -1,20 +1,38 @@
 /**
- * Lets the Job of a CronJob run for longer than its schedule leaves. A Job that takes a few seconds never overlaps with the next, so it
+ * Lets Jobs run for long. The Job of a CronJob never overlaps with the next if it takes only a few seconds, so it
  * cannot test an expectation such as "at most one backup runs at a time".
  *
- * Only an `always` or a `never` that counts something gets such Jobs. An expectation with a deadline says itself how long a Job may take.
+ * Likewise, a migration that takes a few seconds ends before any new Pod is ready, even if nothing makes that Pod wait for it.
+ *
+ * Only an `always` or a `never` gets such Jobs. An expectation with a deadline says itself how long a Job may take.
  */
 import { keyOf } from '../../../api/object.ts'
 import type { CronJob } from '../../../api/types.generated.ts'
 import type { Millis } from '../../../std/time.ts'
-import type { ProgramFact } from '../../model/ordinary-program.ts'
+import { kindInTitle } from '../../model/identity.ts'
+import { ORDINARY_PROGRAM, type ProgramFact } from '../../model/ordinary-program.ts'
 import { conditionsOf, type Expectation } from '../file/check-file.ts'
 import { cronJobsSeenBy, dueTimesOf } from '../run/seen-jobs.ts'
+import { listsKind } from '../run/seen-objects.ts'
 import type { Programs } from './trials.ts'
 
+const appliesThroughout = ({ is }: Expectation): boolean => is === 'always' || is === 'never'
+
 export const limitsCount = (expectation: Expectation): boolean =>
-  (expectation.is === 'always' || expectation.is === 'never') &&
-  conditionsOf(expectation).some(({ readsCounts }) => readsCounts)
+  appliesThroughout(expectation) && conditionsOf(expectation).some(({ readsCounts }) => readsCounts)
+
+/** It relates the status of a Job to Pods, as in "no Pod of the new version is ready before the migration has succeeded". */
+export const ordersPodsAfterJob = (expectation: Expectation): boolean =>
+  appliesThroughout(expectation) &&
+  conditionsOf(expectation).some((one) => one.readsStatus && listsKind(one, 'Job') && listsKind(one, 'Pod'))
+
+/** The programs of Jobs that no CronJob creates, with the time of a long migration. */
+export const longMigrationFactsOf = ({ unknownFacts }: Programs): readonly ProgramFact[] =>
+  unknownFacts.flatMap((fact) =>
+    fact.type === 'startup' && fact.program.runsToCompletion && kindInTitle(fact.program.workload) === 'Job'
+      ? { ...fact, time: ORDINARY_PROGRAM.longJob }
+      : [],
+  )
 
 /** Enough to find the shortest interval of a schedule such as `0 9,10 * * *`. */
 const COMPARED_SCHEDULES = 12
@@ -28,19 +46,25 @@ function shortestIntervalOf(cronJob: CronJob, now: Millis): Millis {
   return Math.min(...times.slice(1).map((time, index) => time - times[index]!))
 }
 
-/** One fact for each CronJob that the expectations speak of, unless a rule states how long one of its containers runs. */
+/**
+ * For each CronJob that the expectations speak of, a long run, unless a rule states how long one of its containers runs. If it replaces a
+ * Job that is still running, that Job may also go on after SIGTERM.
+ */
 export function longJobFactsOf(programs: Programs, expectations: readonly Expectation[]): readonly ProgramFact[] {
   if (expectations.length === 0) return []
   const initial = programs.startWith([])!
   const cronJobs = new Set(expectations.flatMap((expectation) => cronJobsSeenBy(expectation, initial)))
-  return [...cronJobs].flatMap((cronJob): ProgramFact | readonly [] => {
+  return [...cronJobs].flatMap((cronJob): readonly ProgramFact[] => {
     const own = programs.unknownFacts
       .map(({ program }) => program)
       .filter(({ workload, runsToCompletion }) => runsToCompletion && workload === `CronJob ${keyOf(cronJob)}`)
     const interval = shortestIntervalOf(cronJob, initial.world.now)
-    if (own.length === 0 || own.some(({ rule }) => rule?.startup !== undefined) || !Number.isFinite(interval)) return []
+    if (own.length === 0 || !Number.isFinite(interval)) return []
     const main = cronJob.spec!.jobTemplate.spec!.template.spec!.containers[0]!.name
     const program = own.find(({ container }) => container === main) ?? own[0]!
-    return { program, type: 'startup', time: INTERVALS_OF_LONG_JOB * interval }
+    const longRun: ProgramFact = { program, type: 'startup', time: INTERVALS_OF_LONG_JOB * interval }
+    const slowStop: ProgramFact = { program, type: 'shutdown', onSigterm: ORDINARY_PROGRAM.onSigterm }
+    const hasStatedTime = own.some(({ rule }) => rule?.startup !== undefined)
+    return [...(hasStatedTime ? [] : [longRun]), ...(cronJob.spec!.concurrencyPolicy === 'Replace' ? [slowStop] : [])]
   })
 }

@@ -284,3 +284,48 @@ describe('a failure', () => {
     expect(text).toContain('This also happens with programs that are slower than their stand-ins.')
   })
 })
+
+test.each([
+  [{ type: 'Recreate' }, 'held'],
+  [{ rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }, [expect.stringMatching(/^web exits on SIGTERM/)]],
+])('with the strategy %j, a new Pod beside the old one on its volume gives %j', (strategy, verdict) => {
+  const storageClass = manifest('storage.k8s.io/v1', 'StorageClass', 'files', { provisioner: 'files.example.com' })
+  const request = {
+    storageClassName: 'files',
+    accessModes: ['ReadWriteOnce'],
+    resources: { requests: { storage: '1Gi' } },
+  }
+  const pod = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] }
+  const container = { volumeMounts: [{ name: 'data', mountPath: '/data' }] }
+  const objects = [
+    ...server('web', container, { replicas: 1, pod, spec: { strategy } }),
+    storageClass,
+    manifest('v1', 'PersistentVolumeClaim', 'data', { spec: request }),
+  ]
+  const spec = {
+    ...restartOf('web'),
+    duration: '2m',
+    expect: [{ always: "runningPods().labelled('app=web').size() <= 1" }],
+  }
+  expect(checkPrograms(spec, objects).verdicts).toEqual([verdict])
+})
+
+test('a condition on the running Pods of one workload blames that workload for a lucky placement', () => {
+  const spec = {
+    steps: [{ forEach: 'node', fault: 'NodeCrash', duration: '30s' }],
+    expect: [{ always: "runningPods().labelled('app=web').size() >= 1" }],
+  }
+  const { expectations } = checkPrograms(spec, [...server('api', {}, { replicas: 5 }), ...server('web', {})])
+  expect(expectations[0].reason).toContain('the Pods of Deployment default/web were spread over nodes only by chance')
+})
+
+test('a ban on every verb is cured by narrowing the role, and not by emptying its binding', () => {
+  const rules = [{ apiGroups: [''], resources: ['pods', 'secrets'], verbs: ['list', 'watch'] }]
+  const roleRef = { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'reader' }
+  const subjects = [{ kind: 'ServiceAccount', name: 'default' }]
+  const { text } = checkPrograms({ expect: [{ never: "can('serviceaccount:default/default', '*', 'secrets')" }] }, [
+    manifest('rbac.authorization.k8s.io/v1', 'Role', 'reader', { rules }),
+    manifest('rbac.authorization.k8s.io/v1', 'RoleBinding', 'reader', { roleRef, subjects }),
+  ])
+  expect(text).toMatch(/Fix: Set `rules.* in Role `reader`/)
+})

@@ -6,6 +6,7 @@ import { fewest, least } from '../../../search/shrink.ts'
 import { unique } from '../../../std/lists.ts'
 import { seconds } from '../../../std/time.ts'
 import { TRAFFIC_DEFAULTS } from '../../../traffic/settings.ts'
+import { kindInTitle } from '../../model/identity.ts'
 import type { FactLimit, ProgramCondition, ProgramFact } from '../../model/ordinary-program.ts'
 import { type ProgramFailure, type Programs, repeatFailure } from './trials.ts'
 
@@ -26,7 +27,7 @@ export function withFewestFacts(programs: Programs, first: ProgramFailure): Prog
   return smallest
 }
 
-/** The time of a long Job is then found to a tenth of its schedule's interval. */
+/** The time of a CronJob's long Job is then found to a tenth of its schedule's interval. */
 const MAX_TIME_STEPS = 15
 
 const CPU_STEPS_PER_MILLISECOND = 10
@@ -35,7 +36,8 @@ const CPU_STEPS_PER_MILLISECOND = 10
 function harmlessValueOf(fact: ProgramFact, fails: (milder: ProgramFact) => boolean): ProgramFact | undefined {
   switch (fact.type) {
     case 'startup': {
-      const step = Math.max(seconds(1), fact.time / MAX_TIME_STEPS)
+      const isScheduled = kindInTitle(fact.program.workload) === 'CronJob'
+      const step = Math.max(seconds(1), isScheduled ? fact.time / MAX_TIME_STEPS : 0)
       const taking = (steps: number): ProgramFact => ({ ...fact, time: steps * step })
       const longest = least(0, Math.round(fact.time / step), (steps) => fails(taking(steps))) - 1
       return longest > 0 ? taking(longest) : undefined

@@ -17,7 +17,8 @@ function callFieldsOf(calls: readonly CallFact[], configuration?: number): Parti
   const { program, probePaths, isOfProbes } = calls[0]!
   if (program.runsToCompletion) return { needs: urls }
   const made = urls.map((url) => ({ url }))
-  if (isOfProbes) return { paths: pathsWithCalls(made, []) }
+  if (isOfProbes)
+    return { paths: pathsWithCalls(made, []), probedHosts: calls.flatMap(({ probedHost }) => probedHost ?? []) }
   // A probe that made a new call would stop its release before any user noticed, and nothing says that it does.
   const hasNewCall = calls.some((call) => call.onlyIn && isMade(call))
   return { paths: pathsWithCalls(made, probePaths), ...(hasNewCall && { hasShallowProbes: true }) }

@@ -14,7 +14,7 @@ import { failsUnderFaults, failureKey } from '../run/failure.ts'
 import { runOnce } from '../run/run.ts'
 import { MAX_DEFAULT_RUNS, search } from '../search/search.ts'
 import { withWaitingTime } from '../search/waiting-time.ts'
-import { crowdedRunsOf } from '../verdicts/evidence/placement-trials.ts'
+import { crowdedRunsOf, runsBesideOldPodsOf } from '../verdicts/evidence/placement-trials.ts'
 import { startOrdersOf } from './start-orders.ts'
 import { withProgramFacts } from './start-with.ts'
 
@@ -25,6 +25,8 @@ export interface Programs {
   readonly unknownFacts: readonly ProgramFact[]
   /** See `probeFactsOf`. */
   readonly probeFacts: () => readonly ProgramFact[]
+  /** These programs are so slow that a step or the installation may rightly give up. Only a violated expectation is a failure then. */
+  readonly mayStopSteps?: true
   /** Gets each run that a search with these programs makes. */
   readonly onFinishedRun?: (run: CheckRun) => void
   /** The state from which runs with these facts start. Undefined if the manifests then do not become ready. */
@@ -68,16 +70,19 @@ export const factSetsOf = (facts: readonly ProgramFact[]): readonly (readonly Pr
 
 /**
  * Repeats a passed run with the Pods as close together as their specs allow. For example, if `web` calls `db`, a drain may fail only when
- * `db` is on the drained node. The search with stand-ins makes no calls, so it has not tried that placement.
+ * `db` is on the drained node. The search with stand-ins makes no calls, so it has not tried that placement. Likewise, only a program that
+ * goes on after SIGTERM still runs when its replacement starts on the same node.
  */
 function failureIfCrowded(
   programs: Programs,
   passed: CheckRun,
   facts: readonly ProgramFact[],
 ): ProgramFailure | undefined {
-  if (!facts.some(({ type }) => type === 'call') || facts.some(isShutdown)) return undefined
+  const hasShutdown = facts.some(isShutdown)
+  if (!hasShutdown && !facts.some(({ type }) => type === 'call')) return undefined
   const { check } = passed
-  for (const { start, faults } of crowdedRunsOf(passed, programs.startWith([])!)) {
+  const runsOf = hasShutdown ? runsBesideOldPodsOf : crowdedRunsOf
+  for (const { start, faults } of runsOf(passed, programs.startWith([])!)) {
     const run = runOnce(check, withProgramFacts(start, facts), faults)
     if (failsUnderFaults(run)) return { check, facts, run, placed: start }
   }
@@ -104,6 +109,11 @@ function searchWith(programs: Programs, check: CheckFile, facts: readonly Progra
   return failsUnderFaults(failure.run) ? { check: failure.run.check, facts, run: failure.run } : undefined
 }
 
+function isViolation({ run }: ProgramFailure): boolean {
+  const violated = run?.violation?.monitor.expectation
+  return violated !== undefined && !belongsToStep(violated)
+}
+
 /** The first failure of the Check with programs that have these facts. */
 export function findProgramFailure(
   programs: Programs,
@@ -111,9 +121,11 @@ export function findProgramFailure(
   facts: readonly ProgramFact[],
 ): ProgramFailure | undefined {
   for (const set of [...factSetsOf(facts), ...startOrdersOf(check, programs.startWith([])!, facts)]) {
-    const tried = set.some(isShutdown) ? withOnlyShutdowns(check) : check
+    // The CronJob controller stops a Job without any step or fault.
+    const isForServers = set.some((fact) => isShutdown(fact) && !fact.program.runsToCompletion)
+    const tried = isForServers ? withOnlyShutdowns(check) : check
     const failure = tried && searchWith(programs, tried, set)
-    if (failure) return failure
+    if (failure && (!programs.mayStopSteps || isViolation(failure))) return failure
   }
   return undefined
 }

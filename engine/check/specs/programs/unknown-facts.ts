@@ -31,7 +31,7 @@ export interface ProgramSource {
   readonly index: ManifestIndex
   /** The cluster after the steps, which also has the workloads that a command such as `kubectl run` has created. */
   readonly afterSteps: World
-  /** The states that have a version which a later step has replaced (`calls/stages.ts`). */
+  /** The states that have a version which a later step has replaced (`calls/released-versions.ts`). */
   readonly betweenSteps?: readonly World[]
   /** The user's own rules. */
   readonly rules: readonly ImageRule[]

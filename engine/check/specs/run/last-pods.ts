@@ -6,13 +6,15 @@
  * Only a run with assumed programs looks for this, so it makes a verdict conditional, and never undecided.
  */
 import type { EndpointSlice, Pod } from '../../../api/types.generated.ts'
+import { hopsOf } from '../../../cluster/traffic/graph/call-graph.ts'
 import { allPods, type World } from '../../../cluster/world.ts'
+import { bansFailuresOf } from '../../../conditions/failure-bans.ts'
 import { objectChangesSince } from '../../../etcd/store.ts'
 import { assumedProgramOf } from '../../../images/stand-in/assumed-programs.ts'
-import { serverLoads } from '../../../traffic/statistics.ts'
+import type { TrafficSource } from '../../../traffic/settings.ts'
 import { isReadyReplica } from '../../deploy/monitor/workload.ts'
 import { ruleOfImage } from '../../rules/images/application-containers.ts'
-import { trafficQueriesOf } from '../file/check-file.ts'
+import type { Expectation } from '../file/check-file.ts'
 import type { CheckRun } from './check-run.ts'
 import { workloadOfPod } from './pod-workload.ts'
 
@@ -23,6 +25,7 @@ function lastPodsIn({ endpoints }: EndpointSlice): readonly (string | undefined)
   return all.filter(({ conditions }) => conditions?.serving).map(({ targetRef }) => targetRef?.uid)
 }
 
+/** The run assumes a start for one of its containers, and no rule of the user overrides that. */
 const hasUnstatedStart = ({ images }: CheckRun, workload: string, { spec }: Pod): boolean =>
   spec.containers.some(
     (container) =>
@@ -30,14 +33,21 @@ const hasUnstatedStart = ({ images }: CheckRun, workload: string, { spec }: Pod)
       ruleOfImage(images.rules, container.image ?? '', container.name)?.startup === undefined,
   )
 
-function servesWithoutReplacement(run: CheckRun, pod: Pod): boolean {
-  const { world } = run
-  const workload = workloadOfPod(world, pod)
-  const isReplacement = (other: Pod): boolean => isReadyReplica(other) && workloadOfPod(world, other) === workload
-  return (
-    hasUnstatedStart(run, workload, pod) &&
-    serverLoads(world.traffic!).some((load) => load.workload === workload) &&
-    !allPods(world).some(isReplacement)
+function lacksReplacement({ world }: CheckRun, workload: string): boolean {
+  return !allPods(world).some((other) => isReadyReplica(other) && workloadOfPod(world, other) === workload)
+}
+
+const reachesPod = (world: World, source: TrafficSource, { metadata }: Pod): boolean =>
+  hopsOf(world, source).some((hop) => hop.type === 'server' && hop.listener.record.pod.metadata.uid === metadata.uid)
+
+/** Whether the expectation allows no failed request of a source whose requests get to the Pod. */
+function bansFailuresAt(world: World, expectation: Expectation, pod: Pod): boolean {
+  if (expectation.is !== 'always' && expectation.is !== 'never') return false
+  const { condition, is } = expectation
+  return world.traffic!.sources.some(
+    ({ source }) =>
+      bansFailuresOf(condition, is === 'always', { name: source.name, peakRate: source.rate }) &&
+      reachesPod(world, source, pod),
   )
 }
 
@@ -50,12 +60,11 @@ export function observeLastPods(run: CheckRun, before: World): void {
     resource === 'endpointslices.discovery.k8s.io' && after ? lastPodsIn(after as EndpointSlice) : [],
   )
   if (uids.length === 0) return
-  const pod = allPods(world).find((one) => uids.includes(one.metadata.uid) && servesWithoutReplacement(run, one))
-  if (!pod) return
-  for (const monitor of monitors) {
-    const { expectation } = monitor
-    const appliesThroughout = expectation.is === 'always' || expectation.is === 'never'
-    if (appliesThroughout && trafficQueriesOf(expectation).length > 0)
-      monitor.unconfirmed ??= { type: 'served-by-last-pod', workload: workloadOfPod(world, pod) }
+  for (const pod of allPods(world).filter(({ metadata }) => uids.includes(metadata.uid))) {
+    const workload = workloadOfPod(world, pod)
+    if (!hasUnstatedStart(run, workload, pod) || !lacksReplacement(run, workload)) continue
+    for (const monitor of monitors)
+      if (bansFailuresAt(world, monitor.expectation, pod))
+        monitor.unconfirmed ??= { type: 'served-by-last-pod', workload }
   }
 }

@@ -155,6 +155,12 @@ export function programGapBehindScript(run: CheckRun, script: string): ProgramGa
   )
 }
 
+/** It reads the status of Jobs, or counts their Pods. */
+const readsProgressOfJobs = (expectation: Expectation): boolean =>
+  conditionsOf(expectation).some((one) =>
+    listsKind(one, 'Job') ? one.readsStatus : one.readsCounts && listsKind(one, 'Pod'),
+  )
+
 /**
  * Marks the expectations about Jobs with a gap as unconfirmed, at the end of a run without a violation. For example, Jobs that fail at once
  * never overlap, so the run does not show that the real ones never would.
@@ -163,7 +169,7 @@ export function reportProgramGaps({ programGaps, monitors }: CheckRun, state: Sn
   if (!programGaps) return
   for (const monitor of monitors) {
     const { expectation } = monitor
-    if (!conditionsOf(expectation).some((one) => one.readsStatus && listsKind(one, 'Job'))) continue
+    if (!readsProgressOfJobs(expectation)) continue
     const workloads = jobsBehind(expectation, state).map((job) => workloadOfObject(state.world, job))
     const gap = programGaps.find(({ workload }) => workloads.includes(workload))
     if (gap) monitor.unconfirmed ??= gap

@@ -28,23 +28,27 @@ function asApplied(manifest: Manifest, world: World): AppliedManifest | readonly
 const keyOfFinding = ({ rule, object, message }: Finding): string => `${rule} ${object} ${message}`
 
 /**
- * The warnings that the objects have after the steps, and did not have before.
+ * The warnings that the objects have in one of the later states, and did not have before.
  * @param deployed The input with which the manifests were linted.
  * @param ofSteps The manifests that the steps apply, in order.
  */
 export function laterWarningsOf(
   deployed: LintInput,
   ofSteps: readonly Manifest[],
-  afterSteps: World,
+  states: readonly World[],
   choices: readonly LintSelection[],
 ): readonly Finding[] {
   const lints = LINTS.filter((named) => UNSIMULATED_RULES.includes(named.name) && isEnabled(named, choices))
   // A static lint reads the template of a workload, and not one of its Pods, which may still be an old one.
   const before: LintInput = { ...deployed, isStatic: true }
-  const newestFirst = [...ofSteps.toReversed().flatMap((one) => asApplied(one, afterSteps)), ...deployed.applied]
-  const applied = distinctBy(newestFirst, ({ manifest }) => titleOf(manifest))
   const manifests = distinctBy([...ofSteps.toReversed(), ...(deployed.manifests ?? [])], titleOf)
-  const later = runLints({ ...before, world: afterSteps, applied, manifests }, lints)
+  const warningsIn = (world: World): readonly Finding[] => {
+    // A lint reads each object from the world. Its manifest only gives the finding a place, so that of the latest step is preferred.
+    const newestFirst = [...ofSteps.toReversed().flatMap((one) => asApplied(one, world)), ...deployed.applied]
+    const applied = distinctBy(newestFirst, ({ manifest }) => titleOf(manifest))
+    return runLints({ ...before, world, applied, manifests }, lints)
+  }
+  const later = distinctBy(states.flatMap(warningsIn), keyOfFinding)
   if (later.length === 0) return []
   const earlier = new Set(runLints(before, lints).map(keyOfFinding))
   return later.filter((finding) => !earlier.has(keyOfFinding(finding)))

@@ -3,9 +3,10 @@
  * that it calls, their ConfigMaps and Secrets, and the NetworkPolicies that select their Pods. If the expectation is about requests, their
  * Services and Ingresses count too.
  */
-import { type KubeObject, keyOf } from '../../../api/object.ts'
+import type { KubeObject } from '../../../api/object.ts'
 import { matchesSelector } from '../../../api/selector.ts'
 import type { Pod } from '../../../api/types.generated.ts'
+import { objectTitle } from '../../../cluster/traffic/graph/entries.ts'
 import { allPods, type World } from '../../../cluster/world.ts'
 import { visibleObjects } from '../../../conditions/functions/objects.ts'
 import { isByName, targetTitle } from '../../../links/edge.ts'
@@ -15,8 +16,6 @@ import type { InitialState } from '../run/check-run.ts'
 import { workloadOfPod } from '../run/pod-workload.ts'
 import { workloadsConcerning } from '../run/program-gaps.ts'
 import { observesRequests } from '../run/unknown-effects.ts'
-
-const titleOfObject = (object: KubeObject): string => `${object.kind} ${keyOf(object)}`
 
 const namedBy = (object: KubeObject): readonly string[] =>
   edgesFrom(object)
@@ -43,11 +42,11 @@ export function objectsBehind(expectation: Expectation, initial: InitialState, a
   const selecting = (resource: string): readonly string[] =>
     visibleObjects(final, resource)
       .filter((object) => selectsAnyOf(object, pods))
-      .map(titleOfObject)
+      .map(objectTitle)
   const services = observesRequests(expectation) ? selecting('services') : []
   const ingresses = visibleObjects(final, 'ingresses.networking.k8s.io')
     .filter((ingress) => namedBy(ingress).some((title) => services.includes(title)))
-    .map(titleOfObject)
+    .map(objectTitle)
   const policies = selecting('networkpolicies.networking.k8s.io')
   return new Set([...workloads, ...pods.flatMap(namedBy), ...policies, ...services, ...ingresses])
 }

@@ -36,6 +36,7 @@ const OF_PORTS = [
   'unserved-probe-port',
 ]
 
+/** `not-working` is mostly about a call too, such as one with the wrong password. */
 const OF_CALLS = [
   'blocked-connection',
   'blocked-dns',

@@ -12,7 +12,7 @@ import { processById } from '../../runtime/cri.ts'
 import { drawResponse, failureText } from '../../traffic/single-request.ts'
 import type { NodeHost, NodeProgram } from '../node-host.ts'
 import { shell } from '../shell.ts'
-import { probedRequestOf } from './probed-request.ts'
+import { namesHost, type ProbedRequest, probedRequestOf, REQUEST_WITH_CALLS } from './probed-request.ts'
 import { runsToCompletion } from './server.ts'
 import { hasStarted } from './started.ts'
 
@@ -24,11 +24,16 @@ function isUp(host: NodeHost): boolean {
 
 const STARTING: ProgramOutput = { stderr: 'the application is still starting', exit: 1 }
 
+function requestOf(host: NodeHost): ProbedRequest | undefined {
+  const { probedHosts = [] } = host.nodeState().running.standIn?.assumed ?? {}
+  return probedHosts.some((name) => namesHost(host.argv, name)) ? REQUEST_WITH_CALLS : probedRequestOf(host.argv)
+}
+
 /** The state is the result of a probe that waits for its response. */
 function startProbe(host: NodeHost): readonly [ProgramOutput | null, ProgramOutput] {
   if (!isUp(host)) return [null, STARTING]
   const { ctx, podRecord, running } = host.nodeState()
-  const request = ctx.machine.traffic && probedRequestOf(host.argv)
+  const request = ctx.machine.traffic && requestOf(host)
   if (!request) return [null, { exit: 0 }]
   // The ports of a stand-in are partly guessed, so a port that nothing listens on is taken to be its own.
   const listener = request.port === undefined ? undefined : listenerOn(podRecord, request.port)

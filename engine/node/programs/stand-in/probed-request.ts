@@ -42,3 +42,13 @@ export function pathProbedBy({ httpGet, grpc, exec }: Probe = {}): string | unde
   if (httpGet) return httpGet.path ?? '/'
   return grpc ? HEALTH_CHECK : probedRequestOf(exec?.command ?? [])?.path
 }
+
+/** Whether the command has the host as a word, as `pg_isready -h db` has `db`. */
+export const namesHost = (argv: readonly string[], host: string): boolean =>
+  argv
+    .join(' ')
+    .split(/[^\w.-]+/)
+    .includes(host)
+
+/** What a probe that names a server which the program calls is taken to request, so that it fails while that call does. */
+export const REQUEST_WITH_CALLS: ProbedRequest = { path: '/', port: undefined, ignoresStatus: false }

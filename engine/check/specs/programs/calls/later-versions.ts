@@ -2,7 +2,7 @@
  * Finds the Pod templates to which the steps of a Check have given a new configuration, so that their calls can be inferred as those of the
  * manifests are. After `kubectl set env deployment/web DB_HOST=db-2`, for example, the new Pods of `web` call `db-2`.
  *
- * It reads one state of the cluster. `stages.ts` keeps the states in which a version can be seen.
+ * It reads one state of the cluster. `released-versions.ts` keeps the states in which a version can be seen.
  */
 import type { KubeObject } from '../../../../api/object.ts'
 import { allContainers } from '../../../../api/pod-template.ts'

@@ -4,7 +4,8 @@
  * For example, two replicas survive the crash of zone a because the scheduler happened to put one into zone b. The trial installs
  * the manifests again with both in zone a. It judges every expectation as any run does, so their form does not matter.
  */
-import type { Pod } from '../../../../api/types.generated.ts'
+
+import type { Pod, Volume } from '../../../../api/types.generated.ts'
 import { ZONE_LABEL } from '../../../../api/well-known-names.ts'
 import { act, run as runUntil } from '../../../../cluster/run.ts'
 import { withSteering } from '../../../../cluster/steered-scheduler.ts'
@@ -19,6 +20,7 @@ import { groupBy } from '../../../../std/group-by.ts'
 import { unique } from '../../../../std/lists.ts'
 import { type Millis, minutes, seconds } from '../../../../std/time.ts'
 import type { LuckyPlacement } from '../../../findings/checks/lucky-placement.ts'
+import { kindInTitle } from '../../../model/identity.ts'
 import { type CheckFile, type Expectation, START_POINTS, type Step } from '../../file/check-file.ts'
 import type { CheckRun, GeneratedStep, InitialState } from '../../run/check-run.ts'
 import { stateBeforeInstall } from '../../run/installation.ts'
@@ -200,22 +202,32 @@ function performTrial(
   }
 }
 
+function replacedPodsAmong(
+  run: CheckRun,
+  pods: readonly Pod[],
+  usesVolume: (volume: Volume) => unknown,
+): readonly Pod[] {
+  const remaining = new Set(activePodsOf(run.world).map(({ metadata }) => metadata.uid))
+  return pods.filter(({ metadata, spec }) => !remaining.has(metadata.uid) && spec.volumes?.some(usesVolume))
+}
+
+/** The same state, in which the new Pods of the workloads are steered to the nodes. */
+function withNewPodsOn(initial: InitialState, workloads: readonly string[], nodes: readonly string[]): InitialState {
+  const { beforeInstall: _recorded, ...state } = initial
+  return { ...state, world: withSteering(initial.world, { workloads, nodes, followsPreferences: true }) }
+}
+
 /**
  * Repeats the run with the replacements of Pods that have a hostPath volume on other nodes. The scheduler prefers a node that has the image,
  * so a new Pod often finds the files of the old one only by luck.
  */
 function tryReplacementsElsewhere(run: CheckRun, pods: readonly Pod[], found: Map<Expectation, LuckyPlacement>): void {
   const { check, initial } = run
-  const remaining = new Set(activePodsOf(run.world).map(({ metadata }) => metadata.uid))
-  const replaced = pods.filter(
-    ({ metadata, spec }) => !remaining.has(metadata.uid) && spec.volumes?.some(({ hostPath }) => hostPath),
-  )
+  const replaced = replacedPodsAmong(run, pods, (volume) => volume.hostPath)
   if (replaced.length === 0) return
   const workloads = unique(replaced.map((pod) => workloadOfPod(initial.world, pod)))
   const nodes = workerNodes(initial.world).filter((node) => replaced.every(({ spec }) => spec.nodeName !== node))
-  const world = withSteering(initial.world, { workloads, nodes, followsPreferences: true })
-  const { beforeInstall: _recorded, ...state } = initial
-  for (const expectation of violatedFrom(check, { ...state, world }, []))
+  for (const expectation of violatedFrom(check, withNewPodsOn(initial, workloads, nodes), []))
     found.set(expectation, { type: 'other-nodes', workloads, nodes, isByChance: true, isDecisive: true })
 }
 
@@ -287,4 +299,16 @@ export function* crowdedRunsOf(run: CheckRun, plain: InitialState): Generator<Cr
     const start = installedWith(plain, { workloads, nodes, followsPreferences: true })
     if (start) for (const faults of faultsOf(start)) yield { start, faults }
   }
+}
+
+/**
+ * The runs in which a new Pod of a Deployment lands on the node of an old one that has a claim. A ReadWriteOnce volume holds back a Pod on
+ * another node until the old one has stopped, but two Pods on the same node can both use it. The other controllers wait for the old Pod.
+ * @param plain As for `crowdedRunsOf`.
+ */
+export function runsBesideOldPodsOf(run: CheckRun, plain: InitialState): readonly CrowdedRun[] {
+  const replaced = replacedPodsAmong(run, movablePodsIn(run).pods, (volume) => volume.persistentVolumeClaim)
+  return [...groupBy(replaced, (pod) => workloadOfPod(run.initial.world, pod))]
+    .filter(([workload]) => kindInTitle(workload) === 'Deployment')
+    .map(([workload, [old]]) => ({ start: withNewPodsOn(plain, [workload], [old!.spec.nodeName!]), faults: [] }))
 }

@@ -7,7 +7,7 @@ import { type LoggedChange, objectChangesSince } from '../../../../etcd/store.ts
 import { jsonAtPath, jsonEquals } from '../../../../std/json-value.ts'
 import { templateOf } from '../../run/logged-changes.ts'
 
-export interface Stages {
+export interface ReleasedVersions {
   /** Takes each state in which the API server has written something. */
   readonly observe: (world: World) => void
   /** The states that were kept, in order, without the latest. */
@@ -25,7 +25,7 @@ const changesConfiguration = ({ before, after }: LoggedChange): boolean =>
     jsonEquals(jsonAtPath(before, 'data'), jsonAtPath(after, 'data'))
   )
 
-export function stagesFrom(initial: World): Stages {
+export function releasedVersionsFrom(initial: World): ReleasedVersions {
   const earlier: World[] = []
   const changed = new Set<string>()
   let latest = initial

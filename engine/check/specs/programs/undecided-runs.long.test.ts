@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { parse } from 'yaml'
 import '../../../parts/index.ts'
 import { checkPrograms, HOOK, NO_FAILURES, PROBE, restartOf, server, USERS } from './fixtures.ts'
 
@@ -22,6 +23,16 @@ describe('the last Pod', () => {
     ['a release that surges', { ...DELETION, ...restartOf('web') }, single],
   ])('it holds with %s', (_title, spec, objects) => {
     expect(checkPrograms(spec, objects).verdicts).toEqual(['held'])
+  })
+
+  test('it does not affect an expectation whose traffic goes elsewhere, or one that allows failures', () => {
+    const traffic = [...USERS.traffic, { name: 'others', url: 'http://api/', rate: '5/s' }]
+    const expectations = [{ always: "failedRequests('others') == 0" }, { always: "failedRequests('users') < 100000" }]
+    const { verdicts } = checkPrograms({ ...DELETION, traffic, expect: expectations }, [
+      ...single,
+      ...server('api', PROBE),
+    ])
+    expect(verdicts).toEqual(['held', 'held'])
   })
 
   test('an expectation that measures no requests is not affected', () => {
@@ -58,9 +69,17 @@ describe('probes that make calls', () => {
   test('a liveness probe may need the server that is down, and the advice settles that', () => {
     const { verdicts, text } = checkPrograms(NO_RESTARTS, overHttp)
     expect(verdicts).toEqual([['the probes of web do not need cache']])
-    expect(text).toContain(`images: [{match: ${WEB}, paths: {"/health": {}}}]`)
-    const images = [{ match: WEB, paths: { '/health': {} } }]
-    expect(checkPrograms({ ...NO_RESTARTS, images }, overHttp).verdicts).toEqual(['held'])
+    const images = parse(/write `images: (.*)`/.exec(text)[1])
+    expect(images).toEqual([{ match: WEB, paths: { '/*': { calls: ['http://cache/'] }, '/health': {} } }])
+    expect(checkPrograms({ ...NO_RESTARTS, ...USERS, images }, overHttp).verdicts).toEqual(['held'])
+  })
+
+  test.each([
+    ['cache', ['the probes of web do not need cache']],
+    ['localhost', 'held'],
+  ])('a command that asks %s gives %j', (host, verdict) => {
+    const command = ['redis-cli', '-h', host, 'ping']
+    expect(checkPrograms(NO_RESTARTS, objects({ exec: { command } })).verdicts).toEqual([verdict])
   })
 
   test('a probe that only connects calls nothing', () => {

@@ -6,26 +6,30 @@ import { describeStepCause, type StepCause } from './step-cause.ts'
 import { describeUnmodelled, type UnmodelledDependency } from './unmodelled.ts'
 
 /** Why a run has neither broken nor confirmed an expectation. */
-export type RunDoubt = UnmodelledDependency | { readonly type: 'steps-not-run'; readonly step: StepCause }
+export type UndecidedReason = UnmodelledDependency | { readonly type: 'steps-not-run'; readonly step: StepCause }
 
-export interface DoubtedVerdict {
+export interface UndecidedForPrograms {
   readonly type: 'undecided-for-programs'
   readonly expectationName: string | undefined
   readonly expectationText: string
-  readonly doubt: RunDoubt
+  readonly reason: UndecidedReason
 }
 
 /** Completes "only if …". */
-export const doubtClause = (doubt: RunDoubt): string =>
-  doubt.type === 'served-by-last-pod'
-    ? `a new Pod of ${doubt.workload} is ready before the last one stops`
+export const undecidedClause = (reason: UndecidedReason): string =>
+  reason.type === 'served-by-last-pod'
+    ? `a new Pod of ${reason.workload} is ready before the last one stops`
     : 'your programs behave like their plain stand-ins'
 
-export function describeDoubtedVerdict({ expectationName, expectationText, doubt }: DoubtedVerdict): FindingText {
-  const { message, fix } = doubt.type === 'steps-not-run' ? describeStepCause(doubt.step) : describeUnmodelled(doubt)
+export function describeUndecidedForPrograms({
+  expectationName,
+  expectationText,
+  reason,
+}: UndecidedForPrograms): FindingText {
+  const { message, fix } = reason.type === 'steps-not-run' ? describeStepCause(reason.step) : describeUnmodelled(reason)
   const details = [`With other ordinary programs, it cannot be decided: ${message}.`]
   return {
-    message: `${expectationTitle(expectationName)} held ${onlyIfText([doubtClause(doubt)])}: ${expectationText}`,
+    message: `${expectationTitle(expectationName)} held ${onlyIfText([undecidedClause(reason)])}: ${expectationText}`,
     because: details,
     brief: details,
     fix: fix ?? 'State in image rules how your programs behave.',

@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest'
+import '../../../parts/index.ts'
+import { imageOf, manifest } from '../exhaustive-fixtures.ts'
+import { checkPrograms, PROBE, server } from './fixtures.ts'
+
+const podOf = (container) => ({
+  metadata: { labels: { app: 'task' } },
+  spec: { restartPolicy: 'Never', containers: [{ name: 'main', image: imageOf('task'), ...container }] },
+})
+
+const oneAtATime = (concurrencyPolicy, container = {}) => {
+  const spec = { schedule: '*/2 * * * *', concurrencyPolicy, jobTemplate: { spec: { template: podOf(container) } } }
+  const check = { duration: undefined, expect: [{ always: "runningPods().labelled('app=task').size() <= 1" }] }
+  return checkPrograms(check, [manifest('batch/v1', 'CronJob', 'backup', { spec })]).verdicts[0]
+}
+
+test('a Job that a CronJob replaces may go on after SIGTERM', () => {
+  expect(oneAtATime('Forbid')).toBe('held')
+  expect(oneAtATime('Replace')).toEqual([
+    expect.stringMatching(/^backup finishes within .* or backup exits on SIGTERM/),
+  ])
+})
+
+test('Pods that fail at a command which is not modelled do not show that Jobs never overlap', () => {
+  expect(oneAtATime('Allow', { image: 'postgres:16-alpine', command: ['pg_dump', 'shop'] })).toBe('undecided')
+})
+
+test.each([
+  ['', [expect.stringMatching(/^migrate finishes within 1\ds$/)]],
+  [
+    'kubectl wait --for=condition=complete job/migrate --timeout=30s || true;',
+    [expect.stringMatching(/^migrate finishes within 4\ds$/)],
+  ],
+  ['kubectl wait --for=condition=complete job/migrate --timeout=30s;', 'held'],
+])('with the wait "%s", a release that must follow a migration gives %j', (wait, verdict) => {
+  const job = JSON.stringify(manifest('batch/v1', 'Job', 'migrate', { spec: { template: podOf() } }))
+  const run = `echo '${job}' | kubectl apply -f -; ${wait} kubectl set image deployment/web main=registry.example.com/web:2`
+  const isReleased = "pods.labelled('app=web').ready().exists(p, p.spec.containers[0].image.endsWith(':2'))"
+  const always = `!${isReleased} || jobs.exists(j, j.status.?succeeded.orValue(0) > 0)`
+  const lateProbe = { readinessProbe: { ...PROBE.readinessProbe, initialDelaySeconds: 15 } }
+  const spec = { duration: '2m', steps: [{ run }], expect: [{ always }] }
+  expect(checkPrograms(spec, server('web', lateProbe, { replicas: 1 })).verdicts).toEqual([verdict])
+})

@@ -1,0 +1,24 @@
+/**
+ * Finds the expectations that a run with other programs has neither broken nor confirmed. Such a run is no pass. For example, a slower
+ * program may keep a drain from finishing, so that the later steps never run.
+ */
+import type { UndecidedReason } from '../../findings/checks/undecided-wording.ts'
+import type { Expectation } from '../file/check-file.ts'
+import type { CheckRun } from '../run/check-run.ts'
+import { failureKey } from '../run/failure.ts'
+
+/** The problems with which a step never takes effect: an earlier command has not ended, or the command is not modelled. */
+const PROBLEMS_THAT_SKIP_STEPS: readonly string[] = ['blocked', 'unmodelled']
+
+/** Adds the reason for each judged expectation that the run leaves undecided, unless it has one. A run that fails is followed up by the search itself. */
+export function addUndecidedIn(run: CheckRun, undecided: Map<Expectation, UndecidedReason>): void {
+  if (failureKey(run) !== undefined) return
+  const problem = run.problems.find(({ kind }) => PROBLEMS_THAT_SKIP_STEPS.includes(kind))
+  const ofSteps: UndecidedReason | undefined = problem && { type: 'steps-not-run', step: problem.cause }
+  for (const { expectation, unmodelled, unconfirmed } of run.monitors) {
+    // Either says why the monitor cannot confirm its expectation. They differ only in whether they would excuse a violation.
+    const reason = unmodelled ?? unconfirmed ?? ofSteps
+    const isJudged = !run.check.alreadyBroken?.includes(expectation)
+    if (reason && isJudged && !undecided.has(expectation)) undecided.set(expectation, reason)
+  }
+}
