@@ -18,6 +18,24 @@ describe('reports', () => {
     expect(all).not.toContain('first marker')
   })
 
+  test('the literals in the conditions of an invalid Check', async () => {
+    const check = `apiVersion: kubefold/v1
+kind: Check
+metadata: {name: c}
+spec:
+  manifests: [../db.yaml]
+  expect:
+  - always: "secrets.all(s, s.data['a'] != '${btoa('x1hunter')}' &&"
+  - never: "configmaps.exists(c, c.data.a.contain('x1hunter'))"
+  - always: "pods.all(p, p.spec.containers[0].env.all(e, e.name != 'DB_PASSWORD' || e.value != 'x2hunter')"
+`
+    const { text, all } = await outputsOf({ 'db.yaml': secret('a: x1hunter'), 'app/check.yaml': check }, undefined, {
+      isStatic: false,
+    })
+    expect(text).toContain('never: "configmaps.exists(c, c.data.a.contain(***"')
+    for (const value of ['x1hunter', btoa('x1hunter'), 'x2hunter']) expect(all).not.toContain(value)
+  })
+
   test('masking does not change the entry of a baseline', async () => {
     const copy = { 'app/a.yaml': configMap('  labels: {a: first marker!}') }
     const { baseline } = (await outputsOf(copy, undefined, { writesBaseline: true })).report

@@ -15,6 +15,7 @@ import { isPlainSetting } from '../../load/secrets/plain-settings.ts'
 import { entryOfAssignment, HELM_SET_FLAG } from '../../load/secrets/secret-data.ts'
 import { isBrokenAction, withoutLiterals } from '../../load/secrets/template-literals.ts'
 import { MASK, type Secrets } from '../../model/secrets.ts'
+import { startWithoutLiterals } from './condition-start.ts'
 import { type Replacement, shownText } from './replacements.ts'
 import { type SourceScalar, scalarsWithRoles } from './source-roles.ts'
 
@@ -164,7 +165,7 @@ function isPublic(scalar: SourceScalar, context: Context): boolean {
   if (role !== 'field' && role !== 'value') return false
   if (isPlainSetting(path.findLast((key) => !/^\d+$/.test(key)) ?? '', node.source)) return true
   if (role === 'value') return isUnderstood && secrets.isPublicValue(String(node.value))
-  return isUnderstood || scalar.isCondition === true || isStructural(scalar, context)
+  return isUnderstood || isStructural(scalar, context)
 }
 
 /**
@@ -173,8 +174,22 @@ function isPublic(scalar: SourceScalar, context: Context): boolean {
  */
 const isKeyName = (text: string): boolean => /^[\w./<\ue000-]+$/.test(text)
 
-/** Nothing is known about the scalar, so it is hidden, unless it is the code of a template whose braces are the mistake. */
+/** Shows a condition up to its first literal, and masks the rest of each line. */
+function conditionUpToLiteral({ node }: SourceScalar, source: string, secrets: Secrets): string {
+  const header = BLOCK_HEADER.exec(source)?.[0] ?? ''
+  const quote = node.type === 'QUOTE_DOUBLE' || node.type === 'QUOTE_SINGLE' ? source[0]! : ''
+  const condition = source.slice(header.length + quote.length, source.length - quote.length)
+  const start = startWithoutLiterals(condition)
+  const rest = condition.slice(start.length).replace(/\S[^\n]*/g, MASK)
+  return withoutComments(header) + quote + secrets.mask(start) + rest + quote
+}
+
+/**
+ * Nothing is known about the scalar, so it is hidden. Only code is shown: the start of a condition, and the action of a template whose
+ * braces are the mistake.
+ */
 function withheldReplacement(scalar: SourceScalar, source: string, { secrets, isTemplate }: Context): Replacement {
+  if (scalar.isCondition) return [source, conditionUpToLiteral(scalar, source, secrets), scalar.node.source]
   if (isTemplate && isBrokenAction(source)) return [source, secrets.mask(withoutLiterals(source))]
   return [source, secrets.mask(variableNameOf(scalar, source)) + maskedWhole(source), scalar.node.source]
 }

@@ -203,9 +203,25 @@ test.each([
   ["always: a.data.password == base64.encode(b'abc')", 'always: a.data.password =***'],
   ["always: a.data.b == 'hunter2'", "always: a.data.b == '***'"],
   ["always: answers('http://me:abc@web/')", "always: answers('http://me:***@web/')"],
-])('the expectation %s hides only secrets, even in an invalid Check', (item, expected = item) => {
-  for (const doubtedLines of [[], [5]])
-    expect(maskSource('check.yaml', checkWith(item), SECRETS, doubtedLines).lines.at(-1)).toBe(`  - ${expected}`)
+])('the expectation %s hides only secrets in a valid Check', (item, expected = item) => {
+  expect(maskSource('check.yaml', checkWith(item), SECRETS).lines.at(-1)).toBe(`  - ${expected}`)
+})
+
+test.each([
+  ['always: "object.spec.automountServiceAccountToken == false"'],
+  ['always: pods.all(p, p.spec.containers.size() <= 2'],
+  ["never: can('user:a', 'get', 'secrets')", 'never: can(***'],
+  [`always: "e.name != 'PASSWORD || e.value != 'abc'"`, 'always: "e.name != ***"'],
+  ["always: 'e.value != ''abc'''", "always: 'e.value != ***'"],
+  ['always: e.value != "abc"', 'always: e.value != ***'],
+  ["always: e.value != b'abc'", 'always: e.value != ***'],
+  ['always: e.value != abc', 'always: e.value != ***'],
+  ['always: int(e.value) != 4711', 'always: int(e.value) != ***'],
+  ['always: true // abc.def', 'always: true ***'],
+  ["always: | # abc\n      e.value in ['abc',\n      'def']", 'always: |\n      e.value in [***\n      ***'],
+  ['name: nobody reads abc', 'name: ***'],
+])('in an invalid Check, the expectation %j is shown only up to its first literal', (item, expected = item) => {
+  expect(maskSource('check.yaml', checkWith(item), SECRETS, [5]).lines.join('\n')).toBe(checkWith(expected))
 })
 
 test.each([

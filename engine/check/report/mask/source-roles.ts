@@ -16,7 +16,7 @@ export interface SourceScalar {
   readonly node: Scalar.Parsed
   readonly role: Role
   readonly path: readonly string[]
-  /** It is a condition of a Check in CEL, or the name of an expectation. No tool copies either into an object. */
+  /** It is a condition of a Check in CEL, or the name of an expectation. */
   readonly isCondition?: boolean
 }
 
