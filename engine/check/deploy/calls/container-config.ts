@@ -76,6 +76,7 @@ export function containerConfigOf(
 /**
  * Whether a variable is meant as a part of another one, and does not arrive there. If DB_HOST is defined after DB_URL, the program gets
  * the literal `postgres://$(DB_HOST)/shop`, and so it does not call the host in DB_HOST. A command line may still use that variable.
+ * The escaped form `$$(DB_HOST)` arrives as the same literal, but on purpose, so it does not count.
  */
 export function isUnexpandedPart(
   { key, subject }: ContainerConfigValue,
@@ -83,7 +84,7 @@ export function isUnexpandedPart(
 ): boolean {
   return (
     variables.some((variable) => variable.subject === subject) &&
-    variables.some(({ text }) => text.includes(`$(${key})`)) &&
+    variables.some(({ unresolved }) => unresolved?.includes(key)) &&
     !commandLine.some(({ text }) => text.includes(key))
   )
 }

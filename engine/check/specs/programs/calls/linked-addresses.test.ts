@@ -55,6 +55,7 @@ test.each(['postgres', 'postgres:5432', 'postgres.default.svc'])(
 test.each([
   [{ DB_HOST: 'db', DB_URL: 'postgres://$(DB_HOST):5432/shop' }, ['db:5432']],
   [{ DB_URL: 'postgres://$(DB_HOST):5432/shop', DB_HOST: 'db' }, []],
+  [{ DB_HOST: 'db:5432', TEMPLATE: 'postgres://$$(DB_HOST)/shop' }, ['db:5432']],
 ])('the variables %j make the calls %j, because the kubelet expands only earlier ones', (env, urls) => {
   const { calls } = modelOf([...app('web', { env }), ...app('db', { port: 5432 })])
   expect(calls.map(({ url }) => url)).toEqual(urls)
