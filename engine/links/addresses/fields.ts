@@ -3,7 +3,7 @@
  * found among them.
  */
 import { PROFILES } from '../../images/products/profiles.ts'
-import { withoutHostLabels } from './label-flags.ts'
+import { withoutRecordedHosts } from './recorded-hosts.ts'
 
 export interface KeyValuePair {
   /** The variable, flag or key that the value follows. */
@@ -98,7 +98,7 @@ export function keyValuePairsIn(text: string, outerKey: string): readonly KeyVal
   const pairs: KeyValuePair[] = []
   const isOneLine = !text.trim().includes('\n')
   let key = outerKey
-  for (const [index, line] of withoutHostLabels(text).split('\n', MAX_SCANNED_LINES).entries()) {
+  for (const [index, line] of withoutRecordedHosts(text).split('\n', MAX_SCANNED_LINES).entries()) {
     if (pairs.length >= MAX_SCANNED_PAIRS) break
     const words = line.length > MAX_SCANNED_LINE_LENGTH ? [] : significantWords(line)
     key = addPairsOfLine(pairs, words, index + 1, key, isOneLine)

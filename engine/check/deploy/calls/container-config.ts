@@ -4,7 +4,7 @@
  */
 
 import type { ContainerWithPath } from '../../../api/pod-template.ts'
-import { takesHostAsLabel } from '../../../links/addresses/label-flags.ts'
+import { onlyRecordsHost } from '../../../links/addresses/recorded-hosts.ts'
 import type { Workload } from '../../model/workload.ts'
 import { flagOfWord } from '../container/commands.ts'
 import { type ReceivedContainer, receivedContainerOf } from '../container/received-container.ts'
@@ -19,11 +19,11 @@ export interface ContainerConfigValue extends ReceivedText {
 }
 
 function commandLineValues({ container, commands: [{ words }] }: ReceivedContainer): readonly ContainerConfigValue[] {
-  const hasHostLabel = takesHostAsLabel(container.command?.[0] ?? container.image ?? '')
+  const isHostOnlyRecorded = onlyRecordsHost(container.command?.[0] ?? container.image ?? '')
   return words.flatMap((value, index) => {
     const flag = flagOfWord(words, index)
     const isOfOtherCommand = words.slice(0, index).some(({ text }) => text === '--')
-    if (hasHostLabel && flag === '--host' && !isOfOtherCommand) return []
+    if (isHostOnlyRecorded && flag === '--host' && !isOfOtherCommand) return []
     const subject = `${flag ? `argument ${flag}` : 'the command line'} of container "${container.name}"`
     return { ...value, subject, key: flag?.replace(/^-+/, '') ?? '' }
   })

@@ -30,7 +30,13 @@ test.each([
   [{ command: ['sh', '-c', 'restic backup --host web:81 /data'] }, 0],
   [{ command: ['restic', 'backup', '--stdin-from-command', '--', 'dump', '--host', 'web:81'] }, 1],
   [{ command: ['dump', '--host', 'web:81'] }, 1],
-])('--host in %j gives %i findings, because for restic it is a label', (main, count) => {
+  [{ command: ['sh', '-c', 'pg_dump -U restic --host web:81 > /tmp/dump'] }, 1],
+  [{ command: ['sh', '-c', 'pg_dump -f /backup/restic --host web:81'] }, 1],
+  [{ command: ['sh', '-c', 'pg_dump -U \\\n  restic --host web:81'] }, 1],
+  [{ command: ['sh', '-c', 'if true; then TZ=UTC nice -n 19 restic backup --host web:81 /data; fi'] }, 0],
+  [{ command: ['sh', '-c', 'out=$(restic snapshots --host web:81 --json)'] }, 0],
+  [{ command: ['zabbix_sender', '--host', 'web:81'] }, 0],
+])('--host in %j gives %i findings, because restic only records it', (main, count) => {
   expect(messagesOf('unknown-service-address', [deployment({ name: 'client', main }), ...SERVER])).toHaveLength(count)
 })
 
