@@ -109,10 +109,14 @@ describe('the namespace of objects that name none', () => {
       )
     const CALL = [caller('http://api'), ...API]
     const MONITORING = [object('Namespace', 'monitoring'), object('ConfigMap', 'board', 'monitoring')]
+    const WITH_SETTINGS_IN_SHOP = [
+      deployment({ container: { envFrom: [{ configMapRef: { name: 'settings' } }] } }),
+      object('ConfigMap', 'settings', 'shop'),
+    ]
     const IN_SHOP = { matchExpressions: [{ key: 'kubernetes.io/metadata.name', operator: 'In', values: ['shop'] }] }
 
     test.each([
-      ['the Namespace that others name is missing', [deployment(), object('ConfigMap', 'settings', 'shop')]],
+      ['their ConfigMap is in a Namespace that is missing', WITH_SETTINGS_IN_SHOP],
       ['a policy looks for the caller in it', [...CALL, admitting({ ...inNamespace('shop'), ...ofApp('web') })]],
       [
         'an expression looks for the caller in it',
@@ -138,9 +142,14 @@ describe('the namespace of objects that name none', () => {
       expect(await errorsOf(objects)).toEqual({ ...FAILS, errors: ['blocked-connection'] })
     })
 
+    test('does not excuse the missing Namespace of an object that nothing refers to', async () => {
+      const objects = [deployment(), service(), object('ConfigMap', 'board', 'monitoring')]
+      expect(await errorsOf(objects)).toEqual({ ...FAILS, errors: ['missing-object'] })
+    })
+
     test.each([
       ['no-endpoints', MIXED],
-      ['missing-object', [deployment(), object('ConfigMap', 'settings', 'shop')]],
+      ['missing-object', WITH_SETTINGS_IN_SHOP],
       ['unknown-service-address', [caller('http://api.shop.svc'), ...API]],
     ])('a Config that makes %s an error does so only if the namespace is stated', async (rule, objects) => {
       const config = {

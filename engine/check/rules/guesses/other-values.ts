@@ -70,9 +70,14 @@ function curedErrors(
   const remaining = problemSites(other, config)
   if ([...remaining].some((site) => !known.has(site))) return []
   const cured = outcome.findings.filter((finding) => !remaining.has(siteOf(finding)))
-  // That a policy admits the Pods there is no sign that they belong there. A reference that finds its target there is one.
-  if (choice.some(({ evadesPolicy }) => evadesPolicy) && !cured.some(isBrokenLink)) return []
-  return cured.filter(failsUnder(config))
+  const errors = cured.filter(failsUnder(config))
+  // A reference that finds its target in the other namespace is a sign that the objects belong there.
+  if (cured.some(isBrokenLink)) return errors
+  // Two kinds of error go away with any such move, and so are no sign. A policy that admits the namespace lets the Pods through, and
+  // self-contained files need not define the Namespace of their installation.
+  const evadesPolicy = choice.some((value) => value.evadesPolicy)
+  const lacksOnlyNamespace = errors.every((error) => isNamespaceTitle(siteOf(error)))
+  return evadesPolicy || lacksOnlyNamespace ? [] : errors
 }
 
 /** Every choice of at most one other value for each variable, with the smallest choices first. */
