@@ -3,6 +3,8 @@
  *
  * If the Check fails, it is tried with the other plausible values (`rules/guesses/other-values.ts`). A failure that does not occur with
  * one of them becomes a warning, and the Check is inconclusive until the user states the fact.
+ *
+ * A warning about the manifests that the Config would make an error is tested too. That needs only their installation, and no run.
  */
 import { lazy } from '../../std/cache.ts'
 import { checkInconclusiveRule, inconclusiveReason } from '../findings/checks/check-inconclusive.ts'
@@ -12,11 +14,27 @@ import { applicationAt, isImplausibleMove, withDefaultNamespace } from '../load/
 import type { CheckResult } from '../model/check-result.ts'
 import { DEFAULT_CONFIG } from '../model/config.ts'
 import { type Finding, isError, placeText } from '../model/finding.ts'
-import { type CheckWithValues, doubtsByOtherValues, withDoubtsOfValues } from '../rules/guesses/other-values.ts'
-import { environmentWith, type Installed, type OtherValues, variablesOf } from '../rules/guesses/variables.ts'
-import { type CheckOptions, DEFAULT_ENVIRONMENT } from './check-options.ts'
+import {
+  type CheckWithValues,
+  doubtsByOtherValues,
+  isRaisedToError,
+  type Outcome,
+  withDoubtsOfValues,
+} from '../rules/guesses/other-values.ts'
+import {
+  environmentWith,
+  type Installed,
+  type OtherValues,
+  type Variable,
+  variablesOf,
+} from '../rules/guesses/variables.ts'
+import { findLints } from '../rules/run-lints.ts'
+import { type CheckOptions, DEFAULT_ENVIRONMENT, environmentOfCheck } from './check-options.ts'
+import type { CheckFile } from './file/check-file.ts'
+import { cachedDeployBySeed } from './initial-state.ts'
 import type { LoadedInputs } from './inputs/inputs.ts'
-import { locatorFor, runCheck } from './run-check.ts'
+import { lintChoicesOf, lintInputOf } from './lint-input.ts'
+import { locatorFor, readCheck, runCheck } from './run-check.ts'
 
 /** Charts are rendered again. The objects of a source whose namespace is stated have it already, and stay there. */
 function inputsIn(inputs: LoadedInputs, namespace: string | undefined): LoadedInputs {
@@ -35,17 +53,21 @@ function inputsIn(inputs: LoadedInputs, namespace: string | undefined): LoadedIn
 const hasStarted = ({ findings }: CheckResult): boolean =>
   findings.every(({ rule }) => rule !== checkNotStartedRule.name)
 
+const optionsWith = (values: OtherValues, options: CheckOptions): CheckOptions => ({
+  ...options,
+  inputsOf: (check) => inputsIn(options.inputsOf(check), values.namespace),
+  environment: environmentWith(options.environment ?? DEFAULT_ENVIRONMENT, values),
+  installNamespace: values.namespace ?? options.installNamespace,
+})
+
 /**
  * Runs the Check with other values. No time budget ends this search, so it has the Check's own `runs` in place of those of `--runs` or
  * `--time`. It also ends after the required faults, and tries only the plain stand-ins.
  */
 function repeatWith(values: OtherValues, options: CheckOptions, stopAfter?: number): CheckResult {
-  const { runs: _, environment = DEFAULT_ENVIRONMENT, ...rest } = options
+  const { runs: _, ...rest } = optionsWith(values, options)
   return runCheck({
     ...rest,
-    inputsOf: (check) => inputsIn(options.inputsOf(check), values.namespace),
-    environment: environmentWith(environment, values),
-    installNamespace: values.namespace ?? options.installNamespace,
     scheduling: { stopAfter, endsAfterRequiredFaults: true },
     keepsPlainStandIns: true,
     skipsFixTrials: true,
@@ -77,19 +99,22 @@ function checkerWithValues(result: CheckResult, options: CheckOptions, inputs: L
   }
 }
 
-/** All of its runs are made on this thread, because other threads and shards know nothing of them. */
-export function withoutFailureByGuess(result: CheckResult, options: CheckOptions, inputs: LoadedInputs): CheckResult {
+function variablesOfCheck(options: CheckOptions, inputs: LoadedInputs): readonly Variable[] {
   const { manifest, installNamespace, environment = DEFAULT_ENVIRONMENT } = options
   const installed: Installed = {
     path: manifest.place.file,
     manifests: inputs.manifests,
     ...(installNamespace === undefined && { isNamespaceGuessed: true }),
   }
+  return variablesOf([installed], { environment })
+}
+
+function withDoubtedErrors(result: CheckResult, options: CheckOptions, inputs: LoadedInputs): CheckResult {
   const doubts = doubtsByOtherValues(
     result,
-    () => variablesOf([installed], { environment }),
+    () => variablesOfCheck(options, inputs),
     checkerWithValues(result, options, inputs),
-    // Each trial repeats the Check, so it is made only for an error, whatever severity the Config gives a warning.
+    // The warnings that the Config raises are left to `withDoubtedWarnings`, because they do not make the Check inconclusive.
     DEFAULT_CONFIG,
   )
   const [doubt] = [...doubts.values()].flat()
@@ -105,7 +130,45 @@ export function withoutFailureByGuess(result: CheckResult, options: CheckOptions
     ),
     findings: [
       ...findings.filter(({ rule }) => rule !== checkNotStartedRule.name),
-      createFinding(checkInconclusiveRule, locatorFor(manifest)(), cause),
+      createFinding(checkInconclusiveRule, locatorFor(options.manifest)(), cause),
     ],
   }
 }
+
+/** What the installation of the manifests and the lints report. */
+function installationOf(check: CheckFile, given: CheckOptions): Outcome {
+  const options: CheckOptions = { ...given, environment: environmentOfCheck(check, given.environment) }
+  const inputs = options.inputsOf(check)
+  const deployed = cachedDeployBySeed(check, inputs, options)(options.seed)
+  const deployment = { check, inputs, options, deployed }
+  const lints = findLints(lintInputOf(deployment), lintChoicesOf(deployment))
+  return { findings: [...deployed.findings, ...lints], assumptions: deployed.assumptions }
+}
+
+const keyOf = ({ rule, place, object }: Finding): string => `${rule} ${placeText(place)} ${object}`
+
+/** Keeps the Config's `severity` from making an error of a warning that does not occur with other values. */
+function withDoubtedWarnings(result: CheckResult, options: CheckOptions, inputs: LoadedInputs): CheckResult {
+  const { config } = options.environment ?? DEFAULT_ENVIRONMENT
+  const isCandidate = (finding: Finding): boolean =>
+    isRaisedToError(finding, config) && !finding.doubts?.some(({ isCuredByOtherValue }) => isCuredByOtherValue)
+  const wasInstalled = result.linted.length > 0
+  if (!wasInstalled || !result.findings.some(isCandidate)) return result
+  const variables = variablesOfCheck(options, inputs)
+  const { check } = readCheck(options.manifest)
+  if (!check || variables.flat().length === 0) return result
+  const installWith: CheckWithValues = (values) =>
+    isImplausibleMove(inputs, inputsIn(inputs, values.namespace), values)
+      ? undefined
+      : installationOf(check, optionsWith(values, options))
+  const doubts = doubtsByOtherValues(installationOf(check, options), () => variables, installWith, config)
+  const doubtsByKey = new Map([...doubts].map(([finding, itsDoubts]) => [keyOf(finding), itsDoubts]))
+  const findings = result.findings.map((finding) =>
+    isCandidate(finding) ? withDoubtsOfValues(finding, doubtsByKey.get(keyOf(finding))) : finding,
+  )
+  return { ...result, findings }
+}
+
+/** All of its runs are made on this thread, because other threads and shards know nothing of them. */
+export const withoutFailureByGuess = (result: CheckResult, options: CheckOptions, inputs: LoadedInputs): CheckResult =>
+  withDoubtedWarnings(withDoubtedErrors(result, options, inputs), options, inputs)

@@ -232,6 +232,21 @@ describe('the namespace of objects that name none', () => {
       expect(await outcome({ 'web.yaml': yaml(...objects) }, 'web.yaml', '--time', '1s')).toEqual(UNDECIDED)
     })
 
+    test('whose Config raises a warning has an error only if no namespace cures it', async () => {
+      const raising = (url, ...flags) => {
+        const web = deployment({ container: { env: [{ name: 'SELF_URL', value: url }] } })
+        const files = {
+          'web.yaml': yaml(web, service(), object('Namespace', 'shop'), check({ always: 'size(deployments) == 1' })),
+          'kubefold.yaml': 'severity: {unknown-service-address: error}',
+        }
+        return outcome(files, 'web.yaml', ...flags)
+      }
+      const hasError = { ...FAILS, errors: ['unknown-service-address'] }
+      expect(await raising('http://web.shop.svc')).toEqual({ ...UNDECIDED, exit: 0 })
+      expect(await raising('http://web.shop.svc', '--namespace', 'default')).toEqual(hasError)
+      expect(await raising('http://web.shop.svc:81')).toEqual(hasError)
+    })
+
     test('that is broken', async () => {
       const objects = [deployment(), object('ConfigMap', 'settings', 'shop')]
       expect(await ofCheck(objects, IS_IN_SHOP)).toEqual(UNDECIDED)

@@ -18,7 +18,7 @@ import { withDoubts } from '../../model/grade.ts'
 import { severitySettingOf } from '../configured-severity.ts'
 import type { OtherValue, OtherValues, Variable } from './variables.ts'
 
-interface Outcome {
+export interface Outcome {
   readonly findings: readonly Finding[]
   readonly assumptions: readonly Assumption[]
 }
@@ -26,11 +26,14 @@ interface Outcome {
 /** Returns undefined if the values are not plausible after all. */
 export type CheckWithValues = (values: OtherValues) => Outcome | undefined
 
+export const isRaisedToError = (finding: Finding, config: Config): boolean =>
+  finding.severity === 'warning' && severitySettingOf(finding, config)?.severity === 'error'
+
 /** An error, or a warning that the Config will make one. */
 const failsUnder =
   (config: Config) =>
   (finding: Finding): boolean =>
-    isError(finding) || (finding.severity === 'warning' && severitySettingOf(finding, config)?.severity === 'error')
+    isError(finding) || isRaisedToError(finding, config)
 
 const isNamespaceTitle = (title: string): boolean => title.startsWith('Namespace ')
 
