@@ -25,21 +25,24 @@ export function limitOfCheck(options: CheckOptions, scheduling: LimitScheduling 
   const { runs, scheduling: { stopAfter, isExhaustive } = {}, onRun: _, onFirstRunState: _first, ...common } = options
   // `--time` lifts the limit on runs, with which the first value would take the whole budget.
   const isUnlimited = runs === MAX_RUNS
-  const run: RunWithValue = ({ check: varied, inputs, environment }, executor, ofTrial) =>
-    runValidCheck(
-      { ...varied, vary: undefined, lints: {} },
+  const run: RunWithValue = ({ check: varied, inputs, environment }, executor, ofTrial) => {
+    // A warning can make a verdict conditional, and only the trials with every ordinary program report conditions.
+    const skipsLints = ofTrial.keepsPlainStandIns === true
+    return runValidCheck(
+      { ...varied, vary: undefined, ...(skipsLints && { lints: {} }) },
       {
         ...common,
         ...(runs !== undefined && !isUnlimited && { runs }),
         environment,
         ...ofTrial,
         inputsOf: () => inputs,
-        lints: { all: false },
+        ...(skipsLints && { lints: { all: false } }),
         skipsFixTrials: true,
         stopsAtFirstViolation: true,
         scheduling: { executor, isExhaustive, stopAfter: isUnlimited ? undefined : stopAfter },
       },
     )
+  }
   return findLimit(written, run, scheduling)
 }
 
