@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import '../parts/index.ts'
 import { compileCondition } from './expression.ts'
-import { bansFailuresOf } from './failure-bans.ts'
+import { canOneFailureViolate } from './failure-bans.ts'
 
 const FAILED = "failedRequests('shop')"
 const RATE = "errorRate('shop', '10s')"
@@ -21,12 +21,20 @@ test.each([
   [`${RATE} < 0.001`, true],
   [`${RATE} < 0.01`, false],
   [`${FAILED} <= 1`, false],
+  [`${FAILED} == 0 || ${RATE} < 0.05`, false],
+  [`${FAILED} == 0 || ready || ${RATE} < 0.05`, false],
+  [`ready && (${FAILED} == 0 || ${RATE} < 0.05)`, false],
+  [`!(${FAILED} > 0 && ${RATE} > 0.05)`, false],
+  [`${FAILED} == 0 ? true : ${FAILED} < 50`, false],
+  [`${FAILED} == 0 && ${RATE} < 0.05`, true],
+  [`${FAILED} == 0 || ${RATE} < 0.001`, true],
+  [`${FAILED} == 0 || !ready`, true],
   [`!(${FAILED} == 0) || ready`, false],
   [`${FAILED} < 10 && failedRequests('admin') == 0`, false],
   [`${FAILED} < pods.size()`, false],
   ["answers('web:80') && latency('shop', 0.99, '10s') < duration('1s')", false],
 ])('whether one failure among 100 requests a second can make `%s` false is %s', (text, isBan) => {
   const shop = { name: 'shop', peakRate: 100 }
-  expect(bansFailuresOf(compileCondition(text), true, shop)).toBe(isBan)
-  expect(bansFailuresOf(compileCondition(`!(${text})`), false, shop)).toBe(isBan)
+  expect(canOneFailureViolate(compileCondition(text), true, shop)).toBe(isBan)
+  expect(canOneFailureViolate(compileCondition(`!(${text})`), false, shop)).toBe(isBan)
 })

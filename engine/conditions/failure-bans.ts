@@ -11,7 +11,7 @@ import { seconds } from '../std/time.ts'
 import type { CelCondition } from './expression.ts'
 import { allNodes, CLUSTER_FUNCTIONS, freeNames, isCallOf } from './functions/syntax.ts'
 import { isTrafficMetric, type TrafficQuery, trafficCallsIn } from './functions/traffic-queries.ts'
-import { termsOf } from './terms.ts'
+import { needsOnlyOneOperand, operandsOf, type Term } from './terms.ts'
 
 export interface MeasuredSource {
   readonly name: string
@@ -26,7 +26,10 @@ function measuredValue({ metric, source, window }: TrafficQuery, failing: Measur
   return hasFailure ? 1 / Math.max(1, (failing.peakRate * window!) / seconds(1)) : 0
 }
 
-/** Replaces each measure of failures with its value. `at` looks back to a time before the failure. */
+/**
+ * Replaces each call of `failedRequests` and `errorRate` with its value. The function `at('release', x)` gives the value that `x` had at the
+ * step named `release`. The failure is taken to come after that step, so `x` is measured without it.
+ */
 function withMeasuredValues(node: Node, failing: MeasuredSource | undefined): Node {
   if (node.kind !== 'call') return node
   if (node.name === 'at') return withMeasuredValues(node.args[1]!, undefined)
@@ -42,15 +45,35 @@ const readsCluster = (root: Node): boolean =>
     (node) => node.kind === 'call' && (isTrafficMetric(node.name) || isCallOf(node, 'at', ...CLUSTER_FUNCTIONS)),
   )
 
-/** @param expected The value that the condition must have. */
-export function bansFailuresOf({ source }: CelCondition, expected: boolean, measured: MeasuredSource): boolean {
+/** The value of a part of the condition. It is undefined if that part also depends on the cluster. */
+type ValueOfNode = (node: Node) => Value | undefined
+
+/** Whether the term has its expected value in any state of the cluster. */
+function isSatisfied(term: Term, valueOfNode: ValueOfNode): boolean {
+  const value = valueOfNode(term.node)
+  if (value !== undefined) return value === term.expected
+  const operands = operandsOf(term).map((operand) => isSatisfied(operand, valueOfNode))
+  return needsOnlyOneOperand(term) ? operands.includes(true) : operands.length > 0 && !operands.includes(false)
+}
+
+/**
+ * Whether one failed request of the source `measured` can take the expected value from the condition.
+ * @param expected The value that the condition must have.
+ */
+export function canOneFailureViolate({ source }: CelCondition, expected: boolean, measured: MeasuredSource): boolean {
   if (!('root' in source)) return false
-  const valueWith = (term: Node, failing: MeasuredSource | undefined): Value | undefined => {
-    const constant = withMeasuredValues(term, failing)
+  const valueWith = (node: Node, failing: MeasuredSource | undefined): Value | undefined => {
+    const constant = withMeasuredValues(node, failing)
     if (readsCluster(constant)) return undefined
     return evaluate(constant, { names: {}, functions: source.celEnvironment.functions })
   }
-  return termsOf(source.root, expected).some(
-    (term) => valueWith(term.node, undefined) === term.expected && valueWith(term.node, measured) === !term.expected,
-  )
+  const withFailure: ValueOfNode = (node) => valueWith(node, measured)
+  const canViolate = (term: Term): boolean => {
+    // In `failedRequests('web') == 0 || failedRequests('web') < 10`, the second operand makes up for the first.
+    if (isSatisfied(term, withFailure)) return false
+    const operands = operandsOf(term)
+    if (operands.length > 0) return operands.some(canViolate)
+    return valueWith(term.node, undefined) === term.expected && withFailure(term.node) === !term.expected
+  }
+  return canViolate({ node: source.root, expected })
 }

@@ -5,6 +5,7 @@
 import type { Node } from '../lang/cel/parser.ts'
 import { isCallOf } from './functions/syntax.ts'
 
+/** A condition or a part of one. */
 export interface Term {
   readonly node: Node
   /** The value that helps the whole condition to have its own expected value. */
@@ -14,20 +15,41 @@ export interface Term {
 const booleanLiteral = (node: Node): boolean | undefined =>
   node.kind === 'literal' && typeof node.value === 'boolean' ? node.value : undefined
 
-export function termsOf(node: Node, expected: boolean): readonly Term[] {
-  if (node.kind === 'walk' && ['all', 'exists'].includes(node.name)) return termsOf(node.steps[0]!, expected)
-  if (node.kind !== 'call') return [{ node, expected }]
+/**
+ * The predicate of the macro `all` or `exists`: `p.ready` in `pods.all(p, p.ready)`. The parser gives such a macro the kind `walk`, because
+ * it walks through a list, and puts the arguments that follow its variable into `steps`. These two macros have only one.
+ */
+const predicateOf = (node: Node): Node | undefined =>
+  node.kind === 'walk' && ['all', 'exists'].includes(node.name) ? node.steps[0] : undefined
+
+/** The operands of the outermost logical operator. There are none if the term has no such operator, as in `a > 0`. */
+export function operandsOf({ node, expected }: Term): readonly Term[] {
+  const predicate = predicateOf(node)
+  if (predicate) return [{ node: predicate, expected }]
+  if (node.kind !== 'call') return []
+  // The parser names an operator by its signs, with `_` in the place of each operand.
   const { name, args } = node
-  if (name === '!_') return termsOf(args[0]!, !expected)
-  if (isCallOf(node, '_&&_', '_||_')) return args.flatMap((operand) => termsOf(operand, expected))
+  if (name === '!_') return [{ node: args[0]!, expected: !expected }]
+  if (isCallOf(node, '_&&_', '_||_')) return args.map((operand) => ({ node: operand, expected }))
   if (name === '_?_:_') {
     const [test, ...branches] = args
     // Either value of the test may lead to the branch that violates the condition.
-    const ofTest = [...termsOf(test!, true), ...termsOf(test!, false)]
-    return [...ofTest, ...branches.flatMap((branch) => termsOf(branch, expected))]
+    const ofTest = [true, false].map((value) => ({ node: test!, expected: value }))
+    return [...ofTest, ...branches.map((branch) => ({ node: branch, expected }))]
   }
+  // `a == true` means the same as `a`, and `a == false` the same as `!a`.
   const literalAt = args.findIndex((operand) => booleanLiteral(operand) !== undefined)
-  if (!isCallOf(node, '_==_', '_!=_') || literalAt < 0) return [{ node, expected }]
+  if (!isCallOf(node, '_==_', '_!=_') || literalAt < 0) return []
   const isNegation = booleanLiteral(args[literalAt]!) !== (name === '_==_')
-  return termsOf(args[1 - literalAt]!, isNegation ? !expected : expected)
+  return [{ node: args[1 - literalAt]!, expected: isNegation ? !expected : expected }]
+}
+
+/** Whether the term has its expected value as soon as one operand has: an `||` that should be true, or an `&&` that should be false. */
+export const needsOnlyOneOperand = ({ node, expected }: Term): boolean => isCallOf(node, expected ? '_||_' : '_&&_')
+
+/** The smallest terms, which contain no further logical operator. */
+export function termsOf(node: Node, expected: boolean): readonly Term[] {
+  const operands = operandsOf({ node, expected })
+  if (operands.length === 0) return [{ node, expected }]
+  return operands.flatMap((operand) => termsOf(operand.node, operand.expected))
 }

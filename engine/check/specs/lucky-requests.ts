@@ -2,7 +2,7 @@
  * Makes a verdict conditional if no request failed only by luck. For example, a release with a preStop hook loses no simulated request,
  * but a real server can close a kept connection just as a request is sent on it (`run/races.ts`).
  */
-import { bansFailuresOf } from '../../conditions/failure-bans.ts'
+import { canOneFailureViolate } from '../../conditions/failure-bans.ts'
 import { type ChanceDependentVerdict, chanceClause } from '../findings/checks/chance-wording.ts'
 import { checkConditionalRule } from '../findings/checks/check-conditional.ts'
 import { createFinding } from '../findings/rule.ts'
@@ -22,7 +22,7 @@ export function chanceIn(
   if (verdict !== 'held' || onlyIf || (expectation.is !== 'always' && expectation.is !== 'never')) return undefined
   const { is, condition } = expectation
   const { name, mayFail } =
-    outcome.traffic?.find((source) => source.mayFail && bansFailuresOf(condition, is === 'always', source)) ?? {}
+    outcome.traffic?.find((source) => source.mayFail && canOneFailureViolate(condition, is === 'always', source)) ?? {}
   if (!name || !mayFail) return undefined
   return {
     type: 'depends-on-chance',

@@ -8,7 +8,7 @@
 import type { EndpointSlice, Pod } from '../../../api/types.generated.ts'
 import { hopsOf } from '../../../cluster/traffic/graph/call-graph.ts'
 import { allPods, type World } from '../../../cluster/world.ts'
-import { bansFailuresOf } from '../../../conditions/failure-bans.ts'
+import { canOneFailureViolate } from '../../../conditions/failure-bans.ts'
 import { objectChangesSince } from '../../../etcd/store.ts'
 import { assumedProgramOf } from '../../../images/stand-in/assumed-programs.ts'
 import type { TrafficSource } from '../../../traffic/settings.ts'
@@ -46,7 +46,7 @@ function bansFailuresAt(world: World, expectation: Expectation, pod: Pod): boole
   const { condition, is } = expectation
   return world.traffic!.sources.some(
     ({ source }) =>
-      bansFailuresOf(condition, is === 'always', { name: source.name, peakRate: source.rate }) &&
+      canOneFailureViolate(condition, is === 'always', { name: source.name, peakRate: source.rate }) &&
       reachesPod(world, source, pod),
   )
 }

@@ -111,6 +111,7 @@ test.each([
   ['', { never: "failedRequests('shop') > 0" }, RACE],
   ['', { always: "!(0 < failedRequests('shop'))" }, RACE],
   ['', { always: "failedRequests('shop') < 10" }, undefined],
+  ['', { always: "failedRequests('shop') == 0 || errorRate('shop', '10s') < 0.05" }, undefined],
   ['retries: 1', { always: "failedRequests('shop') == 0" }, undefined],
 ])('with kept connections and {%s}, %j holds under the conditions %j', (fields, expectation, conditions) => {
   const { expectations } = check(
