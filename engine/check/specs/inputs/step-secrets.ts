@@ -20,7 +20,14 @@ import {
   type SecretEntry,
   withDecoded,
 } from '../../load/secrets/secret-data.ts'
-import { type Command, commandsIn, type SimpleCommand, UNKNOWN_PART, wordText } from './script-commands.ts'
+import {
+  type Command,
+  commandsIn,
+  commandsInParsed,
+  type SimpleCommand,
+  UNKNOWN_PART,
+  wordText,
+} from './script-commands.ts'
 
 const redirected = ({ redirects }: SimpleCommand, kinds: RegExp): readonly Word[] =>
   redirects.filter(({ kind }) => kinds.test(kind)).map(({ target }) => target)
@@ -167,7 +174,7 @@ function dataOfDocuments(word: Word, commands: readonly Command[]): readonly Sec
 /** @param scripts All scripts of a Check, which share one shell. */
 export function secretsOfScripts(scripts: readonly string[]): readonly SecretEntry[] {
   const parsed = scripts.map((text) => ({ text, tree: parseScript(text) }))
-  const commands = parsed.flatMap(({ tree }) => commandsIn(tree))
+  const commands = parsed.flatMap(({ tree }) => commandsInParsed(tree))
   const unparsed = parsed.filter(
     ({ text, tree }) => !('script' in tree) && (PATCHES_SECRET.test(text) || holdsSecret(text)),
   )

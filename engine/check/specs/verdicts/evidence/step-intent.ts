@@ -14,7 +14,7 @@ import { type CheckFile, conditionsOf, type Expectation, type Step, trafficQueri
 import type { CheckRun } from '../../run/check-run.ts'
 import type { PerformedStep } from '../../run/performed-steps.ts'
 import { changesMadeBy } from './disturbed-objects.ts'
-import { callsOf, isAnyOf, type ToolCall, writtenCallsIn } from './tool-calls.ts'
+import { isAnyOf, type ToolCommand, toolCommandsIn, toolCommandsOfStep } from './tool-commands.ts'
 
 const ofKubectl = (...subcommands: readonly string[]): readonly string[] => subcommands.map((one) => `kubectl ${one}`)
 
@@ -27,31 +27,31 @@ const APPLIES_FILES = ofKubectl('apply', 'replace')
 const CHANGES_RELEASE = ['helm upgrade', 'helm rollback']
 const ENTERS_CONTAINER_OR_NODE = [...ofKubectl('exec', 'cp', 'debug', 'attach'), 'ssh']
 
-const hasCall = (calls: readonly ToolCall[], commands: readonly string[]): boolean =>
-  calls.some((call) => isAnyOf(call, commands))
+const hasCommand = (commands: readonly ToolCommand[], names: readonly string[]): boolean =>
+  commands.some((command) => isAnyOf(command, names))
 
-const hasFlag = ({ args }: ToolCall, ...flags: readonly string[]): boolean =>
+const hasFlag = ({ args }: ToolCommand, ...flags: readonly string[]): boolean =>
   args.some((argument) => flags.some((flag) => argument.startsWith(flag)))
 
 /** Whether the script releases in any case. In `grep -q ready state || kubectl rollout restart …`, the author allows it not to. */
 export function isRelease(script: string): boolean {
-  const unconditional = writtenCallsIn(script).filter(({ isConditional }) => !isConditional)
-  return hasCall(unconditional, [...REPLACES_PODS, ...CHANGES_RELEASE])
+  const unconditional = toolCommandsIn(script).filter(({ isConditional }) => !isConditional)
+  return hasCommand(unconditional, [...REPLACES_PODS, ...CHANGES_RELEASE])
 }
 
 /** Whether the step is a release, or takes a node away. Other steps may well be about Services or policies. */
 export function isMeantToReplacePods(step: Step): boolean {
   if ('run' in step)
-    return !step.refusal && (isRelease(step.run) || hasCall(writtenCallsIn(step.run), ['kubectl drain']))
+    return !step.refusal && (isRelease(step.run) || hasCommand(toolCommandsIn(step.run), ['kubectl drain']))
   return 'fault' in step && ['NodeDrain', 'NodeCrash'].includes(step.fault)
 }
 
-const mayChangeServer = (call: ToolCall): boolean =>
-  isAnyOf(call, ['curl']) && hasFlag(call, '-X', '-d', '--data', '--request')
+const mayChangeServer = (command: ToolCommand): boolean =>
+  isAnyOf(command, ['curl']) && hasFlag(command, '-X', '-d', '--data', '--request')
 
 /** Whether the script may have an effect that leaves no write in the API, as `kubectl exec web -- kill 1` has. */
 export const actsOutsideApi = (script: string): boolean =>
-  writtenCallsIn(script).some((call) => isAnyOf(call, ENTERS_CONTAINER_OR_NODE) || mayChangeServer(call))
+  toolCommandsIn(script).some((command) => isAnyOf(command, ENTERS_CONTAINER_OR_NODE) || mayChangeServer(command))
 
 export function awaitsRollout(expectation: Expectation): boolean {
   const awaited = 'within' in expectation ? conditionsOf(expectation).at(-1)?.source : undefined
@@ -94,9 +94,9 @@ function testsIdempotence({ check, initial }: CheckRun, script: string): boolean
   if (check.expect.some(comparesWithBefore)) return true
   const scripts = check.steps.flatMap((step) => ('run' in step ? step.run : []))
   const isRepeated = scripts.filter((other) => other === script).length > 1
-  const bringsValue = !isRepeated && writtenCallsIn(script).some((call) => hasFlag(call, '--set'))
+  const bringsValue = !isRepeated && toolCommandsIn(script).some((command) => hasFlag(command, '--set'))
   const waitsForRollout =
-    check.expect.some(awaitsRollout) || hasCall(scripts.flatMap(writtenCallsIn), ['kubectl rollout status'])
+    check.expect.some(awaitsRollout) || hasCommand(scripts.flatMap(toolCommandsIn), ['kubectl rollout status'])
   if (bringsValue || waitsForRollout) return false
   // An apply would reset what an autoscaler has changed, if the manifests stated it.
   if (visibleObjects(initial, 'horizontalpodautoscalers.autoscaling').length > 0) return true
@@ -105,7 +105,7 @@ function testsIdempotence({ check, initial }: CheckRun, script: string): boolean
   return isRepeated || repeatsInstallation(check, script)
 }
 
-const isDryRun = (call: ToolCall): boolean => hasFlag(call, '--dry-run') && !hasFlag(call, '--dry-run=none')
+const isDryRun = (command: ToolCommand): boolean => hasFlag(command, '--dry-run') && !hasFlag(command, '--dry-run=none')
 
 /** Forbidden, invalid, and an eviction that a PodDisruptionBudget does not allow. A ValidatingAdmissionPolicy may also choose 401 or 413. */
 const REFUSAL_CODES = [401, 403, 413, 422, 429]
@@ -125,9 +125,9 @@ export function isMeantToDisturb(run: CheckRun, performed: PerformedStep): boole
   if (!('run' in step)) return 'fault' in step || 'traffic' in step
   if (step.refusal || wasRefused(performed)) return false
   // A dry run tests admission, or prints a manifest for the next command. A Check with traffic watches what its steps really do.
-  const calls = callsOf(performed).filter((call) => run.check.traffic || !isDryRun(call))
-  if (hasCall(calls, REPLACES_PODS)) return true
-  if (hasCall(calls, [...APPLIES_FILES, ...CHANGES_RELEASE]))
+  const commands = toolCommandsOfStep(performed).filter((command) => run.check.traffic || !isDryRun(command))
+  if (hasCommand(commands, REPLACES_PODS)) return true
+  if (hasCommand(commands, [...APPLIES_FILES, ...CHANGES_RELEASE]))
     return changesMadeBy(performed).length > 0 || !testsIdempotence(run, step.run)
-  return hasCall(calls, CHANGES_OBJECTS)
+  return hasCommand(commands, CHANGES_OBJECTS)
 }
