@@ -27,8 +27,15 @@ import { defaultJobTemplate } from '../job/defaults.ts'
 import { jobSpecWarnings } from '../job/warnings.ts'
 import { validateCronJob, validateCronJobUpdate } from './validate.ts'
 
+export const DEFAULT_SUCCESSFUL_JOBS_HISTORY_LIMIT = 3
+
 const spec = defaulter<CronJobSpec>(
-  { concurrencyPolicy: 'Allow', suspend: false, successfulJobsHistoryLimit: 3, failedJobsHistoryLimit: 1 },
+  {
+    concurrencyPolicy: 'Allow',
+    suspend: false,
+    successfulJobsHistoryLimit: DEFAULT_SUCCESSFUL_JOBS_HISTORY_LIMIT,
+    failedJobsHistoryLimit: 1,
+  },
   { jobTemplate: defaulter({}, { spec: defaultJobTemplate }) },
 )
 

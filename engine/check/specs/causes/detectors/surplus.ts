@@ -5,6 +5,7 @@ import type { CronJob, Job } from '../../../../api/types.generated.ts'
 import { allPods } from '../../../../cluster/world.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
+import { DEFAULT_SUCCESSFUL_JOBS_HISTORY_LIMIT } from '../../../../kinds/batch/cronjob/kind.ts'
 import { unique } from '../../../../std/lists.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { causeFrom, fieldOf, jobField, likely } from '../words/causes.ts'
@@ -29,8 +30,6 @@ function overlappingJobsCause({ world }: Past, { objects }: Breach): RunCause | 
   )
 }
 
-const DEFAULT_HISTORY_LIMIT = 3
-
 /** Such as `* 2 * * *`, which is due in each minute of that hour. */
 const EVERY_MINUTE = /^\*\s/
 
@@ -43,8 +42,9 @@ function frequentScheduleCause({ world }: Past, { objects }: Breach): RunCause |
   const cronJob = owners.find(({ kind }) => kind === 'CronJob') as CronJob | undefined
   const count = owners.filter((owner) => owner === cronJob).length
   if (!cronJob || count < 2) return undefined
-  const { schedule, successfulJobsHistoryLimit = DEFAULT_HISTORY_LIMIT } = cronJob.spec
-  if (successfulJobsHistoryLimit > DEFAULT_HISTORY_LIMIT && !EVERY_MINUTE.test(schedule)) return undefined
+  const { schedule, successfulJobsHistoryLimit = DEFAULT_SUCCESSFUL_JOBS_HISTORY_LIMIT } = cronJob.spec
+  if (successfulJobsHistoryLimit > DEFAULT_SUCCESSFUL_JOBS_HISTORY_LIMIT && !EVERY_MINUTE.test(schedule))
+    return undefined
   return causeFrom('frequent-schedule', fieldOf(cronJob, 'spec', 'schedule'), [
     `${kindAndName(cronJob)} has created ${count} of these Jobs, one each time that its schedule ${code(schedule)} was due.`,
     'If it should run less often, correct the `schedule`. If it should only keep fewer finished Jobs, lower `successfulJobsHistoryLimit`.',
