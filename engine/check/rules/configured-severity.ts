@@ -1,4 +1,9 @@
-/** Finds the entry under `severity` in the Config that applies to a finding. */
+/**
+ * Finds the entry under `severity` in the Config that applies to a finding.
+ *
+ * The key of an entry names either one rule, as in `latest-tag: error`, or a group of rules. The only group is `malfunctions`, which stands
+ * for the rules whose warnings say that part of an application will not work (`config/malfunctions.ts`).
+ */
 import type { Config, SeveritySetting } from '../model/config.ts'
 import type { Finding } from '../model/finding.ts'
 import { levelOf } from '../model/finding-level.ts'
@@ -8,6 +13,10 @@ import { rulesCovering } from './rule-names.ts'
 const ruleSettingOf = (finding: Finding, { severity = [] }: Config): SeveritySetting | undefined =>
   rulesCovering(finding).flatMap((name) => severity.filter(({ rule }) => canonicalRule(rule) === name))[0]
 
+/**
+ * `malfunctions: error` is meant to fail on what is known to be broken. A finding with a doubt may be untrue, because it rests on something
+ * that the files do not show, and advice predicts no failure. So the group covers neither, although an entry for their own rule does.
+ */
 const groupSettingOf = (finding: Finding, { groupSeverity }: Config): SeveritySetting | undefined =>
   levelOf(finding) === 'warning' && !finding.doubts?.length && !finding.isAdvice
     ? groupSeverity?.find(({ rule }) => rule === finding.rule)

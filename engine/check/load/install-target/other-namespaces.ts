@@ -18,7 +18,7 @@ import { referencesOf } from '../../model/references.ts'
 import { scalarFieldsIn } from '../prepare/stand-in-guesses.ts'
 import { type ClusterQueries, namespaceOrEmptyOf } from '../references/cluster-queries.ts'
 import { referencesByNameOf } from '../references/edges.ts'
-import { namespacesOfOwnPeers, peerNamespacesIn } from './peer-namespaces.ts'
+import { namespacesWherePoliciesExpectPods, peerNamespacesIn } from './peer-namespaces.ts'
 
 /** What is known besides the application. */
 export interface NamespaceContext {
@@ -86,7 +86,12 @@ function expectedNamespaces(manifests: readonly Manifest[], guessed: string): re
     .flatMap(({ target }) => (namesOfKind(placed, target.kind).includes(target.name) ? target.namespace : []))
   const used = manifests.map(namespaceOrEmptyOf)
   const empty = namesOfKind(manifests, 'Namespace').filter((name) => !used.includes(name))
-  return [...inAddresses, ...inSubjects, ...namespacesOfOwnPeers(indexManifests(manifests), guessed), ...empty]
+  return [
+    ...inAddresses,
+    ...inSubjects,
+    ...namespacesWherePoliciesExpectPods(indexManifests(manifests), guessed),
+    ...empty,
+  ]
 }
 
 /**
@@ -118,7 +123,7 @@ export function otherNamespacesOf(installed: NamespacedManifests, context: Names
   const named = [
     ...mentionedNamespaces(manifests),
     ...namespacesOfTargets(manifests, context),
-    ...namespacesOfOwnPeers(indexManifests(manifests), guessed),
+    ...namespacesWherePoliciesExpectPods(indexManifests(manifests), guessed),
   ]
   const mentions = [...named, ...selectedNamespaces(manifests, named)]
   const ranked = [...groupBy(mentions, (name) => name)]

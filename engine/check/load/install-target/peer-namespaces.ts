@@ -1,5 +1,5 @@
 /**
- * Reads the namespaces that NetworkPolicies name in their rules.
+ * Reads the namespaces that NetworkPolicies name in their rules. A peer is an item under `from` or `to` in such a rule.
  *
  * Such a name usually stands for other applications, as `monitoring` does. But a rule for the Pods with `app: web` in `shop`, beside a
  * Deployment with that label and without a namespace, suggests that the Deployment is installed into `shop`.
@@ -29,13 +29,17 @@ function namespacesNamedBy({ namespaceSelector }: NetworkPolicyPeer): readonly s
 
 export const peerNamespacesIn = (index: ManifestIndex): readonly string[] => peersIn(index).flatMap(namespacesNamedBy)
 
-/** The namespaces in which a rule looks for Pods that only the workloads of the namespace `guessed` have the labels of. */
-export function namespacesOfOwnPeers(index: ManifestIndex, guessed: string): readonly string[] {
+/**
+ * The namespaces in which a rule looks for Pods that kubefold has put into the namespace `guessed`. A namespace is left out if the files have
+ * a matching workload there too, because the rule may well be meant for that one.
+ */
+export function namespacesWherePoliciesExpectPods(index: ManifestIndex, guessed: string): readonly string[] {
   return peersIn(index).flatMap((peer) => {
     // A selector without labels, such as `{}`, matches the Pods of any application.
     if (!peer.podSelector || matchesSelector(peer.podSelector, {})) return []
-    const selected = index.workloads.filter(({ labels }) => matchesSelector(peer.podSelector, labels))
-    const homes = selected.map(({ namespace }) => namespace)
-    return homes.includes(guessed) ? namespacesNamedBy(peer).filter((name) => !homes.includes(name)) : []
+    const matching = index.workloads.filter(({ labels }) => matchesSelector(peer.podSelector, labels))
+    const namespacesWithMatch = matching.map(({ namespace }) => namespace)
+    if (!namespacesWithMatch.includes(guessed)) return []
+    return namespacesNamedBy(peer).filter((name) => !namespacesWithMatch.includes(name))
   })
 }

@@ -1,8 +1,9 @@
 /**
  * Finds every Pod that some Pods may call, so that a verdict never takes a workload for unrelated by mistake.
  *
- * `programs/calls/` answers the opposite question. A Check tries the calls that it finds, so each must be a real address with a port. Here
- * it is enough that the name of a Service appears as a word, such as in `until nc -z db 5432` or in the configuration of a proxy.
+ * `programs/calls/` also asks what a Pod calls, but it would rather miss a call than invent one. A Check simulates the calls that are found
+ * there, so each must be a real address with a port. This file would rather find too many. It is enough that the name of a Service appears
+ * as a word, such as in `until nc -z db 5432` or in the configuration of a proxy.
  */
 import type { KubeObject } from '../../../api/object.ts'
 import { allContainers } from '../../../api/pod-template.ts'
