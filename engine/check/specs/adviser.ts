@@ -9,10 +9,10 @@ import type { ProgramCondition, ProgramFact } from '../model/ordinary-program.ts
 import { changedManifestOf } from '../model/remedy.ts'
 import { type AdviceRequest, type Advised, advise } from './advice/advise.ts'
 import { inputsWithChanges } from './advice/changed-inputs.ts'
-import { fairTrial, type TrialRun } from './advice/fair-trial.ts'
+import { fairTrial } from './advice/fair-trial.ts'
 import { lastingFaultOf } from './advice/lasting-fault.ts'
 import { effectsToKeepOf, repeatRun } from './advice/original-run.ts'
-import { type ReplaySetting, replayIn } from './advice/replay.ts'
+import { type ReplayedRun, type ReplaySetting, replayIn } from './advice/replay.ts'
 import { type CheckOptions, DEFAULT_ENVIRONMENT } from './check-options.ts'
 import { type CheckDeployment, programsOf, startWithFacts } from './deployed-programs.ts'
 import type { CheckFile, Expectation } from './file/check-file.ts'
@@ -75,7 +75,7 @@ function replayerFor(
       options,
       deployed,
     })
-    const replayOn = (deployed: DeployedCluster): TrialRun => {
+    const replayOn = (deployed: DeployedCluster): ReplayedRun => {
       const initial = isReadyGivenMissingObjects(deployed) && startWithFacts(deploymentOf(deployed), facts)
       if (!initial) return { type: 'failed', effects: [] }
       const setting = settingOf(initial, changed.inputs, changedCheck())
@@ -96,7 +96,9 @@ function replayerFor(
       const programs = programsOf(deploymentOf(deployWith(seed)), finalWorld)
       return conditionOfFix(programs, { check: changedCheck(), run }, changedWorkloads)
     }
-    return { type, stepFiles: changed.stepFiles, leavesOthers: alreadyBroken.length > 0, programCondition }
+    const { chance } = replayOnce(deployWith(seed))
+    const leavesOthers = alreadyBroken.length > 0
+    return { type, stepFiles: changed.stepFiles, leavesOthers, programCondition, ...(chance && { chance }) }
   }
 }
 

@@ -7,22 +7,20 @@ import { type ChanceDependentVerdict, chanceClause } from '../findings/checks/ch
 import { checkConditionalRule } from '../findings/checks/check-conditional.ts'
 import { createFinding } from '../findings/rule.ts'
 import type { CheckOutcome } from '../model/check-result.ts'
-import type { CheckFile } from './file/check-file.ts'
+import type { CheckFile, Expectation } from './file/check-file.ts'
 import type { LocateInCheck } from './file/locate.ts'
+import type { CheckRun } from './run/check-run.ts'
+import { trafficResultsOf } from './verdicts/metrics/traffic-measurements.ts'
 
-/** @param position That of the expectation in the Check. */
-export function chanceIn(
-  outcome: Pick<CheckOutcome, 'expectations' | 'traffic'>,
+function chanceFor(
+  expectation: Expectation,
   check: CheckFile,
-  position: number,
+  traffic: CheckOutcome['traffic'],
 ): ChanceDependentVerdict | undefined {
-  const expectation = check.expect[position]!
-  const { verdict, onlyIf } = outcome.expectations[position]!
-  // The fix for a condition on a program usually ends the race too, so one condition is enough.
-  if (verdict !== 'held' || onlyIf || (expectation.is !== 'always' && expectation.is !== 'never')) return undefined
+  if (expectation.is !== 'always' && expectation.is !== 'never') return undefined
   const { is, condition } = expectation
   const { name, mayFail } =
-    outcome.traffic?.find((source) => source.mayFail && canOneFailureViolate(condition, is === 'always', source)) ?? {}
+    traffic?.find((source) => source.mayFail && canOneFailureViolate(condition, is === 'always', source)) ?? {}
   if (!name || !mayFail) return undefined
   return {
     type: 'depends-on-chance',
@@ -32,6 +30,27 @@ export function chanceIn(
     chance: mayFail,
     keepsConnections: check.traffic!.some((source) => source.name === name && source.keepAlive),
   }
+}
+
+/** @param position That of the expectation in the Check. */
+export function chanceIn(
+  outcome: Pick<CheckOutcome, 'expectations' | 'traffic'>,
+  check: CheckFile,
+  position: number,
+): ChanceDependentVerdict | undefined {
+  const { verdict, onlyIf } = outcome.expectations[position]!
+  // The fix for a condition on a program usually ends the race too, so one condition is enough.
+  return verdict === 'held' && !onlyIf ? chanceFor(check.expect[position]!, check, outcome.traffic) : undefined
+}
+
+/** The luck that a run has needed to pass, for the first of its judged expectations that has needed any. */
+export function chanceInRun(run: CheckRun): ChanceDependentVerdict | undefined {
+  const { check } = run
+  const traffic = trafficResultsOf(run)
+  return check.expect
+    .filter((expectation) => !check.alreadyBroken?.includes(expectation))
+    .map((expectation) => chanceFor(expectation, check, traffic))
+    .find(Boolean)
 }
 
 export function withLuckyRequests(outcome: CheckOutcome, check: CheckFile, locate: LocateInCheck): CheckOutcome {

@@ -24,7 +24,7 @@ function explanationOf({ chance, keepsConnections }: ChanceDependentVerdict): st
   if (chance === 'connections')
     return 'The kept connections of the simulation have missed the Pods that failed, but real ones can land on them.'
   return keepsConnections
-    ? 'A kept connection stays on its Pod during a preStop hook, and a request can be sent on it just as the server closes it.'
+    ? 'A kept connection stays on its Pod until the server closes it, and a request can be sent on it at just that moment.'
     : 'A real kube-proxy can take up to 1.3s to follow a change, and a Pod that stops may be handling a request.'
 }
 

@@ -17,6 +17,7 @@ import {
   pathsWithCalls,
   type Shutdown,
 } from '../../model/ordinary-program.ts'
+import { type ChanceDependentVerdict, chanceClause } from './chance-wording.ts'
 
 /** `web takes 5s to start` */
 function factClause(fact: ProgramFact): string {
@@ -142,6 +143,8 @@ export interface FailingPrograms {
   readonly withOpenShutdown: readonly string[]
   /** The first of those ways with which the run passes. */
   readonly sparedShutdown: Shutdown | undefined
+  /** With that way, the run loses no request, but a real one can. */
+  readonly chance?: ChanceDependentVerdict | undefined
 }
 
 const MAX_NAMED_PROGRAMS = 3
@@ -165,8 +168,10 @@ export function sparedProgramLines({
   hitsSlowerPrograms,
   withOpenShutdown,
   sparedShutdown,
+  chance,
 }: FailingPrograms): string[] {
-  const lines = sparedShutdown ? [sparedShutdownLine(withOpenShutdown, sparedShutdown)] : []
+  const condition = chance ? ` Even then, the expectation holds ${onlyIfText([chanceClause(chance)])}.` : ''
+  const lines = sparedShutdown ? [`${sparedShutdownLine(withOpenShutdown, sparedShutdown)}${condition}`] : []
   const slower = `programs that take ${formatDuration(ORDINARY_PROGRAM.startup)} to start, and that use more CPU for a request`
   return hitsSlowerPrograms
     ? lines

@@ -3,8 +3,10 @@
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
 import { capitalize } from '../../../std/sentences.ts'
+import { onlyIfText } from '../../model/check-result.ts'
 import type { ProgramCondition } from '../../model/ordinary-program.ts'
-import { conditionsText, type FailingPrograms } from './program-wording.ts'
+import { type ChanceDependentVerdict, chanceClause } from './chance-wording.ts'
+import { conditionClause, type FailingPrograms } from './program-wording.ts'
 
 /** A remedy of the catalogue, or an edit that the cause calls for. */
 export interface AdvisedChange {
@@ -20,6 +22,8 @@ export interface ViolationAdvice {
   readonly passed?: readonly AdvisedChange[]
   /** That replay passes only with programs that meet this condition. */
   readonly onlyIf?: ProgramCondition | undefined
+  /** That replay loses no request, but a real run can. */
+  readonly chance?: ChanceDependentVerdict | undefined
   /** The files of the objects that they change, unless one needs the user's decision. */
   readonly files?: readonly string[] | undefined
   /** That replay left out other expectations, which are broken without the changes too. */
@@ -52,16 +56,23 @@ const changesText = (changes: readonly AdvisedChange[], textOf = summaryWithFiel
 const caveatsOf = (changes: readonly AdvisedChange[]): readonly string[] =>
   unique(changes.flatMap(({ caveat }) => caveat ?? []))
 
+/** A program that meets its condition usually ends the race too, but not that on a kept connection. */
+function conditionsOfTrial({ onlyIf, chance }: ViolationAdvice): readonly string[] {
+  const ofProgram = onlyIf ? [conditionClause(onlyIf)] : []
+  return chance && (!onlyIf || chance.keepsConnections) ? [...ofProgram, chanceClause(chance)] : ofProgram
+}
+
 /** @param unconditional Ends the sentence on the trial if the change has cured the run for every program. */
 export function adviceText(advice: ViolationAdvice, unconditional = ''): string | undefined {
-  const { passed, onlyIf, leavesOthers, stepFiles = [], untried = [], suggestion } = advice
+  const { passed, leavesOthers, stepFiles = [], untried = [], suggestion } = advice
   if (!passed) {
     const sentences = untried.length > 0 ? [changesText(untried), ...caveatsOf(untried)] : []
     return [...sentences, ...(suggestion ? [suggestion] : [])].join(' ') || undefined
   }
   const inSteps = stepFiles.length > 0 ? [`Do the same in ${stepFiles.join(', ')}, which a step applies.`] : []
   const outcome = leavesOthers ? 'this expectation holds in the same run' : 'the same run violates no expectation'
-  const condition = onlyIf ? `, but ${conditionsText([onlyIf])}` : unconditional
+  const conditions = conditionsOfTrial(advice)
+  const condition = conditions.length > 0 ? `, but ${onlyIfText(conditions)}` : unconditional
   const result = `With ${passed.length > 1 ? 'these changes' : 'this change'}, ${outcome}${condition}.`
   return [changesText(passed), ...inSteps, result, ...caveatsOf(passed)].join(' ')
 }

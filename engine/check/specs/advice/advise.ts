@@ -11,6 +11,7 @@
  */
 
 import { distinctBy, unique } from '../../../std/lists.ts'
+import type { ChanceDependentVerdict } from '../../findings/checks/chance-wording.ts'
 import type { AdvisedChange, ViolationAdvice } from '../../findings/checks/violation-advice.ts'
 import { withChanges } from '../../fixes/patch/with-changes.ts'
 import {
@@ -41,6 +42,7 @@ export type ReplayOutcome =
       readonly type: 'passed'
       readonly stepFiles: readonly string[]
       readonly leavesOthers: boolean
+      readonly chance?: ChanceDependentVerdict
       /** Repeats the replay with other programs, and says what the pass depends on. */
       readonly programCondition?: () => ProgramCondition | undefined
     }

@@ -7,7 +7,9 @@ import { targetTypeOf } from '../../../search/faults/catalogue.ts'
 import { activePodsOf, isApplicationPod, workerNodes } from '../../../search/faults/targets.ts'
 import { byTime } from '../../../search/plan.ts'
 import { groupBy } from '../../../std/group-by.ts'
+import type { ChanceDependentVerdict } from '../../findings/checks/chance-wording.ts'
 import type { Expectation, Step } from '../file/check-file.ts'
+import { chanceInRun } from '../lucky-requests.ts'
 import { type RunSetting, watchVerdicts } from '../playback/record/run-verdicts.ts'
 import type { CheckRun } from '../run/check-run.ts'
 import { failureKey, lacksTarget } from '../run/failure.ts'
@@ -95,6 +97,8 @@ export interface ReplaySetting extends RunSetting {
 
 export interface ReplayedRun extends TrialRun {
   readonly violated?: Expectation | undefined
+  /** The run has passed, but a real request could have failed. */
+  readonly chance?: ChanceDependentVerdict | undefined
 }
 
 /** It has `passed` only if the violated expectation gets the verdict `held`. */
@@ -118,7 +122,7 @@ function replaySteps(setting: ReplaySetting, failed: CheckRun, steps: readonly S
     return { type: 'failed', effects }
   const violated = check.expect.indexOf(expectation)
   const hasHeld = verdicts.judge(run, check.alreadyBroken ?? [])[violated]?.verdict === 'held'
-  return { type: hasHeld ? 'passed' : 'unknown', effects }
+  return hasHeld ? { type: 'passed', effects, chance: chanceInRun(run) } : { type: 'unknown', effects }
 }
 
 const MAX_OTHER_NODES = 8

@@ -5,8 +5,10 @@
 import { seconds } from '../../../std/time.ts'
 import type { FailingPrograms } from '../../findings/checks/program-wording.ts'
 import type { ProgramFact, Shutdown } from '../../model/ordinary-program.ts'
+import { chanceInRun } from '../lucky-requests.ts'
 import type { CheckRun } from '../run/check-run.ts'
-import { factSetsOf, maySendSigterm, type Programs, remainingFailure } from './trials.ts'
+import { failsUnderFaults } from '../run/failure.ts'
+import { factSetsOf, maySendSigterm, type Programs, remainingFailure, repeatForFailedExpectation } from './trials.ts'
 
 /** From the smallest change of a program to the largest. Five seconds outlast the time that a proxy needs to drop a Pod. */
 const SHUTDOWNS: readonly Shutdown[] = ['drain', { drainAfter: seconds(5) }, 'ignore']
@@ -18,6 +20,20 @@ function openShutdownsOf({ unknownFacts }: Programs, blamed: string | undefined)
   return ofBlamed.length > 0 ? ofBlamed : open
 }
 
+/** The first way to treat SIGTERM with which the run passes. */
+function sparedShutdownOf(
+  programs: Programs,
+  run: CheckRun,
+  open: readonly ProgramFact[],
+): Pick<FailingPrograms, 'sparedShutdown' | 'chance'> {
+  for (const onSigterm of open.length > 0 ? SHUTDOWNS : []) {
+    const facts = open.map((fact) => ({ ...fact, onSigterm }))
+    const repeated = repeatForFailedExpectation(programs, { check: run.check, run }, facts)?.run
+    if (repeated && !failsUnderFaults(repeated)) return { sparedShutdown: onSigterm, chance: chanceInRun(repeated) }
+  }
+  return { sparedShutdown: undefined }
+}
+
 /** @param blamed The title of the object that the cause of the failure names. */
 export function failingProgramsOf(
   programs: Programs,
@@ -25,13 +41,11 @@ export function failingProgramsOf(
   blamed: string | undefined,
 ): FailingPrograms | undefined {
   if (programs.unknownFacts.length === 0) return undefined
-  const failsWith = (facts: readonly ProgramFact[]): boolean =>
-    remainingFailure(programs, { check: run.check, run }, facts) !== undefined
+  const slower = factSetsOf(programs.unknownFacts)[0]!
   const open = maySendSigterm(run.check, run.injected) ? openShutdownsOf(programs, blamed) : []
-  const withShutdown = (onSigterm: Shutdown): readonly ProgramFact[] => open.map((fact) => ({ ...fact, onSigterm }))
   return {
-    hitsSlowerPrograms: failsWith(factSetsOf(programs.unknownFacts)[0]!),
+    hitsSlowerPrograms: remainingFailure(programs, { check: run.check, run }, slower) !== undefined,
     withOpenShutdown: open.map(({ program }) => program.name),
-    sparedShutdown: open.length > 0 ? SHUTDOWNS.find((shutdown) => !failsWith(withShutdown(shutdown))) : undefined,
+    ...sparedShutdownOf(programs, run, open),
   }
 }

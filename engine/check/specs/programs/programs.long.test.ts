@@ -275,6 +275,13 @@ describe('a failure', () => {
     expect(checkPrograms({ ...RELEASE, images }, server('web', PROBE)).verdicts).toEqual(['held'])
   })
 
+  test('says that neither another shutdown nor its fix ends the race on a kept connection', () => {
+    const traffic = [{ name: 'users', url: 'http://web/', rate: '50/s', keepAlive: true }]
+    const { text } = checkPrograms({ ...RELEASE, traffic }, server('web', PROBE))
+    expect(text).toContain('5s}`). Even then, the expectation holds only if no request of users loses a race')
+    expect(text).toMatch(/preStop.*violates no expectation, but only if no request of users loses a race/)
+  })
+
   test('offers no other shutdown than the stated one', () => {
     const { verdicts, text } = checkPrograms(
       { ...RELEASE, images: [{ match: WEB, onSigterm: 'drain' }] },

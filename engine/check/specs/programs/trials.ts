@@ -164,6 +164,18 @@ export const judgingOnly = (check: CheckFile, judged: readonly Expectation[]): C
   alreadyBroken: check.expect.filter((one) => !judged.includes(one) && !belongsToStep(one)),
 })
 
+/** The same run for other programs, in which only the expectation that failed is judged. */
+export function repeatForFailedExpectation(
+  programs: Programs,
+  failure: FailedRun,
+  facts: readonly ProgramFact[],
+  changedWorkloads: readonly string[] = [],
+): ProgramFailure | undefined {
+  const key = failure.run && failureKey(failure.run)
+  const judged = failure.check.expect.filter(({ path }) => path.join('.') === key)
+  return repeatRun(programs, { ...failure, check: judgingOnly(failure.check, judged) }, facts, changedWorkloads)
+}
+
 /**
  * The same run for other programs, unless it shows that they meet the expectation that failed. A run that ends earlier, at a failed step,
  * does not show that.
@@ -174,9 +186,6 @@ export function remainingFailure(
   facts: readonly ProgramFact[],
   changedWorkloads: readonly string[] = [],
 ): ProgramFailure | undefined {
-  const key = failure.run && failureKey(failure.run)
-  const judged = failure.check.expect.filter(({ path }) => path.join('.') === key)
-  const check = judgingOnly(failure.check, judged)
-  const repeated = repeatRun(programs, { ...failure, check }, facts, changedWorkloads)
+  const repeated = repeatForFailedExpectation(programs, failure, facts, changedWorkloads)
   return !repeated?.run || failsUnderFaults(repeated.run) ? repeated : undefined
 }
