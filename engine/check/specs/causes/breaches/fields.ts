@@ -41,7 +41,7 @@ function fieldSentence(world: World, object: KubeObject, path: FieldPath): Sente
     : say(`${title} has no ${field}.`, `${title}没有${field}。`)
 }
 
-interface WrongField {
+export interface WrongField {
   readonly object: KubeObject
   readonly path: FieldPath
   /** It completes "The condition …". */

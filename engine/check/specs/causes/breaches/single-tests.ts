@@ -29,6 +29,7 @@ import { presenceBreach } from './existence.ts'
 import { fieldBreach, requirementWords, wrongFieldIn } from './fields.ts'
 import { dataBreach } from './lost-data.ts'
 import { breachAbout, type DecidingPart, forItem, selectsByIdentity } from './parts.ts'
+import { wideSelectorCause } from './wide-selectors.ts'
 
 const unreadyBreach = (object: KubeObject): Breach => ({
   ...breachAbout('shortage', [object], say(`${kindAndName(object)} is not ready.`, `${kindAndName(object)}未就绪。`)),
@@ -126,6 +127,8 @@ export function testBreach(part: DecidingPart): Breach {
   const reads = [...items, ...indexed].map((item) => wrongFieldIn(part, item))
   const wrong = reads.find(({ path }) => path.length > 0) ?? reads.at(-1)
   if (!wrong) return { ...plainBreach(part), isGuard: true }
+  const ofService = wideSelectorCause(scope.snapshot.world, wrong, kubeObjectsIn(items))
+  if (ofService) return { ...fieldBreach(scope.snapshot.world, wrong), cause: ofService }
   const selects = selectsByIdentity(node, actual)
   if (node.kind === 'literal' || (selects && wrong.path[0] === 'metadata')) return presenceBreach(wrong.object)
   const breach = fieldBreach(scope.snapshot.world, wrong)
