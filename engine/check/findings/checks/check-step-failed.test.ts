@@ -51,3 +51,15 @@ test.each([
 ])('the step %j has not failed', (fields) => {
   expect(runBriefly(step(fields), DB).findings).toEqual([])
 })
+
+test('a drain that a PodDisruptionBudget blocks until its timeout is no mistake in the command', () => {
+  const budget = {
+    apiVersion: 'policy/v1',
+    kind: 'PodDisruptionBudget',
+    metadata: { name: 'db' },
+    spec: { maxUnavailable: 0, selector: { matchLabels: { app: 'db' } } },
+  }
+  const drain = step({ run: 'kubectl drain node-1 --ignore-daemonsets --timeout=20s' }, { nodes: [{ count: 1 }] })
+  const failure = runBriefly(drain, [...DB, budget]).findings.find(({ rule }) => rule === 'check-step-failed')
+  expect(findingText(failure)).toContain('Fix: A PodDisruptionBudget that allows no eviction blocks a drain.')
+})

@@ -64,6 +64,8 @@ const BLOCKED_DRAIN_FIX =
   'A PodDisruptionBudget that allows no eviction blocks a drain. Add replicas or capacity, or relax the budget.'
 const STUCK_UPGRADE_FIX = 'Look for a node that is down or cannot join, or for a finalizer that keeps a Pod.'
 
+const EVICTED_POD = /evicting pods\/"[^"]+"/
+
 const MAX_OUTPUT_LINES = 6
 const MAX_LISTED_TARGETS = 6
 
@@ -71,6 +73,14 @@ const MAX_LISTED_TARGETS = 6
 function transcriptLines({ script, output }: CommandTranscript): readonly string[] {
   const [first, ...continued] = script.trimEnd().split('\n')
   return [`$ ${first}`, ...continued.map((line) => `> ${line}`), ...[...new Set(output)].slice(-MAX_OUTPUT_LINES)]
+}
+
+/** kubectl retries a refused eviction until its timeout, so the refusal may be far from the end of the output. */
+function isBlockedDrain({ output }: CommandTranscript): boolean {
+  const podsIn = (lines: readonly string[], outcome: string): readonly string[] =>
+    lines.filter((line) => line.includes(outcome)).flatMap((line) => EVICTED_POD.exec(line)?.[0] ?? [])
+  const refused = podsIn(output, "would violate the pod's disruption budget")
+  return podsIn(output.slice(-MAX_OUTPUT_LINES), 'global timeout reached').some((pod) => refused.includes(pod))
 }
 
 export const checkStepTitle = ({ stepName, stepNumber }: Pick<StepTranscript, 'stepName' | 'stepNumber'>): string =>
@@ -121,7 +131,9 @@ export function describeStepCause(cause: StepCause): CheckProblemText {
     case 'command-failed':
       return text(
         `${checkStepTitle(cause)} failed with exit code ${cause.exitCode}`,
-        'Correct the command, or set `mayFail: true` on the step if it is allowed to fail.',
+        isBlockedDrain(cause)
+          ? BLOCKED_DRAIN_FIX
+          : 'Correct the command, or set `mayFail: true` on the step if it is allowed to fail.',
       )
     case 'failed-without-refusal':
       return text(
