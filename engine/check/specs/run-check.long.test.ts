@@ -568,7 +568,7 @@ describe('what a condition measures', () => {
   const CRASH = 'cluster: one-node, steps: [{fault: NodeCrash, target: node-1, duration: 35s}]'
 
   test.each([
-    [WEB, 'Service default/web', /some or all requests to Service default\/web failed for 50\./],
+    [WEB, 'Service default/web', /some or all requests to Service default\/web would have failed for 50\./],
     [deployment('web', 1), 'Deployment default/web', /had no Pod that was running and ready for 50\./],
   ])('a node that is down for 35s and then boots is an outage of 50s (case %#)', (manifests, subject, line) => {
     const { text, counterexample } = once(`${CRASH}, ${SURVIVES}`, manifests)

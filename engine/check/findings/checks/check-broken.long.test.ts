@@ -34,7 +34,7 @@ const [WITHOUT_SERVICE] = WEB
 test.each([
   ["answers('web:80')", crash('1s'), WEB, /Requests failed for \d/],
   ["answers('web:80')", SCALE_DOWN, WEB, /Requests still failed/],
-  ['ready', crash('1m'), WEB, /some or all requests to Service default\/web failed for \d/],
+  ['ready', crash('1m'), WEB, /some or all requests to Service default\/web would have failed for \d/],
   ['pods.ready().size() == 1', SCALE_DOWN, [WITHOUT_SERVICE], /had no Pod that was running and ready for at least/],
   [
     'pods.ready().size() == 1',

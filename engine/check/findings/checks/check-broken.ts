@@ -94,11 +94,12 @@ function violationLengthLine({ type, view, duration, hasEnded }: ViolationLength
   return hasEnded ? `The condition was false for ${time}${observer}.` : `The condition was still false ${time} later.`
 }
 
-function unavailabilityLine({ subject, measured, duration, hasEnded }: Unavailability): string {
+function unavailabilityLine({ subject, measured, duration, hasEnded }: Unavailability, hasTraffic: boolean): string {
   const time = `${hasEnded ? '' : 'at least '}${formatDuration(duration)}`
   if (measured === 'pods') return `In this run, ${subject} had no Pod that was running and ready for ${time}.`
   if (duration === 0) return `In this run, every endpoint of ${subject} kept accepting requests.`
-  return `In this run, some or all requests to ${subject} failed for ${time}.`
+  if (hasTraffic) return `In this run, some or all requests to ${subject} failed for ${time}.`
+  return `The Check sends no traffic, but some or all requests to ${subject} would have failed for ${time}.`
 }
 
 function violationLines(violations: readonly LocatedViolation[]): readonly string[] {
@@ -151,7 +152,7 @@ export function briefLines(cause: CheckBrokenCause): readonly string[] {
     lines.push(hasEvents ? `${durationText(at).padStart(width)}  ${sentence}` : sentence)
   const harm = traffic.flatMap(harmLines)
   if (harm.length > 0) lines.push(...harm)
-  else if (unavailability?.duration) lines.push(unavailabilityLine(unavailability))
+  else if (unavailability?.duration) lines.push(unavailabilityLine(unavailability, traffic.length > 0))
   else if (length && (hasEvents || length.hasEnded)) lines.push(violationLengthLine(length))
   if (violations.length > 1 || !cause.root.place) lines.push(...violationLines(violations))
   if (!mistakeInCheckFix(cause)) lines.push(causeLine(cause.root))
@@ -167,7 +168,7 @@ function describeBrokenCheck(cause: CheckBrokenCause): FindingText {
   details.push(...(cause.traffic ?? []).flatMap(userImpactLines), ...(cause.spread ? spreadLines(cause.spread) : []))
   details.push(timelineHeading(cause.isInInstallation), ...cause.evidence)
   if (cause.length) details.push(violationLengthLine(cause.length))
-  if (cause.unavailability) details.push(unavailabilityLine(cause.unavailability))
+  if (cause.unavailability) details.push(unavailabilityLine(cause.unavailability, Boolean(cause.traffic?.length)))
   if (cause.advice?.programs) details.push(...failingProgramLines(cause.advice.programs))
   details.push(...withoutFixLines(cause.advice ?? {}), ...reproductionLines(cause.reproduction))
   const message = `${expectationTitle(cause.expectationName)} is broken: ${cause.expectationText}`
