@@ -40,3 +40,46 @@ test('a nodeSelector loses the label that leaves a replacement without a node', 
   expect(cure.isTried).toBe(true)
   expect(cure.sentence.en).toMatch(/^Remove `nodeSelector.disk` .* Confirm that the Pods work/)
 })
+
+function cureOfPodDeadline(startup, wait) {
+  const containers = [{ name: 'job', image: 'registry.example/job:1' }]
+  const template = { spec: { restartPolicy: 'Never', activeDeadlineSeconds: 120, containers } }
+  const cronJob = {
+    apiVersion: 'batch/v1',
+    kind: 'CronJob',
+    metadata: { name: 'backup' },
+    spec: { schedule: '*/5 * * * *', concurrencyPolicy: 'Forbid', jobTemplate: { spec: { template } } },
+  }
+  const spec = { images: [{ match: 'registry.example/job', startup }], steps: [{ wait, within: '12m' }] }
+  return playPlan(sourceOf(spec, [cronJob]), PLAN).run.cure
+}
+
+test.each([
+  ['90h', 'jobs.size() >= 2', 'Set `spec.jobTemplate.spec.activeDeadlineSeconds: 120`'],
+  [
+    '3m',
+    'jobs.exists(j, j.status.?succeeded.orValue(0) > 0)',
+    'Set `spec.jobTemplate.spec.template.spec.activeDeadlineSeconds: 240`',
+  ],
+])('the deadline of a Pod that needs %s is moved or raised, so that %s', (startup, wait, change) => {
+  expect(cureOfPodDeadline(startup, wait)).toMatchObject({
+    isTried: true,
+    sentence: { en: expect.stringContaining(change) },
+  })
+})
+
+test.each([
+  [90, 2, 'livenessProbe.terminationGracePeriodSeconds: 10'],
+  [5, 30, 'livenessProbe.periodSeconds: 3'],
+])('with a grace period of %ds and a probe every %ds, a hang needs %s', (grace, periodSeconds, change) => {
+  const objects = web({
+    pod: { terminationGracePeriodSeconds: grace },
+    container: { livenessProbe: { httpGet: { port: 80 }, periodSeconds } },
+  })
+  const wait = 'pods.exists(p, p.status.containerStatuses[0].restartCount > 0)'
+  const steps = [fault('ContainerHang', 'app=web', '10m'), { wait, within: '40s' }]
+  expect(playPlan(sourceOf({ steps }, objects), PLAN).run.cure).toMatchObject({
+    isTried: true,
+    sentence: { en: expect.stringContaining(change) },
+  })
+})

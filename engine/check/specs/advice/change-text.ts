@@ -43,10 +43,14 @@ function additionClause({ object }: ObjectAddition, secrets: Secrets): Sentence 
 const namedManifest = ({ object }: Manifest): string =>
   named({ kind: String(object.kind), name: String(writtenMetadata(object).name) })
 
+/** Both a Job and its Pod template have this field, with different effects, so only the whole path tells them apart. */
+const fieldText = (path: FieldChange['path']): string =>
+  path.at(-1) === 'activeDeadlineSeconds' ? path.join('.') : shortFieldText(path)
+
 function fieldClause({ target, path, value }: FieldChange, secrets: Secrets): Sentence {
   const { object } = target
   const title = namedManifest(target)
-  const field = code(shortFieldText(path))
+  const field = code(fieldText(path))
   const old = jsonAtPath(object, ...path)
   // Once it is quoted, a secret may no longer be recognised.
   const masked = maskObject(withEdit(object, { path, value: value ?? old }), secrets)
@@ -59,7 +63,7 @@ function fieldClause({ target, path, value }: FieldChange, secrets: Secrets): Se
     if (old === undefined) return say(`Add ${item} to ${list} of ${title}`, `在${title}的${list}中加入${item}`)
   }
   if (value === undefined) return say(`Remove ${field} from ${title}`, `从${title}中去掉${field}`)
-  const setting = isShown ? fullCode(`${shortFieldText(path)}: ${text}`) : field
+  const setting = isShown ? fullCode(`${fieldText(path)}: ${text}`) : field
   return say(`Set ${setting} in ${title}`, `在${title}中设置${setting}`)
 }
 

@@ -21,6 +21,7 @@ import {
   replacedJobCause,
   startOrderCause,
   undueScheduleCause,
+  withRetriesAfterDeadline,
 } from './jobs.ts'
 import { earlyReadinessCause, lossCause, preemptionCause } from './losses.ts'
 import { blockedScaleDownCause, isSurplusOfPoolNodes, taintedPoolCause } from './node-pools.ts'
@@ -152,7 +153,7 @@ const obstacles: Group = ({ past, breach, hasDeadline }) => {
     changedConfigCause(past) ??
     loweredReplicasCause(past, breach) ??
     taintedPoolCause(past) ??
-    uninjectedCause(past, breach)
+    withRetriesAfterDeadline(past, uninjectedCause(past, breach))
   if (stuck || !hasDeadline) return stuck
   const hadFault = past.actions.some(({ step }) => 'fault' in step)
   return (
@@ -182,7 +183,9 @@ const circumstances: Group = ({ past, breach, hasDeadline, spread }) =>
   replicaCountCause(past, breach) ??
   likely(
     (breach.type === 'requests'
-      ? (changedPortCause(past, breach) ?? untestedReleaseCause(past, breach.objects) ?? diagnosedTrafficCause(past))
+      ? (changedPortCause(past, breach) ??
+        untestedReleaseCause(past, breach.objects) ??
+        diagnosedTrafficCause(past))
       : undefined) ??
       neededServerCause(past) ??
       failedCommandCause(past) ??

@@ -1,12 +1,15 @@
-/** Finds the probe that should have noticed a container which hangs. */
+/** Finds the probe that should have noticed a container which hangs, or the grace period that delays its restart. */
 
 import { keyOf } from '../../../../api/object.ts'
-import type { Pod, Probe } from '../../../../api/types.generated.ts'
+import type { Container, Pod, Probe } from '../../../../api/types.generated.ts'
+import { storeOf, type World } from '../../../../cluster/world.ts'
 import type { Edit } from '../../../../diagnosis/model/edit.ts'
 import { noticesHang } from '../../../../diagnosis/outages/containers.ts'
+import { code, named } from '../../../../diagnosis/text/cause-text.ts'
+import { listObjects } from '../../../../etcd/store.ts'
 import { jsonAtPath } from '../../../../std/json-value.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
-import { containerField, type ObjectField, setTo } from '../words/causes.ts'
+import { causeFrom, containerField, type ObjectField, podField, setTo } from '../words/causes.ts'
 import type { Past } from '../words/model.ts'
 import { faultsOf, firstWrite, podsHitBy, servingPods } from '../words/pods.ts'
 import { knownCause } from './outages.ts'
@@ -27,6 +30,35 @@ function quickProbeEdits(blamed: ObjectField, probe: Probe | undefined, model: P
     .map(([key, value]) => setTo(blamed, value, key))
 }
 
+const SHORT_GRACE_PERIODS = [10, 2]
+
+const hasFailedLiveness = (world: World, { metadata }: Pod, { name }: Container): boolean =>
+  listObjects(storeOf(world), 'events', metadata.namespace).some(
+    (event) =>
+      jsonAtPath(event, 'involvedObject', 'uid') === metadata.uid &&
+      String(jsonAtPath(event, 'message')).startsWith(`Container ${name} failed liveness probe`),
+  )
+
+/** The liveness probe has noticed the hang, and the kubelet's wait for the container to exit is the longer part of the delay. */
+function gracePeriodCause(world: World, pod: Pod, container: Container): RunCause | undefined {
+  const { periodSeconds = 10, failureThreshold = 3, terminationGracePeriodSeconds: own } = container.livenessProbe ?? {}
+  const grace = own ?? pod.spec.terminationGracePeriodSeconds ?? 30
+  if (grace <= periodSeconds * failureThreshold || !hasFailedLiveness(world, pod, container)) return undefined
+  const ofProbe = containerField(world, pod, container, 'livenessProbe', 'terminationGracePeriodSeconds')
+  const blamed = own === undefined ? podField(world, pod, 'terminationGracePeriodSeconds') : ofProbe
+  const name = code(container.name)
+  const title = named(blamed.object)
+  const setting = code(`terminationGracePeriodSeconds: ${grace}`)
+  const cause = causeFrom('long-wait', blamed, [
+    `Container ${name} of ${title} has failed its \`livenessProbe\`, but a program that hangs does not exit on SIGTERM. With ${setting}, the kubelet waits ${grace} seconds before it kills and restarts the container.`,
+    'Set a lower `terminationGracePeriodSeconds` in the `livenessProbe`. There, it does not shorten an ordinary shutdown.',
+    `${title}的容器${name}未通过\`livenessProbe\`，但卡住的程序收到SIGTERM后不会退出。由于${setting}，kubelet要等待${grace}秒才会强制终止并重启容器。`,
+    '在`livenessProbe`中设置更小的`terminationGracePeriodSeconds`。在那里设置不会缩短正常终止的时间。',
+  ])
+  const shorter = SHORT_GRACE_PERIODS.filter((period) => period < grace)
+  return { ...cause, edits: shorter.map((period) => [setTo(ofProbe, period)]) }
+}
+
 /** Once the Pod is not ready, only a deadline is missed for want of a restart. */
 export function hangCause({ world, workloads }: Past, pod: Pod, hasDeadline: boolean): RunCause | undefined {
   const isReady = servingPods(world, workloads).some((one) => keyOf(one) === keyOf(pod))
@@ -34,6 +66,8 @@ export function hangCause({ world, workloads }: Past, pod: Pod, hasDeadline: boo
   const container =
     pod.spec.containers.find((one) => one.readinessProbe ?? one.livenessProbe) ?? pod.spec.containers[0]!
   const receivesRequests = isReady && (!hasDeadline || container.readinessProbe !== undefined)
+  const ofGracePeriod = receivesRequests ? undefined : gracePeriodCause(world, pod, container)
+  if (ofGracePeriod) return ofGracePeriod
   const name = receivesRequests ? 'readinessProbe' : 'livenessProbe'
   const probe = container[name]
   const blamed = containerField(world, pod, container, name)

@@ -9,14 +9,16 @@ import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { listObjects } from '../../../../etcd/store.ts'
+import { jsonAtPath } from '../../../../std/json-value.ts'
 import { instantOf, seconds } from '../../../../std/time.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
-import { causeFrom, fieldOf, jobField } from '../words/causes.ts'
+import { causeFrom, fieldOf, jobField, setTo } from '../words/causes.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { podsHitBy } from '../words/pods.ts'
-import { kindAndName, subjectFor, timeSpan, zh } from '../words/sentences.ts'
+import { kindAndName, paragraph, subjectFor, timeSpan, zh } from '../words/sentences.ts'
 
 const FURTHER_ATTEMPTS = 3
+const LONGER_DEADLINE_FACTORS = [2, 10]
 
 /** A Job has given up, and faults have ended all of its attempts. Otherwise its program fails too. */
 export function exhaustedJobCause({ world, workloads, actions }: Past): RunCause | undefined {
@@ -113,6 +115,34 @@ export function blockedScheduleCause({ world, workloads }: Past): RunCause | und
     )
   }
   return undefined
+}
+
+/**
+ * A deadline in the Pod template ends only one attempt, so the Job is still running. The run does not show whether its program hangs or
+ * needs more time, so the edits try both: the same deadline for the whole Job, and a longer one for the Pod.
+ */
+export function withRetriesAfterDeadline({ world }: Past, cause: RunCause | undefined): RunCause | undefined {
+  if (cause?.type !== 'pod-deadline-exceeded' || !cause.object || !cause.field) return cause
+  const workload = storedObject(storeOf(world), cause.object)
+  const job = (listObjects(storeOf(world), 'jobs.batch') as readonly Job[]).find(
+    (one) =>
+      topWorkloadOf(world, one).metadata.uid === workload?.metadata.uid &&
+      !one.status?.conditions?.some(({ type }) => type === 'Complete' || type === 'Failed'),
+  )
+  if (!workload || !job || job.spec.activeDeadlineSeconds !== undefined) return cause
+  const ofPod = { object: cause.object, field: cause.field }
+  const ofJob = jobField(workload, 'activeDeadlineSeconds')
+  const deadline = Number(jsonAtPath(workload, ...ofPod.field))
+  const path = code(ofJob.field.join('.'))
+  const retrying = causeFrom(cause.type, ofPod, [
+    `In the Pod template, that field ends only one attempt, so ${kindAndName(job)} tries again and has not ended.`,
+    `To limit the whole Job, move the deadline to ${path}. If the program needs more time, raise it instead.`,
+    `该字段位于Pod模板中，只能结束一次尝试，因此${kindAndName(job)}会继续重试，至今没有结束。`,
+    `要限制整个Job的时长，请把期限移到${path}。如果程序需要更多时间，请改为延长期限。`,
+  ])
+  const move = [setTo(ofJob, deadline), setTo(ofPod, undefined)]
+  const raises = LONGER_DEADLINE_FACTORS.map((factor) => [setTo(ofPod, deadline * factor)])
+  return { ...retrying, sentence: paragraph(cause.sentence, retrying.sentence), edits: [move, ...raises] }
 }
 
 /** A Job is lacking, and no CronJob that could create it has been due since the run began. */
