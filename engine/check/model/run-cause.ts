@@ -55,6 +55,7 @@ type OwnCauseType =
   | 'control-plane-delay'
   | 'budget-keeps-unhealthy-pod'
   | 'config-changed-in-place'
+  | 'new-config-unused'
   | 'leftover-files'
   // Jobs
   | 'job-not-awaited'

@@ -59,6 +59,7 @@ import {
 import { surplusCause } from './surplus.ts'
 import { diagnosedTrafficCause, slowProbeCause, slowServerCause, trafficCause } from './traffic.ts'
 import { autoscaledCause, loweredReplicasCause, unrestCause } from './unrest.ts'
+import { unusedConfigCause } from './unused-config.ts'
 import { waitCause } from './waits.ts'
 
 export interface BrokenRun {
@@ -184,6 +185,7 @@ const circumstances: Group = ({ past, breach, hasDeadline, spread }) =>
   likely(
     (breach.type === 'requests'
       ? (changedPortCause(past, breach) ??
+        unusedConfigCause(past) ??
         untestedReleaseCause(past, breach.objects) ??
         diagnosedTrafficCause(past))
       : undefined) ??

@@ -21,6 +21,7 @@ import { outageCause } from './outages.ts'
 import { untestedReleaseCause } from './probes.ts'
 import { abortedRequestsCause } from './programs.ts'
 import { brokenAutoscalerCause, idleAutoscalerCause, unmatchedBudgetCause } from './safeguards.ts'
+import { unusedConfigCause } from './unused-config.ts'
 
 export const worstStageOf = (spread: Spread | undefined, until: Millis): RequestStage | undefined =>
   spread?.stages
@@ -110,7 +111,10 @@ export function trafficCause(past: Past, spread: Spread | undefined): RunCause |
     spread?.causes.map((found) => incidentCause(past, found)).find(Boolean) ??
     (reason === 'aborted' ? likely(abortedRequestsCause(past)) : undefined) ??
     (reason === 'status'
-      ? likely(untestedReleaseCause(past, servingPods(past.world, objectsTitled(past.world, [subject]))))
+      ? likely(
+          unusedConfigCause(past) ??
+            untestedReleaseCause(past, servingPods(past.world, objectsTitled(past.world, [subject]))),
+        )
       : undefined) ??
     (ROUTING_REASONS.includes(reason) ? diagnosedTrafficCause(past) : undefined) ??
     slowDependencyCause(past, stage) ??

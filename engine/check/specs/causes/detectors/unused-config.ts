@@ -1,0 +1,53 @@
+/** Finds a new version of a ConfigMap or Secret that has a name of its own, while the workload still names the old one. */
+
+import type { KubeObject } from '../../../../api/object.ts'
+import { storeOf, type World } from '../../../../cluster/world.ts'
+import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
+import { listObjects } from '../../../../etcd/store.ts'
+import { isByName, type NameEdge } from '../../../../links/edge.ts'
+import { dataKeysOf } from '../../../../links/resolve.ts'
+import { edgesFrom } from '../../../../links/table.ts'
+import type { RunCause } from '../../../model/run-cause.ts'
+import { causeFrom, fieldOf } from '../words/causes.ts'
+import type { Past } from '../words/model.ts'
+import { kindAndName } from '../words/sentences.ts'
+
+const edgeTo = (source: KubeObject, { kind, metadata }: KubeObject): NameEdge | undefined =>
+  edgesFrom(source)
+    .filter(isByName)
+    .find(({ target }) => target.kind === kind && target.name === metadata.name)
+
+const keysOf = (object: KubeObject): string => dataKeysOf(object).toSorted().join()
+
+/** The other objects of its kind and namespace that have the same keys. */
+const otherVersionsOf = (world: World, config: KubeObject): readonly KubeObject[] =>
+  listObjects(storeOf(world), fieldOf(config).object.resource, config.metadata.namespace).filter(
+    (one) => one.metadata.name !== config.metadata.name && keysOf(one) === keysOf(config),
+  )
+
+const isUsed = (world: World, config: KubeObject): boolean =>
+  listObjects(storeOf(world), 'pods', config.metadata.namespace).some((pod) => edgeTo(pod, config))
+
+/** It has no edit, because the new name would be wrong in the manifests that are deployed before the step. */
+export function unusedConfigCause({ start, world, workloads, edits }: Past): RunCause | undefined {
+  const unused = edits
+    .filter(({ type, object }) => type === 'created' && ['ConfigMap', 'Secret'].includes(object.kind))
+    .map(({ object }) => object)
+    .filter((config) => keysOf(config) !== '' && !isUsed(world, config))
+  const present = workloads.flatMap((one) => storedObject(storeOf(world), fieldOf(one).object) ?? [])
+  for (const config of unused) {
+    const neighbours = present.filter(({ metadata }) => metadata.namespace === config.metadata.namespace)
+    for (const old of otherVersionsOf(start, config)) {
+      const workload = neighbours.find((one) => edgeTo(one, old))
+      if (!workload) continue
+      const title = kindAndName(workload)
+      return causeFrom('new-config-unused', fieldOf(workload, ...edgeTo(workload, old)!.path), [
+        `A step has created ${kindAndName(config)}, but no Pod uses it. ${title} still names ${kindAndName(old)}, which has the same keys.`,
+        `Name ${kindAndName(config)} in the Pod template of ${title}, in the step that creates it.`,
+        `一个步骤创建了${kindAndName(config)}，但没有Pod使用它。${title}仍然引用具有相同键的${kindAndName(old)}。`,
+        `在创建${kindAndName(config)}的步骤中，让${title}的Pod模板引用它。`,
+      ])
+    }
+  }
+  return undefined
+}
