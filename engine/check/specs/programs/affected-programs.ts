@@ -5,9 +5,9 @@
 import { seconds } from '../../../std/time.ts'
 import type { FailingPrograms } from '../../findings/checks/program-wording.ts'
 import type { ProgramFact, Shutdown } from '../../model/ordinary-program.ts'
-import { chanceInRun } from '../lucky-requests.ts'
 import type { CheckRun } from '../run/check-run.ts'
 import { failsUnderFaults } from '../run/failure.ts'
+import { chanceInRun } from '../verdicts/lucky-requests.ts'
 import { factSetsOf, maySendSigterm, type Programs, remainingFailure, repeatForFailedExpectation } from './trials.ts'
 
 /** From the smallest change of a program to the largest. Five seconds outlast the time that a proxy needs to drop a Pod. */

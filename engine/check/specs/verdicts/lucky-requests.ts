@@ -2,15 +2,15 @@
  * Makes a verdict conditional if no request failed only by luck. For example, a release with a preStop hook loses no simulated request,
  * but a real server can close a kept connection just as a request is sent on it (`run/races.ts`).
  */
-import { canOneFailureViolate } from '../../conditions/failure-bans.ts'
-import { type ChanceDependentVerdict, chanceClause } from '../findings/checks/chance-wording.ts'
-import { checkConditionalRule } from '../findings/checks/check-conditional.ts'
-import { createFinding } from '../findings/rule.ts'
-import type { CheckOutcome } from '../model/check-result.ts'
-import type { CheckFile, Expectation } from './file/check-file.ts'
-import type { LocateInCheck } from './file/locate.ts'
-import type { CheckRun } from './run/check-run.ts'
-import { trafficResultsOf } from './verdicts/metrics/traffic-measurements.ts'
+import { canOneFailureViolate } from '../../../conditions/failure-bans.ts'
+import { type ChanceDependentVerdict, chanceClause } from '../../findings/checks/chance-wording.ts'
+import { checkConditionalRule } from '../../findings/checks/check-conditional.ts'
+import { createFinding } from '../../findings/rule.ts'
+import type { CheckOutcome } from '../../model/check-result.ts'
+import type { CheckFile, Expectation } from '../file/check-file.ts'
+import type { LocateInCheck } from '../file/locate.ts'
+import type { CheckRun } from '../run/check-run.ts'
+import { trafficResultsOf } from './metrics/traffic-measurements.ts'
 
 function chanceFor(
   expectation: Expectation,
