@@ -23,6 +23,7 @@ describe('a Pod makes the calls of its own template', () => {
     ['http://cash', ['web does not need cash']],
     ['http://cache:81', ['web does not need cache:81']],
     ['http://cache.default', 'held'],
+    ['https://api.stripe.com', 'held'],
   ])('after a release with %s', (url, verdict) => {
     expect(verdictOf(running(setUrl(url)), objects)).toEqual(verdict)
   })
@@ -167,4 +168,21 @@ test.each([
   })
   const spec = { expect: [{ eventually: { kind: 'Job', status: { succeeded: 1 } } }] }
   expect(verdictOf(spec, [job, ...server('cache', SOUND, { replicas })])).toEqual(verdict)
+})
+
+test.each([
+  ['a server that calls others too', calling('http://store'), 'held'],
+  ['a server that calls nothing', {}, ['import does not need cache']],
+])('a Job that loads a whole ConfigMap, which names %s', (_title, ofCache, verdict) => {
+  const settings = manifest('v1', 'ConfigMap', 'settings', { data: { CACHE_URL: 'http://cache' } })
+  const containers = [{ name: 'main', image: imageOf('import'), envFrom: [{ configMapRef: { name: 'settings' } }] }]
+  const jobTemplate = { spec: { backoffLimit: 0, template: { spec: { restartPolicy: 'Never', containers } } } }
+  const cronJob = manifest('batch/v1', 'CronJob', 'import', { spec: { schedule: '* * * * *', jobTemplate } })
+  const spec = {
+    duration: '3m',
+    steps: [{ run: 'kubectl scale deployment/cache --replicas=0' }],
+    expect: [{ never: 'jobs.exists(j, j.status.?failed.orValue(0) > 0)' }],
+  }
+  const servers = [...server('cache', { ...SOUND, ...ofCache }), ...server('store', SOUND)]
+  expect(verdictOf(spec, [cronJob, settings, ...servers])).toEqual(verdict)
 })

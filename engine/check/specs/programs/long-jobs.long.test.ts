@@ -41,3 +41,15 @@ test.each([
   const spec = { duration: '2m', steps: [{ run }], expect: [{ always }] }
   expect(checkPrograms(spec, server('web', lateProbe, { replicas: 1 })).verdicts).toEqual([verdict])
 })
+
+test('a wait that gives up on a slow migration has kept the order', () => {
+  const job = JSON.stringify(manifest('batch/v1', 'Job', 'migrate', { spec: { template: podOf() } }))
+  const isMigrated = 'jobs.exists(j, j.status.?succeeded.orValue(0) > 0)'
+  const steps = [
+    { run: `echo '${job}' | kubectl apply -f -` },
+    { wait: isMigrated, within: '30s' },
+    { run: 'kubectl scale deployment/web --replicas=2' },
+  ]
+  const spec = { duration: '2m', steps, expect: [{ always: `pods.labelled('app=web').size() == 1 || ${isMigrated}` }] }
+  expect(checkPrograms(spec, server('web', PROBE, { replicas: 1 })).verdicts).toEqual(['held', 'held'])
+})

@@ -16,6 +16,7 @@ describe('the start', () => {
       { rule: 'check-conditional', severity: 'warning', isFixTried: true, rootCause: { type: 'ready-too-early' } },
     ])
     expect(text).toContain('If web takes 5s to start')
+    expect(text).not.toContain('only the first conditions')
     expect(text).toMatch(/readinessProbe.*whichever ordinary program you run/)
     expect(text).toContain(`images: [{match: ${WEB}, startup: "0s"}]`)
   })

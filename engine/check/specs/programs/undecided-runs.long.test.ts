@@ -86,6 +86,16 @@ describe('probes that make calls', () => {
     expect(checkPrograms(NO_RESTARTS, objects({ tcpSocket: { port: 80 } })).verdicts).toEqual(['held'])
   })
 
+  test('a slow start of that server makes its outage longer', () => {
+    const impatient = objects({ httpGet: { path: '/health', port: 80 }, periodSeconds: 2, failureThreshold: 4 })
+    const steps = [
+      { run: 'kubectl scale deployment/cache --replicas=0' },
+      { run: 'kubectl scale deployment/cache --replicas=2', after: '2s' },
+    ]
+    const { verdicts } = checkPrograms({ ...NO_RESTARTS, steps }, impatient)
+    expect(verdicts).toEqual([[expect.stringMatching(/^cache starts .* or the probes of web do not need cache$/)]])
+  })
+
   test('an outage that is shorter than the probe allows does no harm', () => {
     expect(checkPrograms({ ...NO_RESTARTS, ...restartOf('cache') }, overHttp).verdicts).toEqual(['held'])
   })
