@@ -9,6 +9,7 @@ const RELEASE = { ...USERS, ...restartOf('web'), ...NO_FAILURES, runs: 1, durati
 
 test.each([
   ['stands', {}, '{}', ['the warning shell-syntax about Deployment default/web is harmless']],
+  ['is ignored', {}, 'ignore: [{rule: shell-syntax, object: Deployment default/web, reason: ok}]', undefined],
   ['is turned off in the Check', { 'shell-syntax': 'off' }, '{}', undefined],
 ])('if a warning %s, the limit has the same conditions as the verdict', async (_title, lints, config, onlyIf) => {
   const files = { 'check.yaml': checkText({ ...RELEASE, lints }, WITH_BROKEN_HOOK), 'kubefold.yaml': config }

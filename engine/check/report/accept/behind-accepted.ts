@@ -104,11 +104,15 @@ function withoutAcceptedWarnings(check: CheckResult): CheckResult {
     .filter(isConditionalVerdict)
     .flatMap(({ predictedBy = [], object }) => predictedBy.map((rule) => warningClause({ rule, object })))
   if (accepted.length === 0) return check
-  const expectations = check.expectations.map(({ onlyIf = [], ...result }) => {
+  const remainingOf = (onlyIf: readonly string[] = []): { readonly onlyIf?: readonly string[] } => {
     const remaining = onlyIf.filter((clause) => !accepted.includes(clause))
-    return remaining.length > 0 ? { ...result, onlyIf: remaining } : result
-  })
-  return { ...check, expectations }
+    return remaining.length > 0 ? { onlyIf: remaining } : {}
+  }
+  const expectations = check.expectations.map(({ onlyIf, ...result }) => ({ ...result, ...remainingOf(onlyIf) }))
+  const { limit } = check
+  if (!limit?.programTrials) return { ...check, expectations }
+  const programTrials = limit.programTrials.map(({ onlyIf, ...trial }) => ({ ...trial, ...remainingOf(onlyIf) }))
+  return { ...check, expectations, limit: { ...limit, programTrials } }
 }
 
 function settleCheck(check: CheckResult): CheckResult {
