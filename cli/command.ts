@@ -129,6 +129,9 @@ interface FlagToken {
 }
 
 function unknownFlag(typed: string, flags: Readonly<Record<string, Flag>>): UsageError {
+  // Helm's -f takes values and kubectl's takes manifests, so accepting it as either would misread the other.
+  if (typed === '-f' && Object.hasOwn(flags, 'values'))
+    return new UsageError('unknown flag "-f". For Helm values, use --values FILE. Name manifests without a flag')
   const names = Object.keys(flags).map((name) => `--${name}`)
   return new UsageError(unknownName('flag', typed, names, { shouldList: false }))
 }

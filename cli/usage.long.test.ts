@@ -38,6 +38,7 @@ describe('flags', () => {
     [['--senarios=all'], 'unknown flag "--senarios". Did you mean "--scenarios"?'],
     [['--name', 'shop'], 'Did you mean "--namespace"?'],
     [['-json'], 'unknown flag "-json". Did you mean "--json"?'],
+    [['-f', 'prod.yaml'], 'unknown flag "-f". For Helm values, use --values FILE.'],
     [['--toString'], /^unknown flag "--toString"$/],
     [['--config'], '--config needs a value: --config FILE'],
     [['--config', '--json'], 'If "--json" is the value, write --config=--json'],
