@@ -12,6 +12,7 @@ import {
   tableOf,
 } from './help.ts'
 import { errorText } from './printable.ts'
+import { handleStreamErrors } from './standard-streams.ts'
 
 /** Exported for the test that generates docs/commands.md. */
 export const GROUPS: CommandGroups = {
@@ -129,11 +130,7 @@ async function main([first, ...argv]: readonly string[]): Promise<number> {
 
 /** Runs the command line of this process, and sets its exit code. */
 export async function runCommandLine(): Promise<void> {
-  // A reader such as `head` may close the pipe early, which is not an error. Windows can report that as EOF.
-  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-    if (error.code !== 'EPIPE' && error.code !== 'EOF') throw error
-    process.exit(EXIT.ok)
-  })
+  handleStreamErrors()
   try {
     process.exitCode = await main(process.argv.slice(2))
   } catch (error) {

@@ -12,6 +12,7 @@ import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import { NO_EDITOR_LINE } from '../../engine/shell/commands/editors.ts'
 import { type Millis, seconds } from '../../engine/std/time.ts'
 import type { LiveWorld } from '../live-world.ts'
+import { exitWhenOutputCloses } from '../standard-streams.ts'
 import { type HostCommands, hostAnswer, lineFact } from './host-commands.ts'
 import { isQuiet, lastCode, pendingPromptOf, printedReader, type Reader, TERMINAL, waitsForEditor } from './printed.ts'
 
@@ -149,6 +150,7 @@ function openEditor(session: Session): void {
 
 /** Resolves with the exit code of the shell. */
 export function runInteractive(live: LiveWorld, hostCommands?: HostCommands, readNotes?: NoteReader): Promise<number> {
+  exitWhenOutputCloses()
   return new Promise((resolve) => {
     const exit = (code: number): void => {
       stopListening()

@@ -7,6 +7,7 @@
 import type { Report } from '../../../engine/check/model/report.ts'
 import { type ParsedArgs, UsageError } from '../../command.ts'
 import { errorText } from '../../printable.ts'
+import { exitWhenOutputCloses } from '../../standard-streams.ts'
 import type { FileSystem } from '../access.ts'
 import { formatReports, type ReportContext, type ReportFile, writeReports } from '../report/files.ts'
 import { reportText } from '../report/text.ts'
@@ -112,6 +113,7 @@ export async function* watchRuns(command: WatchedCommand): AsyncGenerator<Inputs
 
 /** Runs until a signal ends the process. It sets no handler, because a handler could run only after the synchronous check. */
 export async function watch(command: WatchedCommand): Promise<never> {
+  exitWhenOutputCloses()
   const runs = watchRuns(command)
   for (;;) await runs.next()
 }
