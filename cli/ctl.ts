@@ -9,7 +9,7 @@ import { ControlError, type ControlRequest, callServer } from './ctl/client.ts'
 import { faultTable, rejectSelectorFlags, SELECTOR_FLAGS, selectorOf, USER_PREFIX } from './ctl/client-faults.ts'
 import { findConnection } from './ctl/connection.ts'
 import { rejectWhyFlags, WHY_FLAGS, whyOutput, whyRequest } from './ctl/why-action.ts'
-import { replaceFile } from './replace-file.ts'
+import { writeFiles } from './disk/write-files.ts'
 import type { ClusterStatus } from './serve/control/protocol.ts'
 import { unknownName } from './suggest.ts'
 import { readTextFile } from './text-file.ts'
@@ -75,7 +75,7 @@ async function clearFaults(call: Call, [id]: readonly string[]): Promise<string>
 async function snapshot(call: Call, [path = '']: readonly string[]): Promise<string> {
   const world = await call({ method: 'GET', endpoint: 'snapshot' })
   try {
-    replaceFile(path, world)
+    writeFiles([{ path, contents: world, mode: 0o600 }])
   } catch (error) {
     throw new UsageError(`cannot write the snapshot "${path}": ${(error as Error).message}`)
   }

@@ -10,6 +10,7 @@ import { buildDrill, chooseDrill, type Drill, drillWorld } from '../exercises/dr
 import { APPLICATIONS, LEVELS, type Level, TOPICS } from '../exercises/drills/topics.ts'
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
 import { loadInstalledDescriptions } from './descriptions.ts'
+import { deliverSignals } from './disk/hold-signals.ts'
 import { type Attempt, newAttempt } from './drill/attempt.ts'
 import { recentDrills, rememberDrill } from './drill/history.ts'
 import { briefingText, commandRows } from './drill/report.ts'
@@ -77,6 +78,7 @@ async function run(args: ParsedArgs): Promise<number> {
   const chosen = drillOf(args)
   loadInstalledDescriptions()
   rememberDrill(chosen.code)
+  await deliverSignals()
   const initial = drillWorld(chosen)
   writeOutput(`${briefingText(chosen, initial, locale)}\n\n`)
   const attempt = newAttempt(chosen, initial, locale, process.stdin.isTTY === true)

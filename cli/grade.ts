@@ -1,10 +1,11 @@
 /** `kubefold grade`: replays the sessions that learners have handed in, and writes a gradebook. */
-import { existsSync, writeFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { matchesPattern } from '../engine/shell/pattern.ts'
 import { limitMessage } from '../engine/std/budget.ts'
 import { seconds } from '../engine/std/time.ts'
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
 import { SITE } from './course.ts'
+import { writeOutput } from './disk/write-output.ts'
 import { type Catalog, courseFile, openCatalog } from './grade/catalog.ts'
 import { assignedDrills, type Gradebook, type Grader, gradeAll, isDrill } from './grade/gradebook.ts'
 import { HEAP } from './grade/limits.ts'
@@ -102,21 +103,13 @@ async function gradeFiles(args: ParsedArgs): Promise<Gradebook> {
   }
 }
 
-function writeCsv(path: string, book: Gradebook): void {
-  try {
-    writeFileSync(path, csvReport(book))
-  } catch (error) {
-    throw new UsageError(`--csv: cannot write "${path}": ${(error as Error).message}`)
-  }
-}
-
 async function run(args: ParsedArgs): Promise<number> {
   if (isIsolated()) return serveReplays()
   const book = await gradeFiles(args)
   for (const skipped of book.skipped) console.error(skippedLine(skipped))
   console.log(args.isSet('json') ? jsonText(book) : textReport(book))
   const csv = args.text('csv')
-  if (csv !== undefined) writeCsv(csv, book)
+  if (csv !== undefined) writeOutput(csv, csvReport(book), '--csv: ')
   return book.skipped.length === 0 ? EXIT.ok : EXIT.failed
 }
 

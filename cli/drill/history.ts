@@ -1,7 +1,8 @@
 /** The codes of the user's last drills, one on each line of a file in the cache. Without it, a cause may repeat. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { RECENT_DRILLS } from '../../exercises/drills/topics.ts'
+import { writeFiles } from '../disk/write-files.ts'
 import { cacheFolder } from '../fetch/cache.ts'
 
 const historyFile = (): string => join(dirname(cacheFolder()), 'recent-drills-v1.txt')
@@ -18,8 +19,7 @@ export function recentDrills(): readonly string[] {
 export function rememberDrill(code: string): void {
   const codes = [...recentDrills().filter((other) => other !== code), code].slice(-RECENT_DRILLS)
   try {
-    mkdirSync(dirname(historyFile()), { recursive: true, mode: 0o700 })
-    writeFileSync(historyFile(), `${codes.join('\n')}\n`)
+    writeFiles([{ path: historyFile(), contents: `${codes.join('\n')}\n`, folderMode: 0o700 }])
   } catch {
     // A drill also runs where the home folder is read-only.
   }

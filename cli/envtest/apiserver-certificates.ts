@@ -4,10 +4,11 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/server/options/serving.go
  */
 import { X509Certificate } from 'node:crypto'
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import { UsageError } from '../command.ts'
+import { writeFiles } from '../disk/write-files.ts'
 import { type Certificates, generateCertificates, type KeyPair } from '../serve/certificates.ts'
 import { readTextFile } from '../text-file.ts'
 import type { ApiServerFlags } from './apiserver-flags.ts'
@@ -39,9 +40,11 @@ function servingKeyPair({ text }: ApiServerFlags, generated: Certificates): KeyP
   const keyPath = join(folder, 'apiserver.key')
   if (existsSync(certPath) || existsSync(keyPath)) return readKeyPair(certPath, keyPath)
   try {
-    mkdirSync(folder, { recursive: true })
-    writeFileSync(certPath, `${generated.server.cert.trim()}\n${generated.authority.cert.trim()}\n`)
-    writeFileSync(keyPath, generated.server.key, { mode: 0o600 })
+    const chain = `${generated.server.cert.trim()}\n${generated.authority.cert.trim()}\n`
+    writeFiles([
+      { path: certPath, contents: chain, folderMode: 0o777 },
+      { path: keyPath, contents: generated.server.key, mode: 0o600 },
+    ])
   } catch (error) {
     throw new UsageError(`cannot write to --cert-dir "${folder}": ${(error as Error).message}`)
   }

@@ -8,11 +8,13 @@
  * Upstream: sigs.k8s.io/controller-runtime/tools/setup-envtest
  */
 import { createHash } from 'node:crypto'
-import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { isAbsolute, join } from 'node:path'
 import { shellWord } from '../../engine/std/shell-word.ts'
 import { UsageError } from '../command.ts'
+import type { FileToWrite } from '../disk/staged-write.ts'
+import { writeFiles } from '../disk/write-files.ts'
 import { API_SERVER_HELP, ETCD_HELP } from './help.ts'
 
 /** The words that start kubefold: the path of Node, then that of the entry point. */
@@ -53,13 +55,6 @@ echo 'kubefold envtest: kubectl is not on the PATH. Install it, or set TEST_ASSE
 exit 127
 `
 
-/** The tests of another package may be running the file, so it is replaced in one step. */
-function writeExecutable(path: string, text: string): void {
-  const temporary = `${path}.${process.pid}.tmp`
-  writeFileSync(temporary, text, { mode: 0o755 })
-  renameSync(temporary, path)
-}
-
 function checkOwnership(folder: string): void {
   const foreign = ['etcd', 'kube-apiserver', 'kubectl'].find((name) => existsSync(join(folder, name)))
   if (foreign && !existsSync(join(folder, MARKER)))
@@ -67,13 +62,19 @@ function checkOwnership(folder: string): void {
 }
 
 export function writeAssets(folder: string, launcher: Launcher): void {
+  const executable = (name: string, contents: string): FileToWrite => ({
+    path: join(folder, name),
+    contents,
+    mode: 0o755,
+  })
   try {
     checkOwnership(folder)
-    mkdirSync(folder, { recursive: true })
-    writeFileSync(join(folder, MARKER), '')
-    writeExecutable(join(folder, 'etcd'), serverScript(launcher, 'etcd', ETCD_HELP))
-    writeExecutable(join(folder, 'kube-apiserver'), serverScript(launcher, 'kube-apiserver', API_SERVER_HELP))
-    writeExecutable(join(folder, 'kubectl'), KUBECTL_SCRIPT)
+    writeFiles([
+      { path: join(folder, MARKER), contents: '', folderMode: 0o777 },
+      executable('etcd', serverScript(launcher, 'etcd', ETCD_HELP)),
+      executable('kube-apiserver', serverScript(launcher, 'kube-apiserver', API_SERVER_HELP)),
+      executable('kubectl', KUBECTL_SCRIPT),
+    ])
   } catch (error) {
     throw new UsageError(`cannot write to "${folder}": ${(error as Error).message}. Choose another with --bin-dir`)
   }

@@ -5,12 +5,13 @@
  * Left out: the etcd API.
  */
 import { once } from 'node:events'
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { createServer, type IncomingMessage } from 'node:http'
-import { dirname, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { commandFlags } from '../../engine/std/command-flags.ts'
 import { UsageError } from '../command.ts'
+import { writeFiles } from '../disk/write-files.ts'
 
 /** Stops a program that has started. */
 export type Stop = () => Promise<void>
@@ -40,9 +41,7 @@ async function answer(request: IncomingMessage, file: string): Promise<readonly 
   if (path !== WORLD_PATH) return HEALTH.has(path) ? [200, HEALTH.get(path)!] : [501, NO_API]
   if (request.method !== 'PUT') return existsSync(file) ? [200, readFileSync(file, 'utf8')] : [204, '']
   const saved = await text(request)
-  mkdirSync(dirname(file), { recursive: true })
-  writeFileSync(`${file}.tmp`, saved, { mode: 0o600 })
-  renameSync(`${file}.tmp`, file)
+  writeFiles([{ path: file, contents: saved, mode: 0o600, folderMode: 0o777, isDatabase: true }])
   return [204, '']
 }
 

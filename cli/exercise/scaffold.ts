@@ -1,7 +1,8 @@
 /** The files that `kubefold exercise new` writes: a small exercise that passes its tests, and a page that plays it. */
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
-import { basename, dirname, join, resolve } from 'node:path'
+import { existsSync, readdirSync } from 'node:fs'
+import { basename, join, resolve } from 'node:path'
 import { UsageError } from '../command.ts'
+import { writeFiles } from '../disk/write-files.ts'
 
 const definition = (
   id: string,
@@ -82,10 +83,7 @@ kubectl run web-3 --image=nginx:1.27
 function write(root: string, files: Readonly<Record<string, string>>): void {
   if (existsSync(root) && readdirSync(root).some((name) => !name.startsWith('.')))
     throw new UsageError(`"${root}" is not empty. Name a new folder`)
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(root, name)), { recursive: true })
-    writeFileSync(join(root, name), text)
-  }
+  writeFiles(Object.entries(files).map(([name, contents]) => ({ path: join(root, name), contents, folderMode: 0o777 })))
 }
 
 /** Returns the names of the files. */

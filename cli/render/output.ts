@@ -7,7 +7,7 @@ import { counted } from '../../engine/std/plural.ts'
 import { formatYaml } from '../../engine/std/yaml.ts'
 import { UsageError } from '../command.ts'
 import { diskFiles } from '../disk/files.ts'
-import { writeOutput } from '../disk/write-output.ts'
+import { writeOutputs } from '../disk/write-output.ts'
 import { printable } from '../printable.ts'
 
 const MAX_FILE_NAME_BYTES = 200
@@ -46,15 +46,17 @@ export function writeFolder(
   applications: readonly ApplicationObjects[],
   { showsSecrets }: RenderChoices,
 ): string {
-  const written = new Set<string>()
+  const written = new Map<string, string>()
   for (const application of applications.filter(({ objects }) => objects.length > 0)) {
     const { name, environment } = application
     const stem = join(folder, environment === undefined ? '' : fileNameFor(environment), fileNameFor(name))
     let path = `${stem}.yaml`
     for (let copy = 2; written.has(path); copy++) path = `${stem}.${copy}.yaml`
-    writeOutput(path, yamlStream([application]), '--output: ', showsSecrets ? 0o600 : undefined)
-    written.add(path)
+    written.set(path, yamlStream([application]))
   }
+  const mode = showsSecrets ? 0o600 : undefined
+  const files = [...written].map(([path, contents]) => ({ path, contents, mode }))
+  writeOutputs(files, '--output: ')
   const objectCount = applications.flatMap(({ objects }) => objects).length
   return `Wrote ${counted(objectCount, 'object')} to ${counted(written.size, 'file')} in ${folder}.`
 }

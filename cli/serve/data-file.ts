@@ -10,7 +10,7 @@ import { collect, FORMAT as WORLD_FORMAT, worldFromNodes } from '../../engine/cl
 import type { World } from '../../engine/cluster/world.ts'
 import { parseStandardJson } from '../../engine/std/standard-json.ts'
 import { UsageError } from '../command.ts'
-import { replaceFile } from '../replace-file.ts'
+import { writeFiles } from '../disk/write-files.ts'
 import type { Certificates } from './certificates.ts'
 import { newSigningKeyText } from './host-keys.ts'
 
@@ -125,7 +125,7 @@ function rewrite(path: string, { settings, world }: Stored, minLimit: number): L
   const nodes = collect(world, numbers)
   const header: Header = { worldFormat: WORLD_FORMAT, settings }
   const text = `${FORMAT}\n${lineOf(chain, header)}${lineOf(chain, nodes)}`
-  replaceFile(path, text)
+  writeFiles([{ path, contents: text, mode: 0o600, isDatabase: true }])
   const limit = Math.max(minLimit, text.length * GROWTH)
   return { file: openSync(path, 'a'), numbers, limit, count: nodes.length, length: text.length, ...chain }
 }

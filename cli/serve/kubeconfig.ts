@@ -4,24 +4,14 @@
  * The context is named `kubernetes-admin@kubefold`. It replaces that of an earlier server in the same file, and other
  * contexts are kept. Servers that run at once therefore each need their own file, and `--port 0`.
  */
-import {
-  accessSync,
-  constants,
-  copyFileSync,
-  existsSync,
-  lstatSync,
-  mkdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
+import { accessSync, constants, existsSync, lstatSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, resolve } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { shellWord } from '../../engine/std/shell-word.ts'
 import { UsageError } from '../command.ts'
-import { replaceFile } from '../replace-file.ts'
+import { isStream } from '../disk/destination.ts'
+import { writeFiles } from '../disk/write-files.ts'
 import type { Certificates } from './certificates.ts'
 import { mergeKubeconfig, resemblesKubeconfig } from './kubeconfig-merge.ts'
 
@@ -47,6 +37,7 @@ users:
     client-key-data: ${base64(administrator.key)}
 `
 
+const OWNER_ONLY = 0o600
 const LOCK_TIMEOUT = 2000
 const LOCK_RETRY = 20
 
@@ -55,7 +46,7 @@ async function lock(path: string): Promise<string> {
   const lockPath = `${path}.lock`
   for (let waited = 0; ; waited += LOCK_RETRY) {
     try {
-      writeFileSync(lockPath, '', { flag: 'wx' })
+      writeFiles([{ path: lockPath, contents: '', mustBeNew: true }])
       return lockPath
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
@@ -69,7 +60,7 @@ async function lock(path: string): Promise<string> {
 function backUp(path: string): string {
   let backup = `${path}.bak`
   for (let number = 2; lstatSync(backup, { throwIfNoEntry: false }); number++) backup = `${path}.bak.${number}`
-  copyFileSync(path, backup, constants.COPYFILE_EXCL)
+  writeFiles([{ path: backup, contents: readFileSync(path), mode: OWNER_ONLY, mustBeNew: true }])
   return backup
 }
 
@@ -93,10 +84,10 @@ export async function writeKubeconfig(path: string, text: string): Promise<void>
   let lockPath: string | undefined
   try {
     // A pipe or a device has nothing to merge with.
-    if (statSync(path, { throwIfNoEntry: false })?.isFile() === false) return writeFileSync(path, text)
+    if (isStream(path)) return writeFiles([{ path, contents: text }])
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 })
     lockPath = await lock(path)
-    replaceFile(path, mergedText(path, text))
+    writeFiles([{ path, contents: mergedText(path, text), mode: OWNER_ONLY }])
   } catch (error) {
     throw new UsageError(`cannot write the kubeconfig "${path}": ${(error as Error).message}`)
   } finally {
@@ -117,7 +108,7 @@ export async function writeDefaultKubeconfig(port: number, text: string): Promis
   const path = resolve(tmpdir(), `kubefold-${port}.kubeconfig`)
   try {
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 })
-    writeFileSync(path, text, { flag: 'wx', mode: 0o600 })
+    writeFiles([{ path, contents: text, mode: OWNER_ONLY, mustBeNew: true }])
     return path
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST')

@@ -1,6 +1,6 @@
 /** Writes the patches of `--fix` into a repository that may be untrusted. */
 
-import { accessSync, constants, lstatSync } from 'node:fs'
+import { lstatSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { encodeLike, isSameBytes } from '../../../engine/check/fixes/patch/encoding.ts'
 import {
@@ -17,8 +17,9 @@ import { isRemotePath } from '../../../engine/check/model/remote-source.ts'
 import { isWithin } from '../../../engine/std/paths.ts'
 import { pathArgument } from '../../../engine/std/shell-word.ts'
 import { diskFiles } from '../../disk/files.ts'
+import type { FileToWrite } from '../../disk/staged-write.ts'
+import { type WriteError, writeFiles } from '../../disk/write-files.ts'
 import { cacheFolder } from '../../fetch/cache.ts'
-import { type Replacement, replaceFiles } from './replace-files.ts'
 import { uncommittedState } from './uncommitted.ts'
 
 export interface WriteOptions {
@@ -95,12 +96,9 @@ function uncommittedRefusal({ path, before }: FileChange, options: WriteOptions)
   return undefined
 }
 
-function replacementOf({ path, before, after }: FileChange): Replacement {
-  const target = toPlatformPath(diskFiles.realPath(path))
-  // Renaming would replace a read-only file too.
-  if (before !== undefined) accessSync(target, constants.W_OK)
+function replacementOf({ path, before, after }: FileChange): FileToWrite {
   const bytes = before === undefined ? undefined : diskFiles.read(path)
-  return { path: target, before: bytes, after: encodeLike(bytes, after) }
+  return { path: toPlatformPath(diskFiles.realPath(path)), contents: encodeLike(bytes, after) }
 }
 
 /** Why the files must not be written, because of where they are or their state in git. */
@@ -117,9 +115,10 @@ export function writeFixes(changes: readonly FileChange[], options: WriteOptions
   const changed = changes.find((change) => !isAsChecked(change))
   if (changed) return refused('changed', `${changed.path} has changed since it was checked. Run the command again.`)
   try {
-    replaceFiles(changes.map(replacementOf))
+    writeFiles(changes.map(replacementOf))
     return { type: 'written', paths: changes.map(({ path }) => path) }
   } catch (error) {
-    return refused('write-failed', `The files cannot be written: ${(error as Error).message}`)
+    const { path, message } = error as WriteError
+    return refused('write-failed', `The files cannot be written: ${path}: ${message}`)
   }
 }
