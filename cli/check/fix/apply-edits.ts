@@ -2,7 +2,7 @@
 import type { SafeEdits } from '../../../engine/check/fixes/search/safety-gate.ts'
 import type { FileTree } from '../../../engine/check/model/file-tree.ts'
 import { editablePathsOf, type RunOptions } from '../../../engine/check/options.ts'
-import type { ParsedArgs } from '../../command.ts'
+import { type ParsedArgs, UsageError } from '../../command.ts'
 import { confirmSecondReplicas } from './confirm-replicas.ts'
 import { refusalToWrite, writeFixes } from './write-fixes.ts'
 
@@ -49,6 +49,7 @@ export async function applyEdits<Found extends SafeEdits>(
   if (answer !== 'yes') return { found, written: [], refusal: 'The second replica was not confirmed.' }
   command.beforeWriting?.(found)
   const outcome = writeFixes(edits, writeOptions)
+  if (outcome.type !== 'written' && outcome.cause === 'write-failed') throw new UsageError(outcome.message)
   return outcome.type === 'written'
     ? { found, written: outcome.paths }
     : { found, written: [], refusal: outcome.message }
