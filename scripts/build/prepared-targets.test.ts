@@ -7,7 +7,13 @@ test.each(['ci', 'install'])('npm %s in a clone builds neither the course nor th
   expect(targetsToPrepare({ ...NPM_CI, npm_command: command })).toEqual(['command', 'library', 'schemas'])
 })
 
+test.each(['install', 'pack'])('npm %s for a hook of pre-commit builds only the command', (command) => {
+  const NODE_VIRTUAL_ENV = '/home/user/.cache/pre-commit/repo1/node_env-system'
+  expect(targetsToPrepare({ ...NPM_CI, npm_command: command, NODE_VIRTUAL_ENV })).toEqual(['command'])
+})
+
 test.each([
+  ["npm pack in a user's own nodeenv", { npm_command: 'pack', NODE_VIRTUAL_ENV: '/home/user/env' }],
   ['npm pack', { npm_command: 'pack' }],
   ['npm run prepare', { npm_command: 'run-script' }],
   ['npm ci in a project that depends on the git URL', { npm_config_local_prefix: '/home/user/shop' }],
