@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A step of action.yml: puts the command into $KUBEFOLD_PACKAGE, unless the cache or an earlier use of the action in this job has.
 set -euo pipefail
+source "$GITHUB_ACTION_PATH/scripts/action/node.sh"
 
 unpack_tarball() {
   # The redirection and `cd` keep a Windows path from tar, which reads C: as a host.
@@ -10,17 +11,23 @@ unpack_tarball() {
   exit 1
 }
 
+install_build_tools() {
+  local npm node_folder
+  npm=$(command -v npm) || {
+    echo '::error title=kubefold::Building kubefold needs npm on the PATH. Add actions/setup-node before this step, or set the input "tarball".'
+    exit 1
+  }
+  # npm leaves out the native parts of the tools if its own Node is too old for them, so it runs on Node 24 too.
+  node_folder=$(cd "$(node -p 'path.dirname(process.execPath)')" && pwd)
+  # --ignore-scripts skips the build of everything that a check does not need.
+  PATH=$node_folder:$PATH "$npm" ci --include=dev --include=optional --ignore-scripts --loglevel=error
+}
+
 build_command() {
   cd "$GITHUB_ACTION_PATH"
-  # --ignore-scripts skips building the course, which a check does not need.
-  if [[ ! -d node_modules/esbuild ]]; then
-    npm ci --include=dev --include=optional --ignore-scripts --loglevel=error
-  fi
-  # The build uses Vite's minifier, which an early Node 20 cannot load. The clone's own Node is only the fallback, because it needs glibc.
-  local build_path=$PATH
-  node -e 'import("vite")' 2>/dev/null || build_path=$PWD/node_modules/.bin:$PATH
+  [[ -d node_modules/esbuild ]] || install_build_tools
   # The first start bundles the command.
-  PATH=$build_path node cli/bin/kubefold.js --version >/dev/null
+  node cli/bin/kubefold.js --version >/dev/null
   mkdir "$KUBEFOLD_PACKAGE/cli" "$KUBEFOLD_PACKAGE/dist"
   cp package.json "$KUBEFOLD_PACKAGE"
   cp -R cli/bin "$KUBEFOLD_PACKAGE/cli"

@@ -1,14 +1,13 @@
 #!/usr/bin/env bash
 # The first step of action.yml: chooses the folder of the package, and the key under which it is cached.
 set -euo pipefail
+source "$GITHUB_ACTION_PATH/scripts/action/node.sh"
 
 fail() {
   echo "::error title=kubefold::$1"
   exit 1
 }
 
-node -e 'process.exit(Number.parseInt(process.versions.node) >= 20 ? 0 : 1)' ||
-  fail 'kubefold needs Node 20 or later on the PATH. Add actions/setup-node before this step.'
 [[ $INPUT_CACHE =~ ^(true|false)?$ ]] || fail 'The input "cache" must be true or false.'
 
 digest() { node "$GITHUB_ACTION_PATH/scripts/action/digest.js" "$@"; }

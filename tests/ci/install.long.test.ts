@@ -2,7 +2,7 @@
 import { chmodSync, cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { folderWith, ROOT, runAction, runBash, SOUND_APP } from './runner.ts'
+import { ACTION, folderWith, ROOT, runAction, runBash, SOUND_APP } from './runner.ts'
 
 /** As the real one does, it builds the command in a clone, and only runs it in a package. It also records each build. */
 const LAUNCHER = `import { appendFileSync, cpSync, existsSync } from 'node:fs'
@@ -54,19 +54,16 @@ test('the options of the compiler are among the sources', () => {
   expect(wasBuilt(actionPath)).toBe(true)
 })
 
-test.each([
-  ['the runner', '', false],
-  ['the clone, if that of the runner cannot load Vite', 'throw new Error()', true],
-])('the build runs on the Node of %s', (_, vite, usesOwnNode) => {
-  const actionPath = checkout('first')
-  const ownNode = `#!/bin/sh\ntouch '${actionPath}/used-own-node'\nexec '${process.execPath}' "$@"\n`
-  cpSync(folderWith({ 'vite/index.js': vite, '.bin/node': ownNode }), join(actionPath, 'node_modules'), {
-    recursive: true,
-  })
-  chmodSync(join(actionPath, 'node_modules/.bin/node'), 0o755)
-  const { status, log } = runAction(folderWith({}), {}, { actionPath })
+test("the build and the check run on the runner's Node 24, and later steps keep their own Node", () => {
+  const folder = folderWith({ 'node 24': `#!/bin/sh\necho "$@" >>"$0.log"\nexec '${process.execPath}' "$@"\n` })
+  const node = join(folder, 'node 24')
+  chmodSync(node, 0o755)
+  const { status, log } = runAction(folderWith({}), {}, { actionPath: checkout('first'), node })
   expect(status, log).toBe(0)
-  expect(existsSync(join(actionPath, 'used-own-node'))).toBe(usesOwnNode)
+  const calls = readFileSync(`${node}.log`, 'utf8')
+  expect(calls).toMatch(/^cli\/bin\/kubefold\.js --version$/m)
+  expect(calls).toContain('/cli/bin/kubefold.js check')
+  expect(ACTION.runs.steps.filter(({ uses }) => uses?.startsWith('actions/setup-node'))).toEqual([])
 })
 
 test('a job that uses the action twice builds and saves once', () => {

@@ -1,9 +1,11 @@
 /** Runs the shell steps of action.yml as a GitHub runner would, in a temporary workspace. */
 import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { runInNewContext } from 'node:vm'
 import { onTestFinished } from 'vitest'
 import { parse } from 'yaml'
 
@@ -75,6 +77,8 @@ interface Runner {
   readonly cache?: string
   /** `RUNNER_TEMP`, which the steps of one job share. */
   readonly temp?: string
+  /** The Node on which the runner runs actions that are written in JavaScript. */
+  readonly node?: string
 }
 
 function comparisonHolds(comparison: string, context: ReadonlyMap<string, string>): boolean {
@@ -101,9 +105,9 @@ function useCache(action: string, entry: string, path: string): boolean {
   return existsSync(entry)
 }
 
-/** Steps that are other actions are skipped, except those of the cache. */
+/** Steps that are other actions are skipped, except those of the cache and github-script. */
 export function runAction(workspace: string, inputs: Readonly<Record<string, unknown>>, runner: Runner = {}) {
-  const { actionPath = ROOT, cache, temp = folderWith({}) } = runner
+  const { actionPath = ROOT, cache, temp = folderWith({}), node = process.execPath } = runner
   writeFileSync(join(temp, 'summary'), '')
   const context = new Map(
     Object.entries(ACTION.inputs).map(([name, input]) => [`inputs.${name}`, String(inputs[name] ?? input.default)]),
@@ -130,6 +134,10 @@ export function runAction(workspace: string, inputs: Readonly<Record<string, unk
     if (cache && step.uses?.startsWith('actions/cache/') && holds(step.if!, context)) {
       const { key, path } = mapValues(step.with!, expand)
       if (useCache(step.uses, join(cache, key!), path!)) context.set(`steps.${id}.outputs.cache-hit`, 'true')
+    }
+    if (step.uses?.startsWith('actions/github-script@')) {
+      const globals = { process: { execPath: node }, require: createRequire(import.meta.url) }
+      context.set(`steps.${id}.outputs.result`, runInNewContext(`(() => { ${step.with!.script} })()`, globals))
     }
     if (run === undefined) continue
     writeFileSync(runnerEnv.GITHUB_OUTPUT, '')
