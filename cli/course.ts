@@ -27,7 +27,9 @@ export const untilStopped = (): Promise<unknown> =>
 async function run(args: ParsedArgs): Promise<number> {
   const port = coursePort(args)
   if (!existsSync(join(SITE, 'index.html')))
-    throw new UsageError(`the course is not built in ${SITE}. Run \`npm run build\` in the clone.`)
+    throw new UsageError(
+      `this copy of kubefold has no course in ${SITE}. Install the full package, or run \`npm run build\` in a clone.`,
+    )
   // A signal may arrive as soon as the address is printed.
   const stopped = untilStopped()
   const { close } = await listenForCourse(port)

@@ -6,6 +6,7 @@ import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { pageIdOf } from '../exercises/page-id.ts'
 import { globWithSlashes } from '../tests/helpers/glob.ts'
+import { PACKAGE_FILE } from './site/platform/package-file.ts'
 
 const ROOT = import.meta.dirname
 
@@ -37,7 +38,8 @@ test.each(lessons)('%s has every part of a lesson', (file) => {
 
   const prefix = basename(file) === 'en.mdx' ? '' : '/zh-cn'
   const links = [...prose.matchAll(/\]\((\/[^)#]*)/g)].map(([, link]) => link!)
-  expect(links.filter((link) => !link.startsWith(prefix) || !paths.has(link.slice(prefix.length)))).toEqual([])
+  const isPage = (link: string) => link.startsWith(prefix) && paths.has(link.slice(prefix.length))
+  expect(links.filter((link) => !isPage(link) && link !== `/${PACKAGE_FILE}`)).toEqual([])
 })
 
 const FIRST_SCREEN_WORDS = 120

@@ -115,7 +115,8 @@ const UNKNOWN_SCENE =
   'this version of kubefold does not have its scene. If it comes from a newer course, upgrade kubefold'
 
 function courseScene(site: string | undefined, index: CourseIndex | undefined, preset: string): Resolved {
-  if (!site || !index) return 'the course is not built. Run `npm run build` in the clone, or name a copy with --course'
+  if (!site || !index)
+    return 'this copy of kubefold has no course. Install the full package, run `npm run build` in a clone, or name a copy with --course'
   let isOutdated = false
   const file = resolvePreset(preset, (scene) => {
     const version = getOwn(index.scenes, scene)

@@ -4,13 +4,14 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { parseArgs } from 'node:util'
 import { command, descriptions, library } from './bundle.js'
 import { type CourseOptions, course } from './course.ts'
+import { coursePackage } from './course-package.ts'
 import { withProgress } from './progress.ts'
 import { fromRoot, type Target, update } from './targets.js'
 
 const HELP = `usage: npm run build [-- [TARGET...] [--no-previews] [--verbose]]
 
 Builds the targets that are out of date; all of them by default. Remove dist/ to force a rebuild.
-  course      dist/site
+  course      dist/site. It offers the package for download, so this builds all other targets too.
   command     dist/cli
   library     dist/kubefold.js
   types       dist/types
@@ -55,9 +56,11 @@ export async function build(names: readonly string[], options: CourseOptions = {
   const all = [course(options), types, command, library, schemas, licenses]
   const unknown = names.find((name) => !all.some((target) => target.name === name))
   if (unknown !== undefined) throw new Error(`unknown target "${unknown}"\n\n${HELP}`)
-  const targets = all.filter(({ name }) => names.length === 0 || names.includes(name))
+  const hasCourse = names.length === 0 || names.includes('course')
+  const targets = all.filter(({ name }) => hasCourse || names.includes(name))
   await update(withProgress(descriptions))
   await Promise.all(targets.map((target) => update(withProgress(target))))
+  if (hasCourse) await update(withProgress(coursePackage()))
 }
 
 if (import.meta.main) {

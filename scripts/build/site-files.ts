@@ -8,6 +8,7 @@ import type { AstroIntegration } from 'astro'
 import { buildSync } from 'esbuild'
 import { PICTURE_FOLDER } from '../../lessons/site/build/manual/files.ts'
 import { PREVIEW_FOLDER } from '../../lessons/site/build/previews/tags.ts'
+import { PACKAGE_FILE } from '../../lessons/site/platform/package-file.ts'
 import { compactPage, withoutCopiedStyles } from './compact-page.ts'
 import { withContentSecurityPolicy } from './content-security-policy.ts'
 
@@ -41,7 +42,7 @@ function bundleScript(source: string, outfile: string, define: Record<string, st
 }
 
 const isNeededOffline = (path: string): boolean =>
-  !['404.html', 'service-worker.js'].includes(path) &&
+  !['404.html', 'service-worker.js', PACKAGE_FILE].includes(path) &&
   ![PREVIEW_FOLDER, PICTURE_FOLDER].some((folder) => path.startsWith(folder))
 
 export function writeServiceWorker(site: string): void {

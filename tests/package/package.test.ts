@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, rmSync } from 'node:fs'
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { get } from 'node:https'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
@@ -6,6 +6,7 @@ import { runInNewContext } from 'node:vm'
 import { build } from 'esbuild'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
+import { PACKAGE_FILE } from '../../lessons/site/platform/package-file.ts'
 import { sampleDump } from '../helpers/sample-dump.ts'
 import { FRAGMENTS, PROGRAMS } from '../library-reference/examples.ts'
 import { edited, savedText, stepsOf } from '../manual/steps.ts'
@@ -113,11 +114,11 @@ beforeAll(() => {
 afterAll(() => rmSync(PROJECT, { recursive: true, force: true }))
 
 describe('the installed package', () => {
-  test('takes at most 57 MB and 25 packages', () => {
+  test('takes at most 63 MB and 25 packages', () => {
     const bytes = [...filesAfterInstall.values()].reduce((sum, size) => sum + size, 0)
     const packages = succeed('npm', ['ls', '--all', '--parseable']).trim().split('\n').length - 1
     console.log(`Installed: ${(bytes / 1e6).toFixed(1)} MB in ${packages} package(s)`)
-    expect(bytes).toBeLessThanOrEqual(57e6)
+    expect(bytes).toBeLessThanOrEqual(63e6)
     expect(packages).toBeLessThanOrEqual(25)
   })
 
@@ -225,6 +226,25 @@ describe('the command', () => {
         expect((await fetch(address + path)).status, path).toBe(200)
     })
     expect(exitCode).toBe(0)
+  })
+
+  test("course offers a package without the course, which the lesson's workflow installs", async () => {
+    const cwd = join(PROJECT, 'my-app')
+    write('my-app/deploy/web.yaml', deployment('web'))
+    await withServer(['course', '--port', '0'], async (address) => {
+      writeFileSync(join(cwd, PACKAGE_FILE), await (await fetch(`${address}/${PACKAGE_FILE}`)).bytes())
+      expect(await (await fetch(`${address}/service-worker.js`)).text()).not.toContain(PACKAGE_FILE)
+    })
+    const lesson = readFileSync(join(ROOT, 'lessons/12-beyond/your-own-application/en.mdx'), 'utf8')
+    const [install] = /npm install --global .*/.exec(lesson)!
+    succeed('sh', ['-c', `${install} --offline --prefix ../global`], cwd)
+
+    const command = join(PROJECT, 'global/bin/kubefold')
+    expect(succeed(command, ['check', '.', '--static'], cwd)).toContain('Checked 1 object')
+    expect(run(command, ['course'])).toMatchObject({ status: 2, stderr: expect.stringContaining('has no course') })
+    const paths = readdirSync(join(PROJECT, 'global/lib/node_modules/kubefold'), { recursive: true })
+    const fullPaths = readdirSync(join(PROJECT, 'node_modules/kubefold'), { recursive: true, encoding: 'utf8' })
+    expect(paths.sort()).toEqual(fullPaths.filter((path) => !path.startsWith('dist/site')).sort())
   })
 
   test('writes nothing into node_modules', () => expect(installedFiles()).toEqual(filesAfterInstall))

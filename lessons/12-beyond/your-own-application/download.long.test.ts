@@ -8,6 +8,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { parse } from 'yaml'
 import { readSources } from '#exercises/versions/disk.ts'
 import { loadScene } from '#exercises/versions/sources.ts'
+import { packagePaths } from '../../site/features/files/workflow-package.ts'
 import { exerciseWorld } from '../../site/session/worker/exercise.ts'
 import { fileIn, filesIn } from '../../site/session/worker/home.ts'
 import { commandOf, parseSteps, runStep } from '../../transcript.ts'
@@ -30,6 +31,8 @@ test('the downloaded folder passes the check of its own workflow', () => {
     'my-app/checks/release.yaml',
     'my-app/deploy/app.yaml',
   ])
+
+  expect(packagePaths({ [WORKFLOW]: fileIn(world, WORKFLOW)! })).toEqual(['my-app/kubefold-cli.tgz'])
 
   const folder = mkdtempSync(join(tmpdir(), 'kubefold-download-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))

@@ -15,10 +15,12 @@ import { fileStrings } from './strings.ts'
 async function downloadFiles(): Promise<void> {
   const unsaved = saveOpenFile()
   if (unsaved !== undefined) return notify(fileStrings().unsaved(unsaved))
-  const [{ downloadFolder }, paths] = await Promise.all([import('./download.ts'), sessionQueries.files()])
+  const [{ downloadWithPackage }, paths] = await Promise.all([import('./download.ts'), sessionQueries.files()])
   const read = async (path: string) => [path, (await sessionQueries.file(path)) ?? ''] as const
   const entries = await Promise.all(paths.filter((path) => !isAddOn(path)).map(read))
-  downloadFolder('kubefold', Object.fromEntries(entries.filter(([, text]) => text !== PLACEHOLDER)))
+  const files = Object.fromEntries(entries.filter(([, text]) => text !== PLACEHOLDER))
+  const isComplete = await downloadWithPackage('kubefold', files, import.meta.env.BASE_URL)
+  if (!isComplete) notify(fileStrings().packageMissing)
 }
 
 export function DownloadButton() {

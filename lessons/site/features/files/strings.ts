@@ -31,6 +31,8 @@ const EN = {
   addFolder: 'Add a folder',
   download: 'Download as a zip',
   downloadFailed: 'The zip could not be made. Check your connection, and try again.',
+  packageMissing:
+    'The zip has your files, but not the kubefold package that your workflow installs. Check your connection, and download it again.',
   unsaved: (name: string) => `The file ${name} has changes that are not saved. Save or discard them first.`,
   reading: 'Reading your files…',
   added: (count: number, place: string) => `Added ${count === 1 ? '1 file' : `${count} files`} to \`${place}\`.`,
@@ -73,6 +75,7 @@ const ZH_CN: typeof EN = {
   addFolder: '添加文件夹',
   download: '下载为 zip',
   downloadFailed: '无法生成 zip。请检查网络连接后重试。',
+  packageMissing: 'zip 里有你的文件，但缺少工作流要安装的 kubefold 安装包。请检查网络连接后重新下载。',
   unsaved: (name) => `文件 ${name} 有尚未保存的修改。请先保存或放弃。`,
   reading: '正在读取文件…',
   added: (count, place) => `已将 ${count} 个文件添加到 \`${place}\`。`,
