@@ -56,6 +56,7 @@ export function write(path: string, text: string): void {
 export function installPackage(): void {
   const pack = () => succeed('npm', ['pack', '--silent', '--pack-destination', PROJECT], ROOT).trim().split('\n').at(-1)
   write('package.json', JSON.stringify({ private: true, type: 'module' }))
+  write('.npmrc', 'allow-git=root\n')
   succeed('npm', ['install', '--no-audit', '--no-fund', process.env.KUBEFOLD_PACKAGE ?? `./${pack()}`])
 }
 
