@@ -10,7 +10,7 @@ const CLONE_TARGETS = ['command', 'library', 'schemas']
  * would not do: `pre-commit install-hooks` does not set it, and every hook that a user writes inherits it.
  * @param {NodeJS.ProcessEnv} env
  */
-const installsPreCommitHook = (env) => basename(env.NODE_VIRTUAL_ENV ?? '').startsWith('node_env-')
+export const installsPreCommitHook = (env) => basename(env.NODE_VIRTUAL_ENV ?? '').startsWith('node_env-')
 
 /**
  * Returns the names of the targets, or none for all. Whatever is not recognised as the set-up of this clone or of a hook builds everything.
