@@ -1,5 +1,6 @@
 /** A Markdown plugin that links bold terms to the glossary and puts the site's base path before root-relative links. */
 import type { HastPluginDefinition, PluginFactoryContext } from 'satteri'
+import { PACKAGE_FILE } from '../../platform/package-file.ts'
 import { anchorOf, findTerm } from './glossary.ts'
 
 export const linkPlugin =
@@ -16,6 +17,8 @@ export const linkPlugin =
           visit(node, context) {
             const { href } = node.properties
             if (typeof href === 'string' && /^\/(?!\/)/.test(href)) context.setProperty(node, 'href', root + href)
+            // Astro would fetch the whole package as soon as the pointer passes over its link.
+            if (href === `/${PACKAGE_FILE}`) context.setProperty(node, 'data-astro-prefetch', 'false')
           },
         },
         {
