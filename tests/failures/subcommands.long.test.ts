@@ -32,7 +32,7 @@ const USES: readonly Use[] = [
   { line: 'check app.yaml --static --report old.json', exit: 1, writes: true },
   { line: 'check app.yaml --static --write-baseline baseline.json', exit: 0, writes: true },
   { line: 'check fixable.yaml --scenarios rollout --fix --allow-dirty', exit: 0, writes: true },
-  { line: 'risks fixable.yaml --fix --allow-dirty', exit: 0, writes: true },
+  { line: 'risks fixable.yaml --fix --allow-dirty --jobs 1', exit: 0, writes: true },
   { line: 'risks good.yaml --fail-on outage', exit: 1 },
   { line: 'init configured --force', exit: 0, writes: true },
   { line: 'init plain', exit: 0, writes: true },
