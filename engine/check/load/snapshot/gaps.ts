@@ -83,7 +83,7 @@ function versionGaps(snapshot: ClusterSnapshot, used: KubernetesVersion | undefi
 }
 
 /**
- * A gap that is not essential, such as the list of nodes, is listed as not checked, and changes the exit code only with
+ * A gap that is not essential, such as a denied list of nodes, is listed as not checked, and changes the exit code only with
  * `--require-coverage`. A Check does not use the snapshot. It runs in its own simulated cluster, and the report says
  * so.
  *
@@ -99,9 +99,11 @@ export function snapshotGaps(
   const gapOf = (item: Item, cause: ClusterNotReadCause): Finding =>
     createFinding(clusterNotReadRule, { place, object: subjectOf(item) }, cause)
   const essential = essentialReads(snapshot, manifests)
+  // A user may choose not to grant a permission, but nobody has chosen that a request fails.
+  const isEssential = (item: UnreadItem): boolean => item.failure === 'failed' || essential.has(nameKey(item))
   return [
     ...versionGaps(snapshot, version, place),
-    ...snapshot.unread.map((item) => gapOf(item, { type: item.failure, isEssential: essential.has(nameKey(item)) })),
+    ...snapshot.unread.map((item) => gapOf(item, { type: item.failure, isEssential: isEssential(item) })),
     ...notAskedFor(snapshot, manifests).map((item) => gapOf(item, { type: 'not-asked' })),
     ...livePoliciesFor(snapshot, manifests).flatMap(({ binding, obstacle }) =>
       obstacle ? createFinding(clusterNotReadRule, { place, object: titleOf(binding) }, { type: obstacle }) : [],
