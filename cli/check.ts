@@ -74,7 +74,7 @@ import { withTimeNotes } from './check/time-budget.ts'
 import { requireWatchable } from './check/watch/flags.ts'
 import type { CheckedRun, WatchedCommand } from './check/watch/session.ts'
 import { baselineWriter } from './check/write-baseline.ts'
-import { requireOneCluster } from './cluster/flags.ts'
+import { clusterChoiceOf, requireOneCluster } from './cluster/flags.ts'
 import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from './command.ts'
 import { diskFiles, readStandardInput } from './disk/files.ts'
 import { NETWORK_FLAGS } from './fetch/flags.ts'
@@ -209,10 +209,9 @@ export async function withFetched(args: ParsedArgs, options: Options): Promise<O
 
 /** With `--context`, reads the cluster, and returns options that hold its snapshot. */
 async function withContext(args: ParsedArgs, options: Options): Promise<Options> {
-  const context = args.text('context')
-  if (context === undefined) return options
+  if (args.text('context') === undefined) return options
   const { readContext, snapshotSummary, takeSnapshotWithHealth } = await import('./cluster/read-context.ts')
-  const snapshot = await readContext(context, options.files, options, takeSnapshotWithHealth)
+  const snapshot = await readContext(clusterChoiceOf(args), options.files, options, takeSnapshotWithHealth)
   console.error(snapshotSummary(snapshot))
   return { ...options, snapshot }
 }

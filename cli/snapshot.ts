@@ -4,6 +4,7 @@ import { snapshotText } from '../engine/check/load/snapshot/file.ts'
 import { subjectOf } from '../engine/check/load/snapshot/gaps.ts'
 import { CHECK_FLAGS, SOURCE_FLAGS } from './check/flags.ts'
 import { check, optionsOf, withFetched } from './check.ts'
+import { CONNECTION_FLAG_NAMES, CONNECTION_FLAGS, clusterChoiceOf } from './cluster/flags.ts'
 import { readContext, snapshotSummary } from './cluster/read-context.ts'
 import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from './command.ts'
 import { writeOutput } from './disk/write-output.ts'
@@ -13,12 +14,11 @@ import { flagWords } from './parallel/flags.ts'
 import { printable } from './printable.ts'
 
 async function run(args: ParsedArgs): Promise<number> {
-  const context = args.text('context')
-  if (context === undefined)
+  if (args.text('context') === undefined)
     throw new UsageError('name the cluster to read, for example: kubefold snapshot . --context prod -o cluster.json')
   const checkArgs = parseFlags(check, [...flagWords(snapshotCommand, args, ['output']), '--', ...args.positionals])
   const options = await withFetched(checkArgs, await optionsOf(checkArgs))
-  const snapshot = await readContext(context, options.files, options)
+  const snapshot = await readContext(clusterChoiceOf(args), options.files, options)
   const text = snapshotText(snapshot, new Date().toISOString())
   const file = args.text('output')
   if (file === undefined) process.stdout.write(text)
@@ -46,7 +46,11 @@ export const snapshotCommand: Subcommand = {
     ['Check against that file, for example in CI.', 'kubefold check deploy/ --snapshot cluster.json'],
   ],
   commonFlags: ['context', 'output', 'environment', 'values', 'fetch'],
-  tasks: { 'choose the cluster and the file': ['context', 'output', 'environment'], ...INPUT_TASKS },
+  tasks: {
+    'choose the cluster and the file': ['context', 'output', 'environment'],
+    'connect to the cluster': CONNECTION_FLAG_NAMES,
+    ...INPUT_TASKS,
+  },
   exitCodes: {
     0: 'Everything was read.',
     2: 'The command line or kubefold.yaml is invalid, the cluster cannot be reached, or the file cannot be written.',
@@ -58,8 +62,9 @@ export const snapshotCommand: Subcommand = {
     context: {
       value: 'NAME',
       example: 'prod',
-      help: 'Read the cluster of this kubeconfig context. This flag is required.',
+      help: 'Read the cluster of this kubeconfig context. This flag is required. In a Pod without a kubeconfig, the name `in-cluster` selects the cluster of that Pod.',
     },
+    ...CONNECTION_FLAGS,
     output: {
       value: 'FILE',
       short: 'o',

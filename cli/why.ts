@@ -17,10 +17,12 @@ import {
   type Question,
   type QuestionError,
 } from '../engine/diagnosis/questions/question.ts'
-import type { Lookup } from '../engine/etcd/coverage.ts'
+import { type Lookup, lookupKey } from '../engine/etcd/coverage.ts'
 import '../engine/parts/index.ts'
+import { distinctBy } from '../engine/std/lists.ts'
 import { findKubectl } from './cluster/find-kubectl.ts'
-import { type ClusterClient, currentContext } from './cluster/kubectl.ts'
+import { CONNECTION_FLAG_NAMES, CONNECTION_FLAGS, clusterChoiceOf } from './cluster/flags.ts'
+import type { ClusterClient } from './cluster/kubectl.ts'
 import { type Observed, observe } from './cluster/observe.ts'
 import { withContext } from './cluster/open-context.ts'
 import { readDump } from './cluster/read-dump.ts'
@@ -51,15 +53,21 @@ const supportingLists = (namespace: string | undefined): readonly Lookup[] => [
   { resource: 'namespaces', name: namespace },
 ]
 
-function askCluster(client: ClusterClient, question: Question, args: ParsedArgs): Promise<Outcome> {
+async function askCluster(client: ClusterClient, question: Question, args: ParsedArgs): Promise<Outcome> {
   const namespace = args.isSet('all-namespaces') ? undefined : (args.text('namespace') ?? client.namespace)
-  return observe(clusterReader(client), {
-    first: [...surveyedLists(namespace), ...supportingLists(namespace)],
+  const first = [...surveyedLists(namespace), ...supportingLists(namespace)]
+  const outcome = await observe(clusterReader(client), {
+    first,
     ask: (world) => investigateObserved(world, question, namespace),
     unreadIn: (answer) => (isQuestionError(answer) ? [] : answer.unread),
     namespace,
     readsLogs: args.isSet('logs'),
   })
+  const { answer, failureOf } = outcome
+  if (isQuestionError(answer)) return outcome
+  // An answer can do without some lists, which many users may not read. But a cluster that fails to send one is not known to be healthy.
+  const failed = first.filter((lookup) => failureOf(lookup) === 'failed')
+  return { ...outcome, answer: { ...answer, unread: distinctBy([...answer.unread, ...failed], lookupKey) } }
 }
 
 async function ask(question: Question, args: ParsedArgs): Promise<Outcome> {
@@ -69,13 +77,13 @@ async function ask(question: Question, args: ParsedArgs): Promise<Outcome> {
     return { world, answer: investigateObserved(world, question, args.text('namespace')), failureOf: () => undefined }
   }
   const program = findKubectl([], process.env, 'read a dump with --dump')
-  const context = args.text('context') ?? (await currentContext(program))
-  return withContext(program, { context, read: (client) => askCluster(client, question, args) })
+  return withContext(program, { choice: clusterChoiceOf(args), read: (client) => askCluster(client, question, args) })
 }
 
 function requireValidFlags({ given, text }: ParsedArgs): void {
   for (const [one, other] of [
-    ['dump', 'context'],
+    ...['context', ...CONNECTION_FLAG_NAMES].map((flag) => ['dump', flag] as const),
+    ['format', 'output'],
     ['namespace', 'all-namespaces'],
   ] as const)
     if (given.includes(one) && given.includes(other))
@@ -83,7 +91,8 @@ function requireValidFlags({ given, text }: ParsedArgs): void {
   const namespace = text('namespace')
   if (namespace !== undefined && !isNamespaceName(namespace))
     throw new UsageError(`--namespace "${namespace}" is not a valid name. Name a namespace, or use -A for all`)
-  if (!FORMATS.includes(text('format')!)) throw new UsageError(`--format must be text or json, not "${text('format')}"`)
+  for (const flag of ['format', 'output'].filter((name) => given.includes(name)))
+    if (!FORMATS.includes(text(flag)!)) throw new UsageError(`--${flag} must be text or json, not "${text(flag)}"`)
 }
 
 const usageError = (problem: QuestionError): UsageError =>
@@ -101,7 +110,8 @@ async function run(args: ParsedArgs): Promise<number> {
   }
   const { columns } = process.stdout
   const width = helpWidthOf(columns ? { width: columns } : {})
-  if (args.text('format') === 'json') console.log(jsonText(findingsJson(world, answer, failureOf)))
+  if ((args.text('output') ?? args.text('format')) === 'json')
+    console.log(jsonText(findingsJson(world, answer, failureOf)))
   else console.log(errorText(observedText(world, answer, { language: 'en', width, reasonOf }).trimEnd()))
   return EXIT_CODES[verdictOf(answer)]
 }
@@ -132,8 +142,9 @@ export const why: Subcommand = {
     context: {
       value: 'NAME',
       example: 'prod',
-      help: 'Read the cluster of this kubeconfig context, instead of the current one.',
+      help: 'Read the cluster of this kubeconfig context, instead of the current one. In a Pod without a kubeconfig, the default is the cluster of that Pod.',
     },
+    ...CONNECTION_FLAGS,
     dump: {
       value: 'PATH',
       completion: 'file',
@@ -149,6 +160,13 @@ export const why: Subcommand = {
     'all-namespaces': { short: 'A', help: 'Examine every namespace, and the nodes.' },
     logs: { help: 'Also read the end of the log of each container that fails.' },
     format: { value: 'FORMAT', default: 'text', completion: FORMATS, example: 'json', help: 'Print `text` or `json`.' },
+    output: {
+      value: 'FORMAT',
+      short: 'o',
+      completion: FORMATS,
+      example: 'json',
+      help: 'Choose the format as --format does, with the flag of kubectl.',
+    },
   },
   maxPositionals: 2,
   run,

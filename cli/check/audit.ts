@@ -7,7 +7,7 @@ import type { RunOptions } from '../../engine/check/options.ts'
 import { observedWorld } from '../../engine/cluster/observed/world.ts'
 import { auditCluster } from '../cluster/audit-cluster.ts'
 import { findKubectl } from '../cluster/find-kubectl.ts'
-import { requireOneCluster } from '../cluster/flags.ts'
+import { CONNECTION_FLAG_NAMES, clusterChoiceOf, requireOneCluster } from '../cluster/flags.ts'
 import { withContext } from '../cluster/open-context.ts'
 import { readDump } from '../cluster/read-dump.ts'
 import { type ParsedArgs, UsageError } from '../command.ts'
@@ -19,6 +19,7 @@ const AUDIT_FLAGS = [
   ...['audit', 'context', 'snapshot', 'config', 'exclude', 'allow-path', 'namespace'],
   ...['values', 'set', 'set-string', 'set-json', 'release', 'api-versions', 'fetch', 'cache', 'no-cache', 'jobs'],
   ...['fail-on', 'strict', 'allow-inconclusive', 'json', 'report', 'verbose'],
+  ...CONNECTION_FLAG_NAMES,
   ...Object.keys(NETWORK_FLAGS),
 ]
 
@@ -46,9 +47,11 @@ async function auditDump(path: string, options: RunOptions & Input): Promise<Rep
 }
 
 export function runAudit(args: ParsedArgs, options: RunOptions & Input): Promise<Report> {
-  const context = args.text('context')
-  if (context === undefined) return auditDump(args.text('snapshot')!, options)
+  if (args.text('context') === undefined) return auditDump(args.text('snapshot')!, options)
   const { files, paths, config } = options
   const program = findKubectl(checkedPaths(files, { paths, configFile: config.file }))
-  return withContext(program, { context, read: (client) => auditCluster(client, context, files, options) })
+  return withContext(program, {
+    choice: clusterChoiceOf(args),
+    read: (client) => auditCluster(client, client.context, files, options),
+  })
 }

@@ -20,7 +20,7 @@ import { parseDuration } from '../../engine/std/duration.ts'
 import { KUBERNETES_SERIES } from '../../engine/std/kubernetes-version.ts'
 import { similarName } from '../../engine/std/similar-name.ts'
 import type { Millis } from '../../engine/std/time.ts'
-import { CLUSTER_FLAGS } from '../cluster/flags.ts'
+import { CLUSTER_FLAGS, CONNECTION_FLAG_NAMES } from '../cluster/flags.ts'
 import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
 import { CACHE_FLAG, NETWORK_FLAGS } from '../fetch/flags.ts'
 import { flagWords, JOB_FLAGS, JOBS_FLAG, SHARD_FLAG } from '../parallel/flags.ts'
@@ -281,6 +281,7 @@ export const FLAGS_SHARED_WITH_RISKS: typeof CHECK_FLAGS = {
 const REPEATED = [
   'static',
   'context',
+  ...CONNECTION_FLAG_NAMES,
   'snapshot',
   'self-contained',
   'config',

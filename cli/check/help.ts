@@ -1,5 +1,6 @@
 /** The help of `kubefold check`. Each flag is described where it is defined. */
 import { describeFault, FAULT_KINDS } from '../../engine/search/faults/catalogue.ts'
+import { CONNECTION_FLAG_NAMES } from '../cluster/flags.ts'
 import type { CommandHelp } from '../command.ts'
 import { BUG, INPUT_TASKS, SCALING_TASK } from '../help/shared.ts'
 
@@ -50,6 +51,7 @@ export const CHECK_HELP: CommandHelp = {
       'watch',
     ],
     'compare with an older revision or a real cluster': ['base', 'render-all', 'context', 'snapshot', 'audit'],
+    'connect to the cluster of --context': CONNECTION_FLAG_NAMES,
     ...INPUT_TASKS,
     'control the simulation': ['nodes', 'timeout', 'seed', 'no-cache'],
     'find and write fixes': ['find-fixes', 'fix', 'no-find-fixes', 'skip-remedy', 'allow-dirty'],

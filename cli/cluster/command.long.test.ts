@@ -12,13 +12,14 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import '../../engine/parts/index.ts'
 import { runCommand } from '../../tests/helpers/run-command.ts'
 import { check } from '../check.ts'
 import { snapshotCommand } from '../snapshot.ts'
 import { findKubectl } from './find-kubectl.ts'
 import { deploymentOf, fakeClient, nodeOf, objectOf, runningOn, snapshotFor } from './fixtures.ts'
+import { SERVICE_ACCOUNT } from './kubeconfig.ts'
 import { CLIENT_LIMITS, connect } from './kubectl.ts'
 
 const KUBECTL = `#!/bin/sh
@@ -31,6 +32,7 @@ file="../answers/$(printf %s "\${3#--raw=}" | tr / _)"
 if [ -f "$file.error" ]; then cat "$file.error" >&2; exit 1; fi
 cat "$file"
 `
+const PROD = { context: 'prod', requestMs: 60_000 }
 const SHOP = objectOf('Namespace', 'shop')
 const MANIFESTS = [deploymentOf('shop/web', { cpu: '1' })]
 let home: string
@@ -88,7 +90,8 @@ describe.skipIf(process.platform === 'win32')('with a kubectl', () => {
     expect((await checkCommand('--snapshot', file)).text).toBe(live.text)
     expect(
       logOf().filter(
-        (line) => !/^(config view --minify --context=prod|get --context=prod --raw=\/)\S* ?\S*$/.test(line),
+        (line) =>
+          !/^(config view --minify --context=prod --flatten --output=json|get --context=prod --raw=\/\S*)$/.test(line),
       ),
     ).toEqual([])
   })
@@ -143,7 +146,7 @@ describe.skipIf(process.platform === 'win32')('with a kubectl', () => {
     ],
   ])("kubectl's error keeps a cause %s", async (_where, stderr, shown) => {
     write(`${answerFile('/version')}.error`, stderr)
-    await expect(connect(findKubectl([repository]), 'prod')).rejects.toThrow(`context "prod": ${shown}. Make`)
+    await expect(connect(findKubectl([repository]), PROD)).rejects.toThrow(`context "prod": ${shown}. Make`)
   })
 
   test('the cause of a later request that fails is shown too', async () => {
@@ -153,6 +156,12 @@ describe.skipIf(process.platform === 'win32')('with a kubectl', () => {
     expect(errors).toContain('failed: error: You must be logged in to the server (Unauthorized).')
   })
 
+  test('a request that fails makes the result inconclusive, even if a denied one would not', async () => {
+    await serve({ objects: [SHOP] })
+    write(`${answerFile('/api/v1/nodes?limit=500')}.error`, 'Error from server (Timeout): no answer')
+    expect(await checkCommand('--context=prod')).toMatchObject({ code: 4, text: expect.stringContaining('Node list') })
+  })
+
   test('a 404 tells a missing object from a resource that is not served', async () => {
     await serve({ objects: [SHOP] })
     write(`${answerFile('/object')}.error`, 'Error from server (NotFound): deployments.apps "web" not found')
@@ -160,7 +169,7 @@ describe.skipIf(process.platform === 'win32')('with a kubectl', () => {
       `${answerFile('/resource')}.error`,
       'Error from server (NotFound): the server could not find the requested resource',
     )
-    const client = await connect(findKubectl([repository]), 'prod')
+    const client = await connect(findKubectl([repository]), PROD)
     expect(await Promise.all(['/object', '/resource'].map(client.get))).toEqual(['not-found', 'not-served'])
   })
 
@@ -168,15 +177,55 @@ describe.skipIf(process.platform === 'win32')('with a kubectl', () => {
     await serve({ objects: [] })
     write(answerFile('/large'), JSON.stringify({ text: 'x'.repeat(2000) }))
     write(answerFile('/html'), '<html>')
-    const client = await connect(findKubectl([repository]), 'prod', { ...CLIENT_LIMITS, answerBytes: 1000 })
+    const client = await connect(findKubectl([repository]), PROD, { ...CLIENT_LIMITS, answerBytes: 1000 })
     expect(await Promise.all(['/large', '/html', '/missing'].map(client.get))).toEqual([
       'too-large',
       'failed',
       'failed',
     ])
     writeProgram(join(home, 'bin/kubectl'), '#!/bin/sh\n[ "$1" = config ] || exec sleep 60\n')
-    const connecting = connect(findKubectl([repository]), 'prod', { ...CLIENT_LIMITS, loginMs: 50 })
+    const connecting = connect(findKubectl([repository]), { ...PROD, requestMs: 50 })
     await expect(connecting).rejects.toThrow('kubectl did not finish in time')
+  })
+
+  test('in a Pod, kubectl gets no flag that would make it ignore the ServiceAccount', async () => {
+    await serve({ objects: [] })
+    const script = `#!/bin/sh
+echo "$*" >> ../log
+case "$*" in *--minify*) exit 1;; config*) cat ../kubeconfig;; *) cat ../answers/_version;; esac
+`
+    writeProgram(join(home, 'bin/kubectl'), script)
+    write(join(home, 'kubeconfig'), '{}')
+    write(join(home, 'pod/token'), 'token')
+    write(join(home, 'pod/namespace'), 'shop')
+    const { folder } = SERVICE_ACCOUNT
+    SERVICE_ACCOUNT.folder = join(home, 'pod')
+    onTestFinished(() => {
+      SERVICE_ACCOUNT.folder = folder
+    })
+    vi.stubEnv('KUBERNETES_SERVICE_HOST', 'cluster.invalid')
+    vi.stubEnv('KUBERNETES_SERVICE_PORT', '443')
+    vi.stubEnv('POD_NAMESPACE', '')
+    const connectTo = (context) => connect(findKubectl([repository]), { ...PROD, context })
+    for (const context of [undefined, 'in-cluster']) {
+      expect(await connectTo(context)).toMatchObject({ context: 'in-cluster', namespace: 'shop' })
+      expect(logOf().at(-1)).toBe('get --raw=/version')
+    }
+    await expect(connectTo('misspelt')).rejects.toThrow('--context in-cluster names the cluster of this Pod')
+    write(join(home, 'kubeconfig'), '{"current-context": "broken"}')
+    await expect(connectTo(undefined)).rejects.toThrow('kubectl has no current context')
+  })
+
+  test.each([
+    [['--kubeconfig=prod'], '--kubeconfig has no effect, because no cluster is read'],
+    [['--context=prod', '--kubeconfig='], '--kubeconfig is empty'],
+    [['--context=prod', '--as='], '--as is empty'],
+    [['--context=prod', '--as-group=admins'], '--as-group needs a user'],
+    [['--context=prod', '--request-timeout=soon'], '--request-timeout must be a duration'],
+  ])('%s is rejected before kubectl runs', async (flags, message) => {
+    await serve({ objects: [] })
+    await expect(checkCommand(...flags)).rejects.toThrow(message)
+    expect(logOf()).toEqual([])
   })
 
   test('kubectl and its plugins never come from the checked repository', () => {

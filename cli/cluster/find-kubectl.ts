@@ -50,6 +50,14 @@ const variableName = (env: NodeJS.ProcessEnv, name: string): string =>
 
 const entriesOf = (list = ''): readonly string[] => list.split(delimiter).filter(Boolean)
 
+/** `env` is that of a `KubectlProgram`, whose PATH has only trusted folders. */
+export function findOnPath(name: string, env: NodeJS.ProcessEnv): string | undefined {
+  const fileName = process.platform === 'win32' ? name.replace(/(\.exe)?$/i, '.exe') : name
+  return entriesOf(env[variableName(env, 'PATH')])
+    .map((folder) => join(folder, fileName))
+    .find(isProgram)
+}
+
 /** @param otherwise What the user can do without kubectl. */
 export function findKubectl(
   checkedPaths: readonly string[],

@@ -1,35 +1,33 @@
 /** Connects to the cluster of a kubeconfig context, shows the progress while it is read, and then tells why requests have failed. */
 import { clusterNameOf } from '../../engine/check/model/cluster-snapshot.ts'
 import { counted } from '../../engine/std/plural.ts'
-import { UsageError } from '../command.ts'
 import { errorText, printable } from '../printable.ts'
 import { startTimedProgress } from '../progress.ts'
 import type { KubectlProgram } from './find-kubectl.ts'
-import { type ClusterClient, connect } from './kubectl.ts'
+import { type ClusterChoice, type ConnectedClient, connect } from './kubectl.ts'
 
 const MAX_SHOWN_CAUSES = 3
 
 export interface ContextReading<Result> {
-  /** It must come from the command line or the kubeconfig, and never from a checked file. */
-  readonly context: string
-  readonly read: (client: ClusterClient) => Promise<Result>
+  readonly choice: ClusterChoice
+  readonly read: (client: ConnectedClient) => Promise<Result>
   /** Follows the number of requests. */
   readonly detail?: () => string
 }
 
 export async function withContext<Result>(program: KubectlProgram, reading: ContextReading<Result>): Promise<Result> {
-  const { context, read, detail } = reading
-  if (context === '') throw new UsageError('--context is empty. `kubectl config get-contexts` lists the contexts')
-  const connected = await connect(program, context)
+  const { choice, read, detail } = reading
+  const connected = await connect(program, choice)
   const progress = startTimedProgress()
-  const cluster = printable(clusterNameOf({ context }))
+  const cluster = printable(clusterNameOf(connected))
   let requests = 0
   progress.update(() => `reading ${cluster}: ${counted(requests, 'request')}${detail?.() ?? ''}`)
   try {
     return await read({ ...connected, get: (path) => connected.get(path).finally(() => requests++) })
   } finally {
     progress.end()
-    for (const cause of [...(connected.failureCauses ?? [])].slice(0, MAX_SHOWN_CAUSES))
+    connected.close()
+    for (const cause of [...connected.failureCauses].slice(0, MAX_SHOWN_CAUSES))
       console.error(errorText(`A request to ${cluster} failed: ${cause}.`))
   }
 }

@@ -11,6 +11,7 @@ import { snapshotNeeds } from '../../engine/check/run.ts'
 import { counted } from '../../engine/std/plural.ts'
 import { printable } from '../printable.ts'
 import { findKubectl } from './find-kubectl.ts'
+import type { ClusterChoice } from './kubectl.ts'
 import { withContext } from './open-context.ts'
 import { readHealth } from './read-health.ts'
 import { clusterReader } from './reader.ts'
@@ -29,9 +30,8 @@ export async function takeSnapshotWithHealth(request: SnapshotRequest): Promise<
   return objects.length > 0 ? { ...snapshot, health: await readHealth(request.reader, objects) } : snapshot
 }
 
-/** `context` must come from the command line, and never from a file. */
 export async function readContext(
-  context: string,
+  choice: ClusterChoice,
   files: FileTree,
   options: RunOptions,
   take: typeof takeSnapshot = takeSnapshot,
@@ -43,8 +43,8 @@ export async function readContext(
   }
   const needsOf = (facts: LoadFacts) => snapshotNeeds(files, options, facts)
   return withContext(program, {
-    context,
-    read: (client) => take({ context, reader: clusterReader(client), needsOf, onPods }),
+    choice,
+    read: (client) => take({ context: client.context, reader: clusterReader(client), needsOf, onPods }),
     detail: () => `, ${counted(pods, 'Pod')}`,
   })
 }

@@ -1,0 +1,104 @@
+/**
+ * Runs kubectl or a login plugin, without a shell, and puts the reason for a failure into words. The standard output is never printed.
+ *
+ * Parses text from: kubectl
+ */
+import { spawn } from 'node:child_process'
+import { withoutUrlCredentials } from '../../engine/check/load/secrets/credentials.ts'
+import { isMap, type JsonObject } from '../../engine/std/json-value.ts'
+import { unique } from '../../engine/std/lists.ts'
+import { printable } from '../printable.ts'
+import type { KubectlProgram } from './find-kubectl.ts'
+
+const MAX_ERROR_LENGTH = 4000
+
+/** A longer timer would fire at once. */
+const MAX_TIMER_MS = 2 ** 31 - 1
+
+export interface Outcome {
+  readonly isOk: boolean
+  readonly stdout: string
+  readonly stderr: string
+  readonly endedBy?: 'timeout' | 'size' | 'not-started'
+}
+
+export interface RunOptions {
+  readonly timeoutMs: number
+  readonly maxBytes: number
+  /** If there is a terminal, the user sees the standard error of the program, and can answer it. */
+  readonly mayPrompt?: boolean
+  /** The program only tells the user what to do, such as to open a URL. */
+  readonly ignoresInput?: boolean
+}
+
+/** For a command that only reads the kubeconfig. */
+export const LOCAL_COMMAND: RunOptions = { timeoutMs: 60_000, maxBytes: 16 * 2 ** 20 }
+
+function start({ path, env, cwd }: KubectlProgram, args: readonly string[], options: RunOptions): Promise<Outcome> {
+  const hasInput = options.mayPrompt && !options.ignoresInput && process.stdin.isTTY
+  const showsErrors = options.mayPrompt && (hasInput || process.stderr.isTTY)
+  const child = spawn(path, args, { env, cwd, stdio: [hasInput ? 'inherit' : 'ignore', 'pipe', 'pipe'] })
+  const chunks: Buffer[] = []
+  let bytes = 0
+  let stderr = ''
+  return new Promise((resolve) => {
+    // A process that the program has started may keep its pipes open, so this does not wait for them to close.
+    const stop = (endedBy: NonNullable<Outcome['endedBy']>): void => {
+      clearTimeout(timer)
+      child.kill('SIGKILL')
+      child.stdout.destroy()
+      child.stderr.destroy()
+      resolve({ isOk: false, stdout: '', stderr, endedBy })
+    }
+    const timer = setTimeout(() => stop('timeout'), Math.min(options.timeoutMs, MAX_TIMER_MS))
+    child.stdout.on('data', (chunk: Buffer) => {
+      bytes += chunk.length
+      if (bytes > options.maxBytes) stop('size')
+      else chunks.push(chunk)
+    })
+    child.stderr.on('data', (chunk: Buffer) => {
+      if (showsErrors) process.stderr.write(chunk)
+      stderr = (stderr + chunk).slice(-MAX_ERROR_LENGTH)
+    })
+    child.on('error', ({ message }) => {
+      stderr = message
+      stop('not-started')
+    })
+    child.on('close', (code) => {
+      clearTimeout(timer)
+      resolve({ isOk: code === 0, stdout: Buffer.concat(chunks).toString(), stderr })
+    })
+  })
+}
+
+export async function run(program: KubectlProgram, args: readonly string[], options: RunOptions): Promise<Outcome> {
+  try {
+    return await start(program, args, options)
+  } catch (error) {
+    // `spawn` throws some errors instead of emitting them, such as that for a batch file on Windows.
+    return { isOk: false, stdout: '', stderr: (error as Error).message, endedBy: 'not-started' }
+  }
+}
+
+/** The parser's message may quote a Secret, so it is dropped. */
+export function parsedOutput({ stdout }: Outcome): JsonObject | undefined {
+  try {
+    const value: unknown = JSON.parse(stdout)
+    return isMap(value) ? value : undefined
+  } catch {
+    return undefined
+  }
+}
+
+/** `E0105 09:00:00.000000   812 memcache.go:265] …`. kubectl logs each attempt in this form, and then prints the error itself. */
+const LOG_LINE = /^[IWEF]\d{4} [\d:.]+ +\d+ \S+\] /
+
+/** No single line has the cause: a login plugin writes it before kubectl's error, and kubectl adds advice after its own. */
+export function failureText({ stderr, endedBy }: Outcome, program = 'kubectl'): string {
+  const lines = unique(stderr.split('\n').map((line) => line.trim())).filter((line) => line !== '')
+  const messages = lines.filter((line) => !LOG_LINE.test(line))
+  const said = (messages.length > 0 ? messages : lines.slice(-1)).map(withoutUrlCredentials).join(' ')
+  const text = printable(said).replace(/\.$/, '')
+  if (endedBy !== 'timeout') return text || `${program} gave no valid answer`
+  return text ? `${program} did not finish in time: ${text}` : `${program} did not finish in time`
+}
