@@ -16,7 +16,9 @@ const answersOf = (files: FileTree, path: string) => ({
 })
 
 test('every path has the answers of the disk, before and after its folder is listed', () => {
-  const root = join(folderWith({ 'a/a/a/file': 'outer', 'a/a/a/a/file': 'inner', 'other/file': 'other' }), 'a/a/a')
+  // No path may lead above the test's own folder, where other tests create and remove theirs meanwhile.
+  const files = { 'top/a/a/a/file': 'outer', 'top/a/a/a/a/file': 'inner', 'top/other/file': 'other' }
+  const root = join(folderWith(files), 'top/a/a/a')
   const links = { away: '../../../other', alias: 'file', dangling: '../absent', loop: 'loop' }
   for (const [name, target] of Object.entries(links)) symlinkSync(target, join(root, name))
   const names = [...Object.keys(links), 'a', 'file', 'FILE', 'absent', '..', '']
