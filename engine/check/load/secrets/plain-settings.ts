@@ -2,8 +2,8 @@
 import { isConstant } from './copies.ts'
 import { isCredentialKey } from './credentials.ts'
 
-/** `3`, `0.5`, `500m`, `1Gi`, `30s` */
-const COUNT_OR_QUANTITY = /^(?:-?\d{1,3}(?:\.\d)?|\d{1,4}(?:[mshkMG%]|[KMGT]i))$/
+/** `3`, `0.5`, `500m`, `1Gi`, `30s`, `200ms`, `50/s` */
+const COUNT_OR_QUANTITY = /^(?:-?\d{1,3}(?:\.\d)?|\d{1,4}(?:[mshkMG%]|[KMGT]i|ms|\/[smh]))$/
 
 /** `ip`, `loadBalancerIP`, `externalIps`, `podCIDR`, `loadBalancerSourceRanges` */
 const ADDRESS_KEY = /(?:(?:^|[_-])(?:ip|cidr)|I[Pp]|CIDR|Cidr|Range)s?$/

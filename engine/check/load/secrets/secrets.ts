@@ -11,7 +11,7 @@ import { withoutHashSuffix } from '../../../links/names/near-misses.ts'
 import { lazy, memoizeByString } from '../../../std/cache.ts'
 import { isMap } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
-import { builtInKindOf, kindOf } from '../../model/identity.ts'
+import { builtInKindOf, kindOf, nameOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { isShortWord, MASK, type ReleaseOrigin, type Secrets } from '../../model/secrets.ts'
 import {
@@ -30,6 +30,7 @@ import { chartValuesOf, inlineVariablesOf, valuesSourcesOf } from './inline-valu
 import { isInKubernetesName } from './kubernetes-names.ts'
 import { isPublicAddress, publicServicesOf } from './public-addresses.ts'
 import { publicNamePartsIn, publicNameTest } from './public-names.ts'
+import { maskAroundKeys, referencedKeysIn } from './referenced-keys.ts'
 import { asWholeValue, copyReplacer } from './replace-copies.ts'
 import { entryOfScalar, isKeyWithValue, type SecretEntry, secretDataIn } from './secret-data.ts'
 
@@ -128,7 +129,17 @@ function maskerOf(origins: SecretOrigins): Pick<Secrets, 'mask' | 'maskInputs'> 
   const inNames = new Set(allCopies.filter(isPublicName))
   const inImages = secretsInImages([...inNames], data, manifests)
   const copies = [...allCopies.filter((text) => !inNames.has(text)), ...inImages]
-  const replaceCopies = copyReplacer(copies, asWholeValue)
+  const publicNames = [...keys, ...manifests.flatMap((manifest) => nameOf(manifest) ?? [])]
+  const referencedKeys = referencedKeysIn(manifests, publicNames).filter((key) => isInData(key) || copies.includes(key))
+  // The other copies go first, because a long one may contain the mention of a key.
+  const replaceCopies = copyReplacer(
+    copies.filter((text) => !referencedKeys.includes(text)),
+    asWholeValue,
+  )
+  const replaceKeyNames = copyReplacer(
+    copies.filter((text) => referencedKeys.includes(text)),
+    asWholeValue,
+  )
   // A Secret that holds a manifest or a file of values has the names of many fields.
   const isKeyInData = (text: string): boolean => /^\w+$/.test(text) && (isInData(`${text}:`) || isInData(`${text}":`))
   // A text may reach a Secret in a way that is not traced, such as kustomize's replacements. So a long text is also secret if the data of
@@ -142,16 +153,24 @@ function maskerOf(origins: SecretOrigins): Pick<Secrets, 'mask' | 'maskInputs'> 
     !isInKubernetesName(text) &&
     !isPublicName(text) &&
     !isPublicAddress(text, services, hosts)
+  const maskQuoted = (text: string): string =>
+    text.replace(QUOTED, (whole, quoted, closing) => (closing && isPart(quoted) ? `"${MASK}"` : whole))
   const mask = (text: string): string => {
     if (isPart(text)) return text.replace(/[^\r\n]+/g, MASK)
-    return replaceCopies(text).replace(QUOTED, (whole, quoted, closing) =>
-      closing && isPart(quoted) ? `"${MASK}"` : whole,
-    )
+    return maskAroundKeys(replaceCopies(text), referencedKeys, (part) => maskQuoted(replaceKeyNames(part)))
   }
   const maskInputs = lazy(() => {
     const texts = data.map(({ text }) => inOneLine(text))
     const namedServices = services.filter(({ name }) => isInData(name))
-    return [copies, texts, keys, namedServices, hosts, publicNamePartsIn(texts, manifests, MIN_CONTAINED_LENGTH)]
+    return [
+      copies,
+      texts,
+      keys,
+      referencedKeys,
+      namedServices,
+      hosts,
+      publicNamePartsIn(texts, manifests, MIN_CONTAINED_LENGTH),
+    ]
   })
   return { mask, maskInputs }
 }

@@ -119,13 +119,16 @@ function withoutCopies({ node, isCondition }: SourceScalar, source: string, { se
 const IDENTIFYING_PATH =
   /(?:^|\.)(?:apiVersion|kind|version|targetRevision|(?:metadata|target|\w+Ref)\.name(?:space)?|\d+\.(?:name|image))$|^(?:resources|components)\.\d+$/
 
+/** The fields that name a key of a Secret or a ConfigMap. */
+const KEY_REFERENCE_PATH = /(?:^|\.)(?:secretKeyRef|configMapKeyRef|(?:secret|configMap)\.items\.\d+)\.key$/
+
 /**
  * The fields that say where a part goes or where it is found, and that no tool copies into a Secret. Each is known by its parent, so
  * that a key of misplaced data does not pass for one.
  */
 const STRUCTURAL_PATHS: readonly RegExp[] = [
   /(?:^|\.)volumeMounts\.\d+\.(?:mountPath|subPath)$/,
-  /(?:^|\.)(?:secretKeyRef|configMapKeyRef|(?:secret|configMap)\.items\.\d+)\.key$/,
+  KEY_REFERENCE_PATH,
   /(?:^|\.)(?:secret\.secretName|persistentVolumeClaim\.claimName|spec\.serviceAccountName|\d+\.topologyKey)$/,
   /(?:^|\.)(?:containers|initContainers)\.\d+\.command\.0$/,
   /(?:^|\.)spec\.(?:ingressClassName|storageClassName)$/,
@@ -153,6 +156,16 @@ const isDependencyName = ({ node, role, path }: SourceScalar, { isConfiguration 
   role === 'field' &&
   /^dependencies\.\d+\.name$/.test(path.join('.')) &&
   /^[a-z-]+$/.test(node.source)
+
+/** `secrets.mask` spares the name of a key only in a text that calls it a key. */
+function isNameOfKey({ node, role, path }: SourceScalar, { secrets }: Context): boolean {
+  if (role !== 'field' || !KEY_REFERENCE_PATH.test(path.join('.')) || !/^[\w.-]+$/.test(node.source)) return false
+  const mention = `key "${node.source}"`
+  return secrets.mask(mention) === mention
+}
+
+const isPublicName = (scalar: SourceScalar, context: Context): boolean =>
+  isDependencyName(scalar, context) || isNameOfKey(scalar, context)
 
 /** The `KEY=` of a list item such as `KEY=value`. */
 const variableNameOf = ({ path }: SourceScalar, source: string): string =>
@@ -208,7 +221,7 @@ function scalarReplacement(scalar: SourceScalar, source: string, context: Contex
   // With its colon, a key such as `namespace` is not taken for a copy of a short word.
   if (role === 'key' && (isUnderstood || isKeyName(node.source)))
     return [source, secrets.mask(`${quotable}:`).replace(/:$/, '')]
-  if (isDependencyName(scalar, context)) return [source, source]
+  if (isPublicName(scalar, context)) return [source, source]
   if (isPublic(scalar, context)) return [source, withoutCopies(scalar, quotable, context)]
   if (role === 'document' && node.type === 'BLOCK_LITERAL') {
     const header = BLOCK_HEADER.exec(source)?.[0] ?? ''

@@ -5,6 +5,7 @@ import type { Finding } from '../../model/finding.ts'
 import type { Secrets } from '../../model/secrets.ts'
 import { replacementsIn } from './mask-document.ts'
 import { type Replacement, shownColumn, shownText } from './replacements.ts'
+import { shownUrl } from './traffic-url.ts'
 
 interface QuotedLines {
   /** Lines keep their numbers. Those of a document that holds a Secret are empty. */
@@ -15,7 +16,7 @@ interface QuotedLines {
 
 export interface QuotableSource extends QuotedLines {
   /** The lines to quote for a masked finding. They show a withheld value on its own line if its message quotes that value anyway. */
-  readonly forFinding: (finding: Pick<Finding, 'message' | 'place'>) => QuotedLines
+  readonly forFinding: (finding: Pick<Finding, 'message' | 'place' | 'cause'>) => QuotedLines
 }
 
 export const isSeparator = (line: string): boolean => /^---(\s|$)/.test(line)
@@ -85,11 +86,19 @@ export function maskSource(
   const quotable = quotableOf(replacements)
   const withheld = withheldByLine(replacements)
   // A value on another line may equal a name in the message by chance, as the password "postgres" does that of its chart.
-  const forFinding: QuotableSource['forFinding'] = ({ message, place }) => {
-    const quoted = (withheld.get(place.line) ?? []).filter(([, , value]) => isQuotedIn(message, value!))
-    if (quoted.length === 0) return quotable
-    // The first element of a replacement is its source text, which is now shown as it is.
-    return quotableOf(replacements.map((part) => (quoted.includes(part) ? [part[0], part[0]] : part)))
+  const forFinding: QuotableSource['forFinding'] = ({ message, place, cause }) => {
+    const fromColumn = lines[place.line - 1]?.slice(place.column - 1).replace(/^url: +/, '') ?? ''
+    const revealed = (part: Replacement): Replacement => {
+      const [source, , value = ''] = part
+      if (isQuotedIn(message, value)) return [source, source]
+      const isSubject =
+        cause?.type === 'misused-traffic-field' && fromColumn.startsWith(source) && source.includes(value)
+      const url = isSubject ? shownUrl(value, message, secrets) : undefined
+      return url ? [source, source.replace(value, () => url)] : part
+    }
+    const onLine = withheld.get(place.line) ?? []
+    if (onLine.every((part) => revealed(part) === part)) return quotable
+    return quotableOf(replacements.map((part) => (onLine.includes(part) ? revealed(part) : part)))
   }
   return { ...quotable, forFinding }
 }
