@@ -4,6 +4,7 @@
  */
 
 import { optimizationsEnabled } from '../std/cache.ts'
+import { distinctBy } from '../std/lists.ts'
 import { type CheckedRevision, checkRevisions } from './changes/check-revisions.ts'
 import { changeFromSnapshot, changeWithSnapshot, loadChange, type Revisions } from './changes/load-base.ts'
 import {
@@ -57,6 +58,7 @@ import { withCircumstances } from './report/results/circumstances.ts'
 import { environmentFindingsFinder } from './rules/environment/environment-findings.ts'
 import { runChecks, withSecretsOfChecks } from './specs/run-checks.ts'
 import { unusedByChecks } from './specs/unused-by-checks.ts'
+import { validateChecks } from './specs/validate-checks.ts'
 
 interface LoadedInput {
   readonly revision: Revision
@@ -165,6 +167,9 @@ function withImageFacts(input: LoadedInput, facts: ImageFacts | undefined): Load
 /** A Check needs the simulation, and belongs to no environment. */
 const runsChecks = ({ isStatic, environmentName }: RunOptions): boolean => !isStatic && environmentName === undefined
 
+const validatesChecks = ({ isStatic, environmentName }: RunOptions): boolean =>
+  isStatic && environmentName === undefined
+
 function checkWithoutBase(
   { revision, secrets }: LoadedInput,
   options: RunOptions,
@@ -185,6 +190,7 @@ function checkWithoutBase(
       isSelected,
     ),
     checks: runsChecks(options) ? runChecks(files, sources.checkFiles, checkFlags) : [],
+    validatedChecks: validatesChecks(options) ? validateChecks(files, sources.checkFiles, checkFlags) : [],
     skipped: [],
   }
 }
@@ -202,6 +208,7 @@ function checkInput(input: LoadedInput, options: RunOptions, executor: Executor)
     environmentName: options.environmentName,
     forbidsAssumptions: options.forbidsAssumptions,
     runsChecks: runsChecks(options),
+    validatesChecks: validatesChecks(options),
     applicationOptionsOf: (revision) => applicationOptionsOf(revision, options, secrets),
     checkFlagsOf: (revision) => checkFlagsOf(revision, options, secrets, executor),
   })
@@ -249,6 +256,14 @@ function withoutRepeats(files: FileTree, result: ApplicationResult, checks: read
       ? failed.has(placeAndMessage(finding))
       : isLinted(finding) || reported.has(placeAndMessage(finding))
   return { ...result, findings: result.findings.filter((finding) => !isRepeat(finding)) }
+}
+
+/** The findings of the validated Checks, each once. An application reports the errors of the manifests that it shares with a Check. */
+function validationFindingsOf({ applications, validatedChecks }: CheckedRevision): readonly Finding[] {
+  const findings = validatedChecks.flatMap((check) => check.findings)
+  if (findings.length === 0) return []
+  const reported = new Set(applications.flatMap((result) => result.findings).map(placeAndMessage))
+  return distinctBy(findings, placeAndMessage).filter((finding) => !reported.has(placeAndMessage(finding)))
 }
 
 /** The errors of `--no-assumptions`, each once. */
@@ -303,6 +318,7 @@ function assembleReport(
     applications: checked.applications.map((result) => withoutRepeats(files, result, checked.checks)),
     findings: [
       ...revision.findings,
+      ...validationFindingsOf(checked),
       ...uncheckedValues,
       ...(options.forbidsAssumptions ? assumptionErrorsOf(checked) : []),
     ],
@@ -368,7 +384,8 @@ function loadAndCheck(files: FileTree, options: RunOptions): Report {
   const searched = options.searchesValues ? withValuesSearches(report, charts, valuesSearchOptionsOf(options)) : report
 
   const checkFlags = { ...checkFlagsOf(revision, options, secrets, IN_ORDER), secrets }
-  const allSecrets = withSecretsOfChecks(revision.files, revision.sources.checkFiles, checked.checks, checkFlags)
+  const allChecks = [...checked.checks, ...checked.validatedChecks]
+  const allSecrets = withSecretsOfChecks(revision.files, revision.sources.checkFiles, allChecks, checkFlags)
   const acceptInput: AcceptInput = {
     files,
     options: acceptOptionsOf(options),

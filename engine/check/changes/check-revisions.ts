@@ -16,11 +16,14 @@ import { assumptionError } from '../plain-check/applications.ts'
 import type { BaseFindings } from '../report/accept/known-findings.ts'
 import type { CheckFlags } from '../specs/run-checks.ts'
 import { unusedByChecks } from '../specs/unused-by-checks.ts'
+import { type ValidatedCheck, validateChecks, validateChecksOfBase } from '../specs/validate-checks.ts'
 import { checkChangedApplications } from './changed-applications.ts'
 import { type ChangedChecks, runChangedChecks } from './changed-checks.ts'
 import type { Revisions } from './load-base.ts'
 
 export interface CheckedRevision extends Pick<Report, 'applications' | 'checks' | 'skipped'> {
+  /** With `--static`, the Checks that were validated in place of a run. */
+  readonly validatedChecks: readonly ValidatedCheck[]
   readonly baseFindings?: BaseFindings
 }
 
@@ -32,6 +35,7 @@ export interface RevisionCheckOptions {
   /** `--no-assumptions` */
   readonly forbidsAssumptions: boolean
   readonly runsChecks: boolean
+  readonly validatesChecks: boolean
   readonly applicationOptionsOf: (revision: Revision) => ApplicationOptions
   readonly checkFlagsOf: (revision: Revision) => CheckFlags
 }
@@ -66,9 +70,16 @@ export function checkRevisions(revisions: Revisions, options: RevisionCheckOptio
     forbidsAssumptions,
   })
   const { checks, skipped, inBase: oldChecks } = changedChecksOf(revisions, options)
+  const validatedChecks = options.validatesChecks
+    ? validateChecks(after.files, after.sources.checkFiles, options.checkFlagsOf(after))
+    : []
+  const validatedInBase = validatedChecks.some(({ findings }) => findings.length > 0)
+    ? validateChecksOfBase(before.files, before.sources.checkFiles, checkFlagsOfBase(before, options))
+    : []
   // The findings of the base that are not in an application's own list.
   const others = [
     ...before.findings,
+    ...validatedInBase.flatMap(({ findings }) => findings),
     ...unchangedValuesFiles(revisions, options),
     ...checked.flatMap(({ baseAssumptions = [] }) => baseAssumptions),
     ...oldChecks.flatMap(({ findings, assumptions }) => [...findings, ...assumptions.map(assumptionError)]),
@@ -76,6 +87,7 @@ export function checkRevisions(revisions: Revisions, options: RevisionCheckOptio
   return {
     applications: checked.map(({ result }) => result),
     checks,
+    validatedChecks,
     skipped,
     baseFindings: {
       config: before.environment.config,

@@ -180,7 +180,7 @@ export const readInputs = (files: FileTree, found: FoundCheck, flags: CheckFlags
 export function withSecretsOfChecks(
   files: FileTree,
   checkFiles: Sources['checkFiles'],
-  results: readonly CheckResult[],
+  results: readonly Pick<CheckResult, 'place' | 'findings'>[],
   flags: CheckFlags & { readonly secrets: Secrets },
 ): Secrets {
   const quoted = new Set(results.filter(({ findings }) => findings.length > 0).map(({ place }) => place.file))

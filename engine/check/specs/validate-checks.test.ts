@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest'
+import { outputsOf } from '../../../tests/helpers/report-outputs.ts'
+
+const withCheck = (spec) => ({
+  'app/a.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web}\n',
+  'app/check.yaml': `apiVersion: kubefold/v1\nkind: Check\nmetadata: {name: c}\nspec: {${spec}}\n`,
+})
+
+const READY = 'expect: [{eventually: ready}]'
+const VALID = withCheck(`manifests: [a.yaml], ${READY}`)
+const UNKNOWN_FUNCTION = withCheck(`expect: [{always: "failedRequest('a') == 0"}]`)
+const MISSING_PATH = withCheck(`manifests: [b.yaml], ${READY}`)
+
+const findingsOf = async (...revisions) => (await outputsOf(...revisions)).report.findings
+
+test('--static accepts a valid Check', async () => {
+  expect(await findingsOf(VALID)).toEqual([])
+})
+
+test.each([
+  [UNKNOWN_FUNCTION, "'failedRequest'"],
+  [withCheck(`step: [], ${READY}`), 'step'],
+  [withCheck(`steps: [{image: web, startup: 1s}], ${READY}`), 'web'],
+])('--static reports an invalid Check: %#', async (files, text) => {
+  expect(await findingsOf(files)).toMatchObject([{ rule: 'invalid-check', message: expect.stringContaining(text) }])
+})
+
+test('--static requires the manifests of a Check', async () => {
+  await expect(findingsOf(MISSING_PATH)).rejects.toThrow('there is no file or folder "app/b.yaml"')
+})
+
+test('with a base, only a new mistake is reported', async () => {
+  expect(await findingsOf(UNKNOWN_FUNCTION, VALID)).toMatchObject([{ rule: 'invalid-check' }])
+  expect(await findingsOf(UNKNOWN_FUNCTION, MISSING_PATH)).toMatchObject([{ rule: 'invalid-check' }])
+  expect(await findingsOf(UNKNOWN_FUNCTION, UNKNOWN_FUNCTION)).toEqual([])
+})
