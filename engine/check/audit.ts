@@ -6,6 +6,7 @@ import type { World } from '../cluster/world.ts'
 import type { Lookup } from '../etcd/coverage.ts'
 import type { AuditSource } from './findings/checks/audit-gap.ts'
 import { invalidYamlRule } from './findings/manifests/invalid-yaml.ts'
+import { isAboutUnreadDocument } from './load/discovery/unread-own-documents.ts'
 import { secretsOfInput } from './load/input-secrets.ts'
 import { loadRevision } from './load/revision.ts'
 import { IN_ORDER } from './model/executor.ts'
@@ -39,7 +40,7 @@ export function loadAudit(files: FileTree, options: RunOptions): Audit {
   const unparsed = revision.applications
     .flatMap(({ findings }) => findings)
     .filter(({ rule }) => rule === invalidYamlRule.name)
-  if (checks.length + unparsed.length === 0)
+  if (checks.length + unparsed.length === 0 && !revision.findings.some(isAboutUnreadDocument))
     files.reject(
       `--audit judges Checks, and there is none in ${options.paths.join(', ') || 'the sources of the Config'}. To see what is failing in a cluster, run \`kubefold why\``,
     )

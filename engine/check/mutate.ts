@@ -1,8 +1,11 @@
 /** The top level of `kubefold check --mutate`. It loads the input, and tests its Checks. */
+
+import { isAboutUnreadDocument } from './load/discovery/unread-own-documents.ts'
 import { secretsOfInput } from './load/input-secrets.ts'
 import { loadRevision } from './load/revision.ts'
 import { IN_ORDER } from './model/executor.ts'
 import type { FileTree } from './model/file-tree.ts'
+import { placeText } from './model/finding.ts'
 import { checkFlagsOf, type RunOptions, revisionOptionsOf } from './options.ts'
 import type { MutationReport } from './specs/mutants/result.ts'
 import { testChecks } from './specs/mutants/test-checks.ts'
@@ -11,6 +14,8 @@ import { checksIn } from './specs/run-checks.ts'
 /** For another Kubernetes version, pass `options` through `resolvedOptions` first. The course does not bundle that stage. */
 export function mutateSources(files: FileTree, options: RunOptions): MutationReport {
   const revision = loadRevision(files, revisionOptionsOf(options))
+  const unread = revision.findings.find(isAboutUnreadDocument)
+  if (unread) files.reject(`${placeText(unread.place)}: ${unread.message}. ${unread.fix}`)
   const checks = checksIn(revision.sources.checkFiles)
   if (checks.length === 0)
     files.reject(

@@ -12,6 +12,7 @@ import type { FileTree } from '../model/file-tree.ts'
 import type { Finding } from '../model/finding.ts'
 import { isCheck } from '../model/kinds.ts'
 import type { Manifest } from '../model/manifest.ts'
+import { ownTypeOf } from '../model/own-documents.ts'
 import { ask, type Query, withQueryStore } from '../queries/store.ts'
 import { withPluginDoubts } from './argocd/discovered-plugins.ts'
 import { bundledKindFinder } from './crds/bundled-kinds.ts'
@@ -19,6 +20,7 @@ import { loadConfiguredSchemas } from './crds/configured.ts'
 import { type SchemaSources, schemaSourceFinder } from './crds/sources.ts'
 import { type DeployedSources, loadDeployedSources } from './deployed/deployed-sources.ts'
 import { loadManifests, type Sources } from './discovery/discover.ts'
+import { deployedOwnDocumentFindings } from './discovery/unread-own-documents.ts'
 import { recordUses, unusedFilesOf } from './discovery/unused-files.ts'
 import { dockerfileChecker } from './dockerfiles/dockerfile-findings.ts'
 import { builtImageFinder } from './files/built-images.ts'
@@ -62,7 +64,7 @@ function applicationOfCheckFile({ path, text }: Sources['checkFiles'][number]): 
   const findings = manifests
     .filter(({ object }) => isCheck(object))
     .map(({ place }) => createFinding(checkNotRunRule, { place }, { type: 'static-run' }))
-  const others = manifests.filter(({ object }) => !isCheck(object))
+  const others = manifests.filter(({ object }) => !isCheck(object) && !ownTypeOf(object))
   return { name: path, type: 'manifests', path, manifests: others, findings, assumptions: [] }
 }
 
@@ -142,7 +144,12 @@ export function loadRevision(given: FileTree, options: RevisionOptions): Revisio
     environment,
     sources: { ...sources, skipped: unused.skipped },
     applications: withAdmissionGuesses(applications, environment.existing),
-    findings: [...sources.findings, ...findings, ...crds.findings],
+    findings: [
+      ...sources.findings,
+      ...deployedOwnDocumentFindings(tree, sources.applications, sources.checkFiles),
+      ...findings,
+      ...crds.findings,
+    ],
     uncheckedValues: unused.findings,
     configuredCrds: crds.definitions,
     schemasOf: schemaSourceFinder(applications, environment.existing, crds, bundledFor),

@@ -7,6 +7,7 @@ import {
   type UnservedApi,
 } from '../../model/gitops-version.ts'
 import { minorText } from '../../model/kubernetes-version.ts'
+import { OWN_API_VERSION, OWN_KINDS, type OwnType } from '../../model/own-documents.ts'
 import { unseen, WHICH_CRDS, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { optionalFix } from './schema-wording.ts'
@@ -54,6 +55,9 @@ export type UnknownKindCause =
   | { readonly type: 'not-in-cluster'; readonly kind: string; readonly group: string; readonly cluster: string }
   /** `kubefold serve` cannot create a custom resource of `cluster.existing`. */
   | { readonly type: 'existing-without-crd'; readonly object: string }
+  /** A document for kubefold itself, such as a Check, has a mistake in its `apiVersion` or `kind`. */
+  | (OwnType & { readonly type: 'mistyped-own-document' })
+  | { readonly type: 'deployed-check' }
 
 const REMOVED_KINDS: ReadonlyMap<string, string> = new Map([
   ['PodSecurityPolicy', 'PodSecurityPolicy was removed in v1.25. Use Pod Security admission instead.'],
@@ -76,6 +80,19 @@ function describeUnservedByTool(cause: UnservedByTool): FindingText {
       !cause.isCertain && withEvidence(unseen(`the cluster may run another version of ${title}`, question), !isAssumed),
     message: `${title} ${minor} does not serve ${cause.kind} in ${cause.apiVersion}, which ${history}`,
     fix: isAssumed ? `${change} If you run an older ${title}, set gitops.${configField} in kubefold.yaml.` : change,
+  }
+}
+
+function describeMistypedDocument({ kind, wrongFields }: OwnType): FindingText {
+  if (!kind)
+    return {
+      message: 'this document has the API group of kubefold, but none of its kinds, so it was not read',
+      fix: `Use apiVersion: ${OWN_API_VERSION} and one of these kinds: ${OWN_KINDS.join(', ')}.`,
+    }
+  const expected = { apiVersion: OWN_API_VERSION, kind }
+  return {
+    message: `this looks like kubefold's ${kind}, but it lacks the right ${wrongFields.join(' and ')}, so it was not read`,
+    fix: `Write ${wrongFields.map((field) => `\`${field}: ${expected[field]}\``).join(' and ')}.`,
   }
 }
 
@@ -121,6 +138,13 @@ function describeUnknownKind(cause: UnknownKindCause): FindingText {
       }
     case 'existing-without-crd':
       return { message: `${cause.object} has no CustomResourceDefinition`, fix: 'Add it to cluster.existing.' }
+    case 'mistyped-own-document':
+      return describeMistypedDocument(cause)
+    case 'deployed-check':
+      return {
+        message: 'this Check is among the objects that are deployed, so it was not run, and a cluster would reject it',
+        fix: 'Move it to a file of its own, outside the templates of a chart and the resources of a kustomization.',
+      }
   }
 }
 

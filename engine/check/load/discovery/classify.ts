@@ -9,13 +9,16 @@ import { TOOL_DOCUMENTS } from '../../knowledge/tool-documents.ts'
 import { TOOL_GROUPS } from '../../knowledge/tool-groups.ts'
 import type { Skipped } from '../../model/application.ts'
 import type { Finding } from '../../model/finding.ts'
+import { isCheck } from '../../model/kinds.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { writtenAnnotation, writtenMetadata } from '../../model/metadata.ts'
+import { isOwnApiVersion, type OwnKind, ownTypeOf } from '../../model/own-documents.ts'
 import { withObject } from '../files/positions.ts'
 import { type ParsedManifests, readManifests } from '../files/read-manifests.ts'
 import { isCiphertext } from '../files/sops.ts'
 import { readWithOrdinarySpaces } from '../files/unusual-spaces.ts'
 import { maskPlaceholders, unmaskPlaceholders } from '../prepare/variables.ts'
+import { mistypedDocumentFinding } from './unread-own-documents.ts'
 
 export interface SourceFile {
   readonly path: string
@@ -23,7 +26,7 @@ export interface SourceFile {
   readonly manifests: readonly Manifest[]
   readonly findings: readonly Finding[]
   readonly skipped: readonly Skipped[]
-  /** One of its documents is a Check, or it fails to parse and looks like one. */
+  /** One of its documents is a Check, or may be meant as one: it is kubefold's own, and has a wrong type or a syntax error. */
   readonly hasCheck: boolean
   /** It was skipped because it has manifests and lies beside a kustomization that does not list it. */
   readonly isUnlisted?: true
@@ -46,20 +49,25 @@ const API_VERSION = /^([a-z0-9.-]+\/)?v\d+((alpha|beta)\d+)?$/
 
 const isBuiltInKind = (kind: unknown): boolean => allServed().some((served) => served.kind === kind)
 
-const isKubefold = ({ apiVersion }: JsonObject): boolean => String(apiVersion).startsWith('kubefold')
-
-const isCheckDocument = (object: JsonObject): boolean => isKubefold(object) && object.kind === 'Check'
-
 type SkipReason = Omit<Skipped, 'file'>
 
 const unrelated = (reason: string): SkipReason => ({ reason, isUnrelated: true })
 
+/** Why `kubefold check` leaves each of kubefold's other kinds alone. */
+const OTHER_OWN_KINDS: ReadonlyMap<string | undefined, SkipReason> = new Map<OwnKind, SkipReason>([
+  ['Config', unrelated('kubefold configuration')],
+  ['Exploration', { reason: 'an Exploration, which `kubefold explore` runs' }],
+  ['Figure', unrelated('a figure of a lesson')],
+  ['Promise', unrelated('the promise of an exercise')],
+  ['Snapshot', unrelated('the snapshot of a cluster')],
+])
+
 /** Returns the reason why a document with an apiVersion is not sent to a cluster as it is, or undefined if it is. */
 function toolReason(object: JsonObject): SkipReason | undefined {
   const { apiVersion, kind } = object
-  if (isKubefold(object) && kind === 'Exploration') return { reason: 'an Exploration, which `kubefold explore` runs' }
-  if (isKubefold(object) && kind === 'Snapshot') return unrelated('the snapshot of a cluster')
-  if (isKubefold(object)) return kind === 'Config' ? unrelated('kubefold configuration') : undefined
+  if (isCheck(object)) return undefined
+  const own = ownTypeOf(object)
+  if (own) return OTHER_OWN_KINDS.get(own.kind)
   if ([kind, writtenMetadata(object).name].some(isCiphertext))
     return { reason: 'encrypted with SOPS, including its name' }
   if (apiVersion === 'v1' && kind === 'Config') return unrelated('a kubeconfig file')
@@ -78,7 +86,7 @@ function looksLikeManifest(object: JsonObject, isNamed: boolean): boolean {
   const { apiVersion, kind, metadata } = object
   const hasVersion = API_VERSION.test(String(apiVersion))
   const hasBody = 'spec' in object || 'data' in object
-  if (isKubefold(object) || (isBuiltInKind(kind) && (apiVersion || metadata || hasBody))) return true
+  if (isCheck(object) || (isBuiltInKind(kind) && (apiVersion || metadata || hasBody))) return true
   if (hasVersion) return isNamed ? kind !== undefined || isMap(metadata) || hasBody : isMap(metadata) || hasBody
   if (isNamed && isMap(metadata)) return true
   return apiVersion === undefined && hasBody && typeof jsonAtPath(metadata, 'name') === 'string'
@@ -87,12 +95,24 @@ function looksLikeManifest(object: JsonObject, isNamed: boolean): boolean {
 /** A file without any of these keys is skipped without being parsed. */
 const TYPE_FIELD = /\b(apiVersion|kind|metadata)["']?\s*:/
 
-/** Whether text that does not parse has the top-level keys of a manifest. */
-export function resemblesManifest(text: string): boolean {
+/** The first value of a top-level key in text that does not parse. */
+function topLevelValue(text: string, key: string): string | undefined {
   // In JSON, a top-level key may be indented or follow another one on its line.
   const indent = /^\s*[{[]/.test(text) ? '(?:^[ \\t]*|[{,]\\s*)' : '^'
-  const field = (key: string): string | undefined =>
-    new RegExp(`${indent}["']?${key}["']?\\s*:[ \\t]*["']?([\\w./-]*)`, 'm').exec(text)?.[1]
+  return new RegExp(`${indent}["']?${key}["']?\\s*:[ \\t]*["']?([\\w./-]*)`, 'm').exec(text)?.[1]
+}
+
+/** Whether text that does not parse has a document with the API group of kubefold, and without one of its other kinds. */
+const resemblesCheck = (text: string): boolean =>
+  text.split(/^---/m).some((document) => {
+    const apiVersion = topLevelValue(document, 'apiVersion') ?? ''
+    const kind = topLevelValue(document, 'kind') ?? ''
+    return isCheck({ apiVersion, kind }) || (isOwnApiVersion(apiVersion) && kind !== '' && !OTHER_OWN_KINDS.has(kind))
+  })
+
+/** Whether text that does not parse has the top-level keys of a manifest. */
+export function resemblesManifest(text: string): boolean {
+  const field = (key: string): string | undefined => topLevelValue(text, key)
   const apiVersion = field('apiVersion') ?? ''
   const kind = field('kind')
   if (TOOL_GROUP.test(apiVersion)) return false
@@ -183,15 +203,22 @@ function readWithPlaceholders(text: string, path: string): ParsedManifests {
 export function classifyFile(path: string, text: string, isNamed: boolean): SourceFile {
   if (!isNamed && !TYPE_FIELD.test(text)) return skippedAsOther(path, text)
   const read = readWithOrdinarySpaces(text, path, (content) => readWithPlaceholders(content, path))
-  const reasons = read.manifests.map(({ object }) => toolReason(object))
-  const manifests = read.manifests.filter((_, index) => reasons[index] === undefined)
-  const findings = read.findings.filter(({ severity }) => severity !== 'note')
+  const typeErrors = read.manifests.map(mistypedDocumentFinding)
+  const documents = read.manifests.filter((_, index) => typeErrors[index] === undefined)
+  const reasons = documents.map(({ object }) => toolReason(object))
+  const manifests = documents.filter((_, index) => reasons[index] === undefined)
+  const findings = [
+    ...read.findings.filter(({ severity }) => severity !== 'note'),
+    ...typeErrors.filter((finding) => finding !== undefined),
+  ]
   const hasCheck =
-    manifests.some(({ object }) => isCheckDocument(object)) ||
-    (hasErrors(findings) && /^apiVersion: *kubefold/m.test(text) && /^kind: *Check\b/m.test(text))
+    documents.length < read.manifests.length ||
+    manifests.some(({ object }) => isCheck(object)) ||
+    (hasErrors(findings) && resemblesCheck(text))
   const isKubernetes =
+    hasCheck ||
     manifests.some(({ object }) => looksLikeManifest(object, isNamed)) ||
-    (hasErrors(findings) && (isNamed || hasCheck || resemblesManifest(text)))
+    (hasErrors(findings) && (isNamed || resemblesManifest(text)))
   const distinctReasons = distinctBy(
     reasons.filter((one) => one !== undefined),
     ({ reason }) => reason,
@@ -212,6 +239,6 @@ export function classifyFile(path: string, text: string, isNamed: boolean): Sour
 /** Removes the Checks from a file that is used as a source of manifests, and keeps its other documents. */
 export const withoutChecks = (file: SourceFile): SourceFile => ({
   ...file,
-  manifests: file.manifests.filter(({ object }) => !isCheckDocument(object)),
+  manifests: file.manifests.filter(({ object }) => !isCheck(object)),
   hasCheck: false,
 })

@@ -15,6 +15,7 @@ import type { Finding } from '../../model/finding.ts'
 import { type Guess, withGuesses } from '../../model/guess.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { Outline } from '../../model/outline.ts'
+import { mayHaveOwnDocument } from '../../model/own-documents.ts'
 import { clean, join } from '../../model/paths.ts'
 import type { SourceCommand } from '../../model/pipeline.ts'
 import { withQueryStore } from '../../queries/store.ts'
@@ -288,7 +289,7 @@ function loadConfigured(
   const folders = paths.filter((path) => !others.includes(path) && isFolder(files, path))
   // Checks are not listed under `sources`, so the folders are still searched for them.
   const inFolders = findSources(context, folders).files.filter(({ path }) => MANIFEST_NAME.test(path))
-  const checks = inFolders.filter(({ path }) => fileText(files, path, 'scan').includes('kubefold/'))
+  const checks = inFolders.filter(({ path }) => mayHaveOwnDocument(fileText(files, path, 'scan')))
   const checkFiles = checks
     .map(({ path }) => readFile(context, path, { isNamed: false }))
     .filter(({ hasCheck }) => hasCheck)

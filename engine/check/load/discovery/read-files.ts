@@ -3,6 +3,7 @@
 import { isWithin } from '../../../std/paths.ts'
 import { YAML_LIMIT } from '../../../std/yaml.ts'
 import { isFile, isFolder } from '../../model/file-tree.ts'
+import { mayHaveOwnDocument } from '../../model/own-documents.ts'
 import { baseName, parentOf } from '../../model/paths.ts'
 import { type DiscoveryContext, STDIN_NAME } from '../files/discovery-context.ts'
 import { type KustomizationReference, RESOURCE_FIELDS } from '../files/kustomize-references.ts'
@@ -70,8 +71,7 @@ function readAndClassify({ files, options, source }: DiscoveryContext, { path, i
 /** Reads a file in a folder of test data. Only a Check in such a folder is meant to run. */
 function readFixture(context: DiscoveryContext, path: string): SourceFile {
   const { files } = context
-  const mayHaveCheck =
-    (files.stat(path)?.size ?? 0) <= YAML_LIMIT && fileText(files, path, 'scan').includes('kubefold/')
+  const mayHaveCheck = (files.stat(path)?.size ?? 0) <= YAML_LIMIT && mayHaveOwnDocument(fileText(files, path, 'scan'))
   const file = mayHaveCheck ? readFile(context, path, { isNamed: false }) : undefined
   return file?.hasCheck ? file : skippedFile(path, 'test data', 'name its folder to check it')
 }
@@ -86,7 +86,7 @@ function readInChart(context: DiscoveryContext, path: string): SourceFile {
   const size = context.files.stat(path)?.size ?? 0
   const text = size > LARGE_FILE && size <= YAML_LIMIT ? fileText(context.files, path, 'scan') : ''
   const skipped = skippedFile(path, IN_CHART, NAME_IT)
-  if (resemblesManifest(text) && !text.includes('kubefold')) return skipped
+  if (resemblesManifest(text) && !mayHaveOwnDocument(text)) return skipped
   const file = readFile(context, path, { isNamed: false })
   return hasOnlyManifests(file) ? skipped : file
 }

@@ -1,0 +1,46 @@
+/** Reports the documents that are meant for kubefold, and that no command would read: their type or their location is wrong. */
+
+import { distinctBy } from '../../../std/lists.ts'
+import { unknownKindRule } from '../../findings/manifests/unknown-kind.ts'
+import { causeUnder, createFinding } from '../../findings/rule.ts'
+import type { Application } from '../../model/application.ts'
+import type { FileTree } from '../../model/file-tree.ts'
+import { type Finding, placeText } from '../../model/finding.ts'
+import { isCheck } from '../../model/kinds.ts'
+import type { Manifest } from '../../model/manifest.ts'
+import { ownTypeOf } from '../../model/own-documents.ts'
+
+/** Whether the finding is one of those that this file creates. */
+export function isAboutUnreadDocument(finding: Finding): boolean {
+  const type = causeUnder(unknownKindRule, finding)?.type
+  return type === 'mistyped-own-document' || type === 'deployed-check'
+}
+
+/** Undefined for any other document, and for one that is run as a Check, whose schema reports a wrong version. */
+export function mistypedDocumentFinding({ object, placeOf }: Manifest): Finding | undefined {
+  const own = isCheck(object) ? undefined : ownTypeOf(object)
+  const field = own?.wrongFields[0]
+  if (!own || !field) return undefined
+  const place = placeOf(Object.hasOwn(object, field) ? [field] : [])
+  return createFinding(unknownKindRule, { place }, { type: 'mistyped-own-document', ...own })
+}
+
+/**
+ * Reports the Checks and the mistyped documents among the objects that charts, kustomizations and GitOps tools deploy.
+ *
+ * @param checkFiles Their documents are run or reported already, even if a GitOps tool also deploys their folder.
+ */
+export function deployedOwnDocumentFindings(
+  files: FileTree,
+  applications: readonly Application[],
+  checkFiles: readonly { readonly path: string }[],
+): readonly Finding[] {
+  const findingOf = (manifest: Manifest): Finding | undefined =>
+    isCheck(manifest.object)
+      ? createFinding(unknownKindRule, { place: manifest.placeOf(['kind']) }, { type: 'deployed-check' })
+      : mistypedDocumentFinding(manifest)
+  const isInCheckFile = ({ place }: Finding): boolean =>
+    checkFiles.some(({ path }) => files.realPath(path) === files.realPath(place.file))
+  const findings = applications.flatMap(({ manifests }) => manifests.flatMap((one) => findingOf(one) ?? []))
+  return distinctBy(findings, ({ place }) => placeText(place)).filter((finding) => !isInCheckFile(finding))
+}
