@@ -60,7 +60,7 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
     help: `Validate the objects against the API of this Kubernetes version, from ${VERSION_RANGE}. The simulated cluster still behaves like v${KUBERNETES_SERIES}.`,
   },
   static: {
-    help: 'Only render, validate and lint the objects, which is faster. Nothing is simulated, and Checks are not run.',
+    help: 'Only render, validate and lint the objects, which is faster. Nothing is simulated, so Checks are validated but not run.',
   },
   config: {
     value: 'FILE',
