@@ -45,6 +45,16 @@ describe('the name of a missing key', () => {
   )
 })
 
+test('a command is shown beside a URL, unless its object is a duplicate, which is not validated', async () => {
+  const hook = 'lifecycle: {preStop: {exec: {command: ["sleep 8"]}}}'
+  const web = pod(`env: [{name: DB_URL, value: "postgres://db:5432/x"}]\n    ${hook}`)
+  expect((await outputsOf({ 'app/a.yaml': web }, undefined, { lints: {} })).text).toContain(hook)
+  const duplicate = web.replace('spec:', 'logins: hunter\nspec:')
+  const { text, all } = await outputsOf({ 'app/a.yaml': `${web}---\n${duplicate}` })
+  expect(text).toContain('[duplicate-object]')
+  expect(all).not.toContain('hunter')
+})
+
 describe('the URL in an invalid Check', () => {
   const check = (url, more = '') => `apiVersion: kubefold/v1
 kind: Check
