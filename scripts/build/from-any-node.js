@@ -1,5 +1,6 @@
 // Runs the build, which needs the clone's own Node, from a program on any supported Node. Plain JavaScript for that reason.
 import { spawnSync } from 'node:child_process'
+import { existsSync } from 'node:fs'
 import { delimiter } from 'node:path'
 import { fromRoot } from './targets.js'
 
@@ -30,9 +31,19 @@ const LOCAL_INSTALL = [
 export const INSTALL_COMMAND = ['npm ci --ignore-scripts --no-audit --no-fund', ...LOCAL_INSTALL].join(' ')
 
 /**
+ * The packages of Node for all platforms have a command named `node`. npm 10 deletes the link to it when it discards those of the other
+ * platforms, and `npm rebuild` restores the link.
+ */
+function linkOwnNode() {
+  if (existsSync(fromRoot('node_modules/.bin/node')) || existsSync(fromRoot('node_modules/.bin/node.cmd'))) return
+  runOrExit(['npm rebuild --ignore-scripts', ...LOCAL_INSTALL].join(' '), [], { shell: true })
+}
+
+/**
  * @param {readonly string[]} args Those of `npm run build`.
  */
 export function buildOrExit(args) {
+  linkOwnNode()
   // The shell finds the clone's own Node first, also on Windows, where npm links it as node.cmd.
   process.env.PATH = `${fromRoot('node_modules/.bin')}${delimiter}${process.env.PATH}`
   runOrExit(['node scripts/build/main.ts', ...args].join(' '), [], { shell: true })
