@@ -12,15 +12,12 @@ unpack_tarball() {
 }
 
 install_build_tools() {
-  local npm node_folder
-  npm=$(command -v npm) || {
+  command -v npm >/dev/null || {
     echo '::error title=kubefold::Building kubefold needs npm on the PATH. Add actions/setup-node before this step, or set the input "tarball".'
     exit 1
   }
-  # npm leaves out the native parts of the tools if its own Node is too old for them, so it runs on Node 24 too.
-  node_folder=$(cd "$(node -p 'path.dirname(process.execPath)')" && pwd)
   # --ignore-scripts skips the build of everything that a check does not need.
-  PATH=$node_folder:$PATH "$npm" ci --include=dev --include=optional --ignore-scripts --loglevel=error
+  npm ci --include=dev --include=optional --ignore-scripts --loglevel=error
 }
 
 build_command() {
