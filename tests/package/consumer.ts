@@ -54,7 +54,8 @@ export function write(path: string, text: string): void {
 
 /** Installs a tarball of the checkout, or what KUBEFOLD_PACKAGE names: another tarball or a git URL. */
 export function installPackage(): void {
-  const pack = () => succeed('npm', ['pack', '--silent', '--pack-destination', PROJECT], ROOT).trim().split('\n').at(-1)
+  // Like older versions of pre-commit, this takes the whole output for the name of the tarball.
+  const pack = () => succeed('npm', ['pack', '--pack-destination', PROJECT], ROOT).trim()
   write('package.json', JSON.stringify({ private: true, type: 'module' }))
   write('.npmrc', 'allow-git=root\n')
   succeed('npm', ['install', '--no-audit', '--no-fund', process.env.KUBEFOLD_PACKAGE ?? `./${pack()}`])
