@@ -75,7 +75,7 @@ async function clearFaults(call: Call, [id]: readonly string[]): Promise<string>
 async function snapshot(call: Call, [path = '']: readonly string[]): Promise<string> {
   const world = await call({ method: 'GET', endpoint: 'snapshot' })
   try {
-    writeFiles([{ path, contents: world, mode: 0o600 }])
+    writeFiles([{ path, contents: world, isPrivate: true }])
   } catch (error) {
     throw new UsageError(`cannot write the snapshot "${path}": ${(error as Error).message}`)
   }

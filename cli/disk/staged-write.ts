@@ -29,13 +29,17 @@ export interface FileToWrite {
   readonly path: string
   readonly contents: string | Uint8Array
   /** By default, an existing file keeps its mode. */
-  readonly mode?: number | undefined
+  readonly mode?: number
+  /** It holds secrets. It gets mode 600 and belongs to the user who writes it, whoever owned the old file. */
+  readonly isPrivate?: boolean
   /** Missing folders are created with this mode. Without it, a missing folder is an error. */
   readonly folderMode?: number
   /** Fails with EEXIST if anything has this name, even a symbolic link. */
   readonly mustBeNew?: boolean
-  /** The caller has locked the file, and it must survive a crash. It is never overwritten in place. */
-  readonly isDatabase?: boolean
+  /** Neither a reader nor a crash may find it half written, so it is never overwritten in place. */
+  readonly mustBeAtomic?: boolean
+  /** No other process writes it meanwhile. Its temporary file then has a fixed name, so that the next write removes what a crash has left. */
+  readonly hasSingleWriter?: boolean
 }
 
 export type Rename = (from: string, to: string) => void
@@ -55,7 +59,7 @@ const CANNOT_REPLACE: readonly unknown[] = ['EACCES', 'EPERM', 'EROFS', 'EBUSY',
 
 const cannotReplace = (error: unknown): boolean => CANNOT_REPLACE.includes((error as NodeJS.ErrnoException).code)
 
-function succeeds(action: () => void): boolean {
+export function succeeds(action: () => void): boolean {
   try {
     action()
     return true
@@ -64,14 +68,39 @@ function succeeds(action: () => void): boolean {
   }
 }
 
-/** Creates a whole file or none. It gets the owner of `old`, and by default its mode. */
-function create({ path, contents, mode }: FileToWrite, old?: Stats): void {
-  const file = openSync(path, 'wx', mode ?? (old ? 0o600 : 0o666))
+const OWNER_ONLY = 0o600
+
+const modeOf = ({ mode, isPrivate }: FileToWrite): number | undefined => (isPrivate ? OWNER_ONLY : mode)
+
+const isOwn = ({ uid }: Stats): boolean => uid === (process.getuid?.() ?? uid)
+
+/** Whether `old` may be overwritten in place, which keeps its owner and changes it under all of its names. */
+function mayOverwrite(file: FileToWrite, old: Stats): boolean {
+  if (file.mustBeAtomic) return false
+  return !file.isPrivate || isOwn(old)
+}
+
+/** Only root can give a file to another user. If that fails, it throws when overwriting is the better way, and otherwise tries to keep the group. */
+function copyOwner(descriptor: number, old: Stats, canOverwrite: boolean): void {
+  const { uid, gid } = fstatSync(descriptor)
+  if (old.uid === uid && old.gid === gid) return
+  try {
+    fchownSync(descriptor, old.uid, old.gid)
+  } catch (error) {
+    if (canOverwrite) throw error
+    succeeds(() => fchownSync(descriptor, uid, old.gid))
+  }
+}
+
+/** Creates a whole file or none. Unless `wanted` says otherwise, it gets the owner and the mode of `old`. */
+function create(wanted: FileToWrite, old?: Stats): void {
+  const { path, contents } = wanted
+  const mode = modeOf(wanted)
+  const file = openSync(path, 'wx', mode ?? (old ? OWNER_ONLY : 0o666))
   try {
     try {
       writeFileSync(file, contents)
-      const { uid, gid } = fstatSync(file)
-      if (old && (old.uid !== uid || old.gid !== gid)) fchownSync(file, old.uid, old.gid)
+      if (old && !wanted.isPrivate) copyOwner(file, old, mayOverwrite(wanted, old))
       if (old && mode === undefined) fchmodSync(file, old.mode)
       fsyncSync(file)
     } finally {
@@ -103,11 +132,11 @@ function overwrite(path: string, bytes: Uint8Array, mode?: number): void {
   }
 }
 
-function stageInPlace(target: string, { contents, mode }: FileToWrite): StagedWrite {
+function stageInPlace(target: string, file: FileToWrite): StagedWrite {
   const before = readFileSync(target)
   return {
     target,
-    commit: () => overwrite(target, Buffer.from(contents), mode),
+    commit: () => overwrite(target, Buffer.from(file.contents), modeOf(file)),
     undo() {
       // This can fail at the same byte as the write did, and has then restored all that had changed.
       const isRestored = succeeds(() => overwrite(target, before)) || readFileSync(target).equals(before)
@@ -136,6 +165,11 @@ const removeAgain = (path: string): string | undefined =>
 
 const temporaryBeside = (path: string): string => join(dirname(path), `.kubefold-${randomUUID()}`)
 
+/** The copy is only ever renamed, so it is made even if it cannot have the same owner. */
+function backUp(path: string, backup: string, old: Stats): void {
+  create({ path: backup, contents: readFileSync(path), mustBeAtomic: true }, old)
+}
+
 export interface StageOptions {
   /** Other files are written with this one, so it may have to be restored after its own write has succeeded. */
   readonly needsBackup: boolean
@@ -143,17 +177,16 @@ export interface StageOptions {
 }
 
 function stageBeside(target: string, file: FileToWrite, old: Stats | undefined, options: StageOptions): StagedWrite {
-  // With a fixed name, the next write removes what a crash has left.
-  const next = file.isDatabase ? `${target}.kubefold-new` : temporaryBeside(target)
+  const next = file.hasSingleWriter ? `${target}.kubefold-new` : temporaryBeside(target)
   const backup = temporaryBeside(target)
   const temporaries = new Set([next, backup])
   const cleanUp = (): void => {
     for (const path of temporaries) succeeds(() => rmSync(path, { force: true }))
   }
   try {
-    if (file.isDatabase) rmSync(next, { force: true })
+    if (file.hasSingleWriter) rmSync(next, { force: true })
     create({ ...file, path: next }, old)
-    if (old && options.needsBackup) create({ path: backup, contents: readFileSync(target) }, old)
+    if (old && options.needsBackup) backUp(target, backup, old)
   } catch (error) {
     cleanUp()
     throw error
@@ -169,7 +202,7 @@ function stageBeside(target: string, file: FileToWrite, old: Stats | undefined, 
       options.rename(next, target)
       undo = old ? restore : () => removeAgain(target)
     } catch (error) {
-      if (!old || file.isDatabase || !cannotReplace(error)) throw error
+      if (!old || !mayOverwrite(file, old) || !cannotReplace(error)) throw error
       const inPlace = stageInPlace(target, file)
       undo = inPlace.undo
       inPlace.commit()
@@ -181,9 +214,9 @@ function stageBeside(target: string, file: FileToWrite, old: Stats | undefined, 
 const STICKY = 0o1000
 
 /** In a shared folder such as /tmp, another user may have created the file in order to read the keys that go into it. */
-function isPlanted(target: string, { uid }: Stats): boolean {
+function isPlanted(target: string, old: Stats): boolean {
   const folder = statSync(dirname(target))
-  return (folder.mode & STICKY) !== 0 && uid !== folder.uid && uid !== process.getuid?.()
+  return (folder.mode & STICKY) !== 0 && old.uid !== folder.uid && !isOwn(old)
 }
 
 /** Does all that can be done without changing the file. */
@@ -192,11 +225,11 @@ export function stageWrite(file: FileToWrite, options: StageOptions): StagedWrit
   const target = followLinks(file.path)
   const old = statSync(target, { throwIfNoEntry: false })
   if (old?.isDirectory() || file.path.endsWith('/')) throw new Error(`"${file.path}" is a folder. Name a file`)
-  if (old && file.mode !== undefined && isPlanted(target, old))
+  if (old && file.isPrivate && isPlanted(target, old))
     throw new Error('it is a file of another user in a shared folder. Choose another path')
   // Renaming would replace a read-only file too.
   if (old) accessSync(target, constants.W_OK)
-  if (!old || file.isDatabase) return stageBeside(target, file, old, options)
+  if (!old || !mayOverwrite(file, old)) return stageBeside(target, file, old, options)
   if (old.nlink > 1) return stageInPlace(target, file)
   try {
     return stageBeside(target, file, old, options)

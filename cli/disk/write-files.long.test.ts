@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import {
   chmodSync,
+  chownSync,
   closeSync,
   linkSync,
   lstatSync,
@@ -17,7 +18,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { writeFiles } from './write-files.ts'
 
 let folder = ''
@@ -52,6 +53,20 @@ test('modes, symbolic links and hard links are kept', () => {
   expect(['a', 'absent', 'twin'].map(read)).toEqual(['new', 'new', 'new'])
   expect(statSync(at('a')).mode & 0o777).toBe(0o640)
   expect(['link', 'dangling'].map((name) => lstatSync(at(name)).isSymbolicLink())).toEqual([true, true])
+})
+
+test.each([false, true])("a private file replaces another user's file, which has a hard link: %s", (hasLink) => {
+  const writer = process.getuid()
+  // Only root can give a file away, so any other user pretends to be someone else.
+  if (writer === 0) chownSync(at('a'), 1234, 2000)
+  else {
+    const getuid = vi.spyOn(process, 'getuid').mockReturnValue(writer + 1)
+    onTestFinished(() => getuid.mockRestore())
+  }
+  if (hasLink) linkSync(at('a'), at('twin'))
+  writeFiles([{ ...edit('a'), isPrivate: true }])
+  const { uid, mode, nlink } = statSync(at('a'))
+  expect([read('a'), uid, mode & 0o777, nlink]).toEqual(['new', writer, 0o600, 1])
 })
 
 test('a mount point, which cannot be renamed over, is written in place', () => {

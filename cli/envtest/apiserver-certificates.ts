@@ -43,7 +43,7 @@ function servingKeyPair({ text }: ApiServerFlags, generated: Certificates): KeyP
     const chain = `${generated.server.cert.trim()}\n${generated.authority.cert.trim()}\n`
     writeFiles([
       { path: certPath, contents: chain, folderMode: 0o777 },
-      { path: keyPath, contents: generated.server.key, mode: 0o600 },
+      { path: keyPath, contents: generated.server.key, isPrivate: true },
     ])
   } catch (error) {
     throw new UsageError(`cannot write to --cert-dir "${folder}": ${(error as Error).message}`)

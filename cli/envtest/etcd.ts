@@ -41,7 +41,9 @@ async function answer(request: IncomingMessage, file: string): Promise<readonly 
   if (path !== WORLD_PATH) return HEALTH.has(path) ? [200, HEALTH.get(path)!] : [501, NO_API]
   if (request.method !== 'PUT') return existsSync(file) ? [200, readFileSync(file, 'utf8')] : [204, '']
   const saved = await text(request)
-  writeFiles([{ path: file, contents: saved, mode: 0o600, folderMode: 0o777, isDatabase: true }])
+  writeFiles([
+    { path: file, contents: saved, isPrivate: true, folderMode: 0o777, mustBeAtomic: true, hasSingleWriter: true },
+  ])
   return [204, '']
 }
 

@@ -125,7 +125,7 @@ function rewrite(path: string, { settings, world }: Stored, minLimit: number): L
   const nodes = collect(world, numbers)
   const header: Header = { worldFormat: WORLD_FORMAT, settings }
   const text = `${FORMAT}\n${lineOf(chain, header)}${lineOf(chain, nodes)}`
-  writeFiles([{ path, contents: text, mode: 0o600, isDatabase: true }])
+  writeFiles([{ path, contents: text, isPrivate: true, mustBeAtomic: true, hasSingleWriter: true }])
   const limit = Math.max(minLimit, text.length * GROWTH)
   return { file: openSync(path, 'a'), numbers, limit, count: nodes.length, length: text.length, ...chain }
 }

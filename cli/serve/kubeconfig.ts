@@ -37,7 +37,6 @@ users:
     client-key-data: ${base64(administrator.key)}
 `
 
-const OWNER_ONLY = 0o600
 const LOCK_TIMEOUT = 2000
 const LOCK_RETRY = 20
 
@@ -60,7 +59,7 @@ async function lock(path: string): Promise<string> {
 function backUp(path: string): string {
   let backup = `${path}.bak`
   for (let number = 2; lstatSync(backup, { throwIfNoEntry: false }); number++) backup = `${path}.bak.${number}`
-  writeFiles([{ path: backup, contents: readFileSync(path), mode: OWNER_ONLY, mustBeNew: true }])
+  writeFiles([{ path: backup, contents: readFileSync(path), isPrivate: true, mustBeNew: true }])
   return backup
 }
 
@@ -87,7 +86,7 @@ export async function writeKubeconfig(path: string, text: string): Promise<void>
     if (isStream(path)) return writeFiles([{ path, contents: text }])
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 })
     lockPath = await lock(path)
-    writeFiles([{ path, contents: mergedText(path, text), mode: OWNER_ONLY }])
+    writeFiles([{ path, contents: mergedText(path, text), isPrivate: true }])
   } catch (error) {
     throw new UsageError(`cannot write the kubeconfig "${path}": ${(error as Error).message}`)
   } finally {
@@ -108,7 +107,7 @@ export async function writeDefaultKubeconfig(port: number, text: string): Promis
   const path = resolve(tmpdir(), `kubefold-${port}.kubeconfig`)
   try {
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 })
-    writeFiles([{ path, contents: text, mode: OWNER_ONLY, mustBeNew: true }])
+    writeFiles([{ path, contents: text, isPrivate: true, mustBeNew: true }])
     return path
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST')
