@@ -14,11 +14,14 @@ import {
   fstatSync,
   fsyncSync,
   ftruncateSync,
+  lstatSync,
   openSync,
   readFileSync,
+  readlinkSync,
   rmSync,
   type Stats,
   statSync,
+  symlinkSync,
   writeFileSync,
   writeSync,
 } from 'node:fs'
@@ -36,6 +39,8 @@ export interface FileToWrite {
   readonly folderMode?: number
   /** Fails with EEXIST if anything has this name, even a symbolic link. */
   readonly mustBeNew?: boolean
+  /** Nothing changes under any other name: a symbolic link is replaced instead of followed, and other hard links keep the old contents. */
+  readonly breaksLinks?: boolean
   /** Neither a reader nor a crash may find it half written, so it is never overwritten in place. */
   readonly mustBeAtomic?: boolean
   /** No other process writes it meanwhile. Its temporary file then has a fixed name, so that the next write removes what a crash has left. */
@@ -45,7 +50,7 @@ export interface FileToWrite {
 export type Rename = (from: string, to: string) => void
 
 export interface StagedWrite {
-  /** The path without symbolic links. */
+  /** The path that changes, after any symbolic links have been followed. */
   readonly target: string
   readonly commit: () => void
   /** Takes back `commit`, or as much of it as was done. Returns a sentence about the file if that fails. */
@@ -76,7 +81,7 @@ const isOwn = ({ uid }: Stats): boolean => uid === (process.getuid?.() ?? uid)
 
 /** Whether `old` may be overwritten in place, which keeps its owner and changes it under all of its names. */
 function mayOverwrite(file: FileToWrite, old: Stats): boolean {
-  if (file.mustBeAtomic) return false
+  if (file.mustBeAtomic || (file.breaksLinks && (old.isSymbolicLink() || old.nlink > 1))) return false
   return !file.isPrivate || isOwn(old)
 }
 
@@ -167,7 +172,8 @@ const temporaryBeside = (path: string): string => join(dirname(path), `.kubefold
 
 /** The copy is only ever renamed, so it is made even if it cannot have the same owner. */
 function backUp(path: string, backup: string, old: Stats): void {
-  create({ path: backup, contents: readFileSync(path), mustBeAtomic: true }, old)
+  if (old.isSymbolicLink()) symlinkSync(readlinkSync(path), backup)
+  else create({ path: backup, contents: readFileSync(path), mustBeAtomic: true }, old)
 }
 
 export interface StageOptions {
@@ -185,7 +191,7 @@ function stageBeside(target: string, file: FileToWrite, old: Stats | undefined, 
   }
   try {
     if (file.hasSingleWriter) rmSync(next, { force: true })
-    create({ ...file, path: next }, old)
+    create({ ...file, path: next }, old?.isFile() ? old : undefined)
     if (old && options.needsBackup) backUp(target, backup, old)
   } catch (error) {
     cleanUp()
@@ -222,13 +228,14 @@ function isPlanted(target: string, old: Stats): boolean {
 /** Does all that can be done without changing the file. */
 export function stageWrite(file: FileToWrite, options: StageOptions): StagedWrite {
   if (file.mustBeNew) return stageNew(file)
-  const target = followLinks(file.path)
-  const old = statSync(target, { throwIfNoEntry: false })
+  const target = file.breaksLinks ? file.path : followLinks(file.path)
+  const old = lstatSync(target, { throwIfNoEntry: false })
   if (old?.isDirectory() || file.path.endsWith('/')) throw new Error(`"${file.path}" is a folder. Name a file`)
+  if (old && !old.isFile() && !old.isSymbolicLink()) throw new Error(`"${file.path}" is not a regular file`)
   if (old && file.isPrivate && isPlanted(target, old))
     throw new Error('it is a file of another user in a shared folder. Choose another path')
   // Renaming would replace a read-only file too.
-  if (old) accessSync(target, constants.W_OK)
+  if (old?.isFile()) accessSync(target, constants.W_OK)
   if (!old || !mayOverwrite(file, old)) return stageBeside(target, file, old, options)
   if (old.nlink > 1) return stageInPlace(target, file)
   try {

@@ -39,9 +39,17 @@ test('a failed rename undoes the writes before it, and removes the new folders',
     if (to.endsWith('c')) throw new Error('EIO')
     renameSync(from, to)
   }
-  const files = [edit('a'), edit('b'), { ...edit('new/deep/d'), folderMode: 0o777 }, edit('c')]
+  symlinkSync('a', at('link'))
+  const files = [
+    edit('a'),
+    edit('b'),
+    { ...edit('link'), breaksLinks: true },
+    { ...edit('new/deep/d'), folderMode: 0o777 },
+    edit('c'),
+  ]
   expect(() => writeFiles(files, failingAtC)).toThrow('EIO')
-  expect(readdirSync(folder).sort().map(read)).toEqual(['old a', 'old b', 'old c', 'old b'])
+  expect(readdirSync(folder).sort().map(read)).toEqual(['old a', 'old b', 'old c', 'old a', 'old b'])
+  expect(lstatSync(at('link')).isSymbolicLink()).toBe(true)
 })
 
 test('modes, symbolic links and hard links are kept', () => {

@@ -62,7 +62,8 @@ export function writeFiles(files: readonly FileToWrite[], rename: Rename = renam
     const regularFiles: FileToWrite[] = []
     // A pipe can block for ever, so streams are written while Ctrl-C still works.
     for (current of files)
-      if (!current.mustBeNew && isStream(current.path)) writeStream(current.path, current.contents)
+      if (!current.mustBeNew && !current.breaksLinks && isStream(current.path))
+        writeStream(current.path, current.contents)
       else regularFiles.push(current)
     holdSignals()
     for (current of regularFiles) {

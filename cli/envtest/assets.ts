@@ -66,11 +66,14 @@ export function writeAssets(folder: string, launcher: Launcher): void {
     path: join(folder, name),
     contents,
     mode: 0o755,
+    breaksLinks: true,
+    // The tests of another package may be running the script.
+    mustBeAtomic: true,
   })
   try {
     checkOwnership(folder)
     writeFiles([
-      { path: join(folder, MARKER), contents: '', folderMode: 0o777 },
+      { path: join(folder, MARKER), contents: '', folderMode: 0o777, breaksLinks: true },
       executable('etcd', serverScript(launcher, 'etcd', ETCD_HELP)),
       executable('kube-apiserver', serverScript(launcher, 'kube-apiserver', API_SERVER_HELP)),
       executable('kubectl', KUBECTL_SCRIPT),

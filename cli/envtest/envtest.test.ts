@@ -1,7 +1,7 @@
 /** Tests the executables of `kubefold envtest` as controller-runtime uses them. */
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import type { IncomingMessage } from 'node:http'
 import { request } from 'node:https'
 import { type AddressInfo, createServer } from 'node:net'
@@ -48,6 +48,23 @@ describe.skipIf(process.platform === 'win32')('the folder', () => {
     etcd.kill('SIGTERM')
     expect(await once(etcd, 'exit')).toEqual([0, null])
   }, 40_000)
+
+  test('symbolic links are replaced, and their targets are left alone', () => {
+    const linked = join(folder, 'linked')
+    const bin = join(linked, 'bin')
+    mkdirSync(bin, { recursive: true })
+    writeFileSync(join(linked, 'real'), 'real')
+    const links = {
+      kubectl: '../real',
+      '.kubefold-envtest': '../real',
+      etcd: '../absent',
+      'kube-apiserver': '/dev/null',
+    }
+    for (const [name, target] of Object.entries(links)) symlinkSync(target, join(bin, name))
+    writeAssets(bin, [])
+    expect(readdirSync(bin, { withFileTypes: true }).map((entry) => entry.isFile())).toEqual([true, true, true, true])
+    expect([readdirSync(linked).sort(), readFileSync(join(linked, 'real'), 'utf8')]).toEqual([['bin', 'real'], 'real'])
+  })
 
   test('kubectl runs the one on the PATH, and never itself', () => {
     const other = join(folder, 'other')

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process'
 import {
   chmodSync,
   existsSync,
+  linkSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -102,6 +103,12 @@ test('nothing is written if one file has changed since it was checked', () => {
   for (const change of [edit('c.yaml'), create('c.yaml')])
     expect(run([edit('a.yaml'), change], { allowsDirty: true })).toMatchObject({ cause: 'changed' })
   expect(['a.yaml', 'c.yaml'].map(read)).toEqual([BEFORE, '# edited since\n'])
+})
+
+test('a hard link outside the checked paths keeps its contents', () => {
+  linkSync(at('a.yaml'), at('../twin.yaml'))
+  run([edit('a.yaml')])
+  expect(['a.yaml', '../twin.yaml'].map(read)).toEqual([AFTER, BEFORE])
 })
 
 test('a failure to write leaves nothing behind', () => {

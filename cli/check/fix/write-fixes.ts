@@ -96,9 +96,10 @@ function uncommittedRefusal({ path, before }: FileChange, options: WriteOptions)
   return undefined
 }
 
+/** Another hard link to the file may be outside the checked paths, as in a package store. */
 function replacementOf({ path, before, after }: FileChange): FileToWrite {
   const bytes = before === undefined ? undefined : diskFiles.read(path)
-  return { path: toPlatformPath(diskFiles.realPath(path)), contents: encodeLike(bytes, after) }
+  return { path: toPlatformPath(diskFiles.realPath(path)), contents: encodeLike(bytes, after), breaksLinks: true }
 }
 
 /** Why the files must not be written, because of where they are or their state in git. */
