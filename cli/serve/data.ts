@@ -11,7 +11,7 @@ import { dirname, join, resolve } from 'node:path'
 import type { World } from '../../engine/cluster/world.ts'
 import { EPOCH, hours } from '../../engine/std/time.ts'
 import { EXIT, type ParsedArgs, UsageError } from '../command.ts'
-import { syncFolder } from '../disk/write-files.ts'
+import { syncFolder, WriteError } from '../disk/write-files.ts'
 import type { Persist } from '../live-world.ts'
 import { type Certificates, generateCertificates, hasKeyIdentifier } from './certificates.ts'
 import { createDataFile, type DataWriter, readDataFile, type Settings, type Stored } from './data-file.ts'
@@ -118,6 +118,8 @@ export async function startStoredServer(
   } catch (error) {
     unlock?.()
     const { syscall, message } = error as NodeJS.ErrnoException
-    throw syscall ? new UsageError(`cannot use "${folder}" for --data: ${message}`) : error
+    throw syscall || error instanceof WriteError
+      ? new UsageError(`cannot use "${folder}" for --data: ${message}`)
+      : error
   }
 }
