@@ -15,7 +15,7 @@ const isClosedByReader = ({ code }: NodeJS.ErrnoException): boolean =>
 /** What a shell reports for a program that SIGPIPE has ended. */
 const EXIT_CLOSED_PIPE = 141
 
-function isFileOrDevice({ fd, isTTY }: typeof process.stdout): boolean {
+export function isFileOrDevice({ fd, isTTY }: typeof process.stdout | typeof process.stderr): boolean {
   const stats = fstatSync(fd)
   return stats.isFile() || (stats.isCharacterDevice() && !isTTY)
 }

@@ -1,6 +1,7 @@
 /** Finds out where a write to a path would go: to a regular file, or to a stream, which has no contents to keep. */
 import { fstatSync, lstatSync, readlinkSync, realpathSync, statSync, writeFileSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, sep } from 'node:path'
+import { isFileOrDevice } from '../standard-streams.ts'
 
 /** Linux follows as many. */
 const MAX_LINKS = 40
@@ -36,6 +37,8 @@ export function isStream(path: string): boolean {
 export function writeStream(path: string, contents: string | Uint8Array): void {
   const descriptor = descriptorOf(path)
   if (descriptor === 1) process.stdout.write(contents)
+  // Errors of `process.stderr` are ignored, which is right for messages, but not for a result on a full disk.
+  else if (descriptor === 2 && isFileOrDevice(process.stderr)) writeFileSync(descriptor, contents)
   else if (descriptor === 2) process.stderr.write(contents)
   else writeFileSync(descriptor !== undefined && fstatSync(descriptor).isFile() ? descriptor : path, contents)
 }

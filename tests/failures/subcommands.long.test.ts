@@ -196,6 +196,11 @@ test('/dev/stdout can be named if it is redirected to a file', async () => {
   expect(after.out).toMatch(/^\{\s*"kubefoldBaseline".*Passed.*\nlast\n$/s)
 })
 
+test('a result that /dev/stderr cannot take is an error', async () => {
+  const line = 'check good.yaml --static --write-baseline /dev/stderr'
+  expect((await run(line, { shell: 'exec "$@" 2> /dev/full' })).exit).toBe(2)
+})
+
 test('--watch ends when nobody reads its output', async () => {
   expect((await run('check app.yaml --static --watch', { closesPipes: true })).exit).toBe(141)
 })
