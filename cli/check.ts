@@ -60,6 +60,7 @@ import {
   withVerdict,
   writeReports,
 } from './check/report/index.ts'
+import type { CheckedFiles } from './check/run-fixes.ts'
 import { imageFactsForMerge, imageFactsForShard } from './check/shard-images.ts'
 import {
   baseVerifiedAgainstShard,
@@ -363,12 +364,18 @@ function formatOf(report: Report, options: Options, args: ParsedArgs, verbose: b
 }
 
 /** Formats the report. `output` has the flags that format the report, and `args` has all others. */
-async function outputOf(checked: Report, options: Options, args: ParsedArgs, output: ParsedArgs): Promise<CheckOutput> {
+async function outputOf(
+  checked: Report,
+  options: Options,
+  args: ParsedArgs,
+  output: ParsedArgs,
+  hasWriteFailed = false,
+): Promise<CheckOutput> {
   const time = args.text('time')
   const complete = time === undefined ? checked : withTimeNotes(checked, time, options.runs!)
   const report = withVerdict(complete, exitOptionsOf(args, options))
   const format = formatOf(report, options, args, output.isSet('verbose'))
-  const { exit } = format
+  const exit = hasWriteFailed ? EXIT.usage : format.exit
   const isJson = output.isSet('json')
   const printed = [isJson ? reportJsonText(report, exit) : reportText(report, format)]
   if (process.env.GITHUB_ACTIONS === 'true' && !isJson) printed.push(annotations(report).join('\n'))
@@ -492,13 +499,13 @@ async function run(args: ParsedArgs): Promise<number> {
       checkWithProgress(options.files, { ...options, executor: sharingReads(pool, options.files) }, pool.poll),
     )
     const checked = { report: writeBaseline(report), files: options.files }
-    const fixed = searchesForFixes(args, report)
+    const fixed: CheckedFiles = searchesForFixes(args, report)
       ? await (await import('./check/run-fixes.ts')).withFixes(checked, options, args, (files) =>
           checkWithProgress(files, options),
         )
       : checked
     return {
-      output: await outputOf(fixed.report, { ...options, files: fixed.files }, args, args),
+      output: await outputOf(fixed.report, { ...options, files: fixed.files }, args, args, fixed.hasWriteFailed),
       secrets: report.secrets,
     }
   }

@@ -1,7 +1,7 @@
 /** The command `kubefold risks`. It finds the outages of an application that no Check describes, and prints the worst. */
 
 import { baselineWriter } from './check/write-baseline.ts'
-import type { ParsedArgs, Subcommand } from './command.ts'
+import { EXIT, type ParsedArgs, type Subcommand } from './command.ts'
 import { requireWritable } from './disk/write-output.ts'
 import { shardOf } from './parallel/flags.ts'
 import { withPool } from './parallel/pool.ts'
@@ -37,9 +37,10 @@ async function run(args: ParsedArgs): Promise<number> {
     searchAll({ ...options, executor: pool }, pool.poll),
   )
   const exit = await printRisks({ ...found, run: writeBaseline(found.run) }, args, args)
-  if (args.isSet('fix')) printParagraph(await fixEach(found.searches, options, args), args)
+  const fixed = args.isSet('fix') ? await fixEach(found.searches, options, args) : undefined
+  if (fixed) printParagraph(fixed.lines, args)
   if (folder !== undefined) printParagraph(saveEach(found.searches, options, folder), args)
-  return exit
+  return fixed?.hasWriteFailed ? EXIT.usage : exit
 }
 
 export const risks: Subcommand = {

@@ -15,6 +15,8 @@ import { applyEdits } from './fix/apply-edits.ts'
 export interface CheckedFiles {
   readonly report: Report
   readonly files: FileTree
+  /** `--fix` had edits, and the file system did not take them. */
+  readonly hasWriteFailed?: boolean
 }
 
 function findWithProgress(files: FileTree, options: RunOptions, report: Report): FoundFixes {
@@ -47,7 +49,11 @@ export async function withFixes(
   const first = findWithProgress(files, options, report)
   if (!args.isSet('fix')) return { files, report: withFoundFixes(report, first) }
   let afterwards = checked
-  const { found, ...outcome } = await applyEdits(first, {
+  const {
+    found,
+    hasWriteFailed = false,
+    ...outcome
+  } = await applyEdits(first, {
     name: 'check',
     files,
     options,
@@ -60,5 +66,5 @@ export async function withFixes(
   })
   const current = outcome.written.length > 0 ? afterwards : checked
   const search = { ...found.search, ...outcome }
-  return { files: current.files, report: withFoundFixes(current.report, { ...found, search }) }
+  return { files: current.files, report: withFoundFixes(current.report, { ...found, search }), hasWriteFailed }
 }

@@ -4,7 +4,7 @@ import { nameOfReport } from '../../engine/check/report/risks/run-wording.ts'
 import { applicationLabel } from '../../engine/check/risks/choose.ts'
 import type { ExaminedRisks } from '../../engine/check/risks/find-risks.ts'
 import type { ParsedArgs } from '../command.ts'
-import { fixRisks } from './fix.ts'
+import { type FixOutcome, fixRisks } from './fix.ts'
 import { type Options, openRisksInput } from './input.ts'
 import { saveChecks } from './save.ts'
 
@@ -18,16 +18,19 @@ export async function fixEach(
   searches: readonly ExaminedRisks[],
   first: Options,
   args: ParsedArgs,
-): Promise<readonly string[]> {
+): Promise<FixOutcome> {
   const lines: string[] = []
+  let hasWriteFailed = false
   for (const [index, found] of searches.entries()) {
     const { examined } = found
     // The fixes of earlier applications have changed files.
     const opened = index === 0 ? first : await openRisksInput(args)
     const options = { ...opened, onRisk: undefined, onlyGroupOf: examined.map(applicationLabel)[0] }
-    lines.push(...titled(searches, found, await fixRisks(found, options, args)))
+    const outcome = await fixRisks(found, options, args)
+    lines.push(...titled(searches, found, outcome.lines))
+    hasWriteFailed ||= outcome.hasWriteFailed
   }
-  return lines
+  return { lines, hasWriteFailed }
 }
 
 /** Several applications get a folder each, because their Checks may have the same names. */

@@ -6,7 +6,7 @@ import { patchIntroduction } from '../../engine/check/report/results/fix-wording
 import { headlineOf } from '../../engine/check/report/risks/wording.ts'
 import { type ExaminedRisks, findRisks } from '../../engine/check/risks/find-risks.ts'
 import { resolvedOptions } from '../../engine/check/run.ts'
-import { applyEdits } from '../check/fix/apply-edits.ts'
+import { type Applied, applyEdits } from '../check/fix/apply-edits.ts'
 import type { ParsedArgs } from '../command.ts'
 import { timeOf } from '../parallel/flags.ts'
 import { printable } from '../printable.ts'
@@ -58,15 +58,7 @@ const remainingText = ({ remaining }: RiskFixes): string =>
     ? 'The application is now the same as in the base.'
     : `Searched the changed files. ${headlineOf(remaining)} For their report, run the command without --fix.`
 
-/** Returns the lines that say what it has written, and what it has left. */
-export async function fixRisks(risks: ExaminedRisks, options: Options, args: ParsedArgs): Promise<readonly string[]> {
-  const { found, written, refusal } = await applyEdits(findWithProgress(risks, options, args), {
-    name: 'risks',
-    files: options.files,
-    options,
-    args,
-    findWith: (narrowed) => findWithProgress(risks, options, args, narrowed),
-  })
+function outcomeLines(risks: ExaminedRisks, { found, written, refusal }: Applied<RiskFixes>): readonly string[] {
   const { edits, fixed, secondReplicas } = found
   const left = leftLines(found)
   const toWrite = found.isOutOfTime ? [] : leftToWriteLines(risks, written.length > 0 ? found.remaining : risks.report)
@@ -86,4 +78,21 @@ export async function fixRisks(risks: ExaminedRisks, options: Options, args: Par
     remainingText(found),
     ...toWrite,
   ]
+}
+
+export interface FixOutcome {
+  /** They say what was written, and what was left. */
+  readonly lines: readonly string[]
+  readonly hasWriteFailed: boolean
+}
+
+export async function fixRisks(risks: ExaminedRisks, options: Options, args: ParsedArgs): Promise<FixOutcome> {
+  const applied = await applyEdits(findWithProgress(risks, options, args), {
+    name: 'risks',
+    files: options.files,
+    options,
+    args,
+    findWith: (narrowed) => findWithProgress(risks, options, args, narrowed),
+  })
+  return { lines: outcomeLines(risks, applied), hasWriteFailed: applied.hasWriteFailed ?? false }
 }

@@ -4,6 +4,7 @@ import { once } from 'node:events'
 import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { constants, tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import type { Readable } from 'node:stream'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 
@@ -27,6 +28,7 @@ export interface Conditions {
 export interface Outcome {
   /** As a shell reports it. */
   readonly exit: number
+  readonly stdout: string
   readonly stderr: string
   readonly before: Tree
   readonly after: Tree
@@ -73,10 +75,10 @@ export async function runInSandbox(
       killSignal: 'SIGKILL',
     })
     if (closesPipes) for (const pipe of [child.stdout, child.stderr]) pipe.destroy()
-    else child.stdout.resume()
-    const [stderr, ending] = await Promise.all([closesPipes ? '' : text(child.stderr), once(child, 'exit')])
+    const read = (pipe: Readable): Promise<string> | string => (closesPipes ? '' : text(pipe))
+    const [stdout, stderr, ending] = await Promise.all([read(child.stdout), read(child.stderr), once(child, 'exit')])
     const [code, killedBy] = ending as [number | null, NodeJS.Signals]
-    return { exit: code ?? 128 + constants.signals[killedBy], stderr, before, after: treeOf(cwd) }
+    return { exit: code ?? 128 + constants.signals[killedBy], stdout, stderr, before, after: treeOf(cwd) }
   } finally {
     setReadOnly(cwd, undefined)
     rmSync(cwd, { recursive: true })

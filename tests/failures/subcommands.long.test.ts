@@ -191,6 +191,16 @@ test('a writable file in a read-only folder is written, and a read-only file is 
   expect([refused.exit, refused.after]).toEqual([2, refused.before])
 })
 
+test.each([
+  ['check fixable.yaml --scenarios rollout', /^\s*\+ .*Nothing was written\. .*EACCES/ms],
+  ['check fixable.yaml --scenarios rollout --json', /"refusal": "The files cannot be written: .*EACCES/],
+  ['risks fixable.yaml --jobs 1', /No file was changed\. .*EACCES.*^\+ /ms],
+])('%s --fix prints its report if the file is read-only', async (line, report) => {
+  const { exit, stdout, stderr } = await run(`${line} --fix --allow-dirty`, { readOnly: 'files' })
+  expect([exit, stdout]).toEqual([2, expect.stringMatching(report)])
+  expect(stderr).not.toContain('--help')
+})
+
 test('/dev/stdout can be named if it is redirected to a file', async () => {
   const { after } = await run(BASELINE, { shell: '{ "$@"; echo last; } > out' })
   expect(after.out).toMatch(/^\{\s*"kubefoldBaseline".*Passed.*\nlast\n$/s)

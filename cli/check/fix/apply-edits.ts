@@ -2,7 +2,8 @@
 import type { SafeEdits } from '../../../engine/check/fixes/search/safety-gate.ts'
 import type { FileTree } from '../../../engine/check/model/file-tree.ts'
 import { editablePathsOf, type RunOptions } from '../../../engine/check/options.ts'
-import { type ParsedArgs, UsageError } from '../../command.ts'
+import type { ParsedArgs } from '../../command.ts'
+import { printable } from '../../printable.ts'
 import { confirmSecondReplicas } from './confirm-replicas.ts'
 import { refusalToWrite, writeFixes } from './write-fixes.ts'
 
@@ -17,12 +18,14 @@ interface FixCommand<Found> {
   readonly beforeWriting?: (found: Found) => void
 }
 
-interface Applied<Found> {
+export interface Applied<Found> {
   /** The result of the last search. */
   readonly found: Found
   readonly written: readonly string[]
   /** Why its edits were not written, as a sentence. */
   readonly refusal?: string
+  /** The refusal is an error of the file system. The command still prints its report, and then exits with 2. */
+  readonly hasWriteFailed?: boolean
 }
 
 export async function applyEdits<Found extends SafeEdits>(
@@ -49,8 +52,9 @@ export async function applyEdits<Found extends SafeEdits>(
   if (answer !== 'yes') return { found, written: [], refusal: 'The second replica was not confirmed.' }
   command.beforeWriting?.(found)
   const outcome = writeFixes(edits, writeOptions)
-  if (outcome.type !== 'written' && outcome.cause === 'write-failed') throw new UsageError(outcome.message)
-  return outcome.type === 'written'
-    ? { found, written: outcome.paths }
-    : { found, written: [], refusal: outcome.message }
+  if (outcome.type === 'written') return { found, written: outcome.paths }
+  const hasWriteFailed = outcome.cause === 'write-failed'
+  // The report says it too, but may be redirected to a file.
+  if (hasWriteFailed) console.error(`kubefold ${name}: ${printable(outcome.message)}`)
+  return { found, written: [], refusal: outcome.message, hasWriteFailed }
 }
