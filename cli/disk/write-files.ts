@@ -54,6 +54,7 @@ export class WriteError extends Error {
 
 /** Throws a `WriteError`. Tests pass a `rename` that fails. */
 export function writeFiles(files: readonly FileToWrite[], rename: Rename = renameSync): void {
+  if (files.length === 0) return
   const staged = new Map<FileToWrite, StagedWrite>()
   const committed: StagedWrite[] = []
   const newFolders: string[] = []

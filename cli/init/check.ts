@@ -20,7 +20,7 @@ import { configLoader } from '../check/config.ts'
 import { findConfig } from '../check/find-config.ts'
 import { EXIT, type ParsedArgs, UsageError } from '../command.ts'
 import { diskFiles } from '../disk/files.ts'
-import { writeOutput } from '../disk/write-output.ts'
+import { writeOutputs } from '../disk/write-output.ts'
 import { cacheFolder } from '../fetch/cache.ts'
 import { withCache } from '../fetch/mount.ts'
 
@@ -89,14 +89,15 @@ function isProjectFolder(base: string, given: string | undefined, { path }: Appl
   )
 }
 
-/** Outside a git work tree, a Check may read only its own folder and that of the Config. A Config opens its folder to every later check below it. */
-function markProject(base: string, given: string | undefined, application: Application): readonly string[] {
+/**
+ * The path of the Config to write with the Check, if it needs one. Outside a git work tree, a Check may read only its own folder and that
+ * of the Config. A Config opens its folder to every later check below it.
+ */
+function missingConfig(base: string, given: string | undefined, application: Application): string | undefined {
   const hasConfig = [base, application.path].some((path) => findConfig([path]) !== undefined)
-  if (hasConfig || workTreeAt(base) !== undefined || !isProjectFolder(base, given, application)) return []
+  if (hasConfig || workTreeAt(base) !== undefined || !isProjectFolder(base, given, application)) return undefined
   const config = join(base, 'kubefold.yaml')
-  if (lstatSync(config, { throwIfNoEntry: false })) return []
-  writeOutput(config, CONFIG_TEXT)
-  return [`Also wrote ${config}. Outside a git work tree, it lets Checks read the files in its folder.`]
+  return lstatSync(config, { throwIfNoEntry: false }) ? undefined : config
 }
 
 /** `--fix` writes only within the paths given. */
@@ -136,8 +137,14 @@ export async function initCheck(args: ParsedArgs): Promise<number> {
     console.error([`Its paths are relative to ${dirname(file)}.`, ...notes].join('\n'))
     return EXIT.ok
   }
-  writeOutput(file, starter.text)
-  const configNotes = markProject(base, args.positionals[0], application)
+  const newConfig = missingConfig(base, args.positionals[0], application)
+  writeOutputs([
+    { path: file, contents: starter.text },
+    ...(newConfig ? [{ path: newConfig, contents: CONFIG_TEXT }] : []),
+  ])
+  const configNotes = newConfig
+    ? [`Also wrote ${newConfig}. Outside a git work tree, it lets Checks read the files in its folder.`]
+    : []
   const summary = `Wrote ${file}, a Check for "${application.path}". Its comments say what to edit.`
   console.log(
     [

@@ -201,6 +201,17 @@ test.each([
   expect(stderr).not.toContain('--help')
 })
 
+test.each(['check app.yaml --static', 'risks good.yaml --jobs 1'])('%s writes all reports or none', async (line) => {
+  const failed = await run(`${line} --report old.json,app.yaml/new.md`, {})
+  expect([failed.exit, failed.after]).toEqual([2, failed.before])
+})
+
+test('init --check leaves no Check if it cannot write the Config', async () => {
+  const shell = 'chmod u+w plain; mkdir plain/checks; chmod u-w plain; exec "$@"'
+  const failed = await run('init plain --check', { readOnly: 'folders', shell })
+  expect([failed.exit, failed.after]).toEqual([2, { ...failed.before, 'plain/checks': null }])
+})
+
 test('/dev/stdout can be named if it is redirected to a file', async () => {
   const { after } = await run(BASELINE, { shell: '{ "$@"; echo last; } > out' })
   expect(after.out).toMatch(/^\{\s*"kubefoldBaseline".*Passed.*\nlast\n$/s)

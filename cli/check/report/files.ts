@@ -2,7 +2,7 @@
 import type { Report } from '../../../engine/check/model/report.ts'
 import { reportJson } from '../../../engine/check/report/results/json.ts'
 import { UsageError } from '../../command.ts'
-import { writeOutput } from '../../disk/write-output.ts'
+import { writeOutputs } from '../../disk/write-output.ts'
 import { jsonText } from '../../printable.ts'
 import type { AdviceOptions } from './advice.ts'
 import { junit } from './junit.ts'
@@ -60,5 +60,6 @@ export const formatReports = (
 
 /** `texts` has the contents of each file. */
 export function writeReports(files: readonly ReportFile[], texts: readonly string[]): void {
-  for (const [index, { path }] of files.entries()) writeOutput(path, texts[index]!, '--report: ')
+  const outputs = files.map(({ path }, index) => ({ path, contents: texts[index]! }))
+  writeOutputs(outputs, '--report: ')
 }

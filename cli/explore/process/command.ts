@@ -8,7 +8,7 @@ import { shellWord } from '../../../engine/std/shell-word.ts'
 import { filesWithDigestRecording } from '../../check/shards.ts'
 import { EXIT, type ParsedArgs, UsageError } from '../../command.ts'
 import { diskFiles } from '../../disk/files.ts'
-import { writeOutput } from '../../disk/write-output.ts'
+import { writeOutputs } from '../../disk/write-output.ts'
 import { damaged, type FoundShard, shardLine } from '../../merge/shard-file.ts'
 import { jobsOf, shardOf, timeOf } from '../../parallel/flags.ts'
 import { jsonText } from '../../printable.ts'
@@ -88,10 +88,11 @@ function printReport(parts: readonly SearchPart[], args: ParsedArgs, output: Par
   const report = reportOf(parts, repetitionOf(args))
   const { text, ...data } = report
   console.log(output.isSet('json') ? jsonText(data) : text)
-  for (const path of reportPaths(output)) {
-    const content = /\.xml$/i.test(path) ? junitOf(parts[0]!, report, repetitionOf(args)) : `${jsonText(data)}\n`
-    writeOutput(path, content, '--report: ')
-  }
+  const files = reportPaths(output).map((path) => ({
+    path,
+    contents: /\.xml$/i.test(path) ? junitOf(parts[0]!, report, repetitionOf(args)) : `${jsonText(data)}\n`,
+  }))
+  writeOutputs(files, '--report: ')
   const lacksCoverage = report.points.some(({ outcome }) => outcome === 'not tried' || outcome === 'never fired')
   if (report.failures.length > 0) return EXIT.failed
   if (args.isSet('require-coverage') && lacksCoverage) {

@@ -4,7 +4,7 @@ import { runJson } from '../../../engine/check/report/risks/run-json.ts'
 import type { Statement } from '../../../engine/check/report/risks/run-wording.ts'
 import type { RiskVerdict } from '../../../engine/check/report/risks/verdict.ts'
 import { UsageError } from '../../command.ts'
-import { writeOutput } from '../../disk/write-output.ts'
+import { writeOutputs } from '../../disk/write-output.ts'
 import { jsonText } from '../../printable.ts'
 import { runMarkdown } from './run-markdown.ts'
 import { risksSarif } from './sarif.ts'
@@ -35,5 +35,6 @@ export const riskReportFiles = (paths: string | undefined): readonly RiskReportF
   (paths?.split(',') ?? []).map(reportFile)
 
 export async function writeRiskReports(files: readonly RiskReportFile[], ...result: Parameters<Format>): Promise<void> {
-  for (const { path, format } of files) writeOutput(path, await format(...result), '--report: ')
+  const outputs = files.map(async ({ path, format }) => ({ path, contents: await format(...result) }))
+  writeOutputs(await Promise.all(outputs), '--report: ')
 }
