@@ -19,7 +19,7 @@ import { liveWorld } from './live-world.ts'
 import { runInteractive } from './shell/interactive.ts'
 import { playScript } from './shell/play-script.ts'
 import { readScript } from './shell/script.ts'
-import { SPEED_FLAG, scriptText, speedOf, writeOutput } from './shell.ts'
+import { printOutput, SPEED_FLAG, scriptText, speedOf } from './shell.ts'
 import { unknownName } from './suggest.ts'
 
 const LANGUAGES: readonly Locale[] = ['en', 'zh-cn']
@@ -80,14 +80,14 @@ async function run(args: ParsedArgs): Promise<number> {
   rememberDrill(chosen.code)
   await deliverSignals()
   const initial = drillWorld(chosen)
-  writeOutput(`${briefingText(chosen, initial, locale)}\n\n`)
+  printOutput(`${briefingText(chosen, initial, locale)}\n\n`)
   const attempt = newAttempt(chosen, initial, locale, process.stdin.isTTY === true)
   const guard = newGuard(`drill:${chosen.code}`)
   const world = process.stdin.isTTY
     ? await playInteractively(withInternet(initial), speed, guard, attempt)
-    : playScript(withInternet(initial), readScript(scriptText()), writeOutput, guard, attempt).world
+    : playScript(withInternet(initial), readScript(scriptText()), printOutput, guard, attempt).world
   const { isSolved, text } = attempt.end(world)
-  writeOutput(`\n${text}\n`)
+  printOutput(`\n${text}\n`)
   if (guard.hasFailed()) return EXIT.internal
   return isSolved ? EXIT.ok : EXIT.failed
 }

@@ -33,7 +33,7 @@ import { createWorld, presetOf, WORLD_FLAGS } from './world-flags.ts'
 const asBytes = (text: string): string | Uint8Array =>
   /[\udc80-\udcff]/u.test(text) ? Uint8Array.from(utf8Bytes(text)) : text
 
-export const writeOutput = (text: string): void => void process.stdout.write(asBytes(text))
+export const printOutput = (text: string): void => void process.stdout.write(asBytes(text))
 
 export const SPEED_FLAG: Flag = {
   value: 'X',
@@ -126,7 +126,7 @@ async function run(args: ParsedArgs): Promise<number> {
     const notes = readNotes?.(current, TERMINAL)
     if (notes) process.stderr.write(isAtLineStart ? notes : `\n${notes}`)
   }
-  const { code } = playScript(world, steps, writeOutput, guard, commands, writeNotes)
+  const { code } = playScript(world, steps, printOutput, guard, commands, writeNotes)
   return guard.hasFailed() ? EXIT.internal : code
 }
 

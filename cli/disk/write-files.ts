@@ -6,7 +6,7 @@ import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, renameSync, rmdi
 import { dirname } from 'node:path'
 import { isStream, writeStream } from './destination.ts'
 import { holdSignals } from './hold-signals.ts'
-import { type FileToWrite, type Rename, type StagedWrite, stageWrite } from './staged-write.ts'
+import { type FileToWrite, type Rename, type StagedWrite, stageWrite, succeeds } from './staged-write.ts'
 
 /** The folder may be writable but not readable, and some file systems cannot sync one. */
 const CANNOT_SYNC: readonly unknown[] = ['EACCES', 'EINVAL', 'ENOTSUP']
@@ -28,14 +28,6 @@ export function syncFolder(path: string): void {
 /** The folders that do not exist yet, from the deepest upwards. */
 const missingFolders = (folder: string): readonly string[] =>
   existsSync(folder) || dirname(folder) === folder ? [] : [folder, ...missingFolders(dirname(folder))]
-
-function removeIfEmpty(folder: string): void {
-  try {
-    rmdirSync(folder)
-  } catch {
-    // It was never created, or another process uses it by now.
-  }
-}
 
 /** The message names the cause and each file that could not be restored. */
 export class WriteError extends Error {
@@ -82,7 +74,8 @@ export function writeFiles(files: readonly FileToWrite[], rename: Rename = renam
   } catch (error) {
     const leftovers = committed.flatMap(({ undo }) => undo() ?? [])
     for (const { cleanUp } of staged.values()) cleanUp()
-    for (const folder of newFolders) removeIfEmpty(folder)
+    // This fails for a folder that was never created, or that another process uses by now.
+    for (const folder of newFolders) succeeds(() => rmdirSync(folder))
     throw new WriteError(current!.path, error as Error, leftovers)
   }
   for (const { cleanUp } of committed) cleanUp()

@@ -4,8 +4,7 @@ import { createHash, randomUUID } from 'node:crypto'
 import { lstatSync, mkdirSync, readdirSync, readlinkSync, rmSync } from 'node:fs'
 import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
-
-const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
+import { ENDING_SIGNALS, raiseAgain } from '../signals.ts'
 
 /** No download takes this long. */
 const ABANDONED_AFTER_MILLIS = 24 * 60 * 60 * 1000
@@ -72,7 +71,7 @@ function release(folder: TemporaryFolder): void {
   remove(folder.path)
   inUse.delete(folder)
   if (inUse.size > 0) return
-  for (const signal of SIGNALS) process.off(signal, onSignal)
+  for (const signal of ENDING_SIGNALS) process.off(signal, onSignal)
   process.off('exit', releaseAll)
 }
 
@@ -80,16 +79,15 @@ function releaseAll(): void {
   for (const folder of inUse) release(folder)
 }
 
-/** Raises the signal again, so that the parent sees how the process ended. */
 function onSignal(signal: NodeJS.Signals): void {
   releaseAll()
-  if (process.listenerCount(signal) === 0) process.kill(process.pid, signal)
+  raiseAgain(signal)
 }
 
 export async function withTemporaryFolder<Result>(use: (folder: TemporaryFolder) => Promise<Result>): Promise<Result> {
   const folder: TemporaryFolder = { path: join(tmpdir(), temporaryName()), writers: new Set() }
   if (inUse.size === 0) {
-    for (const signal of SIGNALS) process.on(signal, onSignal)
+    for (const signal of ENDING_SIGNALS) process.on(signal, onSignal)
     process.on('exit', releaseAll)
   }
   inUse.add(folder)

@@ -98,7 +98,7 @@ function serve(prepared: Prepared, webhookPort: number, token: string): Promise<
   })
 }
 
-function writeFiles(files: Readonly<Record<string, string>>): void {
+function createPrivateFiles(files: Readonly<Record<string, string>>): void {
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(resolve(path, '..'), { recursive: true, mode: 0o700 })
     writeFileSync(path, text, { flag: 'wx', mode: 0o600 })
@@ -127,7 +127,7 @@ async function setUp(
   await network?.share(server.port)
   const own = Object.entries(spec.controller.files).map(([name, text]) => [join(variables.TMPDIR, name), expand(text)])
   const kubeconfig = accountKubeconfig(prepared, server.url, token)
-  writeFiles({ ...Object.fromEntries(own), ...certificates, [variables.KUBECONFIG]: kubeconfig })
+  createPrivateFiles({ ...Object.fromEntries(own), ...certificates, [variables.KUBECONFIG]: kubeconfig })
   const child = controllerProcess(supervisor, { command, cwd: spec.directory, env, now: () => server.live.now().now })
   cleanups.push(child.kill)
   return [server, child]
