@@ -1,9 +1,12 @@
-/** Finds out where a write to a path would go: to a regular file, or to a stream, which has no contents to keep. */
+/**
+ * Finds out whether a path leads to a regular file or to a stream, such as a pipe or a device. It also writes to streams, which have no
+ * contents to keep. staged-write.ts writes regular files.
+ */
 import { fstatSync, lstatSync, readlinkSync, realpathSync, statSync, writeFileSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, sep } from 'node:path'
 import { isFileOrDevice } from '../standard-streams.ts'
 
-/** Linux follows as many. */
+/** The number of symbolic links that Linux follows in one path before it gives up. */
 const MAX_LINKS = 40
 
 const OWN_DESCRIPTOR = new RegExp(`^/(?:dev|proc/${process.pid})/fd/(\\d+)$`)

@@ -143,7 +143,8 @@ function stageInPlace(target: string, file: FileToWrite): StagedWrite {
     target,
     commit: () => overwrite(target, Buffer.from(file.contents), modeOf(file)),
     undo() {
-      // This can fail at the same byte as the write did, and has then restored all that had changed.
+      // A limit on the file's size can stop the write at some byte, and then stops the restoring there too. The bytes beyond it never
+      // changed, so the file may be whole although the restoring has failed.
       const isRestored = succeeds(() => overwrite(target, before)) || readFileSync(target).equals(before)
       return isRestored ? undefined : `${target} could not be restored`
     },

@@ -4,7 +4,10 @@ import { expect, test } from 'vitest'
 import { fromRoot } from '../../scripts/build/targets.js'
 import { globWithSlashes } from '../helpers/glob.ts'
 
-/** The functions of `node:fs` that can create or change a file, and the imports that would hide their use. */
+/**
+ * Matches what stands between `import` and `from 'node:fs'` if it can create or change a file, as `{ writeFileSync }` can and
+ * `{ readFileSync }` cannot. It also matches `{ promises }`, `* as fs` and a plain `fs`, which would hide the functions in use.
+ */
 const WRITING =
   /\b(?:(?:appendFile|copyFile|cp|f?truncate|link|open|rename|symlink|write|writeFile|writev)(?:Sync)?|createWriteStream|promises)\b|\*|^\w/
 

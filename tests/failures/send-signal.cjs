@@ -1,4 +1,7 @@
-// Preloaded into the command, so that a signal arrives at a known moment.
+// Preloaded into the command, so that a signal arrives at a known moment. TEST_SIGNAL chooses it:
+//
+// - `interrupt` sends SIGINT, as Ctrl-C does, in the middle of the first write of a file, or at the first output if that comes earlier.
+// - `stop` sends SIGTERM shortly after the first output. A server has started by then, and this is its regular end.
 const fs = require('node:fs')
 
 /** Calls `action` just before the first call of a method. */

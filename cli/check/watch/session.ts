@@ -111,7 +111,10 @@ export async function* watchRuns(command: WatchedCommand): AsyncGenerator<Inputs
   }
 }
 
-/** Runs until a signal ends the process. It sets no handler, because a handler could run only after the synchronous check. */
+/**
+ * Checks again after each change, until Ctrl-C or another signal ends the process, or the reader of its output has gone. It sets no
+ * signal handler, because a handler could run only after the synchronous check.
+ */
 export async function watch(command: WatchedCommand): Promise<never> {
   exitWhenOutputCloses()
   const runs = watchRuns(command)
