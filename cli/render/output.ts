@@ -54,8 +54,7 @@ export function writeFolder(
     for (let copy = 2; written.has(path); copy++) path = `${stem}.${copy}.yaml`
     written.set(path, yamlStream([application]))
   }
-  const mode = showsSecrets ? 0o600 : undefined
-  const files = [...written].map(([path, contents]) => ({ path, contents, mode }))
+  const files = [...written].map(([path, contents]) => ({ path, contents, isPrivate: showsSecrets === true }))
   writeOutputs(files, '--output: ')
   const objectCount = applications.flatMap(({ objects }) => objects).length
   return `Wrote ${counted(objectCount, 'object')} to ${counted(written.size, 'file')} in ${folder}.`
