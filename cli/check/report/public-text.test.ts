@@ -26,7 +26,7 @@ describe('the name of a missing key', () => {
   test.each([
     ['username', 'username'],
     ['password', 'password'],
-    ['broker-password', 'broker-password'],
+    ['db-password', 'db-password'],
     ['database-url', 'read the database-url first'],
   ])('%s is shown as a key, and masked as a value', async (key, value) => {
     const { text } = await outputsFor(key, value)
@@ -35,14 +35,18 @@ describe('the name of a missing key', () => {
     expect(text).toContain('args: [***]')
   })
 
-  test.each(['sunshine', 'x1hunter2y', 'correct-horse-password'])(
-    'the password %s in its place is masked',
-    async (key) => {
-      const { text, all } = await outputsFor(key, key)
-      expect(text).toContain('has no key "***"')
-      expect(all).not.toContain(key)
-    },
-  )
+  test.each([
+    'sunshine',
+    'x1hunter2y',
+    'correct-horse-password',
+    'postgres-admin-secret',
+    'MasterPassword',
+    'Broker-Mail',
+  ])('the password %s in its place is masked', async (key) => {
+    const { text, all } = await outputsFor(key, key)
+    expect(text).toContain('has no key "***"')
+    expect(all).not.toContain(key)
+  })
 })
 
 test('a command is shown beside a URL, unless its object is a duplicate, which is not validated', async () => {
@@ -72,10 +76,10 @@ spec:
     outputsOf({ 'web.yaml': manifests, 'app/check.yaml': text }, undefined, { isStatic })
 
   test.each([
-    ['http://wbe/v2/orders', "url: 'http://wbe/v2/orders', rate: 50/s"],
+    ['http://wbe/v2/orders', "url: 'http://wbe/***', rate: 50/s"],
     ['http://web:81/', "url: 'http://web:81/'"],
-    ['http://wbe/hooks/x1hunter?sig=hunter', "url: 'http://wbe/hooks/***?***'"],
-    ['http://wbe/token/hunter', "url: 'http://wbe/token/***'"],
+    ['http://wbe/login/admin/hunter?sig=hunter', "url: 'http://wbe/***?***'"],
+    ['http://wbe/a?mail=me@hunter', 'url: ***'],
     ['http://me:hunter@wbe/', 'url: ***'],
     ['http://hunter@wbe/', '***'],
   ])('%s', async (url, shown) => {
@@ -84,8 +88,18 @@ spec:
     expect(all).not.toContain('hunter')
   })
 
-  test('a short word from a Secret in its path is masked', async () => {
-    expect((await outputsFor(check('http://wbe/a/sunshine/b'))).all).not.toContain('sunshine')
+  test.each([
+    ['/v2/order-items?sig=hunter', '/v2/order-items?***'],
+    ['/a/sunshine.json', '/a/***'],
+    ['/token/abc', '/token/***'],
+  ])('the path %s is shown as %s if the error is about it', async (path, shown) => {
+    const images = '  images: [{match: registry.example/web, paths: {/: {}}}]\n'
+    const { text } = await outputsFor(check(`http://web${path}`).replace("web/hunter'", "web/'") + images)
+    expect(text).toContain(`url: 'http://web${shown}'`)
+  })
+
+  test('a word from a Secret in its path is masked', async () => {
+    expect((await outputsFor(check('http://wbe/a/sunshine.json'))).all).not.toContain('sunshine')
   })
 
   test.each([true, false])('is hidden if the Secrets of the Check were not read (static: %s)', async (isStatic) => {

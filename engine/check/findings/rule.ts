@@ -50,6 +50,7 @@ export interface FindingText
     | 'isAdvice'
     | 'foldPattern'
     | 'isWrongKey'
+    | 'isAboutUrlPath'
     | 'rootCause'
     | 'baselineId'
   > {

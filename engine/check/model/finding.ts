@@ -79,6 +79,8 @@ export interface Finding {
   readonly foldPattern?: string
   /** It is about a key that the schema lacks. Unlike the cause, this is still there once the finding is masked. It is not reported. */
   readonly isWrongKey?: true
+  /** It is about the path of the URL at its place, so an excerpt may show that path. It outlasts masking too, and is not reported. */
+  readonly isAboutUrlPath?: true
   /** The `id` that a baseline has for it, if that is not the digest of this message, as when a value in the message is masked. */
   readonly baselineId?: string
   /** How earlier releases reported the same problem, so that their baselines accept it. It is not reported. */

@@ -64,10 +64,13 @@ export function describeTrafficMistake({ field, mistake }: MisusedTrafficField):
         `Use one of its ports: ${mistake.ports.join(', ')}.`,
       )
     case 'unknown-path':
-      return text(
-        `the image rule "${mistake.match}" has no path that matches ${mistake.path}`,
-        `Add \`${mistake.path}: {}\` to its "paths", or \`/*: {}\` for all other paths.`,
-      )
+      return {
+        ...text(
+          `the image rule "${mistake.match}" has no path that matches ${mistake.path}`,
+          `Add \`${mistake.path}: {}\` to its "paths", or \`/*: {}\` for all other paths.`,
+        ),
+        isAboutUrlPath: true,
+      }
     case 'unused-path':
       return text(
         `nothing requests this path, and the ${mistake.probe} of container "${mistake.container}" requests ${mistake.probedPath}, which is not listed`,

@@ -2,31 +2,24 @@
  * Finds the names of the keys that objects read from ConfigMaps and Secrets, such as the `key` of a `secretKeyRef`. A Secret may have the
  * same word as a value, often as a placeholder. The name is then shown where a text calls it a key, and masked everywhere else.
  *
- * A user may also write a password where the name of its key belongs. So a name counts only if each of its words is a usual one.
+ * A user may also write a password where the name of its key belongs. So a name counts only if it is a bare placeholder, such as `username`.
  */
 import { isByName } from '../../../links/edge.ts'
 import { edgesFrom } from '../../../links/table.ts'
+import { wordsOfName } from '../../../links/values/setting-names.ts'
 import { unique } from '../../../std/lists.ts'
 import type { Manifest } from '../../model/manifest.ts'
 
-const USUAL_WORDS: readonly string[] = `
-  access account address admin api app auth bucket ca cert certificate client config connection credentials crt database db dsn email
-  encryption endpoint env file host hostname id json key license login mail master mongodb mysql name pass passphrase passwd password pem
-  port postgres postgresql private public redis region replication root secret server service session signing smtp string tls token uri url
-  user username values webhook yaml`
-  .trim()
-  .split(/\s+/)
+/** Names that only say what kind of value belongs there. Default passwords, such as `admin` and `postgres`, are not among them. */
+const PLACEHOLDER =
+  /^(?:(?:db|database) )?(?:user(?: ?name)?|password|host(?: ?name)?|port|name|ur[il])$|^(?:token|api ?(?:key|token)|client (?:id|secret))$/
 
-/** `db-password`, `DB_PASSWORD` and `dbPassword` have the same two words. */
-const wordsOf = (name: string): readonly string[] =>
-  name.split(/[._-]|(?<=[a-z])(?=[A-Z])/).map((word) => word.toLowerCase())
+const isPlaceholder = (name: string): boolean =>
+  /^[a-z]+(?:[._-][a-z]+)*$/i.test(name) && PLACEHOLDER.test(wordsOfName(name))
 
-/** @param publicNames The names of objects and of existing keys. Their words are usual in this input. */
-export function referencedKeysIn(manifests: readonly Manifest[], publicNames: readonly string[]): readonly string[] {
-  const usual = new Set([...USUAL_WORDS, ...publicNames.flatMap(wordsOf)])
+export function referencedKeysIn(manifests: readonly Manifest[]): readonly string[] {
   const edges = manifests.flatMap(({ object }) => edgesFrom(object)).filter(isByName)
-  const names = unique(edges.flatMap(({ keys = [] }) => keys.map(({ value }) => value)))
-  return names.filter((name) => /^\w[\w.-]*$/.test(name) && wordsOf(name).every((word) => usual.has(word)))
+  return unique(edges.flatMap(({ keys = [] }) => keys.map(({ value }) => value))).filter(isPlaceholder)
 }
 
 /** `key "name"` in a finding, `key name` in an event, and `key: name` in YAML. The group is the name. */

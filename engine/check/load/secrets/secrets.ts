@@ -11,7 +11,7 @@ import { withoutHashSuffix } from '../../../links/names/near-misses.ts'
 import { lazy, memoizeByString } from '../../../std/cache.ts'
 import { isMap } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
-import { builtInKindOf, kindOf, nameOf } from '../../model/identity.ts'
+import { builtInKindOf, kindOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { isShortWord, MASK, type ReleaseOrigin, type Secrets } from '../../model/secrets.ts'
 import {
@@ -129,8 +129,7 @@ function maskerOf(origins: SecretOrigins): Pick<Secrets, 'mask' | 'maskInputs'> 
   const inNames = new Set(allCopies.filter(isPublicName))
   const inImages = secretsInImages([...inNames], data, manifests)
   const copies = [...allCopies.filter((text) => !inNames.has(text)), ...inImages]
-  const publicNames = [...keys, ...manifests.flatMap((manifest) => nameOf(manifest) ?? [])]
-  const referencedKeys = referencedKeysIn(manifests, publicNames).filter((key) => isInData(key) || copies.includes(key))
+  const referencedKeys = referencedKeysIn(manifests).filter((key) => isInData(key) || copies.includes(key))
   // The other copies go first, because a long one may contain the mention of a key.
   const replaceCopies = copyReplacer(
     copies.filter((text) => !referencedKeys.includes(text)),

@@ -16,7 +16,7 @@ interface QuotedLines {
 
 export interface QuotableSource extends QuotedLines {
   /** The lines to quote for a masked finding. They show a withheld value on its own line if its message quotes that value anyway. */
-  readonly forFinding: (finding: Pick<Finding, 'message' | 'place' | 'cause'>) => QuotedLines
+  readonly forFinding: (finding: Pick<Finding, 'message' | 'place' | 'cause' | 'isAboutUrlPath'>) => QuotedLines
 }
 
 export const isSeparator = (line: string): boolean => /^---(\s|$)/.test(line)
@@ -86,14 +86,14 @@ export function maskSource(
   const quotable = quotableOf(replacements)
   const withheld = withheldByLine(replacements)
   // A value on another line may equal a name in the message by chance, as the password "postgres" does that of its chart.
-  const forFinding: QuotableSource['forFinding'] = ({ message, place, cause }) => {
+  const forFinding: QuotableSource['forFinding'] = ({ message, place, cause, isAboutUrlPath = false }) => {
     const fromColumn = lines[place.line - 1]?.slice(place.column - 1).replace(/^url: +/, '') ?? ''
     const revealed = (part: Replacement): Replacement => {
       const [source, , value = ''] = part
       if (isQuotedIn(message, value)) return [source, source]
       const isSubject =
         cause?.type === 'misused-traffic-field' && fromColumn.startsWith(source) && source.includes(value)
-      const url = isSubject ? shownUrl(value, message, secrets) : undefined
+      const url = isSubject ? shownUrl(value, isAboutUrlPath, secrets) : undefined
       return url ? [source, source.replace(value, () => url)] : part
     }
     const onLine = withheld.get(place.line) ?? []

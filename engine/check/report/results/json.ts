@@ -66,6 +66,7 @@ function findingJson<One extends ReportedFinding>(reported: One) {
     cause: _cause,
     foldPattern: _foldPattern,
     isWrongKey: _isWrongKey,
+    isAboutUrlPath: _isAboutUrlPath,
     isFixTried,
     isAdvice: _isAdvice,
     impact: _impact,
