@@ -16,7 +16,7 @@ import { assumptionError } from '../plain-check/applications.ts'
 import type { BaseFindings } from '../report/accept/known-findings.ts'
 import type { CheckFlags } from '../specs/run-checks.ts'
 import { unusedByChecks } from '../specs/unused-by-checks.ts'
-import { type ValidatedCheck, validateChecks, validateChecksOfBase } from '../specs/validate-checks.ts'
+import { type ValidatedCheck, validateChecks } from '../specs/validate-checks.ts'
 import { checkChangedApplications } from './changed-applications.ts'
 import { type ChangedChecks, runChangedChecks } from './changed-checks.ts'
 import type { Revisions } from './load-base.ts'
@@ -74,7 +74,7 @@ export function checkRevisions(revisions: Revisions, options: RevisionCheckOptio
     ? validateChecks(after.files, after.sources.checkFiles, options.checkFlagsOf(after))
     : []
   const validatedInBase = validatedChecks.some(({ findings }) => findings.length > 0)
-    ? validateChecksOfBase(before.files, before.sources.checkFiles, checkFlagsOfBase(before, options))
+    ? validateChecks(before.files, before.sources.checkFiles, checkFlagsOfBase(before, options))
     : []
   // The findings of the base that are not in an application's own list.
   const others = [

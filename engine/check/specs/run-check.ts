@@ -273,25 +273,29 @@ export function writtenSetupOf(
   return { check, inputs, environment, inputsOf, file: manifest.place.file }
 }
 
-export const inputFindingsOf = (
-  check: CheckFile,
-  inputs: LoadedInputs,
-  environment: Environment,
-  locate: LocateInCheck,
-): readonly Finding[] => [
-  ...inputs.findings,
-  ...unusableInputFindings(check, inputs, environment, locate),
-  ...missingControllers(check, environment, locate),
-]
+/**
+ * What is wrong with the inputs of a Check, as far as that shows without a simulation.
+ *
+ * @param options Their environment is that of the Config, without the Check's own nodes and images.
+ */
+export function inputFindingsOf(check: CheckFile, inputs: LoadedInputs, options: CheckOptions): readonly Finding[] {
+  const locate = locatorFor(options.manifest)
+  // `spec.vary` names a number to vary in the Check, its manifests or the Config. It is an error if they have no such number.
+  const varyTargets = options.validatesVary ? writtenSetupOf(check, inputs, options) : undefined
+  return [
+    ...inputs.findings,
+    ...unusableInputFindings(check, inputs, environmentOfCheck(check, options.environment), locate),
+    ...(varyTargets ? variationErrors(varyTargets, locate) : []),
+  ]
+}
 
 export function runValidCheck(check: CheckFile, givenOptions: CheckOptions): CheckOutcome {
   const options = { ...givenOptions, environment: environmentOfCheck(check, givenOptions.environment) }
   const locate = locatorFor(options.manifest)
   const inputs = options.inputsOf(check)
-  const written = options.validatesVary ? writtenSetupOf(check, inputs, givenOptions) : undefined
   const findings = [
-    ...inputFindingsOf(check, inputs, options.environment, locate),
-    ...(written ? variationErrors(written, locate) : []),
+    ...inputFindingsOf(check, inputs, givenOptions),
+    ...missingControllers(check, options.environment, locate),
   ]
   if (findings.some(preventsRun))
     return { ...NOT_RUN, ...undecidedVerdicts(check, 'its inputs could not be read', findings) }

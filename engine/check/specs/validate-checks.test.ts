@@ -25,8 +25,14 @@ test.each([
   expect(await findingsOf(files)).toMatchObject([{ rule: 'invalid-check', message: expect.stringContaining(text) }])
 })
 
-test('--static requires the manifests of a Check', async () => {
-  await expect(findingsOf(MISSING_PATH)).rejects.toThrow('there is no file or folder "app/b.yaml"')
+test.each([
+  [MISSING_PATH, 'there is no file or folder "app/b.yaml"'],
+  [withCheck(`manifests: [a.yaml], steps: [{run: kubectl apply -f dist/b.yaml}], ${READY}`), 'dist/b.yaml'],
+])('--static notes a file that may be generated later, and goes on: %#', async (files, text) => {
+  expect(await findingsOf({ ...files, 'app/other.yaml': UNKNOWN_FUNCTION['app/check.yaml'] })).toMatchObject([
+    { rule: 'check-not-run', severity: 'note', message: expect.stringContaining(text) },
+    { rule: 'invalid-check' },
+  ])
 })
 
 test('with a base, only a new mistake is reported', async () => {

@@ -1,53 +1,74 @@
-/** Validates Checks for `--static`, as far as is possible without a simulation: their schema, their conditions and their files. */
+/**
+ * Validates Checks for `--static`, as far as is possible without a simulation: their schema, their conditions and their files. A file
+ * that is missing only gives a note, because a hook may run before the build that generates it.
+ */
 
+import { checkNotRunRule } from '../findings/checks/check-not-run.ts'
+import { invalidCheckRule } from '../findings/checks/invalid-check.ts'
+import { causeUnder, createFinding } from '../findings/rule.ts'
 import type { Sources } from '../load/discovery/discover.ts'
 import type { CheckResult } from '../model/check-result.ts'
 import type { FileTree } from '../model/file-tree.ts'
-import { isError } from '../model/finding.ts'
+import { type Finding, type FindingLocation, isError } from '../model/finding.ts'
 import { maskResult } from '../report/mask/mask-results.ts'
-import { environmentOfCheck } from './check-options.ts'
+import type { CheckFile } from './file/check-file.ts'
 import { secretsOfCheck } from './inputs/check-secrets.ts'
-import { variationErrors } from './limit/resolve-target.ts'
-import { locatorFor, readCheck, writtenSetupOf } from './run-check.ts'
-import { type CheckFlags, checkOptionsOf, checksIn, type FoundCheck, readInputs } from './run-checks.ts'
-import { unusableInputFindings } from './unusable-inputs.ts'
+import type { LoadedInputs } from './inputs/inputs.ts'
+import { inputFindingsOf, locatorFor, readCheck } from './run-check.ts'
+import { type CheckFlags, checkOptionsOf, checksIn, type FoundCheck } from './run-checks.ts'
 
 export type ValidatedCheck = Pick<CheckResult, 'place' | 'findings'>
 
+interface ValidatedInputs {
+  /** Undefined if they could not be read. */
+  readonly inputs: LoadedInputs | undefined
+  readonly findings: readonly Finding[]
+}
+
+/** Takes the place of the usage error with which a run ends if a path in `spec.manifests` cannot be used. */
+class UnusablePath extends Error {}
+
+const unreadInputNote = ({ place }: FindingLocation, problem: string): Finding =>
+  createFinding(checkNotRunRule, { place }, { type: 'unread-input', problem })
+
+/** A step may name a generated file, and the folder of generated manifests may still be empty. */
+function asNoteIfFileIsMissing(finding: Finding): Finding {
+  const type = causeUnder(invalidCheckRule, finding)?.type
+  return type === 'step-file-missing' || type === 'empty-manifests'
+    ? unreadInputNote(finding, finding.message)
+    : finding
+}
+
 /** The controllers of a Check are not required, because only a simulation would run them. */
+function validateInputs(files: FileTree, found: FoundCheck, check: CheckFile, flags: CheckFlags): ValidatedInputs {
+  const reject = (message: string): never => {
+    throw new UnusablePath(message)
+  }
+  const options = { ...checkOptionsOf({ ...files, reject }, found, flags), validatesVary: true }
+  try {
+    const inputs = options.inputsOf(check)
+    // The warnings about the manifests themselves are left to the applications that have them.
+    const isReported = (finding: Finding): boolean => isError(finding) || !inputs.findings.includes(finding)
+    return { inputs, findings: inputFindingsOf(check, inputs, options).filter(isReported).map(asNoteIfFileIsMissing) }
+  } catch (thrown) {
+    if (!(thrown instanceof UnusablePath)) throw thrown
+    const location = locatorFor(found.manifest)(['spec', 'manifests'])
+    return { inputs: undefined, findings: [unreadInputNote(location, thrown.message)] }
+  }
+}
+
 function validateCheck(files: FileTree, found: FoundCheck, flags: CheckFlags): ValidatedCheck {
   const { manifest, documents } = found
-  const options = checkOptionsOf(files, found, flags)
-  const locate = locatorFor(manifest)
   const { check, findings: ofFields } = readCheck(manifest)
-  const inputs = check && options.inputsOf(check)
-  const findings = [...ofFields]
-  if (check && inputs) {
-    const written = writtenSetupOf(check, inputs, options)
-    findings.push(
-      ...inputs.findings.filter(isError),
-      ...unusableInputFindings(check, inputs, environmentOfCheck(check, options.environment), locate),
-      ...(written ? variationErrors(written, locate) : []),
-    )
-  }
+  const validated = check && validateInputs(files, found, check, flags)
+  const findings = [...ofFields, ...(validated?.findings ?? [])]
   if (findings.length === 0) return { place: manifest.place, findings }
-  const { secrets } = secretsOfCheck(documents, inputs, flags.environment?.existing ?? [], flags.secrets)
+  const { secrets } = secretsOfCheck(documents, validated?.inputs, flags.environment?.existing ?? [], flags.secrets)
   return { place: manifest.place, findings: maskResult(findings, secrets) }
 }
 
-/** Like a run, it calls `files.reject` if a path in `spec.manifests` does not exist. */
 export const validateChecks = (
   files: FileTree,
   checkFiles: Sources['checkFiles'],
   flags: CheckFlags,
 ): readonly ValidatedCheck[] => checksIn(checkFiles).map((found) => validateCheck(files, found, flags))
-
-/** A Check of the base that names a missing path is left out, because the change may have repaired it. */
-export const validateChecksOfBase = (
-  files: FileTree,
-  checkFiles: Sources['checkFiles'],
-  flags: CheckFlags,
-): readonly ValidatedCheck[] =>
-  checksIn(checkFiles)
-    .filter((found) => readInputs(files, found, flags))
-    .map((found) => validateCheck(files, found, flags))

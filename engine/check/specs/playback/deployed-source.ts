@@ -5,6 +5,7 @@ import type { DeployedCluster } from '../../deploy/cluster/deploy.ts'
 import type { CheckSource, RunPlan } from '../../model/run-plan.ts'
 import { maskResult } from '../../report/mask/mask-results.ts'
 import { environmentOfCheck } from '../check-options.ts'
+import { missingControllers } from '../controllers.ts'
 import type { CheckFile } from '../file/check-file.ts'
 import { readCheckFile } from '../file/read-check.ts'
 import { checkWithValues, stepValuesOf } from '../for-each/values.ts'
@@ -33,7 +34,8 @@ function deployOptions(given: SourceOptions): DeployedSource | undefined {
   const options = { ...given, environment: environmentOfCheck(check, given.environment) }
   const locate = locatorFor(options.manifest)
   const inputs = options.inputsOf(check)
-  if (inputFindingsOf(check, inputs, options.environment, locate).some(preventsRun)) return undefined
+  const findings = [...inputFindingsOf(check, inputs, given), ...missingControllers(check, options.environment, locate)]
+  if (findings.some(preventsRun)) return undefined
   const deployed = cachedDeployBySeed(check, inputs, options)(options.seed)
   const traffic = prepareTraffic(check, inputs, deployed, options.environment, locate)
   if (traffic?.errors.length || !isReadyToRun(deployed, options)) return undefined
