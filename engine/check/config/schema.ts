@@ -4,6 +4,7 @@ import * as z from 'zod'
 import { didYouMean } from '../../std/did-you-mean.ts'
 import { KUBERNETES_SERIES } from '../../std/kubernetes-version.ts'
 import { parseKubernetesVersion, VERSION_RANGE } from '../model/kubernetes-version.ts'
+import { type ConfigField, OWN_API_VERSION } from '../model/own-documents.ts'
 import { SCENARIO_NAMES, SELECTABLE_SCENARIOS, selectScenarios } from '../model/scenario-result.ts'
 import { choiceProblem, GROUPS, LINTS } from '../rules/lints/lints.ts'
 import { reject } from '../schema/problems.ts'
@@ -110,9 +111,9 @@ const cluster = z.strictObject({
 export const configSchema = z
   .strictObject({
     apiVersion: z
-      .literal('kubefold/v1')
+      .literal(OWN_API_VERSION)
       .optional()
-      .meta({ description: 'The version of this file format. You can leave it out.', examples: ['kubefold/v1'] }),
+      .meta({ description: 'The version of this file format. You can leave it out.', examples: [OWN_API_VERSION] }),
     kind: z
       .literal('Config')
       .optional()
@@ -207,7 +208,7 @@ export const configSchema = z
       description: `An older way to test disruptions after the deployment, as \`--scenarios\` does. Prefer \`kubefold risks\`. Each entry names a scenario or a fault. \`all\` selects ${SCENARIO_NAMES.map((name) => `\`${name}\``).join(', ')}, but no fault.`,
       examples: [['drain', 'rollout']],
     }),
-  })
+  } satisfies Record<ConfigField, unknown>)
   .meta({
     title: 'kubefold Config',
     description:

@@ -12,7 +12,7 @@ import type { FileTree } from '../model/file-tree.ts'
 import type { Finding } from '../model/finding.ts'
 import { isCheck } from '../model/kinds.ts'
 import type { Manifest } from '../model/manifest.ts'
-import { ownTypeOf } from '../model/own-documents.ts'
+import { diagnoseOwnType } from '../model/own-documents.ts'
 import { ask, type Query, withQueryStore } from '../queries/store.ts'
 import { withPluginDoubts } from './argocd/discovered-plugins.ts'
 import { bundledKindFinder } from './crds/bundled-kinds.ts'
@@ -58,14 +58,15 @@ export interface Revision {
   readonly schemasOf: (application: Application) => SchemaSources
 }
 
-/** Without a simulation, the manifests beside a Check are validated like any others. */
-function applicationOfCheckFile({ path, text }: Sources['checkFiles'][number]): Application {
+/** Without a simulation, the manifests beside a Check are validated like any others. A file with nothing readable is no application. */
+function applicationsOfCheckFile({ path, text }: Sources['checkFiles'][number]): readonly Application[] {
   const { manifests } = readManifests(text, path)
   const findings = manifests
     .filter(({ object }) => isCheck(object))
     .map(({ place }) => createFinding(checkNotRunRule, { place }, { type: 'static-run' }))
-  const others = manifests.filter(({ object }) => !isCheck(object) && !ownTypeOf(object))
-  return { name: path, type: 'manifests', path, manifests: others, findings, assumptions: [] }
+  const others = manifests.filter(({ object }) => !isCheck(object) && !diagnoseOwnType(object))
+  if (others.length + findings.length === 0) return []
+  return [{ name: path, type: 'manifests', path, manifests: others, findings, assumptions: [] }]
 }
 
 /**
@@ -115,7 +116,7 @@ export function loadRevision(given: FileTree, options: RevisionOptions): Revisio
   const dockerfileFindingsOf = dockerfileChecker(files)
   const applications = [
     ...withPluginDoubts(files, withRecordedStateGuesses(files, sources.applications)),
-    ...(isStatic ? sources.checkFiles.map(applicationOfCheckFile) : []),
+    ...(isStatic ? sources.checkFiles.flatMap(applicationsOfCheckFile) : []),
   ].map((one) => ({
     ...one,
     findings: [...one.findings, ...dockerfileFindingsOf(one)],

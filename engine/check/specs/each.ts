@@ -11,7 +11,7 @@ import type { Environment } from '../model/environment.ts'
 import { isBlockingError } from '../model/finding.ts'
 import { isCheck } from '../model/kinds.ts'
 import type { Manifest } from '../model/manifest.ts'
-import { ownTypeOf } from '../model/own-documents.ts'
+import { diagnoseOwnType } from '../model/own-documents.ts'
 import { readCheckFile } from './file/read-check.ts'
 import { type InputSource, inputsFor, manifestsIn, NO_STEP_FILES, type TextFile } from './inputs/inputs.ts'
 import { runCheck } from './run-check.ts'
@@ -54,7 +54,9 @@ function toFileCheckResult({ name, expectations, findings }: CheckResult): FileC
 
 /** A Check with a mistake in its type is included, so that its schema reports the mistake. */
 const checksIn = ({ text, path }: TextFile): readonly Manifest[] =>
-  readManifests(text, path).manifests.filter(({ object }) => isCheck(object) || ownTypeOf(object)?.kind === 'Check')
+  readManifests(text, path).manifests.filter(
+    ({ object }) => isCheck(object) || diagnoseOwnType(object)?.kind === 'Check',
+  )
 
 function runAll(
   checks: TextFile,

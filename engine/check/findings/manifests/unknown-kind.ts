@@ -7,7 +7,7 @@ import {
   type UnservedApi,
 } from '../../model/gitops-version.ts'
 import { minorText } from '../../model/kubernetes-version.ts'
-import { OWN_API_VERSION, OWN_KINDS, type OwnType } from '../../model/own-documents.ts'
+import { OWN_API_VERSION, OWN_KINDS, type TypeDiagnosis } from '../../model/own-documents.ts'
 import { unseen, WHICH_CRDS, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { optionalFix } from './schema-wording.ts'
@@ -56,7 +56,7 @@ export type UnknownKindCause =
   /** `kubefold serve` cannot create a custom resource of `cluster.existing`. */
   | { readonly type: 'existing-without-crd'; readonly object: string }
   /** A document for kubefold itself, such as a Check, has a mistake in its `apiVersion` or `kind`. */
-  | (OwnType & { readonly type: 'mistyped-own-document' })
+  | (TypeDiagnosis & { readonly type: 'mistyped-own-document' })
   | { readonly type: 'deployed-check' }
 
 const REMOVED_KINDS: ReadonlyMap<string, string> = new Map([
@@ -83,7 +83,7 @@ function describeUnservedByTool(cause: UnservedByTool): FindingText {
   }
 }
 
-function describeMistypedDocument({ kind, wrongFields }: OwnType): FindingText {
+function describeMistypedDocument({ kind, wrongFields }: TypeDiagnosis): FindingText {
   if (!kind)
     return {
       message: 'this document has the API group of kubefold, but none of its kinds, so it was not read',
@@ -151,8 +151,9 @@ function describeUnknownKind(cause: UnknownKindCause): FindingText {
 export const unknownKindRule: Rule<UnknownKindCause> = {
   name: 'unknown-kind',
   severity: 'error',
-  description: 'The cluster does not serve the apiVersion and kind of a manifest.',
-  why: 'The deployment fails with "no matches for kind". If a newer version of an operator may serve the type, the finding is only a warning.',
-  fix: 'Correct the apiVersion or the kind. For a custom resource, add its CRD to the input or to cluster.crds in kubefold.yaml.',
+  description:
+    "The cluster does not serve the apiVersion and kind of a manifest, or one of kubefold's own documents has a wrong type or location.",
+  why: 'The deployment fails with "no matches for kind". If a newer version of an operator may serve the type, the finding is only a warning. A Check with a wrong type, or among the objects that are deployed, is not run.',
+  fix: 'Correct the apiVersion or the kind. For a custom resource, add its CRD to the input or to cluster.crds in kubefold.yaml. Keep a Check outside the templates of a chart and the resources of a kustomization.',
   describe: describeUnknownKind,
 }

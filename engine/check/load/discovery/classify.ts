@@ -12,7 +12,7 @@ import type { Finding } from '../../model/finding.ts'
 import { isCheck } from '../../model/kinds.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { writtenAnnotation, writtenMetadata } from '../../model/metadata.ts'
-import { isOwnApiVersion, type OwnKind, ownTypeOf } from '../../model/own-documents.ts'
+import { diagnoseOwnType, isMeantAsCheck, mayHaveOwnDocument, type OwnKind } from '../../model/own-documents.ts'
 import { withObject } from '../files/positions.ts'
 import { type ParsedManifests, readManifests } from '../files/read-manifests.ts'
 import { isCiphertext } from '../files/sops.ts'
@@ -66,7 +66,7 @@ const OTHER_OWN_KINDS: ReadonlyMap<string | undefined, SkipReason> = new Map<Own
 function toolReason(object: JsonObject): SkipReason | undefined {
   const { apiVersion, kind } = object
   if (isCheck(object)) return undefined
-  const own = ownTypeOf(object)
+  const own = diagnoseOwnType(object)
   if (own) return OTHER_OWN_KINDS.get(own.kind)
   if ([kind, writtenMetadata(object).name].some(isCiphertext))
     return { reason: 'encrypted with SOPS, including its name' }
@@ -92,22 +92,23 @@ function looksLikeManifest(object: JsonObject, isNamed: boolean): boolean {
   return apiVersion === undefined && hasBody && typeof jsonAtPath(metadata, 'name') === 'string'
 }
 
-/** A file without any of these keys is skipped without being parsed. */
+/** A file without any of these keys is skipped without being parsed, unless it may be one of kubefold's own. */
 const TYPE_FIELD = /\b(apiVersion|kind|metadata)["']?\s*:/
 
 /** The first value of a top-level key in text that does not parse. */
-function topLevelValue(text: string, key: string): string | undefined {
+function topLevelValue(text: string, key: string, { ignoresCase = false } = {}): string | undefined {
   // In JSON, a top-level key may be indented or follow another one on its line.
   const indent = /^\s*[{[]/.test(text) ? '(?:^[ \\t]*|[{,]\\s*)' : '^'
-  return new RegExp(`${indent}["']?${key}["']?\\s*:[ \\t]*["']?([\\w./-]*)`, 'm').exec(text)?.[1]
+  return new RegExp(`${indent}["']?${key}["']?\\s*:[ \\t]*["']?([\\w./-]*)`, ignoresCase ? 'im' : 'm').exec(text)?.[1]
 }
 
-/** Whether text that does not parse has a document with the API group of kubefold, and without one of its other kinds. */
+/** Whether text that does not parse has a document that is meant as a Check. */
 const resemblesCheck = (text: string): boolean =>
   text.split(/^---/m).some((document) => {
-    const apiVersion = topLevelValue(document, 'apiVersion') ?? ''
-    const kind = topLevelValue(document, 'kind') ?? ''
-    return isCheck({ apiVersion, kind }) || (isOwnApiVersion(apiVersion) && kind !== '' && !OTHER_OWN_KINDS.has(kind))
+    const field = (key: string): string | undefined => topLevelValue(document, key, { ignoresCase: true })
+    const apiVersion = field('apiVersion') ?? ''
+    const kind = field('kind') ?? ''
+    return isCheck({ apiVersion, kind }) || isMeantAsCheck(apiVersion, kind, field('spec') !== undefined)
   })
 
 /** Whether text that does not parse has the top-level keys of a manifest. */
@@ -201,7 +202,7 @@ function readWithPlaceholders(text: string, path: string): ParsedManifests {
 
 /** Reads a file. One that the user asked for by its path (`isNamed`) is never skipped because of a syntax error. */
 export function classifyFile(path: string, text: string, isNamed: boolean): SourceFile {
-  if (!isNamed && !TYPE_FIELD.test(text)) return skippedAsOther(path, text)
+  if (!isNamed && !TYPE_FIELD.test(text) && !mayHaveOwnDocument(text)) return skippedAsOther(path, text)
   const read = readWithOrdinarySpaces(text, path, (content) => readWithPlaceholders(content, path))
   const typeErrors = read.manifests.map(mistypedDocumentFinding)
   const documents = read.manifests.filter((_, index) => typeErrors[index] === undefined)

@@ -1,6 +1,7 @@
 /** A document that is meant for kubefold is run or reported, wherever it is and whichever command reads it. */
 import { describe, expect, test } from 'vitest'
 import { checkFiles, findingsText } from '../../../../tests/helpers/check-files.ts'
+import { outputsOf } from '../../../../tests/helpers/report-outputs.ts'
 import { loadAudit } from '../../audit.ts'
 import { DEFAULT_CONFIG } from '../../model/config.ts'
 import { memoryFiles } from '../../model/file-tree.ts'
@@ -32,7 +33,11 @@ describe('the type of a document', () => {
     [MISTYPED.replace('kubefold/', 'kubefold.io/'), 'Write `apiVersion: kubefold/v1` and `kind: Check`.'],
     ['apiVersion: kubefold/v1\nkind: config\nimages: []', 'Write `kind: Config`.'],
     ['apiVersion: kubefold/v2\nkind: Exploration', 'Write `apiVersion: kubefold/v1`.'],
-    ['kind: exploration\ncontroller: {}', '`kind: Exploration`'],
+    ['apiVersion: kubfold/v1\nkind: exploration\ncontroller: {}', '`kind: Exploration`'],
+    [CHECK.replace('Check', 'Config'), 'Write `kind: Check`.'],
+    [CHECK.replace('Check', 'Promise'), 'Write `kind: Check`.'],
+    [CHECK.replace('kubefold/', 'checks.kubefold.io/'), 'Write `apiVersion: kubefold/v1`.'],
+    ['ApiVersion: kubefold/v1\nKind: Check\nSpec: {}', 'Write `apiVersion: kubefold/v1` and `kind: Check`.'],
     ['apiVersion: kubefold/v1\nkind: Promises', 'Write `kind: Promise`.'],
     ['apiVersion: kubefold/v1\nkind: Widget\nmetadata: {name: a}', 'one of these kinds: Check, Config'],
     ['{"apiVersion": "v1", "kind": "List", "items": [{"apiVersion": "kubefold/v1", "kind": "chek"}]}', '`kind: Check`'],
@@ -47,6 +52,12 @@ describe('the type of a document', () => {
     'apiVersion: skaffold/v4beta1\nkind: Config\nbuild: {}',
     'apiVersion: v1\nkind: Config\nclusters: []',
     'kind: Config\nimages: []',
+    'apiVersion: mirror/v1\nkind: Config\nimages: [nginx]',
+    'apiVersion: v1\nkind: Config\ncluster: {name: prod}',
+    'apiVersion: kubehold/v1\nkind: Rule',
+    'kind: config\nvariables: {a: b}',
+    'kind: figure\ntitle: Sales\nfile: sales.png',
+    'kind: Check\nspec: {expect: 200}',
     'apiVersion: kubefold/v1\nimages: []',
     ...['Config', 'Exploration', 'Figure', 'Promise', 'Snapshot'].map(
       (kind) => `apiVersion: kubefold/v1\nkind: ${kind}`,
@@ -55,6 +66,15 @@ describe('the type of a document', () => {
     expect(findingsText(await checkFiles({ 'app.yaml': APP, 'own.yaml': text }, '.', '--static'))).toBe('')
   })
 })
+
+test.each([MISTYPED, 'apiVersion: kubefold/v1\nKind: Check\nspec: {a: [', 'apiVersion: kubefold/v1\nspec: {a: ['])(
+  '%j fails, and is no application that passed',
+  async (text) => {
+    const { report } = await outputsOf({ 'app/a.yaml': APP, 'app/own.yaml': text })
+    expect(report.findings).toMatchObject([{ severity: 'error' }])
+    expect(report.applications.map(({ name }) => name)).toEqual(['app'])
+  },
+)
 
 describe('the location of a document', () => {
   const misspeltGroup = CHECK.replace('kubefold', 'Kubfold')

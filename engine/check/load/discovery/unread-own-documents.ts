@@ -8,7 +8,7 @@ import type { FileTree } from '../../model/file-tree.ts'
 import { type Finding, placeText } from '../../model/finding.ts'
 import { isCheck } from '../../model/kinds.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import { ownTypeOf } from '../../model/own-documents.ts'
+import { diagnoseOwnType } from '../../model/own-documents.ts'
 
 /** Whether the finding is one of those that this file creates. */
 export function isAboutUnreadDocument(finding: Finding): boolean {
@@ -18,7 +18,7 @@ export function isAboutUnreadDocument(finding: Finding): boolean {
 
 /** Undefined for any other document, and for one that is run as a Check, whose schema reports a wrong version. */
 export function mistypedDocumentFinding({ object, placeOf }: Manifest): Finding | undefined {
-  const own = isCheck(object) ? undefined : ownTypeOf(object)
+  const own = isCheck(object) ? undefined : diagnoseOwnType(object)
   const field = own?.wrongFields[0]
   if (!own || !field) return undefined
   const place = placeOf(Object.hasOwn(object, field) ? [field] : [])

@@ -11,6 +11,7 @@ import { nodePools } from '../../config/nodes-schema.ts'
 import { lintChoice } from '../../config/schema.ts'
 import { unnamedSource } from '../../config/sources-schema.ts'
 import { requestCost, requestRate, serverPaths, trafficSource } from '../../config/traffic-schema.ts'
+import { OWN_API_VERSION } from '../../model/own-documents.ts'
 import { reject } from '../../schema/problems.ts'
 import { duration, runTime } from '../../schema/scalars.ts'
 import { MAX_RUNS } from './max-runs.ts'
@@ -18,8 +19,6 @@ import { variation } from './vary-schema.ts'
 
 /** A Check has its own settings for add-ons and images, which `laptop` would override. */
 const CHECK_PRESETS = Object.keys(PRESETS).filter((name) => !PRESETS[name]!.isLaptop)
-
-export const CHECK_VERSION = 'kubefold/v1'
 
 const MAX_FAULTS = 10
 
@@ -434,8 +433,8 @@ const strings = z.record(z.string(), z.string())
 export const checkSchema = z
   .strictObject({
     apiVersion: z
-      .literal(CHECK_VERSION)
-      .meta({ description: 'The version of this file format.', examples: [CHECK_VERSION] }),
+      .literal(OWN_API_VERSION)
+      .meta({ description: 'The version of this file format.', examples: [OWN_API_VERSION] }),
     kind: z
       .literal('Check')
       .meta({ description: 'Marks the document as a Check, so that `kubefold check` runs it.', examples: ['Check'] }),
