@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The first step of action.yml: chooses the folder of the package, and the key under which it is cached.
+# A step of action.yml: chooses the folder of the package, and the key under which it is cached.
 set -euo pipefail
 source "$GITHUB_ACTION_PATH/scripts/action/node.sh"
 

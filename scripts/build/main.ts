@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { parseArgs } from 'node:util'
 import { command, descriptions, library } from './bundle.js'
 import { type CourseOptions, course } from './course.ts'
-import { coursePackage } from './course-package.ts'
+import { packageWithoutCourse } from './package-without-course.ts'
 import { withProgress } from './progress.ts'
 import { fromRoot, type Target, update } from './targets.js'
 
@@ -60,7 +60,7 @@ export async function build(names: readonly string[], options: CourseOptions = {
   const targets = all.filter(({ name }) => hasCourse || names.includes(name))
   await update(withProgress(descriptions))
   await Promise.all(targets.map((target) => update(withProgress(target))))
-  if (hasCourse) await update(withProgress(coursePackage()))
+  if (hasCourse) await update(withProgress(packageWithoutCourse()))
 }
 
 if (import.meta.main) {

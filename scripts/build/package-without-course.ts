@@ -51,11 +51,11 @@ async function pack(manifest: Manifest, output: string): Promise<void> {
 }
 
 /** It must be built after all other targets: it contains their output, and the build of the course empties the site's folder. */
-export function coursePackage(): Target {
+export function packageWithoutCourse(): Target {
   const manifest = manifestWithoutCourse()
   const output = `${SITE}/${PACKAGE_FILE}`
   return {
-    name: 'course-package',
+    name: 'package-without-course',
     sources: [...manifest.files, ...ALWAYS_PACKED, 'package.json', 'scripts/build'],
     output,
     build: () => pack(manifest, fromRoot(output)),
